@@ -48,7 +48,7 @@ func TestScriptsParse(t *testing.T) {
 		}
 		run(t, shell, "-n", s)
 		info, err := os.Stat(s)
-		if err != nil || s != "dev/demo-env.sh" && info.Mode()&0o111 == 0 {
+		if err != nil || (s != "dev/demo-env.sh" && info.Mode()&0o111 == 0) {
 			t.Errorf("%s: mode %v, %v", s, info.Mode(), err)
 		}
 		if _, err := exec.LookPath("shellcheck"); err == nil && shell == "bash" {

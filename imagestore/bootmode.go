@@ -32,11 +32,11 @@ func bootMode(start []byte) string {
 	for at := 446; at < 510; at += 16 {
 		system := start[at+4] == 0xef
 		efi = efi || system
-		active = active || !system && start[at] == 0x80
+		active = active || (!system && start[at] == 0x80)
 	}
 	// Programs that make partitions write code that starts the active one: without such a one
 	// only a boot loader's own is of use.
-	if efi && (blank || !active && !bytes.Contains(code, []byte("GRUB"))) {
+	if efi && (blank || (!active && !bytes.Contains(code, []byte("GRUB")))) {
 		return BootUEFI
 	}
 	return BootBIOS

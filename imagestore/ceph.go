@@ -53,7 +53,8 @@ func (s *Store) UseCeph(c Ceph) error {
 	if _, err := c.Key(context.Background()); err != nil { // the cluster itself may be down now
 		return err
 	}
-	if s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")}); had != nil {
+	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")})
+	if had != nil {
 		return nil
 	}
 	return atomicfile.Write(mark, []byte(want+"\n"), 0o644)
@@ -150,7 +151,8 @@ func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 	if err != nil {
 		return VolumeInfo{}, err
 	}
-	if have.VirtualSize = image.Size; v.Encrypted {
+	have.VirtualSize = image.Size
+	if v.Encrypted {
 		qcow2, err := c.s.inspect(ctx, have.Location)
 		if err != nil {
 			return VolumeInfo{}, err
@@ -281,7 +283,8 @@ func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	unlock := c.s.lockVolume(id)
 	c.known.Delete(id)
 	err := errors.Join(c.remove(ctx, c.image(id)), c.remove(ctx, c.unfinished(c.image(id))))
-	if unlock(); err != nil {
+	unlock()
+	if err != nil {
 		return err
 	}
 	c.s.sweepShared()

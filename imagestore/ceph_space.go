@@ -33,7 +33,8 @@ func (s *Store) CephSpace(ctx context.Context) (size, free int64, err error) {
 
 	for _, p := range df.Pools {
 		if p.Name == c.Pool {
-			if free = p.Stats.Available; p.Stats.Quota > 0 {
+			free = p.Stats.Available
+			if p.Stats.Quota > 0 {
 				free = min(free, max(p.Stats.Quota-p.Stats.Stored, 0))
 			}
 			size = p.Stats.Stored + free

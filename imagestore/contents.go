@@ -44,7 +44,7 @@ func (o Options) checkContents(start []byte) error {
 	if hasMark(start, opticalMarks) && !hasMark(start, marks) {
 		return refuse("contents", "the disk holds a CD or DVD, which cannot boot as a disk; import the .iso file itself, without a format")
 	}
-	if hasMark(start, marks) || o.Blank && len(bytes.TrimRight(start, "\x00")) == 0 {
+	if hasMark(start, marks) || (o.Blank && len(bytes.TrimRight(start, "\x00")) == 0) {
 		return nil
 	}
 	if bytes.Contains(start, []byte("Envelope")) && bytes.Contains(start, []byte("/ovf/")) {

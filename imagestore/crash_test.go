@@ -22,7 +22,8 @@ func TestMain(m *testing.M) {
 	if op := os.Getenv("MICA_CRASH_OP"); op != "" {
 		k, _ := strconv.Atoi(os.Getenv("MICA_CRASH_STEP"))
 		crashpoint = func(string) {
-			if k--; k == 0 {
+			k--
+			if k == 0 {
 				syscall.Kill(os.Getpid(), syscall.SIGKILL)
 				select {}
 			}

@@ -86,7 +86,8 @@ func conformance(t *testing.T, one, two *Store) {
 
 			if have, _ := a.Describe(ctx, v); have.Ceph == nil { // it had a snapshot, and then its QEMU is killed
 				args := []string{"bitmap", "--add", "--image-opts", have.Opts(), "changed"}
-				if object, opts := have.EncryptedOpts(); v.Encrypted {
+				object, opts := have.EncryptedOpts()
+				if v.Encrypted {
 					args = []string{"bitmap", "--add", "--object", object, "--image-opts", opts, "changed"}
 				}
 				ok(one.Encrypted(v.Passphrase).qemuImg(ctx, args...))
@@ -100,7 +101,8 @@ func conformance(t *testing.T, one, two *Store) {
 
 			sibling := v
 			if v.Encrypted {
-				if sibling.Passphrase = "another"; useVolume(t, a, sibling, "read 0 4k") == nil {
+				sibling.Passphrase = "another"
+				if useVolume(t, a, sibling, "read 0 4k") == nil {
 					t.Error("another passphrase opens it")
 				}
 			} else {

@@ -176,7 +176,7 @@ func TestRawThatIsSomethingElse(t *testing.T) {
 			s := open(t)
 			s.qemu = "/nonexistent/qemu-img"
 			_, err := s.Import(t.Context(), bytes.NewReader(content), Options{Format: FormatRaw})
-			if refused, ok := errors.AsType[*RefusedError](err); !ok || refused.Rule != "format" && packing(content) == "" {
+			if refused, ok := errors.AsType[*RefusedError](err); !ok || (refused.Rule != "format" && packing(content) == "") {
 				t.Errorf("declared raw: %v", err)
 			}
 			if name == "real qcow2" {
@@ -273,7 +273,7 @@ func FuzzHeader(f *testing.F) {
 			return // a name that is too long
 		}
 		back, err := parseHeader(bytes.NewReader(out))
-		if err != nil || back.backingFile != name || back.size != mine.size || name != "" && back.backingFormat != "qcow2" {
+		if err != nil || back.backingFile != name || back.size != mine.size || (name != "" && back.backingFormat != "qcow2") {
 			t.Errorf("wrote %+v, read %+v, %v", mine, back, err)
 		}
 	})

@@ -10,7 +10,7 @@ var opticalMarks = []signature{{"ISO 9660", 32769, "CD001"}, {"UDF", 32769, "BEA
 
 // isISO reports whether a file of a format is to be a CD. A hybrid ISO is a disk only if the caller expects a raw disk.
 func isISO(file io.ReaderAt, format, expected Format) (bool, error) {
-	if format != FormatRaw || expected != "" && expected != FormatISO {
+	if format != FormatRaw || (expected != "" && expected != FormatISO) {
 		return false, nil
 	}
 	start, err := rawStart(file)

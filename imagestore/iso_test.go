@@ -43,7 +43,7 @@ func TestISOsAreRecognized(t *testing.T) {
 		{"data.qcow2", FormatISO, false, "but the file is qcow2"},
 	} {
 		info, err := s.ImportFile(t.Context(), filepath.Join(dir, c.file), Options{Format: c.format, Bootable: true})
-		if info.ISO != c.iso || err == nil && info.BootMode != c.want || err != nil && !strings.Contains(err.Error(), c.want) {
+		if info.ISO != c.iso || (err == nil && info.BootMode != c.want) || (err != nil && !strings.Contains(err.Error(), c.want)) {
 			t.Errorf("%s as %q: ISO %t, boot mode %q, error %v; want %t and %q", c.file, c.format, info.ISO, info.BootMode, err, c.iso, c.want)
 		}
 	}

@@ -167,7 +167,8 @@ func (u *unpacker) take(d describedDisk) (*received, error) {
 // acceptAppliance adds an OVA's other disks and its description to its root disk. Each disk is checked like the root,
 // but need not be bootable.
 func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked, opt Options) error {
-	if root.Appliance = from.appliance; from.appliance == nil {
+	root.Appliance = from.appliance
+	if from.appliance == nil {
 		return nil
 	}
 	root.BootMode = cmp.Or(from.appliance.BootMode, root.BootMode)

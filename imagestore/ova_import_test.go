@@ -96,7 +96,8 @@ func TestOVFDescriptors(t *testing.T) {
 		}
 		got := image{Appliance: d.Appliance}
 		for _, disk := range d.disks { // only a machine needs the controller, and the capacity of a file
-			if disk.controller = ""; disk.file != "" {
+			disk.controller = ""
+			if disk.file != "" {
 				disk.capacity = 0
 			}
 			got.disks = append(got.disks, disk)

@@ -215,7 +215,7 @@ func (s *ovfSystem) choose(option string) {
 
 		// An option can repeat an item to change some of its fields.
 		at := slices.IndexFunc(items, func(old ovfItem) bool { return old.InstanceID == item.InstanceID })
-		if at < 0 || item.InstanceID == "" || item.Options == "" && items[at].Options == "" {
+		if at < 0 || item.InstanceID == "" || (item.Options == "" && items[at].Options == "") {
 			items = append(items, item)
 			continue
 		}

@@ -237,7 +237,7 @@ func (s *Store) RelocatePool(name, path string) error {
 		old, missing := os.Stat(filepath.Join(p.Dir, id+extension))
 		now, _ := os.Stat(filepath.Join(dir, id+extension))
 		switch {
-		case s.PoolOf(id) != name || p.Err == nil && missing != nil:
+		case s.PoolOf(id) != name || (p.Err == nil && missing != nil):
 		case !slices.Contains(have, id) || now == nil:
 			return fmt.Errorf("%s lacks the volume %s; copy the whole directory", dir, id)
 		case missing == nil && (now.Size() != old.Size() || now.ModTime().Unix() < old.ModTime().Unix()):

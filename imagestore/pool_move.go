@@ -141,7 +141,8 @@ func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
 		return err
 	}
 	have, d, err := s.prepareMove(id, pool)
-	if unlock(); err != nil {
+	unlock()
+	if err != nil {
 		return err
 	}
 	defer discard(d.File)

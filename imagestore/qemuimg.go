@@ -41,7 +41,7 @@ func (s *Store) checkQcow2(ctx context.Context, f *os.File) error {
 	out, err := s.qemuImg(ctx, checkBudget, []*os.File{f}, "check", "-q", "-f", "qcow2", "/proc/self/fd/3")
 	exit, isExit := errors.AsType[*exec.ExitError](err)
 	switch {
-	case err == nil || isExit && exit.ExitCode() == 3:
+	case err == nil || (isExit && exit.ExitCode() == 3):
 		return nil
 	case isExit && exit.ExitCode() > 0:
 		return refuse("qemu-img check", "qemu-img reports that the image is corrupt: %s", brief(out))

@@ -61,7 +61,7 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return false, err
 		}
-		renamed, found = renamed || err == nil, found || err == nil && e == extension
+		renamed, found = renamed || err == nil, found || (err == nil && e == extension)
 	}
 	if renamed {
 		if err := atomicfile.SyncDir(filepath.Dir(path)); err != nil {

@@ -23,7 +23,8 @@ func writeSparse(f *os.File, r io.Reader) error {
 				return err
 			}
 		}
-		if size += int64(n); end {
+		size += int64(n)
+		if end {
 			return f.Truncate(size)
 		}
 	}

@@ -194,7 +194,8 @@ func (u *unpacker) zip(f io.ReaderAt, size int64) error {
 
 // member looks at one file of an archive.
 func (u *unpacker) member(r io.Reader, name string, layer int) error {
-	if u.all++; u.all > maxMembers {
+	u.all++
+	if u.all > maxMembers {
 		return refuse("contents", "the archive has more than %d files, so it looks like a file system tree rather than a disk image", maxMembers)
 	}
 	if isChunk, err := u.keepChunk(r, path.Base(name)); isChunk {

@@ -274,7 +274,8 @@ func (s *Store) volumesOf(digest string) ([]string, error) {
 	for _, p := range pools {
 		if p.Err != nil {
 			unread, err := s.PoolVolumes(p.Name)
-			if users = append(users, unread...); err != nil {
+			users = append(users, unread...)
+			if err != nil {
 				return nil, err
 			}
 		}

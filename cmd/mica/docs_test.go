@@ -83,7 +83,8 @@ func snippets(name, text string) []snippet {
 		case fenced || strings.HasPrefix(line, "    ") || strings.HasPrefix(line, "\t"):
 			flush(n + 1)
 			line = continued + strings.TrimSpace(line)
-			if continued = ""; strings.HasSuffix(line, "\\") {
+			continued = ""
+			if strings.HasSuffix(line, "\\") {
 				continued = strings.TrimSuffix(line, "\\") + " "
 				continue
 			}
@@ -283,7 +284,7 @@ func TestDocumentedCommandsCanFail(t *testing.T) {
 			}
 		}
 		err := errors.Join(errs...)
-		if want == "" && err != nil || want != "" && (err == nil || err.Error() != want) {
+		if (want == "" && err != nil) || (want != "" && (err == nil || err.Error() != want)) {
 			t.Errorf("%q: %v, not %q", text, err, want)
 		}
 	}
@@ -311,7 +312,8 @@ func TestDocumentedMetrics(t *testing.T) {
 	dashboards, _ := filepath.Glob("../../deploy/monitoring/grafana*.json")
 	for _, file := range append(dashboards, "../../deploy/monitoring/prometheus-alerts.yml") {
 		body, err := os.ReadFile(file)
-		if text[file] = string(body); err != nil || strings.HasSuffix(file, ".json") && !json.Valid(body) {
+		text[file] = string(body)
+		if err != nil || (strings.HasSuffix(file, ".json") && !json.Valid(body)) {
 			t.Errorf("%s is unreadable or invalid: %v", file, err)
 		}
 	}

@@ -114,7 +114,7 @@ func TestWrongArgumentsAreNamed(t *testing.T) {
 	var unchecked []string
 	for _, c := range allCommands(root()) {
 		words, required := argumentsOf(c), requiredArguments(c)
-		if c.Hidden || c.HasSubCommands() && c.Args == nil {
+		if c.Hidden || (c.HasSubCommands() && c.Args == nil) {
 			continue
 		}
 		if len(words) > 0 && c.Example == "" {
@@ -203,7 +203,8 @@ func TestFractionsAcceptADecimalComma(t *testing.T) {
 	for _, c := range allCommands(root()) {
 		c.Flags().VisitAll(func(f *pflag.Flag) {
 			if strings.HasPrefix(f.Value.Type(), "float") {
-				if fractions++; f.Value.Set("1,5") != nil || f.Value.String() != "1.5" {
+				fractions++
+				if f.Value.Set("1,5") != nil || f.Value.String() != "1.5" {
 					t.Errorf("%s --%s reads 1,5 as %s", c.CommandPath(), f.Name, f.Value)
 				}
 			}

@@ -120,7 +120,8 @@ func TestListsHaveJSON(t *testing.T) {
 		if !describesList && !slices.Contains([]string{"list", "ls", "show", "status", "events"}, c.Name()) {
 			continue
 		}
-		if lists++; c.Flags().Lookup("json") == nil {
+		lists++
+		if c.Flags().Lookup("json") == nil {
 			t.Errorf("%s has no --json; use cli.WithJSON and cli.Result", c.CommandPath())
 		}
 	}

@@ -26,7 +26,7 @@ func TestRestrictionsNameCommands(t *testing.T) {
 func TestCommandsTakeAProfileOrSayWhyNot(t *testing.T) {
 	var ownFlag []string
 	for _, c := range allCommands(root()) {
-		if c.HasSubCommands() && c.Args == nil || c.Hidden {
+		if (c.HasSubCommands() && c.Args == nil) || c.Hidden {
 			continue
 		}
 		reason, restricted := strings.CutPrefix(c.Annotations[cli.RestrictionKey], "This command ")

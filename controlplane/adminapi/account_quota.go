@@ -49,7 +49,7 @@ type AccountUsage struct {
 func (a *API) matchingQuotas(name string) (out []*quota.Quota) {
 	prefix, several := strings.CutSuffix(name, "*")
 	for i := range a.Quotas.All {
-		if q := &a.Quotas.All[i]; q.Name == name || several && strings.HasPrefix(q.Name, prefix) {
+		if q := &a.Quotas.All[i]; q.Name == name || (several && strings.HasPrefix(q.Name, prefix)) {
 			out = append(out, q)
 		}
 	}
@@ -91,7 +91,7 @@ func (a *API) fullest(r store.Reader, account, region, group, usual string) (out
 	highest := -1.0
 	for _, q := range a.matchingQuotas(group) {
 		view := a.quotaView(r, account, region, q)
-		if view.Used == nil || *view.Used == 0 && q.Name != usual {
+		if view.Used == nil || (*view.Used == 0 && q.Name != usual) {
 			continue
 		}
 		if share := float64(*view.Used) / float64(max(view.Limit, 1)); share > highest {

@@ -143,7 +143,7 @@ func accountNamed(r store.Reader, name string) (*model.Account, error) {
 func (a *API) access(r *http.Request) (any, error) {
 	out, now := a.Access, a.DB.Stale().Now()
 	v := a.DB.Stale()
-	if k := store.AccessKeys.Get(v, out.AccessKey); out.AccessKey != "" && (k == nil || k.Good(now) && k.Until.IsZero()) {
+	if k := store.AccessKeys.Get(v, out.AccessKey); out.AccessKey != "" && (k == nil || (k.Good(now) && k.Until.IsZero())) {
 		return out, nil
 	}
 	var best *model.AccessKey
@@ -151,7 +151,7 @@ func (a *API) access(r *http.Request) (any, error) {
 		if k.User != "root" || !k.Good(now) {
 			continue
 		}
-		if lasts := k.Until.IsZero(); best == nil || lasts && !best.Until.IsZero() || lasts == best.Until.IsZero() && k.Created.After(best.Created) {
+		if lasts := k.Until.IsZero(); best == nil || (lasts && !best.Until.IsZero()) || (lasts == best.Until.IsZero() && k.Created.After(best.Created)) {
 			best = k
 		}
 	}

@@ -290,7 +290,7 @@ func (a *API) checkImage(ctx context.Context, in Image) (id string, err error) {
 	if errors.Is(err, errChecked) && store.Images.Get(a.DB.Stale(), id) != nil {
 		return id, nil
 	}
-	if errors.Is(err, errChecked) || in.Digest == "" && apierr.Is(err, "InvalidAMIName.Duplicate") && !a.ofAnother(in) {
+	if errors.Is(err, errChecked) || (in.Digest == "" && apierr.Is(err, "InvalidAMIName.Duplicate") && !a.ofAnother(in)) {
 		return "", nil
 	}
 	return "", err

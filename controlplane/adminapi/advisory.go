@@ -76,7 +76,7 @@ func (a *API) putAdvisories(r *http.Request) (any, error) {
 	if err := json.NewDecoder(http.MaxBytesReader(nil, r.Body, 2*osv.MaxData)).Decode(&in); err != nil {
 		return nil, apierr.New("InvalidParameterValue", "cannot read the request: %v", err)
 	}
-	if u, err := url.Parse(in.URL); in.URL != "" && (err != nil || u.Scheme != "http" && u.Scheme != "https" || u.User != nil || len(in.URL) > 2048) {
+	if u, err := url.Parse(in.URL); in.URL != "" && (err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.User != nil || len(in.URL) > 2048) {
 		return nil, apierr.New("InvalidParameterValue", "the URL must begin with https:// or http://, and have no password; for a file, use `mica advisory import`")
 	}
 

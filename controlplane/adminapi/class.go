@@ -151,7 +151,8 @@ func (in ClassSettings) applyTo(c model.Class, now time.Time) (*model.Class, err
 	}
 	c.Quotas = maps.Collect(maps.All(c.Quotas))
 	for name, limit := range in.Quotas {
-		if delete(c.Quotas, name); limit != nil {
+		delete(c.Quotas, name)
+		if limit != nil {
 			c.Quotas[name] = *limit
 		}
 	}

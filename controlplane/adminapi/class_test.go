@@ -275,7 +275,8 @@ func TestAStudentCannotBeATeacher(t *testing.T) {
 	c.set(`{"idle_stop": "1h"}`)
 	for teacher, want := range map[string]int{"1": 1, "2": 0} {
 		var listed []ClassView
-		if c.must("GET", PathClasses+"?teacher="+teacher, "", &listed); len(listed) != want || want > 0 && fmt.Sprint(listed[0].Teachers) != "[staff]" {
+		c.must("GET", PathClasses+"?teacher="+teacher, "", &listed)
+		if len(listed) != want || (want > 0 && fmt.Sprint(listed[0].Teachers) != "[staff]") {
 			t.Errorf("account %s teaches %+v", teacher, listed)
 		}
 	}
@@ -384,7 +385,8 @@ func TestClassLinkWorksOnce(t *testing.T) {
 	c.refused("already used", "POST", "/v1/invitation", `{"Code":""}`)
 
 	var again SignInLinks
-	if c.must("POST", PathClasses+"/c/links", "{}", &again); len(again.Links) != 2 {
+	c.must("POST", PathClasses+"/c/links", "{}", &again)
+	if len(again.Links) != 2 {
 		t.Errorf("the links for those who have not signed in: %+v", again.Links)
 	}
 	c.update(func(tx *store.Tx) error {

@@ -68,7 +68,7 @@ func (a *API) courseProgress(r *http.Request) (Gradebook, error) {
 	out := Gradebook{}
 	for account := range store.Accounts.List(v) {
 		member := ptr.Val(store.ClassMembers.Get(v, account.ID))
-		if class != "" && member.Class == class || class == "" && store.CourseStepsByAccount.Has(v, account.ID) {
+		if (class != "" && member.Class == class) || (class == "" && store.CourseStepsByAccount.Has(v, account.ID)) {
 			out = append(out, CourseProgress{account.ID, account.Name, member.Student.Name, Student(member.Student), course.Summarize(v, account.ID)})
 		}
 	}

@@ -90,7 +90,7 @@ func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
 	isOff := query.Get("off") == "true"
 	request := lifecycle.FailoverRequest{
 		All:    query.Get("all") == "true",
-		Ended:  func(guarded bool) bool { return isOff || guarded && a.Hosts.Fenced(out.Host) },
+		Ended:  func(guarded bool) bool { return isOff || (guarded && a.Hosts.Fenced(out.Host)) },
 		Policy: a.Placement,
 	}
 	for _, word := range query["only"] {
@@ -112,7 +112,7 @@ func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
 	if len(request.Only) > 0 && len(out.Left) > 0 {
 		return apierr.New("IncorrectState", "nothing was changed, because %s", describeLeft(out.Left))
 	}
-	if len(out.Loss) > 0 || r.Method == http.MethodGet && len(out.Left) > 0 {
+	if len(out.Loss) > 0 || (r.Method == http.MethodGet && len(out.Left) > 0) {
 		return nil
 	}
 	if len(out.Left) == 0 {

@@ -27,14 +27,14 @@ func (a *API) essentialServers(v store.View) (out []FencingWarning) {
 	servers := store.Servers.Len(v)
 
 	for _, m := range machines(v) {
-		if m.Server == "" || servers > 1 && a.KeepsQuorum(m.Server) {
+		if m.Server == "" || (servers > 1 && a.KeepsQuorum(m.Server)) {
 			continue
 		}
 
 		var hosts []string
 		shared := false
 		for h := range store.Hosts.List(v) {
-			if h.ID != m.Host && (h.Storage != "" || automatic && h.Guardian) {
+			if h.ID != m.Host && (h.Storage != "" || (automatic && h.Guardian)) {
 				hosts, shared = append(hosts, h.Name), shared || h.Storage != ""
 			}
 		}
@@ -60,7 +60,7 @@ func (a *API) essentialServers(v store.View) (out []FencingWarning) {
 // unreleasedGuests warns of guests that no longer recover automatically, but that their hosts cannot release.
 func unreleasedGuests(v store.View) (out []FencingWarning) {
 	for h := range store.Hosts.List(v) {
-		if h.Storage == "" && !h.Guardian || !h.Up || lifecycle.FollowsGuards(v, h) {
+		if (h.Storage == "" && !h.Guardian) || !h.Up || lifecycle.FollowsGuards(v, h) {
 			continue
 		}
 

@@ -47,7 +47,7 @@ func TestFencingWarnings(t *testing.T) {
 			require.NoError(t, err)
 
 			got := answer.(ReplicationView).Warnings
-			if c.want == "" && len(got) > 0 || c.want != "" && (len(got) != 1 || !strings.Contains(fmt.Sprint(got), c.want)) {
+			if (c.want == "" && len(got) > 0) || (c.want != "" && (len(got) != 1 || !strings.Contains(fmt.Sprint(got), c.want))) {
 				t.Errorf("the warnings are %q, want %q", got, c.want)
 			}
 		})

@@ -132,7 +132,8 @@ func jobGauges(v store.Reader, set gauge.Set) {
 	lastFailure := 0.0
 	for j := range store.Jobs.List(v) {
 		// A stack usually fails because of its template, which is no reason to alert the operator.
-		if states[j.State]++; j.State == model.JobFailed && j.Kind != "stack" {
+		states[j.State]++
+		if j.State == model.JobFailed && j.Kind != "stack" {
 			lastFailure = max(lastFailure, gauge.Time(j.Ended))
 		}
 	}

@@ -177,7 +177,7 @@ func (a *API) setHost(r *http.Request) (any, error) {
 	if err := d.Decode(&in); err != nil {
 		return nil, apierr.New("InvalidParameterValue", "invalid host settings: %v", err)
 	}
-	if in.VCPURatio != nil && (*in.VCPURatio < 0 || *in.VCPURatio > 1000) || in.MemoryPercent != nil && (*in.MemoryPercent < 0 || *in.MemoryPercent > 1000) {
+	if (in.VCPURatio != nil && (*in.VCPURatio < 0 || *in.VCPURatio > 1000)) || (in.MemoryPercent != nil && (*in.MemoryPercent < 0 || *in.MemoryPercent > 1000)) {
 		return nil, apierr.New("InvalidParameterValue", "the CPU ratio must be from 0 to 1000, and the memory ratio from 0 to 10 (1000%%); "+
 			"0 uses the cluster's setting")
 	}

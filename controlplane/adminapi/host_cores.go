@@ -32,14 +32,16 @@ func nodeViews(r store.Reader, h *model.Host) (views []NodeView) {
 		view := NodeView{ID: n.ID, CPUs: n.CPUs, Cores: len(n.Cores)}
 		var held, dedicated cpuset.Set
 		for _, g := range guests {
-			if held = held.Union(g.CPUs()); g.Node == n.ID {
+			held = held.Union(g.CPUs())
+			if g.Node == n.ID {
 				view.UsedHugeMiB += g.MemoryMiB
 				view.Guests = append(view.Guests, PinnedGuest{g.Instance, cpuset.Of(g.CPUs()...).String(), g.MemoryMiB, g.PageKiB})
 			}
 		}
 		for _, list := range n.Cores {
 			core, _ := cpuset.Parse(list) // checked when the host registered
-			if dedicated = dedicated.Union(core); core.Overlaps(held) {
+			dedicated = dedicated.Union(core)
+			if core.Overlaps(held) {
 				view.UsedCores++
 			}
 		}

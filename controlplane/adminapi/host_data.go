@@ -200,7 +200,8 @@ func placeOf(r store.Reader, v *model.Volume) VolumePlace {
 		out.ToPool, out.Percent = v.PoolMove.To, v.PoolMove.Percent
 	}
 	if f := lifecycle.FileSystemOf(r, v); f != nil {
-		if out.FileSystem = f.ID; f.MoveTo != "" {
+		out.FileSystem = f.ID
+		if f.MoveTo != "" {
 			out.Host, out.From = f.MoveTo, v.Host
 		}
 	}

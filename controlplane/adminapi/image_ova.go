@@ -20,17 +20,19 @@ type DataDisk struct {
 // TakeOVA adds the description of an OVA, which is nil for other files. Call it before the detected boot mode is filled in:
 // a boot mode that the user chose replaces all of the OVA's firmware settings.
 func (i *Image) TakeOVA(o *OVA) {
-	if i.OVA = o; o == nil || i.BootMode != "" {
+	i.OVA = o
+	if o == nil || i.BootMode != "" {
 		return
 	}
-	if i.SecureBoot = i.SecureBoot || o.SecureBoot; o.TPM {
+	i.SecureBoot = i.SecureBoot || o.SecureBoot
+	if o.TPM {
 		i.TPM = "v2.0"
 	}
 }
 
 // ImagePlatform returns model.PlatformWindows or "".
 func (i *Image) ImagePlatform() string {
-	if i.Platform == model.PlatformWindows || i.Platform == "" && i.OVA != nil && i.OVA.Windows && i.Arch != "arm64" {
+	if i.Platform == model.PlatformWindows || (i.Platform == "" && i.OVA != nil && i.OVA.Windows && i.Arch != "arm64") {
 		return model.PlatformWindows
 	}
 	return ""

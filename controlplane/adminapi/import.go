@@ -27,7 +27,7 @@ func (a *API) importTarget(r *http.Request) (any, error) {
 	}
 	s := store.Snapshots.Get(v, r.PathValue("id"))
 	if s == nil || !s.Upload.Temporary || !s.Open() || s.KMSKey != "" {
-		return ImportTarget{Gone: s == nil || s.State == model.SnapshotDeleted && s.Upload.Temporary && !s.Upload.Sent}, nil
+		return ImportTarget{Gone: s == nil || (s.State == model.SnapshotDeleted && s.Upload.Temporary && !s.Upload.Sent)}, nil
 	}
 
 	h := store.Hosts.Get(v, lifecycle.Reader(v, s))

@@ -49,7 +49,8 @@ func (a *API) migrate(r *http.Request) (any, error) {
 func (a *API) moveStopped(tx *store.Tx, i *model.Instance, to string) (out Migration, err error) {
 	out.Instance = i.ID
 	for v := range store.VolumesByInstance.All(tx, i.ID) {
-		if out.Volumes = append(out.Volumes, v.ID); v.ID == i.RootVolume {
+		out.Volumes = append(out.Volumes, v.ID)
+		if v.ID == i.RootVolume {
 			out.From = v.Host
 		}
 	}

@@ -63,7 +63,8 @@ func (a *API) rehearse(v store.View, o *Outlook) error {
 		loss.Removal = append(loss.Removal, copies.OnSoleServer(v)...)
 	}
 
-	switch restart := o.restartCommand(); {
+	restart := o.restartCommand()
+	switch {
 	case o.StopsCeph:
 		o.promise(pausedByCeph(loss.ByItself), FateWaits, "")
 	case o.StopsAPI:

@@ -52,13 +52,13 @@ func outsideAddresses(r store.Reader, i *model.Instance) (out []OutsideAddress) 
 func hasIPv6Gateway(r store.Reader, n *model.Interface) bool {
 	var t *model.RouteTable
 	for table := range store.RouteTablesByVPC.All(r, n.VPC) {
-		if table.Subnets[n.Subnet] != "" || table.Main && t == nil {
+		if table.Subnets[n.Subnet] != "" || (table.Main && t == nil) {
 			t = table
 		}
 	}
 	return t != nil && n.LAN == "" && slices.ContainsFunc(t.Routes, func(route model.Route) bool {
 		list := store.PrefixLists.Get(r, route.PrefixList)
-		return (route.IPv6Only() || list != nil && list.IPv6) && (ids.Valid(ids.InternetGateway, route.Target) || ids.Valid(ids.EgressOnly, route.Target))
+		return (route.IPv6Only() || (list != nil && list.IPv6)) && (ids.Valid(ids.InternetGateway, route.Target) || ids.Valid(ids.EgressOnly, route.Target))
 	})
 }
 
@@ -143,7 +143,8 @@ func (w *outsideWalk) leave(q reach.Query, got model.Reachability, gate int) mod
 	}
 	header.Destination = inside
 	second := reach.Walk(w.r, reach.Query{Source: gateway, Destination: n.ID, Header: header, PrivateOutside: true, CheckState: true})
-	if second.Forward = slices.Concat(first.Forward, second.Forward); second.Found {
+	second.Forward = slices.Concat(first.Forward, second.Forward)
+	if second.Found {
 		second.Return = slices.Concat(second.Return, first.Return)
 	}
 	return second
@@ -168,7 +169,7 @@ func (w *outsideWalk) cross(inside netip.Addr, way direction) netip.Addr {
 		return inside
 	}
 	h := store.Hosts.Get(w.r, hostOf(w.r, n))
-	if h == nil || h.Edge.IPv6.Mode == model.IPv6OutsideRouted && h.Edge.IPv6.Problem == "" {
+	if h == nil || (h.Edge.IPv6.Mode == model.IPv6OutsideRouted && h.Edge.IPv6.Problem == "") {
 		return inside
 	}
 	note := func(format string, args ...any) { w.notes = append(w.notes, fmt.Sprintf(format, args...)) }

@@ -190,7 +190,8 @@ func (p *Path) addTunnelsAndMirrors(r store.Reader) {
 		hosts[p.Hosts[id]] = true
 		p.Mirrors = slices.AppendSeq(p.Mirrors, store.MirrorSessionsByInterface.All(r, id))
 	}
-	if delete(hosts, ""); len(hosts) > 1 {
+	delete(hosts, "")
+	if len(hosts) > 1 {
 		p.Encryption = encryptionState(tunnels.Settings(r))
 	}
 }

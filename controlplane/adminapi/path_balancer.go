@@ -51,7 +51,8 @@ func balanced(r store.Reader, path model.Reachability) *Balanced {
 	if n := store.EndpointNodesByInterface.First(r, last.ID); n != nil && n.ServiceBalancer != "" {
 		e := store.VPCEndpoints.Get(r, n.Endpoint)
 		out.Endpoint, out.Service, out.Balancer, client = e.ID, e.Service, n.ServiceBalancer, nil
-		if node = lifecycle.ServiceNode(r, n); e.Acceptance != model.AcceptanceAccepted {
+		node = lifecycle.ServiceNode(r, n)
+		if e.Acceptance != model.AcceptanceAccepted {
 			out.Blocked = fmt.Sprintf("the service's owner has not accepted the endpoint (it is %s)", e.Acceptance)
 			return out
 		}
@@ -100,7 +101,8 @@ func (p *Balanced) traceTargets(r store.Reader, b *model.LoadBalancer, node, cli
 		if x.Why == "" {
 			x.Result = reach.ForClient(r, node, client, balancing.InterfaceOf(r, g, t), next)
 		} else {
-			if next.Source = node.PrivateIP; to.Is6() && len(node.IPv6) > 0 {
+			next.Source = node.PrivateIP
+			if to.Is6() && len(node.IPv6) > 0 {
 				next.Source = node.IPv6[0].IP
 			}
 			x.Result = reach.FromNode(r, node, next)

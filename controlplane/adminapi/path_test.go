@@ -56,7 +56,7 @@ func TestPath(t *testing.T) {
 		if err := json.Unmarshal(w.Body.Bytes(), &p); err != nil || w.Code != http.StatusOK {
 			t.Fatalf("%s: %d %v", query, w.Code, err)
 		}
-		if p.Result.Found != (want == 200) || p.Hosts["eni-a"] != "host-i-a" && p.Hosts["eni-b"] != "host-i-b" {
+		if p.Result.Found != (want == 200) || (p.Hosts["eni-a"] != "host-i-a" && p.Hosts["eni-b"] != "host-i-b") {
 			t.Errorf("%s: %+v on %v", query, p.Result, p.Hosts)
 		}
 		if p.Result.Found && p.Result.Forward[2].Rule.ID != "sgr-2" {

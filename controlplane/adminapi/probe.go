@@ -150,7 +150,7 @@ func judge(m model.Reachability, s seen) *Live {
 	case VerdictDropped:
 		out.Disagrees = forward
 	case VerdictReached:
-		out.Disagrees = !forward || out.Answered && !m.Found
+		out.Disagrees = !forward || (out.Answered && !m.Found)
 		if routers := requestRouters(m); out.Disagrees && len(routers) > 0 {
 			out.Disagrees, out.Router = false, routers[0]
 		}
@@ -165,7 +165,7 @@ func requestArrives(m model.Reachability) bool {
 
 func verdict(m model.Reachability, s seen) (Verdict, string) {
 	translated := slices.ContainsFunc(m.Forward, func(h model.Hop) bool { return h.Kind == model.HopNAT })
-	routed := len(requestRouters(m)) > 0 || s.next != nil && !s.next.destiny
+	routed := len(requestRouters(m)) > 0 || (s.next != nil && !s.next.destiny)
 	switch {
 	case s.did.Unsent != "":
 		return VerdictDropped, s.did.Unsent

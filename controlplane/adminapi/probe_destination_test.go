@@ -101,7 +101,7 @@ func TestLiveWithoutTheOtherHost(t *testing.T) {
 		if want := []string{"watch h2", "probe h1", "end h2 0"}; !slices.Equal(hosts.calls, want) {
 			t.Errorf("%s: %q, want %q", name, hosts.calls, want)
 		}
-		if (status == http.StatusOK) != (p.err == nil) || l != nil && (l.Far != nil || l.Verdict != VerdictDropped) {
+		if (status == http.StatusOK) != (p.err == nil) || (l != nil && (l.Far != nil || l.Verdict != VerdictDropped)) {
 			t.Errorf("%s: %d %+v", name, status, l)
 		}
 	}
@@ -150,7 +150,7 @@ func TestStations(t *testing.T) {
 	} {
 		p := &Path{Result: model.Reachability{Forward: tt.hops}, NAT: map[string]string{"nat-1": "eni-nat"}}
 		got := stationOf(v, p, eni(tt.to), model.Header{Destination: netip.MustParseAddr(tt.dst)})
-		if (got == nil) != (tt.want == nil) || got != nil && (got.eni.ID != tt.want.eni.ID || got.host != tt.want.host || got.nat != tt.want.nat || got.destiny != tt.want.destiny || got.public != tt.want.public) {
+		if (got == nil) != (tt.want == nil) || (got != nil && (got.eni.ID != tt.want.eni.ID || got.host != tt.want.host || got.nat != tt.want.nat || got.destiny != tt.want.destiny || got.public != tt.want.public)) {
 			t.Errorf("%s: %+v, want %+v", name, got, tt.want)
 			continue
 		}

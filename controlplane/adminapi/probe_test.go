@@ -130,7 +130,7 @@ func TestLivePath(t *testing.T) {
 		if l := p.Live; l.Verdict != tt.verdict || l.Disagrees != tt.disagrees || l.Why == "" || l.Host != "h1" || l.Header.FromPort != 49200 {
 			t.Errorf("%s: %+v", tt.name, l)
 		}
-		if hosts.host != "h1" || hosts.asked.InterfaceId != "eni-a" || hosts.asked.Source != "10.0.0.4" || hosts.asked.Protocol == 6 && hosts.asked.SourcePort != 49152 {
+		if hosts.host != "h1" || hosts.asked.InterfaceId != "eni-a" || hosts.asked.Source != "10.0.0.4" || (hosts.asked.Protocol == 6 && hosts.asked.SourcePort != 49152) {
 			t.Errorf("%s: %s was asked for %v", tt.name, hosts.host, hosts.asked)
 		}
 	}

@@ -134,7 +134,7 @@ func (a *API) quotaRequests(r *http.Request) (any, error) {
 	out := []QuotaRequestView{}
 	for row := range store.QuotaRequests.List(v) {
 		q := a.Quotas.Named(row.Name)
-		if q == nil || row.Status != quota.Pending && r.FormValue("all") == "" {
+		if q == nil || (row.Status != quota.Pending && r.FormValue("all") == "") {
 			continue
 		}
 		out = append(out, QuotaRequestView{

@@ -104,7 +104,7 @@ func (a *API) setSSO(r *http.Request, in operator.SSOSettings) (any, error) {
 }
 
 func (a *API) addSSOGroup(r *http.Request, in operator.SSOGroup) (any, error) {
-	if in.Operator == (in.Account != "") || in.Operator && in.Role != "" {
+	if in.Operator == (in.Account != "") || (in.Operator && in.Role != "") {
 		return nil, apierr.New("InvalidParameterValue", "name either --operator, or --account with an optional --role")
 	}
 	return a.changeSSO(r, "AddSingleSignOnGroup", func(tx *store.Tx) error {

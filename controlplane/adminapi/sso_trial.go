@@ -41,7 +41,7 @@ func (t *ssoTrials) begin(r *http.Request, in operator.SSOTestRequest) (any, err
 	}
 
 	console, err := url.Parse(strings.TrimSuffix(in.Console, "/"))
-	if err != nil || console.Host == "" || console.Path != "" || console.Scheme != "https" && console.Scheme != "http" {
+	if err != nil || console.Host == "" || console.Path != "" || (console.Scheme != "https" && console.Scheme != "http") {
 		return nil, apierr.New("InvalidParameterValue", "%q is not the console's address without a path, such as https://cloud.example.org:8443", apierr.Clip(in.Console))
 	}
 

@@ -57,7 +57,8 @@ func (a *API) pools(r *http.Request) (any, error) {
 func poolViews(r store.Reader, h *model.Host) (out []PoolView) {
 	volumes := map[string][]string{}
 	for v := range store.VolumesByHost.All(r, h.ID) {
-		if pool := cmp.Or(v.Pool, model.DefaultPool); v.Host == h.ID && v.From == "" {
+		pool := cmp.Or(v.Pool, model.DefaultPool)
+		if v.Host == h.ID && v.From == "" {
 			volumes[pool] = append(volumes[pool], v.ID)
 		}
 	}

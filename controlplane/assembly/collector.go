@@ -44,7 +44,8 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	names = []string{"host", "host_id", "zone"}
 	for h := range store.Hosts.List(v) {
 		used := store.HostUsage.Get(v, h.ID)
-		if values = []string{h.Name, h.ID, h.Zone}; used == nil {
+		values = []string{h.Name, h.ID, h.Zone}
+		if used == nil {
 			used = new(model.HostUsage)
 		}
 		gauge("host_up", "1 if the host's agent is sending heartbeats.", one[h.Up])

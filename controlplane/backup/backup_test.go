@@ -293,7 +293,8 @@ func TestANewLeaderContinuesABackup(t *testing.T) {
 			c.start()
 		}
 		all := newestFirst(c.db.Stale())
-		if wantState(t, all[0], model.BackupComplete); len(all) != 1 || len(snapshotsOf(c.db.Stale(), all[0].ID)) != 2 {
+		wantState(t, all[0], model.BackupComplete)
+		if len(all) != 1 || len(snapshotsOf(c.db.Stale(), all[0].ID)) != 2 {
 			t.Errorf("there are %d backups", len(all))
 		}
 	})
@@ -316,14 +317,17 @@ func TestABriefOutageIsNotAnnounced(t *testing.T) {
 		c.on(Settings{})
 		c.must(os.Rename(c.place("main"), c.place("unmounted")))
 		c.jump(time.Minute)
-		if c.wantProblem("was not found"); len(Plan(c.db.Stale()).Problems) > 0 {
+		c.wantProblem("was not found")
+		if len(Plan(c.db.Stale()).Problems) > 0 {
 			t.Error("the outage was announced at once")
 		}
-		if c.pass(settleTime); len(Plan(c.db.Stale()).Problems) == 0 {
+		c.pass(settleTime)
+		if len(Plan(c.db.Stale()).Problems) == 0 {
 			t.Error("the outage was never announced")
 		}
 		c.must(os.Rename(c.place("unmounted"), c.place("main")))
-		if c.pass(time.Minute); len(Plan(c.db.Stale()).Problems) > 0 {
+		c.pass(time.Minute)
+		if len(Plan(c.db.Stale()).Problems) > 0 {
 			t.Errorf("the problems %q stay", Plan(c.db.Stale()).Problems)
 		}
 	})

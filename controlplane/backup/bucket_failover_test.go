@@ -329,7 +329,8 @@ func TestAbandonedFailoverReturnsTheBucket(t *testing.T) {
 				c.failOver(a)
 				c.setUp(b.host, why != "canceled") // the job waits for the host with the copy
 				c.start()
-				if c.pass(peerRound); why == "canceled" {
+				c.pass(peerRound)
+				if why == "canceled" {
 					if _, err := c.bucket().Status(t.Context()); !apierr.Is(err, "ServiceUnavailable") {
 						t.Errorf("the unfinished copy answers with %v", err)
 					}

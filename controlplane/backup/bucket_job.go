@@ -93,7 +93,8 @@ func (s *Service) CancelBucketJob(ctx context.Context, name string) error {
 			return refusal("No move or restore of the bucket %s is in progress.", name)
 		}
 		j := *old
-		switch j.Epoch++; {
+		j.Epoch++
+		switch {
 		case j.Stage == model.BucketCleaning && j.Waiting != "":
 			leaveCopy(tx, &j, j.Waiting)
 		case j.Stage == model.BucketCopying || j.Restores() || j.Fills():
@@ -156,7 +157,7 @@ type failure struct{ error }
 // isPassing reports whether a later attempt may not meet an error.
 func isPassing(err error) bool {
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
-		return e.Status >= http.StatusInternalServerError && e.Status != http.StatusNotImplemented && e.Status != http.StatusInsufficientStorage ||
+		return (e.Status >= http.StatusInternalServerError && e.Status != http.StatusNotImplemented && e.Status != http.StatusInsufficientStorage) ||
 			slices.Contains([]string{"IncompleteBody", "RequestTimeout", "OperationAborted"}, e.Code)
 	}
 	_, failed := errors.AsType[failure](err)
@@ -166,7 +167,7 @@ func isPassing(err error) bool {
 // runBucketJob makes an attempt. Its first write proves that this server leads, and shows the outcome of all earlier writes.
 func (s *Service) runBucketJob(ctx context.Context, db store.DB, name string, now time.Time) (time.Duration, error) {
 	j := store.BucketJobs.Get(db.Stale(), name)
-	if j == nil || !j.Active() && now.Sub(j.Ended) < bucketJobKept {
+	if j == nil || (!j.Active() && now.Sub(j.Ended) < bucketJobKept) {
 		return 0, nil
 	}
 	if j.Stage == model.BucketCleaning && open(db.Stale()) != nil { // the backup may be reading the old copy
@@ -188,11 +189,13 @@ func (s *Service) runBucketJob(ctx context.Context, db store.DB, name string, no
 	}
 
 	failed := a.run(ctx)
-	if failpoint.Hit("bucket-job.stage"); failed == nil || ctx.Err() != nil {
+	failpoint.Hit("bucket-job.stage")
+	if failed == nil || ctx.Err() != nil {
 		return 0, failed
 	}
 	err = a.edit(ctx, func(tx *store.Tx, j *model.BucketJob) error {
-		switch why := explain(failed); {
+		why := explain(failed)
+		switch {
 		case j.Stage != a.job.Stage: // a write whose outcome was unknown has taken effect
 		case isPassing(failed) || j.Stage == model.BucketOpening:
 			j.Waiting = why
@@ -203,7 +206,7 @@ func (s *Service) runBucketJob(ctx context.Context, db store.DB, name string, no
 		}
 		return nil
 	})
-	if errors.Is(err, errSuperseded) || err == nil && !isPassing(failed) && a.job.Stage != model.BucketOpening {
+	if errors.Is(err, errSuperseded) || (err == nil && !isPassing(failed) && a.job.Stage != model.BucketOpening) {
 		return time.Millisecond, nil
 	}
 	return 0, failed

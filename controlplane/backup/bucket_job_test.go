@@ -39,7 +39,8 @@ func (c *cloud) dump(name string) (text string) {
 	for versions, err := range b.Histories(c.t.Context(), "") {
 		c.must(err)
 		for _, v := range versions {
-			if text += fmt.Sprintln(v); !v.DeleteMarker {
+			text += fmt.Sprintln(v)
+			if !v.DeleteMarker {
 				t, err := b.Export(c.t.Context(), v.Key, v.ID)
 				c.must(err)
 				content, _ := io.ReadAll(t.Body)
@@ -72,7 +73,7 @@ func (c *cloud) wantJob(name, failure string) *model.BucketJob {
 		c.pass(time.Second)
 	}
 	j := store.BucketJobs.Get(c.db.Stale(), name)
-	if j.Active() || !strings.Contains(j.Error, failure) || failure == "" && j.Error != "" {
+	if j.Active() || !strings.Contains(j.Error, failure) || (failure == "" && j.Error != "") {
 		c.t.Fatalf("the job is %+v, want the error %q", j, failure)
 	}
 	return j
@@ -162,7 +163,8 @@ func TestMoveKeepsEveryAcknowledgedWrite(t *testing.T) {
 		})}
 		c.start()
 		c.wantJob("data", "")
-		if c.wantDump("data", want); refused.Load() == 0 {
+		c.wantDump("data", want)
+		if refused.Load() == 0 {
 			t.Error("no write was tried during the last pass")
 		}
 		c.put("after", "x")

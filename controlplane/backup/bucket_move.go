@@ -220,13 +220,14 @@ func (p *passes) next(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	deep := p.done == 0 || p.done > 1 && (changes.Recorded || p.done == p.closedPass)
+	deep := p.done == 0 || (p.done > 1 && (changes.Recorded || p.done == p.closedPass))
 	if p.done > 1 && changes.Recorded && max(len(changes.Keys), len(p.differed)) < objects.MaxChanges {
 		p.differed, err = p.PassOver(ctx, append(changes.Keys, p.differed...))
 	} else {
 		p.differed, err = p.Pass(ctx, deep)
 	}
-	if p.done++; deep {
+	p.done++
+	if deep {
 		p.seen = changes.Last
 	}
 	return err
@@ -236,7 +237,7 @@ func (p *passes) next(ctx context.Context) error {
 func mirror(ctx context.Context, from, to archive.Target) error {
 	p := &passes{Mirror: archive.Mirror{From: from.Bucket, To: to}}
 	var longest time.Duration
-	for took := shortPass; p.done < 2 || p.done < openPasses && took >= shortPass; longest = max(longest, took) {
+	for took := shortPass; p.done < 2 || (p.done < openPasses && took >= shortPass); longest = max(longest, took) {
 		begun := time.Now()
 		if err := p.next(ctx); err != nil {
 			return err
@@ -296,7 +297,7 @@ func (a *bucketAttempt) deleteOtherCopy(ctx context.Context) error {
 	backoff.Sleep(ctx, switchGrace)
 	v, other := a.DB.Stale(), otherStore(a.job)
 	b := bucketOf(v, a.job)
-	if b != nil && (b.Store == other || b.Store != a.job.From && b.Store != a.job.To) {
+	if b != nil && (b.Store == other || (b.Store != a.job.From && b.Store != a.job.To)) {
 		return failure{errors.New("the server with the bucket was removed, so this copy may have its newest objects")}
 	}
 

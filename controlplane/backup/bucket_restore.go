@@ -104,7 +104,7 @@ func (s *Service) findArchive(ctx context.Context, v store.View, in BucketReques
 		return nil, s.whyNoPlan(v)
 	}
 	for _, b := range newestFirst(v) {
-		if !holdsData(b) || b.Repository != p.Repository || in.From != "" && in.From != b.ID || !in.At.IsZero() && b.Begun.After(in.At) {
+		if !holdsData(b) || b.Repository != p.Repository || (in.From != "" && in.From != b.ID) || (!in.At.IsZero() && b.Begun.After(in.At)) {
 			continue
 		}
 		for id, a := range b.Buckets {
@@ -149,7 +149,7 @@ func (s *Service) findPeerCopy(ctx context.Context, v store.View, in BucketReque
 	switch {
 	case onlyPeer && c == nil:
 		return nil, refusal("No bucket named %s has a peer copy%s. `mica peer-copies status` lists the copies.", in.Bucket, noBackups)
-	case onlyPeer && (j.Name != b.Name || !in.At.IsZero() || in.From != "" && in.From != FromPeer):
+	case onlyPeer && (j.Name != b.Name || !in.At.IsZero() || (in.From != "" && in.From != FromPeer)):
 		return nil, refusal("A peer copy has no history%s. Leave out --into, --at and --from.", noBackups)
 	case in.From == FromPeer:
 	case c == nil || j.Name != b.Name || in.From != "" || !in.At.IsZero() || copies.BucketItem(v, b).Peer == "":

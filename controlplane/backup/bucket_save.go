@@ -72,7 +72,7 @@ func (r *runner) saveBuckets(ctx context.Context, p *model.BackupPlan, b *model.
 		switch failed := r.saveBucket(ctx, p, b, bucket); {
 		case failed == nil:
 			r.stuck = time.Time{}
-		case ctx.Err() != nil || !errors.Is(failed, archive.ErrUnreadable) && !errors.Is(failed, errOldAgents) && !errors.Is(failed, errBeingRestored):
+		case ctx.Err() != nil || (!errors.Is(failed, archive.ErrUnreadable) && !errors.Is(failed, errOldAgents) && !errors.Is(failed, errBeingRestored)):
 			return false, failed
 		case r.blocked[id].IsZero():
 			r.blocked, busy = with(r.blocked, id, r.now()), true
@@ -136,7 +136,8 @@ func (s *Service) saveBucket(ctx context.Context, p *model.BackupPlan, b *model.
 		if result.Shares { // the time is zero if damage was found meanwhile, so this archive is verified next
 			saved.Verified = archiveIn(r, base, id).Verified
 		}
-		if b.Buckets = with(b.Buckets, id, saved); result.Lost.Count > 0 {
+		b.Buckets = with(b.Buckets, id, saved)
+		if result.Lost.Count > 0 {
 			reason := fmt.Sprintf("%s (%d in all; the other objects were saved)", result.Lost.First, result.Lost.Count)
 			b.Failures = with(b.Failures, id, model.BackupFailure{Tries: maxTries, Reason: reason})
 		}

@@ -95,7 +95,8 @@ func (c *cloud) restoredInto(to *realStore, src *Source, o RestoreOptions) (*clo
 	c.must(err)
 	c.must(plan.Apply(c.t.Context(), o))
 	n := newCloud(c.t, c.dir, plan.DB(), to)
-	if n.jump(time.Second); n.Progress().BucketsLeft != 1 || n.Progress().Done {
+	n.jump(time.Second)
+	if n.Progress().BucketsLeft != 1 || n.Progress().Done {
 		c.t.Errorf("without a host the progress is %+v", n.Progress())
 	}
 	n.addHost(zoneA)

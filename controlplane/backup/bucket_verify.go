@@ -53,7 +53,8 @@ func noteBucketDamage(tx *store.Tx, backup, id, damage string) error {
 		if !ok || a.Damage != "" || damaged.Damage != "" {
 			continue
 		}
-		if a.Verified = (time.Time{}); b.ID == backup {
+		a.Verified = (time.Time{})
+		if b.ID == backup {
 			a.Damage = damage
 		}
 		if err := edit(tx, store.Backups, b.ID, func(b *model.Backup) { b.Buckets, b.Verified = with(b.Buckets, id, a), time.Time{} }); err != nil {
@@ -67,7 +68,8 @@ func noteBucketDamage(tx *store.Tx, backup, id, damage string) error {
 func checkCopiedBuckets(ctx context.Context, in repository, key backupkey.Key, b, earlier *model.Backup) error {
 	for id, a := range b.Buckets {
 		check, folder := archive.Check{Manifest: a.Manifest}, in.folder(key, a.Folder)
-		if folder.discard = true; earlier != nil {
+		folder.discard = true
+		if earlier != nil {
 			check.Base = earlier.Buckets[id].Manifest
 		}
 		out, err := check.Run(ctx, folder)

@@ -136,7 +136,8 @@ func (c *cloud) during(call func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- call() }()
 	for range 1000 {
-		if synctest.Wait(); len(done) > 0 {
+		synctest.Wait()
+		if len(done) > 0 {
 			return <-done
 		}
 		c.pass(time.Second)
@@ -249,7 +250,7 @@ func (c *cloud) workOnSnapshot(v store.View, host string, s *model.Snapshot) (li
 	if s.State == model.SnapshotDeleted {
 		line := &agentpb.Line{Deleted: []string{s.ID}}
 		for o := range store.SnapshotsByLine.All(v, s.Line) {
-			if o.State == model.SnapshotCompleted || o.State == model.SnapshotDeleted && lifecycle.Followed(v, o) {
+			if o.State == model.SnapshotCompleted || (o.State == model.SnapshotDeleted && lifecycle.Followed(v, o)) {
 				line.Heirs = append(line.Heirs, o.ID)
 			}
 		}
@@ -412,7 +413,7 @@ func (c *cloud) wantProblem(text string) {
 	c.t.Helper()
 	status, err := c.Status(c.t.Context())
 	c.must(err)
-	if got := strings.Join(status.Problems, "\n"); !strings.Contains(got, text) || text == "" && got != "" {
+	if got := strings.Join(status.Problems, "\n"); !strings.Contains(got, text) || (text == "" && got != "") {
 		c.t.Fatalf("the problems are %q, want %q", got, text)
 	}
 }

@@ -50,7 +50,7 @@ func (s *Service) CopyTo(ctx context.Context, in Settings) error {
 
 // ownsCopy reports whether a repository belongs to this cloud, or to the one that it was restored from.
 func ownsCopy(p *model.BackupPlan, found *agentpb.RepositoryResult) bool {
-	return found.Owner == p.Owner || found.Owner != "" && found.Owner == p.FormerOwner
+	return found.Owner == p.Owner || (found.Owner != "" && found.Owner == p.FormerOwner)
 }
 
 // EndCopy stops copying. What the second repository holds stays.
@@ -77,7 +77,7 @@ func (s *Service) copyNewest(ctx context.Context) error {
 			b = x
 		}
 	}
-	if b == nil || p.Copy.Place == "" || p.Copy.Backup == b.ID && p.Copy.Trouble == "" {
+	if b == nil || p.Copy.Place == "" || (p.Copy.Backup == b.ID && p.Copy.Trouble == "") {
 		return nil
 	}
 	whole := s.now().Sub(p.Copy.Verified) > verifyPeriod(p) || p.Copy.Trouble != ""
@@ -89,7 +89,8 @@ func (s *Service) copyNewest(ctx context.Context) error {
 		if now.Copy.Repository != p.Copy.Repository {
 			return
 		}
-		if now.Copy.Trouble = text(failed); failed == nil {
+		now.Copy.Trouble = text(failed)
+		if failed == nil {
 			now.Copy.Backup, now.Copy.Copied = b.ID, begun
 		}
 		if failed == nil && whole {

@@ -58,7 +58,7 @@ func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 	}
 
 	for n, b := range newestFirst(r) {
-		keep := n == 0 || b.Open() || inherited && b.Begun.Before(p.Restore.Begun)
+		keep := n == 0 || b.Open() || (inherited && b.Begun.Before(p.Restore.Begun))
 		if holdsData(b) {
 			holding++
 			keep = keep || holding <= p.Keep

@@ -130,7 +130,7 @@ func (s *Service) findFiles(ctx context.Context, in FileRequest, out *Listing) (
 	}
 
 	for _, b := range newestFirst(v) {
-		if !holdsData(b) || b.Repository != p.Repository || in.From != "" && in.From != b.ID || !in.At.IsZero() && b.Begun.After(in.At) {
+		if !holdsData(b) || b.Repository != p.Repository || (in.From != "" && in.From != b.ID) || (!in.At.IsZero() && b.Begun.After(in.At)) {
 			continue
 		}
 		src, why, err := s.sourceIn(ctx, p, b, in.ID)

@@ -61,7 +61,7 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 		s.mu.Lock()
 		last := s.told[h.ID]
 		s.mu.Unlock()
-		if proto.Equal(last.what, use) && (last.err == nil && h.Repository == p.Repository || s.now().Sub(last.at) < pause) {
+		if proto.Equal(last.what, use) && ((last.err == nil && h.Repository == p.Repository) || s.now().Sub(last.at) < pause) {
 			continue
 		}
 		used, refused := s.sendRepository(ctx, h, use)

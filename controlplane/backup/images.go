@@ -52,7 +52,8 @@ func (s *Service) storeImages(ctx context.Context, p *model.BackupPlan, key back
 			lacking = append(lacking, fmt.Sprintf("image %s: %v", images[digest], failed))
 			continue
 		}
-		if stored = append(stored, digest); !out.Skipped {
+		stored = append(stored, digest)
+		if !out.Skipped {
 			if err := s.noteImage(ctx, digest, model.BackupImage{Verified: s.now()}); err != nil {
 				return nil, nil, err
 			}

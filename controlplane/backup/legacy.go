@@ -141,7 +141,7 @@ func legacyUnsaved(v store.View, old *model.LifecyclePolicy) bool {
 			newer, pending = newer || s.Completed.After(old.Saved), pending || s.State == model.SnapshotPending
 		}
 	}
-	return newer && !pending || v.Now().Sub(old.Saved) > saveEvery
+	return (newer && !pending) || v.Now().Sub(old.Saved) > saveEvery
 }
 
 // whyNoPlan explains the absence of a plan.

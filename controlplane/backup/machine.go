@@ -167,7 +167,7 @@ func endpointOf(place string) string {
 func isOnAServer(r store.Reader, p *model.BackupPlan) bool {
 	h := store.Hosts.Get(r, p.Machine)
 	for s := range store.Servers.List(r) {
-		if s.ID == p.Machine || h != nil && copies.SameMachine(s, h) {
+		if s.ID == p.Machine || (h != nil && copies.SameMachine(s, h)) {
 			return true
 		}
 	}

@@ -107,7 +107,7 @@ func (s *Service) keepCopies(ctx context.Context, k peerKind, subject string) er
 	v := s.DB.Stale()
 	o := k.open(v, subject)
 	need, err := o.need(ctx)
-	if err != nil || planRow(v).Restore.Running() && k.kind != model.PeerState { // PeerStatus shows the reason
+	if err != nil || (planRow(v).Restore.Running() && k.kind != model.PeerState) { // PeerStatus shows the reason
 		return nil
 	}
 
@@ -125,7 +125,7 @@ func (s *Service) keepCopies(ctx context.Context, k peerKind, subject string) er
 	})
 	for c := range store.PeerCopiesOf.All(v, k.kind.Key(subject)) {
 		h := copies.Holder(v, c)
-		if h == nil || h.Up && (c.Removing || replaced && !slices.Contains(kept, c.ID())) {
+		if h == nil || (h.Up && (c.Removing || (replaced && !slices.Contains(kept, c.ID())))) {
 			errs = append(errs, o.remove(ctx, c, h))
 		}
 	}
@@ -193,7 +193,8 @@ func (s *Service) editCopy(ctx context.Context, c *model.PeerCopy, change func(*
 
 // noteCopied records a complete copy that began at a time. whole says that all of it was read.
 func noteCopied(c *model.PeerCopy, began time.Time, whole bool) {
-	if c.Saved, c.Problem, c.Full = began, "", false; whole {
+	c.Saved, c.Problem, c.Full = began, "", false
+	if whole {
 		c.Verified = began
 	}
 }

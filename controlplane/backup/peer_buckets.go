@@ -65,7 +65,7 @@ func (b peerBucket) isSettled(r store.Reader) bool {
 func (b peerBucket) refresh(ctx context.Context, c *model.PeerCopy, on *model.Host) error {
 	began, whole := b.now(), b.isUnverified(c)
 	f, err := b.peerFolder(c, on)
-	if err != nil || began.Before(c.Next) && (!whole || c.Problem != "") {
+	if err != nil || (began.Before(c.Next) && (!whole || c.Problem != "")) {
 		return err
 	}
 	last, err := f.newest(ctx)
@@ -85,7 +85,8 @@ func (b peerBucket) refresh(ctx context.Context, c *model.PeerCopy, on *model.Ho
 
 	return b.editCopy(ctx, c, func(c *model.PeerCopy) {
 		noteCopied(c, began, whole)
-		if c.Next = latest(rested, began.Add(peerInterval(planRow(b.v)))); lost.Count > 0 {
+		c.Next = latest(rested, began.Add(peerInterval(planRow(b.v))))
+		if lost.Count > 0 {
 			c.Problem = fmt.Sprintf("%s (%d in all; the other objects were copied)", lost.First, lost.Count)
 		}
 	})
@@ -143,7 +144,7 @@ func (s *Service) inBackups(p *model.BackupPlan, a model.BackupBucket) (savedBuc
 // onPeer returns a bucket's peer copy, unless it has none that is newer than a time.
 func (s *Service) onPeer(ctx context.Context, id string, after time.Time) (_ savedBucket, found bool, _ error) {
 	c, on := copies.OnPeer(s.DB.Stale(), model.PeerBucket, id)
-	if c == nil || !on.Up && c.Saved.Before(after) {
+	if c == nil || (!on.Up && c.Saved.Before(after)) {
 		return savedBucket{}, false, nil
 	}
 	f, err := s.peerFolder(c, on)

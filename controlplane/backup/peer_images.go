@@ -90,7 +90,8 @@ func (i peerImage) save(ctx context.Context, f peerFolder) error {
 			break
 		}
 		name, err := f.Put(ctx, part)
-		if blobs = append(blobs, name); err != nil {
+		blobs = append(blobs, name)
+		if err != nil {
 			return err
 		}
 	}

@@ -41,7 +41,7 @@ func lineIDs(v store.View) []string {
 
 func isHeir(r store.Reader, x *model.Snapshot) bool {
 	return x != nil && x.Replica == "" && x.Damage == "" && !erased(r, x.KMSKey, x.Key) &&
-		(x.State == model.SnapshotCompleted || x.State == model.SnapshotDeleted && lifecycle.Followed(r, x))
+		(x.State == model.SnapshotCompleted || (x.State == model.SnapshotDeleted && lifecycle.Followed(r, x)))
 }
 
 func (s *Service) lineOriginal(v store.View, line string) original {
@@ -50,7 +50,8 @@ func (s *Service) lineOriginal(v store.View, line string) original {
 		if x.Completed.IsZero() {
 			continue
 		}
-		if l.finished = append(l.finished, x); isHeir(v, x) {
+		l.finished = append(l.finished, x)
+		if isHeir(v, x) {
 			l.heirs = append(l.heirs, x)
 		}
 	}
@@ -203,7 +204,8 @@ func (l *peerLine) noteHeld(tx *store.Tx, c *model.PeerCopy, damage map[string]s
 		}
 
 		err := edit(tx, store.Snapshots, x.ID, func(next *model.Snapshot) {
-			if next.PeerCopy = c.Repository; isHeir(tx, x) && damage[x.ID] != "" {
+			next.PeerCopy = c.Repository
+			if isHeir(tx, x) && damage[x.ID] != "" {
 				next.Damage = noIntactCopy + damage[x.ID]
 			}
 			if next.Damage != "" {
@@ -234,7 +236,7 @@ func (l *peerLine) collect(ctx context.Context, c *model.PeerCopy, on *model.Hos
 	}
 	in := &agentpb.HoldSnapshots{Key: l.heirs[0].Key}
 	for _, id := range c.Folders {
-		if x := store.Snapshots.Get(l.v, id); x == nil || x.State == model.SnapshotDeleted && !isHeir(l.v, x) {
+		if x := store.Snapshots.Get(l.v, id); x == nil || (x.State == model.SnapshotDeleted && !isHeir(l.v, x)) {
 			in.Deleted = append(in.Deleted, id)
 		} else if x.PeerCopy == c.Repository && x.Damage == "" {
 			in.Heirs = append(in.Heirs, id)

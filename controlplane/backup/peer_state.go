@@ -32,7 +32,7 @@ func (t peerState) refresh(ctx context.Context, c *model.PeerCopy, on *model.Hos
 	began := t.now()
 	last, known := t.peerStates.Load(c.ID())
 	current := known && sameData(last.(store.View), t.v)
-	if began.Before(c.Next) || current && !c.Next.IsZero() && began.Sub(c.Saved) < saveChangesAfter {
+	if began.Before(c.Next) || (current && !c.Next.IsZero() && began.Sub(c.Saved) < saveChangesAfter) {
 		return nil
 	}
 	key, err := keyOf(planRow(t.v))
@@ -100,7 +100,8 @@ func (t peerState) prune(ctx context.Context, on *model.Host, keep int) error {
 }
 
 func (t peerState) remove(ctx context.Context, c *model.PeerCopy, on *model.Host) error {
-	if t.peerStates.Delete(c.ID()); on != nil {
+	t.peerStates.Delete(c.ID())
+	if on != nil {
 		if err := t.editCopy(ctx, c, noteRemoving); err != nil {
 			return err
 		}

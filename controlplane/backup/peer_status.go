@@ -128,7 +128,7 @@ func (s *Service) PeerStatus(ctx context.Context) PeerStatus {
 		for key := range k.keys(v) {
 			if item, needed := k.describe(ctx, v, strings.TrimPrefix(key, k.kind.Key(""))); needed {
 				out.Items = append(out.Items, item)
-				out.KeyUnseen = out.KeyUnseen || k.kind == model.PeerState && !p.KeyShown && p.Repository == ""
+				out.KeyUnseen = out.KeyUnseen || (k.kind == model.PeerState && !p.KeyShown && p.Repository == "")
 			}
 		}
 	}

@@ -116,7 +116,7 @@ func (c *cloud) blockOf(host, snapshot string, n int) string {
 
 func (c *cloud) wantPeerProblem(part string) {
 	c.t.Helper()
-	if got := strings.Join(c.PeerStatus(c.t.Context()).Problems(), "\n"); !strings.Contains(got, part) || part == "" && got != "" {
+	if got := strings.Join(c.PeerStatus(c.t.Context()).Problems(), "\n"); !strings.Contains(got, part) || (part == "" && got != "") {
 		c.t.Errorf("the problems are %q, want %q", got, part)
 	}
 }
@@ -135,7 +135,8 @@ func TestPeerFreesTheBlocksOfDeletedSnapshots(t *testing.T) {
 		c.deleteSnapshot(second)
 		c.wantSnapshotsOn(h[1], nil)
 
-		if c.setPeerCopies(false); store.PeerCopies.Len(c.db.Stale())+len(c.blobsIn(h[1], "peer-copies")) > 0 {
+		c.setPeerCopies(false)
+		if store.PeerCopies.Len(c.db.Stale())+len(c.blobsIn(h[1], "peer-copies")) > 0 {
 			t.Error("rows or states are left")
 		}
 	})
@@ -158,7 +159,8 @@ func TestSnapshotAndPeerCopyRepairEachOther(t *testing.T) {
 
 		c.flip(h[0], "snapshots", a)
 		c.flip(h[1], "snapshots", a)
-		if c.jump(peerVerifyPeriod); !strings.Contains(store.Snapshots.Get(c.db.Stale(), id).Damage, a) {
+		c.jump(peerVerifyPeriod)
+		if !strings.Contains(store.Snapshots.Get(c.db.Stale(), id).Damage, a) {
 			t.Error("a block is damaged on both hosts, and its snapshot does not say so")
 		}
 		c.pass(peerRound)
@@ -257,7 +259,8 @@ func TestBucketReturnsFromItsPeerCopy(t *testing.T) {
 		c.change(func(tx *store.Tx) error {
 			return edit(tx, store.Buckets, "data", func(b *model.Bucket) { b.ID, b.Store = b.StableID(), "" })
 		})
-		if c.jump(time.Hour); c.Progress().BucketsLeft != 1 {
+		c.jump(time.Hour)
+		if c.Progress().BucketsLeft != 1 {
 			t.Errorf("the progress is %+v", c.Progress())
 		}
 		c.setUp(h[1], true)

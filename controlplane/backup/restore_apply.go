@@ -72,7 +72,8 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 func (p *RestorePlan) loseHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
 	stop := map[string]string{}
 	for _, i := range p.Instances {
-		if stop[i.ID] = i.stop; o.Stopped {
+		stop[i.ID] = i.stop
+		if o.Stopped {
 			stop[i.ID] = cmp.Or(i.stop, "the operator restored the cloud with its instances stopped")
 		}
 	}
@@ -135,7 +136,7 @@ func (p *RestorePlan) dropReplicas(tx *store.Tx) error {
 	return lifecycle.DeleteReplica(tx, slices.DeleteFunc(slices.Collect(store.SnapshotsByReplica.Prefix(tx, "")), func(s *model.Snapshot) bool {
 		damage, checked := p.damage[s.ID]
 		surveyed := s.Repository != planRow(tx).Repository && ptr.Val(lifecycle.KeeperOf(tx, s.Repository, "")).PeerCopies != ""
-		return p.KeepHosts && s.Usable() && (checked && damage == "" || surveyed)
+		return p.KeepHosts && s.Usable() && ((checked && damage == "") || surveyed)
 	}))
 }
 
@@ -163,7 +164,7 @@ func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		damage, checked := p.damage[s.ID]
 		err := edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) {
-			if s.Repository == was || checked && damage == "" {
+			if s.Repository == was || (checked && damage == "") {
 				s.Repository = p.Repository
 			}
 			// Damage that the original cloud found stands unless the plan has read the snapshot.
@@ -171,7 +172,8 @@ func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
 				s.Damage = damage
 			}
 			if s.Busy() && store.Hosts.Get(tx, s.Host) == nil { // of a host that only a later state knows
-				if s.Host = ""; s.State == model.SnapshotPending {
+				s.Host = ""
+				if s.State == model.SnapshotPending {
 					s.State, s.Message = model.SnapshotError, "it was not finished when the backup was made"
 				}
 			}
@@ -235,7 +237,8 @@ func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) er
 			Begun: tx.Now(), From: p.State.Name, Newest: p.newest, Volumes: len(p.Volumes), Instances: instances,
 			Images: len(p.Images), ImagesLeft: p.Images, Missing: slices.Concat(p.Lost, p.Unsaved),
 		}
-		if plan.KeyShown = true; p.FromPeer {
+		plan.KeyShown = true
+		if p.FromPeer {
 			return
 		}
 
@@ -244,7 +247,8 @@ func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) er
 		if o.Trial {
 			plan.Access = model.AccessTrial
 		}
-		if plan.Copy.Trouble = ""; plan.Copy.Repository == p.Repository {
+		plan.Copy.Trouble = ""
+		if plan.Copy.Repository == p.Repository {
 			plan.Copy = model.BackupCopy{}
 		}
 	})

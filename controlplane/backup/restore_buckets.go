@@ -47,7 +47,8 @@ func (x *planner) chooseArchive(ctx context.Context, bucket *model.Bucket) (newe
 		newest = cmp.Or(newest, a)
 	}
 
-	switch newest.Name = bucket.Name; {
+	newest.Name = bucket.Name
+	switch {
 	case x.isOnAPeer(model.PeerBucket, bucket.StableID()):
 	case x.FromPeer:
 		x.Warnings = append(x.Warnings, fmt.Sprintf("bucket %s has no peer copy, and keeps its objects only if its store has survived", bucket.Name))
@@ -119,7 +120,8 @@ func (s *Service) restoreBuckets(ctx context.Context) (err error) {
 		}
 		err = cmp.Or(err, s.editPlan(ctx, "RestoreBucket", func(p *model.BackupPlan) {
 			p.Restore.BucketsLeft = maps.Clone(p.Restore.BucketsLeft)
-			if delete(p.Restore.BucketsLeft, id); lost.Count > 0 {
+			delete(p.Restore.BucketsLeft, id)
+			if lost.Count > 0 {
 				p.Restore.Missing = append(slices.Clone(p.Restore.Missing), fmt.Sprintf("bucket %s: %s (%d in all)", a.Name, lost.First, lost.Count))
 			}
 		}))
@@ -211,7 +213,7 @@ func (s *Service) survivingStore(ctx context.Context, b *model.Bucket) (id strin
 		_, err := s.client(inStore(b, own.ID)).Status(ctx)
 		if own.ID == b.Store && !isAbsent(err) {
 			return own.ID
-		} else if err == nil || own.ID == b.Store && id == "" {
+		} else if err == nil || (own.ID == b.Store && id == "") {
 			id = own.ID
 		}
 	}
@@ -243,7 +245,7 @@ func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string
 	} else if a.Manifest == "" && store.PeerCopiesOf.First(s.DB.Stale(), model.PeerBucket.Key(id)) != nil {
 		lost = archive.Losses{Count: 1, First: "its peer copy is incomplete or lost"}
 	}
-	if err != nil || found && lost.Count == 0 {
+	if err != nil || (found && lost.Count == 0) {
 		return lost, err
 	}
 

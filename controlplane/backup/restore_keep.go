@@ -45,7 +45,7 @@ func (s *Service) Absent(r store.Reader) (names []string) {
 		return nil
 	}
 	for h := range store.Hosts.List(r) {
-		if isKept(p, h) && !s.Hosts.Connected(h.ID) || s.awaitsSurvey(p, h) {
+		if (isKept(p, h) && !s.Hosts.Connected(h.ID)) || s.awaitsSurvey(p, h) {
 			names = append(names, h.Name)
 		}
 	}

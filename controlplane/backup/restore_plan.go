@@ -144,7 +144,7 @@ func (x *planner) wants(state backupkey.StateName) bool {
 	if x.From != "" {
 		return x.From == state.Name || x.From == state.Backup
 	}
-	return x.At.IsZero() || !state.Saved.After(x.At) && (state.Backup != "" || state.Mark == "")
+	return x.At.IsZero() || (!state.Saved.After(x.At) && (state.Backup != "" || state.Mark == ""))
 }
 
 // chooseState opens the newest state that is wanted and not damaged.
@@ -183,7 +183,7 @@ func (x *planner) chooseState(ctx context.Context, states []backupkey.StateName)
 func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 	absent := 0
 	for s := range store.Snapshots.List(x.v) {
-		needed := mustBeReadable(x.v, s) || x.Source.KeepHosts && s.Usable() // a replica, which a lost host may need
+		needed := mustBeReadable(x.v, s) || (x.Source.KeepHosts && s.Usable()) // a replica, which a lost host may need
 		if _, done := x.damage[s.ID]; done || !needed || x.onAKeptHost(s) {
 			continue
 		}
@@ -212,13 +212,13 @@ func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 
 // mustBeReadable reports whether a snapshot is completed, or is deleted while a volume still needs it.
 func mustBeReadable(r store.Reader, s *model.Snapshot) bool {
-	return s.State == model.SnapshotCompleted && s.Replica == "" || (s.State == model.SnapshotDeleted || s.Replica != "") && store.VolumesByLoading.First(r, s.ID) != nil
+	return (s.State == model.SnapshotCompleted && s.Replica == "") || ((s.State == model.SnapshotDeleted || s.Replica != "") && store.VolumesByLoading.First(r, s.ID) != nil)
 }
 
 // onAKeptHost reports whether a snapshot is in a host's own repository, and survives there.
 func (x *planner) onAKeptHost(s *model.Snapshot) bool {
 	p := Plan(x.v)
-	return x.FromPeer || x.Source.KeepHosts && p != nil && s.Repository != p.Repository
+	return x.FromPeer || (x.Source.KeepHosts && p != nil && s.Repository != p.Repository)
 }
 
 // isOnAPeer reports whether the restored server can get something from a kept host.

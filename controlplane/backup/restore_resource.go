@@ -114,7 +114,7 @@ func (s *Service) findSource(ctx context.Context, in Request, out *Restored) (*s
 		return nil, s.whyNoPlan(v)
 	}
 	for _, b := range newestFirst(v) {
-		if !holdsData(b) || b.Repository != p.Repository || in.From != "" && in.From != b.ID || !in.At.IsZero() && b.Begun.After(in.At) {
+		if !holdsData(b) || b.Repository != p.Repository || (in.From != "" && in.From != b.ID) || (!in.At.IsZero() && b.Begun.After(in.At)) {
 			continue
 		}
 		src, why, err := s.sourceIn(ctx, p, b, in.ID)
@@ -145,7 +145,8 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 	src = &source{then: s.DB.Stale()}
 	held := map[string]*model.Snapshot{}
 	for _, x := range snapshotsOf(src.then, b.ID) {
-		if held[x.Volume] = x; x.FileSystem != "" && x.FileSystem == id {
+		held[x.Volume] = x
+		if x.FileSystem != "" && x.FileSystem == id {
 			id = x.Volume
 		}
 	}
@@ -156,7 +157,7 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 			}
 		}
 	}
-	if ids.Valid(ids.FileSystem, id) || ids.Valid(ids.Volume, id) && held[id] == nil {
+	if ids.Valid(ids.FileSystem, id) || (ids.Valid(ids.Volume, id) && held[id] == nil) {
 		return nil, "", nil
 	}
 	if src.then, err = s.savedState(ctx, p, b); err != nil {
@@ -257,7 +258,8 @@ func revertible(r store.Reader, src *source) (volumes []*model.Volume, err error
 			}
 		}
 		probe := *v
-		if probe.SnapshotID = src.snapshots[len(volumes)].ID; len(lifecycle.RestoreHosts(r, &probe)) == 0 {
+		probe.SnapshotID = src.snapshots[len(volumes)].ID
+		if len(lifecycle.RestoreHosts(r, &probe)) == 0 {
 			return refuse("No host in %s can access the backups.", v.Zone)
 		}
 		volumes = append(volumes, v)
@@ -279,7 +281,7 @@ func (s *Service) restoreInPlace(ctx context.Context, in Request, src *source, o
 	}
 	err = s.DB.Update(ctx, store.Meta{Action: "RestoreInPlace", Actor: "operator"}, func(tx *store.Tx) error {
 		now, err := revertible(tx, src)
-		if i := store.Instances.Get(tx, volumes[0].Instance); err == nil && (now[0].Attachment != volumes[0].Attachment || i != nil && i.Epoch != instance.Epoch) {
+		if i := store.Instances.Get(tx, volumes[0].Instance); err == nil && (now[0].Attachment != volumes[0].Attachment || (i != nil && i.Epoch != instance.Epoch)) {
 			err = apierr.New("IncorrectState", "The volume %s was used while the restore was being prepared. Try again.", volumes[0].ID)
 		}
 		for n := 0; err == nil && n < len(now); n++ {

@@ -30,12 +30,14 @@ func (r *restorer) step(ctx context.Context) error {
 
 	// A host that cannot set its files aside holds up all placement: with shared storage its files are everybody's.
 	err := r.setAside(ctx, p)
-	if r.setWaiting("files", text(err)); err != nil {
+	r.setWaiting("files", text(err))
+	if err != nil {
 		return err
 	}
 	failpoint.Hit("restore.checked")
 	waiting, err := r.placeInstances(ctx)
-	if r.setWaiting("instances", waiting...); err == nil {
+	r.setWaiting("instances", waiting...)
+	if err == nil {
 		err = r.placeVolumes(ctx)
 	}
 	if err != nil {
@@ -150,7 +152,7 @@ func (r *restorer) placeInstances(ctx context.Context) (waiting []string, err er
 
 // idle reports whether a restored volume is ready for use and no guest is about to load it.
 func idle(r store.Reader, v *model.Volume) bool {
-	if v == nil || v.Restore != model.RestoreLoading && (v.Restore != model.RestoreClearing || len(v.Leftovers) > 0) {
+	if v == nil || (v.Restore != model.RestoreLoading && (v.Restore != model.RestoreClearing || len(v.Leftovers) > 0)) {
 		return false
 	}
 	i := store.Instances.Get(r, v.Instance)
@@ -186,7 +188,7 @@ func (r *restorer) placeVolumes(ctx context.Context) error {
 // noteFailedStart lists an instance as missing that the restore of the cloud could not start.
 func noteFailedStart(tx *store.Tx, i *model.Instance) error {
 	b := lifecycle.Boot(tx, i)
-	if b == nil || b.Cause != model.EndFailed && b.Cause != model.EndCrashed && b.Reason.Code == "" || i.Desired != model.WantRunning {
+	if b == nil || (b.Cause != model.EndFailed && b.Cause != model.EndCrashed && b.Reason.Code == "") || i.Desired != model.WantRunning {
 		return nil
 	}
 	return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) {

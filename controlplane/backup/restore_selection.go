@@ -163,7 +163,8 @@ func (x *planner) lose(v *model.Volume) {
 			why, list = damage, &x.Lost
 		}
 	}
-	if x.reason[v.ID] = why; !v.Bin.Holds() {
+	x.reason[v.ID] = why
+	if !v.Bin.Holds() {
 		*list = append(*list, fmt.Sprintf("%s: %s", describe(v), why))
 	}
 }

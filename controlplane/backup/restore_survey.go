@@ -18,7 +18,8 @@ func (r *restorer) surveyHosts(ctx context.Context, p *model.BackupPlan) (err er
 			continue
 		}
 		failed := r.survey(ctx, p, h)
-		if err = errors.Join(err, failed); failed == nil {
+		err = errors.Join(err, failed)
+		if failed == nil {
 			r.surveyed.Store(h.ID, true)
 		}
 	}
@@ -47,7 +48,7 @@ func (s *Service) survey(ctx context.Context, p *model.BackupPlan, h *model.Host
 func (s *Service) surveyRepository(ctx context.Context, p *model.BackupPlan, own repository) error {
 	v := s.DB.Stale()
 	for x := range store.Snapshots.List(v) {
-		if !x.IsIn(own.id) || !x.Usable() && !mustBeReadable(v, x) || x.Created.After(p.Restore.Begun) {
+		if !x.IsIn(own.id) || (!x.Usable() && !mustBeReadable(v, x)) || x.Created.After(p.Restore.Begun) {
 			continue
 		}
 		key, _ := s.lineKey(v, x) // without its key, the host looks only for the manifest

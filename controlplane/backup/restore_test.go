@@ -262,7 +262,8 @@ func TestAnEjectedCDDoesNotPreventARestoreInPlace(t *testing.T) {
 		in := Request{ID: instance, InPlace: true, Discard: true}
 		out, err := c.restore(in)
 		c.must(err)
-		if c.wantDisks(want); len(out.Volumes) != 2 {
+		c.wantDisks(want)
+		if len(out.Volumes) != 2 {
 			t.Errorf("with the CD in its drive: %+v", out)
 		}
 
@@ -362,7 +363,8 @@ func TestAVolumeWhoseKeyWasDeletedHoldsNothingUp(t *testing.T) {
 		c.stop()
 		n, plan := c.restored(c.source(), RestoreOptions{})
 		n.addHost(zoneA)
-		if n.wantDisks(map[string][]byte{kept: c.disks[kept]}); !strings.Contains(strings.Join(plan.Warnings, ""), "KMS key was deleted") {
+		n.wantDisks(map[string][]byte{kept: c.disks[kept]})
+		if !strings.Contains(strings.Join(plan.Warnings, ""), "KMS key was deleted") {
 			t.Errorf("the warnings are %q", plan.Warnings)
 		}
 	})

@@ -63,7 +63,8 @@ func (r *runner) step(ctx context.Context) error {
 		v, r.stuck, r.blocked = r.DB.Stale(), time.Time{}, nil
 		b = open(v)
 	}
-	if r.untidy = b != nil; b == nil {
+	r.untidy = b != nil
+	if b == nil {
 		return r.maintain(ctx, v, p)
 	}
 	err := r.advance(ctx, p, b)
@@ -142,7 +143,8 @@ func finish(b *model.Backup, now time.Time) {
 	if b.State != model.BackupRecording {
 		return
 	}
-	if b.State, b.Ended = model.BackupComplete, now; len(b.Missing) > 0 {
+	b.State, b.Ended = model.BackupComplete, now
+	if len(b.Missing) > 0 {
 		b.State = model.BackupIncomplete
 	}
 }
@@ -185,7 +187,7 @@ func missingVolumes(r store.Reader, id string) (missing []string, held int) {
 	}
 	for _, volume := range slices.Sorted(maps.Keys(b.Failures)) {
 		v := store.Volumes.Get(r, volume)
-		if have[volume] || v == nil || !wanted(r, v) || v.Host == "" && v.SnapshotID == "" { // the last has never held data
+		if have[volume] || v == nil || !wanted(r, v) || (v.Host == "" && v.SnapshotID == "") { // the last has never held data
 			continue
 		}
 		missing = append(missing, fmt.Sprintf("%s: %s", describe(v), b.Failures[volume].Reason))
@@ -238,7 +240,7 @@ func retrySoon(tx *store.Tx, b *model.Backup) error {
 func release(tx *store.Tx, s *model.Snapshot) error {
 	used := s.Locked(tx.Now())
 	for i := range store.Images.List(tx) {
-		used = used || (i.State != lifecycle.ImageDeregistered || i.Bin.Holds()) && slices.Contains(i.Snapshots(), s.ID)
+		used = used || ((i.State != lifecycle.ImageDeregistered || i.Bin.Holds()) && slices.Contains(i.Snapshots(), s.ID))
 	}
 	if !used {
 		return lifecycle.DeleteSnapshot(tx, s)

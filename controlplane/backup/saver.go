@@ -34,13 +34,14 @@ type saver struct {
 func (r *saver) step(ctx context.Context) error {
 	v := r.DB.Stale()
 	p := active(v)
-	if r.noteChanges(v, p); p == nil {
+	r.noteChanges(v, p)
+	if p == nil {
 		return nil
 	}
 	if r.early == "" {
 		r.hourly = p.Saved
 	}
-	due := p.Trouble != "" || r.now().Sub(r.hourly) >= saveEvery && r.now().Sub(p.Since) >= time.Minute
+	due := p.Trouble != "" || (r.now().Sub(r.hourly) >= saveEvery && r.now().Sub(p.Since) >= time.Minute)
 	if !due && !r.dueEarly(p) {
 		return nil
 	}
@@ -66,19 +67,21 @@ func (r *saver) dueEarly(p *model.BackupPlan) bool {
 	if age < r.took*savingShare {
 		return false
 	}
-	return r.urgent.After(p.Saved) || r.changed.After(p.Saved) && age >= saveChangesAfter && !p.Saved.IsZero()
+	return r.urgent.After(p.Saved) || (r.changed.After(p.Saved) && age >= saveChangesAfter && !p.Saved.IsZero())
 }
 
 // noteChanges compares a view with that of the last step. The plan may be nil.
 func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	old := r.seen
-	if r.seen = &v; old == nil || p == nil {
+	r.seen = &v
+	if old == nil || p == nil {
 		return
 	}
 	if sameData(*old, v) {
 		return
 	}
-	if r.changed = r.now(); !sameKeys(*old, v) || loadsNewVolume(v, p) || hasNewPoint(v, p) {
+	r.changed = r.now()
+	if !sameKeys(*old, v) || loadsNewVolume(v, p) || hasNewPoint(v, p) {
 		r.urgent = r.changed
 	}
 }

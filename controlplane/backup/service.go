@@ -169,7 +169,8 @@ func edit[R any](tx *store.Tx, t *store.Table[*R], id string, change func(*R)) e
 		return nil
 	}
 	next := *old
-	if change(&next); reflect.DeepEqual(old, &next) {
+	change(&next)
+	if reflect.DeepEqual(old, &next) {
 		return nil
 	}
 	return t.Put(tx, &next)

@@ -73,7 +73,8 @@ func (r *runner) snapshotVolumes(ctx context.Context, p *model.BackupPlan, id st
 			pending, failure, err := r.settleMoment(ctx, p, moment)
 			mu.Lock()
 			defer mu.Unlock()
-			if busy = busy || pending; failure != nil {
+			busy = busy || pending
+			if failure != nil {
 				failed = append(failed, attempt{snapshots: moment, BackupFailure: *failure})
 			}
 			return err
@@ -179,7 +180,7 @@ func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, moment [
 		pending = pending || s.State == model.SnapshotPending
 	}
 	for _, s := range moment {
-		if pending || !s.Verified.IsZero() && s.Damage == "" {
+		if pending || (!s.Verified.IsZero() && s.Damage == "") {
 			continue
 		}
 		found, err := r.checkSnapshot(ctx, r.main(p), s, time.Time{})

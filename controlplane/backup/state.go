@@ -86,7 +86,8 @@ func (s *Service) saveNow(ctx context.Context) (name string, err error) {
 		return "", failed
 	}
 	return name, errors.Join(failed, s.editPlan(ctx, "SaveState", func(p *model.BackupPlan) {
-		if p.Trouble = text(failed); failed == nil {
+		p.Trouble = text(failed)
+		if failed == nil {
 			p.Saved = now
 		}
 	}))
@@ -122,7 +123,8 @@ func (s *Service) pruneStates(ctx context.Context, r repository, key backupkey.K
 			continue
 		}
 		if state.Backup == "" {
-			if hourly++; hourly <= hourlyKept {
+			hourly++
+			if hourly <= hourlyKept {
 				continue
 			}
 		}

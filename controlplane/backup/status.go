@@ -87,7 +87,8 @@ func ViewOf(r store.Reader, b *model.Backup) View {
 
 func snapshotView(r store.Reader, p *model.BackupPlan, s *model.Snapshot) SnapshotView {
 	state, message := s.Shown()
-	if b := store.Backups.Get(r, s.Backup); state == model.SnapshotCompleted && s.Repository != p.Repository {
+	b := store.Backups.Get(r, s.Backup)
+	if state == model.SnapshotCompleted && s.Repository != p.Repository {
 		state, message = model.SnapshotError, "it is not in the repository at "+p.Place
 	} else if state == model.SnapshotCompleted && b != nil && b.Open() {
 		state, message = model.SnapshotPending, "its backup is still in progress"

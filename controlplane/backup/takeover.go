@@ -54,7 +54,8 @@ func (r *takeover) step(ctx context.Context) error {
 			if p.Access != model.AccessWaiting {
 				return
 			}
-			if p.Trouble, p.Access = trouble, access; access == model.AccessOwner {
+			p.Trouble, p.Access = trouble, access
+			if access == model.AccessOwner {
 				p.Since, p.Due = tx.Now(), tx.Now()
 			}
 		})

@@ -186,7 +186,8 @@ type Verified struct {
 }
 
 func (v *Verified) add(what string, f finding) {
-	if v.Bytes += f.read; f.damage != "" {
+	v.Bytes += f.read
+	if f.damage != "" {
 		v.Damage = append(v.Damage, what+": "+f.damage)
 	}
 }
@@ -207,7 +208,8 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 		out.add(b.ID, finding{damage, int64(len(state))})
 	}
 	for _, x := range readable(s.DB.Stale(), b.ID) {
-		if out.Snapshots++; x.Usable() && x.Verified.After(since) {
+		out.Snapshots++
+		if x.Usable() && x.Verified.After(since) {
 			continue
 		}
 		found, err := s.checkSnapshot(ctx, s.main(p), x, since)
@@ -237,7 +239,8 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 	}
 	return out, errors.Join(keyless, s.update(ctx, "VerifyBackup", func(tx *store.Tx) error {
 		err := edit(tx, store.Backups, b.ID, func(b *model.Backup) {
-			if b.Verified = oldestCheck(tx, b, begun); len(out.Damage) == 0 && keyless == nil {
+			b.Verified = oldestCheck(tx, b, begun)
+			if len(out.Damage) == 0 && keyless == nil {
 				b.Damage, b.Damaged = "", time.Time{} // the file was put back, or the image was stored again
 			}
 		})

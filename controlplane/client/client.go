@@ -167,7 +167,7 @@ func (c *Client) call(
 			requestID, err = read(response, service, action, out)
 		}
 
-		if !retry(err) || try >= cmp.Or(c.Tries, defaultTries) || try >= firstTries && !c.answered.Load() {
+		if !retry(err) || try >= cmp.Or(c.Tries, defaultTries) || (try >= firstTries && !c.answered.Load()) {
 			break
 		}
 		if backoff.Sleep(ctx, backoff.Between(250*time.Millisecond, 30*time.Second).After(try)) {

@@ -54,7 +54,7 @@ func TestRetries(t *testing.T) {
 			client, sent := scripted(c.responses...)
 			err := Call(t.Context(), client, &gen.RunInstancesRequest{})
 			if len(*sent) != c.tries || (err == nil) != (c.code == "") || Refused(err) != c.refused ||
-				err != nil && c.code != "error" && !apierr.Is(err, c.code) {
+				(err != nil && c.code != "error" && !apierr.Is(err, c.code)) {
 				t.Errorf("%s: %v after %d tries", c.name, err, len(*sent))
 			}
 			if first, last := (*sent)[0].Get("ClientToken"), (*sent)[len(*sent)-1].Get("ClientToken"); first == "" || first != last {

@@ -173,7 +173,8 @@ func (e *element) fill(v reflect.Value) (err error) {
 	case reflect.Map:
 		v.Set(reflect.MakeMap(v.Type()))
 		for _, entry := range e.Children {
-			if value := reflect.New(v.Type().Elem()).Elem(); len(entry.Children) == 2 { // a key and a value
+			value := reflect.New(v.Type().Elem()).Elem()
+			if len(entry.Children) == 2 { // a key and a value
 				err = cmp.Or(err, entry.Children[1].fill(value))
 				v.SetMapIndex(reflect.ValueOf(entry.Children[0].Text), value)
 			}

@@ -94,7 +94,8 @@ func addToForm(form url.Values, m member, p protocol.Protocol) {
 	switch v := reflect.Indirect(m.value); v.Kind() {
 	case reflect.Struct:
 		for inner := range members(v) {
-			if inner.name = strings.TrimPrefix(m.name+"."+inner.name, "."); !inner.value.IsNil() {
+			inner.name = strings.TrimPrefix(m.name+"."+inner.name, ".")
+			if !inner.value.IsNil() {
 				addToForm(form, inner, p)
 			}
 		}

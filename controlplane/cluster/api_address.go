@@ -77,7 +77,7 @@ func chooseHolder(servers []Seen, holder string, now time.Time) string {
 
 	rank := func(s Seen) int {
 		switch {
-		case !s.Healthy || !s.APIAddress.Able || s.Witness && undecided && s.ID != holder:
+		case !s.Healthy || !s.APIAddress.Able || (s.Witness && undecided && s.ID != holder):
 			return 0
 		case s.Witness:
 			return 1

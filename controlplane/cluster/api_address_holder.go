@@ -150,7 +150,7 @@ func (c *Cluster) mayTake(ctx context.Context, address netip.AddrPort) (ok bool,
 // inQuorum reports whether a server leads or has just heard from the leader. A leader without a quorum steps down.
 func inQuorum(n *consensus.Node) bool {
 	s := n.Status()
-	return n.Leader() || s.Leader.ID != "" && time.Since(s.Contact) < maxContactAge
+	return n.Leader() || (s.Leader.ID != "" && time.Since(s.Contact) < maxContactAge)
 }
 
 func (c *Cluster) release() {

@@ -43,7 +43,7 @@ func TestParseAPIAddress(t *testing.T) {
 		"": "", "10.0.0.5:0": "", "10.0.0.5/24": "", "cloud.example.org": "", "127.0.0.1": "", "0.0.0.0": "", "224.0.0.1": "",
 		"169.254.0.1": "", "2001:db8::5": "", "::ffff:10.0.0.5": "",
 	} {
-		if got, err := parseAPIAddress(text, 8443); (err == nil) != (want != "") || err == nil && got.String() != want {
+		if got, err := parseAPIAddress(text, 8443); (err == nil) != (want != "") || (err == nil && got.String() != want) {
 			t.Errorf("%q: got %v and %v, want %q", text, got, err, want)
 		}
 	}

@@ -24,7 +24,7 @@ func KeepsAuthority(dataDir, logDir, pkiDir string) error {
 		return err
 	}
 	have, _, err := logIn(logDir)
-	if err != nil || !have && member == nil {
+	if err != nil || (!have && member == nil) {
 		return err
 	}
 	return fmt.Errorf("the cluster's certificate authority (CA) is missing from %s. The server will not create a new CA, because other servers and "+

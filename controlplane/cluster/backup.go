@@ -200,7 +200,8 @@ func ReadState(saved []byte, keys func(BackupInfo) (*seal.Keyring, error)) (info
 		if err != nil {
 			return err
 		}
-		if info = i; len(ring.Names()) > 0 {
+		info = i
+		if len(ring.Names()) > 0 {
 			r.SealWith(ring)
 		}
 		return r.Restore(state)

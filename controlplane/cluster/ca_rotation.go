@@ -99,7 +99,8 @@ func missing(v store.View, m *model.Membership) MissingMember {
 		out.Name = s.Name
 	}
 	if h := store.Hosts.Get(v, m.ID); h != nil {
-		if out.Name = h.Name; !h.Up {
+		out.Name = h.Name
+		if !h.Up {
 			out.Why = "it is down"
 		}
 	} else if m.Role == string(pki.RoleHost) {

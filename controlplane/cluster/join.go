@@ -241,7 +241,8 @@ func putServer(tx *store.Tx, s model.Server) error {
 	}
 	s.Joined = tx.Now()
 	if old := store.Servers.Get(tx, s.ID); old != nil {
-		if s.Joined = old.Joined; old.Equal(s) {
+		s.Joined = old.Joined
+		if old.Equal(s) {
 			return nil
 		}
 	}

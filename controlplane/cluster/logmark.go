@@ -189,7 +189,7 @@ func (m *LogMark) Follow(ctx context.Context, dataDir string, n *consensus.Node)
 			}
 		}
 		rev, now := v.Version().Rev, time.Now()
-		if !slices.Equal(others, m.Others) || rev != m.Rev && (m.Rev == 0 || now.Sub(m.Written) >= markEvery) {
+		if !slices.Equal(others, m.Others) || (rev != m.Rev && (m.Rev == 0 || now.Sub(m.Written) >= markEvery)) {
 			m.Others, m.Rev, m.Written = others, rev, now.UTC().Truncate(time.Second)
 			if err := WriteMark(dataDir, m); err != nil {
 				return err

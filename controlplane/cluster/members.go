@@ -148,7 +148,7 @@ func (c *Cluster) writeSelf(tx *store.Tx) error {
 	if m != nil {
 		row = *m
 	}
-	if m == nil || tx.Knows(schema.MemberKeys) && !slices.Contains(m.Keys, self.Key) { // it may have created a new key
+	if m == nil || (tx.Knows(schema.MemberKeys) && !slices.Contains(m.Keys, self.Key)) { // it may have created a new key
 		row.Keys = []string{self.Key}
 		if err := store.Memberships.Put(tx, &row); err != nil {
 			return err
@@ -205,7 +205,8 @@ func (c *Cluster) announceAddress(ctx context.Context, n *consensus.Node) {
 	for _, address := range c.others(n) {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		err := join.Post(ctx, c.client, address, pathAnnounce+"?only=address", self, &struct{}{})
-		if cancel(); err == nil {
+		cancel()
+		if err == nil {
 			return
 		}
 	}

@@ -189,7 +189,7 @@ func (p *Port) Sweep(now time.Time) {
 			continue
 		}
 		cs := c.ConnectionState()
-		if !p.gate.Stays(*c.Caller) || now.After(cs.PeerCertificates[0].NotAfter) && cs.NegotiatedProtocol != pki.ProtoRenew {
+		if !p.gate.Stays(*c.Caller) || (now.After(cs.PeerCertificates[0].NotAfter) && cs.NegotiatedProtocol != pki.ProtoRenew) {
 			gone = append(gone, c)
 		}
 	}

@@ -91,7 +91,7 @@ func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) er
 			// First authenticate as the old member, which the other servers know. Fall back to the new member, which is
 			// needed if the old member was replaced and the response was lost, and before an upgrade is finished.
 			err := join.Post(ctx, as(b.Old), address, pathReplace, in, &struct{}{})
-			if no, refused := errors.AsType[*join.Refusal](err); pki.Refused(err) || refused && no.Status == http.StatusForbidden {
+			if no, refused := errors.AsType[*join.Refusal](err); pki.Refused(err) || (refused && no.Status == http.StatusForbidden) {
 				err = join.Post(ctx, as(next), address, pathReplace, in, &struct{}{})
 			}
 			if err == nil {

@@ -46,7 +46,7 @@ func rosterOf(v store.View) *join.Roster {
 
 // newer reports whether a roster comes from a later version of the state than v.
 func newer(r *join.Roster, v store.Version) bool {
-	return r != nil && (r.Epoch > v.Epoch || r.Epoch == v.Epoch && r.Rev > v.Rev)
+	return r != nil && (r.Epoch > v.Epoch || (r.Epoch == v.Epoch && r.Rev > v.Rev))
 }
 
 // WriteRoster saves a roster in a data directory. A nil roster deletes the saved roster.
@@ -94,7 +94,7 @@ func (c *Cluster) keep(r *join.Roster) {
 }
 
 func (c *Cluster) keepLocked(r *join.Roster) {
-	if old := c.kept.Load(); r == nil || old != nil && !newer(r, store.Version{Epoch: old.Epoch, Rev: old.Rev}) {
+	if old := c.kept.Load(); r == nil || (old != nil && !newer(r, store.Version{Epoch: old.Epoch, Rev: old.Rev})) {
 		return
 	}
 	if old := c.kept.Load(); old != nil && reflect.DeepEqual(r.Servers, old.Servers) {

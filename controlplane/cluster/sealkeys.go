@@ -80,7 +80,8 @@ func (s *Sealer) Run(ctx context.Context) {
 		case err != nil && err.Error() != s.lastComplaint:
 			s.Log.Error("cannot encrypt or decrypt secrets", "err", err)
 		}
-		if s.lastComplaint = ""; err != nil {
+		s.lastComplaint = ""
+		if err != nil {
 			s.lastComplaint = err.Error()
 		}
 		if settled || err != nil {

@@ -104,7 +104,7 @@ func (c *Cluster) WasRemoved(ctx context.Context) bool {
 // WasRemoved asks the servers that a data directory lists whether its stopped server was removed.
 func WasRemoved(ctx context.Context, dataDir string, self *pki.Member) (bool, error) {
 	mark, err := readMark(dataDir)
-	if err != nil || mark != nil && mark.Removed {
+	if err != nil || (mark != nil && mark.Removed) {
 		return err == nil, err
 	}
 

@@ -214,14 +214,14 @@ func (c *Cluster) changeKey(tx *store.Tx, in keyChange) error {
 	row := model.Membership{ID: in.ID, Role: string(in.Role), CA: c.cfg.CA.Digest(), Joined: tx.Now()}
 	m := store.Memberships.Get(tx, in.ID)
 	switch {
-	case m != nil && !m.Removed.IsZero() || store.RemovedHosts.Get(tx, in.ID) != nil:
+	case (m != nil && !m.Removed.IsZero()) || store.RemovedHosts.Get(tx, in.ID) != nil:
 		return denied("%s was removed from this cluster", in.ID)
 	case m != nil:
 		row = *m
 	case in.Role != pki.RoleHost:
 		return denied("%s is not a server of this cluster", in.ID)
 	}
-	if slices.Contains(row.Keys, in.Key) || m != nil && !tx.Knows(schema.MemberKeys) {
+	if slices.Contains(row.Keys, in.Key) || (m != nil && !tx.Knows(schema.MemberKeys)) {
 		if in.CA == "" || in.CA == row.CA {
 			return nil
 		}

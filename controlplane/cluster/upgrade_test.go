@@ -40,7 +40,8 @@ func TestAnUpgradeJobKeepsTheSchema(t *testing.T) {
 			return store.Jobs.Put(tx, &model.Job{ID: "job-1", State: model.JobRunning, Locks: []string{lock}})
 		}))
 		u := Upgrade{Known: store.Schema, Servers: []Seen{{Schema: store.Schema, Since: time.Now()}}}
-		if u.await(db.Stale(), time.Hour); len(u.Waits) != waits || u.Finishes.IsZero() != (waits > 0) {
+		u.await(db.Stale(), time.Hour)
+		if len(u.Waits) != waits || u.Finishes.IsZero() != (waits > 0) {
 			t.Errorf("with a job that locks the %s: %+v", lock, u)
 		}
 	}

@@ -131,7 +131,7 @@ func unsafe(servers []Seen, id string) string {
 	}
 	voted := false
 	for _, s := range servers {
-		voted = voted || s.ID == id && s.Voter
+		voted = voted || (s.ID == id && s.Voter)
 	}
 	switch {
 	case !voted:

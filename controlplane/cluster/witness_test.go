@@ -50,7 +50,8 @@ func TestHandoversSlowDown(t *testing.T) {
 			continue
 		}
 		next, allowed := h.next(start.Add(time.Duration(second) * time.Second))
-		if h = next; allowed && second < 205 {
+		h = next
+		if allowed && second < 205 {
 			attempts = append(attempts, second)
 		}
 	}

@@ -48,7 +48,8 @@ func (c *Console) signer(w http.ResponseWriter, r *http.Request) (*session, erro
 		return nil, err
 	}
 	limit := int64(maxOperatorBody)
-	if route, _, _ := operator.FindRoute(r.Method, r.PathValue("path")); account != "" { // a stranger cannot send a large body
+	route, _, _ := operator.FindRoute(r.Method, r.PathValue("path"))
+	if account != "" { // a stranger cannot send a large body
 		limit = bodyLimit(route)
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))

@@ -161,7 +161,7 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // isPage tells a browser that wants a page from a client of the API: only the first asks for HTML, and
 // only the second signs.
 func isPage(r *http.Request) bool {
-	if r.Method != http.MethodGet && r.Method != http.MethodHead || r.Header.Get("Authorization") != "" || strings.HasPrefix(r.URL.Path, "/debug/") ||
+	if (r.Method != http.MethodGet && r.Method != http.MethodHead) || r.Header.Get("Authorization") != "" || strings.HasPrefix(r.URL.Path, "/debug/") ||
 		strings.HasPrefix(r.URL.Path, "/.well-known/") || slices.Contains([]string{"/healthz", "/readyz", "/metrics"}, r.URL.Path) {
 		return false
 	}

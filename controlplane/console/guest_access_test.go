@@ -52,7 +52,7 @@ func TestGuestAccessFollowsPolicy(t *testing.T) {
 		t.Helper()
 		s := &session{Temporary: auth.Temporary{AccessKey: key, Secret: "secret"}, Account: account}
 		r := httptest.NewRequestWithContext(context.WithValue(t.Context(), sessionKey{}, s), http.MethodGet, cloud.URL, nil)
-		if err := c.authorizeGuest(r, id); (err == nil) != (refusal == "") || err != nil && !strings.Contains(err.Error(), refusal) {
+		if err := c.authorizeGuest(r, id); (err == nil) != (refusal == "") || (err != nil && !strings.Contains(err.Error(), refusal)) {
 			t.Errorf("%s opens %s: %v, want %q", key, id, err, refusal)
 		}
 	}

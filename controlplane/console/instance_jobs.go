@@ -47,7 +47,7 @@ func shownJobs(all []*instancesnapshot.Job, now time.Time) []InstanceJob {
 	out, superseded := []InstanceJob{}, map[string]bool{}
 	for _, j := range all {
 		done := !j.Ended.IsZero()
-		if !done || j.Own && !superseded[j.Kind] && now.Sub(j.Ended) <= jobShown {
+		if !done || (j.Own && !superseded[j.Kind] && now.Sub(j.Ended) <= jobShown) {
 			out = append([]InstanceJob{{j.ID, j.Kind, j.Name, j.Progress, done, j.Error, j.Result}}, out...)
 		}
 		superseded[j.Kind] = superseded[j.Kind] || j.Own

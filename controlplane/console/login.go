@@ -55,7 +55,7 @@ func (c *Console) TakeLink(code string) bool { return c.codes.take(code, c.cfg.N
 
 // takeAnyLink is TakeLink for the links of all servers. A shared address may lead the browser to any server.
 func (c *Console) takeAnyLink(ctx context.Context, code string) bool {
-	return c.TakeLink(code) || c.cfg.TakeLinkElsewhere != nil && c.cfg.TakeLinkElsewhere(ctx, code)
+	return c.TakeLink(code) || (c.cfg.TakeLinkElsewhere != nil && c.cfg.TakeLinkElsewhere(ctx, code))
 }
 
 // operatorsKey returns a key of the operator's root that is in force.

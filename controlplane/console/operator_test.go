@@ -32,7 +32,7 @@ func (s *school) expectBoth(key auth.Temporary, request string, status int, text
 	for _, r := range []*http.Request{page, command} {
 		w := httptest.NewRecorder()
 		s.ServeHTTP(w, r)
-		if got := w.Code; got != status && (got != http.StatusUnauthorized || status != http.StatusForbidden) || !strings.Contains(w.Body.String(), text) {
+		if got := w.Code; (got != status && (got != http.StatusUnauthorized || status != http.StatusForbidden)) || !strings.Contains(w.Body.String(), text) {
 			s.t.Errorf("%s %s: %d %s, want %d %s", method, r.URL, got, w.Body, status, text)
 		}
 	}
@@ -55,7 +55,7 @@ func TestEveryRouteAdmitsOnlyWhomItNames(t *testing.T) {
 	for _, route := range operator.Routes {
 		for who, key := range everyone {
 			status := http.StatusForbidden
-			if route.SocketOnly == "" && (who == "operator" || who == "assistant" && route.Teachers) {
+			if route.SocketOnly == "" && (who == "operator" || (who == "assistant" && route.Teachers)) {
 				status = http.StatusOK
 			}
 			s.expectBoth(key, strings.NewReplacer("accounts/*", "accounts/student", "*", "c").Replace(route.Pattern)+"?class=c {}", status, "")

@@ -93,7 +93,8 @@ func planOf(v store.View, changes []store.Change, operator bool) LaunchPlan {
 			p.Volumes, p.GiB = p.Volumes+1, p.GiB+row.SizeGiB
 		case *model.Boot:
 			if h := store.Hosts.Get(v, row.Host); h != nil && operator {
-				if p.Hosts[h.Name]++; p.Why == "" {
+				p.Hosts[h.Name]++
+				if p.Why == "" {
 					p.Why = row.Placement
 				}
 			}

@@ -130,7 +130,8 @@ func (running *runningRecipes) begin(account string) bool {
 func (running *runningRecipes) end(account string) {
 	running.mu.Lock()
 	defer running.mu.Unlock()
-	if running.count[account]--; running.count[account] == 0 {
+	running.count[account]--
+	if running.count[account] == 0 {
 		delete(running.count, account)
 	}
 }

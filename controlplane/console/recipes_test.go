@@ -49,7 +49,8 @@ func TestClosingThePageLeavesAWholeVPCOrNone(t *testing.T) {
 		ctx, closePage := context.WithCancel(t.Context())
 		calls := 0
 		cloud, run := recipeConsole(t, func() {
-			if calls++; calls == 4 {
+			calls++
+			if calls == 4 {
 				closePage()
 			}
 		})

@@ -56,7 +56,7 @@ func (c *Console) sessionOf(r *http.Request) *session {
 // open returns the session of the credentials in a cookie, or nil.
 func (c *Console) open(ctx context.Context, t auth.Temporary) *session {
 	s := c.resolve(ctx, t.AccessKey, t.Token)
-	if s == nil || t.Token == "" || s.Role != "" && s.Provider == "" {
+	if s == nil || t.Token == "" || (s.Role != "" && s.Provider == "") {
 		return nil
 	}
 	if subtle.ConstantTimeCompare([]byte(t.Secret), []byte(s.Secret)) != 1 { // a presigned URL reveals the access key and the token
@@ -84,7 +84,7 @@ func (c *Console) resolve(ctx context.Context, accessKey, token string) *session
 	}
 
 	// The API checks this too, but the operator's requests do not pass through it.
-	if by := store.AccessKeys.Get(v, s.By); s.By != "" && (by == nil || !by.Good(now)) || store.Accounts.Get(v, s.Account).Locked() {
+	if by := store.AccessKeys.Get(v, s.By); (s.By != "" && (by == nil || !by.Good(now))) || store.Accounts.Get(v, s.Account).Locked() {
 		return nil
 	}
 	s.Root = s.User == "root" && s.Role == "" && s.Federated == "" && len(s.Policies) == 0
@@ -221,7 +221,8 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user st
 		return
 	}
 	now := c.cfg.Now()
-	if s.Issued = now; s.Role == "" { // a role's session has its own name and length
+	s.Issued = now
+	if s.Role == "" { // a role's session has its own name and length
 		s.Name, s.Ends = "console", now.Add(sessionLife)
 	}
 	t, err := auth.SealSession(view, account, user, s)

@@ -87,7 +87,8 @@ func (c *Console) provider() (*sso.Provider, error) {
 	defer p.mu.Unlock()
 	if of := fmt.Sprintf("%q", []any{s.Issuer, s.CA, s.ClientID, s.ClientSecret, s.Scopes, s.GroupsClaim, s.TrustedDomains}); of != p.of || c.cfg.Now().After(p.until) {
 		p.found, p.err = sso.Discover(c.cfg.Until, s)
-		if p.of, p.until = of, c.cfg.Now().Add(time.Hour); p.err != nil {
+		p.of, p.until = of, c.cfg.Now().Add(time.Hour)
+		if p.err != nil {
 			c.cfg.Log.Warn("single sign-on fails", "err", p.err)
 			p.until, p.err = c.cfg.Now().Add(5*time.Second), errors.New("the identity provider cannot be reached; try again, or tell the operator")
 		}

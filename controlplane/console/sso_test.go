@@ -270,7 +270,8 @@ func TestACommandFetchesItsSessionOnce(t *testing.T) {
 	s.expect("GET session", http.StatusOK, `"user":"amy"`, asCookie)
 
 	late := approve(browser)
-	if s.now = s.now.Add(codeLife); fetch(late, "mine").Token != "" {
+	s.now = s.now.Add(codeLife)
+	if fetch(late, "mine").Token != "" {
 		t.Error("a code does not expire")
 	}
 	root := s.cookieOf("teacher", "root")

@@ -35,7 +35,7 @@ func TestFindingsInUserData(t *testing.T) {
 		for _, f := range findingsIn(text) {
 			got += fmt.Sprintln(f.Line, f.Text)
 		}
-		if !strings.HasPrefix(got, want) || want == "" && got != "" || strings.Count(got, "\n") > 1 {
+		if !strings.HasPrefix(got, want) || (want == "" && got != "") || strings.Count(got, "\n") > 1 {
 			t.Errorf("%.60q: %q, want %q", text, got, want)
 		}
 	}

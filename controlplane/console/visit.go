@@ -71,7 +71,7 @@ func (c *Console) mayVisit(s *session, account string) bool {
 // visitLasts is false for the request of a visitor who has since signed out or lost the class.
 func (c *Console) visitLasts(r *http.Request) bool {
 	visitor, visits := r.Context().Value(visitorKey{}).(*session)
-	return !visits || visitor != nil && c.mayVisit(c.resolve(r.Context(), visitor.AccessKey, visitor.Token), of(r).Account)
+	return !visits || (visitor != nil && c.mayVisit(c.resolve(r.Context(), visitor.AccessKey, visitor.Token), of(r).Account))
 }
 
 // beginVisit opens a student's console.

@@ -87,7 +87,8 @@ func (s *school) expect(request string, status int, text string, cookies ...*htt
 	for _, c := range cookies {
 		r.AddCookie(c)
 	}
-	if s.ServeHTTP(w, r); w.Code != status || !strings.Contains(w.Body.String(), text) {
+	s.ServeHTTP(w, r)
+	if w.Code != status || !strings.Contains(w.Body.String(), text) {
 		s.t.Fatalf("%s: %d %s, want %d %s", request, w.Code, w.Body, status, text)
 	}
 	return w.Result().Cookies()

@@ -75,7 +75,7 @@ func (s *Service) Maintain(ctx context.Context, in Request) (Job, error) {
 	for _, h := range plans {
 		d.Machines = append(d.Machines, h.Machine)
 		for _, step := range s.hostSteps() {
-			if in.Reboot || step.Name != stepRecheck && step.Name != stepReboot {
+			if in.Reboot || (step.Name != stepRecheck && step.Name != stepReboot) {
 				p.Add(step.Name, h.Name)
 			}
 		}

@@ -241,7 +241,7 @@ func dependent(r store.Reader, h *model.Host) string {
 	}
 	for v := range store.VolumesByHost.All(r, h.ID) {
 		f := lifecycle.FileSystemOf(r, v)
-		if v.From != "" && v.Fault == "" || f != nil && v.Host == h.ID && (f.MoveTo != "" || lifecycle.ServesFiles(f, v) && lifecycle.DrainsTo(r, v) != "") {
+		if (v.From != "" && v.Fault == "") || (f != nil && v.Host == h.ID && (f.MoveTo != "" || (lifecycle.ServesFiles(f, v) && lifecycle.DrainsTo(r, v) != ""))) {
 			return cmp.Or(v.FileSystem, v.ID) + " is moving between hosts"
 		}
 	}
@@ -363,7 +363,8 @@ func awaitStarts(d *record, r *job.Run) error {
 		if i == nil || i.Desired != model.WantRunning { // its owner has ended it since
 			continue
 		}
-		switch why := model.StateReasonOf(i); {
+		why := model.StateReasonOf(i)
+		switch {
 		case lifecycle.State(r, i) == model.StatePending:
 			return job.Trouble(silentLimit, "%s is pending", id)
 		case lifecycle.State(r, i) == model.StateRunning:

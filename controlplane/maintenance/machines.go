@@ -128,7 +128,8 @@ func (s *Service) quorumObstacle(id string) string {
 		if !other.Voter {
 			continue
 		}
-		if voters++; other.ID != id && other.Healthy {
+		voters++
+		if other.ID != id && other.Healthy {
 			left++
 		} else if other.ID != id {
 			missing = fmt.Sprintf(", because the server %s (%s) is unreachable or behind", other.Name, other.ID)

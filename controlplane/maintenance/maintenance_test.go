@@ -186,7 +186,7 @@ func TestThePlanIsWhatTheDrainDoes(t *testing.T) {
 	b.migrations("")
 	for _, d := range plans[0].Instances {
 		i := store.Instances.Get(b.DB.Stale(), d.Instance)
-		if on := lifecycle.Boot(b.DB.Stale(), i).Host; d.Stops() != (i.Desired == model.WantStopped) || !d.Stops() && on != d.To {
+		if on := lifecycle.Boot(b.DB.Stale(), i).Host; d.Stops() != (i.Desired == model.WantStopped) || (!d.Stops() && on != d.To) {
 			t.Errorf("the plan was %+v, and the instance is to be %s on %s", d, i.Desired, on)
 		}
 	}
@@ -263,7 +263,8 @@ func TestADamagedHostStaysCordoned(t *testing.T) {
 				require.NoError(b.t, err)
 				b.shows(model.JobFailed, want)
 			}
-			if b.did("hook host-1", "hook host-1"); !store.Hosts.Get(b.DB.Stale(), "host-1").Cordoned {
+			b.did("hook host-1", "hook host-1")
+			if !store.Hosts.Get(b.DB.Stale(), "host-1").Cordoned {
 				b.t.Error("the host was uncordoned")
 			}
 		})

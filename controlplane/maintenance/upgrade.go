@@ -139,7 +139,8 @@ func (s *Service) Upgrade(ctx context.Context, in UpgradeRequest) (Job, error) {
 	p, d := &job.Plan{Kind: s.upgrade, Subject: "Mica to " + plan.Version, Locks: []string{model.LockSchema}}, record{Upgrade: &in}
 	var obstacles []string
 	for _, m := range plan.Machines {
-		if obstacles = append(obstacles, prefixed(m.Name, m.Obstacles)...); m.Digest != "" {
+		obstacles = append(obstacles, prefixed(m.Name, m.Obstacles)...)
+		if m.Digest != "" {
 			d.Machines = append(d.Machines, m.Machine)
 			p.Add("prepare", m.Name)
 		}

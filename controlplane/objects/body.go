@@ -32,7 +32,8 @@ func (b *SharedBody) Read(p []byte) (n int, err error) {
 func (b *SharedBody) Detach() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.detached = true; b.err == io.EOF {
+	b.detached = true
+	if b.err == io.EOF {
 		return nil
 	}
 	return b.err

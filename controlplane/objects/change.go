@@ -129,7 +129,8 @@ func (b Bucket) describe(ctx context.Context, c *Change, keys Keys, resp *http.R
 	if c.Event == EventCopy || c.Event == EventComplete {
 		document, err := io.ReadAll(resp.Body)
 		resp.Body.Close()
-		if resp.Body = io.NopCloser(bytes.NewReader(document)); err != nil {
+		resp.Body = io.NopCloser(bytes.NewReader(document))
+		if err != nil {
 			return err
 		}
 		if m := etagElement.FindSubmatch(document); m != nil {

@@ -160,7 +160,8 @@ func asCopyResult(resp *http.Response, operation, sourceVersion string) {
 	}
 	root := "CopyPartResult"
 	if operation == "CopyObject" {
-		if root = "CopyObjectResult"; resp.Header.Get(checksum.HeaderType) != "" {
+		root = "CopyObjectResult"
+		if resp.Header.Get(checksum.HeaderType) != "" {
 			members += element("ChecksumType", checksum.FullObject)
 		}
 	}

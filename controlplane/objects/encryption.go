@@ -171,7 +171,8 @@ func (b Bucket) chooseEncryption(r *Request) (err error) {
 	if e.Context, err = parseContext(given); err != nil {
 		return err
 	}
-	if e.Context["aws:s3:arn"] = b.ARN(); !e.BucketKey {
+	e.Context["aws:s3:arn"] = b.ARN()
+	if !e.BucketKey {
 		e.Context["aws:s3:arn"] += "/" + r.Key
 	}
 	secret, err := b.newDataKey(e, want.KeyID)

@@ -91,7 +91,8 @@ func (d *decrypter) Read(p []byte) (int, error) {
 	}
 	n, err := d.current.Read(p)
 	if err == io.EOF {
-		if err = nil; d.current.N > 0 {
+		err = nil
+		if d.current.N > 0 {
 			err = io.ErrUnexpectedEOF
 		}
 	}

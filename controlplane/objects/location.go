@@ -48,7 +48,7 @@ func ParseLocation(text string) (Location, error) {
 			return Location{}, fmt.Errorf("%q: the supported options are endpoint and region, not %q", text, name)
 		}
 	}
-	if e, err := url.Parse(q.Get("endpoint")); err != nil || e.Scheme != "http" && e.Scheme != "https" || e.Host == "" {
+	if e, err := url.Parse(q.Get("endpoint")); err != nil || (e.Scheme != "http" && e.Scheme != "https") || e.Host == "" {
 		return Location{}, fmt.Errorf("%q needs an option such as endpoint=https://s3.example.org", text)
 	}
 	return Location{Prefix: u.Host, Endpoint: q.Get("endpoint"), Region: cmp.Or(q.Get("region"), "us-east-1")}, nil

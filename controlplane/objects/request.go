@@ -117,7 +117,7 @@ type Request struct {
 // needsIndex reports whether an engine from before schema 16 would store plain data, or use a key as a wrong path.
 func (r Request) needsIndex() bool {
 	return r.Encrypt != nil || r.WantsEncryption || r.Keys.Customer != nil || r.MaxLength > 0 || r.Header.Get(HeaderLayout) != "" ||
-		!IsPath(r.Key) || r.Source != nil && !IsPath(r.Source.Key)
+		!IsPath(r.Key) || (r.Source != nil && !IsPath(r.Source.Key))
 }
 
 // IsPath reports whether a key was valid while keys were paths.

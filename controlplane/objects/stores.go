@@ -60,7 +60,8 @@ func (r *Router) Resolve(ctx context.Context, name string, create bool) (s Store
 
 		r.creating.Lock()
 		defer r.creating.Unlock()
-		if s.Place = at.String(); create {
+		s.Place = at.String()
+		if create {
 			s.ID, err = at.initialize()
 		} else {
 			s.ID, err = at.StoreID()

@@ -61,7 +61,7 @@ func (b Bucket) Export(ctx context.Context, key, version string) (t Transfer, er
 	// PutObject cannot recreate a checksum of parts, and encrypted data does not match its checksum.
 	fits := resp.Header.Get(checksum.HeaderType) == checksum.FullObject && !t.Layout.Sealed()
 	for name := range resp.Header {
-		if IsMetadata(name) || IsLockHeader(name) || fits && checksum.OfHeader(name) != "" {
+		if IsMetadata(name) || IsLockHeader(name) || (fits && checksum.OfHeader(name) != "") {
 			t.Header[name] = resp.Header.Get(name)
 		}
 	}
@@ -101,7 +101,7 @@ func (b Bucket) Import(ctx context.Context, key string, t Transfer, external boo
 	if external {
 		until, _ := time.Parse(time.RFC3339, r.Header.Get(HeaderLockUntil))
 		maps.DeleteFunc(r.Header, func(name string, _ []string) bool { // many stores lack some algorithms, and refuse a past date
-			return checksum.OfHeader(name) != "" || (name == HeaderLockMode || name == HeaderLockUntil) && until.Before(time.Now())
+			return checksum.OfHeader(name) != "" || ((name == HeaderLockMode || name == HeaderLockUntil) && until.Before(time.Now()))
 		})
 	}
 	if err := b.applyLayout(&r, t.Layout, external); err != nil {
@@ -113,7 +113,7 @@ func (b Bucket) Import(ctx context.Context, key string, t Transfer, external boo
 
 func (b Bucket) applyLayout(r *Request, l *Layout, external bool) error {
 	switch {
-	case l == nil || external && l.Encryption == nil:
+	case l == nil || (external && l.Encryption == nil):
 		return nil
 	case !external && len(l.Parts) > 0:
 		prefix := l.Encode()
@@ -127,7 +127,8 @@ func (b Bucket) applyLayout(r *Request, l *Layout, external bool) error {
 
 	// The two kinds of store encrypt differently.
 	secret, err := b.KMS.Unwrap(l.Encryption)
-	if r.Encrypt, r.DataKeys = l.Encryption, [][]byte{secret}; err == nil && l.Sealed() {
+	r.Encrypt, r.DataKeys = l.Encryption, [][]byte{secret}
+	if err == nil && l.Sealed() {
 		stored := r.Body
 		r.Length = l.Size()
 		r.Body = Decrypt(l.Parts, secret, 0, r.Length, func(_, length int64) io.Reader { return io.LimitReader(stored, length) })

@@ -92,7 +92,7 @@ func TestEveryCheckIsPlannedAfterWhatItNeeds(t *testing.T) {
 
 	for _, r := range plan([]*model.Host{testHost("a", dedicated), testHost("b")}, Request{Measure: true, Guests: bothGuests.Guests}) {
 		c := checks[r.Check]
-		if len(c.actions) == 0 || c.needs != "" && !seen[c.needs] {
+		if len(c.actions) == 0 || (c.needs != "" && !seen[c.needs]) {
 			t.Errorf("%q has %d actions, and needs %q", r.Check, len(c.actions), c.needs)
 		}
 		seen[r.Check] = true

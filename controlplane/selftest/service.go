@@ -179,7 +179,7 @@ func (s *Service) view(j *model.Job) (Run, error) {
 		ID: j.ID, State: j.State, Progress: s.engine.Progress(j), Error: j.Error,
 		Release: d.Release, Created: j.Created, Hosts: d.Hosts, Results: d.Results,
 	}
-	out.Cleaning = j.State == model.JobUndoing || j.State == model.JobRunning && d.current() < 0
+	out.Cleaning = j.State == model.JobUndoing || (j.State == model.JobRunning && d.current() < 0)
 
 	for n, result := range out.Results {
 		if result.Status == "" && j.State != model.JobRunning {

@@ -51,7 +51,8 @@ func (s scene) surveyHosts(ctx context.Context, since time.Time) (out answer) {
 		// The request has a period instead of a time, because the host's clock may differ.
 		in := &agentpb.Survey{PeriodMs: s.DB.Stale().Now().Sub(since).Milliseconds(), InstanceIds: s.Section.Launched}
 		reply, err := s.Config.Hosts.Command(ctx, h.ID, &agentpb.Command{Kind: &agentpb.Command_Survey{Survey: in}})
-		if found.err = err; err == nil {
+		found.err = err
+		if err == nil {
 			found.err = proto.Unmarshal(reply.Data, found.HostSurvey)
 		}
 		out.surveys = append(out.surveys, found)

@@ -43,7 +43,7 @@ func TestExplain(t *testing.T) {
 			t.Errorf("%+v: %v", c.q, err)
 			continue
 		}
-		if e.Decision != c.decision || c.statement == 0 && len(e.Statements) != 0 || c.statement > 0 && (len(e.Statements) != 1 || e.Statements[0].Statement != c.statement) {
+		if e.Decision != c.decision || (c.statement == 0 && len(e.Statements) != 0) || (c.statement > 0 && (len(e.Statements) != 1 || e.Statements[0].Statement != c.statement)) {
 			t.Errorf("%+v: %+v", c.q, e)
 		}
 	}

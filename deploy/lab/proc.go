@@ -102,7 +102,7 @@ func readProcess(dir string) (p Process, err error) {
 
 // is says whether a person who says what means this process.
 func (p Process) is(what string) bool {
-	return what == "all" && p.Inner != 1 || p.Unit == what && what != "" || p.Guest == what && what != "" || what == "qemu" && p.Guest != ""
+	return (what == "all" && p.Inner != 1) || (p.Unit == what && what != "") || (p.Guest == what && what != "") || (what == "qemu" && p.Guest != "")
 }
 
 // Find returns the processes of a node that what means: a unit, an instance, "qemu" for

@@ -26,7 +26,8 @@ type bulkLink struct {
 func (b *bulkLink) close() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.closed = true; b.conn != nil {
+	b.closed = true
+	if b.conn != nil {
 		_ = b.conn.Close()
 	}
 }

@@ -103,7 +103,7 @@ func (a *Agent) tendImage(ctx context.Context, id string) {
 		return
 	}
 	last, ok := a.rbd.expired.Load(id)
-	if ok && time.Since(last.(time.Time)) < 24*time.Hour || !want.Exists || want.Incoming || want.Deleted || a.snapshots.wanted(id) {
+	if (ok && time.Since(last.(time.Time)) < 24*time.Hour) || !want.Exists || want.Incoming || want.Deleted || a.snapshots.wanted(id) {
 		return
 	}
 	if have, err := a.describe(ctx, want); err == nil && (have.Marks() == nil || have.Marks().Expire(ctx, time.Now().Add(-markLife)) == nil) {

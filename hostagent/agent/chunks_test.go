@@ -21,7 +21,7 @@ func TestPartsMakeOneUpdate(t *testing.T) {
 		{&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{c}, Del: []string{"x"}}, &agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{a, b, c}, Del: []string{"x"}}},
 		{&agentpb.Update{Seq: 2, Put: []*agentpb.Item{b}}, &agentpb.Update{Seq: 2, Put: []*agentpb.Item{b}}},
 	} {
-		if got := g.add(u.part); (got == nil) != (u.want == nil) || got != nil && !proto.Equal(got, u.want) {
+		if got := g.add(u.part); (got == nil) != (u.want == nil) || (got != nil && !proto.Equal(got, u.want)) {
 			t.Errorf("after %v: %v, want %v", u.part, got, u.want)
 		}
 	}

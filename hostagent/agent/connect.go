@@ -129,7 +129,8 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 	next := func() {
 		for len(rest) > 0 {
 			server := rest[0]
-			if rest = rest[1:]; ask(server) {
+			rest = rest[1:]
+			if ask(server) {
 				return
 			}
 		}
@@ -142,7 +143,8 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 		case <-time.After(nextAfter):
 			next()
 		case t := <-answers:
-			if open--; t.link != nil {
+			open--
+			if t.link != nil {
 				return t.link, nil
 			}
 			if t.leader == "" || !ask(t.leader) {
@@ -235,7 +237,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Images != nil {
 		hello.Features = append(hello.Features, "backups", "bucket-backups", "held-disks", "pools", "resumable-replicas", "tpm-transfer")
 	}
-	if c.Images == nil || c.FileServers != nil && c.FileServers.Installed() {
+	if c.Images == nil || (c.FileServers != nil && c.FileServers.Installed()) {
 		hello.Features = append(hello.Features, "file-systems")
 	}
 	if a.usesBases(ctx) {

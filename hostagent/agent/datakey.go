@@ -33,7 +33,8 @@ func (k *dataKeys) put(id string, key []byte) {
 	if k.have == nil {
 		k.have = map[string][]byte{}
 	}
-	if k.have[id] = key; key == nil {
+	k.have[id] = key
+	if key == nil {
 		delete(k.have, id)
 	}
 }

@@ -100,7 +100,8 @@ func (f *fetches) run(now *fetch, digest string, get func(context.Context, strin
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	defer close(now.done)
-	if now.err = err; err == nil {
+	now.err = err
+	if err == nil {
 		delete(f.all, digest)
 	} else if now.since.IsZero() {
 		now.since = time.Now()

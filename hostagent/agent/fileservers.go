@@ -153,7 +153,7 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 		return have, err
 	}
 	// The volume grows while it is closed. A server without a size has given up its disk, or has never got it.
-	if have.SizeGiB == 0 || have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.wanted(want.Id) {
+	if have.SizeGiB == 0 || (have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.wanted(want.Id)) {
 		if have.Problem != "" {
 			err = errors.New(have.Problem)
 		}

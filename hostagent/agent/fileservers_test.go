@@ -36,7 +36,8 @@ func TestFileServerNeedsATicketFromItsLease(t *testing.T) {
 
 	assigned.Ticket = state.ticket
 	require.NoError(t, folder.Extend(until+time.Hour))
-	if expect(nil, "with its ticket"); state.expires != until {
+	expect(nil, "with its ticket")
+	if state.expires != until {
 		t.Fatal("the ticket outlasts the lease in which it was issued")
 	}
 
@@ -83,7 +84,8 @@ func TestFileServerStartsBeforeAnInterruptedSnapshot(t *testing.T) {
 	if s.take(v.Id) {
 		t.Fatal("the snapshot began again before the server started")
 	}
-	if err := a.fileSystems.start(t.Context(), v, new(fileState)); servers.starts != 1 {
+	err := a.fileSystems.start(t.Context(), v, new(fileState))
+	if servers.starts != 1 {
 		t.Fatalf("the server was not started: %v", err)
 	}
 	if !s.take(v.Id) {

@@ -24,7 +24,7 @@ func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][
 	} else if errors.Is(err, imagestore.ErrNotFound) {
 		flash, err = s.inheritedVariables(ctx, want)
 	}
-	if err != nil || flash == nil && len(want.GetTpm()) == 0 { // only the root volumes of UEFI guests have either
+	if err != nil || (flash == nil && len(want.GetTpm()) == 0) { // only the root volumes of UEFI guests have either
 		return nil, err
 	}
 
@@ -99,7 +99,7 @@ func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume
 	flash := files[imagestore.FileVariables]
 	all, err := uefivars.ReadFlash(flash)
 	fits := err == nil && slices.ContainsFunc(s.a.builds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
-	if !fits || secure && !uefivars.HasPlatformKey(all) { // Secure Boot stays on
+	if !fits || (secure && !uefivars.HasPlatformKey(all)) { // Secure Boot stays on
 		return nil, nil
 	}
 	return flash, nil

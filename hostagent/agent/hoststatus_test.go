@@ -42,7 +42,8 @@ func TestOnlyWhatMattersIsTold(t *testing.T) {
 			t.Errorf("%+v: told %v", c, got)
 		}
 	}
-	if r.reset(); r.take().GetHost() == nil {
+	r.reset()
+	if r.take().GetHost() == nil {
 		t.Error("a new session does not hear it")
 	}
 }

@@ -35,7 +35,7 @@ func (r *replugged) impaired(ctx context.Context, net network, want *agentpb.Boo
 	for _, i := range want.Interfaces {
 		// The timeline names only the latest loss. The primary interface may have been lost just before it.
 		// The address of an interface on a LAN is not known, so that interface cannot be checked.
-		if i.Detach != agentpb.Interface_NO || i.Lan != nil || i.DeviceIndex != 0 && !strings.HasPrefix(loss.Detail, i.Id+":") {
+		if i.Detach != agentpb.Interface_NO || i.Lan != nil || (i.DeviceIndex != 0 && !strings.HasPrefix(loss.Detail, i.Id+":")) {
 			continue
 		}
 		if answers, err := net.Answers(ctx, i); err != nil {

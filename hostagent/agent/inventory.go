@@ -23,11 +23,12 @@ func (a *Agent) inventory() (*agentpb.Inventory, error) {
 			want.Metadata.UserData, want.Metadata.Tags = nil, nil
 		}
 		last := boots[want.InstanceId]
-		if last == nil || last.Epoch < want.Epoch && want.From == nil {
+		if last == nil || (last.Epoch < want.Epoch && want.From == nil) {
 			last = &agentpb.LastBoot{InstanceId: want.InstanceId, LastEpoch: last.GetLastEpoch()}
 			boots[want.InstanceId] = last
 		}
-		if last.LastEpoch = max(last.LastEpoch, want.Epoch); want.From == nil && last.Epoch <= want.Epoch {
+		last.LastEpoch = max(last.LastEpoch, want.Epoch)
+		if want.From == nil && last.Epoch <= want.Epoch {
 			last.Epoch, last.Assigned = want.Epoch, want
 		}
 	})

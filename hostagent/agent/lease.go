@@ -45,7 +45,7 @@ type hostLease struct {
 // heartbeat builds the next heartbeat. It requests a lease if this host has shared storage, or a guardian that runs.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	beat := &agentpb.Heartbeat{Stopping: a.lease.stopping.Load(), ClockUnixNano: time.Now().UnixNano()}
-	if a.cfg.Guardian == "" || a.storage() == "" && !a.guardianRuns() {
+	if a.cfg.Guardian == "" || (a.storage() == "" && !a.guardianRuns()) {
 		return beat
 	}
 

@@ -49,7 +49,8 @@ func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	last, length, first := h.last, now.Sub(h.at), h.at.IsZero()
-	if h.last, h.at, h.err = c, now, err; err != nil {
+	h.last, h.at, h.err = c, now, err
+	if err != nil {
 		h.at, h.samples, h.guests = time.Time{}, nil, nil
 		return
 	}

@@ -129,7 +129,8 @@ func (a *Agent) measure(ctx context.Context) {
 			cancel()
 		}
 		if len(boots) > 0 { // a cloud without guests does not start its metrics engine
-			if values := m.hostValues(os.DirFS("/")); hostMeasured { // the first reading after a pause covers the whole pause
+			values := m.hostValues(os.DirFS("/"))
+			if hostMeasured { // the first reading after a pause covers the whole pause
 				m.add(a.cfg.HostID, began, values)
 			}
 		}
@@ -151,7 +152,8 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 		}
 		path, f := a.exec.ConsoleLog(b.InstanceId), was[b.InstanceId]
 		if f == nil {
-			if f = new(console.Follower); was == nil && b.AcceptedUnixNano < m.began.UnixNano() {
+			f = new(console.Follower)
+			if was == nil && b.AcceptedUnixNano < m.began.UnixNano() {
 				f.SkipTo(path) // the previous agent process has sent the earlier lines
 			}
 		}
@@ -166,7 +168,7 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 // always fits.
 func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) {
 	for _, m := range all {
-		if bytes -= proto.Size(m); n == most || n > 0 && bytes < 0 {
+		if bytes -= proto.Size(m); n == most || (n > 0 && bytes < 0) {
 			break
 		}
 		n++
@@ -197,7 +199,8 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 			delete(u.Disks, boot.Serial(volume))
 			own := map[string]float64{}
 			m.count(values, volume, counters("EBS", d))
-			if m.count(own, volume, counters("Volume", d)); over {
+			m.count(own, volume, counters("Volume", d))
+			if over {
 				m.add(volume, minute, own)
 			}
 		}

@@ -107,7 +107,7 @@ func (a *Agent) addPool(s *agentpb.VolumeStatus, want *agentpb.Volume) {
 
 // moveUnused advances the move of a disk that no guest has.
 func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
-	if a.cfg.Images == nil || want.PoolMove == nil && !a.cfg.Images.HasSpares(want.Id) {
+	if a.cfg.Images == nil || (want.PoolMove == nil && !a.cfg.Images.HasSpares(want.Id)) {
 		return 0, nil
 	}
 	if guest, err := a.holder(want.Id); err != nil || guest != "" { // until it ends or lets go, the boot loop has the move
@@ -116,7 +116,7 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 	if a.destination(want) == "" {
 		return 0, a.settleMove(want)
 	}
-	if _, err := a.cfg.Images.Volume(want.Id); a.snapshots.wanted(want.Id) || a.completes(want) || err != nil && !want.Exists {
+	if _, err := a.cfg.Images.Volume(want.Id); a.snapshots.wanted(want.Id) || a.completes(want) || (err != nil && !want.Exists) {
 		return 2 * time.Second, nil
 	}
 

@@ -34,7 +34,7 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 	}
 	for _, id := range assigned.VolumesOf(b) {
 		want := a.set.Volume(id)
-		if want == nil || want.PoolMove == nil && !a.cfg.Images.HasSpares(id) {
+		if want == nil || (want.PoolMove == nil && !a.cfg.Images.HasSpares(id)) {
 			continue
 		}
 		wait, failed := a.moveDisk(ctx, copier, b, want, again == 0)
@@ -80,7 +80,7 @@ func (a *Agent) startCopy(ctx context.Context, copier hypervisor.DiskCopier, b *
 	have, err := images.Volume(want.Id)
 	loads := func(id string) bool { v, _ := images.Volume(id); return v.Source != "" }
 	all := assigned.VolumesOf(b)
-	if err == nil && have.VirtualSize < int64(want.SizeGib)<<30 || slices.ContainsFunc(all, loads) || slices.ContainsFunc(all, a.snapshots.wanted) {
+	if (err == nil && have.VirtualSize < int64(want.SizeGib)<<30) || slices.ContainsFunc(all, loads) || slices.ContainsFunc(all, a.snapshots.wanted) {
 		return hypervisor.ErrBusy
 	}
 	spec, err := a.unlocked(ctx, want)

@@ -105,7 +105,8 @@ func (a *Agent) addStorage(s *agentpb.HostStatus) {
 
 	// Volumes are missing while their pool is offline.
 	had := a.status.pools
-	if a.status.pools = s.Pools; !slices.EqualFunc(had, s.Pools, samePoolState) {
+	a.status.pools = s.Pools
+	if !slices.EqualFunc(had, s.Pools, samePoolState) {
 		a.volumes.HintAll()
 	}
 }

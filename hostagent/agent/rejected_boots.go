@@ -25,7 +25,7 @@ func (a *Agent) refuse(u *agentpb.Update, why error) {
 		if b == nil || b.Want != agentpb.Boot_WANT_RUNNING {
 			continue
 		}
-		if have := a.set.Boot(b.InstanceId); have != nil && have.Epoch >= b.Epoch || a.set.KeptBoot(b.InstanceId) != nil {
+		if have := a.set.Boot(b.InstanceId); (have != nil && have.Epoch >= b.Epoch) || a.set.KeptBoot(b.InstanceId) != nil {
 			continue // accepted earlier: its assignment is on disk
 		}
 		a.refusals.mu.Lock()

@@ -82,7 +82,8 @@ func (r *reports) nat(all []*agentpb.NATStatus) {
 	r.nats = map[string]*agentpb.NATStatus{}
 	for _, s := range all {
 		key := "nat/" + s.Id
-		if r.nats[key] = s; !proto.Equal(said[key], s) {
+		r.nats[key] = s
+		if !proto.Equal(said[key], s) {
 			r.dirty[key] = true
 			r.kick()
 		}
@@ -93,7 +94,8 @@ func (r *reports) nat(all []*agentpb.NATStatus) {
 func (r *reports) node(eni string, s *agentpb.NodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if key := "node/" + eni; s == nil {
+	key := "node/" + eni
+	if s == nil {
 		delete(r.nodes, key)
 	} else if !proto.Equal(r.nodes[key], s) {
 		r.nodes[key], r.dirty[key] = s, true
@@ -129,7 +131,8 @@ func (r *reports) forgetSnapshots(keep func(id string) bool) {
 func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if key := "template/" + id; s == nil {
+	key := "template/" + id
+	if s == nil {
 		delete(r.templates, key)
 	} else if !proto.Equal(r.templates[key], s) {
 		r.templates[key], r.dirty[key] = s, true
@@ -141,7 +144,8 @@ func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 func (r *reports) fileServer(volume string, s *agentpb.FileServerStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if key := "files/" + volume; s == nil {
+	key := "files/" + volume
+	if s == nil {
 		delete(r.files, key)
 	} else if !proto.Equal(r.files[key], s) {
 		r.files[key], r.dirty[key] = s, true

@@ -48,7 +48,7 @@ func (r *reserve) spend(err error, makesRoom bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	info, err := os.Stat(r.path)
-	if err != nil || info.Size() < reserveStep || !makesRoom && info.Size() <= reserveSize/2 {
+	if err != nil || info.Size() < reserveStep || (!makesRoom && info.Size() <= reserveSize/2) {
 		return false
 	}
 	return os.Truncate(r.path, info.Size()-reserveStep) == nil
@@ -62,6 +62,6 @@ func leaves(b *agentpb.Boot) bool {
 // makesRoom reports whether an update ends, moves or deletes something.
 func makesRoom(u *agentpb.Update) bool {
 	return len(u.Del) > 0 || slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool {
-		return i.GetBoot() != nil && leaves(i.GetBoot()) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil
+		return (i.GetBoot() != nil && leaves(i.GetBoot())) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil
 	})
 }

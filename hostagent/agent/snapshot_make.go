@@ -21,7 +21,7 @@ import (
 // point-in-time view of a guest at a time.
 func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
 	of := cmp.Or(s.a.set.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
-	if want.Replica && s.isStarting(of) || !s.take(of) {
+	if (want.Replica && s.isStarting(of)) || !s.take(of) {
 		return 200 * time.Millisecond, nil
 	}
 	defer func() { s.free(of, again) }()
@@ -123,7 +123,8 @@ func (s *snapshots) free(of string, pause time.Duration) {
 		pause = max(pause, preemptLimit)
 		delete(s.preempted, of)
 	}
-	if s.busy[of] = time.Now().Add(pause); pause == 0 {
+	s.busy[of] = time.Now().Add(pause)
+	if pause == 0 {
 		delete(s.busy, of)
 	}
 }
@@ -172,7 +173,7 @@ func (s *snapshots) together(ctx context.Context, replicas bool, of string, g sn
 	for _, moment := range slices.Sorted(maps.Keys(moments)) {
 		some := moments[moment]
 		taken := slices.ContainsFunc(some, func(x *agentpb.Snapshot) bool { return seen[x.VolumeId] })
-		if taken || some[0].Rebooted && !s.rebooted(ctx, moment, g) {
+		if taken || (some[0].Rebooted && !s.rebooted(ctx, moment, g)) {
 			continue
 		}
 		for _, x := range some {
@@ -374,7 +375,8 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, j := range jobs {
-		if s.files[j.VolumeId] = end; end == nil {
+		s.files[j.VolumeId] = end
+		if end == nil {
 			delete(s.files, j.VolumeId)
 		}
 	}

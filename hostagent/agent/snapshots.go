@@ -111,7 +111,7 @@ func (s *snapshots) repository(ctx context.Context) (id, place string) {
 func (s *snapshots) wanted(volume string) (wanted bool) {
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
-		wanted = wanted || x.VolumeId == volume && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING
+		wanted = wanted || (x.VolumeId == volume && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING)
 	})
 	return wanted
 }

@@ -48,7 +48,7 @@ func lastBoot(status *agentpb.BootStatus) time.Time {
 
 	var latest int64
 	for _, s := range status.Steps {
-		if s.Name == boot.StepReboot || s.Name == boot.StepResumed && !continues {
+		if s.Name == boot.StepReboot || (s.Name == boot.StepResumed && !continues) {
 			latest = max(latest, s.AtUnixNano)
 		}
 	}

@@ -42,7 +42,7 @@ func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error)
 // inheritTPM gives a root volume its instance's TPM state. It uses the state that the servers have kept. Otherwise, if
 // the volume has no TPM state yet, it uses the state of the volume that this volume replaces.
 func (a *Agent) inheritTPM(want *agentpb.Volume) error {
-	if want.GetIncoming() || want.GetReplaces() == "" && len(want.GetTpm()) == 0 {
+	if want.GetIncoming() || (want.GetReplaces() == "" && len(want.GetTpm()) == 0) {
 		return nil
 	}
 

@@ -60,7 +60,8 @@ func (t *transfers) works(snapshots []string) bool {
 func (t *transfers) set(id string, busy bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.busy[id] = busy; !busy {
+	t.busy[id] = busy
+	if !busy {
 		delete(t.busy, id)
 	}
 }

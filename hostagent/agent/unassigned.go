@@ -21,7 +21,8 @@ func (a *Agent) keptGuests() *agentpb.KeptGuests {
 		return out
 	}
 	a.set.Each("boot/", func(i *agentpb.Item) {
-		if b := i.GetBoot(); i.Kept {
+		b := i.GetBoot()
+		if i.Kept {
 			g := &agentpb.KeptGuest{Boot: b, Volume: a.withProgress(a.set.Volume(b.RootVolume)), Phase: a.reports.phase(b.InstanceId, b.Epoch)}
 			for _, d := range b.Disks {
 				if v := a.set.Volume(d.VolumeId); v != nil {
@@ -68,7 +69,7 @@ func (a *Agent) forgetKept(instance string) error {
 // snapshot with that ID.
 func (a *Agent) keptGuestNeeds(id string) (needs bool) {
 	a.set.Each("volume/", func(i *agentpb.Item) {
-		needs = needs || i.Kept && (i.GetVolume().Id == id || i.GetVolume().Snapshot == id)
+		needs = needs || (i.Kept && (i.GetVolume().Id == id || i.GetVolume().Snapshot == id))
 	})
 	return needs
 }

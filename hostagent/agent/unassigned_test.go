@@ -94,7 +94,8 @@ func TestWhatIsKept(t *testing.T) {
 	seq := uint64(0)
 	apply := func(complete bool, del []string, put ...*agentpb.Item) {
 		t.Helper()
-		if seq++; complete {
+		seq++
+		if complete {
 			seq = 1
 		}
 		if _, err := a.Apply(&agentpb.Update{Complete: complete, Seq: seq, Put: put, Del: del}); err != nil {

@@ -64,7 +64,7 @@ func (l *loading) takes(want *agentpb.Volume) bool {
 	if arrivesOnBase(want) {
 		return l.can()
 	}
-	if !l.can() || want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
+	if !l.can() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id)) {
 		return l.can()
 	}
 	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may not know, as after a restore of their state
@@ -108,7 +108,8 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 		return err
 	}
 	passphrase, err := l.a.passphrase(ctx, want)
-	if url := l.a.cfg.Blocks.URL(want.Id); err == nil && passphrase != "" {
+	url := l.a.cfg.Blocks.URL(want.Id)
+	if err == nil && passphrase != "" {
 		err = images.Encrypted(string(passphrase)).CreateBacked(ctx, want.Id, url, int(want.SizeGib))
 	} else if err == nil {
 		err = images.CreateBacked(ctx, want.Id, url, int(want.SizeGib))
@@ -213,7 +214,7 @@ func (l *loading) addProgress(s *agentpb.VolumeStatus, have imagestore.VolumeInf
 func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 	want := l.a.set.Volume(id)
 	have, err := l.a.cfg.Images.Volume(id)
-	if want == nil || want.Deleted || errors.Is(err, imagestore.ErrNotFound) || err == nil && have.Source == "" {
+	if want == nil || want.Deleted || errors.Is(err, imagestore.ErrNotFound) || (err == nil && have.Source == "") {
 		return 0, l.over(ctx, id)
 	} else if err != nil {
 		return 0, err
@@ -250,7 +251,7 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 	b := l.a.set.Boot(want.InstanceId)
 	if b == nil || b.Want != agentpb.Boot_WANT_RUNNING || l.a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning ||
 		slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO }) ||
-		b.RootVolume != want.Id && !l.a.exec.Has(b.InstanceId, want.Id) {
+		(b.RootVolume != want.Id && !l.a.exec.Has(b.InstanceId, want.Id)) {
 		return nil
 	}
 	if err := l.a.cfg.Images.KeepSource(want.Id); err != nil {
@@ -270,7 +271,7 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 // complete copies the missing blocks of a volume that no guest uses: a volume that moves to another host, a restored
 // volume, or a CD.
 func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
-	if guest, err := l.a.exec.Holder(want.Id); err != nil || guest != "" && !want.Cd { // a CD is inserted only afterwards
+	if guest, err := l.a.exec.Holder(want.Id); err != nil || (guest != "" && !want.Cd) { // a CD is inserted only afterwards
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Second)

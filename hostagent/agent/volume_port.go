@@ -264,7 +264,7 @@ func (v localVolumes) Abandon(volume string) error {
 
 // drop removes this host's file of a volume that belongs to another host.
 func (a *Agent) drop(volume string) error {
-	if have := a.set.Volume(volume); have != nil && !have.Incoming || a.awaitsTakeOver(volume) {
+	if have := a.set.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
 		return nil
 	}
 	return a.deleteVolume(volume)

@@ -23,7 +23,7 @@ func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 			continue
 		}
 		had := a.set.Volume(v.Id)
-		if had == nil || had.Deleted || had.Incoming || had.Label != nil && had.Label.Filled != v.Label.Filled {
+		if had == nil || had.Deleted || had.Incoming || (had.Label != nil && had.Label.Filled != v.Label.Filled) {
 			volumes = append(volumes, v.Id)
 		}
 	}
@@ -33,7 +33,7 @@ func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 // restoreFirmware gives a volume that is being restored, or that has replaced a root volume, the files that its snapshot carries.
 // They are written before the volume's disk exists, so they never replace what a guest has written.
 func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) error {
-	if !want.Restored && !want.SnapshotVariables || want.Exists {
+	if (!want.Restored && !want.SnapshotVariables) || want.Exists {
 		return nil
 	}
 	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {

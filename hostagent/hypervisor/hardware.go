@@ -56,5 +56,5 @@ func (s Spec) ARM64() bool { return s.Host.Arch == cpuarch.ARM64 }
 
 // Nests reports whether the guest sees the processor's virtualization extensions.
 func (s Spec) Nests() bool {
-	return s.Nesting == NestingOn || s.Nesting == NestingOfHost && s.Host.Nested
+	return s.Nesting == NestingOn || (s.Nesting == NestingOfHost && s.Host.Nested)
 }

@@ -24,7 +24,8 @@ func TestRestoreCopiesADiskOrNamesTheDamage(t *testing.T) {
 	require.NoError(t, err)
 	from, end := served(t, file, "")
 	_, err = line.Write(t.Context(), repository.New{Snapshot: "a", Size: from.Size()}, from)
-	if end(); err != nil {
+	end()
+	if err != nil {
 		t.Fatal(err)
 	}
 	restore := func() error {

@@ -167,7 +167,7 @@ func (c *conn) contexts(opt uint32, data []byte, has bool) {
 	c.meta = false
 	found := len(queries) == 0 && opt == optListMeta
 	for _, q := range queries {
-		found = found || q == allocation || q == "base:" && opt == optListMeta
+		found = found || q == allocation || (q == "base:" && opt == optListMeta)
 	}
 	if found && has {
 		c.reply(opt, repMeta, append(be.AppendUint32(nil, 1), allocation...))

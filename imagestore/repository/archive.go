@@ -46,7 +46,8 @@ func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]by
 	var cause error
 	for range 2 {
 		sealed, err := readBlob(ctx, r.blobs, at, nil, true)
-		if cause = unreadable(err); errors.Is(err, ErrNotFound) {
+		cause = unreadable(err)
+		if errors.Is(err, ErrNotFound) {
 			cause = ErrNotFound
 		}
 		if cause == nil {

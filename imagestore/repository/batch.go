@@ -151,7 +151,7 @@ func (b *batch) assign(i int64, plain []byte) (h hash, isNew bool) {
 		return h, false
 	}
 	h = b.hasher.sum(plain)
-	if k, ok := b.known[i]; ok && (k == h || k.legacy && k == b.hasher.legacySum(plain)) {
+	if k, ok := b.known[i]; ok && (k == h || (k.legacy && k == b.hasher.legacySum(plain))) {
 		return h, false
 	}
 

@@ -66,7 +66,7 @@ func NewBucket(location string) (*Bucket, error) {
 		endpoint = "https://s3.amazonaws.com"
 	}
 	e, err := url.Parse(endpoint)
-	if err != nil || e.Scheme != "http" && e.Scheme != "https" || e.Host == "" || strings.Trim(e.Path, "/") != "" {
+	if err != nil || (e.Scheme != "http" && e.Scheme != "https") || e.Host == "" || strings.Trim(e.Path, "/") != "" {
 		return nil, fmt.Errorf("%q: the endpoint must be a URL such as https://s3.example.org", endpoint)
 	}
 	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location, purges: q.Get("versions") == "delete"}

@@ -54,7 +54,8 @@ func (b *Bucket) deleteVersions(ctx context.Context, objects []objectVersion) er
 	attempts := 0
 	err := b.retry(ctx, func(ctx context.Context) error {
 		err := b.requestDeletes(ctx, left)
-		if attempts++; attempts < 3 && err != nil && b.temporary(err) {
+		attempts++
+		if attempts < 3 && err != nil && b.temporary(err) {
 			return err
 		}
 		return nil
@@ -154,7 +155,7 @@ func (b *Bucket) listVersions(ctx context.Context, target, after string, match f
 		if o.Err != nil {
 			return nil, o.Err
 		}
-		if o.VersionID == "" || !match(o) || o.Key != target && !strings.HasSuffix(target, "/") {
+		if o.VersionID == "" || !match(o) || (o.Key != target && !strings.HasSuffix(target, "/")) {
 			continue
 		}
 		if found = append(found, objectVersion{o.Key, o.VersionID}); len(found) == deleteBatch {

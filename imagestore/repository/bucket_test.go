@@ -295,7 +295,7 @@ func TestRetriesEndWithTheLastRealError(t *testing.T) {
 			}
 			return block
 		}, refuse(503, "SlowDown")))
-		if err := do(ctx); !errors.Is(err, context.Canceled) || !errors.Is(err, ErrAbsent) || !strings.Contains(err.Error(), "SlowDown") && !strings.Contains(err.Error(), "503") {
+		if err := do(ctx); !errors.Is(err, context.Canceled) || !errors.Is(err, ErrAbsent) || (!strings.Contains(err.Error(), "SlowDown") && !strings.Contains(err.Error(), "503")) {
 			t.Errorf("%s: %v", name, err)
 		}
 		cancel()
@@ -425,7 +425,8 @@ func TestCanceledWriteWaitsForItsRequests(t *testing.T) {
 		}
 	}))
 	_, err := l.Write(ctx, New{Snapshot: "a", Size: 4096}, disk(randomBytes(4096)))
-	if handlers.Wait(); !errors.Is(err, context.Canceled) || abandoned.Load() {
+	handlers.Wait()
+	if !errors.Is(err, context.Canceled) || abandoned.Load() {
 		t.Errorf("%v; the request was abandoned: %t", err, abandoned.Load())
 	}
 }
@@ -439,10 +440,12 @@ func TestWindowFollowsTheSpeedOfRequests(t *testing.T) {
 			w.release(took)
 		}
 	}
-	if finish(200, time.Millisecond); w.limit != bucketRequests {
+	finish(200, time.Millisecond)
+	if w.limit != bucketRequests {
 		t.Errorf("after quick requests the limit is %d", w.limit)
 	}
-	if finish(200, time.Minute); w.limit != fewestRequests {
+	finish(200, time.Minute)
+	if w.limit != fewestRequests {
 		t.Errorf("after slow requests the limit is %d", w.limit)
 	}
 	for range fewestRequests {

@@ -97,7 +97,7 @@ func (c *Cache) release(x *cached, served int) {
 	defer c.mu.Unlock()
 	x.users--
 	x.served += served
-	if x.dropped || c.readOnce && x.piece == nil && x.served >= len(x.block) {
+	if x.dropped || (c.readOnce && x.piece == nil && x.served >= len(x.block)) {
 		c.drop(x)
 	}
 }

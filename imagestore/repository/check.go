@@ -90,7 +90,7 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 		}
 		owner := x.owners[o-1]
 		name := blockName(owner, p, int64(i))
-		if k.what.Quick || i < len(known.owner) && known.owner[i] != 0 && known.owners[known.owner[i]-1] == owner {
+		if k.what.Quick || (i < len(known.owner) && known.owner[i] != 0 && known.owners[known.owner[i]-1] == owner) {
 			listed[owner] = append(listed[owner], name)
 		} else {
 			read = append(read, name)

@@ -142,7 +142,7 @@ func TestUnmountedFolderIsNotDamage(t *testing.T) {
 		for at := int64(1); ; at++ {
 			var requests atomic.Int64
 			l.blobs = switching{folder, func() Blobs {
-				if n := requests.Add(1); n == at || n > at && !comesBack {
+				if n := requests.Add(1); n == at || (n > at && !comesBack) {
 					return empty
 				}
 				return folder
@@ -151,7 +151,7 @@ func TestUnmountedFolderIsNotDamage(t *testing.T) {
 			if requests.Load() < at {
 				break
 			}
-			if comesBack && err != nil || !comesBack && (!errors.Is(err, ErrAbsent) || is[*DamagedError](err)) {
+			if (comesBack && err != nil) || (!comesBack && (!errors.Is(err, ErrAbsent) || is[*DamagedError](err))) {
 				t.Errorf("unmounted at request %d, comes back %t: %v", at, comesBack, err)
 			}
 		}

@@ -86,7 +86,7 @@ func (f Folder) OpenObject(_ context.Context, name string) (io.ReadCloser, int64
 	}
 	defer func() { _ = root.Close() }()
 	stat, err := root.Stat(name)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && !stat.Mode().IsRegular() {
+	if errors.Is(err, fs.ErrNotExist) || (err == nil && !stat.Mode().IsRegular()) {
 		return nil, 0, fmt.Errorf("%s: %w", name, ErrNotFound)
 	} else if err != nil {
 		return nil, 0, err

@@ -22,7 +22,7 @@ func TestOneOfSeveralCloudsBecomesTheOwner(t *testing.T) {
 	all.Wait()
 	owner, err := r.Owner(ctx)
 	for n, got := range errs {
-		if won := fmt.Sprint(n) == owner; err != nil || won != (got == nil) || !won && !errors.Is(got, ErrForeign) {
+		if won := fmt.Sprint(n) == owner; err != nil || won != (got == nil) || (!won && !errors.Is(got, ErrForeign)) {
 			t.Errorf("cloud %d got %v, and the owner is %q, %v", n, got, owner, err)
 		}
 	}

@@ -55,7 +55,7 @@ func At(location string) (Blobs, error) {
 func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	id, err := identify(ctx, blobs)
 	_, isFolder := blobs.(Folder) // which is created if it does not exist
-	if errors.Is(err, ErrNotFound) || known == "" && isFolder && errors.Is(err, ErrAbsent) {
+	if errors.Is(err, ErrNotFound) || (known == "" && isFolder && errors.Is(err, ErrAbsent)) {
 		if known != "" {
 			return nil, fmt.Errorf("%w: %s is empty, but should contain %s; is it mounted?", ErrAbsent, blobs, known)
 		}

@@ -102,7 +102,7 @@ func wantDisk(t *testing.T, l *Line, snapshot string, want []byte) {
 	require.NoError(t, err)
 	at := int64(0)
 	for _, e := range ext {
-		if e.Off != at || e.Zero && !isZero(want[e.Off:e.Off+e.Len]) {
+		if e.Off != at || (e.Zero && !isZero(want[e.Off:e.Off+e.Len])) {
 			t.Errorf("%s: extent %+v at %d", snapshot, e, at)
 		}
 		at += e.Len
@@ -222,7 +222,8 @@ type failing struct {
 func (f *failing) Put(ctx context.Context, name string, b []byte) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.left--; f.left < 0 {
+	f.left--
+	if f.left < 0 {
 		return f.err
 	}
 	return f.Blobs.Put(ctx, name, b)

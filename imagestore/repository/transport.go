@@ -66,7 +66,7 @@ func (t *transport) note(resp *http.Response) {
 		t.failure.Store(nil)
 	}
 	version := resp.Header.Get("X-Amz-Version-Id")
-	if version != "" && version != "null" || resp.Header.Get("X-Amz-Delete-Marker") == "true" {
+	if (version != "" && version != "null") || resp.Header.Get("X-Amz-Delete-Marker") == "true" {
 		t.versioned.Store(true)
 	}
 }

@@ -38,7 +38,7 @@ func (v *versions) delete(key, id string) (allowed bool) {
 		return true
 	}
 	i := slices.IndexFunc(v.keys[key], func(x version) bool { return x.id == id })
-	if i < 0 || v.locked && !v.keys[key][i].marker {
+	if i < 0 || (v.locked && !v.keys[key][i].marker) {
 		return i < 0
 	}
 	if v.keys[key] = slices.Delete(v.keys[key], i, i+1); len(v.keys[key]) == 0 {
@@ -93,7 +93,7 @@ func (v *versions) page(prefix, afterKey, afterID string) string {
 	var rows []string
 	for _, key := range slices.Sorted(maps.Keys(v.keys)) {
 		for i, x := range v.keys[key] {
-			if !strings.HasPrefix(key, prefix) || key < afterKey || key == afterKey && x.id >= afterID {
+			if !strings.HasPrefix(key, prefix) || key < afterKey || (key == afterKey && x.id >= afterID) {
 				continue
 			}
 			kind := map[bool]string{false: "Version", true: "DeleteMarker"}[x.marker]
@@ -126,7 +126,7 @@ func TestDeletesFreeTheSpaceOfAVersionedBucket(t *testing.T) {
 		if got := v.current(""); !slices.Equal(got, []string{"mica/ab/manifest", "mica/state/10"}) {
 			t.Errorf("locked %t: the current objects are %v", locked, got)
 		}
-		if !locked && len(v.keys) != 2 || len(v.keys["mica/state/10"]) != 2 {
+		if (!locked && len(v.keys) != 2) || len(v.keys["mica/state/10"]) != 2 {
 			t.Errorf("locked %t: %d keys have versions, and state/10 has %v", locked, len(v.keys), v.keys["mica/state/10"])
 		}
 		v.mu.Unlock()

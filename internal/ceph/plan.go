@@ -120,12 +120,12 @@ func (p *planner) monitor(m *Member) {
 	switch {
 	case !m.Monitor:
 	case !m.Leaving:
-		if !listed || answers && !node.Monitor {
+		if !listed || (answers && !node.Monitor) {
 			p.onMember(StartMonitor, m, Disk{})
 		}
 	case !listed:
 		m.Monitor = false
-	case !inQuorum || absent == 0 && len(m.Disks) == 0:
+	case !inQuorum || (absent == 0 && len(m.Disks) == 0):
 		p.onAny(RemoveMonitor, m, Disk{})
 	case absent > 0:
 		p.wait("the monitor of %s stays until all other monitors are in the quorum", m.Name)
@@ -147,7 +147,7 @@ func (p *planner) disks(m *Member) {
 			p.onMember(CreateOSD, m, d)
 		case exists:
 			p.removeOSD(m, d, osd)
-		case claimed || !answers && !m.Lost:
+		case claimed || (!answers && !m.Lost):
 			p.onMember(ReleaseDisk, m, d)
 		default:
 			continue
@@ -159,7 +159,7 @@ func (p *planner) disks(m *Member) {
 
 func (p *planner) removeOSD(m *Member, d Disk, osd OSD) {
 	r := p.Report
-	purge := Step{Op: PurgeOSD, On: p.Via, Member: m.Name, Disk: d, Force: !p.Layout.Ready || d.State == Lost && !osd.Up}
+	purge := Step{Op: PurgeOSD, On: p.Via, Member: m.Name, Disk: d, Force: !p.Layout.Ready || (d.State == Lost && !osd.Up)}
 	if _, answers := p.Nodes[m.Name]; answers {
 		purge.On = m.Name
 	}
@@ -189,7 +189,7 @@ func (p *planner) pools() {
 	if !l.Ready && p.Report.HostsWithout("") >= Copies && len(p.Steps) == 0 {
 		p.onAny(CreatePools, &Member{}, Disk{})
 	}
-	l.Buckets = l.Buckets || l.Ready && l.Count(func(m Member) bool { return staysMonitor(m) && !p.Nodes[m.Name].Services }) == 0
+	l.Buckets = l.Buckets || (l.Ready && l.Count(func(m Member) bool { return staysMonitor(m) && !p.Nodes[m.Name].Services }) == 0)
 }
 
 func (p *planner) services(m *Member) {
@@ -219,7 +219,7 @@ func (p *planner) leave(m *Member) bool {
 	node, answers := p.Nodes[m.Name]
 	_, isHost := p.Hosts[m.Name]
 	switch {
-	case !isHost || answers && !node.Configured:
+	case !isHost || (answers && !node.Configured):
 		return true
 	case !answers && m.Lost:
 		return p.Layout.Dissolving
@@ -239,7 +239,7 @@ func (p *planner) dissolve() {
 		h, isHost := p.Hosts[m.Name]
 		if node.Serving && h.HasVolumes {
 			p.wait("%s still has volumes in Ceph; delete them", m.Name)
-		} else if node.Serving || isHost && !answers && !m.Lost {
+		} else if node.Serving || (isHost && !answers && !m.Lost) {
 			p.onMember(StopServing, &m, Disk{})
 		}
 	}

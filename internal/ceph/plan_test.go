@@ -86,7 +86,8 @@ func TestPlans(t *testing.T) {
 		c := &cluster{World: World{Hosts: map[string]Host{}, Nodes: map[string]Node{}}}
 		c.add("a", "1")
 		c.add("b", "2")
-		if c.settle(); c.Ready {
+		c.settle()
+		if c.Ready {
 			t.Fatal("two hosts have pools")
 		}
 		c.add("c", "3")
@@ -96,7 +97,7 @@ func TestPlans(t *testing.T) {
 		}
 
 		test.change(c)
-		if steps, waits := c.settle(); steps != test.steps || !strings.Contains(waits, test.waits) || test.waits == "" && waits != "" {
+		if steps, waits := c.settle(); steps != test.steps || !strings.Contains(waits, test.waits) || (test.waits == "" && waits != "") {
 			t.Errorf("%s:\n got %s (%s)\nwant %s (%s)", test.reason, steps, waits, test.steps, test.waits)
 		}
 	}

@@ -44,7 +44,8 @@ func (w *World) Apply(s Step) {
 		disks[s.Disk.UUID], r.OSDs[s.Disk.UUID] = true, OSD{ID: len(r.OSDs), Up: true, Host: id, Weighted: true}
 	case DrainOSD:
 		osd.Weighted = false
-		if r.OSDs[s.Disk.UUID] = osd; r.HostsWithout("") >= Copies {
+		r.OSDs[s.Disk.UUID] = osd
+		if r.HostsWithout("") >= Copies {
 			r.Clean = r.Active
 		}
 	case PurgeOSD:

@@ -122,10 +122,12 @@ func ParseReport(text []byte) (*Report, error) {
 
 	for _, s := range in.States {
 		is := func(state string) bool { return slices.Contains(strings.Split(s.State, "+"), state) }
-		if r.Groups += s.Num; !is("active") || is("stale") {
+		r.Groups += s.Num
+		if !is("active") || is("stale") {
 			continue
 		}
-		if r.Active += s.Num; is("clean") && !is("remapped") {
+		r.Active += s.Num
+		if is("clean") && !is("remapped") {
 			r.Clean += s.Num
 		}
 	}
@@ -159,7 +161,7 @@ func (r *Report) Survives(m Member) bool {
 		}
 	}
 	for _, o := range r.OSDs {
-		stores = stores || o.Up && o.Host == m.ID()
+		stores = stores || (o.Up && o.Host == m.ID())
 	}
-	return 2*voters > len(r.Monitors) && (!stores || r.IsClean() && r.HostsWithout(m.ID()) >= Copies-1)
+	return 2*voters > len(r.Monitors) && (!stores || (r.IsClean() && r.HostsWithout(m.ID()) >= Copies-1))
 }

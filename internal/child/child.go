@@ -56,7 +56,8 @@ func StartWorker(c *exec.Cmd, wait func() error) (*Worker, error) {
 
 		err := c.Start()
 		w.Process = c.Process
-		if started <- err; err == nil {
+		started <- err
+		if err == nil {
 			w.Err = wait()
 			close(w.Exited)
 		}

@@ -58,7 +58,8 @@ func TestWorkersGetNoSecrets(t *testing.T) {
 	c := exec.Command("sh", "-c", `test -z "$MICA_ROOT_SECRET_KEY"`)
 	w, err := StartWorker(c, c.Wait)
 	require.NoError(t, err)
-	if <-w.Exited; w.Err != nil || w.Running() {
+	<-w.Exited
+	if w.Err != nil || w.Running() {
 		t.Errorf("the worker ended with %v", w.Err)
 	}
 }

@@ -155,7 +155,7 @@ func (d Daemon) Stop(grace time.Duration) error {
 	}
 	defer p.Release()
 
-	if grace > 0 && signal(p, syscall.SIGTERM, grace) || signal(p, syscall.SIGKILL, 3*time.Second) {
+	if (grace > 0 && signal(p, syscall.SIGTERM, grace)) || signal(p, syscall.SIGKILL, 3*time.Second) {
 		return nil
 	}
 	return fmt.Errorf("cannot stop the %s: process %d still runs after SIGKILL", d.Description, pid)
@@ -180,7 +180,8 @@ func Sweep(dir string, grace time.Duration, keep func(name string) bool) error {
 	}
 
 	for _, e := range entries {
-		if d := (Daemon{Description: "daemon of " + e.Name(), Dir: filepath.Join(dir, e.Name())}); !keep(e.Name()) {
+		d := (Daemon{Description: "daemon of " + e.Name(), Dir: filepath.Join(dir, e.Name())})
+		if !keep(e.Name()) {
 			err = errors.Join(err, d.Stop(grace), os.RemoveAll(d.Dir))
 		}
 	}

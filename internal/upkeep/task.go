@@ -213,9 +213,11 @@ func Main(ctx context.Context) error {
 		return err
 	}
 	out := Outcome{Done: true}
-	if err := d.perform(ctx, o); ctx.Err() != nil {
+	err = d.perform(ctx, o)
+	if ctx.Err() != nil {
 		return ctx.Err() // the machine is shutting down, and the next process decides
-	} else if err != nil {
+	}
+	if err != nil {
 		out.Failure = err.Error()
 	}
 	return d.write(outcomeFile, out)

@@ -134,7 +134,7 @@ func (m *Machine) status() Status {
 	}
 
 	_, err := os.Lstat(m.Hook)
-	if m.Hook == "" || m.Hook == DefaultHook && errors.Is(err, fs.ErrNotExist) {
+	if m.Hook == "" || (m.Hook == DefaultHook && errors.Is(err, fs.ErrNotExist)) {
 		return s
 	}
 	s.Hook = m.Hook

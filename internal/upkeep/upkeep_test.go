@@ -65,7 +65,7 @@ func (b *bench) until(task Task, ok func(Reply) bool) (out Reply) {
 func (b *bench) ends(task Task, failure string) {
 	b.t.Helper()
 	got := b.until(task, func(r Reply) bool { return r.Done && !b.dir(task).busy() }).Failure
-	if !strings.Contains(got, failure) || failure == "" && got != "" {
+	if !strings.Contains(got, failure) || (failure == "" && got != "") {
 		b.t.Fatalf("%s ended with %q, want %q", task, got, failure)
 	}
 }
@@ -82,7 +82,8 @@ func TestAHookRunsOnceForAJob(t *testing.T) {
 		b.hook("echo ran$MICA_ROOT_SECRET_KEY >> runs\n" + script)
 		b.ends(Hook, failure)
 		b.Machine = &Machine{Dir: b.Dir, RunDir: b.RunDir, Hook: b.Hook}
-		if b.ends(Hook, failure); b.root.Read("runs") != "ran\n" {
+		b.ends(Hook, failure)
+		if b.root.Read("runs") != "ran\n" {
 			t.Errorf("%q: %q", script, b.root.Read("runs"))
 		}
 	}
@@ -130,7 +131,8 @@ func TestARebootEndsWithTheNextBoot(t *testing.T) {
 		t.Fatalf("before the reboot: %+v, %v", out, err)
 	}
 	b.RunDir = t.TempDir()
-	if b.ends(Reboot, ""); b.root.Read("reboots") != "reboot\n" {
+	b.ends(Reboot, "")
+	if b.root.Read("reboots") != "reboot\n" {
 		t.Errorf("reboots: %q", b.root.Read("reboots"))
 	}
 }

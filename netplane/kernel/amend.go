@@ -110,7 +110,7 @@ func lost(was, n plan.Namespace) map[netip.Addr]bool {
 // revoke notes that connections of some addresses, or of any, may be allowed no more.
 func (k *Kernel) revoke(vpcID string, of map[netip.Addr]bool) {
 	had, known := k.revoked[vpcID]
-	if of == nil || known && had == nil {
+	if of == nil || (known && had == nil) {
 		k.revoked[vpcID] = nil
 		return
 	}

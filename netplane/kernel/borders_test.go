@@ -125,7 +125,8 @@ func TestNATGatewayKeepsConnections(t *testing.T) {
 	wantNAT(0, false, true)
 	wantNAT(1, true, false)
 	s.at[eniID(natENI)] = 0
-	if wantNAT(1, true, false); t.Failed() {
+	wantNAT(1, true, false)
+	if t.Failed() {
 		return
 	}
 	s.apply()

@@ -67,7 +67,8 @@ func TestCrashAfterAnyStep(t *testing.T) {
 					t.Fatalf("%s, after a crash after %d steps: got\n%s\nwant\n%s", way.name, n, got, way.want)
 				}
 			}
-			if require.NoError(t, w.k.Apply(t.Context(), way.to)); len(w.k.LastSteps()) > 0 {
+			require.NoError(t, w.k.Apply(t.Context(), way.to))
+			if len(w.k.LastSteps()) > 0 {
 				t.Fatalf("%s, after a crash after %d steps: not at rest: %q", way.name, n, w.k.LastSteps())
 			}
 		}

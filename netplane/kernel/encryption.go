@@ -44,7 +44,8 @@ func (k *Kernel) ApplyEncryption(ctx context.Context, e plan.Encryption) error {
 	var sender netlink.Link
 	for _, generation := range e.Generations() {
 		link, err := k.applyWireGuard(ctx, e, generation, have[generation])
-		if errs = append(errs, err); generation == e.Send {
+		errs = append(errs, err)
+		if generation == e.Send {
 			sender = link
 		}
 	}

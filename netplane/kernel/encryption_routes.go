@@ -74,7 +74,8 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 			r.link = 0
 		}
 		// A route through the previous device is replaced below. A moment without one would lose packets.
-		if found[r] = true; !want[r] && (r.link == 0 || !replaced[r.to]) {
+		found[r] = true
+		if !want[r] && (r.link == 0 || !replaced[r.to]) {
 			errs = append(errs, k.do(fmt.Sprint("delete tunnel route to ", r.to), func() error { return netlink.RouteDel(&route) }))
 		}
 	}

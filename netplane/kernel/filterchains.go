@@ -55,7 +55,7 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 			return nil, fmt.Errorf("read %s: %w", f, err)
 		}
 		f.Empty = len(rules) == 0
-		f.Closed = f.Closed || !f.Empty && refusesAll(rules[len(rules)-1])
+		f.Closed = f.Closed || (!f.Empty && refusesAll(rules[len(rules)-1]))
 		for _, other := range chains { // the rule may be in a chain that this one calls
 			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
 				continue

@@ -47,7 +47,8 @@ func TestIPv6OnlySubnets(t *testing.T) {
 		packet := ipv4(17, addr("10.7.3.99"), d.iface.PrivateIP, 0, udp(9, 9, "over IPv4"))
 		a.send(frame(b.iface.MAC, a.iface.MAC, 0x0800, packet), frame(a.router(), a.iface.MAC, 0x0800, packet),
 			frame(a.router(), a.iface.MAC, etherIPv6, ipv6(17, a.ip6(), g.ip6(), udp6(a.ip6(), g.ip6(), 9, 9, "over IPv6"))))
-		if heard.await("over IPv6"); heard.with("over IPv4") > 0 {
+		heard.await("over IPv6")
+		if heard.with("over IPv4") > 0 {
 			t.Errorf("without SourceDestCheck, IPv4 reaches %s", g.name)
 		}
 	}

@@ -54,7 +54,8 @@ func (g *guest) connected(to string) (c net.Conn) {
 func (w *world) atRest(when string) {
 	w.t.Helper()
 	w.again()
-	if w.apply(); len(w.k.LastSteps()) > 0 {
+	w.apply()
+	if len(w.k.LastSteps()) > 0 {
 		w.t.Errorf("%s: not at rest: %q", when, w.k.LastSteps())
 	}
 }
@@ -92,7 +93,8 @@ func TestIPv6BetweenGuests(t *testing.T) {
 	if _, undelegated := delegatedTo(d.iface); a.reaches(hostPort(undelegated, 22)) {
 		t.Error("a prefix that is not delegated is reachable")
 	}
-	if a.connected(hostPort(b.iface.PrivateIP, 80)); a.reaches(hostPort(b.ip6(), 80)) {
+	a.connected(hostPort(b.iface.PrivateIP, 80))
+	if a.reaches(hostPort(b.ip6(), 80)) {
 		t.Error("a rule for 0.0.0.0/0 allows IPv6")
 	}
 
@@ -123,7 +125,8 @@ func TestIPv6BetweenGuests(t *testing.T) {
 	w.sh(v.ID, "ip", "link", "del", plan.BridgeName(subnetID(1)))
 	w.apply()
 	a.in(func() { require.NoError(t, run("ip", "neigh", "flush", "dev", "eth0")) })
-	if a.connected(hostPort(b.ip6(), 22)); a.reaches(hostPort(b.ip6(), 80)) {
+	a.connected(hostPort(b.ip6(), 22))
+	if a.reaches(hostPort(b.ip6(), 80)) {
 		t.Error("a foreign rule is still in force")
 	}
 }
@@ -269,7 +272,8 @@ func TestIPv6Boxes(t *testing.T) {
 	}
 	a.connected(hostPort(node.ip6(), 80))
 	node.connected(hostPort(a.ip6(), 80))
-	if a.connected(hostPort(endpoint.ip6(), 443)); a.reaches(hostPort(endpoint.ip6(), 80)) {
+	a.connected(hostPort(endpoint.ip6(), 443))
+	if a.reaches(hostPort(endpoint.ip6(), 80)) {
 		t.Error("an endpoint accepts port 80")
 	}
 

@@ -135,7 +135,7 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 	}
 	for name, link := range have {
 		kind, ok := wanted[name]
-		if !ownLinks.MatchString(name) || ok && (kind == "" || kind == link.Type()) {
+		if !ownLinks.MatchString(name) || (ok && (kind == "" || kind == link.Type())) {
 			continue
 		}
 		if err := k.removeLink(link, n.Name); err != nil {

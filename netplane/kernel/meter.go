@@ -128,7 +128,8 @@ func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 	})
 
 	t.Generation = t.Bytes[meterGeneration]
-	if maps.DeleteFunc(t.Bytes, func(name string, n uint64) bool { return name == meterGeneration || n == 0 }); len(t.Bytes) > 0 {
+	maps.DeleteFunc(t.Bytes, func(name string, n uint64) bool { return name == meterGeneration || n == 0 })
+	if len(t.Bytes) > 0 {
 		out = append(out, t)
 	}
 	return out, err

@@ -150,7 +150,7 @@ func (t nftTable) sameChains(conn *nftables.Conn, have []*nftables.Chain) (bool,
 			return false, nil
 		}
 		c := have[at]
-		if (c.Hooknum == nil) != (want.hook == nil) || c.Policy != nil && *c.Policy != nftables.ChainPolicyAccept {
+		if (c.Hooknum == nil) != (want.hook == nil) || (c.Policy != nil && *c.Policy != nftables.ChainPolicyAccept) {
 			return false, nil
 		}
 		rules, err := conn.GetRules(c.Table, c)

@@ -126,7 +126,8 @@ func (h *homeHost) address() netip.Addr {
 // look tells the plan what the host has now, as an agent does.
 func (h *homeHost) look() {
 	up, o := h.uplink(), &h.host.Outside6
-	if o.Uplinks = up.Devices; o.Mode == plan.Mode6LAN {
+	o.Uplinks = up.Devices
+	if o.Mode == plan.Mode6LAN {
 		o.LANPrefix, o.LANLink = up.Prefix, up.PrefixLink
 	}
 }

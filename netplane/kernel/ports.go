@@ -240,7 +240,7 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 	found := map[string]bool{}
 	for _, e := range list {
 		// NTF_SELF entries are the device's own; permanent ones the bridge's.
-		if e.Flags&netlink.NTF_MASTER == 0 && e.MasterIndex == 0 || e.State&netlink.NUD_PERMANENT != 0 || e.Flags&netlink.NTF_SELF != 0 {
+		if (e.Flags&netlink.NTF_MASTER == 0 && e.MasterIndex == 0) || e.State&netlink.NUD_PERMANENT != 0 || e.Flags&netlink.NTF_SELF != 0 {
 			continue
 		}
 		wanted := slices.ContainsFunc(macs, func(m net.HardwareAddr) bool { return bytes.Equal(m, e.HardwareAddr) })

@@ -76,7 +76,8 @@ var changes = []change{
 		g := &v.Groups[pick(r, ownGroups(v)...)]
 		draw := func() []plan.Rule { return drawRules(v, r) }
 		g.Ingress = bothFamilies(s, draw, sixRule)
-		if g.Egress = bothFamilies(s, func() []plan.Rule { return []plan.Rule{allowAll()} }, sixRule); r.IntN(3) == 0 {
+		g.Egress = bothFamilies(s, func() []plan.Rule { return []plan.Rule{allowAll()} }, sixRule)
+		if r.IntN(3) == 0 {
 			g.Egress = bothFamilies(s, draw, sixRule)
 		}
 		return g.ID
@@ -104,7 +105,7 @@ var changes = []change{
 				to("10.1.0.0/16", pick(r, ab, ac)), to("10.11.0.0/20", pick(r, ab, ac)), to("10.2.0.0/16", pick(r, ab, ac)), to("10.2.1.0/24", pick(r, ab, ac)), to("10.2.2.10/31", pick(r, ab, ac, "pcx-gone")))
 		}, sixRoute)
 		t.Routes = slices.DeleteFunc(t.Routes, func(x plan.SubnetRoute) bool {
-			return slices.Contains(v.CIDRs, x.To) || slices.Contains(v.CIDRs6, x.To) || x.Target == nat && t.ID == subnetID(a1)
+			return slices.Contains(v.CIDRs, x.To) || slices.Contains(v.CIDRs6, x.To) || (x.Target == nat && t.ID == subnetID(a1))
 		})
 		return t.ID
 	}},
@@ -214,7 +215,8 @@ func matrixAfter(t *testing.T, seed uint64, count int, dualStack bool) {
 			continue
 		}
 		yes, no := s.check(fmt.Sprintf("after %d changes", n))
-		if allowed, cells = allowed+yes, cells+yes+no; t.Failed() {
+		allowed, cells = allowed+yes, cells+yes+no
+		if t.Failed() {
 			return
 		}
 		for _, w := range s.hosts {
@@ -225,7 +227,7 @@ func matrixAfter(t *testing.T, seed uint64, count int, dualStack bool) {
 		}
 	}
 	t.Logf("%d cells in all, of which %d were allowed (IPv4 and IPv6: %d)", cells, allowed, s.allowed)
-	if allowed < cells/50 || dualStack && min(s.allowed[plan.IPv4], s.allowed[plan.IPv6]) < cells/200 {
+	if allowed < cells/50 || (dualStack && min(s.allowed[plan.IPv4], s.allowed[plan.IPv6]) < cells/200) {
 		t.Error("hardly anything was allowed: the changes tell little")
 	}
 }

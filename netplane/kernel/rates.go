@@ -23,7 +23,7 @@ import (
 // told of once, and bounds nothing.
 func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, namespace string) error {
 	err := k.shape(link, p, state, namespace)
-	if err == nil || !errors.Is(err, unix.ENOENT) && !errors.Is(err, unix.EOPNOTSUPP) {
+	if err == nil || (!errors.Is(err, unix.ENOENT) && !errors.Is(err, unix.EOPNOTSUPP)) {
 		return err
 	}
 	if !k.unshaped {

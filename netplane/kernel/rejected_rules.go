@@ -55,7 +55,8 @@ func (s *tableState) remember(tables []plan.Table) {
 	if len(s.refused) == 0 {
 		return
 	}
-	if s.patience--; s.patience <= 0 {
+	s.patience--
+	if s.patience <= 0 {
 		s.refused = nil
 	}
 	maps.DeleteFunc(s.refused, func(r ruleOf, _ bool) bool {
@@ -102,7 +103,7 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 	for _, t := range tables {
 		var rules []ruleOf
 		for _, c := range t.Chains {
-			if !ofUsers(c.Name) || s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) }) {
+			if !ofUsers(c.Name) || (s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) })) {
 				continue // one that is there is no reason
 			}
 			for _, r := range c.Rules {

@@ -143,7 +143,8 @@ func restartable(t *testing.T) (s *site, open []*stream, shut *stream) {
 	for _, ip := range []string{"10.1.1.10", "10.1.2.10", "10.1.2.11", "10.11.3.10", "10.2.2.11"} {
 		for _, v := range s.vpcs {
 			for _, i := range v.Interfaces {
-				if w := s.hosts[s.at[i.ID]]; i.PrivateIP == addr(ip) && guests[ip] == nil {
+				w := s.hosts[s.at[i.ID]]
+				if i.PrivateIP == addr(ip) && guests[ip] == nil {
 					w.onHost(func() { guests[ip] = w.addGuest(v.ID, i) })
 				}
 			}
@@ -250,7 +251,8 @@ func TestRestartKeepsPacketsFlowing(t *testing.T) {
 				if err == nil {
 					break
 				}
-				if kills++; !errors.Is(err, kernel.ErrCrash) || step > 100 {
+				kills++
+				if !errors.Is(err, kernel.ErrCrash) || step > 100 {
 					t.Fatalf("after %d steps: %v", step, err)
 				}
 			}

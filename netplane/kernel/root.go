@@ -287,7 +287,7 @@ func (k *Kernel) removeRootLinks(d plan.Desired) []error {
 	var errs []error
 	for _, l := range links {
 		name := l.Attrs().Name
-		if wanted[name] || !veth.MatchString(name) && (len(d.Keep) > 0 || !k.isTapName(name)) {
+		if wanted[name] || (!veth.MatchString(name) && (len(d.Keep) > 0 || !k.isTapName(name))) {
 			continue
 		}
 		errs = append(errs, k.do("delete link "+name, func() error { return netlink.LinkDel(l) }))

@@ -176,7 +176,7 @@ func (k *Kernel) amendRootRoutes(was, is plan.HostNamespace) error {
 	if err := k.amendRoutes(was.Routes, is.Routes, ""); err != nil {
 		return err
 	}
-	if is.ProxyLink == "" || slices.Equal(was.Routes, is.Routes) && slices.Equal(was.KeepLinks, is.KeepLinks) {
+	if is.ProxyLink == "" || (slices.Equal(was.Routes, is.Routes) && slices.Equal(was.KeepLinks, is.KeepLinks)) {
 		return nil
 	}
 	return k.applyProxyARP(is)

@@ -147,7 +147,8 @@ func TestSysctlsThatLeaveThePlanAreUndone(t *testing.T) {
 	p.onHostShell("cd /proc/sys/net/ipv4; echo 0 > ip_forward; echo 1 | tee conf/eth[01]/proxy_arp; echo 0 > neigh/eth1/proxy_delay")
 	record := `{"net/ipv4/conf/eth1/proxy_arp":"0","net/ipv4/neigh/eth1/proxy_delay":"80","net/ipv4/conf/gone0/proxy_arp":"0"}`
 	require.NoError(t, os.WriteFile(filepath.Join(p.state, "sysctl-"+p.host.Prefix+".json"), []byte(record), 0o600))
-	if p.onHostShell("echo 1 > /proc/sys/net/ipv4/ip_forward"); !p.answers(p.router) {
+	p.onHostShell("echo 1 > /proc/sys/net/ipv4/ip_forward")
+	if !p.answers(p.router) {
 		t.Error("the older release's setting does not make the host answer for the router")
 	}
 	p.onHostShell("echo 0 > /proc/sys/net/ipv4/ip_forward")

@@ -55,7 +55,7 @@ func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 	for _, link := range links {
 		name := link.Attrs().Name
 		at := slices.IndexFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Name == name })
-		if !strings.HasPrefix(name, plan.LinkPattern) || at >= 0 && peerIn(b.Ends[at].Peer, name, link.Attrs().Index) {
+		if !strings.HasPrefix(name, plan.LinkPattern) || (at >= 0 && peerIn(b.Ends[at].Peer, name, link.Attrs().Index)) {
 			continue
 		}
 		err := k.do("delete link "+name+in(b.Name), func() error { return netlink.LinkDel(link) })

@@ -48,7 +48,8 @@ func (s *site) cells6() (out []cell) {
 	for _, v := range s.vpcs {
 		for _, i := range v.Interfaces {
 			all := slices.Clone(i.IPv6)
-			if _, inPrefix := delegatedTo(i); len(i.Prefixes6) > 0 {
+			_, inPrefix := delegatedTo(i)
+			if len(i.Prefixes6) > 0 {
 				all = append(all, inPrefix)
 			}
 			for _, a := range all {

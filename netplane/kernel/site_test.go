@@ -295,7 +295,7 @@ func (s *site) cells() []cell {
 	dsts := slices.SortedFunc(maps.Keys(targets), netip.Addr.Compare)
 	ask := func(from, vpc string, src netip.Addr) {
 		for _, dst := range dsts {
-			if dst == src || from != "" && dst == secondary(plan.Interface{PrivateIP: src}) || from == "" && !s.pool.Contains(dst) {
+			if dst == src || (from != "" && dst == secondary(plan.Interface{PrivateIP: src})) || (from == "" && !s.pool.Contains(dst)) {
 				continue
 			}
 			for _, p := range tcpPorts {

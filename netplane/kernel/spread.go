@@ -27,7 +27,7 @@ func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) e
 	}
 	b := k.desired.NATs[at]
 	s, want := k.state(b.Name), []plan.Table{spread.Table(b.Address.Addr())}
-	if spread.Empty() && s.nat == nil && !s.keepsNAT || s.nat != nil && reflect.DeepEqual(s.spread, spread) {
+	if (spread.Empty() && s.nat == nil && !s.keepsNAT) || (s.nat != nil && reflect.DeepEqual(s.spread, spread)) {
 		return nil
 	}
 	return netns.In(b.Name, func() error {
@@ -80,7 +80,8 @@ func (k *Kernel) Forwarded(ctx context.Context, eniID string) (plan.Forwarded, e
 		var packets, bytes uint64
 		var chain string
 		_, _ = fmt.Sscanf(line, "[%d:%d] -A %s", &packets, &bytes, &chain) // other lines leave the chain empty
-		switch words := strings.Fields(line); chain {
+		words := strings.Fields(line)
+		switch chain {
 		case "FORWARD":
 			counted.Bytes += bytes
 		case plan.ChainListeners:

@@ -282,11 +282,11 @@ func (s *tableState) same(program, table string, c plan.Chain, have *tableAsRead
 		return false
 	}
 	policy, exists := have.policy[c.Name]
-	if !exists || c.Policy != "" && policy != c.Policy {
+	if !exists || (c.Policy != "" && policy != c.Policy) {
 		return false
 	}
 	rules := have.rules[c.Name]
-	if slices.Equal(rules, c.Rules) || program == "ebtables" && slices.EqualFunc(rules, c.Rules, sameButForNegation) {
+	if slices.Equal(rules, c.Rules) || (program == "ebtables" && slices.EqualFunc(rules, c.Rules, sameButForNegation)) {
 		return true
 	}
 	p, ok := s.printed[chainKey(program, table, c.Name)]
@@ -337,7 +337,7 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 		tables++
 	}
 	for name, t := range read { // tables that somebody made in a namespace of ours
-		if name == "nat" && s.keepsNAT || slices.ContainsFunc(want, func(t plan.Table) bool { return t.Name == name }) {
+		if (name == "nat" && s.keepsNAT) || slices.ContainsFunc(want, func(t plan.Table) bool { return t.Name == name }) {
 			continue
 		}
 		if diff := t.empty(); diff != "" {

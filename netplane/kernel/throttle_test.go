@@ -38,7 +38,8 @@ func TestOneAccountCannotFillTheHostsTable(t *testing.T) {
 	for range capacity / 3 {
 		greedy.connected(world)
 	}
-	if look(); len(host.host.Throttled) > 0 {
+	look()
+	if len(host.host.Throttled) > 0 {
 		t.Fatalf("%v is throttled with a third of the table", host.host.Throttled)
 	}
 

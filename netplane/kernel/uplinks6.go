@@ -124,7 +124,7 @@ func currentPrefix(device int, addresses []netlink.Addr, routes []netlink.Route)
 		onLink := slices.ContainsFunc(routes, func(r netlink.Route) bool {
 			return r.LinkIndex == device && len(r.Gw) == 0 && r.Dst != nil && prefixOf(r.Dst) == p
 		})
-		if onLink && (!best.IsValid() || best.Addr().IsPrivate() && !ip.IsPrivate()) {
+		if onLink && (!best.IsValid() || (best.Addr().IsPrivate() && !ip.IsPrivate())) {
 			best = p
 		}
 	}

@@ -26,7 +26,7 @@ func (n *nsBuilder) checkIPv6() {
 		case len(v.CIDRs6) == 0: // blocks are removed before addresses, or checkBlock6 has warned
 		case !wellFormed || !block.Contains(p.Addr()) || p.Contains(block.Addr()) || p.Contains(router6(block)):
 			n.warn("%s: %v is skipped: it is not a valid guest address or prefix in the IPv6 block of %s", id, p, subnet)
-		case owners[p] != "" || owners[around] != "" && owners[around] != id:
+		case owners[p] != "" || (owners[around] != "" && owners[around] != id):
 			n.warn("%s: %v is skipped: it is already in use", id, p)
 		default:
 			owners[p] = id

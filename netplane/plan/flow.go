@@ -174,10 +174,10 @@ func (j judge) remote(a netip.Addr) bool {
 func (j judge) isService() bool {
 	d := j.flow.Dst
 	if d.Is6() {
-		return len(j.v.CIDRs) > 0 && (d == MetadataAddress6 || d == TimeAddress6 || d == DHCPServers6 || j.v.DNS && d == DNSAddress6)
+		return len(j.v.CIDRs) > 0 && (d == MetadataAddress6 || d == TimeAddress6 || d == DHCPServers6 || (j.v.DNS && d == DNSAddress6))
 	}
 	return d == MetadataAddress || d == TimeAddress || d == broadcast ||
-		j.v.DNS && (d == DNSAddress || d == DNSOf(j.v)) ||
+		(j.v.DNS && (d == DNSAddress || d == DNSOf(j.v))) ||
 		slices.ContainsFunc(j.v.Subnets, func(s Subnet) bool { return s.Router == d })
 }
 
@@ -297,9 +297,9 @@ func (j judge) matches(r Rule, peer netip.Addr) bool {
 	case r.Protocol != f.Protocol:
 		return false
 	case r.hasPorts():
-		return r.allPorts() || r.FromPort <= f.DstPort && f.DstPort <= r.ToPort
+		return r.allPorts() || (r.FromPort <= f.DstPort && f.DstPort <= r.ToPort)
 	case r.Protocol == FamilyOf(peer).ICMP():
-		return r.ICMPType == -1 || r.ICMPType == f.ICMPType && (r.ICMPCode == -1 || r.ICMPCode == f.ICMPCode)
+		return r.ICMPType == -1 || (r.ICMPType == f.ICMPType && (r.ICMPCode == -1 || r.ICMPCode == f.ICMPCode))
 	}
 	return true
 }

@@ -48,7 +48,8 @@ func (n *nsBuilder) buildForwarders() {
 			n.warn("load balancer node %q is skipped: its ID, subnet or address is invalid", f.ID)
 		}
 	}
-	if n.out.VPC.Forwarders = all; len(all) == 0 {
+	n.out.VPC.Forwarders = all
+	if len(all) == 0 {
 		return
 	}
 	n.out.Tables = append(n.out.Tables, Table{Name: "mangle", Chains: []Chain{
@@ -98,7 +99,8 @@ func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
 		pre := raw.chain("PREROUTING")
 		pre.Rules = slices.DeleteFunc(pre.Rules, func(r string) bool { return r == notLocal })
 		filter.prepend(chainBridged, fmt.Sprintf("-m physdev --physdev-out %s %s -j RETURN", n.tap(i), f.marked()))
-		if s, _ := n.vpc.subnet(f.SubnetID); filter.chain(chainACL) != nil { // they have the router's MAC even within the subnet
+		s, _ := n.vpc.subnet(f.SubnetID)
+		if filter.chain(chainACL) != nil { // they have the router's MAC even within the subnet
 			filter.prepend(chainACL, fmt.Sprintf("-s %s %s -m conntrack --ctdir REPLY -j RETURN", s.CIDR.Masked(), f.marked()))
 		}
 	}
@@ -170,7 +172,8 @@ func (n *nsBuilder) returnedACLs() {
 			crossing = append(crossing, fmt.Sprintf("-s %s -j %s-out", cidr, a.ID), fmt.Sprintf("-o %s -j %s-in", br, a.ID))
 		}
 	}
-	if filter := tableNamed(n.out.Tables, "filter"); within != nil {
+	filter := tableNamed(n.out.Tables, "filter")
+	if within != nil {
 		filter.add(chainReturned, append(within, crossing...)...)
 		filter.add("OUTPUT", "-m conntrack --ctstate UNTRACKED -j "+chainReturned)
 	}

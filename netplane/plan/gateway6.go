@@ -36,7 +36,7 @@ func (v VPC) withGateway6(o Outside6) VPC {
 
 // takes reports whether a route leads to the outside.
 func (g gateway6) takes(r SubnetRoute) bool {
-	return g.open() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || r.Target == TargetInternet && g.internet)
+	return g.open() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || (r.Target == TargetInternet && g.internet))
 }
 
 // leaves6 reports whether a subnet has an IPv6 route to the internet gateway or to the egress-only gateway.

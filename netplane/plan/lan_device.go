@@ -102,7 +102,7 @@ func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 			"source/destination checks %s", device.Name, underlay, vlan, risk)
 	}
 	// Linux accepts a packet for any of its addresses on any device. Loose filtering stops that only on a device without addresses.
-	if device.RPFilter == 0 || device.RPFilter == 2 && len(device.Addresses) > 0 {
+	if device.RPFilter == 0 || (device.RPFilter == 2 && len(device.Addresses) > 0) {
 		return fmt.Sprintf("the host accepts packets for its underlay address (%s) on %s, because rp_filter is not 1 there, "+
 			"so guests on this LAN %s", underlay, device.Name, risk)
 	}
@@ -121,7 +121,7 @@ func (l HostLink) segment() int {
 // bridge's ports. It returns 0 if there is no such VLAN.
 func (h HostLinks) vlanBelow(upper, bridge HostLink) int {
 	for _, l := range h {
-		if l.VLAN == 0 || l.Index != upper.Index && l.Master != upper.Index {
+		if l.VLAN == 0 || (l.Index != upper.Index && l.Master != upper.Index) {
 			continue
 		}
 		if trunk, found := h.byIndex(l.Parent); found && (trunk.Index == bridge.Index || trunk.Master == bridge.Index) {

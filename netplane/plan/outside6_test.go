@@ -183,7 +183,8 @@ func passesOut(t *rapid.T, d plan.Desired, f plan.Flow) (plan.Flow, bool) {
 	if !hostForwards(t, d, p) || hostRoute(d, p.Src) != p.in {
 		t.Fatalf("%+v: it leaves the VPC, but the host drops it or has no route for the reply\n%s", f, d)
 	}
-	if p.out = "docker0"; hostForwards(t, d, p) {
+	p.out = "docker0"
+	if hostForwards(t, d, p) {
 		t.Fatalf("%+v: it reaches another network of the host\n%s", f, d)
 	}
 	return f, true

@@ -119,7 +119,8 @@ func (w *walk) cross(v VPC, s Subnet, ingress bool, peer, src, dst netip.Addr) s
 
 // leave takes the packet from an interface to its next hop.
 func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
-	if w.hops++; w.hops > 8 {
+	w.hops++
+	if w.hops > 8 {
 		return no("the routes form a loop")
 	}
 	if !i.NAT {
@@ -240,7 +241,7 @@ func (w *walk) arrive(src, dst netip.Addr) Verdict {
 			return no("%s is not reachable from outside %s", dst, v.ID)
 		}
 	}
-	if w.site.Pool.IsValid() && w.site.Pool.Contains(dst) || w.probe.VPC == "" {
+	if (w.site.Pool.IsValid() && w.site.Pool.Contains(dst)) || w.probe.VPC == "" {
 		return no("%s is not associated with any interface", dst)
 	}
 	return yes("%s is an external address", dst)
@@ -282,7 +283,7 @@ func (w *walk) back() string {
 		}
 	}
 	for _, y := range w.ways {
-		if h := y.vpc.hop(y.subnet, y.to); h.Kind != y.by || y.by == HopPeering && h.ID != y.id {
+		if h := y.vpc.hop(y.subnet, y.to); h.Kind != y.by || (y.by == HopPeering && h.ID != y.id) {
 			return fmt.Sprintf("%s routes the reply along a different path than the request", y.subnet.ID)
 		}
 	}

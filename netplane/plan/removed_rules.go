@@ -146,7 +146,7 @@ func (p *Past) rule(j judge, i Interface, peer netip.Addr, ingress bool) string 
 func (p *Past) matches(j judge, l LapsedRule, peer netip.Addr) bool {
 	r := l.Rule
 	_, known := j.members[r.Group]
-	if r.Group != "" && !known || r.PrefixList != "" && !slices.ContainsFunc(j.v.PrefixLists, func(o PrefixList) bool { return o.ID == r.PrefixList }) {
+	if (r.Group != "" && !known) || (r.PrefixList != "" && !slices.ContainsFunc(j.v.PrefixLists, func(o PrefixList) bool { return o.ID == r.PrefixList })) {
 		if !containsAddr(l.Peers, peer) && !j.forwardedBy(r.Group, peer) {
 			return false
 		}
@@ -164,7 +164,7 @@ func (p *Past) untracked(j judge, i Interface, peer netip.Addr, ingress bool) bo
 	open := func(r Rule) bool { return r.CIDR.Bits() == 0 && r.CIDR.Contains(peer) }
 	there := func(r Rule) bool { return open(r) && j.matches(r, peer) }
 	back := func(r Rule) bool {
-		return open(r) && (r.Protocol == ProtocolAll || r.Protocol == j.flow.Protocol && r.allPorts())
+		return open(r) && (r.Protocol == ProtocolAll || (r.Protocol == j.flow.Protocol && r.allPorts()))
 	}
 	return p.any(j, i, ingress, there) && p.any(j, i, !ingress, back)
 }

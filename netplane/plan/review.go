@@ -81,7 +81,7 @@ func (p *Past) DeniedByGroups(f Flow) bool {
 	dst, dstHere := j.byAddress(f.Dst)
 
 	sends := srcHere && !src.NAT && !f.Via.IsValid()
-	return sends && j.anyRule(src, f.Dst, false) == "" || dstHere && j.anyRule(dst, f.Src, true) == ""
+	return (sends && j.anyRule(src, f.Dst, false) == "") || (dstHere && j.anyRule(dst, f.Src, true) == "")
 }
 
 // Remaining returns the state of a connection that keeps its entry. A router loses its labels if it has left, or if its

@@ -22,7 +22,7 @@ type HostIPv6 struct {
 
 // open reports whether there is a way to the outside at the moment.
 func (o Outside6) open() bool {
-	return o.Mode == Mode6Routed || o.Mode == Mode6LAN && o.LANPrefix.Addr().Is6() && o.LANPrefix.Bits() == 64 && o.LANLink != ""
+	return o.Mode == Mode6Routed || (o.Mode == Mode6LAN && o.LANPrefix.Addr().Is6() && o.LANPrefix.Bits() == 64 && o.LANLink != "")
 }
 
 // Of returns the address under which a guest's address appears outside. It is invalid if there is none.

@@ -45,7 +45,7 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 		if !r.To.IsValid() || !r.To.Contains(to) {
 			continue
 		}
-		if matched && (r.To.Bits() < best.Route.Bits() || static && r.To.Bits() == best.Route.Bits()) {
+		if matched && (r.To.Bits() < best.Route.Bits() || (static && r.To.Bits() == best.Route.Bits())) {
 			continue
 		}
 		matched, static = true, true

@@ -112,7 +112,7 @@ func (r Rule) check() error {
 func (r Rule) hasPorts() bool { return r.Protocol == ProtocolTCP || r.Protocol == ProtocolUDP }
 
 func (r Rule) allPorts() bool {
-	return r.FromPort == -1 && r.ToPort == -1 || r.FromPort == 0 && r.ToPort == 65535
+	return (r.FromPort == -1 && r.ToPort == -1) || (r.FromPort == 0 && r.ToPort == 65535)
 }
 
 // match renders the rule's matches as iptables-save does.

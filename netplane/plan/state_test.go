@@ -39,7 +39,7 @@ func TestArrivingState(t *testing.T) {
 		},
 	} {
 		got, admitted := v.Arriving(c.flow, func(a netip.Addr) bool { return a == mover })
-		if admitted != c.admitted || admitted && got != c.want {
+		if admitted != c.admitted || (admitted && got != c.want) {
 			t.Errorf("a connection %s: got %x and %t, want %x and %t", name, got, admitted, c.want, c.admitted)
 		}
 	}

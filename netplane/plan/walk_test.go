@@ -117,7 +117,7 @@ func (w walker) rule(rule string, p packet) (matched bool, verb, target string) 
 				a = p.Dst
 			}
 			ok = slices.ContainsFunc(set.Members, func(m plan.Member) bool {
-				return m.IP == a || m.Bits > 0 && netip.PrefixFrom(m.IP, m.Bits).Contains(a)
+				return m.IP == a || (m.Bits > 0 && netip.PrefixFrom(m.IP, m.Bits).Contains(a))
 			})
 		case "--ctstate":
 			states := strings.Split(arg(), ",")

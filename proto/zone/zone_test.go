@@ -37,8 +37,10 @@ func TestIndexFollowsChanges(t *testing.T) {
 			sets, exists := x.Node("Z", name)
 			at, below := 0, false
 			for _, set := range all {
-				if below = below || set != nil && Within(set.Name, name); set.GetName() == name {
-					if at++; !slices.Contains(sets, set) {
+				below = below || (set != nil && Within(set.Name, name))
+				if set.GetName() == name {
+					at++
+					if !slices.Contains(sets, set) {
 						t.Fatalf("%s lacks %v", name, set)
 					}
 				}

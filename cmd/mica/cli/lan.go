@@ -23,7 +23,8 @@ func (c *API) FindLAN(ctx context.Context, name string) (string, error) {
 	}
 	var names []string
 	for _, lan := range out.LocalGateways {
-		if names = append(names, client.Tag(lan.Tags, "Name")); client.Tag(lan.Tags, "Name") == name {
+		names = append(names, client.Tag(lan.Tags, "Name"))
+		if client.Tag(lan.Tags, "Name") == name {
 			return *lan.OutpostArn, nil
 		}
 	}
@@ -71,7 +72,8 @@ func (c *API) tryLANSubnet(ctx context.Context, l LANSubnet, say func(string)) (
 	var used []netip.Prefix
 	for _, s := range subnets {
 		block, _ := netip.ParsePrefix(ptr.Val(s.CidrBlock)) // an IPv6-only subnet has none
-		if used = append(used, block); *s.SubnetId == l.Beside {
+		used = append(used, block)
+		if *s.SubnetId == l.Beside {
 			zone = *s.AvailabilityZone
 		}
 	}

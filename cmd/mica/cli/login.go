@@ -63,7 +63,7 @@ var unknownKeyCodes = []string{"AuthFailure", "InvalidClientTokenId", "Unrecogni
 func AdviseLogin(cmd *cobra.Command, err error) error {
 	_, otherCA := errors.AsType[x509.UnknownAuthorityError](err)
 	revoked := slices.ContainsFunc(unknownKeyCodes, func(code string) bool { return apierr.Is(err, code) })
-	if cmd.Name() == "login" || !otherCA && !revoked {
+	if cmd.Name() == "login" || (!otherCA && !revoked) {
 		return err
 	}
 	home, _ := os.UserHomeDir() // without a home directory, the profile is not found

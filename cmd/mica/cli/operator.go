@@ -54,9 +54,9 @@ func Path(base string, segments ...string) string {
 func operatorAPI(cmd *cobra.Command) (*operator.Client, error) {
 	here, err := FindServer(cmd)
 	switch onlyHere := cmd.Annotations[hereKey] != ""; {
-	case err != nil && (onlyHere || badSettings(err) && !ChoseCloudByFlag(cmd)):
+	case err != nil && (onlyHere || (badSettings(err) && !ChoseCloudByFlag(cmd))):
 		return nil, err
-	case err == nil && (onlyHere || here.Expected && !ChoseCloudByFlag(cmd)):
+	case err == nil && (onlyHere || (here.Expected && !ChoseCloudByFlag(cmd))):
 		return &here.Client, nil
 	}
 

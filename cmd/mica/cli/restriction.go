@@ -74,7 +74,7 @@ func (r Restriction) runOnServer(cmd *cobra.Command, args []string, run func(*co
 		return run(cmd, args)
 	}
 	here, err := FindServer(cmd)
-	if errors.Is(err, operator.ErrOnlyClient) || err == nil && !UsesSocket(cmd) {
+	if errors.Is(err, operator.ErrOnlyClient) || (err == nil && !UsesSocket(cmd)) {
 		return r
 	}
 

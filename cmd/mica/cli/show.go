@@ -80,7 +80,7 @@ func fieldsOf(structure reflect.Value) (all []field) {
 	for _, f := range reflect.VisibleFields(structure.Type()) {
 		key, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		value := structure.FieldByIndex(f.Index)
-		if f.Anonymous || !f.IsExported() || key == "-" || options != "" && value.IsZero() {
+		if f.Anonymous || !f.IsExported() || key == "-" || (options != "" && value.IsZero()) {
 			continue
 		}
 		if lines := linesOf(value); len(lines) > 0 {

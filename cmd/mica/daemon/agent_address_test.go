@@ -55,7 +55,8 @@ func TestAgentStartsWithoutARoute(t *testing.T) {
 			t.Fatalf("without a route: MTU %d, %v, %v", mtu, err, ctx.Err())
 		}
 		routed.Store(true)
-		if time.Sleep(time.Minute); ctx.Err() == nil {
+		time.Sleep(time.Minute)
+		if ctx.Err() == nil {
 			t.Error("the agent did not restart")
 		}
 	})

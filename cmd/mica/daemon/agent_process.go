@@ -176,7 +176,8 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 		},
 		Zone: cfg.HostZone, Region: cfg.HostZone[:len(cfg.HostZone)-1], Keys: l.keys,
 	}
-	if base.OpenUpload = l.upload; l.upload == nil {
+	base.OpenUpload = l.upload
+	if l.upload == nil {
 		base.OpenUpload = l.fetch
 	}
 	if cfg.Hypervisor == "sim" {

@@ -52,7 +52,8 @@ func useCores(host *hypervisor.Host, kinds []cores.Kind, setting string, log *sl
 		return 0
 	}
 	kind := cores.Choose(kinds, setting)
-	if host.CPU = kind.Name; len(kinds) == 1 {
+	host.CPU = kind.Name
+	if len(kinds) == 1 {
 		return 0
 	}
 	host.GuestCPUs = kind.List()

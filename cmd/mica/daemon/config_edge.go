@@ -70,7 +70,7 @@ func (c *Config) checkBGP() (err error) {
 }
 
 // poolRouted reports whether guests keep their public addresses on the way out.
-func (c *Config) poolRouted() bool { return c.PoolRouted || c.bgp.HasIPv4() && !c.PoolOnLAN }
+func (c *Config) poolRouted() bool { return c.PoolRouted || (c.bgp.HasIPv4() && !c.PoolOnLAN) }
 
 // outside6 returns how guests' IPv6 reaches the outside.
 func (c *Config) outside6() hostnet.Outside6Settings {

@@ -95,7 +95,7 @@ func TestEverySourceIsParsedLikeTheFlag(t *testing.T) {
 				command = c
 			}
 		}
-		if samples[f.Value.Type()] == nil || f.Value.Type() != "string" && flagFormats[f.Value.Type()] == "" {
+		if samples[f.Value.Type()] == nil || (f.Value.Type() != "string" && flagFormats[f.Value.Type()] == "") {
 			t.Errorf("--%s: add the type %s to samples and flagFormats", f.Name, f.Value.Type())
 		}
 		for text, want := range samples[f.Value.Type()] {

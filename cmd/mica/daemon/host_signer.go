@@ -34,7 +34,7 @@ func (b *hostSigner) member(dir, host string) (*pki.Member, error) {
 	if err == nil && m != nil {
 		err = m.Drop(b.ca.Digest())
 	}
-	if err != nil || m != nil && m.Identity().ID == host && m.Digest() == b.ca.Digest() {
+	if err != nil || (m != nil && m.Identity().ID == host && m.Digest() == b.ca.Digest()) {
 		return m, err
 	}
 	return pki.Join(dir, func(request []byte) (leaf, root []byte, err error) {

@@ -36,7 +36,8 @@ func joinServer(ctx context.Context, cfg *Config) error {
 		return err
 	}
 	request := join.Request{Role: pki.RoleServer, ID: id, Address: address, Name: name, Version: Version, Schema: store.Schema}
-	if request.Witness = cfg.Witness; cfg.Witness {
+	request.Witness = cfg.Witness
+	if cfg.Witness {
 		request.Instance = ownInstance()
 	}
 	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromOthers}); err != nil {

@@ -31,7 +31,8 @@ func (c *Config) LocalAddresses() []LocalAddress {
 			if err != nil || !p.Addr().Is4() || p.Addr().IsLinkLocalUnicast() {
 				continue
 			}
-			switch found := (LocalAddress{p.Addr(), p.Masked(), link.Name}); {
+			found := (LocalAddress{p.Addr(), p.Masked(), link.Name})
+			switch {
 			case p.Addr().IsLoopback():
 				last = append(last, found)
 			case strings.Contains(string(routes), "\n"+link.Name+"\t00000000\t"):

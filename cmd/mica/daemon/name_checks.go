@@ -157,7 +157,8 @@ func requestChecks(ctx context.Context, cfg *Config, v store.View) (out []doctor
 		if req.Ended != "" {
 			continue
 		}
-		if open++; len(out) < maxNameChecks && (req.Problem != "" || req.Renewing && req.Attempts == 0) {
+		open++
+		if len(out) < maxNameChecks && (req.Problem != "" || (req.Renewing && req.Attempts == 0)) {
 			detail := strings.Map(func(r rune) rune { // the CA's text must not control the terminal
 				if unicode.IsControl(r) {
 					return ' '

@@ -24,7 +24,8 @@ func TestOnlyTrustedProxiesAreBelieved(t *testing.T) {
 		r, w := httptest.NewRequest(http.MethodGet, "http://inner/", nil), httptest.NewRecorder()
 		r.RemoteAddr = c.peer
 		r.Header = http.Header{"X-Forwarded-For": {c.forwardedFor}, "X-Forwarded-Proto": {"https"}, "X-Forwarded-Host": {"public.example"}}
-		if handler.ServeHTTP(w, r); !strings.HasPrefix(w.Body.String(), c.want) {
+		handler.ServeHTTP(w, r)
+		if !strings.HasPrefix(w.Body.String(), c.want) {
 			t.Errorf("%s: got %q, want %q", c.reason, w.Body, c.want)
 		}
 	}

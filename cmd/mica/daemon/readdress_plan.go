@@ -61,11 +61,12 @@ func (c *Config) parseMove(from string, in Readdress) (m addressMove, err error)
 // parseNewAddress also accepts the URL that --join takes.
 func parseNewAddress(text, old string) (netip.AddrPort, error) {
 	full := strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(text), "https://"), "/")
-	if _, port, _ := net.SplitHostPort(old); !strings.Contains(full, ":") {
+	_, port, _ := net.SplitHostPort(old)
+	if !strings.Contains(full, ":") {
 		full += ":" + cmp.Or(port, join.DefaultPort)
 	}
 	to, err := parseClusterAddress(full)
-	if err != nil || !to.Addr().IsGlobalUnicast() && !to.Addr().IsLoopback() {
+	if err != nil || (!to.Addr().IsGlobalUnicast() && !to.Addr().IsLoopback()) {
 		return to, fmt.Errorf("%q must be one IPv4 address with an optional port, such as 192.168.1.10 or 192.168.1.10:7443", text)
 	}
 	return to, nil

@@ -129,7 +129,7 @@ func (s *serverProcess) settled(ctx context.Context, hosts int) error {
 		v := s.node.Stale()
 		up := 0
 		for h := range store.Hosts.List(v) {
-			if h.Up && (s.dispatch.Connected(h.ID) || !s.node.Leader() && s.cluster != nil) {
+			if h.Up && (s.dispatch.Connected(h.ID) || (!s.node.Leader() && s.cluster != nil)) {
 				up++
 			}
 		}

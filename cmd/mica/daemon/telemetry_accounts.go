@@ -36,7 +36,8 @@ func (s *serverProcess) sweepRemovedAccounts(ctx context.Context, stores telemet
 		before := resets
 		seen, resets = store.Accounts.Edition(v), map[string]time.Time{}
 		for a := range store.Accounts.List(v) {
-			if resets[a.ID] = a.LastReset; before[a.ID].Equal(a.LastReset) {
+			resets[a.ID] = a.LastReset
+			if before[a.ID].Equal(a.LastReset) {
 				delete(before, a.ID)
 			}
 		}

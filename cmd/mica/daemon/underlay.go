@@ -16,7 +16,7 @@ const tunnelOverhead = 50
 // peers has a host give guests to others and take theirs, if it has an address among them. A simulated host
 // does so only with a loopback address, which is never a default: several simulated hosts share one machine's ports.
 func (c *Config) peers(a *agent.Config, member *pki.Member, accept func(pki.Identity) error) {
-	if !a.Underlay.IsValid() || c.MovePort == 0 || c.Hypervisor == "sim" && !a.Underlay.IsLoopback() {
+	if !a.Underlay.IsValid() || c.MovePort == 0 || (c.Hypervisor == "sim" && !a.Underlay.IsLoopback()) {
 		return
 	}
 	a.Migration = netip.AddrPortFrom(a.Underlay, uint16(c.MovePort)).String()

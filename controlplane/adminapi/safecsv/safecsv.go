@@ -38,7 +38,8 @@ func Write(w io.Writer, rows [][]string) error {
 		cells := make([]string, len(row))
 		for i, text := range row {
 			// encoding/csv would not quote the other separators that spreadsheets split at.
-			if cells[i] = Cell(text); strings.ContainsAny(text, ",;\"\t\r\n ") {
+			cells[i] = Cell(text)
+			if strings.ContainsAny(text, ",;\"\t\r\n ") {
 				cells[i] = `"` + strings.ReplaceAll(cells[i], `"`, `""`) + `"`
 			}
 		}

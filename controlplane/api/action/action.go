@@ -97,7 +97,7 @@ func (i Identity) IsNobody() bool { return i.Account == "" && i.User == Nobody }
 
 // IsRoot reports whether the identity is its account's root, who may do everything there.
 func (i Identity) IsRoot() bool {
-	return (i.User == "root" || i.User == "") && (i.Session == nil || i.Session.Role == "" && i.Session.Federated == "")
+	return (i.User == "root" || i.User == "") && (i.Session == nil || (i.Session.Role == "" && i.Session.Federated == ""))
 }
 
 // ARN names the identity as AWS does.

@@ -71,7 +71,7 @@ func canonicalQuery(params []param) string {
 func escape(s, safe string) string {
 	const digits = "0123456789ABCDEF"
 	plain := func(c byte) bool {
-		return 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z' || '0' <= c && c <= '9' || strings.IndexByte("-_.~", c) >= 0 || strings.IndexByte(safe, c) >= 0
+		return ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z') || ('0' <= c && c <= '9') || strings.IndexByte("-_.~", c) >= 0 || strings.IndexByte(safe, c) >= 0
 	}
 	var b strings.Builder
 	for i := range len(s) {

@@ -46,7 +46,7 @@ func TestHeaderOfVersion2(t *testing.T) {
 		if err == nil {
 			err = signature.CheckBody(nil)
 		}
-		if c.code == "" && err != nil || c.code != "" && !apierr.Is(err, c.code) {
+		if (c.code == "" && err != nil) || (c.code != "" && !apierr.Is(err, c.code)) {
 			t.Errorf("%s: got %v, want %q", reason, err, c.code)
 		}
 	}

@@ -223,7 +223,7 @@ func parseClaim(r *http.Request) (*claim, error) {
 	headers := r.Header.Values("Authorization")
 	presigned := slices.ContainsFunc(params, func(p param) bool { return strings.HasPrefix(p.name, "X-Amz-") })
 	switch {
-	case len(headers) > 1 || len(headers) == 1 && presigned:
+	case len(headers) > 1 || (len(headers) == 1 && presigned):
 		return nil, incomplete("The request has more than one signature.")
 	case len(headers) == 1:
 		c, err := parseHeader(r, headers[0])

@@ -271,7 +271,7 @@ func TestWhatMustBeSigned(t *testing.T) {
 		signature, err := signer.signature(r, "", c.signed, []byte(form), date)
 		require.NoError(t, err)
 		r.Header.Set("Authorization", algorithm+" Credential="+signer.AccessKey+"/"+signer.scope(date).String()+", SignedHeaders="+strings.Join(c.signed, ";")+", Signature="+signature)
-		if _, err := verifier().Verify(r, []byte(form)); (err == nil) != c.good || err != nil && !apierr.Is(err, "AuthFailure") {
+		if _, err := verifier().Verify(r, []byte(form)); (err == nil) != c.good || (err != nil && !apierr.Is(err, "AuthFailure")) {
 			t.Errorf("%v: %v", c.signed, err)
 		}
 		r.Header.Set("X-Amz-Target", "Service.Other") // is changed, or added without a signature
@@ -359,7 +359,7 @@ func TestFromStore(t *testing.T) {
 		"AK4": nil, // it is not active
 	} {
 		got, err := FromStore(db)(context.Background(), id)
-		if err != nil || (got == nil) != (want == nil) || got != nil && *got != *want {
+		if err != nil || (got == nil) != (want == nil) || (got != nil && *got != *want) {
 			t.Errorf("%s: %+v, %v", id, got, err)
 		}
 	}

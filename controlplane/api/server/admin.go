@@ -102,7 +102,7 @@ type peer struct {
 
 func (a *Admin) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	p, ok := r.Context().Value(peerKey{}).(peer)
-	if !ok || p.err != nil || p.uid != 0 && p.uid != uint32(os.Geteuid()) {
+	if !ok || p.err != nil || (p.uid != 0 && p.uid != uint32(os.Geteuid())) {
 		http.Error(w, "only root may use this socket", http.StatusForbidden)
 		return
 	}

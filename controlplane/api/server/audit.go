@@ -21,7 +21,7 @@ const recordedAnswer = 16 << 10
 // what comes too fast would fill the disk.
 func (c *exchange) audit(e *apierr.Error, answer []byte) {
 	to := c.s.cfg.Audit
-	if to == nil || c.action == nil || c.action.Data && e == nil {
+	if to == nil || c.action == nil || (c.action.Data && e == nil) {
 		return
 	}
 	reads, refused := !c.action.Mutates, e != nil

@@ -35,7 +35,7 @@ func unsigned(r *http.Request) bool {
 // nobody returns the identity of a request without a signature, if it is one that needs none.
 func nobody(r *http.Request, body []byte) (who action.Identity, ok bool) {
 	form, err := url.ParseQuery(string(body))
-	if err != nil || form.Get("Action") != withoutKey && r.URL.Query().Get("Action") != withoutKey {
+	if err != nil || (form.Get("Action") != withoutKey && r.URL.Query().Get("Action") != withoutKey) {
 		return who, false
 	}
 	who = action.Identity{User: action.Nobody, Service: "sts", Agent: header(r, "User-Agent"), Secure: r.TLS != nil}

@@ -35,7 +35,8 @@ func BenchmarkMutation(b *testing.B) {
 		require.NoError(b, signer.Sign(r, []byte(body), time.Now()))
 		r.Body = nopCloser{strings.NewReader(body)}
 		b.StartTimer()
-		if f.ServeHTTP(w, r); w.status != 200 {
+		f.ServeHTTP(w, r)
+		if w.status != 200 {
 			b.Fatal(w.status)
 		}
 	}

@@ -64,7 +64,7 @@ func (s *conns) enter(c net.Conn) {
 			}
 		}
 		last := most.longest()
-		if last == nil || most == by && most.conns[last].busy { // all of its own are at work
+		if last == nil || (most == by && most.conns[last].busy) { // all of its own are at work
 			hangUp(c)
 			return
 		}
@@ -83,7 +83,7 @@ func (s *conns) enter(c net.Conn) {
 func (c *caller) longest() (found net.Conn) {
 	var best *place
 	for conn, p := range c.conns {
-		if best == nil || best.busy && !p.busy || best.busy == p.busy && (p.since < best.since) != p.busy {
+		if best == nil || (best.busy && !p.busy) || (best.busy == p.busy && (p.since < best.since) != p.busy) {
 			found, best = conn, p
 		}
 	}
@@ -96,7 +96,8 @@ func (s *conns) leave(c net.Conn) {
 		return
 	}
 	delete(s.all, c)
-	if delete(p.caller.conns, c); len(p.caller.conns) == 0 {
+	delete(p.caller.conns, c)
+	if len(p.caller.conns) == 0 {
 		delete(s.from, p.caller.address)
 	}
 }

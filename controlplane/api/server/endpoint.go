@@ -57,7 +57,7 @@ func resolveEndpoint(r store.Reader, who *action.Identity) error {
 	if who.IsNobody() { // an unsigned request names no region
 		who.Region = e.Region
 	}
-	if service.Signs != who.Service || !service.Global && who.Region != e.Region {
+	if service.Signs != who.Service || (!service.Global && who.Region != e.Region) {
 		return apierr.WithStatus(http.StatusForbidden, "AccessDenied", "The VPC endpoint %s serves only %s, but the request is for %s in %s.",
 			e.ID, e.ServiceName(), apierr.Clip(who.Service), apierr.Clip(who.Region))
 	}

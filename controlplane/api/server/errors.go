@@ -43,7 +43,7 @@ func bodyError(err error, limit int64) error {
 // fault is the server's, and so is to be logged.
 func clientError(err error) (e *apierr.Error, own bool) {
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
-		return e, e.Cause != "" || e.Status >= 500 && e.Status != http.StatusServiceUnavailable
+		return e, e.Cause != "" || (e.Status >= 500 && e.Status != http.StatusServiceUnavailable)
 	}
 	switch {
 	case errors.Is(err, store.ErrNotLeader):

@@ -50,7 +50,7 @@ func (c *exchange) change(ctx context.Context, in wire.Input) (wire.Output, erro
 	limit := c.began.Add(patience)
 	for {
 		out, err := c.attempt(ctx, in, again)
-		retry := errors.Is(err, store.ErrNotLeader) || again && errors.Is(err, store.ErrUnknownOutcome)
+		retry := errors.Is(err, store.ErrNotLeader) || (again && errors.Is(err, store.ErrUnknownOutcome))
 		if !retry || ctx.Err() != nil || time.Now().After(limit) {
 			return out, err
 		}

@@ -59,7 +59,8 @@ func TestForwardedRESTXML(t *testing.T) {
 		for _, s := range []*Server{leader, open(Config{Cluster: follower{t, leader}})} {
 			r, w := httptest.NewRequest(c.method, "/2013-04-01/"+c.path, strings.NewReader(c.body)), httptest.NewRecorder()
 			r.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential=AK/20261121/us-east-1/route53/aws4_request")
-			if s.ServeHTTP(w, r); w.Code != c.status || !strings.Contains(w.Body.String(), c.says) || w.Header().Get("Location") != c.location {
+			s.ServeHTTP(w, r)
+			if w.Code != c.status || !strings.Contains(w.Body.String(), c.says) || w.Header().Get("Location") != c.location {
 				t.Errorf("%s %s: %d %v %q", c.method, c.path, w.Code, w.Header(), w.Body)
 			}
 			document, _, _ := strings.Cut(w.Body.String(), "<RequestId>")

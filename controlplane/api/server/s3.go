@@ -167,7 +167,7 @@ func (c *exchange) serveS3() {
 func (c *exchange) addressS3() (inHost string) {
 	sent := c.r
 	c.r, inHost = sent.Clone(sent.Context()), c.s.hostBucket(sent.Host)
-	if control := c.s.registry.Service("s3control"); control != nil && (sent.Header.Get("X-Amz-Account-Id") != "" || inHost == "" && control.Addressed(sent)) {
+	if control := c.s.registry.Service("s3control"); control != nil && (sent.Header.Get("X-Amz-Account-Id") != "" || (inHost == "" && control.Addressed(sent))) {
 		c.service, inHost = control, ""
 	}
 	if inHost != "" {

@@ -62,7 +62,7 @@ func checkFormHead(r *http.Request) error {
 		return apierr.New("InvalidArgument", "The URL of a form cannot have a query string. Use the form's fields.")
 	}
 	for name := range r.Header {
-		if name == "Authorization" || strings.HasPrefix(name, "If-") || strings.HasPrefix(name, "X-Amz-") && name != "X-Amz-User-Agent" {
+		if name == "Authorization" || strings.HasPrefix(name, "If-") || (strings.HasPrefix(name, "X-Amz-") && name != "X-Amz-User-Agent") {
 			return apierr.New("InvalidArgument", "A form cannot have the header %s. Use the form's fields.", apierr.Clip(name))
 		}
 	}

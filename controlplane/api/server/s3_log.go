@@ -77,7 +77,7 @@ func (c *ObjectCall) LogDeletion(key, version, code string) {
 func (c *exchange) observeAccess(b *model.Bucket, sent *http.Request) (finish func()) {
 	isLogged := func(b *model.Bucket) bool { return b != nil && b.Logging.Grant.Is() }
 	source, read := c.copySource()
-	if c.s.cfg.AccessLog == nil || c.service.Name != protocol.S3 || !isLogged(b) && !isLogged(source) {
+	if c.s.cfg.AccessLog == nil || c.service.Name != protocol.S3 || (!isLogged(b) && !isLogged(source)) {
 		return func() {}
 	}
 	_, key := protocol.SplitS3Path(c.r.URL.Path)
@@ -147,7 +147,8 @@ func (c *exchange) loggedOperation(key string) string {
 // accessLines returns a function that formats the request's lines. Only the whole request's line has its URI and its sizes.
 func (c *exchange) accessLines(w *loggedResponse, sent *http.Request) func(b *model.Bucket, e accessEntry, whole bool) string {
 	var requester, signature, authentication, cipher, protocolVersion string
-	if s := c.who.Signature; c.who.Account != "" {
+	s := c.who.Signature
+	if c.who.Account != "" {
 		requester, signature, authentication = c.who.ARN(), "SigV2", "AuthHeader"
 		if strings.HasPrefix(s.Algorithm, "AWS4") {
 			signature = "SigV4"

@@ -569,7 +569,7 @@ func FuzzRequest(f *testing.F) {
 		r.Header.Set("Authorization", account+" eu-central-1 ec2")
 		r.Header.Set("Content-Type", kind)
 		a := fx.do(r)
-		if a.status >= 500 || a.id == "" && !isOperatorPath(u.Path) {
+		if a.status >= 500 || (a.id == "" && !isOperatorPath(u.Path)) {
 			t.Fatalf("%d %s", a.status, a.text)
 		}
 	})
@@ -633,7 +633,7 @@ func TestKeysAfterARestart(t *testing.T) {
 		t.Errorf("when it can know: %d", got)
 	}
 	before := db.read
-	if got := call("AKIANOBODY"); got != http.StatusUnauthorized && got != http.StatusForbidden || db.read != before {
+	if got := call("AKIANOBODY"); (got != http.StatusUnauthorized && got != http.StatusForbidden) || db.read != before {
 		t.Errorf("a key that there is not: %d, after %d more questions to the leader", got, db.read-before)
 	}
 }

@@ -114,7 +114,7 @@ func (c *exchange) admitToHandle(ctx context.Context) error {
 	}
 
 	var signal struct{ Status, UniqueID, Reason, Data string }
-	if json.Unmarshal(body, &signal) != nil || signal.UniqueID == "" || signal.Status != "SUCCESS" && signal.Status != "FAILURE" {
+	if json.Unmarshal(body, &signal) != nil || signal.UniqueID == "" || (signal.Status != "SUCCESS" && signal.Status != "FAILURE") {
 		return errBadSignal
 	}
 	c.who.Stack.Reason, c.who.Stack.Data = signal.Reason, signal.Data

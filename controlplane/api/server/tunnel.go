@@ -58,7 +58,8 @@ func (t *tunnels) enter(endpoint string) bool {
 func (t *tunnels) leave(endpoint string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.open[endpoint]--; t.open[endpoint] == 0 {
+	t.open[endpoint]--
+	if t.open[endpoint] == 0 {
 		delete(t.open, endpoint)
 	}
 }

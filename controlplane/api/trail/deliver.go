@@ -92,7 +92,8 @@ func (c *Deliverer) note(ctx context.Context, id, server string, to int64, fault
 			return nil
 		}
 		next := *t
-		if next.Fault = ""; fault != nil {
+		next.Fault = ""
+		if fault != nil {
 			next.Fault = fault.Error()
 			return store.Trails.Put(tx, &next)
 		}
@@ -138,7 +139,8 @@ func (c *Deliverer) bring(ctx context.Context, t *model.Trail, ask LookupFunc, f
 		}
 		all = errors.Join(all, c.Put(ctx, t, objectName(t, region, time.Unix(0, to), b), b))
 	}
-	if slices.Reverse(lines); all != nil || len(lines) == 0 { // the next try would bring them again
+	slices.Reverse(lines)
+	if all != nil || len(lines) == 0 { // the next try would bring them again
 		return all
 	}
 	return c.Lines(ctx, c.DB, t.Owned, t.LogGroupName(), t.Account+"_CloudTrail_"+t.Region, lines)
@@ -163,7 +165,7 @@ func objectName(t *model.Trail, region string, at time.Time, b []byte) string {
 func wants(t *model.Trail, r *Record) bool {
 	global := r.Source == "iam.amazonaws.com" || r.Source == "sts.amazonaws.com" || r.Source == "route53.amazonaws.com" ||
 		r.Source == "organizations.amazonaws.com"
-	if !t.MultiRegion && r.Region != t.Region && !global || global && !t.Global {
+	if (!t.MultiRegion && r.Region != t.Region && !global) || (global && !t.Global) {
 		return false
 	}
 	if len(t.Selectors) == 0 {

@@ -82,7 +82,7 @@ func New(j *Journal) *Journal {
 
 // Wants reports whether such a call is written down.
 func (j *Journal) Wants(reads, refused bool) bool {
-	return refused && j.What.Refused || !reads && !refused && j.What.Changes || reads && !refused && j.What.Reads
+	return (refused && j.What.Refused) || (!reads && !refused && j.What.Changes) || (reads && !refused && j.What.Reads)
 }
 
 // Add takes a call that has ended. It is on the disk a moment later.

@@ -156,7 +156,7 @@ func (q *Query) match(line []byte) (Entry, bool) {
 		return e, true
 	}
 	var r Record
-	if json.Unmarshal(e.Event, &r) != nil || q.Region != "" && r.Region != q.Region {
+	if json.Unmarshal(e.Event, &r) != nil || (q.Region != "" && r.Region != q.Region) {
 		return e, false
 	}
 	return e, r.Has(q.Attribute, q.Value)
@@ -240,7 +240,8 @@ func (r *backwards) line() ([]byte, error) {
 		if _, err := r.f.ReadAt(b, r.at-n); err != nil {
 			return nil, err
 		}
-		if r.at -= n; len(r.have) == 0 {
+		r.at -= n
+		if len(r.have) == 0 {
 			b = bytes.TrimSuffix(b, []byte("\n"))
 		}
 		r.have = append(b, r.have...)

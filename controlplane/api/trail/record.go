@@ -170,7 +170,8 @@ func identityOf(who *action.Identity) UserIdentity {
 	}
 	out.Session = new(SessionContext)
 	out.Session.Attributes.Created, out.Session.Attributes.MFA = s.Issued.UTC().Format(timeForm), "false"
-	if out.Session.SourceIdentity = s.Person; s.Person == "" && who.IsRoot() && s.Name == OperatorSession {
+	out.Session.SourceIdentity = s.Person
+	if s.Person == "" && who.IsRoot() && s.Name == OperatorSession {
 		out.Session.SourceIdentity = s.Name
 	}
 	if s.Role != "" {
@@ -214,7 +215,8 @@ func idsIn(text []byte) iter.Seq[[]byte] {
 			for to < len(text) && isHex(text[to]) {
 				to++
 			}
-			if at = to; to-from-1 != digits {
+			at = to
+			if to-from-1 != digits {
 				continue
 			}
 			for from > 0 && isWord(text[from-1]) {
@@ -233,11 +235,11 @@ func idsIn(text []byte) iter.Seq[[]byte] {
 	}
 }
 
-func isHex(c byte) bool { return '0' <= c && c <= '9' || 'a' <= c && c <= 'f' }
+func isHex(c byte) bool { return ('0' <= c && c <= '9') || ('a' <= c && c <= 'f') }
 
 // isWord holds for what an id's word is made of, and what may not be beside it.
 func isWord(c byte) bool {
-	return c == '-' || c == '_' || '0' <= c && c <= '9' || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
+	return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z')
 }
 
 // kinds are CloudFormation's names of what ids begin with.
@@ -326,10 +328,11 @@ func (r *resources) value(n *query.Node, sensitive []string) any {
 		r.size += len(n.Value)
 		return stacksignal.Redact(n.Value)
 	}
-	if n.Kind == query.List || n.Kind == query.Form && len(kids) > 0 && kids[0].Name != "" && strings.Trim(kids[0].Name, "0123456789") == "" {
+	if n.Kind == query.List || (n.Kind == query.Form && len(kids) > 0 && kids[0].Name != "" && strings.Trim(kids[0].Name, "0123456789") == "") {
 		out := []any{}
 		for _, k := range kids {
-			if out = append(out, r.value(k, sensitive)); r.size > maxParameters {
+			out = append(out, r.value(k, sensitive))
+			if r.size > maxParameters {
 				break
 			}
 		}

@@ -41,7 +41,8 @@ func redact(message string, tree *query.Node, sensitive []string) string {
 			walk(k, secret)
 		}
 	}
-	if walk(tree, false); r == nil {
+	walk(tree, false)
+	if r == nil {
 		return message
 	}
 	return r.String()

@@ -67,7 +67,8 @@ func TestPages(t *testing.T) {
 			}
 			seen--
 		}
-		if pages++; found.Down == 0 {
+		pages++
+		if found.Down == 0 {
 			break
 		}
 		q.Before = found.Down

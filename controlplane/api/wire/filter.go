@@ -43,7 +43,7 @@ func (t *FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
 	}
 	return func(row R) bool {
 		for i, field := range fields {
-			if f := &parsed[i]; field != nil && !f.matchAny(field(row)) || field == nil && !f.matchTags(tags(row)) {
+			if f := &parsed[i]; (field != nil && !f.matchAny(field(row))) || (field == nil && !f.matchTags(tags(row))) {
 				return false
 			}
 		}
@@ -83,7 +83,7 @@ func parseFilters(filters []*gen.Filter, isField func(name string) bool, hasTags
 
 func isTagFilter(name string) bool {
 	key, named := strings.CutPrefix(name, "tag:")
-	return named && key != "" || name == "tag-key" || name == "tag-value"
+	return (named && key != "") || name == "tag-key" || name == "tag-value"
 }
 
 // matchTags reports whether a row's tags match a tag filter.
@@ -94,7 +94,7 @@ func (f *parsedFilter) matchTags(tags map[string]string) bool {
 	}
 
 	for key, value := range tags {
-		if f.name == "tag-key" && f.match(key) || f.name == "tag-value" && f.match(value) {
+		if (f.name == "tag-key" && f.match(key)) || (f.name == "tag-value" && f.match(value)) {
 			return true
 		}
 	}

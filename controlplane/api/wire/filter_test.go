@@ -110,7 +110,7 @@ func TestFilterErrors(t *testing.T) {
 			continue
 		}
 		e := apierr.From(err)
-		if e.Code != tt.code || tt.message != "" && e.Message != tt.message {
+		if e.Code != tt.code || (tt.message != "" && e.Message != tt.message) {
 			t.Errorf("got %v, want %s %q", err, tt.code, tt.message)
 		}
 	}

@@ -66,7 +66,7 @@ func (p Page) After() string { return p.after }
 //go:noinline
 func Take[R any](p Page, all iter.Seq[R], key func(R) string, match func(R) bool) (rows []R, next *string) {
 	for row := range all {
-		if p.after != "" && key(row) <= p.after || !match(row) {
+		if (p.after != "" && key(row) <= p.after) || !match(row) {
 			continue
 		}
 		if p.max > 0 && len(rows) == p.max {

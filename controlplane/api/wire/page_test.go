@@ -47,7 +47,7 @@ func TestPageErrors(t *testing.T) {
 		{"of another scope", 0, nil, new(sealToken("other", "i-1")), "InvalidNextToken"},
 	} {
 		_, err := testLimits.Page("scope", tt.ids, tt.max, tt.token)
-		if got := apierr.From(err).Code; tt.code != "" && got != tt.code || tt.code == "" && err != nil {
+		if got := apierr.From(err).Code; (tt.code != "" && got != tt.code) || (tt.code == "" && err != nil) {
 			t.Errorf("%s: got %v, want %q", tt.reason, err, tt.code)
 		}
 	}

@@ -69,7 +69,7 @@ func setRequestTags(s *Service, in Input, resources []Resource) {
 		removed = in.RemovedTagKeys()
 	}
 	for _, res := range resources {
-		if res.Action != "" && !strings.HasPrefix(res.Action, s.Policy+":") || res.Keys["aws:TagKeys"] != nil {
+		if (res.Action != "" && !strings.HasPrefix(res.Action, s.Policy+":")) || res.Keys["aws:TagKeys"] != nil {
 			continue
 		}
 		a, _ := arn.Parse(res.ARN)

@@ -125,7 +125,8 @@ func (b bucket) dump(exact bool) (out string) {
 	for versions, err := range b.Histories(b.t.Context(), "") {
 		require.NoError(b.t, err)
 		for _, v := range versions {
-			if out += "\n" + v.Key; exact {
+			out += "\n" + v.Key
+			if exact {
 				out += fmt.Sprint(" ", v.ID, " ", v.ETag, " ", v.Modified)
 			}
 			if v.DeleteMarker {
@@ -143,7 +144,8 @@ func (b bucket) dump(exact bool) (out string) {
 			for _, name := range []string{"Date", "Last-Modified", "X-Amz-Request-Id", "X-Amz-Id-2"} {
 				resp.Header.Del(name)
 			}
-			if out += fmt.Sprintf(" %.4x %v", sha256.Sum256(content), tags); exact {
+			out += fmt.Sprintf(" %.4x %v", sha256.Sum256(content), tags)
+			if exact {
 				out += fmt.Sprint(resp.Header)
 			}
 		}

@@ -118,7 +118,7 @@ func pairs(from, to iter.Seq2[[]objects.Version, error]) iter.Seq2[historyPair, 
 		have, errTo, _ := nextTo()
 		for errFrom == nil && errTo == nil && len(want)+len(have) > 0 {
 			var p historyPair
-			if len(have) == 0 || len(want) > 0 && want[0].Key <= have[0].Key {
+			if len(have) == 0 || (len(want) > 0 && want[0].Key <= have[0].Key) {
 				p.key, p.want = want[0].Key, want
 				want, errFrom, _ = nextFrom()
 			}
@@ -164,7 +164,8 @@ func (m *Mirror) mirrorKey(ctx context.Context, p historyPair, deep bool) (chang
 		case deep && !have.DeleteMarker:
 			edited, err = m.mirrorSettings(ctx, have, want[0])
 		}
-		if changed = changed || edited; err != nil {
+		changed = changed || edited
+		if err != nil {
 			return true, unlessChanged(err)
 		}
 		if same {
@@ -183,7 +184,7 @@ func (m *Mirror) mirrorKey(ctx context.Context, p historyPair, deep bool) (chang
 
 func unlessChanged(err error) error {
 	e := apierr.From(err)
-	if err == errChanged || e.Status == http.StatusMethodNotAllowed || e.Status == http.StatusNotFound && e.Code != "NoSuchBucket" {
+	if err == errChanged || e.Status == http.StatusMethodNotAllowed || (e.Status == http.StatusNotFound && e.Code != "NoSuchBucket") {
 		return nil
 	}
 	return err
@@ -296,12 +297,14 @@ func (m *Mirror) mirrorSettings(ctx context.Context, copied objects.Version, ori
 func (t Target) putSettings(ctx context.Context, copied objects.Version, have, want settings) (changed bool, err error) {
 	put := func(operation, root string, document any) {
 		var body bytes.Buffer
-		if changed = true; err == nil {
+		changed = true
+		if err == nil {
 			err = xml.NewEncoder(&body).EncodeElement(document, xml.StartElement{Name: xml.Name{Space: objects.Namespace, Local: root}})
 		}
 		r := objects.ForVersion(operation, http.MethodPut, copied.Key, idIn(t.Bucket, copied.ID))
 		r.Body, r.Length = &body, int64(body.Len())
-		if r.Header.Set(objects.HeaderBypassLock, "true"); err == nil {
+		r.Header.Set(objects.HeaderBypassLock, "true")
+		if err == nil {
 			_, err = t.Call(ctx, r, nil)
 		}
 	}
@@ -315,7 +318,7 @@ func (t Target) putSettings(ctx context.Context, copied objects.Version, have, w
 		put("PutObjectTagging", "Tagging", doc)
 	}
 	const wholeSeconds = len("2006-01-02T15:04:05") // some stores keep no more
-	if a, b := have.retention, want.retention; a.Mode != b.Mode || a.Mode != "" && a.RetainUntilDate[:wholeSeconds] != b.RetainUntilDate[:wholeSeconds] {
+	if a, b := have.retention, want.retention; a.Mode != b.Mode || (a.Mode != "" && a.RetainUntilDate[:wholeSeconds] != b.RetainUntilDate[:wholeSeconds]) {
 		put("PutObjectRetention", "Retention", want.retention)
 	}
 	if have.held != want.held {

@@ -39,7 +39,8 @@ func TestMirrorFollowsChanges(t *testing.T) {
 			t.Run(fmt.Sprint(versioning, " external=", external), func(t *testing.T) {
 				from, to, rng := newBucket(t, versioning), newBucket(t, versioning), rand.New(rand.NewPCG(1, 2))
 				from.Lock.Enabled, to.Lock.Enabled = versioning != "", versioning != ""
-				if to.External = external; external {
+				to.External = external
+				if external {
 					to.Stores = hooked{to.Stores, func(t *objects.Ticket) { t.Restore = nil }}
 				}
 				for round := range 12 {

@@ -115,7 +115,8 @@ func (r *restorer) restoreKey(ctx context.Context, h history, have []objects.Ver
 		}
 		switch err := r.write(ctx, h.Key, v, n+len(have) == 0); {
 		case err == nil:
-			if r.Progress.add(v.listedSize()); v.Layout != nil && r.KMS.IsKeyDeleted(v.Layout.Encryption) {
+			r.Progress.add(v.listedSize())
+			if v.Layout != nil && r.KMS.IsKeyDeleted(v.Layout.Encryption) {
 				r.lose(fmt.Sprintf("%q", h.Key), errors.New("it cannot be decrypted, because its KMS key has been deleted"))
 			}
 		case apierr.Is(err, "PreconditionFailed"): // a client has written the key meanwhile
@@ -149,10 +150,12 @@ func lackingByTime(saved []version, have []objects.Version) (out []version) {
 	var previous time.Time
 	var at int64
 	for _, v := range saved {
-		if at++; !v.Modified.Equal(previous) {
+		at++
+		if !v.Modified.Equal(previous) {
 			at = v.Modified.UnixMilli()
 		}
-		if previous, v.Modified = v.Modified, time.UnixMilli(at); !exists[at] {
+		previous, v.Modified = v.Modified, time.UnixMilli(at)
+		if !exists[at] {
 			out = append(out, v)
 		}
 	}
@@ -168,7 +171,7 @@ func lackingAtEnd(saved []version, have []objects.Version) []version {
 	for i, v := range saved[:len(have)] {
 		got := have[len(have)-1-i]
 		ofParts := strings.Contains(got.ETag+v.ETag, "-")
-		if got.DeleteMarker != v.DeleteMarker || got.Size != v.listedSize() || got.ETag != v.ETag && !ofParts {
+		if got.DeleteMarker != v.DeleteMarker || got.Size != v.listedSize() || (got.ETag != v.ETag && !ofParts) {
 			return nil
 		}
 	}

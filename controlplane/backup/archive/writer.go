@@ -35,7 +35,8 @@ func (w *writer) add(ctx context.Context, key string, v version, data io.Reader)
 		if _, err := io.ReadFull(data, w.pack[e.Offset:]); err != nil {
 			return readError{err}
 		}
-		if v.Data, left = append(v.Data, e), left-int64(e.Length); len(w.pack) == packSize {
+		v.Data, left = append(v.Data, e), left-int64(e.Length)
+		if len(w.pack) == packSize {
 			if err := w.flushPack(ctx, v); err != nil {
 				return err
 			}
@@ -47,7 +48,8 @@ func (w *writer) add(ctx context.Context, key string, v version, data io.Reader)
 	last := &w.page[len(w.page)-1]
 	last.Versions = append(last.Versions, v)
 	if l := v.Layout; l != nil {
-		if w.entries += len(l.Parts) / 100; l.Encryption != nil {
+		w.entries += len(l.Parts) / 100
+		if l.Encryption != nil {
 			w.manifest.Format = format
 		}
 	}

@@ -90,7 +90,8 @@ func (o LaunchOptions) launch(r *run) []*gen.Instance {
 
 	var all []*gen.Instance
 	r.part(strings.TrimSpace("cannot launch "+o.UniqueName), func() {
-		if all = step(r, &request).Instances; r.err != nil && !client.Refused(r.err) {
+		all = step(r, &request).Instances
+		if r.err != nil && !client.Refused(r.err) {
 			r.err = fmt.Errorf("%w; the instance may have been created, so check the list of instances", r.err)
 		}
 	})
@@ -116,7 +117,7 @@ func CheckName(ctx context.Context, api *client.Client, name string, own *gen.In
 	found, err := api.Instances(ctx, client.Live(), client.Filter("tag:Name", client.Literal(name)))
 	for _, other := range found {
 		if own == nil ||
-			*other.InstanceId != *own.InstanceId && !ptr.Val(other.LaunchTime).After(ptr.Val(own.LaunchTime)) {
+			(*other.InstanceId != *own.InstanceId && !ptr.Val(other.LaunchTime).After(ptr.Val(own.LaunchTime))) {
 			return fmt.Errorf("the name %q is in use by %s, which is %s; choose another name",
 				name, *other.InstanceId, client.State(other))
 		}

@@ -21,7 +21,7 @@ const (
 func ensureProfile(r *run, name string) {
 	// A user who may not read IAM may still be allowed to pass the role, which the launch checks.
 	found, err := client.Do(r.ctx, r.api, &iam.GetInstanceProfileRequest{InstanceProfileName: &name})
-	if err == nil && len(found.InstanceProfile.Roles) > 0 || err != nil && !apierr.Is(err, "NoSuchEntity") {
+	if (err == nil && len(found.InstanceProfile.Roles) > 0) || (err != nil && !apierr.Is(err, "NoSuchEntity")) {
 		return
 	}
 
@@ -29,8 +29,11 @@ func ensureProfile(r *run, name string) {
 		step(r, &iam.CreateRoleRequest{RoleName: &name, AssumeRolePolicyDocument: new(trustEC2)})
 		r.tolerate("EntityAlreadyExists")
 		step(r, &iam.AttachRolePolicyRequest{RoleName: &name, PolicyArn: new(managedPolicy)})
-	} else if step(r, &iam.GetRoleRequest{RoleName: &name}); r.tolerate("NoSuchEntity") {
-		r.err = fmt.Errorf("the role %s does not exist; create it first, or use %s for Run Command", name, ManagedRole)
+	} else {
+		step(r, &iam.GetRoleRequest{RoleName: &name})
+		if r.tolerate("NoSuchEntity") {
+			r.err = fmt.Errorf("the role %s does not exist; create it first, or use %s for Run Command", name, ManagedRole)
+		}
 	}
 
 	step(r, &iam.CreateInstanceProfileRequest{InstanceProfileName: &name})

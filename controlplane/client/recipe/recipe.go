@@ -42,7 +42,8 @@ func perform[Result any](
 	ctx context.Context, api *client.Client, progress func(string), steps func(*run) Result,
 ) (none Result, _ error) {
 	r := &run{ctx: ctx, api: api, progress: progress}
-	if result := steps(r); r.err == nil {
+	result := steps(r)
+	if r.err == nil {
 		return result, nil
 	}
 	return none, r.undo()
@@ -110,7 +111,7 @@ func (r *run) undoFunc(kind string, id *string, remove func(context.Context) err
 	}
 	r.undos = append(r.undos, func(ctx context.Context) error {
 		err := remove(ctx)
-		if e, ok := errors.AsType[*apierr.Error](err); err == nil || ok && strings.HasSuffix(e.Code, "NotFound") {
+		if e, ok := errors.AsType[*apierr.Error](err); err == nil || (ok && strings.HasSuffix(e.Code, "NotFound")) {
 			return nil
 		}
 		// The error is not wrapped, so that callers see only the code of the step that failed.
@@ -132,7 +133,8 @@ func (r *run) part(failure string, steps func()) {
 	if !r.proceeds() {
 		return
 	}
-	if steps(); r.err != nil {
+	steps()
+	if r.err != nil {
 		r.err = fmt.Errorf("%s: %w", failure, r.err)
 	}
 }

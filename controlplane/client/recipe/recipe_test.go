@@ -54,7 +54,8 @@ func (c *cloud) RoundTrip(r *http.Request) (*http.Response, error) {
 		}
 		nodes := slices.Collect(store.NATGateways.List(c.DB.Stale()))
 		for _, n := range slices.AppendSeq(nodes, store.ClientVPNNodes.List(c.DB.Stale())) {
-			switch next := *n; n.State {
+			next := *n
+			switch n.State {
 			case model.NATPending:
 				next.State, next.Host = model.NATAvailable, "host-1"
 				err = errors.Join(err, lifecycle.NodeTable(n.ID).Put(tx, &next))
@@ -147,8 +148,10 @@ func TestNothingIsLeft(t *testing.T) {
 					before := c.inventory()
 					ctx, cancel := context.WithCancel(t.Context())
 					err := perform(ctx, c, c.refusing(func(action string) bool {
-						if calls++; calls == at {
-							if failed = action; fault == "cancelled" {
+						calls++
+						if calls == at {
+							failed = action
+							if fault == "cancelled" {
 								cancel()
 							}
 						}
@@ -207,7 +210,8 @@ func TestOpenRulesCoverBothFamilies(t *testing.T) {
 		for _, rule := range (&LaunchGroup{
 			Ports: []Ports{{"icmp", -1, -1}}, IPv4: families[0], IPv6: families[1],
 		}).rules() {
-			if got = append(got, *rule.IpProtocol); rule.IpRanges != nil {
+			got = append(got, *rule.IpProtocol)
+			if rule.IpRanges != nil {
 				got = append(got, *rule.IpRanges[0].CidrIp)
 			} else {
 				got = append(got, *rule.Ipv6Ranges[0].CidrIpv6)
@@ -225,7 +229,7 @@ func TestSubnetBlocks(t *testing.T) {
 		"10.0.0.0/27": "too small", "10.0.0.0/8": "cannot be a VPC", "2001:db8::/24": "cannot be a VPC",
 	} {
 		subnets, err := VPCOptions{CIDR: cidr, Zones: []string{"a", "b"}, Public: true, Private: true}.Subnets()
-		if err != nil && !strings.Contains(err.Error(), want) || err == nil && subnets[3].CIDR != want {
+		if (err != nil && !strings.Contains(err.Error(), want)) || (err == nil && subnets[3].CIDR != want) {
 			t.Errorf("%s: %v, %v; want %s", cidr, subnets, err, want)
 		}
 	}

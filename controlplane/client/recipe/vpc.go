@@ -112,7 +112,8 @@ func (o VPCOptions) create(r *run, subnets []SubnetOptions) string {
 	}
 	var ids []string
 	for n, s := range subnets {
-		if s.VPC, s.RouteTable = ptr.Val(id), ptr.Val(private); s.Public {
+		s.VPC, s.RouteTable = ptr.Val(id), ptr.Val(private)
+		if s.Public {
 			s.RouteTable = ptr.Val(public)
 		}
 		if ipv6.IsValid() {

@@ -142,7 +142,8 @@ func (d *VPCDeletion) planGroups(r *run) {
 			continue
 		}
 		d.steps = append(d.steps, func(r *run) {
-			if id := []string{*rule.SecurityGroupRuleId}; ptr.Val(rule.IsEgress) {
+			id := []string{*rule.SecurityGroupRuleId}
+			if ptr.Val(rule.IsEgress) {
 				step(r, &gen.RevokeSecurityGroupEgressRequest{GroupId: rule.GroupId, SecurityGroupRuleIds: id})
 			} else {
 				step(r, &gen.RevokeSecurityGroupIngressRequest{GroupId: rule.GroupId, SecurityGroupRuleIds: id})

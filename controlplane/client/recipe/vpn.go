@@ -151,7 +151,8 @@ func storeAuthority(r *run, endpoint string, authority *vpnca.Authority) {
 
 // ensureKey creates the key of vpnKeyAlias unless it exists, and reports whether it was missing.
 func ensureKey(r *run) bool {
-	if step(r, &kms.DescribeKeyRequest{KeyId: new(vpnKeyAlias)}); !r.tolerate("NotFoundException") {
+	step(r, &kms.DescribeKeyRequest{KeyId: new(vpnKeyAlias)})
+	if !r.tolerate("NotFoundException") {
 		return false
 	}
 

@@ -62,7 +62,7 @@ func WhyNodeAddress(r store.Reader, b *model.LoadBalancer, g *model.TargetGroup,
 func routedThrough(r store.Reader, vpc, from, to string) string {
 	var table *model.RouteTable
 	for t := range store.RouteTablesByVPC.All(r, vpc) {
-		if t.Subnets[from] != "" || t.Main && table == nil {
+		if t.Subnets[from] != "" || (t.Main && table == nil) {
 			table = t
 		}
 	}

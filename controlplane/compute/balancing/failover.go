@@ -39,13 +39,14 @@ func belowDNSThreshold(r store.Reader, g *model.TargetGroup, zone string) bool {
 	const prefix = "target_group_health.dns_failover.minimum_healthy_targets."
 	count, _ := strconv.Atoi(g.Settings[prefix+"count"]) // zero if it is not set
 	percentage, _ := strconv.Atoi(g.Settings[prefix+"percentage"])
-	if count == 0 && percentage == 0 || g.Check.Off {
+	if (count == 0 && percentage == 0) || g.Check.Off {
 		return false
 	}
 	all, healthy := 0, 0
 	for t := range store.TargetsByGroup.All(r, g.ID) {
 		if address, in := AddressOf(r, g, t); address != "" && t.Drains.IsZero() && (in == zone || in == "") {
-			if all++; Of(r, t).State == Healthy {
+			all++
+			if Of(r, t).State == Healthy {
 				healthy++
 			}
 		}

@@ -109,7 +109,8 @@ func ReportNode(tx *store.Tx, host string, r NodeReport) error {
 	}
 	var errs []error
 	next := *n
-	if next.Failure.Message = r.Failure; r.Failure == "" {
+	next.Failure.Message = r.Failure
+	if r.Failure == "" {
 		next.State = model.NATAvailable
 	}
 	if next.State != n.State || next.Failure != n.Failure {

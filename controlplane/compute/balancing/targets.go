@@ -212,7 +212,7 @@ func seen(g *model.TargetGroup, byNode map[string]model.TargetSeen) Health {
 		case s.State == Healthy:
 			return Health{State: Healthy}
 		case s.State == UnhealthyDraining && (out.State != s.State || s.Reason < out.Reason),
-			s.State == Unhealthy && (out.State == Initial || out.State == Unhealthy && s.Reason < out.Reason):
+			s.State == Unhealthy && (out.State == Initial || (out.State == Unhealthy && s.Reason < out.Reason)):
 			out = Health{s.State, s.Reason, s.Text}
 		}
 	}

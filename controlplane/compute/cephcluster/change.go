@@ -153,7 +153,8 @@ func (e *editor) add(ctx context.Context) error {
 	// Adding a disk again does nothing, or cancels its removal. The name of a failed disk may belong to its replacement.
 	if m := e.layout.Member(e.Host); m != nil && !e.Remove {
 		if d, _ := e.findDisk(m, e.NewDisk); d != nil && (d.State == ceph.Adding || e.osd(*d).Up) {
-			if m.Leaving, m.Lost = false, false; !d.Stays() {
+			m.Leaving, m.Lost = false, false
+			if !d.Stays() {
 				d.State = ceph.Adding
 			}
 			e.NewDisk = ""
@@ -219,7 +220,7 @@ func (e *editor) join(ctx context.Context, h *model.Host, has ceph.Response) (*c
 		return nil, err
 	}
 
-	if m := l.Member(h.ID); m != nil && m.Leaving && (m.Lost || len(m.Disks) > 0 || e.Nodes[m.Name].Monitor && !m.Monitor) {
+	if m := l.Member(h.ID); m != nil && m.Leaving && (m.Lost || len(m.Disks) > 0 || (e.Nodes[m.Name].Monitor && !m.Monitor)) {
 		return nil, fmt.Errorf("%s is being removed from Ceph; add it when that is complete", m.Name)
 	} else if m != nil {
 		m.Leaving = false
@@ -247,7 +248,7 @@ func (e *editor) adopt(ctx context.Context, h *model.Host, has ceph.Response) (*
 	switch {
 	case e.layout.FSID != has.Layout.FSID:
 		return nil, fmt.Errorf("host %s belongs to another Ceph cluster, %s", h.Name, has.Layout.FSID)
-	case m == nil || m.Host != h.ID && store.Hosts.Get(e.view, m.Host) != nil:
+	case m == nil || (m.Host != h.ID && store.Hosts.Get(e.view, m.Host) != nil):
 		return nil, fmt.Errorf("%s was removed from Ceph while it was away; clean it up with `mica storage ceph remove %[1]s`", h.Name)
 	}
 

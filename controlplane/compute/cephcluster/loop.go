@@ -51,7 +51,7 @@ func (r *runner) do(ctx context.Context, db store.DB, _ string, _ time.Time) (ti
 	v := db.Stale()
 	l, err := Layout(v)
 	seen := fmt.Sprint(l.Generation, known(v, l))
-	if err != nil || len(l.Members) == 0 || seen == r.seen && time.Now().Before(r.due) {
+	if err != nil || len(l.Members) == 0 || (seen == r.seen && time.Now().Before(r.due)) {
 		return 0, err
 	}
 

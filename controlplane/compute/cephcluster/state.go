@@ -100,7 +100,7 @@ func known(r store.Reader, l ceph.Layout) ceph.World {
 // bucketIn returns the name of any bucket that is in RGW or is moving there, or "".
 func bucketIn(r store.Reader, l ceph.Layout) string {
 	for b := range store.Buckets.List(r) {
-		if j := store.BucketJobs.Get(r, b.Name); b.Store == l.Storage() || j != nil && j.Ended.IsZero() && j.To == l.Storage() {
+		if j := store.BucketJobs.Get(r, b.Name); b.Store == l.Storage() || (j != nil && j.Ended.IsZero() && j.To == l.Storage()) {
 			return b.Name
 		}
 	}
@@ -130,8 +130,11 @@ func observe(ctx context.Context, hosts Hosts, r store.Reader, l ceph.Layout, vi
 			defer mu.Unlock()
 			if err != nil {
 				o.silent[m.Name] = err
-			} else if o.Nodes[m.Name] = out.Node; out.Layout != nil && out.Layout.Generation > o.newest.Generation {
-				o.newest = *out.Layout
+			} else {
+				o.Nodes[m.Name] = out.Node
+				if out.Layout != nil && out.Layout.Generation > o.newest.Generation {
+					o.newest = *out.Layout
+				}
 			}
 		})
 	}

@@ -72,11 +72,12 @@ func StatusOf(r store.Reader) (s Status) {
 		if ptr.Val(store.Hosts.Get(r, failed.Host)).Up || !failed.serves() {
 			continue
 		}
-		if s.MayStop = s.MayStop && s.Draining == failed.Name; s.Health == "HEALTH_OK" {
+		s.MayStop = s.MayStop && s.Draining == failed.Name
+		if s.Health == "HEALTH_OK" {
 			s.Health, s.Warnings = "HEALTH_WARN", []string{failed.Name + " is down, but Ceph still counts on it"}
 		}
 		for n, m := range s.Members {
-			s.Members[n].Essential = m.Essential || s.Ready && m.Host != failed.Host && m.serves()
+			s.Members[n].Essential = m.Essential || (s.Ready && m.Host != failed.Host && m.serves())
 		}
 	}
 	return s
@@ -100,7 +101,7 @@ func (s Status) Member(host string) MemberStatus {
 // WhyNotStop says why a drained host must not be turned off yet, or returns "".
 func (s Status) WhyNotStop(host string) string {
 	switch m := s.Member(host); {
-	case !s.Ready || m.Monitor == "" && len(m.Disks) == 0 || s.Draining == m.Name && s.MayStop:
+	case !s.Ready || (m.Monitor == "" && len(m.Disks) == 0) || (s.Draining == m.Name && s.MayStop):
 		return ""
 	case s.Draining != "" && s.Draining != m.Name:
 		return "Ceph can spare only one host at a time; uncordon " + s.Draining + " first"

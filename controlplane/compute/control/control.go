@@ -213,7 +213,7 @@ func RootAccount(tx *store.Tx, account, key, secret string) error {
 	}
 	row := model.AccessKey{ID: key, Secret: secret, Account: account, User: "root", Created: tx.Now()}
 	if old := store.AccessKeys.Get(tx, key); old != nil {
-		if old.Secret == secret && old.Account == account || old.Ended || !old.Until.IsZero() {
+		if (old.Secret == secret && old.Account == account) || old.Ended || !old.Until.IsZero() {
 			return nil
 		}
 		row.Created = old.Created

@@ -152,7 +152,7 @@ func Written(r store.Reader, v *model.Volume) bool {
 		return false
 	}
 	b := store.Boots.Get(r, model.BootID(i.ID, i.Epoch))
-	return b == nil || !b.IsFirst() || b.Phase >= model.PhaseRunning && b.Cause != model.EndFailed
+	return b == nil || !b.IsFirst() || (b.Phase >= model.PhaseRunning && b.Cause != model.EndFailed)
 }
 
 // Replaceable reports whether any host can create a volume again, because it is still empty or equal to an imported image.
@@ -195,7 +195,8 @@ func volumeItems(r store.Reader, gone []*model.Volume, repositories map[string]b
 			if s != nil {
 				item.Snapshot, item.Saved = s.ID, s.Created
 			}
-			if items = append(items, item); isRoot && i.Effective() != model.WantTerminated {
+			items = append(items, item)
+			if isRoot && i.Effective() != model.WantTerminated {
 				items = slices.Insert(items, first, Item{Kind: Instance, ID: i.ID, Name: i.Tags["Name"], Account: i.Account, Saved: item.Saved})
 			}
 		}

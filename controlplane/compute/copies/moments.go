@@ -69,11 +69,12 @@ func Points(r store.Reader, v *model.Volume) (points []Point) {
 		for s := range store.SnapshotsByVolume.All(r, id) {
 			inBackup := s.Backup != ""
 			switch {
-			case id != v.ID && (taken[s.Backup] || !s.Created.Before(v.Created) && !waited[s.Backup]):
+			case id != v.ID && (taken[s.Backup] || (!s.Created.Before(v.Created) && !waited[s.Backup])):
 			case s.Unused && len(ancestors) > 0:
 				unused, waited[s.Backup] = append(unused, s), inBackup
 			default:
-				if taken[s.Backup] = inBackup; s.ID != v.SnapshotID || filled.IsZero() {
+				taken[s.Backup] = inBackup
+				if s.ID != v.SnapshotID || filled.IsZero() {
 					add(s, s.Created)
 				}
 			}
@@ -137,7 +138,7 @@ func Choose(r store.Reader, volumes []*model.Volume, usable func(*model.Snapshot
 			found = false
 			for _, moment := range Moments(r, rest, momentOf) {
 				good := slices.DeleteFunc(slices.Clone(moment), func(p Point) bool { return !usable(p.Snapshot) })
-				if found = len(good) == len(moment) || !whole && len(good) > 0; !found {
+				if found = len(good) == len(moment) || (!whole && len(good) > 0); !found {
 					continue
 				}
 				for _, p := range good {

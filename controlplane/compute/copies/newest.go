@@ -37,7 +37,7 @@ func Newest(r store.Reader, volumes []*model.Volume, usable func(*model.Snapshot
 		}
 
 		// Moments lists the backups that were not read back last, so they win only if nothing else exists.
-		if newest == nil || !isUnchecked(r, c.Points[0].Snapshot) && c.Points[0].At.After(newest.Points[0].At) {
+		if newest == nil || (!isUnchecked(r, c.Points[0].Snapshot) && c.Points[0].At.After(newest.Points[0].At)) {
 			newest = c
 		}
 	}

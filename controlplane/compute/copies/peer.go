@@ -71,5 +71,5 @@ func withNewest(r store.Reader, item Item, backup *model.Backup, kind model.Peer
 // SameMachine reports whether a server and a host have the same name or address, and therefore fail together.
 func SameMachine(s *model.Server, h *model.Host) bool {
 	at, err := netip.ParseAddrPort(s.Address)
-	return s.Name == h.Name || err == nil && at.Addr() == h.Underlay
+	return s.Name == h.Name || (err == nil && at.Addr() == h.Underlay)
 }

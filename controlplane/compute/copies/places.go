@@ -20,7 +20,7 @@ func Repositories(r store.Reader, without string) map[string]bool {
 
 	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil && p.Repository != "" {
 		out[p.Repository] = true
-		if p.Machine != "" && p.Machine == without || store.RemovedHosts.Get(r, p.Machine) != nil {
+		if (p.Machine != "" && p.Machine == without) || store.RemovedHosts.Get(r, p.Machine) != nil {
 			delete(out, p.Repository)
 		}
 	}

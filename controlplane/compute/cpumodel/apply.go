@@ -99,9 +99,9 @@ func Set(tx *store.Tx, zone, vendor, name string, features []string) error {
 	if len(features) > 0 && (name == Automatic || name == Current || name == model.CPUOfHost) {
 		return apierr.New("InvalidParameterCombination", "features can be added only to a named CPU model, not to %q", name)
 	}
-	groups := slices.DeleteFunc(Groups(tx), func(g *Group) bool { return g.Zone != zone || vendor != "" && g.Vendor != vendor })
+	groups := slices.DeleteFunc(Groups(tx), func(g *Group) bool { return g.Zone != zone || (vendor != "" && g.Vendor != vendor) })
 	old := slices.DeleteFunc(slices.Collect(store.CPUSettings.List(tx)), func(s *model.CPUSetting) bool {
-		return s.Zone != zone || vendor != "" && s.Vendor != vendor
+		return s.Zone != zone || (vendor != "" && s.Vendor != vendor)
 	})
 	if len(groups) == 0 && (name != Automatic || len(old) == 0) {
 		return apierr.New("InvalidParameterValue", "no x86-64 host with zone %q and vendor %q has reported its CPU models; "+

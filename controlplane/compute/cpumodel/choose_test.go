@@ -58,7 +58,8 @@ func storeOf(t *testing.T, hosts []*model.Host) *store.Memory {
 func modelsIn(db *store.Memory) string {
 	var out []string
 	for h := range store.Hosts.List(db.Stale()) {
-		if out = append(out, h.CPUModel.Name); h.CPUModel.Name == "" {
+		out = append(out, h.CPUModel.Name)
+		if h.CPUModel.Name == "" {
 			out[len(out)-1] = "own"
 		}
 	}
@@ -143,7 +144,7 @@ func TestSet(t *testing.T) {
 		{"a", "", "auto", "", "Broadwell Broadwell own"},
 	} {
 		err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return Set(tx, c.zone, c.vendor, c.name, strings.Fields(c.features)) })
-		if err != nil && !strings.Contains(err.Error(), c.want) || err == nil && modelsIn(db) != c.want {
+		if (err != nil && !strings.Contains(err.Error(), c.want)) || (err == nil && modelsIn(db) != c.want) {
 			t.Errorf("%+v: %s, %v", c, modelsIn(db), err)
 		}
 	}

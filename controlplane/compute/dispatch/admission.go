@@ -46,7 +46,7 @@ func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redi
 		err := s.register(own, hello)
 		cancel()
 		<-moved
-		if err == nil || s.Leader == nil || ctx.Err() != nil || !errors.Is(err, store.ErrNotLeader) && !errors.Is(err, store.ErrUnknownOutcome) {
+		if err == nil || s.Leader == nil || ctx.Err() != nil || (!errors.Is(err, store.ErrNotLeader) && !errors.Is(err, store.ErrUnknownOutcome)) {
 			return nil, err
 		}
 	}

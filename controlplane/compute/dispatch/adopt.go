@@ -60,7 +60,8 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	out.Boot.Hardware = hardware
 	out.Instance.Tags = withHardwareTags(out.Instance.Tags, hardware.Peripherals)
 	out.Boot.Pinning, out.Instance.CPUClass = fromPinning(b.Pinning), cpuClassOf(b)
-	if out.Instance.CDDrives = hardware.Peripherals.CDDrives; hardware.Peripherals.Compatible {
+	out.Instance.CDDrives = hardware.Peripherals.CDDrives
+	if hardware.Peripherals.Compatible {
 		out.Instance.ImageHardware = model.HardwareCompatible
 	}
 	// The next start compares the topology with the type's, and clears Custom if they are equal.

@@ -89,7 +89,7 @@ func (a *assigner) boots(instance string) (there bool) {
 		}
 		there = true
 		i := store.Instances.Get(a.r, instance)
-		if b.Epoch <= released || i == nil || b.Waits() && b.Epoch == i.Epoch && i.Effective() == model.WantRunning {
+		if b.Epoch <= released || i == nil || (b.Waits() && b.Epoch == i.Epoch && i.Effective() == model.WantRunning) {
 			continue
 		}
 		a.boot(b, i)
@@ -264,7 +264,7 @@ func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk)
 	}
 	moves := lifecycle.IncomingMigration(a.r, i.ID) != nil
 	for _, v := range volumes {
-		if moves && v.Arriving || v.Host != b.Host && !b.Incoming() {
+		if (moves && v.Arriving) || (v.Host != b.Host && !b.Incoming()) {
 			continue
 		}
 		d := &agentpb.Disk{VolumeId: v.ID, Device: v.Device, Attachment: v.Attachment, Hotplugged: v.Hotplugged}

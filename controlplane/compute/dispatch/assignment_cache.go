@@ -196,7 +196,8 @@ func (s *sets) renew() {
 		if last := len(s.stale) - 1; last >= 0 {
 			c := s.stale[last]
 			s.stale[last] = nil
-			if s.stale = s.stale[:last]; c.seen().stale { // otherwise it was dropped or already recomputed
+			s.stale = s.stale[:last]
+			if c.seen().stale { // otherwise it was dropped or already recomputed
 				c.make(s)
 			}
 			continue
@@ -234,7 +235,8 @@ func (s *Server) follow() (all *sets, done func()) {
 	return f.sets, func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if f.users--; f.users == 0 {
+		f.users--
+		if f.users == 0 {
 			close(f.stop)
 			if s.follows == f {
 				s.follows = nil

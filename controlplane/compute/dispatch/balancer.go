@@ -73,7 +73,8 @@ func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
 func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 	out := new(agentpb.Balancer_Route)
 	for _, t := range rule.Transforms {
-		if rewrite := (&agentpb.Balancer_Rewrite{Regex: t.Regex, Replace: t.Replace}); t.Type == model.TransformHost {
+		rewrite := (&agentpb.Balancer_Rewrite{Regex: t.Regex, Replace: t.Replace})
+		if t.Type == model.TransformHost {
 			out.HostRewrite = rewrite
 		} else {
 			out.UrlRewrite = rewrite

@@ -31,7 +31,8 @@ func BenchmarkCommit(b *testing.B) {
 			{"a launch", func(tx *store.Tx, n int) error { return f.launch(tx, ids.New(ids.Instance), n%hosts, 10+n) }, 10},
 			{"an end", func(tx *store.Tx, n int) error {
 				return change(tx, store.Instances, f.instances[n%hosts], func(i *model.Instance) {
-					if i.Desired = model.WantTerminated; n/hosts%2 == 1 {
+					i.Desired = model.WantTerminated
+					if n/hosts%2 == 1 {
 						i.Desired = model.WantRunning
 					}
 				})
@@ -50,7 +51,7 @@ func BenchmarkCommit(b *testing.B) {
 				for n := 0; b.Loop(); n++ {
 					f.update(func(tx *store.Tx) error { return c.change(tx, n) })
 					f.all.turn()
-					if told := f.tell(f.hosts[n%hosts/10*10:][:10]); told < c.told || c.told == 0 && told > 0 {
+					if told := f.tell(f.hosts[n%hosts/10*10:][:10]); told < c.told || (c.told == 0 && told > 0) {
 						b.Fatalf("%d hosts received it, want %d", told, c.told)
 					}
 				}

@@ -18,7 +18,7 @@ func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
 	var seen cpuset.Set
 	for at, n := range h.Nodes {
 		cpus, err := cpuset.Parse(n.Cpus)
-		if err != nil || n.Id < 0 || at > 0 && n.Id <= h.Nodes[at-1].Id {
+		if err != nil || n.Id < 0 || (at > 0 && n.Id <= h.Nodes[at-1].Id) {
 			return nil, fmt.Sprintf("the host reported an invalid NUMA node %d", n.Id)
 		}
 		node := model.NUMANode{ID: int(n.Id), CPUs: cpus.String()}

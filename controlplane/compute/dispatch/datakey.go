@@ -67,7 +67,7 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 		if v == nil {
 			v = heldAs(r, host, id)
 		}
-		if v == nil || v.KMSKey == "" || !slices.Contains(v.Hosts(), host) && !comes(r, v, host) {
+		if v == nil || v.KMSKey == "" || (!slices.Contains(v.Hosts(), host) && !comes(r, v, host)) {
 			return nil, errNoKeyForYou
 		}
 		key, err := envelope.DataKey(r, keys, v.DataKey)

@@ -27,7 +27,8 @@ func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentp
 			NUMANode: int(d.NumaNode), GPU: d.Gpu, Network: d.Network, SizeMiB: int(d.SizeMib),
 		})
 	}
-	if ses.devices = nil; len(found) == 0 && store.HostDevices.Get(s.DB.Stale(), ses.host) == nil {
+	ses.devices = nil
+	if len(found) == 0 && store.HostDevices.Get(s.DB.Stale(), ses.host) == nil {
 		return nil
 	}
 	return s.DB.Update(ctx, store.Meta{Action: "ReportDevices", Actor: ses.host}, func(tx *store.Tx) error {

@@ -204,7 +204,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 // removed reports whether the operator has removed a host with `mica host remove` or `mica cluster remove`.
 func removed(r store.Reader, host string) bool {
 	m := store.Memberships.Get(r, host)
-	return store.RemovedHosts.Get(r, host) != nil || m != nil && !m.Removed.IsZero()
+	return store.RemovedHosts.Get(r, host) != nil || (m != nil && !m.Removed.IsZero())
 }
 
 // register writes the host's row, and marks the host as up.

@@ -71,7 +71,7 @@ func interfacesOf(x store.Write) iter.Seq2[string, string] {
 // returns false.
 func each[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
 	was, is, ok := t.In(x)
-	return !ok || (was == nil || fn(was)) && (is == nil || fn(is))
+	return !ok || ((was == nil || fn(was)) && (is == nil || fn(is)))
 }
 
 // everybody is the cell for the data that every session sends besides its host's set: the cluster's current and removed

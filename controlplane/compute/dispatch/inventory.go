@@ -27,7 +27,7 @@ func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 		return false
 	}
 	restores := v.Version().Epoch / store.Generation
-	return was.Epoch/store.Generation < restores || hello.Rejoined && (restores > 0 || v.Now().Sub(h.Registered) < justJoined)
+	return was.Epoch/store.Generation < restores || (hello.Rejoined && (restores > 0 || v.Now().Sub(h.Registered) < justJoined))
 }
 
 // takeInventory asks a host what it has, and records that before the host gets any assignments. It returns the volumes whose

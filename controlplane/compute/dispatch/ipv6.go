@@ -42,7 +42,8 @@ func guestBlock(s *model.Subnet) netip.Prefix {
 // ipv6OnlyNames is like names, for an interface of an IPv6-only subnet. Its link-local address has no name.
 func (a *assigner) ipv6OnlyNames(n *model.Interface) []*agentpb.Name {
 	name := new(agentpb.Name)
-	if a.addAAAA(name, n); len(name.Ipv6) == 0 {
+	a.addAAAA(name, n)
+	if len(name.Ipv6) == 0 {
 		return nil
 	}
 	return []*agentpb.Name{name}
@@ -79,7 +80,8 @@ func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
 	if i := store.Instances.Get(a.r, n.Instance); i == nil || !i.AAAARecord {
 		return
 	}
-	if name.Ipv6 = []string{n.IPv6[0].IP.String()}; name.Resource == "" {
+	name.Ipv6 = []string{n.IPv6[0].IP.String()}
+	if name.Resource == "" {
 		name.Ipv6Resource = n.Instance
 	}
 }

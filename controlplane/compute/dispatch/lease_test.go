@@ -94,7 +94,8 @@ func TestAQuestionWithoutAnswerIsAskedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		questions, here := 0, true
 		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 30 * time.Second, Confirm: func(context.Context) error {
-			if questions++; questions < 3 {
+			questions++
+			if questions < 3 {
 				return context.DeadlineExceeded
 			}
 			return nil

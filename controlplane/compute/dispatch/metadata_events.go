@@ -35,8 +35,10 @@ func (a *assigner) notices(b *model.Boot, i *model.Instance) map[string]string {
 	if !i.Spot.AtRisk.IsZero() {
 		out["events/recommendations/rebalance"] = fmt.Sprintf(`{"noticeTime":%q}`, i.Spot.AtRisk.UTC().Format(time.RFC3339))
 	}
-	if at := i.Spot.Ends.UTC().Format(time.RFC3339); !i.Spot.Ends.IsZero() {
-		if out["spot/instance-action"] = fmt.Sprintf(`{"action":%q,"time":%q}`, i.Spot.Action, at); i.Spot.Action == "terminate" {
+	at := i.Spot.Ends.UTC().Format(time.RFC3339)
+	if !i.Spot.Ends.IsZero() {
+		out["spot/instance-action"] = fmt.Sprintf(`{"action":%q,"time":%q}`, i.Spot.Action, at)
+		if i.Spot.Action == "terminate" {
 			out["spot/termination-time"] = at
 		}
 	}

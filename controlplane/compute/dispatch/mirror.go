@@ -31,7 +31,8 @@ func (a *assigner) mirrors(i *model.Instance) {
 func (a *assigner) mirrorSession(source *model.Interface, s *model.MirrorSession) *agentpb.Mirror_Session {
 	out := &agentpb.Mirror_Session{Id: s.ID, Vni: int32(s.VNI)}
 	if to := lifecycle.MirrorReceiver(a.r, source, s.Target); to != nil {
-		if out.Target = to.PrivateIP.String(); to.Subnet == source.Subnet {
+		out.Target = to.PrivateIP.String()
+		if to.Subnet == source.Subnet {
 			out.TargetMac = to.MAC
 		}
 	}

@@ -27,7 +27,7 @@ func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
 		return
 	}
 	to := lifecycle.IncomingMigration(a.r, i.ID)
-	if b.Epoch != i.Epoch || to == nil || to.Move.Epoch != b.Epoch || !to.Move.Ready && to.Move.Cancel == "" {
+	if b.Epoch != i.Epoch || to == nil || to.Move.Epoch != b.Epoch || (!to.Move.Ready && to.Move.Cancel == "") {
 		return
 	}
 	out.To = &agentpb.To{Epoch: to.Epoch, Host: to.Host, Cancel: to.Move.Cancel != "", Shared: a.sameStorage(b.Host, to.Host)}

@@ -48,7 +48,7 @@ func (a *assigner) nat(id string) (there bool) {
 	}
 	n := store.Interfaces.Get(a.r, g.Interface)
 	deleted := g.State == model.NATDeleting
-	if n == nil || !works(g) && !deleted {
+	if n == nil || (!works(g) && !deleted) {
 		return true
 	}
 	if !deleted {
@@ -63,7 +63,8 @@ func (a *assigner) nat(id string) (there bool) {
 		Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancer(g, n.Zone), VpcEndpoint: g.Endpoint,
 		ClientVpn: a.clientVPN(g, n), FileSystem: g.FileSystem,
 	}}})
-	if box := a.items["nat/"+n.ID].GetNat(); g.ServiceBalancer != "" { // it does not serve the API
+	box := a.items["nat/"+n.ID].GetNat()
+	if g.ServiceBalancer != "" { // it does not serve the API
 		box.VpcEndpoint, box.ServiceLink = "", a.serviceLink(g)
 	}
 	return true
@@ -121,7 +122,7 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 	}
 	var out, listed []*agentpb.Route
 	for _, r := range table.Routes {
-		if r.Target == "local" || r.PrefixList == "" && r.IPv6Only() != ipv6 {
+		if r.Target == "local" || (r.PrefixList == "" && r.IPv6Only() != ipv6) {
 			continue
 		}
 		target := a.target(r.Target, gateways)

@@ -102,7 +102,8 @@ func (x *shared) use(s *sets, in []string) {
 			continue
 		}
 		v := s.vpcs[id]
-		if delete(v.users, x); len(v.users) == 0 {
+		delete(v.users, x)
+		if len(v.users) == 0 {
 			v.forget(s)
 		}
 	}

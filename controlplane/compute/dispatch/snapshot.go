@@ -93,7 +93,7 @@ func (a *assigner) line(id string) (there bool) {
 			out.Deleted, out.Key = append(out.Deleted, s.ID), plainKey(s)
 			out.Repository = replicaRepository(s)
 		}
-		there = there || s.State == model.SnapshotDeleted && s.Host == a.host
+		there = there || (s.State == model.SnapshotDeleted && s.Host == a.host)
 	}
 	if len(out.Deleted) > 0 {
 		a.put("line/"+id, &agentpb.Item{Value: &agentpb.Item_Line{Line: out}})

@@ -40,7 +40,7 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 			continue // it is assigned, but the host has not received the assignment yet
 		}
 		root, label := store.Volumes.Get(s.DB.Stale(), g.Boot.RootVolume), g.Volume.GetLabel()
-		if lifecycle.Superseded(s.DB.Stale(), row) || label != nil && lifecycle.Obsolete(root, ses.host, fromNanos(label.Filled)) {
+		if lifecycle.Superseded(s.DB.Stale(), row) || (label != nil && lifecycle.Obsolete(root, ses.host, fromNanos(label.Filled))) {
 			go s.endSuperseded(ctx, row)
 			continue
 		}
@@ -154,7 +154,8 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 			if n.Id != id || n.VpcId != vpc {
 				continue
 			}
-			if there = true; n.Lan != nil {
+			there = true
+			if n.Lan != nil {
 				continue
 			}
 			r := &agentpb.Remote{Id: n.Id, VpcId: n.VpcId, SubnetId: n.SubnetId, Mac: n.Mac, PrivateIp: n.PrivateIp}

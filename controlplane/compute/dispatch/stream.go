@@ -47,7 +47,8 @@ func (x *stream) set(key string, is place) {
 	if was.host == is.host && proto.Equal(was.item, is.item) {
 		return
 	}
-	if x.now[key] = is; is.item == nil {
+	x.now[key] = is
+	if is.item == nil {
 		delete(x.now, key)
 	}
 	x.log = append(x.log, step{key, was, is})

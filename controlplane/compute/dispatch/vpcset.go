@@ -114,7 +114,7 @@ func (n *nic) make(s *sets) {
 	}
 	v.all.set("nic/"+n.id, place{item: item})
 	for x := range v.users {
-		if g := x.core.GetGroup(); g == nil && named || g != nil && member && (slices.Contains(was.groups, g.Id) || slices.Contains(now.groups, g.Id)) {
+		if g := x.core.GetGroup(); (g == nil && named) || (g != nil && member && (slices.Contains(was.groups, g.Id) || slices.Contains(now.groups, g.Id))) {
 			x.joins()
 		}
 	}

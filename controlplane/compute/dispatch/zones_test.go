@@ -92,13 +92,15 @@ func TestZonesFollowTheState(t *testing.T) {
 		f.send(hostA)
 		for range 30 {
 			update(t, db, func(tx *store.Tx) error { return anyZoneWrite(rt, tx) })
-			if f.all.turn(); len(f.at[hostA].wake)+len(f.at[hostA].soon) == 0 {
+			f.all.turn()
+			if len(f.at[hostA].wake)+len(f.at[hostA].soon) == 0 {
 				f.compare(hostA)
 			} else if rapid.Bool().Draw(rt, "send") {
 				f.send(hostA)
 			}
 		}
-		if f.all.leave(f.at[hostA]); len(f.all.readers)+len(f.all.zones) > 0 {
+		f.all.leave(f.at[hostA])
+		if len(f.all.readers)+len(f.all.zones) > 0 {
 			rt.Fatalf("without hosts there are still %d rows read and %d zones", len(f.all.readers), len(f.all.zones))
 		}
 	})

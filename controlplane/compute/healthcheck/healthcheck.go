@@ -121,10 +121,14 @@ func (c *Checker) reconcile(ctx context.Context, db store.DB, id string, now tim
 	if err := ctx.Err(); err != nil { // this server no longer leads, which says nothing about the endpoint
 		return 0, err
 	}
-	if p.last = now; seen.ok == result.Healthy {
+	p.last = now
+	if seen.ok == result.Healthy {
 		p.contrary = 0
-	} else if p.contrary++; p.contrary >= check.FailureThreshold {
-		result.Healthy = seen.ok
+	} else {
+		p.contrary++
+		if p.contrary >= check.FailureThreshold {
+			result.Healthy = seen.ok
+		}
 	}
 	err := record(ctx, db, check, stored, seen.into(result, now))
 	if err == nil && result.Healthy == seen.ok {
@@ -146,7 +150,8 @@ func (c *Checker) remember(id string, p progress) {
 	if c.progress == nil {
 		c.progress = map[string]progress{}
 	}
-	if c.progress[id] = p; p == (progress{}) {
+	c.progress[id] = p
+	if p == (progress{}) {
 		delete(c.progress, id)
 	}
 }
@@ -189,7 +194,8 @@ func record(ctx context.Context, db store.DB, check *model.DNSHealthCheck, store
 func observeAlarm(r store.Reader, check *model.DNSHealthCheck, last bool) observation {
 	text := "The CloudWatch alarm does not exist."
 	if alarm := store.Alarms.Get(r, store.Key(check.Account, check.AlarmRegion, check.Alarm)); alarm != nil {
-		if text = "The CloudWatch alarm is in the state " + alarm.State + "."; alarm.State != model.AlarmNoData {
+		text = "The CloudWatch alarm is in the state " + alarm.State + "."
+		if alarm.State != model.AlarmNoData {
 			return observation{alarm.State == model.AlarmOK, text}
 		}
 	}

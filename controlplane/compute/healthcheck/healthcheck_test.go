@@ -39,7 +39,8 @@ func TestProbes(t *testing.T) {
 		case "/late":
 			fmt.Fprint(w, strings.Repeat(" ", searchBytes), "ready")
 		default:
-			if fmt.Fprint(w, "ready ", r.Host, " ", r.URL.RawQuery); r.TLS != nil {
+			fmt.Fprint(w, "ready ", r.Host, " ", r.URL.RawQuery)
+			if r.TLS != nil {
 				fmt.Fprint(w, " sni=", r.TLS.ServerName, ";")
 			}
 		}
@@ -99,7 +100,7 @@ func TestGuard(t *testing.T) {
 		}
 		for _, c := range []model.DNSHealthCheck{check, byName, mapped} {
 			got := new(Checker).probe(t.Context(), db.Stale(), &c)
-			if got.ok != (holder == account) || !got.ok && (requests.Load() > 0 || !strings.Contains(got.text, "--health-check-reach")) {
+			if got.ok != (holder == account) || (!got.ok && (requests.Load() > 0 || !strings.Contains(got.text, "--health-check-reach"))) {
 				t.Errorf("%s%s, held by %q: %s, after %d requests", c.Address, c.Host, holder, got.report(), requests.Load())
 			}
 		}
@@ -142,7 +143,8 @@ func TestThresholdAndNewLeader(t *testing.T) {
 	attempts(500, true)
 	attempts(200, true)
 	written := db.Stale().Version()
-	if attempts(200, true, true); db.Stale().Version() != written {
+	attempts(200, true, true)
+	if db.Stale().Version() != written {
 		t.Error("an unchanged result was written again")
 	}
 	attempts(500, true)
@@ -154,7 +156,8 @@ func TestThresholdAndNewLeader(t *testing.T) {
 		t.Errorf("status: %+v", got)
 	}
 	ns.Update(t, db, func(tx *store.Tx) error { return store.DNSHealthChecks.Delete(tx, check.ID) })
-	if run(); store.DNSHealth.Get(db.Stale(), check.ID) != nil || len(leader.progress) > 0 {
+	run()
+	if store.DNSHealth.Get(db.Stale(), check.ID) != nil || len(leader.progress) > 0 {
 		t.Error("the result of a deleted check is kept")
 	}
 }

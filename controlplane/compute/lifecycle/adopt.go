@@ -41,7 +41,8 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		next := *old
 		next.Epoch, next.Interfaces, next.Type, next.RebootCount = i.Epoch, i.Interfaces, cmp.Or(i.Type, old.Type), max(old.RebootCount, i.RebootCount)
 		next.Memory, next.Saved, next.ForceStop, next.CDDrives = "", model.SavedGuest{}, false, old.CDDrives || i.CDDrives
-		if next.CPUClass = i.CPUClass; i.CPUClass == model.CPUDedicated {
+		next.CPUClass = i.CPUClass
+		if i.CPUClass == model.CPUDedicated {
 			next.CPU = i.CPU // a restart needs as many cores
 		}
 		next.Desired, next.DesiredAt, next.Reason, next.Transition = i.Desired, tx.Now(), model.Reason{}, ""
@@ -177,7 +178,8 @@ func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 }
 
 func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
-	if v.Instance = s.Instance; v.Attached.IsZero() { // the labels have no attachment time
+	v.Instance = s.Instance
+	if v.Attached.IsZero() { // the labels have no attachment time
 		v.Created, v.Attached = cmp.Or(v.Created, tx.Now()), tx.Now()
 	}
 	row := store.Volumes.Get(tx, v.ID)

@@ -30,7 +30,7 @@ func inGuest(r store.Reader, instance string) bool {
 func Detach(tx *store.Tx, eni string, force bool) error {
 	i := store.Interfaces.Get(tx, eni)
 	switch {
-	case i == nil || i.Instance == "" || i.Leaving == model.LeaveForced || i.Leaving == model.LeaveAsked && !force:
+	case i == nil || i.Instance == "" || i.Leaving == model.LeaveForced || (i.Leaving == model.LeaveAsked && !force):
 		return nil
 	case !inGuest(tx, i.Instance):
 		return detached(tx, eni)

@@ -27,7 +27,8 @@ func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Ti
 	}
 	siblings, settling := map[string]int{}, false
 	for _, o := range Nodes(r, n.Balancer) {
-		if settling = settling || now.Sub(o.Rescued) < rescuedStays; o.ID != n.ID {
+		settling = settling || now.Sub(o.Rescued) < rescuedStays
+		if o.ID != n.ID {
 			siblings[o.Host]++
 		}
 	}

@@ -54,7 +54,8 @@ func leaveCeph(tx *store.Tx, h *model.Host) error {
 		}
 	}
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, id)) {
-		if next := *v; v.Host == id && v.From == "" {
+		next := *v
+		if v.Host == id && v.From == "" {
 			next.Host = heir
 			if err := store.Volumes.Put(tx, &next); err != nil {
 				return err

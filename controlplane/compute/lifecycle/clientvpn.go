@@ -72,7 +72,8 @@ func ReportVPN(tx *store.Tx, host, id, failure string) error {
 		return nil
 	}
 	next := *n
-	if next.Failure.Message = failure; failure == "" {
+	next.Failure.Message = failure
+	if failure == "" {
 		next.State = model.NATAvailable
 	}
 	if next.State == n.State && next.Failure == n.Failure {

@@ -13,7 +13,7 @@ func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 	if m.Name == "" || !h.HasCPUModels() {
 		return model.CPUModel{}
 	}
-	if nested == model.NestedEnabled || nested == "" && h.Processor.NestedByDefault {
+	if nested == model.NestedEnabled || (nested == "" && h.Processor.NestedByDefault) {
 		m.Features = model.WordsOf(slices.Concat(m.Features.List(), h.CPUModelNested.List()))
 	}
 	if h.Processor.Lacks(m) != "" { // the host has changed, and the zone's model is not chosen again yet

@@ -100,7 +100,8 @@ func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 	if len(b.Devices) == 0 {
 		return nil
 	}
-	if _, memory := b.Shared(); b.LocksMemory() {
+	_, memory := b.Shared()
+	if b.LocksMemory() {
 		u.LockedMiB += memory
 	}
 	u.Devices = slices.Clone(u.Devices)
@@ -110,7 +111,8 @@ func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 			continue
 		}
 		if n := poolIndex(u.Devices, d); d.Idle() && n >= 0 {
-			if u.Devices[n].Count--; u.Devices[n].Count == 0 {
+			u.Devices[n].Count--
+			if u.Devices[n].Count == 0 {
 				u.Devices = slices.Delete(u.Devices, n, n+1)
 			}
 		}
@@ -214,7 +216,7 @@ func strayDevices(tx *store.Tx, s *model.Stray) error {
 	}
 	for _, name := range s.Devices {
 		d := store.Devices.Get(tx, model.DeviceID(s.Host, name))
-		if d == nil || d.UsedBy == s.Account || !s.Holds() && d.UsedBy != "" {
+		if d == nil || d.UsedBy == s.Account || (!s.Holds() && d.UsedBy != "") {
 			continue
 		}
 		next := *d

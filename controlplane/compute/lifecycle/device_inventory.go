@@ -164,7 +164,7 @@ func findFound(r store.Reader, h *model.Host, kind, name string) (*model.FoundDe
 	var names []string
 	for n := range found {
 		f := &found[n]
-		same := func(s string) bool { return s == name || f.Kind != model.DeviceDisk && strings.EqualFold(s, name) }
+		same := func(s string) bool { return s == name || (f.Kind != model.DeviceDisk && strings.EqualFold(s, name)) }
 		switch {
 		case kind != "" && f.Kind != kind:
 		case f.Name == name:

@@ -218,7 +218,7 @@ func TestAddDevice(t *testing.T) {
 		{DeviceOffer{Name: "1:2:b", Class: "stick", Grant: "1"}, "already has a device named stick"},
 		{DeviceOffer{Name: "1:2:b", Class: "stick", Grant: "2"}, ""},
 	} {
-		if err := w.offer("host-1", c.offer); (err == nil) != (c.refusal == "") || err != nil && !strings.Contains(err.Error(), c.refusal) {
+		if err := w.offer("host-1", c.offer); (err == nil) != (c.refusal == "") || (err != nil && !strings.Contains(err.Error(), c.refusal)) {
 			t.Errorf("%+v: %v, want %q", c.offer, err, c.refusal)
 		}
 	}

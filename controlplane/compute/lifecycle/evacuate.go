@@ -155,7 +155,7 @@ func hostOf(r store.Reader, i *model.Instance) model.Host {
 func Leaving(r store.Reader, h *model.Host) bool {
 	return h.Draining && slices.ContainsFunc(live(r, h.ID), func(b *model.Boot) bool {
 		i := store.Instances.Get(r, b.Instance)
-		return b.Incoming() && b.Move.Cancel == "" || i != nil && i.Epoch == b.Epoch && i.Effective() == model.WantRunning && IncomingMigration(r, i.ID) == nil
+		return (b.Incoming() && b.Move.Cancel == "") || (i != nil && i.Epoch == b.Epoch && i.Effective() == model.WantRunning && IncomingMigration(r, i.ID) == nil)
 	})
 }
 

@@ -102,7 +102,8 @@ func TestEvacuateWaits(t *testing.T) {
 		w.update(func(tx *store.Tx) error {
 			for _, id := range []string{"host-2", "host-3"} {
 				h := *store.Hosts.Get(tx, id)
-				if h.Up = is; store.Hosts.Put(tx, &h) != nil {
+				h.Up = is
+				if store.Hosts.Put(tx, &h) != nil {
 					t.Fatal("a host cannot be written")
 				}
 			}

@@ -60,7 +60,7 @@ func (o *failover) sharedFiles(f *model.FileSystem) error {
 func (o *failover) sharedInstance(i *model.Instance) error {
 	item, b := copies.InstanceItem(i), Boot(o.tx, i)
 	switch {
-	case b == nil || b.Host != o.host.ID || b.Phase >= model.PhaseEnded && b.Cause != model.EndFenced:
+	case b == nil || b.Host != o.host.ID || (b.Phase >= model.PhaseEnded && b.Cause != model.EndFenced):
 		o.leave(item, nil, "it has no guest there, and can start on any host with the same storage")
 		return nil
 	case i.AutoRecovery == "disabled":

@@ -34,7 +34,7 @@ func canServe(h *model.Host, v *model.Volume) bool {
 func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (best *model.Host, err error) {
 	installed := false
 	for h := range store.Hosts.List(r) {
-		if h.Region != v.Region || v.Zone != "" && h.Zone != v.Zone || !canServe(h, v) {
+		if h.Region != v.Region || (v.Zone != "" && h.Zone != v.Zone) || !canServe(h, v) {
 			continue
 		}
 		installed = true
@@ -44,7 +44,8 @@ func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (be
 		}
 	}
 
-	switch where := cmp.Or(v.Zone, v.Region); {
+	where := cmp.Or(v.Zone, v.Region)
+	switch {
 	case !installed:
 		return nil, apierr.New("UnsupportedAvailabilityZone", "No host in %s can serve file systems. The operator must run "+
 			"`apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` on a host, and restart Mica there.", where)
@@ -121,8 +122,9 @@ func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string
 		problem = f.Server.Problem
 	}
 
-	switch problem = cmp.Or(problem, v.Fault); {
-	case !ServesFiles(f, v) || f.Server.Host != v.Host && v.Made:
+	problem = cmp.Or(problem, v.Fault)
+	switch {
+	case !ServesFiles(f, v) || (f.Server.Host != v.Host && v.Made):
 		return "updating", problem
 	case !v.Made:
 		return "creating", problem
@@ -150,7 +152,8 @@ func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped i
 	var err error
 	switch {
 	case f.MoveTo != "" && stopped == f.Move:
-		if next.MoveTo = ""; fileDestination(tx, v, func(h *model.Host) bool { return h.ID == f.MoveTo }) != "" {
+		next.MoveTo = ""
+		if fileDestination(tx, v, func(h *model.Host) bool { return h.ID == f.MoveTo }) != "" {
 			err = bringVolume(tx, v, f.MoveTo)
 		}
 	case s.Serving && !v.Made && v.Restore == "": // clients are admitted from now on, and the volume is never formatted again

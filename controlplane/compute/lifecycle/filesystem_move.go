@@ -61,7 +61,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 // A host that lacks NFS-Ganesha counts as draining.
 func DrainsTo(r store.Reader, v *model.Volume) string {
 	h := store.Hosts.Get(r, v.Host)
-	if h == nil || !h.Draining && canServe(h, v) {
+	if h == nil || (!h.Draining && canServe(h, v)) {
 		return ""
 	}
 	return cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))
@@ -79,13 +79,14 @@ func fileDestination(r store.Reader, v *model.Volume, suits func(*model.Host) bo
 // canHold reports whether a host can serve a volume's file system, if it has one, and has room for the files.
 func canHold(r store.Reader, h *model.Host, v *model.Volume) bool {
 	f := FileSystemOf(r, v)
-	return f == nil || canServe(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(freeFor(h, v))<<20 > f.Server.UsedBytes)
+	return f == nil || (canServe(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(freeFor(h, v))<<20 > f.Server.UsedBytes))
 }
 
 // moveFileSystem has the server stop, so that the volume can then go to a host. An empty host cancels the move.
 func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 	next := *f
-	if next.MoveTo = to; f.MoveTo == "" { // a restored state has forgotten later numbers
+	next.MoveTo = to
+	if f.MoveTo == "" { // a restored state has forgotten later numbers
 		next.Move = max(f.Move+1, tx.Now().UnixMilli())
 	}
 	return store.FileSystems.Put(tx, &next)
@@ -93,5 +94,5 @@ func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 
 // GuardsFiles reports whether a host's guardian must fence a file system's server.
 func GuardsFiles(r store.Reader, f *model.FileSystem, h *model.Host) bool {
-	return h.Storage != "" || h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic
+	return h.Storage != "" || (h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic)
 }

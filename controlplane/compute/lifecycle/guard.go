@@ -147,7 +147,7 @@ type Guarded struct {
 // GuardedOn returns the counts of one host.
 func GuardedOn(r store.Reader, h *model.Host) (n Guarded) {
 	for _, s := range subjectsOn(r, h) {
-		marked := s.guarded || s.guard.Released && !s.guard.Confirmed && FollowsGuards(r, h)
+		marked := s.guarded || (s.guard.Released && !s.guard.Confirmed && FollowsGuards(r, h))
 		if marked {
 			n.Marked++
 		}

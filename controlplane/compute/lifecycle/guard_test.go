@@ -81,7 +81,8 @@ func TestAServersReleaseOutlastsItsStop(t *testing.T) {
 		if marked() != 1 {
 			t.Error("the server need not wait for the host's confirmation")
 		}
-		if w.reportGuard(false, round); marked() != 0 {
+		w.reportGuard(false, round)
+		if marked() != 0 {
 			t.Error("the server still waits after the host's confirmation")
 		}
 

@@ -19,7 +19,7 @@ var Retired = model.ReasonFor("Server.ScheduledStop", "Stopped due to a schedule
 // Uncordoning also ends a drain and clears the host's record of failed launches.
 func Cordon(tx *store.Tx, id string, on bool) error {
 	h := store.Hosts.Get(tx, id)
-	if h == nil || h.Cordoned == on && (on || !h.Draining && h.Failing == (model.Failing{})) {
+	if h == nil || (h.Cordoned == on && (on || (!h.Draining && h.Failing == (model.Failing{})))) {
 		return nil
 	}
 	next := *h

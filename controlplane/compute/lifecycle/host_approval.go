@@ -29,7 +29,8 @@ func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 	if fixed.MemoryMiB > 0 {
 		use.MemoryMiB = min(fixed.MemoryMiB, said.MemoryMiB)
 	}
-	if row.Claimed = (model.Claims{}); use != said {
+	row.Claimed = (model.Claims{})
+	if use != said {
 		row.Claimed = said
 	}
 	if what := changes(had, use); had.Zone != "" && what != "" {

@@ -58,7 +58,8 @@ func TestWhatAHostMaySayOfItself(t *testing.T) {
 	h := model.Host{}
 	Claim(&h, model.Claims{}, said, now)
 	said.VCPUs = 16
-	if Claim(&h, model.Claims{}, said, now); !strings.Contains(h.Changed, "16 CPUs instead of 8") {
+	Claim(&h, model.Claims{}, said, now)
+	if !strings.Contains(h.Changed, "16 CPUs instead of 8") {
 		t.Errorf("a change is not shown: %q", h.Changed)
 	}
 }

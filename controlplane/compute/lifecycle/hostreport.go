@@ -71,7 +71,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if len(r.Machines) > 0 {
 		next.Machines = r.Machines
 	}
-	if h.Failing.Why.Code == codeDiskFull && (totalFree(&next) > totalFree(h) || h.Unready != "" && r.Unready == "") {
+	if h.Failing.Why.Code == codeDiskFull && (totalFree(&next) > totalFree(h) || (h.Unready != "" && r.Unready == "")) {
 		next.Failing = model.Failing{}
 	}
 	if reflect.DeepEqual(next, *h) {
@@ -89,7 +89,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 
 	// A host that moves to the backups' repository has copied its snapshots, and RepositoryMoved is about to say so.
 	plan := store.BackupPlans.Get(tx, model.BackupPlanID)
-	if !tx.Knows(schema.Copies) || next.Repository == "" || next.Repository == h.Repository || plan != nil && plan.Repository == next.Repository {
+	if !tx.Knows(schema.Copies) || next.Repository == "" || next.Repository == h.Repository || (plan != nil && plan.Repository == next.Repository) {
 		return nil
 	}
 	return errorsOf(promoteCopies(tx, h.LastRepository, ""), markUnreachable(tx))

@@ -59,10 +59,12 @@ func TestRoomAgain(t *testing.T) {
 		w.update(func(tx *store.Tx) error { return blame(tx, "host-1", diskFull) })
 	}
 	trust := func() scheduler.Trust { return trustIn(w.view(), store.Hosts.Get(w.view(), "host-1")) }
-	if w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 50}); trust() != scheduler.Failing {
+	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 50})
+	if trust() != scheduler.Failing {
 		t.Error("trusted with a disk that is still full")
 	}
-	if w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 5000}); trust() != scheduler.Trusted {
+	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 5000})
+	if trust() != scheduler.Trusted {
 		t.Error("not trusted although there is room")
 	}
 }

@@ -24,7 +24,8 @@ func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 	}
 	s.ID, s.Volume, s.Created, s.State, s.Begun, s.Copied = ids.New(ids.Snapshot), UnknownVolume, tx.Now(), model.SnapshotPending, true, true
 	s.Host, s.Repository = h.ID, h.Repository
-	if s.Line = s.ID; s.KMSKey == "" {
+	s.Line = s.ID
+	if s.KMSKey == "" {
 		s.Key = make([]byte, 32)
 		_, _ = rand.Read(s.Key)
 	}
@@ -100,7 +101,7 @@ func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 func exporter(r store.Reader, t *model.ImageTask, besides string) string {
 	s := store.Snapshots.Get(r, t.SnapshotID)
 	h := carrier(r, t.Region, func(h *model.Host) bool {
-		return h.ID != besides && supportsGrant(h, t.Grant) && (t.Digest != "" || s != nil && h.Repository == s.Repository)
+		return h.ID != besides && supportsGrant(h, t.Grant) && (t.Digest != "" || (s != nil && h.Repository == s.Repository))
 	})
 	if h == nil {
 		return ""

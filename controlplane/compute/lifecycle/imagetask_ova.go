@@ -65,7 +65,8 @@ func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snaps
 func describeMachine(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *model.Image) error {
 	a := root.Import.Appliance
 	if t.BootMode == "" && i.BootMode == "uefi" {
-		if i.SecureBoot = a.SecureBoot; a.TPM {
+		i.SecureBoot = a.SecureBoot
+		if a.TPM {
 			i.TPM = "v2.0"
 		}
 	}
@@ -78,7 +79,8 @@ func describeMachine(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *
 	if t.Platform != "Windows" {
 		return nil
 	}
-	if i.MakeWindows(); t.Disks[0].Given {
+	i.MakeWindows()
+	if t.Disks[0].Given {
 		return nil
 	}
 	next := *root

@@ -148,7 +148,7 @@ func restoredSince(r store.Reader, i *model.Instance, host string, f Found) bool
 func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 	return !slices.ContainsFunc(guest.volumes(), func(found model.Volume) bool {
 		v := store.Volumes.Get(r, found.ID)
-		return v == nil || v.Instance != guest.Instance.ID || v.Host != host && !sameStorage(r, v.Host, host)
+		return v == nil || v.Instance != guest.Instance.ID || (v.Host != host && !sameStorage(r, v.Host, host))
 	})
 }
 
@@ -163,7 +163,8 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 			return err
 		}
 	}
-	if last.ID = model.BootID(i.ID, epoch); epoch > i.Epoch {
+	last.ID = model.BootID(i.ID, epoch)
+	if epoch > i.Epoch {
 		last.Epoch, last.Host, last.Phase, last.Cause, last.Created, last.LastChange = epoch, host, model.PhaseReleased, model.EndAsked, tx.Now(), tx.Now()
 		if err := errorsOf(store.Boots.Put(tx, &last), dropTPM(tx, i.ID)); err != nil {
 			return err
@@ -183,7 +184,8 @@ func releaseBoot(tx *store.Tx, b *model.Boot) error {
 		return nil
 	}
 	end := *b
-	if end.Phase, end.LastChange = model.PhaseReleased, tx.Now(); b.Phase < model.PhaseEnded {
+	end.Phase, end.LastChange = model.PhaseReleased, tx.Now()
+	if b.Phase < model.PhaseEnded {
 		end.Cause = model.EndAsked
 		if err := releaseUsage(tx, b); err != nil {
 			return err

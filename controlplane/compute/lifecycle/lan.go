@@ -26,7 +26,8 @@ func hostLANs(r store.Reader, reports []LANReport) (out model.HostLANs) {
 		case l.Problem != "":
 			note(&out.Problems, l.ID, l.Problem)
 		default:
-			if out.Usable = append(out.Usable, l.ID); l.Warning != "" {
+			out.Usable = append(out.Usable, l.ID)
+			if l.Warning != "" {
 				note(&out.Warnings, l.ID, l.Warning)
 			}
 		}

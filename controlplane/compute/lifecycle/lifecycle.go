@@ -124,7 +124,7 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 		}
 	}
 	for _, b := range boots {
-		if b.Epoch >= last || b.Migrating() && b.Phase < model.PhaseReleased || holdsDevices(tx, b) {
+		if b.Epoch >= last || (b.Migrating() && b.Phase < model.PhaseReleased) || holdsDevices(tx, b) {
 			continue
 		}
 		if err := store.Boots.Delete(tx, b.ID); err != nil {
@@ -138,7 +138,7 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 // force has an effect: it forces the stop, and discards the saved memory of a hibernated instance.
 func Stop(tx *store.Tx, i *model.Instance, force bool) error {
 	if i.Effective() == model.WantStopped {
-		if !force || i.ForceStop && i.Memory == "" {
+		if !force || (i.ForceStop && i.Memory == "") {
 			return nil
 		}
 		next := *i

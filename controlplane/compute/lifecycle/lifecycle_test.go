@@ -104,7 +104,8 @@ func (w *world) wantUsage() {
 	}
 	want.ID = "host-1"
 	got := usage(w.view(), "host-1")
-	if got.Room = (model.Room{}); !reflect.DeepEqual(got, want) {
+	got.Room = (model.Room{})
+	if !reflect.DeepEqual(got, want) {
 		w.t.Fatalf("the host's usage is %+v, its boots hold %+v", got, want)
 	}
 }
@@ -596,7 +597,7 @@ func TestAnyOrder(t *testing.T) {
 				if due := DueAt(w.view(), id, now); !due.IsZero() && !due.After(now) {
 					t.Fatalf("%s is %s and something was left to do", id, w.state(id))
 				}
-				if s, eni := w.state(id), store.Interfaces.Get(w.view(), "eni-"+id); s == "stopped" && eni.PublicIP.IsValid() || s == "terminated" && eni != nil {
+				if s, eni := w.state(id), store.Interfaces.Get(w.view(), "eni-"+id); (s == "stopped" && eni.PublicIP.IsValid()) || (s == "terminated" && eni != nil) {
 					t.Fatalf("%s is %s with interface %+v", id, s, eni)
 				}
 			}

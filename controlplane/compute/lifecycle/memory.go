@@ -41,7 +41,8 @@ func followMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instan
 // dropMemory discards an instance's saved memory, so that its next guest boots normally. If the instance was shown as
 // hibernated, why becomes the message of its state reason.
 func dropMemory(i *model.Instance, why string) {
-	if i.Memory, i.Saved = "", (model.SavedGuest{}); i.Reason.Code == codeHibernated {
+	i.Memory, i.Saved = "", (model.SavedGuest{})
+	if i.Reason.Code == codeHibernated {
 		i.Reason = model.ReasonFor("Client.UserInitiatedShutdown", why)
 	}
 }

@@ -43,7 +43,8 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		request.Avoid = append(request.Avoid, v.Leftovers...)
 	}
 	var others string
-	if request.Hosts, others = destinations(tx, i, old, was); to != "" {
+	request.Hosts, others = destinations(tx, i, old, was)
+	if to != "" {
 		if to == old.Host {
 			return nil, apierr.New("InvalidParameterValue", "instance %s is already on host %s", id, to)
 		}

@@ -82,7 +82,7 @@ func isBase(r store.Reader, s *model.Snapshot) bool {
 // It is recorded as deleted: its time is unknown, so nothing may return to it, and it stays only until the volume is loaded.
 func adoptBase(tx *store.Tx, found FoundVolume) error {
 	known := store.Snapshots.Get(tx, found.Base)
-	if found.Base == "" || found.BaseRepository == "" || known != nil && !known.Completed.IsZero() {
+	if found.Base == "" || found.BaseRepository == "" || (known != nil && !known.Completed.IsZero()) {
 		return nil
 	}
 

@@ -146,7 +146,7 @@ func TestAFailedMigrationIsReleasedWithALaterOne(t *testing.T) {
 		w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, Stays: epoch, Why: "no route"}))
 	}
 	w.must(w.say("host-2", BootReport{Epoch: 3, Phase: model.PhaseReleased}))
-	if b := store.Boots.Get(w.view(), model.BootID("i", 2)); b != nil && b.Phase != model.PhaseReleased || w.held("host-2") != 0 {
+	if b := store.Boots.Get(w.view(), model.BootID("i", 2)); (b != nil && b.Phase != model.PhaseReleased) || w.held("host-2") != 0 {
 		t.Errorf("the first attempt is %+v", b)
 	}
 }

@@ -17,7 +17,8 @@ func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) 
 	}
 
 	// An automatic restart stays on its host, whatever tags the instance has got since its placement.
-	if p := &hardware.Peripherals; !slices.Contains(h.Features, model.FeatureKeptHardware) {
+	p := &hardware.Peripherals
+	if !slices.Contains(h.Features, model.FeatureKeptHardware) {
 		p.SCSI, p.Watchdog, p.NoEC2Identity, p.UUID = false, false, false, ""
 	}
 	if !slices.Contains(h.Features, model.FeatureAmazonFirmware) {

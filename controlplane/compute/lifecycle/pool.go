@@ -115,14 +115,15 @@ func reportPool(tx *store.Tx, next *model.Volume, r VolumeReport) {
 	if !tx.Knows(schema.StoragePools) || r.State != VolumeCreated || next.From != "" || r.SizeGiB == 0 {
 		return
 	}
-	if next.Pool = clip(r.Pool); r.Pool == model.DefaultPool {
+	next.Pool = clip(r.Pool)
+	if r.Pool == model.DefaultPool {
 		next.Pool = ""
 	}
 
 	m, h := &next.PoolMove, store.Hosts.Get(tx, next.Host)
 	switch {
 	case !m.Running:
-	case h == nil || len(h.Pools) == 0 && next.Pool == "" || h.Pool(m.To) == nil: // the volume is on another host now
+	case h == nil || (len(h.Pools) == 0 && next.Pool == "") || h.Pool(m.To) == nil: // the volume is on another host now
 		endPoolMove(tx, next, "")
 	case r.PoolMove.Number != m.Number:
 	case r.PoolMove.Arrived || r.PoolMove.Failure != "":

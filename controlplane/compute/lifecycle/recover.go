@@ -12,7 +12,7 @@ import (
 // Recoverable reports whether an instance may be started on another host if the boot's host is lost. This requires that
 // automatic recovery is not disabled, and that the host uses shared storage or the instance fails over by itself.
 func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
-	if i.AutoRecovery == "disabled" || b.Epoch != i.Epoch && !b.Incoming() {
+	if i.AutoRecovery == "disabled" || (b.Epoch != i.Epoch && !b.Incoming()) {
 		return false
 	}
 	h := store.Hosts.Get(r, b.Host)
@@ -30,7 +30,7 @@ func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool
 		return b.Cause == model.EndFenced
 	}
 	// A restarted boot either has not been sent to its host yet, or is marked there before it runs, unless it was released.
-	marked := b.Guarded || b.Restart.Why != "" && b.Phase < model.PhaseRunning && b.Guard.Round == 0
+	marked := b.Guarded || (b.Restart.Why != "" && b.Phase < model.PhaseRunning && b.Guard.Round == 0)
 	return marked && Recoverable(r, i, b) && fenced(b.Host)
 }
 
@@ -149,7 +149,8 @@ func requestOf(tx store.Reader, i *model.Instance, old *model.Boot) scheduler.Re
 		r.Group.Partition = old.Partition
 		at := slices.IndexFunc(r.Group.Members, func(m scheduler.Member) bool { return m.Host == old.Host })
 		if at >= 0 && old.Phase < model.PhaseEnded { // do not count the boot that is being replaced
-			if r.Group.Members[at].Boots--; r.Group.Members[at].Boots == 0 {
+			r.Group.Members[at].Boots--
+			if r.Group.Members[at].Boots == 0 {
 				r.Group.Members = slices.Delete(r.Group.Members, at, at+1)
 			}
 		}

@@ -51,7 +51,7 @@ func DiscardSnapshot(tx *store.Tx, s *model.Snapshot) error {
 // bin if a retention rule applies.
 func discardVolume(tx *store.Tx, v *model.Volume) error {
 	kept := bin(tx, v.Owned, model.RetainVolumes, v.Tags)
-	if !kept.Holds() || v.State != model.VolumeAvailable && v.State != model.VolumeInUse {
+	if !kept.Holds() || (v.State != model.VolumeAvailable && v.State != model.VolumeInUse) {
 		return deleteVolume(tx, v)
 	}
 	next := *v

@@ -159,7 +159,7 @@ func whyNotRecovered(tx *store.Tx, i *model.Instance, b *model.Boot, dead *model
 // out those of one host.
 func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 	for h := range store.Hosts.List(r) {
-		if h.ID == besides || !h.Up || h.Storage == "" && !h.Guardian {
+		if h.ID == besides || !h.Up || (h.Storage == "" && !h.Guardian) {
 			continue
 		}
 		instances, fileSystems := ResidentsOf(r, h.ID)
@@ -178,4 +178,4 @@ func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 }
 
 // mayBeMarked reports whether a guardian may end a guest. A release takes effect only when the host has heard of it.
-func mayBeMarked(guarded bool, g model.Guard) bool { return guarded || g.Released && !g.Confirmed }
+func mayBeMarked(guarded bool, g model.Guard) bool { return guarded || (g.Released && !g.Confirmed) }

@@ -205,7 +205,7 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	if err := rootRuns(tx, i.ID); err != nil {
 		return err
 	}
-	recovers := b.Elsewhere || b.Cause == model.EndFenced && i.Effective() == model.WantRunning
+	recovers := b.Elsewhere || (b.Cause == model.EndFenced && i.Effective() == model.WantRunning)
 	if err := guestGone(tx, i.ID, recovers); err != nil {
 		return err
 	}

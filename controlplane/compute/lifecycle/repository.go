@@ -23,7 +23,8 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 	}
 	if h.Repository != to {
 		next := *h
-		if next.Repository = to; tx.Knows(schema.Copies) {
+		next.Repository = to
+		if tx.Knows(schema.Copies) {
 			next.LastRepository = to
 		}
 		if err := store.Hosts.Put(tx, &next); err != nil {
@@ -33,7 +34,8 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		next := *s
 		if s.Repository == to || slices.Contains(copied, s.Repository) {
-			if next.Repository = to; strings.HasPrefix(s.Damage, leftBehind) {
+			next.Repository = to
+			if strings.HasPrefix(s.Damage, leftBehind) {
 				next.Damage = ""
 			}
 		} else if why := left[s.Repository]; why != "" && s.State == model.SnapshotCompleted && s.Damage == "" {

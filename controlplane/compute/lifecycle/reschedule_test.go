@@ -206,11 +206,13 @@ func TestFailingHost(t *testing.T) {
 			t.Helper()
 			time.Sleep(d - time.Second)
 			retry := func() { w.update(func(tx *store.Tx) error { return Retry(tx, "host-1") }) }
-			if retry(); trust() != scheduler.Failing {
+			retry()
+			if trust() != scheduler.Failing {
 				t.Fatalf("tried again before %v", d)
 			}
 			time.Sleep(time.Second)
-			if retry(); trust() != scheduler.OnTrial {
+			retry()
+			if trust() != scheduler.OnTrial {
 				t.Fatalf("not tried after %v", d)
 			}
 		}

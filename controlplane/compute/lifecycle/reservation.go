@@ -38,7 +38,8 @@ func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 			if err := reserve(tx, &row, host, -1); err != nil {
 				return dropped, err
 			}
-			if row.Slots[host]--; row.Slots[host] == 0 {
+			row.Slots[host]--
+			if row.Slots[host] == 0 {
 				delete(row.Slots, host)
 			}
 		}
@@ -89,7 +90,8 @@ func takeSlot(tx *store.Tx, id, host string) error {
 	if row.Slots[host] == 0 {
 		host = slotHosts(tx, &row)[0]
 	}
-	if row.Slots[host]--; row.Slots[host] == 0 {
+	row.Slots[host]--
+	if row.Slots[host] == 0 {
 		delete(row.Slots, host)
 	}
 	row.Used++

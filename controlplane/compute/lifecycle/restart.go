@@ -57,7 +57,8 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 	default:
 		return next, false
 	}
-	if next.Count = before.Restart.Count + 1; before.Phase == model.PhaseRunning && now.Sub(before.LastChange) >= steady {
+	next.Count = before.Restart.Count + 1
+	if before.Phase == model.PhaseRunning && now.Sub(before.LastChange) >= steady {
 		next.Count = 1
 	}
 	if h := store.Hosts.Get(tx, b.Host); next.Count > startsWithoutFile && h != nil && h.Storage == "" && lacksFile(tx, i.ID) {

@@ -44,7 +44,8 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 	}
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, id)) {
 		end := *b
-		if end.Phase = model.PhaseReleased; b.Epoch == i.Epoch && runs {
+		end.Phase = model.PhaseReleased
+		if b.Epoch == i.Epoch && runs {
 			end.Cause, end.Elsewhere = model.EndRestored, false
 		}
 		if err := store.Boots.Put(tx, &end); err != nil {
@@ -91,7 +92,7 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 func Unreadable(r store.Reader, v *model.Volume) bool {
 	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot stays for its volumes
 	// A restore waits for a damaged backup, which the operator may repair.
-	readable := s != nil && s.State != model.SnapshotError && (s.Damage == "" || v.Restore != "" && s.Backup != "")
+	readable := s != nil && s.State != model.SnapshotError && (s.Damage == "" || (v.Restore != "" && s.Backup != ""))
 	return v.Loading && !readable && v.State != model.VolumeDeleting && !copies.Written(r, v) && !inGuest(r, v.Instance)
 }
 
@@ -125,7 +126,8 @@ func ForgetHost(tx *store.Tx, id string) error {
 	}
 	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, id)) {
 		next := *s
-		if next.Host = ""; s.State == model.SnapshotPending { // AdoptDeleted finds a host for the others
+		next.Host = ""
+		if s.State == model.SnapshotPending { // AdoptDeleted finds a host for the others
 			next.State, next.Message = model.SnapshotError, "the snapshot was not complete when the backup was created"
 		}
 		if err := putSnapshot(tx, &next); err != nil {
@@ -186,7 +188,8 @@ func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (wh
 // the host of the instance's other volumes, and then the host with the most free space. It does nothing if no host can.
 func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	next := *v
-	if next.Restore = model.RestoreFetching; v.Host != "" {
+	next.Restore = model.RestoreFetching
+	if v.Host != "" {
 		return store.Volumes.Put(tx, &next)
 	}
 	hosts := slices.DeleteFunc(RestoreHosts(tx, v), func(h *model.Host) bool { return h.Cordoned })
@@ -234,7 +237,8 @@ func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 func Prefetch(tx *store.Tx, id string, old *model.Volume, preferred string) (host string, err error) {
 	v := *store.Volumes.Get(tx, id)
 	Succeed(tx, &v, old)
-	if v.Host = preferred; !v.Loading { // it is created from an imported image
+	v.Host = preferred
+	if !v.Loading { // it is created from an imported image
 		return preferred, store.Volumes.Put(tx, &v)
 	}
 

@@ -26,7 +26,8 @@ func ReplaceRoot(tx *store.Tx, t model.RootTask, v model.Volume) (*model.RootTas
 
 // ReplaceRootWith is like ReplaceRoot, for an existing volume that is not attached to an instance.
 func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.RootTask, error) {
-	if old := store.Volumes.Get(tx, t.Old); t.LaunchDigest == "" && t.LaunchSnapshot == "" {
+	old := store.Volumes.Get(tx, t.Old)
+	if t.LaunchDigest == "" && t.LaunchSnapshot == "" {
 		t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
 		if before := store.RootTasksByInstance.First(tx, t.Instance); before != nil {
 			t.LaunchDigest, t.LaunchSnapshot = before.LaunchDigest, before.LaunchSnapshot
@@ -55,7 +56,8 @@ func Succeed(tx *store.Tx, v, old *model.Volume) {
 	if !tx.Knows(schema.Copies) {
 		return
 	}
-	if v.Filled = tx.Now(); old != nil {
+	v.Filled = tx.Now()
+	if old != nil {
 		v.Ancestors = lineage(tx, old)
 	}
 }
@@ -99,7 +101,7 @@ func rootBetween(tx *store.Tx, instance string) error {
 	}
 	back := store.Instances.Get(tx, instance).RootVolume == t.New
 	swapped, err := swapRoot(tx, t)
-	if err != nil || swapped && !back {
+	if err != nil || (swapped && !back) {
 		return err
 	}
 	return endRootTask(tx, t, model.RootTaskFailed)

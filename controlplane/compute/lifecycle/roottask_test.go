@@ -47,7 +47,7 @@ func TestReplaceRoot(t *testing.T) {
 		}
 		w.reported("i", 2, model.PhaseRunning, "")
 		w.rootIs(t, "new", model.RootTaskSucceeded)
-		if old := w.volume("vol-i"); deletes && old.State != model.VolumeDeleting || !deletes && (old.State != model.VolumeAvailable || !old.Made || old.Instance != "") {
+		if old := w.volume("vol-i"); (deletes && old.State != model.VolumeDeleting) || (!deletes && (old.State != model.VolumeAvailable || !old.Made || old.Instance != "")) {
 			t.Errorf("%+v", old)
 		}
 		if now := store.Interfaces.Get(w.view(), "eni-i").PublicIP; now != address {

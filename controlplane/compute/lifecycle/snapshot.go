@@ -80,14 +80,18 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	s.FileSystem = v.FileSystem
 	s.Platform, s.Unused = platformOf(tx, v), v.Instance == "" && v.FileSystem == "" && v.Detached.IsZero() && v.Filled.IsZero()
 	if p := parentOf(tx, v, &s); p != nil && !full {
-		if s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key; s.Replica != "" {
+		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
+		if s.Replica != "" {
 			s.Verified = p.Verified
 		}
-	} else if s.Line = s.ID; v.KMSKey != "" {
-		s.Key = v.DataKey
 	} else {
-		s.Key = make([]byte, 32)
-		_, _ = rand.Read(s.Key)
+		s.Line = s.ID
+		if v.KMSKey != "" {
+			s.Key = v.DataKey
+		} else {
+			s.Key = make([]byte, 32)
+			_, _ = rand.Read(s.Key)
+		}
 	}
 	if s.Transfer.Resumable {
 		reuseInterrupted(tx, v, &s)
@@ -251,7 +255,8 @@ func handOver(tx *store.Tx, v *model.Volume, host string) error {
 			continue
 		}
 		next := *s
-		if next.Host = host; store.Hosts.Get(tx, host).Repository != s.Repository {
+		next.Host = host
+		if store.Hosts.Get(tx, host).Repository != s.Repository {
 			next.State, next.Message = model.SnapshotError, "the volume moved to a host with a different repository before the snapshot was complete"
 		}
 		if err := putSnapshot(tx, &next); err != nil {
@@ -362,7 +367,7 @@ func Inherited(r store.Reader, s *model.Snapshot) bool {
 		if x.ID == s.ID || x.Created.Before(s.Created) {
 			continue
 		}
-		if x.State == model.SnapshotCompleted || x.State == model.SnapshotDeleted && Followed(r, x) {
+		if x.State == model.SnapshotCompleted || (x.State == model.SnapshotDeleted && Followed(r, x)) {
 			return true
 		}
 	}

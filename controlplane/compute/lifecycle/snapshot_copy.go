@@ -23,9 +23,12 @@ func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Sn
 
 	if s.Repository == of.Repository && s.KMSKey == of.KMSKey && (s.KMSKey == "" || bytes.Equal(s.Key, of.Key)) {
 		s.Parent, s.Line, s.Key = of.ID, of.Line, of.Key
-	} else if s.Source, s.Line = of.ID, s.ID; s.KMSKey == "" {
-		s.Key = make([]byte, 32)
-		_, _ = rand.Read(s.Key)
+	} else {
+		s.Source, s.Line = of.ID, s.ID
+		if s.KMSKey == "" {
+			s.Key = make([]byte, 32)
+			_, _ = rand.Read(s.Key)
+		}
 	}
 	return &s, store.Snapshots.Put(tx, &s)
 }

@@ -30,5 +30,5 @@ func MayUse(r store.Reader, s *model.Snapshot, account, region string) bool {
 	if s.Region != region || s.Bin.Holds() {
 		return false
 	}
-	return slices.Contains(s.Users, account) || s.Public && SharingBlocked(r, s.Owned) != SharingBlockedAll
+	return slices.Contains(s.Users, account) || (s.Public && SharingBlocked(r, s.Owned) != SharingBlockedAll)
 }

@@ -21,7 +21,8 @@ func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*mode
 			s.Host = h.ID
 		}
 	} else {
-		if s.Line = s.ID; s.KMSKey == "" {
+		s.Line = s.ID
+		if s.KMSKey == "" {
 			s.Key = make([]byte, 32)
 			_, _ = rand.Read(s.Key)
 		}

@@ -44,7 +44,8 @@ func (z *Room) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
 	held := &model.Boot{VCPUs: h.UsedVCPUs, MemoryMiB: h.UsedMemoryMiB}
 	z.used, z.onDemand = z.used.plus(held, 1), z.onDemand.plus(held, 1)
 	for b := range store.BootsBySpot.All(r, row.ID) {
-		if z.onDemand = z.onDemand.plus(b, -1); leaving(r, b) {
+		z.onDemand = z.onDemand.plus(b, -1)
+		if leaving(r, b) {
 			z.used = z.used.plus(b, -1)
 		} else {
 			z.Lent = append(z.Lent, b)

@@ -73,7 +73,7 @@ func firstStatusCheck(tx *store.Tx, i *model.Instance, epoch int64, h *model.Hos
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if b.Epoch > latest && !b.Migrating() {
 			latest = b.Epoch
-			check.Required = b.StatusCheck.Required || b.IsFirst() && b.Cause == model.EndFailed
+			check.Required = b.StatusCheck.Required || (b.IsFirst() && b.Cause == model.EndFailed)
 		}
 	}
 	return check

@@ -44,7 +44,8 @@ func strayRoom(tx *store.Tx, old, next *model.Stray) error {
 		if s == nil {
 			return
 		}
-		if host = s.Host; s.Holds() && s.Pinning.IsSet() {
+		host = s.Host
+		if s.Holds() && s.Pinning.IsSet() {
 			boots += sign // it holds no shared capacity
 		} else if s.Holds() {
 			boots, vcpus, memory = boots+sign, vcpus+sign*s.VCPUs, memory+sign*s.MemoryMiB

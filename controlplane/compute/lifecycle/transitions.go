@@ -143,7 +143,7 @@ func decide(s situation, now time.Time) (v verdict, due time.Time) {
 	}
 	state := model.StateOf(s.i, s.b)
 	for _, d := range deadlines {
-		if d.in != state || d.when != nil && !d.when(s) {
+		if d.in != state || (d.when != nil && !d.when(s)) {
 			continue
 		}
 		at := d.since(s).Add(d.after)

@@ -72,7 +72,8 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		next.Made = true
 	}
 	if v.Loading && next.From == "" && r.State == VolumeCreated {
-		if next.Loading, next.Loaded = r.Loading, r.Loaded; !r.Loading {
+		next.Loading, next.Loaded = r.Loading, r.Loaded
+		if !r.Loading {
 			next.Base = ""
 			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !begins(tx, v.Instance) // its snapshot may now be deleted
 		}
@@ -102,7 +103,7 @@ func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
 	}
 
 	for b := range store.BootsByInstance.All(r, v.Instance) {
-		if b.Move.From == host || b.Move.From != "" && b.Host == host {
+		if b.Move.From == host || (b.Move.From != "" && b.Host == host) {
 			return true
 		}
 	}

@@ -99,7 +99,7 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 // immediately. A repeated request can only escalate to a forced detachment.
 func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 	switch {
-	case v.Instance == "" || v.Leaving == model.LeaveForced || v.Leaving == model.LeaveAsked && !force:
+	case v.Instance == "" || v.Leaving == model.LeaveForced || (v.Leaving == model.LeaveAsked && !force):
 		return nil
 	case !inGuest(tx, v.Instance):
 		return volumeDetached(tx, v)
@@ -137,7 +137,7 @@ func freeVolume(tx *store.Tx, v *model.Volume) *model.Volume {
 	next := *v
 	next.Detached = tx.Now()
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
-	next.Made = v.Made || v.Attachment == "" && v.State != model.VolumeCreating // its boots no longer show this
+	next.Made = v.Made || (v.Attachment == "" && v.State != model.VolumeCreating) // its boots no longer show this
 	next.Attachment, next.Arriving, next.Leaving, next.Hotplugged = "", false, model.LeaveNot, false
 	return &next
 }
@@ -169,7 +169,7 @@ func CanReach(r store.Reader, v *model.Volume, host string) bool {
 }
 
 // written reports whether a volume may contain data.
-func written(v *model.Volume) bool { return v.Made || v.Attachment == "" && v.Instance != "" }
+func written(v *model.Volume) bool { return v.Made || (v.Attachment == "" && v.Instance != "") }
 
 // CanBring reports whether a host can use a volume, if necessary after copying the volume's file.
 func CanBring(r store.Reader, v *model.Volume, host string) bool {
@@ -177,14 +177,14 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return true
 	}
 	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
-	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || !copiesVolumes(to) && !importsIntoCeph(r, v, to) || v.Missing || v.Renames != "" || !written(v) {
+	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || (!copiesVolumes(to) && !importsIntoCeph(r, v, to)) || v.Missing || v.Renames != "" || !written(v) {
 		return false
 	}
 
 	// Older agents copy only the disk.
 	i := store.Instances.Get(r, v.Instance)
 	hasFiles := i != nil && i.RootVolume == v.ID && (len(i.Firmware) > 0 || i.Hibernated())
-	return !hasFiles || sharesStorage(from) && sharesStorage(to)
+	return !hasFiles || (sharesStorage(from) && sharesStorage(to))
 }
 
 func copiesVolumes(h *model.Host) bool {
@@ -214,7 +214,8 @@ func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 	case v.From != "" || v.State == model.VolumeDeleting:
 		return nil
 	case CanReach(tx, v, host) || v.Host == "": // the host says why if it cannot read the snapshot
-		if next.Host = host; v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
+		next.Host = host
+		if v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
 			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // that host may have just created the file
 		}
 		if err := handOver(tx, v, host); err != nil {

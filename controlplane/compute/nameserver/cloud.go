@@ -19,7 +19,7 @@ const maxFormerDomains = 8
 // SetDomain records the operator's domain, or "" for none. Names in the previous domain keep resolving.
 func SetDomain(tx *store.Tx, domain string) error {
 	was := store.CloudDomain(tx)
-	if was == nil && domain == "" || was != nil && was.Domain == domain || !tx.Knows(schema.DNS) {
+	if (was == nil && domain == "") || (was != nil && was.Domain == domain) || !tx.Knows(schema.DNS) {
 		return nil
 	}
 	former := slices.DeleteFunc(slices.Clone(was.All()), func(d string) bool { return d == domain })
@@ -76,7 +76,8 @@ func (s *Server) lookupCloud(r store.Reader, asked string, qtype uint16, hosted 
 	switch {
 	case exists:
 		out.Answer = addressRecords(asked, addresses, qtype)
-		if next, _ := dns.NextLabel(name, 0); domain == "" { // the listener does not have all of amazonaws.com
+		next, _ := dns.NextLabel(name, 0)
+		if domain == "" { // the listener does not have all of amazonaws.com
 			domain = name[next:]
 		}
 	case domain == "":

@@ -110,7 +110,7 @@ func balancerAddresses(r store.Reader, b *model.LoadBalancer, privateZone bool) 
 // addressData returns the addresses that belong in A or AAAA records.
 func addressData(addresses []netip.Addr, qtype uint16) (out [][]byte) {
 	for _, a := range addresses {
-		if a.Is4() && qtype == dns.TypeA || a.Is6() && qtype == dns.TypeAAAA {
+		if (a.Is4() && qtype == dns.TypeA) || (a.Is6() && qtype == dns.TypeAAAA) {
 			out = append(out, a.AsSlice())
 		}
 	}
@@ -149,7 +149,7 @@ func Healthy(r store.Reader, id string) bool {
 // HealthyChildren counts the healthy children of a calculated check.
 func HealthyChildren(r store.Reader, check *model.DNSHealthCheck) (n int) {
 	for _, id := range check.Children {
-		if child := store.DNSHealthChecks.Get(r, id); child == nil || child.Type != model.CheckCalculated && Healthy(r, id) {
+		if child := store.DNSHealthChecks.Get(r, id); child == nil || (child.Type != model.CheckCalculated && Healthy(r, id)) {
 			n++
 		}
 	}

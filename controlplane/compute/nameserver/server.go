@@ -67,7 +67,8 @@ func Listen(address string) (net.PacketConn, net.Listener, error) {
 		if err == nil {
 			return udp, tcp, nil
 		}
-		if udp.Close(); port != "0" || attempt == 10 {
+		udp.Close()
+		if port != "0" || attempt == 10 {
 			return nil, nil, err
 		}
 	}
@@ -103,7 +104,7 @@ func (s *Server) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 		if opt := r.IsEdns0(); opt != nil {
 			size = min(max(int(opt.UDPSize()), size), udpSize)
 		}
-		if n := m.Len(); n > size || n > smallSize && !s.allowLarge(client.AddrPort().Addr()) {
+		if n := m.Len(); n > size || (n > smallSize && !s.allowLarge(client.AddrPort().Addr())) {
 			m.Truncated, m.Answer, m.Ns = true, nil, nil // clients ignore the records of a truncated answer (RFC 2181)
 			m.Extra = slices.DeleteFunc(m.Extra, func(rr dns.RR) bool { return rr.Header().Rrtype != dns.TypeOPT })
 		}

@@ -161,7 +161,8 @@ func summary(m *dns.Msg) string {
 				texts = append(texts, dns.TypeToString[h.Rrtype]+" "+strings.TrimPrefix(rr.String(), h.String()))
 			}
 		}
-		if slices.Sort(texts); texts != nil {
+		slices.Sort(texts)
+		if texts != nil {
 			out += []string{" ", "; ", "; "}[i] + strings.Join(texts, ", ")
 		}
 	}

@@ -58,7 +58,7 @@ func (l *Limits) Adopt(tx *store.Tx, account string, regions []string) error {
 
 func (l *Limits) adopt(tx *store.Tx, account string, regions []string, q *Quota) (known bool, err error) {
 	for n, region := range regions {
-		if row := Row(tx, account, region, q); n > 0 && q.Global || row != nil && row.Granted {
+		if row := Row(tx, account, region, q); (n > 0 && q.Global) || (row != nil && row.Granted) {
 			continue
 		}
 		used, known := q.Used(tx, account, region)

@@ -35,12 +35,12 @@ func ForClient(r store.Reader, node, client, target *model.Interface, h model.He
 		sender.Groups = append(append([]string{}, node.Groups...), client.Groups...)
 	}
 	passes := (len(node.Groups) == 0 || w.groups(node, h, true, nil)) &&
-		(from.ID == to.ID || w.acl(from, h, true) && w.acl(to, h, false)) &&
+		(from.ID == to.ID || (w.acl(from, h, true) && w.acl(to, h, false))) &&
 		w.groups(target, h, false, &sender)
 	if passes {
 		w.hop(at(target, h))
 		w.replying = true
-		w.out.Found = from.ID == to.ID || w.acl(to, h.Back(), true) && w.acl(from, h.Back(), false)
+		w.out.Found = from.ID == to.ID || (w.acl(to, h.Back(), true) && w.acl(from, h.Back(), false))
 	}
 	return w.out
 }

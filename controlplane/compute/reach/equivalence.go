@@ -88,7 +88,7 @@ func dividers(r store.Reader, account string, usesIPv6 bool) map[string][]netip.
 	out := map[string][]netip.Prefix{}
 	for subnet := range store.SubnetsByAccount.All(r, account) {
 		for p := range named {
-			if divides(p, subnet.CIDR) || usesIPv6 && divides(p, subnet.IPv6.CIDR) {
+			if divides(p, subnet.CIDR) || (usesIPv6 && divides(p, subnet.IPv6.CIDR)) {
 				out[subnet.ID] = append(out[subnet.ID], p)
 			}
 		}

@@ -37,7 +37,7 @@ var families = []family{{addrset.PublicIPv4, 1.0 / (1 << 8)}, {addrset.PublicIPv
 // has. Unlike Walk, it considers every address and every port.
 func OpenToInternet(r store.Reader, i *model.Interface) (all []Opening) {
 	gateway, subnet := store.InternetGatewaysByVPC.First(r, i.VPC), store.Subnets.Get(r, i.Subnet)
-	if gateway == nil || subnet == nil || len(i.PublicIPs()) == 0 && !i.HasIPv6() {
+	if gateway == nil || subnet == nil || (len(i.PublicIPs()) == 0 && !i.HasIPv6()) {
 		return nil
 	}
 

@@ -77,7 +77,7 @@ func ipv6AddressesOf(r store.Reader, of, other end, destination bool) []netip.Ad
 func (w *walker) enterIPv6(g *model.InternetGateway, here model.Hop) bool {
 	i := store.InterfaceWithIPv6(w.r, here.Header.Destination)
 	switch {
-	case i == nil || i.VPC != g.VPC || i.LAN != "" || i.Instance == "" && i.Kind == "":
+	case i == nil || i.VPC != g.VPC || i.LAN != "" || (i.Instance == "" && i.Kind == ""):
 		return w.stop("NO_POSSIBLE_DESTINATION", here)
 	case w.blockMode(i) != model.BlockOff:
 		return w.stop(publicAccessBlocked, here)

@@ -85,13 +85,15 @@ func TestIPv6Walks(t *testing.T) {
 					c.change(n)
 				}
 				q := query(c.query)
-				if q.IPv6 = true; c.protocol == "icmp" {
+				q.IPv6 = true
+				if c.protocol == "icmp" {
 					q.Header.Protocol, q.Header.ToPort = "icmp", 8
 				}
 				result := reach.Walk(n, q)
 				var got []string
 				for _, o := range result.Obstacles {
-					if got = append(got, o.Code); o.Return {
+					got = append(got, o.Code)
+					if o.Return {
 						got = append(got, "return")
 					}
 				}

@@ -43,7 +43,7 @@ func entryMatches(e model.ACLEntry, h model.Header) bool {
 
 // matchesICMP checks an echo request, or the answer to one, against a type and a code.
 func matchesICMP(kind, code int, h model.Header) bool {
-	return kind == -1 || kind == h.ToPort && (code == -1 || code == 0)
+	return kind == -1 || (kind == h.ToPort && (code == -1 || code == 0))
 }
 
 // ruleMatches reports whether a group's rule is about a packet. remote is the interface
@@ -77,7 +77,7 @@ func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote 
 	any := false
 	for _, g := range i.Groups {
 		for rule := range store.SecurityRulesByGroup.All(w.r, g) {
-			if rule.Egress != egress || rule.IPv6Only() && !h.Destination.Is6() {
+			if rule.Egress != egress || (rule.IPv6Only() && !h.Destination.Is6()) {
 				continue
 			}
 			any = true

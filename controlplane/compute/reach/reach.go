@@ -133,7 +133,8 @@ func candidates(r store.Reader, from, to end, q Query) []model.Header {
 		if h.Source.Is4() || h.Destination.Is4() {
 			return nil
 		}
-		if addresses = ipv6AddressesOf; h.Protocol == "icmp" {
+		addresses = ipv6AddressesOf
+		if h.Protocol == "icmp" {
 			h.Protocol, h.FromPort, h.ToPort = ICMPv6, echoReply6, echoRequest6
 		}
 	}

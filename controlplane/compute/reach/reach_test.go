@@ -130,7 +130,8 @@ func inNetwork(t *testing.T, change change, test func(network)) {
 	t.Helper()
 	err := store.NewMemory().Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		n := network{tx, t}
-		if n.build(); change != nil {
+		n.build()
+		if change != nil {
 			change(n)
 		}
 		test(n)
@@ -241,7 +242,8 @@ func TestWalk(t *testing.T) {
 				result := reach.Walk(n, query(x.query))
 				got := []string{reach.Code(result)}
 				for _, o := range result.Obstacles {
-					if got = append(append(got, o.Groups...), o.Hop.ID); o.Return {
+					got = append(append(got, o.Groups...), o.Hop.ID)
+					if o.Return {
 						got = append(got, "return")
 					}
 				}

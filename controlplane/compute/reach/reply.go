@@ -85,7 +85,7 @@ func (w *walker) reply(l *leg) bool {
 // it leads to the NAT gateway that has the address.
 func (w *walker) leadsStraightTo(owner *model.Interface, route model.Route) bool {
 	gateway := store.NATGateways.Get(w.r, route.Target)
-	return route.Target == "local" || gateway != nil && gateway.Interface == owner.ID
+	return route.Target == "local" || (gateway != nil && gateway.Interface == owner.ID)
 }
 
 // replyDirectly takes the route that must lead to the leg's beginning without a router. Hosts admit a packet from a

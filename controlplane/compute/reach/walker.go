@@ -168,7 +168,7 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 // on unchanged, through the same interface.
 func (w *walker) throughRouter(here model.Hop, from *model.Subnet, origin *model.Interface) bool {
 	h, router := here.Header, w.routerAt(here.Route)
-	if router == nil || w.isDown(router) || slices.Contains(w.leg().routers, router.ID) || w.leg().from != nil && router.ID == w.leg().from.ID {
+	if router == nil || w.isDown(router) || slices.Contains(w.leg().routers, router.ID) || (w.leg().from != nil && router.ID == w.leg().from.ID) {
 		return w.stop("BAD_STATE_ROUTE", here)
 	}
 	if !w.deliver(router, h, from, origin) {
@@ -345,7 +345,7 @@ func routeHop(r store.Reader, subnet *model.Subnet, h model.Header) model.Hop {
 // routeFor returns the table of a subnet and its route for an address: the longest prefix.
 func routeFor(r store.Reader, subnet *model.Subnet, to netip.Addr) (table *model.RouteTable, best model.Route) {
 	for t := range store.RouteTablesByVPC.All(r, subnet.VPC) {
-		if t.Subnets[subnet.ID] != "" || t.Main && table == nil {
+		if t.Subnets[subnet.ID] != "" || (t.Main && table == nil) {
 			table = t
 		}
 	}

@@ -156,7 +156,7 @@ func recordOutcome(ctx context.Context, db store.DB, id string, now time.Time) (
 // expired returns the IDs of the moves to delete. The moves are sorted newest first.
 func expired(moves []model.RebalanceMove, now time.Time) (ids []string) {
 	for n, m := range moves {
-		if age := now.Sub(m.Ended); !m.Ended.IsZero() && (age > keepFor || n >= keepMoves && age > keepAtLeast) {
+		if age := now.Sub(m.Ended); !m.Ended.IsZero() && (age > keepFor || (n >= keepMoves && age > keepAtLeast)) {
 			ids = append(ids, m.ID)
 		}
 	}

@@ -203,7 +203,8 @@ func newRound(in Input) *round {
 	for i := range in.Hosts {
 		h := &in.Hosts[i]
 		u := usageOf(h, in.Settings)
-		switch r.usage = append(r.usage, u); {
+		r.usage = append(r.usage, u)
+		switch {
 		case h.Unusable != "":
 			r.waits[h.ID] = h.Unusable
 		case h.Migrating:
@@ -337,7 +338,8 @@ func (r *round) target(source int, g Guest, checks *int) (target, string) {
 		return target{}, fmt.Sprintf("no available host would stay below %d%% CPU and %d%% memory with it",
 			r.Settings.CPUPercent-margin, r.Settings.MemoryPercent-margin)
 	}
-	if *checks--; *checks < 0 {
+	*checks--
+	if *checks < 0 {
 		return target{}, "too many other guests were checked first"
 	}
 	if why := r.Refusal(g.Instance, ""); why != "" {

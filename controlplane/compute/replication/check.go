@@ -120,7 +120,7 @@ func noteCheck(tx *store.Tx, checked *model.Snapshot, damage string, began time.
 		return nil
 	}
 	for _, s := range slices.Collect(store.SnapshotsByLine.All(tx, checked.Line)) {
-		if s.State == model.SnapshotDeleted || damage == "" && s.Damage != "" { // the other check has found it meanwhile
+		if s.State == model.SnapshotDeleted || (damage == "" && s.Damage != "") { // the other check has found it meanwhile
 			continue
 		}
 		next := *s

@@ -87,10 +87,12 @@ func TestFileSystemMovesOnlyAfterItsServerHasStopped(t *testing.T) {
 			f.report(model.FileServer{Host: "h1"}, f.row().Move)
 			f.expectOn("h2", "", "after the confirmation")
 
-			if f.report(model.FileServer{Host: "h1", Ticket: 7}, 0); f.row().Server.Ticket != 0 {
+			f.report(model.FileServer{Host: "h1", Ticket: 7}, 0)
+			if f.row().Server.Ticket != 0 {
 				w.Error("the old host has got a ticket")
 			}
-			if w.setUp("h2", false); storage != "" {
+			w.setUp("h2", false)
+			if storage != "" {
 				f.expectOn("h2", "", "with a lease")
 			}
 			f.expectOn("h1", "h2", "after the loss of the destination")

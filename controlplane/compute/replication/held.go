@@ -13,7 +13,7 @@ import (
 // isBetweenHosts reports whether some volumes of an instance or a file system have yet to arrive on the host of the others.
 func isBetweenHosts(x lifecycle.Replicated) bool {
 	return x.Home != nil && slices.ContainsFunc(x.Volumes, func(v *model.Volume) bool {
-		return v.From != "" || v.Host != "" && v.Host != x.Home.ID
+		return v.From != "" || (v.Host != "" && v.Host != x.Home.ID)
 	})
 }
 

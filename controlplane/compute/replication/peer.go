@@ -149,7 +149,7 @@ func (p *placement) waitsFor(earlier lifecycle.Replica, hosts []*model.Host) str
 			continue
 		}
 		keeper := lifecycle.KeeperOf(p.v, s.Repository, p.x.Home.ID)
-		if keeper == nil || len(hosts) > 0 && p.now.Sub(keeper.UpChanged) >= peerPatience {
+		if keeper == nil || (len(hosts) > 0 && p.now.Sub(keeper.UpChanged) >= peerPatience) {
 			continue
 		}
 		if !keeper.Up {

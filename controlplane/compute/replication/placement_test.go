@@ -127,7 +127,8 @@ func TestPoolsThatRefuseDespiteTheirReportedRoomAreNotTriedAgainAtOnce(t *testin
 	inPooledWorld(t, func(w *world) {
 		for _, want := range []string{"h2-bulk", "h2-default"} {
 			root, data := w.begins(reportDelay)
-			if w.after(0); data.Repository != want {
+			w.after(0)
+			if data.Repository != want {
 				w.Fatalf("the volume goes to %s instead of %s", data.Repository, want)
 			}
 			w.refuse(root, data, 900)
@@ -226,12 +227,14 @@ func TestAnInterruptedReplicaIsReusedButNeverRestored(t *testing.T) {
 				w.Errorf("%+v follows %+v", next, old)
 			}
 		}
-		if w.after(time.Second); len(lifecycle.Replicas(w.db.Stale(), "i")) != 2 {
+		w.after(time.Second)
+		if len(lifecycle.Replicas(w.db.Stale(), "i")) != 2 {
 			w.Fatal("the interrupted replica was deleted while it is being reused")
 		}
 
 		w.report(model.SnapshotCompleted, nextRoot, nextData)
-		if w.after(0); len(lifecycle.Replicas(w.db.Stale(), "i")) != 1 {
+		w.after(0)
+		if len(lifecycle.Replicas(w.db.Stale(), "i")) != 1 {
 			w.Error("the interrupted replica stays")
 		}
 	})
@@ -248,7 +251,8 @@ func TestACopyWithoutProgressIsLate(t *testing.T) {
 			w.interrupt()
 		}
 
-		if w.begins(time.Minute); !w.instance().ReplicaLate {
+		w.begins(time.Minute)
+		if !w.instance().ReplicaLate {
 			w.Errorf("%+v", w.status())
 		}
 		w.wantProblem("interrupted 3 times without progress")
@@ -285,21 +289,25 @@ func TestARequestIsAnsweredByALaterReplica(t *testing.T) {
 		root, data := w.begins(0)
 		time.Sleep(time.Second)
 		w.update(func(tx *store.Tx) error { return Request(tx, "i") })
-		if w.report(model.SnapshotCompleted, root, data); !w.status().Requested {
+		w.report(model.SnapshotCompleted, root, data)
+		if !w.status().Requested {
 			w.Fatal("a replica from before the request has answered it")
 		}
 
 		root, data = w.begins(0)
-		if w.report(model.SnapshotError, root, data); !w.status().Stuck {
+		w.report(model.SnapshotError, root, data)
+		if !w.status().Stuck {
 			w.Fatalf("%+v", w.status())
 		}
 
 		// Another request neither waits for the pause, nor is told about the earlier failure.
 		time.Sleep(time.Second)
-		if w.update(func(tx *store.Tx) error { return Request(tx, "i") }); w.status().Stuck {
+		w.update(func(tx *store.Tx) error { return Request(tx, "i") })
+		if w.status().Stuck {
 			w.Errorf("%+v", w.status())
 		}
-		if w.replicate(0); w.status().Requested {
+		w.replicate(0)
+		if w.status().Requested {
 			w.Errorf("%+v", w.status())
 		}
 	})
@@ -319,7 +327,8 @@ func TestTheQuotaStopsOnlyNewReplicas(t *testing.T) {
 		grant(2)
 		w.replicate(0)
 		grant(1)
-		if w.replicate(5 * time.Minute); lifecycle.ReplicaGiB(w.db.Stale(), "1", "r") != 2 || w.status().Problem != "" {
+		w.replicate(5 * time.Minute)
+		if lifecycle.ReplicaGiB(w.db.Stale(), "1", "r") != 2 || w.status().Problem != "" {
 			w.Errorf("%d GiB are used: %+v", lifecycle.ReplicaGiB(w.db.Stale(), "1", "r"), w.status())
 		}
 	})

@@ -58,7 +58,8 @@ func (p *placement) repositoriesFor(h *model.Host, v *model.Volume) (found []str
 	own := model.PoolsFor(pools, v.Type, v.PreferredPool())
 	var others []string
 	for n, pool := range pools {
-		if id := h.RepositoryIn(pool.Name); slices.Contains(own, n) {
+		id := h.RepositoryIn(pool.Name)
+		if slices.Contains(own, n) {
 			found = append(found, id)
 		} else {
 			others = append(others, id)
@@ -93,7 +94,7 @@ func (p *placement) room(h *model.Host, repository string) int {
 func reportedRoom(h *model.Host, repository string) int {
 	pool := h.Pool(h.PoolWith(repository))
 	switch {
-	case pool == nil || pool.DiskMiB == 0 && pool.Problem == "":
+	case pool == nil || (pool.DiskMiB == 0 && pool.Problem == ""):
 		return unknownRoom
 	case pool.Problem != "":
 		return 0

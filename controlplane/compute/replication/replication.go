@@ -153,9 +153,9 @@ func obstacleToVolume(r store.Reader, v *model.Volume, home *model.Host, stopped
 	switch {
 	case v.Missing:
 		return "is missing"
-	case v.From != "" || v.Host != home.ID && v.Host != "":
+	case v.From != "" || (v.Host != home.ID && v.Host != ""):
 		return "is on another host"
-	case v.Loading && !hostCompletes || v.Restore != "":
+	case (v.Loading && !hostCompletes) || v.Restore != "":
 		return "is loading from a snapshot"
 	case v.Arriving || v.Leaving != model.LeaveNot || v.Change.Running() || v.PoolMove.Running:
 		return "is being attached, detached, modified or moved"

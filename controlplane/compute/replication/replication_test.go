@@ -158,10 +158,12 @@ func TestLateReplicasRaiseAnEvent(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.replicate(0)
 		w.setUp("h2", false)
-		if w.after(10 * time.Minute); w.status().Late {
+		w.after(10 * time.Minute)
+		if w.status().Late {
 			w.Fatal("it is late before it has missed a whole interval")
 		}
-		if w.after(time.Second); !w.status().Late || w.status().Problem != "its peer h2 is down" {
+		w.after(time.Second)
+		if !w.status().Late || w.status().Problem != "its peer h2 is down" {
 			w.Fatalf("%+v", w.status())
 		}
 		w.setUp("h2", true)

@@ -98,7 +98,7 @@ func statusOf(v store.Reader, x lifecycle.Replicated, now time.Time) Status {
 	lasting := s.describeNext(newPlacement(v, x, now))
 
 	if point == nil {
-		s.Late = x.Late || lasting != "" || s.Problem != "" && now.Sub(lastChange(v, x)) > 2*every
+		s.Late = x.Late || lasting != "" || (s.Problem != "" && now.Sub(lastChange(v, x)) > 2*every)
 		return s
 	}
 	s.describePlace(v, x, point)
@@ -160,7 +160,7 @@ func (s *Status) describeNext(p *placement) (lasting string) {
 	blocked := cmp.Or(p.x.Plan.OverQuota, noPlace)
 	lasting = cmp.Or(blocked, failure, stalled)
 	stalledAgain := stalled != "" && !s.Copying && !last[0].Created.Before(p.x.Plan.Requested)
-	s.Stuck = !p.x.Home.Up || s.Problem == "" && (blocked != "" || isNew || stalledAgain)
+	s.Stuck = !p.x.Home.Up || (s.Problem == "" && (blocked != "" || isNew || stalledAgain))
 	s.Problem = cmp.Or(s.Problem, lasting, retry)
 	return lasting
 }

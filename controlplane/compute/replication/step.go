@@ -44,7 +44,7 @@ func (s step) apply(tx *store.Tx, x lifecycle.Replicated) error {
 
 func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
 	x, all := lifecycle.ReplicatedOf(v, id), lifecycle.Replicas(v, id)
-	if home := x.Home; x.Every == 0 || home != nil && home.Storage != "" {
+	if home := x.Home; x.Every == 0 || (home != nil && home.Storage != "") {
 		return step{delete: slices.Concat(all...)}
 	}
 	point, obstacle := x.RecoveryPoint(v), obstacleTo(v, x)

@@ -68,7 +68,7 @@ func StatusOf(r store.Reader, h *model.Host) Status {
 
 	for _, item := range copies.Without(r, copies.Machine{Host: h.ID}) {
 		v := store.Volumes.Get(r, item.VolumeID())
-		if item.Kind == copies.Snapshot || v != nil && v.Holder() != h.ID && keptForAVolume(r, store.Snapshots.Get(r, v.SnapshotID)) {
+		if item.Kind == copies.Snapshot || (v != nil && v.Holder() != h.ID && keptForAVolume(r, store.Snapshots.Get(r, v.SnapshotID))) {
 			s.Snapshots++
 		}
 	}
@@ -182,8 +182,11 @@ func (s *step) moveVolumes(tx *store.Tx) (refused, err error) {
 
 		if _, isRefusal := errors.AsType[*apierr.Error](err); isRefusal {
 			refused = err
-		} else if leaving++; err != nil {
-			return nil, err
+		} else {
+			leaving++
+			if err != nil {
+				return nil, err
+			}
 		}
 	}
 	return refused, nil

@@ -23,7 +23,7 @@ func (s *step) moveSnapshots(ctx context.Context, h *model.Host) error {
 	var errs []error
 	tried, elsewhere := map[string]bool{}, copies.Repositories(s.db.Stale(), h.ID)
 	for x := range store.Snapshots.List(s.db.Stale()) {
-		needed := x.State == model.SnapshotCompleted && x.Replica == "" || keptForAVolume(s.db.Stale(), x)
+		needed := (x.State == model.SnapshotCompleted && x.Replica == "") || keptForAVolume(s.db.Stale(), x)
 		if needed && h.Mounts(x.Repository) && !elsewhere[x.Repository] && !tried[x.Line] {
 			tried[x.Line] = true
 			errs = append(errs, s.moveLine(ctx, x))
@@ -83,7 +83,8 @@ func recordMove(tx *store.Tx, first *model.Snapshot, from string, to *model.Host
 
 	for _, id := range line {
 		next := *store.Snapshots.Get(tx, id)
-		if next.Repository, next.Host = to.Repository, to.ID; next.PeerCopy == to.Repository {
+		next.Repository, next.Host = to.Repository, to.ID
+		if next.PeerCopy == to.Repository {
 			next.PeerCopy = ""
 		}
 		if err := store.Snapshots.Put(tx, &next); err != nil {
@@ -115,17 +116,17 @@ func lineIn(r store.Reader, first *model.Snapshot, host string) (ids []string, b
 	}
 	for c := range store.PeerCopiesOf.All(r, model.PeerSnapshots.Key(first.Line)) { // the deletion could hit the moved blocks
 		h := lifecycle.KeeperOf(r, c.Repository, host)
-		busy = busy || c.Removing && h != nil && h.Up
+		busy = busy || (c.Removing && h != nil && h.Up)
 	}
 
 	for x := range store.SnapshotsByBusy.All(r, host) {
 		busy = busy || x.State == model.SnapshotPending
 	}
 	for t := range store.ImageTasks.List(r) {
-		busy = busy || t.Exports() && t.Host == host
+		busy = busy || (t.Exports() && t.Host == host)
 	}
 	for v := range store.VolumesByHost.All(r, host) {
-		busy = busy || v.Loading && v.Holder() == host
+		busy = busy || (v.Loading && v.Holder() == host)
 	}
 	return ids, busy
 }

@@ -14,7 +14,7 @@ func TestDurationsAsPeopleTypeThem(t *testing.T) {
 		"8": "invalid", "-1h": "invalid", "1 month": "invalid", "1h x": "invalid", "99999999999999999999d": "invalid",
 	} {
 		d, err := runlimit.ParseDuration(text)
-		if got := units.FormatDuration(d); (err != nil) != (want == "invalid") || err == nil && got != want {
+		if got := units.FormatDuration(d); (err != nil) != (want == "invalid") || (err == nil && got != want) {
 			t.Errorf("%q is %q, %v; want %q", text, got, err, want)
 		}
 	}

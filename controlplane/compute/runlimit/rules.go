@@ -41,7 +41,8 @@ func rulesOf(i *model.Instance, account model.RunLimit) (r rules) {
 	}
 	const ranFor, byOperator = "The instance reached its maximum run time of ", " (the operator's limit for this account)"
 	byTag := func(key string) string { return " (tag " + key + ")" }
-	if e := (ending{terminate: terminate}); terminate || running && !i.NoAPIStop {
+	if terminate || (running && !i.NoAPIStop) {
+		e := ending{terminate: terminate}
 		if !own.ExpiresAt.IsZero() {
 			expire(own.ExpiresAt, e, "The instance expired at "+own.ExpiresAt.Format(time.RFC3339)+byTag(model.TagExpiresAt))
 		}

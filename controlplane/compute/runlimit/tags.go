@@ -32,7 +32,7 @@ func FromTags(tags model.Tags) (l Limits, err error) {
 	}
 	duration := func(key string, least, most time.Duration) time.Duration {
 		d, invalid := ParseDuration(strings.ToLower(tags[key])) // stored tags may have M for minutes
-		if invalid != nil || d != 0 && (d < least || d > most) {
+		if invalid != nil || (d != 0 && (d < least || d > most)) {
 			refuse(key, "a duration from "+units.FormatDuration(least)+" to "+units.FormatDuration(most)+", such as 30m or 8h")
 			return 0
 		}

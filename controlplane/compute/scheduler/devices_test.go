@@ -27,7 +27,7 @@ func TestPlaceByDevices(t *testing.T) {
 		{"a tag gets no device of a type", "me", []model.DeviceNeed{{Class: "gpu", Count: 1, Granted: true}}, 0},
 	} {
 		p, e := Place(View{Hosts: hosts}, Request{Account: c.account, VCPUs: 1, MemoryMiB: 512, Min: 1, Max: 9, Devices: c.needs})
-		if len(p.Assignments) != c.want || c.want == 0 && e.String() != "0 of 2 hosts have capacity: 2 without the required free devices" {
+		if len(p.Assignments) != c.want || (c.want == 0 && e.String() != "0 of 2 hosts have capacity: 2 without the required free devices") {
 			t.Errorf("%s: placed on %v, want %d: %v", c.reason, ids(p), c.want, e)
 		}
 	}

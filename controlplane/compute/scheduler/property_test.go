@@ -212,8 +212,8 @@ func (p Policy) grows(h Host, r Request) bool {
 
 // may says in other words than the program whether a host may have a boot of a request.
 func may(h Host, r Request) bool {
-	if !h.Up || h.Closed || h.Unready || h.Trust == Failing || slices.Contains(r.Avoid, h.ID) || h.Arch != r.Arch || r.Accel != "" && h.Accel != r.Accel || r.VCPUs > max(h.VCPUs, 2) ||
-		len(r.Zones) > 0 && !slices.Contains(r.Zones, h.Zone) || r.Hosts != nil && !slices.Contains(r.Hosts, h.ID) {
+	if !h.Up || h.Closed || h.Unready || h.Trust == Failing || slices.Contains(r.Avoid, h.ID) || h.Arch != r.Arch || (r.Accel != "" && h.Accel != r.Accel) || r.VCPUs > max(h.VCPUs, 2) ||
+		(len(r.Zones) > 0 && !slices.Contains(r.Zones, h.Zone)) || (r.Hosts != nil && !slices.Contains(r.Hosts, h.ID)) {
 		return false
 	}
 	switch r.Tenancy {
@@ -222,14 +222,14 @@ func may(h Host, r Request) bool {
 	case Whole:
 		return h.Allocated == "" && h.Boots == 0 && h.Reserved == 0
 	case Dedicated:
-		return h.Allocated == "" && (h.Owner == r.Account || h.Owner == "" && h.Boots == 0 && h.Reserved == 0)
+		return h.Allocated == "" && (h.Owner == r.Account || (h.Owner == "" && h.Boots == 0 && h.Reserved == 0))
 	}
 	return h.Allocated == "" && h.Owner == ""
 }
 
 // holds puts boots on their hosts one by one, and checks each step against the rules.
 func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
-	if n := len(p.Assignments); n > r.Max || n > 0 && n < r.Min {
+	if n := len(p.Assignments); n > r.Max || (n > 0 && n < r.Min) {
 		t.Fatalf("placed %d, asked for %d to %d", n, r.Min, r.Max)
 	}
 	slots := map[string]int{}
@@ -250,7 +250,8 @@ func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
 			t.Fatalf("%s is not in %s", h.ID, p.Zone)
 		}
 		if s.Reservation != "" {
-			if slots[s.Reservation]--; slots[s.Reservation] < 0 || s.Reservation != "cr-"+h.ID || !h.Up || h.Closed || h.Unready || h.Trust == Failing || h.Arch != r.Arch {
+			slots[s.Reservation]--
+			if slots[s.Reservation] < 0 || s.Reservation != "cr-"+h.ID || !h.Up || h.Closed || h.Unready || h.Trust == Failing || h.Arch != r.Arch {
 				t.Fatalf("%+v takes a slot that is not there", s)
 			}
 			h.Reserved--
@@ -294,7 +295,7 @@ func grouped(t *rapid.T, g *Group, members []Member) {
 		if i == len(members)-1 {
 			continue
 		}
-		together := m.Host == last.Host || m.Zone == last.Zone && m.Rack != "" && m.Rack == last.Rack
+		together := m.Host == last.Host || (m.Zone == last.Zone && m.Rack != "" && m.Rack == last.Rack)
 		switch {
 		case g.Strategy == Cluster && (m.Zone != last.Zone || m.Rack != last.Rack),
 			g.Strategy == SpreadRack && together,
@@ -306,7 +307,7 @@ func grouped(t *rapid.T, g *Group, members []Member) {
 	switch {
 	case g.Strategy == SpreadRack && inZone > MaxSpread:
 		t.Fatalf("%d of a spread group in %s", inZone, last.Zone)
-	case g.Strategy == Partition && (last.Partition < 1 || last.Partition > g.Partitions || g.Partition != 0 && last.Partition != g.Partition):
+	case g.Strategy == Partition && (last.Partition < 1 || last.Partition > g.Partitions || (g.Partition != 0 && last.Partition != g.Partition)):
 		t.Fatalf("partition %d of %d, wanted %d", last.Partition, g.Partitions, g.Partition)
 	case g.Strategy != Partition && last.Partition != 0:
 		t.Fatalf("partition %d without partitions", last.Partition)

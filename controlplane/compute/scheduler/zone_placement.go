@@ -69,7 +69,7 @@ func (p *placer) try(z *zone, avoid map[string]bool) []Assignment {
 	next, stop := iter.Pull(z.hosts)
 	defer stop()
 	f.next = next
-	for len(f.assignments) < p.r.Max && (f.reserved() || !p.r.SlotsOnly && f.room()) {
+	for len(f.assignments) < p.r.Max && (f.reserved() || (!p.r.SlotsOnly && f.room())) {
 		continue
 	}
 	return f.assignments

@@ -14,7 +14,7 @@ import (
 // may still be running.
 func awaited(r store.Reader, s model.TunnelEncryption) (hosts []*model.Host) {
 	for h := range store.Hosts.List(r) {
-		if h.Underlay.IsValid() && (h.Up || !s.IgnoreDown && hasGuests(r, h)) {
+		if h.Underlay.IsValid() && (h.Up || (!s.IgnoreDown && hasGuests(r, h))) {
 			hosts = append(hosts, h)
 		}
 	}

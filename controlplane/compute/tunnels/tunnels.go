@@ -138,7 +138,7 @@ func Loop() reconcile.Loop {
 
 func hint(v store.View, w store.Write, hint func(string)) {
 	_, _, setting := store.TunnelEncryption.In(w)
-	if _, _, host := store.Hosts.In(w); setting || host && Changing(Settings(v)) {
+	if _, _, host := store.Hosts.In(w); setting || (host && Changing(Settings(v))) {
 		hint("all")
 	}
 }

@@ -149,7 +149,8 @@ func TestKeysAreReplacedWhenTheyAreDue(t *testing.T) {
 	if early, due := after(DefaultRotation-time.Second), after(DefaultRotation); early != "[1]" || due != "[1 2]" {
 		t.Errorf("hosts accept %s before the keys are due, and then %s", early, due)
 	}
-	if s.RotateEvery = 0; after(10*DefaultRotation) != "[1]" {
+	s.RotateEvery = 0
+	if after(10*DefaultRotation) != "[1]" {
 		t.Error("the keys are replaced although rotation is off")
 	}
 }

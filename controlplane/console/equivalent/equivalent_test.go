@@ -89,7 +89,7 @@ func TestEveryChangeOfThePagesHasACommand(t *testing.T) {
 	}
 
 	for _, route := range operator.Routes {
-		used := slices.Contains(patterns, route.Pattern) || route.Audit != "" && strings.Contains(route.Pattern, " classes")
+		used := slices.Contains(patterns, route.Pattern) || (route.Audit != "" && strings.Contains(route.Pattern, " classes"))
 		if used && operatorRoutes[route.Pattern] == nil {
 			t.Errorf("operatorRoutes has no command for %s", route.Pattern)
 		}

@@ -52,7 +52,7 @@ func (in input) has(name string) bool { return in.body[name] != nil }
 
 // orNone is like text for a setting that an empty value or zero removes.
 func (in input) orNone(name string) string {
-	if value := in.text(name); !in.has(name) || value != "" && value != "0" {
+	if value := in.text(name); !in.has(name) || (value != "" && value != "0") {
 		return value
 	}
 	return "none"

@@ -21,7 +21,7 @@ func (t Translator) s3Commands(r Request, region string, query url.Values) (Tool
 
 	switch c.action {
 	case "PutObject", "UploadPart", "CreateMultipartUpload", "CompleteMultipartUpload":
-		if r.File == "" || query.Has("partNumber") && query.Get("partNumber") != "1" {
+		if r.File == "" || (query.Has("partNumber") && query.Get("partNumber") != "1") {
 			return Tools{}, nil // one command uploads all parts
 		}
 		return Tools{CLI: shell(slices.Concat([]string{"aws", "s3", "cp"}, c.regionOption(), []string{"./" + r.File, "s3://" + path})...)}, nil

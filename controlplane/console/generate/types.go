@@ -53,7 +53,7 @@ func (names typeNames) object(t reflect.Type) string {
 
 // member writes what follows a member's name. A field that can be omitted is never null. omitempty omits no struct.
 func (names typeNames) member(t reflect.Type, options []string) string {
-	if slices.Contains(options, "omitzero") || slices.Contains(options, "omitempty") && t.Kind() != reflect.Struct {
+	if slices.Contains(options, "omitzero") || (slices.Contains(options, "omitempty") && t.Kind() != reflect.Struct) {
 		return "?: " + names.value(t)
 	}
 	return ": " + names.nullable(t)

@@ -45,7 +45,8 @@ func bandState(ctx context.Context, v store.Reader, samples metric.Reader, a *mo
 			continue
 		}
 		state, verb := model.AlarmOK, "did not breach"
-		if points[n] = pointGood; sides.Below && value < low[at] || sides.Above && value > high[at] {
+		points[n] = pointGood
+		if (sides.Below && value < low[at]) || (sides.Above && value > high[at]) {
 			points[n], state, verb = pointBreaches, model.AlarmFires, "was outside"
 		}
 		reasons[state] = fmt.Sprintf("Thresholds Crossed: the datapoint %.6g %s the band from %.6g to %.6g.", value, verb, low[at], high[at])

@@ -23,7 +23,7 @@ func (l *nightly) Read(_ context.Context, _ model.Owned, _ model.Metric, from, t
 	var s metric.Series
 	for at := from; at.Before(to); at = at.Add(time.Minute) {
 		local, value, stamp := at.In(l.zone), 18+float64(at.Unix()*at.Unix()%997)/250, at
-		if local.Hour() == 3 && local.Minute()/10 == local.Day()%2 || at.Sub(l.extraPeak).Abs() <= 5*time.Minute {
+		if (local.Hour() == 3 && local.Minute()/10 == local.Day()%2) || at.Sub(l.extraPeak).Abs() <= 5*time.Minute {
 			value = 90
 		}
 		if time.Since(at) > metric.KeepSamples {

@@ -80,7 +80,7 @@ func (e *Evaluator) Do(ctx context.Context, db store.DB, id string, now time.Tim
 	} else {
 		to, err = stateOf(ctx, e.Metrics, a, end)
 	}
-	if err != nil || to.Value == a.State && !e.Actions.Repeats(a) {
+	if err != nil || (to.Value == a.State && !e.Actions.Repeats(a)) {
 		return again, err
 	}
 	return again, db.Update(ctx, evaluating, func(tx *store.Tx) error {
@@ -113,7 +113,8 @@ func stateOf(ctx context.Context, samples metric.Reader, a *model.Alarm, end tim
 	r := metric.Request{Owner: a.Owned, Queries: a.Queries, From: end.Add(-windowOf(a)), To: end}
 	period, points := int64(r.Period()), slices.Repeat([]byte{pointMissing}, a.N+extraPeriods)
 	counts := a.Queries[0]
-	if counts.ID, counts.Stat = "counts", "SampleCount"; a.Few == "ignore" && a.Of == "" {
+	counts.ID, counts.Stat = "counts", "SampleCount"
+	if a.Few == "ignore" && a.Of == "" {
 		r.Queries = append(slices.Clone(r.Queries), counts)
 	}
 	lines, unknown, err := answer(ctx, r, samples, a)
@@ -130,7 +131,8 @@ func stateOf(ctx context.Context, samples metric.Reader, a *model.Alarm, end tim
 		if len(r.Queries) > len(a.Queries) && i >= extraPeriods && tooFew(a.Queries[0].Stat, lines[counts.ID][0].Values[at]) {
 			return State{Value: a.State}, nil
 		}
-		if recent, points[i] = append(recent, v), pointGood; comparisons[a.Compare].breaches(v, a.Limit) {
+		recent, points[i] = append(recent, v), pointGood
+		if comparisons[a.Compare].breaches(v, a.Limit) {
 			points[i] = pointBreaches
 		}
 	}
@@ -204,7 +206,8 @@ func (e *Evaluator) composite(ctx context.Context, tx *store.Tx, id string, now 
 	}) {
 		to.Value = model.AlarmFires
 	}
-	if to.Reason = clip("The rule was evaluated: "+strings.Join(seen, ", "), 1023); to.Value != a.State {
+	to.Reason = clip("The rule was evaluated: "+strings.Join(seen, ", "), 1023)
+	if to.Value != a.State {
 		return 0, e.Actions.Set(ctx, tx, a, to)
 	}
 	why, wait := held(tx, a, now)

@@ -80,7 +80,8 @@ func TestDocumentedCases(t *testing.T) {
 			t.Errorf("%s: %s (%s)", line, got.State, got.Reason)
 		}
 		before := w.db.Stale().Version()
-		if w.evaluate(); w.db.Stale().Version() != before {
+		w.evaluate()
+		if w.db.Stale().Version() != before {
 			t.Errorf("%s: an evaluation that changed nothing wrote to the log", line)
 		}
 	}

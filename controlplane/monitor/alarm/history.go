@@ -34,7 +34,7 @@ func note(tx *store.Tx, a *model.Alarm, kind, summary string, data any) error {
 	var old []string
 	full := store.AlarmHistory.Bytes(tx, a.Account) > maxHistoryBytes
 	for h := range store.AlarmHistory.From(tx, owner) {
-		if h.Owned != a.Owned || tx.Now().Sub(h.At) < keepHistory && !full || len(old) == 10 {
+		if h.Owned != a.Owned || (tx.Now().Sub(h.At) < keepHistory && !full) || len(old) == 10 {
 			break
 		}
 		old = append(old, h.ID)

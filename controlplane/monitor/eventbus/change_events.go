@@ -129,7 +129,7 @@ func ofFileReplication(at time.Time, before, after *model.FileSystem) []*model.E
 }
 
 func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
-	if before == nil || before.Replica != "" || before.FileSystem != "" || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
+	if before == nil || before.Replica != "" || before.FileSystem != "" || before.State != model.SnapshotPending || (after.State != model.SnapshotCompleted && after.State != model.SnapshotError) {
 		return nil
 	}
 	// EBS documents these events with the region in the place of the account.

@@ -68,7 +68,8 @@ func (b *Bus) startDeliveries(ctx context.Context) {
 				p.running.Go(func() { b.deliver(ctx, v, d) })
 			}
 		}
-		if from = queue + afterAll; p.busy[first.Account] >= perAccount {
+		from = queue + afterAll
+		if p.busy[first.Account] >= perAccount {
 			from = store.Key(first.Account, afterAll)
 		}
 	}
@@ -79,7 +80,8 @@ func (p *dispatch) count(d *model.Delivery, n int) {
 	if p.started == nil {
 		p.started, p.busy = map[string]bool{}, map[string]int{}
 	}
-	if p.started[d.ID] = true; n < 0 {
+	p.started[d.ID] = true
+	if n < 0 {
 		delete(p.started, d.ID)
 	}
 	for _, share := range []string{d.Account, queueOf(d)} {

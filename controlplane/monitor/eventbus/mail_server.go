@@ -47,7 +47,7 @@ var heloPattern = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9.-]*|\[[A-Za-z0-9.:
 // parseMailServer parses a mail server's URL. Its errors do not quote the URL, which may contain a password.
 func parseMailServer(text string) (*mailServer, error) {
 	u, err := url.Parse(text)
-	if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" {
+	if err != nil || (u.Scheme != "smtp" && u.Scheme != "smtps") || u.Hostname() == "" {
 		return nil, errors.New("must be smtp://[USER:PASSWORD@]HOST[:PORT] or smtps://..., with special characters in the password percent-encoded (%40 for @)")
 	}
 	s := &mailServer{host: u.Hostname(), port: gomail.DefaultPort, implicitTLS: u.Scheme == "smtps"}
@@ -87,7 +87,8 @@ func (s *mailServer) parseOptions(query string) error {
 		return errUnknown
 	}
 	for name, values := range options {
-		switch value := values[0]; {
+		value := values[0]
+		switch {
 		case len(values) > 1:
 			return errUnknown
 		case name == "tls":
@@ -103,7 +104,8 @@ func (s *mailServer) parseOptions(query string) error {
 				return fmt.Errorf("the option ca: %s contains no PEM certificate", value)
 			}
 		case name == "helo":
-			if s.helo = value; !heloPattern.MatchString(value) {
+			s.helo = value
+			if !heloPattern.MatchString(value) {
 				return errors.New("the option helo must be a host name such as mica.example.org")
 			}
 		default:

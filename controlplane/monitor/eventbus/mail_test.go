@@ -59,7 +59,8 @@ func (r *relay) serve(conn net.Conn, config *tls.Config) {
 			return
 		case verb == "EHLO":
 			s.helo = rest
-			if c.PrintfLine("250-relay"); r.startTLS && !s.encrypted {
+			c.PrintfLine("250-relay")
+			if r.startTLS && !s.encrypted {
 				c.PrintfLine("250-STARTTLS")
 			}
 			c.PrintfLine("250 AUTH %s", r.auth)
@@ -234,7 +235,8 @@ func TestLastError(t *testing.T) {
 			time.Sleep(time.Minute)
 		}
 		require.NoError(t, os.Remove(obstacle))
-		if b.work(t.Context()); db.LastError(id) != "" {
+		b.work(t.Context())
+		if db.LastError(id) != "" {
 			t.Errorf("after the delivery: %q", db.LastError(id))
 		}
 	})

@@ -55,7 +55,7 @@ func (b *Bus) matchAccount(ctx context.Context, v store.View, account string) (m
 	)
 	began := time.Now()
 	for e := range store.EventsByAccount.All(v, account) {
-		if more = len(events) == batch || len(events) > 0 && time.Since(began) > turnTime; more {
+		if more = len(events) == batch || (len(events) > 0 && time.Since(began) > turnTime); more {
 			break
 		}
 		events, rules = append(events, e), append(rules, b.rulesOf(v, e))

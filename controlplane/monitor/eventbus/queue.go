@@ -75,7 +75,7 @@ func (m *queued) authorize(r store.Reader, account string) error {
 	}
 
 	effect := m.from.decide(q.Attributes["Policy"], "sqs:SendMessage", q.ID)
-	if effect == policy.Allowed || effect != policy.ExplicitDeny && m.permitted && q.Account == account {
+	if effect == policy.Allowed || (effect != policy.ExplicitDeny && m.permitted && q.Account == account) {
 		return nil
 	}
 	return final(fmt.Errorf("the policy of the queue %s does not allow sqs:SendMessage for %s.amazonaws.com", q.ID, m.from.Service))

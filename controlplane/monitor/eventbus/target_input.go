@@ -77,7 +77,8 @@ func at(event source, path string) (any, error) {
 		if m[2] != "" {
 			n, _ := strconv.Atoi(m[2])
 			list, _ := v.([]any)
-			if v = nil; n < len(list) {
+			v = nil
+			if n < len(list) {
 				v = list[n]
 			}
 			continue

@@ -109,7 +109,7 @@ func (t *Targets) Post(ctx context.Context, webhook string, document []byte) err
 
 func webhook(target string) (*url.URL, error) {
 	u, err := url.Parse(strings.TrimPrefix(target, webhookARN))
-	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil {
+	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "" || u.User != nil {
 		return nil, errors.New("the target must be a URL (https://HOST/PATH, or " + webhookARN + "https://HOST/PATH), " + commandARN + "NAME or " + fileARN + "NAME")
 	}
 	return u, nil

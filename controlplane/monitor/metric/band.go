@@ -130,7 +130,7 @@ func (e *evaluation) inputsOf(id string) (out []model.MetricQuery) {
 			e.fail("a band cannot be computed from another band")
 		}
 		for _, q := range e.Queries {
-			if !seen[q.ID] && (q.ID == n.id || n.call == "METRICS" && q.Expression == "") {
+			if !seen[q.ID] && (q.ID == n.id || (n.call == "METRICS" && q.Expression == "")) {
 				seen[q.ID], q.Hidden = true, true
 				out = append(out, q)
 				if inner, err := parse(q.Expression); err == nil {
@@ -164,7 +164,8 @@ func (r Request) settings() (model.AnomalyDetector, *time.Location) {
 func (e *evaluation) readPast(r Request, id string, settings model.AnomalyDetector) pastWeek {
 	inner := &evaluation{Request: r, done: map[string]*value{}, read: e.read, work: e.work}
 	lines, err := inner.answer()
-	if e.work = inner.work; err != nil || len(lines[id]) != 1 {
+	e.work = inner.work
+	if err != nil || len(lines[id]) != 1 {
 		e.fail("%w", cmp.Or(err, ErrQuery))
 		return pastWeek{}
 	}
@@ -172,7 +173,7 @@ func (e *evaluation) readPast(r Request, id string, settings model.AnomalyDetect
 	l := lines[id][0]
 	maps.DeleteFunc(l.Values, func(second int64, _ float64) bool {
 		at, end := time.Unix(second, 0), time.Unix(second+int64(l.Period), 0)
-		return l.Period%300 != 0 && time.Since(at) > unaggregated || l.Period%3600 != 0 && time.Since(at) > KeepFiveMinutes ||
+		return (l.Period%300 != 0 && time.Since(at) > unaggregated) || (l.Period%3600 != 0 && time.Since(at) > KeepFiveMinutes) ||
 			slices.ContainsFunc(settings.Excluded, func(x model.TimeRange) bool { return at.Before(x.End) && x.Start.Before(end) })
 	})
 	return pastWeek{l, l.Times()}

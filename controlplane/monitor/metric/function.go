@@ -127,7 +127,8 @@ func pointwise(least, most int, f func([]float64) float64) function {
 			for _, l := range args[i].lines {
 				args[i] = value{lines: []Line{l}}
 				made := do(e, args).lines[0]
-				if made.Label = l.Label; !e.spend(len(made.Values)) {
+				made.Label = l.Label
+				if !e.spend(len(made.Values)) {
 					break
 				}
 				out.lines = append(out.lines, made)

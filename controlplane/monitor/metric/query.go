@@ -93,7 +93,8 @@ func (e *evaluation) answer() (map[string][]Line, error) {
 				l.set(at, v)
 			}
 		}
-		if e.done[q.ID] = (&value{lines: []Line{l}}); !e.spend(len(l.Values)) {
+		e.done[q.ID] = (&value{lines: []Line{l}})
+		if !e.spend(len(l.Values)) {
 			break
 		}
 	}

@@ -90,7 +90,8 @@ func Read(r store.Reader, id string) (m Message, err error) {
 		return m, fmt.Errorf("read the message %s: it is missing, or this server lacks the key that encrypted it", id)
 	}
 
-	if m.Body, m.Trace = row.Body, row.Trace; len(row.Attributes) > 0 {
+	m.Body, m.Trace = row.Body, row.Trace
+	if len(row.Attributes) > 0 {
 		err = json.Unmarshal(row.Attributes, &m.Attributes)
 	}
 	return m, err

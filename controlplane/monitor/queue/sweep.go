@@ -55,7 +55,7 @@ func sweep(ctx context.Context, db store.DB, contents string, now time.Time) (ag
 func waste(r store.Reader, contents string, now time.Time) (ids []string) {
 	q := store.QueuesByContents.First(r, contents)
 	for m := range store.QueueMessagesBySent.Prefix(r, store.Key(contents, "")) {
-		if len(ids) == sweepBatch || q != nil && !q.Expired(m, now) {
+		if len(ids) == sweepBatch || (q != nil && !q.Expired(m, now)) {
 			break
 		}
 		ids = append(ids, m.ID)

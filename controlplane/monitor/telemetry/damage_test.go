@@ -98,7 +98,8 @@ func (s testStore) hasSetAside(t *testing.T, want ...string) {
 		path, _, _ := strings.Cut(report, ": ")
 		got = append(got, path)
 	}
-	if slices.Sort(got); !slices.Equal(got, want) {
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
 		t.Fatalf("set aside %q instead of %q", s.health(t).Damaged, want)
 	}
 }

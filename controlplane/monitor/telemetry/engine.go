@@ -115,5 +115,5 @@ type engineError struct {
 func (e *engineError) Error() string { return e.Message }
 
 func (e *engineError) Is(target error) bool {
-	return e.Query && target == metric.ErrQuery || e.Suspect && target == errSuspect
+	return (e.Query && target == metric.ErrQuery) || (e.Suspect && target == errSuspect)
 }

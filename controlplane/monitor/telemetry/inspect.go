@@ -110,7 +110,8 @@ func (in *inspection) inspectOtherFiles(ctx context.Context) error {
 			continue
 		}
 		reason, unsure := in.confirm(ctx, sample{paths: []string{name}})
-		if err = errors.Join(err, unsure); reason != "" {
+		err = errors.Join(err, unsure)
+		if reason != "" {
 			err = errors.Join(err, in.remove(name, reason))
 		}
 	}

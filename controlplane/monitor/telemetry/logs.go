@@ -87,7 +87,8 @@ func (l *Logs) Read(ctx context.Context, q model.LogQuery) ([]model.LogEvent, er
 	}
 	low, high := idPrefix+q.Beyond+"!", "f"
 	if q.Backward {
-		if low, order = idPrefix, "id desc"; q.Beyond != "" {
+		low, order = idPrefix, "id desc"
+		if q.Beyond != "" {
 			high = idPrefix + q.Beyond
 		}
 	}

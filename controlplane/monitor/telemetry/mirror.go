@@ -126,7 +126,8 @@ func (m *Mirror) resumeJournal() error {
 	for _, name := range names {
 		batches, damaged, unreadable := readJournal(name)
 		if unreadable != nil {
-			if err = errors.Join(err, unreadable); !blamesMachine(unreadable.Error()) {
+			err = errors.Join(err, unreadable)
+			if !blamesMachine(unreadable.Error()) {
 				err = errors.Join(err, setAside(m.log, m.dir, filepath.Base(name), unreadable.Error(), os.Rename))
 			}
 			continue

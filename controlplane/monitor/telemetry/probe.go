@@ -58,7 +58,8 @@ func (f *folder) probe(ctx context.Context, s sample) (reason string, err error)
 	}
 	mode, unsure := modeOpen, error(nil)
 	if s.partition != "" {
-		if mode = modeMerge; room(f.store, 2*size) != nil {
+		mode = modeMerge
+		if room(f.store, 2*size) != nil {
 			mode, unsure = modeRead, fmt.Errorf("a complete check of the partition %s needs %d MiB of free space", s.partition, (2*size+minFree)>>20)
 		}
 	}
@@ -158,7 +159,8 @@ func verifyIndexes(l *layout, dir string) error {
 		if err := search.Error(); err != nil {
 			return fmt.Errorf("%w: %w", errSuspect, err)
 		}
-		if t.UpdateMetrics(&counts); items != counts.FileItemsCount {
+		t.UpdateMetrics(&counts)
+		if items != counts.FileItemsCount {
 			return fmt.Errorf("%w: the index has %d items instead of %d", errSuspect, items, counts.FileItemsCount)
 		}
 		search.MustClose()

@@ -47,7 +47,7 @@ type Remote struct {
 // NewRemote takes the receiver's URL, which may have a user and a password.
 func NewRemote(address string, log *slog.Logger) (*Remote, error) {
 	u, err := url.Parse(address)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" {
 		return nil, errors.New("remote-write: expected a URL such as http://HOST:9090/api/v1/write")
 	}
 	return &Remote{url: u, log: log, waiting: map[string][][]byte{}}, nil
@@ -133,7 +133,8 @@ func (r *Remote) flush(ctx context.Context) {
 			sent += len(queue[0])
 		}
 		r.mu.Lock()
-		if r.size -= sent; len(queue) > 0 {
+		r.size -= sent
+		if len(queue) > 0 {
 			r.waiting[by] = append(queue, r.waiting[by]...)
 		}
 		r.mu.Unlock()

@@ -195,7 +195,8 @@ func (s *supervisor) run() {
 		if time.Since(lastFailure) > failureMemory {
 			failures = 0
 		}
-		if failures++; failures&(failures-1) == 0 { // less and less often
+		failures++
+		if failures&(failures-1) == 0 { // less and less often
 			s.log.Error("a telemetry engine failed and will be restarted", "failures", failures, "err", err)
 		}
 		if cause, ok := errors.AsType[*crash](err); ok {
@@ -213,7 +214,8 @@ func (s *supervisor) run() {
 		if failures == 1 {
 			continue
 		}
-		if s.reportFailure(err); !opened {
+		s.reportFailure(err)
+		if !opened {
 			s.publish(nil, err)
 		}
 		if !backoff.Sleep(s.ctx, backoff.Between(50*time.Millisecond, maxPause).After(failures)) {

@@ -54,7 +54,8 @@ func (c *chunkReader) Read(p []byte) (int, error) {
 		return 0, c.err
 	}
 	n, err := c.from.Read(p[:min(int64(len(p)), c.left)])
-	if c.left -= int64(n); c.signing != nil {
+	c.left -= int64(n)
+	if c.signing != nil {
 		c.hash.Write(p[:n])
 	}
 	if err == io.EOF {
@@ -96,7 +97,8 @@ func (c *chunkReader) nextChunk() error {
 	if err != nil {
 		return errChunks
 	}
-	if c.left, c.claimed, c.begun = int64(n), signature, true; n > 0 {
+	c.left, c.claimed, c.begun = int64(n), signature, true
+	if n > 0 {
 		return nil
 	}
 	if err := c.checkChunk(); err != nil {
@@ -131,13 +133,16 @@ func (c *chunkReader) readTrailer() error {
 		if err != nil && err != errIncomplete {
 			return err
 		}
-		if name, value, found := strings.Cut(text, ":"); lines == maxTrailerLines || text != "" && (!found || !c.hasTrailer) {
+		if name, value, found := strings.Cut(text, ":"); lines == maxTrailerLines || (text != "" && (!found || !c.hasTrailer)) {
 			return errChunks
-		} else if value = strings.TrimSpace(value); name == "x-amz-trailer-signature" {
-			c.claimed = value
-		} else if found {
-			c.trailer[http.CanonicalHeaderKey(name)] = value
-			signed += strings.ToLower(name) + ":" + value + "\n"
+		} else {
+			value = strings.TrimSpace(value)
+			if name == "x-amz-trailer-signature" {
+				c.claimed = value
+			} else if found {
+				c.trailer[http.CanonicalHeaderKey(name)] = value
+				signed += strings.ToLower(name) + ":" + value + "\n"
+			}
 		}
 		if err != nil {
 			break

@@ -45,7 +45,7 @@ func TestSignedChunks(t *testing.T) {
 			if err == nil {
 				data, err = io.ReadAll(p)
 			}
-			if accepted := wantCode == ""; accepted != (len(data) == 66560) || accepted && err != nil || !accepted && !apierr.Is(err, wantCode) {
+			if accepted := wantCode == ""; accepted != (len(data) == 66560) || (accepted && err != nil) || (!accepted && !apierr.Is(err, wantCode)) {
 				t.Errorf("%s, %s: %d bytes, %v", example.form, what, len(data), err)
 			}
 		}

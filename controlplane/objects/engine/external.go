@@ -82,7 +82,8 @@ func (e *external) send(c *call) (*http.Response, error) {
 	}
 	escape := strings.NewReplacer("+", "%20", "%2F", "/").Replace
 	u := *e.endpoint
-	if u.Path = strings.TrimSuffix(u.Path, "/") + "/" + c.bucket; c.Key != "" {
+	u.Path = strings.TrimSuffix(u.Path, "/") + "/" + c.bucket
+	if c.Key != "" {
 		u.Path += "/" + c.Key
 	}
 	u.RawPath, u.RawQuery = escape(url.QueryEscape(u.Path)), strings.ReplaceAll(query.Encode(), "+", "%20")
@@ -302,7 +303,8 @@ func (e *external) sizeOfUpload(c *call, id string) (size int64) {
 		for _, n := range page.Sizes {
 			size += objects.Charge(n)
 		}
-		if query.Set("part-number-marker", page.Next); err != nil || !page.IsTruncated {
+		query.Set("part-number-marker", page.Next)
+		if err != nil || !page.IsTruncated {
 			return cmp.Or(size, objects.Charge(0))
 		}
 	}

@@ -44,7 +44,8 @@ func (l *keyLocks) lock(name string, exclusive bool) (unlock func()) {
 		locker.Unlock()
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		if k.users--; k.users == 0 {
+		k.users--
+		if k.users == 0 {
 			delete(l.held, name)
 		}
 	}
@@ -85,7 +86,8 @@ func (e *external) conditionally(c *call, write func(*call) (*http.Response, err
 // head returns the ETag, size and time of the version that a call names, or nil.
 func (e *external) head(c *call) (*local.Version, error) {
 	head := c.with("HeadObject", http.MethodHead, nil)
-	if head.Raw, head.Keys = true, c.Keys; c.Query.Has("versionId") {
+	head.Raw, head.Keys = true, c.Keys
+	if c.Query.Has("versionId") {
 		head.Query["versionId"] = c.Query["versionId"]
 	}
 	resp, err := e.read(head)

@@ -67,7 +67,8 @@ func (e *external) read(c *call) (*http.Response, error) {
 		return nil, err
 	}
 	stored := resp.Header.Get(headerEncryption)
-	if hideStoreKey(resp.Header); stored == "" {
+	hideStoreKey(resp.Header)
+	if stored == "" {
 		return resp, nil
 	}
 
@@ -79,7 +80,8 @@ func (e *external) read(c *call) (*http.Response, error) {
 		resp.Body.Close()
 		return nil, err
 	}
-	if c.showEncryption(resp.Header, encryption); c.Raw && c.Operation == "GetObject" && resp.StatusCode == http.StatusOK {
+	c.showEncryption(resp.Header, encryption)
+	if c.Raw && c.Operation == "GetObject" && resp.StatusCode == http.StatusOK {
 		layout := (&objects.Layout{Encryption: encryption}).Encode()
 		resp.Header.Set(objects.HeaderLayout, "true")
 		resp.Body, resp.ContentLength = readCloser{io.MultiReader(bytes.NewReader(layout), resp.Body), resp.Body}, resp.ContentLength+int64(len(layout))
@@ -153,7 +155,8 @@ func (e *external) writeParts(c *call) (resp *http.Response, err error) {
 		return next
 	}
 	defer func() {
-		if abort := step("AbortMultipartUpload", http.MethodDelete); err != nil && upload.ID != "" {
+		abort := step("AbortMultipartUpload", http.MethodDelete)
+		if err != nil && upload.ID != "" {
 			var cancel context.CancelFunc
 			abort.ctx, cancel = context.WithTimeout(context.WithoutCancel(c.ctx), time.Minute)
 			defer cancel()

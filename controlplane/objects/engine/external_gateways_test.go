@@ -36,7 +36,8 @@ func TestABusyGatewayIsUsedIfNoOtherAnswers(t *testing.T) {
 			var tried []string
 			d := &gatewayDialer{addresses: strings.Fields(c.gateways), config: g.TLS()}
 			d.connect = func(ctx context.Context, _, address string) (net.Conn, error) {
-				if tried = append(tried, address); address == "down" {
+				tried = append(tried, address)
+				if address == "down" {
 					return nil, syscall.ECONNREFUSED
 				}
 				near, far := net.Pipe()

@@ -27,7 +27,7 @@ const retryAbility = time.Minute
 func (a *ability) check(ctx context.Context, probe func(context.Context) error) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.tried.IsZero() || a.missing != nil && time.Since(a.tried) > retryAbility {
+	if a.tried.IsZero() || (a.missing != nil && time.Since(a.tried) > retryAbility) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 		defer cancel()
 		if a.missing = probe(ctx); a.missing != nil && apierr.From(a.missing).Status != http.StatusNotImplemented {

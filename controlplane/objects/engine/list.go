@@ -89,7 +89,8 @@ func (p *page) reply() *http.Response {
 func (p *page) describe(v *local.Version) {
 	p.add("LastModified", objects.FormatTime(v.Modified()))
 	if !v.Marker {
-		if p.add("ETag", v.ETag).number("Size", v.Size).add("StorageClass", storageClass); v.Checksum.Value != "" {
+		p.add("ETag", v.ETag).number("Size", v.Size).add("StorageClass", storageClass)
+		if v.Checksum.Value != "" {
 			p.add("ChecksumAlgorithm", string(v.Checksum.Algorithm)).add("ChecksumType", v.Checksum.Type())
 		}
 	}
@@ -118,7 +119,8 @@ func (c localCall) listObjects() (*http.Response, error) {
 			}
 			p.begin("Contents").add("Key", e.Name)
 			e.Current.Millis -= e.Current.Millis % 1000 // clients compare it with Last-Modified, which has whole seconds
-			if p.describe(e.Current); showOwner {
+			p.describe(e.Current)
+			if showOwner {
 				p.account("Owner", owner)
 			}
 			p.end()
@@ -141,7 +143,8 @@ func (c localCall) listObjects() (*http.Response, error) {
 // continuation returns the key after which a page of ListObjectsV2 begins.
 func (c *call) continuation(p *page) (string, error) {
 	token, after := c.Query.Get("continuation-token"), c.Query.Get("start-after")
-	if p.optional("StartAfter", after); c.Query.Has("continuation-token") {
+	p.optional("StartAfter", after)
+	if c.Query.Has("continuation-token") {
 		p.add("ContinuationToken", token)
 	}
 	encoded, ok := strings.CutPrefix(token, tokenPrefix)

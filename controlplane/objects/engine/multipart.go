@@ -40,7 +40,7 @@ func (c *call) uploadChecksum() (checksum.Sum, error) {
 	sum, err := givenChecksum(c.Request)
 	a, kind := sum.Algorithm, strings.ToUpper(c.Header.Get(checksum.HeaderType))
 	switch {
-	case err != nil || a == "" && kind == "":
+	case err != nil || (a == "" && kind == ""):
 		return checksum.Sum{}, err
 	case a == checksum.Default && cmp.Or(kind, checksum.FullObject) == checksum.FullObject, kind == checksum.FullObject && a.IsCRC():
 		return checksum.Sum{Algorithm: a, Value: checksum.FullObject}, nil
@@ -58,12 +58,14 @@ func (c localCall) createUpload() (_ *http.Response, err error) {
 	if err := c.store.CheckSpace(0); err != nil {
 		return nil, err
 	}
-	if u.ID, u.Millis = ulid.MustNew(ulid.Timestamp(now), rand.Reader).String(), now.UnixMilli(); u.Encryption != nil && u.Encryption.Mode == sse.ModeKMS {
+	u.ID, u.Millis = ulid.MustNew(ulid.Timestamp(now), rand.Reader).String(), now.UnixMilli()
+	if u.Encryption != nil && u.Encryption.Mode == sse.ModeKMS {
 		u.ID += objects.KMSUploadSuffix
 	}
 
 	resp := newDocument("InitiateMultipartUploadResult").add("Bucket", c.bucket).add("Key", c.Key).add("UploadId", u.ID).response()
-	if c.showEncryption(resp.Header, u.Encryption); u.Checksum.Algorithm != "" {
+	c.showEncryption(resp.Header, u.Encryption)
+	if u.Checksum.Algorithm != "" {
 		resp.Header.Set(checksum.HeaderAlgorithm, string(u.Checksum.Algorithm))
 		resp.Header.Set(checksum.HeaderType, u.Checksum.Value)
 	}
@@ -111,7 +113,8 @@ func (c localCall) uploadPart() (*http.Response, error) {
 	part.Number, _ = strconv.Atoi(c.Query.Get("partNumber")) // the gateway has checked it
 	part.Checksum = p.sum(algorithm)
 	uploaded, resp := local.UploadedPart{Part: part, Blob: staged.Blob, ETag: p.etag(), Millis: time.Now().UnixMilli()}, respond(http.StatusOK)
-	if resp.Header.Set("ETag", uploaded.ETag); shown != "" {
+	resp.Header.Set("ETag", uploaded.ETag)
+	if shown != "" {
 		uploaded.Given = p.sum(shown)
 		resp.Header.Set(shown.Header(), uploaded.Given.Value)
 	}
@@ -215,7 +218,8 @@ func selectParts(u *local.Version, listed []listedPart, uploaded []local.Uploade
 			if !sum.Algorithm.Known() || sum.Value == "" {
 				continue
 			}
-			if checked = true; sum != p.Given && sum != p.Part.Checksum {
+			checked = true
+			if sum != p.Given && sum != p.Part.Checksum {
 				return nil, apierr.New("InvalidPart", "Part %d was not uploaded with this %s.", l.PartNumber, sum.Algorithm)
 			}
 		}
@@ -242,7 +246,8 @@ func assemble(v local.Version, parts []local.UploadedPart) (*local.Version, *loc
 		content.Blobs, content.Parts = append(content.Blobs, p.Blob), append(content.Parts, p.Part)
 		digest, _ := hex.DecodeString(strings.Trim(p.ETag, `"`)) // it is an MD5
 		etags.Write(digest)
-		if v.Size += p.Part.Size; p.Part.Checksum.Algorithm == algorithm {
+		v.Size += p.Part.Size
+		if p.Part.Checksum.Algorithm == algorithm {
 			sums, sizes = append(sums, p.Part.Checksum), append(sizes, p.Part.Size)
 		}
 	}
@@ -275,7 +280,7 @@ func (c *call) checkAssembled(u, v *local.Version) error {
 
 	given, err := givenChecksum(c.Request)
 	withoutCount, _, _ := strings.Cut(v.Checksum.Value, "-")
-	if given.Value != "" && (given.Algorithm != v.Checksum.Algorithm || given.Value != v.Checksum.Value && given.Value != withoutCount) {
+	if given.Value != "" && (given.Algorithm != v.Checksum.Algorithm || (given.Value != v.Checksum.Value && given.Value != withoutCount)) {
 		return badChecksum(given.Algorithm)
 	}
 	return err

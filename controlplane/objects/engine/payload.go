@@ -141,7 +141,8 @@ func (p *payload) Read(b []byte) (int, error) {
 	case err == nil && p.read == p.size: // more data follows
 		err = errIncomplete
 	}
-	if p.err = err; err != nil && err != io.EOF {
+	p.err = err
+	if err != nil && err != io.EOF {
 		return 0, err
 	}
 	return n, err

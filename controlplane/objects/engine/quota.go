@@ -75,7 +75,7 @@ func (q *quota) reserve(c *call, m *meter, size int64) error {
 	defer m.Unlock()
 	if c.Limit != nil {
 		fits := func() bool { return m.used+m.pending+size <= *c.Limit }
-		if time.Since(m.counted) > countLife || !fits() && m.changed {
+		if time.Since(m.counted) > countLife || (!fits() && m.changed) {
 			used, err := q.store.usage(c.ctx, objects.AccountPrefix(c.bucket))
 			if err != nil {
 				return err

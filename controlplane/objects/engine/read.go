@@ -137,7 +137,8 @@ func (c *call) selectRange(resp *http.Response, v *local.Version, parts []object
 	case n > max(len(parts), 1):
 		return 0, apierr.WithStatus(http.StatusRequestedRangeNotSatisfiable, "InvalidPartNumber", "The object has no part %d.", n)
 	case n > 0:
-		if partial = v.Size > 0; isMultipart {
+		partial = v.Size > 0
+		if isMultipart {
 			start, length, sum = (&objects.Layout{Parts: parts[:n-1]}).Size(), parts[n-1].Size, parts[n-1].Checksum
 			resp.Header.Set("X-Amz-Mp-Parts-Count", strconv.Itoa(len(parts)))
 		}
@@ -160,7 +161,8 @@ func (c *call) selectRange(resp *http.Response, v *local.Version, parts []object
 		}
 	}
 
-	if resp.ContentLength = length; partial {
+	resp.ContentLength = length
+	if partial {
 		resp.StatusCode = http.StatusPartialContent
 		resp.Header.Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", start, start+length-1, v.Size))
 	}

@@ -47,11 +47,13 @@ func (c *call) showEncryption(h http.Header, e *sse.Encryption) {
 	switch {
 	case e == nil:
 	case e.Mode == sse.ModeCustomer:
-		if h.Set(objects.HeaderCustomer+"Algorithm", sse.ModeS3); c.Keys.Customer != nil {
+		h.Set(objects.HeaderCustomer+"Algorithm", sse.ModeS3)
+		if c.Keys.Customer != nil {
 			h.Set(objects.HeaderCustomer+"Key-Md5", objects.KeyMD5(c.Keys.Customer))
 		}
 	case e.Mode == sse.ModeKMS:
-		if h.Set(objects.HeaderKMSKey, e.KeyARN); e.BucketKey {
+		h.Set(objects.HeaderKMSKey, e.KeyARN)
+		if e.BucketKey {
 			h.Set(objects.HeaderBucketKey, "true")
 		}
 		fallthrough
@@ -62,7 +64,7 @@ func (c *call) showEncryption(h http.Header, e *sse.Encryption) {
 
 // checkReadKeys returns the secret that a read needs. A request for metadata needs only a customer's key, and a raw read none.
 func (c *call) checkReadKeys(e *sse.Encryption) ([]byte, error) {
-	if c.Raw || c.Operation != "GetObject" && c.Keys.Customer == nil && e != nil && e.Mode != sse.ModeCustomer {
+	if c.Raw || (c.Operation != "GetObject" && c.Keys.Customer == nil && e != nil && e.Mode != sse.ModeCustomer) {
 		return nil, nil
 	}
 	return c.secretOf(e)

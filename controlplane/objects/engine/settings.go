@@ -34,7 +34,8 @@ func (c localCall) putTags() (*http.Response, error) {
 	var in objects.Tagging
 	status, tags := http.StatusNoContent, url.Values{}
 	if c.Operation == "PutObjectTagging" {
-		if status = http.StatusOK; c.readDocument(&in) != nil {
+		status = http.StatusOK
+		if c.readDocument(&in) != nil {
 			return nil, errMalformedXML
 		}
 	}
@@ -57,7 +58,7 @@ func locked(why string) error {
 func (c *call) checkRetention(v *local.Version) error {
 	mode, text := v.Header[objects.HeaderLockMode], v.Header[objects.HeaderLockUntil]
 	until, _ := time.Parse(time.RFC3339, text)
-	if c.hasPassed(until) || mode == objects.Governance && strings.EqualFold(c.Header.Get(objects.HeaderBypassLock), "true") {
+	if c.hasPassed(until) || (mode == objects.Governance && strings.EqualFold(c.Header.Get(objects.HeaderBypassLock), "true")) {
 		return nil
 	}
 	return locked("it is retained in " + strings.ToLower(mode) + " mode until " + text)
@@ -84,7 +85,8 @@ func setHeader(v *local.Version, name, value string) {
 	if v.Header == nil {
 		v.Header = map[string]string{}
 	}
-	if v.Header[name] = value; value == "" {
+	v.Header[name] = value
+	if value == "" {
 		delete(v.Header, name)
 	}
 }

@@ -22,7 +22,7 @@ func (c *call) newVersion() *local.Version {
 	v := &local.Version{Key: c.Key, Header: map[string]string{}, Tags: c.Header.Get("X-Amz-Tagging"), Encryption: c.Encrypt}
 	for name := range c.Header {
 		value := c.Header.Get(name)
-		if strings.HasPrefix(name, objects.MetaPrefix) || value != "" && (objects.IsMetadata(name) || objects.IsLockHeader(name)) {
+		if strings.HasPrefix(name, objects.MetaPrefix) || (value != "" && (objects.IsMetadata(name) || objects.IsLockHeader(name))) {
 			v.Header[name] = value
 		}
 	}
@@ -117,7 +117,8 @@ func (c localCall) putObject() (*http.Response, error) {
 	defer staged.Close()
 
 	content := &local.Content{Blobs: []local.Blob{staged.Blob}}
-	if v.Size, v.ETag, v.Checksum = part.Size-layoutLength, p.etag(), p.sum(algorithm); secret != nil {
+	v.Size, v.ETag, v.Checksum = part.Size-layoutLength, p.etag(), p.sum(algorithm)
+	if secret != nil {
 		content.Parts = []objects.Part{part}
 	}
 	if layout != nil { // a restore gives the version back as a raw read returned it
@@ -203,8 +204,8 @@ func (c *call) checkDeleteConditions(v *local.Version) error {
 	if err != nil {
 		at, _ = time.Parse(time.RFC3339, modified) // DeleteObjects has this form; any other matches no object
 	}
-	if match != "" && !matchesETag(match, v.ETag) || size != "" && size != strconv.FormatInt(v.Size, 10) ||
-		modified != "" && at.Unix() != v.Modified().Unix() {
+	if (match != "" && !matchesETag(match, v.ETag)) || (size != "" && size != strconv.FormatInt(v.Size, 10)) ||
+		(modified != "" && at.Unix() != v.Modified().Unix()) {
 		return objects.ErrPrecondition
 	}
 	return nil

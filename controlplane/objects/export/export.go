@@ -96,7 +96,8 @@ func (e *Export) writeAll(ctx context.Context, manifest *json.Encoder) error {
 		var previous string
 		last, hasMore, err := e.From.NextVersions(after, func(tx *local.Tx, v *local.Version) {
 			it := item{Version: v, current: v.Key != previous}
-			if previous = v.Key; e.AllVersions || it.current && !v.Marker {
+			previous = v.Key
+			if e.AllVersions || (it.current && !v.Marker) {
 				for range tx.Keys(local.Range{Prefix: v.Key + "/"}) {
 					it.isFolder = true
 					break

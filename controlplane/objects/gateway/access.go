@@ -47,7 +47,8 @@ func (x *exchange) authorize() error {
 	}
 	needs := []wire.Resource{own}
 	for name, sets := range map[string]bool{"Tagging": len(x.tags) > 0, "Retention": x.lock.mode != "", "LegalHold": x.lock.hold != ""} {
-		if own.Action = "s3:PutObject" + name; x.op.creates && sets {
+		own.Action = "s3:PutObject" + name
+		if x.op.creates && sets {
 			needs = append(needs, own)
 		}
 	}
@@ -76,7 +77,7 @@ func (x *exchange) authorizeSource() error {
 			return err
 		}
 	}
-	if directive := x.out.Header.Get("X-Amz-Tagging-Directive"); !x.op.creates || directive != "" && directive != "COPY" {
+	if directive := x.out.Header.Get("X-Amz-Tagging-Directive"); !x.op.creates || (directive != "" && directive != "COPY") {
 		return nil
 	}
 

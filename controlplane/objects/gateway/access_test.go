@@ -48,7 +48,7 @@ func (c client) isDenied(route protocol.Route) bool {
 		}
 	}
 	r := c.do(route.Method+" "+target, sampleBodies[route.Action], headers...)
-	return r.all("Code") == "AccessDenied" || route.Method == http.MethodHead && r.status == http.StatusForbidden
+	return r.all("Code") == "AccessDenied" || (route.Method == http.MethodHead && r.status == http.StatusForbidden)
 }
 
 // Every operation on a bucket is denied to another account, to an anonymous client, and to a user who lacks only its permission.

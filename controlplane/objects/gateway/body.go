@@ -81,7 +81,7 @@ func (x *exchange) readDocument() (err error) {
 	if limit < 0 {
 		limit = smallDocument
 	}
-	if limit > maxDocument || limit > smallDocument && x.Identity.IsNobody() {
+	if limit > maxDocument || (limit > smallDocument && x.Identity.IsNobody()) {
 		return apierr.New("MaxMessageLengthExceeded", "The request's XML is too large.")
 	}
 	if x.document, err = x.ReadBody(limit); apierr.Is(err, "Unavailable") {

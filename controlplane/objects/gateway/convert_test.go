@@ -119,7 +119,8 @@ func (b oldBucket) dump() (out string) {
 			if strings.HasSuffix(v.Key, "/") { // as a directory, it changes its time with each new entry
 				v.Modified = time.UnixMilli(0)
 			}
-			if out += fmt.Sprintf("%q %s %s %d %d %t", v.Key, v.ID, v.ETag, v.Size, v.Modified.UnixMilli(), v.IsLatest); !v.DeleteMarker {
+			out += fmt.Sprintf("%q %s %s %d %d %t", v.Key, v.ID, v.ETag, v.Size, v.Modified.UnixMilli(), v.IsLatest)
+			if !v.DeleteMarker {
 				r := b.call("GetObject GET "+v.Key+"?versionId="+v.ID, "", "x-amz-checksum-mode: ENABLED", "Accept-Encoding: identity")
 				tags, err := b.ObjectTags(b.t.Context(), v.Key, v.ID)
 				require.NoError(b.t, err)

@@ -117,7 +117,8 @@ func checkEncryption(c, disk client, modes []encryptionMode) {
 	if disk.stores(secret) {
 		c.t.Error("the store has plain text")
 	}
-	if c.ok("PUT /data/plain", "", "x-amz-copy-source: data/s3"); !disk.stores(secret) {
+	c.ok("PUT /data/plain", "", "x-amz-copy-source: data/s3")
+	if !disk.stores(secret) {
 		c.t.Error("the test cannot see plain text")
 	}
 }

@@ -44,7 +44,7 @@ func (x *exchange) takeLock() (err error) {
 	case "PutObjectLegalHold":
 		document = &hold
 	}
-	if document != nil && bounded.UnmarshalXML(x.document, maxLockElements, document) != nil || document == &hold && hold.Status == "" {
+	if (document != nil && bounded.UnmarshalXML(x.document, maxLockElements, document) != nil) || (document == &hold && hold.Status == "") {
 		return errMalformedXML
 	}
 	if x.lock, err = parseLock(retention, hold, document != nil); err != nil {
@@ -81,7 +81,7 @@ func parseLock(r objects.Retention, hold objects.LegalHold, inDocument bool) (s 
 		return s, malformed("A legal hold must be ON or OFF.")
 	case r == objects.Retention{}:
 		return s, nil
-	case s.mode != objects.Governance && s.mode != objects.Compliance || err != nil:
+	case (s.mode != objects.Governance && s.mode != objects.Compliance) || err != nil:
 		return s, malformed("A retention needs both a mode, GOVERNANCE or COMPLIANCE, and a date such as 2030-01-31T00:00:00Z.")
 	case !s.until.After(time.Now()) || s.until.UTC().Year() > 9999:
 		return s, invalid("The date until which the object is retained must be in the future, and before the year 10000.")

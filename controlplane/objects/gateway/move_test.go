@@ -184,7 +184,8 @@ func TestExport(t *testing.T) {
 		for line := range strings.Lines(string(manifest)) {
 			var entry export.Entry
 			require.NoError(t, json.Unmarshal([]byte(line), &entry))
-			if content, _ := os.ReadFile(filepath.Join(folder, entry.File)); entry.File != "" {
+			content, _ := os.ReadFile(filepath.Join(folder, entry.File))
+			if entry.File != "" {
 				c.equal(string(content), map[bool]string{true: entry.Key, false: "older"}[entry.Current])
 			}
 		}

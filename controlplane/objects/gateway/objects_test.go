@@ -137,7 +137,8 @@ func checkConditionalWrites(c client) {
 				}
 			})
 		}
-		if all.Wait(); winners.Load() != 1 {
+		all.Wait()
+		if winners.Load() != 1 {
 			c.t.Fatalf("round %d has %d winners", round, winners.Load())
 		}
 		c.fails("PreconditionFailed", "PUT /data/lock", strings.Repeat("x", 4<<20), `If-Match: "other"`)
@@ -183,7 +184,8 @@ func TestVersionsCanBeDeletedWhilePaging(t *testing.T) {
 		for after, more := "", true; more; {
 			page := c.ok("GET /data?versions&max-keys=2"+after, "")
 			for i, id := range strings.Fields(page.all("VersionId")) {
-				if listed = append(listed, id); deleting {
+				listed = append(listed, id)
+				if deleting {
 					c.ok("DELETE /data/"+strings.Fields(page.all("Key"))[i]+"?versionId="+id, "")
 				}
 			}
@@ -251,7 +253,7 @@ func checkQuota(c client) {
 	b.Limit = new(int64(3<<20 + 100<<10))
 	put := func(key string, fits bool) {
 		c.t.Helper()
-		if err := b.Put(context.Background(), key, nil, strings.NewReader(mib), 1<<20); fits && err != nil || !fits && !apierr.Is(err, "QuotaExceeded") {
+		if err := b.Put(context.Background(), key, nil, strings.NewReader(mib), 1<<20); (fits && err != nil) || (!fits && !apierr.Is(err, "QuotaExceeded")) {
 			c.t.Errorf("%s: %v", key, err)
 		}
 	}

@@ -74,7 +74,7 @@ func (w *keyWriter) step(c client, r *rand.Rand) bool {
 	path, content := "/data/"+w.key, strings.Repeat(fmt.Sprint(r.Int()), 1+r.IntN(5000))
 	line, body, n := "PUT "+path, content, r.IntN(5)
 	switch {
-	case n == 0 && len(w.ids) > 0 || len(w.ids) > 5:
+	case (n == 0 && len(w.ids) > 0) || len(w.ids) > 5:
 		w.attempted = w.acknowledged[1:]
 		if c.do("DELETE "+path+"?versionId="+w.ids[0], "").status/100 != 2 {
 			return false

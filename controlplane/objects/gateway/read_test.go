@@ -37,7 +37,7 @@ func TestConditionsAndRangesOfReads(t *testing.T) {
 		if r.code != "" {
 			r.body = r.code
 		}
-		if got := fmt.Sprint(r.status, " ", r.body); got != want || r.code == "" && r.Get("ETag") != etag {
+		if got := fmt.Sprint(r.status, " ", r.body); got != want || (r.code == "" && r.Get("ETag") != etag) {
 			t.Errorf("%s: got %s with the ETag %s, want %s", headers, got, r.Get("ETag"), want)
 		}
 	}

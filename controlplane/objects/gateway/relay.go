@@ -36,7 +36,8 @@ func (x *exchange) relay() error {
 	x.out.Body = body
 	var resp *http.Response
 	var err error
-	if send := func() { resp, err = x.bucket.Send(x.Call, x.out) }; x.op.slow {
+	send := func() { resp, err = x.bucket.Send(x.Call, x.out) }
+	if x.op.slow {
 		x.keepWaiting(send)
 	} else {
 		send()
@@ -62,7 +63,7 @@ func (x *exchange) respond(resp *http.Response) error {
 			return err
 		}
 	}
-	if x.Request.Method == http.MethodHead || x.Operation == "GetObject" && resp.StatusCode < http.StatusBadRequest {
+	if x.Request.Method == http.MethodHead || (x.Operation == "GetObject" && resp.StatusCode < http.StatusBadRequest) {
 		x.sendObject(resp)
 		return nil
 	}
@@ -160,7 +161,8 @@ func (x *exchange) writeXML(status int, document []byte) {
 	if x.status != 0 {
 		document = bytes.TrimPrefix(document, []byte(strings.TrimSpace(xml.Header)))
 	} else {
-		if x.status = status; len(document) > 0 {
+		x.status = status
+		if len(document) > 0 {
 			x.w.Header().Set("Content-Type", "application/xml")
 			x.w.Header().Set("Content-Length", strconv.Itoa(len(document)))
 		}

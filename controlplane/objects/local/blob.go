@@ -130,7 +130,8 @@ func (b *Bucket) Stage(r io.Reader) (*Staged, error) {
 			break
 		}
 		sums = appendSums(sums, s.ID, s.Size, buffer[:n])
-		if s.Size += int64(n); ended {
+		s.Size += int64(n)
+		if ended {
 			err = s.finish(sums)
 			break
 		}
@@ -271,7 +272,8 @@ func (b *Bucket) changePins(blobs []Blob, change int) {
 			b.pins[blob.ID] = p
 		}
 		if p.readers += change; p.readers == 0 {
-			if delete(b.pins, blob.ID); p.discarded {
+			delete(b.pins, blob.ID)
+			if p.discarded {
 				free = append(free, blob.ID)
 			}
 		}

@@ -140,7 +140,8 @@ func (c *converter) begin() {
 }
 
 func (c *converter) added() {
-	if c.pending++; c.pending == conversionBatch {
+	c.pending++
+	if c.pending == conversionBatch {
 		must(c.tx.bolt.Commit())
 		c.begin()
 	}

@@ -35,7 +35,8 @@ func (tx *Tx) SetFence(f objects.Fence) error {
 
 // Watch forgets the recorded changes, and says whether NoteChange records the following ones.
 func (tx *Tx) Watch(on bool) {
-	if tx.changed = true; tx.table(tableChanges) != nil {
+	tx.changed = true
+	if tx.table(tableChanges) != nil {
 		must(tx.bolt.DeleteBucket([]byte(tableChanges)))
 	}
 	if on {
@@ -63,7 +64,8 @@ func (tx *Tx) Changes(after uint64) (found objects.Changes) {
 	c := changes.Cursor()
 	for key, value := c.First(); key != nil && len(found.Keys) < objects.MaxChanges; key, value = c.Next() {
 		var n uint64
-		if decode(key, value, &n); n > after {
+		decode(key, value, &n)
+		if n > after {
 			found.Keys = append(found.Keys, string(key))
 		}
 	}

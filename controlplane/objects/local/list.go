@@ -55,7 +55,7 @@ func (r Range) walk(cursors ...*cursor) iter.Seq[Entry] {
 		for from := max(r.Prefix, r.After+afterKey); ; {
 			key := ""
 			for _, c := range cursors {
-				if next := c.advance(from); key == "" || next != "" && next < key {
+				if next := c.advance(from); key == "" || (next != "" && next < key) {
 					key = next
 				}
 			}

@@ -288,7 +288,8 @@ func TestAReaderKeepsADeletedObject(t *testing.T) {
 	if got, err := io.ReadAll(d.Range(0, d.StoredSize())); err != nil || !bytes.Equal(got, data) {
 		t.Errorf("the data differs: %v", err)
 	}
-	if d.Close(); b.files() != 0 {
+	d.Close()
+	if b.files() != 0 {
 		t.Errorf("%d files are left", b.files())
 	}
 }
@@ -313,7 +314,8 @@ func TestAKilledProcessLeavesNoFiles(t *testing.T) {
 	if got, err := next.get("committed"); err != nil || !bytes.Equal(got, data) || next.files() != 3 {
 		t.Errorf("%d files are left, want one object and the two names of a running upload: %v", next.files(), err)
 	}
-	if running.Close(); next.files() != 1 {
+	running.Close()
+	if next.files() != 1 {
 		t.Errorf("%d files are left", next.files())
 	}
 }

@@ -111,7 +111,7 @@ func (r *reverter) stageKey(tx *Tx, key string) error {
 		return nil
 	case !objects.IsPath(key):
 		return errors.New("the key is not a path")
-	case slices.ContainsFunc(history, func(v *Version) bool { return v.Encryption != nil || isFolder && v.Size > 0 }):
+	case slices.ContainsFunc(history, func(v *Version) bool { return v.Encryption != nil || (isFolder && v.Size > 0) }):
 		return errors.New("it is encrypted, or is a folder with data")
 	case isFolder && history[0].Exists():
 		must(os.MkdirAll(path, 0o700))
@@ -130,7 +130,8 @@ func (r *reverter) stageKey(tx *Tx, key string) error {
 			content = tx.Content(v)
 		}
 		r.writeFile(path, content)
-		if describeLegacy(path, v, content.Parts); v.ID != objects.NullVersion {
+		describeLegacy(path, v, content.Parts)
+		if v.ID != objects.NullVersion {
 			setAttribute(path, attrVersion, v.ID)
 		}
 	}
@@ -148,14 +149,16 @@ func (r *reverter) stageUpload(tx *Tx, u *Version) {
 	for p := range tx.Parts(u, 0) {
 		path := filepath.Join(dir, strconv.Itoa(p.Part.Number))
 		r.writeFile(path, &Content{Blobs: []Blob{p.Blob}})
-		if describeLegacy(path, &Version{ETag: p.ETag, Millis: p.Millis, Checksum: p.Given}, nil); u.Checksum.Algorithm == "" {
+		describeLegacy(path, &Version{ETag: p.ETag, Millis: p.Millis, Checksum: p.Given}, nil)
+		if u.Checksum.Algorithm == "" {
 			setAttribute(path, attrPartDefault, p.Part.Checksum.Value)
 		}
 	}
 
 	sum := u.Checksum
 	u.Checksum = checksum.Sum{}
-	if describeLegacy(dir, u, nil); sum.Algorithm != "" {
+	describeLegacy(dir, u, nil)
+	if sum.Algorithm != "" {
 		setJSONAttribute(dir, attrChecksums, map[string]string{"Algorithm": string(sum.Algorithm), "Type": sum.Value})
 	}
 }

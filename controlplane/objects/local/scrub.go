@@ -35,13 +35,15 @@ type scrubState struct {
 func (b *Bucket) Status() (s objects.Status, err error) {
 	err = b.View(func(tx *Tx) error {
 		var scrub scrubState
-		if tx.get(tableMeta, metaScrub, &scrub); scrub.Finished != 0 {
+		tx.get(tableMeta, metaScrub, &scrub)
+		if scrub.Finished != 0 {
 			s.Scrubbed = time.UnixMilli(scrub.Finished).UTC()
 		}
 		u := tx.Usage()
 		s.Charged, s.Versions, s.Scrubbing = u.Charged, u.Versions, scrub.Running
 		return tx.table(tableDamage).ForEach(func(key, value []byte) error {
-			if s.Damaged++; s.Damaged <= maxReported {
+			s.Damaged++
+			if s.Damaged <= maxReported {
 				var text string
 				decode(key, value, &text)
 				s.Damage = append(s.Damage, text)
@@ -82,7 +84,8 @@ func (b *Bucket) Scrub(ctx context.Context, since time.Time) error {
 
 	for bytes, entries := int64(0), 0; state.Running && bytes < scrubBytes && entries < scrubEntries; entries++ {
 		size, err := b.scrubNext(ctx, &state)
-		if bytes += size; err != nil {
+		bytes += size
+		if err != nil {
 			return err
 		}
 	}
@@ -148,7 +151,7 @@ func (b *Bucket) scrubContent(ctx context.Context, v *Version, wasDamaged bool) 
 			err = b.scrubBlob(ctx, blob)
 		}
 	}
-	if errors.Is(err, ErrDamaged) || err == nil && wasDamaged {
+	if errors.Is(err, ErrDamaged) || (err == nil && wasDamaged) {
 		b.noteDamage(v.Content, d.Name, err)
 		err = nil
 	}

@@ -174,13 +174,15 @@ const maxBatch = 512
 func (b *Bucket) Update(fn func(*Tx) error) error {
 	w, q := &write{fn: fn, done: make(chan struct{})}, &b.writes
 	q.Lock()
-	if q.waiting = append(q.waiting, w); !q.committing {
+	q.waiting = append(q.waiting, w)
+	if !q.committing {
 		q.committing = true
 		go b.commitWaiting()
 	}
 	q.Unlock()
 
-	if <-w.done; w.err == nil {
+	<-w.done
+	if w.err == nil {
 		b.discard(w.trash)
 	}
 	return w.err
@@ -223,7 +225,8 @@ func (b *Bucket) commit(db *bolt.DB, batch []*write) error {
 	changed := false
 	for _, w := range batch {
 		tx := &Tx{bolt: inner}
-		if w.err = ErrNoBucket; !tx.isDeleted() {
+		w.err = ErrNoBucket
+		if !tx.isDeleted() {
 			w.err = guard(func() error { return w.fn(tx) })
 		}
 		if w.err != nil && tx.changed {

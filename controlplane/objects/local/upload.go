@@ -47,7 +47,8 @@ func (tx *Tx) Parts(u *Version, after int) iter.Seq[UploadedPart] {
 	return func(yield func(UploadedPart) bool) {
 		for k, value := range tx.below(tableParts, u.ID, partKey(u, after+1)) {
 			var p UploadedPart
-			if decode(k, value, &p); !yield(p) {
+			decode(k, value, &p)
+			if !yield(p) {
 				return
 			}
 		}
@@ -70,7 +71,8 @@ func (tx *Tx) PutPart(u *Version, p UploadedPart) {
 func (tx *Tx) EndUpload(u *Version, used map[int]bool) {
 	for _, p := range slices.Collect(tx.Parts(u, 0)) {
 		tx.delete(tableParts, partKey(u, p.Part.Number))
-		if tx.count(-1, p.Part.Size, false); !used[p.Part.Number] {
+		tx.count(-1, p.Part.Size, false)
+		if !used[p.Part.Number] {
 			tx.drop(p.Blob)
 		}
 	}

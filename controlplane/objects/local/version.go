@@ -73,7 +73,8 @@ func (tx *Tx) Usage() (u Usage) {
 // count adds (1) or subtracts (-1) an item.
 func (tx *Tx) count(sign, size int64, isVersion bool) {
 	u := tx.Usage()
-	if u.Charged += sign * objects.Charge(size); isVersion {
+	u.Charged += sign * objects.Charge(size)
+	if isVersion {
 		u.Versions += sign
 	}
 	tx.put(tableMeta, metaUsage, u)
@@ -107,7 +108,8 @@ func (tx *Tx) versionsBelow(t table, key, start string) iter.Seq[*Version] {
 	return func(yield func(*Version) bool) {
 		for k, value := range tx.below(t, key, start) {
 			v := &Version{Key: key}
-			if decode(k, value, v); !yield(v) {
+			decode(k, value, v)
+			if !yield(v) {
 				return
 			}
 		}

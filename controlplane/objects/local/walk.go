@@ -29,7 +29,8 @@ func (b *Bucket) NextVersions(after string, fn func(*Tx, *Version)) (last string
 			for v := range tx.History(e.Name, math.MaxInt64) {
 				fn(tx, v)
 			}
-			if keys++; keys == walkBatch {
+			keys++
+			if keys == walkBatch {
 				more = true
 				break
 			}
@@ -42,5 +43,5 @@ func (b *Bucket) NextVersions(after string, fn func(*Tx, *Version)) (last string
 // IsIndexDamage reports whether a transaction has failed because of the content of the index file.
 func IsIndexDamage(err error) bool {
 	return errors.Is(err, ErrDamaged) || errors.Is(err, bolterrors.ErrInvalid) || errors.Is(err, bolterrors.ErrChecksum) ||
-		errors.Is(err, bolterrors.ErrVersionMismatch) || err != nil && strings.Contains(err.Error(), "file size too small") // bbolt has no value for it
+		errors.Is(err, bolterrors.ErrVersionMismatch) || (err != nil && strings.Contains(err.Error(), "file size too small")) // bbolt has no value for it
 }

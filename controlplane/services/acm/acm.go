@@ -81,7 +81,8 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	case *acm.RequestCertificateRequest:
 		out, origin, tagged = requestKeys(out, in), originRequested, len(in.Tags) > 0
 	}
-	if out = out.With("acm:CertificateKeyPairOrigin", origin); tagged {
+	out = out.With("acm:CertificateKeyPairOrigin", origin)
+	if tagged {
 		return []wire.Resource{out, {ARN: out.ARN, Action: "acm:AddTagsToCertificate", Keys: out.Keys}}
 	}
 	return []wire.Resource{out}

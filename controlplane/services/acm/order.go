@@ -218,7 +218,8 @@ func encodeIssued(chain [][]byte, key crypto.Signer, names []string) (*issued, e
 	}
 	out := &issued{key: string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}))}
 	for i, der := range chain {
-		if block := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})); i == 0 {
+		block := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}))
+		if i == 0 {
 			out.leaf = block
 		} else {
 			out.chain += block

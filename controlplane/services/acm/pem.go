@@ -141,7 +141,8 @@ func leafDetail(c *action.Call, x *model.Certificate) *acm.CertificateDetail {
 	if err != nil { // a later Go may be stricter than the one that took it
 		return out
 	}
-	if out.Status = new("ISSUED"); c.Now().After(leaf.NotAfter) {
+	out.Status = new("ISSUED")
+	if c.Now().After(leaf.NotAfter) {
 		out.Status = new("EXPIRED")
 	}
 	out.DomainName, out.SubjectAlternativeNames = new(cmp.Or(append([]string{leaf.Subject.CommonName}, leaf.DNSNames...)...)), leaf.DNSNames

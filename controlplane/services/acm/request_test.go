@@ -112,7 +112,8 @@ func TestPendingRequest(t *testing.T) {
 		after    time.Duration
 		attempts int
 	}{{0, 1}, {3 * time.Minute, 1}, {5 * time.Minute, 2}, {12 * time.Minute, 2}, {73 * time.Hour, 2}} {
-		if c.work(step.after); ca.attempts != step.attempts {
+		c.work(step.after)
+		if ca.attempts != step.attempts {
 			t.Errorf("after %s the CA was contacted %d times, want %d", step.after, ca.attempts, step.attempts)
 		}
 	}
@@ -138,7 +139,8 @@ func TestOrderWithoutDirectory(t *testing.T) {
 			&model.CertificateRequest{ID: id, Owned: owner, Names: []string{"example.test"}, KeyAlgorithm: "RSA_2048", Requested: time.Now()}))
 	})
 	c.addRecord("Z", "0")
-	if c.work(0); ca.attempts > 0 {
+	c.work(0)
+	if ca.attempts > 0 {
 		t.Error("a CA was contacted")
 	}
 	c.Refused("RequestInProgressException: --acme-directory", getIssued)
@@ -187,7 +189,8 @@ func TestIssuedByPebble(t *testing.T) {
 	}
 	c.Do(describe).Want("Certificate.Status", "ISSUED").Want("Certificate.FailureReason", "").Want("Certificate.KeyAlgorithm", "RSA_2048")
 	life := first.NotAfter.Sub(first.NotBefore)
-	if c.work(life / 2); !verified().Equal(first) {
+	c.work(life / 2)
+	if !verified().Equal(first) {
 		t.Error("the certificate was renewed after half of its life")
 	}
 

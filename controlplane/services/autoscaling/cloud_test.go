@@ -139,7 +139,8 @@ func (c *cloud) settle() {
 		for id := range c.Keys(c.db.Stale()) {
 			again, err := c.Do(context.Background(), c.db, id, time.Now().Add(c.later))
 			require.NoError(c.t, err)
-			if delete(c.due, id); again > 0 {
+			delete(c.due, id)
+			if again > 0 {
 				c.due[id] = time.Now().Add(again)
 			}
 		}
@@ -182,7 +183,8 @@ func (c *cloud) checkTargets() {
 	for t := range store.Targets.List(c.db.Stale()) {
 		seen[balancing.Registration(t)] = model.TargetSeen{State: map[bool]string{false: balancing.Healthy, true: balancing.Unhealthy}[t.Target == c.sick]}
 		c.update(func(tx *store.Tx) error { return balancing.TargetGone(tx, t.ID) })
-		if delete(c.due, t.ID); t.Drains.After(time.Now()) {
+		delete(c.due, t.ID)
+		if t.Drains.After(time.Now()) {
 			c.due[t.ID] = t.Drains
 		}
 	}

@@ -122,7 +122,8 @@ func launchError(g *model.ScalingGroup, err error) error {
 	}
 
 	out := apierr.From(invalid("%s", e.Message))
-	if out.Denied = e.Denied; g.Launch.Template != "" {
+	out.Denied = e.Denied
+	if g.Launch.Template != "" {
 		out.Message = "You must use a valid fully-formed launch template. " + e.Message
 	}
 	return out

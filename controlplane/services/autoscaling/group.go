@@ -148,7 +148,7 @@ func (a *API) updateGroup(c *action.Call, in *settings) (*autoscaling.UpdateAuto
 // change applies and checks the settings of a request. If they change what the group launches, or where, the group
 // acts for the caller from now on.
 func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err error) {
-	if (in.LaunchConfigurationName != nil && in.LaunchTemplate != nil) || in.MixedInstancesPolicy != nil && (in.LaunchTemplate != nil || in.LaunchConfigurationName != nil) {
+	if (in.LaunchConfigurationName != nil && in.LaunchTemplate != nil) || (in.MixedInstancesPolicy != nil && (in.LaunchTemplate != nil || in.LaunchConfigurationName != nil)) {
 		return invalid("Valid requests must contain only one of LaunchTemplate, LaunchConfigurationName and MixedInstancesPolicy.")
 	}
 	if (in.MixedInstancesPolicy != nil || in.InstanceMaintenancePolicy != nil) && !c.Knows(schema.ScalingPolicies) {
@@ -207,7 +207,7 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 // resized moves a group's desired capacity to where it is asked to be, or between its bounds.
 func resized(g *model.ScalingGroup, desired *int64) error {
 	switch {
-	case g.Min < 0 || g.Max < 0 || desired != nil && *desired < 0:
+	case g.Min < 0 || g.Max < 0 || (desired != nil && *desired < 0):
 		return invalid("Min, max and desired capacity must not be negative.")
 	case g.Min > g.Max:
 		return invalid("Max bound, %d, must be greater than or equal to min bound, %d", g.Max, g.Min)
@@ -302,7 +302,8 @@ func deleteGroup(c *action.Call, in *autoscaling.DeleteAutoScalingGroupType) (*a
 	}
 	ending := false
 	for m := range store.ScalingInstancesByGroup.All(c, g.ID) {
-		if ending = true; !m.State.Ending() && !ptr.Val(in.ForceDelete) {
+		ending = true
+		if !m.State.Ending() && !ptr.Val(in.ForceDelete) {
 			return nil, apierr.New("ResourceInUse", "You cannot delete an AutoScalingGroup while there are instances or pending Spot instance request(s) still in the group.")
 		}
 	}
@@ -410,7 +411,8 @@ func toInstance(m *model.ScalingInstance) *autoscaling.Instance {
 		InstanceId: &m.ID, InstanceType: &m.Type, AvailabilityZone: &m.Zone, LifecycleState: new(string(m.State)), HealthStatus: new(health(m)), ProtectedFromScaleIn: &m.Protected,
 		AvailabilityZoneId: new(model.ZoneID(m.Zone)),
 	}
-	if i.LaunchTemplate, i.LaunchConfigurationName = toSource(m.Launch); m.Weight > 0 {
+	i.LaunchTemplate, i.LaunchConfigurationName = toSource(m.Launch)
+	if m.Weight > 0 {
 		i.WeightedCapacity = new(strconv.Itoa(m.Weight))
 	}
 	return i

@@ -64,7 +64,7 @@ func showOptions(g *model.ScalingGroup, out *autoscaling.AutoScalingGroup) {
 
 // checkDeletion returns an error if a group's deletion protection forbids a request.
 func checkDeletion(g *model.ScalingGroup, force bool) error {
-	if g.DeletionProtection == "prevent-all-deletion" || g.DeletionProtection == "prevent-force-deletion" && force {
+	if g.DeletionProtection == "prevent-all-deletion" || (g.DeletionProtection == "prevent-force-deletion" && force) {
 		return invalid("The group %s cannot be deleted, because its DeletionProtection is %s. Set it to none first.", g.Name, g.DeletionProtection)
 	}
 	return nil

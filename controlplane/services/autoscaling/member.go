@@ -82,14 +82,16 @@ func setGroupTags(tx *store.Tx, g *model.ScalingGroup, instance string, member b
 		return nil
 	}
 	i.Tags = i.Tags.Clone()
-	if i.Tags[GroupTag] = g.Name; !member {
+	i.Tags[GroupTag] = g.Name
+	if !member {
 		delete(i.Tags, GroupTag)
 	}
 
 	marks := without(g.Tags, func(t model.ScalingTag) bool { return !isStackTag(t) })
 	if !slices.ContainsFunc(marks, func(t model.ScalingTag) bool { return cmp.Or(i.Tags[t.Key], t.Value) != t.Value }) {
 		for _, t := range marks {
-			if i.Tags[t.Key] = t.Value; !member {
+			i.Tags[t.Key] = t.Value
+			if !member {
 				delete(i.Tags, t.Key)
 			}
 		}
@@ -101,13 +103,15 @@ func setGroupTags(tx *store.Tx, g *model.ScalingGroup, instance string, member b
 func move(control memberControl, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, now time.Time) (err error) {
 	tx := control.root.Tx
 	m.State, m.Since, m.Waits = to, now, nil
-	switch i := store.Instances.Get(tx, m.ID); {
+	i := store.Instances.Get(tx, m.ID)
+	switch {
 	case strings.HasSuffix(string(to), ":Wait"):
 		return hold(tx, g, m)
 	case to.Ending():
 		return store.ScalingInstances.Put(tx, m)
 	case to == model.MemberInService:
-		if err = announce(tx, g, m, launchSucceeded, map[string]string{"ActivityId": m.Activity}); g.Does("AddToLoadBalancer") {
+		err = announce(tx, g, m, launchSucceeded, map[string]string{"ActivityId": m.Activity})
+		if g.Does("AddToLoadBalancer") {
 			err = errors.Join(err, control.register(g.TargetGroups, m.ID))
 		}
 	case to == model.WarmedStopped, to == model.WarmedHibernated:
@@ -125,7 +129,8 @@ func depart(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to mo
 	if m.Unhealthy != "" { // it never came up, if it has an activity
 		failure = "Instance became unhealthy while waiting for instance to be in InService state. Cause: " + m.Unhealthy + ". Termination Reason: " + reason(tx, m.ID)
 	}
-	if m.State, m.Since, m.Waits, m.Origin = to, tx.Now(), nil, model.PlaceGroup; to == model.WarmedTerminating {
+	m.State, m.Since, m.Waits, m.Origin = to, tx.Now(), nil, model.PlaceGroup
+	if to == model.WarmedTerminating {
 		m.Origin = model.PlacePool
 	}
 	if err := errors.Join(finish(tx, m.Activity, failure), deregister(tx, g.TargetGroups, m.ID)); err != nil {
@@ -144,7 +149,8 @@ func leave(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, cause 
 
 // announce makes an event about a group, and about one of its instances if m is not nil.
 func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kind eventbus.Kind, detail map[string]string) error {
-	if detail["AutoScalingGroupName"] = g.Name; m != nil {
+	detail["AutoScalingGroupName"] = g.Name
+	if m != nil {
 		detail["EC2InstanceId"], detail["Origin"], detail["Destination"] = m.ID, cmp.Or(m.Origin, model.PlaceEC2), model.PlaceGroup
 		if m.State.Ending() {
 			detail["Destination"] = model.PlaceEC2

@@ -60,7 +60,8 @@ func setSource(r store.Reader, g *model.ScalingGroup, in *settings) (err error) 
 		x := &autoscaling.LaunchTemplateOverrides{
 			InstanceType: ptr.NonZero(o.Type), ImageId: ptr.NonZero(o.Image), InstanceRequirements: kept[autoscaling.InstanceRequirements](o.Requirements),
 		}
-		if x.LaunchTemplateSpecification, _ = toSource(o.Launch); o.Weight > 0 {
+		x.LaunchTemplateSpecification, _ = toSource(o.Launch)
+		if o.Weight > 0 {
 			x.WeightedCapacity = new(strconv.Itoa(o.Weight))
 		}
 		shown.Overrides = append(shown.Overrides, x)

@@ -116,7 +116,7 @@ func readSteps(p *model.ScalingPolicy, in *autoscaling.PutScalingPolicyType) err
 	slices.SortFunc(p.Steps, func(a, b model.ScalingStep) int { return cmp.Compare(a.Low, b.Low) })
 	for n, s := range p.Steps {
 		switch {
-		case s.Low >= s.High || n > 0 && s.Low != p.Steps[n-1].High:
+		case s.Low >= s.High || (n > 0 && s.Low != p.Steps[n-1].High):
 			return invalid("StepAdjustment intervals cannot be empty, overlap or have gaps between them.")
 		case n == 0 && s.Low < 0 && s.Low != -open, n == len(p.Steps)-1 && s.High > 0 && s.High != open:
 			return invalid("The StepAdjustment that is furthest from the threshold must have an unspecified bound.")
@@ -157,7 +157,7 @@ func describePolicies(c *action.Call, in *autoscaling.DescribePoliciesType) (*au
 	for _, g := range groups {
 		for _, p := range g.Policies {
 			id := policyARN(g, p)
-			if !wanted(in.PolicyTypes, p.Type) || !wanted(in.PolicyNames, p.Name) && !wanted(in.PolicyNames, id) {
+			if !wanted(in.PolicyTypes, p.Type) || (!wanted(in.PolicyNames, p.Name) && !wanted(in.PolicyNames, id)) {
 				continue
 			}
 			x := kept[autoscaling.ScalingPolicy](p.Request)
@@ -235,7 +235,8 @@ func scale(tx *store.Tx, g *model.ScalingGroup, p *model.ScalingPolicy, to int64
 		return nil
 	}
 	g.Cause = fmt.Sprintf("At %s %s policy %s changing the desired capacity from %d to %d.", stamp(tx.Now()), who, p.Name, g.Desired, to)
-	if g.Desired, g.Scaled = to, tx.Now(); p.Type == model.PolicySimple {
+	g.Desired, g.Scaled = to, tx.Now()
+	if p.Type == model.PolicySimple {
 		g.Cooling = rules.Cooldown(g, p)
 	}
 	return store.ScalingGroups.Put(tx, g)

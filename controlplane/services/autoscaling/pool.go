@@ -26,7 +26,8 @@ func (a *API) putPool(c *action.Call, in *autoscaling.PutWarmPoolType) (*autosca
 		ptr.Assign(&p.Min, in.MinSize)
 		ptr.Assign(&p.Prepared, in.MaxGroupPreparedCapacity)
 		ptr.Assign(&p.Reuse, ptr.Val(in.InstanceReusePolicy).ReuseOnScaleIn)
-		switch g.Pool = p; {
+		g.Pool = p
+		switch {
 		case p.Deleting:
 			return invalid("The warm pool is being deleted.")
 		case g.Mixed.Request+g.Launching().Mixed.Request != "":

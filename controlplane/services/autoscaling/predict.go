@@ -51,7 +51,8 @@ func predictionOf(g *model.ScalingGroup, in *autoscaling.PredictiveScalingConfig
 	case kind == "ALBRequestCount":
 		p.load = metric.Named("AWS/ApplicationELB", "RequestCount", "LoadBalancer", balancer, "TargetGroup", "targetgroup/"+group)
 	default:
-		if p.load = metric.Named("AWS/EC2", strings.TrimPrefix(kind, "ASG"), "AutoScalingGroupName", g.Name); kind == "ASGCPUUtilization" {
+		p.load = metric.Named("AWS/EC2", strings.TrimPrefix(kind, "ASG"), "AutoScalingGroupName", g.Name)
+		if kind == "ASGCPUUtilization" {
 			p.anHour = 360
 		}
 	}
@@ -103,7 +104,8 @@ func (h *history) forecast(ctx context.Context, hour time.Time) (load float64, c
 		if then.Count == 0 {
 			continue
 		}
-		if daily.Add(metric.One(hour, then.Sum)); back%7 == 0 {
+		daily.Add(metric.One(hour, then.Sum))
+		if back%7 == 0 {
 			weekly.Add(metric.One(hour, then.Sum))
 		}
 	}
@@ -173,7 +175,8 @@ func follow(tx *store.Tx, of *model.ScalingGroup, policy string, how prediction,
 	if err != nil || p.Type != model.PolicyPredictive || g.Deleting {
 		return nil // it went meanwhile
 	}
-	if p.Needs = need; ptr.Val(how.MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {
+	p.Needs = need
+	if ptr.Val(how.MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {
 		g.Max = max(g.Max, min(need+need*ptr.Val(how.MaxCapacityBuffer)/100, maxCapacity(g)))
 	}
 	if to := min(need, g.Max); to > g.Desired && g.Does("AlarmNotification") {

@@ -74,7 +74,8 @@ func (s *scenario) counts() map[string]int {
 
 func (s *scenario) value(name string) string {
 	v := s.db.Stale()
-	switch n, _ := strconv.Atoi(name); name {
+	n, _ := strconv.Atoi(name)
+	switch name {
 	case "tg":
 		return slices.Collect(store.TargetGroups.List(v))[0].ID
 	case "a", "b":
@@ -119,7 +120,8 @@ func (s *scenario) play(line string) {
 		if !other {
 			service, name, form = "autoscaling", verb, "AutoScalingGroupName=web&"+form
 		}
-		if s.most, s.least = 0, math.MaxInt; refused {
+		s.most, s.least = 0, math.MaxInt
+		if refused {
 			s.refused("", refusal, name, form)
 		} else {
 			s.ok(service, name, form)

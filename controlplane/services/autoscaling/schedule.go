@@ -93,7 +93,8 @@ func ifSet(n int64) *int64 {
 // runSchedule does an action that is due, unless those are suspended, and moves it to its next time. A bound that it sets takes the other along.
 func runSchedule(g *model.ScalingGroup, name string, now time.Time) {
 	s := g.Schedules[scheduleNamed(g, name)]
-	if was := g.Desired; g.Does("ScheduledActions") {
+	was := g.Desired
+	if g.Does("ScheduledActions") {
 		g.Max = ptr.Or(ifSet(s.Max), max(g.Max, s.Min))
 		g.Min = ptr.Or(ifSet(s.Min), min(g.Min, g.Max))
 		g.Desired = max(g.Min, min(ptr.Or(ifSet(s.Desired), was), g.Max))
@@ -165,7 +166,7 @@ func describeSchedules(c *action.Call, in *autoscaling.DescribeScheduledActionsT
 	var all []*autoscaling.ScheduledUpdateGroupAction
 	for _, g := range groups {
 		for _, s := range g.Schedules {
-			if !wanted(in.ScheduledActionNames, s.Name) || len(in.ScheduledActionNames) == 0 && (s.Next.Before(ptr.Val(in.StartTime)) || s.Next.After(ptr.Or(in.EndTime, s.Next))) {
+			if !wanted(in.ScheduledActionNames, s.Name) || (len(in.ScheduledActionNames) == 0 && (s.Next.Before(ptr.Val(in.StartTime)) || s.Next.After(ptr.Or(in.EndTime, s.Next)))) {
 				continue
 			}
 			all = append(all, &autoscaling.ScheduledUpdateGroupAction{

@@ -79,7 +79,8 @@ func suspend(c *action.Call, in *autoscaling.ScalingProcessQuery, reason string)
 	return edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		next := map[string]string{}
 		for _, name := range processes {
-			if next[name] = g.Suspended[name]; wanted(in.ScalingProcesses, name) {
+			next[name] = g.Suspended[name]
+			if wanted(in.ScalingProcesses, name) {
 				next[name] = reason
 			}
 		}
@@ -121,7 +122,8 @@ func Gauges(r store.Reader, set metric.Gauge) {
 			state, _, _ := strings.Cut(strings.TrimPrefix(string(m.State), "Warmed:"), ":")
 			place := "Group"
 			if m.State.Warmed() {
-				if place = "WarmPool"; state != "Pending" && state != "Terminating" {
+				place = "WarmPool"
+				if state != "Pending" && state != "Terminating" {
 					state = "Warmed"
 				}
 			}

@@ -99,7 +99,8 @@ func customized(c *action.Call, in *autoscaling.CustomizedMetricSpecification) (
 		if (x.MetricStat == nil) == (q.Expression == "") {
 			return nil, "", invalid("Each metric must have either a MetricStat or an Expression.")
 		}
-		if out = append(out, q); !q.Hidden {
+		out = append(out, q)
+		if !q.Hidden {
 			tracked, shown = q.ID, shown+1
 		}
 	}

@@ -64,7 +64,7 @@ func (s *scenario) week() {
 		switch {
 		case s.most > 12 || s.least < 3 || max(n["a"]-n["b"], n["b"]-n["a"]) > 1:
 			s.t.Fatalf("minute %d: out of bounds or balance: %v", minute, n)
-		case use > 75 || use < 25 && n["desired"] > 3:
+		case use > 75 || (use < 25 && n["desired"] > 3):
 			s.t.Fatalf("minute %d: %d instances are at %.0f%%", minute, n["InService"], use)
 		case lostFor < 0 || lostFor > 120:
 			*cpu = append(*cpu, metric.One(time.Now(), use))
@@ -121,7 +121,8 @@ func TestAWeekWithAForecast(t *testing.T) {
 			version := s.db.Stale().Version()
 			if !time.Now().Before(due) {
 				next, err := forecasts.Do(t.Context(), s.db, group, time.Now())
-				if due = time.Now().Add(next); err != nil || next <= 0 {
+				due = time.Now().Add(next)
+				if err != nil || next <= 0 {
 					t.Fatal(next, err)
 				}
 			}

@@ -163,7 +163,7 @@ func checkName(name string) error {
 func is(filter *string, value string) bool { return filter == nil || *filter == value }
 
 func between(after *time.Time, at time.Time, before *time.Time) bool {
-	return (after == nil || at.After(*after)) && (before == nil || !at.IsZero() && at.Before(*before))
+	return (after == nil || at.After(*after)) && (before == nil || (!at.IsZero() && at.Before(*before)))
 }
 
 func invalid(format string, args ...any) error {

@@ -100,7 +100,7 @@ func obstacle(r store.Reader, j *model.VaultJob, x *resource) string {
 		return "Another job is changing the instance."
 	case v == nil:
 		return "The resource has no root volume."
-	case v.State == model.VolumeCreating || v.Restore.Blocks() || x.kind == typeFileSystem && !v.Made:
+	case v.State == model.VolumeCreating || v.Restore.Blocks() || (x.kind == typeFileSystem && !v.Made):
 		return "The resource is being created or restored."
 	case v.Host != "" && !ptr.Val(store.Hosts.Get(r, v.Host)).Up:
 		return "The resource's host is down."
@@ -148,7 +148,8 @@ const tagSource = "aws:backup:source-resource"
 func adoptSnapshots(tx *store.Tx, p *model.RecoveryPoint, x *resource) error {
 	for _, id := range p.Snapshots {
 		next := *store.Snapshots.Get(tx, id)
-		if next.Tags = plainTags(p.Tags); x.kind == typeInstance {
+		next.Tags = plainTags(p.Tags)
+		if x.kind == typeInstance {
 			next.Tags = plainTags(store.Volumes.Get(tx, next.Volume).Tags)
 		}
 		next.Tags[tagSource] = x.id

@@ -176,7 +176,7 @@ func updateLifecycle(c *action.Call, in *api.UpdateRecoveryPointLifecycleInput) 
 		return nil, err
 	}
 	days, err := retention(v, in.Lifecycle)
-	if err != nil || v.Locked && days > 0 && (p.KeepDays == 0 || days < p.KeepDays) {
+	if err != nil || (v.Locked && days > 0 && (p.KeepDays == 0 || days < p.KeepDays)) {
 		return nil, cmp.Or(err, refused("The vault %s is locked, so the retention can only be extended.", v.Name))
 	}
 	p.KeepDays = days
@@ -232,7 +232,7 @@ func isLastGood(r store.Reader, p *model.RecoveryPoint) (failing bool) {
 	for j := range store.VaultJobsByOwner.All(r, ownerKey(p.Owned)) {
 		deleted := j.State == completed && store.RecoveryPoints.Get(r, j.Point) == nil
 		recent := r.Now().Sub(j.Created) < keptFor && j.Created.After(p.Created)
-		failing = failing || !j.Restore && j.Source.Resource == p.Source.Resource && j.Point != p.ID && recent && !deleted
+		failing = failing || (!j.Restore && j.Source.Resource == p.Source.Resource && j.Point != p.ID && recent && !deleted)
 	}
 	return failing
 }

@@ -70,7 +70,8 @@ type restore struct {
 func (r *restore) merge(metadata map[string]string) (err error) {
 	for name, text := range metadata {
 		key := strings.ToLower(name)
-		switch r.settings[key] = text; {
+		r.settings[key] = text
+		switch {
 		case text == "" || strings.HasPrefix(key, "aws:backup:"):
 			delete(r.settings, key)
 		case text[0] == '{' || text[0] == '[':
@@ -93,7 +94,7 @@ func (r *restore) tags() model.Tags {
 	always := []string{model.TagEC2Identity, model.TagWatchdog, model.TagLoginUser}
 	never := []string{model.TagDevices, model.TagUUID, model.TagExpiresAt, model.TagExpiryAction, model.TagOrigin, model.TagMAC}
 	return keepTags(r.point.SourceTags, func(key string) bool {
-		return slices.Contains(always, key) || r.copyTags && !slices.Contains(never, key)
+		return slices.Contains(always, key) || (r.copyTags && !slices.Contains(never, key))
 	})
 }
 
@@ -273,7 +274,7 @@ func judgeRestore(r store.Reader, j *model.VaultJob) (state, message string) {
 			return failed, "The resource was deleted before it had all its data."
 		}
 		switch damage := ptr.Val(store.Snapshots.Get(r, v.SnapshotID)).Damage; {
-		case v.State == model.VolumeError || v.Loading && damage != "":
+		case v.State == model.VolumeError || (v.Loading && damage != ""):
 			return failed, "The data could not be loaded: " + cmp.Or(damage, v.Fault)
 		case v.Loading:
 			message = cmp.Or(message, strings.TrimSpace("Loading the data. "+v.Fault))

@@ -54,7 +54,7 @@ func checkCriteria(in *api.BackupSelection) error {
 }
 
 func like(pattern, text string) bool {
-	return pattern == text || strings.Contains(pattern, "*") && wire.Matches([]string{pattern}, text)
+	return pattern == text || (strings.Contains(pattern, "*") && wire.Matches([]string{pattern}, text))
 }
 
 // selects applies AWS's rule: a resource must be in Resources or ListOfTags, meet all Conditions, and not be in NotResources.
@@ -64,7 +64,7 @@ func selects(in *api.BackupSelection, x *resource) bool {
 	namesOrNamed := func(pattern string) bool { return names(pattern) || slices.Contains(x.replaced, pattern) }
 	tagIs := func(key, want *string, wildcards bool) bool {
 		have, ok := x.tags[strings.TrimPrefix(strings.TrimPrefix(*key, tagPrefix), "ec2:ResourceTag/")]
-		return ok && (have == ptr.Val(want) || wildcards && like(ptr.Val(want), have))
+		return ok && (have == ptr.Val(want) || (wildcards && like(ptr.Val(want), have)))
 	}
 	all := func(list []*api.ConditionParameter, wildcards, want bool) bool {
 		return !slices.ContainsFunc(list, func(p *api.ConditionParameter) bool {

@@ -144,7 +144,7 @@ func retention(v *model.Vault, l *api.Lifecycle) (int64, error) {
 		return 0, invalid("DeleteAfterDays must be from 1 to %d, or -1 to keep the backup forever.", maxDays)
 	}
 	days = max(days, 0)
-	if days > 0 && days < v.MinDays || v.MaxDays > 0 && (days == 0 || days > v.MaxDays) {
+	if (days > 0 && days < v.MinDays) || (v.MaxDays > 0 && (days == 0 || days > v.MaxDays)) {
 		return 0, invalid("The lock of the vault %s requires DeleteAfterDays from %d to %d.", v.Name, max(v.MinDays, 1), cmp.Or(v.MaxDays, maxDays))
 	}
 	return days, nil

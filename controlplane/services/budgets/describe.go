@@ -84,11 +84,11 @@ func describe(b *model.Budget, s budget.Status) *budgets.Budget {
 	if b.Expression != "" {
 		_ = json.Unmarshal([]byte(b.Expression), &out.FilterExpression) // it was encoded from this type
 	}
-	if b.CostTypes != nil || !b.Usage && b.Expression == "" && b.Metric == "" {
+	if b.CostTypes != nil || (!b.Usage && b.Expression == "" && b.Metric == "") {
 		out.CostTypes = &budgets.CostTypes{}
 		for name, field := range costTypeFields(out.CostTypes) {
 			on, set := b.CostTypes[name]
-			*field = new(on || !set && strings.HasPrefix(name, "Include"))
+			*field = new(on || (!set && strings.HasPrefix(name, "Include")))
 		}
 	}
 	if len(b.Planned) > 0 {

@@ -54,7 +54,8 @@ func (a api) changeSubscribers(
 		}
 		n := &b.Notifications[i]
 		n.Subscribers = slices.Clone(n.Subscribers)
-		if err = edit(n); len(n.Subscribers) == 0 {
+		err = edit(n)
+		if len(n.Subscribers) == 0 {
 			b.Notifications = slices.Delete(b.Notifications, i, i+1)
 		}
 		return err

@@ -86,7 +86,8 @@ func (s *Service) try(
 		if len(a.revealer.References) > 0 {
 			a.Check(checkBooleans(a.Props, "", &a.Provider.Schema().Shape))
 		}
-		if a.Apply(); row.Status == model.StackCreating {
+		a.Apply()
+		if row.Status == model.StackCreating {
 			a.AwaitCreationPolicy()
 		}
 	})
@@ -110,7 +111,7 @@ func (s *Service) try(
 func mayPass(err error, row *model.StackResource) bool {
 	e := apierr.From(err)
 	inUse := e.Code == "DependencyViolation" || strings.Contains(e.Code, "InUse")
-	return e.Status == http.StatusServiceUnavailable || inUse && row.Status == model.StackDeleting
+	return e.Status == http.StatusServiceUnavailable || (inUse && row.Status == model.StackDeleting)
 }
 
 // reasonOf returns the text of an error for an event.

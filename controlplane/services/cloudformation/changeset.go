@@ -152,7 +152,7 @@ func statusOf(set *model.ChangeSet) *string {
 
 func (s *Service) executeChangeSet(c *action.Call, in *api.ExecuteChangeSetInput) (*api.ExecuteChangeSetOutput, error) {
 	set, stack, err := findChangeSet(c, ptr.Val(in.StackName), *in.ChangeSetName)
-	if err != nil || repeats(stack, "ExecuteChangeSet", in.ClientRequestToken) && set.ID == stack.Operation.ChangeSet {
+	if err != nil || (repeats(stack, "ExecuteChangeSet", in.ClientRequestToken) && set.ID == stack.Operation.ChangeSet) {
 		return &api.ExecuteChangeSetOutput{}, err
 	}
 	if status := executionOf(set, stack); status != "AVAILABLE" {

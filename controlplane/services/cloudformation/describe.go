@@ -133,7 +133,7 @@ func describeEvents(c *action.Call, in *api.DescribeEventsInput) (*api.DescribeE
 
 	page, next, err := pageOfEvents(c, stack, in.NextToken, func(e *model.StackEvent) bool {
 		return (e.Status.Failed() || !ptr.Val(ptr.Val(in.Filters).FailedEvents)) &&
-			(set == nil || set.ID == stack.Operation.ChangeSet && e.Job == stack.Operation.Job)
+			(set == nil || (set.ID == stack.Operation.ChangeSet && e.Job == stack.Operation.Job))
 	})
 	return &api.DescribeEventsOutput{NextToken: next, OperationEvents: kit.Map(page, func(e *api.StackEvent) *api.OperationEvent {
 		kind := "PROGRESS_EVENT"

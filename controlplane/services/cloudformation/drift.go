@@ -86,7 +86,7 @@ func (o *observer) observe(name string, only []string) (*observation, error) {
 	}
 
 	rows := slices.DeleteFunc(resourcesIn(o.c, stack), func(row *model.StackResource) bool {
-		return !o.isObservable(row) || len(only) > 0 && !slices.Contains(only, row.Logical)
+		return !o.isObservable(row) || (len(only) > 0 && !slices.Contains(only, row.Logical))
 	})
 	o.count += len(rows)
 	if o.count > maxObserved {

@@ -77,7 +77,8 @@ func childParameters(properties value.Map) []any {
 func createChild(r *provider.Resource, _ value.Map) {
 	depth := 0
 	for above := r.Stack; above != nil; above = store.Stacks.Get(r.As, above.Parent) {
-		if depth++; depth == maxNesting {
+		depth++
+		if depth == maxNesting {
 			r.Fail("Stacks can be nested only %d levels deep.", maxNesting)
 		}
 	}
@@ -207,7 +208,8 @@ func (p *pass) cleaningChild(row *model.StackResource) *model.Stack {
 // release lets a nested stack delete what it no longer needs.
 func (p *pass) release(row *model.StackResource) {
 	child := p.cleaningChild(row)
-	if p.waiting = cmp.Or(p.waiting, row.Logical+": the nested stack is cleaning up"); !held(child) {
+	p.waiting = cmp.Or(p.waiting, row.Logical+": the nested stack is cleaning up")
+	if !held(child) {
 		return
 	}
 	child.Operation.Held = false

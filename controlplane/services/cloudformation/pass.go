@@ -88,7 +88,7 @@ func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, erro
 	// Each nested stack that is due keeps its proposal, so the later ones wait for the next turn.
 	began, held := time.Now(), budget.Held()
 	hasRoom := func() bool {
-		return len(o.due) == 0 || len(o.due) < portion && time.Since(began) < lookTime && budget.Held()-held < lookMemory
+		return len(o.due) == 0 || (len(o.due) < portion && time.Since(began) < lookTime && budget.Held()-held < lookMemory)
 	}
 
 	o.loaded, o.edition = resourcesIn(at.View, stack), store.StackResources.Edition(at.View)
@@ -216,7 +216,7 @@ func (p *pass) load() {
 // hasRoom reports whether the transaction can begin one more resource, and counts it.
 func (p *pass) hasRoom() bool {
 	p.started++
-	return !p.changed || p.started <= portion && time.Since(p.began) < portionTime
+	return !p.changed || (p.started <= portion && time.Since(p.began) < portionTime)
 }
 
 // reached reports whether the current phase has begun to work on a resource.
@@ -232,7 +232,8 @@ func (p *pass) failures() string {
 	var names []string
 	for _, row := range p.rows {
 		if p.failed(row) {
-			if names = append(names, row.Logical); first == nil || row.Updated.Before(first.Updated) {
+			names = append(names, row.Logical)
+			if first == nil || row.Updated.Before(first.Updated) {
 				first = row
 			}
 		}

@@ -149,8 +149,8 @@ func (p *previewer) add(change *api.ResourceChange) {
 }
 
 func (p *previewer) removal(row *model.StackResource) *api.ResourceChange {
-	row.Replaced = row.Replaced || row.Current() && p.ByName[row.Logical] != nil // by a reclaimed resource
-	protect(&model.Stack{}, p.Plan, row)                                         // the stack policy can still change, so it is left out
+	row.Replaced = row.Replaced || (row.Current() && p.ByName[row.Logical] != nil) // by a reclaimed resource
+	protect(&model.Stack{}, p.Plan, row)                                           // the stack policy can still change, so it is left out
 	policy := row.OnDelete
 	if row.Replaced {
 		policy = row.OnReplace
@@ -256,7 +256,8 @@ func (p *previewer) detail(change *api.ResourceChange, attribute, name string, b
 	if !template.IsKnown(after) {
 		detail.Evaluation = new("Dynamic")
 	}
-	if change.Details = append(change.Details, detail); !slices.Contains(change.Scope, attribute) {
+	change.Details = append(change.Details, detail)
+	if !slices.Contains(change.Scope, attribute) {
 		change.Scope = append(change.Scope, attribute)
 	}
 	return detail

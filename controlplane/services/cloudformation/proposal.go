@@ -132,7 +132,8 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 			return nil, invalid("Specify either a template or UsePreviousTemplate, not both.")
 		}
 		body, err := bodyOf(c, old)
-		if in.body = &body; err != nil {
+		in.body = &body
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -234,7 +235,8 @@ func (w *world) arguments(t *template.Template, in input, old map[string]templat
 		if previous, ok := old[p.Name]; err == nil && (!ok || a != previous) && template.IsKnown(a.Value) {
 			err = w.checkExists(p, a)
 		}
-		if all[p.Name] = a; err != nil && a.Secret {
+		all[p.Name] = a
+		if err != nil && a.Secret {
 			return nil, invalid("Parameter '%s' does not name a readable %s.", p.Name, p.Type)
 		} else if err != nil {
 			return nil, err
@@ -248,7 +250,7 @@ func (w *world) arguments(t *template.Template, in input, old map[string]templat
 // resolve the reference. It does not hold for a stack with a role, or for a service, which may pass on anybody's data.
 func checkReferences(c *action.Call, stack *model.Stack, t *template.Template, all, old map[string]template.Argument) error {
 	isUser := c.Actor == c.Identity.ARN()
-	if parentOf(c) != nil || isUser && stack.Role == "" {
+	if parentOf(c) != nil || (isUser && stack.Role == "") {
 		return nil
 	}
 
@@ -301,7 +303,8 @@ func (s *Service) checkPlan(w *world, plan *template.Plan, in input) error {
 	defer budget.ReturnTo(budget.Held())
 
 	rules := plan.Evaluator(template.World{Describe: w.describe}, budget)
-	if rules.CheckRules(); rules.Err() != nil {
+	rules.CheckRules()
+	if rules.Err() != nil {
 		return rules.Err()
 	}
 

@@ -55,11 +55,12 @@ func (p *pass) remove() {
 			if users[row.Logical] > 0 && !p.reached(row) {
 				return false
 			}
-			if p.removeOne(row); gone(row) {
+			p.removeOne(row)
+			if gone(row) {
 				countUsers(users, row, -1)
 				again = true
 			}
-			working = working || !gone(row) && !p.failed(row)
+			working = working || (!gone(row) && !p.failed(row))
 			return gone(row)
 		})
 	}

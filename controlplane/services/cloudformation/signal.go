@@ -26,7 +26,7 @@ func (s *Service) signalResource(c *action.Call, in *api.SignalResourceInput) (*
 	}
 	caller := ptr.Val(c.Identity.Stack)
 	toHandle := caller.Handle == row.ID
-	if !toHandle && (caller.Handle != "" || row.Status != model.StackCreating && row.Status != model.StackUpdating) {
+	if !toHandle && (caller.Handle != "" || (row.Status != model.StackCreating && row.Status != model.StackUpdating)) {
 		return nil, invalid("Resource %s is in %s state and cannot be signaled", row.Logical, row.Status)
 	}
 

@@ -139,7 +139,8 @@ func getTemplate(c *action.Call, in *api.GetTemplateInput) (*api.GetTemplateOutp
 		if err != nil {
 			return nil, err
 		}
-		if version = stack.Version; stack.Status == model.StackInReview {
+		version = stack.Version
+		if stack.Status == model.StackInReview {
 			return &api.GetTemplateOutput{TemplateBody: new(""), StagesAvailable: []string{}}, nil
 		}
 	}

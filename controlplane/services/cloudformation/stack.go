@@ -168,7 +168,7 @@ func (s *Service) updateStack(c *action.Call, in *api.UpdateStackInput) (*api.Up
 func (s *Service) deleteStack(c *action.Call, in *api.DeleteStackInput) (*api.DeleteStackResult, error) {
 	stack, _ := findStack(c, *in.StackName)
 	if stack == nil || isDeleted(stack) || repeats(stack, "DeleteStack", in.ClientRequestToken) ||
-		stack.Status == model.StackDeleting && len(in.RetainResources) == 0 {
+		(stack.Status == model.StackDeleting && len(in.RetainResources) == 0) {
 		return &api.DeleteStackResult{}, nil
 	}
 	if err := cmp.Or(checkDeletion(c, stack), checkExports(c, stack, nil), checkLogicalIDs(c, stack, in.RetainResources)); err != nil {

@@ -97,7 +97,8 @@ func (e *editor) setStatus(row *model.StackResource, status model.StackStatus, r
 		row.Status = shownStatus(e.tx, e.stack, row)
 	}
 	row.Signals, row.DriftStatus, row.DriftTime, row.Drift = nil, "", time.Time{}, nil
-	if e.report(row, reason); gone(row) {
+	e.report(row, reason)
+	if gone(row) {
 		e.wrote(store.StackResources.Delete(e.tx, row.ID))
 	} else {
 		e.put(row)
@@ -139,7 +140,7 @@ func (e *editor) enter(status model.StackStatus, reason string) {
 		if row.Status.Busy() {
 			e.setStatus(row, row.Status.Stopped(), cancellations[row.Status])
 		}
-		if status == model.StackReverting && (row.New || row.Replaced && !row.Obsolete) {
+		if status == model.StackReverting && (row.New || (row.Replaced && !row.Obsolete)) {
 			row.Obsolete, row.Replaced = row.New, false
 			e.put(row)
 		}

@@ -87,7 +87,7 @@ func (s *Service) checkAttribute(r *template.Resource, attribute string) error {
 	if r.Type == stackType {
 		known = []string{"Outputs.NAME"}
 	}
-	if attribute == "" || slices.Contains(known, attribute) || r.Type == stackType && strings.HasPrefix(attribute, "Outputs.") {
+	if attribute == "" || slices.Contains(known, attribute) || (r.Type == stackType && strings.HasPrefix(attribute, "Outputs.")) {
 		return nil
 	}
 	return fmt.Errorf("%s has no attribute %.100s; those of %s are [%.400s]", r.Name, attribute, r.Type, strings.Join(known, ", "))
@@ -179,7 +179,8 @@ func (s *Service) replacing(r *template.Resource, old value.Map, next provider.D
 
 	keepsName := old[p.Name.Property] != nil && !slices.Contains(changed, p.Name.Property) && !p.DeleteFirst && p.Create.Result == ""
 	for _, name := range changed {
-		switch path := []string{"Properties", name}; {
+		path := []string{"Properties", name}
+		switch {
 		case !template.IsKnown(next.Properties[name]):
 		case keepsName && slices.Contains(replacing, name):
 			return nil, r.Error(path, "can be changed only by replacing the resource, so change its %s too", p.Name.Property)
@@ -200,7 +201,8 @@ const (
 func (s *Service) capabilityFor(resources []*template.Resource) (capability string, types []string) {
 	for _, r := range resources {
 		if p := s.Providers[r.Type]; p != nil && strings.HasPrefix(r.Type, "AWS::IAM::") {
-			if capability, types = cmp.Or(capability, capabilityIAM), append(types, r.Type); r.Has(p.Name.Property) {
+			capability, types = cmp.Or(capability, capabilityIAM), append(types, r.Type)
+			if r.Has(p.Name.Property) {
 				capability = capabilityNamedIAM
 			}
 		}

@@ -163,10 +163,10 @@ var parameterTypes = map[string]struct{ action, key, list, id string }{
 func (w *world) checkExists(p *template.Parameter, a template.Argument) error {
 	how := parameterTypes[p.Item]
 	for _, id := range p.Items(a) {
-		if how.action == "" || p.Item == "AWS::EC2::Image::Id" && publisher.ByForeignID(w.as, w.env.Operator, w.as.Owner(), id) != nil {
+		if how.action == "" || (p.Item == "AWS::EC2::Image::Id" && publisher.ByForeignID(w.as, w.env.Operator, w.as.Owner(), id) != nil) {
 			continue
 		}
-		if _, err := w.call(how.action, value.Map{how.key: id}); id == "" || err != nil && !apierr.Is(err, "UnauthorizedOperation") {
+		if _, err := w.call(how.action, value.Map{how.key: id}); id == "" || (err != nil && !apierr.Is(err, "UnauthorizedOperation")) {
 			return invalid("Parameter '%s' must be an existing %s, but %q is not.", p.Name, p.Item, apierr.Clip(id))
 		}
 	}

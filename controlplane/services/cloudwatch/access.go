@@ -42,7 +42,8 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	case *cloudwatch.DescribeAlarmHistoryInput:
 		return alarms(ptr.Or(in.AlarmName, "*"))
 	case *cloudwatch.PutDashboardInput:
-		if dashboard := dashboardARN(c, *in.DashboardName); len(in.Tags) > 0 {
+		dashboard := dashboardARN(c, *in.DashboardName)
+		if len(in.Tags) > 0 {
 			return []wire.Resource{{ARN: dashboard}, {ARN: dashboard, Action: "cloudwatch:TagResource"}}
 		}
 	case *cloudwatch.PutMetricDataInput:

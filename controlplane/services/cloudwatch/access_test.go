@@ -38,7 +38,7 @@ func fire(root *servicetest.Caller) bool {
 func wantFinding(t *testing.T, root *servicetest.Caller, want string) {
 	t.Helper()
 	got := root.Env.Findings(t.Context(), root.DB.Stale())
-	if want == "" && len(got) != 0 || want != "" && (len(got) != 1 || !strings.Contains(got[0].Problem, want)) {
+	if (want == "" && len(got) != 0) || (want != "" && (len(got) != 1 || !strings.Contains(got[0].Problem, want))) {
 		t.Errorf("the findings are %q, want %q", got, want)
 	}
 }

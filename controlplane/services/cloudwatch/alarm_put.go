@@ -60,7 +60,7 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 		return nil, invalid("The Threshold must be a number.")
 	case row.M > row.N:
 		return nil, invalid("DatapointsToAlarm (%d) must not exceed EvaluationPeriods (%d).", row.M, row.N)
-	case row.N > maxWeek/longest || longest < 3600 && row.N > maxDay/longest:
+	case row.N > maxWeek/longest || (longest < 3600 && row.N > maxDay/longest):
 		return nil, invalid("EvaluationPeriods multiplied by Period must not exceed one day, or one week if Period is an hour or longer.")
 	case !slices.Contains([]string{"", "missing", "ignore", "breaching", "notBreaching"}, row.Missing):
 		return nil, invalid("TreatMissingData %q is not valid. Valid values are missing, ignore, breaching and notBreaching.", apierr.Clip(row.Missing))
@@ -138,7 +138,7 @@ func checkStat(q model.MetricQuery) error {
 
 // goodPeriod reports whether a query may have a period of some seconds.
 func goodPeriod(p int) bool {
-	return slices.Contains([]int{1, 5, 10, 20, 30}, p) || p > 0 && p%60 == 0
+	return slices.Contains([]int{1, 5, 10, 20, 30}, p) || (p > 0 && p%60 == 0)
 }
 
 // watchedQueries are those of an alarm with Metrics, and the one that is compared.
@@ -179,7 +179,7 @@ func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuer
 				"letters, digits and underscores.", apierr.Clip(q.ID))
 		case seen[q.ID]:
 			return nil, invalid("More than one query has the Id %s.", q.ID)
-		case q.Expression != "" && (x.MetricStat != nil || len(q.Expression) > maxExpression || x.Period != nil && !goodPeriod(q.Period)):
+		case q.Expression != "" && (x.MetricStat != nil || len(q.Expression) > maxExpression || (x.Period != nil && !goodPeriod(q.Period))):
 			return nil, invalid("The query %s is not valid. An Expression must not exceed %d characters or be combined with MetricStat, and "+
 				"Period must be a valid metric period.", q.ID, maxExpression)
 		case q.Expression != "":

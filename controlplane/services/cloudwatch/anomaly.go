@@ -34,7 +34,7 @@ func (a *api) registerDetectors(r *kit.Registry) {
 func checkBand(a *model.Alarm) error {
 	_, onBand := alarm.BandComparisons[a.Compare]
 	switch {
-	case onBand != (a.Band != "") || onBand && a.Limit != 0:
+	case onBand != (a.Band != "") || (onBand && a.Limit != 0):
 		return invalid("ThresholdMetricId replaces Threshold, and belongs with the comparison operators that name a lower or upper threshold.")
 	case !onBand:
 	case !slices.ContainsFunc(a.Queries, func(q model.MetricQuery) bool { return q.ID == a.Band && metric.IsBand(q.Expression) }):
@@ -81,7 +81,8 @@ func putDetector(c *action.Call, in *cloudwatch.PutAnomalyDetectorInput) (*cloud
 		d.Excluded = append(d.Excluded, model.TimeRange{Start: x.StartTime.UTC(), End: x.EndTime.UTC()})
 	}
 
-	if err = store.AnomalyDetectors.Put(c.Tx, d); len(slices.Collect(detectorsOf(c))) > maxDetectors {
+	err = store.AnomalyDetectors.Put(c.Tx, d)
+	if len(slices.Collect(detectorsOf(c))) > maxDetectors {
 		return nil, apierr.New("LimitExceededException", "An account can have %d anomaly detectors in a region.", maxDetectors)
 	}
 	return &cloudwatch.PutAnomalyDetectorOutput{AnomalyDetectorId: new(detectorID(d))}, err

@@ -70,7 +70,8 @@ func labelMetrics(owner model.Owned, queries []model.MetricQuery) {
 			}
 		}
 		values["LABEL"] = strings.Join(words, " ")
-		if queries[i].Label = expand(q.Label, values); q.Label == "" {
+		queries[i].Label = expand(q.Label, values)
+		if q.Label == "" {
 			queries[i].Label = values["LABEL"]
 		}
 	}
@@ -109,7 +110,8 @@ func lineValues(l metric.Line, zone *time.Location) map[string]string {
 	first, last, sum := times[0], times[len(times)-1], 0.0
 	lowest, highest := first, first
 	for _, at := range times {
-		if sum += l.Values[at]; l.Values[at] < l.Values[lowest] {
+		sum += l.Values[at]
+		if l.Values[at] < l.Values[lowest] {
 			lowest = at
 		} else if l.Values[at] > l.Values[highest] {
 			highest = at

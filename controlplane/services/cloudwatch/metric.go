@@ -172,13 +172,14 @@ func pageOfTimes(in *cloudwatch.GetMetricDataInput, asked []model.MetricQuery, l
 	for _, q := range asked {
 		for _, l := range lines[q.ID] {
 			for at := range l.Values {
-				if after == 0 || at != after && at > after == ascending {
+				if after == 0 || (at != after && at > after == ascending) {
 					points[at]++
 				}
 			}
 		}
 	}
-	if times = slices.Sorted(maps.Keys(points)); !ascending {
+	times = slices.Sorted(maps.Keys(points))
+	if !ascending {
 		slices.Reverse(times)
 	}
 	room := min(cmp.Or(ptr.Val(in.MaxDatapoints), maxPoints), maxPoints)

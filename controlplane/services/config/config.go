@@ -118,7 +118,8 @@ func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource)
 	}
 
 	for _, rule := range names {
-		if row, _ := findRule(c, rule); strings.Contains(name, "Remediation") {
+		row, _ := findRule(c, rule)
+		if strings.Contains(name, "Remediation") {
 			add(remediationARN(c.Owner(), rule))
 		} else {
 			add(c.ARN("config", "config-rule/"+cmp.Or(ptr.Val(row).ID, "*")))

@@ -49,7 +49,8 @@ func itemOf(row *model.ConfigResource, x *item) value.Map {
 		more[name] = lowerCamel(v)
 	}
 	out["ARN"], out["tags"], out["configuration"], out["supplementaryConfiguration"] = x.arn, x.Tags, lowerCamel(x.Map), more
-	if out["configurationItemStatus"] = "OK"; row.Digest == "" {
+	out["configurationItemStatus"] = "OK"
+	if row.Digest == "" {
 		out["configurationItemStatus"] = "ResourceDiscovered"
 	}
 	return out
@@ -144,7 +145,7 @@ func listDiscovered(c *action.Call, in *api.ListDiscoveredResourcesRequest) (*ap
 	found, next, err := page(c, in.Limit, in.NextToken, kit.Listing[row]{
 		Name: "ListDiscoveredResources", Rows: store.ConfigResources.Prefix(c, under(c.Owner(), *in.ResourceType, "")), Key: store.ConfigResources.KeyOf,
 		Match: func(x row) bool {
-			listed := discovered(x) || len(x.Files) > 0 && ptr.Val(in.IncludeDeletedResources)
+			listed := discovered(x) || (len(x.Files) > 0 && ptr.Val(in.IncludeDeletedResources))
 			return listed && wanted(in.ResourceIds, x.ID) && ptr.Or(in.ResourceName, x.Name) == x.Name
 		},
 	})

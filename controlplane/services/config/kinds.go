@@ -126,7 +126,8 @@ func (r *reader) get(name string, request value.Map) value.Map {
 func (r *reader) list(name, member string, request value.Map, from, to string) (all []value.Map) {
 	for request = request.Clone(); ; {
 		response := r.get(name, request)
-		if all, request[to] = append(all, response.Maps(member)...), response[from]; response.Text(from) == "" {
+		all, request[to] = append(all, response.Maps(member)...), response[from]
+		if response.Text(from) == "" {
 			return all
 		}
 	}

@@ -79,7 +79,8 @@ func (s *service) takeChanges(key string, r *model.Recorder, now time.Time) (*wa
 		return nil, nil
 	}
 	w := cmp.Or(s.watches[key], &watch{changed: map[string]bool{}})
-	if s.watches[key] = w; now.Before(w.restUntil) {
+	s.watches[key] = w
+	if now.Before(w.restUntil) {
 		return w, nil
 	}
 
@@ -110,7 +111,8 @@ func (s *service) record(ctx context.Context, db store.DB, key string, now time.
 		w.restUntil = v.Now().Add(min(max(restFactor*(time.Since(began)-p.waited), shortestRest), longestRest))
 	}
 
-	switch w.revision = r.Revision; {
+	w.revision = r.Revision
+	switch {
 	case errors.Is(err, errRevised):
 		return shortestRest, nil
 	case err != nil:

@@ -79,7 +79,7 @@ func (p *pass) run(changed map[string]bool, whole bool) error {
 
 	for _, name := range slices.Sorted(maps.Keys(kinds)) {
 		needed := slices.Contains(before.Types, name) || slices.ContainsFunc(p.rules, func(r *rule) bool { return slices.Contains(r.types, name) })
-		if !needed || !whole && !changed[name] {
+		if !needed || (!whole && !changed[name]) {
 			continue
 		}
 		if err := p.readKind(name); err != nil {
@@ -112,7 +112,8 @@ func (p *pass) readKind(name string) error {
 	if r.Call, r.err = p.env.ActFor(p.ctx, p.v.ReadOnly(), p.recorder.Owned, p.recorder.ActsFor, p.recorder.ARN()); r.err == nil {
 		items = kinds[name].read(r)
 	}
-	if p.recorder.Read[name] = ""; r.err != nil {
+	p.recorder.Read[name] = ""
+	if r.err != nil {
 		p.recorder.Read[name] = cannotRead(name, r.err)
 		return nil
 	}
@@ -160,7 +161,8 @@ func (p *pass) compare(kind string, items []item) (changes []change, deleted []*
 			continue
 		}
 		c := change{row: *was}
-		if c.row.Deleted, c.row.Results = cmp.Or(was.Deleted, p.v.Now()), nil; recorded && was.Digest != "" {
+		c.row.Deleted, c.row.Results = cmp.Or(was.Deleted, p.v.Now()), nil
+		if recorded && was.Digest != "" {
 			c.item = itemOf(was, nil)
 		}
 		if !was.Deleted.IsZero() {
@@ -198,7 +200,8 @@ func (p *pass) deliver(kind string, changes []change) {
 	}
 
 	for n := range changes {
-		if c := &changes[n]; channel.Problem != "" {
+		c := &changes[n]
+		if channel.Problem != "" {
 			c.item = nil
 		} else if c.item != nil {
 			kept := c.row.Files[max(len(c.row.Files)+1-keptFiles, 0):]

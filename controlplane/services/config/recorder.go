@@ -34,7 +34,8 @@ func revise(tx *store.Tx, r *model.Recorder) error {
 	if !tx.Knows(schema.Config) {
 		return store.ErrUpgrading
 	}
-	if r.Revision = ids.UUID(); r.Name == "" && r.Channel.Name == "" {
+	r.Revision = ids.UUID()
+	if r.Name == "" && r.Channel.Name == "" {
 		return store.Recorders.Delete(tx, under(r.Owned))
 	}
 	return store.Recorders.Put(tx, r)
@@ -46,7 +47,7 @@ var errNoRecorder = apierr.New("NoAvailableConfigurationRecorderException", "The
 func recorders(c *action.Call, names ...string) ([]*model.Recorder, error) {
 	r := recorderOf(c, c.Owner())
 	for _, name := range names {
-		if r.Name == "" || name != r.Name && name != r.ARN() {
+		if r.Name == "" || (name != r.Name && name != r.ARN()) {
 			return nil, apierr.New("NoSuchConfigurationRecorderException", "The configuration recorder '%s' does not exist.", apierr.Clip(name))
 		}
 	}
@@ -63,7 +64,7 @@ func recordedTypes(g *api.RecordingGroup) (types []string, err error) {
 		strategy = excluded
 	}
 	if ptr.Or(g.AllSupported, strategy == all) != (strategy == all) || ptr.Or(ptr.Val(g.RecordingStrategy).UseOnly, strategy) != strategy ||
-		strategy == included && len(without) > 0 || len(g.ResourceTypes)+len(without) > 1000 {
+		(strategy == included && len(without) > 0) || len(g.ResourceTypes)+len(without) > 1000 {
 		return nil, apierr.New("InvalidRecordingGroupException", "Choose one of allSupported, resourceTypes and exclusionByResourceTypes.")
 	}
 	g.AllSupported, g.IncludeGlobalResourceTypes = new(strategy == all), new(ptr.Val(g.IncludeGlobalResourceTypes))
@@ -78,7 +79,7 @@ func recordedTypes(g *api.RecordingGroup) (types []string, err error) {
 	}
 	return slices.DeleteFunc(supported, func(name string) bool {
 		global := strings.HasPrefix(name, "AWS::IAM::")
-		return !wanted(g.ResourceTypes, name) || slices.Contains(without, name) || strategy == all && global && !*g.IncludeGlobalResourceTypes
+		return !wanted(g.ResourceTypes, name) || slices.Contains(without, name) || (strategy == all && global && !*g.IncludeGlobalResourceTypes)
 	}), nil
 }
 

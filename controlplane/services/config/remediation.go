@@ -41,7 +41,8 @@ func noRemediation(rule string) error {
 func automationFor(x *api.RemediationConfiguration, resource string) *ssm.StartAutomationExecutionRequest {
 	in := &ssm.StartAutomationExecutionRequest{DocumentName: new(ptr.Val(x.TargetId)), DocumentVersion: x.TargetVersion, Parameters: map[string][]string{}}
 	for name, v := range x.Parameters {
-		if in.Parameters[name] = ptr.Val(ptr.Val(v).StaticValue).Values; ptr.Val(v).ResourceValue != nil {
+		in.Parameters[name] = ptr.Val(ptr.Val(v).StaticValue).Values
+		if ptr.Val(v).ResourceValue != nil {
 			in.Parameters[name] = []string{resource}
 		}
 	}
@@ -83,7 +84,7 @@ func (s *service) putRemediations(c *action.Call, in *api.PutRemediationConfigur
 		}
 		row := *found[0].ConfigRule
 		row.Remediation = kit.Pack(x)
-		if len(row.Remediation) > 32<<10 || x.ResourceType != nil && !slices.Contains(found[0].types, *x.ResourceType) {
+		if len(row.Remediation) > 32<<10 || (x.ResourceType != nil && !slices.Contains(found[0].types, *x.ResourceType)) {
 			return nil, invalid("A remediation can have at most 32 KiB, and its ResourceType must be one that the rule evaluates.")
 		}
 		if err := cmp.Or(s.delegateRemediation(c, &row), s.checkRunbook(c, x), found[0].forgetFailures(c.Tx), store.ConfigRules.Put(c.Tx, &row)); err != nil {
@@ -118,7 +119,7 @@ func describeRemediations(c *action.Call, in *api.DescribeRemediationConfigurati
 func (r *rule) violators(v store.Reader) []judgment {
 	kind := remediationOf(r.ConfigRule).ResourceType
 	return slices.DeleteFunc(r.judgments(v), func(j judgment) bool {
-		return j.compliance != nonCompliant || kind != nil && *kind != j.resource.Type
+		return j.compliance != nonCompliant || (kind != nil && *kind != j.resource.Type)
 	})
 }
 
@@ -130,7 +131,7 @@ func (j judgment) state(r store.Reader) string {
 	switch a := store.Automations.Get(r, j.Execution); {
 	case j.Attempted.IsZero():
 		return ""
-	case j.Refusal != "" || a != nil && !a.Ended.IsZero() && a.Status != runbook.Success:
+	case j.Refusal != "" || (a != nil && !a.Ended.IsZero() && a.Status != runbook.Success):
 		return "FAILED"
 	case a != nil && a.Ended.IsZero():
 		return "IN_PROGRESS"
@@ -215,7 +216,8 @@ func (r *rule) due(v store.Reader) (due []judgment, more bool) {
 func (p *pass) remediate() (more bool, err error) {
 	for _, r := range rulesOf(p.db.Stale(), p.recorder.Owned) {
 		due, later := r.due(p.db.Stale())
-		if more = more || later; len(due) == 0 {
+		more = more || later
+		if len(due) == 0 {
 			continue
 		}
 		err = cmp.Or(err, p.update(func(tx *store.Tx, _ *model.Recorder) (err error) {
@@ -281,7 +283,7 @@ func describeRemediationStatus(c *action.Call, in *api.DescribeRemediationExecut
 		return nil, err
 	}
 	all := slices.DeleteFunc(r.judgments(c), func(j judgment) bool {
-		return j.Attempted.IsZero() || len(in.ResourceKeys) > 0 && !slices.ContainsFunc(in.ResourceKeys, j.is)
+		return j.Attempted.IsZero() || (len(in.ResourceKeys) > 0 && !slices.ContainsFunc(in.ResourceKeys, j.is))
 	})
 
 	found, next, err := page(c, in.Limit, in.NextToken, kit.Sorted("DescribeRemediationExecutionStatus", all, judgment.key))

@@ -100,8 +100,8 @@ func evaluate(all []*rule, kind string, x item) (results []model.ConfigResult) {
 	for _, r := range all {
 		tag, tagged := x.Tags[ptr.Val(r.scope.TagKey)]
 		inScope := slices.Contains(r.types, kind) && ptr.Or(r.scope.ComplianceResourceId, x.id) == x.id &&
-			(r.scope.TagKey == nil || tagged && ptr.Or(r.scope.TagValue, tag) == tag)
-		if !inScope || r.managed.Applies != nil && !r.managed.Applies(x.Item) {
+			(r.scope.TagKey == nil || (tagged && ptr.Or(r.scope.TagValue, tag) == tag))
+		if !inScope || (r.managed.Applies != nil && !r.managed.Applies(x.Item)) {
 			continue
 		}
 

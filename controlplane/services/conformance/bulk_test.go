@@ -39,7 +39,7 @@ func bulk(request reflect.Type) string {
 			kind = kind.Elem()
 		}
 		number := kind.Kind() == reflect.Int64 && (strings.HasSuffix(f.Name, "Count") || f.Name == "Quantity")
-		if number || kind.Kind() == reflect.Slice && kind.Elem().Kind() != reflect.Uint8 && f.Name != "TagSpecifications" {
+		if number || (kind.Kind() == reflect.Slice && kind.Elem().Kind() != reflect.Uint8 && f.Name != "TagSpecifications") {
 			return f.Name
 		}
 	}

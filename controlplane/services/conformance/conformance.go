@@ -160,7 +160,7 @@ func (s Subject) anonymous(t *testing.T) {
 			continue
 		}
 		// Without a signature or a known bucket, nothing shows that a request is for S3.
-		if got := b.ask(a, nil, smallest(a)); got.status/100 != 4 || got.code != says(a, "MissingAuthenticationToken") && a.Of.Name != "s3" {
+		if got := b.ask(a, nil, smallest(a)); got.status/100 != 4 || (got.code != says(a, "MissingAuthenticationToken") && a.Of.Name != "s3") {
 			t.Errorf("%s without a signature: %d %s", a.Name, got.status, got.code)
 		}
 		q := smallest(a).with("Zzz", "not looked at")
@@ -168,7 +168,7 @@ func (s Subject) anonymous(t *testing.T) {
 			{AccessKey: "AKIANOBODY", Secret: secret, Region: s.Region, Service: a.Of.Signs},
 			{AccessKey: accessKey, Secret: "wrong", Region: s.Region, Service: a.Of.Signs},
 		} {
-			if got := b.ask(a, as, q); got.status/100 != 4 || got.code != says(a, "AuthFailure") && got.code != says(a, "InvalidClientTokenId") {
+			if got := b.ask(a, as, q); got.status/100 != 4 || (got.code != says(a, "AuthFailure") && got.code != says(a, "InvalidClientTokenId")) {
 				t.Errorf("%s signed by %s: %d %s", a.Name, as.AccessKey, got.status, got.code)
 			}
 		}

@@ -343,7 +343,8 @@ func (w World) things(t *testing.T) (map[string]string, map[string]bool) {
 		things["{"+owner+"account}"] = m[1]
 		for _, list := range lists {
 			for _, m := range someID.FindAllStringSubmatch(call(list, url.Values{}).Text, -1) {
-				if id, key := m[0], "{"+owner+m[1]+"}"; m[1] != "ami" && m[1] != "snap" {
+				id, key := m[0], "{"+owner+m[1]+"}"
+				if m[1] != "ami" && m[1] != "snap" {
 					foreign[id] = foreign[id] || owner == ""
 					if things[key] == "" {
 						things[key] = id

@@ -14,7 +14,8 @@ import (
 func init() {
 	for _, line := range resources.Section("foreign") {
 		name, request, _ := strings.Cut(line, " ")
-		if Foreign[name] = slices.Clip(Foreign[name]); request != "" {
+		Foreign[name] = slices.Clip(Foreign[name])
+		if request != "" {
 			Foreign[name] = append(Foreign[name], request)
 		}
 		if strings.HasPrefix(name, "Describe") {

@@ -155,7 +155,7 @@ func eachAccessorCall(info *types.Info, call *ast.CallExpr, found func(request *
 func eachAccessed(of *types.Named, accessor string, found func(of *types.Named, field string)) {
 	for f := range of.Underlying().(*types.Struct).Fields() {
 		// The accessor reads the ResourceType of a TagSpecification, but not that of the request.
-		if !slices.Contains(accessed[accessor], f.Name()) || isRequest(of) && !strings.Contains(f.Name(), "Tag") {
+		if !slices.Contains(accessed[accessor], f.Name()) || (isRequest(of) && !strings.Contains(f.Name(), "Tag")) {
 			continue
 		}
 		found(of, f.Name())
@@ -222,7 +222,7 @@ func (c *memberCheck) run() {
 	for _, name := range slices.Sorted(maps.Keys(c.classes)) {
 		r := c.classes[name]
 		structure, _, _ := strings.Cut(name, ".")
-		if !c.visited[structure] && !r.Kind.Drops() || c.scope.Lookup(structure) == nil {
+		if (!c.visited[structure] && !r.Kind.Drops()) || c.scope.Lookup(structure) == nil {
 			c.t.Errorf("%s: no request reaches %s. Delete the rule.", r.Place, name)
 		}
 	}
@@ -233,7 +233,7 @@ func (c *memberCheck) copyReads(from, to *types.Named) {
 	for f := range from.Underlying().(*types.Struct).Fields() {
 		for g := range to.Underlying().(*types.Struct).Fields() {
 			target := to.Obj().Name() + "." + g.Name()
-			if !strings.EqualFold(f.Name(), g.Name()) || !c.read[target] && c.classes[target].Kind != members.Indirect {
+			if !strings.EqualFold(f.Name(), g.Name()) || (!c.read[target] && c.classes[target].Kind != members.Indirect) {
 				continue
 			}
 			if source := from.Obj().Name() + "." + f.Name(); !c.classes[source].Kind.Drops() {

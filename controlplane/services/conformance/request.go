@@ -120,7 +120,8 @@ func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body strin
 	for part := range strings.SplitSeq(way.Path, "/") {
 		if name, ok := strings.CutPrefix(part, "{"); ok {
 			name = strings.TrimSuffix(name, "}")
-			if part = "-"; rest[name] != nil {
+			part = "-"
+			if rest[name] != nil {
 				part = url.PathEscape(take(name))
 			}
 		}
@@ -147,7 +148,8 @@ func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body strin
 	}
 	target := strings.Join(path, "/")
 	if way.Payload == "" && !slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodDelete}, way.Method) {
-		if body = (request{doc: rest}).String(); way.Root != "" {
+		body = (request{doc: rest}).String()
+		if way.Root != "" {
 			body = string(appendElement(nil, way.Root, rest))
 		}
 	} else if len(rest)+len(query) > 0 {
@@ -248,7 +250,7 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 		b.t.Errorf("%s: not XML: %v\n%s", a.Name, err, got.text)
 	}
 	onlyInHeader := a.Of.Protocols[0] == protocol.RESTXML && got.status/100 == 2
-	if got.id == "" || !onlyInHeader && !strings.Contains(got.text, got.id) {
+	if got.id == "" || (!onlyInHeader && !strings.Contains(got.text, got.id)) {
 		b.t.Errorf("%s: the answer lacks the request id %q", a.Name, got.id)
 	}
 	got.code = doc.EC2 + doc.Query + doc.S3

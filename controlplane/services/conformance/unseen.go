@@ -41,7 +41,7 @@ func (s Subject) unseen(t *testing.T) {
 		}
 		changes := false
 		for a := range s.Registry.Actions() {
-			changes = changes || a.Of == service && a.Mutates
+			changes = changes || (a.Of == service && a.Mutates)
 		}
 		if changes && len(s.Things[service.Name]) == 0 {
 			t.Errorf("%s: add the section create to its testdata/conformance.txt, so that another account can be shown not to see them", service.Name)

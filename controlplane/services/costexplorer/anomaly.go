@@ -51,8 +51,8 @@ func hasImpact(f *ce.TotalImpactFilter, impact float64) bool {
 		return true
 	}
 	operator, from := *f.NumericOperator, *f.StartValue
-	return strings.HasSuffix(operator, "EQUAL") && impact == from || strings.HasPrefix(operator, "GREATER") && impact > from ||
-		strings.HasPrefix(operator, "LESS") && impact < from || operator == "BETWEEN" && from <= impact && impact <= ptr.Or(f.EndValue, impact)
+	return (strings.HasSuffix(operator, "EQUAL") && impact == from) || (strings.HasPrefix(operator, "GREATER") && impact > from) ||
+		(strings.HasPrefix(operator, "LESS") && impact < from) || (operator == "BETWEEN" && from <= impact && impact <= ptr.Or(f.EndValue, impact))
 }
 
 func getAnomalies(c *action.Call, in *ce.GetAnomaliesRequest) (*ce.GetAnomaliesResponse, error) {

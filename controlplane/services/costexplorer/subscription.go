@@ -90,7 +90,7 @@ func reaches(e *ce.Expression, impact *ce.Impact) (ok bool, err error) {
 			err = cmp.Or(err, failure)
 			return ok
 		})
-		return !slices.Contains(results, false) || len(e.Or) > 0 && slices.Contains(results, true), err
+		return !slices.Contains(results, false) || (len(e.Or) > 0 && slices.Contains(results, true)), err
 	}
 
 	d := ptr.Val(e.Dimensions)

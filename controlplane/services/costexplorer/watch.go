@@ -73,7 +73,8 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	case *ce.GetAnomalySubscriptionsRequest:
 		arns, all = in.SubscriptionArnList, subscriptions.prefix(c.Account)+"*"
 	default:
-		if arns = kit.Members(in, "ResourceArn", "SubscriptionArn", "MonitorArn", "MonitorArnList"); strings.HasPrefix(name, "GetAnomal") {
+		arns = kit.Members(in, "ResourceArn", "SubscriptionArn", "MonitorArn", "MonitorArnList")
+		if strings.HasPrefix(name, "GetAnomal") {
 			all = monitors.prefix(c.Account) + "*"
 		}
 	}

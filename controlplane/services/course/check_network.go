@@ -196,7 +196,7 @@ func checkDeny(s *student) error {
 		if err != nil {
 			return err
 		}
-		if path.Found || len(path.Obstacles) > 0 && path.Obstacles[0].Return {
+		if path.Found || (len(path.Obstacles) > 0 && path.Obstacles[0].Return) {
 			return missing("Requests from %s still arrive. An inbound deny rule needs a lower number than the allow rule.", client)
 		}
 	}

@@ -15,11 +15,12 @@ func TestEveryStepIsComplete(t *testing.T) {
 			count++
 			has := map[string]bool{}
 			for _, b := range s.Blocks {
-				if has[b.Section] = true; b.Section == "" || strings.Contains(b.Text, "```") {
+				has[b.Section] = true
+				if b.Section == "" || strings.Contains(b.Text, "```") {
 					t.Errorf("%s has an unknown heading, or an empty line in a script: %s", s.ID, b.Text)
 				}
 			}
-			if !has[SectionGoal] || !has[SectionHost] || has[SectionCLI] != has[SectionConsole] || !has[SectionCLI] && !has[SectionGuest] {
+			if !has[SectionGoal] || !has[SectionHost] || has[SectionCLI] != has[SectionConsole] || (!has[SectionCLI] && !has[SectionGuest]) {
 				t.Errorf("%s has only the sections %v", s.ID, has)
 			}
 			if b := steps[s.ID]; b.check == nil || len(b.panels) == 0 {

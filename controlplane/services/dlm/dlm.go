@@ -228,7 +228,7 @@ func (a api) updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) 
 		next.Runs = p.Runs // it goes on
 	}
 	// Changing what a policy does uses its role as much as naming the role does.
-	if in.ExecutionRoleArn != nil || string(next.Details) != string(p.Details) || next.Enabled && !p.Enabled {
+	if in.ExecutionRoleArn != nil || string(next.Details) != string(p.Details) || (next.Enabled && !p.Enabled) {
 		if err := a.delegate(c, &next); err != nil {
 			return nil, err
 		}

@@ -46,7 +46,7 @@ func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, 
 		for n, m := range some {
 			at, byAge := s.expires(m.at)
 			// The last one of a volume that is gone stays: there will be no other.
-			if byAge && !at.After(now) && !(m.alone && n == 0) || !byAge && n >= int(ptr.Val(s.RetainRule.Count)) {
+			if (byAge && !at.After(now) && !(m.alone && n == 0)) || (!byAge && n >= int(ptr.Val(s.RetainRule.Count))) {
 				out = append(out, m)
 			}
 		}

@@ -199,7 +199,7 @@ func tagged(tags model.Tags, wanted []*dlm.Tag) bool {
 // excluded reports whether a default policy passes something over.
 func excluded(d *dlm.PolicyDetails, tags model.Tags, volumeType string, root bool) bool {
 	e := d.Exclusions
-	return e != nil && (tagged(tags, e.ExcludeTags) || root && ptr.Val(e.ExcludeBootVolumes) || slices.Contains(e.ExcludeVolumeTypes, volumeType))
+	return e != nil && (tagged(tags, e.ExcludeTags) || (root && ptr.Val(e.ExcludeBootVolumes)) || slices.Contains(e.ExcludeVolumeTypes, volumeType))
 }
 
 // run is what a policy does in a transaction.

@@ -81,7 +81,7 @@ func checkSchedule(s *dlm.Schedule, on string) error {
 		return invalid("The schedule '%s' requires a CreateRule.", *s.Name)
 	case s.RetainRule == nil:
 		return invalid("The schedule '%s' requires a RetainRule.", *s.Name)
-	case len(s.CrossRegionCopyRules) > 0 || s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || ptr.Val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD":
+	case len(s.CrossRegionCopyRules) > 0 || s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || (ptr.Val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD"):
 		return invalid("Invalid schedule '%s': CrossRegionCopyRules, FastRestoreRule, ArchiveRule, DeprecateRule, Scripts and locations other "+
 			"than CLOUD are not supported.", *s.Name)
 	case len(s.VariableTags) > 0 && on != "INSTANCE":
@@ -93,7 +93,7 @@ func checkSchedule(s *dlm.Schedule, on string) error {
 		}
 	}
 	r := s.RetainRule
-	if byAge := r.Interval != nil || r.IntervalUnit != nil; byAge == (r.Count != nil) || byAge && (ptr.Val(r.Interval) < 1 || r.IntervalUnit == nil) || r.Count != nil && (*r.Count < 1 || *r.Count > 1000) {
+	if byAge := r.Interval != nil || r.IntervalUnit != nil; byAge == (r.Count != nil) || (byAge && (ptr.Val(r.Interval) < 1 || r.IntervalUnit == nil)) || (r.Count != nil && (*r.Count < 1 || *r.Count > 1000)) {
 		return invalid("Invalid schedule '%s': a RetainRule requires either a Count between 1 and 1000, or an Interval and IntervalUnit.", *s.Name)
 	}
 	if _, err := next(s.CreateRule, time.Unix(0, 0)); err != nil {

@@ -66,7 +66,8 @@ func (a agent) finish(ctx context.Context, db store.DB) error {
 		}
 		report := lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted}
 		stored, err := a.Finish(ctx, &agentpb.Snapshot{Id: s.ID, Parent: s.Parent, Key: s.Key, Upload: &agentpb.Upload{SizeGib: int64(s.SizeGiB), Blocks: s.Upload.Blocks, Checksum: s.Upload.Checksum}}, func(int) {})
-		if report.Stored = stored; err != nil {
+		report.Stored = stored
+		if err != nil {
 			report.State, report.Message = model.SnapshotError, err.Error()
 		}
 		if err := db.Update(ctx, store.Meta{}, func(tx *store.Tx) error { return lifecycle.ReportSnapshot(tx, host, report) }); err != nil {

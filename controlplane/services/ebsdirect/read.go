@@ -135,7 +135,7 @@ func (a *api) listChangedBlocks(c *action.Call, in *ebs.ListChangedBlocksRequest
 		if first, err = readable(c, *in.FirstSnapshotId); err != nil {
 			return nil, err
 		}
-		if first.Line != s.Line && (first.Volume != s.Volume || s.Volume == lifecycle.UnknownVolume) || first.Repository != s.Repository {
+		if (first.Line != s.Line && (first.Volume != s.Volume || s.Volume == lifecycle.UnknownVolume)) || first.Repository != s.Repository {
 			return nil, invalid("The snapshots '%s' and '%s' cannot be compared because they are not snapshots of the same volume.", first.ID, s.ID)
 		}
 		list = first.ID + ":" + s.ID

@@ -94,7 +94,7 @@ func (r *accessOf) attributeKeys(in reflect.Value) {
 		if !renamed {
 			name, renamed = attributeOf[member]
 		}
-		if renamed && name == "" || in.Field(i).IsZero() {
+		if (renamed && name == "") || in.Field(i).IsZero() {
 			continue
 		}
 		name = cmp.Or(name, member)

@@ -121,7 +121,8 @@ func selectors(resourceType string, in *gen.RunInstancesRequest) []any {
 		subnets = append(subnets, cmp.Or(ptr.Val(n.SubnetId), ptr.Val(n.NetworkInterfaceId)))
 		groups = append(append(groups, n.Groups...), ptr.Val(n.NetworkInterfaceId))
 	}
-	switch p := ptr.Val(in.Placement); resourceType {
+	p := ptr.Val(in.Placement)
+	switch resourceType {
 	case "image":
 		return []any{in.ImageId}
 	case "key-pair":
@@ -166,7 +167,8 @@ func (r *accessOf) unresolvedLaunch(in *gen.RunInstancesRequest) {
 		image, parameterErr = r.api.env.Parameter(r.Call, name)
 	}
 	before := len(r.out)
-	if r.withIDs("image", image); len(r.out) == before {
+	r.withIDs("image", image)
+	if len(r.out) == before {
 		r.existing("image", "*")
 	}
 	r.templateKeys(in)

@@ -71,7 +71,8 @@ func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountA
 func withRegion[S comparable](all map[string]S, region string, setting S) map[string]S {
 	out := map[string]S{}
 	maps.Copy(out, all)
-	if out[region] = setting; setting == *new(S) {
+	out[region] = setting
+	if setting == *new(S) {
 		delete(out, region)
 	}
 	return out

@@ -20,7 +20,8 @@ const archX86, archARM = string(cpuarch.X86), string(cpuarch.ARM64)
 // zoneHosts reports whether a zone of the caller's region has a host for an architecture, and whether it has any host.
 func zoneHosts(c *action.Call, zone, arch string) (suitable, some bool) {
 	for h := range store.HostsByZone.All(c, store.Key(c.Region, zone)) {
-		if some = true; (h.Arch == archARM) == (arch == archARM) && h.RunsGuests() {
+		some = true
+		if (h.Arch == archARM) == (arch == archARM) && h.RunsGuests() {
 			return true, true
 		}
 	}
@@ -44,7 +45,7 @@ func (a *API) regionOffers(c *action.Call, arch string) bool {
 func (a *API) zonesOffering(c *action.Call, arch string) (zones []string) {
 	inEmptyZones := arch != archARM && a.regionOffers(c, arch)
 	for _, zone := range a.zonesOf(c.Region) {
-		if suitable, some := zoneHosts(c, zone, arch); suitable || !some && inEmptyZones {
+		if suitable, some := zoneHosts(c, zone, arch); suitable || (!some && inEmptyZones) {
 			zones = append(zones, zone)
 		}
 	}

@@ -195,13 +195,15 @@ func TestClientVPNTargetNetworks(t *testing.T) {
 		return store.Interfaces.Get(v, store.ClientVPNNodes.Get(v, first).Interface).PublicIP.IsValid()
 	}
 	const deleteRoute = `DeleteClientVpnRoute {"ClientVpnEndpointId":"$id","DestinationCidrBlock":%q,"TargetVpcSubnetId":"$subnet"}`
-	if c.Do(routeVPN, "0.0.0.0/0", "$subnet"); !hasPublic() {
+	c.Do(routeVPN, "0.0.0.0/0", "$subnet")
+	if !hasPublic() {
 		t.Error("a route to the internet gives the interface no public address")
 	}
 	c.Refused("InvalidClientVpnDuplicateRoute", routeVPN, "0.0.0.0/0", "$subnet")
 	c.Refused("ClientVpnRouteLimitExceeded", routeVPN, "10.9.0.0/16", "$subnet")
 	c.Refused("InvalidParameterValue: added with its target network", deleteRoute, "10.0.0.0/16")
-	if c.Do(deleteRoute, "0.0.0.0/0"); hasPublic() {
+	c.Do(deleteRoute, "0.0.0.0/0")
+	if hasPublic() {
 		t.Error("the interface keeps its public address")
 	}
 

@@ -36,13 +36,13 @@ func attachmentPoint(device string) string {
 // namesRoot reports whether a device name can stand for a root device. /dev/sda1 and /dev/xvda stand for each other.
 func namesRoot(device, root string) bool {
 	reserved := func(name string) bool { return attachmentPoint(name) == "xvda" || attachmentPoint(name) == "xvda1" }
-	return attachmentPoint(device) == attachmentPoint(root) || reserved(device) && reserved(root)
+	return attachmentPoint(device) == attachmentPoint(root) || (reserved(device) && reserved(root))
 }
 
 // omits reports whether a mapping removes its device. Terraform configurations often have no_device = 0 beside a volume
 // that they want.
 func omits(m *gen.BlockDeviceMapping) bool {
-	return m.NoDevice != nil && (m.Ebs == nil || *m.NoDevice != "0" && *m.NoDevice != "false")
+	return m.NoDevice != nil && (m.Ebs == nil || (*m.NoDevice != "0" && *m.NoDevice != "false"))
 }
 
 // rootMapping returns the mapping of the root volume, or nil. others are the devices of the other volumes.
@@ -62,7 +62,7 @@ func rootMapping(all []*gen.BlockDeviceMapping, root string, others []string) *g
 			alternative = m
 		}
 	}
-	if exact == nil || omits(exact) && alternative != nil {
+	if exact == nil || (omits(exact) && alternative != nil) {
 		return alternative
 	}
 	return exact

@@ -67,7 +67,8 @@ func TestVPCIPv6Blocks(t *testing.T) {
 	for _, g := range ok[gen.DescribeSecurityGroupsResult](c, "DescribeSecurityGroups", filter("egress.ip-permission.ipv6-cidr", "::/0")...).SecurityGroups {
 		open = append(open, *g.GroupName)
 	}
-	if slices.Sort(open); !slices.Equal(open, []string{"default", "later", "untouched"}) {
+	slices.Sort(open)
+	if !slices.Equal(open, []string{"default", "later", "untouched"}) {
 		t.Errorf("the groups %v allow ::/0", open)
 	}
 	acl := ok[gen.DescribeNetworkAclsResult](c, "DescribeNetworkAcls", filter("entry.rule-number", "32768")...).NetworkAcls[0]

@@ -96,7 +96,7 @@ func checkEncryption(on *bool, key *string) error {
 
 // encrypts reports whether something new is to be encrypted that begins as a snapshot; nil: as none.
 func (e encryption) encrypts(c *action.Call, from *model.Snapshot) bool {
-	return e.on || from != nil && from.KMSKey != "" || ebsDefaults(c).Encrypted
+	return e.on || (from != nil && from.KMSKey != "") || ebsDefaults(c).Encrypted
 }
 
 // under returns the key that something new is to be encrypted under, nil for none. What is made of an encrypted snapshot

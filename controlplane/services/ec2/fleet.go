@@ -89,7 +89,8 @@ func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen
 			"You have reached the limit of %d fleets. Fleets that were deleted in the last four hours count toward the limit.", maxFleets)
 	}
 	out := &gen.CreateFleetResult{FleetId: &f.ID}
-	if c.Made = f.ID; *in.Type == "instant" {
+	c.Made = f.ID
+	if *in.Type == "instant" {
 		if out.Errors, err = a.fillFleet(c, f, in); err != nil {
 			return nil, err
 		}

@@ -71,7 +71,8 @@ func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, er
 		return nil, err
 	}
 	o.mergeInto(in)
-	if in.Placement = new(ptr.Val(in.Placement)); cmp.Or(o.AvailabilityZone, o.AvailabilityZoneId, o.SubnetId) != nil {
+	in.Placement = new(ptr.Val(in.Placement))
+	if cmp.Or(o.AvailabilityZone, o.AvailabilityZoneId, o.SubnetId) != nil {
 		in.Placement.AvailabilityZone, in.Placement.AvailabilityZoneId = o.AvailabilityZone, o.AvailabilityZoneId
 	}
 	in.SubnetId = o.SubnetId
@@ -206,14 +207,15 @@ func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duratio
 	case c.Now().Before(ptr.Val(in.ValidFrom)):
 		return in.ValidFrom.Sub(c.Now()), nil
 	default:
-		if again = marketEvery; *in.Type == "maintain" {
+		again = marketEvery
+		if *in.Type == "maintain" {
 			err = a.trimFleet(c, f, in)
 		}
 		if err == nil {
 			err = a.fillAsAuthor(c, f, in)
 		}
 	}
-	if err != nil || slices.Equal(f.Members, was.Members) && f.Failure.Code == was.Failure.Code && f.Deleted.Equal(was.Deleted) {
+	if err != nil || (slices.Equal(f.Members, was.Members) && f.Failure.Code == was.Failure.Code && f.Deleted.Equal(was.Deleted)) {
 		return again, err
 	}
 	return again, fleetTable(f.ID).Put(c.Tx, f)

@@ -45,7 +45,8 @@ func TestMemoryIsKeptUntilAGuestRuns(t *testing.T) {
 		t.Error("a start that failed has cost it its memory")
 	}
 	ok[gen.StartInstancesResult](c, "StartInstances", "InstanceId.1", id)
-	if c.report(id, model.PhaseRunning, ""); c.row(id).Memory != "" {
+	c.report(id, model.PhaseRunning, "")
+	if c.row(id).Memory != "" {
 		t.Error("it runs, and its next guest would continue from old memory")
 	}
 }
@@ -85,7 +86,8 @@ func TestWhichLaunchesAreFast(t *testing.T) {
 		return c.row(c.run(append([]string{"InstanceType", "t3.micro"}, params...)...)).Memory != ""
 	}
 	ok[gen.ModifyImageAttributeResult](c, "ModifyImageAttribute", "ImageId", c.image, "LaunchPermission.Add.1.Group", "all")
-	if ok[gen.EnableFastLaunchResult](c, "EnableFastLaunch", "ImageId", c.image); fast(c) {
+	ok[gen.EnableFastLaunchResult](c, "EnableFastLaunch", "ImageId", c.image)
+	if fast(c) {
 		t.Error("before any host has the template")
 	}
 	c.update(func(tx *store.Tx) error {

@@ -209,7 +209,7 @@ func (a *API) modifyHosts(c *action.Call, in *gen.ModifyHostsRequest) (*gen.Modi
 
 // supports reports whether a Dedicated Host is for a type.
 func supports(d *model.DedicatedHost, t *InstanceType) bool {
-	return t != nil && (d.InstanceType == t.Name || d.InstanceFamily != "" && d.InstanceFamily == t.family())
+	return t != nil && (d.InstanceType == t.Name || (d.InstanceFamily != "" && d.InstanceFamily == t.family()))
 }
 
 // hostsFor returns the hosts on which an instance with the tenancy host may be.
@@ -217,7 +217,7 @@ func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []s
 	out := []string{}
 	for d := range resource.OwnedRows(store.DedicatedHostsByAccount)(c) {
 		named := p.HostID == d.ID
-		if named || p.HostID == "" && d.AutoPlacement == "on" {
+		if named || (p.HostID == "" && d.AutoPlacement == "on") {
 			if supports(d, instanceType) && hostState(c, d) == "available" {
 				out = append(out, d.Host)
 			}

@@ -331,7 +331,7 @@ func executableByAny(c *action.Call, i *imageRow, users []string) bool {
 			u = c.Account
 		}
 		// With whom an image is shared is known to its owner, and to each for itself.
-		return i.Account == u || (i.Account == c.Account || u == c.Account) && org.ImageSharedWith(c, i.Image, u)
+		return i.Account == u || ((i.Account == c.Account || u == c.Account) && org.ImageSharedWith(c, i.Image, u))
 	})
 }
 

@@ -184,7 +184,7 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 		if err := checkDevice(device); err != nil {
 			return err
 		}
-		if device == model.CDDevices[0] || i == 0 && model.IsCDDevice(device) {
+		if device == model.CDDevices[0] || (i == 0 && model.IsCDDevice(device)) {
 			return apierr.New("InvalidParameterValue", "Omit the DeviceName '%s'. ISO files are put into the CD drives in their order.", device)
 		}
 		if devices[device] {

@@ -57,7 +57,7 @@ func importOptionsOf(in *gen.ImportImageRequest) (o importOptions, err error) {
 			return o, invalidTag(tagChecksum, fields[0], "A checksum has 64 (SHA-256) or 128 (SHA-512) hexadecimal digits.")
 		}
 	}
-	oneFile := o.upload != "" || len(in.DiskContainers) == 1 && ptr.Val(in.DiskContainers[0]).SnapshotId == nil
+	oneFile := o.upload != "" || (len(in.DiskContainers) == 1 && ptr.Val(in.DiskContainers[0]).SnapshotId == nil)
 	switch public := tags[tagPublic]; {
 	case o.catalog != "" && o.upload != "", o.namesDisk() && len(in.DiskContainers) > 0:
 		return o, apierr.New("InvalidParameterCombination", "Specify only one of DiskContainers, the tag %s and the tag %s.", tagCatalog, tagUpload)
@@ -159,7 +159,7 @@ func (a *API) planCatalogImport(c *action.Call, o importOptions, t *model.ImageT
 func (a *API) existingImport(c *action.Call, name, arch string) *gen.ImportImageResult {
 	var newest *model.Image
 	for i := range imagesOf(c) {
-		trusted := i.Account == c.Account || i.Account == a.env.Operator && !i.Encrypted
+		trusted := i.Account == c.Account || (i.Account == a.env.Operator && !i.Encrypted)
 		if trusted && i.State == imageAvailable && i.Arch == arch && publisher.Family(i.Name) == name && (newest == nil || i.Created.After(newest.Created)) {
 			newest = i.Image
 		}

@@ -52,7 +52,7 @@ func isoAsRoot(in *gen.RegisterImageRequest) (out *gen.RegisterImageRequest, iso
 	cd, next := in.BlockDeviceMappings[at], *in
 	ebs.SnapshotId = cd.Ebs.SnapshotId
 	next.BlockDeviceMappings = append(
-		slices.DeleteFunc(slices.Clone(in.BlockDeviceMappings), func(m *gen.BlockDeviceMapping) bool { return m == cd || m == root && m != nil }),
+		slices.DeleteFunc(slices.Clone(in.BlockDeviceMappings), func(m *gen.BlockDeviceMapping) bool { return m == cd || (m == root && m != nil) }),
 		&gen.BlockDeviceMapping{DeviceName: &device, Ebs: &ebs})
 	return &next, true
 }

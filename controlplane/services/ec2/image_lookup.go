@@ -58,7 +58,8 @@ func (l imageLookup) rows(c *action.Call) iter.Seq[*imageRow] {
 				}
 				rows := publishedRows(own, e, n)
 				if at := slices.IndexFunc(rows, l.selects); at >= 0 {
-					if matched = true; !yield(rows[at]) {
+					matched = true
+					if !yield(rows[at]) {
 						return
 					}
 				}
@@ -70,7 +71,7 @@ func (l imageLookup) rows(c *action.Call) iter.Seq[*imageRow] {
 // lists applies the parts of the request that are the same for all rows of an image.
 func (l imageLookup) lists(i *imageRow) bool {
 	deprecated := i.Account != l.c.Account && !i.Deprecated.IsZero() && i.Deprecated.Before(l.c.Now())
-	if i.State == imageDisabled && !ptr.Val(l.in.IncludeDisabled) || deprecated && !ptr.Val(l.in.IncludeDeprecated) {
+	if (i.State == imageDisabled && !ptr.Val(l.in.IncludeDisabled)) || (deprecated && !ptr.Val(l.in.IncludeDeprecated)) {
 		return false
 	}
 	return (len(l.in.ImageIds) == 0 || slices.Contains(l.in.ImageIds, i.ID)) && executableByAny(l.c, i, l.in.ExecutableUsers)
@@ -90,7 +91,7 @@ func (l imageLookup) selects(i *imageRow) bool {
 // asksFor reports whether the request's owners include a publisher, by ID or by alias.
 func (l imageLookup) asksFor(owner string) bool {
 	alias := publisher.OwnerAlias(owner)
-	return slices.Contains(l.in.Owners, owner) || alias != "" && slices.Contains(l.in.Owners, alias)
+	return slices.Contains(l.in.Owners, owner) || (alias != "" && slices.Contains(l.in.Owners, alias))
 }
 
 func (l imageLookup) filtersBy(name string) bool {

@@ -60,7 +60,8 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 	})
 	wire.Handle(r, wire.Spec{Name: "EnableImageDeregistrationProtection", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.EnableImageDeregistrationProtectionRequest) (*gen.EnableImageDeregistrationProtectionResult, error) {
 		return &gen.EnableImageDeregistrationProtectionResult{Return: new("true")}, changeImage(c, in.ImageId, func(i *model.Image) error {
-			if i.Protection = protected; ptr.Val(in.WithCooldown) {
+			i.Protection = protected
+			if ptr.Val(in.WithCooldown) {
 				i.Protection = protectedCooldown
 			}
 			return nil

@@ -111,12 +111,14 @@ func TestAllowedImages(t *testing.T) {
 	enable := func(c *cloud, state string) {
 		ok[gen.EnableAllowedImagesSettingsResult](c, "EnableAllowedImagesSettings", "AllowedImagesSettingsState", state)
 	}
-	if enable(c, "audit-mode"); c.listed("Filter.1.Name", "image-allowed", "Filter.1.Value.1", "false") != c.image {
+	enable(c, "audit-mode")
+	if c.listed("Filter.1.Name", "image-allowed", "Filter.1.Value.1", "false") != c.image {
 		t.Error("an audit does not show what would be refused")
 	}
 	enable(c, "enabled")
 	c.fails("InvalidAMIID.NotFound", "", "RunInstances", c.launch()...)
-	if enable(owner, "enabled"); owner.listed() != c.image {
+	enable(owner, "enabled")
+	if owner.listed() != c.image {
 		t.Error("an account's own image is hidden from it")
 	}
 	for _, k := range []struct{ provider, name, days, want string }{

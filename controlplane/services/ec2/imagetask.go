@@ -70,7 +70,8 @@ func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string)
 			if s == nil {
 				continue
 			}
-			if done += s.Progress; s.State == model.SnapshotPending && stage == "" {
+			done += s.Progress
+			if s.State == model.SnapshotPending && stage == "" {
 				stage = cmp.Or(s.Import.Stage, "pending")
 			}
 		}

@@ -287,7 +287,7 @@ func setMappings(c *action.Call, i *instanceRow, all []*gen.InstanceBlockDeviceM
 		}
 		var found *model.Volume
 		for v := range i.volumes() {
-			if attachmentPoint(v.Device) == attachmentPoint(*m.DeviceName) || found == nil && i.hasAt(v, *m.DeviceName) {
+			if attachmentPoint(v.Device) == attachmentPoint(*m.DeviceName) || (found == nil && i.hasAt(v, *m.DeviceName)) {
 				found = v
 			}
 		}

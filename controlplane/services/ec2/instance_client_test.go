@@ -80,7 +80,7 @@ func playVolumes(tx *store.Tx) error {
 			switch {
 			case v.State == model.VolumeDeleting || slices.Contains(v.Leftovers, host):
 				r.State = lifecycle.VolumeDeleted
-			case host != v.Host || v.From == "" && !v.Change.Running():
+			case host != v.Host || (v.From == "" && !v.Change.Running()):
 				continue
 			}
 			if err := lifecycle.ReportVolume(tx, host, r); err != nil {

@@ -33,7 +33,8 @@ func setMonitoring(c *action.Call, wanted []string, on bool) ([]*gen.InstanceMon
 	for _, i := range rows {
 		state := monitoringState(i)
 		if i.Monitoring != on {
-			if state = "disabling"; on {
+			state = "disabling"
+			if on {
 				state = "pending"
 			}
 			next := *i.Instance

@@ -26,7 +26,7 @@ func (a *API) registerInstanceProfiles(r *wire.Registry[*action.Call]) {
 // askedProfile returns the instance profile that a request names, or nil if it names none. It
 // must have a role: a guest would get nothing by it.
 func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSpecification) (*model.InstanceProfile, error) {
-	if spec == nil || ptr.Val(spec.Name) == "" && ptr.Val(spec.Arn) == "" {
+	if spec == nil || (ptr.Val(spec.Name) == "" && ptr.Val(spec.Arn) == "") {
 		return nil, nil
 	}
 	name, arn := ptr.Val(spec.Name), ptr.Val(spec.Arn)

@@ -52,7 +52,7 @@ func (a *API) checkNewRunLimits(c *action.Call, id string, tags model.Tags) erro
 		return err
 	}
 	next, _ := runlimit.FromTags(tags)
-	if added.Terminate || added.Expires() && next.Terminate {
+	if added.Terminate || (added.Expires() && next.Terminate) {
 		if err := a.env.Check(c, "ec2:TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: []string{id}}); err != nil {
 			return err
 		}

@@ -203,7 +203,8 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 func (a *API) placeNearVolumes(c *action.Call, i *model.Instance, request scheduler.Request) (place scheduler.Placement, why scheduler.Explanation) {
 	among := request.Hosts
 	for n, hosts := range lifecycle.HostsToStart(c, i) {
-		if request.Hosts = among; hosts != nil {
+		request.Hosts = among
+		if hosts != nil {
 			request.Hosts = both(among, hosts)
 		}
 		found, reason := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), request)
@@ -245,7 +246,7 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 			return lifecycle.Hibernate(c.Tx, i)
 		}
 		// A hibernated instance has no operating system to shut down. Only Force discards its memory.
-		return lifecycle.Stop(c.Tx, i, ptr.Val(in.Force) || ptr.Val(in.SkipOsShutdown) && !i.Hibernated())
+		return lifecycle.Stop(c.Tx, i, ptr.Val(in.Force) || (ptr.Val(in.SkipOsShutdown) && !i.Hibernated()))
 	})
 	return &gen.StopInstancesResult{StoppingInstances: changes}, err
 }

@@ -175,7 +175,8 @@ func TestDedicatedGuestsGetNewCores(t *testing.T) {
 	c.report(to.Instance, model.PhaseEnded, model.EndMoved)
 	c.wantPinned(to.Instance, "host-a2[10 11] []")
 	waiting := drained.Waiting[0]
-	if c.update(drain); !strings.Contains(drained.Stopped[waiting], "without enough free dedicated cores") {
+	c.update(drain)
+	if !strings.Contains(drained.Stopped[waiting], "without enough free dedicated cores") {
 		t.Errorf("for the second guest, the drain did %+v", drained)
 	}
 }

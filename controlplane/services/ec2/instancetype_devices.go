@@ -128,7 +128,7 @@ func usageClasses(t *InstanceType) []string {
 // Requirements spell names in lowercase and with hyphens, such as radeon-pro-v520.
 func (t *InstanceType) meetsAccelerators(q *gen.InstanceRequirementsRequest) bool {
 	among := func(wanted []string, have string) bool {
-		return len(wanted) == 0 || t.gpus() > 0 && slices.Contains(wanted, strings.ToLower(strings.ReplaceAll(have, " ", "-")))
+		return len(wanted) == 0 || (t.gpus() > 0 && slices.Contains(wanted, strings.ToLower(strings.ReplaceAll(have, " ", "-"))))
 	}
 	count, memory := ptr.Val(q.AcceleratorCount), ptr.Val(q.AcceleratorTotalMemoryMiB)
 	return inBounds(int64(t.gpus()), count.Min, count.Max) && inBounds(int64(t.gpuMemoryMiB()), memory.Min, memory.Max) &&

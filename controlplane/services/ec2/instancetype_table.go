@@ -107,7 +107,7 @@ func (t *TypeTable) usual(arch string) (best *InstanceType) {
 		}
 		if best == nil {
 			best = it
-		} else if order := cmp.Or(it.MemoryMiB-best.MemoryMiB, it.VCPUs-best.VCPUs); order < 0 || order == 0 && it.Burstable && !best.Burstable {
+		} else if order := cmp.Or(it.MemoryMiB-best.MemoryMiB, it.VCPUs-best.VCPUs); order < 0 || (order == 0 && it.Burstable && !best.Burstable) {
 			best = it
 		}
 	}
@@ -126,7 +126,7 @@ func (t *TypeTable) Add(it InstanceType) error {
 		return fmt.Errorf("instance type %s: %d vcpus: expected 1 to 1024", it.Name, it.VCPUs)
 	case it.MemoryMiB < 64 || it.MemoryMiB > 32<<20:
 		return fmt.Errorf("instance type %s: %d MiB of memory: expected 64 to %d", it.Name, it.MemoryMiB, 32<<20)
-	case it.ThreadsPer < 0 || it.ThreadsPer > 0 && it.VCPUs%it.ThreadsPer != 0:
+	case it.ThreadsPer < 0 || (it.ThreadsPer > 0 && it.VCPUs%it.ThreadsPer != 0):
 		return fmt.Errorf("instance type %s: %d vcpus is not a multiple of %d threads per core", it.Name, it.VCPUs, it.ThreadsPer)
 	case it.Store != model.InstanceStore{} && (it.Store.Disks < 1 || it.Store.Disks > 8 || it.Store.SizeGB < 1 || it.Store.SizeGB > 16000):
 		return fmt.Errorf("instance type %s: instance_store has %d disks of %d GB: expected 1 to 8 disks of 1 to 16000 GB",

@@ -115,7 +115,7 @@ func TestTypesAreComplete(t *testing.T) {
 	walk = func(path string, v reflect.Value) {
 		for i := range v.NumField() {
 			name, f := v.Type().Field(i).Name, v.Field(i)
-			if absent[name] || strings.HasPrefix(path, "t2.") && name == "EbsOptimizedInfo" {
+			if absent[name] || (strings.HasPrefix(path, "t2.") && name == "EbsOptimizedInfo") {
 				continue
 			}
 			if f.IsNil() {

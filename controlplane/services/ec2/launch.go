@@ -317,7 +317,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	request.Min, request.Max, request.Disks = least, most, l.disks(c)
 	request.DiskMiB, request.Volumes = l.instanceType.Store.MiB(), l.volumesToPlace()
 	request.Features = (&model.Instance{Platform: l.image.Platform, Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
-	if request.Devices = l.devices; len(l.devices) > 0 {
+	request.Devices = l.devices
+	if len(l.devices) > 0 {
 		request.Features = append(request.Features, model.FeatureHostDevices)
 	}
 	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})

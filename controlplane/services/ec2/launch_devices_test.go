@@ -92,7 +92,8 @@ func TestDevicesOfAType(t *testing.T) {
 	}
 	c.fails(full, "1 free of the device class 't4'", "StartInstances", "InstanceId.1", stopped)
 	ok[gen.ModifyInstanceAttributeResult](c, "ModifyInstanceAttribute", "InstanceId", stopped, "InstanceType.Value", "t3.micro")
-	if ok[gen.StartInstancesResult](c, "StartInstances", "InstanceId.1", stopped); c.devicesOf(stopped) != "" {
+	ok[gen.StartInstancesResult](c, "StartInstances", "InstanceId.1", stopped)
+	if c.devicesOf(stopped) != "" {
 		t.Error("an instance kept the GPU of its earlier type")
 	}
 	usual := ok[gen.Reservation](c, "RunInstances", "ImageId", c.image, "MinCount", "1", "MaxCount", "1")

@@ -26,7 +26,7 @@ func (n *nic) checkLAN(c *action.Call) error {
 	if n.lan() == "" {
 		return nil
 	}
-	if ptr.Val(n.public) || n.existing != nil && len(n.existing.PublicIPs()) > 0 {
+	if ptr.Val(n.public) || (n.existing != nil && len(n.existing.PublicIPs()) > 0) {
 		return vpc.NoPublicAddressOnLAN()
 	}
 	_, err := vpc.RequireGrant(c, n.lan())

@@ -98,7 +98,7 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 
 // placementZone returns the name of the zone that a placement asks for, or "" if it leaves the zone open.
 func (a *API) placementZone(c *action.Call, p *gen.Placement) (string, error) {
-	if p == nil || ptr.Val(p.AvailabilityZone) == "" && p.AvailabilityZoneId == nil {
+	if p == nil || (ptr.Val(p.AvailabilityZone) == "" && p.AvailabilityZoneId == nil) {
 		return "", nil
 	}
 	if p.AvailabilityZoneId != nil && !c.Knows(schema.ZoneIDs) { // older servers would ignore it in a stored Spot request or fleet
@@ -118,7 +118,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 		if n.subnet == nil {
 			continue
 		}
-		if zone != "" && n.subnet.Zone != zone || defaultVPC != "" && n.subnet.VPC != defaultVPC {
+		if (zone != "" && n.subnet.Zone != zone) || (defaultVPC != "" && n.subnet.VPC != defaultVPC) {
 			return apierr.New("InvalidParameterCombination", "All network interfaces of an instance must be in one Availability Zone and one VPC.")
 		}
 		zone, defaultVPC = n.subnet.Zone, n.subnet.VPC

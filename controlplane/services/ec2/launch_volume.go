@@ -33,7 +33,8 @@ type volumeSpec struct {
 // rootVolume is the one that an image's instances get unless a launch says otherwise.
 func rootVolume(image *model.Image) volumeSpec {
 	s := contentVolume(image, image.RootDevice)
-	if s.root = true; image.ISO {
+	s.root = true
+	if image.ISO {
 		s.from, s.shape.SizeGiB = content{}, isoRootGiB
 	}
 	if image.Root.Device != "" {

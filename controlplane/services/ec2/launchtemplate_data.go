@@ -160,7 +160,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
 		onDemand := cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil
-		return ptr.Val(s.ResourceType) == resource.SpotRequests.Name && onDemand || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
+		return (ptr.Val(s.ResourceType) == resource.SpotRequests.Name && onDemand) || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
 	})
 	overlay(out, in)
 	moveGroupsToInterfaces(out, in)

@@ -29,7 +29,7 @@ func runMarket(t *testing.T, c *servicetest.Caller, id string) int {
 func wantFleetFinding(t *testing.T, c *servicetest.Caller, want string) {
 	t.Helper()
 	got := c.Env.Findings(t.Context(), c.DB.Stale())
-	if want == "" && len(got) != 0 || want != "" && (len(got) != 1 || !strings.Contains(got[0].Problem, want)) {
+	if (want == "" && len(got) != 0) || (want != "" && (len(got) != 1 || !strings.Contains(got[0].Problem, want))) {
 		t.Errorf("the findings are %q, want %q", got, want)
 	}
 }

@@ -55,7 +55,8 @@ func TestMirrorSessions(t *testing.T) {
 	session := []string{"NetworkInterfaceId", source, "TrafficMirrorTargetId", target, "TrafficMirrorFilterId", f, "SessionNumber", "1"}
 	upgraded := func(yes bool) {
 		c.changeHost(func(h *model.Host) {
-			if h.Features = slices.DeleteFunc(slices.Clone(h.Features), func(f string) bool { return f == model.FeatureMirroring }); yes {
+			h.Features = slices.DeleteFunc(slices.Clone(h.Features), func(f string) bool { return f == model.FeatureMirroring })
+			if yes {
 				h.Features = append(h.Features, model.FeatureMirroring)
 			}
 		})

@@ -40,7 +40,7 @@ func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, er
 			}
 			p.Affinity = *in.Affinity
 		}
-		if in.GroupName != nil && *in.GroupName != "" || in.GroupId != nil && *in.GroupId != "" {
+		if (in.GroupName != nil && *in.GroupName != "") || (in.GroupId != nil && *in.GroupId != "") {
 			g, err := findGroup(c, ptr.Val(in.GroupName), ptr.Val(in.GroupId))
 			if err != nil {
 				return p, err
@@ -81,7 +81,7 @@ func checkPlacement(c *action.Call, p *model.Placement) error {
 		return apierr.New("InvalidParameterCombination", "Instances with the tenancy 'host' cannot be in a placement group.")
 	case p.Partition != 0 && (g == nil || g.Strategy != groupPartition):
 		return apierr.New("InvalidParameterCombination", "A partition number requires a placement group with the strategy 'partition'.")
-	case p.Partition < 0 || g != nil && p.Partition > g.Partitions:
+	case p.Partition < 0 || (g != nil && p.Partition > g.Partitions):
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter partitionNumber is invalid. The placement group '%s' has %d partitions.", p.Partition, g.Name, g.Partitions)
 	}
 	return nil

@@ -205,7 +205,7 @@ func (o *operators) check() {
 		}
 	}
 	for r := range store.CapacityReservations.List(v) {
-		if r.Used != used[r.ID] || r.Used+r.Available() > r.Total && r.State == model.ReservationActive || r.State != model.ReservationActive && r.Available() > 0 {
+		if r.Used != used[r.ID] || (r.Used+r.Available() > r.Total && r.State == model.ReservationActive) || (r.State != model.ReservationActive && r.Available() > 0) {
 			o.t.Fatalf("%d boots are in %+v", used[r.ID], r)
 		}
 		for host, n := range r.Slots {

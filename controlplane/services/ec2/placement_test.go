@@ -361,7 +361,8 @@ func TestTargetedReservation(t *testing.T) {
 	c.fleet(2)
 	r := c.reservation("InstanceMatchCriteria", "targeted", "InstanceType", "t3.micro", "InstanceCount", "2")
 	id := *r.CapacityReservationId
-	if c.run(); c.available(id) != 2 {
+	c.run()
+	if c.available(id) != 2 {
 		t.Error("an instance that does not name it took a slot")
 	}
 	c.fails("ReservationCapacityExceeded", id, "RunInstances", c.launch(target, id, "MinCount", "3", "MaxCount", "3")...)

@@ -196,7 +196,8 @@ func (a *API) paid(c *action.Call, l *launch, assignments []scheduler.Assignment
 			}
 			kept = append(kept, s)
 		}
-		if assignments = kept; len(kept) < int(*l.in.MinCount) {
+		assignments = kept
+		if len(kept) < int(*l.in.MinCount) {
 			return nil, room.exceeded
 		}
 	}

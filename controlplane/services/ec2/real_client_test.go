@@ -28,7 +28,8 @@ func leftovers(t *testing.T, c *cloud) {
 	t.Helper()
 	launched := 0
 	for i := range store.Instances.List(c.db.Stale()) {
-		if launched++; i.Effective() != model.WantTerminated {
+		launched++
+		if i.Effective() != model.WantTerminated {
 			t.Errorf("%s is left", i.ID)
 		}
 	}

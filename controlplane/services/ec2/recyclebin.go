@@ -95,7 +95,7 @@ func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinReques
 	}
 	for _, id := range i.Snapshots() {
 		// An imported image's root has no row: it is the image's own file.
-		if s := store.Snapshots.Get(c, id); s == nil && (id != i.SnapshotID || i.Digest == "") || s != nil && (s.State != model.SnapshotCompleted || s.Bin.Holds()) {
+		if s := store.Snapshots.Get(c, id); (s == nil && (id != i.SnapshotID || i.Digest == "")) || (s != nil && (s.State != model.SnapshotCompleted || s.Bin.Holds())) {
 			return nil, apierr.New("IncorrectState", "The snapshot '%s' of the image '%s' was deleted. Restore the snapshot first.", id, i.ID)
 		}
 	}

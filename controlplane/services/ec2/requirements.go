@@ -77,7 +77,7 @@ func checkDrivers(c *action.Call, needs requirements.Set, t *InstanceType, devic
 		switch {
 		case needs.USB == requirements.None && d != nil && d.Kind == model.DeviceUSB:
 			return noDrivers("USB", need.Class)
-		case needs.GPU == requirements.None && (!need.Granted && t.GPU != GPU{} || d != nil && isGPU(c, d)):
+		case needs.GPU == requirements.None && ((!need.Granted && t.GPU != GPU{}) || (d != nil && isGPU(c, d))):
 			return noDrivers("GPU", need.Class)
 		}
 	}

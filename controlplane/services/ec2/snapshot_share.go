@@ -92,7 +92,7 @@ func asShared(s *model.Snapshot) *model.Snapshot {
 
 // ownedByAny reports whether a request's owners select an account. An owner is an account id or "self".
 func ownedByAny(c *action.Call, account string, owners []string) bool {
-	return len(owners) == 0 || slices.Contains(owners, account) || account == c.Account && slices.Contains(owners, "self")
+	return len(owners) == 0 || slices.Contains(owners, account) || (account == c.Account && slices.Contains(owners, "self"))
 }
 
 // restorableByOne reports whether one of some accounts may make volumes of a snapshot, as far as the caller is to know.
@@ -105,7 +105,7 @@ func restorableByOne(c *action.Call, s *model.Snapshot, accounts []string) bool 
 			a = c.Account
 		}
 		// What the caller sees of others and is not public is shared with it by name.
-		return a == s.Account || slices.Contains(s.Users, a) || a == c.Account && !s.Public
+		return a == s.Account || slices.Contains(s.Users, a) || (a == c.Account && !s.Public)
 	})
 }
 
@@ -198,7 +198,7 @@ func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*g
 	}
 	for _, p := range slices.Concat(add, remove) {
 		switch {
-		case p == nil || p.Group == nil && p.UserId == nil:
+		case p == nil || (p.Group == nil && p.UserId == nil):
 			return nil, nil, resource.MissingParameter("UserId or Group")
 		case p.Group != nil && p.UserId != nil:
 			return nil, nil, apierr.New("InvalidParameterCombination", "A permission must specify either an account or a group, not both.")

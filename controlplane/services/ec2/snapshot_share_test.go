@@ -162,10 +162,12 @@ func TestRecycleBin(t *testing.T) {
 			return nil
 		})
 	}
-	if empty(47 * time.Hour); binned() != kept {
+	empty(47 * time.Hour)
+	if binned() != kept {
 		t.Error("it left the bin too early")
 	}
-	if empty(49 * time.Hour); binned() != "" {
+	empty(49 * time.Hour)
+	if binned() != "" {
 		t.Error("it stays in the bin")
 	}
 	c.fails("InvalidSnapshot.NotFound", kept, "RestoreSnapshotFromRecycleBin", "SnapshotId", kept)

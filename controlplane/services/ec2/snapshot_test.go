@@ -215,7 +215,8 @@ func TestLaunchesGoWhereTheirSnapshotIs(t *testing.T) {
 		c.update(func(tx *store.Tx) error {
 			for h := range store.Hosts.List(tx) {
 				next := *h
-				if next.Repository = "repo-2"; one && (only == "" || only == h.ID) {
+				next.Repository = "repo-2"
+				if one && (only == "" || only == h.ID) {
 					next.Repository, only = "repo-1", h.ID
 				}
 				if err := store.Hosts.Put(tx, &next); err != nil {

@@ -123,7 +123,8 @@ func fulfil(c *action.Call, request *model.SpotRequest, i *model.Instance) error
 	}
 	r := *request
 	r.ID, r.Instance, r.Zone = cmp.Or(r.ID, ids.New(ids.SpotRequest)), i.ID, i.Zone
-	if i.Spot = (model.Spot{Request: r.ID, Action: r.Action}); !r.Persistent {
+	i.Spot = (model.Spot{Request: r.ID, Action: r.Action})
+	if !r.Persistent {
 		i.ShutdownAction = "terminate"
 	}
 	return setSpotStatus(c.Tx, &r, model.SpotActive, "fulfilled", "")
@@ -136,7 +137,7 @@ func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *Instanc
 	}
 	r := ptr.Val(store.SpotRequests.Get(c, i.Spot.Request))
 	byOperator := r.State == model.SpotDisabled && r.Instance == i.ID // users cannot stop a one-time request's instance
-	if !r.Persistent && !byOperator || r.State == model.SpotCancelled {
+	if (!r.Persistent && !byOperator) || r.State == model.SpotCancelled {
 		return apierr.New("IncorrectSpotRequestState", "You can't start the Spot Instance '%s' because its request is not persistent, or was cancelled.", i.ID)
 	}
 	if _, err := a.spareRoom(c, &r, instanceType, []string{i.Zone}, 1); err != nil {

@@ -89,7 +89,8 @@ func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistor
 		for _, change := range slices.SortedFunc(maps.Keys(shares), func(x, y *gen.SpotPrice) int { return cmp.Compare(priceKey(x), priceKey(y)) }) {
 			for _, t := range types {
 				p := *change
-				if p.InstanceType, p.SpotPrice = &t.Name, new(fmt.Sprintf("%f", price.Spot(t.onDemand(list), shares[change]))); !yield(&p) {
+				p.InstanceType, p.SpotPrice = &t.Name, new(fmt.Sprintf("%f", price.Spot(t.onDemand(list), shares[change])))
+				if !yield(&p) {
 					return
 				}
 			}

@@ -189,7 +189,7 @@ func (a *API) describeTags(c *action.Call, in *gen.DescribeTagsRequest) (*gen.De
 // An image or snapshot that another account shares has no tags, because its tags are visible only to its owner.
 func resourceTags(c *action.Call, a arn.ARN) model.Tags {
 	resourceType, id, _ := strings.Cut(a.Resource, "/")
-	ownAccount := a.Account == c.Account || a.Account == "" && (resourceType == "image" || resourceType == "snapshot")
+	ownAccount := a.Account == c.Account || (a.Account == "" && (resourceType == "image" || resourceType == "snapshot"))
 	if !ownAccount || a.Region != c.Region || id == "*" { // "*" stands for a resource that does not exist yet
 		return nil
 	}

@@ -44,7 +44,8 @@ func nameInARN(c *action.Call, resourceType, id string) string {
 // taggedID reverses nameInARN.
 func taggedID(t kit.TagTarget) string {
 	resourceType, name := t.Parsed().Split()
-	switch c := t.Call; resourceType {
+	c := t.Call
+	switch resourceType {
 	case "key-pair":
 		return ptr.Val(keyPairNamed(c, name)).ID
 	case "placement-group":

@@ -71,7 +71,7 @@ func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.Vo
 
 // hasAt reports whether a device name can stand for one of the instance's volumes.
 func (i *instanceRow) hasAt(v *model.Volume, device string) bool {
-	return attachmentPoint(v.Device) == attachmentPoint(device) || v.ID == i.RootVolume && namesRoot(device, v.Device)
+	return attachmentPoint(v.Device) == attachmentPoint(device) || (v.ID == i.RootVolume && namesRoot(device, v.Device))
 }
 
 // takesVolume refuses a volume that an instance cannot have at a device.

@@ -83,7 +83,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 // not name stay, where the new type has them too.
 func modifiedShape(v *model.Volume, size int64, in *gen.ModifyVolumeRequest) (model.VolumeShape, error) {
 	kind, rates := ptr.Or(in.VolumeType, v.Type), shapeRequest{in.Iops, in.Throughput}
-	if t := volumeTypes[kind]; kind == v.Type || t.required && volumeTypes[v.Type].required {
+	if t := volumeTypes[kind]; kind == v.Type || (t.required && volumeTypes[v.Type].required) {
 		iops, throughput := v.Rates()
 		if t.maxIOPS > 0 {
 			rates.iops = cmp.Or(rates.iops, rate(iops))

@@ -85,11 +85,13 @@ func TestThePlatformIsKept(t *testing.T) {
 	}
 	var got []string
 	for _, i := range ok[gen.DescribeImagesResult](c, "DescribeImages", "Filter.1.Name", "platform", "Filter.1.Value.1", "windows").Images {
-		if got = append(got, *i.ImageId); *i.PlatformDetails != "Windows" || store.Images.Get(c.db.Stale(), *i.ImageId).HardwareSet() != model.HardwareCompatible {
+		got = append(got, *i.ImageId)
+		if *i.PlatformDetails != "Windows" || store.Images.Get(c.db.Stale(), *i.ImageId).HardwareSet() != model.HardwareCompatible {
 			t.Errorf("the image %s has the platform %s, or is not compatible", *i.Name, *i.PlatformDetails)
 		}
 	}
-	if slices.Sort(got); !slices.Equal(got, slices.Sorted(slices.Values(want))) {
+	slices.Sort(got)
+	if !slices.Equal(got, slices.Sorted(slices.Values(want))) {
 		t.Errorf("the Windows images are %v, want %v", got, want)
 	}
 	c.fails("UnsupportedOperation", "Windows", "EnableFastLaunch", "ImageId", image)
@@ -239,8 +241,8 @@ func TestAllDisksOfAnOVACountTowardTheQuota(t *testing.T) {
 			})
 		}
 		task, used := c.task(id), store.SnapshotsByOwner.Count(c.db.Stale(), store.Key(root.Account, root.Region))
-		if task.State != want || want == model.TaskActive && used != 3 ||
-			want == model.TaskFailed && (used != 0 || !strings.Contains(task.Message, "quota of 2 snapshots")) {
+		if task.State != want || (want == model.TaskActive && used != 3) ||
+			(want == model.TaskFailed && (used != 0 || !strings.Contains(task.Message, "quota of 2 snapshots"))) {
 			t.Errorf("with a quota of %d, the account has %d snapshots and the task %+v", limit, used, task)
 		}
 	}

@@ -46,7 +46,8 @@ func (s *service) createFileSystem(c *action.Call, in *api.CreateFileSystemReque
 	}
 	count := 1
 	for other := range owned(c) {
-		if count++; other.Token == f.Token && !other.Deleting {
+		count++
+		if other.Token == f.Token && !other.Deleting {
 			return nil, conflict("FileSystemAlreadyExists", "File system '%s' already exists with this creation token.", other.ID)
 		}
 	}

@@ -21,10 +21,12 @@ func statusOf(on bool) *string {
 }
 
 func setThroughput(f *model.FileSystem, mode *string, mib *float64) error {
-	if ptr.Assign(&f.ThroughputMode, mode); f.ThroughputMode != "provisioned" {
+	ptr.Assign(&f.ThroughputMode, mode)
+	if f.ThroughputMode != "provisioned" {
 		f.ProvisionedMiB = 0
 	}
-	if ptr.Assign(&f.ProvisionedMiB, mib); (f.ThroughputMode == "provisioned") != (f.ProvisionedMiB > 0) {
+	ptr.Assign(&f.ProvisionedMiB, mib)
+	if (f.ThroughputMode == "provisioned") != (f.ProvisionedMiB > 0) {
 		return badRequest("ProvisionedThroughputInMibps is required with the throughput mode provisioned, and not allowed with other modes.")
 	}
 	return nil
@@ -62,7 +64,8 @@ func backupsAreOn(c *action.Call) bool {
 
 // setBackup refuses to promise backups that nobody makes.
 func setBackup(c *action.Call, f *model.FileSystem, on bool) error {
-	if f.Backup = on; on && !backupsAreOn(c) {
+	f.Backup = on
+	if on && !backupsAreOn(c) {
 		return badRequest("Automatic backups cannot be enabled, because this cloud's backups are off. Ask the operator to run `mica backup on`.")
 	}
 	return nil

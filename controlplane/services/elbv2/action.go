@@ -111,7 +111,7 @@ func redirect(x *elb.RedirectActionConfig) (model.Redirect, error) {
 	switch port, _ := strconv.Atoi(r.Port); {
 	case !slices.Contains([]string{"HTTP", "HTTPS", "#{protocol}"}, r.Protocol):
 		return r, invalidAction("The redirect protocol '%s' must be HTTP, HTTPS or #{protocol}", apierr.Clip(r.Protocol))
-	case !portForm.MatchString(r.Port) || port > 65535 || r.Port[0] != '#' && port == 0:
+	case !portForm.MatchString(r.Port) || port > 65535 || (r.Port[0] != '#' && port == 0):
 		return r, invalidAction("The redirect port '%s' must be a number between 1 and 65535, or #{port}", apierr.Clip(r.Port))
 	case !hostForm.MatchString(r.Host) || len(r.Host) > 128:
 		return r, invalidAction("The redirect host '%s' is not valid", apierr.Clip(r.Host))

@@ -41,7 +41,7 @@ func choice(fallback string, allowed ...string) attribute {
 func number(fallback string, least, most int, more ...int) attribute {
 	valid := func(v string) bool {
 		n, err := strconv.Atoi(v)
-		return err == nil && (n >= least && n <= most || slices.Contains(more, n))
+		return err == nil && ((n >= least && n <= most) || slices.Contains(more, n))
 	}
 	return attribute{fallback: fallback, valid: valid, problem: fmt.Sprintf("must be a number from %d to %d", least, most)}
 }
@@ -202,7 +202,7 @@ func splitAttributes(c *action.Call, balancer string, known map[string]attribute
 ) (plain, settings map[string]string, err error) {
 	plain, added := map[string]string{}, false
 	for key, value := range all {
-		if !known[key].setting || value == "off" && strings.Contains(key, ".dns_failover.") {
+		if !known[key].setting || (value == "off" && strings.Contains(key, ".dns_failover.")) {
 			plain[key] = value
 			continue
 		}

@@ -19,7 +19,7 @@ const attrClientAddress = "preserve_client_ip.enabled"
 // The default is off until the region's hosts are upgraded.
 func defaultClientAddress(c *action.Call, g *model.TargetGroup) string {
 	udp := g.Protocol == "UDP" || g.Protocol == "TCP_UDP"
-	if !c.Knows(schema.ClientAddresses) || isHTTP(g.Protocol) || g.IPv6 || g.Type != model.TargetInstance && !udp {
+	if !c.Knows(schema.ClientAddresses) || isHTTP(g.Protocol) || g.IPv6 || (g.Type != model.TargetInstance && !udp) {
 		return ""
 	}
 	for h := range store.Hosts.List(c) {

@@ -140,7 +140,7 @@ func mappedIPv6(b *model.LoadBalancer, s *model.Subnet, m *elb.SubnetMapping) (n
 // putInterface stores the interface of a node. It has one IPv6 address if the load balancer is dual-stack, and otherwise none.
 func putInterface(tx *store.Tx, b *model.LoadBalancer, at model.BalancerSubnet, eni model.Interface) error {
 	eni.Groups = b.Groups
-	if !b.DualStack || at.IPv6.IsValid() && !slices.Contains(eni.IPv6Addrs(), at.IPv6) {
+	if !b.DualStack || (at.IPv6.IsValid() && !slices.Contains(eni.IPv6Addrs(), at.IPv6)) {
 		eni.IPv6 = nil
 	}
 	if b.DualStack && len(eni.IPv6) == 0 {

@@ -129,7 +129,7 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 
 // overlap reports whether two protocols have a transport, TCP or UDP, in common.
 func overlap(a, b string) bool {
-	return a != "UDP" && b != "UDP" || a == b || a == "TCP_UDP" || b == "TCP_UDP"
+	return (a != "UDP" && b != "UDP") || a == b || a == "TCP_UDP" || b == "TCP_UDP"
 }
 
 // canForward reports whether a target group takes all the traffic of a listener.
@@ -202,7 +202,8 @@ func toListener(l *model.Listener) *elb.Listener {
 	if len(l.Certificates) > 0 {
 		out.Certificates = []*elb.Certificate{{CertificateArn: &l.Certificates[0]}}
 		out.MutualAuthentication = &elb.MutualAuthenticationAttributes{Mode: new(cmp.Or(l.Mutual.Mode, "off"))}
-		if m := out.MutualAuthentication; l.Mutual.TrustStore != "" {
+		m := out.MutualAuthentication
+		if l.Mutual.TrustStore != "" {
 			m.TrustStoreArn, m.IgnoreClientCertificateExpiry, m.TrustStoreAssociationStatus = &l.Mutual.TrustStore, &l.Mutual.AnyAge, new("active")
 		}
 	}

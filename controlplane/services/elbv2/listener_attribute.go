@@ -24,7 +24,7 @@ var httpsListener = func() map[string]attribute {
 		"mtls_clientcert_validity", "tls_version", "tls_cipher_suite",
 	} {
 		renames["routing.http.request.x_amzn_"+header+".header_name"] = setting(attribute{
-			valid:   func(v string) bool { return v == "" || headerName.MatchString(v) && !reservedHeader.MatchString(v) },
+			valid:   func(v string) bool { return v == "" || (headerName.MatchString(v) && !reservedHeader.MatchString(v)) },
 			problem: "must have at most 40 letters, digits and hyphens, and must not name a reserved header such as Host",
 		})
 	}

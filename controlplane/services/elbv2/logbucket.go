@@ -33,7 +33,8 @@ func (logs logBuckets) grant(c *action.Call, b *model.LoadBalancer, before map[s
 		if err != nil {
 			return err
 		}
-		if grants[name] = g; !g.Is() {
+		grants[name] = g
+		if !g.Is() {
 			delete(grants, name)
 		}
 		if err := delivery.BalancerLog(b, name).Check(c, logs.env, c.Tx); err != nil && now[enabled] == "true" {

@@ -192,7 +192,7 @@ func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 	case "query-string":
 		for _, p := range ptr.Val(x.QueryStringConfig).Values {
 			q := model.QueryPair{Key: ptr.Val(p.Key), Value: ptr.Val(p.Value)}
-			if !valueForm.MatchString(q.Value) || q.Key != "" && !valueForm.MatchString(q.Key) {
+			if !valueForm.MatchString(q.Value) || (q.Key != "" && !valueForm.MatchString(q.Key)) {
 				return r, invalid("The query string condition '%s' is not valid", apierr.Clip(q.Key+"="+q.Value))
 			}
 			r.Query = append(r.Query, q)

@@ -122,7 +122,7 @@ func TestAttributesReachTheHost(t *testing.T) {
 		c.Do(modify, x[0], x[1], x[2], x[3])
 		shown, found := c.Do(`Describe%sAttributes {"%[1]sArn":%q}`, x[0], x[1]), false
 		for i := range 40 {
-			found = found || shown.Get(fmt.Sprint("Attributes.", i, ".Key")) == x[2] && shown.Get(fmt.Sprint("Attributes.", i, ".Value")) == x[3]
+			found = found || (shown.Get(fmt.Sprint("Attributes.", i, ".Key")) == x[2] && shown.Get(fmt.Sprint("Attributes.", i, ".Value")) == x[3])
 		}
 		if !found || !strings.Contains(fmt.Sprint(assigned(c, "alb"), assigned(c, "nlb")), x[2]) {
 			t.Errorf("%q is not shown, or not sent to the host", x)

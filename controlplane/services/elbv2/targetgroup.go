@@ -139,7 +139,7 @@ func defaultCheck(g *model.TargetGroup) model.HealthCheck {
 // healthCheck returns a health check with what a request changes.
 func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTargetGroupInput) (model.HealthCheck, error) {
 	if p := in.HealthCheckProtocol; p != nil && *p != h.Protocol {
-		if !slices.Contains([]string{"HTTP", "HTTPS", "TCP"}, *p) || *p == "TCP" && isHTTP(g.Protocol) {
+		if !slices.Contains([]string{"HTTP", "HTTPS", "TCP"}, *p) || (*p == "TCP" && isHTTP(g.Protocol)) {
 			return h, invalid("Health check protocol '%s' is not supported for a target group with protocol '%s'", *p, g.Protocol)
 		}
 		h.Protocol = *p
@@ -159,7 +159,7 @@ func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTarget
 		h.Timeout = max(2, h.Interval-1)
 	}
 	// For Network Load Balancers the two may be equal, as they are in the Kubernetes controller's defaults.
-	if h.Timeout > h.Interval || h.Timeout == h.Interval && isHTTP(g.Protocol) {
+	if h.Timeout > h.Interval || (h.Timeout == h.Interval && isHTTP(g.Protocol)) {
 		return h, invalid("Health check timeout '%d' must be smaller than the interval '%d'", h.Timeout, h.Interval)
 	}
 	if p := in.HealthCheckPort; p != nil {

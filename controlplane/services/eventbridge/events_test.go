@@ -76,7 +76,8 @@ func TestByBoto(t *testing.T) {
 	hook := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		mu.Lock()
 		defer mu.Unlock()
-		if calls++; calls == 1 {
+		calls++
+		if calls == 1 {
 			http.Error(w, "not yet", http.StatusServiceUnavailable)
 			return
 		}

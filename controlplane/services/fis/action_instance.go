@@ -149,7 +149,8 @@ func giveSpotNotice(a *actionRun) (busy bool, err error) {
 		if !isRunningSpot(i) || i.Spot.AtRisk.IsZero() { // a restart clears the recommendation
 			continue
 		}
-		if busy = true; !i.Spot.Ends.IsZero() {
+		busy = true
+		if !i.Spot.Ends.IsZero() {
 			continue
 		}
 		role, err := a.asRole()

@@ -74,7 +74,8 @@ func instances(env *kit.Env, c *action.Call, t model.ExperimentTarget) (out []ca
 				}
 			}
 		}
-		if in.NextToken = page.NextToken; page.NextToken == nil {
+		in.NextToken = page.NextToken
+		if page.NextToken == nil {
 			return out, nil
 		}
 	}

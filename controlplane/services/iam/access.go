@@ -84,7 +84,7 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 		return err
 	}
 	v, err := a.decide(c, who, want)
-	if err != nil || v.Effect == policy.Allowed || v.Effect == policy.ImplicitDeny && v.Level == "" && ownPassword(c, who, want.Action) {
+	if err != nil || v.Effect == policy.Allowed || (v.Effect == policy.ImplicitDeny && v.Level == "" && ownPassword(c, who, want.Action)) {
 		return err
 	}
 	err = refusal("UnauthorizedOperation", who.Principal, v.about, v.Decision)
@@ -109,7 +109,7 @@ func (a *Access) Denies(c *action.Call, permission wire.Resource) (bool, error) 
 // ownPassword reports whether an account lets its users change their password whatever their policies say. This includes
 // a user's own sessions, such as the web console's. Authorize has already refused federated users.
 func ownPassword(c *action.Call, who *caller, name string) bool {
-	if name != "iam:ChangePassword" && name != "iam:GetAccountPasswordPolicy" || who.Principal.Kind != policy.User {
+	if (name != "iam:ChangePassword" && name != "iam:GetAccountPasswordPolicy") || who.Principal.Kind != policy.User {
 		return false
 	}
 	p := passwordPolicy(c.Tx, c.Account)
@@ -138,7 +138,7 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 		if err != nil {
 			return worst, err
 		}
-		granted := who.onlyControl || c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r)
+		granted := who.onlyControl || (c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r))
 		if granted && len(levels) == 0 {
 			continue
 		}
@@ -196,7 +196,7 @@ func stands(c *action.Call) error {
 	if id == "" {
 		return nil
 	}
-	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(c.Now()) || c.Identity.Session != nil && k.User != c.Identity.User {
+	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(c.Now()) || (c.Identity.Session != nil && k.User != c.Identity.User) {
 		return auth.Unknown(c.Identity.Service)
 	}
 	return nil

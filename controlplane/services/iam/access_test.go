@@ -96,10 +96,10 @@ func TestEndedKeys(t *testing.T) {
 		end(&k)
 		require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return store.AccessKeys.Put(tx, &k) }))
 		good := k.Good(time.Now())
-		if err := may(w, a, root, "ec2:StopInstances"); (err == nil) != good || err != nil && !apierr.Is(err, "AuthFailure") {
+		if err := may(w, a, root, "ec2:StopInstances"); (err == nil) != good || (err != nil && !apierr.Is(err, "AuthFailure")) {
 			t.Errorf("%+v: %v", k, err)
 		}
-		if err := may(w, a, session, "iam:ListUsers"); (err == nil) != good || err != nil && !apierr.Is(err, "InvalidClientTokenId") {
+		if err := may(w, a, session, "iam:ListUsers"); (err == nil) != good || (err != nil && !apierr.Is(err, "InvalidClientTokenId")) {
 			t.Errorf("%+v: a session: %v", k, err)
 		}
 	}
@@ -158,7 +158,7 @@ func TestEveryActionSaysWhatItIsAbout(t *testing.T) {
 	}
 	for a := range w.reg.Actions() {
 		for _, r := range about(a.Name) {
-			if f := strings.SplitN(r.ARN, ":", 6); len(f) != 6 && !strings.Contains(a.Of.Minimal[a.Name], "Arn=") || len(f) == 6 && (f[5] == "" || f[5][0] == '/') {
+			if f := strings.SplitN(r.ARN, ":", 6); (len(f) != 6 && !strings.Contains(a.Of.Minimal[a.Name], "Arn=")) || (len(f) == 6 && (f[5] == "" || f[5][0] == '/')) {
 				t.Errorf("%s is about %q", a.Name, r.ARN)
 			}
 		}

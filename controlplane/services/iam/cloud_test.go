@@ -61,7 +61,7 @@ func (c cloud) want(code, name string, members args) string {
 		out, err = c.Run(call, name, in)
 		return err
 	})
-	if code == "" && err != nil || code != "" && !apierr.Is(err, code) {
+	if (code == "" && err != nil) || (code != "" && !apierr.Is(err, code)) {
 		c.t.Errorf("%s %v as %s: %v, want the code %q", name, members, c.who.User, err, code)
 	}
 	if err != nil {

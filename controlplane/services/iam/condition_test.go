@@ -123,7 +123,7 @@ func TestDelegatedSessions(t *testing.T) {
 			{model.Delegation{Principal: amy, Federated: "f"}, false},
 			{model.Delegation{Principal: amy, Service: "dlm.amazonaws.com"}, false},
 		} {
-			if err := c.update(func(call *action.Call) error { return try(call, test.Delegation) }); test.may && err != nil || !test.may && !apierr.Is(err, denied) {
+			if err := c.update(func(call *action.Call) error { return try(call, test.Delegation) }); (test.may && err != nil) || (!test.may && !apierr.Is(err, denied)) {
 				t.Errorf("%+v: %v", test, err)
 			}
 		}

@@ -192,7 +192,7 @@ func deleteLogin(c *action.Call, in *iam.DeleteLoginProfileRequest) (*iam.Delete
 func prepareChange(ctx context.Context, in *iam.ChangePasswordRequest) (any, error) {
 	c := action.Of(ctx)
 	i, err := self(c)
-	if err != nil || i == nil || c.Identity.Session != nil && c.Identity.Session.Role != "" {
+	if err != nil || i == nil || (c.Identity.Session != nil && c.Identity.Session.Role != "") {
 		return nil, apierr.New("InvalidUserType", "Only IAM Users can change their own password")
 	}
 	l, _, err := findLogin(c, nil)

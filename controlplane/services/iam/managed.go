@@ -147,7 +147,7 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 		case iam.PolicyUsageTypePermissionsBoundary:
 			uses = *out.PermissionsBoundaryUsageCount
 		}
-		if strings.HasPrefix(p.Path, ptr.Val(in.PathPrefix)) && (uses > 0 || !ptr.Val(in.OnlyAttached) && in.PolicyUsageFilter == nil) {
+		if strings.HasPrefix(p.Path, ptr.Val(in.PathPrefix)) && (uses > 0 || (!ptr.Val(in.OnlyAttached) && in.PolicyUsageFilter == nil)) {
 			out.Tags, out.Description = nil, nil // lists have neither
 			all = append(all, out)
 		}

@@ -118,7 +118,7 @@ func deviceID(d *model.MFADevice) string { return d.ID }
 func listVirtualDevices(c *action.Call, in *iam.ListVirtualMFADevicesRequest) (*iam.ListVirtualMFADevicesResponse, error) {
 	status := ptr.Val(in.AssignmentStatus)
 	all := slices.DeleteFunc(accountDevices(c), func(d *model.MFADevice) bool {
-		return status == "Assigned" && d.Holder == "" || status == "Unassigned" && d.Holder != ""
+		return (status == "Assigned" && d.Holder == "") || (status == "Unassigned" && d.Holder != "")
 	})
 	rows, truncated, next, err := page(c, "ListVirtualMFADevices", in.Marker, in.MaxItems, all, deviceID)
 	shown := kit.Map(rows, func(d *model.MFADevice) *iam.VirtualMFADevice {
@@ -228,7 +228,7 @@ func UseCode(c *action.Call, id, code string) error {
 		return apierr.WithStatus(http.StatusForbidden, "AccessDenied", "MultiFactorAuthentication failed%s", text)
 	}
 	holder, _, err := holderID(c, nil)
-	if err != nil || c.Identity.Session != nil && c.Identity.Session.Role != "" {
+	if err != nil || (c.Identity.Session != nil && c.Identity.Session.Role != "") {
 		return wrong(": roles have no MFA devices.")
 	}
 	d := store.MFADevices.Get(c.Tx, id)

@@ -91,7 +91,7 @@ func checkPassword(p *model.PasswordPolicy, password string) error {
 			number = true
 		case strings.ContainsRune("!@#$%^&*()_+-=[]{}|'", r):
 			symbol = true
-		case unicode.IsControl(r) && r != '\t' && r != '\n' && r != '\r' || r > 0xff:
+		case (unicode.IsControl(r) && r != '\t' && r != '\n' && r != '\r') || r > 0xff:
 			return invalid("A password can contain only printable Latin-1 characters.")
 		}
 	}

@@ -22,7 +22,7 @@ func principalOf(i *model.Identity) policy.Principal {
 func principalNamed(text string) (policy.Principal, error) {
 	wrong := apierr.New("InvalidInput", "Invalid principal: %q. Specify the ARN of a user, role, session or account root.", text)
 	a, _ := arn.Parse(text)
-	if a.Service != "iam" && a.Service != "sts" || len(a.Account) != 12 {
+	if (a.Service != "iam" && a.Service != "sts") || len(a.Account) != 12 {
 		return policy.Principal{}, wrong
 	}
 	if a.Resource == root {

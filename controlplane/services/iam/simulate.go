@@ -216,7 +216,7 @@ func (s *simulation) ownerOf(resource string) string {
 
 func (s *simulation) decide(name, resource string) *iam.EvaluationResult {
 	p := s.policies
-	p.Required = p.Required || p.Resource != nil && strings.HasPrefix(folded(name), "kms:")
+	p.Required = p.Required || (p.Resource != nil && strings.HasPrefix(folded(name), "kms:"))
 	request := &policy.Request{Principal: s.principal, Action: name, Resource: resource, Owner: s.ownerOf(resource), Context: s.context}
 	d := policy.Decide(request, &p)
 	out := &iam.EvaluationResult{EvalActionName: &name, EvalResourceName: &resource, EvalDecision: new(d.Effect.String()), MissingContextValues: []string{}, MatchedStatements: []*iam.Statement{}}

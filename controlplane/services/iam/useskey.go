@@ -26,7 +26,8 @@ func (a *Access) UsesKey(c *action.Call, about wire.Resource, prefix string) boo
 	}
 	if who, err := callerOf(c); err == nil {
 		if own, err := a.policies(c, who, about.Action); err == nil {
-			if all = slices.Concat(all, own.Identity, own.Session); own.Boundary != nil {
+			all = slices.Concat(all, own.Identity, own.Session)
+			if own.Boundary != nil {
 				all = append(all, *own.Boundary)
 			}
 		}

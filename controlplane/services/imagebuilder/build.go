@@ -107,12 +107,13 @@ func (b *build) begin(tags []wire.Tag) error {
 	r, err := b.draft(b.c, images, *b.image.ImageRecipe.Name, b.image.ImageRecipe.Version, tags)
 	active := store.ImageBuildsByEnded.Count(b.c, store.Key("no", b.Account, b.Region, ""))
 	refusal := cmp.Or(kit.CheckQuota(b.c, b.limits, &quotaBuilds, active), b.plan())
-	if err != nil || refusal != nil && !b.Scheduled {
+	if err != nil || (refusal != nil && !b.Scheduled) {
 		return cmp.Or(err, refusal)
 	}
 
 	r.Edit = kit.EditFor(b.ActsFor, b.c.Now(), cmp.Or(b.Pipeline, b.ID), r.ID)
-	if r.Uses = b.Components; b.Scheduled {
+	r.Uses = b.Components
+	if b.Scheduled {
 		b.image.BuildType = new("SCHEDULED")
 	}
 	if err := save(b.c, r, b.image); err != nil || refusal == nil {
@@ -217,7 +218,8 @@ func (b *build) turn(step *model.BuildStep) error {
 	before := *step
 	b.Status = statusDuring[step.Workflow]
 	outcome := b.try(step)
-	if step.Message = ""; outcome != nil {
+	step.Message = ""
+	if outcome != nil {
 		step.Message = fmt.Sprintf("%.800s", outcome)
 	}
 
@@ -231,12 +233,14 @@ func (b *build) turn(step *model.BuildStep) error {
 	case outcome != nil && step.Attempts < attempts:
 		step.Status = pending
 	case outcome == nil || onFailure == "Ignore":
-		if step.Status, step.Ended = completed, b.c.Now(); step.Action == distribute {
+		step.Status, step.Ended = completed, b.c.Now()
+		if step.Action == distribute {
 			return b.end(available, "")
 		}
 	default:
 		step.Status, step.Ended = failed, b.c.Now()
-		if b.Reason = cmp.Or(b.Reason, fmt.Sprintf("The step %s has failed: %s", step.Name, step.Message)); onFailure != "Continue" {
+		b.Reason = cmp.Or(b.Reason, fmt.Sprintf("The step %s has failed: %s", step.Name, step.Message))
+		if onFailure != "Continue" {
 			return b.end(failed, b.Reason)
 		}
 	}
@@ -262,7 +266,7 @@ func (b *build) end(status, reason string) error {
 	if b.Pipeline != "" {
 		err = errors.Join(err, forgetOldBuilds(tx, b.Pipeline))
 	}
-	if status == available || status == failed && b.Scheduled {
+	if status == available || (status == failed && b.Scheduled) {
 		err = errors.Join(err, noteOutcome(tx, b.Pipeline, b.Reason))
 	}
 	if topic := ptr.Val(b.image.InfrastructureConfiguration.SnsTopicArn); topic != "" {

@@ -133,7 +133,7 @@ func (s *service) runPipeline(ctx context.Context, tx *store.Tx, r model.Builder
 	r.Due, _ = dueAfter(p, now) // it was checked when it was saved
 	c, err := s.env.ActFor(ctx, tx, r.Owned, model.Delegation{}, r.ID)
 	if err = cmp.Or(err, store.BuilderResources.Put(tx, &r)); err != nil || store.Accounts.Get(tx, r.Account).Locked() ||
-		len(earlier) > 0 && earlier[0].Ended.IsZero() {
+		(len(earlier) > 0 && earlier[0].Ended.IsZero()) {
 		return err
 	}
 
@@ -183,7 +183,8 @@ func noteOutcome(tx *store.Tx, pipeline, problem string) error {
 	if r.ID == "" {
 		return nil
 	}
-	if r.Failures, r.Problem = r.Failures+1, problem; problem == "" {
+	r.Failures, r.Problem = r.Failures+1, problem
+	if problem == "" {
 		r.Failures = 0
 	}
 

@@ -234,7 +234,8 @@ func (k kind) list(c *action.Call, request wire.Input, keep func(id string) bool
 	listedAs := func(r *model.BuilderResource) string { return r.ID }
 	if keep == nil && (k == components || k == images) {
 		listedAs = func(r *model.BuilderResource) string {
-			if base, _ := split(r.ID); ptr.Val(in.ByName) {
+			base, _ := split(r.ID)
+			if ptr.Val(in.ByName) {
 				return base + "/x.x.x"
 			}
 			return path.Dir(r.ID)

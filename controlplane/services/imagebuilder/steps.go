@@ -236,7 +236,8 @@ func (b *build) checkCommand(step *model.BuildStep) error {
 	if inv == nil {
 		return fmt.Errorf("the command %s no longer exists", step.Command)
 	}
-	switch result := inv.Steps[0]; inv.Status {
+	result := inv.Steps[0]
+	switch inv.Status {
 	case model.RunSuccess:
 		return nil
 	case model.RunPending, model.RunInProgress:

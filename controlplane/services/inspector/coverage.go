@@ -44,7 +44,8 @@ func subjects(c *action.Call, from string, keep func(id string) bool) iter.Seq[*
 				x.node, x.inventory = ptr.Val(store.ManagedNodes.Get(c, i.ID)), ptr.Val(store.Inventories.Get(c, i.ID))
 				x.feed = store.AdvisoryFeeds.Get(c, x.inventory.System)
 			}
-			if x.reason, x.why = x.judge(c); !yield(x) {
+			x.reason, x.why = x.judge(c)
+			if !yield(x) {
 				return
 			}
 		}
@@ -61,7 +62,7 @@ func (x *subject) judge(c *action.Call) (reason, why string) {
 		return "PENDING_INITIAL_SCAN", "Inspector is off. Run `aws inspector2 enable --resource-types EC2`."
 	case lifecycle.State(c, x.Instance) != model.StateRunning:
 		return "EC2_INSTANCE_STOPPED", "The instance is not running."
-	case x.Platform == model.PlatformWindows || system != "" && osv.Release(system) == "":
+	case x.Platform == model.PlatformWindows || (system != "" && osv.Release(system) == ""):
 		return "UNSUPPORTED_OS", "Only the releases of Debian and Ubuntu can be scanned."
 	case x.node.LastPing.IsZero():
 		return "UNMANAGED_EC2_INSTANCE", "The instance needs qemu-guest-agent, and a role with the policy AmazonSSMManagedInstanceCore."

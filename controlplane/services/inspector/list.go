@@ -21,7 +21,7 @@ func matches(filters []*api.StringFilter, text string) bool {
 	wanted, found := false, false
 	for _, f := range filters {
 		if *f.Comparison != "NOT_EQUALS" {
-			wanted, found = true, found || text == *f.Value || *f.Comparison == "PREFIX" && strings.HasPrefix(text, *f.Value)
+			wanted, found = true, found || text == *f.Value || (*f.Comparison == "PREFIX" && strings.HasPrefix(text, *f.Value))
 		} else if text == *f.Value {
 			return false
 		}
@@ -34,7 +34,7 @@ func matches(filters []*api.StringFilter, text string) bool {
 func checkValues(field string, filters []*api.StringFilter, possible ...string) error {
 	for _, f := range filters {
 		wanted := func(value string) bool {
-			return value == *f.Value || *f.Comparison == "PREFIX" && strings.HasPrefix(value, *f.Value)
+			return value == *f.Value || (*f.Comparison == "PREFIX" && strings.HasPrefix(value, *f.Value))
 		}
 		if !slices.ContainsFunc(possible, wanted) {
 			return invalid("The filter %s has the unknown value '%.100s'. Use one of: %s.", field, *f.Value, strings.Join(possible, ", "))
@@ -94,7 +94,8 @@ func (s *service) listFindings(c *action.Call, in *api.ListFindingsRequest) (*ap
 		if *order.Field != "SEVERITY" {
 			return nil, invalid("Findings can only be sorted by SEVERITY.")
 		}
-		if rounds = slices.Clone(severities); *order.SortOrder == "ASC" {
+		rounds = slices.Clone(severities)
+		if *order.SortOrder == "ASC" {
 			slices.Reverse(rounds)
 		}
 	}

@@ -100,7 +100,7 @@ func send(c *action.Call, i *model.Instance, user, key string) error {
 		return store.ErrUpgrading
 	}
 	pub, _, _, rest, err := ssh.ParseAuthorizedKey([]byte(key))
-	if err != nil || len(bytes.TrimSpace(rest)) > 0 || pub.Type() != ssh.KeyAlgoRSA && pub.Type() != ssh.KeyAlgoED25519 {
+	if err != nil || len(bytes.TrimSpace(rest)) > 0 || (pub.Type() != ssh.KeyAlgoRSA && pub.Type() != ssh.KeyAlgoED25519) {
 		return invalid("SSHPublicKey is not a valid OpenSSH public key. Expected one line that starts with ssh-ed25519 or ssh-rsa.")
 	}
 	for old := range store.ConnectKeys.List(c) {

@@ -130,7 +130,8 @@ func TestSerialConsole(t *testing.T) {
 	var says strings.Builder
 	other.Stderr = &says
 	require.NoError(t, other.Shell())
-	if _ = other.Wait(); !strings.Contains(says.String(), "another session") {
+	_ = other.Wait()
+	if !strings.Contains(says.String(), "another session") {
 		t.Errorf("a second visitor hears %q", says.String())
 	}
 	for user, key := range map[string]ssh.Signer{id + ".port0": keyOf(2), id: keyOf(1), "i-0123456789abcdef0.port0": keyOf(1)} {

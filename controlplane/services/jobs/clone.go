@@ -254,7 +254,8 @@ func (p *clone) terminate(r *job.Run) error { return terminateResult(r) }
 // terminateResult removes the instance that a job has created, with all its volumes, whatever protection it has inherited.
 func terminateResult(r *job.Run) error {
 	i := store.Instances.Get(r, r.Job.Result)
-	if r.Job.Result = ""; i == nil {
+	r.Job.Result = ""
+	if i == nil {
 		return nil
 	}
 	for _, v := range attachedTo(r, i.ID) {

@@ -109,7 +109,8 @@ func copyRules(r *job.Run, from, to string) error {
 		}
 	}
 	for _, x := range wanted {
-		switch permissions := []*gen.IpPermission{x.permission}; {
+		permissions := []*gen.IpPermission{x.permission}
+		switch {
 		case slices.ContainsFunc(defaults, x.equal):
 		case x.egress:
 			calls = append(calls, call{"AuthorizeSecurityGroupEgress", &gen.AuthorizeSecurityGroupEgressRequest{GroupId: &to, IpPermissions: permissions}})

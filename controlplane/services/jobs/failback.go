@@ -50,7 +50,7 @@ func (s *service) planFailback(c *action.Call, i *model.Instance, p *rollbackPla
 			p.effects = append(p.effects, fmt.Sprintf("%s (%s) has no kept disk. It stays attached and unchanged.", v.Device, v.ID))
 			continue
 		}
-		if h := store.Hosts.Get(c, old.Host); old.Renames != "" || h != nil && !h.Up {
+		if h := store.Hosts.Get(c, old.Host); old.Renames != "" || (h != nil && !h.Up) {
 			return nil, refuse("%s was not changed: the host with its kept disk %s has not returned yet", nameOf(i), old.ID)
 		}
 		r.Swaps = append(r.Swaps, swap{placed: placed{old.ID, v.Device, v.DeleteOnTermination}, Old: placeOf(v)})

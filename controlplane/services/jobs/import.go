@@ -204,7 +204,8 @@ func (p *machineImport) addInterfaces(r *job.Run, in *gen.RunInstancesRequest) e
 			tags = tagSpec("network-interface", model.Tags{model.TagMAC: *nic.MacAddress})
 		}
 		spec := &gen.InstanceNetworkInterfaceSpecification{DeviceIndex: new(int64(n))}
-		if in.NetworkInterfaces = append(in.NetworkInterfaces, spec); n == 0 {
+		in.NetworkInterfaces = append(in.NetworkInterfaces, spec)
+		if n == 0 {
 			spec.SubnetId, spec.Groups = nic.SubnetId, p.Machine.SecurityGroupIds
 			in.TagSpecifications = append(in.TagSpecifications, tags...)
 			continue

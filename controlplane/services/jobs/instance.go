@@ -163,7 +163,7 @@ func (s *service) findSnapshot(c *action.Call, i *model.Instance, id string) (*s
 	var shown *gen.Image
 	for _, image := range found.Images {
 		x := store.Images.Get(c, *image.ImageId)
-		if x.ID == id || id == "" && (row == nil || x.Created.After(row.Created)) {
+		if x.ID == id || (id == "" && (row == nil || x.Created.After(row.Created))) {
 			row, shown = x, image
 		}
 	}

@@ -181,7 +181,7 @@ func (p *rollback) replaceRoot(r *job.Run) error {
 
 func (p *rollback) awaitRoot(r *job.Run) error {
 	switch task := store.RootTasks.Get(r, p.Task); {
-	case p.Task == "" || task != nil && task.State == model.RootTaskSucceeded:
+	case p.Task == "" || (task != nil && task.State == model.RootTaskSucceeded):
 		return nil
 	case task != nil && task.Busy():
 		return job.Wait("the guest has not started yet")

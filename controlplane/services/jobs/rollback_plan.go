@@ -143,7 +143,8 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 		if unfinished(v.Tags)[0] != i.ID || v.State == model.VolumeDeleting || v.Bin.Holds() {
 			continue
 		}
-		if marked = append(marked, v); v.Instance == "" {
+		marked = append(marked, v)
+		if v.Instance == "" {
 			r.Leftovers = append(r.Leftovers, v.ID)
 		}
 	}
@@ -154,7 +155,7 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 		origin := func(v *model.Volume) bool {
 			first := cmp.Or(v.Tags[model.TagOrigin], v.ID)
 			byHand := slices.ContainsFunc(withAncestors(c, v.ID, first), func(id string) bool { return slices.Contains(saved, id) })
-			return first == d.origin || byHand && d.device != i.RootDevice // a replacement by hand has no tag
+			return first == d.origin || (byHand && d.device != i.RootDevice) // a replacement by hand has no tag
 		}
 		old := cmp.Or( // a detached volume and its replacement have the same origin, and both can be attached later
 			find(rest, func(v *model.Volume) bool { return origin(v) && v.Device == d.device }),
@@ -231,7 +232,8 @@ func (r *rollback) calls() (calls []call) {
 		if w.Old.ID == "" {
 			continue
 		}
-		if calls = append(calls, deleteCall(w.Old.ID)); !r.InPlace {
+		calls = append(calls, deleteCall(w.Old.ID))
+		if !r.InPlace {
 			calls = append(append(calls, r.detachCall(w.Old)), r.attachCalls(w.Old)...)
 		}
 	}

@@ -67,7 +67,7 @@ func (s *service) listJobs(c *action.Call, in *api.ListJobsRequest) (*api.ListJo
 		return nil, err
 	}
 	all := slices.DeleteFunc(slices.Collect(store.JobsByAccount.All(c, c.Account)), func(j *model.Job) bool {
-		return j.Region != c.Region || in.Subject != nil && *in.Subject != j.Subject || s.hides(c, j)
+		return j.Region != c.Region || (in.Subject != nil && *in.Subject != j.Subject) || s.hides(c, j)
 	})
 	slices.SortFunc(all, func(a, b *model.Job) int { return b.Created.Compare(a.Created) })
 	return &api.ListJobsResponse{Jobs: kit.Map(all, func(j *model.Job) *api.Job { return s.toJob(c, j) })}, nil

@@ -36,7 +36,7 @@ func TestTagRule(t *testing.T) {
 	} {
 		before := maps.Clone(c.have)
 		got, err := rule.Add(c.have, c.more)
-		if c.code != "" && !apierr.Is(err, c.code) || c.code == "" && (err != nil || got[*c.more[0].Key] != *c.more[0].Value) {
+		if (c.code != "" && !apierr.Is(err, c.code)) || (c.code == "" && (err != nil || got[*c.more[0].Key] != *c.more[0].Value)) {
 			t.Errorf("%s: %v, want the code %q", name, err, c.code)
 		}
 		if !maps.Equal(before, c.have) {

@@ -102,7 +102,7 @@ func (c *cloud) run(key string, steps []step) {
 	c.Helper()
 	for _, s := range steps {
 		body := strings.ReplaceAll(s.body, "$K", key)
-		if got := c.call(s.action, body); !strings.Contains(got, strings.ReplaceAll(s.says, "$K", key)) || s.says == "" && strings.Contains(got, "__type") {
+		if got := c.call(s.action, body); !strings.Contains(got, strings.ReplaceAll(s.says, "$K", key)) || (s.says == "" && strings.Contains(got, "__type")) {
 			c.Errorf("%s %.200s:\n%.600s\nwant %s", s.action, body, got, s.says)
 		}
 	}

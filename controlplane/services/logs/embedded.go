@@ -149,7 +149,7 @@ func (m embeddedMetric) samples(member any, at time.Time) (out []metric.Sample, 
 		values = []any{member}
 	}
 	resolution := cmp.Or(m.StorageResolution, 60)
-	if !isName(m.Name) || !unitForm.MatchString(m.Unit) || resolution != 1 && resolution != 60 || len(values) > maxEmbeddedValues {
+	if !isName(m.Name) || !unitForm.MatchString(m.Unit) || (resolution != 1 && resolution != 60) || len(values) > maxEmbeddedValues {
 		return nil, false
 	}
 	for _, v := range values {

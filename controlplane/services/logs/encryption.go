@@ -69,7 +69,8 @@ func (a *api) setKey(c *action.Call, g *model.LogGroup, key string) error {
 	if err := envelope.Usable(k); err != nil {
 		return invalid("The KMS key cannot be used: %s", apierr.From(err).Message)
 	}
-	if g.KMSKey = key; g.DataKey() != nil {
+	g.KMSKey = key
+	if g.DataKey() != nil {
 		return nil
 	}
 	if len(g.DataKeys) >= maxDataKeys {

@@ -125,7 +125,7 @@ func (a *api) read(c *action.Call, g *model.LogGroup, q model.LogQuery, match fu
 				return nil, "", err
 			}
 			if match(e) {
-				if bytes += len(e.Message); len(out) == most || len(out) > 0 && bytes > maxBytes {
+				if bytes += len(e.Message); len(out) == most || (len(out) > 0 && bytes > maxBytes) {
 					return out, q.Beyond, nil
 				}
 				out = append(out, e)
@@ -145,7 +145,8 @@ func (a *api) getEvents(c *action.Call, in *logs.GetLogEventsRequest) (*logs.Get
 	if err != nil {
 		return nil, err
 	}
-	if q.Streams, q.To = []string{s.ID}, q.To-1; in.NextToken == nil { // this action leaves out its end time
+	q.Streams, q.To = []string{s.ID}, q.To-1
+	if in.NextToken == nil { // this action leaves out its end time
 		q.Backward = !ptr.Val(in.StartFromHead)
 	}
 	events, _, err := a.read(c, g, q, func(model.LogEvent) bool { return true })
@@ -185,7 +186,8 @@ func (a *api) filterEvents(c *action.Call, in *logs.FilterLogEventsRequest) (*lo
 			names[s.ID], q.Streams = &s.Name, append(q.Streams, s.ID)
 		}
 	}
-	if q.Contains = p.contains; len(q.Streams) > 100 {
+	q.Contains = p.contains
+	if len(q.Streams) > 100 {
 		q.Streams = nil // too many to name: they are sorted out below
 	}
 	events, next, err := a.read(c, g, q, func(e model.LogEvent) bool { return names[e.Stream] != nil && p.matches(e.Message) })

@@ -76,7 +76,7 @@ func putMetricFilter(c *action.Call, in *logs.PutMetricFilterRequest) (*logs.Put
 		return nil, invalid("A metric requires a name, and a namespace that does not start with AWS/.")
 	case !isNumber && (!isName(f.Value) || f.Value[0] != '$'), !inRange(f.Default):
 		return nil, invalid("The metric value must be a number, or a field such as $.size or $size.")
-	case len(t.Dimensions) > 3 || len(t.Dimensions) > 0 && f.HasDefault:
+	case len(t.Dimensions) > 3 || (len(t.Dimensions) > 0 && f.HasDefault):
 		return nil, invalid("A metric can have at most 3 dimensions, and a metric with dimensions cannot have a default value.")
 	case len(g.Filters) > maxFilters:
 		return nil, apierr.New("LimitExceededException", "A log group can have at most %d metric filters.", maxFilters)

@@ -186,7 +186,8 @@ func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) 
 			LogGroupClass: new(classOf(g)), MetricFilterCount: new(int64(len(g.Filters))), StoredBytes: new(int64),
 			RetentionInDays: ptr.NonZero(int64(g.Days)), KmsKeyId: ptr.NonZero(g.KMSKey), DeletionProtectionEnabled: &g.Protected,
 		}
-		if out.LogGroups = append(out.LogGroups, x); c.Value(withoutSizes{}) != nil {
+		out.LogGroups = append(out.LogGroups, x)
+		if c.Value(withoutSizes{}) != nil {
 			continue
 		}
 

@@ -53,7 +53,8 @@ func (noEvents) Extents(context.Context, string) (map[string]model.LogExtent, er
 func With(w *Writer, regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		w := cmp.Or(w, &Writer{Events: noEvents{}, Keys: env.Keys})
-		if w.limits.Cloud = quotas; len(regions) > 0 {
+		w.limits.Cloud = quotas
+		if len(regions) > 0 {
 			w.region = regions[0]
 		}
 		return kit.Service{

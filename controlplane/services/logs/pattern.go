@@ -160,7 +160,7 @@ func (p *jsonParser) single() condition {
 		case !found:
 			return op == "NOT EXISTS"
 		case m[2] != "":
-			return op == "IS NULL" && v == nil || op == "IS TRUE" && v == true || op == "IS FALSE" && v == false
+			return (op == "IS NULL" && v == nil) || (op == "IS TRUE" && v == true) || (op == "IS FALSE" && v == false)
 		case isNumber && notNumber == nil && op == "!=":
 			return n != number
 		case isNumber && notNumber == nil:

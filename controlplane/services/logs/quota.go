@@ -114,7 +114,8 @@ func (w *Writer) put(g *model.LogGroup, events []model.LogEvent) error {
 	if u.bytes == nil {
 		u.bytes = map[string]int64{}
 	}
-	if u.bytes[g.ID] += size; u.meanwhile != nil {
+	u.bytes[g.ID] += size
+	if u.meanwhile != nil {
 		u.meanwhile[g.ID] += size
 	}
 	return nil

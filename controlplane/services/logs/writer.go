@@ -228,7 +228,8 @@ func (w *Writer) enqueue(g *model.LogGroup, to model.LogSubscription, document [
 		return
 	}
 	key := store.Key(g.ID, to.Destination)
-	if w.unsent[g.Account] += len(document); len(w.queues[key]) == 0 {
+	w.unsent[g.Account] += len(document)
+	if len(w.queues[key]) == 0 {
 		go w.send(key, g, to.Destination)
 	}
 	w.queues[key] = append(w.queues[key], document)

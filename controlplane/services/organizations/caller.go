@@ -77,7 +77,7 @@ func (c caller) sees(id string) bool { return id == c.org.Root || c.manages(id) 
 // node returns a copy of a node that the caller sees, if it is of one of the given kinds. role begins the error code.
 func (c caller) node(role, id string, kinds ...string) (*model.OrgNode, error) {
 	n := org.Node(c, id)
-	if n == nil || !c.sees(id) || len(kinds) > 0 && !slices.Contains(kinds, org.Kind(id)) {
+	if n == nil || !c.sees(id) || (len(kinds) > 0 && !slices.Contains(kinds, org.Kind(id))) {
 		return nil, apierr.New(role+"NotFoundException", "%s '%s' was not found among the parts of the organization that you manage.",
 			role, apierr.Clip(id))
 	}

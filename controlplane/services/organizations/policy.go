@@ -175,7 +175,7 @@ func (c caller) target(id, policyID string) (*model.OrgNode, error) {
 		return nil, err
 	case !c.org.Enforcing:
 		return nil, c.notEnforcing()
-	case !c.manages(id) || !c.isOperator() && p.Teacher == "":
+	case !c.manages(id) || (!c.isOperator() && p.Teacher == ""):
 		return nil, denied("A teacher can attach and detach only the policies of teachers, and only in the teacher's own classes.")
 	}
 	n.Policies = slices.Clone(n.Policies)

@@ -86,11 +86,12 @@ func place(r store.Reader, p model.Placement, in *gen.RunInstancesRequest) {
 	if p.Tenancy == "dedicated" {
 		in.Placement.Tenancy = &p.Tenancy
 	}
-	if h := store.DedicatedHosts.Get(r, p.HostID); p.Tenancy == "host" && (p.HostID == "" || h != nil && h.Released.IsZero()) {
+	if h := store.DedicatedHosts.Get(r, p.HostID); p.Tenancy == "host" && (p.HostID == "" || (h != nil && h.Released.IsZero())) {
 		in.Placement.Tenancy, in.Placement.Affinity, in.Placement.HostId = &p.Tenancy, ptr.NonZero(p.Affinity), ptr.NonZero(p.HostID)
 	}
 	if store.PlacementGroups.Get(r, p.GroupID) != nil {
-		if in.Placement.GroupId = &p.GroupID; !p.Chosen {
+		in.Placement.GroupId = &p.GroupID
+		if !p.Chosen {
 			in.Placement.PartitionNumber = ptr.NonZero(int64(p.Partition))
 		}
 	}

@@ -120,7 +120,8 @@ func (b *batch) parse(changes []*route53.Change) (deletions, additions []change,
 			return nil, nil, err
 		}
 		set, problem := fromRecordSet(b.zone, in.ResourceRecordSet)
-		if b.note(problem); problem != "" {
+		b.note(problem)
+		if problem != "" {
 			continue
 		}
 		list := &deletions

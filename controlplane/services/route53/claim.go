@@ -40,7 +40,7 @@ func (a *API) checkClaim(c *action.Call, name string) error {
 		return errClaimed(c, name, showName(consentLabel+name))
 	}
 	operators := slices.Concat(store.CloudDomain(c).All(), a.NameServers, a.ServerNames)
-	granted := c.Account == a.env.Operator || parent != nil && parent.Account == a.env.Operator
+	granted := c.Account == a.env.Operator || (parent != nil && parent.Account == a.env.Operator)
 	if !granted && slices.ContainsFunc(operators, overlaps) {
 		return apierr.New("InvalidDomainName", "%s overlaps the names of this cloud, so only the operator's account can use it.", showName(name))
 	}

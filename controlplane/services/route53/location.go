@@ -83,7 +83,8 @@ func samePlace(x, y *model.RecordSet) bool {
 }
 
 func addLocation(out *route53.ResourceRecordSet, set *model.RecordSet) {
-	switch l := set.Location; set.Policy {
+	l := set.Location
+	switch set.Policy {
 	case model.RoutingLatency:
 		out.Region = &l.Region
 	case model.RoutingGeolocation:

@@ -64,7 +64,8 @@ func parseName(text string) (string, error) {
 	packed, start := []byte{0}, 0 // start is the position of the current label's length
 	for rest := text; rest != ""; {
 		c, escaped, after, err := nextByte(rest)
-		switch rest = after; {
+		rest = after
+		switch {
 		case err != nil:
 			return "", err
 		case !escaped && (c <= ' ' || c > '~'):
@@ -104,7 +105,7 @@ func showName(name string) string {
 	var b []byte
 	for rest := packed[:]; rest[0] != 0; rest = rest[1+rest[0]:] {
 		for _, c := range rest[1 : 1+rest[0]] {
-			if 'a' <= c && c <= 'z' || '0' <= c && c <= '9' || c == '-' || c == '_' {
+			if ('a' <= c && c <= 'z') || ('0' <= c && c <= '9') || c == '-' || c == '_' {
 				b = append(b, c)
 			} else {
 				b = fmt.Appendf(b, `\%03o`, c)

@@ -98,7 +98,8 @@ func (a *API) getZoneLimit(c *action.Call, in *route53.GetHostedZoneLimitRequest
 	}
 	q, count := quotaZoneRecords, countRecordSets(c, z.ID)
 	if *in.Type == "MAX_VPCS_ASSOCIATED_BY_ZONE" {
-		if q, count = quotaVPCs, len(z.VPCs); !z.Private {
+		q, count = quotaVPCs, len(z.VPCs)
+		if !z.Private {
 			return nil, apierr.New("HostedZoneNotPrivate", "The hosted zone %s is not private.", z.ID)
 		}
 	}

@@ -122,7 +122,7 @@ func readValues(set *model.RecordSet, records []*route53.ResourceRecord) (proble
 
 // sameValue ignores the case of values that consist only of numbers and names.
 func sameValue(recordType, x, y string) bool {
-	return x == y || slices.Contains([]string{"CNAME", "MX", "NS", "PTR", "SOA", "SRV"}, recordType) && strings.EqualFold(x, y)
+	return x == y || (slices.Contains([]string{"CNAME", "MX", "NS", "PTR", "SOA", "SRV"}, recordType) && strings.EqualFold(x, y))
 }
 
 // sameSet reports whether a DELETE describes a stored set exactly. The order of the values does not matter.
@@ -160,7 +160,7 @@ func listRecordSets(c *action.Call, in *route53.ListResourceRecordSetsRequest) (
 		return nil, err
 	}
 	text, recordType, identifier := ptr.Val(in.StartRecordName), ptr.Val(in.StartRecordType), ptr.Val(in.StartRecordIdentifier)
-	if text == "" && recordType != "" || recordType == "" && identifier != "" {
+	if (text == "" && recordType != "") || (recordType == "" && identifier != "") {
 		return nil, invalid("The input is not valid: StartRecordType needs StartRecordName, and StartRecordIdentifier needs both.")
 	}
 	name, err := parseName(cmp.Or(text, "."))

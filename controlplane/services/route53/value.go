@@ -90,10 +90,11 @@ func splitFields(text string) (fields []string, err error) {
 	quoted := false
 	for rest := text; rest != ""; {
 		c, escaped, after, err := nextByte(rest)
-		switch rest = after; {
+		rest = after
+		switch {
 		case err != nil:
 			return nil, err
-		case escaped || quoted && c != '"':
+		case escaped || (quoted && c != '"'):
 		case c == '"':
 			quoted = !quoted
 		case c == ' ' || c == '\t':
@@ -133,7 +134,8 @@ func cutString(text string) (field, rest string, err error) {
 	b := []byte{'"'}
 	for length := 0; opened && rest != ""; length++ {
 		c, escaped, after, err := nextByte(rest)
-		switch rest = after; {
+		rest = after
+		switch {
 		case err != nil:
 			return "", "", err
 		case c == '"' && !escaped:

@@ -92,7 +92,7 @@ func (a *API) associate(c *action.Call, in *route53.AssociateVPCWithHostedZoneRe
 		return nil, err
 	}
 	v, z := fromVPC(in.VPC), store.HostedZones.Get(c, bareID(kindZone, *in.HostedZoneId))
-	if z == nil || z.Account != c.Account && !(slices.Contains(z.Authorized, v) && ownsVPC(c, v)) {
+	if z == nil || (z.Account != c.Account && !(slices.Contains(z.Authorized, v) && ownsVPC(c, v))) {
 		return nil, notFound("NoSuchHostedZone", "No hosted zone found with ID: %s. If the zone belongs to another account, "+
 			"that account must first call CreateVPCAssociationAuthorization for your VPC.", bareID(kindZone, *in.HostedZoneId))
 	}
@@ -115,7 +115,7 @@ func disassociate(c *action.Call, in *route53.DisassociateVPCFromHostedZoneReque
 	}
 	v, z := fromVPC(in.VPC), store.HostedZones.Get(c, bareID(kindZone, *in.HostedZoneId))
 	switch {
-	case z == nil || z.Account != c.Account && !(slices.Contains(z.VPCs, v) && ownsVPC(c, v)):
+	case z == nil || (z.Account != c.Account && !(slices.Contains(z.VPCs, v) && ownsVPC(c, v))):
 		return nil, errNoZone(*in.HostedZoneId)
 	case !slices.Contains(z.VPCs, v):
 		return nil, notFound("VPCAssociationNotFound", "The VPC %s is not associated with the hosted zone %s.", apierr.Clip(v.ID), z.ID)

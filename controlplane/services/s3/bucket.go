@@ -116,7 +116,8 @@ func (a *API) createInStore(ctx context.Context, in *s3.CreateBucketRequest) (an
 	if b.Store, err = objects.ChooseStore(ctx, a.env.Objects, c); err != nil {
 		return nil, objects.Unavailable(err)
 	}
-	if b.ID = objects.NewBucketID(b.Store, b.Account); c.RequestID != "" {
+	b.ID = objects.NewBucketID(b.Store, b.Account)
+	if c.RequestID != "" {
 		// If a new leader repeats the request, it must find the same directory.
 		b.ID = fmt.Sprintf("%s%.8x", objects.AccountPrefix(b.ID), sha256.Sum256([]byte(c.RequestID+" "+b.Name)))
 	}

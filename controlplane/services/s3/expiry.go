@@ -61,7 +61,7 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 // isRestoring reports whether a restore is filling a bucket.
 func isRestoring(v store.View, b *model.Bucket) bool {
 	p := store.BackupPlans.Get(v, model.BackupPlanID)
-	return p != nil && p.Restore.BucketsLeft[b.StableID()].Name != "" || store.BucketJobs.Get(v, b.Name).Restores()
+	return (p != nil && p.Restore.BucketsLeft[b.StableID()].Name != "") || store.BucketJobs.Get(v, b.Name).Restores()
 }
 
 // lostRace reports whether a client has replaced or deleted what was about to expire.
@@ -103,7 +103,7 @@ func (e expiry) due(r model.BucketRule, history []objects.Version, i int) bool {
 	case v.DeleteMarker:
 		return len(history) == 1 && (r.DeleteMarkers || e.passed(r.Days, v.Modified))
 	}
-	return e.passed(r.Days, v.Modified) || !r.Date.IsZero() && !e.now.Before(r.Date)
+	return e.passed(r.Days, v.Modified) || (!r.Date.IsZero() && !e.now.Before(r.Date))
 }
 
 func (e expiry) expireKey(ctx context.Context, history []objects.Version) error {

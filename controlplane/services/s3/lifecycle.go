@@ -85,7 +85,7 @@ func parseFilter(rule *model.BucketRule, in *s3.LifecycleRule) (err error) {
 	}
 	rule.Prefix, rule.Smaller = ptr.Val(all.Prefix), ptr.Val(all.ObjectSizeLessThan)
 	rule.Larger, rule.HasLarger = ptr.Val(all.ObjectSizeGreaterThan), all.ObjectSizeGreaterThan != nil
-	if rule.Larger < 0 || all.ObjectSizeLessThan != nil && rule.Smaller <= rule.Larger {
+	if rule.Larger < 0 || (all.ObjectSizeLessThan != nil && rule.Smaller <= rule.Larger) {
 		return invalid("ObjectSizeLessThan must be larger than ObjectSizeGreaterThan, which must not be negative.")
 	}
 	rule.Tags, err = parseTags(all.Tags)

@@ -47,7 +47,8 @@ func getLogging(c *action.Call, in *s3.GetBucketLoggingRequest) (*s3.GetBucketLo
 func (a *API) putLogging(c *action.Call, in *s3.PutBucketLoggingRequest) (*s3.PutBucketLoggingResult, error) {
 	return change[s3.PutBucketLoggingResult](c, in.Bucket, in.ExpectedBucketOwner, func(b *model.Bucket) (err error) {
 		cfg := in.BucketLoggingStatus.LoggingEnabled
-		if b.Logging = (model.BucketLogging{}); cfg == nil {
+		b.Logging = (model.BucketLogging{})
+		if cfg == nil {
 			return nil
 		}
 

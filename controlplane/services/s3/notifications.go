@@ -40,7 +40,7 @@ func (a *API) registerNotifications(r *kit.Registry) {
 
 // changeReporter returns the value of objects.Bucket.Changed.
 func (a *API) changeReporter(b *model.Bucket) func(context.Context, objects.Change) error {
-	if !b.Notifications.Is() && len(b.Replication.Rules) == 0 || a.env.ReportChange == nil {
+	if (!b.Notifications.Is() && len(b.Replication.Rules) == 0) || a.env.ReportChange == nil {
 		return nil
 	}
 	return func(ctx context.Context, c objects.Change) error {

@@ -172,12 +172,13 @@ func parseReplication(c *action.Call, b *model.Bucket, cfg *s3.ReplicationConfig
 		}
 		clashes := func(other model.ReplicationRule) bool {
 			overlap := strings.HasPrefix(r.Prefix, other.Prefix) || strings.HasPrefix(other.Prefix, r.Prefix)
-			return other.ID == r.ID || overlap && other.Destination == r.Destination && other.Priority == r.Priority
+			return other.ID == r.ID || (overlap && other.Destination == r.Destination && other.Priority == r.Priority)
 		}
 		if slices.ContainsFunc(rules, clashes) {
 			return nil, invalidRequest("Each rule needs its own ID. Rules with the same destination and overlapping prefixes need different priorities.")
 		}
-		if destinations[r.Destination] = true; len(destinations) > maxDestinations {
+		destinations[r.Destination] = true
+		if len(destinations) > maxDestinations {
 			return nil, invalidRequest("A bucket can be replicated to at most %d buckets.", maxDestinations)
 		}
 		rules = append(rules, r)
@@ -208,7 +209,7 @@ func parseReplicationRule(in *s3.ReplicationRule) (r model.ReplicationRule, err 
 		KMSKey: ptr.Val(ptr.Val(in.Destination.EncryptionConfiguration).ReplicaKmsKeyID),
 	}
 	markers := ptr.Val(ptr.Val(in.DeleteMarkerReplication).Status)
-	r.DeleteMarkers = markers == enabled || r.Legacy && markers == ""
+	r.DeleteMarkers = markers == enabled || (r.Legacy && markers == "")
 
 	filter := ptr.Val(in.Filter)
 	tags, and := ptr.Val(filter.And).Tags, ptr.Val(filter.And)

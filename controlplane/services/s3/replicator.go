@@ -97,7 +97,7 @@ func (a *API) copyReplica(ctx context.Context, db store.DB, p *model.PendingRepl
 	switch {
 	case store.Accounts.Get(v, p.Account).Locked():
 		return ErrDisabled
-	case isRestoring(v, r.from.Bucket) || r.to != nil && isRestoring(v, r.to.Bucket): // the version may not be back yet
+	case isRestoring(v, r.from.Bucket) || (r.to != nil && isRestoring(v, r.to.Bucket)): // the version may not be back yet
 		return invalidRequest("The source or the destination is being restored.")
 	}
 	wanted, err := r.read(ctx, p)

@@ -30,7 +30,7 @@ func (a *api) keyOf(c *action.Call, s *model.Secret) (*model.KMSKey, error) {
 		return envelope.Managed(c.Tx, a.env.Keys, s.Owned, envelope.SecretsAlias)
 	}
 	k := findKey(c, s.Owned, s.Key)
-	if k == nil || k.Managed && k.ID != ptr.Val(findKey(c, s.Owned, "")).ID {
+	if k == nil || (k.Managed && k.ID != ptr.Val(findKey(c, s.Owned, "")).ID) {
 		return nil, apierr.New("EncryptionFailure", "The KMS key %s does not exist in this region, or belongs to another service.", apierr.Clip(s.Key))
 	}
 	return k, checkUsable("EncryptionFailure", k)

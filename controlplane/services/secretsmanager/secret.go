@@ -36,7 +36,7 @@ func nameIn(c *action.Call, id string) string {
 // A complete ARN also finds another account's secret, so the request must have been authorized.
 func find(c *action.Call, id string) (*model.Secret, error) {
 	s := store.Secrets.Get(c, id)
-	if s == nil || s.Region != c.Region || s.Account != c.Account && s.Policy == "" {
+	if s == nil || s.Region != c.Region || (s.Account != c.Account && s.Policy == "") {
 		s = store.SecretsByName.First(c, store.Key(c.Account, c.Region, nameIn(c, id)))
 	}
 	if s == nil {

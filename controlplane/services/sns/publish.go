@@ -58,7 +58,7 @@ func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error)
 		m.Message = texts["default"]
 	}
 	t := store.Topics.Get(c, m.TopicARN) // another account's topic has allowed the caller by its policy
-	if t == nil || t.Region != c.Region || t.Account != c.Account && t.Attributes["Policy"] == "" {
+	if t == nil || t.Region != c.Region || (t.Account != c.Account && t.Attributes["Policy"] == "") {
 		return nil, errNoTopic
 	}
 	id, err := eventbus.Publish(c.Tx, t.Owned, m, texts)

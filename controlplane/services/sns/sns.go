@@ -81,7 +81,8 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	topic := wire.Resource{ARN: cmp.Or(kit.Member(in, "TopicArn", "TargetArn", "ResourceArn"), subscribed, "*")}
 	switch in := in.(type) {
 	case *sns.CreateTopicInput:
-		if topic.ARN = c.ARN("sns", *in.Name); len(in.Tags) > 0 {
+		topic.ARN = c.ARN("sns", *in.Name)
+		if len(in.Tags) > 0 {
 			return []wire.Resource{topic, {ARN: topic.ARN, Action: "sns:TagResource"}}
 		}
 	case *sns.SubscribeInput:
@@ -128,7 +129,7 @@ func createTopic(c *action.Call, in *sns.CreateTopicInput) (_ *sns.CreateTopicRe
 	}
 	out := &sns.CreateTopicResponse{TopicArn: &t.ID}
 	switch old := store.Topics.Get(c, t.ID); {
-	case old != nil && (!hasAttributes(old, t.Attributes) || len(t.Tags) > 0 && !maps.Equal(old.Tags, t.Tags)):
+	case old != nil && (!hasAttributes(old, t.Attributes) || (len(t.Tags) > 0 && !maps.Equal(old.Tags, t.Tags))):
 		return nil, invalid("Topic already exists with different attributes or tags.")
 	case old != nil:
 		return out, nil

@@ -95,7 +95,7 @@ func (d api) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeRe
 
 func setDelivery(s *model.Subscription, name, value string) error {
 	switch raw := strings.EqualFold(value, "true"); {
-	case name == "RawMessageDelivery" && (raw && !isMail(s.Protocol) || strings.EqualFold(value, "false")):
+	case name == "RawMessageDelivery" && ((raw && !isMail(s.Protocol)) || strings.EqualFold(value, "false")):
 		s.Raw = raw
 	case name == "RawMessageDelivery":
 		return invalid("RawMessageDelivery must be true or false, and must be false for email.")

@@ -76,7 +76,8 @@ func applyAttribute(r store.Reader, q *model.Queue, name, value string) (err err
 		return unknownAttribute(name)
 	}
 
-	if q.Attributes[name] = value; value == "" {
+	q.Attributes[name] = value
+	if value == "" {
 		delete(q.Attributes, name)
 	}
 	return err

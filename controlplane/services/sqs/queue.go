@@ -46,7 +46,7 @@ func find(c *action.Call, url string) (*model.Queue, error) { return byARN(c, ar
 
 func byARN(c *action.Call, id string) (*model.Queue, error) {
 	q := store.Queues.Get(c, id)
-	if q == nil || q.Account != c.Account && q.Attributes["Policy"] == "" {
+	if q == nil || (q.Account != c.Account && q.Attributes["Policy"] == "") {
 		return nil, errNoQueue
 	}
 	return q, nil
@@ -95,7 +95,7 @@ func checkSame(r store.Reader, old, wanted *model.Queue, given map[string]string
 	maps.DeleteFunc(have, func(name, _ string) bool { return given[name] == "" })
 	maps.DeleteFunc(want, func(name, _ string) bool { return given[name] == "" })
 
-	if !maps.Equal(have, want) || len(wanted.Tags) > 0 && !maps.Equal(old.Tags, wanted.Tags) {
+	if !maps.Equal(have, want) || (len(wanted.Tags) > 0 && !maps.Equal(old.Tags, wanted.Tags)) {
 		return apierr.New("QueueAlreadyExists", "A queue with this name already exists, and has different attributes or tags.")
 	}
 	return nil

@@ -128,7 +128,8 @@ func toMessage(m *model.QueueMessage, content queue.Message, in *sqs.ReceiveMess
 		"ApproximateFirstReceiveTimestamp": strconv.FormatInt(m.FirstReceived.UnixMilli(), 10),
 	}
 	wanted := slices.Concat(in.AttributeNames, in.MessageSystemAttributeNames)
-	if maps.DeleteFunc(system, func(name, value string) bool { return value == "" || !isWanted(wanted, name) }); len(system) > 0 {
+	maps.DeleteFunc(system, func(name, value string) bool { return value == "" || !isWanted(wanted, name) })
+	if len(system) > 0 {
 		out.Attributes = system
 	}
 
@@ -151,6 +152,6 @@ func toMessage(m *model.QueueMessage, content queue.Message, in *sqs.ReceiveMess
 func isWanted(patterns []string, name string) bool {
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		prefix, isPrefix := strings.CutSuffix(pattern, ".*")
-		return pattern == name || pattern == "All" || pattern == "*" || isPrefix && strings.HasPrefix(name, prefix)
+		return pattern == name || pattern == "All" || pattern == "*" || (isPrefix && strings.HasPrefix(name, prefix))
 	})
 }

@@ -146,7 +146,7 @@ func attributeOf(name string, in sqs.MessageAttributeValue) (queue.Attribute, er
 
 	prefix, _, dotted := strings.Cut(strings.ToLower(name), ".")
 	switch {
-	case len(name) > 256 || !attributeName.MatchString(name) || dotted && (prefix == "aws" || prefix == "amazon"):
+	case len(name) > 256 || !attributeName.MatchString(name) || (dotted && (prefix == "aws" || prefix == "amazon")):
 		return a, invalid("The attribute name '%s' is invalid. Use up to 256 letters, digits, hyphens, underscores and single dots. "+
 			"The prefixes AWS. and Amazon. are reserved.", apierr.Clip(name))
 	case len(a.Type) > 256 || !attributeType.MatchString(a.Type) || !isText(a.Type):
@@ -160,7 +160,7 @@ func attributeOf(name string, in sqs.MessageAttributeValue) (queue.Attribute, er
 // isText reports whether XML can carry a text, because clients of the Query protocol may receive it.
 func isText(s string) bool {
 	return utf8.ValidString(s) && !strings.ContainsFunc(s, func(r rune) bool {
-		return r < ' ' && r != '\t' && r != '\n' && r != '\r' || r == 0xFFFE || r == 0xFFFF
+		return (r < ' ' && r != '\t' && r != '\n' && r != '\r') || r == 0xFFFE || r == 0xFFFF
 	})
 }
 

@@ -118,7 +118,7 @@ func comparison(c *action.Call, key, option string, values []string) (func(have,
 	switch {
 	case (option == "Equals" || option == "") && key == "Name":
 		return func(have, want string) bool { // the other spelling matches unless it is a parameter of its own
-			return have == want || sameName(have, want) && findExact(c, want) == nil
+			return have == want || (sameName(have, want) && findExact(c, want) == nil)
 		}, nil
 	case option == "Equals" || option == "":
 		return func(have, want string) bool { return have == want }, nil

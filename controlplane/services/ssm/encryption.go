@@ -46,7 +46,8 @@ func useKey(c *action.Call, key, name, operation string) []wire.Resource {
 // encrypt replaces the value of a new version with its ciphertext, if the request names a customer managed key.
 // The front end has checked the caller's permission on that key.
 func (a *API) encrypt(c *action.Call, p *model.Parameter, v *model.ParameterVersion, keyID string) (err error) {
-	if v.KeyID = keyID; isDefaultKey(keyID) {
+	v.KeyID = keyID
+	if isDefaultKey(keyID) {
 		return nil
 	}
 	if !c.Knows(schema.ParameterKeys) {

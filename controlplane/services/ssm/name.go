@@ -91,12 +91,12 @@ func topLevel(name string) bool { return !strings.Contains(strings.TrimPrefix(na
 
 // sameName reports whether two names are spellings of one parameter's name.
 func sameName(a, b string) bool {
-	return a == b || topLevel(a) && strings.TrimPrefix(a, "/") == strings.TrimPrefix(b, "/")
+	return a == b || (topLevel(a) && strings.TrimPrefix(a, "/") == strings.TrimPrefix(b, "/"))
 }
 
 // missing returns the error for a reference that names no parameter. name is the name in the reference.
 func missing(reference, name string) error {
-	if !arn.Is(reference) && (!wellFormed(name) || !topLevel(name) && name[0] != '/') {
+	if !arn.Is(reference) && (!wellFormed(name) || (!topLevel(name) && name[0] != '/')) {
 		return malformed()
 	}
 	return notFound(reference)

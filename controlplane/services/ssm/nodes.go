@@ -32,7 +32,7 @@ func allResources(c *action.Call, name string, in wire.Input) []wire.Resource {
 		return nodes.WindowResources(c, in)
 	}
 	kind := kit.Member(in, "ResourceType")
-	if strings.Contains(name, "Parameter") || kind != "" && nodes.Taggable[kind] == nil {
+	if strings.Contains(name, "Parameter") || (kind != "" && nodes.Taggable[kind] == nil) {
 		return resources(c, name, in)
 	}
 	return nodes.Resources(c, in)

@@ -54,7 +54,7 @@ func TestSourceIdentityAndTagsReachChainedSessions(t *testing.T) {
 		t.Helper()
 		in.RoleArn, in.RoleSessionName = new(arn.IAM(account, "role/"+role)), new("s1")
 		out, err := as(t, db, who, assumeRole, in)
-		if code == "" && err != nil || code != "" && !apierr.Is(err, code) {
+		if (code == "" && err != nil) || (code != "" && !apierr.Is(err, code)) {
 			t.Fatalf("%s: %v, want the code %q", role, err, code)
 		}
 		if err != nil {
@@ -101,7 +101,7 @@ func TestClaimsAreConditionKeys(t *testing.T) {
 		if err == nil { // the session keeps the subject
 			_, err = as(t, db, callerWith(t, db, out.Credentials), assumeRole, sts.AssumeRoleRequest{RoleArn: new(arn.IAM(account, "role/next")), RoleSessionName: new("s2")})
 		}
-		if test.code == "" && err != nil || test.code != "" && (out != nil || !apierr.Is(err, test.code)) {
+		if (test.code == "" && err != nil) || (test.code != "" && (out != nil || !apierr.Is(err, test.code))) {
 			t.Errorf("%v: %v, want the code %q", test.claims, err, test.code)
 		}
 	}

@@ -87,11 +87,11 @@ func countFitting(all kit.Tagged, resources []string, limit int64) (n int64) {
 
 // selects reports whether a request asks for a resource. As at AWS, it does not find resources that have no tags.
 func selects(in *tagging.GetResourcesInput, resource string, tags model.Tags) bool {
-	if len(tags) == 0 || len(in.ResourceARNList) > 0 && !slices.Contains(in.ResourceARNList, resource) {
+	if len(tags) == 0 || (len(in.ResourceARNList) > 0 && !slices.Contains(in.ResourceARNList, resource)) {
 		return false
 	}
 	for _, f := range in.TagFilters {
-		if value, ok := tags[*f.Key]; !ok || len(f.Values) > 0 && !slices.Contains(f.Values, value) {
+		if value, ok := tags[*f.Key]; !ok || (len(f.Values) > 0 && !slices.Contains(f.Values, value)) {
 			return false
 		}
 	}

@@ -10,7 +10,7 @@ import (
 // is far ahead of the state is first compared with other clocks.
 func (n *Node) timeOfNewEpoch() time.Time {
 	v := n.replica.View()
-	if n.begins && v.Version() == (store.Version{}) || v.Clock().IsPlausible(v.Time()) {
+	if (n.begins && v.Version() == (store.Version{})) || v.Clock().IsPlausible(v.Time()) {
 		return v.Now()
 	}
 

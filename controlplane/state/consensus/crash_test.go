@@ -114,7 +114,7 @@ func expectThere(t *testing.T, dir string, acked []string) {
 		}
 	}
 	rows := len(slices.Collect(done.List(v)))
-	if all := counters.Get(v, "all"); lost > 0 || all != nil && int(all.N) != rows {
+	if all := counters.Get(v, "all"); lost > 0 || (all != nil && int(all.N) != rows) {
 		t.Errorf("%d of %d acknowledged are lost; %d rows, counted %+v", lost, len(acked), rows, all)
 	}
 	if err := v.CheckIndexes(); err != nil {
@@ -183,7 +183,8 @@ func (l *brokenLog) StoreLogs(logs []*raft.Log) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.fail {
-		if l.tried++; l.tried == 1 {
+		l.tried++
+		if l.tried == 1 {
 			return errDisk
 		}
 	}
@@ -228,7 +229,8 @@ type failingDisk struct {
 }
 
 func (d *failingDisk) write() error {
-	if d.writes++; d.fail {
+	d.writes++
+	if d.fail {
 		return errDisk
 	}
 	return nil

@@ -49,7 +49,8 @@ func (n *Node) LongestTransaction() Transaction { return n.longest.note(Transact
 func (n *Node) timed(m store.Meta, began time.Time) {
 	now := time.Now()
 	t := Transaction{m, now.Sub(began)}
-	if n.longest.note(t, now); t.Took >= time.Second && n.cfg.Logger != nil {
+	n.longest.note(t, now)
+	if t.Took >= time.Second && n.cfg.Logger != nil {
 		n.cfg.Logger.Warn("a transaction has delayed all other writes", "took", t.Took, "action", m.Action, "actor", m.Actor, "request_id", m.RequestID)
 	}
 }

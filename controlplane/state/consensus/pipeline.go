@@ -201,7 +201,8 @@ func (l *line) exec(c *call) {
 	c.taken = true
 	defer l.timed(c.meta, time.Now())
 	wrote, err := l.work.Exec(l.replica.View().Now(), c.meta, c.fn)
-	if c.err = err; wrote {
+	c.err = err
+	if wrote {
 		l.calls = append(l.calls, c)
 	} else {
 		l.riders = append(l.riders, c)

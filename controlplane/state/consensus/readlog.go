@@ -82,7 +82,8 @@ func (n *Node) RecentLog(ctx context.Context, row string) ([]LogRecord, error) {
 				keys = append(keys, LogRow{Table: x.Table, ID: x.ID, Deleted: x.Deleted})
 			}
 		}
-		if r.Rows = keys; len(keys) > 0 || row == "" {
+		r.Rows = keys
+		if len(keys) > 0 || row == "" {
 			out = append(out[max(0, len(out)+1-recent):], r)
 		}
 		return ctx.Err()

@@ -299,7 +299,8 @@ func TestEqualBytesAfterSnapshot(t *testing.T) {
 					if err := n.Snapshot(); err != nil {
 						t.Error(err)
 					}
-					if c.heal(); down {
+					c.heal()
+					if down {
 						c.start(away)
 					}
 				}

@@ -96,7 +96,7 @@ const MailTarget = "mailto:"
 // Queue identifies the target's share of the deliveries in progress. All of an account's mail goes to one mail server,
 // and therefore has one share.
 func (d *Delivery) Queue() string {
-	if strings.HasPrefix(d.Target, MailTarget) || strings.HasPrefix(d.Rule, "arn:") && strings.HasPrefix(d.Target, "email") {
+	if strings.HasPrefix(d.Target, MailTarget) || (strings.HasPrefix(d.Rule, "arn:") && strings.HasPrefix(d.Target, "email")) {
 		return "mail"
 	}
 	sum := sha256.Sum256([]byte(d.Rule + " " + d.Target))

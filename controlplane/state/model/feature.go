@@ -120,7 +120,7 @@ func (i *Instance) Needs() (features []string) {
 	if i.Store.Disks > 0 {
 		features = append(features, FeatureInstanceStore)
 	}
-	if !i.CPU.IsDefault() || i.HasSavedGuest() && i.Saved.Hardware != (Hardware{}) {
+	if !i.CPU.IsDefault() || (i.HasSavedGuest() && i.Saved.Hardware != (Hardware{})) {
 		features = append(features, FeatureHardware)
 	}
 	if i.needsPeripherals() {

@@ -139,7 +139,7 @@ func (k *AccessKey) Good(now time.Time) bool { return !k.Inactive && !k.Ended &&
 
 // Over reports whether the key is permanently invalid, because it was deleted or has expired.
 func (k *AccessKey) Over(now time.Time) bool {
-	return k.Ended || !k.Until.IsZero() && !now.Before(k.Until)
+	return k.Ended || (!k.Until.IsZero() && !now.Before(k.Until))
 }
 
 // LastUse records when a key or a role was last used, and for which service and region.

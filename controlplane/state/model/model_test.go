@@ -26,13 +26,13 @@ func TestStateOfExhaustive(t *testing.T) {
 						var ok bool
 						switch final {
 						case WantTerminated:
-							ok = alive && got == StateShuttingDown || !alive && got == StateTerminated
+							ok = (alive && got == StateShuttingDown) || (!alive && got == StateTerminated)
 						case WantStopped:
-							ok = alive && got == StateStopping || !alive && got == StateStopped
+							ok = (alive && got == StateStopping) || (!alive && got == StateStopped)
 						default:
 							lost := phase >= PhaseEnded && cause == EndFenced
-							ok = phase < PhaseRunning && got == StatePending || (phase == PhaseRunning || lost) && got == StateRunning ||
-								phase > PhaseRunning && !lost && (got == StateStopping || got == StateShuttingDown)
+							ok = (phase < PhaseRunning && got == StatePending) || ((phase == PhaseRunning || lost) && got == StateRunning) ||
+								(phase > PhaseRunning && !lost && (got == StateStopping || got == StateShuttingDown))
 						}
 						if !ok {
 							t.Errorf("want %s, outcome %+v, phase %v, cause %q: %s", want, out, phase, cause, got.Name)

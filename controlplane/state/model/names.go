@@ -50,7 +50,7 @@ func ZoneID(zone string) string {
 			short += part
 		default:
 			short += part[:1]
-			if strings.HasPrefix(part, "north") && len(part) > 5 || strings.HasPrefix(part, "south") && len(part) > 5 {
+			if (strings.HasPrefix(part, "north") && len(part) > 5) || (strings.HasPrefix(part, "south") && len(part) > 5) {
 				short += part[5:6]
 			}
 		}

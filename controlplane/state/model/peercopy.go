@@ -54,5 +54,5 @@ const DamageNotCopied = "it was lost with its host before its peer copy was comp
 
 // IsIn reports whether a repository has the snapshot, as the original or as a peer copy.
 func (s *Snapshot) IsIn(repository string) bool {
-	return s.Repository == repository || s.PeerCopy != "" && s.PeerCopy == repository
+	return s.Repository == repository || (s.PeerCopy != "" && s.PeerCopy == repository)
 }

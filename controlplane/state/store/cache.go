@@ -79,7 +79,7 @@ func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 		return row // not cached, because the missing key may arrive later
 	}
 	fits := c.bytes.Load()+int64(len(s)) <= cacheBytes
-	if !t.uncached && len(s) <= largestCached && (asked || had == tag || had == 0 && fits) {
+	if !t.uncached && len(s) <= largestCached && (asked || had == tag || (had == 0 && fits)) {
 		c.replace(p, i, tag, &cached{t, s, row})
 		c.shrink()
 	}

@@ -25,7 +25,8 @@ func TestCommits(t *testing.T) {
 			synctest.Wait()
 		}
 		for n := range commitBurst {
-			if commit(n); seen != db.Stale().Version() {
+			commit(n)
+			if seen != db.Stale().Version() {
 				t.Fatalf("commit %d of a quiet cloud had to wait", n)
 			}
 		}

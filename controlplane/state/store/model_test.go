@@ -137,7 +137,7 @@ func TestStoreAgreesWithAModel(t *testing.T) {
 					}
 					return nil
 				})
-				if fails != (err == errors.ErrUnsupported) || err != nil && !fails {
+				if fails != (err == errors.ErrUnsupported) || (err != nil && !fails) {
 					t.Fatal(err)
 				}
 				if !fails {

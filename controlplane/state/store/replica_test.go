@@ -76,7 +76,7 @@ func TestReplicasEndEqual(t *testing.T) {
 				answers = append(answers, r.Apply(index, e, own))
 			}
 			for _, err := range answers {
-				if err != answers[0] || err != nil && err != ErrRefused {
+				if err != answers[0] || (err != nil && err != ErrRefused) {
 					t.Fatal(answers)
 				}
 			}
@@ -298,7 +298,7 @@ func TestNewerAndDamagedDataIsRefused(t *testing.T) {
 		before := snapshotBytes(t, good)
 		c.e.Schema, c.e.Epoch, c.e.Rev = Schema, 1, 1
 		c.e.Body = append(body(newOp{"test_things", "first", row{ID: "first"}}), c.e.Body...)
-		if err := apply(&c.e); err == nil || err == ErrRefused || c.err != nil && !errors.Is(err, c.err) {
+		if err := apply(&c.e); err == nil || err == ErrRefused || (c.err != nil && !errors.Is(err, c.err)) {
 			t.Errorf("%s: %v", c.what, err)
 		}
 		if !bytes.Equal(before, snapshotBytes(t, good)) {

@@ -352,7 +352,7 @@ func encodeFields(dst []byte, fields []field, v reflect.Value) (_ []byte, err er
 	for i := range fields {
 		f := &fields[i]
 		x := f.at(v)
-		if f.codec == timeCodec && timeOf(x).IsZero() || f.codec != timeCodec && x.IsZero() {
+		if (f.codec == timeCodec && timeOf(x).IsZero()) || (f.codec != timeCodec && x.IsZero()) {
 			continue
 		}
 		if dst, err = f.encode(append(dst, f.head...), x); err != nil {

@@ -153,7 +153,8 @@ func escaped(key string) string {
 
 func appendEscaped(out []byte, s string) []byte {
 	for i := range len(s) {
-		if out = append(out, s[i]); s[i] == 0 {
+		out = append(out, s[i])
+		if s[i] == 0 {
 			out = append(out, 0xff)
 		}
 	}

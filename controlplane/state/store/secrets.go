@@ -55,7 +55,7 @@ func secretsOf(table string, t reflect.Type) (out []secretField) {
 		if !ok {
 			continue
 		}
-		if isText := f.Type.Kind() == reflect.String || f.Type == reflect.TypeFor[[]byte](); !isText || how != "own" && how != "alike" {
+		if isText := f.Type.Kind() == reflect.String || f.Type == reflect.TypeFor[[]byte](); !isText || (how != "own" && how != "alike") {
 			panic(fmt.Sprintf("store: table %s: field %s cannot be sealed %q", table, f.Name, how)) // a bug in Mica
 		}
 		out = append(out, secretField{f.Index, table + "/" + f.Name, how == "own"})
@@ -181,7 +181,8 @@ func Reseal(tx *Tx, from Place) (next Place, err error) {
 		rows := tx.tree(t.slot).Cursor()
 		var old []string
 		for ok := rows.Seek(start); ok; ok = rows.Next() {
-			if looked++; looked > atOnce {
+			looked++
+			if looked > atOnce {
 				next = Place{t.name, rows.Key()}
 				break
 			}

@@ -36,7 +36,8 @@ func TestSizesFollowTheRows(t *testing.T) {
 		_ = db.Update(t.Context(), Meta{}, func(tx *Tx) error {
 			err := write(tx)
 			size, p := AccountBytes(tx, ""), tx.Savepoint()
-			if err = errors.Join(err, write(tx), write(tx)); r.IntN(3) == 0 {
+			err = errors.Join(err, write(tx), write(tx))
+			if r.IntN(3) == 0 {
 				err = errors.Join(err, tx.RollBack(p))
 				if now := AccountBytes(tx, ""); now != size || len(tx.GrowthSince(p)) > 0 {
 					t.Errorf("%d bytes before the savepoint, and %d after the rollback", size, now)

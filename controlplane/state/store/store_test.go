@@ -143,7 +143,7 @@ func TestFailureLeavesNoTrace(t *testing.T) {
 		{"no write", ctx, func(tx *Tx) error { return nil }, ""},
 	} {
 		err := db.Update(c.ctx, meta, c.fn)
-		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+		if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
 			t.Errorf("%s: %v", c.what, err)
 		}
 		if v := db.Stale(); v.Version() != before || len(slices.Collect(things.List(v))) != 0 {
@@ -322,7 +322,8 @@ func TestByFrom(t *testing.T) {
 	for from, want := range map[string]int{"": 5, "vpc-2-2": 3, "vpc-2": 3, "vpc-4-2": 1, "vpc-5": 0} {
 		n := 0
 		for v := range VPCsByAccount.From(db.Stale(), "2", from) {
-			if n++; v.Account != "2" || v.ID < from {
+			n++
+			if v.Account != "2" || v.ID < from {
 				t.Errorf("from %q there is %+v", from, v)
 			}
 		}
@@ -350,14 +351,15 @@ func TestWritesWhileGoingThrough(t *testing.T) {
 		}
 		outer := 0
 		for r := range thingsByHost.All(tx, "a") {
-			if outer++; r.N != 0 {
+			outer++
+			if r.N != 0 {
 				t.Fatalf("%s has a later write", r.ID)
 			}
 			if outer%100 == 1 {
 				seen := 0
 				for x := range things.List(tx) {
 					seen++
-					if x.ID < r.ID && x.N != 1 || x.ID >= r.ID && x.N != 0 {
+					if (x.ID < r.ID && x.N != 1) || (x.ID >= r.ID && x.N != 0) {
 						t.Fatalf("at %s: %s has N %d", r.ID, x.ID, x.N)
 					}
 					if err := things.Put(tx, &row{ID: x.ID + "+", Host: "b", N: 1}); err != nil {

@@ -49,7 +49,8 @@ func (c *cloud) tryEach(code string, guard func(a tenant, on bool), allowed func
 		case !apierr.Is(err, code) || c.db.Stale().Version() != version:
 			c.t.Fatalf("%s: %v", request, err)
 		}
-		if guard(a, false); err == nil {
+		guard(a, false)
+		if err == nil {
 			return answer
 		}
 		refused = append(refused, action)

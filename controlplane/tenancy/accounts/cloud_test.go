@@ -130,7 +130,8 @@ func (c *cloud) run(a tenant, file string) {
 
 func (c *cloud) runLines(a tenant, lines []string) {
 	for _, line := range lines {
-		switch request, results, _ := strings.Cut(line, " -> "); {
+		request, results, _ := strings.Cut(line, " -> ")
+		switch {
 		case line == "" || line[0] == '#':
 		case line == "settle":
 			c.settle()

@@ -95,7 +95,8 @@ func (l *losses) add(resource string, public bool, principals []string, effect s
 			names = append(names, a.Name)
 		}
 	}
-	if slices.Sort(names); public {
+	slices.Sort(names)
+	if public {
 		names = []string{"all accounts"}
 	}
 	if len(names) > 0 {

@@ -50,7 +50,8 @@ func (db *crashing) Update(ctx context.Context, m store.Meta, fn func(*store.Tx)
 	fate := db.random.IntN(3)
 	err := db.DB.Update(ctx, m, func(tx *store.Tx) error {
 		err := fn(tx)
-		if db.largest = max(db.largest, len(tx.Changes())); err == nil && fate == 0 {
+		db.largest = max(db.largest, len(tx.Changes()))
+		if err == nil && fate == 0 {
 			return store.ErrNotLeader
 		}
 		return err
@@ -88,7 +89,8 @@ func (c *cloud) begin(a tenant, begin func(*store.Tx, string) error) {
 func (c *cloud) finish(db store.DB, a tenant, batch int) {
 	c.t.Helper()
 	for n := 0; store.Accounts.Get(db.Stale(), a.id).Removing(); n++ {
-		if c.step(db, a, batch); n > 2000 {
+		c.step(db, a, batch)
+		if n > 2000 {
 			c.t.Fatalf("the removal does not end: %q", accounts.Waiting(db.Stale(), a.id))
 		}
 	}
@@ -139,7 +141,8 @@ func TestDeletionCoversEveryTable(t *testing.T) {
 	c.connect(a, other)
 	c.begin(a, accounts.BeginDelete)
 	db := &crashing{DB: c.db, random: rand.New(rand.NewPCG(1, 2))}
-	if c.finish(db, a, 1); db.largest > 10 {
+	c.finish(db, a, 1)
+	if db.largest > 10 {
 		t.Errorf("a batch of one resource wrote %d rows", db.largest)
 	}
 
@@ -172,7 +175,7 @@ func TestResetLeavesANewAccount(t *testing.T) {
 		} else if strings.Contains(id.key+row, a.id) {
 			extra[id.table]++
 			isOld := before[id] == row
-			if id.table == "vpcs" && isOld || (id.table == "logins" || id.table == "access_keys" || id.table == "usage_days") && !isOld {
+			if (id.table == "vpcs" && isOld) || ((id.table == "logins" || id.table == "access_keys" || id.table == "usage_days") && !isOld) {
 				t.Errorf("%q is %s, and was %s", id, row, before[id])
 			}
 		}
@@ -263,7 +266,8 @@ func TestDeletionWaitsForHost(t *testing.T) {
 	waitsFor("bucket", false)
 	waitsFor("Host "+host.Name+" is down, and still has 1 instance", true)
 	idle := c.db.Stale().Version()
-	if c.step(c.db, a, 0); c.db.Stale().Version() != idle {
+	c.step(c.db, a, 0)
+	if c.db.Stale().Version() != idle {
 		t.Error("a deletion that waits writes to the log")
 	}
 

@@ -163,7 +163,8 @@ func (r *Remover) emptyBucket(ctx context.Context, b objects.Bucket) (gone bool,
 			deletion := objects.ForVersion("DeleteObject", http.MethodDelete, v.Key, v.ID)
 			deletion.Force = true // otherwise a user could keep the operator's disk for a hundred years
 			_, err := b.Call(ctx, deletion, nil)
-			if left--; err != nil || left == 0 {
+			left--
+			if err != nil || left == 0 {
 				return false, err
 			}
 		}
@@ -174,7 +175,8 @@ func (r *Remover) emptyBucket(ctx context.Context, b objects.Bucket) (gone bool,
 	}
 	for _, u := range uploads {
 		err := b.Abort(ctx, u)
-		if left--; err != nil || left == 0 {
+		left--
+		if err != nil || left == 0 {
 			return false, err
 		}
 	}

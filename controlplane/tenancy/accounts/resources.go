@@ -194,7 +194,7 @@ func endSecret(p *pass, s *model.Secret) error {
 
 // endZone deletes a zone's SOA and NS records together with the zone, because the name servers rely on them.
 func endZone(p *pass, z *model.HostedZone) error {
-	optional := func(s *model.RecordSet) bool { return s.Name != z.Name || s.Type != "SOA" && s.Type != "NS" }
+	optional := func(s *model.RecordSet) bool { return s.Name != z.Name || (s.Type != "SOA" && s.Type != "NS") }
 	if err := dropAll(p, store.RecordSets, where(store.RecordSetsByZone.All(p, z.ID), optional)); err != nil {
 		return err
 	}

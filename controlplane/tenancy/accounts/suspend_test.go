@@ -36,13 +36,15 @@ func TestStoppedInstancesAreNotReplaced(t *testing.T) {
 		}
 	}
 	idle := c.db.Stale().Version()
-	if c.begin(a, stopAll); c.db.Stale().Version() != idle {
+	c.begin(a, stopAll)
+	if c.db.Stale().Version() != idle {
 		t.Error("stopping again writes to the log")
 	}
 	a.Do(`StartInstances {"InstanceId":["$instance","$spot"]}`)
 	member := store.ScalingInstancesByOwner.First(c.db.Stale(), store.Key(a.id, servicetest.Region)).ID
 	a.Do(`autoscaling:ResumeProcesses {"AutoScalingGroupName":"web"}`)
-	if c.settle(); store.Instances.Get(c.db.Stale(), member).Effective() != model.WantTerminated {
+	c.settle()
+	if store.Instances.Get(c.db.Stale(), member).Effective() != model.WantTerminated {
 		t.Error("the resumed group does not replace its stopped instance")
 	}
 }

@@ -26,7 +26,7 @@ func Loop() reconcile.Loop {
 
 func waitingClasses(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.Classes, store.Classes.List(v), func(c *model.Class) bool {
-		return c.Deleting || !c.Ended && !c.Ends.IsZero()
+		return c.Deleting || (!c.Ended && !c.Ends.IsZero())
 	})
 }
 
@@ -49,7 +49,7 @@ func advance(ctx context.Context, db store.DB, name string, now time.Time) (time
 // dueClass returns a class if it must be ended or removed now.
 func dueClass(r store.Reader, name string, now time.Time) *model.Class {
 	c := store.Classes.Get(r, name)
-	if c == nil || c.Deleting && store.ClassMembersByClass.Has(r, name) || !c.Deleting && (c.Ended || !over(c, now)) {
+	if c == nil || (c.Deleting && store.ClassMembersByClass.Has(r, name)) || (!c.Deleting && (c.Ended || !over(c, now))) {
 		return nil
 	}
 	return c

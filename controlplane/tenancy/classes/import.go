@@ -82,7 +82,8 @@ func Compare(r store.Reader, c *model.Class, entries []roster.Entry, o Choices) 
 			}
 		default:
 			d.Action, d.AccountName, d.Member, d.Student = Update, accountName(m), m, roster.Merge(e.Student, m.Student)
-			if d.Warning = doubtAbout(m, d.Student); m.Dropped {
+			d.Warning = doubtAbout(m, d.Student)
+			if m.Dropped {
 				d.Action = Restore
 			} else if d.Student == m.Student {
 				continue
@@ -146,7 +147,7 @@ func (cl Cloud) Import(tx *store.Tx, c *model.Class, differences []Difference) (
 			return nil, err
 		}
 		readdressed := differ(roster.Key(m.Student).Email, roster.Key(d.Student).Email)
-		if d.Action == Add || m.LinkHash != "" && readdressed {
+		if d.Action == Add || (m.LinkHash != "" && readdressed) {
 			invite = append(invite, m.Account)
 		}
 		if readdressed { // the owner of a wrong address must not keep the account through single sign-on

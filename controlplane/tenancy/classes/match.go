@@ -37,7 +37,7 @@ func match(entries []roster.Entry, members []*model.ClassMember, confirmed []int
 		if len(a.Number) <= 3 { // some lists number their rows as "student numbers", which move when a student leaves
 			return !differ(a.Name, b.Name) && mayGuess(e, m)
 		}
-		return !differ(a.Name, b.Name) || !differ(a.Email, b.Email) && !differ(a.Username, b.Username)
+		return !differ(a.Name, b.Name) || (!differ(a.Email, b.Email) && !differ(a.Username, b.Username))
 	})
 
 	// In a new version of the same list, a known name with another address is a correction. In another list, it is a namesake.
@@ -45,7 +45,7 @@ func match(entries []roster.Entry, members []*model.ClassMember, confirmed []int
 	x.by(nameOf, func(e roster.Entry, m *model.ClassMember) bool {
 		a, b := roster.Key(e.Student), roster.Key(m.Student)
 		return slices.Contains(confirmed, e.Line) ||
-			mayGuess(e, m) && !differ(a.Number, b.Number) && !differ(a.Username, b.Username) && (sameList || !differ(a.Email, b.Email))
+			(mayGuess(e, m) && !differ(a.Number, b.Number) && !differ(a.Username, b.Username) && (sameList || !differ(a.Email, b.Email)))
 	})
 	return x
 }
@@ -56,7 +56,7 @@ func inUse(m *model.ClassMember) bool { return !m.Joined.IsZero() }
 
 // mayGuess reports whether a wrong guess would be harmless: nobody has used the account, or the entry changes nothing about it.
 func mayGuess(e roster.Entry, m *model.ClassMember) bool {
-	return !inUse(m) || !m.Dropped && roster.Key(roster.Merge(e.Student, m.Student)) == roster.Key(m.Student)
+	return !inUse(m) || (!m.Dropped && roster.Key(roster.Merge(e.Student, m.Student)) == roster.Key(m.Student))
 }
 
 // by pairs the remaining entries and members that are the only ones with a value.

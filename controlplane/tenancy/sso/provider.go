@@ -223,7 +223,8 @@ func (p *Provider) person(subject string, sources []claims) Person {
 	}
 
 	// Users can often choose their user name, so it does not stand without the subject.
-	if who.Name = cmp.Or(who.Email, subject); who.Email == "" && username != "" {
+	who.Name = cmp.Or(who.Email, subject)
+	if who.Email == "" && username != "" {
 		who.Name = fmt.Sprintf("%.64s (%s)", username, subject)
 	}
 	who.Name = strings.Map(func(r rune) rune {
@@ -251,7 +252,7 @@ func (c claims) at(name string) (any, bool) {
 // omits reports whether a claim exists elsewhere (OpenID Connect Core, 5.6.2), or in Entra ID's short form, hasgroups.
 func (c claims) omits(name string) bool {
 	elsewhere, _ := c["_claim_names"].(map[string]any)
-	return elsewhere[name] != nil || name == "groups" && c["hasgroups"] == true
+	return elsewhere[name] != nil || (name == "groups" && c["hasgroups"] == true)
 }
 
 // texts returns a claim that is a string, a list of strings, or an object whose keys count.

@@ -114,11 +114,12 @@ func Claim(tx *store.Tx, p Person, account string) error {
 
 // Set stores a provider. Another issuer starts without groups, because its groups are other people.
 func Set(tx *store.Tx, next model.SingleSignOn) error {
-	if !tx.Knows(schema.SingleSignOn) || len(next.TrustedDomains) > 0 && !tx.Knows(schema.TrustedAddresses) {
+	if !tx.Knows(schema.SingleSignOn) || (len(next.TrustedDomains) > 0 && !tx.Knows(schema.TrustedAddresses)) {
 		return store.ErrUpgrading
 	}
 	old := cmp.Or(Settings(tx), &next)
-	if next.ID, next.Groups = model.SingleSignOnID, old.Groups; old.Issuer != next.Issuer {
+	next.ID, next.Groups = model.SingleSignOnID, old.Groups
+	if old.Issuer != next.Issuer {
 		next.Groups = nil
 		if err := forgetSubjects(tx); err != nil {
 			return err
@@ -127,7 +128,7 @@ func Set(tx *store.Tx, next model.SingleSignOn) error {
 
 	otherPeople := old.Issuer != next.Issuer || old.ClientID != next.ClientID || old.GroupsClaim != next.GroupsClaim
 	lessTrust := slices.ContainsFunc(old.TrustedDomains, func(domain string) bool { return !trusts(next.TrustedDomains, domain) })
-	if otherPeople || lessTrust || old.Students && !next.Students {
+	if otherPeople || lessTrust || (old.Students && !next.Students) {
 		if err := endSessions(tx, ""); err != nil {
 			return err
 		}
@@ -170,7 +171,7 @@ func DeleteGroup(tx *store.Tx, group, account string) error {
 	next := *s
 	next.Groups = nil
 	for _, g := range s.Groups {
-		if g.Group != group || account != "" && g.Account != account {
+		if g.Group != group || (account != "" && g.Account != account) {
 			next.Groups = append(next.Groups, g)
 		} else if err := endSessions(tx, g.Account); err != nil {
 			return err

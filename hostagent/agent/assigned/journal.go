@@ -116,7 +116,8 @@ func (j *journal) write(b []byte, sync bool) error {
 		if err != nil {
 			return err
 		}
-		if j.file = f; j.size == 0 {
+		j.file = f
+		if j.size == 0 {
 			b, made = append(j.base[:], b...), true
 		}
 		if err := f.Truncate(j.size); err != nil {

@@ -90,12 +90,14 @@ func (s *shares) leave(key string, item *agentpb.Item) {
 				left = append(left, k)
 			}
 		}
-		if s.at[c] = left; left == nil {
+		s.at[c] = left
+		if left == nil {
 			delete(s.at, c)
 		}
 	}
 	for _, c := range company(item) {
-		if delete(s.near[c], key); len(s.near[c]) == 0 {
+		delete(s.near[c], key)
+		if len(s.near[c]) == 0 {
 			delete(s.near, c)
 		}
 	}

@@ -21,7 +21,8 @@ func (r *records) set(key string, item *agentpb.Item) {
 		r.items = map[string]*agentpb.Item{}
 	}
 	r.index.Replace(r.items[key].GetRecordSet(), item.GetRecordSet())
-	if r.items[key] = item; item == nil {
+	r.items[key] = item
+	if item == nil {
 		delete(r.items, key)
 	}
 }

@@ -17,7 +17,7 @@ import (
 // any more.
 func (a *Set) keep(next, had map[string]*agentpb.Item) {
 	for key, old := range had {
-		if b := old.GetBoot(); b != nil && next[key] == nil && (old.Kept || a.opts.Runs != nil && a.opts.Runs(b)) {
+		if b := old.GetBoot(); b != nil && next[key] == nil && (old.Kept || (a.opts.Runs != nil && a.opts.Runs(b))) {
 			next[key] = kept(old)
 		}
 	}

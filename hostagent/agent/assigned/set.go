@@ -222,7 +222,7 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 	next, copied, boots := a.items, a.opts.InPlace, false
 	set := func(key string, item *agentpb.Item) {
 		had := cmp.Or(next[key], a.nics[key], a.records.items[key])
-		if had == nil && item == nil || item != nil && proto.Equal(had, item) {
+		if (had == nil && item == nil) || (item != nil && proto.Equal(had, item)) {
 			return // the same pointer as long as nothing changes
 		}
 		changed = append(changed, key)

@@ -41,7 +41,7 @@ func TestWhomAHostListensTo(t *testing.T) {
 		{Role: pki.RoleServer, ID: "server-2", Key: "any"}: true, {Role: pki.RoleServer, ID: "server-new", Key: "any"}: true,
 		{Role: pki.RoleServer, ID: "server-3", Key: "k"}: false, {Role: pki.RoleHost, ID: "host-3", Key: "k"}: false, {Role: pki.RoleHost, ID: "host-2", Key: "k"}: true,
 	} {
-		if err := u.Accept(who); (err == nil) != ok || who.ID == "host-3" && !errors.Is(err, ErrRemoved) {
+		if err := u.Accept(who); (err == nil) != ok || (who.ID == "host-3" && !errors.Is(err, ErrRemoved)) {
 			t.Errorf("%v with the key %q: %v", who, who.Key, err)
 		}
 	}

@@ -270,7 +270,7 @@ func (u *Link) ask(ctx context.Context, client *http.Client, path string, in, ou
 		if err == nil {
 			return nil
 		}
-		if no, is := errors.AsType[*join.Refusal](err); pki.Refused(err) || is && no.Status == http.StatusForbidden {
+		if no, is := errors.AsType[*join.Refusal](err); pki.Refused(err) || (is && no.Status == http.StatusForbidden) {
 			u.mu.Lock()
 			u.out = true
 			u.mu.Unlock()

@@ -197,7 +197,7 @@ func TestAnyLifeEndsClean(t *testing.T) {
 			if s == nil {
 				return
 			}
-			if s.Epoch < told.Epoch || s.Epoch == told.Epoch && s.Phase < told.Phase {
+			if s.Epoch < told.Epoch || (s.Epoch == told.Epoch && s.Phase < told.Phase) {
 				t.Fatalf("went back from %v to %v", &told, s)
 			}
 			if s.Epoch == told.Epoch && told.Phase >= PhaseEnded && (s.Cause != told.Cause || s.ReasonMessage != told.ReasonMessage) {

@@ -143,7 +143,7 @@ func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 // or a newer boot of it than the assignment. It is worth reporting beside an error
 // too.
 func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance string) (*agentpb.BootStatus, time.Duration, error) {
-	if want != nil && want.GetInstanceId() != instance || !validName(instance) {
+	if (want != nil && want.GetInstanceId() != instance) || !validName(instance) {
 		return nil, 0, fmt.Errorf("boot of %q: the assignment is for %q", instance, want.GetInstanceId())
 	}
 
@@ -317,7 +317,8 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	o.ImageReady, o.VolumeReady, o.LastResume = l.image, l.volume, l.resumed
 	o.Held = maps.Clone(l.held)
 	e.mu.Lock()
-	if l.stalled, l.disks = false, nil; o.Guest != nil {
+	l.stalled, l.disks = false, nil
+	if o.Guest != nil {
 		l.stalled, l.disks = o.Guest.Stalled, o.Guest.Disks
 	}
 	l.paused = o.Guest != nil && o.Guest.State == hypervisor.Paused
@@ -388,7 +389,7 @@ func (e *Executor) seen(instance string, epoch int64) *live {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	l := e.live[instance]
-	if l == nil || epoch != 0 && l.epoch != epoch {
+	if l == nil || (epoch != 0 && l.epoch != epoch) {
 		l = &live{epoch: epoch}
 		if e.live == nil {
 			e.live = map[string]*live{}

@@ -164,7 +164,8 @@ func TestTheMarkOfAnEarlierEpochIsRemoved(t *testing.T) {
 	l.lease = true
 	mustSettle(t, w, withGuard(0, false))
 
-	if mustSettle(t, w, boot(2, running)); len(l.marked) != 0 {
+	mustSettle(t, w, boot(2, running))
+	if len(l.marked) != 0 {
 		t.Errorf("a guest that is not recoverable has the mark %v", l.marked)
 	}
 }

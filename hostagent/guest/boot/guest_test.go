@@ -161,7 +161,8 @@ func (h *host) reach(b *agentpb.Boot, phase int32, restarts bool) *agentpb.BootS
 	testkit.Wait(h.t, time.Minute, "the boot's phase", func() bool {
 		next := Again
 		for next == Again {
-			if steps++; steps > 1000 {
+			steps++
+			if steps > 1000 {
 				h.t.Fatalf("no progress: %v", s)
 			}
 			if restarts && steps%3 == 0 { // what was done is not on disk: start is the third step after a look

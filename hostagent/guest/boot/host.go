@@ -88,13 +88,13 @@ func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) er
 	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
 	gone := g == nil || g.State == hypervisor.Ended
-	if gone && (r == nil || r.Epoch < want.GetEpoch() || r.Resuming && r.Ended == nil) {
+	if gone && (r == nil || r.Epoch < want.GetEpoch() || (r.Resuming && r.Ended == nil)) {
 		o.GoingDown = e.HostIsGoingDown(ctx)
 	}
 	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.Offline != nil {
 		o.Offline = e.Offline(want)
 	}
-	if r == nil || r.Ended != nil || r.HostRun == o.HostRun || r.Resuming && gone {
+	if r == nil || r.Ended != nil || r.HostRun == o.HostRun || (r.Resuming && gone) {
 		return nil
 	}
 	if !r.Resuming && r.HostRun != "" { // the host ended before the guest ran: it has as long as any

@@ -233,7 +233,7 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 		return append(steps, planIncoming(want, o)...)
 	case r.Incoming != nil && !r.Resumed && (o.Guest == nil || o.Guest.State != hypervisor.Running):
 		return append(steps, arrived(want, o)...)
-	case r.Resuming || o.Guest != nil && o.Guest.State == hypervisor.Running:
+	case r.Resuming || (o.Guest != nil && o.Guest.State == hypervisor.Running):
 		return append(steps, keep(want, o)...)
 	default:
 		return append(steps, prepare(want, o)...)

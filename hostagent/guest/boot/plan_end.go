@@ -97,7 +97,7 @@ func clearFor(want *agentpb.Boot, o Observed) []Step {
 // ending says why a guest that had run is there no longer.
 func (o *Observed) ending(want *agentpb.Boot) Ending {
 	r, g := o.Record, o.Guest
-	if want != nil && want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero() {
+	if (want != nil && want.GetWant() != agentpb.Boot_WANT_RUNNING) || !r.StopAsked.IsZero() {
 		return r.asked()
 	}
 	end := hypervisor.EndUnknown

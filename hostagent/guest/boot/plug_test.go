@@ -126,7 +126,8 @@ func (h *host) rewired(b *agentpb.Boot, n int) {
 	steps := 0
 	testkit.Wait(h.t, time.Minute, "the guest's interfaces", func() bool {
 		for {
-			if steps++; steps%2 == 0 && steps < 12 {
+			steps++
+			if steps%2 == 0 && steps < 12 {
 				h.restart()
 			}
 			_, next, err := h.exec.Reconcile(h.t.Context(), b, h.instance)

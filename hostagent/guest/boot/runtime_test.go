@@ -30,7 +30,8 @@ func TestRunTime(t *testing.T) {
 		e.sight(r)
 		require.NoError(t, e.saveSightings())
 		uptime += c.later
-		if e = agent(c.hostRun); c.running {
+		e = agent(c.hostRun)
+		if c.running {
 			e.sight(r)
 		}
 		if got := e.runTime(r); got != c.want {

@@ -402,7 +402,7 @@ func (w *world) falselyTold(b *agentpb.Boot, s *agentpb.BootStatus) error {
 			if g := w.guest(); g != nil {
 				at = g.NICs[i.Mac]
 			}
-			open := at != hypervisor.Gone && w.served[i.Id] || w.taps[i.Id] != TapAbsent && at == hypervisor.Gone
+			open := (at != hypervisor.Gone && w.served[i.Id]) || (w.taps[i.Id] != TapAbsent && at == hypervisor.Gone)
 			if a.State == agentpb.AttachmentStatus_DETACHED && open {
 				return fmt.Errorf("%s is reported as detached: the guest has it %v, its tap is %v, served %v", i.Id, at, w.taps[i.Id], w.served[i.Id])
 			}

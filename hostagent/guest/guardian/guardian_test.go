@@ -108,7 +108,7 @@ func TestMay(t *testing.T) {
 	may := func(step string, wanted bool, about string) {
 		t.Helper()
 		err := f.May()
-		if (err == nil) != wanted || err != nil && (!errors.Is(err, ErrNoLease) || !strings.Contains(err.Error(), about)) {
+		if (err == nil) != wanted || (err != nil && (!errors.Is(err, ErrNoLease) || !strings.Contains(err.Error(), about))) {
 			t.Errorf("%s: %v", step, err)
 		}
 	}

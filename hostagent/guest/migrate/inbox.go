@@ -101,7 +101,8 @@ func (r *remoteInbox) change(ctx context.Context, in blobRequest) (response, err
 	if err != nil {
 		return out, err
 	}
-	if r.first.Do(func() { r.run = out.Run }); out.Run != r.run || out.Run == "" {
+	r.first.Do(func() { r.run = out.Run })
+	if out.Run != r.run || out.Run == "" {
 		return out, fmt.Errorf("%w: host %s has restarted", repository.ErrAbsent, r.at.Host)
 	}
 	return out, nil

@@ -53,7 +53,8 @@ func (m *Mover) serveRepository(ctx context.Context, id, host string, c net.Conn
 		}
 
 		out, blob, err := m.answer(ctx, id, in)
-		if out.Absent = errors.Is(err, repository.ErrNotFound); err != nil {
+		out.Absent = errors.Is(err, repository.ErrNotFound)
+		if err != nil {
 			out.Error = err.Error()
 		}
 		if err := writeFrame(c, out); err != nil {

@@ -38,7 +38,8 @@ func (h *host) bgpSessions(_ context.Context, cfg Config) Check {
 		if s.Error != "" {
 			state += ": " + s.Error
 		}
-		if states = append(states, state); s.State != bgp.Established {
+		states = append(states, state)
+		if s.State != bgp.Established {
 			c.Status, c.Fix = Warn, FixBGPSession
 		}
 	}

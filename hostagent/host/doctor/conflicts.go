@@ -40,7 +40,7 @@ func (h *host) owner(ctx context.Context, cfg Config) Check {
 func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 	c := Check{Name: "other firewalls", Status: Pass, Detail: "no chain outside iptables drops forwarded guest traffic"}
 	names, err := h.closedChains(&c, cfg.Prefix, func(f kernel.FilterChain) bool {
-		return f.Family == "inet" || f.Family == "ip" && f.Table != "filter" // forwardPolicy checks iptables, and ipv6Outside ip6
+		return f.Family == "inet" || (f.Family == "ip" && f.Table != "filter") // forwardPolicy checks iptables, and ipv6Outside ip6
 	})
 	switch {
 	case err != nil:

@@ -109,7 +109,8 @@ func (h *host) setAside(_ context.Context, cfg Config) Check {
 	dirs := []string{filepath.Join(storage, "volumes")}
 	pools, _ := os.ReadDir(h.path(filepath.Join(storage, "pools"))) // links to the pools' folders
 	for _, p := range pools {
-		if dir := filepath.Join(storage, "pools", p.Name()); p.Type()&os.ModeSymlink != 0 {
+		dir := filepath.Join(storage, "pools", p.Name())
+		if p.Type()&os.ModeSymlink != 0 {
 			dirs = append(dirs, dir)
 		}
 	}

@@ -163,7 +163,7 @@ func (c *Config) setDefaults() {
 func Worst(checks []Check) Status {
 	worst := Pass
 	for _, c := range checks {
-		if c.Status == Fail || c.Status == Warn && worst == Pass {
+		if c.Status == Fail || (c.Status == Warn && worst == Pass) {
 			worst = c.Status
 		}
 	}

@@ -267,7 +267,7 @@ func TestThisHost(t *testing.T) {
 		}
 	}
 	b, err := json.Marshal(checks)
-	if err != nil || !strings.Contains(string(b), `"name":"fsync time","status":"PASS"`) && !strings.Contains(string(b), `"name":"fsync time","status":"WARN"`) {
+	if err != nil || (!strings.Contains(string(b), `"name":"fsync time","status":"PASS"`) && !strings.Contains(string(b), `"name":"fsync time","status":"WARN"`)) {
 		t.Errorf("%s, %v", b, err)
 	}
 }

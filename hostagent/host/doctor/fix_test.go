@@ -71,7 +71,8 @@ func TestAdvisedCommandsAreFollowed(t *testing.T) {
 	for _, text := range allAdvice(t) {
 		for _, m := range advised.FindAllStringSubmatch(text, -1) {
 			command := m[1][1:]
-			if tests[command]--; tests[command] < 0 && !onlyLooks.MatchString(command) {
+			tests[command]--
+			if tests[command] < 0 && !onlyLooks.MatchString(command) {
 				t.Errorf("no test runs mica %s for the advice %s: add a call of harness.CLI.FollowAdvice", command, text)
 			}
 		}
@@ -87,7 +88,7 @@ func adviceIn(file *ast.File) (texts []string) {
 				name = selector.Sel
 			}
 			ident, ok := name.(*ast.Ident)
-			yes = yes || ok && aboutFix.MatchString(ident.Name)
+			yes = yes || (ok && aboutFix.MatchString(ident.Name))
 		}
 		return yes
 	}

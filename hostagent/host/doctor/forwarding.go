@@ -100,7 +100,7 @@ func (h *host) openRoutes(ctx context.Context, v ipVersion, prefix string) (devi
 	rules := strings.Split(listed, "\n")
 	for _, rule := range rules {
 		ofMica := strings.Contains(rule, "-j "+strings.ToUpper(prefix)+"-") || strings.Contains(rule, " "+micaDevice)
-		if rule == "-P FORWARD DROP" || strings.HasPrefix(rule, "-A ") && !ofMica && !anyDropRule.MatchString(rule) {
+		if rule == "-P FORWARD DROP" || (strings.HasPrefix(rule, "-A ") && !ofMica && !anyDropRule.MatchString(rule)) {
 			return devices, nil, nil
 		}
 	}
@@ -119,7 +119,7 @@ func (h *host) openRoutes(ctx context.Context, v ipVersion, prefix string) (devi
 func (h *host) nftFiltersForwarding(v ipVersion, prefix string) bool {
 	chains, _ := h.filterChains(prefix) // otherFirewalls reports the error
 	return slices.ContainsFunc(chains, func(f kernel.FilterChain) bool {
-		applies := f.Family == "inet" || f.Family == v.family && f.Name != "FORWARD"
+		applies := f.Family == "inet" || (f.Family == v.family && f.Name != "FORWARD")
 		return applies && f.Hook == "forward" && (f.Closed || !f.Empty)
 	})
 }

@@ -54,7 +54,8 @@ func TestOwnNetworksAreReportedUnlessTheOwnerRoutes(t *testing.T) {
 				add(t, h, c.file, c.content)
 			}
 
-			if got := checkOwnNetworks(t, ns, h); c.want == Warn {
+			got := checkOwnNetworks(t, ns, h)
+			if c.want == Warn {
 				expect(t, got, Warn, "routes IPv4 between lan, private", "-i private -o lan -j DROP")
 			} else {
 				expect(t, got, Pass, "no route", "")

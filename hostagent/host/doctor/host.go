@@ -88,7 +88,7 @@ func (h *host) exists(p string) bool {
 // missing reports whether a program is not installed. A shell reports that with the exit status 127.
 func missing(err error) bool {
 	exit, exited := errors.AsType[*exec.ExitError](err)
-	return errors.Is(err, exec.ErrNotFound) || exited && exit.ExitCode() == 127
+	return errors.Is(err, exec.ErrNotFound) || (exited && exit.ExitCode() == 127)
 }
 
 // user is whom QEMU runs as under libvirt.
@@ -117,7 +117,7 @@ func (h *host) qemuUser() (user, error) {
 func (h *host) lookup(name string) (user, bool) {
 	for line := range strings.Lines(h.read("/etc/passwd")) {
 		f := strings.Split(strings.TrimSpace(line), ":")
-		if len(f) < 4 || f[0] != name && f[2] != name {
+		if len(f) < 4 || (f[0] != name && f[2] != name) {
 			continue
 		}
 		uid, err1 := strconv.ParseUint(f[2], 10, 32)

@@ -114,7 +114,7 @@ func (h *host) neededPorts(ctx context.Context, cfg Config) map[hostfirewall.Int
 	for _, p := range cfg.Incoming {
 		name, port, _ := net.SplitHostPort(p.Address)
 		number, _ := strconv.Atoi(port)
-		if number == 0 || p.WireGuard && len(encrypting) == 0 {
+		if number == 0 || (p.WireGuard && len(encrypting) == 0) {
 			continue
 		}
 		if name == "" || name == "::" {

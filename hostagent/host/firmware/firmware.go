@@ -161,7 +161,7 @@ func (h Host) descriptions() []description {
 // files of their own, and raw, as the guest writes the latter.
 func (h Host) build(d description) (Build, bool) {
 	m := d.Mapping
-	if !slices.Contains(d.Interfaces, "uefi") || m.Device != "flash" || m.Mode != "" && m.Mode != "split" || m.Executable.Format != "raw" || m.Variables.Format != "raw" || !d.suits(h.Arch) {
+	if !slices.Contains(d.Interfaces, "uefi") || m.Device != "flash" || (m.Mode != "" && m.Mode != "split") || m.Executable.Format != "raw" || m.Variables.Format != "raw" || !d.suits(h.Arch) {
 		return Build{}, false
 	}
 	b := Build{Code: filepath.Join(h.Root+"/", m.Executable.Name), Variables: filepath.Join(h.Root+"/", m.Variables.Name), SMM: slices.Contains(d.Features, "requires-smm"), Secure: slices.Contains(d.Features, "secure-boot")}

@@ -244,7 +244,7 @@ func text(parts ...string) string {
 // word makes a serial number safe for IDs and command lines.
 func word(s string) string {
 	s = strings.Map(func(r rune) rune {
-		if 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9' || strings.ContainsRune("-_.", r) {
+		if ('a' <= r && r <= 'z') || ('A' <= r && r <= 'Z') || ('0' <= r && r <= '9') || strings.ContainsRune("-_.", r) {
 			return r
 		}
 		return '_'

@@ -23,7 +23,7 @@ func (l Linux) UnusedDisk(path string) (out WholeDisk, err error) {
 	switch {
 	case name == "":
 		return out, fmt.Errorf("%s is not a device on this host; `lsblk` lists the disks", path)
-	case dir == "" || resolve(dir, "device") == "" && resolve(dir, "loop") == "":
+	case dir == "" || (resolve(dir, "device") == "" && resolve(dir, "loop") == ""):
 		return out, fmt.Errorf("%s is not a whole disk", path)
 	case read(dir, "ro") == "1":
 		return out, fmt.Errorf("%s is read-only", path)

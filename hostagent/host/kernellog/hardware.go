@@ -38,7 +38,7 @@ func hardwareFault(r record) (Event, bool) {
 
 	for _, fault := range faults {
 		m := fault.pattern.FindStringSubmatch(line)
-		if m == nil || fault.kind == IOError && notADisk.MatchString(m[1]) {
+		if m == nil || (fault.kind == IOError && notADisk.MatchString(m[1])) {
 			continue
 		}
 		return Event{Time: r.time, Kind: fault.kind, Subject: m[1], Line: line}, true

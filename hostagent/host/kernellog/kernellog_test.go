@@ -70,7 +70,7 @@ func TestAuditLogs(t *testing.T) {
 		// The kernel's buffer has the same record, at a time that Read has only estimated.
 		c.add(record{time: time.Now(), uptime: time.Hour, text: "audit: type=1400 " + tpmDenial})
 
-		if got := c.result(); len(got) != want || want == 2 && got[0].Domain != tpmDomain {
+		if got := c.result(); len(got) != want || (want == 2 && got[0].Domain != tpmDomain) {
 			t.Errorf("since %d: got %+v, want %d events, oldest first", since, got, want)
 		}
 	}

@@ -51,7 +51,7 @@ func (r *Reader) Read(ctx context.Context) (drives []Drive) {
 
 		// A drive that stops answering has not recovered.
 		last, known := r.last[device]
-		if known && (sleeps || d.Model == "" && (last.Health == Failing || last.Health == Warning)) {
+		if known && (sleeps || (d.Model == "" && (last.Health == Failing || last.Health == Warning))) {
 			d = last
 		}
 

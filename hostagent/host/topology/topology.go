@@ -125,7 +125,8 @@ func (h Host) Dedicate(wanted cpuset.Set) Host {
 			"the CPUs %v are not dedicated, because their sibling threads %v are not in the list", split, siblings)
 		wanted = wanted.Minus(split)
 	}
-	if h.Dedicated = wanted; len(wanted) > 0 && len(h.Shared(nil)) == 0 {
+	h.Dedicated = wanted
+	if len(wanted) > 0 && len(h.Shared(nil)) == 0 {
 		h.Dedicated = nil
 		problem("leave at least one core that is not isolated out of --dedicated-cpus",
 			"no CPUs are dedicated, because none would be left for the host, QEMU's own threads and other guests")

@@ -98,7 +98,7 @@ func TestMeasure(t *testing.T) {
 func TestMeasureThisHost(t *testing.T) {
 	testkit.NeedProgram(t, qemu)
 	r, err := Measure(t.Context(), qemu, Auto)
-	if err != nil || r.Accel != KVM && r.Accel != TCG || r.Reason == "" {
+	if err != nil || (r.Accel != KVM && r.Accel != TCG) || r.Reason == "" {
 		t.Errorf("%+v, %v", r, err)
 	}
 	t.Log(r)

@@ -313,7 +313,7 @@ func (d *Driver) forgetMoment(ctx context.Context, dom golibvirt.Domain, name st
 func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, name string, use bool, earlier []string) (moment string, err error) {
 	fail := func(err error) error { return fmt.Errorf("end the backup of %s/%d: %w", instance, epoch, err) }
 	dom, g, err := d.find(ctx, instance)
-	if errors.Is(err, hypervisor.ErrNoGuest) || err == nil && (g.Epoch != epoch || g.State == hypervisor.Ended) {
+	if errors.Is(err, hypervisor.ErrNoGuest) || (err == nil && (g.Epoch != epoch || g.State == hypervisor.Ended)) {
 		return "", nil // it ended with its guest
 	} else if err != nil {
 		return "", fail(err)

@@ -56,7 +56,8 @@ func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		}
 		d.Devices.Disks = append(d.Devices.Disks, withMedium(drive, medium))
 	}
-	if root := d.Devices.Disks[0].Boot; spec.BootCD {
+	root := d.Devices.Disks[0].Boot
+	if spec.BootCD {
 		order = append(order, root)
 	} else {
 		order = slices.Insert(order, 0, root)
@@ -82,7 +83,7 @@ func isDrive(d libvirtxml.DomainDisk) bool { return d.Device == "cdrom" }
 // tray, and still counts.
 func isEmptyDrive(d libvirtxml.DomainDisk) bool {
 	s := d.Source
-	return isDrive(d) && (s == nil || (s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == ""))
+	return isDrive(d) && (s == nil || ((s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == "")))
 }
 
 // changeMedium inserts or ejects a CD, even if the guest has locked the tray.

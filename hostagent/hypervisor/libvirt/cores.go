@@ -271,7 +271,8 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 	}
 	d.cores.mu.Lock()
 	defer d.cores.mu.Unlock()
-	if held = held.Minus(d.opt.Topology.Dedicated); d.cores.known {
+	held = held.Minus(d.opt.Topology.Dedicated)
+	if d.cores.known {
 		held = held.Intersect(d.cores.leftover) // a concurrent call may have seen a later state
 	}
 	d.cores.leftover, d.cores.known = held, true

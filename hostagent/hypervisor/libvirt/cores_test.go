@@ -52,7 +52,8 @@ func TestWeightOfGuests(t *testing.T) {
 	refusal := golibvirt.Error{Code: uint32(golibvirt.ErrConfigUnsupported), Message: "unsupported configuration: CPU tuning is not available on this host"}
 	start := func(d *Driver, burstable bool, answer error) (tried []int, err error) {
 		err = d.tuned(t.Context(), hypervisor.Spec{Burstable: burstable}, func(spec hypervisor.Spec) error {
-			if tried = append(tried, spec.Tuning.Shares); spec.Tuning.Shares > 0 {
+			tried = append(tried, spec.Tuning.Shares)
+			if spec.Tuning.Shares > 0 {
 				return answer
 			}
 			return nil
@@ -144,7 +145,8 @@ func TestOrdinaryHostDoesNotNeedThePinsOfOtherGuests(t *testing.T) {
 			Topology: topology.Simulated(4, dedicated, 512), Log: slog.New(slog.DiscardHandler),
 		})
 		got, err := d.tuningOf(t.Context(), hypervisor.Spec{})
-		if d.Close(); (err != nil) != (dedicated != nil) || got.SharedCPUs != "" {
+		d.Close()
+		if (err != nil) != (dedicated != nil) || got.SharedCPUs != "" {
 			t.Errorf("with the dedicated CPUs %q: %+v, %v", dedicated, got, err)
 		}
 	}

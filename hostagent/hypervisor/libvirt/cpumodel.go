@@ -184,7 +184,8 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 		}
 		if features := required(c); slices.Contains(features, "lm") { // long mode: the model has 64 bits
 			const ownVendor = 10_000 // more than any number of features
-			if rank[m.Name] = len(features); m.Vendor == own.Vendor {
+			rank[m.Name] = len(features)
+			if m.Vendor == own.Vendor {
 				rank[m.Name] += ownVendor
 			}
 			out.Models = append(out.Models, m.Name)

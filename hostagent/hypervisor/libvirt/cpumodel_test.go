@@ -90,7 +90,8 @@ func (*refusingReceiver) Finish(context.Context, []byte, bool) error { return ni
 func (r *rig) offer(t *testing.T, s hypervisor.Spec) hypervisor.Offer {
 	t.Helper()
 	var to refusingReceiver
-	if _, err := r.Send(t.Context(), s.Instance, s.Epoch, hypervisor.Route{Memory: r.dir + "/memory"}, &to); to.offer.CPU == "" {
+	_, err := r.Send(t.Context(), s.Instance, s.Epoch, hypervisor.Route{Memory: r.dir + "/memory"}, &to)
+	if to.offer.CPU == "" {
 		t.Fatalf("the offer has no CPU: %v", err)
 	}
 	return to.offer

@@ -40,7 +40,8 @@ func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, ser
 		return out, err
 	}
 	disk := diskWith(have.Disks, serial)
-	if out.Path = fileOf(disk.Source); disk.Mirror == nil {
+	out.Path = fileOf(disk.Source)
+	if disk.Mirror == nil {
 		return out, nil
 	}
 	if disk.Mirror.Ready == "pivot" {

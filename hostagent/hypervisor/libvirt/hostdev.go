@@ -224,7 +224,7 @@ func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 
 	// The limit applies only to a guest that has the host's width, which a named model does not have by default.
-	if large || len(widths) > 0 && slices.Min(widths) < namedModelBits {
+	if large || (len(widths) > 0 && slices.Min(widths) < namedModelBits) {
 		addQEMUArgs(d, "-global", "x86_64-cpu.host-phys-bits=on")
 	}
 	if len(widths) > 0 { // libvirt has an attribute for this only since 9.3

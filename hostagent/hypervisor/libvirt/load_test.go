@@ -126,7 +126,7 @@ func TestLoad(t *testing.T) {
 	require.NoError(t, err)
 	for mib, want := range map[int64]string{3: "written\n", 20: lineAt(20)} {
 		got := make([]byte, len(want))
-		if _, err := c.ReadAt(got, mib<<20); err != nil && !errors.Is(err, io.EOF) || string(got) != want {
+		if _, err := c.ReadAt(got, mib<<20); (err != nil && !errors.Is(err, io.EOF)) || string(got) != want {
 			t.Errorf("the backup has %q at %d MiB, %v", got, mib, err)
 		}
 	}

@@ -206,7 +206,7 @@ func (m *sending) awaitMirrors(ctx context.Context, disks []mirroredDisk, status
 			}
 
 			job, found := jobs[disk.name]
-			if !found || job.Error != "" || job.Status == "concluded" && status != job.Status {
+			if !found || job.Error != "" || (job.Status == "concluded" && status != job.Status) {
 				return fmt.Errorf("the copy of %s to the other host has failed: %s", disk.export, job.Error)
 			}
 			if job.Status == status {

@@ -40,7 +40,7 @@ func (d *Driver) panicked(instance string) {
 // haltedByPanic reports whether a guest stands still after a panic. If libvirtd was not running at the time of the panic, it does not
 // reset the guest later. A reset turns the first state into the second.
 func haltedByPanic(state, reason int32) bool {
-	return state == int32(golibvirt.DomainCrashed) || state == int32(golibvirt.DomainPaused) && reason == int32(golibvirt.DomainPausedCrashed)
+	return state == int32(golibvirt.DomainCrashed) || (state == int32(golibvirt.DomainPaused) && reason == int32(golibvirt.DomainPausedCrashed))
 }
 
 // ownResetTime is how long libvirt gets to reset a guest by itself.

@@ -36,7 +36,7 @@ func TestAPanicResetsTheGuest(t *testing.T) {
 	r.shell(t, s, "echo 0 > /proc/sys/kernel/panic; echo c > /proc/sysrq-trigger")
 	testkit.Wait(t, time.Minute, "the panic and the reset", func() bool {
 		g := r.guest(t)
-		return g.State == hypervisor.Ended || !g.LastPanic.IsZero() && g.Reboots > 0
+		return g.State == hypervisor.Ended || (!g.LastPanic.IsZero() && g.Reboots > 0)
 	})
 	r.ready(t, s)
 	if !strings.Contains(r.log(t), "Kernel panic") {

@@ -114,7 +114,7 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 		return attach(text), err
 	}
 	i := have[at]
-	if i.Link != nil && linkState(i.Link.State) == want || i.Link == nil && want == hypervisor.Up {
+	if (i.Link != nil && linkState(i.Link.State) == want) || (i.Link == nil && want == hypervisor.Up) {
 		return nil, nil
 	}
 	if want != hypervisor.Gone {

@@ -258,7 +258,8 @@ func (d *Driver) load(ctx context.Context, instance string, from io.Reader) erro
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	_, err = io.Copy(conn, from)
-	if _ = conn.Close(); err != nil {
+	_ = conn.Close()
+	if err != nil {
 		return err
 	}
 	return d.migrated(ctx, instance, dom)

@@ -36,7 +36,7 @@ func addSCSIController(d *libvirtxml.Domain) {
 func asSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
 	port := 0
 	hasPort := func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == portName(port) }
-	for port >= firstCDPort && port < sataPorts || slices.ContainsFunc(others, hasPort) {
+	for (port >= firstCDPort && port < sataPorts) || slices.ContainsFunc(others, hasPort) {
 		port++
 	}
 

@@ -119,7 +119,7 @@ func (d *Driver) changed(ctx context.Context, instance string, s hypervisor.Sign
 	if lookErr != nil {
 		return err
 	}
-	if s == hypervisor.Destroy && g.State == hypervisor.Ended || s == hypervisor.Resume && g.State == hypervisor.Running {
+	if (s == hypervisor.Destroy && g.State == hypervisor.Ended) || (s == hypervisor.Resume && g.State == hypervisor.Running) {
 		return nil
 	}
 	return err

@@ -74,7 +74,7 @@ func saveTPM(folder, path string, epoch int64) error {
 	if old != nil && old.Epoch > epoch {
 		return nil
 	}
-	if len(files) == 0 || old != nil && old.Epoch == epoch && maps.EqualFunc(old.Files, files, bytes.Equal) {
+	if len(files) == 0 || (old != nil && old.Epoch == epoch && maps.EqualFunc(old.Files, files, bytes.Equal)) {
 		return nil
 	}
 	text, err := json.Marshal(savedTPM{Epoch: epoch, Files: files})

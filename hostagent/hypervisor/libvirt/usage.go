@@ -152,7 +152,8 @@ func parseUsage(params []golibvirt.TypedParam, disks []libvirtxml.DomainDisk) (o
 	for _, p := range params {
 		switch v := p.Value.I.(type) {
 		case uint64:
-			if numbers[p.Field] = v; strings.HasSuffix(p.Field, ".delay") {
+			numbers[p.Field] = v
+			if strings.HasSuffix(p.Field, ".delay") {
 				out.Steal += time.Duration(v)
 			}
 		case string:

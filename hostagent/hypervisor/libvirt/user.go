@@ -70,7 +70,7 @@ func userOf(capabilities string) (uid, gid int, err error) {
 	}
 	for _, m := range caps.Host.SecModel {
 		for _, label := range m.Labels {
-			if m.Name != "dac" || label.Type != "kvm" && label.Type != "qemu" {
+			if m.Name != "dac" || (label.Type != "kvm" && label.Type != "qemu") {
 				continue
 			}
 			user, group, ok := strings.Cut(strings.TrimPrefix(label.Value, "+"), ":+")

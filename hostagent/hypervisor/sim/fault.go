@@ -83,7 +83,7 @@ func (h *Hypervisor) itself(instance string, do func(*guest)) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	g := h.guests[instance]
-	if g == nil || g.Guest.State != hypervisor.Paused && g.Guest.State != hypervisor.Running {
+	if g == nil || (g.Guest.State != hypervisor.Paused && g.Guest.State != hypervisor.Running) {
 		return false
 	}
 	do(g)

@@ -25,7 +25,9 @@ func (h *Hypervisor) plugUSB(g *guest, d hypervisor.HostDevice, want hypervisor.
 	if at < 0 {
 		return errors.New("the guest did not start with the device")
 	}
-	if has := &g.Guest.HostDevices[at]; want == hypervisor.Gone {
+
+	has := &g.Guest.HostDevices[at]
+	if want == hypervisor.Gone {
 		has.USB = hypervisor.USBAddress{}
 	} else if has.USB == (hypervisor.USBAddress{}) {
 		has.USB = d.USB

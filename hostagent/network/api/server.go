@@ -218,7 +218,8 @@ func (p *places) enter(a netip.Addr) bool {
 func (p *places) leave(a netip.Addr) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.open[a]--; p.open[a] == 0 {
+	p.open[a]--
+	if p.open[a] == 0 {
 		delete(p.open, a)
 	}
 }

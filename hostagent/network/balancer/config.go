@@ -232,7 +232,8 @@ func (w *writer) tls(l *agentpb.Balancer_Listener) string {
 	}
 	policy := l.AlpnPolicy
 	if l.Protocol == "HTTPS" {
-		if policy = "HTTP2Preferred"; w.Attributes["routing.http2.enabled"] == "false" {
+		policy = "HTTP2Preferred"
+		if w.Attributes["routing.http2.enabled"] == "false" {
 			policy = "HTTP1Only"
 		}
 	}

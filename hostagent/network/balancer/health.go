@@ -106,11 +106,13 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 			}
 			n.logHealthCheck(g, t.Address, f, began)
 			if f.State == healthy {
-				if needed = g.Check.Healthy; state == initial {
+				needed = g.Check.Healthy
+				if state == initial {
 					needed = 1
 				}
 			}
-			if against++; f.State == state || against >= needed {
+			against++
+			if f.State == state || against >= needed {
 				if state == healthy && f.State == unhealthy {
 					drainsUntil = time.Now().Add(drainingInterval(g))
 				}

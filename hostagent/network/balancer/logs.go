@@ -37,7 +37,8 @@ func (w *writer) logs(l *agentpb.Balancer_Listener) {
 	}
 	w.line("  log /%s len %d format raw local0", logSocket, maxLogLine)
 	format := ""
-	if start := strings.ToLower(l.Protocol) + " " + logTime + " %ci:%cp %s "; !isHTTP(l.Protocol) {
+	start := strings.ToLower(l.Protocol) + " " + logTime + " %ci:%cp %s "
+	if !isHTTP(l.Protocol) {
 		format = start + "%Tc %Tt %U %B %sslv %sslc"
 	} else if access {
 		w.line("  http-request capture req.fhdr(user-agent) len 256")
@@ -56,7 +57,8 @@ func (w *writer) logs(l *agentpb.Balancer_Listener) {
 func logEntries(line string) (out []logEntry) {
 	if first := strings.HasPrefix(line, firstRequest); first || strings.HasPrefix(line, laterRequest) {
 		var connection string
-		if connection, line, _ = strings.Cut(line[len(firstRequest):], "\t"); first {
+		connection, line, _ = strings.Cut(line[len(firstRequest):], "\t")
+		if first {
 			out = append(out, logEntry{connectionLogs, connection})
 		}
 	}

@@ -82,9 +82,10 @@ func Run(ctx context.Context, cfg Config) error {
 	var failure error
 	for {
 		now := time.Now().Truncate(period)
-		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(looked) || failure == nil && n.proxy.PID() == 0) {
+		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(looked) || (failure == nil && n.proxy.PID() == 0)) {
 			status := &agentpb.NodeStatus{Id: cfg.ID, Targets: n.check(ctx, b), Silent: n.watchPeers(ctx, b.Peers)}
-			if failure = n.apply(ctx, b, status.Targets); ctx.Err() != nil {
+			failure = n.apply(ctx, b, status.Targets)
+			if ctx.Err() != nil {
 				return nil
 			} else if failure != nil {
 				cfg.Log.Error("cannot apply the configuration of a load balancer node", "node", cfg.ID, "err", failure)

@@ -438,7 +438,7 @@ func TestMutualTLS(t *testing.T) {
 			got, _ = io.ReadAll(answer.Body)
 			answer.Body.Close()
 		}
-		if text := string(got); !regexp.MustCompile("(?m)"+c.want).MatchString(text) || strings.Contains(text, "forged") || c.want == `^User` && strings.Contains(text, "Mtls") {
+		if text := string(got); !regexp.MustCompile("(?m)"+c.want).MatchString(text) || strings.Contains(text, "forged") || (c.want == `^User` && strings.Contains(text, "Mtls")) {
 			t.Errorf("port %d, want %s: %s", c.port, c.want, got)
 		}
 	}

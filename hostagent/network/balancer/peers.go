@@ -52,7 +52,8 @@ func (n *node) knock(ctx context.Context, p *peer, address string) {
 		if err == nil {
 			conn.Close()
 		}
-		if missed++; err == nil || errors.Is(err, syscall.ECONNREFUSED) {
+		missed++
+		if err == nil || errors.Is(err, syscall.ECONNREFUSED) {
 			answered, missed = true, 0
 		}
 		if silent := answered && missed >= knocksMissed; p.silent.Swap(silent) != silent {

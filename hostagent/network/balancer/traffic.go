@@ -72,12 +72,14 @@ func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
 		}
 		values := map[string]float64{"HealthyHostCount": states[healthy], "UnHealthyHostCount": states[unhealthy] + states[unhealthyDraining]}
 		count := func(metric string, n float64) { values[metric], all[metric] = n, all[metric]+n }
-		if requests := grown("stot", name+"/BACKEND"); isHTTP(g.Protocol) {
+		requests := grown("stot", name+"/BACKEND")
+		if isHTTP(g.Protocol) {
 			count("RequestCount", requests)
 			for class := 2; class <= 5; class++ {
 				count(fmt.Sprintf("HTTPCode_Target_%dXX_Count", class), grown(fmt.Sprintf("hrsp_%dxx", class), name))
 			}
-			if values["RequestCountPerTarget"] = requests / max(1, states[healthy]); requests > 0 {
+			values["RequestCountPerTarget"] = requests / max(1, states[healthy])
+			if requests > 0 {
 				values["TargetResponseTime"] = n.traffic.last[name+"/BACKEND"].number("rtime") / 1000
 				waited += requests * values["TargetResponseTime"]
 			}
@@ -88,7 +90,8 @@ func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
 	}
 	if requests, http := all["RequestCount"]; http {
 		all["NewConnectionCount"] = grown("stot", "FRONTEND")
-		if all["HTTPCode_ELB_5XX_Count"] = max(0, grown("hrsp_5xx", "FRONTEND")-all["HTTPCode_Target_5XX_Count"]); requests > 0 {
+		all["HTTPCode_ELB_5XX_Count"] = max(0, grown("hrsp_5xx", "FRONTEND")-all["HTTPCode_Target_5XX_Count"])
+		if requests > 0 {
 			all["TargetResponseTime"] = waited / requests
 		}
 	}

@@ -179,13 +179,15 @@ func Sessions(runDir string) (out []Session, err error) {
 	lines, err := birdOf(runDir).ask("show protocols all")
 	for _, line := range lines {
 		key, value, _ := strings.Cut(strings.TrimSpace(line), ":")
-		if value = strings.TrimSpace(value); key == "BGP state" {
+		value = strings.TrimSpace(value)
+		if key == "BGP state" {
 			out = append(out, Session{State: value})
 		}
 		if len(out) == 0 {
 			continue
 		}
-		switch s := &out[len(out)-1]; key {
+		s := &out[len(out)-1]
+		switch key {
 		case "Neighbor address":
 			s.Peer = value
 		case "Neighbor AS":

@@ -66,7 +66,7 @@ func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 		p.Address, err = netip.ParseAddr(address)
 		needsZone := p.Address.Is6() && p.Address.IsLinkLocalUnicast()
 		switch {
-		case err != nil || p.Address.Is4In6() || !p.Address.IsGlobalUnicast() && !p.Address.IsLinkLocalUnicast():
+		case err != nil || p.Address.Is4In6() || (!p.Address.IsGlobalUnicast() && !p.Address.IsLinkLocalUnicast()):
 			return nil, fmt.Errorf("%q must be a router's ADDRESS or ADDRESS=AS, such as 192.168.1.1=64512", text)
 		case needsZone && !deviceName.MatchString(p.Address.Zone()), !needsZone && p.Address.Zone() != "":
 			return nil, fmt.Errorf("%q: a link-local IPv6 address needs its device, as in fe80::1%%eth0, and other addresses have none", text)

@@ -76,9 +76,10 @@ func (s *Server) Run(ctx context.Context) error {
 		if v == nil {
 			continue
 		}
-		if v != applied || !s.runs() && time.Since(failed) > retry {
+		if v != applied || (!s.runs() && time.Since(failed) > retry) {
 			status := &agentpb.NodeStatus{Id: s.cfg.ID}
-			if err := s.apply(ctx, v, as); ctx.Err() != nil {
+			err := s.apply(ctx, v, as)
+			if ctx.Err() != nil {
 				return nil
 			} else if err != nil {
 				s.cfg.Log.Error("cannot run a Client VPN server", "endpoint", v.Id, "err", err)

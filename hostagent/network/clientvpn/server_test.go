@@ -42,7 +42,7 @@ func TestBannerStaysText(t *testing.T) {
 	require.NoError(t, err)
 	for line := range strings.Lines(string(f[configFile])) {
 		text, isBanner := strings.CutPrefix(line, `push "echo msg-n `)
-		if len(line) > 255 || strings.HasPrefix(line, "up") || isBanner && strings.ContainsAny(strings.TrimSuffix(text, "\"\n"), "\"\\, ") {
+		if len(line) > 255 || strings.HasPrefix(line, "up") || (isBanner && strings.ContainsAny(strings.TrimSuffix(text, "\"\n"), "\"\\, ")) {
 			t.Errorf("the line %q", line)
 		}
 	}

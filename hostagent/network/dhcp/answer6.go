@@ -30,7 +30,7 @@ func parseRequest6(payload []byte, server dhcpv6.DUID) (*dhcpv6.Message, bool) {
 	}
 	client, to := m.Options.ClientID(), m.Options.ServerID()
 	associations := len(m.Options.IANA()) + len(m.Options.IAPD())
-	if to != nil && !server.Equal(to) || client != nil && len(client.ToBytes()) > maxDUID || associations > maxAssociations {
+	if (to != nil && !server.Equal(to)) || (client != nil && len(client.ToBytes()) > maxDUID) || associations > maxAssociations {
 		return nil, false
 	}
 	switch m.MessageType {
@@ -140,7 +140,8 @@ func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 	const addressLen = 28 // of an option
 	room := (g.mtu - ip6Len - udpLen - len(rep.ToBytes())) / addressLen
 	add := func(ia *dhcpv6.OptIANA, o *dhcpv6.OptIAAddress) {
-		if room--; room >= 0 {
+		room--
+		if room >= 0 {
 			ia.Options.Add(o)
 		}
 	}

@@ -99,7 +99,8 @@ func (f frame6) bytes() []byte {
 	pseudo := sum(sum(0, ip[8:40]), []byte{0, f.protocol, ip[4], ip[5]})
 	check, at := ^sum(pseudo, body), 2
 	if f.protocol == unix.IPPROTO_UDP {
-		if at = 6; check == 0 {
+		at = 6
+		if check == 0 {
 			check = 0xffff // 0 says that there is none
 		}
 	}

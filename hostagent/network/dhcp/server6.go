@@ -55,7 +55,8 @@ func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 	}
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	if err := (link6{s, seg, bridge.HardwareAddr}).loop(conn, bridge); ctx.Err() == nil {
+	err = link6{s, seg, bridge.HardwareAddr}.loop(conn, bridge)
+	if ctx.Err() == nil {
 		return fmt.Errorf("answer DHCPv6 on %s in %s: %w", seg.Device, seg.VPCID, err)
 	}
 	return nil

@@ -20,7 +20,8 @@ func (s *zoneSet) trackAffinity(n *agentpb.Name, by int) {
 	if by > 0 {
 		nodes = append(nodes, n)
 	}
-	if s.affinity[name] = nodes; len(nodes) == 0 {
+	s.affinity[name] = nodes
+	if len(nodes) == 0 {
 		delete(s.affinity, name)
 	}
 }

@@ -177,7 +177,8 @@ func (l *limits) leave(asker string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.all--
-	if l.each[asker]--; l.each[asker] <= 0 {
+	l.each[asker]--
+	if l.each[asker] <= 0 {
 		delete(l.each, asker)
 	}
 }

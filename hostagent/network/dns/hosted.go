@@ -93,7 +93,7 @@ func standardName(vpc *agentpb.VPC, name string) (standard, domain string) {
 func isCloudName(vpc *agentpb.VPC, public *agentpb.HostedZone, name string) bool {
 	standard, domain := standardName(vpc, name)
 	labels := dns.SplitDomainName(standard) // NAME.REGION.elb.amazonaws.com or NAME.elb.REGION.amazonaws.com
-	return domain != "" && (len(domain) > len(public.Name) || len(labels) == 5 && slices.Contains(labels[1:3], "elb"))
+	return domain != "" && (len(domain) > len(public.Name) || (len(labels) == 5 && slices.Contains(labels[1:3], "elb")))
 }
 
 // preferZone applies zone affinity to the addresses at the end of an answer, whichever name led to the load balancer.

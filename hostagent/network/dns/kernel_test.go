@@ -138,7 +138,7 @@ func TestTruncation(t *testing.T) {
 		m, err := query(t, w.guest, c.network, "172.31.0.2", big(c.edns))
 		require.NoError(t, err)
 		m.Compress = true
-		if m.Truncated != c.cut || m.Len() > c.most || !c.cut && len(m.Answer) != 200 {
+		if m.Truncated != c.cut || m.Len() > c.most || (!c.cut && len(m.Answer) != 200) {
 			t.Errorf("%s, EDNS %d: truncated %v, %d bytes, %d answers", c.network, c.edns, m.Truncated, m.Len(), len(m.Answer))
 		}
 		if (m.IsEdns0() != nil) != (c.edns > 0) {

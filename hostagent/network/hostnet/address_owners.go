@@ -26,7 +26,8 @@ func (h *holders) inForce(planned []plan.VPC, x *assigned.Index, applied func(vp
 	defer h.mu.Unlock()
 	next := map[string]*assigned.Index{}
 	for _, v := range planned {
-		if next[v.ID] = h.vpcs[v.ID]; applied(v.ID) {
+		next[v.ID] = h.vpcs[v.ID]
+		if applied(v.ID) {
 			next[v.ID] = x
 		}
 	}

@@ -60,7 +60,8 @@ func set(m protoreflect.Message, f protoreflect.FieldDescriptor, text string) {
 	case protoreflect.EnumKind:
 		v = protoreflect.ValueOfEnum(1)
 	case protoreflect.MessageKind:
-		if v = m.NewField(f); f.IsList() {
+		v = m.NewField(f)
+		if f.IsList() {
 			v = v.List().NewElement()
 		}
 		set(v.Message(), f.Message().Fields().Get(0), text)

@@ -131,7 +131,8 @@ func (n *Network) Run(ctx context.Context) {
 		if all {
 			n.next = time.Now().Add(n.pause())
 		}
-		if all = n.due(ctx); ctx.Err() != nil {
+		all = n.due(ctx)
+		if ctx.Err() != nil {
 			return
 		}
 	}

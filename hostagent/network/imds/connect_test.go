@@ -23,7 +23,7 @@ func TestConnectKeys(t *testing.T) {
 	expect := func(path, want string) {
 		t.Helper()
 		status, body := ask(s, addrA, "GET", at+path)
-		if want == "" && status != http.StatusNotFound || want != "" && (status != http.StatusOK || body != want) {
+		if (want == "" && status != http.StatusNotFound) || (want != "" && (status != http.StatusOK || body != want)) {
 			t.Errorf("%s: %d %q, want %q", path, status, body, want)
 		}
 	}

@@ -162,7 +162,7 @@ func TestEveryPathIsListed(t *testing.T) {
 		for _, n := range strings.Split(string(body), "\n") {
 			p := strings.Trim(dir+"/"+n, "/")
 			listed[p] = true
-			if strings.HasSuffix(n, "/") || dir == "" && n != "user-data" {
+			if strings.HasSuffix(n, "/") || (dir == "" && n != "user-data") {
 				walk(p)
 			}
 		}

@@ -78,7 +78,7 @@ func (v *vpc) getRole(w http.ResponseWriter, r *http.Request, c *caller, t *tree
 	case err != nil:
 		v.cfg.Log.Error("cannot get role credentials for a guest", "instance_id", t.boot.GetInstanceId(), "err", err)
 		fail(w, http.StatusServiceUnavailable)
-	case got.GetRole() == "" || name != "" && name != got.GetRole():
+	case got.GetRole() == "" || (name != "" && name != got.GetRole()):
 		fail(w, http.StatusNotFound)
 	case name == "":
 		send(w, r, plainText, []byte(got.GetRole()))

@@ -129,7 +129,8 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 	var wg sync.WaitGroup
 	group := newGroup(at, func(l net.Listener) {
 		wg.Go(func() {
-			if err := srv.Serve(&limitListener{l, v}); ctx.Err() == nil {
+			err := srv.Serve(&limitListener{l, v})
+			if ctx.Err() == nil {
 				cancel(err)
 			}
 		})

@@ -79,7 +79,8 @@ func (s *Server) serve(ctx context.Context, vpcID string, at netip.AddrPort) err
 	}
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	if err := s.loop(conn); ctx.Err() == nil {
+	err = s.loop(conn)
+	if ctx.Err() == nil {
 		return fmt.Errorf("answer NTP in %s: %w", vpcID, err)
 	}
 	return nil

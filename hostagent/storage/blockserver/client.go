@@ -107,8 +107,11 @@ func (c *Client) ask(ctx context.Context, r request) (a answer, err error) {
 	}
 	if r.Serve != nil {
 		c.have[r.Serve.Name] = true
-	} else if delete(c.have, r.Drop); len(c.have) == 0 {
-		c.close()
+	} else {
+		delete(c.have, r.Drop)
+		if len(c.have) == 0 {
+			c.close()
+		}
 	}
 	return a, nil
 }

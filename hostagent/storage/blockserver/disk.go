@@ -92,7 +92,8 @@ func (d *disk) try(ctx context.Context, read func(*repository.Disk) error) error
 		var damaged *repository.DamagedError
 		if err == nil || errors.As(err, &damaged) {
 			d.mu.Lock()
-			if d.away = ""; err != nil {
+			d.away = ""
+			if err != nil {
 				d.damaged = "the snapshot " + d.what.Snapshot + ": " + err.Error()
 			}
 			d.mu.Unlock()

@@ -119,7 +119,8 @@ func (s *Server) agent(ctx context.Context, c net.Conn) {
 				}
 			}
 			problem, err := s.serve(ctx, *r.Serve)
-			if a.Problem = problem; err != nil {
+			a.Problem = problem
+			if err != nil {
 				a.Error = err.Error()
 			}
 		} else {

@@ -119,7 +119,8 @@ func TestServesAsLongAsSomebodyNeedsIt(t *testing.T) {
 	}
 	select {
 	case err := <-b.ended:
-		if b.kill = nil; err != nil {
+		b.kill = nil
+		if err != nil {
 			t.Error(err)
 		}
 	case <-time.After(time.Minute):

@@ -111,7 +111,8 @@ func (n *Node) inspect(ctx context.Context, disk string) (out ceph.Response, err
 	if found, _ := filepath.Glob("/usr/lib/*/qemu/block-rbd.so"); len(found) == 0 {
 		missing = append(missing, "qemu-block-extra")
 	}
-	if slices.Sort(missing); len(missing) > 0 {
+	slices.Sort(missing)
+	if len(missing) > 0 {
 		return out, fmt.Errorf("packages are missing; run there: apt-get install --no-install-recommends %s", strings.Join(slices.Compact(missing), " "))
 	}
 

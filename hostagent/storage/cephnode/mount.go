@@ -155,7 +155,8 @@ func unlessStuck(ctx context.Context, request func() error, serverWorks func(con
 			return ctx.Err()
 		case <-time.After(stuckInterval):
 		}
-		if passed++; !serverWorks(ctx) || len(result) > 0 {
+		passed++
+		if !serverWorks(ctx) || len(result) > 0 {
 			passed = 0
 		}
 	}

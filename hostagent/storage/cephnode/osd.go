@@ -74,7 +74,8 @@ func (n *Node) prepareOSD(ctx context.Context, d ceph.Disk) error {
 	if err != nil {
 		return err
 	}
-	if now.Node = d.Node; now != d.Device && c.Identity != identity(now) {
+	now.Node = d.Node
+	if now != d.Device && c.Identity != identity(now) {
 		return fmt.Errorf("the disk has changed since you confirmed it, and was not erased; run `mica storage ceph remove %s %s`, and add it again",
 			n.member().Name, d.Node)
 	}

@@ -74,7 +74,8 @@ WantedBy=multi-user.target
 `
 
 func unitFile(d daemon) (path, text string) {
-	if path = "/etc/systemd/system/" + d.unit(); d.isMount() {
+	path = "/etc/systemd/system/" + d.unit()
+	if d.isMount() {
 		return path, fmt.Sprintf(mountUnit, mountCommand(d))
 	}
 	return path + ".d/mica.conf", ordering + "\n[Service]\nRestartSec=10\n"

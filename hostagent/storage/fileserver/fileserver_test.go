@@ -89,7 +89,7 @@ func (f *fixture) await(problem string) {
 			last = s.Problem
 			f.t.Log(last)
 		}
-		return s.Serving && s.Problem == problem || problem != "" && strings.Contains(s.Problem, problem)
+		return (s.Serving && s.Problem == problem) || (problem != "" && strings.Contains(s.Problem, problem))
 	})
 }
 

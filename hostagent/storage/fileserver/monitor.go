@@ -54,7 +54,8 @@ func (m *monitor) run(command string, arguments object) json.RawMessage {
 			Return json.RawMessage
 			Error  *struct{ Desc string }
 		}
-		if m.err = m.in.Decode(&reply); reply.Error != nil {
+		m.err = m.in.Decode(&reply)
+		if reply.Error != nil {
 			m.err = fmt.Errorf("%s: %s", command, reply.Error.Desc)
 		} else if reply.Return != nil {
 			return reply.Return
@@ -72,7 +73,8 @@ func (m *monitor) names(query string) (names []string) {
 		Node    string                  `json:"node-name"`
 		Bitmaps []struct{ Name string } `json:"dirty-bitmaps"`
 	}
-	if reply := m.run(query, object{}); m.err == nil {
+	reply := m.run(query, object{})
+	if m.err == nil {
 		m.err = json.Unmarshal(reply, &list)
 	}
 

@@ -80,7 +80,8 @@ func (s *server) report(status Status) {
 func (s *server) fail(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.status = (Status{Problem: err.Error()}); s.spec.Disk.Ceph != nil {
+	s.status = (Status{Problem: err.Error()})
+	if s.spec.Disk.Ceph != nil {
 		s.spec.Disk = Disk{}
 	}
 }
@@ -125,7 +126,8 @@ func (s *server) supervise(ctx context.Context) {
 		if err == nil || time.Since(began) > time.Minute {
 			failures = 0
 		}
-		if failures++; err != nil && ctx.Err() == nil {
+		failures++
+		if err != nil && ctx.Err() == nil {
 			slog.Error("the file server has failed", "err", err)
 			s.fail(err)
 		}

@@ -82,7 +82,7 @@ func startGuestfish(ctx context.Context, dir string, env ...string) (_ *guestfis
 func quote(argument string) string {
 	var b strings.Builder
 	for _, c := range []byte(argument) {
-		if 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '-' <= c && c <= ':' || c == '_' {
+		if ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('-' <= c && c <= ':') || c == '_' {
 			b.WriteByte(c)
 		} else {
 			fmt.Fprintf(&b, `\x%02x`, c)

@@ -145,7 +145,8 @@ func check(ctx context.Context, r *repository.Repository, owner string, in *agen
 		out.Skipped = true
 		return nil
 	}
-	if out.Damage = damaged.Error(); in.Discard && r.OwnedBy(ctx, owner) == nil {
+	out.Damage = damaged.Error()
+	if in.Discard && r.OwnedBy(ctx, owner) == nil {
 		return r.Discard(ctx, damaged)
 	}
 	return nil

@@ -26,7 +26,8 @@ func TestAKilledAgentLeavesNoVolumeLocked(t *testing.T) {
 	run(t, "qemu-img", "create", "-q", "-f", "qcow2", path, "1M")
 	agent := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
 	agent.Env = append(os.Environ(), "MICA_TEST_SERVE="+path, "TMPDIR="+dir)
-	if out, err := agent.CombinedOutput(); agent.ProcessState.ExitCode() != -1 {
+	out, err := agent.CombinedOutput()
+	if agent.ProcessState.ExitCode() != -1 {
 		t.Fatalf("the agent was not killed: %v\n%s", err, out)
 	}
 	testkit.Wait(t, time.Minute, "the volume to be writable", func() bool {

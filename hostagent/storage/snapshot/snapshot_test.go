@@ -353,7 +353,8 @@ func TestBackupEndsFirst(t *testing.T) {
 	j, _ := b.job("snap-1", "", b.path)
 	ended := 0
 	j.Done = func(int64, error) { ended = b.guest.ended }
-	if b.Make(t.Context(), running, []*Job{j}); ended != 1 {
+	b.Make(t.Context(), running, []*Job{j})
+	if ended != 1 {
 		t.Errorf("%d backups had ended when the snapshot was done", ended)
 	}
 }

@@ -71,7 +71,8 @@ const maxEcho = 160
 func Clip(s string) string {
 	n := 0
 	for i := range s {
-		if n++; n > maxEcho {
+		n++
+		if n > maxEcho {
 			s = s[:i] + "..."
 			break
 		}

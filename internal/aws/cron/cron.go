@@ -143,7 +143,8 @@ func (d dialect) values(s string, from, to int, names []string) (all []int, err 
 			if first, err = number(a); err != nil {
 				return nil, err
 			}
-			if last = first; ranged {
+			last = first
+			if ranged {
 				if last, err = number(b); err != nil {
 					return nil, err
 				}
@@ -221,7 +222,7 @@ func (d dialect) dayOfWeek(s string) (func(time.Time) bool, error) {
 		return func(t time.Time) bool { return t.Weekday() == time.Saturday }, nil
 	}
 	days, err := d.values(name, 1, 7, dayNames)
-	if err != nil || !d.dayLists && (numbered && last || (numbered || last) && len(days) != 1) {
+	if err != nil || (!d.dayLists && ((numbered && last) || ((numbered || last) && len(days) != 1))) {
 		return nil, wrong
 	}
 	matches := func(t time.Time) bool { return slices.Contains(days, int(t.Weekday())+1) }

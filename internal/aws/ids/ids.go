@@ -114,7 +114,7 @@ func Valid(prefix, s string) bool {
 	rest, ok := strings.CutPrefix(s, prefix+"-")
 	if ok && (prefix == Fleet || prefix == SpotFleet) && len(rest) == 36 {
 		rest = strings.ReplaceAll(rest, "-", "")
-	} else if !ok || len(rest) != digits && len(rest) != 8 {
+	} else if !ok || (len(rest) != digits && len(rest) != 8) {
 		return false
 	}
 	for _, c := range rest {

@@ -81,7 +81,7 @@ func (w *writer) repeat(re *syntax.Regexp, operator string) {
 }
 
 func isOneByte(re *syntax.Regexp) bool {
-	return re.Op == syntax.OpAnyChar || re.Op == syntax.OpAnyCharNotNL || re.Op == syntax.OpCharClass || re.Op == syntax.OpLiteral && len(re.Rune) == 1
+	return re.Op == syntax.OpAnyChar || re.Op == syntax.OpAnyCharNotNL || re.Op == syntax.OpCharClass || (re.Op == syntax.OpLiteral && len(re.Rune) == 1)
 }
 
 func (w *writer) literal(r rune, ignoreCase bool) {
@@ -114,7 +114,7 @@ func (w *writer) class(ranges []rune) {
 func escape(text string) string {
 	var b strings.Builder
 	for _, c := range []byte(text) {
-		if 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' {
+		if ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('0' <= c && c <= '9') {
 			b.WriteByte(c)
 		} else {
 			fmt.Fprintf(&b, `\x%02x`, c)

@@ -112,7 +112,8 @@ func NewRewrite(expression, replacement string, ignoreCase bool) (Rewrite, error
 	w.write(re)
 	text := `\1`
 	for i, literal := range reference.Split(replacement, -1) {
-		if text += escape(literal); i < len(used) {
+		text += escape(literal)
+		if i < len(used) {
 			text += fmt.Sprintf(`\%d`, 2+slices.Index(w.captured, used[i]))
 		}
 	}

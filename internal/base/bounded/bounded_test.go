@@ -26,7 +26,7 @@ func TestLimits(t *testing.T) {
 		{compile, `(?i)` + strings.Repeat(`[A-\x{1E942}]`, 2), "too wide"},
 		{compile, `a{999}`, "repetitions"},
 	} {
-		if err := c.check(c.text); (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+		if err := c.check(c.text); (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
 			t.Errorf("%.60s: got %v, want %q", c.text, err, c.want)
 		}
 	}

@@ -31,7 +31,8 @@ func CheckJSON[T string | []byte](text T) error {
 			}
 		case '[', '{':
 			values++
-			if depth++; depth > MaxDepth {
+			depth++
+			if depth > MaxDepth {
 				return errTooDeep
 			}
 		case ']', '}':

@@ -13,11 +13,11 @@ var point, armed, _ = strings.Cut(os.Getenv("MICA_FAILPOINT"), "@")
 
 // Hit kills this process with SIGKILL if MICA_FAILPOINT names this point.
 func Hit(name string) {
-	if armed == "" || point != "" && name != point {
+	if armed == "" || (point != "" && name != point) {
 		return
 	}
 	named, err := os.ReadFile(armed)
-	if err != nil || point == "" && strings.TrimSpace(string(named)) != name {
+	if err != nil || (point == "" && strings.TrimSpace(string(named)) != name) {
 		return
 	}
 	if point == "" {

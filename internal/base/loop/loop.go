@@ -236,7 +236,8 @@ func (l *Loop[K]) finish(key K, err error) failure {
 	l.kick()
 
 	before := l.fails[key]
-	if delete(l.fails, key); err != nil {
+	delete(l.fails, key)
+	if err != nil {
 		l.fails[key] = failure{before.count + 1, err.Error()}
 	}
 	l.observe(err)

@@ -58,7 +58,8 @@ func (t *turns[K]) start(workers int, ready func(share string) bool) (key K, ok 
 func (t *turns[K]) end(key K) {
 	share := t.shareOf[key]
 	delete(t.shareOf, key)
-	if t.running[share]--; t.running[share] == 0 {
+	t.running[share]--
+	if t.running[share] == 0 {
 		delete(t.running, share)
 	}
 	t.total--

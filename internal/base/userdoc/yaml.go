@@ -181,7 +181,7 @@ func KeepSpelling(n *Node) {
 	if n == nil {
 		return
 	}
-	if n.Tag == "!!float" || n.Tag == "!!int" && len(n.Value) > 1 && n.Value[0] == '0' {
+	if n.Tag == "!!float" || (n.Tag == "!!int" && len(n.Value) > 1 && n.Value[0] == '0') {
 		n.Tag = "!!str"
 	}
 	for _, child := range n.Content {

@@ -40,7 +40,7 @@ func IdentityOf(c *x509.Certificate) (Identity, error) {
 	if len(c.Subject.OrganizationalUnit) == 1 {
 		who.Role = Role(c.Subject.OrganizationalUnit[0])
 	}
-	if who.ID == "" || who.Role != RoleServer && who.Role != RoleHost {
+	if who.ID == "" || (who.Role != RoleServer && who.Role != RoleHost) {
 		return Identity{}, errors.New("pki: the certificate does not identify a cluster member")
 	}
 	return who, nil

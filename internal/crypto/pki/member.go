@@ -156,7 +156,7 @@ func (m *Member) install(leaf, root []byte, key *ecdsa.PrivateKey) error {
 // them of a new one. sign returns the leaf (DER).
 func (m *Member) Renew(sign func(request []byte) ([]byte, error)) error {
 	key, ok := m.now.Load().cert.PrivateKey.(*ecdsa.PrivateKey)
-	if !ok || m.Identity().Role != RoleServer && m.next.Load() == nil { // of both certificates the key is one
+	if !ok || (m.Identity().Role != RoleServer && m.next.Load() == nil) { // of both certificates the key is one
 		var err error
 		if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
 			return err

@@ -134,7 +134,7 @@ func TestJoiningAgainIsTheSameRequest(t *testing.T) {
 			keys = append(keys, string(req.RawSubjectPublicKeyInfo))
 			return leaf, root, err
 		})
-		if !errors.Is(err, fail) || fail == nil && m.Identity().ID != "host-1" {
+		if !errors.Is(err, fail) || (fail == nil && m.Identity().ID != "host-1") {
 			t.Fatalf("%v, %v", m, err)
 		}
 	}
@@ -153,7 +153,8 @@ func TestCertificatesRenewThemselves(t *testing.T) {
 	first := m.Expires()
 	fails := 2
 	go m.KeepFresh(t.Context(), slog.New(slog.DiscardHandler), func(_ context.Context, csr []byte) ([]byte, error) {
-		if fails--; fails >= 0 {
+		fails--
+		if fails >= 0 {
 			return nil, errors.New("no server answers")
 		}
 		return a.Sign(csr, who, time.Hour)

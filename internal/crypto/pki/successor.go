@@ -118,7 +118,7 @@ func (m *Member) Authorities() []string {
 // enough.
 func (m *Member) Adopted(authority string) bool {
 	n := m.next.Load()
-	return m.Digest() == authority || n != nil && digestOf(n.root) == authority && !nearEnd(n.cert.Leaf, time.Now())
+	return m.Digest() == authority || (n != nil && digestOf(n.root) == authority && !nearEnd(n.cert.Leaf, time.Now()))
 }
 
 // Adopt gets a certificate by the next authority for the key that this member has, and trusts that

@@ -118,7 +118,7 @@ func (i Image) check() error {
 	switch {
 	case err != nil:
 		return err
-	case u.Scheme != "https" && u.Scheme != "http" || u.Host == "":
+	case (u.Scheme != "https" && u.Scheme != "http") || u.Host == "":
 		return fmt.Errorf("url %q: expected an https or http URL", i.URL)
 	case i.Checksums == "":
 		return errors.New("checksums are missing: they are required to verify the download")

@@ -77,7 +77,7 @@ func ParseLibvirt(text []byte) (_ *Machine, err error) {
 		return nil, errors.New("<name> is not in the encoding that the file declares; save the file as UTF-8")
 	}
 	system := d.get("metadata/libosinfo/os@id")
-	m.Windows = strings.Contains(system, "microsoft.com/win") || system == "" && d.has("features/hyperv/relaxed")
+	m.Windows = strings.Contains(system, "microsoft.com/win") || (system == "" && d.has("features/hyperv/relaxed"))
 	if m.Arch, err = architecture(d.get("os/type@arch")); err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (m *Machine) libvirtFirmware(d element) {
 	loader := strings.ToLower(d.get("os/loader"))
 	m.UEFI = d.get("os@firmware") == "efi" || d.get("os/loader@type") == "pflash" || strings.Contains(loader, "ovmf") || m.Arch == "arm64"
 	for _, f := range d.all("os/firmware/feature") {
-		m.SecureBoot = m.SecureBoot || m.UEFI && f.get("@name") == "enrolled-keys" && f.get("@enabled") == "yes"
+		m.SecureBoot = m.SecureBoot || (m.UEFI && f.get("@name") == "enrolled-keys" && f.get("@enabled") == "yes")
 	}
 	if file := cmp.Or(d.get("os/nvram"), d.get("os/nvram/source@file"), d.get("os/nvram/source@dev")); file != "" && m.UEFI {
 		m.Variables = &Disk{Name: "nvram", Path: file, Format: cmp.Or(d.get("os/nvram@format"), "raw")}

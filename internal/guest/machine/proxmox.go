@@ -151,7 +151,7 @@ func ParseProxmox(id string, text []byte) (*Machine, error) {
 		m.proxmoxSetting(c, key)
 	}
 	m.proxmoxBootOrder(c)
-	if isOn(c["localtime"]) || c["localtime"] == "" && m.Windows {
+	if isOn(c["localtime"]) || (c["localtime"] == "" && m.Windows) {
 		m.Lose(lostLocalTime)
 	}
 	return m, nil
@@ -186,7 +186,8 @@ func (m *Machine) proxmoxSetting(c map[string]string, key string) {
 	case "net":
 		m.proxmoxInterface(p)
 	case "smbios":
-		if m.UUID = p["uuid"]; len(p) > 1 {
+		m.UUID = p["uuid"]
+		if len(p) > 1 {
 			m.Lose(lostSMBIOS)
 		}
 	case "watchdog":
@@ -246,7 +247,8 @@ func (m *Machine) proxmoxDrive(key string, p properties, controller string) {
 	case p["media"] == "cdrom" || strings.HasSuffix(strings.TrimSuffix(d.Path, "."+d.Format), "-cloudinit"):
 		m.CDs = append(m.CDs, d)
 	default:
-		if m.Disks = append(m.Disks, d); p["serial"] != "" || p["wwn"] != "" {
+		m.Disks = append(m.Disks, d)
+		if p["serial"] != "" || p["wwn"] != "" {
 			m.Lose(lostSerial, key)
 		}
 	}

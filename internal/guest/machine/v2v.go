@@ -25,7 +25,8 @@ func ParseV2V(text []byte) (*Machine, error) {
 		}
 
 		key, value, _ := strings.Cut(line, ":")
-		switch section, value = key, strings.TrimSpace(value); key {
+		section, value = key, strings.TrimSpace(value)
+		switch key {
 		case "source name":
 			m.Name = value
 		case "memory":

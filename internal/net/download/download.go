@@ -157,7 +157,8 @@ func (f *File) resume(err error) error {
 	for attempts := 1; ; attempts++ {
 		pause := backoff.Between(f.get.Pause, time.Hour).After(attempts)
 		final, isFinal := errors.AsType[errFinal](err)
-		switch f.failures++; {
+		f.failures++
+		switch {
 		case f.ctx.Err() != nil:
 			return err
 		case isFinal:

@@ -95,7 +95,7 @@ func TestResume(t *testing.T) {
 			if err != nil || !bytes.Equal(got, file) {
 				t.Fatalf("%d bytes, %v", len(got), err)
 			}
-			if partial.Load() != c.partial && c.partial == 0 || partial.Load() == 0 && c.partial > 0 {
+			if (partial.Load() != c.partial && c.partial == 0) || (partial.Load() == 0 && c.partial > 0) {
 				t.Errorf("%d answers were parts in %d tries", partial.Load(), tries.Load())
 			}
 		})

@@ -27,7 +27,7 @@ var special = []netip.Prefix{
 func permitted(ip netip.Addr, allowed, own []netip.Prefix) bool {
 	ip = ip.Unmap().WithZone("")
 	public := ip.IsGlobalUnicast() && !ip.IsPrivate() && !within(ip, special)
-	return within(ip, allowed) || public && !within(ip, own)
+	return within(ip, allowed) || (public && !within(ip, own))
 }
 
 func within(ip netip.Addr, networks []netip.Prefix) bool {

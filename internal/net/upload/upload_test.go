@@ -35,7 +35,7 @@ func TestLimits(t *testing.T) {
 		{operator, 2 << 30, "room for only 1536 MiB"}, {operator, 1 << 30, ""},
 	} {
 		f, err := s.Reserve(step.account, step.size)
-		if step.refusal == "" && err != nil || step.refusal != "" && (!errors.Is(err, ErrLimit) || !strings.Contains(err.Error(), step.refusal)) {
+		if (step.refusal == "" && err != nil) || (step.refusal != "" && (!errors.Is(err, ErrLimit) || !strings.Contains(err.Error(), step.refusal))) {
 			t.Fatalf("%+v: %v", step, err)
 		}
 		last = f

@@ -156,7 +156,8 @@ func TestOneClockInEachComparison(t *testing.T) {
 					t.Errorf("%s mixes a stored time with the machine's clock; use the Now of a view", p.Fset.Position(n.Pos()))
 				case readsMachineClock(p.TypesInfo, n) && !isExample:
 					entry := entryOf(name)
-					if used[entry] = true; entry == "." {
+					used[entry] = true
+					if entry == "." {
 						t.Errorf("%s reads the machine's clock; use the Now of a view, or list the file in machineClock", p.Fset.Position(n.Pos()))
 					}
 				}

@@ -85,7 +85,8 @@ func TestOutboundConnections(t *testing.T) {
 			require.NoError(t, err)
 			name := path.Join(Relative(p.ImportPath), base)
 			for _, use := range connections(file) {
-				if used[name] = true; ownConnections[name] == "" {
+				used[name] = true
+				if ownConnections[name] == "" {
 					t.Errorf("%s:%d uses %s.%s: use internet.Dialer, or list the file in ownConnections if no account chooses the destination",
 						name, files.Position(use.Pos()).Line, use.X, use.Sel)
 				}

@@ -52,7 +52,7 @@ func (m *machine) until(text, action string, params ...string) {
 	m.t.Helper()
 	testkit.Wait(m.t, patience, fmt.Sprint(text, " in ", action, params), func() bool {
 		out := m.ec2(action, params...)
-		if strings.Contains(out, ">error<") || strings.Contains(out, ">terminated<") && text != ">terminated<" {
+		if strings.Contains(out, ">error<") || (strings.Contains(out, ">terminated<") && text != ">terminated<") {
 			m.t.Fatal(out)
 		}
 		return strings.Contains(out, text)

@@ -296,8 +296,11 @@ func (c *chaos) restoreWith(fault, id string) {
 	said := p.output()
 	if fault == "" {
 		c.restoreTime = time.Since(begun)
-	} else if c.t.Logf("the restore ended with status %d: %s", p.ExitCode(), complaint.FindString(said)); p.ExitCode() != 0 {
-		said += restore().succeeds()
+	} else {
+		c.t.Logf("the restore ended with status %d: %s", p.ExitCode(), complaint.FindString(said))
+		if p.ExitCode() != 0 {
+			said += restore().succeeds()
+		}
 	}
 	m.find(`Restored 5 volumes, 2 instances and 1 image from \S+ Missing: 0\.`, said)
 	for volume, snapshot := range planned(said) {

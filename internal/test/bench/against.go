@@ -143,7 +143,8 @@ func printChanges(w io.Writer, commit string, changes []*change) {
 			continue
 		}
 		fmt.Fprintf(w, "%-8s%s\n        %.3g times the value of %s: %.4g against %.4g\n", c.verdict(), c.name, middle(c.now)/middle(c.old), commit, c.now, c.old)
-		if compared++; c.verdict() == "worse" {
+		compared++
+		if c.verdict() == "worse" {
 			worse = append(worse, "  "+c.name+"\n")
 		}
 	}

@@ -42,7 +42,7 @@ func TestAgainstNamesWhatBecameSlower(t *testing.T) {
 func TestEachNameIsUniqueAndHasABaselineOrAUnit(t *testing.T) {
 	for _, b := range benches {
 		same, err := choose(b.namePattern(), false)
-		if err != nil || len(same) != 1 || b.unit() == "" && !strings.Contains(b.name, " / ") {
+		if err != nil || len(same) != 1 || (b.unit() == "" && !strings.Contains(b.name, " / ")) {
 			t.Errorf("%q has the unit %q, and matches %d benchmarks: %v", b.name, b.unit(), len(same), err)
 		}
 	}

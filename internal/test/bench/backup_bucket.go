@@ -50,7 +50,8 @@ func startBucket(ctx context.Context, dir string) (endpoint string, stop func(),
 		_ = server.Process.Kill()
 		_ = server.Wait()
 		for name, value := range env {
-			if _ = os.Setenv(name, value); value == "" {
+			_ = os.Setenv(name, value)
+			if value == "" {
 				_ = os.Unsetenv(name)
 			}
 		}

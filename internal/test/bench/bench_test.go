@@ -29,7 +29,7 @@ func TestQuick(t *testing.T) {
 		if err := json.Unmarshal(line, &r); err != nil {
 			t.Errorf("%s: %v", line, err)
 		}
-		if r.Ours <= 0 || r.Unit == "" && (r.Baseline <= 0 || r.Ratio != r.Ours/r.Baseline) {
+		if r.Ours <= 0 || (r.Unit == "" && (r.Baseline <= 0 || r.Ratio != r.Ours/r.Baseline)) {
 			t.Errorf("no measurement: %s", line)
 		}
 		got = append(got, r.Name)

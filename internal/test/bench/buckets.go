@@ -171,7 +171,8 @@ func latencyDuringUploads(call func(context.Context, *cloud) error) func(context
 				for range 100 {
 					time.Sleep(10 * time.Millisecond)
 					took, err := timed(func() error { return call(ctx, c) })
-					if all = append(all, took); err != nil {
+					all = append(all, took)
+					if err != nil {
 						return 0, err
 					}
 				}

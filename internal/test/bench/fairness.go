@@ -37,7 +37,8 @@ func fairness(which func(*fairnessRun) [2]float64) func(context.Context, bool) (
 	return func(ctx context.Context, _ bool) (float64, float64, error) {
 		fair.once.Do(func() {
 			worst, err := worstRequests(ctx)
-			if fair.err = err; err == nil {
+			fair.err = err
+			if err == nil {
 				fair.err = withSimulatedCloud(ctx, func(c *cloud) error { return fair.measure(ctx, c, worst) },
 					"--throttle=true", "--pprof", "--server-memory", fmt.Sprint(fairMemory>>20, "M"))
 			}

@@ -159,7 +159,8 @@ func twoSnapshots(ctx context.Context, size int64) error {
 	return scratch(func(dir string) error {
 		line, err := newLine(ctx, dir)
 		for _, n := range []repository.New{{Snapshot: "snap-1"}, {Snapshot: "snap-2", Parent: "snap-1", Compare: true}} {
-			if n.Size = size; err == nil {
+			n.Size = size
+			if err == nil {
 				_, err = line.Write(ctx, n, scattered{})
 			}
 		}

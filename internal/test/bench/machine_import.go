@@ -34,7 +34,8 @@ func machineImport(which func(*importRun) [2]float64) func(context.Context, bool
 	return func(ctx context.Context, _ bool) (float64, float64, error) {
 		imported.once.Do(func() {
 			port, err := testkit.FindPort()
-			if imported.err = err; err == nil {
+			imported.err = err
+			if err == nil {
 				imported.err = withCloud(ctx, func(c *cloud) error { return imported.run.measure(ctx, c) },
 					"--listen", fmt.Sprint("127.0.0.1:", port), "--throttle=true")
 			}

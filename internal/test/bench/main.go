@@ -121,7 +121,7 @@ func choose(only string, quick bool) ([]bench, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(slices.Clone(benches), func(b bench) bool { return !match.MatchString(b.name) || quick && b.guests }), nil
+	return slices.DeleteFunc(slices.Clone(benches), func(b bench) bool { return !match.MatchString(b.name) || (quick && b.guests) }), nil
 }
 
 // run fails only if a benchmark could not be measured.

@@ -52,7 +52,7 @@ func ticksOfGuests(mica int) (sum int) {
 	files, _ := filepath.Glob("/proc/[0-9]*/stat")
 	for _, file := range files {
 		text, _ := os.ReadFile(file) // it may have ended
-		if f := strings.Fields(string(text)); len(f) > 14 && (f[0] == strconv.Itoa(mica) || f[1] == "(mica-telemetry)" && f[3] == strconv.Itoa(mica) ||
+		if f := strings.Fields(string(text)); len(f) > 14 && (f[0] == strconv.Itoa(mica) || (f[1] == "(mica-telemetry)" && f[3] == strconv.Itoa(mica)) ||
 			f[1] == "(libvirtd)" || strings.HasPrefix(f[1], "(qemu-system")) {
 			user, _ := strconv.Atoi(f[13])
 			system, _ := strconv.Atoi(f[14])

@@ -76,7 +76,8 @@ func (c *cloud) creatingStack(ctx context.Context, resources int) func() (time.D
 	return func() (time.Duration, error) {
 		took, err := timed(func() error {
 			out, err := client.Do(ctx, c.api(), request)
-			if id = out.StackId; err != nil {
+			id = out.StackId
+			if err != nil {
 				return err
 			}
 			return await("CREATE_COMPLETE")

@@ -60,7 +60,8 @@ func (c *Cluster) load(workers int) *load {
 				cancel()
 				l.mu.Lock()
 				l.said[name] = f
-				if now := time.Now(); f == nil {
+				now := time.Now()
+				if f == nil {
 					l.longest, last = max(l.longest, now.Sub(last)), now
 					l.done.Add(1)
 				}

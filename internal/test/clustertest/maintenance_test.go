@@ -82,7 +82,7 @@ func (s *site) await(what string, ok func(maintenance.Job) bool) (j maintenance.
 func (s *site) ends(failure string) maintenance.Job {
 	s.t.Helper()
 	return s.await("its end with "+failure, func(j maintenance.Job) bool {
-		return failure == "" && j.State == model.JobSucceeded || failure != "" && j.State == model.JobFailed && strings.Contains(j.Error, failure)
+		return (failure == "" && j.State == model.JobSucceeded) || (failure != "" && j.State == model.JobFailed && strings.Contains(j.Error, failure))
 	})
 }
 
@@ -156,7 +156,8 @@ func TestMaintenance(t *testing.T) {
 	s.says("host cordon h1", "is being maintained")
 	s.says("cluster job cancel", "Canceled")
 	s.ends("canceled")
-	if s.says("host show h1", ": up since", tied); s.events(tied) != "" {
+	s.says("host show h1", ": up since", tied)
+	if s.events(tied) != "" {
 		t.Errorf("after canceling, the events are %q", s.events(tied))
 	}
 
@@ -218,7 +219,8 @@ func TestMaintenanceSurvivesTheLeader(t *testing.T) {
 	s.Settled()
 	s.says("host show h1", ": up since", mobile, tied)
 	s.says("host show h2", ": up since")
-	if s.running(tied); s.launchTime(mobile) != launched {
+	s.running(tied)
+	if s.launchTime(mobile) != launched {
 		t.Errorf("%s was stopped: %q", mobile, j.Log)
 	}
 }

@@ -34,7 +34,8 @@ func (c *Cluster) prints(want string, args ...string) (out string) {
 	}()
 	testkit.Wait(c.t, 3*patience, "mica "+strings.Join(args, " ")+" to print "+want, func() bool {
 		text, err := c.live().CLI(args...)
-		if out = text; err != nil {
+		out = text
+		if err != nil {
 			out += err.Error()
 		}
 		return strings.Contains(out, want)

@@ -87,7 +87,8 @@ func TestUpgradeSurvivesTheLeader(t *testing.T) {
 	s.Wait("all machines", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 1 })
 	allRun("3")
 	s.prints("There is nothing to install", "cluster", "upgrade", "--to", good)
-	if s.running(id); s.launchTime(id) != launched {
+	s.running(id)
+	if s.launchTime(id) != launched {
 		t.Errorf("%s was stopped", id)
 	}
 

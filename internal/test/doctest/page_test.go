@@ -47,7 +47,7 @@ func shellBlocks(page string) (blocks []block, err error) {
 			inside, indent = true, m[1]
 			language, option, _ := strings.Cut(m[2], " ")
 			needs, marked := strings.CutPrefix(option, "needs=")
-			if language == "" || option != "" && (!marked || !slices.Contains(reasons, needs)) {
+			if language == "" || (option != "" && (!marked || !slices.Contains(reasons, needs))) {
 				return nil, fmt.Errorf("line %d: a code block needs a language, optionally followed by needs= and one of %v", n+1, reasons)
 			}
 			if language == "sh" {

@@ -38,7 +38,7 @@ func TestMain(m *testing.M) {
 
 // aws is the command aws of the examples. Like the quickstart's alias, it adds the endpoint for Debian 12's CLI.
 func aws(args []string) int {
-	if os.Getenv("AWS_PROFILE") != "" || slices.Contains(args, "--profile") || len(args) > 0 && args[0] == "configure" {
+	if os.Getenv("AWS_PROFILE") != "" || slices.Contains(args, "--profile") || (len(args) > 0 && args[0] == "configure") {
 		// The preloaded CLI has read its configuration files already.
 		err := syscall.Exec("/usr/bin/aws", append([]string{"aws", "--endpoint-url", "https://127.0.0.1:8443"}, args...), os.Environ())
 		fmt.Fprintln(os.Stderr, err)

@@ -48,7 +48,7 @@ func (s *commandScript) run(line string) []string {
 	out, said, err := s.terminals[who].try(args...)
 
 	found := want.FindStringSubmatch(out + said)
-	if (err != nil) != fails || found == nil || fails && m[4] == "" {
+	if (err != nil) != fails || found == nil || (fails && m[4] == "") {
 		s.t.Errorf("%s: %v\n%s%s", line, err, out, said)
 	}
 	for n, value := range found {

@@ -59,7 +59,8 @@ func TestAWSConfigGuideIsComplete(t *testing.T) {
 	testkit.NotShort(t)
 	compare := func(heading, pattern string, want []string) {
 		got := regexp.MustCompile(pattern).FindAllString(guideSection(t, configGuide, heading), -1)
-		if slices.Sort(got); len(want) == 0 || !slices.Equal(got, want) {
+		slices.Sort(got)
+		if len(want) == 0 || !slices.Equal(got, want) {
 			t.Errorf("the section %q lists %q, want %q", heading, got, want)
 		}
 	}

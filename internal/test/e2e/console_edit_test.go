@@ -32,7 +32,8 @@ func TestConsoleEdits(t *testing.T) {
 	b.Sees(name)
 	b.Sees("7 GiB")
 	var over int
-	if b.Do(chromedp.EmulateViewport(1440, 900), chromedp.Evaluate(`Math.round(document.querySelector(".table").getBoundingClientRect().right - innerWidth)`, &over)); over > 0 {
+	b.Do(chromedp.EmulateViewport(1440, 900), chromedp.Evaluate(`Math.round(document.querySelector(".table").getBoundingClientRect().right - innerWidth)`, &over))
+	if over > 0 {
 		t.Errorf("a long name pushes the table %d pixels off the page", over)
 	}
 

@@ -237,7 +237,8 @@ func (s *schoolTerm) exportUsage() {
 	listed := map[string]bool{}
 	for _, row := range rows[1:] {
 		cost, err := strconv.ParseFloat(row[slices.Index(rows[0], "cost")], 64)
-		if total += cost; err != nil || cost > 0 && row[0] != termAccount {
+		total += cost
+		if err != nil || (cost > 0 && row[0] != termAccount) {
 			s.t.Errorf("the export has the row %q", row)
 		}
 		listed[row[slices.Index(rows[0], "email")]] = true

@@ -309,7 +309,8 @@ func TestConsoleTypes(t *testing.T) {
 	b.Sees("<domain type=")
 	b.Sees("ip netns exec " + m.Prefix + "-vpc-")
 	var missing int
-	if b.Do(chromedp.Evaluate(`document.querySelectorAll(".seen .mark.failed").length`, &missing)); missing > 0 {
+	b.Do(chromedp.Evaluate(`document.querySelectorAll(".seen .mark.failed").length`, &missing))
+	if missing > 0 {
 		t.Errorf("%d parts of the guest's network are not there:\n%s", missing, b.text())
 	}
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {

@@ -18,7 +18,8 @@ const markup = `<img src=x onerror=alert(1)>`
 func (b *Browser) stayedText() {
 	b.m.t.Helper()
 	var images int
-	if b.Do(chromedp.Evaluate(`document.querySelectorAll("img[src=x]").length`, &images)); images > 0 || len(b.Trouble) > 0 {
+	b.Do(chromedp.Evaluate(`document.querySelectorAll("img[src=x]").length`, &images))
+	if images > 0 || len(b.Trouble) > 0 {
 		b.m.t.Errorf("%d texts became markup; %q", images, b.Trouble)
 	}
 }

@@ -86,7 +86,8 @@ func TestConsoleDecryptsAWindowsPassword(t *testing.T) {
 	} {
 		o.Click("Get Windows password…")
 		o.Submit("Private key file", file)
-		if o.Sees(password); n == 0 {
+		o.Sees(password)
+		if n == 0 {
 			o.Inspect("windows password")
 		}
 		o.Click("Done")

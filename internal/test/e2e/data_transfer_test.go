@@ -54,7 +54,8 @@ func TestDataTransferIsCharged(t *testing.T) {
 	m.Up()
 
 	near := func(what string, got, want float64) {
-		if t.Logf("%s: %.6f for %.6f", what, got, want); math.Abs(got/want-1) > 0.05 {
+		t.Logf("%s: %.6f for %.6f", what, got, want)
+		if math.Abs(got/want-1) > 0.05 {
 			t.Errorf("%s is off by more than 5%%", what)
 		}
 	}

@@ -57,7 +57,7 @@ func TestFullDisk(t *testing.T) {
 	launched, err := harness.Launch(t.Context(), m.API(), ami)
 	if err == nil {
 		g := m.WaitState(launched.Instances[0], "terminated")
-		if !strings.HasPrefix(g.Reason.Code, "Server.") || !strings.Contains(g.Reason.Message, "full") && !strings.Contains(g.Reason.Message, "space") {
+		if !strings.HasPrefix(g.Reason.Code, "Server.") || (!strings.Contains(g.Reason.Message, "full") && !strings.Contains(g.Reason.Message, "space")) {
 			t.Errorf("why it was terminated: %+v", g.Reason)
 		}
 	} else {

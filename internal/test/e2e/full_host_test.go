@@ -58,7 +58,8 @@ func TestAFullHostLeaksNothing(t *testing.T) {
 		}
 	})
 	full := m.footprint()
-	if t.Logf("with %d guests: %v", guests, full); len(full.objects) < len(before.objects)+2*guests || full.goroutines <= before.goroutines {
+	t.Logf("with %d guests: %v", guests, full)
+	if len(full.objects) < len(before.objects)+2*guests || full.goroutines <= before.goroutines {
 		t.Fatal("the comparison does not see the guests")
 	}
 
@@ -78,7 +79,8 @@ func TestAFullHostLeaksNothing(t *testing.T) {
 
 	var after footprint
 	defer func() {
-		if t.Logf("after: %v", after); t.Failed() {
+		t.Logf("after: %v", after)
+		if t.Failed() {
 			t.Logf("too much: %q\n%s", after.beyond(before), m.debugPage("goroutine?debug=1"))
 		}
 	}()
@@ -94,7 +96,8 @@ func inThreeWorkers(t *testing.T, name string, work func(t *testing.T, worker in
 	for worker := range 3 {
 		all.Go(func() { t.Run(name, func(t *testing.T) { work(t, worker) }) })
 	}
-	if all.Wait(); t.Failed() {
+	all.Wait()
+	if t.Failed() {
 		t.FailNow()
 	}
 }

@@ -201,7 +201,8 @@ func (s *breaking) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	key := r.URL.Path + stat.ModTime().String()
 	s.mu.Lock()
 	first := !s.broke[key]
-	if s.broke[key] = true; first {
+	s.broke[key] = true
+	if first {
 		s.lately++
 	}
 	s.mu.Unlock()

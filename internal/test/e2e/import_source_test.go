@@ -102,7 +102,8 @@ func (p *plainMachine) boot(file, pattern string) string {
 
 	found := ""
 	defer func() {
-		if p.sh(`virsh destroy $1`, p.uuid); found == "" {
+		p.sh(`virsh destroy $1`, p.uuid)
+		if found == "" {
 			p.t.Log(harness.Tail(log, 4000))
 		}
 	}()

@@ -80,7 +80,8 @@ func TestImportKeepsTheIdentityOfDebian(t *testing.T) {
 	const identity = `IDENTITY .* END`
 	want := p.boot("plain.xml", identity)
 	known := strings.Join([]string{sourceMAC, p.uuid, "kept", p.sh("echo $(head -c 3M data | md5sum)")}, " ")
-	if t.Log(want); !strings.Contains(want, known) || !strings.Contains(want, "ssh-ed25519") {
+	t.Log(want)
+	if !strings.Contains(want, known) || !strings.Contains(want, "ssh-ed25519") {
 		t.Fatalf("the source's identity lacks %q or a host key", known)
 	}
 

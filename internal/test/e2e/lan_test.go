@@ -179,7 +179,8 @@ func TestInstancesKeepTheirLAN(t *testing.T) {
 	for _, name := range []string{"web", "router"} {
 		operator.run("clone", name, name+"2")
 		listed := operator.instances()
-		if onLAN(listed[name+"2"].ID); (listed[name+"2"].PublicIP == "") != (listed[name].PublicIP == "") {
+		onLAN(listed[name+"2"].ID)
+		if (listed[name+"2"].PublicIP == "") != (listed[name].PublicIP == "") {
 			t.Errorf("only one of %s and its clone has a public address: %+v", name, listed)
 		}
 	}

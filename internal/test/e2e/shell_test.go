@@ -61,7 +61,7 @@ func (m *Mica) until(text, action string, params ...string) {
 	m.t.Helper()
 	testkit.Wait(m.t, 2*patience, fmt.Sprint(text, " in ", action, params), func() bool {
 		out := m.must(action, params...)
-		if strings.Contains(out, ">error<") || strings.Contains(out, "-failed<") && !strings.Contains(out, text) {
+		if strings.Contains(out, ">error<") || (strings.Contains(out, "-failed<") && !strings.Contains(out, text)) {
 			m.t.Fatal(out)
 		}
 		return strings.Contains(out, text)

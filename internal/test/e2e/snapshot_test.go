@@ -283,7 +283,8 @@ func (m *Mica) jobs() instancesnapshot.Client { return instancesnapshot.Client{A
 func (m *Mica) finishDespiteKills(armed string, plan *instancesnapshot.Plan, err error) {
 	m.t.Helper()
 	arm := func() { err = errors.Join(err, os.WriteFile(armed, []byte("job.step"), 0o600)) }
-	if arm(); err != nil {
+	arm()
+	if err != nil {
 		m.t.Fatal(err)
 	}
 	ended := make(chan error, 1)
@@ -297,7 +298,8 @@ func (m *Mica) finishDespiteKills(armed string, plan *instancesnapshot.Plan, err
 		if m.process.Exited() {
 			m.WaitDeath()
 			m.Up()
-			if kills++; len(ended) == 0 {
+			kills++
+			if len(ended) == 0 {
 				arm()
 			}
 		}

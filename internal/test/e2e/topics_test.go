@@ -122,7 +122,8 @@ until("the alarm", lambda: cw.describe_alarms(StateValue="ALARM")["MetricAlarms"
 	b.wait(t, `^<amy@example.org> ALARM: "slow" .*"NewStateValue":"ALARM"`)
 	b.wait(t, `^/pager secret .*NewStateValue`)
 	b.wait(t, `^/chat .*"AlarmName":"slow"`)
-	if b.with(func() { token = regexp.MustCompile(`(?m)^<amy.*too early`).FindString(b.text) }); token != "" {
+	b.with(func() { token = regexp.MustCompile(`(?m)^<amy.*too early`).FindString(b.text) })
+	if token != "" {
 		t.Error("an address got mail before it was confirmed")
 	}
 

@@ -35,7 +35,7 @@ func (mica CLI) FollowAdvice(t testing.TB, about, command string, args ...string
 			findings = nil
 			require.NoError(t, json.Unmarshal([]byte(out), &findings))
 			findings = slices.DeleteFunc(findings, func(f finding) bool {
-				return f.Status == "PASS" || f.Name != about && !strings.Contains(f.Detail, about)
+				return f.Status == "PASS" || (f.Name != about && !strings.Contains(f.Detail, about))
 			})
 			return ok()
 		})

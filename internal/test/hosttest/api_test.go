@@ -80,7 +80,7 @@ func (h *host) awaitVolume(t *testing.T, id, state string) {
 	t.Helper()
 	wait(t, id+" to be "+state, func() bool {
 		v := harness.Must(t, h.api(), &gen.DescribeVolumesRequest{VolumeIds: []string{id}}).Volumes[0]
-		return *v.State == state || len(v.Attachments) > 0 && *v.Attachments[0].State == state
+		return *v.State == state || (len(v.Attachments) > 0 && *v.Attachments[0].State == state)
 	})
 }
 

@@ -250,7 +250,8 @@ func (f fault) repair(t *testing.T, on shell, command string, prepare func(scrip
 			if c.Status == doctor.Pass || !strings.Contains(c.Fix, fix.Script) {
 				t.Errorf("doctor does not print the command: %+v", c)
 			}
-			if repaired = append(repaired, c.Name); !slices.Contains(ran, fix) {
+			repaired = append(repaired, c.Name)
+			if !slices.Contains(ran, fix) {
 				t.Logf("%s: %s\n%s", c.Name, c.Detail, fix.Script)
 				prepare(fix.Script)
 				on.run(t, "%s", fix.Script)

@@ -117,7 +117,8 @@ func (h *usedHost) expectPaths(t *testing.T, ofMica map[path]bool) {
 				cut = append(cut, fmt.Sprint(p))
 			}
 		}
-		if slices.Sort(cut); fmt.Sprint(cut) != reported && len(cut) > 0 {
+		slices.Sort(cut)
+		if fmt.Sprint(cut) != reported && len(cut) > 0 {
 			reported = fmt.Sprint(cut)
 			t.Logf("waiting for %s", reported)
 		}

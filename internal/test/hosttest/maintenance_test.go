@@ -26,7 +26,8 @@ func (h *host) rollback(t *testing.T) {
 	local(t, exec.Command("dpkg-deb", "-Znone", "--build", tree, h.path(sharedDir, "broken.deb")))
 
 	out, err := h.try("mica cluster upgrade --to /mnt/broken.deb 2>&1")
-	if t.Log(out); err == nil || !strings.Contains(out, "The previous package was put back") {
+	t.Log(out)
+	if err == nil || !strings.Contains(out, "The previous package was put back") {
 		t.Fatalf("the upgrade to a broken package: %v", err)
 	}
 	h.run(t, "journalctl -u mica --grep 'this release is broken'")

@@ -86,7 +86,7 @@ func (h *host) doctor(t *testing.T) {
 	for _, c := range diagnose(t, h, packagedDoctor) {
 		details[c.Name] = c.Detail
 		t.Logf("%s %s: %s", c.Status, c.Name, c.Detail)
-		if c.Status == doctor.Fail || c.Status == doctor.Warn && !slices.Contains(mayWarn, c.Name) {
+		if c.Status == doctor.Fail || (c.Status == doctor.Warn && !slices.Contains(mayWarn, c.Name)) {
 			t.Errorf("doctor reports %s for %q, with the fix: %s", c.Status, c.Name, c.Fix)
 		}
 	}

@@ -81,7 +81,7 @@ func (g *countingInCeph) recovered(t *testing.T, flushed int) {
 
 	first, second := g.counterOn(t, g.ledger.volume), g.counterOn(t, g.second)
 	t.Logf("on %s, the counters are %d and %d; %d was flushed", host, first, second, flushed)
-	if second < flushed || first != second && first != second+1 {
+	if second < flushed || (first != second && first != second+1) {
 		t.Error("a flushed value is missing")
 	}
 	g.ledger.compare(t, g.ledger.volume, g.guest, g.ledger.flushed())

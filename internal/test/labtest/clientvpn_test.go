@@ -50,7 +50,8 @@ func TestClientVPN(t *testing.T) {
 	open := laptop.echo(t, s.guest)
 	step := func(name string, run func()) {
 		began := time.Now()
-		if run(); t.Failed() {
+		run()
+		if t.Failed() {
 			t.Fatalf("failed: %s", name)
 		}
 		t.Logf("%s: %v", name, time.Since(began).Round(time.Millisecond))

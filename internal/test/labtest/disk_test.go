@@ -178,7 +178,8 @@ func TestBrokenDisk(t *testing.T) {
 			for _, call := range regexp.MustCompile(`\((\d+).*\(INJECTED\)`).FindAllStringSubmatch(out, -1) {
 				files = append(files, call[1])
 			}
-			if slices.Sort(files); !strings.Contains(out, "(INJECTED)") || len(slices.Compact(files)) < len(files) {
+			slices.Sort(files)
+			if !strings.Contains(out, "(INJECTED)") || len(slices.Compact(files)) < len(files) {
 				t.Errorf("no call failed, or a failed call was repeated:\n%s", out)
 			}
 			testkit.Wait(t, deadline, server+" to be started again", func() bool { pid := c.pid(server, "server"); return pid != 0 && pid != old })

@@ -154,7 +154,8 @@ func (l *load) during(t *testing.T, what string, inFlight int64, happen func()) 
 	happen()
 	l.goesOn(t)
 	good, bad := l.good.Swap(0), l.bad.Swap(0)
-	if t.Logf("%s: %d of %d requests failed", what, bad, good+bad); bad > inFlight {
+	t.Logf("%s: %d of %d requests failed", what, bad, good+bad)
+	if bad > inFlight {
 		t.Errorf("only %d may", inFlight)
 	}
 }

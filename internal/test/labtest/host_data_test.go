@@ -50,7 +50,8 @@ func TestCommandsForAHostsData(t *testing.T) {
 	volume := w.says(`vol-[0-9a-f]+`, "host", "show", "h1")
 
 	var drained adminapi.HostChange
-	if require.NoError(t, w.Admin(t.Context(), "POST /v1/hosts/h1/drain", nil, &drained)); len(drained.Stays) != 4 {
+	require.NoError(t, w.Admin(t.Context(), "POST /v1/hosts/h1/drain", nil, &drained))
+	if len(drained.Stays) != 4 {
 		t.Errorf("the drain leaves %+v, want the instance, its volume, the snapshot and its image", drained.Stays)
 	}
 	w.says("h1 is empty", "host", "retire", "h1")

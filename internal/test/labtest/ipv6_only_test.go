@@ -34,7 +34,8 @@ func (l ipv6Lab) launchIPv6Only(t *testing.T, image, userData string) (id, ipv6 
 		return all
 	}
 	t.Cleanup(func() {
-		if said := console(); t.Failed() {
+		said := console()
+		if t.Failed() {
 			t.Logf("the console ends:\n%s", said[max(0, len(said)-6000):])
 		}
 	})

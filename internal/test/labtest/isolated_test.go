@@ -60,7 +60,8 @@ func TestHostIsolated(t *testing.T) {
 			t.Fatalf("in run %d of %d", len(apart)+1, wanted)
 		}
 		if !ok {
-			if again++; again > 3+wanted/10 {
+			again++
+			if again > 3+wanted/10 {
 				t.Fatalf("%d times the lease ran out before the partition: leases are not renewed in time", again)
 			}
 			continue

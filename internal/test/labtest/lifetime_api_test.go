@@ -27,8 +27,8 @@ func (w *labWorld) send(ctx context.Context, repeatable bool, service, method, p
 		w.mu.Unlock()
 		status, answer, err := w.sendTo(ctx, server, service, method, path, header, body)
 		failed, _ := errors.AsType[*net.OpError](err)
-		notTaken := failed != nil && failed.Op == "dial" || status == http.StatusServiceUnavailable && !bytes.Contains(answer, []byte("ServiceUnavailable"))
-		if again := notTaken || repeatable && (err != nil || status >= 500); !again || time.Since(began) > deadline {
+		notTaken := (failed != nil && failed.Op == "dial") || (status == http.StatusServiceUnavailable && !bytes.Contains(answer, []byte("ServiceUnavailable")))
+		if again := notTaken || (repeatable && (err != nil || status >= 500)); !again || time.Since(began) > deadline {
 			return status, answer, err
 		}
 		select {

@@ -85,7 +85,8 @@ func (w *labWorld) mica(args ...string) (out string) {
 // on runs a shell command on a node.
 func (w *labWorld) on(node, format string, args ...any) {
 	c, err := w.Command(context.Background(), node, "sh", "-ec", fmt.Sprintf(format, args...))
-	if w.must(err); err != nil {
+	w.must(err)
+	if err != nil {
 		return
 	}
 	if out, err := c.CombinedOutput(); err != nil {

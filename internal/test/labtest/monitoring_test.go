@@ -158,7 +158,8 @@ func (p *prometheus) await(query string) {
 	p.t.Helper()
 	pace := time.Tick(200 * time.Millisecond)
 	testkit.Wait(p.t, deadline, "data for "+query, func() bool {
-		if <-pace; p.traffic != nil {
+		<-pace
+		if p.traffic != nil {
 			p.traffic()
 		}
 		var out struct{ Result []any }

@@ -121,7 +121,7 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 	once()
 	t.Logf("on %s, was on %s: %v", now.Host, from, <-said)
 	want := map[string]int{from: g.Pid, to: arriving}
-	if now.Pid != want[now.Host] || f.want == "stays" && now.Host != from || f.want == "moves" && now.Host != to {
+	if now.Pid != want[now.Host] || (f.want == "stays" && now.Host != from) || (f.want == "moves" && now.Host != to) {
 		t.Errorf("process %d on %s; it was %d on %s, and %d came to %s", now.Pid, now.Host, g.Pid, from, arriving, to)
 	}
 	if err := s.say(); err != nil {
@@ -240,7 +240,8 @@ func (c *cluster) neverTwice(t *testing.T, id, from, to string) (stop func()) {
 	looked := 0
 	wg.Go(func() {
 		for {
-			if looked++; running(to) && running(from) {
+			looked++
+			if running(to) && running(from) {
 				t.Errorf("%s runs on %s and on %s", id, to, from)
 				return
 			}

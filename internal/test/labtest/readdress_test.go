@@ -139,7 +139,8 @@ func TestReaddressTheOnlyServer(t *testing.T) {
 
 	for _, restarted := range []bool{false, true} {
 		t.Logf("renumbered without an announcement; restarted: %t", restarted)
-		if renumber(); restarted {
+		renumber()
+		if restarted {
 			require.NoError(t, r.Kill("s1", "server")) // it keeps failing to start
 			testkit.Wait(t, deadline, "advice in the log", func() bool {
 				log, _ := os.ReadFile(filepath.Join(r.Dir, "s1", "log", "server.log"))

@@ -263,7 +263,7 @@ func (g *counting) recovered(t *testing.T, shown replication.Status, flushed [le
 	}
 	first, second := g.counterOn(t, g.ledger.volume), g.counterOn(t, g.second)
 	t.Logf("the counters are %d and %d; by the time that was shown, %d was flushed", first, second, least)
-	if least == 0 || second < least || first != second && first != second+1 {
+	if least == 0 || second < least || (first != second && first != second+1) {
 		t.Error("the disks are older than that, or from different moments")
 	}
 	g.ledger.compare(t, g.ledger.volume, g.guest, flushed)

@@ -143,7 +143,8 @@ func (c *twoHosts) checkSignInLink(web *http.Client, endpoint string) {
 		r.Header.Set("X-Mica-Console", "1")
 		resp, err := web.Do(r)
 		require.NoError(c.t, err)
-		if resp.Body.Close(); resp.StatusCode != want {
+		resp.Body.Close()
+		if resp.StatusCode != want {
 			c.t.Errorf("signing in: got %s, want %d", resp.Status, want)
 		}
 	}
@@ -204,7 +205,7 @@ func (c *twoHosts) worksWithout(lost string) {
 
 	testkit.Wait(c.t, deadline, "a surviving host to lead and to have the address", func() bool {
 		holders := slices.DeleteFunc(c.servers(), func(node string) bool { return !c.has(node) })
-		if slices.Contains(holders, "s1") || len(holders) > 1 && c.has(holders[0]) { // the first may have let go meanwhile
+		if slices.Contains(holders, "s1") || (len(holders) > 1 && c.has(holders[0])) { // the first may have let go meanwhile
 			c.t.Fatalf("the address is on %v", holders)
 		}
 

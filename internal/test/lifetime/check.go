@@ -43,7 +43,8 @@ func (o *Owner) checkInstance(i *instance, have harness.Instance) {
 	case have.State == stopped && have.Reason == "":
 		o.fail(Settles, "%s is stopped without a reason", i.name)
 	}
-	if i.state = have.State; o.disturbed {
+	i.state = have.State
+	if o.disturbed {
 		i.memory = ""
 	}
 
@@ -59,7 +60,8 @@ func (o *Owner) checkInstance(i *instance, have harness.Instance) {
 func (o *Owner) learnVolumes(i *instance, have harness.Instance) {
 	var devices []string
 	for _, d := range have.Disks {
-		if devices = append(devices, d.Device); i.disks[d.Device] != nil {
+		devices = append(devices, d.Device)
+		if i.disks[d.Device] != nil {
 			i.disks[d.Device].volume = d.Volume
 		}
 	}

@@ -150,10 +150,10 @@ func (o *Owner) changing() string {
 		}
 	}
 	for _, v := range l.volumes {
-		if o.isAway(v.ID) || v.State == "deleting" && len(o.absent) > 0 {
+		if o.isAway(v.ID) || (v.State == "deleting" && len(o.absent) > 0) {
 			continue
 		}
-		if v.State == "creating" || v.State == "deleting" || v.Attachment != "" && v.Attachment != "attached" {
+		if v.State == "creating" || v.State == "deleting" || (v.Attachment != "" && v.Attachment != "attached") {
 			return fmt.Sprintf("%s is %s %s", v.ID, v.State, v.Attachment)
 		}
 	}

@@ -44,7 +44,7 @@ func (o *Owner) markAway() {
 	isAway := func(d *disk, runs bool) bool {
 		place, err := o.placeOf(d)
 		o.must(err)
-		return o.absenceOf(place.HostName) != nil || len(o.absent) > 0 && !runs && (place.From != "" || d.unread)
+		return o.absenceOf(place.HostName) != nil || (len(o.absent) > 0 && !runs && (place.From != "" || d.unread))
 	}
 
 	l := o.look()
@@ -68,10 +68,10 @@ func (o *Owner) markAway() {
 func (o *Owner) isAway(id string) (away bool) {
 	for _, i := range o.instances {
 		hasIt := i.id == id || slices.ContainsFunc(sorted(i.disks), func(d *disk) bool { return d.volume == id })
-		away = away || i.away && hasIt
+		away = away || (i.away && hasIt)
 	}
 	for _, d := range o.detached {
-		away = away || d.away && d.volume == id
+		away = away || (d.away && d.volume == id)
 	}
 	return away
 }
@@ -217,7 +217,7 @@ func (o *Owner) failOverAbsent(args []string) func() {
 	promise := o.promiseFor(a.host)
 	all := slices.Contains(args, "all")
 	skipUnless(slices.ContainsFunc(promise.Items, func(p adminapi.Promise) bool {
-		return isFailover(p.Command, false) || all && isFailover(p.Command, true)
+		return isFailover(p.Command, false) || (all && isFailover(p.Command, true))
 	}))
 	return func() {
 		o.disturbed = true

@@ -46,7 +46,8 @@ func (o *Owner) learnBackups(began time.Time) {
 	var status backup.Status
 	o.await(func() string {
 		status = backup.Status{}
-		if err := o.w.Admin(o.ctx, "GET /v1/backups", nil, &status); o.backupsOn {
+		err := o.w.Admin(o.ctx, "GET /v1/backups", nil, &status)
+		if o.backupsOn {
 			o.must(err)
 		}
 		for _, b := range status.Backups {

@@ -79,8 +79,9 @@ func (o *Owner) enterCeph([]string) func() {
 func (o *Owner) removeOSD(args []string) func() {
 	c := cephcluster.Change{Host: o.host(args[0]), Remove: true, Add: len(args) > 1}
 	disks := o.cephStatus().Member(c.Host).Disks
-	skipUnless(len(disks) > 1 || c.Add && len(disks) > 0)
-	if c.OldDisk = disks[0].OSD; c.Add {
+	skipUnless(len(disks) > 1 || (c.Add && len(disks) > 0))
+	c.OldDisk = disks[0].OSD
+	if c.Add {
 		c.NewDisk = o.newDisk()
 	}
 	return func() { o.changeCeph(c) }

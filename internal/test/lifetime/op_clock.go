@@ -59,6 +59,6 @@ func (o *Owner) expectRightTime(wrongClocks int) {
 	}
 
 	for _, i := range replicating {
-		o.awaitReplica(i, func(s replication.Status) bool { return s.Current || s.At.After(began) && !s.At.After(time.Now()) })
+		o.awaitReplica(i, func(s replication.Status) bool { return s.Current || (s.At.After(began) && !s.At.After(time.Now())) })
 	}
 }

@@ -52,7 +52,8 @@ func (o *Owner) fileSystems() []adminapi.FileSystemView {
 
 func (o *Owner) expectFiles(id string, sizeGiB int, want Content) {
 	var have Content
-	if o.useFiles(id, sizeGiB, func(c *Content) { have = *c }); have != want {
+	o.useFiles(id, sizeGiB, func(c *Content) { have = *c })
+	if have != want {
 		o.fail(KeepsData, "%s has %q instead of %q", id, have, want)
 	}
 }
@@ -107,7 +108,8 @@ func (o *Owner) writeFiles(args []string) func() {
 			})
 			o.must(err)
 			o.files = newDisk(data{}, 1)
-			if o.files.volume = *made.FileSystemId; len(args) > 0 {
+			o.files.volume = *made.FileSystemId
+			if len(args) > 0 {
 				o.swapped = time.Now() // only the state has its KMS key
 			}
 		}
@@ -153,7 +155,8 @@ func (o *Owner) moveFiles(args []string) func() {
 	return func() {
 		o.worked(o.admin("POST /v1/volumes/" + o.files.volume + route))
 		o.settle()
-		if o.checkFiles(); o.filesPlace() == from && !o.disturbed {
+		o.checkFiles()
+		if o.filesPlace() == from && !o.disturbed {
 			o.fail(Usable, "the file system has stayed at %+v", from)
 		}
 	}

@@ -157,7 +157,7 @@ func (o *Owner) maintain(args []string) func() {
 		started := o.worked(o.w.Admin(o.ctx, "POST "+adminapi.PathMaintenance, maintenance.Request{Hosts: []string{h}, AllowStop: true}, nil))
 		o.await(func() string {
 			jobs = nil
-			if err := o.w.Admin(o.ctx, "GET "+adminapi.PathJobs, nil, &jobs); err != nil || len(jobs) > 0 && jobs[0].Ended.IsZero() {
+			if err := o.w.Admin(o.ctx, "GET "+adminapi.PathJobs, nil, &jobs); err != nil || (len(jobs) > 0 && jobs[0].Ended.IsZero()) {
 				return fmt.Sprintf("the maintenance has not ended: %+v %v", jobs, err)
 			}
 			return ""
@@ -250,7 +250,7 @@ func (o *Owner) removeAndRejoin(h string, had []*disk) {
 
 	for _, d := range had {
 		switch item, ok := named[d.volume]; {
-		case !ok || d.isBlank() && d.keptFrom == "":
+		case !ok || (d.isBlank() && d.keptFrom == ""):
 		case item.Lost() && item.Kind == copies.FileSystem:
 			o.files = d
 		case item.Lost():
@@ -366,7 +366,8 @@ func (o *Owner) acceptInstance(i *instance, items map[string]copies.Item) {
 		if o.acceptVolume(d, items) {
 			continue
 		}
-		if delete(i.disks, device); device == rootDevice {
+		delete(i.disks, device)
+		if device == rootDevice {
 			if _, named := items[i.id]; !named {
 				o.fail(NamesFirst, "the root volume of %s is lost, but the instance was not named", i.name)
 			}

@@ -67,7 +67,7 @@ func (o *Owner) adopt(i *instance, id string) {
 func (o *Owner) awaitState(i *instance) {
 	o.await(func() string {
 		l, err := o.list()
-		if state := l.instances[i.id].State; err != nil || state != running && state != stopped && state != "terminated" {
+		if state := l.instances[i.id].State; err != nil || (state != running && state != stopped && state != "terminated") {
 			return fmt.Sprintf("%s is %s (%v)", i.name, state, err)
 		}
 		return ""

@@ -54,7 +54,8 @@ func (o *Owner) watchProtection() (end func()) {
 	return func() {
 		cancel()
 		<-ended
-		if poll(o.ctx); lapsed != "" {
+		poll(o.ctx)
+		if lapsed != "" {
 			o.fail(KeepsPromises, "%s was recoverable, and then was not", lapsed)
 		}
 	}

@@ -48,7 +48,8 @@ func (o *Owner) putObject([]string) func() {
 		o.writes++
 		key, text := fmt.Sprint("key-", o.writes%objectKeys), fmt.Sprint("write ", o.writes)
 		if !o.worked(o.s3(http.MethodPut, key, text)) {
-			if o.settle(); o.getObject(key) != text { // the outcome of an interrupted request is open
+			o.settle()
+			if o.getObject(key) != text { // the outcome of an interrupted request is open
 				return
 			}
 		}
@@ -66,7 +67,8 @@ func (o *Owner) s3(method, key, body string) error {
 
 func (o *Owner) getObject(key string) string {
 	status, answer, err := o.w.S3(o.ctx, http.MethodGet, "/"+bucket+"/"+key, "")
-	if o.must(err); status == http.StatusNotFound {
+	o.must(err)
+	if status == http.StatusNotFound {
 		return ""
 	} else if status != http.StatusOK {
 		o.fail(Usable, "the object %s cannot be read: %d %s", key, status, answer)
@@ -114,7 +116,8 @@ func (o *Owner) encryptBucket(args []string) func() {
 		status, answer, err := o.w.S3(o.ctx, http.MethodPut, "/"+bucket+"?encryption", "<ServerSideEncryptionConfiguration><Rule>"+
 			"<ApplyServerSideEncryptionByDefault><SSEAlgorithm>"+algorithm+"</SSEAlgorithm></ApplyServerSideEncryptionByDefault>"+
 			"</Rule></ServerSideEncryptionConfiguration>")
-		if o.must(err); status != http.StatusOK {
+		o.must(err)
+		if status != http.StatusOK {
 			o.fail(Usable, "the bucket's encryption cannot be set: %d %s", status, answer)
 		}
 		o.putObject(nil)()

@@ -35,7 +35,7 @@ func (o *Owner) awaitPeerCopies() (s backup.PeerStatus) {
 		o.await(func() string {
 			s = o.peerStatus()
 			late := func(i backup.PeerItem) bool {
-				return i.Pending || i.Problem != "" || i.Kind == changing && i.Saved.Before(began)
+				return i.Pending || i.Problem != "" || (i.Kind == changing && i.Saved.Before(began))
 			}
 			if !s.Enabled || slices.ContainsFunc(s.Items, late) {
 				return fmt.Sprintf("the peer copies are %+v", s)

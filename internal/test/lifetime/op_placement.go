@@ -31,7 +31,8 @@ func (o *Owner) protected(name string) (*instance, replication.Status) {
 // staysProtected waits for a condition, and fails if the instance has no replica at any time meanwhile.
 func (o *Owner) staysProtected(i *instance, done func(replication.Status) bool) (last replication.Status) {
 	o.awaitReplica(i, func(s replication.Status) bool {
-		if last = s; s.Instance != "" && s.At.IsZero() {
+		last = s
+		if s.Instance != "" && s.At.IsZero() {
 			o.fail(KeepsData, "%s has lost its replica: %+v", i.name, s)
 		}
 		return s.Instance != "" && done(s)

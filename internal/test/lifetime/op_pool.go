@@ -130,7 +130,8 @@ func (o *Owner) unmountPool(args []string) func() {
 		time.Sleep(20 * time.Second)
 
 		for _, i := range ran {
-			if i.memory = ""; !slices.ContainsFunc(sorted(i.disks), func(d *disk) bool { return slices.Contains(pool.Volumes, d.volume) }) {
+			i.memory = ""
+			if !slices.ContainsFunc(sorted(i.disks), func(d *disk) bool { return slices.Contains(pool.Volumes, d.volume) }) {
 				continue
 			}
 			o.await(func() string {

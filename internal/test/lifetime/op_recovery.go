@@ -42,7 +42,8 @@ func (o *Owner) awaitVaultJob(describe func() (state, message *string)) bool {
 	var outcome string
 	o.await(func() string {
 		state, message := describe()
-		if outcome = ptr.Val(state) + " " + ptr.Val(message); state == nil || *state == "CREATED" || *state == "RUNNING" {
+		outcome = ptr.Val(state) + " " + ptr.Val(message)
+		if state == nil || *state == "CREATED" || *state == "RUNNING" {
 			return "the job of AWS Backup is " + outcome
 		}
 		return ""

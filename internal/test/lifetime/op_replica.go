@@ -45,7 +45,7 @@ func (o *Owner) replicate(args []string) func() {
 			return
 		}
 		i.replicated = true
-		o.awaitReplica(i, func(s replication.Status) bool { return s.Current || s.At.After(began) && !s.Late })
+		o.awaitReplica(i, func(s replication.Status) bool { return s.Current || (s.At.After(began) && !s.Late) })
 		if slices.Contains(args, "daily") {
 			o.must(o.ec2("CreateTags", "ResourceId.1", i.id, "Tag.1.Key", model.TagReplicate, "Tag.1.Value", "24h"))
 		}
@@ -55,7 +55,7 @@ func (o *Owner) replicate(args []string) func() {
 func (o *Owner) isOnOneHost(i *instance) bool {
 	return !slices.ContainsFunc(sorted(i.disks), func(d *disk) bool {
 		place, err := o.placeOf(d)
-		return err != nil || place.HostName != "" && place.HostName != o.hostOf(i)
+		return err != nil || (place.HostName != "" && place.HostName != o.hostOf(i))
 	})
 }
 

@@ -124,7 +124,8 @@ func (o *Owner) finishRestore(saved time.Time, lostHost string) {
 	maps.DeleteFunc(o.snapshots, func(_ string, s *snapshot) bool { return s.made.After(saved) })
 
 	o.awaitRestore(lostHost)
-	if other := slices.IndexFunc(o.hosts, func(h string) bool { return h != lostHost }); lostHost != "" {
+	other := slices.IndexFunc(o.hosts, func(h string) bool { return h != lostHost })
+	if lostHost != "" {
 		if o.admin("POST /v1/hosts/"+o.hosts[other]+"/restore") == nil {
 			o.fail(NamesFirst, "volumes can be restored while %s may still have them", lostHost)
 		}
@@ -201,7 +202,8 @@ func (o *Owner) learnRestored(saved time.Time) {
 	known := map[string]bool{}
 	for _, i := range sorted(o.instances) {
 		have, exists := l.instances[i.id]
-		if known[i.id] = true; i.state == stopped {
+		known[i.id] = true
+		if i.state == stopped {
 			i.memory = ""
 		}
 		if i.launched.After(saved) {
@@ -239,7 +241,8 @@ func (o *Owner) learnRestored(saved time.Time) {
 func (o *Owner) learnBlankDisks(i *instance, have harness.Instance) {
 	listed := map[string]string{}
 	for _, d := range have.Disks {
-		if listed[d.Device] = d.Volume; i.disks[d.Device] == nil {
+		listed[d.Device] = d.Volume
+		if i.disks[d.Device] == nil {
 			i.disks[d.Device] = newDisk(data{}, 1)
 		}
 	}
@@ -274,7 +277,7 @@ func (o *Owner) replaceServer(c Cluster, lost bool) {
 				break
 			}
 		}
-		if hasBucket := len(named.Loss) == 1 && named.Loss[0].ID == bucket; o.objects != nil && hasBucket || o.objects == nil && len(named.Loss) == 0 {
+		if hasBucket := len(named.Loss) == 1 && named.Loss[0].ID == bucket; (o.objects != nil && hasBucket) || (o.objects == nil && len(named.Loss) == 0) {
 			return ""
 		}
 		return fmt.Sprintf("only %s has %+v", id, named.Loss) // the servers fetch images from each other

@@ -143,7 +143,8 @@ func (o *Owner) rollback(args []string) func() {
 		if unread {
 			o.fail(KeepsData, "the rollback of %s has deleted the old disks before it has read the snapshot", i.name)
 		}
-		if i.memory = ""; o.worked(err) {
+		i.memory = ""
+		if o.worked(err) {
 			o.returnTo(i, s.moment)
 			o.startsWithoutRepository(i)
 		}
@@ -238,7 +239,8 @@ func (o *Owner) replaceRoot(args []string) func() {
 			}
 			return ""
 		})
-		if i.memory = ""; state == "failed" {
+		i.memory = ""
+		if state == "failed" {
 			o.worked(fmt.Errorf("the replacement of the root volume of %s failed", i.name))
 			return
 		}

@@ -71,7 +71,8 @@ func (o *Owner) noteUnread(d *disk) {
 
 // takeOut stops an instance, and detaches a disk.
 func (o *Owner) takeOut(i *instance, d *disk) {
-	if i.memory = ""; i.state == running {
+	i.memory = ""
+	if i.state == running {
 		o.change(i, stopped, "StopInstances")
 	}
 	o.must(o.ec2("DetachVolume", "VolumeId", d.volume))

@@ -84,7 +84,8 @@ func (o *Owner) mustRequest(method, path, body string, header ...string) {
 // putVersions writes a version with each kind of lock.
 func (o *Owner) putVersions([]string) func() {
 	_, ok := o.w.(BucketStores)
-	if skipUnless(ok); o.vault == nil {
+	skipUnless(ok)
+	if o.vault == nil {
 		o.createVault()
 	}
 	return func() {
@@ -99,7 +100,7 @@ func (o *Owner) putVersion(l lock) {
 	o.writes++
 	v := &vaultVersion{key: fmt.Sprint("key-", o.writes%objectKeys), text: fmt.Sprint("write ", o.writes), lock: l}
 	header, _, err := o.request(http.MethodPut, "/"+vaultBucket+"/"+v.key, v.text, l.header()...)
-	if harness.Code(err) == "SlowDown" && o.step.Op == "move-vault" || !o.worked(err) {
+	if (harness.Code(err) == "SlowDown" && o.step.Op == "move-vault") || !o.worked(err) {
 		return
 	}
 

@@ -157,7 +157,8 @@ func TestAnInterruptedFirstReplicaContinues(t *testing.T) {
 				interruptions := 0
 				for ; ; interruptions++ {
 					s.awaitReplica(s.a, func(r replication.Status) bool { return r.Copying || !r.At.IsZero() })
-					if time.Sleep(wholeCopy / 3); !s.replicaOf(s.a).At.IsZero() {
+					time.Sleep(wholeCopy / 3)
+					if !s.replicaOf(s.a).At.IsZero() {
 						break
 					}
 					if interruptions == attempts {

@@ -157,7 +157,8 @@ func (o *Owner) noteFailover(a *absence, done map[string]copies.Item, last map[s
 		}
 		o.noteLeftVolumes(i, item, l)
 
-		if i.memory = ""; item.Stopped != "" {
+		i.memory = ""
+		if item.Stopped != "" {
 			i.state = stopped
 		} else if i.state == running {
 			o.awaitGuest(i)

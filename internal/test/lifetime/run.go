@@ -107,7 +107,7 @@ func (o *Owner) Do(step Step) (err error) {
 	o.Played = append(o.Played, step)
 	defer o.catch(&err)
 	op := operations[step.Op]
-	skipUnless(len(o.absent) == 0 || op.whileAway > 0 && op.whileAway <= len(o.hosts))
+	skipUnless(len(o.absent) == 0 || (op.whileAway > 0 && op.whileAway <= len(o.hosts)))
 	skipUnless(step.Fault != cordon || len(o.hosts) > 1)
 	o.logf("%s", step)
 

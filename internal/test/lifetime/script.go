@@ -120,7 +120,8 @@ func Shrink(script Script, fails func(Script) bool) Script {
 	for n := range script {
 		try := func(change func(*Step)) {
 			simpler := slices.Clone(script)
-			if change(&simpler[n]); simpler[n].String() != script[n].String() && fails(simpler) {
+			change(&simpler[n])
+			if simpler[n].String() != script[n].String() && fails(simpler) {
 				script = simpler
 			}
 		}

@@ -303,7 +303,7 @@ func (s *server) serve(ctx context.Context, repeatable bool, handler func(*proce
 		stop()
 		cancel()
 
-		if answer.Code == http.StatusOK || p.ctx.Err() == nil && s.process() == p {
+		if answer.Code == http.StatusOK || (p.ctx.Err() == nil && s.process() == p) {
 			return answer, nil
 		}
 		if !repeatable {

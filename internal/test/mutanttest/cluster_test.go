@@ -109,7 +109,7 @@ func firstViolation(t *testing.T, s suite, selected string, seeds int) string {
 	if found != "" {
 		_ = cmd.Process.Kill()
 	}
-	if err := cmd.Wait(); found == "" && err != nil || strings.Contains(found, "test timed out") {
+	if err := cmd.Wait(); (found == "" && err != nil) || strings.Contains(found, "test timed out") {
 		t.Fatalf("the tests ended without a result: %v %s", err, found)
 	}
 	return found

@@ -33,7 +33,7 @@ func (h *host) withoutAgent() time.Duration {
 	defer h.mu.Unlock()
 
 	const firstLook = 10 * time.Second
-	if h.quit.IsZero() || !h.resumed.IsZero() && time.Since(h.resumed) > firstLook {
+	if h.quit.IsZero() || (!h.resumed.IsZero() && time.Since(h.resumed) > firstLook) {
 		return 0
 	}
 	return time.Since(h.quit)
@@ -81,7 +81,8 @@ func (n *nemesis) setRecovery(on bool, instances ...string) error {
 			}
 
 			next := *i
-			if next.AutoRecovery = "disabled"; on {
+			next.AutoRecovery = "disabled"
+			if on {
 				next.AutoRecovery = "default"
 			}
 			if err := store.Instances.Put(tx, &next); err != nil {

@@ -148,7 +148,7 @@ func (o *object) run(in opIn, out opOut) bool {
 		return true
 	}
 	ids := strings.Join(out.ids, " ")
-	if len(out.ids) != in.n || o.ids != "" && (o.ids != ids || o.reservation != out.reservation) {
+	if len(out.ids) != in.n || (o.ids != "" && (o.ids != ids || o.reservation != out.reservation)) {
 		return false
 	}
 	o.ids, o.reservation = ids, out.reservation

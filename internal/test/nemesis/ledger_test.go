@@ -56,7 +56,8 @@ func (k *timekeeper) sample() {
 		}
 
 		stopped := m.h.withoutAgent()
-		if k.unwatched += stopped; m.away.Load() || stopped > 0 {
+		k.unwatched += stopped
+		if m.away.Load() || stopped > 0 {
 			k.unseen++
 		}
 	}

@@ -260,7 +260,8 @@ func (s *script) states(token, via string) []string {
 	var states []string
 	_, _ = s.ask(asked{via: s.name(via)}, func(ctx context.Context, server string) answer {
 		out, all := s.k.describe(ctx, server, m.ids...)
-		if states = inOrder(m.ids, all); out.ok() {
+		states = inOrder(m.ids, all)
+		if out.ok() {
 			s.w.h.add(0, began, opIn{token: token, action: "DescribeInstances", n: len(m.ids)}, opOut{states: states})
 		}
 		return out

@@ -171,7 +171,8 @@ func (s *script) start(t *testing.T, fields []string) error {
 		return fmt.Errorf("the first line is to be: start N servers M hosts")
 	}
 	z := size{servers: a.number(1), hosts: a.number(3), vcpus: a.option("vcpus", 4), memory: int64(a.option("memory", 4096)), pool: a.text("pool", "100.127.0.0/26"), storage: a.text("storage", ""), keep: uint64(a.option("keep", 1024))}
-	if z.gpus = a.option("gpus", 0); a.err != nil {
+	z.gpus = a.option("gpus", 0)
+	if a.err != nil {
 		return a.err
 	}
 	s.c = newCluster(t, 1, z)

@@ -171,7 +171,8 @@ func capacity(v store.View, bad func(string, ...any)) {
 			// What boots hold; the room that is left is the scheduler's to test.
 			written = model.HostUsage{ID: w.ID, Boots: w.Boots, VCPUs: w.VCPUs, MemoryMiB: w.MemoryMiB}
 		}
-		if u.ID = written.ID; !reflect.DeepEqual(u, written) {
+		u.ID = written.ID
+		if !reflect.DeepEqual(u, written) {
 			bad("the boots of %s hold %+v, and %+v is written down", h.Name, u, written)
 		}
 		if u.MemoryMiB > h.MemoryMiB || u.VCPUs > h.VCPUs*scheduler.DefaultVCPURatio {

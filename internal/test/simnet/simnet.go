@@ -89,7 +89,7 @@ func (n *Network) Reset(a, b string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for e := range n.ends {
-		if x, y := e.local.node(), e.remote.node(); x == a && y == b || x == b && y == a {
+		if x, y := e.local.node(), e.remote.node(); (x == a && y == b) || (x == b && y == a) {
 			e.fail()
 		}
 	}

@@ -33,7 +33,8 @@ func (m *Machine) DiskCopy(_ context.Context, instance string, epoch int64, seri
 	if d == nil {
 		return out, err
 	}
-	if out.Path = d.Name(); d.copy != nil {
+	out.Path = d.Name()
+	if d.copy != nil {
 		out.Target, out.Percent, out.Ready = d.copy.Name(), min(d.copy.percent(), 99), d.copy.percent() >= 100
 	}
 	return out, nil

@@ -75,7 +75,8 @@ func (f FileServers) Serve(volume string, spec fileserver.Spec) (status fileserv
 		spec.Disk = cmp.Or(s.spec.Disk, spec.Disk)
 		s.spec, status.SizeGiB = spec, spec.Disk.SizeGiB
 		_, err := f.mount(s)
-		if status.Serving = err == nil; err != nil {
+		status.Serving = err == nil
+		if err != nil {
 			status.Problem = err.Error()
 		}
 		return nil

@@ -84,7 +84,8 @@ func (m *Machine) Firmware(instance string) (out Firmware, err error) {
 	if err != nil {
 		return out, err
 	}
-	if out.Memory = g.memory; g.spec.UEFI == nil {
+	out.Memory = g.memory
+	if g.spec.UEFI == nil {
 		return out, nil
 	}
 

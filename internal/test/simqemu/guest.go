@@ -82,7 +82,7 @@ func (m *Machine) attach(g *guest, d hypervisor.Disk) error {
 	if err != nil {
 		return err
 	}
-	if strings.HasPrefix(c.backing, nbdScheme) && (m.sources[c.backing] == nil || d.Path != "" && d.Backing == nil) {
+	if strings.HasPrefix(c.backing, nbdScheme) && (m.sources[c.backing] == nil || (d.Path != "" && d.Backing == nil)) {
 		return fmt.Errorf("%s: the backing file %s is not served", open.Name(), c.backing)
 	}
 	if size := int64(d.SizeGiB) << 30; size > c.size {
@@ -241,7 +241,7 @@ func (m *Machine) Load(ctx context.Context, instance string, _ int64, serial str
 		url, percent = c.backing, int(100*time.Since(d.pullBegan)/pullTime)
 		return nil
 	})
-	if err != nil || url != "" && percent < 100 {
+	if err != nil || (url != "" && percent < 100) {
 		return percent, false, err
 	}
 

@@ -185,7 +185,8 @@ func unpack(g *guest, packed []byte) error {
 		}
 	}
 
-	if g.memory = in.Memory; g.spec.UEFI == nil {
+	g.memory = in.Memory
+	if g.spec.UEFI == nil {
 		return nil
 	}
 	if err := overwrite(g.spec.UEFI.Variables, in.Variables); err != nil || in.TPM == nil {

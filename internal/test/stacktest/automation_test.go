@@ -123,7 +123,8 @@ func TestRunbookFailures(t *testing.T) {
 		for _, step := range backup.StopOperations(c.DB.Stale()) {
 			c.Write(step)
 		}
-		if c.wantAutomation(restored, "Cancelled", "restored from a backup"); store.VPCs.Len(c.DB.Stale()) != before {
+		c.wantAutomation(restored, "Cancelled", "restored from a backup")
+		if store.VPCs.Len(c.DB.Stale()) != before {
 			t.Error("a VPC was created")
 		}
 	})

@@ -75,7 +75,8 @@ func (c *Caller) Try(name string, request Map) (response Map, err error) {
 		return r.Attempt(func() { response = r.Call(name, request.Clone()) })
 	}
 	for {
-		if r = nil; a.Mutates {
+		r = nil
+		if a.Mutates {
 			err = db.Update(c.cloud.t.Context(), store.Meta{Action: a.Name, Actor: c.Identity.ARN()}, attempt)
 		} else {
 			err = attempt(db.Stale().ReadOnly())

@@ -155,7 +155,8 @@ func TestCasesAreComplete(t *testing.T) {
 				missing = append(missing, name)
 			}
 		}
-		if slices.Sort(missing); len(missing) > 0 {
+		slices.Sort(missing)
+		if len(missing) > 0 {
 			t.Errorf("%s: add %s to the Changes of a case, or to Untested with a reason", p.Type, strings.Join(missing, ", "))
 		}
 	}

@@ -97,7 +97,8 @@ func TestConfigSeesPort22AndClosesIt(t *testing.T) {
 		c.want("ssm:DescribeAutomationExecutions", Map{}, "AutomationExecutionMetadataList.4.AutomationExecutionStatus", "Success")
 
 		quiet := c.DB.Stale()
-		if c.Pass(20 * time.Minute); !store.ConfigResources.Same(quiet, c.DB.Stale()) || !store.Recorders.Same(quiet, c.DB.Stale()) {
+		c.Pass(20 * time.Minute)
+		if !store.ConfigResources.Same(quiet, c.DB.Stale()) || !store.Recorders.Same(quiet, c.DB.Stale()) {
 			t.Error("Config has written rows although nothing changed")
 		}
 	})

@@ -175,7 +175,8 @@ func TestDefaultEgressRule(t *testing.T) {
 			s.Update(step.template).Want(step.status)
 			found := c.Do("ec2:DescribeSecurityGroups", Map{"GroupNames": s.Physical("Group")})
 			ranges := found.Texts("SecurityGroups.0.IpPermissionsEgress.0.IpRanges.*.CidrIp")
-			if slices.Sort(ranges); fmt.Sprint(ranges) != step.ranges {
+			slices.Sort(ranges)
+			if fmt.Sprint(ranges) != step.ranges {
 				t.Fatalf("outbound traffic may go to %v, want %s, after\n%s", ranges, step.ranges, step.template)
 			}
 		}

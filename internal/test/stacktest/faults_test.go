@@ -123,7 +123,8 @@ func (r *trialRun) Authorize(c *action.Call, want wire.Access) error {
 }
 
 func (r *trialRun) strike() {
-	if r.broken.Store(r.fault == stepFails); r.fault == revoked {
+	r.broken.Store(r.fault == stepFails)
+	if r.fault == revoked {
 		viaStack := `,"Condition":{"ForAnyValue:StringEquals":{"aws:CalledVia":"cloudformation.amazonaws.com"}}}`
 		r.cloud.User("amy", AllowAll, strings.TrimSuffix(Deny(cmp.Or(r.call, "*")), "}")+viaStack)
 	}
@@ -227,7 +228,8 @@ func (r *trialRun) operate(amy *Caller, s Stack, template string) (_ Stack, succ
 		s, success = s.Delete(), model.StackDeleted
 	}
 	for i := 0; i < 600 && s.Row().Status.Busy(); i++ {
-		if c.Pass(time.Second); r.killed.Swap(false) {
+		c.Pass(time.Second)
+		if r.killed.Swap(false) {
 			c.ReplaceLeader()
 		}
 	}

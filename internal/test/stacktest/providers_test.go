@@ -178,7 +178,7 @@ func (c *caseRun) checkOmitted(before, reverted, after moment) {
 
 func sameOrEmpty(a, b any) bool {
 	empty := []string{"", "[]", "{}", "false"}
-	return value.Equal(a, b) || slices.Contains(empty, value.Text(a)) && slices.Contains(empty, value.Text(b))
+	return value.Equal(a, b) || (slices.Contains(empty, value.Text(a)) && slices.Contains(empty, value.Text(b)))
 }
 
 func (c *caseRun) wantDrift(want string) {

@@ -64,7 +64,8 @@ func (p *Interactive) Expect(pattern string) []string {
 	_ = p.output.SetReadDeadline(time.Now().Add(3 * time.Minute))
 	for !want.Match(p.unread) {
 		n, err := p.output.Read(buffer)
-		if p.unread = append(p.unread, buffer[:n]...); err != nil {
+		p.unread = append(p.unread, buffer[:n]...)
+		if err != nil {
 			p.t.Fatalf("waiting for %s: %v; the output is:\n%s", pattern, err, p.unread)
 		}
 	}

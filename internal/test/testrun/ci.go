@@ -55,7 +55,7 @@ func (c catalog) required(changed []string) catalog {
 		}
 	}
 	return c.where(func(t longTest) bool {
-		return t.group == race && packages[t.pkg] || slices.Contains(everyRun, t.name)
+		return (t.group == race && packages[t.pkg]) || slices.Contains(everyRun, t.name)
 	})
 }
 

@@ -75,7 +75,7 @@ func run(ctx context.Context, args []string) error {
 			return err
 		}
 		tests, err := r.catalog.selected(args)
-		if err != nil || command == "long" && len(args) == 0 && limit == 0 {
+		if err != nil || (command == "long" && len(args) == 0 && limit == 0) {
 			listGroups(r.out, r.catalog, rec)
 			fmt.Fprintln(r.out, "To run some: make test-long MINUTES=n, GROUP=NAME, GROUP=all or TESTS=NAME")
 			return err
@@ -137,7 +137,8 @@ func (r *runner) session(ctx context.Context, work func() error) (err error) {
 		}
 	}
 
-	if err = work(); ctx.Err() != nil {
+	err = work()
+	if ctx.Err() != nil {
 		err = errors.New("interrupted; the report covers only the tests that had ended")
 	} else if err == nil && r.report.passed+r.report.skipped+len(r.report.flaky)+len(r.report.failed) == 0 {
 		err = errors.New("no test has run")

@@ -27,7 +27,8 @@ type report struct {
 
 func (r *report) add(res *results) {
 	for _, id := range res.order {
-		switch t := (timing{id.String(), res.elapsed[id]}); {
+		t := (timing{id.String(), res.elapsed[id]})
+		switch {
 		case id.name == "":
 			r.packages = append(r.packages, t)
 		case id != id.top():

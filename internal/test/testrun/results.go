@@ -192,7 +192,7 @@ func (r *results) summary(id testID) (lines []string) {
 // unexplainedSkips returns the skipped tests and subtests that no group would run.
 func (r *results) unexplainedSkips(all catalog, short bool) (skips []failure) {
 	for _, id := range r.order {
-		if id.name == "" || r.action[id] != "skip" || short && r.attrs[id][testkit.AttrShort] != "" {
+		if id.name == "" || r.action[id] != "skip" || (short && r.attrs[id][testkit.AttrShort] != "") {
 			continue
 		}
 		switch g := testkit.Group(r.attrs[id][testkit.AttrGroup]); {

@@ -111,7 +111,7 @@ func (q *queue) hasCore(g group, running []*batch) bool {
 func (q *queue) next(now time.Time, running []*batch) *batch {
 	for i, b := range q.waiting {
 		g := groupNamed(b.tests[0].group)
-		if g.serial && slices.ContainsFunc(running, func(r *batch) bool { return r.tests[0].group == g.name }) || !q.hasCore(g, running) {
+		if (g.serial && slices.ContainsFunc(running, func(r *batch) bool { return r.tests[0].group == g.name })) || !q.hasCore(g, running) {
 			continue
 		}
 

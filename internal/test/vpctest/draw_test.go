@@ -176,7 +176,7 @@ func (c *cloud) drawRoutesBetween(own []*subnet) {
 		to := own[(k+1)%len(own)]
 
 		for _, blocks := range [][2]netip.Prefix{{from.block, to.block}, {from.block6, to.block6}} {
-			if len(c.routers()) == 0 && c.chance(80) || c.chance(30) {
+			if (len(c.routers()) == 0 && c.chance(80)) || c.chance(30) {
 				continue
 			}
 

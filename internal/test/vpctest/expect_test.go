@@ -147,7 +147,7 @@ func (c *cloud) explain(x cell) expectation {
 	var reason strings.Builder
 	for n, hop := range slices.Concat(path.Forward, path.Return) {
 		isEnd := hop.ID == q.Source || hop.ID == q.Destination
-		if hop.Kind == model.HopNAT || hop.Kind == model.HopInterface && !isEnd {
+		if hop.Kind == model.HopNAT || (hop.Kind == model.HopInterface && !isEnd) {
 			e.through = append(e.through, hop.ID)
 		}
 		if n < len(path.Forward) {

@@ -128,7 +128,7 @@ func (c *cloud) allows(g *guest, egress bool, s service, peer netip.Addr) bool {
 
 	for _, group := range g.groups {
 		for _, r := range group.rules {
-			if r.egress != egress || r.service != s && r.service != anything {
+			if r.egress != egress || (r.service != s && r.service != anything) {
 				continue
 			}
 			if r.block.Contains(peer) || isMember(r.group) {

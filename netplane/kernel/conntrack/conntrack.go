@@ -144,7 +144,7 @@ func find(protocol uint8, from, to netip.AddrPort) (e Entry, found bool, err err
 	req.AddData(tupleAttr(nl.CTA_TUPLE_ORIG, protocol, from, to))
 
 	msgs, err := req.Execute(unix.NETLINK_NETFILTER, 0)
-	if err == unix.ENOENT || err == nil && len(msgs) == 0 {
+	if err == unix.ENOENT || (err == nil && len(msgs) == 0) {
 		return e, false, nil
 	}
 	if err != nil {

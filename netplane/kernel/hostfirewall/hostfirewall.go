@@ -74,7 +74,7 @@ func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
 	var order []string
 	for _, c := range chains {
 		ofIPTables := c.Family == family && c.Name == "INPUT" && slices.Contains([]string{"filter", "mangle", "security"}, c.Table)
-		if c.Hook != "input" || c.Family != family && c.Family != "inet" || ofIPTables {
+		if c.Hook != "input" || (c.Family != family && c.Family != "inet") || ofIPTables {
 			continue
 		}
 		table := c.Family + " " + c.Table

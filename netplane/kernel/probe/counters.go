@@ -80,7 +80,7 @@ func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
 			old = before[i]
 		}
 		for n, r := range c.rules {
-			if n < len(old.rules) && old.rules[n].text == r.text && old.rules[n].packets == r.packets || r.packets == 0 {
+			if (n < len(old.rules) && old.rules[n].text == r.text && old.rules[n].packets == r.packets) || r.packets == 0 {
 				continue
 			}
 			out = append(out, Counter{vpc, c.table, r.text})

@@ -216,5 +216,5 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 			out.Arrived = cmp.Or(out.Arrived, f.Link)
 		}
 	}
-	return out, of, out.Delivered && w.box.namespace == "" || out.Left != ""
+	return out, of, (out.Delivered && w.box.namespace == "") || out.Left != ""
 }

@@ -66,7 +66,7 @@ func importRoster(cmd *cobra.Command, path string, in adminapi.RosterImport) err
 		return err
 	}
 
-	if !cli.WantsJSON(cmd) || !cli.Bool(cmd, "yes") && !in.DryRun {
+	if !cli.WantsJSON(cmd) || (!cli.Bool(cmd, "yes") && !in.DryRun) {
 		printRosterPreview(cli.Either(in.DryRun, cmd.OutOrStdout(), cmd.ErrOrStderr()), out)
 	}
 	if !in.DryRun && slices.ContainsFunc(out.Changes, func(c adminapi.RosterChange) bool {

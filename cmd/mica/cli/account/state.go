@@ -113,7 +113,8 @@ func runRemoval(cmd *cobra.Command, account *adminapi.AccountContents) error {
 		return err
 	}
 
-	if account.State = begun.State; !cli.Bool(cmd, "no-wait") {
+	account.State = begun.State
+	if !cli.Bool(cmd, "no-wait") {
 		if account.AccountStatus, err = awaitAccount(cmd, account.ID); err != nil {
 			return fmt.Errorf("stopped waiting, but the servers continue; `mica account list` shows the progress: %w", err)
 		}

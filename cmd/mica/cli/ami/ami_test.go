@@ -166,7 +166,7 @@ func TestImageDeleteAsksFirst(t *testing.T) {
 		err := r.ExecuteContext(t.Context())
 		state := store.Images.Get(cloud.DB.Stale(), testImageID(0)).State
 		if state != step.state || (err == nil) != (step.refusal == "") ||
-			err != nil && !strings.Contains(err.Error(), step.refusal) {
+			(err != nil && !strings.Contains(err.Error(), step.refusal)) {
 			t.Errorf("%+v: the image is %s: %v", step, state, err)
 		}
 	}

@@ -91,7 +91,7 @@ func ShowCommand() *cobra.Command {
 				return err
 			}
 			region := cli.String(cmd, "region")
-			all = slices.DeleteFunc(all, func(i *model.Image) bool { return i.State == "deregistered" || region != "" && i.Region != region })
+			all = slices.DeleteFunc(all, func(i *model.Image) bool { return i.State == "deregistered" || (region != "" && i.Region != region) })
 
 			i, err := cli.Pick(all, dashed(args[0]), "image", "mica image list", func(i *model.Image) []string { return []string{i.ID, dashed(i.Name)} })
 			if err != nil {

@@ -59,7 +59,7 @@ func resolveImage(cmd *cobra.Command, c *cli.API, q Query) (*gen.Image, error) {
 	var foreign *gen.Image // has the name, but another architecture
 	for _, owner := range []string{"self", "operator"} {
 		found, err := newestImage(ctx, c, owner, names, catalogName, arch)
-		if err != nil || found != nil && (arch == "" || *found.Architecture == arch) {
+		if err != nil || (found != nil && (arch == "" || *found.Architecture == arch)) {
 			return found, err
 		}
 		foreign = cmp.Or(foreign, found)
@@ -136,7 +136,7 @@ func newestNamed(found []*gen.Image, names []string, catalogName string) *gen.Im
 	for _, name := range names {
 		var newest *gen.Image
 		for _, i := range found {
-			named := ptr.Val(i.Name) == name || name == catalogName && publisher.Family(ptr.Val(i.Name)) == name
+			named := ptr.Val(i.Name) == name || (name == catalogName && publisher.Family(ptr.Val(i.Name)) == name)
 			// The first release decides the architecture, because a later image for another one has a digest appended
 			// too.
 			if named && client.Tag(i.Tags, instancesnapshot.TagSnapshotOf) == "" &&

@@ -28,7 +28,8 @@ func backupProgressCommand() *cobra.Command {
 func followRestore(cmd *cobra.Command, wait bool) error {
 	show := cli.Changes(cmd.OutOrStdout())
 	return cli.Watch(cmd, "/v1/backups/progress", func(p backup.Progress) (bool, error) {
-		switch show(describeProgress(p)); {
+		show(describeProgress(p))
+		switch {
 		case p.Done && len(p.Missing) > 0:
 			return true, fmt.Errorf("%s could not be restored:%s",
 				cli.Counted(len(p.Missing), "item"), indented(p.Missing))

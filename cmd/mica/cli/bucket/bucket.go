@@ -61,7 +61,8 @@ func listOwnBuckets(cmd *cobra.Command, api *cli.API) error {
 		Buckets []ownBucket `xml:"Buckets>Bucket"`
 		Message string      // of an error
 	}
-	if err = xml.NewDecoder(response.Body).Decode(&out); response.StatusCode != http.StatusOK {
+	err = xml.NewDecoder(response.Body).Decode(&out)
+	if response.StatusCode != http.StatusOK {
 		err = fmt.Errorf("cannot list your buckets: %s", cmp.Or(out.Message, response.Status))
 	}
 	return cli.Result(cmd, out.Buckets, err, func() {
@@ -147,7 +148,8 @@ func scrubCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if results = append(results, b); b.Damaged > 0 || b.Problem != "" {
+				results = append(results, b)
+				if b.Damaged > 0 || b.Problem != "" {
 					bad++
 				}
 			}

@@ -63,7 +63,8 @@ func runExport(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
 	if err := e.Run(cmd.Context(), args[1]); err != nil {
 		return err
 	}
-	if cli.Printf(cmd, "Exported %s (%s) to %s.\n", cli.Counted(int(e.Files), "file"), size(e.Bytes), args[1]); skipped > 0 {
+	cli.Printf(cmd, "Exported %s (%s) to %s.\n", cli.Counted(int(e.Files), "file"), size(e.Bytes), args[1])
+	if skipped > 0 {
 		return fmt.Errorf("%s could not be exported", cli.Counted(skipped, "item"))
 	}
 	return nil

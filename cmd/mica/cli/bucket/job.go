@@ -35,7 +35,8 @@ func moveCommand() *cobra.Command {
 			if err != nil || cli.Bool(cmd, "dry-run") {
 				return Follow(cmd, plan, err)
 			}
-			if cli.Lines(cmd.ErrOrStderr(), "Note: %s", plan.Notes); len(plan.Notes) > 0 {
+			cli.Lines(cmd.ErrOrStderr(), "Note: %s", plan.Notes)
+			if len(plan.Notes) > 0 {
 				if err := cli.AskToProceed(cmd, "Move the bucket?"); err != nil {
 					return err
 				}

@@ -52,7 +52,8 @@ func runRollBack(cmd *cobra.Command, cfg *daemon.Config, dirs []string) error {
 		if err != nil {
 			return err
 		}
-		if delete(elsewhere, id); id == "" || at.Dir == "" {
+		delete(elsewhere, id)
+		if id == "" || at.Dir == "" {
 			continue
 		}
 		s, err := directory.Open(at.Dir)
@@ -60,7 +61,8 @@ func runRollBack(cmd *cobra.Command, cfg *daemon.Config, dirs []string) error {
 			return err
 		}
 		dropped, err := s.Revert()
-		if s.Close(); err != nil {
+		s.Close()
+		if err != nil {
 			return fmt.Errorf("%s: %w", at.Dir, err)
 		}
 		cli.Printf(cmd, "%s has plain files again. Dropped: %s.\n", at.Dir, cli.Counted(dropped, "unfinished upload"))

@@ -68,7 +68,7 @@ func memberID(cmd *cobra.Command, name, role string) (string, error) {
 		return name, nil
 	}
 
-	named := slices.DeleteFunc(all, func(m cluster.MemberView) bool { return m.Name != name || role != "" && m.Role != role })
+	named := slices.DeleteFunc(all, func(m cluster.MemberView) bool { return m.Name != name || (role != "" && m.Role != role) })
 	if current := slices.DeleteFunc(slices.Clone(named), func(m cluster.MemberView) bool { return !m.Removed.IsZero() }); len(current) > 0 {
 		named = current
 	}
@@ -112,7 +112,8 @@ func clusterRemoveCommand() *cobra.Command {
 
 			out, err := removeMember(cmd, fmt.Sprintf("%s?force=%t&lost=%t", path, force, lost))
 			return cli.Result(cmd, out, err, func() {
-				if host.PrintLoss(cmd.OutOrStdout(), "Removed "+args[0]+".", out.Loss); out.KeepsAuthority {
+				host.PrintLoss(cmd.OutOrStdout(), "Removed "+args[0]+".", out.Loss)
+				if out.KeepsAuthority {
 					cmd.PrintErrf(keepsAuthority, args[0])
 				}
 			})

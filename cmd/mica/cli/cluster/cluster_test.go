@@ -19,7 +19,8 @@ func TestWhatIsUpgradedNext(t *testing.T) {
 	next := func(want string) {
 		t.Helper()
 		var out strings.Builder
-		if nextUpgrade(&out, &u, "2"); !strings.Contains(out.String(), want) {
+		nextUpgrade(&out, &u, "2")
+		if !strings.Contains(out.String(), want) {
 			t.Errorf("%q is not about %q", out.String(), want)
 		}
 	}

@@ -87,7 +87,7 @@ func awaitReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) error {
 			return false, nil
 		}
 		last, problem = now, now.Problem
-		recorded = now.Address == plan.To && now.Next == "" || plan.Waits && now.Next == plan.To
+		recorded = (now.Address == plan.To && now.Next == "") || (plan.Waits && now.Next == plan.To)
 		missing = slices.DeleteFunc(slices.Clone(now.Silent), excused)
 		return recorded && len(missing) == 0, nil
 	})

@@ -64,7 +64,8 @@ func upgradeTo(cmd *cobra.Command, files []string) error {
 
 	obstacles, due := 0, false
 	for _, m := range plan.Machines {
-		if cli.Println(cmd, m.Name); m.Digest != "" {
+		cli.Println(cmd, m.Name)
+		if m.Digest != "" {
 			cli.Detail(cmd.OutOrStdout(), "install", plan.Version+" in place of "+m.From)
 		}
 		host.PrintRemarks(cmd.OutOrStdout(), m.Notes, m.Obstacles)

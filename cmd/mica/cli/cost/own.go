@@ -102,7 +102,8 @@ func usageRequest(period report.Period, by []string) (_ *ce.GetCostAndUsageReque
 // addUsage adds metrics to the row that has the values in its columns.
 func addUsage(out *adminapi.UsageReport, values map[string]string, metrics map[string]*ce.MetricValue) {
 	cost, amortized, quantity := ptr.Val(metrics["UnblendedCost"]), ptr.Val(metrics["AmortizedCost"]), ptr.Val(metrics["UsageQuantity"])
-	if out.Currency = cmp.Or(out.Currency, ptr.Val(cost.Unit)); amountOf(cost.Amount) == 0 && amountOf(quantity.Amount) == 0 {
+	out.Currency = cmp.Or(out.Currency, ptr.Val(cost.Unit))
+	if amountOf(cost.Amount) == 0 && amountOf(quantity.Amount) == 0 {
 		return
 	}
 

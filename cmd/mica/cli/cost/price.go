@@ -53,7 +53,8 @@ func parsePrices(args []string) (map[string]*float64, error) {
 	prices := map[string]*float64{}
 	for _, arg := range args {
 		name, text, _ := strings.Cut(arg, "=")
-		if prices[name] = nil; text == "default" {
+		prices[name] = nil
+		if text == "default" {
 			continue
 		}
 		price, err := units.ParseAmount(text)

@@ -12,7 +12,7 @@ func TestPricesAsPeopleTypeThem(t *testing.T) {
 		"0.02": 0.02, "0,005": 0.005, "1,5": 1.5, ".5": 0.5, "1,000": -1, "$2": -1, "": -1, "NaN": -1,
 	} {
 		got, err := parsePrices([]string{"vcpu=" + text})
-		if (err != nil) != (want < 0) || err == nil && *got["vcpu"] != want {
+		if (err != nil) != (want < 0) || (err == nil && *got["vcpu"] != want) {
 			t.Errorf("%q: %v, %v", text, got, err)
 		}
 	}

@@ -193,7 +193,8 @@ func checkCourse(c *courseClient) error {
 			}
 			r.Passed, r.Missing = ptr.Val(out.Passed), ptr.Val(out.Missing)
 		}
-		if results = append(results, r); !r.Passed {
+		results = append(results, r)
+		if !r.Passed {
 			failure = fmt.Errorf("%s: %s", s.ID, cli.Printable(r.Missing))
 			break
 		}
@@ -214,7 +215,8 @@ func showCourseHost(c *courseClient) error {
 		if err != nil {
 			return err
 		}
-		if all = append(all, view.Panels...); cli.WantsJSON(c.cmd) {
+		all = append(all, view.Panels...)
+		if cli.WantsJSON(c.cmd) {
 			continue
 		}
 		cli.Printf(c.cmd, "== %s\n", s.Title)

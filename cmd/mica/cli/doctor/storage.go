@@ -41,7 +41,8 @@ func driveChecks(all []adminapi.HostView) (checks []doctor.Check) {
 	count := map[string]int{}
 	for _, h := range all {
 		for _, d := range h.Drives {
-			if count[d.Health]++; d.Health != model.DriveFailing && d.Health != model.DriveWarning {
+			count[d.Health]++
+			if d.Health != model.DriveFailing && d.Health != model.DriveWarning {
 				continue
 			}
 

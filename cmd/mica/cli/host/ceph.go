@@ -102,7 +102,7 @@ func changeCeph(cmd *cobra.Command, in cephcluster.Change) error {
 	}
 	show := cli.Changes(cmd.ErrOrStderr())
 	err = cli.Watch(cmd, adminapi.PathCeph, func(s cephcluster.Status) (bool, error) {
-		if s.Storage == "" || s.Generation >= p.Generation && len(s.Pending) == 0 {
+		if s.Storage == "" || (s.Generation >= p.Generation && len(s.Pending) == 0) {
 			printCeph(cmd, s)
 			return true, nil
 		} else if s.Generation >= p.Generation {

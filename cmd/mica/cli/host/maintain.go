@@ -26,7 +26,8 @@ func maintainCommand() *cobra.Command {
 		Example: "  mica host maintain --all --reboot --dry-run\n" +
 			"  mica host maintain h1 --reboot --allow-stop --notice 10m",
 		RunE: func(cmd *cobra.Command, hosts []string) error {
-			if in.Hosts = hosts; in.All == (len(hosts) > 0) {
+			in.Hosts = hosts
+			if in.All == (len(hosts) > 0) {
 				return errors.New("specify either hosts or --all")
 			}
 			query := url.Values{"host": hosts, "all": {fmt.Sprint(in.All)}, "reboot": {fmt.Sprint(in.Reboot)}, "allow-stop": {fmt.Sprint(in.AllowStop)}}

@@ -86,7 +86,7 @@ type lossyChange struct {
 // run previews the change, asks if necessary, and makes the change unless it would then affect other data.
 func (c lossyChange) run(cmd *cobra.Command) (err error) {
 	var planned adminapi.HostChange
-	if dryRun := cli.Bool(cmd, "dry-run"); dryRun || !c.harmless && !cli.Bool(cmd, "yes") {
+	if dryRun := cli.Bool(cmd, "dry-run"); dryRun || (!c.harmless && !cli.Bool(cmd, "yes")) {
 		if planned, err = cli.Get[adminapi.HostChange](cmd, c.preview+"?"+c.query.Encode()); err != nil {
 			return err
 		}

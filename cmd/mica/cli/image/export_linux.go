@@ -94,7 +94,8 @@ func fetchSnapshot(ctx context.Context, c *cli.API, id, path string) error {
 				return err
 			}
 		}
-		if request.NextToken = page.NextToken; ptr.Val(page.NextToken) == "" {
+		request.NextToken = page.NextToken
+		if ptr.Val(page.NextToken) == "" {
 			return errors.Join(out.Sync(), out.Close())
 		}
 	}

@@ -116,7 +116,7 @@ func completeArch(cmd *cobra.Command, in *adminapi.Image) {
 	type host struct{ Region, Arch string }
 	hosts, _ := cli.Get[[]host](cmd, "/v1/hosts")
 	hosts = slices.DeleteFunc(hosts, func(h host) bool {
-		return h.Arch == "" || in.Region != "" && h.Region != in.Region
+		return h.Arch == "" || (in.Region != "" && h.Region != in.Region)
 	})
 	if len(hosts) > 0 && !slices.ContainsFunc(hosts, func(h host) bool { return h.Arch == in.Arch }) {
 		in.Arch = hosts[0].Arch

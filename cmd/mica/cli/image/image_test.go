@@ -87,8 +87,8 @@ func TestImportChecksBeforeItFetches(t *testing.T) {
 		{"", []string{source, "--sha256", digest, "--run-dir", has}},
 	} {
 		out, err := command(t, append([]string{"image", "import"}, c.args...)...)
-		if c.want == "" && (err != nil || out != "ami-1") ||
-			c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)) {
+		if (c.want == "" && (err != nil || out != "ami-1")) ||
+			(c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want))) {
 			t.Errorf("%v: got %q, %v, want %q", c.args, out, err, c.want)
 		}
 	}

@@ -270,7 +270,8 @@ func (u *imageUpload) blocks(ctx context.Context, raw *imagestore.Exported) (cou
 			}
 		}
 		if next := first + atOnce; next > u.Next {
-			if u.Next = next; next%(8*atOnce) == 0 {
+			u.Next = next
+			if next%(8*atOnce) == 0 {
 				if err := u.save(); err != nil {
 					return 0, "", err
 				}

@@ -280,7 +280,7 @@ func TestLastFreeBlock(t *testing.T) {
 		{"10.0.0.0/28", "10.0.0.0/28", ""},
 	} {
 		if got, found := cli.LastFreeBlock(prefixes(c.blocks), prefixes(c.used)); found != (c.want != "") ||
-			found && got.String() != c.want {
+			(found && got.String() != c.want) {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}

@@ -223,7 +223,8 @@ func (l *launch) report(i *gen.Instance, ownKey bool) error {
 		return cli.PrintJSON(l.cmd, listInstance(i))
 	}
 	out := l.cmd.OutOrStdout()
-	if l.reportLAN(i); l.lan.only {
+	l.reportLAN(i)
+	if l.lan.only {
 		return nil
 	}
 	fmt.Fprintf(out, "%s is running at %s.\n", client.Label(i), mainAddress(i))

@@ -66,7 +66,8 @@ func (l *launch) addNetwork(request *gen.RunInstancesRequest) {
 		{DeviceIndex: new(l.lan.deviceIndex()), SubnetId: &l.lan.subnet},
 		{DeviceIndex: new(int64(0)), SubnetId: ptr.NonZero(l.subnet)},
 	}
-	if request.NetworkInterfaces = all; l.lan.only {
+	request.NetworkInterfaces = all
+	if l.lan.only {
 		request.NetworkInterfaces = all[:1]
 	}
 }

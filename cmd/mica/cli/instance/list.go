@@ -62,7 +62,8 @@ func lsCommand() *cobra.Command {
 
 func listInstances(cmd *cobra.Command, c *cli.API, _ []string) error {
 	filters := []*gen.Filter{client.Live()}
-	if filters[0].Values = append(filters[0].Values, "shutting-down"); cli.Bool(cmd, "all") {
+	filters[0].Values = append(filters[0].Values, "shutting-down")
+	if cli.Bool(cmd, "all") {
 		filters = nil
 	}
 	found, err := c.Instances(cmd.Context(), filters...)

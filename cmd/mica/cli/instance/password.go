@@ -122,7 +122,8 @@ func readRSAKey(cmd *cobra.Command, file string) (*rsa.PrivateKey, error) {
 		cmd.PrintErrf("Passphrase for %s: ", file)
 		var passphrase []byte
 		passphrase, err = term.ReadPassword(int(os.Stdin.Fd()))
-		if fmt.Fprintln(cmd.ErrOrStderr()); err == nil {
+		fmt.Fprintln(cmd.ErrOrStderr())
+		if err == nil {
 			key, err = ssh.ParseRawPrivateKeyWithPassphrase(text, passphrase)
 		}
 	}

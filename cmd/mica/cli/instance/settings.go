@@ -42,7 +42,8 @@ func (f *autoStopFlags) tags(now time.Time) (model.Tags, error) {
 		} else if err != nil {
 			return nil, fmt.Errorf("invalid --expires %q: %w, or a duration such as 3d", f.expires, err)
 		}
-		if tags[model.TagExpiresAt] = ""; !at.IsZero() {
+		tags[model.TagExpiresAt] = ""
+		if !at.IsZero() {
 			tags[model.TagExpiresAt] = at.UTC().Format(time.RFC3339)
 		}
 	}
@@ -93,7 +94,8 @@ func changeTags(ctx context.Context, c *cli.API, id string, tags model.Tags) err
 	var removed []*gen.Tag
 	set := model.Tags{}
 	for key, value := range tags {
-		if set[key] = cmp.Or(value, "none"); value == "" {
+		set[key] = cmp.Or(value, "none")
+		if value == "" {
 			removed = append(removed, &gen.Tag{Key: &key})
 		}
 	}

@@ -140,7 +140,7 @@ func learnKeys(path, instance string, keys []string) (differs bool, err error) {
 	for line := range strings.Lines(string(old)) {
 		if f := strings.Fields(line); len(f) > 2 && f[0] == instance {
 			known = true
-			differs = differs || len(keys) > 0 && !slices.Contains(keys, f[1]+" "+f[2])
+			differs = differs || (len(keys) > 0 && !slices.Contains(keys, f[1]+" "+f[2]))
 		}
 	}
 	if known || len(keys) == 0 {

@@ -41,7 +41,8 @@ func tunnelCommand() *cobra.Command {
 			go func() {
 				_, _ = io.Copy(guest, cmd.InOrStdin()) // its end is not the guest's: an answer may be on its way
 			}()
-			if _, err = io.Copy(cmd.OutOrStdout(), guest); cmd.Context().Err() != nil {
+			_, err = io.Copy(cmd.OutOrStdout(), guest)
+			if cmd.Context().Err() != nil {
 				return nil
 			}
 			return err

@@ -61,7 +61,8 @@ func TestExportedDefinitionsAreValid(t *testing.T) {
 	for hardware, bus := range map[string]string{"virtio": "virtio", "scsi": "scsi", "compatible": "sata"} {
 		for _, kvm := range []bool{false, true} {
 			p := planWithTags(model.Tags{model.TagWatchdog: "reset"})
-			if p.Hardware, p.UEFI, p.Windows = hardware, kvm, kvm; hardware == "scsi" {
+			p.Hardware, p.UEFI, p.Windows = hardware, kvm, kvm
+			if hardware == "scsi" {
 				p.Arch = cpuarch.ARM64
 			}
 			e := &exporter{dir: `/a "b" <&>`, kvm: kvm, flags: exportFlags{network: "default"}, state: exportState{Plan: p}}

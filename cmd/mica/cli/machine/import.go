@@ -106,7 +106,8 @@ func (o *importer) run(cmd *cobra.Command, api *cli.API, args []string) error {
 			i.Error = err.Error()
 			failures = append(failures, fmt.Errorf("%s: %w", cli.Printable(name), err))
 		}
-		if results = append(results, i); ctx.Err() != nil {
+		results = append(results, i)
+		if ctx.Err() != nil {
 			break
 		}
 	}

@@ -60,7 +60,8 @@ type blockReader struct {
 func (r blockReader) read(index int64) error {
 	offset := index * repository.BlockSize
 	data := r.buffer[:min(repository.BlockSize, r.Size()-offset)]
-	if clear(r.buffer[len(data):]); r.files.readAt(data, offset) {
+	clear(r.buffer[len(data):])
+	if r.files.readAt(data, offset) {
 		return nil
 	}
 	if _, err := r.ReadAt(data, offset); err != nil {
@@ -88,7 +89,8 @@ func (s diskScan) run(ctx context.Context, end int64) error {
 			return fmt.Errorf("%w%s", err, s.host.forwardingAdvice())
 		}
 		defer c.Close()
-		if readers = append(readers, blockReader{c, files, make([]byte, repository.BlockSize)}); c.Size() != s.disk.Bytes {
+		readers = append(readers, blockReader{c, files, make([]byte, repository.BlockSize)})
+		if c.Size() != s.disk.Bytes {
 			return errChanged
 		}
 	}
@@ -132,7 +134,8 @@ func (s diskScan) step(ctx context.Context, readers []blockReader, length int64)
 				}
 
 				count.Add(1)
-				if sum.Add(xxh3.HashSeed(r.buffer, uint64(index))); s.block == nil {
+				sum.Add(xxh3.HashSeed(r.buffer, uint64(index)))
+				if s.block == nil {
 					continue
 				}
 				if err := s.block(ctx, index, r.buffer); err != nil {
@@ -160,7 +163,8 @@ func newBlockSender(api *cli.API) blockSender {
 	// HTTP/2 would copy each byte once more on both sides, and put all blocks through one connection.
 	web, t := *api.HTTP, api.HTTP.Transport.(*http.Transport).Clone()
 	web.Transport, t.Protocols, t.MaxIdleConnsPerHost = t, new(http.Protocols), uploaders
-	if t.Protocols.SetHTTP1(true); t.TLSClientConfig != nil {
+	t.Protocols.SetHTTP1(true)
+	if t.TLSClientConfig != nil {
 		t.TLSClientConfig.NextProtos = nil
 	}
 

@@ -159,7 +159,8 @@ func (i *machineImport) keepSeed(ctx context.Context, cd machine.Disk) error {
 	}
 
 	label := strings.ToLower(strings.Trim(string(start[min(labelAt, len(start)):]), " \x00"))
-	if m := i.Machine; label == "cidata" || label == "config-2" {
+	m := i.Machine
+	if label == "cidata" || label == "config-2" {
 		cd.Bus = m.RootBus()
 		m.Disks = append(m.Disks, cd)
 		m.Lose("The cloud-init drive %s becomes the last disk, so that the guest keeps its identity.", cd.Name)

@@ -49,7 +49,8 @@ func TestAScanReadsWhatQEMUReads(t *testing.T) {
 
 			files := host.mapFiles(ctx, disk, chain, 0)
 			defer files.close()
-			if files.advance(0, scanStep); files.readAt(make([]byte, repository.BlockSize), 0) != c.shortcut {
+			files.advance(0, scanStep)
+			if files.readAt(make([]byte, repository.BlockSize), 0) != c.shortcut {
 				t.Errorf("the shortcut should be taken: %v", c.shortcut)
 			}
 

@@ -48,7 +48,8 @@ func changesEncryption(c *cobra.Command, in adminapi.EncryptionChange) *cobra.Co
 		every, _ := f.GetDuration("rotate-every") // only `on` has the flag
 		in.RotateEverySeconds = cli.Given(cmd, "rotate-every", int64(every.Seconds()))
 		e, err := cli.Put[adminapi.Encryption](cmd, adminapi.PathEncryption, in)
-		if end := time.Now().Add(*wait); err == nil && !e.Settled && *wait > 0 {
+		end := time.Now().Add(*wait)
+		if err == nil && !e.Settled && *wait > 0 {
 			err = cli.Watch(cmd, adminapi.PathEncryption, func(now adminapi.Encryption) (bool, error) {
 				e = now
 				return e.Settled || time.Now().After(end), nil

@@ -113,7 +113,7 @@ func (o *loginOptions) choose(home string, args []string) (cli.Profile, error) {
 	text := strings.TrimSpace(args[0])
 	u, err := url.Parse(cli.Either(strings.Contains(text, "://"), text, "https://"+text))
 	switch {
-	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http":
+	case err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http"):
 		return old, fmt.Errorf("%q is not the address of a web console, such as https://cloud.example.org", text)
 	case u.Scheme == "http" && u.Hostname() != "localhost" && !net.ParseIP(u.Hostname()).IsLoopback():
 		return old, errors.New("plain HTTP would reveal the credentials; use the console's HTTPS address")
@@ -233,7 +233,8 @@ func (o *loginOptions) save(home string, a operator.Access, ca []byte, login ope
 		return err
 	}
 
-	if a.CABundle = ""; ca != nil {
+	a.CABundle = ""
+	if ca != nil {
 		a.CABundle = caPath(filepath.Dir(config), o.profile)
 		if err := atomicfile.Write(a.CABundle, ca, 0o644); err != nil {
 			return err

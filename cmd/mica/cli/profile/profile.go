@@ -207,7 +207,8 @@ func (o awsConfigOptions) importAccess(cmd *cobra.Command) (operator.Access, err
 		strings.ContainsAny(a.Endpoint+a.Region+a.AccessKey+a.SecretKey, "\r\n") {
 		return a, errors.New("the input is not the output of `mica aws-config --export`")
 	}
-	if a.CABundle = ""; in.CA == "" {
+	a.CABundle = ""
+	if in.CA == "" {
 		return a, nil
 	}
 	a.CABundle = caPath(o.dir, o.profile)
@@ -220,7 +221,7 @@ func (o awsConfigOptions) importAccess(cmd *cobra.Command) (operator.Access, err
 // loopbackAdvice explains how to reach a server whose endpoint works only on the server itself.
 func loopbackAdvice(endpoint string) string {
 	u, err := url.Parse(endpoint)
-	if err != nil || u.Hostname() != "localhost" && !net.ParseIP(u.Hostname()).IsLoopback() {
+	if err != nil || (u.Hostname() != "localhost" && !net.ParseIP(u.Hostname()).IsLoopback()) {
 		return ""
 	}
 	return fmt.Sprintf("The endpoint is a loopback address. Forward it with `ssh -N -L %s:%s SERVER`, "+

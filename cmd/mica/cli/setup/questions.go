@@ -87,7 +87,8 @@ func (s *setup) isRemote() bool { return s.cfg.Listen != "" && !daemon.IsLoopbac
 func (s *setup) askReach(values map[string]any) error {
 	headless := os.Getenv("SSH_CONNECTION") != "" && !s.cfg.HasCloud() && s.cfg.PublicURL == ""
 	remote, err := s.askYesNo("Should other machines reach the API and the web console?", s.isRemote() || headless)
-	if _, port, _ := net.SplitHostPort(s.cfg.Listen); remote != s.isRemote() {
+	_, port, _ := net.SplitHostPort(s.cfg.Listen)
+	if remote != s.isRemote() {
 		values["listen"] = net.JoinHostPort(cli.Either(remote, "0.0.0.0", "127.0.0.1"), cmp.Or(port, "8443"))
 	}
 	return err
@@ -130,7 +131,7 @@ func (s *setup) askCertificate(values map[string]any) error {
 	s.say("The certificate can come from Mica's own CA (mica), from your files (files), " +
 		"or from a CA such as Let's Encrypt (acme).")
 	kind, err := s.ask("Which certificate?", current)
-	if kind = strings.ToLower(kind); err != nil || kind == current && kind == "mica" {
+	if kind = strings.ToLower(kind); err != nil || (kind == current && kind == "mica") {
 		return err
 	}
 	if kind != current && s.cfg.TLSCert != "" {
@@ -168,7 +169,8 @@ func (s *setup) askACME(values map[string]any) (err error) {
 		values["acme-name"] = names
 	}
 	directory, err := s.ask("Directory URL of the ACME server:", cmp.Or(s.cfg.ACMEDirectory, letsEncrypt))
-	if values["acme-directory"] = directory; err != nil {
+	values["acme-directory"] = directory
+	if err != nil {
 		return err
 	}
 	if values["acme-email"], err = s.ask("Email address for the CA (optional):", s.cfg.ACMEEmail); err != nil {
@@ -176,7 +178,8 @@ func (s *setup) askACME(values map[string]any) (err error) {
 	}
 	agreed, err := s.askYesNo("Do you agree to this CA's terms of service?", s.cfg.ACMEAcceptTerms &&
 		directory == s.cfg.ACMEDirectory)
-	if values["acme-accept-terms"] = agreed; err != nil || !agreed {
+	values["acme-accept-terms"] = agreed
+	if err != nil || !agreed {
 		return cmp.Or(err, errors.New("the CA issues certificates only if you agree to its terms of service"))
 	}
 	host, port, _ := net.SplitHostPort(s.cfg.Listen)
@@ -228,7 +231,7 @@ func checkLANRange(text string, own []daemon.LocalAddress) error {
 		if pool.Contains(a.Address) {
 			return fmt.Errorf("%s contains this host's own address %s; choose a smaller, unused range", pool, a.Address)
 		}
-		inside = inside || a.Network.Contains(pool.Addr()) && !a.Address.IsLoopback()
+		inside = inside || (a.Network.Contains(pool.Addr()) && !a.Address.IsLoopback())
 	}
 	if !inside {
 		return fmt.Errorf("%s is not part of any network of this host", pool)

@@ -215,7 +215,7 @@ func hasOtherCloud(cmd *cobra.Command) bool {
 	}
 	home, _ := os.UserHomeDir() // without a home directory, there is no profile
 	u := cli.SudoUser()
-	return hasProfile(home) || u != nil && hasProfile(u.HomeDir)
+	return hasProfile(home) || (u != nil && hasProfile(u.HomeDir))
 }
 
 // hasProfile reports whether a home directory has the profile "mica", or an AWS configuration that cannot be read.

@@ -185,7 +185,7 @@ func TestInitJoinsAsAServer(t *testing.T) {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		settings, unit := h.read("mica.yaml"), h.read("mica.service.d/server.conf")
-		if !strings.Contains(settings, c.settings) || !strings.Contains(unit, c.unit) || c.unit == "" && unit != "" {
+		if !strings.Contains(settings, c.settings) || !strings.Contains(unit, c.unit) || (c.unit == "" && unit != "") {
 			t.Errorf("%s wrote the settings %q and the unit %q", c.flag, settings, unit)
 		}
 	}

@@ -143,7 +143,8 @@ func vpnSettings(ctx context.Context, c *cli.API, vpcID string, flags vpnOptions
 	dns, err := client.Do(ctx, c.Client, &gen.DescribeVpcAttributeRequest{
 		VpcId: vpc.VpcId, Attribute: new("enableDnsSupport"),
 	})
-	if primary, _ := netip.ParsePrefix(*vpc.CidrBlock); ptr.Val(ptr.Val(dns.EnableDnsSupport).Value) {
+	primary, _ := netip.ParsePrefix(*vpc.CidrBlock)
+	if ptr.Val(ptr.Val(dns.EnableDnsSupport).Value) {
 		o.DNSServers = []string{primary.Addr().Next().Next().String()}
 	}
 	return o, err

@@ -74,7 +74,8 @@ func (c *vpnCloud) must(err error) {
 func (c *vpnCloud) RoundTrip(r *http.Request) (*http.Response, error) {
 	c.must(c.DB.Update(r.Context(), store.Meta{}, func(tx *store.Tx) (err error) {
 		for n := range store.ClientVPNNodes.List(tx) {
-			if next := *n; n.State == model.NATPending {
+			next := *n
+			if n.State == model.NATPending {
 				next.State, next.Host = model.NATAvailable, "host-vpn"
 				err = errors.Join(err, store.ClientVPNNodes.Put(tx, &next))
 			}
@@ -105,7 +106,8 @@ func TestVPNAuthorityNeedsItsKMSKey(t *testing.T) {
 	c, ctx := newVPNCloud(t), t.Context()
 	c.create() // a second VPN shares the key
 	out, err := client.Do(ctx, c.api.Client, &kms.ListKeysRequest{})
-	if c.must(err); len(out.Keys) != 1 {
+	c.must(err)
+	if len(out.Keys) != 1 {
 		t.Fatalf("the keys: %v", out.Keys)
 	}
 	_, err = c.vpn.authority(ctx)
@@ -121,7 +123,8 @@ func TestVPNRevokeWaitsForTheHost(t *testing.T) {
 	_, err := c.vpn.issue(t.Context(), "laptop")
 	c.must(err)
 	c.connectedFor.Store(2)
-	if c.must(c.vpn.revoke(t.Context(), "laptop")); c.connectedFor.Load() >= 0 {
+	c.must(c.vpn.revoke(t.Context(), "laptop"))
+	if c.connectedFor.Load() >= 0 {
 		t.Error("the command ended while the client was connected")
 	}
 	c.vpn.Status.Message = new("No host in the region can run the VPN server.")
@@ -135,7 +138,8 @@ func TestVPNWithoutTargetNetworkIsUnavailable(t *testing.T) {
 	if why := c.vpn.unavailable(); why != "" {
 		t.Errorf("a new VPN: %s", why)
 	}
-	if c.must(c.vpn.disassociate(t.Context())); c.described("").unavailable() == "" {
+	c.must(c.vpn.disassociate(t.Context()))
+	if c.described("").unavailable() == "" {
 		t.Error("a VPN without a target network counts as available")
 	}
 }

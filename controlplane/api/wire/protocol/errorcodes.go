@@ -49,7 +49,7 @@ var violations = []string{"UnknownParameter", "MissingParameter", "InvalidParame
 // EC2's codes. Handlers use their service's own codes, which stay as they are.
 func (s *Service) Refusal(e *apierr.Error) *apierr.Error {
 	out := *e
-	violates := slices.Contains(violations, e.Code) || s.Protocols[0] == RESTXML && e.Code == "SerializationException"
+	violates := slices.Contains(violations, e.Code) || (s.Protocols[0] == RESTXML && e.Code == "SerializationException")
 	codes := refusals[s.Protocols[0]]
 	if s.Signs == S3 {
 		codes = inS3

@@ -80,7 +80,7 @@ func (s *Service) targeted(header string) (action string, ok bool) {
 	if at < 0 || s.Target == "" {
 		return "", false
 	}
-	return header[at+1:], header[:at] == s.Target || at > 0 && strings.HasSuffix(s.Target, "."+header[:at])
+	return header[at+1:], header[:at] == s.Target || (at > 0 && strings.HasSuffix(s.Target, "."+header[:at]))
 }
 
 // versionForm is what versions look like. All are taken: the parameters of one are the same

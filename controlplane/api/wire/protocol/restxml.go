@@ -34,7 +34,8 @@ func (s *Service) appendRESTXMLAnswer(b []byte, action string, out Output) []byt
 	if v, ok := out.(xmlenc.Appender); ok {
 		b = v.AppendXML(b)
 	}
-	if b = append(b, members...); root != "" {
+	b = append(b, members...)
+	if root != "" {
 		b = append(b, "</"+root+">"...)
 	}
 	return b

@@ -86,22 +86,25 @@ func (p *cborParser) scalar() (v any, err error) {
 
 // value reads the next value into n. It leaves n without a value if that is null.
 func (p *cborParser) value(n *Node) error {
-	if p.seen++; p.seen > maxValues {
+	p.seen++
+	if p.seen > maxValues {
 		return errTooLarge
 	}
 	major, length, rest := p.head()
 	if major != cborList && major != cborMap {
 		v, err := p.scalar()
-		if n.Kind, n.HasValue = Form, false; err != nil || v == nil {
+		n.Kind, n.HasValue = Form, false
+		if err != nil || v == nil {
 			return err
 		}
 		return n.fromCBOR(v)
 	}
 
-	if n.Kind, n.HasValue, p.rest = Map, true, rest; major == cborList {
+	n.Kind, n.HasValue, p.rest = Map, true, rest
+	if major == cborList {
 		n.Kind = List
 	}
-	for i := 0; i < length || length < 0 && p.rest[0] != cborBreak; i++ {
+	for i := 0; i < length || (length < 0 && p.rest[0] != cborBreak); i++ {
 		if err := p.member(n); err != nil {
 			return err
 		}

@@ -104,7 +104,7 @@ func (d *Decoder) is(n *Node, want Kind) bool {
 // Require reports a required member that was not sent. A structure that was left out
 // lacks nothing.
 func (d *Decoder) Require(given bool, n *Node, name string) {
-	if given || d.err != nil || n.parent != nil && n.blank() {
+	if given || d.err != nil || (n.parent != nil && n.blank()) {
 		return
 	}
 	if n.parent != nil {
@@ -145,7 +145,7 @@ func (d *Decoder) text(n *Node, kind Kind) (string, bool) {
 // settings that their users left out so.
 func (d *Decoder) value(n *Node, kind Kind) (string, bool) {
 	s, ok := d.text(n, kind)
-	if !ok || s == "" && n.Kind == Form {
+	if !ok || (s == "" && n.Kind == Form) {
 		return "", false
 	}
 	d.found++
@@ -192,7 +192,7 @@ func (d *Decoder) checked(n *Node, s string) *string {
 	}
 	for i := 0; i < len(s); {
 		r, size := utf8.DecodeRuneInString(s[i:])
-		if r == utf8.RuneError && size == 1 || r < ' ' && r != '\t' && r != '\n' && r != '\r' || r == 0xFFFE || r == 0xFFFF {
+		if (r == utf8.RuneError && size == 1) || (r < ' ' && r != '\t' && r != '\n' && r != '\r') || r == 0xFFFE || r == 0xFFFF {
 			d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s contains an invalid character at byte offset %d.", n.Path(), i))
 			return nil
 		}
@@ -489,7 +489,8 @@ func (d *Decoder) Entries(n *Node, entry, key, value string) iter.Seq2[string, *
 				d.invalid(k, "The key was specified more than once.")
 				return
 			}
-			if seen[*name] = true; !yield(*name, v) {
+			seen[*name] = true
+			if !yield(*name, v) {
 				return
 			}
 		}

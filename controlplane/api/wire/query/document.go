@@ -96,7 +96,8 @@ func (p *jsonParser) text() (text string, err error) {
 		}
 	}
 	quoted := p.rest[:end+1]
-	if p.rest = p.rest[end+1:]; escaped {
+	p.rest = p.rest[end+1:]
+	if escaped {
 		var unquoted string
 		err = json.Unmarshal(quoted, &unquoted)
 		return unquoted, err
@@ -106,7 +107,8 @@ func (p *jsonParser) text() (text string, err error) {
 
 // value reads the next value into n. Its Kind stays Form if it is null.
 func (p *jsonParser) value(n *Node, depth int) (err error) {
-	if p.seen++; p.seen > maxValues || depth > maxNesting {
+	p.seen++
+	if p.seen > maxValues || depth > maxNesting {
 		return errTooLarge
 	}
 	n.HasValue = true
@@ -117,7 +119,8 @@ func (p *jsonParser) value(n *Node, depth int) (err error) {
 		n.Value, err = p.text()
 		return err
 	case '{', '[':
-		if n.Kind, p.rest = Map, p.rest[1:]; first == '[' {
+		n.Kind, p.rest = Map, p.rest[1:]
+		if first == '[' {
 			n.Kind = List
 		}
 		for p.peek() != '}' && p.peek() != ']' {

@@ -41,7 +41,7 @@ func TestDocuments(t *testing.T) {
 		if err == nil {
 			err = query.Decode(tree, new(ssm.PutParameterRequest))
 		}
-		if says == "" && err != nil || says != "" && (err == nil || !strings.Contains(err.Error(), says)) {
+		if (says == "" && err != nil) || (says != "" && (err == nil || !strings.Contains(err.Error(), says))) {
 			t.Errorf("%.100s: %v, want %q", text, err, says)
 		}
 	}
@@ -62,7 +62,7 @@ func TestCBOR(t *testing.T) {
 		if err == nil {
 			err = query.Decode(tree, new(ssm.PutParameterRequest))
 		}
-		if says == "" && err != nil || says != "" && (err == nil || !strings.Contains(err.Error(), says)) {
+		if (says == "" && err != nil) || (says != "" && (err == nil || !strings.Contains(err.Error(), says))) {
 			t.Errorf("%v: %v, want %q", v, err, says)
 		}
 	}

@@ -144,7 +144,8 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 				t.Fatalf("%s (-encoded +read):\n%s", action, d)
 			}
 
-			if _, own := sample(); p == service.Protocols[0] && p != protocol.RESTXML {
+			_, own := sample()
+			if p == service.Protocols[0] && p != protocol.RESTXML {
 				var same []cmp.Option
 				if flattened {
 					same = append(same, cmpopts.EquateEmpty())

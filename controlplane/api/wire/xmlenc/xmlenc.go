@@ -136,7 +136,7 @@ func escape(b []byte, s string) []byte {
 			continue
 		}
 		r, size := utf8.DecodeRuneInString(s[i:])
-		if r == utf8.RuneError && size == 1 || r == 0xFFFE || r == 0xFFFF {
+		if (r == utf8.RuneError && size == 1) || r == 0xFFFE || r == 0xFFFF {
 			b = append(b, s[from:i]...)
 			b = append(b, "\uFFFD"...)
 			from = i + size

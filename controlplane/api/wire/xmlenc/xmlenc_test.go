@@ -30,7 +30,7 @@ func FuzzEscape(f *testing.F) {
 func carried(s string) string {
 	var out []rune
 	for _, r := range s { // a bad byte is U+FFFD already
-		if r < ' ' && r != '\t' && r != '\n' && r != '\r' || r == 0xFFFE || r == 0xFFFF {
+		if (r < ' ' && r != '\t' && r != '\n' && r != '\r') || r == 0xFFFE || r == 0xFFFF {
 			r = 0xFFFD
 		}
 		out = append(out, r)

@@ -113,7 +113,7 @@ var lifecycleHook = &provider.Provider{
 
 // putHook changes a hook. No request can remove its metadata or its role, so in that case it is created again.
 func putHook(r *provider.Resource, old, next Map) {
-	if old.Has("NotificationMetadata") && !next.Has("NotificationMetadata") || old.Has("RoleARN") && !next.Has("RoleARN") {
+	if (old.Has("NotificationMetadata") && !next.Has("NotificationMetadata")) || (old.Has("RoleARN") && !next.Has("RoleARN")) {
 		r.Call("autoscaling:DeleteLifecycleHook", next.Pick("AutoScalingGroupName", "LifecycleHookName"))
 	}
 	defaults := Map{"DefaultResult": "ABANDON", "HeartbeatTimeout": 3600, "NotificationTargetARN": ""}

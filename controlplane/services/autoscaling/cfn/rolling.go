@@ -84,11 +84,12 @@ func beginRolling(r *provider.Resource) {
 
 	interrupted := r.Notes[noteRound] != ""
 	delete(r.Notes, noteRound)
-	if !r.Definition.UpdatePolicy.Has("AutoScalingRollingUpdate") || len(obsolete) == 0 && !interrupted {
+	if !r.Definition.UpdatePolicy.Has("AutoScalingRollingUpdate") || (len(obsolete) == 0 && !interrupted) {
 		return
 	}
 
-	switch pauseTime(r); {
+	pauseTime(r)
+	switch {
 	case policy.Int("MaxBatchSize", 1) < 1:
 		r.Fail("MaxBatchSize of the rolling update must be at least 1.")
 	case policy.Int("MinInstancesInService", 0) >= found.Int("MaxSize", 0) && found.Int("DesiredCapacity", 0) > 0:
@@ -119,7 +120,8 @@ func roll(r *provider.Resource) {
 			})
 			r.Step("paused", func() { pause(r) })
 
-			if r.Notes[noteRound] = strconv.Itoa(round + 1); !nextBatch(r) {
+			r.Notes[noteRound] = strconv.Itoa(round + 1)
+			if !nextBatch(r) {
 				delete(r.Notes, noteRound)
 			}
 		})
@@ -180,7 +182,8 @@ func nextBatch(r *provider.Resource) bool {
 	remaining := units(left...)
 	for _, i := range batch {
 		shrink := desired-final >= remaining
-		if remaining -= units(i); shrink {
+		remaining -= units(i)
+		if shrink {
 			desired -= units(i)
 		}
 		request := Map{"InstanceId": i["InstanceId"], "ShouldDecrementDesiredCapacity": shrink}
@@ -211,7 +214,8 @@ func pause(r *provider.Resource) {
 	total := max(len(noted(r, noteObsolete)), len(silent))
 	tolerated := total - (total*policy.Int("MinSuccessfulInstancesPercent", 100)+50)/100
 	failed := func(id, reason string) {
-		if addToNote(r, noteFailed, id); len(noted(r, noteFailed)) > tolerated {
+		addToNote(r, noteFailed, id)
+		if len(noted(r, noteFailed)) > tolerated {
 			r.Fail("%s", strings.TrimSpace(reason))
 		}
 	}
@@ -243,7 +247,7 @@ func awaitCapacity(r *provider.Resource, obsolete []string) {
 		return !inService(i) && !slices.Contains(obsolete, i.Text("InstanceId"))
 	})
 	has, desired := units(ready...), found.Int("DesiredCapacity", 0)
-	if has >= desired || r.Notes[noteRound] == "" && slices.Contains(suspended(found), "Launch") {
+	if has >= desired || (r.Notes[noteRound] == "" && slices.Contains(suspended(found), "Launch")) {
 		return
 	}
 

@@ -68,7 +68,7 @@ func (p *pass) arriving(m *Member) {
 
 func (p *pass) ending(m *Member) {
 	switch {
-	case !p.Deleting && (len(m.Waits) > 0 || m.Draining && m.EC2 == model.StateRunning):
+	case !p.Deleting && (len(m.Waits) > 0 || (m.Draining && m.EC2 == model.StateRunning)):
 	case !p.Deleting && m.State == model.MemberTerminating && len(Hooks(p.ScalingGroup, m.ScalingInstance)) > 0:
 		p.move(m, model.MemberTerminatingWait)
 	case m.State == model.MemberTerminatingWait:
@@ -83,7 +83,7 @@ func (p *pass) ending(m *Member) {
 // Hooks returns those that hold an instance on the way that it is on. One that is attached, or comes back from standby, is not held.
 func Hooks(g *model.ScalingGroup, m *model.ScalingInstance) []model.LifecycleHook {
 	leaves := m.Origin == model.PlaceGroup || m.State.Ending()
-	return slices.DeleteFunc(slices.Clone(g.Hooks), func(h model.LifecycleHook) bool { return h.Launching == leaves || leaves && m.State.Counts() })
+	return slices.DeleteFunc(slices.Clone(g.Hooks), func(h model.LifecycleHook) bool { return h.Launching == leaves || (leaves && m.State.Counts()) })
 }
 
 // sick says why an instance is to be replaced, or nothing.

@@ -38,7 +38,7 @@ func Wanted(g *Group, p *model.ScalingPolicy, value, threshold float64, now time
 		want, out = int64(math.Ceil(max(0, min(float64(max(warm, 1))*value/p.Target, float64(g.Max))))), value > p.Target
 	default:
 		for _, s := range p.Steps { // a bound belongs to the step that is further from the threshold
-			if by := value - threshold; s.Low < by && by < s.High || by == s.Low && by >= 0 || by == s.High && by <= 0 {
+			if by := value - threshold; (s.Low < by && by < s.High) || (by == s.Low && by >= 0) || (by == s.High && by <= 0) {
 				want = adjusted(p, warm, s.By)
 				out = want >= warm
 			}

@@ -118,7 +118,7 @@ func (p *pass) refresh(r model.Refresh) {
 		p.fail(&r, map[bool]string{true: "Instances remained protected from scale-in or in standby for an hour.", false: "New instances did not become healthy within an hour."}[whole])
 	default:
 		old = among(old, func(m *Member) bool {
-			return m.State.Warmed() || m.State.Counts() && (!m.Protected || r.Protected) || m.State == model.MemberStandby && r.Standby
+			return m.State.Warmed() || (m.State.Counts() && (!m.Protected || r.Protected)) || (m.State == model.MemberStandby && r.Standby)
 		})
 		p.roll(old[:min(len(old), max(mayGo, 0))], ready, r.Healthy, "an instance refresh")
 		return
@@ -127,7 +127,8 @@ func (p *pass) refresh(r model.Refresh) {
 }
 
 func (p *pass) fail(r *model.Refresh, why string) {
-	if r.Reason = why; r.AutoRollback && r.Status == model.RefreshInProgress {
+	r.Reason = why
+	if r.AutoRollback && r.Status == model.RefreshInProgress {
 		RollBack(p.Group, r, p.now)
 	} else {
 		p.finish(r, model.RefreshFailed, model.RollbackFailed)

@@ -89,7 +89,8 @@ func Next(g *Group, now time.Time) (steps []Step, again time.Time) {
 		stages = []func(){p.members, p.remove}
 	}
 	for _, stage := range stages {
-		if stage(); len(p.steps) > 0 {
+		stage()
+		if len(p.steps) > 0 {
 			break
 		}
 	}

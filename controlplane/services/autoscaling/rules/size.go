@@ -55,7 +55,8 @@ func (p *pass) launch(n int, sizes map[string]int, to model.LifecycleState, why 
 	}
 	for sizes = maps.Clone(sizes); n > 0 && s.Count < AtOnce; n-- {
 		zone := p.emptiest(sizes)
-		if sizes[zone]++; zone == s.Zone {
+		sizes[zone]++
+		if zone == s.Zone {
 			s.Count++
 		}
 	}

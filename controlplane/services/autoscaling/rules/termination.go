@@ -112,7 +112,7 @@ func (p *pass) surplus() *Member {
 		return cmp.Or(a.Launched.Compare(b.Launched), cmp.Compare(a.ID, b.ID))
 	})
 	arrived := func(m *Member) bool {
-		return m.serves() || m.State == model.MemberInService && !m.Unchecked && p.due(After(m.Since, p.Grace))
+		return m.serves() || (m.State == model.MemberInService && !m.Unchecked && p.due(After(m.Since, p.Grace)))
 	}
 	if arrived(m) && size(among(p.left, arrived))-m.Units() < int(p.Desired) {
 		return nil // the others are still on their way

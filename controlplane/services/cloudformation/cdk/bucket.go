@@ -46,7 +46,7 @@ var autoDeleteObjects = &provider.Provider{
 // after a rollback, or when only the custom resource gets another logical ID.
 func deletesBucket(r *provider.Resource, name string) bool {
 	row, record := sibling(r, "AWS::S3::Bucket", name)
-	if row == nil || row.New && record.Adopted {
+	if row == nil || (row.New && record.Adopted) {
 		return false
 	}
 	policy := row.OnDelete
@@ -102,7 +102,8 @@ func deletePortion(env *kit.Env, c *action.Call, name string) (more bool, err er
 			return false, err
 		}
 		for _, v := range slices.Backward(history) { // a failure must not make an old version the current one
-			if deleted++; deleted > portion {
+			deleted++
+			if deleted > portion {
 				return true, nil
 			}
 			if err := env.Require(c, s3.Permission(c, "DeleteObjectVersion", b.Bucket, v.Key).With("s3:versionid", v.ID)); err != nil {

@@ -77,7 +77,8 @@ func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map, budget 
 	e := p.Evaluator(World{}, budget)
 	e.binding = true
 	for _, name := range []string{"Conditions", "Resources", "Outputs"} {
-		if p.sections[name] = t.root.get(name); t.Transforms != nil {
+		p.sections[name] = t.root.get(name)
+		if t.Transforms != nil {
 			p.sections[name] = e.expand(p.sections[name], nil)
 		}
 	}
@@ -90,7 +91,8 @@ func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map, budget 
 
 	var all []*Resource
 	for name, n := range p.sections["Resources"].all() {
-		if r := e.declare(name, n); e.applies(n) {
+		r := e.declare(name, n)
+		if e.applies(n) {
 			all, p.ByName[name] = append(all, r), r
 		}
 		if len(all) > MaxResources {
@@ -115,7 +117,8 @@ func (e *Evaluator) declare(name string, n *node) *Resource {
 		e.fail(n, "the logical ID %.100q must have only letters and digits", name)
 	}
 	known := append([]string{"Type", "Condition", "DependsOn", "DeletionPolicy", "UpdateReplacePolicy", "Version"}, Parts...)
-	if e.check(checkMembers(n, "the resource "+name, known...)); e.values[name] != nil {
+	e.check(checkMembers(n, "the resource "+name, known...))
+	if e.values[name] != nil {
 		e.fail(n, "%s is both a parameter and a resource", name)
 	}
 

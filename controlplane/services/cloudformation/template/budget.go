@@ -72,7 +72,7 @@ func mayHaveAliases(body string) bool {
 }
 
 func isAnchorCharacter(c rune) bool {
-	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || c == '_' || c == '-'
+	return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('0' <= c && c <= '9') || c == '_' || c == '-'
 }
 
 // ErrOverBudget is the API's error for bounded.ErrOverBudget.

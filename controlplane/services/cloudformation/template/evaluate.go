@@ -137,7 +137,8 @@ func (e *Evaluator) Outputs() (all []model.StackOutput) {
 		if !logicalID.MatchString(name) || n.get("Value") == nil || len(all) == MaxEntries {
 			e.fail(n, "a stack can have %d outputs, each with a name of letters and digits, and with a Value", MaxEntries)
 		}
-		if e.check(checkMembers(n, "the output "+name, "Value", "Description", "Export", "Condition")); e.err != nil || !e.applies(n) {
+		e.check(checkMembers(n, "the output "+name, "Value", "Description", "Export", "Condition"))
+		if e.err != nil || !e.applies(n) {
 			continue
 		}
 

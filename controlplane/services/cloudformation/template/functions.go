@@ -119,7 +119,7 @@ var subVariable = regexp.MustCompile(`\$\{[^}]*\}`)
 
 func (e *Evaluator) sub(args []*node) any {
 	at := args[0]
-	if at.scalar == nil || len(args) == 2 && args[1].members == nil {
+	if at.scalar == nil || (len(args) == 2 && args[1].members == nil) {
 		return e.fail(at, "Fn::Sub takes a text, and optionally a mapping of variables")
 	}
 	variables := value.Map{}
@@ -247,7 +247,8 @@ func (e *Evaluator) base64(at *node, text string) any {
 		return Unknown
 	}
 	encoded := base64.StdEncoding.EncodeToString([]byte(text))
-	if e.derive(at, text, encoded); HasReference(text) {
+	e.derive(at, text, encoded)
+	if HasReference(text) {
 		return "{{resolve:" + encodedSecret + ":" + encoded + "}}"
 	}
 	return dataText(encoded).value()

@@ -50,7 +50,7 @@ func (n *node) all() iter.Seq2[string, *node] {
 }
 
 func (n *node) isNull() bool {
-	return n == nil || n.scalar == nil && n.members == nil && n.items == nil
+	return n == nil || (n.scalar == nil && n.members == nil && n.items == nil)
 }
 
 // list returns the items of a list. Any other value is a list of one item.

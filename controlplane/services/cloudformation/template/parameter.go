@@ -59,7 +59,8 @@ func parseParameter(name string, n *node) (*Parameter, error) {
 		return nil, ErrorAt(echo.line, "NoEcho must be true or false")
 	}
 	if d := n.get("Default"); !d.isNull() {
-		if p.Default = new(d.text()); d.scalar == nil {
+		p.Default = new(d.text())
+		if d.scalar == nil {
 			return nil, ErrorAt(d.line, "the Default of %s must be text; write a list with commas", name)
 		}
 	}

@@ -167,7 +167,8 @@ func (r *Revealer) Reveal(properties value.Map) (_ value.Map, failure error) {
 	var reveal func(whole, service, name string) string
 	reveal = func(whole, service, name string) (text string) {
 		var err error
-		switch count++; {
+		count++
+		switch {
 		case count > maxReferences:
 			err = apierr.New("ValidationError", "A resource can have at most %d references to secrets.", maxReferences)
 		case service == encodedSecret:

@@ -21,7 +21,8 @@ func (r *Resource) Check(part string, v value.Map, shape *spec.Shape) error {
 func (r *Resource) CheckNames(shape *spec.Shape) error {
 	properties := value.Map{}
 	for name := range r.node.get("Properties").all() {
-		if properties[name] = Unknown; strings.HasPrefix(name, "Fn::") {
+		properties[name] = Unknown
+		if strings.HasPrefix(name, "Fn::") {
 			return nil
 		}
 	}

@@ -207,7 +207,7 @@ func tagParameters() value.Map {
 func missingTag(x Item, p value.Map) string {
 	for _, tag := range tagNumbers {
 		key, allowed := p.Text(tag+"Key"), list(p, tag+"Value")
-		if have, ok := x.Tags[key]; key != "" && (!ok || len(allowed) > 0 && !slices.Contains(allowed, have)) {
+		if have, ok := x.Tags[key]; key != "" && (!ok || (len(allowed) > 0 && !slices.Contains(allowed, have))) {
 			return fmt.Sprintf("The tag %s is missing, or its value is not allowed.", key)
 		}
 	}

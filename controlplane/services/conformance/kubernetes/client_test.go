@@ -163,7 +163,8 @@ func (r response) want(path string, values ...string) response {
 	for _, v := range values {
 		want = append(want, r.client.expand(v))
 	}
-	if slices.Sort(want); r.code == "" && !slices.Equal(slices.Sorted(slices.Values(r.values[path])), want) {
+	slices.Sort(want)
+	if r.code == "" && !slices.Equal(slices.Sorted(slices.Values(r.values[path])), want) {
 		r.client.t.Errorf("%s: %s is %q, want %q", r.action, path, r.values[path], want)
 	}
 	return r

@@ -107,7 +107,8 @@ func openNodePorts(c *client, verb string) {
 	} {
 		c.do(verb + "SecurityGroupIngress GroupId=$nodeGroup IpPermissions.1{ " + rule.ports +
 			" IpRanges.1{ CidrIp=" + rule.cidr + " Description=" + rule.description + " } }")
-		if groups := c.do("DescribeSecurityGroups"); verb == "Authorize" {
+		groups := c.do("DescribeSecurityGroups")
+		if verb == "Authorize" {
 			groups.includes("securityGroupInfo.ipPermissions.ipRanges.description", rule.description)
 		}
 	}

@@ -169,7 +169,8 @@ func (m *Model) encodeREST(r *Request, action string, members Members) {
 			values = []any{value}
 		}
 		for _, v := range values {
-			switch text := fmt.Sprint(v); of.Location {
+			text := fmt.Sprint(v)
+			switch of.Location {
 			case "uri":
 				path = strings.NewReplacer("{"+of.LocationName+"}", url.PathEscape(text), "{"+of.LocationName+"+}", url.PathEscape(text)).Replace(path)
 			case "querystring":
@@ -182,7 +183,8 @@ func (m *Model) encodeREST(r *Request, action string, members Members) {
 			delete(body, name)
 		}
 	}
-	if r.Method, r.Target = op.HTTP.Method, path; len(query) > 0 {
+	r.Method, r.Target = op.HTTP.Method, path
+	if len(query) > 0 {
 		r.Target += "?" + query.Encode()
 	}
 

@@ -26,7 +26,7 @@ func (m Member) Sizes() []int {
 
 // IsText reports whether a member takes free text.
 func (m Member) IsText() bool {
-	return m.Type == "blob" || m.Type == "string" && len(m.shape.Enum) == 0
+	return m.Type == "blob" || (m.Type == "string" && len(m.shape.Enum) == 0)
 }
 
 // WithText returns a request in which a member has a text.
@@ -43,8 +43,8 @@ func named(r *Request, format string, args ...any) *Request {
 // large number. It returns nil if the action has no such member.
 func (m *Model) Random(r *rand.Rand, action string, base Members) *Request {
 	members := slices.DeleteFunc(m.Members(action), func(x Member) bool {
-		return !x.IsText() && !slices.Contains([]string{"list", "map", "integer", "long", "structure"}, x.Type) ||
-			x.Type == "structure" && m.recursion(x.shape) == ""
+		return (!x.IsText() && !slices.Contains([]string{"list", "map", "integer", "long", "structure"}, x.Type)) ||
+			(x.Type == "structure" && m.recursion(x.shape) == "")
 	})
 	if len(members) == 0 {
 		return nil

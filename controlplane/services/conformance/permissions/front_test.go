@@ -73,7 +73,8 @@ func (f *front) records() (text []byte) {
 		if err == nil {
 			err = os.Remove(file)
 		}
-		if text = append(text, content...); err != nil {
+		text = append(text, content...)
+		if err != nil {
 			f.t.Fatal(err)
 		}
 	}

@@ -66,7 +66,7 @@ func (w *world) missingKeys(a *wire.Action[*action.Call], implied []wire.Resourc
 				these = append(these, r)
 			}
 		}
-		anyType = anyType || row.Resource != "*" && len(these) > 0
+		anyType = anyType || (row.Resource != "*" && len(these) > 0)
 		for _, key := range row.Keys {
 			if strings.HasSuffix(key, ":CreateAction") { // only a request that creates a resource can set it
 				these = append(these, implied...)
@@ -95,7 +95,8 @@ func has(r wire.Resource, key string) bool {
 // keys of tags in a request without tags.
 func applies(a *wire.Action[*action.Call], key string, resources []wire.Resource) bool {
 	exists := slices.ContainsFunc(resources, func(r wire.Resource) bool { return !strings.HasSuffix(r.ARN, "*") })
-	switch in := a.NewInput(); {
+	in := a.NewInput()
+	switch {
 	case key == "ec2:Region":
 		return false
 	case authref.Match("*:ResourceTag/*", key), strings.HasSuffix(key, "ID"):

@@ -42,7 +42,7 @@ func members(t reflect.Type, parents ...string) (all []member) {
 
 // set gives a text member a value. It reports false if the member is no text, or if the request lacks its parent.
 func (m member) set(v reflect.Value, text string) bool {
-	for v.Kind() == reflect.Pointer && !v.IsNil() || v.Kind() == reflect.Slice && v.Len() > 0 {
+	for (v.Kind() == reflect.Pointer && !v.IsNil()) || (v.Kind() == reflect.Slice && v.Len() > 0) {
 		if v.Kind() == reflect.Slice {
 			v = v.Index(0)
 		} else {

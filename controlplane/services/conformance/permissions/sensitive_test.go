@@ -29,16 +29,17 @@ func TestSensitiveMembersStayHidden(t *testing.T) {
 		f := newFront(t, w, s)
 		for _, a := range actions {
 			for _, member := range f.model.Members(a.Name) {
-				if !member.IsText() || !member.Sensitive && !slices.ContainsFunc(member.Path, a.IsSensitive) {
+				if !member.IsText() || (!member.Sensitive && !slices.ContainsFunc(member.Path, a.IsSensitive)) {
 					continue
 				}
 				for _, secret := range secrets {
 					r := f.model.Encode(a.Name, f.model.With(a.Name, f.model.Bases(a.Name)[0], member, secret))
 					response, _ := f.send(r)
-					if tried++; response.Code >= 400 && shows(response.Body.String()) {
+					tried++
+					if response.Code >= 400 && shows(response.Body.String()) {
 						t.Errorf("%s: the error shows %s: %.400s", r.Name, member, response.Body)
 					}
-					if records := string(f.records()); shows(records) || records == "" && !a.Data && r.Size()-len(r.Body) < maxHeaders {
+					if records := string(f.records()); shows(records) || (records == "" && !a.Data && r.Size()-len(r.Body) < maxHeaders) {
 						t.Errorf("%s: the audit trail is empty or shows %s: %.900s", r.Name, member, records)
 					}
 					if shows(f.log.String()) {

@@ -22,7 +22,7 @@ func TestTaggingAPICoversEveryService(t *testing.T) {
 			_, ok := a.NewInput().(wire.Untagging)
 			return ok
 		})
-		if s.Tags == nil && !untags || s.API == tagging.Service {
+		if (s.Tags == nil && !untags) || s.API == tagging.Service {
 			return
 		}
 		c := w.call(w.db.Stale().ReadOnly())

@@ -124,7 +124,7 @@ const maxDepth = 16
 
 func (w *world) fill(action, member string, v reflect.Value, depth int) {
 	text, known := w.value(action, member)
-	if known && text == "" || depth > maxDepth {
+	if (known && text == "") || depth > maxDepth {
 		return
 	}
 	if !known {

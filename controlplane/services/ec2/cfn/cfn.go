@@ -99,7 +99,8 @@ func item(list []Map, at, text string) Map {
 // readPart returns the Read of a resource that is part of another. find returns nothing if the part does not exist.
 func readPart(find func(*provider.Resource) Map) provider.Op {
 	return provider.Op{Func: func(r *provider.Resource, found Map) {
-		if maps.Copy(found, find(r)); len(found) == 0 {
+		maps.Copy(found, find(r))
+		if len(found) == 0 {
 			r.Missing()
 		}
 	}}

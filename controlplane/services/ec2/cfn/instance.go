@@ -32,8 +32,8 @@ var instance = &provider.Provider{
 	},
 	Delete: provider.Op{Action: "ec2:TerminateInstances"},
 	Replaces: func(property string, old, next Map) bool {
-		return property == "BlockDeviceMappings" && !value.Equal(disks(old), disks(next)) ||
-			property == "Tenancy" && isShared(old) != isShared(next)
+		return (property == "BlockDeviceMappings" && !value.Equal(disks(old), disks(next))) ||
+			(property == "Tenancy" && isShared(old) != isShared(next))
 	},
 	Constant: []string{"LaunchTemplate", "PropagateTagsToVolumeOnCreation"},
 	Filled: map[string]string{

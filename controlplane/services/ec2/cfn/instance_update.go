@@ -143,7 +143,7 @@ func setProfile(r *provider.Resource) {
 
 func setMonitoring(r *provider.Resource) {
 	action := "ec2:UnmonitorInstances"
-	if r.Props.Bool("Monitoring") || !r.Props.Has("Monitoring") && launchData(r).Bool("Monitoring.Enabled") {
+	if r.Props.Bool("Monitoring") || (!r.Props.Has("Monitoring") && launchData(r).Bool("Monitoring.Enabled")) {
 		action = "ec2:MonitorInstances"
 	}
 	r.Call(action, Map{"InstanceIds": r.ID})

@@ -19,7 +19,8 @@ var address = &provider.Provider{
 	Delete:  provider.Op{Action: "ec2:ReleaseAddress", Edit: func(r *provider.Resource, _ Map) { disassociate(r, r.Props) }},
 	Ignored: []string{"Domain"},
 	Settings: []provider.Setting{provider.SetBy(func(r *provider.Resource) {
-		if disassociate(r, r.Old); r.Props.Has("InstanceId") { // a rollback could not restore an address that this one displaced
+		disassociate(r, r.Old)
+		if r.Props.Has("InstanceId") { // a rollback could not restore an address that this one displaced
 			r.Call("ec2:AssociateAddress", Map{"AllocationId": r.ID, "InstanceId": r.Props["InstanceId"], "AllowReassociation": false})
 		}
 	}, "InstanceId")},
@@ -80,8 +81,8 @@ var networkInterface = &provider.Provider{
 	},
 	Delete: provider.Op{Action: "ec2:DeleteNetworkInterface"},
 	Replaces: func(property string, old, next Map) bool {
-		return property == "PrivateIpAddresses" && primaryAddress(old) != primaryAddress(next) ||
-			property == "EnablePrimaryIpv6" && old.Bool(property) && !next.Bool(property)
+		return (property == "PrivateIpAddresses" && primaryAddress(old) != primaryAddress(next)) ||
+			(property == "EnablePrimaryIpv6" && old.Bool(property) && !next.Bool(property))
 	},
 	Settings: []provider.Setting{
 		attribute("NetworkInterface", "Description", ""),

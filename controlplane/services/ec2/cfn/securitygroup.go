@@ -105,7 +105,7 @@ func (d direction) inline() provider.Setting {
 		stated := r.Props.Maps(property)
 		found[property] = value.Each(d.rules(r, r.ID), func(rule Map) any {
 			separate := provider.TagsIn(rule["Tags"])[provider.TagLogicalID] != ""
-			if separate || len(stated) == 0 && isDefaultEgress(rule) {
+			if separate || (len(stated) == 0 && isDefaultEgress(rule)) {
 				return nil
 			}
 			return d.asStated(r, rule, stated)

@@ -146,7 +146,7 @@ func pluck(list []Map, member string) []any {
 func samePrefix(a, b string) bool {
 	x, _ := netip.ParsePrefix(a)
 	y, _ := netip.ParsePrefix(b)
-	return a == b || x.IsValid() && x.Masked() == y.Masked()
+	return a == b || (x.IsValid() && x.Masked() == y.Masked())
 }
 
 var peering = &provider.Provider{
@@ -185,7 +185,8 @@ func acceptPeering(r *provider.Resource, _ Map) {
 	}
 
 	const session = "AWSCloudFormation"
-	if r.Call("sts:AssumeRole", Map{"RoleArn": arn, "RoleSessionName": session}); r.Stopped() {
+	r.Call("sts:AssumeRole", Map{"RoleArn": arn, "RoleSessionName": session})
+	if r.Stopped() {
 		return
 	}
 
@@ -238,7 +239,8 @@ func editEndpoint(r *provider.Resource, request Map) {
 		request["SecurityGroupIds"] = []any{defaultGroup(r, found.Text("VpcId"))}
 	}
 	for _, list := range []string{"RouteTableIds", "SubnetIds", "SecurityGroupIds"} {
-		if has, wanted := found.List(list), request.List(list); r.Changed(list) {
+		has, wanted := found.List(list), request.List(list)
+		if r.Changed(list) {
 			request["Add"+list], request["Remove"+list] = value.Without(wanted, has), value.Without(has, wanted)
 		}
 		delete(request, list)

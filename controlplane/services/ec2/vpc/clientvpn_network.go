@@ -150,7 +150,7 @@ func (a *API) describeTargetNetworks(c *action.Call, in *gen.DescribeClientVpnTa
 		return nil, err
 	}
 	nodes := slices.DeleteFunc(slices.Collect(store.ClientVPNNodesByEndpoint.All(c, e.ID)), func(n *model.NetworkNode) bool {
-		return !natLives(n) || len(in.AssociationIds) > 0 && !slices.Contains(in.AssociationIds, n.ID)
+		return !natLives(n) || (len(in.AssociationIds) > 0 && !slices.Contains(in.AssociationIds, n.ID))
 	})
 	listing := partListing("DescribeClientVpnTargetNetworks", e.ID, nodes, func(n *model.NetworkNode) string { return n.ID }, targetNetworkFilters)
 	rows, next, err := listing.Page(c, nil, in.Filters, in.MaxResults, in.NextToken)

@@ -102,7 +102,8 @@ func setVPNDNSServers(e *model.ClientVPNEndpoint, in *gen.DnsServersOptionsModif
 	if in == nil {
 		return nil
 	}
-	if e.DNSServers = nil; !ptr.Or(in.Enabled, true) {
+	e.DNSServers = nil
+	if !ptr.Or(in.Enabled, true) {
 		return nil
 	}
 	if len(in.CustomDnsServers) > maxVPNDNSServers {
@@ -122,7 +123,8 @@ func setVPNLog(c *action.Call, e *model.ClientVPNEndpoint, in *gen.ConnectionLog
 	if in == nil {
 		return nil
 	}
-	if e.LogGroup, e.LogStream = "", ""; !ptr.Val(in.Enabled) {
+	e.LogGroup, e.LogStream = "", ""
+	if !ptr.Val(in.Enabled) {
 		return nil
 	}
 	e.LogGroup, e.LogStream = ptr.Val(in.CloudwatchLogGroup), ptr.Or(in.CloudwatchLogStream, e.ID)

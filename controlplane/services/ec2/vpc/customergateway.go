@@ -133,7 +133,8 @@ func toCustomerGateway(g *model.CustomerGateway) *gen.CustomerGateway {
 		CustomerGatewayId: &g.ID, State: new("available"), Type: new(vpnType), IpAddress: new(g.Address.String()),
 		DeviceName: ptr.NonZero(g.DeviceName), Tags: resource.TagsOrEmpty(g.Tags),
 	}
-	if asn := strconv.FormatInt(g.ASN, 10); g.ASN > math.MaxInt32 {
+	asn := strconv.FormatInt(g.ASN, 10)
+	if g.ASN > math.MaxInt32 {
 		out.BgpAsnExtended = &asn
 	} else {
 		out.BgpAsn = &asn

@@ -157,7 +157,7 @@ func TestDescribePages(t *testing.T) {
 				t.Fatalf("%s: a page of %d", name, len(rows))
 			}
 		}
-		if !slices.Equal(all, paged) || name != "DescribeNetworkInterfaces" && len(all) < 13 {
+		if !slices.Equal(all, paged) || (name != "DescribeNetworkInterfaces" && len(all) < 13) {
 			t.Errorf("%s in pages:\n%v, at once:\n%v", name, paged, all)
 		}
 		for _, max := range []int64{-1, 0, 4, d.maximum + 1} {

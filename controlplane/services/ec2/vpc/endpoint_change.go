@@ -314,7 +314,7 @@ func setEndpointNodes(c *action.Call, e *model.VPCEndpoint, parts endpointParts)
 	kept := map[string]bool{}
 	for _, n := range lifecycle.EndpointNodes(c, e.ID) {
 		at := addresses[n.Subnet]
-		if !slices.Contains(parts.subnets, n.Subnet) || at.IsValid() && at != n.PrivateIP {
+		if !slices.Contains(parts.subnets, n.Subnet) || (at.IsValid() && at != n.PrivateIP) {
 			err = lifecycle.EndNAT(c.Tx, n.ID)
 		} else {
 			eni := *store.Interfaces.Get(c, n.Interface)

@@ -200,7 +200,8 @@ func BalancerInterface(tx *store.Tx, b *model.LoadBalancer, at model.BalancerSub
 		return nil, err
 	}
 	next := *eni
-	if next.Kind = kindALB; b.Type == model.BalancerNetwork {
+	next.Kind = kindALB
+	if b.Type == model.BalancerNetwork {
 		next.Kind = kindNLB
 	}
 	return &next, store.Interfaces.Put(tx, &next)
@@ -367,7 +368,7 @@ func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.I
 		return nil, err
 	}
 	id := s.ID
-	for id == "" || s.ID == "" && store.InterfacesByMAC.First(tx, store.Key(s.Subnet.VPC, macOf(id))) != nil {
+	for id == "" || (s.ID == "" && store.InterfacesByMAC.First(tx, store.Key(s.Subnet.VPC, macOf(id))) != nil) {
 		id = ids.Beside(ids.Interface, s.Instance) // the MAC is 40 bits of its digest: another id if it is taken
 	}
 	i := &model.Interface{

@@ -52,7 +52,7 @@ func ParseAddressRequest(primary *string, all []*gen.PrivateIpAddressSpecificati
 		return w, err
 	}
 	switch n := ptr.Val(count); {
-	case n < 0 || count != nil && n == 0 && len(all) > 0:
+	case n < 0 || (count != nil && n == 0 && len(all) > 0):
 		return w, apierr.New("InvalidParameterValue", "Value (%d) for parameter secondaryPrivateIpAddressCount is invalid.", n)
 	case n > 0 && len(all) > 0:
 		return w, apierr.New("InvalidParameterCombination", "The parameter secondaryPrivateIpAddressCount cannot be used with the parameter privateIpAddresses")

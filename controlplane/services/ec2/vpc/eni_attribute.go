@@ -114,7 +114,7 @@ func (a *API) setAutoPublic(c *action.Call, i *model.Interface, on bool) error {
 		return err
 	}
 	row := newInstanceRow(c, store.Instances.Get(c, i.Instance))
-	if !on || elastic || row.state != model.StateRunning && row.state != model.StatePending {
+	if !on || elastic || (row.state != model.StateRunning && row.state != model.StatePending) {
 		return nil // it gets one with its next start
 	}
 	return a.AssignPublicAddresses(c, []string{i.ID})

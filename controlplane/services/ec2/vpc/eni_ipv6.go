@@ -41,7 +41,7 @@ func (q IPv6Request) Total() int { return len(q.Addresses) + q.Count + len(q.Pre
 // InSubnet returns the request for a new interface of a subnet. Unless the request decides the number of addresses, the
 // interface gets one if the subnet has AssignIpv6AddressOnCreation, or if it needs a primary address.
 func (q IPv6Request) InSubnet(s *model.Subnet) IPv6Request {
-	if !q.explicit && (q.Primary || s != nil && s.AssignIPv6) {
+	if !q.explicit && (q.Primary || (s != nil && s.AssignIPv6)) {
 		q.Count = 1
 	}
 	return q

@@ -228,7 +228,8 @@ func (a *API) mayLog(c *action.Call, kind, id string, f model.FlowLog) (err erro
 	}
 	have := 0
 	for other := range store.FlowLogsByResource.All(c, id) {
-		if have++; other.Traffic == f.Traffic && other.Destination == f.Destination && other.Files == f.Files {
+		have++
+		if other.Traffic == f.Traffic && other.Destination == f.Destination && other.Files == f.Files {
 			return apierr.New("FlowLogAlreadyExists", "Error. There is an existing Flow Log with the same configuration and log destination.")
 		}
 	}

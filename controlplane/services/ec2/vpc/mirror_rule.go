@@ -96,7 +96,8 @@ func putMirrorRule(c *action.Call, r *model.MirrorRule, in *gen.ModifyTrafficMir
 		if other.ID == r.ID || other.Egress != r.Egress {
 			continue
 		}
-		if others++; other.Number == r.Number {
+		others++
+		if other.Number == r.Number {
 			return apierr.New("TrafficMirrorFilterRuleAlreadyExists", "The filter already has an %s rule with the number %d.", mirrorDirection(r), r.Number)
 		}
 	}
@@ -119,7 +120,7 @@ func setMirrorBlock(block *netip.Prefix, parameter string, text *string) error {
 }
 
 func setMirrorPorts(ports **model.MirrorPorts, parameter string, in *gen.TrafficMirrorPortRangeRequest) error {
-	if in == nil || in.FromPort == nil && in.ToPort == nil {
+	if in == nil || (in.FromPort == nil && in.ToPort == nil) {
 		return nil
 	}
 	from, to := int(ptr.Val(in.FromPort)), int(ptr.Or(in.ToPort, 65535))

@@ -121,7 +121,8 @@ func putMirrorSession(c *action.Call, s *model.MirrorSession) error {
 		if other.ID == s.ID {
 			continue
 		}
-		if others++; other.Number == s.Number {
+		others++
+		if other.Number == s.Number {
 			return apierr.New("InvalidParameterValue", "The session %s of %s already has the number %d.", other.ID, s.Interface, s.Number)
 		}
 	}

@@ -160,7 +160,7 @@ func withACLTypes(e model.ACLEntry, t *gen.IcmpTypeCode) (model.ACLEntry, error)
 	switch kind, code := *t.Type, *t.Code; {
 	case kind < -1 || kind > maxICMPType:
 		return e, apierr.New("InvalidParameterValue", "ICMP type (%d) out of range", kind)
-	case code < -1 || code > 255 || kind == -1 && code != -1:
+	case code < -1 || code > 255 || (kind == -1 && code != -1):
 		return e, apierr.New("InvalidParameterValue", "ICMP code (%d) out of range", code)
 	default:
 		e.ICMPType, e.ICMPCode = int(kind), int(code)

@@ -201,7 +201,7 @@ func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) 
 		return r, apierr.New("InvalidParameterValue", "The destination %s is reserved for the metadata, DNS and time services.", r.IPv6Destination)
 	}
 	named, _ := q.one()
-	if named.parameter == "" || named.parameter == "gatewayId" && *named.id == localTarget {
+	if named.parameter == "" || (named.parameter == "gatewayId" && *named.id == localTarget) {
 		if findRoute(t, r) < 0 || !isLocal(c, t, r) {
 			return r, apierr.New("InvalidParameterValue",
 				"The destination %s cannot use the local target, because it is not a CIDR block of the VPC.", shown(r))

@@ -129,7 +129,7 @@ func parsePorts(protocol string, from, to *int64) (int, int, error) {
 		if *from < -1 || *from > maxICMPType {
 			return 0, 0, apierr.New("InvalidPermission.Malformed", "ICMP type (%d) out of range", *from)
 		}
-		if *to < -1 || *to > 255 || *from == -1 && *to != -1 {
+		if *to < -1 || *to > 255 || (*from == -1 && *to != -1) {
 			return 0, 0, apierr.New("InvalidPermission.Malformed", "ICMP code (%d) out of range", *to)
 		}
 		return int(*from), int(*to), nil
@@ -323,7 +323,7 @@ func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGrou
 		return nil, err
 	}
 	source := store.SecurityGroups.Get(c, *pair.GroupId)
-	if source == nil || user != "" && source.Account != user || source.Region != group.Region {
+	if source == nil || (user != "" && source.Account != user) || source.Region != group.Region {
 		return nil, otherNetwork()
 	}
 	p := peeringBetween(c, group.VPC, source.VPC)

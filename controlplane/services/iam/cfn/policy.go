@@ -74,7 +74,8 @@ func pruneVersions(r *provider.Resource, keep int) {
 		if version.Bool("IsDefaultVersion") {
 			continue
 		}
-		if keep--; keep < 0 {
+		keep--
+		if keep < 0 {
 			r.Call("iam:DeletePolicyVersion", provider.Map{"PolicyArn": r.ID, "VersionId": version["VersionId"]})
 		}
 	}

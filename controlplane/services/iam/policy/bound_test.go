@@ -55,7 +55,7 @@ func TestLongTextsAreSearchedAlike(t *testing.T) {
 				break
 			}
 		}
-		if ok != found || ok && rest != want {
+		if ok != found || (ok && rest != want) {
 			t.Fatalf("%q in %q: %q %v, want %q %v", text, s, rest, ok, want, found)
 		}
 	}

@@ -143,10 +143,10 @@ func Decide(r *Request, p *Policies) Decision {
 		return Decision{Effect: ImplicitDeny, Missing: OfIdentity}
 	}
 	local := r.Principal.Account != "" && r.owner() == r.Principal.Account
-	if r.Principal.Account == "" || local && resource.grant == directly {
+	if r.Principal.Account == "" || (local && resource.grant == directly) {
 		return allowedBy(OfResource, resource)
 	}
-	if !local && resource.allow == nil || p.Required && resource.allow == nil {
+	if (!local && resource.allow == nil) || (p.Required && resource.allow == nil) {
 		return Decision{Effect: ImplicitDeny, Missing: OfResource}
 	}
 	if r.Principal.Kind == Root {
@@ -283,7 +283,7 @@ func (e *evaluation) look(sort Sort, all ...Attached) (f found) {
 			if sort == OfResource {
 				g = s.speaksOf(&e.Principal, e.bounded)
 			}
-			if g == nobody || !s.deny && f.allow != nil && g <= f.grant || !s.applies(e) {
+			if g == nobody || (!s.deny && f.allow != nil && g <= f.grant) || !s.applies(e) {
 				continue
 			}
 			m := &Match{Sort: sort, Policy: p.Name, Statement: s}
@@ -300,7 +300,7 @@ func (e *evaluation) look(sort Sort, all ...Attached) (f found) {
 // applies reports whether a statement is about the action and the resource, and its conditions
 // are met.
 func (s *Statement) applies(e *evaluation) bool {
-	if !e.known && s.matchesAction(e.action) == s.notActions || !s.matchesResource(e) {
+	if (!e.known && s.matchesAction(e.action) == s.notActions) || !s.matchesResource(e) {
 		return false
 	}
 	for i := range s.conditions {

@@ -83,7 +83,8 @@ func (r *reader) position(at int) Position {
 		r.counted, r.reached = 0, Position{1, 1}
 	}
 	for _, c := range r.doc[r.counted:at] {
-		if r.reached.Column++; c == '\n' {
+		r.reached.Column++
+		if c == '\n' {
 			r.reached = Position{r.reached.Line + 1, 1}
 		}
 	}
@@ -118,7 +119,8 @@ func (r *reader) value(n *node, depth int) error {
 	if depth > maxDepth {
 		return r.fail(at, n.path(), "the document is nested too deeply")
 	}
-	if r.values++; r.values > maxValues {
+	r.values++
+	if r.values > maxValues {
 		return r.fail(at, "", "the document has more than %d values", maxValues)
 	}
 	t, err := r.dec.Token()

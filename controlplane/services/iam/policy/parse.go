@@ -111,7 +111,7 @@ func (p *parser) policy(root *node) (*Policy, error) {
 		return nil, err
 	}
 	if v := in["Version"]; v != nil {
-		if v.kind != '"' || v.text != "2012-10-17" && v.text != "2008-10-17" {
+		if v.kind != '"' || (v.text != "2012-10-17" && v.text != "2008-10-17") {
 			return nil, p.about(v, "the version must be \"2012-10-17\" or \"2008-10-17\"")
 		}
 		p.variables = v.text == "2012-10-17"
@@ -156,7 +156,7 @@ func (p *parser) statement(n *node) (*Statement, error) {
 	switch {
 	case effect == nil:
 		return nil, p.about(n, "a statement requires the element \"Effect\"")
-	case effect.kind != '"' || effect.text != "Allow" && effect.text != "Deny":
+	case effect.kind != '"' || (effect.text != "Allow" && effect.text != "Deny"):
 		return nil, p.about(effect, "the effect must be \"Allow\" or \"Deny\"")
 	}
 	s.deny = effect.text == "Deny"

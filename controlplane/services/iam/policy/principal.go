@@ -191,7 +191,7 @@ func (s *Statement) speaksOf(p *Principal, bounded bool) grant {
 	for _, e := range s.principals {
 		g := e.of(p)
 		best = max(best, g)
-		account = account || e.kind != "AWS" && g > nobody || e.kind == "AWS" && e.text == arn.Root(p.Account)
+		account = account || (e.kind != "AWS" && g > nobody) || (e.kind == "AWS" && e.text == arn.Root(p.Account))
 	}
 	if !s.notPrincipal {
 		return best

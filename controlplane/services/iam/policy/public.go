@@ -30,7 +30,7 @@ func (p *Policy) PublicOnObjects() bool {
 // variable in a bucket's name.
 func (p *Policy) publicWhere(matches func(compiled string) bool) bool {
 	mayMatch := func(r pattern) bool {
-		return len(r.variables) > 0 && !strings.Contains(r.parts[0], "/") || matches(r.parts[0])
+		return (len(r.variables) > 0 && !strings.Contains(r.parts[0], "/")) || matches(r.parts[0])
 	}
 
 	return slices.ContainsFunc(p.Statements, func(s *Statement) bool {

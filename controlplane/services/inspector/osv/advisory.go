@@ -42,7 +42,8 @@ func ParseVersion(text string) (v version.Version) {
 		n, _ := strconv.ParseUint(epoch, 10, 31)
 		v.Epoch, text = uint(n), rest
 	}
-	if v.Version = text; strings.Contains(text, "-") {
+	v.Version = text
+	if strings.Contains(text, "-") {
 		dash := strings.LastIndex(text, "-")
 		v.Version, v.Revision = text[:dash], text[dash+1:]
 	}
@@ -93,7 +94,7 @@ var (
 
 // IsKernel reports whether a source package builds a kernel.
 func IsKernel(source string) bool {
-	return source == "linux" || strings.HasPrefix(source, "linux-") && !otherLinux.MatchString(source)
+	return source == "linux" || (strings.HasPrefix(source, "linux-") && !otherLinux.MatchString(source))
 }
 
 // Covers reports whether a source package's advisories are kept. Ubuntu's kernels for other clouds and boards are most of its data.

@@ -79,7 +79,8 @@ func Read(ctx context.Context, files fs.FS, release string) (*Data, error) {
 			return fmt.Errorf("%s is not an OSV record: %w", name, err)
 		}
 		for source, a := range r.advisories(release) {
-			if bySource[source] = append(bySource[source], a); r.Modified.After(data.Modified) && time.Until(r.Modified) < 24*time.Hour {
+			bySource[source] = append(bySource[source], a)
+			if r.Modified.After(data.Modified) && time.Until(r.Modified) < 24*time.Hour {
 				data.Modified = r.Modified
 			}
 		}

@@ -108,7 +108,8 @@ func TestAWaitingJobHoldsItsLockAndWritesNothing(t *testing.T) {
 	id := b.start()
 	b.want(id, model.JobRunning, "a", "b: for a host")
 	before := b.DB.Stale().Version()
-	if b.want(id, model.JobRunning, "a", ""); b.DB.Stale().Version() != before {
+	b.want(id, model.JobRunning, "a", "")
+	if b.DB.Stale().Version() != before {
 		t.Error("waiting changed the state")
 	}
 	if _, err := b.begin("a"); !apierr.Is(err, "ConflictException") {

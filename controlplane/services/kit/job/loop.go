@@ -127,7 +127,8 @@ func (e *Engine) prepare(ctx context.Context, v store.View, id string) *preparat
 	}
 
 	call, err := e.Env.ActFor(ctx, v.ReadOnly(), j.Owned, j.Delegation, arnOf(j))
-	if p.err = err; err == nil {
+	p.err = err
+	if err == nil {
 		name, form := e.step(j, p.step).Request(&j.Data)
 		p.request, p.err = e.Env.Prepare(call, name, form)
 	}
@@ -159,7 +160,8 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead 
 	case ahead.err != nil:
 		return ahead.err
 	default:
-		if run.Found = ahead.found; ahead.request == nil {
+		run.Found = ahead.found
+		if ahead.request == nil {
 			break
 		}
 		if run.Answer, err = e.Env.RunPrepared(call, ahead.request); err != nil {
@@ -201,7 +203,8 @@ func (e *Engine) record(tx *store.Tx, j *model.Job, outcome error) error {
 		return save(tx, j)
 	}
 
-	if step.Waiting = why; *step == before {
+	step.Waiting = why
+	if *step == before {
 		return nil
 	}
 	return save(tx, j)

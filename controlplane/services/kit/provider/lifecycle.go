@@ -15,7 +15,7 @@ import (
 func (r *Resource) Apply() {
 	p := r.Provider
 	r.addName(r.Props)
-	if r.Removing || p.DeleteFirst && len(r.From) > 0 && len(p.Replacing(r.From, r.Definition.Properties)) > 0 {
+	if r.Removing || (p.DeleteFirst && len(r.From) > 0 && len(p.Replacing(r.From, r.Definition.Properties)) > 0) {
 		r.Step("replace", func() {
 			next := r.Props
 			r.Props, r.Removing = r.Old, true
@@ -187,7 +187,8 @@ func (r *Resource) noteApplied(properties ...string) {
 // Remove deletes the resource, unless it is already gone.
 func (r *Resource) Remove(snapshot bool) {
 	p := r.Provider
-	if r.addName(r.Props); r.ID == "" {
+	r.addName(r.Props)
+	if r.ID == "" {
 		return
 	}
 	if snapshot {
@@ -206,7 +207,8 @@ func (r *Resource) Remove(snapshot bool) {
 
 		// The error may be about something else that is missing, so only Read can tell that the resource is gone.
 		failure := r.err
-		if r.err = nil; r.Exists() || r.Stopped() {
+		r.err = nil
+		if r.Exists() || r.Stopped() {
 			r.err = failure
 		}
 	})
@@ -225,7 +227,8 @@ func (r *Resource) run(op Op, request Map) Map {
 			request.Set(key, r.ID)
 		}
 		response := r.send(op, request)
-		if result = response.Map(op.Result); !response.Has(op.Result) {
+		result = response.Map(op.Result)
+		if !response.Has(op.Result) {
 			r.Missing()
 		}
 	}

@@ -41,7 +41,8 @@ func (r *Resource) LiveAttribute(name string) any {
 		return nil
 	}
 	r.Props = r.Actual().Clone()
-	if found := r.Find(); !r.Stopped() {
+	found := r.Find()
+	if !r.Stopped() {
 		return r.Provider.lookUp(found, name)
 	}
 	return nil

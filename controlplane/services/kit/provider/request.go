@@ -21,7 +21,8 @@ import (
 // Key and Value becomes a map or the reverse. Names match in any case, and nil members are left out.
 func (r *Resource) Call(name string, request Map) Map {
 	a, err := r.Env.Action(name)
-	if r.Check(err); r.Stopped() {
+	r.Check(err)
+	if r.Stopped() {
 		return Map{}
 	}
 	in, members, err := Decode(a, request)
@@ -93,7 +94,7 @@ func toWire(v any, t reflect.Type) any {
 			return strconv.FormatBool(on)
 		}
 		return value.Text(v)
-	case !isObject || kind != reflect.Map && kind != reflect.Struct && kind != reflect.Interface:
+	case !isObject || (kind != reflect.Map && kind != reflect.Struct && kind != reflect.Interface):
 		return value.Text(v)
 	}
 

@@ -158,7 +158,8 @@ func (r *Resource) Step(name string, do func()) {
 		return
 	}
 
-	if do(); r.Stopped() {
+	do()
+	if r.Stopped() {
 		return
 	}
 	inner := func(step string) bool { return strings.HasPrefix(step, r.step+"/") }
@@ -191,7 +192,8 @@ func (r *Resource) Outside(key string, work func(view *action.Call) (any, error)
 func (r *Resource) ActFor(owner model.Owned, d model.Delegation, source string, calls func()) {
 	stack := r.As
 	other, err := r.Env.ActFor(stack.Context, stack.Tx, owner, d, source)
-	if r.Check(err); r.Stopped() {
+	r.Check(err)
+	if r.Stopped() {
 		return
 	}
 
@@ -249,7 +251,8 @@ func (r *Resource) Except(calls func(), code string) bool {
 	if r.Stopped() {
 		return false
 	}
-	if calls(); apierr.Is(r.err, code) {
+	calls()
+	if apierr.Is(r.err, code) {
 		r.err = nil
 		return false
 	}

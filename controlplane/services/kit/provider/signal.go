@@ -48,8 +48,11 @@ func (r *Resource) AwaitSignals(count, successes int, timeout time.Duration) {
 	for _, s := range r.Row.Signals {
 		if s.Success {
 			good++
-		} else if bad++; bad > count-successes {
-			r.Fail("%s", strings.TrimSpace("Received FAILURE signal with UniqueId "+s.ID+". "+s.Reason))
+		} else {
+			bad++
+			if bad > count-successes {
+				r.Fail("%s", strings.TrimSpace("Received FAILURE signal with UniqueId "+s.ID+". "+s.Reason))
+			}
 		}
 	}
 

@@ -102,7 +102,8 @@ func (r *Resource) tagTarget() (kit.TagTarget, kit.Service) {
 func (r *Resource) setTags() {
 	name := r.Provider.tagProperty()
 	r.noteApplied(name)
-	if r.Find(); r.Stopped() { // a TagIndex relies on the resource's existence
+	r.Find()
+	if r.Stopped() { // a TagIndex relies on the resource's existence
 		return
 	}
 

@@ -44,7 +44,8 @@ func (c configuration) set(r *provider.Resource, _ provider.Map) {
 			object.Move(name, strings.TrimSuffix(at, ".0"))
 		}
 	})
-	if request.Set(c.member, wanted); c.edit != nil {
+	request.Set(c.member, wanted)
+	if c.edit != nil {
 		c.edit(request)
 	}
 	r.Call("s3:Put"+c.action, request)
@@ -133,7 +134,8 @@ var notifications = configuration{
 	edit: func(request provider.Map) {
 		all := request.Map("NotificationConfiguration")
 		enabled := all.Bool("EventBridgeConfiguration.EventBridgeEnabled")
-		if delete(all, "EventBridgeConfiguration"); enabled {
+		delete(all, "EventBridgeConfiguration")
+		if enabled {
 			all["EventBridgeConfiguration"] = provider.Map{}
 		}
 	},
@@ -169,7 +171,8 @@ var lifecycle = configuration{
 
 		for _, rule := range all.Maps("Rules") {
 			filter := rule.Map("Filter")
-			if rule["Filter"] = filter; len(filter) > 1 || filter.Has("Tags") {
+			rule["Filter"] = filter
+			if len(filter) > 1 || filter.Has("Tags") {
 				rule["Filter"] = provider.Map{"And": filter}
 			}
 		}

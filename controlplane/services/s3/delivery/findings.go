@@ -20,7 +20,8 @@ func Findings(ctx context.Context, env *kit.Env, tx *store.Tx) (all []kit.Findin
 	check := func(resource string, l Log) { report(resource, l.Check(ctx, env, tx)) }
 
 	for t := range store.Trails.List(tx) {
-		if l := Trail(t); t.Logging {
+		l := Trail(t)
+		if t.Logging {
 			check(l.source, l)
 		}
 	}

@@ -89,7 +89,8 @@ func TestStrangerCannotTakeOverAName(t *testing.T) {
 	}
 	c.Do(createTrail, "folder")
 	takeOver("folder")
-	if c.Do(updateTrail, "folder"); c.trail().Grant.Is() {
+	c.Do(updateTrail, "folder")
+	if c.trail().Grant.Is() {
 		t.Error("the trail moved from its folder to a stranger's bucket")
 	}
 

@@ -21,7 +21,7 @@ func isEdit(c objects.Change) bool { return isTagging(c) || c.Event == objects.E
 // destinations returns the buckets that may need a change. Filters for tags are applied later, when the version is read.
 func destinations(b *model.Bucket, c objects.Change) (names []string) {
 	marker := c.Event == objects.EventDeleteMarker
-	if c.Replica || c.Version == "" || c.Version == objects.NullVersion || !marker && !isEdit(c) && !strings.HasPrefix(c.Event, "ObjectCreated:") {
+	if c.Replica || c.Version == "" || c.Version == objects.NullVersion || (!marker && !isEdit(c) && !strings.HasPrefix(c.Event, "ObjectCreated:")) {
 		return nil
 	}
 	for _, r := range b.Replication.Rules {

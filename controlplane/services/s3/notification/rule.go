@@ -20,7 +20,7 @@ func decode(filter string) string {
 // covers reports whether an event of a rule, which may end in "*", includes another event.
 func covers(pattern, event string) bool {
 	group, wild := strings.CutSuffix(pattern, "*")
-	return pattern == event || wild && strings.HasPrefix(event, group)
+	return pattern == event || (wild && strings.HasPrefix(event, group))
 }
 
 // findRule returns the rule for a change, or nil.

@@ -54,7 +54,8 @@ func setSubscriptions(r *provider.Resource, _ provider.Map) {
 	wanted := map[string]bool{}
 	for _, s := range r.Props.Maps("Subscription") {
 		request := provider.Map{"TopicArn": r.ID, "Protocol": s["Protocol"], "Endpoint": s["Endpoint"], "ReturnSubscriptionArn": true}
-		if wanted[noteOf(s)] = true; r.Notes[noteOf(s)] == "" {
+		wanted[noteOf(s)] = true
+		if r.Notes[noteOf(s)] == "" {
 			r.Notes[noteOf(s)] = r.Call("sns:Subscribe", request).Text("SubscriptionArn")
 		}
 	}

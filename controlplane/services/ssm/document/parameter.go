@@ -85,7 +85,7 @@ func (p Parameter) check(values []string, budget *int) error {
 	if p.Type != "StringList" && len(values) != 1 {
 		return errors.New("needs exactly one value")
 	}
-	if len(values) < p.MinItems || p.MaxItems > 0 && len(values) > p.MaxItems {
+	if len(values) < p.MinItems || (p.MaxItems > 0 && len(values) > p.MaxItems) {
 		return errors.New("has too few or too many values")
 	}
 	for _, v := range values {
@@ -95,7 +95,7 @@ func (p Parameter) check(values []string, budget *int) error {
 			return fmt.Errorf("must be of type %s", p.Type)
 		case len(p.AllowedValues) > 0 && !slices.Contains(p.AllowedValues, scalar(v)):
 			return fmt.Errorf("must be one of %q", p.AllowedValues)
-		case length < p.MinChars || p.MaxChars > 0 && length > p.MaxChars:
+		case length < p.MinChars || (p.MaxChars > 0 && length > p.MaxChars):
 			return errors.New("is too short or too long")
 		}
 	}
@@ -124,7 +124,8 @@ func (d *Document) fill(given Given, lookup Lookup) *filler {
 		values := slices.Clone(given.Values[name])
 		literal := given.Literal && len(values) > 0
 		if len(values) == 0 {
-			if values = p.Defaults(); p.Default == nil {
+			values = p.Defaults()
+			if p.Default == nil {
 				f.fail("the parameter %s is required", name)
 			}
 		}
@@ -141,7 +142,8 @@ func (d *Document) fill(given Given, lookup Lookup) *filler {
 		if err := p.check(values, &budget); err != nil {
 			f.fail("the parameter %s %v", name, err)
 		}
-		if f.values[name] = values; p.InterpolationType != "" {
+		f.values[name] = values
+		if p.InterpolationType != "" {
 			f.exports += "export SSM_" + name + "=" + guestexec.Quote(strings.Join(values, "\n")) + "\n"
 			f.values[name] = []string{"${SSM_" + name + "}"}
 		}

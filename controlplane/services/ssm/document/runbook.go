@@ -61,7 +61,8 @@ func (d *Document) Values(given map[string][]string, lookup Lookup) (value.Map, 
 
 	out := value.Map{}
 	for name, values := range f.values {
-		if out[name] = value.Each(values, func(v string) any { return v }); d.Parameters[name].Type != "StringList" {
+		out[name] = value.Each(values, func(v string) any { return v })
+		if d.Parameters[name].Type != "StringList" {
 			out[name] = values[0]
 		}
 	}

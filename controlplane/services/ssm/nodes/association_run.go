@@ -42,12 +42,12 @@ func dueTargets(r store.Reader, a *model.SSMAssociation, now time.Time) (instanc
 		return nil, false
 	}
 	scheduled = !a.Due.IsZero() && !now.Before(a.Due)
-	if last := store.Commands.Get(r, a.Command); last != nil && last.Ended.IsZero() || !scheduled && a.OnlyOnSchedule {
+	if last := store.Commands.Get(r, a.Command); (last != nil && last.Ended.IsZero()) || (!scheduled && a.OnlyOnSchedule) {
 		return nil, false
 	}
 	return slices.DeleteFunc(selected(r, a.Owned, a.RunRequest), func(id string) bool {
 		n := store.ManagedNodes.Get(r, id)
-		return n == nil || n.Owned != a.Owned || n.Problem != "" || !scheduled && store.AssociationResults.Get(r, store.Key(a.ID, id)) != nil
+		return n == nil || n.Owned != a.Owned || n.Problem != "" || (!scheduled && store.AssociationResults.Get(r, store.Key(a.ID, id)) != nil)
 	}), scheduled
 }
 
@@ -63,7 +63,7 @@ func (s *service) associate(ctx context.Context, db store.DB, id string, now tim
 	}
 	return 0, db.Update(ctx, meta, func(tx *store.Tx) error {
 		a, problem := store.SSMAssociations.Get(tx, id), note("%s", refusal.Message)
-		if a == nil || a.Problem == problem && !a.OnlyOnSchedule {
+		if a == nil || (a.Problem == problem && !a.OnlyOnSchedule) {
 			return nil
 		}
 		next := *a

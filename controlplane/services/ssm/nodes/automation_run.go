@@ -98,7 +98,8 @@ func applyTurn(as *action.Call, turn *runbook.Turn) error {
 	status, failure, err := turn.Apply(as)
 	a := *store.Automations.Get(as, turn.Execution) // the step may have tagged or stopped its own execution
 	a.ActsFor = kit.WithEditors(a.ActsFor, as)      // later steps can use what this step has read
-	switch a.Status = status; {
+	a.Status = status
+	switch {
 	case err != nil || !a.Ended.IsZero():
 		return err
 	case status == runbook.InProgress || status == runbook.Waiting:
@@ -118,7 +119,7 @@ func (s *service) spread(as *action.Call, a *model.Automation, state *runbook.St
 
 		// The children start in order, so the counts are complete here.
 		if step.Status == runbook.Pending && failed <= share(state.Spread.MaxErrors, total) {
-			if running >= max(share(state.Spread.MaxConcurrency, total), 1) || running > 0 && s.roomForAutomation(as) != nil {
+			if running >= max(share(state.Spread.MaxConcurrency, total), 1) || (running > 0 && s.roomForAutomation(as) != nil) {
 				waiting++
 			} else if err := s.startChild(as, a, state, step); err != nil {
 				return err

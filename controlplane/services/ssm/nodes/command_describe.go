@@ -68,7 +68,8 @@ func getCommandInvocation(c *action.Call, in *ssm.GetCommandInvocationRequest) (
 	stdout, stderr := outputOf(c, inv, step)
 	var started, ended, elapsed string
 	if !step.Started.IsZero() {
-		if started = step.Started.UTC().Format(timeFormat); !step.Ended.IsZero() {
+		started = step.Started.UTC().Format(timeFormat)
+		if !step.Ended.IsZero() {
 			ended, elapsed = step.Ended.UTC().Format(timeFormat), fmt.Sprintf("PT%.3fS", step.Ended.Sub(step.Started).Seconds())
 		}
 	}

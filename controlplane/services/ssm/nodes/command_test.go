@@ -45,14 +45,16 @@ func TestACommandRunsOnceDespiteLostRepliesAndAMove(t *testing.T) {
 	f.invocation().Want("Status", "Delayed")
 	f.putHost("old")
 	f.runOn(id, "old")
-	if f.poll(); f.host.Load() == "old" {
+	f.poll()
+	if f.host.Load() == "old" {
 		t.Error("a host without the feature was called")
 	}
 	f.putHost("new", model.FeatureGuestExec)
 	f.runOn(id, "new")
 	f.reply = nil
 	f.write("go", "")
-	if f.result().Want("Status", "Success").Want("StandardErrorContent", ""); f.host.Load() != "new" {
+	f.result().Want("Status", "Success").Want("StandardErrorContent", "")
+	if f.host.Load() != "new" {
 		t.Error("the command did not follow the instance")
 	}
 	f.wantFile("runs", "ran\n")

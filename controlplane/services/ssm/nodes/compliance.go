@@ -43,7 +43,8 @@ func (a *assessment) add(x *ssm.ComplianceItem, ok bool, command string, at time
 		x.Status = new(compliant)
 	}
 	x.ExecutionSummary = &ssm.ComplianceExecutionSummary{ExecutionTime: &at, ExecutionId: &command, ExecutionType: new("Command")}
-	if a.items = append(a.items, x); at.After(a.at) {
+	a.items = append(a.items, x)
+	if at.After(a.at) {
 		a.at = at
 	}
 }
@@ -51,7 +52,8 @@ func (a *assessment) add(x *ssm.ComplianceItem, ok bool, command string, at time
 func assessAssociations(r store.Reader, instance string) *assessment {
 	out := &assessment{instance: instance, kind: "Association"}
 	for result := range store.AssociationResultsByInstance.All(r, instance) {
-		if a := store.SSMAssociations.Get(r, result.Association); final(result.Status) {
+		a := store.SSMAssociations.Get(r, result.Association)
+		if final(result.Status) {
 			out.add(&ssm.ComplianceItem{
 				Id: &a.ID, Title: &a.Name, Severity: new(cmp.Or(a.Severity, unspecified)),
 				Details: map[string]string{"DocumentName": a.Document, "DocumentVersion": a.DocumentVersion},
@@ -94,7 +96,8 @@ func assessments(c *action.Call, key string, only []string) iter.Seq[*assessment
 func (a *assessment) tally(status string) (total int64, summary *ssm.SeveritySummary, highest string) {
 	counts, top := make([]int64, len(severities)), len(severities)-1
 	for _, x := range a.items {
-		if at := slices.Index(severities, *x.Severity); *x.Status == status {
+		at := slices.Index(severities, *x.Severity)
+		if *x.Status == status {
 			counts[at]++
 			total, top = total+1, min(top, at)
 		}

@@ -259,7 +259,8 @@ func deleteVersion(c *action.Call, d model.SSMDocument, number, name string) err
 		}
 	}
 	for other := range versions(c, &d) {
-		if d.Latest = other.Number; other.ID != v.ID {
+		d.Latest = other.Number
+		if other.ID != v.ID {
 			break
 		}
 	}

@@ -45,7 +45,8 @@ func (a *attempt) storeReport(tx *store.Tx, result model.StepResult) error {
 
 // putInventory stores a node with a new inventory.
 func putInventory(tx *store.Tx, n model.ManagedNode, found model.Inventory, at time.Time) (err error) {
-	if found.ID = n.ID; !reflect.DeepEqual(&found, store.Inventories.Get(tx, n.ID)) {
+	found.ID = n.ID
+	if !reflect.DeepEqual(&found, store.Inventories.Get(tx, n.ID)) {
 		err = store.Inventories.Put(tx, &found)
 	}
 	n.Inventoried, n.InventoryEpoch = at, n.Epoch
@@ -61,7 +62,7 @@ func inventoryDue(r store.Reader, i *model.Instance, n *model.ManagedNode, now t
 		return false
 	}
 	age := now.Sub(n.InventoryAsked)
-	return n.Epoch != i.Epoch || n.Problem != "" || age >= inventoryEvery || age >= pingEvery && n.Inventoried.Before(n.InventoryAsked) ||
+	return n.Epoch != i.Epoch || n.Problem != "" || age >= inventoryEvery || (age >= pingEvery && n.Inventoried.Before(n.InventoryAsked)) ||
 		ptr.Val(store.PatchStates.Get(r, n.ID)).Ended.After(n.InventoryAsked)
 }
 

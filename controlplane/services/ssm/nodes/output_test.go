@@ -39,7 +39,8 @@ func TestOutputGoesToCloudWatchLogsIfTheRoleAllowsIt(t *testing.T) {
 	}
 	f.Do(`iam:PutRolePolicy {"RoleName":"managed","PolicyName":"logs","PolicyDocument":%q}`, `{"Version":"2012-10-17","Statement":`+kit.AllowAll("logs:*")+`}`)
 	f.send(members, script)
-	if f.result().Want("StandardErrorContent", ""); kept.text != strings.Repeat("y\n", 50_000) {
+	f.result().Want("StandardErrorContent", "")
+	if kept.text != strings.Repeat("y\n", 50_000) {
 		t.Errorf("%d bytes were logged", len(kept.text))
 	}
 }

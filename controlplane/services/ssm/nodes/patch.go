@@ -110,7 +110,8 @@ func (a *attempt) checkOutage(r store.Reader) error {
 		if unhealthyIn(r, other.Instance) == "" {
 			continue
 		}
-		if spare--; spare == 0 {
+		spare--
+		if spare == 0 {
 			return heldBack("The updates were held back, because " + other.Instance + " is not healthy in its target group.")
 		}
 	}

@@ -62,7 +62,7 @@ func afterStep(inv *model.Invocation, steps []document.Step, result model.StepRe
 	if !failed && result.Status != model.RunSuccess {
 		return aborted(next, result.Status, "")
 	}
-	exit := failed && step.OnFailure != "" || !failed && !step.Skip && step.OnSuccess != ""
+	exit := (failed && step.OnFailure != "") || (!failed && !step.Skip && step.OnSuccess != "")
 	for i := next.Current + 1; exit && i < len(steps); i++ {
 		if !steps[i].Finally {
 			next.Steps[i].Status, next.Steps[i].Note = model.RunSuccess, "The step was skipped, because "+step.Name+" ended the command."
@@ -106,8 +106,11 @@ func advance(tx *store.Tx, cmd *model.Command) error {
 		}
 		if exceeded {
 			next = aborted(inv, model.RunTerminated, "The command was not started here, because it exceeded MaxErrors.")
-		} else if free--; free < 0 {
-			break
+		} else {
+			free--
+			if free < 0 {
+				break
+			}
 		}
 		if err := putInvocation(tx, cmd, next); err != nil {
 			return err

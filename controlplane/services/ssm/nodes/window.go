@@ -112,7 +112,7 @@ func nextOpening(w *model.MaintenanceWindow, after time.Time) (next time.Time, e
 		next = schedule.NextIn(zone, int(w.OffsetDays), after)
 	}
 
-	if err = cmp.Or(err, badStart, badEnd); err != nil || !w.Enabled || !next.After(after) || !end.IsZero() && next.After(end) {
+	if err = cmp.Or(err, badStart, badEnd); err != nil || !w.Enabled || !next.After(after) || (!end.IsZero() && next.After(end)) {
 		return time.Time{}, err
 	}
 	return next, nil

@@ -148,14 +148,16 @@ func (s *service) runTasks(ctx context.Context, tx *store.Tx, o model.WindowOpen
 
 // endOpening gives an opening the status of its first task that did not succeed.
 func endOpening(o *model.WindowOpening, now time.Time) {
-	if o.Status, o.Ended = windowSuccess, now; len(o.Tasks) == 0 {
+	o.Status, o.Ended = windowSuccess, now
+	if len(o.Tasks) == 0 {
 		o.Details = "The window has no tasks."
 	}
 	for _, t := range o.Tasks {
 		if t.Details != "" {
 			o.Details = note("%s: %s", t.Document, t.Details)
 		}
-		if o.Status = t.Status; t.Status != windowSuccess {
+		o.Status = t.Status
+		if t.Status != windowSuccess {
 			return
 		}
 	}
@@ -245,7 +247,7 @@ func followTask(tx *store.Tx, t *model.WindowTaskRun, abandon string, late bool)
 		} else if t.Incomplete {
 			t.Status = windowFailed
 		}
-	case t.Status == windowInProgress && (abandon != "" || late && t.StopAtCutoff):
+	case t.Status == windowInProgress && (abandon != "" || (late && t.StopAtCutoff)):
 		t.Status = windowCancelling
 		return errors.Join(cancelInvocations(tx, cmd, nil), cancelAutomation(tx, t.Execution, cmp.Or(abandon, "The window has reached its cutoff.")))
 	}

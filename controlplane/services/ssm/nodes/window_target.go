@@ -37,7 +37,8 @@ func findTarget(c *action.Call, window, id string) (*model.MaintenanceWindow, *m
 
 func saveTarget(c *action.Call, w *model.MaintenanceWindow, t *model.WindowTarget, in *ssm.UpdateMaintenanceWindowTargetRequest) error {
 	t.Name, t.Description = ptr.Or(in.Name, t.Name), ptr.Or(in.Description, t.Description)
-	if t.OwnerInformation = ptr.Or(in.OwnerInformation, t.OwnerInformation); len(in.Targets) > 0 {
+	t.OwnerInformation = ptr.Or(in.OwnerInformation, t.OwnerInformation)
+	if len(in.Targets) > 0 {
 		t.Targets = targetsOf(in.Targets)
 	}
 

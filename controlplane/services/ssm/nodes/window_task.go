@@ -80,7 +80,8 @@ func taskValues(t *model.WindowTask, opening, run string) value.Map {
 func checkTaskPlaceholders(t *model.WindowTask, given ssm.MaintenanceWindowTaskInvocationParameters) error {
 	newer, known := ptr.Val(given.RunCommand).Parameters, taskValues(t, "", "")
 	if t.Type != commandTask {
-		if newer = ptr.Val(given.Automation).Parameters; len(t.Targets) > 0 {
+		newer = ptr.Val(given.Automation).Parameters
+		if len(t.Targets) > 0 {
 			known["RESOURCE_ID"], known["TARGET_ID"] = "", ""
 		}
 	}
@@ -143,7 +144,7 @@ func (s *service) checkTask(c *action.Call, w *model.MaintenanceWindow, t *model
 		return err
 	case len(t.Targets) > 0 && (t.MaxConcurrency == "" || t.MaxErrors == ""):
 		return invalid("A task with targets needs MaxConcurrency and MaxErrors.")
-	case t.Type == commandTask && given.Automation != nil || t.Type != commandTask && given.RunCommand != nil:
+	case (t.Type == commandTask && given.Automation != nil) || (t.Type != commandTask && given.RunCommand != nil):
 		return invalid("TaskInvocationParameters do not match the task type %s.", t.Type)
 	case t.Type == commandTask && len(t.Targets) == 0:
 		return invalid("A RUN_COMMAND task needs targets.")
@@ -167,7 +168,8 @@ func (s *service) saveTask(c *action.Call, t *model.WindowTask, in *ssm.UpdateMa
 	t.Name, t.Description, t.Priority = ptr.Or(in.Name, t.Name), ptr.Or(in.Description, t.Description), ptr.Or(in.Priority, t.Priority)
 	t.Document, t.Role = ptr.Or(in.TaskArn, t.Document), ptr.Or(in.ServiceRoleArn, t.Role)
 	t.MaxConcurrency, t.MaxErrors = ptr.Or(in.MaxConcurrency, t.MaxConcurrency), ptr.Or(in.MaxErrors, t.MaxErrors)
-	if t.CutoffBehavior = ptr.Or(in.CutoffBehavior, t.CutoffBehavior); in.Targets != nil {
+	t.CutoffBehavior = ptr.Or(in.CutoffBehavior, t.CutoffBehavior)
+	if in.Targets != nil {
 		t.Targets = targetsOf(in.Targets)
 	}
 	if in.TaskInvocationParameters != nil {

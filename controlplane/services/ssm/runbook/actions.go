@@ -102,7 +102,7 @@ func checkStoredReferences(t *Turn, name string, members value.Map) error {
 
 	service, _, _ := strings.Cut(name, ":")
 	takesData := slices.Contains([]string{"SendCommand", "StartSession", "PutParameter"}, a.Name)
-	if !a.Mutates || takesData || service != "ssm" && service != "config" {
+	if !a.Mutates || takesData || (service != "ssm" && service != "config") {
 		return nil
 	}
 
@@ -130,7 +130,7 @@ func checkProperty(t *Turn, step *Step) error {
 	differs := func(v any) bool {
 		_, isBool := v.(bool) // runbooks write booleans as Python does
 		return !slices.ContainsFunc(desired, func(want string) bool {
-			return want == value.Text(v) || isBool && strings.EqualFold(want, value.Text(v))
+			return want == value.Text(v) || (isBool && strings.EqualFold(want, value.Text(v)))
 		})
 	}
 	switch {
@@ -207,7 +207,7 @@ func checkState(t *Turn, step *Step) error {
 		}
 
 		switch {
-		case state != want && (state == "terminated" || state == "stopped" && !step.Inputs.Bool("CheckStateOnly")):
+		case state != want && (state == "terminated" || (state == "stopped" && !step.Inputs.Bool("CheckStateOnly"))):
 			return fmt.Errorf("%s is %s", id, state)
 		case state != want:
 			return fmt.Errorf("%w: %s is %s", errWait, id, state)
@@ -247,7 +247,8 @@ func createImage(t *Turn, step *Step) error {
 func checkImage(t *Turn, step *Step) error {
 	id := step.Outputs.Text("ImageId")
 	state := cmp.Or(ptr.Val(store.Images.Get(t.as, id)).State, "deregistered")
-	switch step.Outputs["ImageState"] = state; state {
+	step.Outputs["ImageState"] = state
+	switch state {
 	case "pending":
 		return errWait
 	case "available":
@@ -292,7 +293,8 @@ func askApproval(t *Turn, step *Step) error {
 	if n := step.Inputs.Int("MinRequiredApprovals", 1); n < 1 || n > len(items(step.Inputs["Approvers"])) {
 		return errors.New("the input MinRequiredApprovals must be from 1 to the number of Approvers")
 	}
-	if step.Status = Waiting; step.Inputs.Text("NotificationArn") == "" {
+	step.Status = Waiting
+	if step.Inputs.Text("NotificationArn") == "" {
 		return nil
 	}
 	return t.call("sns:Publish", value.Map{

@@ -25,7 +25,7 @@ func openPorts(t *Turn, step *Step) (open []value.Map, err error) {
 	for _, p := range found.Maps("SecurityGroups.0.IpPermissions") {
 		covers := func(text string) bool {
 			port, _ := strconv.Atoi(text)
-			return p.Text("IpProtocol") == "-1" || p.Text("IpProtocol") == "tcp" && p.Int("FromPort", 0) <= port && port <= p.Int("ToPort", 0)
+			return p.Text("IpProtocol") == "-1" || (p.Text("IpProtocol") == "tcp" && p.Int("FromPort", 0) <= port && port <= p.Int("ToPort", 0))
 		}
 		v4, v6 := value.Each(p.Maps("IpRanges"), blocked), value.Each(p.Maps("Ipv6Ranges"), blocked)
 		if len(v4)+len(v6) > 0 && slices.ContainsFunc(Texts(step.Inputs["Ports"]), covers) {

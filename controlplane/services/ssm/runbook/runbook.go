@@ -135,7 +135,8 @@ func (s *State) proceed() (status, failure string) {
 			s.Critical = cmp.Or(s.Critical, failure)
 		}
 	case handled:
-		if next = handler; source.IsCritical != "false" {
+		next = handler
+		if source.IsCritical != "false" {
 			s.Critical = cmp.Or(s.Critical, failure)
 		}
 	default:
@@ -229,7 +230,7 @@ func checkFlow(r *document.Runbook, step document.RunbookStep) error {
 }
 
 func checkOutputs(step document.RunbookStep) error {
-	if len(step.Outputs) > 0 && step.Action != "aws:executeAwsApi" || len(step.Outputs) > 20 {
+	if (len(step.Outputs) > 0 && step.Action != "aws:executeAwsApi") || len(step.Outputs) > 20 {
 		return errors.New("only aws:executeAwsApi can declare outputs, and at most 20")
 	}
 	for _, o := range step.Outputs {

@@ -106,7 +106,8 @@ func (t *Turn) Apply(as *action.Call) (status, failure string, err error) {
 	case step.Status != TimedOut:
 		step.Status = Failed
 	}
-	if step.Ended = as.Now(); t.outcome != nil {
+	step.Ended = as.Now()
+	if t.outcome != nil {
 		step.Failure = fmt.Sprintf("%.1000s", t.outcome)
 	}
 	status, failure = t.proceed()
@@ -127,7 +128,7 @@ func (t *Turn) prepare(name string, members value.Map) (r *request, err error) {
 		return nil, fmt.Errorf("the call %.100s is not supported", name)
 	}
 	// A runbook must not restart itself without end, or obtain credentials that outlive those of its user.
-	if r.action.Name == "StartAutomationExecution" || r.action.Of.Name == "sts" && r.action.Name != "GetCallerIdentity" {
+	if r.action.Name == "StartAutomationExecution" || (r.action.Of.Name == "sts" && r.action.Name != "GetCallerIdentity") {
 		return nil, fmt.Errorf("a runbook cannot call %s", name)
 	}
 	in, _, err := provider.Decode(r.action, members)
@@ -161,7 +162,8 @@ func (t *Turn) call(name string, members value.Map, use func(value.Map)) error {
 	if err != nil {
 		return err
 	}
-	if r.use = use; r.action.Mutates {
+	r.use = use
+	if r.action.Mutates {
 		t.pending = r
 		return nil
 	}

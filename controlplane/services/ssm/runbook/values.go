@@ -75,7 +75,8 @@ func (f *Filler) resolve(match string) any {
 	if f.size += len(value.Text(found)); f.size > document.MaxSize {
 		err = fmt.Errorf("the values of the placeholders are larger than %d KiB", document.MaxSize>>10)
 	}
-	if f.Err = err; err != nil || found == nil {
+	f.Err = err
+	if err != nil || found == nil {
 		return match
 	}
 	return found
@@ -195,7 +196,8 @@ func appendMembers(found []any, v any, name string, deep bool) []any {
 	inner, _ := v.([]any)
 	object, _ := v.(value.Map)
 	for _, key := range object.Names() {
-		if inner = append(inner, object[key]); strings.EqualFold(key, name) {
+		inner = append(inner, object[key])
+		if strings.EqualFold(key, name) {
 			found = append(found, object[key])
 		}
 	}

@@ -130,7 +130,7 @@ func (v *Verifier) Verify(ctx context.Context, token string, thumbprints []strin
 		candidates = set.Key(id)
 	}
 	for _, key := range candidates {
-		if key.Use != "" && key.Use != "sig" || !key.IsPublic() {
+		if (key.Use != "" && key.Use != "sig") || !key.IsPublic() {
 			continue
 		}
 		var standard jwt.Claims
@@ -169,8 +169,8 @@ func (v *Verifier) keysOf(ctx context.Context, issuer string, thumbprints []stri
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	age := v.now().Sub(k.at)
-	lacks := k.err != nil || want != "" && len(k.set.Key(want)) == 0
-	if k.at.IsZero() || age > keepKeys || lacks && age > askAgain {
+	lacks := k.err != nil || (want != "" && len(k.set.Key(want)) == 0)
+	if k.at.IsZero() || age > keepKeys || (lacks && age > askAgain) {
 		select {
 		case v.busy <- struct{}{}:
 		case <-ctx.Done():
@@ -199,7 +199,7 @@ func (v *Verifier) entry(name string) *keys {
 	if v.busy == nil {
 		v.busy = make(chan struct{}, askedOnce)
 	}
-	if v.kept == nil || len(v.kept) >= maxKept && v.kept[name] == nil {
+	if v.kept == nil || (len(v.kept) >= maxKept && v.kept[name] == nil) {
 		v.kept = map[string]*keys{}
 	}
 	if v.kept[name] == nil {

@@ -38,7 +38,8 @@ func (c *Cursor) Seek(key string) bool {
 		return c.turn()
 	}
 	n := c.root
-	if c.ok, c.n = false, 0; n == nil {
+	c.ok, c.n = false, 0
+	if n == nil {
 		return false
 	}
 	for {
@@ -147,7 +148,8 @@ func (t Tree) Sample(every int) iter.Seq2[string, []byte] {
 				}
 			}
 			for _, leaf := range nd.leaves {
-				if n++; n%every != 1%every {
+				n++
+				if n%every != 1%every {
 					continue
 				}
 				if r := open(leaf); !yield(r.first(), []byte(r.base)) {

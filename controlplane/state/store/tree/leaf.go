@@ -348,7 +348,7 @@ func check(leaf string, kind byte) (first, last string, n int, err error) {
 		switch {
 		case n == 0:
 			first, base = prefix+rest, v
-		case rest <= before || kind == valued && !checkDelta(base, value):
+		case rest <= before || (kind == valued && !checkDelta(base, value)):
 			return "", "", 0, ErrMalformed
 		}
 		before, p = rest, q+k+v

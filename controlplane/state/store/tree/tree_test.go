@@ -65,7 +65,7 @@ func wellFormed(t interface{ Fatalf(string, ...any) }, tree Tree) {
 				d = walk(nd.kids[i], from, to, depth+1)
 			} else {
 				first, last, k, err := check(nd.leaves[i], tree.kind)
-				if err != nil || first < from || to != "" && last >= to {
+				if err != nil || first < from || (to != "" && last >= to) {
 					t.Fatalf("leaf %q to %q below %q to %q: %v", first, last, from, to, err)
 				}
 				n += k
@@ -211,13 +211,13 @@ func TestSeek(t *testing.T) {
 			i += min(r.IntN(4), len(keys)-1-i)
 			k = keys[i]
 		}
-		if ok := c.Seek(k); ok != (i < len(keys)) || ok && c.Key() != keys[i] {
+		if ok := c.Seek(k); ok != (i < len(keys)) || (ok && c.Key() != keys[i]) {
 			t.Fatalf("from %q: %v, %q", k, ok, c.Key())
 		}
 		if i < len(keys) {
 			for _, prefix := range []string{"", "i-", keys[i], keys[i] + "x", "x", keys[i][:len(keys[i])/2]} {
 				rest, ok := c.After(prefix)
-				if want, has := strings.CutPrefix(keys[i], prefix); ok != has || ok && rest != want {
+				if want, has := strings.CutPrefix(keys[i], prefix); ok != has || (ok && rest != want) {
 					t.Fatalf("%q after %q is %q, %v", keys[i], prefix, rest, ok)
 				}
 			}

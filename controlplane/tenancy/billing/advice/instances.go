@@ -88,7 +88,7 @@ func (a *Advisor) judge(s survey, i *model.Instance, current Type, u usage) (ite
 	for _, t := range a.Smaller(s.r, i) {
 		fitsCPU := t.VCPUs == current.VCPUs || u.peakCPU*float64(current.VCPUs) <= maxCPU*float64(t.VCPUs)
 		fitsMemory := t.MemoryMiB == current.MemoryMiB ||
-			knowsMemory && u.peakMemory*float64(current.MemoryMiB) <= maxMemory*float64(t.MemoryMiB)
+			(knowsMemory && u.peakMemory*float64(current.MemoryMiB) <= maxMemory*float64(t.MemoryMiB))
 		if fitsCPU && fitsMemory && s.monthly(t) < s.monthly(best) {
 			best = t
 		}

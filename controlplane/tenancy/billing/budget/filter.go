@@ -56,13 +56,13 @@ func filterOf(b *model.Budget) (report.Filter, error) {
 		if transfer && i.Kind == model.UsageTransfer {
 			return selects(i)
 		}
-		excluded := i.Kind == model.UsageUpfront && !upfront || i.Kind == model.UsageFee && !recurring || b.Usage && i.Kind.Unit() != unit
+		excluded := (i.Kind == model.UsageUpfront && !upfront) || (i.Kind == model.UsageFee && !recurring) || (b.Usage && i.Kind.Unit() != unit)
 		return !excluded && selects(i)
 	}, err
 }
 
 func selectsUsageTypes(e *report.Expression) bool {
-	return e != nil && (e.Dimensions != nil && strings.HasPrefix(e.Dimensions.Key, "USAGE_TYPE") || slices.ContainsFunc(slices.Concat(e.And, e.Or), selectsUsageTypes))
+	return e != nil && ((e.Dimensions != nil && strings.HasPrefix(e.Dimensions.Key, "USAGE_TYPE")) || slices.ContainsFunc(slices.Concat(e.And, e.Or), selectsUsageTypes))
 }
 
 func expressionOf(b *model.Budget) (*report.Expression, error) {

@@ -36,7 +36,8 @@ func Offer(tx *store.Tx, o *model.Offering) error {
 	}
 	count := 0
 	for other := range store.Offerings.List(tx) {
-		if o.ID, o.Created = other.ID, other.Created; *o == *other {
+		o.ID, o.Created = other.ID, other.Created
+		if *o == *other {
 			return nil
 		}
 		count++

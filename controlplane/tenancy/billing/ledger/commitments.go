@@ -60,7 +60,8 @@ func (s *sheet) cover(d time.Time, c *model.Commitment, hours float64) (unused f
 		share := spent / needed
 		covered := scaled(l, share)
 		covered.Purchase, covered.Commitment, covered.Cost, covered.Amortized = c.Offering.Purchase, c.ID, 0, spent*c.Hourly
-		if out = append(out, covered); share < 1-1e-9 {
+		out = append(out, covered)
+		if share < 1-1e-9 {
 			out = append(out, scaled(l, 1-share))
 		}
 	}

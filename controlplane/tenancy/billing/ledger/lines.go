@@ -36,7 +36,8 @@ func add(lines []model.UsageLine, l model.UsageLine) []model.UsageLine {
 		}
 	}
 	if len(lines) >= typedLines {
-		if l.Tags = nil; l.Commitment == "" && (l.Kind == model.UsageInstance || l.Kind == model.UsageCapacity) {
+		l.Tags = nil
+		if l.Commitment == "" && (l.Kind == model.UsageInstance || l.Kind == model.UsageCapacity) {
 			l.Type = model.UsageOther
 		}
 		if addToExisting(lines, &l) {

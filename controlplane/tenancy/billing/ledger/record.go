@@ -170,7 +170,8 @@ func (r *recorder) bootEnded(before, after *model.Boot) {
 	}
 	s, guest, t := r.sheet(i.Account), guestOf(i, b), b.RunTime
 	exact := t.Measured > 0 && !t.Began.IsZero()
-	switch from := s.chargedThrough(&guest); {
+	from := s.chargedThrough(&guest)
+	switch {
 	case runs(before) && exact:
 		s.charge(&guest, from, t.Began.Add(t.Measured))
 	case runs(before):

@@ -30,7 +30,7 @@ func ChargeTransfer(tx *store.Tx, host string, readings []model.MeterReading) er
 
 	// A delayed report may lack a new meter, or repeat a deleted one, so rows stay for a day.
 	for m := range store.TransferMeters.List(tx) {
-		if tx.Now().Sub(m.Charged) > day && (m.Host == host && !present[m.Generation] || store.Hosts.Get(tx, m.Host) == nil) {
+		if tx.Now().Sub(m.Charged) > day && ((m.Host == host && !present[m.Generation]) || store.Hosts.Get(tx, m.Host) == nil) {
 			r.check(store.TransferMeters.Delete(tx, store.TransferMeters.KeyOf(m)))
 		}
 	}

@@ -29,7 +29,8 @@ func (s *Sum) Add(l *model.UsageLine) {
 	if l.Kind == model.UsageInstance {
 		s.Normalized += l.Quantity * NormalizationFactor(l.Type)
 	}
-	if unit := l.Kind.Unit(); s.Unit == "" {
+	unit := l.Kind.Unit()
+	if s.Unit == "" {
 		s.Unit = unit
 	} else if s.Unit != unit {
 		s.Unit = MixedUnits

@@ -109,7 +109,7 @@ func (p codePage) letterCost(c rune, alphabet []rune) float64 {
 		return 100
 	case c >= 'ｦ' && c <= 'ﾟ': // half-width katakana have one byte
 		return 8
-	case isCJK(c) && (rank >= 0 || !unicode.In(c, unicode.Han, unicode.Hangul) && p.alphabets[0] == japanese[0]):
+	case isCJK(c) && (rank >= 0 || (!unicode.In(c, unicode.Han, unicode.Hangul) && p.alphabets[0] == japanese[0])):
 		return 6
 	case isCJK(c):
 		if b, err := encodingNamed(p.name).NewEncoder().String(string(c)); err == nil && b[0] >= p.everyday[0] && b[0] <= p.everyday[1] {
@@ -124,7 +124,7 @@ func (p codePage) letterCost(c rune, alphabet []rune) float64 {
 		return 8
 	case slices.ContainsFunc(p.alphabets, func(other string) bool { return strings.ContainsRune(other, unicode.ToLower(c)) }):
 		return 7 // a class can have students from many countries
-	case unicode.IsLetter(c) && p.everyday[0] == 0 || unicode.IsMark(c):
+	case (unicode.IsLetter(c) && p.everyday[0] == 0) || unicode.IsMark(c):
 		return 10
 	}
 	return 20
@@ -136,7 +136,7 @@ func spellingCost(text string) (cost float64) {
 	for _, c := range text {
 		latin := unicode.Is(unicode.Latin, c)
 		switch {
-		case !unicode.IsLetter(c) || c < utf8.RuneSelf && before < utf8.RuneSelf:
+		case !unicode.IsLetter(c) || (c < utf8.RuneSelf && before < utf8.RuneSelf):
 		case !unicode.IsLetter(before):
 			if unicode.IsLower(c) {
 				cost += 4

@@ -40,7 +40,7 @@ func findHeader(rows []row) (at, known int) {
 			named[fieldOf(cell)] = column
 		}
 		delete(named, "")
-		if len(named) == 0 || hasEmail(r) || len(named) == 1 && !couldBeHeader(rows, i, slices.Collect(maps.Values(named))[0]) {
+		if len(named) == 0 || hasEmail(r) || (len(named) == 1 && !couldBeHeader(rows, i, slices.Collect(maps.Values(named))[0])) {
 			continue
 		}
 		if len(named) > known {
@@ -191,7 +191,7 @@ func (t *table) beginsWithTitle() bool {
 	switch email, number := t.get(first, Email), t.get(first, Number); {
 	case strings.Contains(email, "@") || likeNumber(number):
 		return false
-	case email != "" || number != "" && !strings.ContainsAny(number, "0123456789"):
+	case email != "" || (number != "" && !strings.ContainsAny(number, "0123456789")):
 		return true
 	}
 	return len(t.columns) > 1 && len(first.values()) == 1

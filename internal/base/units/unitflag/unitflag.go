@@ -19,7 +19,8 @@ func Extend(flags *pflag.FlagSet) {
 		if _, done := f.Value.(duration); done || f.Value.Type() != "duration" {
 			return
 		}
-		if f.Value = (duration{f.Value}); f.DefValue == "0s" {
+		f.Value = (duration{f.Value})
+		if f.DefValue == "0s" {
 			f.DefValue = "0" // so that the help shows no default
 		}
 	})

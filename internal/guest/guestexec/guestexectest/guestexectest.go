@@ -38,7 +38,8 @@ func Agent(env ...string) guestexec.Agent {
 			var stdout, stderr bytes.Buffer
 			cmd := exec.CommandContext(ctx, request.Arguments.Path)
 			cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = env, bytes.NewReader(request.Arguments.Input), &stdout, &stderr
-			if err := cmd.Run(); cmd.ProcessState == nil {
+			err := cmd.Run()
+			if cmd.ProcessState == nil {
 				return "", err
 			}
 			results.Store(cmd.Process.Pid, object{

@@ -238,7 +238,8 @@ func tokens(r store.Reader, n int) (out []string, err error) {
 		total++
 	}
 	for i := range store.Instances.List(r) {
-		if at++; at < (len(out)+1)*max(1000, total/(n+1)) {
+		at++
+		if at < (len(out)+1)*max(1000, total/(n+1)) {
 			continue
 		}
 		_, token := wire.Take(p, slices.Values([]string{i.ID, i.ID + "~"}), func(s string) string { return s }, func(string) bool { return true })

@@ -86,7 +86,7 @@ func Parse(file, text string) (List, error) {
 		}
 		r := Rule{Kind: Kind(words[0]), Why: strings.TrimSpace(why), Place: fmt.Sprintf("%s:%d", file, i+1)}
 		least, known := arity[r.Kind]
-		if !known || len(words) < 2+least || least == 0 && len(words) > 2 && r.Kind != Empty {
+		if !known || len(words) < 2+least || (least == 0 && len(words) > 2 && r.Kind != Empty) {
 			return nil, fmt.Errorf("%s: %q is not a rule", r.Place, strings.TrimSpace(line))
 		}
 		if r.Why == "" && (r.Kind == Ignore || r.Kind == Stores || r.Kind == Unlisted) {

@@ -165,7 +165,7 @@ func (g *generator) tag(structure string, m member) string {
 		tags = append(tags, `xml:"`+name+`"`)
 	}
 
-	if wire := g.wireTag(m); wire != field(m.Name) && (g.inputs[structure] || !g.hasForms() && !g.isRESTXML()) {
+	if wire := g.wireTag(m); wire != field(m.Name) && (g.inputs[structure] || (!g.hasForms() && !g.isRESTXML())) {
 		tags = append(tags, `wire:"`+wire+`"`)
 	}
 	if len(tags) == 0 {

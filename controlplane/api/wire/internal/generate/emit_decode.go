@@ -83,7 +83,7 @@ func (g *generator) decodeMember(m member, empty bool, enums map[string]bool) {
 		g.printf("\t\t\tif e := new(%s); d.Given(e, k) {\n\t\t\t\t%s = e\n\t\t\t}\n", m.Shape, f)
 	case "list", "map":
 		g.decodeItems(f, m.Shape, m.Flattened || m.Location != "", enums)
-		if s.Max != nil || s.Min != nil && *s.Min > 0 {
+		if s.Max != nil || (s.Min != nil && *s.Min > 0) {
 			least, most := bounds(s)
 			g.printf("\t\t\td.Count(k, len(%s), %d, %d)\n", f, least, min(most, math.MaxInt32))
 		}
@@ -213,7 +213,7 @@ func (g *generator) traits(name string) {
 		if m.Name == "CreationToken" {
 			continue // it names an EFS file system for as long as that exists, and is free again afterwards
 		}
-		if m.Name == "ClientToken" || m.IdempotencyToken && token == "nil, false" {
+		if m.Name == "ClientToken" || (m.IdempotencyToken && token == "nil, false") {
 			token = "v." + field(m.Name) + ", true"
 		}
 	}

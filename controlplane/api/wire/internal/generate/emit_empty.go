@@ -41,7 +41,8 @@ func (g *generator) emptyLists() error {
 func (g *generator) emptyRequest(in *shape, args []string) error {
 	var names, required []string
 	for _, m := range in.Members {
-		if names = append(names, g.queryName(m)); slices.Contains(in.Required, m.Name) {
+		names = append(names, g.queryName(m))
+		if slices.Contains(in.Required, m.Name) {
 			required = append(required, g.queryName(m))
 		}
 	}

@@ -23,7 +23,8 @@ func (g *generator) routes() {
 		path = strings.ReplaceAll(path, "{resourceArn+}", "{resourceArn}") // S3 Control; a bucket's ARN has no slash
 		g.printf("{Action: %q, Method: %q, Path: %q, Status: %d", name, op.HTTP.Method, path, cmp.Or(op.HTTP.Status, http.StatusOK))
 		if g.isS3() {
-			if g.s3Route(name); !slices.Contains(g.actions, name) {
+			g.s3Route(name)
+			if !slices.Contains(g.actions, name) {
 				g.printf("},\n")
 				continue
 			}

@@ -63,7 +63,7 @@ func (g *generator) haveMaps(structures map[string]bool) bool {
 	var has func(name string) bool
 	has = func(name string) bool {
 		s := g.Shapes[name]
-		return s.Type == "map" || s.Type == "list" && has(s.Member.Shape)
+		return s.Type == "map" || (s.Type == "list" && has(s.Member.Shape))
 	}
 	for name := range structures {
 		for _, m := range g.Shapes[name].Members {

@@ -21,7 +21,8 @@ func TestCommittedCodeIsCurrent(t *testing.T) {
 	require.NoError(t, err)
 	files := map[string]int{testDir: 1} // at least
 	for _, s := range services {
-		if files[s.dir()] = 4; len(s.actions) == 0 {
+		files[s.dir()] = 4
+		if len(s.actions) == 0 {
 			files[s.dir()] = 2 // it needs no decoders or encoders
 		}
 	}
@@ -139,7 +140,7 @@ func TestRulesMustFitTheModel(t *testing.T) {
 		if err == nil {
 			err = m.apply(list)
 		}
-		if (err == nil) != (says == "") || err != nil && !strings.Contains(err.Error(), says) {
+		if (err == nil) != (says == "") || (err != nil && !strings.Contains(err.Error(), says)) {
 			t.Errorf("%s: got %v, want %q", text, err, says)
 		}
 	}

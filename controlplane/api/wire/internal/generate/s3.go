@@ -71,7 +71,8 @@ func (g *generator) s3Route(name string) {
 
 // encodePayload emits a member that is the whole body of a response.
 func (g *generator) encodePayload(m member) {
-	if f := "v." + field(m.Name); g.Shapes[m.Shape].Type == "structure" {
+	f := "v." + field(m.Name)
+	if g.Shapes[m.Shape].Type == "structure" {
 		g.printf("b = %s.AppendXML(b)\n", f)
 	} else {
 		g.printf("if %s != nil {\nb = append(b, *%s...)\n}\n", f, f)

@@ -44,7 +44,7 @@ func (cl *Cloud) Region(name string) *Region {
 func (cl *Cloud) ZoneName(c *action.Call, name, id string) (string, error) {
 	if region := cl.Region(c.Region); region != nil {
 		for _, z := range region.Zones {
-			if z.Name == name || id != "" && z.ID == id {
+			if z.Name == name || (id != "" && z.ID == id) {
 				return z.Name, nil
 			}
 		}

@@ -41,7 +41,8 @@ func (g *Throttle) Begin(whose string, now time.Time) error {
 		return apierr.WithStatus(http.StatusTooManyRequests, "Throttling",
 			"Too many incorrect passwords or MFA codes. Try again in %v.", one.until.Sub(now).Round(time.Second))
 	}
-	if one.wrong++; one.wrong >= freeGuesses {
+	one.wrong++
+	if one.wrong >= freeGuesses {
 		one.until = now.Add(backoff.Between(firstPause, longestPause).After(one.wrong - freeGuesses + 1))
 	}
 	return nil

@@ -58,13 +58,16 @@ func TestGuesses(t *testing.T) {
 	if try() {
 		t.Error("one guess too many")
 	}
-	if now = now.Add(firstPause); !try() || try() {
+	now = now.Add(firstPause)
+	if !try() || try() {
 		t.Error("after the first pause there is one guess")
 	}
-	if now = now.Add(firstPause); try() {
+	now = now.Add(firstPause)
+	if try() {
 		t.Error("the second pause is no longer than the first")
 	}
-	if now = now.Add(firstPause); !try() {
+	now = now.Add(firstPause)
+	if !try() {
 		t.Error("the second pause has no end")
 	}
 	g.Right("amy")

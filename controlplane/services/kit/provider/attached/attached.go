@@ -83,7 +83,8 @@ func (p policy) read(r *provider.Resource, found provider.Map) {
 		}
 	}
 
-	if found["PolicyName"] = r.Props["PolicyName"]; !found.Has("PolicyDocument") {
+	found["PolicyName"] = r.Props["PolicyName"]
+	if !found.Has("PolicyDocument") {
 		r.Missing()
 	}
 }
