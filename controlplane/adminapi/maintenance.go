@@ -1,7 +1,6 @@
 package adminapi
 
 import (
-	"cmp"
 	"net/http"
 	"time"
 
@@ -76,7 +75,10 @@ func hostToDrain(tx *store.Tx, name string) (*model.Host, error) {
 	if err != nil || h.Maintenance.IsZero() {
 		return h, err
 	}
-	return h, cmp.Or(notMaintained(tx, h), lifecycle.Cordon(tx, h.ID, false))
+	if err := notMaintained(tx, h); err != nil {
+		return nil, err
+	}
+	return h, lifecycle.Cordon(tx, h.ID, false)
 }
 
 func notMaintained(r store.Reader, h *model.Host) error {
@@ -88,5 +90,8 @@ func notMaintained(r store.Reader, h *model.Host) error {
 
 // cordon refuses a host that a job is about to uncordon.
 func cordon(tx *store.Tx, id string) ([]string, error) {
-	return nil, cmp.Or(notMaintained(tx, store.Hosts.Get(tx, id)), lifecycle.Cordon(tx, id, true))
+	if err := notMaintained(tx, store.Hosts.Get(tx, id)); err != nil {
+		return nil, err
+	}
+	return nil, lifecycle.Cordon(tx, id, true)
 }

@@ -118,13 +118,14 @@ func (s *Service) restoreBuckets(ctx context.Context) (err error) {
 			err = cmp.Or(err, fmt.Errorf("bucket %s: %s", a.Name, archive.Reason(failed)))
 			continue
 		}
-		err = cmp.Or(err, s.editPlan(ctx, "RestoreBucket", func(p *model.BackupPlan) {
+		failed = s.editPlan(ctx, "RestoreBucket", func(p *model.BackupPlan) {
 			p.Restore.BucketsLeft = maps.Clone(p.Restore.BucketsLeft)
 			delete(p.Restore.BucketsLeft, id)
 			if lost.Count > 0 {
 				p.Restore.Missing = append(slices.Clone(p.Restore.Missing), fmt.Sprintf("bucket %s: %s (%d in all)", a.Name, lost.First, lost.Count))
 			}
-		}))
+		})
+		err = cmp.Or(err, failed)
 	}
 	return err
 }

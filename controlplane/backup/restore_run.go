@@ -215,12 +215,13 @@ func (s *Service) fetchImages(ctx context.Context) (err error) {
 			err = cmp.Or(err, fmt.Errorf("the image with the digest %s: %w", digest, failed))
 			continue
 		}
-		err = cmp.Or(err, s.editPlan(ctx, "RestoreImage", func(p *model.BackupPlan) {
+		failed = s.editPlan(ctx, "RestoreImage", func(p *model.BackupPlan) {
 			p.Restore.ImagesLeft = slices.DeleteFunc(slices.Clone(p.Restore.ImagesLeft), func(d string) bool { return d == digest })
 			if id := importedImages(s.DB.Stale())[digest]; lost != "" && id != "" {
 				p.Restore.Missing = append(slices.Clone(p.Restore.Missing), fmt.Sprintf("image %s: %s; import its file again", id, lost))
 			}
-		}))
+		})
+		err = cmp.Or(err, failed)
 	}
 	return err
 }

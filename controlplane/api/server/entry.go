@@ -174,7 +174,10 @@ func (c *exchange) admit(ctx context.Context) error {
 	}
 	c.memory = memory
 	c.held = append(c.held, end)
-	return cmp.Or(refusal, c.route(services, raw))
+
+	// A refused request is routed too, so that the audit trail can name its action.
+	err = c.route(services, raw)
+	return cmp.Or(refusal, err)
 }
 
 // receiving estimates the processor time for reading a body and checking its signature, which are not measured.

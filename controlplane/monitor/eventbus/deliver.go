@@ -1,7 +1,6 @@
 package eventbus
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"iter"
@@ -119,7 +118,10 @@ func (b *Bus) deliver(ctx context.Context, v store.View, d *model.Delivery) {
 			if message != nil && failed == nil && store.Deliveries.Get(tx, d.ID) != nil {
 				outcome, err = message.add(tx)
 			}
-			return cmp.Or(err, b.settle(tx, d, outcome))
+			if err != nil {
+				return err
+			}
+			return b.settle(tx, d, outcome)
 		})
 	}
 

@@ -2,7 +2,6 @@
 package queue
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -80,7 +79,10 @@ func Add(tx *store.Tx, q *model.Queue, m Message, sender string, delay int64) (i
 		ID: body.ID, Owned: q.Owned, Contents: q.Contents, Sender: sender,
 		Sent: tx.Now(), Visible: tx.Now().Add(time.Duration(delay) * time.Second),
 	}
-	return body.ID, cmp.Or(store.QueueBodies.Put(tx, body), store.QueueMessages.Put(tx, state))
+	if err := store.QueueBodies.Put(tx, body); err != nil {
+		return "", err
+	}
+	return body.ID, store.QueueMessages.Put(tx, state)
 }
 
 // Read returns the content of a message.
@@ -99,7 +101,10 @@ func Read(r store.Reader, id string) (m Message, err error) {
 
 // Delete removes a message.
 func Delete(tx *store.Tx, id string) error {
-	return cmp.Or(store.QueueMessages.Delete(tx, id), store.QueueBodies.Delete(tx, id))
+	if err := store.QueueMessages.Delete(tx, id); err != nil {
+		return err
+	}
+	return store.QueueBodies.Delete(tx, id)
 }
 
 // Counts are the numbers of a queue's messages.

@@ -133,7 +133,10 @@ func (s *service) begin(ctx context.Context, tx *store.Tx, j *model.VaultJob) er
 	default:
 		err = s.captureFileSystem(c, p, x, vault)
 	}
-	if err = cmp.Or(err, adoptSnapshots(tx, p, x)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := adoptSnapshots(tx, p, x); err != nil {
 		return err
 	}
 

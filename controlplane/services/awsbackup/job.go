@@ -90,7 +90,10 @@ func (s *service) advance(ctx context.Context, db store.DB, seen *model.VaultJob
 			before := tx.Savepoint()
 			if refusal := s.begin(ctx, tx, &j); refusal != nil {
 				j.State, j.Message, j.Point = failed, fmt.Sprintf("%.600s", refusal), ""
-				return cmp.Or(tx.RollBack(before), saveJob(tx, &j))
+				if err := tx.RollBack(before); err != nil {
+					return err
+				}
+				return saveJob(tx, &j)
 			}
 		}
 		return saveJob(tx, &j)
@@ -111,12 +114,14 @@ func saveJob(tx *store.Tx, j *model.VaultJob) (err error) {
 			err = removePoint(tx, p)
 		}
 	}
-
-	if ptr.Val(store.VaultJobs.Get(tx, j.ID)).State != j.State && j.State != created {
-		err = cmp.Or(err, announce(tx, j))
-	}
 	if err != nil {
 		return err
+	}
+
+	if ptr.Val(store.VaultJobs.Get(tx, j.ID)).State != j.State && j.State != created {
+		if err := announce(tx, j); err != nil {
+			return err
+		}
 	}
 	if err := store.VaultJobs.Put(tx, j); err != nil {
 		return err

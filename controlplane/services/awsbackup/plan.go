@@ -104,7 +104,10 @@ func savePlan(c *action.Call, p *model.VaultPlan, in *api.BackupPlanInput) (*api
 		}
 		p.Rules = append(p.Rules, r)
 	}
-	return planOf(p), cmp.Or(checkName(p.Name), store.VaultPlans.Put(c.Tx, p))
+	if err := checkName(p.Name); err != nil {
+		return nil, err
+	}
+	return planOf(p), store.VaultPlans.Put(c.Tx, p)
 }
 
 func planOf(p *model.VaultPlan) *api.BackupPlansListMember {
@@ -184,13 +187,19 @@ func runPlan(_ context.Context, tx *store.Tx, p model.VaultPlan, now time.Time) 
 	due := nextRun(&p)
 	p.Rules, p.LastRun, p.Problem = slices.Clone(p.Rules), now, ""
 	rule := &p.Rules[slices.IndexFunc(p.Rules, func(r model.VaultRule) bool { return r.Due.Equal(due) })]
-	if rule.Due, err = dueAfter(*rule, now); err != nil || store.Accounts.Get(tx, p.Account).Locked() {
-		return cmp.Or(err, store.VaultPlans.Put(tx, &p))
+	rule.Due, err = dueAfter(*rule, now)
+	if err != nil {
+		return err
+	}
+	if store.Accounts.Get(tx, p.Account).Locked() {
+		return store.VaultPlans.Put(tx, &p)
 	}
 
 	all, missing := selected(tx, &p)
 	if len(missing) > 0 {
-		err = saveJob(tx, jobForMissing(&p, *rule, missing, now))
+		if err := saveJob(tx, jobForMissing(&p, *rule, missing, now)); err != nil {
+			return err
+		}
 	} else if len(all) == 0 {
 		p.Problem = "The backup plan selects no resource."
 	}
@@ -202,9 +211,11 @@ func runPlan(_ context.Context, tx *store.Tx, p model.VaultPlan, now time.Time) 
 		}
 		j := newJob(p.Owned, *rule, x.resource, now)
 		j.Source.Plan, j.Source.Role, j.ActsFor = p.ID, x.role, x.actsFor
-		err = cmp.Or(err, saveJob(tx, j))
+		if err := saveJob(tx, j); err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, store.VaultPlans.Put(tx, &p))
+	return store.VaultPlans.Put(tx, &p)
 }
 
 // jobForMissing returns one failed job for all the ARNs that name no resource, so that the owner is notified.

@@ -196,9 +196,13 @@ func deletePoint(c *action.Call, in *api.DeleteRecoveryPointInput) (*api.DeleteR
 
 // removePoint deletes a recovery point. Parts that the user has locked, protected or put into another image stay in EC2.
 func removePoint(tx *store.Tx, p *model.RecoveryPoint) error {
-	err := store.RecoveryPoints.Delete(tx, p.ID)
+	if err := store.RecoveryPoints.Delete(tx, p.ID); err != nil {
+		return err
+	}
 	if i := store.Images.Get(tx, p.Image); i != nil && i.Protection == "" && !tx.Now().Before(i.ProtectedUntil) {
-		err = cmp.Or(err, lifecycle.DeregisterImage(tx, i))
+		if err := lifecycle.DeregisterImage(tx, i); err != nil {
+			return err
+		}
 	}
 
 	used := map[string]bool{}
@@ -211,12 +215,16 @@ func removePoint(tx *store.Tx, p *model.RecoveryPoint) error {
 		switch x := store.Snapshots.Get(tx, id); {
 		case x == nil || x.State == model.SnapshotDeleted || used[id] || x.Locked(tx.Now()):
 		case x.FileSystem != "": // the Recycle Bin could not show it
-			err = cmp.Or(err, lifecycle.DeleteSnapshot(tx, x))
+			if err := lifecycle.DeleteSnapshot(tx, x); err != nil {
+				return err
+			}
 		default:
-			err = cmp.Or(err, lifecycle.DiscardSnapshot(tx, x))
+			if err := lifecycle.DiscardSnapshot(tx, x); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // isLastGood reports whether all later backups of a resource that still exists have failed or are damaged.

@@ -207,7 +207,10 @@ func (r *restore) markVolumes(x *resource) (marked []string, err error) {
 		if x.kind == typeInstance && r.copyTags && len(v.Tags) == 0 {
 			next.Tags = plainTags(store.Snapshots.Get(r.as, v.SnapshotID).Tags)
 		}
-		marked, err = append(marked, v.ID), cmp.Or(err, store.Volumes.Put(r.as.Tx, &next))
+		if err := store.Volumes.Put(r.as.Tx, &next); err != nil {
+			return nil, err
+		}
+		marked = append(marked, v.ID)
 	}
 	return marked, err
 }

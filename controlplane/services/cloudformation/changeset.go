@@ -96,7 +96,13 @@ func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) 
 	if p.unchanged {
 		set.Failure = noChanges
 	}
-	if err := cmp.Or(makeRoom(c, stack, set.Name), store.ChangeSets.Put(c.Tx, set), s.dropVersions(c.Tx, stack)); err != nil {
+	if err := makeRoom(c, stack, set.Name); err != nil {
+		return nil, err
+	}
+	if err := store.ChangeSets.Put(c.Tx, set); err != nil {
+		return nil, err
+	}
+	if err := s.dropVersions(c.Tx, stack); err != nil {
 		return nil, err
 	}
 
@@ -178,7 +184,10 @@ func (s *Service) deleteChangeSet(c *action.Call, in *api.DeleteChangeSetInput) 
 	case executionOf(set, stack) == "EXECUTE_IN_PROGRESS":
 		return nil, apierr.New("InvalidChangeSetStatus", "ChangeSet [%s] cannot be deleted while it is being executed", set.ID)
 	}
-	return &api.DeleteChangeSetOutput{}, cmp.Or(store.ChangeSets.Delete(c.Tx, set.ID), s.dropVersions(c.Tx, stack))
+	if err := store.ChangeSets.Delete(c.Tx, set.ID); err != nil {
+		return nil, err
+	}
+	return &api.DeleteChangeSetOutput{}, s.dropVersions(c.Tx, stack)
 }
 
 func describeChangeSet(c *action.Call, in *api.DescribeChangeSetInput) (*api.DescribeChangeSetOutput, error) {

@@ -217,7 +217,10 @@ func (p *pass) release(row *model.StackResource) {
 	if err == nil {
 		err = p.ensureJob(root, child)
 	}
-	p.wrote(cmp.Or(err, store.Stacks.Put(p.tx, child)))
+	if err == nil {
+		err = store.Stacks.Put(p.tx, child)
+	}
+	p.wrote(err)
 }
 
 // checkNesting refuses a user's operation on a nested stack while a stack above it is unfinished.

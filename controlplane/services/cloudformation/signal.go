@@ -1,7 +1,6 @@
 package cloudformation
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -41,9 +40,14 @@ func (s *Service) signalResource(c *action.Call, in *api.SignalResourceInput) (*
 	if !toHandle { // clients would take an event of a handle for another completed resource
 		e := s.edit(c.Tx, stack)
 		e.report(row, "Received "+*in.Status+" signal with UniqueId "+signal.ID)
-		err = e.save()
+		if err := e.save(); err != nil {
+			return nil, err
+		}
 	}
-	return out, cmp.Or(err, store.StackResources.Put(c.Tx, row), job.Wake(c.Tx, stack.Operation.Job))
+	if err := store.StackResources.Put(c.Tx, row); err != nil {
+		return nil, err
+	}
+	return out, job.Wake(c.Tx, stack.Operation.Job)
 }
 
 func hasSignal(row *model.StackResource, id string) bool {

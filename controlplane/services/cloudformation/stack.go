@@ -162,7 +162,10 @@ func (s *Service) updateStack(c *action.Call, in *api.UpdateStackInput) (*api.Up
 	}
 	op.OnFailure, _ = onFailure("", in.DisableRollback)
 	stack.Policy = cmp.Or(p.policy, stack.Policy)
-	return &api.UpdateStackOutput{StackId: &stack.ID}, cmp.Or(checkNesting(c, stack), s.deploy(c, stack, p.version.ID, p.stack.Role, op))
+	if err := checkNesting(c, stack); err != nil {
+		return nil, err
+	}
+	return &api.UpdateStackOutput{StackId: &stack.ID}, s.deploy(c, stack, p.version.ID, p.stack.Role, op)
 }
 
 func (s *Service) deleteStack(c *action.Call, in *api.DeleteStackInput) (*api.DeleteStackResult, error) {
@@ -233,7 +236,10 @@ func (s *Service) cancelUpdate(c *action.Call, in *api.CancelUpdateStackInput) (
 	stack.Operation.Action, stack.Operation.Token = "CancelUpdateStack", ptr.Val(in.ClientRequestToken)
 	e := s.edit(c.Tx, stack)
 	e.fail("The update was canceled.")
-	return &api.CancelUpdateStackResult{}, cmp.Or(s.ensureJob(c, stack), e.save())
+	if err := s.ensureJob(c, stack); err != nil {
+		return nil, err
+	}
+	return &api.CancelUpdateStackResult{}, e.save()
 }
 
 func (s *Service) continueRollback(c *action.Call, in *api.ContinueUpdateRollbackInput) (*api.ContinueUpdateRollbackOutput, error) {

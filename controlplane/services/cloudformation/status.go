@@ -46,7 +46,13 @@ func (s *Service) edit(tx *store.Tx, stack *model.Stack) *editor {
 func (e *editor) wrote(err error) { e.changed, e.err = true, cmp.Or(e.err, err) }
 
 func (e *editor) save() error {
-	return cmp.Or(e.err, trimEvents(e.tx, e.stack, keptEvents), store.Stacks.Put(e.tx, e.stack))
+	if e.err != nil {
+		return e.err
+	}
+	if err := trimEvents(e.tx, e.stack, keptEvents); err != nil {
+		return err
+	}
+	return store.Stacks.Put(e.tx, e.stack)
 }
 
 func (e *editor) put(row *model.StackResource) { e.wrote(store.StackResources.Put(e.tx, row)) }

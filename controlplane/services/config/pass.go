@@ -95,14 +95,16 @@ func (p *pass) run(changed map[string]bool, whole bool) error {
 			if whole && tx.Now().Sub(row.Evaluated) > time.Hour { // not after each pass, which would only fill the log
 				next := *row
 				next.Evaluated = tx.Now()
-				err = cmp.Or(err, store.ConfigRules.Put(tx, &next))
+				if err := store.ConfigRules.Put(tx, &next); err != nil {
+					return err
+				}
 			}
 		}
 		if reflect.DeepEqual(before, *p.recorder) {
-			return err
+			return nil
 		}
 		r.Read, r.Channel = p.recorder.Read, p.recorder.Channel
-		return cmp.Or(err, store.Recorders.Put(tx, r))
+		return store.Recorders.Put(tx, r)
 	})
 }
 
@@ -123,9 +125,11 @@ func (p *pass) readKind(name string) error {
 		p.deliver(name, some)
 		err := p.update(func(tx *store.Tx, _ *model.Recorder) (err error) {
 			for _, c := range some {
-				err = cmp.Or(err, p.apply(tx, c))
+				if err := p.apply(tx, c); err != nil {
+					return err
+				}
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			return err
@@ -217,6 +221,9 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	if c.item != nil {
 		err = p.announce(tx, itemChange,
 			value.Map{"messageType": "ConfigurationItemChangeNotification", "configurationItem": c.item})
+		if err != nil {
+			return err
+		}
 	}
 
 	results := row.Results
@@ -224,7 +231,9 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	for _, rule := range p.rules {
 		old, fresh := resultOf(was.Results, rule.ID), resultOf(results, rule.ID)
 		if verdict(old) != verdict(fresh) && verdict(fresh) != unknown {
-			err = cmp.Or(err, p.announce(tx, complianceChange, complianceEvent(rule, row, old, fresh, tx.Now())))
+			if err := p.announce(tx, complianceChange, complianceEvent(rule, row, old, fresh, tx.Now())); err != nil {
+				return err
+			}
 		}
 		if fresh == nil {
 			continue
@@ -239,9 +248,9 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	}
 
 	if reflect.DeepEqual(was, *row) {
-		return err
+		return nil
 	}
-	return cmp.Or(err, store.ConfigResources.Put(tx, row))
+	return store.ConfigResources.Put(tx, row)
 }
 
 // announce tells EventBridge and the channel's topic.
@@ -267,12 +276,17 @@ func (p *pass) forget(deleted []*model.ConfigResource) (err error) {
 	}
 
 	for some := range slices.Chunk(deleted[kept:], 10*batch) {
-		err = cmp.Or(err, p.update(func(tx *store.Tx, _ *model.Recorder) (err error) {
+		err := p.update(func(tx *store.Tx, _ *model.Recorder) error {
 			for _, row := range some {
-				err = cmp.Or(err, store.ConfigResources.Delete(tx, store.ConfigResources.KeyOf(row)))
+				if err := store.ConfigResources.Delete(tx, store.ConfigResources.KeyOf(row)); err != nil {
+					return err
+				}
 			}
+			return nil
+		})
+		if err != nil {
 			return err
-		}))
+		}
 	}
-	return err
+	return nil
 }

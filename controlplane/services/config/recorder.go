@@ -1,7 +1,6 @@
 package config
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -107,7 +106,10 @@ func (s *service) putRecorder(c *action.Call, in *api.PutConfigurationRecorderRe
 	if r.Role != arn.IAM(c.Account, "role/aws-service-role/"+principal+"/AWSServiceRoleForConfig") {
 		r.ActsFor, err = s.env.Delegate(c, principal, r.Role, r.ARN())
 	}
-	return nil, cmp.Or(err, revise(c.Tx, r))
+	if err != nil {
+		return nil, err
+	}
+	return nil, revise(c.Tx, r)
 }
 
 func startRecorder(c *action.Call, in *api.StartConfigurationRecorderRequest) (*api.StartConfigurationRecorderResult, error) {

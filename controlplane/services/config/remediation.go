@@ -87,7 +87,16 @@ func (s *service) putRemediations(c *action.Call, in *api.PutRemediationConfigur
 		if len(row.Remediation) > 32<<10 || (x.ResourceType != nil && !slices.Contains(found[0].types, *x.ResourceType)) {
 			return nil, invalid("A remediation can have at most 32 KiB, and its ResourceType must be one that the rule evaluates.")
 		}
-		if err := cmp.Or(s.delegateRemediation(c, &row), s.checkRunbook(c, x), found[0].forgetFailures(c.Tx), store.ConfigRules.Put(c.Tx, &row)); err != nil {
+		if err := s.delegateRemediation(c, &row); err != nil {
+			return nil, err
+		}
+		if err := s.checkRunbook(c, x); err != nil {
+			return nil, err
+		}
+		if err := found[0].forgetFailures(c.Tx); err != nil {
+			return nil, err
+		}
+		if err := store.ConfigRules.Put(c.Tx, &row); err != nil {
 			return nil, err
 		}
 	}
@@ -100,7 +109,10 @@ func deleteRemediation(c *action.Call, in *api.DeleteRemediationConfigurationReq
 		return nil, noRemediation(*in.ConfigRuleName)
 	}
 	row.Remediation, row.ActsFor = "", model.Delegation{}
-	return nil, cmp.Or(store.ConfigRules.Put(c.Tx, row), revise(c.Tx, recorderOf(c, row.Owned)))
+	if err := store.ConfigRules.Put(c.Tx, row); err != nil {
+		return nil, err
+	}
+	return nil, revise(c.Tx, recorderOf(c, row.Owned))
 }
 
 func describeRemediations(c *action.Call, in *api.DescribeRemediationConfigurationsRequest) (*api.DescribeRemediationConfigurationsResponse, error) {
@@ -158,10 +170,12 @@ func (r *rule) forgetFailures(tx *store.Tx) (err error) {
 		if j.Attempts > 0 && j.state(tx) != "IN_PROGRESS" {
 			row, result := j.editable(tx)
 			result.Attempts, result.Attempted, result.Execution, result.Refusal = 0, time.Time{}, "", ""
-			err = cmp.Or(err, store.ConfigResources.Put(tx, row))
+			if err := store.ConfigResources.Put(tx, row); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // unremediated returns the resources that still violate a rule after its automatic remediation has run.
@@ -220,19 +234,25 @@ func (p *pass) remediate() (more bool, err error) {
 		if len(due) == 0 {
 			continue
 		}
-		err = cmp.Or(err, p.update(func(tx *store.Tx, _ *model.Recorder) (err error) {
+
+		// One rule's failure must not hold up the others.
+		failure := p.update(func(tx *store.Tx, _ *model.Recorder) error {
 			due, _ := r.due(tx)
 			for _, j := range due {
-				err = cmp.Or(err, j.attempt(tx, func(in wire.Input) (*ssm.StartAutomationExecutionResult, error) {
+				err := j.attempt(tx, func(in wire.Input) (*ssm.StartAutomationExecutionResult, error) {
 					c, err := p.env.ActOnInputs(p.ctx, tx, r.Owned, r.ActsFor, r.ARN())
 					if err != nil {
 						return nil, err
 					}
 					return kit.Do[ssm.StartAutomationExecutionResult](p.env, c, startAutomation, in)
-				}))
+				})
+				if err != nil {
+					return err
+				}
 			}
-			return err
-		}))
+			return nil
+		})
+		err = cmp.Or(err, failure)
 	}
 	return more, err
 }

@@ -168,7 +168,10 @@ func (s *service) putRule(c *action.Call, in *api.PutConfigRuleRequest) (*api.Pu
 	if wrong := checkRule(row); cmp.Or(err, wrong) != nil {
 		return nil, cmp.Or(err, wrong)
 	}
-	return nil, cmp.Or(revise(c.Tx, recorder), store.ConfigRules.Put(c.Tx, row))
+	if err := revise(c.Tx, recorder); err != nil {
+		return nil, err
+	}
+	return nil, store.ConfigRules.Put(c.Tx, row)
 }
 
 func deleteRule(c *action.Call, in *api.DeleteConfigRuleRequest) (*api.DeleteConfigRuleResult, error) {
@@ -179,17 +182,26 @@ func deleteRule(c *action.Call, in *api.DeleteConfigRuleRequest) (*api.DeleteCon
 	if row.Remediation != "" {
 		return nil, apierr.New("ResourceInUseException", "The rule %s has a remediation configuration. Delete that first.", row.Name)
 	}
-	return nil, cmp.Or(store.ConfigRules.Delete(c.Tx, store.ConfigRules.KeyOf(row)), revise(c.Tx, recorderOf(c, row.Owned)))
+	if err := store.ConfigRules.Delete(c.Tx, store.ConfigRules.KeyOf(row)); err != nil {
+		return nil, err
+	}
+	return nil, revise(c.Tx, recorderOf(c, row.Owned))
 }
 
 func startEvaluation(c *action.Call, in *api.StartConfigRulesEvaluationRequest) (*api.StartConfigRulesEvaluationResponse, error) {
 	all, err := namedRules(c, in.ConfigRuleNames...)
+	if err != nil {
+		return nil, err
+	}
+
 	for _, r := range all {
 		next := *r.ConfigRule
 		next.Evaluated = time.Time{}
-		err = cmp.Or(err, store.ConfigRules.Put(c.Tx, &next))
+		if err := store.ConfigRules.Put(c.Tx, &next); err != nil {
+			return nil, err
+		}
 	}
-	return nil, cmp.Or(err, revise(c.Tx, recorderOf(c, c.Owner())))
+	return nil, revise(c.Tx, recorderOf(c, c.Owner()))
 }
 
 func describeRules(c *action.Call, in *api.DescribeConfigRulesRequest) (*api.DescribeConfigRulesResponse, error) {

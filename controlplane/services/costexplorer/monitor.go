@@ -85,14 +85,18 @@ func deleteMonitor(c *action.Call, in *ce.DeleteAnomalyMonitorRequest) (*ce.Dele
 		return nil, err
 	}
 	for x := range store.CostAnomaliesByMonitor.All(c, m.ID) {
-		err = cmp.Or(err, store.CostAnomalies.Delete(c.Tx, store.CostAnomalies.KeyOf(x)))
+		if err := store.CostAnomalies.Delete(c.Tx, store.CostAnomalies.KeyOf(x)); err != nil {
+			return nil, err
+		}
 	}
 	for _, w := range subscriptions.all(c, c.Account) {
 		s := subscriptionOf(w)
 		s.MonitorArnList = slices.DeleteFunc(s.MonitorArnList, func(id string) bool { return id == m.ID })
-		err = cmp.Or(err, saveWatch(c, *w, s))
+		if err := saveWatch(c, *w, s); err != nil {
+			return nil, err
+		}
 	}
-	return nil, cmp.Or(err, store.CostWatches.Delete(c.Tx, store.CostWatches.KeyOf(m)))
+	return nil, store.CostWatches.Delete(c.Tx, store.CostWatches.KeyOf(m))
 }
 
 // The limits on the anomalies of a monitor.
@@ -145,9 +149,14 @@ func (a api) evaluate(ctx context.Context, db store.DB, key string, now time.Tim
 		}
 		if !next.Last.Equal(last) {
 			next.Last = last
-			err = store.CostWatches.Put(tx, &next)
+			if err := store.CostWatches.Put(tx, &next); err != nil {
+				return err
+			}
 		}
-		return cmp.Or(err, record(tx, w, found), notify(tx, w.Account))
+		if err := record(tx, w, found); err != nil {
+			return err
+		}
+		return notify(tx, w.Account)
 	})
 }
 
@@ -164,7 +173,10 @@ func record(tx *store.Tx, monitor *model.CostWatch, days []model.CostAnomaly) (e
 		}
 		next := *all[n]
 		next.Days, next.Causes = slices.Concat(next.Days[:day.Start.Sub(next.Start)/report.Day], day.Days), day.Causes
-		all[n], err = &next, cmp.Or(err, store.CostAnomalies.Put(tx, &next))
+		if err := store.CostAnomalies.Put(tx, &next); err != nil {
+			return err
+		}
+		all[n] = &next
 	}
 
 	slices.SortFunc(all, func(a, b *model.CostAnomaly) int {
@@ -172,7 +184,9 @@ func record(tx *store.Tx, monitor *model.CostWatch, days []model.CostAnomaly) (e
 	})
 	for n, x := range all {
 		if n >= keptAnomalies || tx.Now().Sub(x.End()) > keptDays*report.Day {
-			err = cmp.Or(err, store.CostAnomalies.Delete(tx, store.CostAnomalies.KeyOf(x)))
+			if err := store.CostAnomalies.Delete(tx, store.CostAnomalies.KeyOf(x)); err != nil {
+				return err
+			}
 		}
 	}
 	return err

@@ -74,9 +74,13 @@ func (a api) saveSubscription(c *action.Call, w *model.CostWatch, settings any) 
 	}
 
 	s.SubscriptionArn, s.AccountId, s.MonitorArnList = &w.ID, &c.Account, append([]string{}, s.MonitorArnList...)
-	_, unknown := monitors.listing(c, s.MonitorArnList)
-	_, err := reaches(s.ThresholdExpression, &ce.Impact{})
-	return cmp.Or(unknown, err, saveWatch(c, *w, s))
+	if _, err := monitors.listing(c, s.MonitorArnList); err != nil {
+		return err
+	}
+	if _, err := reaches(s.ThresholdExpression, &ce.Impact{}); err != nil {
+		return err
+	}
+	return saveWatch(c, *w, s)
 }
 
 // reaches reports whether an impact reaches a threshold, which may be nil. An impact without a percentage exceeds any.
@@ -137,7 +141,9 @@ func notify(tx *store.Tx, account string) (err error) {
 			return !reached || *impactOf(x).TotalImpact < ptr.Val(s.Threshold)
 		})
 		for part := range slices.Chunk(news, 100) {
-			err = cmp.Or(err, send(tx, *w, part))
+			if err := send(tx, *w, part); err != nil {
+				return err
+			}
 		}
 	}
 	return err
@@ -172,10 +178,15 @@ func send(tx *store.Tx, w model.CostWatch, news []*model.CostAnomaly) (err error
 		next.Notified = slices.DeleteFunc(append([]string{w.ID}, x.Notified...), func(id string) bool {
 			return store.CostWatches.Get(tx, store.Key(w.Account, id)) == nil
 		})
-		err = cmp.Or(err, store.CostAnomalies.Put(tx, &next))
+		if err := store.CostAnomalies.Put(tx, &next); err != nil {
+			return err
+		}
 	}
 	w.Last = tx.Now()
-	return cmp.Or(err, store.CostWatches.Put(tx, &w))
+	if err != nil {
+		return err
+	}
+	return store.CostWatches.Put(tx, &w)
 }
 
 func inWords(r store.Reader, x *model.CostAnomaly) string {

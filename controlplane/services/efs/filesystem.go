@@ -60,9 +60,16 @@ func (s *service) createFileSystem(c *action.Call, in *api.CreateFileSystemReque
 	if v.SizeGiB, err = s.checkTags(c, f.Tags, 0); err != nil {
 		return nil, err
 	}
-	err = cmp.Or(s.within(c, quotaCount, count), setThroughput(f, in.ThroughputMode, in.ProvisionedThroughputInMibps),
-		setBackup(c, f, ptr.Val(in.Backup)), s.encrypt(c, &v, in))
-	if err != nil {
+	if err := s.within(c, quotaCount, count); err != nil {
+		return nil, err
+	}
+	if err := setThroughput(f, in.ThroughputMode, in.ProvisionedThroughputInMibps); err != nil {
+		return nil, err
+	}
+	if err := setBackup(c, f, ptr.Val(in.Backup)); err != nil {
+		return nil, err
+	}
+	if err := s.encrypt(c, &v, in); err != nil {
 		return nil, err
 	}
 

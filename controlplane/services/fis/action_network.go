@@ -84,11 +84,14 @@ func disconnectSubnet(a *actionRun, role *action.Call, id string) error {
 	if err != nil {
 		return err
 	}
+	if err := a.record(model.Fault{Resource: id, BlockingACL: blocking, OriginalACL: original.ID, Association: original.Subnets[id]}); err != nil {
+		return err
+	}
+
 	// The permissions to undo the fault are checked now, so that losing them cannot leave the subnet disconnected.
 	return cmp.Or(
 		a.Check(role, replace, &gen.ReplaceNetworkAclAssociationRequest{AssociationId: moved.NewAssociationId, NetworkAclId: &original.ID}),
 		a.Check(role, "ec2:DeleteNetworkAcl", &gen.DeleteNetworkAclRequest{NetworkAclId: &blocking}),
-		a.record(model.Fault{Resource: id, BlockingACL: blocking, OriginalACL: original.ID, Association: original.Subnets[id]}),
 	)
 }
 

@@ -116,8 +116,11 @@ func (b *build) begin(tags []wire.Tag) error {
 	if b.Scheduled {
 		b.image.BuildType = new("SCHEDULED")
 	}
-	if err := save(b.c, r, b.image); err != nil || refusal == nil {
-		return cmp.Or(err, b.put())
+	if err := save(b.c, r, b.image); err != nil {
+		return err
+	}
+	if refusal == nil {
+		return b.put()
 	}
 	return b.end(failed, fmt.Sprintf("The build could not begin: %.600s", refusal))
 }

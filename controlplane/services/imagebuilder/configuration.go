@@ -52,7 +52,16 @@ func (s *service) saveInfrastructure(c *action.Call, r *model.BuilderResource, r
 	case topic != "" && ptr.Val(store.Topics.Get(c, topic)).Owned != c.Owner():
 		return invalid("This account has no topic '%.300s' in this region.", topic)
 	}
-	return cmp.Or(s.checkInstanceSettings(c, in), checkTags(in.ResourceTags), save(c, r, in), s.takeOverPipelines(c, r))
+	if err := s.checkInstanceSettings(c, in); err != nil {
+		return err
+	}
+	if err := checkTags(in.ResourceTags); err != nil {
+		return err
+	}
+	if err := save(c, r, in); err != nil {
+		return err
+	}
+	return s.takeOverPipelines(c, r)
 }
 
 // checkInstanceSettings refuses the mistakes that would otherwise show only in the next build.
@@ -107,7 +116,10 @@ func (s *service) saveDistribution(c *action.Call, r *model.BuilderResource, des
 	}
 
 	settings := value.Map{"Description": description, "Distributions": list, "Regions": regions, "TimeoutMinutes": imageLimit.Minutes()}
-	return cmp.Or(save(c, r, settings), s.takeOverPipelines(c, r))
+	if err := save(c, r, settings); err != nil {
+		return err
+	}
+	return s.takeOverPipelines(c, r)
 }
 
 var (

@@ -80,11 +80,15 @@ func (b *build) checkAMIs(*model.BuildStep) (outcome error) {
 
 // distribute hands the AMIs to their users. It is one transaction, so it happens everywhere or nowhere.
 func (b *build) distribute(step *model.BuildStep) error {
-	err := b.checkAMIs(step)
-	for region, d := range b.targets() {
-		err = cmp.Or(err, b.distributeIn(region, d))
+	if err := b.checkAMIs(step); err != nil {
+		return err
 	}
-	return err
+	for region, d := range b.targets() {
+		if err := b.distributeIn(region, d); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (b *build) distributeIn(region string, d *api.Distribution) (err error) {

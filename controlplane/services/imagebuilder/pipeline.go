@@ -79,7 +79,13 @@ func (s *service) savePipeline(c *action.Call, r *model.BuilderResource, p *api.
 
 	r.Uses = strings.Fields(*p.ImageRecipeArn + " " + *p.InfrastructureConfigurationArn + " " + ptr.Val(p.DistributionConfigurationArn))
 	r.Failures, r.Problem = 0, ""
-	return cmp.Or(err, checkTags(p.ImageTags), save(c, r, p))
+	if err != nil {
+		return err
+	}
+	if err := checkTags(p.ImageTags); err != nil {
+		return err
+	}
+	return save(c, r, p)
 }
 
 // dueAfter returns the time of a pipeline's next build, or the zero time.
@@ -132,9 +138,14 @@ func (s *service) runPipeline(ctx context.Context, tx *store.Tx, r model.Builder
 	p, earlier := kit.Unpack[api.ImagePipeline](r.Spec), buildsOf(tx, r.ID)
 	r.Due, _ = dueAfter(p, now) // it was checked when it was saved
 	c, err := s.env.ActFor(ctx, tx, r.Owned, model.Delegation{}, r.ID)
-	if err = cmp.Or(err, store.BuilderResources.Put(tx, &r)); err != nil || store.Accounts.Get(tx, r.Account).Locked() ||
-		(len(earlier) > 0 && earlier[0].Ended.IsZero()) {
+	if err != nil {
 		return err
+	}
+	if err := store.BuilderResources.Put(tx, &r); err != nil {
+		return err
+	}
+	if store.Accounts.Get(tx, r.Account).Locked() || (len(earlier) > 0 && earlier[0].Ended.IsZero()) {
+		return nil
 	}
 
 	b, refusal := s.gather(c, p, &r)

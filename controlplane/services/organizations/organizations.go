@@ -100,10 +100,16 @@ func (s *service) createOrganization(c *action.Call, _ *api.CreateOrganizationRe
 	o := &model.Organization{ID: org.NewID("o-", 10), Root: org.NewID("r-", 4), Management: c.Account, Created: c.Now()}
 	err := errors.Join(store.Organizations.Put(c.Tx, o),
 		store.OrgNodes.Put(c.Tx, &model.OrgNode{ID: o.Root, Name: "Root", Policies: []string{org.FullAccess.ID}}))
-	for class := range store.Classes.List(c) {
-		err = cmp.Or(err, org.AddClass(c.Tx, class.Name))
+	if err != nil {
+		return nil, err
 	}
-	return &api.CreateOrganizationResponse{Organization: caller{c, o}.organization()}, err
+
+	for class := range store.Classes.List(c) {
+		if err := org.AddClass(c.Tx, class.Name); err != nil {
+			return nil, err
+		}
+	}
+	return &api.CreateOrganizationResponse{Organization: caller{c, o}.organization()}, nil
 }
 
 func describeOrganization(c caller, _ *api.DescribeOrganizationRequest) (*api.DescribeOrganizationResponse, error) {

@@ -1,7 +1,6 @@
 package classes
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -57,11 +56,14 @@ func (cl Cloud) apply(tx *store.Tx, account string, old, next *model.Class) erro
 	if next.IdleStop != old.IdleStop {
 		limits.IdleStop = next.IdleStop
 	}
-	return cmp.Or(
-		runlimit.SetAccount(tx, account, limits.MaxRunTime, limits.IdleStop),
-		cl.applyQuotas(tx, account, old, next),
-		applyBudget(tx, account, old, next),
-	)
+
+	if err := runlimit.SetAccount(tx, account, limits.MaxRunTime, limits.IdleStop); err != nil {
+		return err
+	}
+	if err := cl.applyQuotas(tx, account, old, next); err != nil {
+		return err
+	}
+	return applyBudget(tx, account, old, next)
 }
 
 // limitsOf expands a class's quota patterns. "*" sorts before letters and digits, so an exact name takes precedence.

@@ -133,7 +133,10 @@ func Set(tx *store.Tx, next model.SingleSignOn) error {
 			return err
 		}
 	}
-	return cmp.Or(auth.EnsureSeal(tx), store.SingleSignOn.Put(tx, &next))
+	if err := auth.EnsureSeal(tx); err != nil {
+		return err
+	}
+	return store.SingleSignOn.Put(tx, &next)
 }
 
 // Delete turns single sign-on off, and ends its sessions.
@@ -141,7 +144,13 @@ func Delete(tx *store.Tx) error {
 	if Settings(tx) == nil {
 		return ErrOff
 	}
-	return cmp.Or(endSessions(tx, ""), forgetSubjects(tx), store.SingleSignOn.Delete(tx, model.SingleSignOnID))
+	if err := endSessions(tx, ""); err != nil {
+		return err
+	}
+	if err := forgetSubjects(tx); err != nil {
+		return err
+	}
+	return store.SingleSignOn.Delete(tx, model.SingleSignOnID)
 }
 
 // AddGroup lets a group into an account.

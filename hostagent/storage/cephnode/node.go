@@ -151,7 +151,10 @@ func (n *Node) Do(ctx context.Context, r ceph.Request, switchStorage Switch) (ou
 
 	n.busy.Lock()
 	defer n.busy.Unlock()
-	if err := cmp.Or(ctx.Err(), n.configure(r)); err != nil {
+	if err := ctx.Err(); err != nil {
+		return out, err
+	}
+	if err := n.configure(r); err != nil {
 		return out, err
 	}
 	if r.Op != ceph.OKToStop {

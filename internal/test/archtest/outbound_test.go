@@ -34,6 +34,7 @@ var ownConnections = map[string]string{
 	"cmd/mica/daemon/certificate_acme.go":              "the operator's --acme-directory",
 	"cmd/mica/daemon/instance_connect.go":              "the admin socket",
 	"cmd/mica/daemon/web_console.go":                   "the admin socket",
+	"controlplane/client/operator/client.go":           "the server that the user of the client has chosen",
 }
 
 // connectors matches, by import path, the names that open a connection or make a client or dialer.

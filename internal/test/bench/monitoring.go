@@ -82,7 +82,13 @@ func alarmRound(ctx context.Context, _ bool) (seconds float64, err error) {
 			return alarm.Put(tx, model.Alarm{Owned: s.Owner, Name: strconv.Itoa(n), N: 3, Compare: "GreaterThanThreshold", Limit: 80, Queries: []model.MetricQuery{{Metric: s.Metric, Stat: "Average", Period: 60}}})
 		})
 	}
-	if err := cmp.Or(err, samples.Put(all), samples.Flush()); err != nil {
+	if err != nil {
+		return 0, err
+	}
+	if err := samples.Put(all); err != nil {
+		return 0, err
+	}
+	if err := samples.Flush(); err != nil {
 		return 0, err
 	}
 	var rounds []time.Duration

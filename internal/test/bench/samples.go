@@ -77,11 +77,16 @@ func samplesOfADay(context.Context, bool) (bytes float64, err error) {
 		}
 		err = m.Put([]metric.Series{s})
 	}
-	err = cmp.Or(err, m.Close(), filepath.Walk(filepath.Join(dir, "samples"), func(_ string, f fs.FileInfo, err error) error {
+	closeErr := m.Close()
+	if err := cmp.Or(err, closeErr); err != nil {
+		return 0, err
+	}
+
+	err = filepath.Walk(filepath.Join(dir, "samples"), func(_ string, f fs.FileInfo, err error) error {
 		if err == nil && !f.IsDir() {
 			bytes += float64(f.Size())
 		}
 		return err
-	}))
+	})
 	return bytes / guests, err
 }

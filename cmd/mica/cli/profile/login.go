@@ -229,7 +229,10 @@ func (o *loginOptions) save(home string, a operator.Access, ca []byte, login ope
 	}
 	config, file := cli.ConfigFile(home), cli.LoginFile(home, o.profile)
 	text, _ := json.Marshal(login) // strings and a time always encode
-	if err := cmp.Or(os.MkdirAll(filepath.Dir(file), 0o700), atomicfile.Write(file, text, 0o600)); err != nil {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	if err := atomicfile.Write(file, text, 0o600); err != nil {
 		return err
 	}
 

@@ -189,7 +189,8 @@ func setCredits(r *provider.Resource) {
 	family, _, _ := strings.Cut(r.Find().Text("InstanceType"), ".")
 	usual := store.Accounts.Get(r.As, r.As.Account).DefaultCredits(r.As.Region, family)
 
-	wanted := Map{"InstanceId": r.ID, "CpuCredits": cmp.Or(credits, launchData(r).Text("CreditSpecification.CpuCredits"), usual)}
+	launched := launchData(r).Text("CreditSpecification.CpuCredits")
+	wanted := Map{"InstanceId": r.ID, "CpuCredits": cmp.Or(credits, launched, usual)}
 	response := r.Call("ec2:ModifyInstanceCreditSpecification", Map{"InstanceCreditSpecifications": wanted})
 	checkBatch(r, Map{"Unsuccessful": response["UnsuccessfulInstanceCreditSpecifications"]})
 }

@@ -46,20 +46,24 @@ func Outdated(f *model.AdvisoryFeed, now time.Time) string {
 }
 
 // Save stores a feed with new data. It writes only the source packages that have changed.
-func Save(tx *store.Tx, f model.AdvisoryFeed, data *Data) (err error) {
+func Save(tx *store.Tx, f model.AdvisoryFeed, data *Data) error {
 	for set := range store.AdvisorySets.Prefix(tx, store.Key(f.Release, "")) {
 		if data.Sources[set.Source] == nil {
-			err = cmp.Or(err, store.AdvisorySets.Delete(tx, store.Key(f.Release, set.Source)))
+			if err := store.AdvisorySets.Delete(tx, store.Key(f.Release, set.Source)); err != nil {
+				return err
+			}
 		}
 	}
 	for source, packed := range data.Sources {
 		if !bytes.Equal(packed, ptr.Val(store.AdvisorySets.Get(tx, store.Key(f.Release, source))).Packed) {
-			err = cmp.Or(err, store.AdvisorySets.Put(tx, &model.AdvisorySet{Release: f.Release, Source: source, Packed: packed}))
+			if err := store.AdvisorySets.Put(tx, &model.AdvisorySet{Release: f.Release, Source: source, Packed: packed}); err != nil {
+				return err
+			}
 		}
 	}
 
 	f.Count, f.Modified, f.Loaded, f.Problem = data.Count, data.Modified.UTC(), tx.Now(), ""
-	return cmp.Or(err, store.AdvisoryFeeds.Put(tx, &f))
+	return store.AdvisoryFeeds.Put(tx, &f)
 }
 
 // Check returns an error if data should not replace that of a feed.

@@ -44,7 +44,8 @@ func (s Service) PutFlowLog(ctx context.Context, f *model.FlowLog, batch *agentp
 	if fault == f.Fault {
 		return err
 	}
-	return cmp.Or(err, s.DB.Update(ctx, store.Meta{Action: "FlowLogDelivered"}, func(tx *store.Tx) error {
+
+	recordErr := s.DB.Update(ctx, store.Meta{Action: "FlowLogDelivered"}, func(tx *store.Tx) error {
 		row := store.FlowLogs.Get(tx, f.ID)
 		if row == nil {
 			return nil
@@ -52,7 +53,8 @@ func (s Service) PutFlowLog(ctx context.Context, f *model.FlowLog, batch *agentp
 		next := *row
 		next.Fault = fault
 		return store.FlowLogs.Put(tx, &next)
-	}))
+	})
+	return cmp.Or(err, recordErr)
 }
 
 // flowNumbers are the fields that are not strings in Parquet files.

@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"cmp"
 	"iter"
 	"slices"
 	"strings"
@@ -154,9 +153,11 @@ func (s *service) saveAssociation(c *action.Call, a *model.SSMAssociation) (out 
 
 func deleteResults(tx *store.Tx, index *store.Index[*model.AssociationResult], key string) (err error) {
 	for r := range index.All(tx, key) {
-		err = cmp.Or(err, store.AssociationResults.Delete(tx, r.ID))
+		if err := store.AssociationResults.Delete(tx, r.ID); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 func deleteAssociation(c *action.Call, in *ssm.DeleteAssociationRequest) (*ssm.DeleteAssociationResult, error) {
@@ -164,7 +165,10 @@ func deleteAssociation(c *action.Call, in *ssm.DeleteAssociationRequest) (*ssm.D
 	if err != nil {
 		return nil, err
 	}
-	return nil, cmp.Or(deleteResults(c.Tx, store.AssociationResultsByAssociation, a.ID), store.SSMAssociations.Delete(c.Tx, a.ID))
+	if err := deleteResults(c.Tx, store.AssociationResultsByAssociation, a.ID); err != nil {
+		return nil, err
+	}
+	return nil, store.SSMAssociations.Delete(c.Tx, a.ID)
 }
 
 func startAssociationsOnce(c *action.Call, in *ssm.StartAssociationsOnceRequest) (*ssm.StartAssociationsOnceResult, error) {

@@ -106,11 +106,16 @@ func (s *service) execute(ctx context.Context, tx *store.Tx, id string, now time
 	}
 	for inv := range invocations(tx, cmd.ID) {
 		if denied := s.require(c, a.Permission, instanceResource(c, inv.Instance)); denied != nil {
-			err = cmp.Or(err, putInvocation(tx, cmd, aborted(inv, model.RunAccessDenied, note("%v", denied))))
+			if err := putInvocation(tx, cmd, aborted(inv, model.RunAccessDenied, note("%v", denied))); err != nil {
+				return err
+			}
 		}
 	}
 	next.Command, next.LastRun, next.Problem = cmd.ID, tx.Now(), ""
-	return cmp.Or(err, store.SSMAssociations.Put(tx, &next), advance(tx, cmd))
+	if err := store.SSMAssociations.Put(tx, &next); err != nil {
+		return err
+	}
+	return advance(tx, cmd)
 }
 
 // associationFindings implements kit.Service.Findings.

@@ -204,7 +204,10 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 
 	d.Issued++
 	d.Latest, v.Number, v.ID, v.Created = d.Issued, d.Issued, store.TemplateVersion(d.ID, d.Issued), c.Now()
-	return loaded{&d, v, parsed}.description(), cmp.Or(store.SSMDocuments.Put(c.Tx, &d), store.SSMDocumentVersions.Put(c.Tx, v))
+	if err := store.SSMDocuments.Put(c.Tx, &d); err != nil {
+		return nil, err
+	}
+	return loaded{&d, v, parsed}.description(), store.SSMDocumentVersions.Put(c.Tx, v)
 }
 
 func updateDocumentDefaultVersion(c *action.Call, in *ssm.UpdateDocumentDefaultVersionRequest) (*ssm.UpdateDocumentDefaultVersionResult, error) {
@@ -240,9 +243,11 @@ func deleteDocument(c *action.Call, in *ssm.DeleteDocumentRequest) (*ssm.DeleteD
 		}
 	}
 	for v := range versions(c, d) {
-		err = cmp.Or(err, store.SSMDocumentVersions.Delete(c.Tx, v.ID))
+		if err := store.SSMDocumentVersions.Delete(c.Tx, v.ID); err != nil {
+			return nil, err
+		}
 	}
-	return nil, cmp.Or(err, store.SSMDocuments.Delete(c.Tx, d.ID))
+	return nil, store.SSMDocuments.Delete(c.Tx, d.ID)
 }
 
 func deleteVersion(c *action.Call, d model.SSMDocument, number, name string) error {
@@ -264,5 +269,8 @@ func deleteVersion(c *action.Call, d model.SSMDocument, number, name string) err
 			break
 		}
 	}
-	return cmp.Or(store.SSMDocumentVersions.Delete(c.Tx, v.ID), store.SSMDocuments.Put(c.Tx, &d))
+	if err := store.SSMDocumentVersions.Delete(c.Tx, v.ID); err != nil {
+		return err
+	}
+	return store.SSMDocuments.Put(c.Tx, &d)
 }

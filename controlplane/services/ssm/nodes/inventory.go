@@ -47,10 +47,12 @@ func (a *attempt) storeReport(tx *store.Tx, result model.StepResult) error {
 func putInventory(tx *store.Tx, n model.ManagedNode, found model.Inventory, at time.Time) (err error) {
 	found.ID = n.ID
 	if !reflect.DeepEqual(&found, store.Inventories.Get(tx, n.ID)) {
-		err = store.Inventories.Put(tx, &found)
+		if err := store.Inventories.Put(tx, &found); err != nil {
+			return err
+		}
 	}
 	n.Inventoried, n.InventoryEpoch = at, n.Epoch
-	return cmp.Or(err, store.ManagedNodes.Put(tx, &n))
+	return store.ManagedNodes.Put(tx, &n)
 }
 
 // inventoryEvery is how often a ping lists the packages for Inspector, as at AWS.

@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -61,7 +60,10 @@ func (s *service) openSession(ctx context.Context, db store.DB, id string) (io.R
 			return err
 		}
 		row.Status, row.TokenDigest = ssm.SessionStatusConnected, nil
-		return cmp.Or(json.Unmarshal([]byte(row.Settings), &r.settings), store.SSMSessions.Put(tx, &row))
+		if err := json.Unmarshal([]byte(row.Settings), &r.settings); err != nil {
+			return err
+		}
+		return store.SSMSessions.Put(tx, &row)
 	})
 	if err != nil {
 		s.sessions.Delete(id)

@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -93,8 +92,13 @@ func (s *service) startSession(c *action.Call, in *ssm.StartSessionRequest) (*ss
 		Caller: c.Actor, CallerID: callerID, Settings: kit.Pack(settings), TokenDigest: digest[:], Status: ssm.SessionStatusConnecting, Started: c.Now(),
 	}
 	stream := strings.Replace(c.Identity.Origin, "http", "ws", 1) + datachannel.Path + url.PathEscape(row.ID) + "?role=publish_subscribe"
-	return &ssm.StartSessionResponse{SessionId: &row.ID, TokenValue: &token, StreamUrl: &stream},
-		cmp.Or(store.SSMSessions.Put(c.Tx, row), sessionHistory.Prune(c.Tx, row.Owned))
+	if err := store.SSMSessions.Put(c.Tx, row); err != nil {
+		return nil, err
+	}
+	if err := sessionHistory.Prune(c.Tx, row.Owned); err != nil {
+		return nil, err
+	}
+	return &ssm.StartSessionResponse{SessionId: &row.ID, TokenValue: &token, StreamUrl: &stream}, nil
 }
 
 // endSession records the end of a session, unless it is nil or has ended. Its relay then closes the connection.

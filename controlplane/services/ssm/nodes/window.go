@@ -174,12 +174,16 @@ func deleteWindow(c *action.Call, in *ssm.DeleteMaintenanceWindowRequest) (*ssm.
 	}
 
 	for t := range store.WindowTasksByWindow.All(c, w.ID) {
-		err = cmp.Or(err, store.WindowTasks.Delete(c.Tx, t.ID))
+		if err := store.WindowTasks.Delete(c.Tx, t.ID); err != nil {
+			return nil, err
+		}
 	}
 	for _, o := range openings(c, w) {
-		err = cmp.Or(err, store.WindowOpenings.Delete(c.Tx, o.ID))
+		if err := store.WindowOpenings.Delete(c.Tx, o.ID); err != nil {
+			return nil, err
+		}
 	}
-	return out, cmp.Or(err, store.MaintenanceWindows.Delete(c.Tx, w.ID))
+	return out, store.MaintenanceWindows.Delete(c.Tx, w.ID)
 }
 
 func openingText(w *model.MaintenanceWindow, at time.Time) *string {

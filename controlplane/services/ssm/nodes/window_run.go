@@ -72,12 +72,17 @@ func openWindow(_ context.Context, tx *store.Tx, w model.MaintenanceWindow, now 
 	}
 
 	w.Due, err = nextOpening(&w, now)
+	if err != nil {
+		return err
+	}
 	for _, old := range earlier[min(len(earlier), keptOpenings-1):] {
 		if !old.Ended.IsZero() {
-			err = cmp.Or(err, store.WindowOpenings.Delete(tx, old.ID))
+			if err := store.WindowOpenings.Delete(tx, old.ID); err != nil {
+				return err
+			}
 		}
 	}
-	return errors.Join(err, store.MaintenanceWindows.Put(tx, &w), saveOpening(tx, o))
+	return errors.Join(store.MaintenanceWindows.Put(tx, &w), saveOpening(tx, o))
 }
 
 // saveOpening stores an opening, and an event if its status has changed.
@@ -120,7 +125,9 @@ func (s *service) runTasks(ctx context.Context, tx *store.Tx, o model.WindowOpen
 		switch {
 		case !t.Ended.IsZero():
 		case t.Status != windowPending:
-			err = cmp.Or(err, followTask(tx, t, o.Abandon, late))
+			if err := followTask(tx, t, o.Abandon, late); err != nil {
+				return err
+			}
 		case o.Status == windowCancelling || o.Abandon != "":
 			t.Status, t.Details, t.Ended = windowCancelled, cmp.Or(o.Abandon, "The execution was canceled."), now
 		case late:
@@ -143,7 +150,10 @@ func (s *service) runTasks(ctx context.Context, tx *store.Tx, o model.WindowOpen
 	} else if slices.Equal(before, o.Tasks) {
 		return err
 	}
-	return cmp.Or(err, saveOpening(tx, &o))
+	if err != nil {
+		return err
+	}
+	return saveOpening(tx, &o)
 }
 
 // endOpening gives an opening the status of its first task that did not succeed.

@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -82,7 +81,10 @@ func (s *service) updateTarget(c *action.Call, in *ssm.UpdateMaintenanceWindowTa
 	if len(in.Targets) > 0 {
 		for _, task := range tasksOn(c, w.ID, t.ID) {
 			next := *task
-			if err := cmp.Or(s.delegateTask(c, w, &next), store.WindowTasks.Put(c.Tx, &next)); err != nil {
+			if err := s.delegateTask(c, w, &next); err != nil {
+				return nil, err
+			}
+			if err := store.WindowTasks.Put(c.Tx, &next); err != nil {
 				return nil, err
 			}
 		}

@@ -182,7 +182,10 @@ func (s *service) saveTask(c *action.Call, t *model.WindowTask, in *ssm.UpdateMa
 	if len(t.Invocation)+len(t.Parameters) > document.MaxSize {
 		return invalid("The parameters of a task can have at most %d KiB.", document.MaxSize>>10)
 	}
-	if err := cmp.Or(s.delegateTask(c, w, t), s.checkTask(c, w, t)); err != nil {
+	if err := s.delegateTask(c, w, t); err != nil {
+		return err
+	}
+	if err := s.checkTask(c, w, t); err != nil {
 		return err
 	}
 	return store.WindowTasks.Put(c.Tx, t)
