@@ -13,7 +13,7 @@ var figures = []figure{
 	{"RunInstances to domain running", "Launching a tiny guest into a VPC that is in use, until `running`", "`virsh`", "s", true},
 	{"30 launches at once", "30 such launches at once, until the last runs", "`virsh` in parallel", "s", false},
 	{"first launch into a new VPC", "The first launch into a VPC", "A VPC that is in use", "s", false},
-	{"RunInstances to SSH banner", "Launching Debian, until SSH answers", "QEMU", "s", true},
+	{"RunInstances to SSH banner", "Launching Debian, until SSH answers", "QEMU", "s", false},
 	{"live migration pause", "Pause of an idle 256 MiB guest in a live migration", "", "s", true},
 
 	{"storage: a guest's 4 KiB random I/O / raw", "Random 4 KiB I/O", "QEMU with the volume's rate limits", "runs/s", false},
@@ -21,7 +21,7 @@ var figures = []figure{
 	{"storage: a guest's 1 MiB sequential I/O / raw", "Sequential 1 MiB I/O", "QEMU with the volume's rate limits", "runs/s", false},
 	{"storage: a guest's 1 MiB sequential I/O / QEMU's without", "Sequential 1 MiB I/O", "QEMU without limits", "runs/s", false},
 
-	{"kill -9 of the leader to the first write, p99 / etcd", "First write after the leader's process is killed, p99 of 100 kills", "etcd with its defaults", "s", true},
+	{"kill -9 of the leader to the first write, p99 / etcd", "First write after the leader's process is killed, p99 of 100 kills", "etcd with its defaults", "s", false},
 	{"launches by 1 client", "Launches into a cloud of 20,000 simulated instances, one client", "An empty cloud", "/s", false},
 	{"launches by 32 clients", "The same with 32 clients", "An empty cloud", "/s", false},
 	{"elastic: evaluating 10,000 alarms", "Evaluating 10,000 alarms", "", "s", false},

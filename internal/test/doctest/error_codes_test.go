@@ -1,10 +1,10 @@
 package doctest
 
 import (
-	"bytes"
+	"go/scanner"
+	"go/token"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,35 +13,98 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The first column of the troubleshooting tables names error codes. The program must still have each of them.
-func TestTroubleshootingNamesRealErrors(t *testing.T) {
-	const root = "../../.."
-	page, err := os.ReadFile(filepath.Join(root, "docs/how-to/troubleshooting.md"))
-	require.NoError(t, err)
+var (
+	// apiName matches code such as `InvalidGroup.NotFound`. Actions and members have the same form, so they are checked too.
+	apiName = regexp.MustCompile("`((?:[A-Z][a-z0-9]*)*[A-Z][a-z]+(?:[A-Z][A-Za-z0-9]*)+(?:\\.[A-Z][A-Za-z]+)?)`")
+	word    = regexp.MustCompile(`[A-Z]\w+(?:\.[A-Z]\w+)*`)
+)
 
-	var codes []string
-	code := regexp.MustCompile("`((?:[A-Z][a-z]+){2,}(?:\\.[A-Za-z]+)?)`")
-	for _, symptom := range regexp.MustCompile(`(?m)^\| [^|]*`).FindAll(page, -1) {
-		for _, match := range code.FindAllSubmatch(symptom, -1) {
-			codes = append(codes, string(match[1]))
+// foreignNames look like names of the API, but belong to other programs.
+var foreignNames = []string{}
+
+// TestTheManualNamesRealErrorCodes requires each error code of the manual in a string of the program.
+func TestTheManualNamesRealErrorCodes(t *testing.T) {
+	root := os.DirFS(top)
+	known := wordsOfTheProgram(t, root)
+
+	checked := 0
+	for _, pattern := range []string{"README.md", "docs/*.md", "docs/how-to/*.md", "docs/concepts/*.md", "docs/reference/*.md"} {
+		names, err := fs.Glob(root, pattern)
+		require.NoError(t, err)
+
+		for _, name := range names {
+			// These are generated, or have their own test, or describe other releases.
+			if slices.Contains([]string{"docs/reference/api.md", missingPage, "docs/reference/old-releases.md"}, name) {
+				continue
+			}
+			page, err := fs.ReadFile(root, name)
+			require.NoError(t, err)
+
+			for _, m := range apiName.FindAllStringSubmatch(string(page), -1) {
+				checked++
+				if !known[m[1]] && !slices.Contains(foreignNames, m[1]) {
+					t.Errorf("%s names %s, which the program does not have", name, m[1])
+				}
+			}
 		}
 	}
-	if len(codes) < 5 {
-		t.Fatalf("found only these codes: %v", codes)
+	if checked < 50 {
+		t.Errorf("found only %d names", checked)
 	}
+}
 
+func TestOnlyStringsCountAsErrorCodes(t *testing.T) {
+	known := map[string]bool{}
+	addWords(known, []byte(`// InAComment
+		var AnIdentifier = New("InvalidGroup.NotFound", "ec2:RunInstances")`), false)
+
+	for name, want := range map[string]bool{
+		"InvalidGroup.NotFound": true, "RunInstances": true, "InAComment": false, "AnIdentifier": false, "RunInstance": false,
+	} {
+		if known[name] != want {
+			t.Errorf("%s: known is %t, want %t", name, known[name], want)
+		}
+	}
+}
+
+// wordsOfTheProgram returns the capitalized words in the strings of the product's source, and the members of the API.
+func wordsOfTheProgram(t *testing.T, root fs.FS) map[string]bool {
+	known := map[string]bool{}
 	for _, dir := range []string{"cmd", "controlplane", "hostagent", "internal"} {
-		require.NoError(t, filepath.WalkDir(filepath.Join(root, dir), func(path string, _ fs.DirEntry, err error) error {
-			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+		require.NoError(t, fs.WalkDir(root, dir, func(name string, _ fs.DirEntry, err error) error {
+			if name == "internal/test" || strings.HasSuffix(name, "/node_modules") {
+				return fs.SkipDir
+			}
+			if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
 				return err
 			}
 
-			source, err := os.ReadFile(path)
-			codes = slices.DeleteFunc(codes, func(code string) bool { return bytes.Contains(source, []byte(code)) })
+			source, err := fs.ReadFile(root, name)
+			addWords(known, source, strings.HasSuffix(name, "/types_gen.go"))
 			return err
 		}))
 	}
-	if len(codes) > 0 {
-		t.Errorf("the page explains errors that Mica does not have: %v", codes)
+	return known
+}
+
+func addWords(known map[string]bool, source []byte, withIdentifiers bool) {
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
+
+	for {
+		_, kind, text := s.Scan()
+		if kind == token.EOF {
+			return
+		}
+		if kind != token.STRING && (kind != token.IDENT || !withIdentifiers) {
+			continue
+		}
+
+		for _, w := range word.FindAllString(text, -1) {
+			known[w] = true
+			for part := range strings.SplitSeq(w, ".") {
+				known[part] = true
+			}
+		}
 	}
 }
