@@ -19,8 +19,14 @@ var (
 	word    = regexp.MustCompile(`[A-Z]\w+(?:\.[A-Z]\w+)*`)
 )
 
-// foreignNames look like names of the API, but belong to other programs.
-var foreignNames = []string{}
+// otherNames have the form of an error code, but are none.
+var otherNames = []string{
+	"BucketDeployment",                // a construct of the CDK
+	"CpuOptions.NestedVirtualization", // the path of a member
+	"ManageOwnSignIn",                 // a policy of the console
+	"RealTimeIsUniversal",             // a value in Windows' registry
+	"SSMSessionRunAs",                 // a tag that only AWS reads
+}
 
 // TestTheManualNamesRealErrorCodes requires each error code of the manual in a string of the program.
 func TestTheManualNamesRealErrorCodes(t *testing.T) {
@@ -42,7 +48,7 @@ func TestTheManualNamesRealErrorCodes(t *testing.T) {
 
 			for _, m := range apiName.FindAllStringSubmatch(string(page), -1) {
 				checked++
-				if !known[m[1]] && !slices.Contains(foreignNames, m[1]) {
+				if !known[m[1]] && !slices.Contains(otherNames, m[1]) {
 					t.Errorf("%s names %s, which the program does not have", name, m[1])
 				}
 			}
