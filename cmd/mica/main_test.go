@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/cmd/mica/cli"
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/hostagent/guest/boot"
 )
@@ -36,7 +36,7 @@ func TestToolsReadTheSameConfig(t *testing.T) {
 		if err != nil || c.ParseFlags(rest) != nil {
 			t.Fatal(args, err)
 		}
-		cfg, err := daemon.Load(c.Flags())
+		cfg, err := settings.Load(c.Flags())
 		if err != nil {
 			t.Errorf("%v: %v", args, err)
 			continue
@@ -154,7 +154,7 @@ func TestDurationsAcceptDaysAndWeeks(t *testing.T) {
 	}
 	up, rest, _ := root().Find([]string{"up", "--audit-keep", "90d", "--data-dir", t.TempDir()})
 	err = up.ParseFlags(rest)
-	if cfg, failed := daemon.Load(up.Flags()); err != nil || failed != nil || cfg.AuditKeep != 90*24*time.Hour {
+	if cfg, failed := settings.Load(up.Flags()); err != nil || failed != nil || cfg.AuditKeep != 90*24*time.Hour {
 		t.Errorf("--audit-keep is %v: %v, %v", up.Flag("audit-keep").Value, err, failed)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	sd "github.com/coreos/go-systemd/v22/daemon"
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/atomicfile"
@@ -37,43 +38,43 @@ func RunAgent(ctx context.Context, flags *pflag.FlagSet) (err error) {
 var errWasRemoved = errors.New("this host was removed from the cluster")
 
 func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error {
-	cfg, err := Load(flags)
+	cfg, err := settings.Load(flags)
 	if err != nil {
 		return err
 	}
-	if err := cfg.noWitness(); err != nil {
+	if err := cfg.RefuseWitness(); err != nil {
 		return err
 	}
-	if err := cfg.makeDirs(); err != nil {
+	if err := makeDirs(cfg); err != nil {
 		return err
 	}
 	log, err := logTo(cfg)
 	if err != nil {
 		return err
 	}
-	lock, err := cfg.lockHost(ctx) // before a second host joins from here, too
+	lock, err := lockHost(ctx, cfg) // before a second host joins from here, too
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
-	up, err := serverlink.Open(cfg.agentDir(), log)
+	up, err := serverlink.Open(cfg.AgentDir(), log)
 	switch {
 	case err != nil:
-	case up == nil || cfg.joinsAnother(up):
+	case up == nil || joinsAnother(cfg, up):
 		up, err = joinHost(ctx, cfg, log, hostIDFile)
 	case cfg.Token != "" && (wasRemoved || up.WasRemoved(ctx)):
 		up, wasRemoved = joinAsNewHost(ctx, cfg, log, up), true
 	}
 	if err == nil {
-		err = cfg.keepHostID(up.ID())
+		err = keepHostID(cfg, up.ID())
 	}
 	if err != nil {
 		return err
 	}
-	if cfg, err = Load(flags); err != nil { // with what the servers told
+	if cfg, err = settings.Load(flags); err != nil { // with what the servers told
 		return err
 	}
-	cfg.hostOnly = true
+	cfg.HostOnly = true
 	if zone, _ := flags.GetString("zone"); zone != "" {
 		cfg.HostZone = zone
 	}
@@ -81,7 +82,7 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 		return err
 	}
 
-	keys, err := cfg.hostKeys()
+	keys, err := hostKeys(cfg)
 	if err != nil {
 		return err
 	}
@@ -90,13 +91,13 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 
 // joinsAnother reports whether the token that was given is of another cluster than the
 // host is in: one that was restored from a backup has a new authority.
-func (c *Config) joinsAnother(up *serverlink.Link) bool {
+func joinsAnother(c *settings.Config, up *serverlink.Link) bool {
 	for _, text := range c.Join { // also without a token
 		if address, err := join.Address(text); err == nil {
 			up.Seed([]string{address})
 		}
 	}
-	token, _, err := c.joining()
+	token, _, err := c.ParseJoin()
 	return err == nil && !up.Knows(token.Digest)
 }
 
@@ -109,27 +110,27 @@ const (
 
 // keepHostID writes down which host this is: the certificate says so, and may have come just
 // before a crash.
-func (c *Config) keepHostID(id string) error {
-	if err := os.Remove(filepath.Join(c.agentDir(), nextIDFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+func keepHostID(c *settings.Config, id string) error {
+	if err := os.Remove(filepath.Join(c.AgentDir(), nextIDFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if have, err := hostID(c.DataDir); err != nil || have == id {
 		return err
 	}
-	return atomicfile.Write(filepath.Join(c.agentDir(), hostIDFile), []byte(id+"\n"), 0o600)
+	return atomicfile.Write(filepath.Join(c.AgentDir(), hostIDFile), []byte(id+"\n"), 0o600)
 }
 
 // isNewHost reports whether this machine has nothing by which it would be a certain host. One
 // that has assignments and no id lost that, and may be given it again.
-func (c *Config) isNewHost() bool {
-	has := func(name string) bool { return exists(filepath.Join(c.agentDir(), name)) }
+func isNewHost(c *settings.Config) bool {
+	has := func(name string) bool { return exists(filepath.Join(c.AgentDir(), name)) }
 	return !has("member.pem") && !(has(hostIDFile) && has("assignments"))
 }
 
 // joinAsNewHost makes a host that was removed a new one, if the token that it was given is good. If
 // not, which may be the token that it joined with at first, the agent runs as before: guests
 // need it.
-func joinAsNewHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
+func joinAsNewHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
 	next, err := joinHost(ctx, cfg, log, nextIDFile)
 	if err != nil {
 		log.Error("this host was removed from the cluster, and the token does not allow it to rejoin", "host_id", up.ID(), "err", err)
@@ -141,35 +142,35 @@ func joinAsNewHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serve
 
 // joinHost makes this machine a host of the cluster that cfg.Join names, with the id that is in
 // a file of the agent's folder.
-func joinHost(ctx context.Context, cfg *Config, log *slog.Logger, idFile string) (*serverlink.Link, error) {
+func joinHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, idFile string) (*serverlink.Link, error) {
 	if len(cfg.Join) == 0 {
 		return nil, fmt.Errorf("the host in %s has not joined a cluster yet; specify --join and --token", cfg.DataDir)
 	}
-	token, addresses, err := cfg.joining()
+	token, addresses, err := cfg.ParseJoin()
 	if err != nil {
 		return nil, err
 	}
-	request := join.Request{Name: cfg.HostName, Version: Version, New: cfg.isNewHost()}
-	if request.ID, err = keptID(filepath.Join(cfg.agentDir(), idFile), ids.Host); err != nil {
+	request := join.Request{Name: cfg.HostName, Version: Version, New: isNewHost(cfg)}
+	if request.ID, err = keptID(filepath.Join(cfg.AgentDir(), idFile), ids.Host); err != nil {
 		return nil, err
 	}
 	if cfg.Hypervisor != "sim" { // simulated hosts are called by their ids
-		if request.Name, err = cfg.hostName(); err != nil {
+		if request.Name, err = hostName(&cfg.Agent); err != nil {
 			return nil, err
 		}
 	}
-	if err := cfg.follow(); err != nil { // the operator says which cluster this host is in
+	if err := followNext(cfg); err != nil { // the operator says which cluster this host is in
 		return nil, err
 	}
-	link, err := serverlink.Join(ctx, cfg.agentDir(), addresses, token, request, log)
+	link, err := serverlink.Join(ctx, cfg.AgentDir(), addresses, token, request, log)
 	if err != nil {
 		return nil, err
 	}
-	return link, atomicfile.Write(cfg.settingsFile(), link.Settings(), 0o600)
+	return link, atomicfile.Write(cfg.StoredFile(), link.Settings(), 0o600)
 }
 
 // hostKeys are a host's own, for what is secret in its files: servers share theirs, and a host has none of them.
-func (c *Config) hostKeys() (*seal.Keyring, error) {
+func hostKeys(c *settings.Config) (*seal.Keyring, error) {
 	keys, err := seal.Load(strings.TrimSuffix(c.KeyPath(), ".key") + ".host.key")
 	if err == nil && len(keys.Names()) == 0 {
 		_, err = keys.Make()
@@ -188,12 +189,12 @@ type hostRole struct {
 }
 
 // serveHost runs this host until ctx ends.
-func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, role hostRole) error {
+func serveHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, role hostRole) error {
 	up := role.link
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	if cfg.Underlay == "" {
-		cfg.followAddress(ctx, log, up.Source, func() { fail(errReaddressed) })
+		followAddress(ctx, &cfg.Agent, log, up.Source, func() { fail(errReaddressed) })
 	}
 	metrics := newRegistry()
 	if cfg.ListenMetrics != "" {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
@@ -19,7 +20,7 @@ var errReaddressed = errors.New("this host's address has changed")
 const addressCheckEvery = 3 * time.Second
 
 // followAddress sets the underlay to the address from which the host reaches the servers, and calls restart when it needs another.
-func (c *Config) followAddress(ctx context.Context, log *slog.Logger, source func() (netip.Addr, error), restart func()) {
+func followAddress(ctx context.Context, c *settings.Agent, log *slog.Logger, source func() (netip.Addr, error), restart func()) {
 	old, err := source()
 	switch {
 	case err != nil: // the router or the DNS server may be one of this host's guests

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 func TestAwaitNewAddress(t *testing.T) {
@@ -47,11 +49,11 @@ func TestAgentStartsWithoutARoute(t *testing.T) {
 			return netip.MustParseAddr("10.1.0.2"), nil
 		}
 		ctx, restart := context.WithCancel(t.Context())
-		cfg := new(Config)
-		cfg.followAddress(ctx, slog.New(slog.DiscardHandler), source, restart)
+		cfg := new(settings.Config)
+		followAddress(ctx, &cfg.Agent, slog.New(slog.DiscardHandler), source, restart)
 
 		time.Sleep(time.Minute)
-		if _, mtu, err := cfg.underlay(); err != nil || mtu != 1450 || ctx.Err() != nil {
+		if _, mtu, err := findUnderlay(&cfg.Agent); err != nil || mtu != 1450 || ctx.Err() != nil {
 			t.Fatalf("without a route: MTU %d, %v, %v", mtu, err, ctx.Err())
 		}
 		routed.Store(true)

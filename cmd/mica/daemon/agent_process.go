@@ -17,6 +17,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
@@ -74,12 +75,12 @@ type serverConn struct {
 
 // clusterDialer returns how a host of `mica up` dials: its own server by the socket, and the
 // one that leads by its port.
-func (l *serverConn) clusterDialer(ctx context.Context, bg *group, cfg *Config, c *agent.Config) (func(string) (*grpc.ClientConn, error), error) {
+func (l *serverConn) clusterDialer(ctx context.Context, bg *group, cfg *settings.Config, c *agent.Config) (func(string) (*grpc.ClientConn, error), error) {
 	member, err := l.signer.member(filepath.Join(c.DataDir, "agent"), c.HostID)
 	if err != nil {
 		return nil, err
 	}
-	cfg.peers(c, member, l.signer.cluster.Admit)
+	setMigrationPeers(&cfg.Agent, c, member, l.signer.cluster.Admit)
 	bg.wg.Go(func() { l.signer.keep(ctx, member) })
 	return func(server string) (*grpc.ClientConn, error) {
 		if server == "" {
@@ -90,12 +91,12 @@ func (l *serverConn) clusterDialer(ctx context.Context, bg *group, cfg *Config, 
 }
 
 // startAgents runs the hosts of `mica up`, next to their server.
-func startAgents(ctx context.Context, cfg *Config, log *slog.Logger, s *serverProcess) (*agentProcess, error) {
-	if err := cfg.defaultUnderlay(); err != nil {
+func startAgents(ctx context.Context, cfg *settings.Config, log *slog.Logger, s *serverProcess) (*agentProcess, error) {
+	if err := defaultUnderlay(cfg); err != nil {
 		return nil, err
 	}
 	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, signer: s.hostSigner(), fetch: s.fetcher(), upload: s.openUpload, dial: func(string) (*grpc.ClientConn, error) {
-		return grpc.NewClient("unix:"+cfg.agentSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()),
+		return grpc.NewClient("unix:"+cfg.AgentSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()),
 			grpc.WithStaticStreamWindowSize(agentpb.StreamWindow), grpc.WithStaticConnWindowSize(agentpb.ConnectionWindow),
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20), grpc.MaxCallSendMsgSize(64<<20)))
 	}})
@@ -105,7 +106,7 @@ func startAgents(ctx context.Context, cfg *Config, log *slog.Logger, s *serverPr
 	return h, err
 }
 
-func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn) (*agentProcess, error) {
+func startHosts(ctx context.Context, cfg *settings.Config, log *slog.Logger, l serverConn) (*agentProcess, error) {
 	h := &agentProcess{close: func() {}}
 	var err error
 	if h.images, err = openImages(cfg); err != nil {
@@ -123,9 +124,9 @@ func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn
 				return nil, errors.Join(err, h.images.Close())
 			}
 		} else if l.member != nil {
-			cfg.peers(&c, l.member, l.accept)
+			setMigrationPeers(&cfg.Agent, &c, l.member, l.accept)
 		}
-		c.Upkeep = cfg.upkeep(c.DataDir, l.fetch)
+		c.Upkeep = newUpkeep(cfg, c.DataDir, l.fetch)
 		a, err := agent.New(c)
 		if err != nil {
 			h.bg.stop()
@@ -157,22 +158,22 @@ func (h *agentProcess) stop() {
 }
 
 // configs describes this host, or the simulated ones.
-func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn) ([]agent.Config, error) {
-	name, err := cfg.hostName()
+func (h *agentProcess) configs(ctx context.Context, cfg *settings.Config, log *slog.Logger, l serverConn) ([]agent.Config, error) {
+	name, err := hostName(&cfg.Agent)
 	if err != nil {
 		return nil, err
 	}
-	underlay, mtu, err := cfg.underlay()
+	underlay, mtu, err := findUnderlay(&cfg.Agent)
 	if err != nil {
 		return nil, err
 	}
 	base := agent.Config{
-		Name: name, Arch: string(cfg.guestArch()), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
+		Name: name, Arch: string(cfg.Arch()), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
 		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, Repository: cfg.Snapshots,
 		Settings: hostnet.Settings{
-			PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers,
-			PoolRouted: cfg.poolRouted(), BGP: cfg.bgp, Outside6: cfg.outside6(),
-			LinkMTU: cfg.formerMTU(), TunnelPort: cfg.TunnelPort, WireGuardPort: cfg.WGPort, StorageDir: cfg.StorageDir,
+			PublicPool: cfg.Pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.GuestNetworks, Resolvers: cfg.Resolvers,
+			PoolRouted: cfg.IsPoolRouted(), BGP: cfg.BGP, Outside6: cfg.Outside6(),
+			LinkMTU: formerMTU(cfg), TunnelPort: cfg.TunnelPort, WireGuardPort: cfg.WGPort, StorageDir: cfg.StorageDir,
 		},
 		Zone: cfg.HostZone, Region: cfg.HostZone[:len(cfg.HostZone)-1], Keys: l.keys,
 	}
@@ -238,7 +239,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 }
 
 // openImages opens the store of images and volumes, which may be shared with other hosts.
-func openImages(cfg *Config) (*imagestore.Store, error) {
+func openImages(cfg *settings.Config) (*imagestore.Store, error) {
 	if cfg.StorageName == "" {
 		return imagestore.Open(cfg.StorageDir)
 	}
@@ -250,8 +251,8 @@ func openImages(cfg *Config) (*imagestore.Store, error) {
 }
 
 // guestHost decides how this host runs guests, and records for `mica doctor` what it decided.
-func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
-	host := hypervisor.Host{Arch: cfg.guestArch(), Nested: cfg.Nested, MemorySharing: cfg.Sharing}
+func guestHost(ctx context.Context, cfg *settings.Config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
+	host := hypervisor.Host{Arch: cfg.Arch(), Nested: cfg.Nested, MemorySharing: cfg.Sharing}
 	if cfg.Emulator != "" {
 		path, err := exec.LookPath(cfg.Emulator)
 		if err == nil {
@@ -261,7 +262,7 @@ func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.A
 			return "", host, fmt.Errorf("emulator: %w; specify the path of a QEMU binary, or omit the setting", err)
 		}
 	}
-	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, cfg.accelMode())
+	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, cfg.AccelMode())
 	if err != nil {
 		return "", host, fmt.Errorf("acceleration: %w", err)
 	}
@@ -282,7 +283,7 @@ func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.A
 }
 
 // openDriver connects to libvirt when it is first needed.
-func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host, cpus topology.Host) *libvirt.Driver {
+func openDriver(cfg *settings.Config, log *slog.Logger, host hypervisor.Host, cpus topology.Host) *libvirt.Driver {
 	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log, Host: host, Topology: cpus}
 	if cfg.LibvirtURI != "" {
 		opt.Sockets = []string{cfg.LibvirtURI}
@@ -291,7 +292,7 @@ func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host, cpus topolo
 }
 
 // simulated describes hosts that exist in this process alone, spread over all zones.
-func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
+func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) {
 	memory, err := units.ParseMiB(cfg.SimMemory)
 	if err != nil {
 		return nil, fmt.Errorf("sim-memory: %w", err)
@@ -309,7 +310,7 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 		return nil, fmt.Errorf("sim-devices must be between 0 and %d", hostdev.MaxSimulated)
 	}
 	var zones []string
-	for _, r := range cfg.regions {
+	for _, r := range cfg.Regions {
 		zones = append(zones, r.Zones...)
 	}
 	var out []agent.Config
@@ -362,7 +363,7 @@ func hostID(dir string) (string, error) {
 }
 
 // hostName returns what people call this host.
-func (c *Config) hostName() (string, error) {
+func hostName(c *settings.Agent) (string, error) {
 	if c.HostName != "" {
 		return c.HostName, nil
 	}

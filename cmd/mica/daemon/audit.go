@@ -2,7 +2,6 @@ package daemon
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -22,31 +21,8 @@ const pathCalls = "/v1/calls"
 // lookupLimit is how long a lookup waits for another server.
 const lookupLimit = 10 * time.Second
 
-// usualAuditKeep is how long CloudTrail keeps calls.
-const usualAuditKeep = 90 * 24 * time.Hour
-
-var usualAudit = []string{"changes", "refused"}
-
-// parseAudit returns which calls are to be written down.
-func parseAudit(words []string) (out trail.What, err error) {
-	for _, w := range words {
-		switch w {
-		case "changes":
-			out.Changes = true
-		case "refused":
-			out.Refused = true
-		case "reads":
-			out.Reads = true
-		case "none":
-		default:
-			return out, fmt.Errorf("audit %q: must be changes, refused, reads or none", w)
-		}
-	}
-	return out, nil
-}
-
 func (s *serverProcess) newJournal() *trail.Journal {
-	return trail.New(&trail.Journal{Dir: filepath.Join(s.cfg.DataDir, "calls"), What: s.cfg.audit, Keep: s.cfg.AuditKeep, Log: s.log, Now: s.cloudNow})
+	return trail.New(&trail.Journal{Dir: filepath.Join(s.cfg.DataDir, "calls"), What: s.cfg.AuditedCalls, Keep: s.cfg.AuditKeep, Log: s.log, Now: s.cloudNow})
 }
 
 // journals returns how to ask each server for its calls.

@@ -21,8 +21,8 @@ import (
 // newBackups connects the backups to this server.
 func (s *serverProcess) newBackups() *backup.Service {
 	b := &backup.Service{
-		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.policy(), Services: s.services,
-		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name},
+		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.Policy(), Services: s.services,
+		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.Regions[0].Name},
 		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
 		Objects: s.objects, Images: imageFiles{s},
 		ReadState: func(saved []byte) (store.View, error) {
@@ -46,7 +46,7 @@ func (s *serverProcess) backupInfo(ctx context.Context) (info cluster.BackupInfo
 	info = cluster.BackupInfo{
 		Server: s.id, Authority: s.ca.Digest(), Program: Version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: v.Now(),
 	}
-	info.Settings, err = s.cfg.settings(pki.RoleServer)
+	info.Settings, err = s.cfg.Shared(pki.RoleServer)
 	return info, err
 }
 

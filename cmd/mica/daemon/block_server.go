@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/storage/blockserver"
 	"github.com/micacloud/mica/internal/child"
 	"github.com/micacloud/mica/internal/child/systemd"
@@ -15,7 +16,7 @@ import (
 
 // RunBlockServer runs `mica blocks` until ctx ends or no volume needs it any more.
 func RunBlockServer(ctx context.Context, runDir string) error {
-	log, err := newLogger(&Config{LogLevel: "info", LogFormat: "text"})
+	log, err := newLogger(&settings.Common{LogLevel: "info", LogFormat: "text"})
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/crypto/acme"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/network/dns"
 )
@@ -26,20 +27,20 @@ type ownerCertificates struct {
 }
 
 // openCertificates reads the files that the settings name. It does not contact an ACME server.
-func (c *Config) openCertificates(log *slog.Logger) (o *ownerCertificates, err error) {
+func openCertificates(c *settings.Config, log *slog.Logger) (o *ownerCertificates, err error) {
 	o = &ownerCertificates{acmeNames: c.ACMEName}
 	if c.TLSCert != "" {
-		if o.files, err = c.openCertificateFiles(log); err != nil {
+		if o.files, err = openCertificateFiles(c, log); err != nil {
 			return nil, err
 		}
 	}
 	if c.TLSCA != "" {
 		if _, err := readCertificates(c.TLSCA); err != nil {
-			return nil, c.named("tls-ca", err)
+			return nil, c.Named("tls-ca", err)
 		}
 	}
 	if len(c.ACMEName) > 0 {
-		o.acme, err = c.newACME(log)
+		o.acme, err = newACME(c, log)
 	}
 	return o, err
 }
@@ -121,8 +122,8 @@ func expiryCheck(what string, cert *tls.Certificate, now time.Time, fix string) 
 }
 
 // CertificateChecks reports on the certificate files in the settings, for a machine whose server is not running.
-func (c *Config) CertificateChecks() []doctor.Check {
-	o, err := c.openCertificates(slog.Default())
+func CertificateChecks(c *settings.Config) []doctor.Check {
+	o, err := openCertificates(c, slog.Default())
 	if err != nil {
 		return []doctor.Check{{Name: "certificate", Status: doctor.Fail, Detail: err.Error()}}
 	}

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/net/acmehttp"
 )
@@ -29,12 +30,12 @@ type acmeCertificates struct {
 }
 
 // acmeTransport connects to the operator's ACME server.
-func (c *Config) acmeTransport() (*http.Transport, error) {
+func acmeTransport(c *settings.Config) (*http.Transport, error) {
 	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, IdleConnTimeout: time.Minute}
 	if c.ACMECA != "" {
 		roots, err := readCertificates(c.ACMECA)
 		if err != nil {
-			return nil, c.named("acme-ca", err)
+			return nil, c.Named("acme-ca", err)
 		}
 		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
 		transport.TLSClientConfig.RootCAs.AppendCertsFromPEM(roots)
@@ -42,8 +43,8 @@ func (c *Config) acmeTransport() (*http.Transport, error) {
 	return transport, nil
 }
 
-func (c *Config) newACME(log *slog.Logger) (*acmeCertificates, error) {
-	transport, err := c.acmeTransport()
+func newACME(c *settings.Config, log *slog.Logger) (*acmeCertificates, error) {
+	transport, err := acmeTransport(c)
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
@@ -29,10 +30,10 @@ type certificateFiles struct {
 }
 
 // openCertificateFiles fails if the files do not contain a usable pair.
-func (c *Config) openCertificateFiles(log *slog.Logger) (*certificateFiles, error) {
+func openCertificateFiles(c *settings.Config, log *slog.Logger) (*certificateFiles, error) {
 	f := &certificateFiles{certFile: c.TLSCert, keyFile: cmp.Or(c.TLSKey, c.TLSCert), log: log}
 	_, err := f.current()
-	return f, c.named("tls-cert", err)
+	return f, c.Named("tls-cert", err)
 }
 
 // current returns the last good certificate, and the reason if the files on disk are not usable.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -22,7 +23,7 @@ func certificatePair(t *testing.T, name string) (cert, key string) {
 
 func TestCertificateFilesAreReloaded(t *testing.T) {
 	dir, log := t.TempDir(), new(bytes.Buffer)
-	cfg := &Config{TLSCert: filepath.Join(dir, "cert.pem"), TLSKey: filepath.Join(dir, "key.pem")}
+	cfg := &settings.Config{Server: settings.Server{TLSCert: filepath.Join(dir, "cert.pem"), TLSKey: filepath.Join(dir, "key.pem")}}
 	firstCert, firstKey := certificatePair(t, "first.example")
 	nextCert, nextKey := certificatePair(t, "next.example")
 	link := func(target string) {
@@ -31,7 +32,7 @@ func TestCertificateFilesAreReloaded(t *testing.T) {
 	}
 	link(writeSettings(t, filepath.Join(dir, "1.pem"), "\ufeff"+strings.ReplaceAll(firstCert, "\n", "\r\n")))
 	writeSettings(t, cfg.TLSKey, firstKey)
-	certs, err := cfg.openCertificates(slog.New(slog.NewTextHandler(log, nil)))
+	certs, err := openCertificates(cfg, slog.New(slog.NewTextHandler(log, nil)))
 	require.NoError(t, err)
 	for _, bad := range []struct{ text, reason string }{{nextCert[:200], "cert.pem"}, {"", "no certificate"}, {nextCert, "does not match"}} {
 		log.Reset()
@@ -65,11 +66,9 @@ func TestRemoteSettingsAreChecked(t *testing.T) {
 		"--public-url=a.example":                                    "public-url",
 		"--trusted-proxy=nginx":                                     "trusted-proxy",
 	} {
-		command, err := parseCommand(t, append([]string{"up"}, strings.Fields(flags)...)...)
-		require.NoError(t, err)
-		cfg, err := Load(command)
+		cfg, err := loadUnchecked(t, strings.Fields(flags)...)
 		if err == nil {
-			err = cfg.Validate()
+			err = Validate(cfg)
 		}
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", flags, err, want)

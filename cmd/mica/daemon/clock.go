@@ -4,13 +4,14 @@ import (
 	"os"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/state/clock"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/network/ntp"
 )
 
 // newClock returns this server's clock of the cloud's time.
-func (c *Config) newClock() *clock.Clock {
+func newClock(c *settings.Server) *clock.Clock {
 	name, _ := os.Hostname() // without it, this machine's agent only counts as another machine
 	synchronized := func() bool {
 		kernel, err := ntp.HostClock()
@@ -18,7 +19,7 @@ func (c *Config) newClock() *clock.Clock {
 	}
 
 	return clock.New(clock.Machine{
-		Name: name, HearsOthers: c.ClusterListen != "", Wall: c.now, Uptime: guardian.Now, Synchronized: synchronized,
+		Name: name, HearsOthers: c.ClusterListen != "", Wall: c.Now, Uptime: guardian.Now, Synchronized: synchronized,
 	})
 }
 

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"net"
 	"net/http"
@@ -14,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/host/doctor"
@@ -26,9 +26,6 @@ const PathJoining = "/v1/joining"
 
 // ErrRestart is the error with which Up or RunServer ends after a change that requires a new process.
 var ErrRestart = errors.New("mica must restart to apply a new setting")
-
-// AllowRestart tells Up that its caller starts a new process when Up returns ErrRestart.
-func (c *Config) AllowRestart() { c.mayRestart = true }
 
 // Joining describes how other machines join this server's cluster.
 type Joining struct {
@@ -55,8 +52,8 @@ type OpenPort struct {
 func (s *serverProcess) describeJoining(w http.ResponseWriter, r *http.Request) {
 	out := Joining{Version: Version}
 	if s.cluster == nil {
-		out.Choices = s.cfg.LocalAddresses()
-		failure, _ := os.ReadFile(s.cfg.portFailureFile()) // usually there is none
+		out.Choices = LocalAddresses(s.cfg)
+		failure, _ := os.ReadFile(portFailureFile(s.cfg)) // usually there is none
 		out.Failure = string(failure)
 	} else if self := store.Servers.Get(s.node.Stale(), s.id); self != nil {
 		out.Address = self.Address
@@ -96,7 +93,7 @@ func (s *serverProcess) openClusterPort(w http.ResponseWriter, r *http.Request) 
 	switch open := s.stored.clusterListen; open {
 	case address.String():
 	case "":
-		if err := s.cfg.storeClusterPort(address); err != nil {
+		if err := storeClusterPort(s.cfg, address); err != nil {
 			operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("cannot open the cluster port: %w", err))
 			return
 		}
@@ -124,96 +121,66 @@ func parseClusterAddress(text string) (netip.AddrPort, error) {
 }
 
 // storeClusterPort makes the next process listen on an address. It changes nothing if that process would fail to start.
-func (c *Config) storeClusterPort(address netip.AddrPort) error {
-	if err := c.checkRestart(address); err != nil {
+func storeClusterPort(c *settings.Config, address netip.AddrPort) error {
+	if err := checkRestart(c, address); err != nil {
 		return err
 	}
-	_, mtu, err := c.underlay()
+	_, mtu, err := findUnderlay(&c.Agent)
 	if err != nil {
 		return err
 	}
-	err = errors.Join(atomicfile.Write(c.formerMTUFile(), []byte(strconv.Itoa(mtu)), 0o600),
-		os.RemoveAll(c.portFailureFile()), atomicfile.Write(c.portTrialFile(), nil, 0o600))
+	err = errors.Join(atomicfile.Write(formerMTUFile(c), []byte(strconv.Itoa(mtu)), 0o600),
+		os.RemoveAll(portFailureFile(c)), atomicfile.Write(portTrialFile(c), nil, 0o600))
 	if err != nil {
 		return err
 	}
-	return c.storeClusterListen(address.String())
-}
-
-// storeClusterListen changes cluster-listen in the data directory. An empty address removes the setting.
-func (c *Config) storeClusterListen(address string) error {
-	if address == "" {
-		return c.storeSetting("cluster-listen", nil)
-	}
-	return c.storeSetting("cluster-listen", address)
-}
-
-// storeSetting changes a setting in the data directory. A nil value removes it.
-func (c *Config) storeSetting(name string, value any) error {
-	settings := map[string]json.RawMessage{}
-	text, err := readText(c.settingsFile())
-	if err == nil {
-		err = json.Unmarshal([]byte(text), &settings)
-	} else if errors.Is(err, fs.ErrNotExist) { // an installation from before this file keeps its pool
-		settings["public-pool"], err = json.Marshal(firstPool)
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", c.settingsFile(), err)
-	}
-	if settings[name], err = json.Marshal(value); err != nil {
-		return err
-	} else if value == nil {
-		delete(settings, name)
-	}
-	b, err := json.Marshal(settings)
-	if err != nil {
-		return err
-	}
-	return atomicfile.Write(c.settingsFile(), b, 0o600)
+	return c.StoreClusterListen(address.String())
 }
 
 // portTrialFile exists from the request to open the cluster port until the server has started with the port.
-func (c *Config) portTrialFile() string { return filepath.Join(c.RunDir, "cluster-port-trial") }
+func portTrialFile(c *settings.Config) string { return filepath.Join(c.RunDir, "cluster-port-trial") }
 
 // portFailureFile holds Joining.Failure.
-func (c *Config) portFailureFile() string { return filepath.Join(c.RunDir, "cluster-port-failure") }
+func portFailureFile(c *settings.Config) string {
+	return filepath.Join(c.RunDir, "cluster-port-failure")
+}
 
 // KeepClusterPort records that the server has started, so that RecoverClusterPort no longer closes the port.
-func (c *Config) KeepClusterPort() {
-	if err := os.RemoveAll(c.portTrialFile()); err != nil {
+func KeepClusterPort(c *settings.Config) {
+	if err := os.RemoveAll(portTrialFile(c)); err != nil {
 		slog.Warn("cannot record that the cluster port works", "err", err)
 	}
 }
 
 // RecoverClusterPort handles an error of Up. If the first start with a newly opened port has failed, it closes the port and
 // returns ErrRestart, so that the cloud comes back. After that start, hosts may depend on the port, so it stays open.
-func (c *Config) RecoverClusterPort(cause error) error {
-	if c.ClusterListen == "" || c.clusterListenGiven || !exists(c.portTrialFile()) {
+func RecoverClusterPort(c *settings.Config, cause error) error {
+	if c.ClusterListen == "" || c.ClusterListenGiven || !exists(portTrialFile(c)) {
 		return cause
 	}
 	failure := fmt.Sprintf("the server could not start with the cluster port on %s, and has closed the port again: %v", c.ClusterListen, cause)
-	if err := c.storeClusterListen(""); err != nil {
+	if err := c.StoreClusterListen(""); err != nil {
 		return errors.Join(cause, err)
 	}
-	err := errors.Join(atomicfile.Write(c.portFailureFile(), []byte(failure), 0o600), os.Remove(c.portTrialFile()))
+	err := errors.Join(atomicfile.Write(portFailureFile(c), []byte(failure), 0o600), os.Remove(portTrialFile(c)))
 	slog.Error("cannot start with the new cluster port; restarting without it", "err", errors.Join(cause, err))
 	return ErrRestart
 }
 
 // checkRestart reads the settings as the next process will, and tries the ports that it will open.
-func (c *Config) checkRestart(address netip.AddrPort) error {
-	if !c.mayRestart {
+func checkRestart(c *settings.Config, address netip.AddrPort) error {
+	if !c.MayRestart {
 		return errors.New("this process cannot restart itself; start mica up with --cluster-listen")
 	}
-	next, err := Load(c.flags)
+	next, err := settings.Load(c.Flags)
 	if err == nil {
-		err = next.Validate()
+		err = Validate(next)
 	}
 	if err != nil {
 		return fmt.Errorf("the server would not restart with its current settings: %w", err)
 	}
-	if next.clusterListenGiven {
-		return next.blame("cluster-listen", errors.New("cluster-listen is set in the server's flags, environment or configuration file; "+
+	if next.ClusterListenGiven {
+		return next.Blame("cluster-listen", errors.New("cluster-listen is set in the server's flags, environment or configuration file; "+
 			"change it there and restart the server"))
 	}
 	if next.DataDir != c.DataDir || next.RunDir != c.RunDir || next.Listen != c.Listen || next.ListenHTTP != c.ListenHTTP {
@@ -223,10 +190,10 @@ func (c *Config) checkRestart(address netip.AddrPort) error {
 		return fmt.Errorf("no network interface of this machine has the address %s", address.Addr())
 	}
 	next.ClusterListen = address.String()
-	if err := next.defaultUnderlay(); err != nil {
+	if err := defaultUnderlay(next); err != nil {
 		return err
 	}
-	underlay, _, err := next.underlay()
+	underlay, _, err := findUnderlay(&next.Agent)
 	if err != nil {
 		return err
 	}
@@ -246,11 +213,11 @@ func (c *Config) checkRestart(address netip.AddrPort) error {
 
 // formerMTUFile holds the MTU that guests had before the cluster port was opened. Tunnels lower the MTU, but a running guest
 // keeps sending frames of the old size. The file is in the run directory, which is emptied when the machine reboots.
-func (c *Config) formerMTUFile() string { return filepath.Join(c.RunDir, "former-mtu") }
+func formerMTUFile(c *settings.Config) string { return filepath.Join(c.RunDir, "former-mtu") }
 
 // formerMTU returns the number in formerMTUFile, or 0.
-func (c *Config) formerMTU() int {
-	b, _ := os.ReadFile(c.formerMTUFile())
+func formerMTU(c *settings.Config) int {
+	b, _ := os.ReadFile(formerMTUFile(c))
 	mtu, _ := strconv.Atoi(string(b))
 	return mtu
 }

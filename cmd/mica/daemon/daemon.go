@@ -1,6 +1,6 @@
-// Package daemon connects Mica's subsystems into its long-running processes, and owns their settings and data directory.
+// Package daemon connects Mica's subsystems into its long-running processes, and owns their data directory. Their settings are in
+// cmd/mica/settings.
 //
-//   - config*.go declare the flags, read a [Config] from flags, environment and files, and check it.
 //   - server*.go run a server ([RunServer]), agent*.go run a host ([RunAgent]), and up.go runs both ([Up]).
 //   - restore_*.go and lost_log.go change the data directory of a server that is not running.
 //   - Each remaining file connects one feature to these processes.

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strconv"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/storage/cephnode"
 	"github.com/micacloud/mica/internal/crypto/join"
@@ -15,31 +16,31 @@ import (
 )
 
 // serverAlone reports whether this machine's data folder is that of `mica server`.
-func (c *Config) serverAlone() bool {
-	return exists(filepath.Join(c.DataDir, "server-id")) && !exists(filepath.Join(c.agentDir(), hostIDFile))
+func serverAlone(c *settings.Config) bool {
+	return exists(filepath.Join(c.DataDir, "server-id")) && !exists(filepath.Join(c.AgentDir(), hostIDFile))
 }
 
-func doctorConfig(cfg *Config) doctor.Config {
+func doctorConfig(cfg *settings.Config) doctor.Config {
 	return doctor.Config{
-		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, QEMU: cfg.Emulator, Accel: cfg.accelMode(),
-		Arch: cfg.guestArch(), Cores: cfg.GuestCores,
-		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
-		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(), DedicatedCPUs: cfg.DedicatedCPUs,
-		BGP: len(cfg.bgp.Peers) > 0, Outside6: cfg.outside6().Way, Incoming: cfg.incomingPorts(),
-		OtherCloud: cfg.refuseOtherCloud,
+		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, QEMU: cfg.Emulator, Accel: cfg.AccelMode(),
+		Arch: cfg.Arch(), Cores: cfg.GuestCores,
+		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.Pool, PoolOnLAN: cfg.PoolOnLAN,
+		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: serverAlone(cfg), DedicatedCPUs: cfg.DedicatedCPUs,
+		BGP: len(cfg.BGP.Peers) > 0, Outside6: cfg.Outside6().Way, Incoming: incomingPorts(cfg),
+		OtherCloud: func(ctx context.Context) error { return refuseOtherCloud(ctx, cfg) },
 		VPCs:       []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
 	}
 }
 
 // HostChecks returns doctor's findings about this machine. The settings must have passed Check.
-func HostChecks(ctx context.Context, cfg *Config) []doctor.Check {
+func HostChecks(ctx context.Context, cfg *settings.Config) []doctor.Check {
 	return doctor.Run(ctx, doctorConfig(cfg))
 }
 
 // incomingPorts lists the ports that other machines must reach with these settings.
-func (c *Config) incomingPorts() []doctor.Port {
+func incomingPorts(c *settings.Config) []doctor.Port {
 	clusterListen := c.ClusterListen
-	if c.serverAlone() { // doctor has the flags of `mica up`, whose default is no port
+	if serverAlone(c) { // doctor has the flags of `mica up`, whose default is no port
 		clusterListen = cmp.Or(clusterListen, ":"+join.DefaultPort)
 	}
 	ports := []doctor.Port{
@@ -52,9 +53,9 @@ func (c *Config) incomingPorts() []doctor.Port {
 		{Protocol: "tcp", Address: clusterListen, Purpose: "the cluster port"},
 	}
 
-	agentAlone := exists(filepath.Join(c.agentDir(), hostIDFile)) && !exists(filepath.Join(c.DataDir, "server-id"))
+	agentAlone := exists(filepath.Join(c.AgentDir(), hostIDFile)) && !exists(filepath.Join(c.DataDir, "server-id"))
 	inCluster := clusterListen != "" || c.Underlay != "" || len(c.Join) > 0 || agentAlone
-	if !inCluster || c.serverAlone() || c.Hypervisor == "sim" {
+	if !inCluster || serverAlone(c) || c.Hypervisor == "sim" {
 		return ports
 	}
 

@@ -20,7 +20,7 @@ func TestIncomingPortsFollowTheSettings(t *testing.T) {
 		require.NoError(t, err)
 
 		var got []string
-		for _, p := range cfg.incomingPorts() {
+		for _, p := range incomingPorts(cfg) {
 			if p.Address != "" {
 				got = append(got, p.Protocol+" "+p.Address)
 			}

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
@@ -20,7 +21,7 @@ import (
 // Down ends this host's guests, file servers and load balancers, and removes their networks.
 // Unless otherClouds is set, it leaves those of another cloud with the same name prefix, and names them in its error.
 // It calls ended for each guest that it has powered off.
-func Down(ctx context.Context, cfg *Config, otherClouds bool, ended func(instance string)) error {
+func Down(ctx context.Context, cfg *settings.Config, otherClouds bool, ended func(instance string)) error {
 	lock, err := kernel.LockHost(ctx, cfg.NamePrefix)
 	if err != nil {
 		return fmt.Errorf("%w; stop it first, or it will restart its guests", err)
@@ -74,7 +75,7 @@ func endGuests(ctx context.Context, driver *libvirt.Driver, guests []hypervisor.
 }
 
 // removeNetworks stops the processes that serve the networks, and removes the networks.
-func removeNetworks(ctx context.Context, cfg *Config, k *kernel.Kernel) error {
+func removeNetworks(ctx context.Context, cfg *settings.Config, k *kernel.Kernel) error {
 	none := func(string) bool { return false }
 	err := errors.Join(
 		fileserver.Servers{RunDir: cfg.RunDir}.StopAll(),
@@ -90,6 +91,6 @@ func removeNetworks(ctx context.Context, cfg *Config, k *kernel.Kernel) error {
 }
 
 // newDriver returns a driver for commands that start no guests.
-func newDriver(cfg *Config, log *slog.Logger) *libvirt.Driver {
+func newDriver(cfg *settings.Config, log *slog.Logger) *libvirt.Driver {
 	return openDriver(cfg, log, hypervisor.Host{}, topology.Host{})
 }

@@ -14,14 +14,14 @@ import (
 func (s *serverProcess) guestCertificate(usual *pki.Source) func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	var names []string
 	for _, service := range s.services.EndpointServices() {
-		for _, region := range s.cfg.regions {
+		for _, region := range s.cfg.Regions {
 			if service.Interface {
 				names = append(names, service.PrivateDNSName(region.Name), "*."+service.BaseDNSName(region.Name))
 			}
 		}
 	}
 	var stackNames []string
-	for _, region := range s.cfg.regions {
+	for _, region := range s.cfg.Regions {
 		stackNames = append(stackNames, stacksignal.Host(region.Name))
 	}
 

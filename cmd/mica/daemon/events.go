@@ -12,7 +12,7 @@ import (
 )
 
 func (s *serverProcess) newTargets() *eventbus.Targets {
-	return &eventbus.Targets{Operator: s.cfg.AccountID, Commands: s.cfg.eventCommands, Dir: filepath.Join(s.cfg.DataDir, "events"), Reach: s.cfg.eventReach, Mail: s.cfg.mailer}
+	return &eventbus.Targets{Operator: s.cfg.AccountID, Commands: s.cfg.EventCommands, Dir: filepath.Join(s.cfg.DataDir, "events"), Reach: s.cfg.EventNetworks, Mail: s.cfg.Mailer}
 }
 
 // events streams what happens, as JSON lines, or lists what waits for its targets. The stream ends

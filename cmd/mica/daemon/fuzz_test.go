@@ -42,8 +42,7 @@ func FuzzShortValues(f *testing.F) {
 		_, _ = backupkey.Parse(text)
 		_, _ = pki.ParseToken(text)
 		_, _ = download.ParseDigest(text)
-		_, _ = parseSettings(text)
 		_, _ = bgp.ParsePeers([]string{text}, 65000)
 	}, "arn:aws:iam::111111111111:role/a/b", "0-3,8", "198.51.100.1=65001", "1d12h", "1.5G", "custom.2c4g", "2026-03-01 18:00", "s3://bucket/a?region=b",
-		"region: a\nzones: [a, b]\n", backupkey.New().Text())
+		backupkey.New().Text())
 }

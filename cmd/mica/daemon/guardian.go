@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 )
 
@@ -15,7 +16,7 @@ func guardianFolder(runDir string) guardian.Folder {
 
 // RunGuardian runs `mica guardian` until ctx ends.
 func RunGuardian(ctx context.Context, runDir, logFormat string) error {
-	log, err := newLogger(&Config{LogLevel: "info", LogFormat: logFormat})
+	log, err := newLogger(&settings.Common{LogLevel: "info", LogFormat: logFormat})
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -18,8 +19,8 @@ import (
 )
 
 // joinServer makes this machine a server of the cluster that cfg.Join names.
-func joinServer(ctx context.Context, cfg *Config) error {
-	token, addresses, err := cfg.joining()
+func joinServer(ctx context.Context, cfg *settings.Config) error {
+	token, addresses, err := cfg.ParseJoin()
 	if err != nil {
 		return err
 	}
@@ -52,9 +53,9 @@ func joinServer(ctx context.Context, cfg *Config) error {
 		if _, err := pki.Install(cfg.PKIDir(), answer.Authority, answer.AuthorityKey); err != nil {
 			return nil, nil, err
 		}
-		err = errors.Join(atomicfile.Write(cfg.settingsFile(), answer.Settings, 0o600), cluster.WriteRoster(cfg.DataDir, answer.Roster))
+		err = errors.Join(atomicfile.Write(cfg.StoredFile(), answer.Settings, 0o600), cluster.WriteRoster(cfg.DataDir, answer.Roster))
 		if err == nil && cfg.Witness {
-			err = cfg.storeSetting(witnessSetting, true)
+			err = cfg.Store(settings.WitnessSetting, true)
 		}
 		if err != nil {
 			return nil, nil, err
@@ -66,30 +67,6 @@ func joinServer(ctx context.Context, cfg *Config) error {
 		return fmt.Errorf("join: %w", err)
 	}
 	return nil
-}
-
-// joining reads what the operator gave to join with.
-func (c *Config) joining() (pki.Token, []string, error) {
-	text, err := SecretText("token", c.Token)
-	if err != nil {
-		return pki.Token{}, nil, err
-	}
-	if text == "" {
-		return pki.Token{}, nil, errors.New("--token is required to join; create a token with `mica token create` on a server")
-	}
-	token, err := pki.ParseToken(text)
-	if err != nil {
-		return token, nil, err
-	}
-	var addresses []string
-	for _, a := range c.Join {
-		address, err := join.Address(a)
-		if err != nil {
-			return token, nil, fmt.Errorf("--join: %w", err)
-		}
-		addresses = append(addresses, address)
-	}
-	return token, addresses, nil
 }
 
 // advertise returns where others reach a listening address.

@@ -6,6 +6,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 // LocalAddress is an IPv4 address of this machine.
@@ -17,7 +19,7 @@ type LocalAddress struct {
 
 // LocalAddresses lists this machine's IPv4 addresses, except those on Mica's own links. The addresses of the interface
 // with the default route come first, and loopback addresses come last.
-func (c *Config) LocalAddresses() []LocalAddress {
+func LocalAddresses(c *settings.Config) []LocalAddress {
 	links, _ := net.Interfaces() // without the list, there are no addresses to offer
 	routes, _ := os.ReadFile("/proc/net/route")
 	var first, others, last []LocalAddress
@@ -46,19 +48,10 @@ func (c *Config) LocalAddresses() []LocalAddress {
 }
 
 // MainAddress returns the address at which other machines most likely reach this machine, if it has any.
-func (c *Config) MainAddress() (LocalAddress, bool) {
-	all := c.LocalAddresses()
+func MainAddress(c *settings.Config) (LocalAddress, bool) {
+	all := LocalAddresses(c)
 	if len(all) == 0 || all[0].Address.IsLoopback() {
 		return LocalAddress{}, false
 	}
 	return all[0], true
 }
-
-// IsLoopback reports whether only this machine can reach a listening address of the form HOST:PORT.
-func IsLoopback(address string) bool {
-	host, _, _ := net.SplitHostPort(address)
-	return host == "localhost" || net.ParseIP(host).IsLoopback()
-}
-
-// isWildcard reports whether the host of a listening address stands for all addresses.
-func isWildcard(host string) bool { return host == "" || net.ParseIP(host).IsUnspecified() }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
@@ -19,7 +20,7 @@ import (
 // it comes back as a new member; any other does not start.
 func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 	cfg := s.cfg
-	mark, err := cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
+	mark, err := cluster.FindLog(cfg.DataDir, cfg.RaftDir(), func() bool { return hadLog(cfg) })
 	next := filepath.Join(cfg.PKIDir(), "next")
 	if err == nil { // what was begun without the log is not wanted: it is there again
 		return mark, os.RemoveAll(next)
@@ -45,7 +46,7 @@ func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 
 // hadLog reports whether a server of a data directory without a mark, which an older program
 // wrote, has had a log: these files were made once it had.
-func (c *Config) hadLog() bool {
+func hadLog(c *settings.Config) bool {
 	for _, name := range []string{"root-key", "pki/server.pem"} {
 		if _, err := os.Stat(filepath.Join(c.DataDir, name)); err == nil {
 			return true
@@ -78,8 +79,8 @@ func (s *serverProcess) comeBack(ctx context.Context, old *pki.Member, others []
 	)
 }
 
-// follow has the host of the data directory, or its simulated ones, believe the next server.
-func (c *Config) follow() error {
+// followNext makes the data directory's host, or its simulated hosts, trust the next server's state.
+func followNext(c *settings.Config) error {
 	simulated, err := filepath.Glob(filepath.Join(c.DataDir, "sim", "*"))
 	for _, dir := range append(simulated, c.DataDir) {
 		err = errors.Join(err, agent.Follow(dir))
@@ -88,8 +89,8 @@ func (c *Config) follow() error {
 }
 
 // RequireLostLog returns an error unless the server of the data directory has lost its log.
-func RequireLostLog(cfg *Config) error {
-	_, err := cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
+func RequireLostLog(cfg *settings.Config) error {
+	_, err := cluster.FindLog(cfg.DataDir, cfg.RaftDir(), func() bool { return hadLog(cfg) })
 	if err == nil {
 		return fmt.Errorf("the log in %s is not lost; start the server normally", cfg.DataDir)
 	}
@@ -100,14 +101,14 @@ func RequireLostLog(cfg *Config) error {
 }
 
 // BeginAnew lets a server that has lost its log start with an empty cloud. Call RequireLostLog first.
-func BeginAnew(cfg *Config) error {
-	return errors.Join(cfg.follow(), cluster.WriteRoster(cfg.DataDir, nil), cluster.WriteMark(cfg.DataDir, new(cluster.LogMark)))
+func BeginAnew(cfg *settings.Config) error {
+	return errors.Join(followNext(cfg), cluster.WriteRoster(cfg.DataDir, nil), cluster.WriteMark(cfg.DataDir, new(cluster.LogMark)))
 }
 
 // FollowNextServer lets this host accept the next server that answers, even if that server's state is older than the host's.
-func FollowNextServer(cfg *Config) error {
-	if err := cfg.follow(); err != nil {
+func FollowNextServer(cfg *settings.Config) error {
+	if err := followNext(cfg); err != nil {
 		return err
 	}
-	return serverlink.Forget(cfg.agentDir())
+	return serverlink.Forget(cfg.AgentDir())
 }

@@ -11,14 +11,15 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 )
 
 // hostOf returns the servers of the cluster that `mica agent` made this machine a host of;
 // none if it is no such host.
-func (c *Config) hostOf() ([]string, error) {
-	up, err := serverlink.Open(c.agentDir(), slog.Default())
+func hostOf(c *settings.Config) ([]string, error) {
+	up, err := serverlink.Open(c.AgentDir(), slog.Default())
 	if err != nil || up == nil {
 		return nil, err
 	}
@@ -26,23 +27,23 @@ func (c *Config) hostOf() ([]string, error) {
 }
 
 // IsUnused reports whether the data directory belongs to neither a server nor a host of a cluster.
-func (c *Config) IsUnused() bool {
-	servers, err := c.hostOf()
-	return err == nil && len(servers) == 0 && !exists(c.raftDir())
+func IsUnused(c *settings.Config) bool {
+	servers, err := hostOf(c)
+	return err == nil && len(servers) == 0 && !exists(c.RaftDir())
 }
 
 // UnreachableAdvice advises an operator whose command could not connect to the admin socket with the given error.
-func (c *Config) UnreachableAdvice(err error) string {
-	servers, hostErr := c.hostOf()
+func UnreachableAdvice(c *settings.Config, err error) string {
+	servers, hostErr := hostOf(c)
 	switch {
 	case errors.Is(err, fs.ErrPermission) || errors.Is(hostErr, fs.ErrPermission):
 		return "This command requires root; try sudo"
 	case cluster.IsMarkedRemoved(c.DataDir):
 		return "This machine's server was removed from its cluster, so run the command on another server. " + cluster.RejoinAdvice
-	case exists(filepath.Join(c.DataDir, "server-id")) && exists(c.raftDir()):
+	case exists(filepath.Join(c.DataDir, "server-id")) && exists(c.RaftDir()):
 		return fmt.Sprintf("This machine is a cluster server (data directory %s), but `mica server` is not running or uses a different --run-dir. "+
 			"Start it, or run the command on another server", c.DataDir)
-	case exists(c.raftDir()):
+	case exists(c.RaftDir()):
 		return fmt.Sprintf("This machine has a cloud in %s, but `mica up` is not running or uses a different --run-dir. "+
 			"Start it, or check its log", c.DataDir)
 	case len(servers) > 0:
@@ -57,19 +58,19 @@ func (c *Config) UnreachableAdvice(err error) string {
 
 // ExpectsServer reports whether this user has named Mica's directories, or can open the socket or the data of a server or a host
 // on this machine. The user's profile may be for another cloud.
-func (c *Config) ExpectsServer(flags *pflag.FlagSet) bool {
+func ExpectsServer(c *settings.Config, flags *pflag.FlagSet) bool {
 	writable := func(path string) bool { return unix.Access(path, unix.W_OK) == nil }
 	named := flags.Changed("config") || flags.Changed("data-dir") || flags.Changed("run-dir")
-	return named || writable(c.AdminSocket()) || writable(c.raftDir()) || writable(c.agentDir())
+	return named || writable(c.AdminSocket()) || writable(c.RaftDir()) || writable(c.AgentDir())
 }
 
 // noSecondCloud refuses to begin a cloud on a host of a cluster: both would work on the same
 // guests and networks.
-func (c *Config) noSecondCloud() error {
-	if exists(c.raftDir()) {
+func noSecondCloud(c *settings.Config) error {
+	if exists(c.RaftDir()) {
 		return nil
 	}
-	servers, err := c.hostOf()
+	servers, err := hostOf(c)
 	if err != nil || len(servers) == 0 {
 		return err
 	}

@@ -2,27 +2,12 @@ package daemon
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/mail"
 
 	"github.com/micacloud/mica/controlplane/client/operator"
-	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 )
-
-// newMailer returns nil without a mail server.
-func (c *Config) newMailer() (*eventbus.Mailer, error) {
-	server, err := SecretText("smtp", c.SMTP)
-	if err != nil || server == "" {
-		return nil, c.blame("smtp", err)
-	}
-	m, err := eventbus.NewMailer(server, c.SMTPFrom)
-	if errors.Is(err, eventbus.ErrSender) {
-		return nil, c.named("smtp-from", err)
-	}
-	return m, c.named("smtp", err)
-}
 
 // sendTestMail sends one mail in the way that topics do, and answers with the outcome.
 func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
@@ -38,9 +23,9 @@ func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	text := fmt.Sprintf("`mica mail test` sent this mail from the server %s. Alarms and topics use the same mail server.\n", s.id)
-	if err := s.cfg.mailer.Send(r.Context(), to.Address, "Test mail from Mica", text); err != nil {
+	if err := s.cfg.Mailer.Send(r.Context(), to.Address, "Test mail from Mica", text); err != nil {
 		operator.Refuse(w, http.StatusBadGateway, err)
 		return
 	}
-	_ = json.NewEncoder(w).Encode(operator.TestMailResult{Server: s.cfg.mailer.Server()})
+	_ = json.NewEncoder(w).Encode(operator.TestMailResult{Server: s.cfg.Mailer.Server()})
 }

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/cluster"
@@ -25,8 +26,8 @@ import (
 
 const pathUpkeep = "/v1/peer/upkeep"
 
-// upkeep returns this machine's part in the operator's jobs. Simulated hosts and the lab's nodes do not own the machine, so they have no defaults.
-func (c *Config) upkeep(dataDir string, fetch func(context.Context, string) (io.ReadCloser, error)) *upkeep.Machine {
+// newUpkeep returns this machine's part in the operator's jobs. Simulated hosts and the lab's nodes do not own the machine, so they have no defaults.
+func newUpkeep(c *settings.Config, dataDir string, fetch func(context.Context, string) (io.ReadCloser, error)) *upkeep.Machine {
 	m := &upkeep.Machine{Dir: filepath.Join(dataDir, "upkeep"), RunDir: c.RunDir, Hook: c.MaintenanceHook, RebootCommand: c.RebootCommand, Fetch: fetch}
 	if c.Hypervisor != "sim" && (systemd.Host{}).RunsMica() {
 		m.Hook, m.RebootCommand = cmp.Or(m.Hook, upkeep.DefaultHook), cmp.Or(m.RebootCommand, "systemctl reboot")
@@ -39,7 +40,7 @@ func (c *Config) upkeep(dataDir string, fetch func(context.Context, string) (io.
 
 // newMaintenance connects the operator's jobs to this server.
 func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Service {
-	s.upkeep = s.cfg.upkeep(s.cfg.DataDir, s.fetcher())
+	s.upkeep = newUpkeep(s.cfg, s.cfg.DataDir, s.fetcher())
 	s.admin.HandleFunc("PUT "+adminapi.PathPackage, func(w http.ResponseWriter, r *http.Request) {
 		if err := s.upkeep.Receive(r.URL.Query().Get("sha256"), r.Body); err != nil {
 			operator.Refuse(w, http.StatusBadRequest, err)
@@ -50,7 +51,7 @@ func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Ser
 	}
 
 	return maintenance.New(maintenance.Config{
-		DB: s.bus, Env: s.services, Placement: s.cfg.policy(), OtherKinds: otherKinds,
+		DB: s.bus, Env: s.services, Placement: s.cfg.Policy(), OtherKinds: otherKinds,
 		Command: s.dispatch.Command, Servers: s.maintainedServers, AskServer: s.askServer, SaveState: s.saveState,
 	})
 }
@@ -112,6 +113,6 @@ func (s *serverProcess) saveState(ctx context.Context) (string, error) {
 	if err == nil {
 		_, _, err = cluster.ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
 	}
-	name, _ := s.cfg.hostName()
+	name, _ := hostName(&s.cfg.Agent)
 	return fmt.Sprintf("%s on %s", path, cmp.Or(name, s.id)), err
 }

@@ -12,11 +12,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/base/units"
 )
 
 // serverMemory returns how many bytes the server and its child processes may use, or 0 if that is unknown.
-func (c *Config) serverMemory() int64 {
+func serverMemory(c *settings.Server) int64 {
 	if mib, err := units.ParseMiB(c.ServerMemory); err == nil {
 		return mib << 20
 	}

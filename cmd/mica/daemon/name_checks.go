@@ -13,6 +13,7 @@ import (
 	"github.com/miekg/dns"
 	"golang.org/x/crypto/acme"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -28,7 +29,7 @@ const PathNameChecks = "/v1/name-checks"
 const maxNameChecks = 20
 
 // nameChecks returns doctor's findings about DNS and ACME. A cloud that uses neither has none, and contacts nobody.
-func nameChecks(ctx context.Context, cfg *Config, server *nameserver.Server) []doctor.Check {
+func nameChecks(ctx context.Context, cfg *settings.Config, server *nameserver.Server) []doctor.Check {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
 	v := server.DB.Stale()
@@ -118,7 +119,7 @@ func delegationCheck(ctx context.Context, resolvers []string, server *nameserver
 }
 
 // domainOwnerChecks warns if another account had a public zone for --dns-domain before the operator chose that domain.
-func domainOwnerChecks(cfg *Config, v store.View) []doctor.Check {
+func domainOwnerChecks(cfg *settings.Config, v store.View) []doctor.Check {
 	z := nameserver.PublicZone(v, cfg.DNSDomain+".")
 	if z == nil || z.Account == cfg.AccountID {
 		return nil
@@ -151,7 +152,7 @@ func privateZoneChecks(v store.View) []doctor.Check {
 }
 
 // requestChecks reports on the CA, and on the requested certificates whose last order failed or whose renewal cannot begin.
-func requestChecks(ctx context.Context, cfg *Config, v store.View) (out []doctor.Check) {
+func requestChecks(ctx context.Context, cfg *settings.Config, v store.View) (out []doctor.Check) {
 	open := 0
 	for req := range store.CertificateRequests.List(v) {
 		if req.Ended != "" {
@@ -172,7 +173,7 @@ func requestChecks(ctx context.Context, cfg *Config, v store.View) (out []doctor
 		return nil
 	}
 	check := doctor.Check{Name: "ACME", Status: doctor.Pass, Detail: cfg.ACMEDirectory + " answers"}
-	ca, err := cfg.acmConfig()
+	ca, err := acmConfig(cfg)
 	if err == nil && ca.Directory != "" {
 		_, err = (&acme.Client{DirectoryURL: ca.Directory, HTTPClient: acmehttp.Client(ca.Transport)}).Discover(ctx)
 	}

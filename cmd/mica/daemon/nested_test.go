@@ -32,7 +32,7 @@ func TestNestedVirtualizationOfAnInstallation(t *testing.T) {
 			for start := range 2 {
 				cfg, err := load(t, append([]string{"--data-dir", dir, "--accel", "tcg", "--emulator", "sh"}, c.args...)...)
 				require.NoError(t, err)
-				require.NoError(t, errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700), os.MkdirAll(cfg.agentDir(), 0o700)))
+				require.NoError(t, errors.Join(cfg.KeepDefaults(), os.MkdirAll(cfg.RaftDir(), 0o700), os.MkdirAll(cfg.AgentDir(), 0o700)))
 				_, host, err := guestHost(t.Context(), cfg, slog.New(slog.DiscardHandler))
 				if err != nil || host.Nested != c.want || !filepath.IsAbs(host.Emulator) {
 					t.Errorf("start %d: %+v, %v; want nested: %t, and the emulator's absolute path", start+1, host, err, c.want)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -134,14 +135,14 @@ func describeOwner(owner hypervisor.Owner) string {
 //
 // A host that has lost its data, and is being restored or joins again, takes the place of its predecessor. A new cloud does not,
 // because an empty data directory can be a disk that is not mounted.
-func (c *Config) refuseOtherCloud(ctx context.Context) error {
+func refuseOtherCloud(ctx context.Context, c *settings.Config) error {
 	namespaces, recorded, err := kernel.Networks(c.NamePrefix)
 	if err != nil {
 		return err
 	}
 	owner := hypervisor.Owner(recorded)
 	ownerIsElsewhere := isAt(owner, owner.DataDir) && !sameDirectory(owner.DataDir, c.DataDir)
-	isNewCloud := c.IsUnused() && len(c.Join) == 0
+	isNewCloud := IsUnused(c) && len(c.Join) == 0
 	if !ownerIsElsewhere && !isNewCloud {
 		return nil
 	}

@@ -1,35 +1,18 @@
 package daemon
 
 import (
-	"cmp"
 	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-func (c *Config) settingsFile() string { return filepath.Join(c.DataDir, "settings.json") }
-
-// PKIDir holds the CA and this server's certificates.
-func (c *Config) PKIDir() string { return filepath.Join(c.DataDir, "pki") }
-
-func (c *Config) raftDir() string { return filepath.Join(c.DataDir, "raft") }
-
-func (c *Config) agentDir() string { return filepath.Join(c.DataDir, "agent") }
-
-// AdminSocket is where the operator's commands reach the running server.
-func (c *Config) AdminSocket() string { return filepath.Join(c.RunDir, "mica.sock") }
-
-func (c *Config) agentSocket() string { return filepath.Join(c.RunDir, "agent.sock") }
-
-// KeyPath returns the file with the keys that seal secrets: KeyFile, or its default.
-func (c *Config) KeyPath() string { return cmp.Or(c.KeyFile, filepath.Clean(c.DataDir)+".key") }
-
-func (c *Config) makeDirs() error {
+func makeDirs(c *settings.Config) error {
 	for dir, mode := range map[string]os.FileMode{c.DataDir: 0o711, c.RunDir: 0o755} {
 		if err := os.MkdirAll(dir, mode); err != nil {
 			return err

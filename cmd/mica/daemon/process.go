@@ -8,18 +8,19 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-func logTo(cfg *Config) (*slog.Logger, error) {
-	log, err := newLogger(cfg)
+func logTo(cfg *settings.Config) (*slog.Logger, error) {
+	log, err := newLogger(&cfg.Common)
 	if err == nil {
 		slog.SetDefault(log)
 	}
 	return log, err
 }
 
-func newLogger(cfg *Config) (*slog.Logger, error) {
+func newLogger(cfg *settings.Common) (*slog.Logger, error) {
 	var level slog.Level
 	if err := level.UnmarshalText([]byte(cfg.LogLevel)); err != nil {
 		return nil, fmt.Errorf("log-level: %w", err)

@@ -5,7 +5,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
-	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -15,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/hostagent/network/dns"
@@ -40,37 +40,14 @@ func (s *serverProcess) serveRemoteAccess() {
 		mux.Handle("/", others)
 		return mux
 	})
-	if len(s.cfg.proxies) > 0 {
-		s.front.Through(s.cfg.proxies.wrap)
+	if len(s.cfg.Proxies) > 0 {
+		s.front.Through(trustedProxies(s.cfg.Proxies).wrap)
 	}
-}
-
-// listenAddress splits the address of the HTTPS listener, or of the HTTP listener if HTTPS is off.
-func (c *Config) listenAddress() (host, port string) {
-	host, port, _ = net.SplitHostPort(cmp.Or(c.Listen, c.ListenHTTP)) // Check has accepted both
-	return host, port
-}
-
-// urlFor returns the URL of the API's listener under a name.
-func (c *Config) urlFor(host string) string {
-	_, port := c.listenAddress()
-	if c.Listen == "" {
-		return "http://" + net.JoinHostPort(host, port)
-	}
-	return "https://" + strings.TrimSuffix(net.JoinHostPort(host, port), ":443")
-}
-
-// localHost is the name at which this machine reaches the API's listener.
-func (c *Config) localHost() string {
-	if host, _ := c.listenAddress(); !isWildcard(host) {
-		return host
-	}
-	return "localhost"
 }
 
 // certNames are the names in the certificate that Mica's CA issues to this server.
 func (s *serverProcess) certNames() []string {
-	names := slices.Concat([]string{"localhost", "127.0.0.1", "::1", dns.API, s.cfg.localHost()}, s.cfg.ServerName)
+	names := slices.Concat([]string{"localhost", "127.0.0.1", "::1", dns.API, s.cfg.LocalHost()}, s.cfg.ServerName)
 	if host, err := os.Hostname(); err == nil {
 		names = append(names, host)
 	}
@@ -89,7 +66,7 @@ func (s *serverProcess) clusterIP() string {
 	if s.cluster == nil {
 		return s.mainAddress
 	}
-	return hostPart(s.cluster.Address())
+	return settings.HostPart(s.cluster.Address())
 }
 
 // currentMainAddress is mainAddress while the machine has it. A server may start with both an old and a new address.
@@ -101,9 +78,9 @@ func (s *serverProcess) currentMainAddress() string {
 }
 
 // detectedAddress returns the machine's main address if the API listens on all addresses, and otherwise "".
-func (c *Config) detectedAddress() string {
-	host, _ := c.listenAddress()
-	if main, ok := c.MainAddress(); ok && isWildcard(host) {
+func detectedAddress(c *settings.Config) string {
+	host, _ := c.ListenAddress()
+	if main, ok := MainAddress(c); ok && settings.IsWildcard(host) {
 		return main.Address.String()
 	}
 	return ""
@@ -112,7 +89,7 @@ func (c *Config) detectedAddress() string {
 // publicName returns the name that the owner has given to this server, or "".
 func (s *serverProcess) publicName() string {
 	names := slices.Clone(s.cfg.ServerName)
-	if !IsLoopback(s.cfg.Listen) {
+	if !settings.IsLoopback(s.cfg.Listen) {
 		names = append(names, s.cfg.ACMEName...)
 		if s.certs.files != nil {
 			cert, _ := s.certs.files.current()
@@ -130,7 +107,7 @@ func (s *serverProcess) publicName() string {
 
 // endpoint is the URL that API clients use.
 func (s *serverProcess) endpoint() string {
-	return cmp.Or(s.cfg.PublicURL, s.cfg.urlFor(cmp.Or(s.publicName(), s.cfg.localHost())))
+	return cmp.Or(s.cfg.PublicURL, s.cfg.URLFor(cmp.Or(s.publicName(), s.cfg.LocalHost())))
 }
 
 // hostPort is the endpoint without its scheme.
@@ -146,16 +123,16 @@ func (s *serverProcess) usesOwnCA(address string) bool {
 }
 
 func (s *serverProcess) isProxied(address string) bool {
-	return address == s.cfg.PublicURL && (len(s.cfg.proxies) > 0 || s.cfg.Listen == "")
+	return address == s.cfg.PublicURL && (len(s.cfg.Proxies) > 0 || s.cfg.Listen == "")
 }
 
 func (s *serverProcess) consoleAddress() operator.ConsoleAddress {
 	cfg := s.cfg
 	out := operator.ConsoleAddress{URL: cmp.Or(cfg.PublicURL, s.apiURL())}
-	if listen := cmp.Or(cfg.Listen, cfg.ListenHTTP); out.URL == "" && IsLoopback(listen) {
-		out.URL, out.Loopback = cfg.urlFor(cfg.localHost()), listen
+	if listen := cmp.Or(cfg.Listen, cfg.ListenHTTP); out.URL == "" && settings.IsLoopback(listen) {
+		out.URL, out.Loopback = cfg.URLFor(cfg.LocalHost()), listen
 	} else if out.URL == "" {
-		out.URL = cfg.urlFor(cmp.Or(s.publicName(), s.currentMainAddress(), cfg.localHost()))
+		out.URL = cfg.URLFor(cmp.Or(s.publicName(), s.currentMainAddress(), cfg.LocalHost()))
 	}
 	if s.usesOwnCA(out.URL) {
 		out.CA = s.ca.File()
@@ -168,8 +145,8 @@ func (s *serverProcess) consoleAddress() operator.ConsoleAddress {
 func (s *serverProcess) clientProfile() (endpoint, caBundle string) {
 	// Terraform puts the account in front of the host for S3 Control, which only works with a name.
 	endpoint = cmp.Or(s.cfg.PublicURL, s.apiURL(), s.endpoint())
-	if s.cfg.PublicURL == "" && endpoint == s.cfg.urlFor("127.0.0.1") && s.certs.forName("127.0.0.1") == nil {
-		endpoint = s.cfg.urlFor("localhost")
+	if s.cfg.PublicURL == "" && endpoint == s.cfg.URLFor("127.0.0.1") && s.certs.forName("127.0.0.1") == nil {
+		endpoint = s.cfg.URLFor("localhost")
 	}
 
 	u, err := url.Parse(endpoint)
@@ -194,11 +171,11 @@ func (s *serverProcess) clientProfile() (endpoint, caBundle string) {
 
 // localProfile is clientProfile for a client on this machine.
 func (s *serverProcess) localProfile() (endpoint, caBundle string) {
-	endpoint = s.cfg.urlFor(s.cfg.localHost())
+	endpoint = s.cfg.URLFor(s.cfg.LocalHost())
 	if s.cfg.Listen == "" {
 		return endpoint, ""
 	}
-	if cert := s.certs.forName(s.cfg.localHost()); cert != nil { // the server listens on one address, which the owner's certificate lists
+	if cert := s.certs.forName(s.cfg.LocalHost()); cert != nil { // the server listens on one address, which the owner's certificate lists
 		caBundle, _ = s.bundleFor(cert)
 		return endpoint, caBundle
 	}

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -42,7 +43,7 @@ func (s *serverProcess) serveReaddress(ctx context.Context) {
 		writeJSON(w, s.dispatch.ContactHosts(r.Context(), r.URL.Query().Get("try")))
 	})
 
-	record, _ := s.cfg.readAddress() // settleAddress has just read it
+	record, _ := s.cfg.ReadAddress() // settleAddress has just read it
 	for _, r := range record.Replaced {
 		s.log.Info("`mica cluster readdress` has replaced a setting", "setting", r.Setting, "old", r.Old, "new", r.New)
 	}
@@ -55,7 +56,7 @@ func (s *serverProcess) serveReaddress(ctx context.Context) {
 	})
 }
 
-func (s *serverProcess) setPendingMove(m addressMove) {
+func (s *serverProcess) setPendingMove(m settings.AddressMove) {
 	next := ""
 	if m.To.IsValid() {
 		next = m.To.String()
@@ -96,7 +97,7 @@ func (s *serverProcess) beginMove(ctx context.Context, in Readdress) (plan Readd
 		return plan, errors.New("the server is restarting for an earlier change; try again")
 	}
 
-	m, err := s.cfg.parseMove(s.cluster.Address(), in)
+	m, err := parseMove(s.cfg, s.cluster.Address(), in)
 	if err == nil {
 		plan, err = s.planMove(ctx, m)
 	}
@@ -105,9 +106,9 @@ func (s *serverProcess) beginMove(ctx context.Context, in Readdress) (plan Readd
 	}
 
 	if plan.From == plan.To {
-		m = addressMove{}
+		m = settings.AddressMove{}
 	}
-	if err := s.cfg.savePending(m); err != nil {
+	if err := s.cfg.SavePending(m); err != nil {
 		return plan, err
 	}
 	failpoint.Hit("readdress.requested")
@@ -123,7 +124,7 @@ func (s *serverProcess) continueMove(ctx context.Context) {
 	if !m.To.IsValid() || s.stored.moved || !hasIP(m.To.Addr()) {
 		return
 	}
-	if row := ptr.Val(store.Servers.Get(s.node.Stale(), s.id)); row.NextAddress != m.To.String() && !s.cfg.renumbered(m) {
+	if row := ptr.Val(store.Servers.Get(s.node.Stale(), s.id)); row.NextAddress != m.To.String() && !renumbered(&s.cfg.Server, m) {
 		return
 	}
 
@@ -140,18 +141,18 @@ func (s *serverProcess) continueMove(ctx context.Context) {
 	s.fail(ErrRestart)
 }
 
-func (s *serverProcess) storeMove(ctx context.Context, m addressMove) error {
+func (s *serverProcess) storeMove(ctx context.Context, m settings.AddressMove) error {
 	// The state now has the next address, so each host that answers this check has saved it.
 	if _, err := s.planMove(ctx, m); err != nil || ctx.Err() != nil {
 		return cmp.Or(err, ctx.Err())
 	}
 	failpoint.Hit("readdress.announced")
 
-	next, err := Load(s.cfg.flags)
+	next, err := settings.Load(s.cfg.Flags)
 	if err != nil {
 		return err
 	}
-	return next.completeMove(m)
+	return next.CompleteMove(m)
 }
 
 func (s *serverProcess) readdressStatus(w http.ResponseWriter, r *http.Request) {

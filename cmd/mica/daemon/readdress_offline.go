@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -16,7 +17,7 @@ var errNoClusterPort = errors.New("this server has no cluster port, so no other 
 
 // ReaddressStopped records a move for a server that cannot start, because its machine has been renumbered. The server changes its
 // settings when it starts, because only it knows its flags.
-func ReaddressStopped(c *Config, in Readdress) (plan ReaddressPlan, err error) {
+func ReaddressStopped(c *settings.Config, in Readdress) (plan ReaddressPlan, err error) {
 	member, err := pki.OpenMember(c.PKIDir())
 	if err != nil || member == nil {
 		return plan, cmp.Or(err, errNoClusterPort)
@@ -25,11 +26,11 @@ func ReaddressStopped(c *Config, in Readdress) (plan ReaddressPlan, err error) {
 	if err != nil {
 		return plan, err
 	}
-	m, err := c.parseMove(from, in)
+	m, err := parseMove(c, from, in)
 	if err != nil {
 		return plan, err
 	}
-	if !c.renumbered(m) {
+	if !renumbered(&c.Server, m) {
 		return plan, errors.New("the server is not running, or uses another --run-dir. Start it first, so that it can tell the hosts")
 	}
 
@@ -37,13 +38,13 @@ func ReaddressStopped(c *Config, in Readdress) (plan ReaddressPlan, err error) {
 	if in.DryRun {
 		return plan, nil
 	}
-	return plan, c.savePending(m)
+	return plan, c.SavePending(m)
 }
 
 // HintServer gives a host the new address of a server. It returns that address, and a function that reports whether a server has
 // confirmed it.
-func HintServer(c *Config, in Readdress) (address string, confirmed func() bool, err error) {
-	servers, err := c.hostOf()
+func HintServer(c *settings.Config, in Readdress) (address string, confirmed func() bool, err error) {
+	servers, err := hostOf(c)
 	if err != nil {
 		return "", nil, err
 	}
@@ -54,7 +55,7 @@ func HintServer(c *Config, in Readdress) (address string, confirmed func() bool,
 
 	address = to.String()
 	if !in.DryRun && !slices.Contains(servers, address) {
-		err = serverlink.Hint(c.agentDir(), address)
+		err = serverlink.Hint(c.AgentDir(), address)
 	}
-	return address, func() bool { return serverlink.Hinted(c.agentDir()) != address }, err
+	return address, func() bool { return serverlink.Hinted(c.AgentDir()) != address }, err
 }

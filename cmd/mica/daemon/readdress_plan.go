@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
@@ -31,25 +32,25 @@ type ReaddressPlan struct {
 	From, To string
 	// Waits says that the machine does not have the new address yet. Renumbered says that it has lost the old one.
 	Waits, Renumbered bool
-	Settings          []Replacement
+	Settings          []settings.Replacement
 	Notes             []string
 	// Excused are the hosts that are down, and that will learn the address from another server.
 	Excused []string
 }
 
 // parseMove checks what can be checked without the state. The port defaults to that of from.
-func (c *Config) parseMove(from string, in Readdress) (m addressMove, err error) {
-	m = addressMove{From: from, Force: in.Force}
+func parseMove(c *settings.Config, from string, in Readdress) (m settings.AddressMove, err error) {
+	m = settings.AddressMove{From: from, Force: in.Force}
 	if m.To, err = parseNewAddress(in.Address, from); err != nil {
 		return m, err
 	}
 
 	switch ip := m.To.Addr(); {
-	case ip.IsLoopback() && !IsLoopback(from):
+	case ip.IsLoopback() && !settings.IsLoopback(from):
 		return m, fmt.Errorf("other machines cannot reach the loopback address %s", ip)
 	case !hasIP(ip) && !in.Later:
 		var own []string
-		for _, a := range c.LocalAddresses() {
+		for _, a := range LocalAddresses(c) {
 			own = append(own, a.Address.String())
 		}
 		return m, fmt.Errorf("this machine does not have the address %s; it has %s. Add the address first, or use --later to announce "+
@@ -73,16 +74,16 @@ func parseNewAddress(text, old string) (netip.AddrPort, error) {
 }
 
 // planMove checks a move, and changes nothing.
-func (s *serverProcess) planMove(ctx context.Context, m addressMove) (p ReaddressPlan, err error) {
-	p = ReaddressPlan{From: m.From, To: m.To.String(), Waits: !hasIP(m.To.Addr()), Renumbered: s.cfg.renumbered(m)}
+func (s *serverProcess) planMove(ctx context.Context, m settings.AddressMove) (p ReaddressPlan, err error) {
+	p = ReaddressPlan{From: m.From, To: m.To.String(), Waits: !hasIP(m.To.Addr()), Renumbered: renumbered(&s.cfg.Server, m)}
 	if p.From == p.To {
 		return p, nil
 	}
 	v := s.node.Stale()
-	if err := checkAddressUnused(v, s.id, s.cfg.pool, m.To); err != nil {
+	if err := checkAddressUnused(v, s.id, s.cfg.Pool, m.To); err != nil {
 		return p, err
 	}
-	next, changes, err := s.cfg.afterMove(m)
+	next, changes, err := afterMove(s.cfg, m)
 	if err != nil {
 		return p, err
 	}
@@ -90,13 +91,13 @@ func (s *serverProcess) planMove(ctx context.Context, m addressMove) (p Readdres
 
 	closePorts := func() {}
 	if !p.Waits {
-		if closePorts, err = s.cfg.openNewPorts(next, changes); err != nil {
+		if closePorts, err = openNewPorts(s.cfg, next, changes); err != nil {
 			return p, err
 		}
 	}
 	defer closePorts()
 
-	ceph := checkCephAllowsMove(v, s.cfg.oldIP(m), m.To.Addr())
+	ceph := checkCephAllowsMove(v, s.cfg.OldIP(m), m.To.Addr())
 	switch {
 	case p.Renumbered && ceph != nil:
 		p.Notes = append(p.Notes, "Warning: "+ceph.Error()+".")
@@ -146,13 +147,13 @@ func checkCephAllowsMove(v store.Reader, from, to netip.Addr) error {
 }
 
 // afterMove returns the settings that the next process would have, and how they differ.
-func (c *Config) afterMove(m addressMove) (next *Config, changes []Replacement, err error) {
-	if next, err = Load(c.flags); err == nil {
-		changes, next.serverOnly = next.replace(next.replacementsFor(m)), c.serverOnly
-		err = next.Validate()
+func afterMove(c *settings.Config, m settings.AddressMove) (next *settings.Config, changes []settings.Replacement, err error) {
+	if next, err = settings.Load(c.Flags); err == nil {
+		changes, next.ServerOnly = next.Replace(next.ReplacementsFor(m)), c.ServerOnly
+		err = Validate(next)
 	}
-	if err == nil && !c.serverOnly {
-		err = next.defaultUnderlay()
+	if err == nil && !c.ServerOnly {
+		err = defaultUnderlay(next)
 	}
 	if err != nil {
 		return nil, nil, fmt.Errorf("the server would not restart with its current settings: %w", err)
@@ -164,15 +165,15 @@ func (c *Config) afterMove(m addressMove) (next *Config, changes []Replacement, 
 }
 
 // openNewPorts listens where only the next process will, to show that it can, and so that hosts can test their connections.
-func (c *Config) openNewPorts(next *Config, changes []Replacement) (closeAll func(), err error) {
+func openNewPorts(c *settings.Config, next *settings.Config, changes []settings.Replacement) (closeAll func(), err error) {
 	var addresses []string
 	for _, r := range changes {
 		if strings.Contains(r.Setting, "listen") {
 			addresses = append(addresses, r.New)
 		}
 	}
-	if !c.serverOnly && next.Underlay != c.Underlay {
-		ip, _, err := next.underlay()
+	if !c.ServerOnly && next.Underlay != c.Underlay {
+		ip, _, err := findUnderlay(&next.Agent)
 		if err != nil {
 			return nil, err
 		}
@@ -199,7 +200,7 @@ func (c *Config) openNewPorts(next *Config, changes []Replacement) (closeAll fun
 }
 
 // checkHostsFollow fails if a move would leave hosts behind. It returns the hosts that are down, if other servers exist.
-func (s *serverProcess) checkHostsFollow(ctx context.Context, m addressMove) (excused []string, err error) {
+func (s *serverProcess) checkHostsFollow(ctx context.Context, m settings.AddressMove) (excused []string, err error) {
 	try := ""
 	if hasIP(m.To.Addr()) {
 		try = m.To.String()
@@ -235,8 +236,8 @@ func silentHosts(all []dispatch.HostContact) (names []string) {
 }
 
 // moveNotes lists the effects of a move, and what remains for the operator to do.
-func (s *serverProcess) moveNotes(m addressMove, next *Config) (notes []string) {
-	old, ip := s.cfg.oldIP(m).String(), m.To.Addr().String()
+func (s *serverProcess) moveNotes(m settings.AddressMove, next *settings.Config) (notes []string) {
+	old, ip := s.cfg.OldIP(m).String(), m.To.Addr().String()
 	if old == ip {
 		return nil
 	}
@@ -246,13 +247,13 @@ func (s *serverProcess) moveNotes(m addressMove, next *Config) (notes []string) 
 		}
 	}
 
-	apiHost, _ := next.listenAddress()
+	apiHost, _ := next.ListenAddress()
 	api := cluster.APIAddress(s.node.Stale())
-	note(!next.serverOnly && next.Underlay != s.cfg.Underlay, "This host's tunnels and migrations move to %s.", next.Underlay)
-	note(isWildcard(apiHost) || apiHost == ip, "Update the clients and DNS records that name %s. `mica aws-config` updates your AWS profile.", old)
+	note(!next.ServerOnly && next.Underlay != s.cfg.Underlay, "This host's tunnels and migrations move to %s.", next.Underlay)
+	note(settings.IsWildcard(apiHost) || apiHost == ip, "Update the clients and DNS records that name %s. `mica aws-config` updates your AWS profile.", old)
 	note(s.certs.forName(old) != nil && s.certs.forName(ip) == nil, "The certificate in tls-cert does not list %s; replace it.", ip)
 	note(api.IsValid(), "The API address stays %s. If the network changes, run `mica cluster address set`.", api)
 	note(next.PoolOnLAN, "The public pool stays %s, and works only in its own network.", next.PublicPool)
-	note(len(next.bgp.Peers) > 0 || next.PoolRouted, "Update the BGP neighbors and routes that name %s on your routers.", old)
+	note(len(next.BGP.Peers) > 0 || next.PoolRouted, "Update the BGP neighbors and routes that name %s on your routers.", old)
 	return notes
 }

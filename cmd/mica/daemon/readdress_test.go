@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ceph"
@@ -20,14 +21,14 @@ import (
 
 func TestMovesOverrideTheSettingsUntilTheyAreEdited(t *testing.T) {
 	dir := t.TempDir()
-	load := func(settings string) *Config {
+	load := func(text string) *settings.Config {
 		file, flags := filepath.Join(dir, "mica.yaml"), pflag.NewFlagSet("up", pflag.ContinueOnError)
-		GlobalFlags(flags)
-		UpFlags(flags)
-		require.NoError(t, errors.Join(os.WriteFile(file, []byte(settings), 0o600), flags.Parse([]string{"--config", file, "--data-dir", dir})))
-		c, err := Load(flags)
+		settings.GlobalFlags(flags)
+		settings.UpFlags(flags)
+		require.NoError(t, errors.Join(os.WriteFile(file, []byte(text), 0o600), flags.Parse([]string{"--config", file, "--data-dir", dir})))
+		c, err := settings.Load(flags)
 		require.NoError(t, err)
-		require.NoError(t, c.settleAddress())
+		require.NoError(t, settleAddress(c))
 		return c
 	}
 	const fixed = "cluster-listen: 10.0.0.1:7443\nlisten: 10.0.0.1:443\nunderlay: 10.0.0.11\npublic-url: https://10.0.0.1\nserver-name: [a, 10.0.0.1]"
@@ -43,7 +44,7 @@ func TestMovesOverrideTheSettingsUntilTheyAreEdited(t *testing.T) {
 		{"cluster-listen: 127.0.0.1:7443", "127.0.0.1:7443", "10.0.0.2:7443", "10.0.0.2:7443 127.0.0.1:8443 []"},
 	} {
 		if step.to != "" {
-			require.NoError(t, load(step.settings).completeMove(addressMove{From: step.from, To: netip.MustParseAddrPort(step.to)}))
+			require.NoError(t, load(step.settings).CompleteMove(settings.AddressMove{From: step.from, To: netip.MustParseAddrPort(step.to)}))
 		}
 		c := load(step.settings)
 		got := strings.Fields(fmt.Sprintln(c.ClusterListen, c.ClusterAdvertise, c.Listen, c.Underlay, c.PublicURL, c.ServerName))

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 	"github.com/micacloud/mica/internal/base/atomicfile"
@@ -25,11 +26,11 @@ import (
 const invitationLimit = 3 * time.Second
 
 // rejoinDir has the new membership until it is complete.
-func (c *Config) rejoinDir() string { return filepath.Join(c.DataDir, "rejoin") }
+func rejoinDir(c *settings.Config) string { return filepath.Join(c.DataDir, "rejoin") }
 
 // inquire asks the servers that Join names about a member of this machine. self is the certificate of its server.
-func (c *Config) inquire(ctx context.Context, self *pki.Member, id string) (join.Standing, error) {
-	token, addresses, err := c.joining()
+func inquire(ctx context.Context, c *settings.Config, self *pki.Member, id string) (join.Standing, error) {
+	token, addresses, err := c.ParseJoin()
 	if err != nil {
 		return join.Standing{}, err
 	}
@@ -46,7 +47,7 @@ func (c *Config) inquire(ctx context.Context, self *pki.Member, id string) (join
 }
 
 // CheckRejoin returns an error unless the settings join and token bring back this machine's removed server or host.
-func (c *Config) CheckRejoin(ctx context.Context) error {
+func CheckRejoin(ctx context.Context, c *settings.Config) error {
 	const otherCloud = "this machine already has its own cloud in %s, so it cannot join another. Run the command on a new machine"
 	self, err := pki.OpenMember(c.PKIDir())
 	if err != nil {
@@ -55,20 +56,20 @@ func (c *Config) CheckRejoin(ctx context.Context) error {
 		return fmt.Errorf(otherCloud, c.DataDir)
 	}
 
-	standing, err := c.inquire(ctx, self, self.Identity().ID)
+	standing, err := inquire(ctx, c, self, self.Identity().ID)
 	if err != nil {
 		return fmt.Errorf("cannot ask the cluster whether this machine was removed from it: %w", err)
 	}
-	token, _, _ := c.joining() // inquire has read it
+	token, _, _ := c.ParseJoin() // inquire has read it
 	if !standing.Removed && !slices.Contains(self.Authorities(), token.Digest) {
 		return fmt.Errorf(otherCloud+". If it is the same cloud with a new CA, first run `mica cluster remove %s` there", c.DataDir, self.Identity().ID)
 	}
 
-	for _, host := range c.hostIDs() {
+	for _, host := range hostIDs(c) {
 		if standing.Removed || c.Witness {
 			break
 		}
-		if standing, err = c.inquire(ctx, self, host); err != nil {
+		if standing, err = inquire(ctx, c, self, host); err != nil {
 			return fmt.Errorf("cannot ask the cluster whether this machine's host was removed from it: %w", err)
 		}
 	}
@@ -82,7 +83,7 @@ func (c *Config) CheckRejoin(ctx context.Context) error {
 }
 
 // hostIDs returns the IDs of the data directory's host, or of its simulated hosts.
-func (c *Config) hostIDs() (all []string) {
+func hostIDs(c *settings.Config) (all []string) {
 	simulated, _ := filepath.Glob(filepath.Join(c.DataDir, "sim", "*")) // a directory that is no valid pattern has none
 	for _, dir := range append(simulated, c.DataDir) {
 		if id := readID(dir); id != "" {
@@ -103,8 +104,8 @@ func readID(dataDir string) string {
 
 // rejoinIfInvited makes a removed server a new member, if its token was created after the removal. If the cluster refuses, it
 // logs why and changes nothing.
-func (c *Config) rejoinIfInvited(ctx context.Context) error {
-	if err := c.installMembership(); err != nil {
+func rejoinIfInvited(ctx context.Context, c *settings.Config) error {
+	if err := installMembership(c); err != nil {
 		return err
 	}
 	if len(c.Join) == 0 || c.ClusterListen == "" {
@@ -114,29 +115,29 @@ func (c *Config) rejoinIfInvited(ctx context.Context) error {
 	if err != nil || self == nil {
 		return err
 	}
-	if standing, _ := c.inquire(ctx, self, self.Identity().ID); !standing.Invited { // most starts have an old token, or none
+	if standing, _ := inquire(ctx, c, self, self.Identity().ID); !standing.Invited { // most starts have an old token, or none
 		return nil
 	}
 
-	log, err := newLogger(c)
+	log, err := newLogger(&c.Common)
 	if err != nil {
 		return err
 	}
 	staged := *c
-	staged.DataDir = c.rejoinDir()
+	staged.DataDir = rejoinDir(c)
 	if err := joinServer(ctx, &staged); err != nil {
 		log.Error("this server was removed from the cluster, and cannot rejoin with its token", "err", err)
 		return nil
 	}
 
 	log.Info("this server was removed from the cluster, and has rejoined as a new server", "was", self.Identity().ID)
-	return c.installMembership()
+	return installMembership(c)
 }
 
 // installMembership replaces the server's membership with a complete one in rejoinDir. It can be repeated after a crash, because the
 // new certificate is moved last.
-func (c *Config) installMembership() error {
-	staged := Config{DataDir: c.rejoinDir()}
+func installMembership(c *settings.Config) error {
+	staged := settings.Common{DataDir: rejoinDir(c)}
 	next, err := pki.OpenMember(staged.PKIDir())
 	if err != nil {
 		return err
@@ -148,7 +149,7 @@ func (c *Config) installMembership() error {
 		return nil
 	}
 
-	if err := c.prepareNewMembership(staged.joinedAsWitness()); err != nil {
+	if err := prepareNewMembership(c, staged.JoinedAsWitness()); err != nil {
 		return err
 	}
 
@@ -157,7 +158,7 @@ func (c *Config) installMembership() error {
 	if err := os.MkdirAll(former, 0o700); err != nil {
 		return err
 	}
-	if err := setLogAside(c.raftDir(), former); err != nil {
+	if err := setLogAside(c.RaftDir(), former); err != nil {
 		return err
 	}
 	if err := cluster.ForgetAlone(c.DataDir); err != nil {
@@ -172,21 +173,21 @@ func (c *Config) installMembership() error {
 }
 
 // prepareNewMembership records the new server's role, and lets the hosts use that server.
-func (c *Config) prepareNewMembership(witness bool) error {
+func prepareNewMembership(c *settings.Config, witness bool) error {
 	var role any
 	if witness {
 		role = true
 	}
-	if err := c.storeSetting(witnessSetting, role); err != nil {
+	if err := c.Store(settings.WitnessSetting, role); err != nil {
 		return err
 	}
 
-	for _, dir := range c.hostDirs() {
+	for _, dir := range hostDirs(c) {
 		if err := serverlink.Attach(filepath.Join(dir, "agent")); err != nil {
 			return err
 		}
 	}
-	return c.follow()
+	return followNext(c)
 }
 
 // replaceFile moves a file or directory from staged to dir, and its predecessor to former. It does nothing if staged lacks it.

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
@@ -32,7 +33,7 @@ type hostRemoved struct{ dataDir string }
 func (hostRemoved) Error() string { return "this host was removed from the cluster, and may rejoin" }
 
 // hostDirs returns the data directories of the hosts that `mica up` runs.
-func (c *Config) hostDirs() (dirs []string) {
+func hostDirs(c *settings.Config) (dirs []string) {
 	if c.Hypervisor != "sim" {
 		return []string{c.DataDir}
 	}
@@ -47,8 +48,8 @@ func (s *serverProcess) watchRoles(ctx context.Context) {
 	if s.cluster == nil {
 		return
 	}
-	token, _, _ := s.cfg.joining() // the first server has none
-	dirs, warned := s.cfg.hostDirs(), map[string]bool{}
+	token, _, _ := s.cfg.ParseJoin() // the first server has none
+	dirs, warned := hostDirs(s.cfg), map[string]bool{}
 	hosts := make([]string, len(dirs))
 	for n, dir := range dirs {
 		hosts[n] = readID(dir)
@@ -84,7 +85,7 @@ func isRoleChange(cause error) bool {
 }
 
 // changeRoles handles the error with which `mica up` has stopped. It returns ErrRestart after an error of watchRoles.
-func (c *Config) changeRoles(stopped error) (err error) {
+func changeRoles(c *settings.Config, stopped error) (err error) {
 	if !isRoleChange(stopped) {
 		return stopped
 	}
@@ -109,12 +110,12 @@ func renewHostID(dataDir string) error {
 }
 
 // removedServer returns the certificate of this machine's server if the server was removed, and otherwise nil.
-func (c *Config) removedServer(ctx context.Context) (*pki.Member, error) {
+func removedServer(ctx context.Context, c *settings.Config) (*pki.Member, error) {
 	if c.ClusterListen == "" { // it is in no cluster, and must start even if its certificate is damaged
 		return nil, nil
 	}
 	self, err := pki.OpenMember(c.PKIDir())
-	if err != nil || self == nil || len(c.hostDirs()) != 1 {
+	if err != nil || self == nil || len(hostDirs(c)) != 1 {
 		return nil, err
 	}
 	if removed, err := cluster.WasRemoved(ctx, c.DataDir, self); !removed {
@@ -124,12 +125,12 @@ func (c *Config) removedServer(ctx context.Context) (*pki.Member, error) {
 }
 
 // serveWithoutServer runs only the host of a machine whose server was removed, as `mica agent` would.
-func serveWithoutServer(ctx context.Context, cfg *Config, log *slog.Logger, server *pki.Member) error {
+func serveWithoutServer(ctx context.Context, cfg *settings.Config, log *slog.Logger, server *pki.Member) error {
 	others, err := cluster.OtherServers(cfg.DataDir, server.Identity().ID)
 	if err != nil {
 		return err
 	}
-	link, err := serverlink.Detach(filepath.Join(cfg.hostDirs()[0], "agent"), others, log)
+	link, err := serverlink.Detach(filepath.Join(hostDirs(cfg)[0], "agent"), others, log)
 	if err != nil {
 		return err
 	}
@@ -142,7 +143,7 @@ func serveWithoutServer(ctx context.Context, cfg *Config, log *slog.Logger, serv
 	if err != nil {
 		return err
 	}
-	if err := cfg.defaultUnderlay(); err != nil {
+	if err := defaultUnderlay(cfg); err != nil {
 		return err
 	}
 	if cfg.Hypervisor == "sim" {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -30,34 +31,34 @@ const (
 	restoreStarted  = "started"
 )
 
-func (c *Config) restoreFile() string { return filepath.Join(c.DataDir, "restore") }
+func restoreFile(c *settings.Config) string { return filepath.Join(c.DataDir, "restore") }
 
-func (c *Config) restoreStep() string {
-	b, _ := os.ReadFile(c.restoreFile()) // most directories have none
+func restoreStep(c *settings.Config) string {
+	b, _ := os.ReadFile(restoreFile(c)) // most directories have none
 	return strings.TrimSpace(string(b))
 }
 
 // noteRestoreStarted is called before a server opens the data directory.
-func (c *Config) noteRestoreStarted(log *slog.Logger) error {
+func noteRestoreStarted(c *settings.Config, log *slog.Logger) error {
 	if exists(filepath.Join(c.DataDir, "lost-hosts.json")) {
 		log.Error("an earlier release left an unfinished restore in this data directory; " +
 			"run `mica backup restore` again with another --data-dir")
 	}
-	if c.restoreStep() != restorePrepared {
+	if restoreStep(c) != restorePrepared {
 		return nil
 	}
-	if _, err := cluster.FindLog(c.DataDir, c.raftDir(), c.hadLog); err != nil || !exists(c.raftDir()) {
+	if _, err := cluster.FindLog(c.DataDir, c.RaftDir(), func() bool { return hadLog(c) }); err != nil || !exists(c.RaftDir()) {
 		return fmt.Errorf("%s: `mica backup restore` was interrupted: run it again", c.DataDir)
 	}
-	return atomicfile.Write(c.restoreFile(), []byte(restoreStarted+"\n"), 0o600)
+	return atomicfile.Write(restoreFile(c), []byte(restoreStarted+"\n"), 0o600)
 }
 
 // RestoreStarted reports whether a server has run on the data directory since PrepareRestore wrote it.
-func (c *Config) RestoreStarted() bool { return c.restoreStep() == restoreStarted }
+func RestoreStarted(c *settings.Config) bool { return restoreStep(c) == restoreStarted }
 
 // CheckRestoreTarget returns an error if a restore would overwrite a server's state.
-func (c *Config) CheckRestoreTarget() error {
-	if files, err := os.ReadDir(c.raftDir()); err == nil && len(files) > 0 && c.restoreStep() != restorePrepared {
+func CheckRestoreTarget(c *settings.Config) error {
+	if files, err := os.ReadDir(c.RaftDir()); err == nil && len(files) > 0 && restoreStep(c) != restorePrepared {
 		return fmt.Errorf("%s already contains state; restore into another data directory (--data-dir), or use `mica backup restore-instance` to "+
 			"restore an instance in a running cloud", c.DataDir)
 	}
@@ -66,15 +67,15 @@ func (c *Config) CheckRestoreTarget() error {
 
 // operatorOf returns the operator's account and first region, from the settings that were saved with a state.
 func operatorOf(info cluster.BackupInfo) (model.Owned, error) {
-	var settings struct {
+	var saved struct {
 		Account string   `json:"account-id"`
 		Regions []string `json:"region"`
 	}
-	if err := json.Unmarshal(info.Settings, &settings); err != nil || len(settings.Regions) == 0 {
+	if err := json.Unmarshal(info.Settings, &saved); err != nil || len(saved.Regions) == 0 {
 		return model.Owned{}, errors.Join(errors.New("the saved settings contain no region"), err)
 	}
-	region, _, _ := strings.Cut(settings.Regions[0], "=")
-	return model.Owned{Account: settings.Account, Region: region}, nil
+	region, _, _ := strings.Cut(saved.Regions[0], "=")
+	return model.Owned{Account: saved.Account, Region: region}, nil
 }
 
 // shutOutOld revokes a member of the original cloud. The server of `mica up` always has the same id, so its row is
@@ -95,7 +96,7 @@ type RestoreOptions struct {
 }
 
 // PrepareRestore writes the data directory and the key file from a backup. The info is that of the plan's state.
-func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, info cluster.BackupInfo, opt RestoreOptions) error {
+func PrepareRestore(ctx context.Context, cfg *settings.Config, plan *backup.RestorePlan, info cluster.BackupInfo, opt RestoreOptions) error {
 	operator, err := operatorOf(info)
 	if err == nil {
 		err = plan.Apply(ctx, backup.RestoreOptions{Operator: operator, Trial: opt.Trial, Stopped: opt.Stopped, ShutOut: shutOutOld})
@@ -120,30 +121,30 @@ func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, 
 	if opt.Cluster {
 		return RestoreServer(cfg, info, &state)
 	}
-	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), cfg.restoreSettings(info)); err != nil {
+	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), restoreSettings(cfg, info)); err != nil {
 		return err
 	}
-	if err := consensus.Restore(consensus.Config{ID: aloneID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, aloneID, &state); err != nil {
+	if err := consensus.Restore(consensus.Config{ID: aloneID, Dir: cfg.RaftDir(), Logger: slog.New(slog.DiscardHandler)}, aloneID, &state); err != nil {
 		return err
 	}
 	failpoint.Hit("restore.written")
-	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), aloneID)
+	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.RaftDir(), aloneID)
 }
 
 // clearTarget marks the directory as being restored, and removes what an earlier attempt left.
-func clearTarget(cfg *Config, keepHost bool) error {
-	if err := errors.Join(cfg.makeDirs(), cfg.CheckRestoreTarget()); err != nil {
+func clearTarget(cfg *settings.Config, keepHost bool) error {
+	if err := errors.Join(makeDirs(cfg), CheckRestoreTarget(cfg)); err != nil {
 		return err
 	}
 	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
 		return err
 	}
-	if err := atomicfile.Write(cfg.restoreFile(), []byte(restorePrepared+"\n"), 0o600); err != nil {
+	if err := atomicfile.Write(restoreFile(cfg), []byte(restorePrepared+"\n"), 0o600); err != nil {
 		return err
 	}
-	files, _ := os.ReadDir(cfg.raftDir()) // the folder itself may be a mount point
+	files, _ := os.ReadDir(cfg.RaftDir()) // the folder itself may be a mount point
 	for _, f := range files {
-		if err := os.RemoveAll(filepath.Join(cfg.raftDir(), f.Name())); err != nil {
+		if err := os.RemoveAll(filepath.Join(cfg.RaftDir(), f.Name())); err != nil {
 			return err
 		}
 	}
@@ -152,16 +153,16 @@ func clearTarget(cfg *Config, keepHost bool) error {
 			return err
 		}
 	}
-	if keepHost || !exists(cfg.agentDir()) {
+	if keepHost || !exists(cfg.AgentDir()) {
 		return nil
 	}
 	// A machine that lost only its log becomes a new host: the old one knows more than the restored state.
-	return os.Rename(cfg.agentDir(), cfg.agentDir()+".before-restore-"+time.Now().UTC().Format("20060102T150405Z"))
+	return os.Rename(cfg.AgentDir(), cfg.AgentDir()+".before-restore-"+time.Now().UTC().Format("20060102T150405Z"))
 }
 
 // installSecrets adds the backup's keys to the key file, and installs its CA so that clients keep trusting the API.
 // States of releases before schema 7 have neither.
-func installSecrets(cfg *Config, secrets *cluster.BackupSecrets) error {
+func installSecrets(cfg *settings.Config, secrets *cluster.BackupSecrets) error {
 	if secrets == nil {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -19,15 +20,15 @@ import (
 )
 
 // RestoreServer makes the first server of a new cluster from a saved state, in a data directory that has no state.
-func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error {
-	if err := cfg.makeDirs(); err != nil {
+func RestoreServer(cfg *settings.Config, info cluster.BackupInfo, state io.Reader) error {
+	if err := makeDirs(cfg); err != nil {
 		return err
 	}
 	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
 	if err != nil {
 		return err
 	}
-	if files, err := os.ReadDir(cfg.raftDir()); err == nil && len(files) > 0 { // an empty one is where a disk is mounted
+	if files, err := os.ReadDir(cfg.RaftDir()); err == nil && len(files) > 0 { // an empty one is where a disk is mounted
 		return fmt.Errorf("%s already contains state", cfg.DataDir)
 	}
 	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
@@ -37,7 +38,7 @@ func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error 
 	if err != nil {
 		return err
 	}
-	cfg.serverOnly = true
+	cfg.ServerOnly = true
 	member, err := ownMember(cfg, ca)
 	if err == nil && member == nil {
 		member, err = firstMember(cfg, ca, "")
@@ -45,26 +46,26 @@ func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error 
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), cfg.restoreSettings(info)); err != nil {
+	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), restoreSettings(cfg, info)); err != nil {
 		return err
 	}
 	if state, err = backup.WithOperationsStopped(state); err != nil {
 		return err
 	}
-	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)
+	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.RaftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)
 	if err != nil {
 		return err
 	}
 	// Last: with it the directory is a server's.
-	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), member.Identity().ID)
+	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.RaftDir(), member.Identity().ID)
 }
 
 // restoreSettings stores the saved settings and the cluster port, because the service starts without the flags of the restore.
-func (c *Config) restoreSettings(info cluster.BackupInfo) error {
-	err := atomicfile.Write(c.settingsFile(), info.Settings, 0o600)
+func restoreSettings(c *settings.Config, info cluster.BackupInfo) error {
+	err := atomicfile.Write(c.StoredFile(), info.Settings, 0o600)
 	for name, value := range map[string]string{"cluster-listen": c.ClusterListen, "cluster-advertise": c.ClusterAdvertise} {
 		if err == nil && value != "" {
-			err = c.storeSetting(name, value)
+			err = c.Store(name, value)
 		}
 	}
 	return err
@@ -72,7 +73,7 @@ func (c *Config) restoreSettings(info cluster.BackupInfo) error {
 
 // ownMember returns the certificate of the data directory's own server, by whose key hosts know it. It
 // removes one that came with another server's folder.
-func ownMember(cfg *Config, ca *pki.Authority) (*pki.Member, error) {
+func ownMember(cfg *settings.Config, ca *pki.Authority) (*pki.Member, error) {
 	id, err := os.ReadFile(filepath.Join(cfg.DataDir, "server-id"))
 	if err == nil {
 		member, err := pki.OpenMember(cfg.PKIDir())
@@ -92,16 +93,16 @@ func ownMember(cfg *Config, ca *pki.Authority) (*pki.Member, error) {
 var ErrRunning = errors.New("the server is running; stop it first")
 
 // Recover makes a stopped server the only member of its cluster, and returns its id.
-func Recover(cfg *Config) (string, error) {
+func Recover(cfg *settings.Config) (string, error) {
 	if cfg.Witness {
 		return "", errWitnessRecovery
 	}
-	if !exists(cfg.raftDir()) {
+	if !exists(cfg.RaftDir()) {
 		return "", fmt.Errorf("%s has no state to recover; run the command on a surviving server", cfg.DataDir)
 	}
 
 	// A running server must not get the mark below, with which it would remove the other servers when it next leads.
-	if err := consensus.CheckUnused(cfg.raftDir()); errors.Is(err, consensus.ErrInUse) {
+	if err := consensus.CheckUnused(cfg.RaftDir()); errors.Is(err, consensus.ErrInUse) {
 		return "", ErrRunning
 	} else if err != nil {
 		return "", err
@@ -127,20 +128,20 @@ func Recover(cfg *Config) (string, error) {
 	if err := cluster.MarkAlone(cfg.DataDir); err != nil {
 		return "", err
 	}
-	err = consensus.Recover(consensus.Config{ID: id, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address)
+	err = consensus.Recover(consensus.Config{ID: id, Dir: cfg.RaftDir(), Logger: slog.New(slog.DiscardHandler)}, address)
 	if err == nil {
-		err = new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), id)
+		err = new(cluster.LogMark).Begun(cfg.DataDir, cfg.RaftDir(), id)
 	}
 	return id, err
 }
 
 // ReadStopped returns the state and the keys of this machine's server, which must not be running.
-func ReadStopped(cfg *Config) (store.View, *seal.Keyring, error) {
+func ReadStopped(cfg *settings.Config) (store.View, *seal.Keyring, error) {
 	keys, err := seal.Load(cfg.KeyPath())
 	if err != nil {
 		return store.View{}, nil, err
 	}
-	v, err := consensus.ReadState(cfg.raftDir(), keys)
+	v, err := consensus.ReadState(cfg.RaftDir(), keys)
 	if errors.Is(err, consensus.ErrInUse) {
 		err = ErrRunning
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"testing"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
@@ -12,10 +13,8 @@ import (
 // The service starts without the flags of the restore. Without its port, the server never became the leader.
 func TestRestoredServerRemembersItsAddress(t *testing.T) {
 	dirs := []string{"--data-dir", t.TempDir(), "--run-dir", t.TempDir()}
-	load := func(args ...string) *Config {
-		flags := commandFlags("up")
-		require.NoError(t, flags.Parse(append(args, dirs...)))
-		cfg, err := Load(flags)
+	load := func(args ...string) *settings.Config {
+		cfg, err := loadUnchecked(t, append(args, dirs...)...)
 		require.NoError(t, err)
 		return cfg
 	}

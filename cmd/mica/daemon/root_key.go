@@ -4,11 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/compute/control"
@@ -17,32 +14,6 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
-
-// The operator's access key is in the state, sealed like all others. Earlier programs kept it in files of the data directory, too:
-// in root-key, and of a server that joined in its settings.
-
-func (c *Config) rootKeyFile() string { return filepath.Join(c.DataDir, "root-key") }
-
-// rootKey returns the operator's access key as it is configured, or as an earlier program kept it; without either it is in the
-// state alone.
-func (c *Config) rootKey() (id, secret string, err error) {
-	if c.RootKey != "" {
-		secret, err := SecretText("root-secret-key", c.RootPass)
-		return c.RootKey, secret, err
-	}
-	b, err := os.ReadFile(c.rootKeyFile())
-	if errors.Is(err, fs.ErrNotExist) {
-		return "", "", nil
-	}
-	if err != nil {
-		return "", "", err
-	}
-	parts := strings.Fields(string(b))
-	if len(parts) != 2 {
-		return "", "", fmt.Errorf("%s: expected an access key ID and a secret key", c.rootKeyFile())
-	}
-	return parts[0], parts[1], nil
-}
 
 // ensureRoot makes the operator's account, with the configured key or a new one.
 func ensureRoot(tx *store.Tx, account, key, secret string) error {
@@ -63,7 +34,7 @@ var rootSettings = []string{"root-access-key", "root-secret-key"}
 // settings are what a server or a host that joins receives. The operator's key is among them only for programs that do not look for it
 // in the state.
 func (s *serverProcess) settings(role pki.Role) (json.RawMessage, error) {
-	b, err := s.cfg.settings(role)
+	b, err := s.cfg.Shared(role)
 	if err != nil || role != pki.RoleServer || s.node == nil || !s.node.Stale().Knows(schema.KeyStates) {
 		return b, err
 	}
@@ -72,9 +43,9 @@ func (s *serverProcess) settings(role pki.Role) (json.RawMessage, error) {
 }
 
 // without returns settings without some, and whether any of them was there.
-func without(settings []byte, names ...string) (json.RawMessage, bool, error) {
+func without(text []byte, names ...string) (json.RawMessage, bool, error) {
 	var all map[string]json.RawMessage
-	if err := json.Unmarshal(settings, &all); err != nil {
+	if err := json.Unmarshal(text, &all); err != nil {
 		return nil, false, err
 	}
 	before := len(all)
@@ -98,12 +69,12 @@ func (s *serverProcess) dropRootKey(ctx context.Context, id string) error {
 			return nil
 		}
 	}
-	if err := os.Remove(s.cfg.rootKeyFile()); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(s.cfg.RootKeyFile()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	s.stored.Lock()
 	defer s.stored.Unlock()
-	b, err := os.ReadFile(s.cfg.settingsFile())
+	b, err := os.ReadFile(s.cfg.StoredFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -114,5 +85,5 @@ func (s *serverProcess) dropRootKey(ctx context.Context, id string) error {
 	if err != nil || !had {
 		return err
 	}
-	return atomicfile.Write(s.cfg.settingsFile(), kept, 0o600)
+	return atomicfile.Write(s.cfg.StoredFile(), kept, 0o600)
 }

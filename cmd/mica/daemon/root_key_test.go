@@ -6,14 +6,15 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The operator's account gets a key when it is made, and never another by itself; what an earlier program kept in a file goes on.
 func TestRootKeyIsMadeOnce(t *testing.T) {
-	c := &Config{DataDir: t.TempDir()}
-	if id, secret, err := c.rootKey(); id != "" || secret != "" || err != nil {
+	c := &settings.Config{Common: settings.Common{DataDir: t.TempDir()}}
+	if id, secret, err := c.RootCredentials(); id != "" || secret != "" || err != nil {
 		t.Errorf("nobody has said one: %q %q %v", id, secret, err)
 	}
 	db := store.NewMemory()
@@ -23,8 +24,8 @@ func TestRootKeyIsMadeOnce(t *testing.T) {
 	if keys := slices.Collect(store.AccessKeysByAccount.All(db.Stale(), "000000000001")); len(keys) != 1 || len(keys[0].ID) != 20 || len(keys[0].Secret) != 40 {
 		t.Errorf("the account's keys are %v", keys)
 	}
-	require.NoError(t, os.WriteFile(c.rootKeyFile(), []byte("AKIAOLD old\n"), 0o600))
-	if id, secret, err := c.rootKey(); id != "AKIAOLD" || secret != "old" || err != nil {
+	require.NoError(t, os.WriteFile(c.RootKeyFile(), []byte("AKIAOLD old\n"), 0o600))
+	if id, secret, err := c.RootCredentials(); id != "AKIAOLD" || secret != "old" || err != nil {
 		t.Errorf("of an earlier program: %q %q %v", id, secret, err)
 	}
 }

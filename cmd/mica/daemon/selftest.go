@@ -12,7 +12,7 @@ func (s *serverProcess) newSelfTests(types *ec2.TypeTable) *selftest.Service {
 		DB:            s.bus,
 		Env:           s.services,
 		Hosts:         s.dispatch,
-		Placement:     s.cfg.policy(),
+		Placement:     s.cfg.Policy(),
 		Release:       Version,
 		RegisterImage: registerTestGuest,
 		DedicatedType: func(arch string) string { return smallestDedicatedType(types, arch) },

@@ -1,7 +1,6 @@
 package daemon
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,29 +11,33 @@ import (
 	sd "github.com/coreos/go-systemd/v22/daemon"
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // RunServer runs `mica server` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.
 func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
-	cfg, err := Load(flags)
+	cfg, err := settings.Load(flags)
 	if err != nil {
 		return err
 	}
-	if err := cfg.makeDirs(); err != nil {
+	if err := makeDirs(cfg); err != nil {
 		return err
 	}
-	if err := cfg.rejoinIfInvited(ctx); err != nil {
+	if err := rejoinIfInvited(ctx, cfg); err != nil {
 		return err
 	}
 	if cfg, err = becomeServer(ctx, flags, cfg); err != nil {
 		return err
 	}
-	if err := cmp.Or(cfg.settleAddress(), cfg.settleWitness()); err != nil {
+	if err := settleAddress(cfg); err != nil {
 		return err
 	}
-	cfg.serverOnly = true
+	if err := cfg.SettleWitness(); err != nil {
+		return err
+	}
+	cfg.ServerOnly = true
 	if err := cfg.Check(); err != nil {
 		return err
 	}
@@ -42,12 +45,12 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	if err != nil {
 		return err
 	}
-	return cfg.recoverIfRequested(cfg.explainLostAddress(serveAlone(ctx, cfg, log)))
+	return recoverIfRequested(cfg, explainLostAddress(cfg, serveAlone(ctx, cfg, log)))
 }
 
 // becomeServer joins, if that was not done before, and reads the settings that come with
 // it.
-func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *Config) (*Config, error) {
+func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *settings.Config) (*settings.Config, error) {
 	if cfg.ClusterListen == "" {
 		return nil, errors.New("cluster-listen: `mica server` requires an address for other servers and hosts; use `mica up` to run without one")
 	}
@@ -58,7 +61,7 @@ func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *Config) (*Conf
 	if err != nil {
 		return nil, err
 	}
-	if _, err := os.Stat(cfg.raftDir()); member != nil || err == nil || cfg.Bootstrap {
+	if _, err := os.Stat(cfg.RaftDir()); member != nil || err == nil || cfg.Bootstrap {
 		if cfg.Bootstrap && member == nil && len(cfg.Join) > 0 {
 			return nil, errors.New("specify either --bootstrap to create a cluster or --join to join one, not both")
 		}
@@ -72,12 +75,12 @@ func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *Config) (*Conf
 	if err := joinServer(ctx, cfg); err != nil {
 		return nil, err
 	}
-	return Load(flags)
+	return settings.Load(flags)
 }
 
 // serveAlone runs a server without a host until ctx ends.
-func serveAlone(ctx context.Context, cfg *Config, log *slog.Logger) error {
-	tuneCollector(ctx, cfg.serverMemory())
+func serveAlone(ctx context.Context, cfg *settings.Config, log *slog.Logger) error {
+	tuneCollector(ctx, serverMemory(&cfg.Server))
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	images, err := imagestore.Open(cfg.DataDir)

@@ -19,7 +19,7 @@ func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 		return errors.New("the encryption key for secrets is still being created") // a new cloud's first secret waits for it
 	}
 	if store.Accounts.Len(tx) == 0 && tx.Knows(schema.PeerCopies) { // an upgraded cloud's disks may have no room for them
-		operator := model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name}
+		operator := model.Owned{Account: s.cfg.AccountID, Region: s.cfg.Regions[0].Name}
 		if err := backup.SetPeerCopies(tx, operator, backup.PeerSettings{Enabled: true}); err != nil {
 			return err
 		}
@@ -46,7 +46,7 @@ func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 
 // ensureAccount makes what an account has from the start in each region.
 func (s *serverProcess) ensureAccount(tx *store.Tx, account string) error {
-	for _, r := range s.cfg.regions {
+	for _, r := range s.cfg.Regions {
 		if err := ec2.EnsureAccountNetwork(tx, account, r.Name, r.Zones); err != nil {
 			return err
 		}

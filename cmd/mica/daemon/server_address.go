@@ -9,12 +9,12 @@ import (
 	"net/netip"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -22,7 +22,6 @@ import (
 )
 
 const (
-	defaultAPIPort = 8443
 	// A new holder announces the address at each renewal for a while, because a router may ignore the first announcement.
 	announceFor = 3 * time.Second
 	// Later announcements correct the neighbours that missed those.
@@ -45,21 +44,12 @@ type apiNetwork struct {
 	taken, announced time.Time
 }
 
-func newAPINetwork(cfg *Config) *apiNetwork {
+func newAPINetwork(cfg *settings.Config) *apiNetwork {
 	n := &apiNetwork{conns: make(chan net.Conn), closed: make(chan struct{})}
-	if host, _ := cfg.listenAddress(); cfg.Listen != "" && isWildcard(host) {
-		n.wildcardPort = cfg.apiPort()
+	if host, _ := cfg.ListenAddress(); cfg.Listen != "" && settings.IsWildcard(host) {
+		n.wildcardPort = cfg.APIPort()
 	}
 	return n
-}
-
-// apiPort returns the port of the HTTPS listener, or the default port if HTTPS is off.
-func (c *Config) apiPort() uint16 {
-	_, text, _ := net.SplitHostPort(c.Listen)
-	if port, err := strconv.ParseUint(text, 10, 16); err == nil && port != 0 {
-		return uint16(port)
-	}
-	return defaultAPIPort
 }
 
 // Check implements cluster.Network.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
@@ -27,7 +28,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 	api := &adminapi.API{
 		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.Programs, Log: s.log,
 		Maintenance: s.newMaintenance(selfTests.Kind), SelfTests: selfTests,
-		Backups: s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types), Services: s.services,
+		Backups: s.newBackups(), Placement: cfg.Policy(), Quotas: s.quotas(types), Services: s.services,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
 		Advisor:        costoptimizationhub.NewAdvisor(s.services.Metrics, types),
 		Status:         func() any { return s.node.Status() },
@@ -36,18 +37,18 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 		AccessFindings: func(ctx context.Context, v store.View) []kit.Finding { return services.Findings(ctx, s.services, v) },
 		ExplainAccess: func(v store.View, who, action, resource string, given map[string][]string) (any, error) {
 			question := services.Question{Who: who, Action: action, Resource: resource, Given: given}
-			return services.Explain(s.services, v, cfg.regionNames(), question)
+			return services.Explain(s.services, v, cfg.RegionNames(), question)
 		},
 		Access: adminapi.Access{
-			Region: cfg.regions[0].Name, Endpoint: s.endpoint(), AccessKey: rootKey, SecretKey: rootSecret, Account: cfg.AccountID,
+			Region: cfg.Regions[0].Name, Endpoint: s.endpoint(), AccessKey: rootKey, SecretKey: rootSecret, Account: cfg.AccountID,
 		},
 	}
 	api.ConsoleURL = func() (string, bool) {
 		address := s.consoleAddress()
 		return address.URL, address.Loopback == ""
 	}
-	if cfg.mailer != nil {
-		api.SendMail = cfg.mailer.Send
+	if cfg.Mailer != nil {
+		api.SendMail = cfg.Mailer.Send
 	}
 	if cfg.Listen != "" {
 		api.Access.CABundle = s.ca.File()
@@ -58,7 +59,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 // quotas is what the operator may grant.
 func (s *serverProcess) quotas(types *ec2.TypeTable) adminapi.Quotas {
 	out := adminapi.Quotas{
-		Limits: quota.Limits{All: s.services.Quotas(), Cloud: s.cfg.quotas},
+		Limits: quota.Limits{All: s.services.Quotas(), Cloud: s.cfg.Quotas},
 		Usage: func(r store.Reader, account, region string, q *quota.Quota) (int, bool) {
 			if q.Used != nil {
 				return q.Used(r, account, region)
@@ -66,7 +67,7 @@ func (s *serverProcess) quotas(types *ec2.TypeTable) adminapi.Quotas {
 			return ec2.Usage(r, types, account, region, q)
 		},
 	}
-	for _, r := range s.cfg.regions {
+	for _, r := range s.cfg.Regions {
 		out.Regions = append(out.Regions, r.Name)
 	}
 	return out
@@ -75,9 +76,9 @@ func (s *serverProcess) quotas(types *ec2.TypeTable) adminapi.Quotas {
 // registerImage makes an image's row in its region.
 func (s *serverProcess) registerImage(tx *store.Tx, in adminapi.Image) (string, error) {
 	if in.Region == "" {
-		in.Region = s.cfg.regions[0].Name
+		in.Region = s.cfg.Regions[0].Name
 	}
-	if !slices.ContainsFunc(s.cfg.regions, func(r regionConfig) bool { return r.Name == in.Region }) {
+	if !slices.ContainsFunc(s.cfg.Regions, func(r settings.Region) bool { return r.Name == in.Region }) {
 		return "", fmt.Errorf("this cloud has no region %q", in.Region)
 	}
 	if !in.ISO {

@@ -17,6 +17,7 @@ import (
 
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/cluster"
@@ -38,20 +39,20 @@ func (s *serverProcess) openNode(ctx context.Context) error {
 		return err
 	}
 	if cfg.ClusterListen != "" {
-		if err := cluster.KeepsAuthority(cfg.DataDir, cfg.raftDir(), cfg.PKIDir()); err != nil {
+		if err := cluster.KeepsAuthority(cfg.DataDir, cfg.RaftDir(), cfg.PKIDir()); err != nil {
 			return err
 		}
 	}
 	if s.ca, err = pki.Open(cfg.PKIDir()); err != nil {
 		return err
 	}
-	if s.since, err = cluster.UsedSince(cfg.DataDir, cfg.now()); err != nil {
+	if s.since, err = cluster.UsedSince(cfg.DataDir, cfg.Now()); err != nil {
 		return err
 	}
 	if s.mark, err = s.findLog(ctx); err != nil {
 		return err
 	}
-	nc := consensus.Config{Keys: s.keys, ID: aloneID, Dir: cfg.raftDir(), Clock: cfg.newClock(), Bootstrap: cfg.Bootstrap && s.mark.MayBegin(), Heartbeat: cfg.Heartbeat, Logger: s.log, Fatal: func(err error) {
+	nc := consensus.Config{Keys: s.keys, ID: aloneID, Dir: cfg.RaftDir(), Clock: newClock(&cfg.Server), Bootstrap: cfg.Bootstrap && s.mark.MayBegin(), Heartbeat: cfg.Heartbeat, Logger: s.log, Fatal: func(err error) {
 		// What the disk did not take is not to be tried again; a restart replays the log.
 		s.log.Error("the server cannot continue", "err", err)
 		os.Exit(1)
@@ -68,7 +69,7 @@ func (s *serverProcess) openNode(ctx context.Context) error {
 		}
 		return err
 	}
-	if err := s.mark.Begun(cfg.DataDir, cfg.raftDir(), s.id); err != nil {
+	if err := s.mark.Begun(cfg.DataDir, cfg.RaftDir(), s.id); err != nil {
 		if s.cluster != nil {
 			err = errors.Join(err, s.cluster.Close())
 		}
@@ -114,10 +115,10 @@ func (s *serverProcess) openCluster(nc *consensus.Config) error {
 	}
 	s.apiNetwork = newAPINetwork(cfg)
 	s.cluster, err = cluster.New(cluster.Config{
-		Member: member, CA: s.ca, Listen: cfg.ClusterListen, Address: address, Name: name, DataDir: cfg.DataDir, Version: Version, Since: s.since, Log: s.log, Now: cfg.now, SealKeys: s.keys,
-		CertificateLife: cfg.CertificateLife, RemoveDeadAfter: cfg.RemoveDeadAfter, Settings: s.settings, Zone: cfg.zone,
+		Member: member, CA: s.ca, Listen: cfg.ClusterListen, Address: address, Name: name, DataDir: cfg.DataDir, Version: Version, Since: s.since, Log: s.log, Now: cfg.Now, SealKeys: s.keys,
+		CertificateLife: cfg.CertificateLife, RemoveDeadAfter: cfg.RemoveDeadAfter, Settings: s.settings, Zone: cfg.Zone,
 		InterfaceAddrs: net.InterfaceAddrs, Holdings: s.holdings, Witness: cfg.Witness,
-		Network: s.apiNetwork, APIPort: cfg.apiPort(), PublicPool: cfg.pool,
+		Network: s.apiNetwork, APIPort: cfg.APIPort(), PublicPool: cfg.Pool,
 	})
 	if err != nil {
 		return err
@@ -128,9 +129,9 @@ func (s *serverProcess) openCluster(nc *consensus.Config) error {
 
 // firstMember makes the certificate of a cluster's first server, or of the one that had an id
 // before.
-func firstMember(cfg *Config, ca *pki.Authority, had string) (*pki.Member, error) {
+func firstMember(cfg *settings.Config, ca *pki.Authority, had string) (*pki.Member, error) {
 	id := cmp.Or(had, aloneID)
-	if _, err := os.Stat(cfg.raftDir()); had == "" && errors.Is(err, fs.ErrNotExist) && cfg.serverOnly {
+	if _, err := os.Stat(cfg.RaftDir()); had == "" && errors.Is(err, fs.ErrNotExist) && cfg.ServerOnly {
 		if id, err = keptID(filepath.Join(cfg.DataDir, "server-id"), ids.Server); err != nil {
 			return nil, err
 		}

@@ -139,6 +139,6 @@ func (s *serverProcess) settled(ctx context.Context, hosts int) error {
 		for range store.RemovedHosts.List(v) { // they try, and are refused
 			up++
 		}
-		return up >= hosts && len(slices.Collect(store.VPCsByAccount.All(v, s.cfg.AccountID))) >= len(s.cfg.regions)
+		return up >= hosts && len(slices.Collect(store.VPCsByAccount.All(v, s.cfg.AccountID))) >= len(s.cfg.Regions)
 	})
 }

@@ -13,13 +13,13 @@ import (
 // exportMetrics adds the gauges that need the whole server, and serves listen-metrics until ctx ends. Unlike the API's ports,
 // that port also answers if the server has started without a quorum.
 func (s *serverProcess) exportMetrics(ctx context.Context) error {
-	s.metrics.MustRegister(adminapi.Gauges(s.node.Stale, s.cfg.now), gauge.Collector(s.serverGauges), gauge.Collector(s.certificateGauges))
+	s.metrics.MustRegister(adminapi.Gauges(s.node.Stale, s.cfg.Now), gauge.Collector(s.serverGauges), gauge.Collector(s.certificateGauges))
 	if s.cfg.ListenMetrics == "" {
 		return nil
 	}
 
 	// Servers of earlier releases ignored the setting. In a file that an agent shares, it remains the agent's.
-	if servers, _ := s.cfg.hostOf(); len(servers) > 0 && s.cfg.origins["listen-metrics"] != "" {
+	if servers, _ := hostOf(s.cfg); len(servers) > 0 && s.cfg.Origin("listen-metrics") != "" {
 		s.log.Warn("listen-metrics applies to this machine's agent; give the server its own port with the flag --listen-metrics")
 		return nil
 	}
@@ -38,7 +38,7 @@ func (s *serverProcess) exportMetrics(ctx context.Context) error {
 func (s *serverProcess) serverGauges(set gauge.Set) {
 	set("server_ready", "1 if this server knows a leader and has caught up with it.", gauge.Bool(s.ready() == nil))
 	var fs syscall.Statfs_t
-	if syscall.Statfs(s.cfg.raftDir(), &fs) == nil {
+	if syscall.Statfs(s.cfg.RaftDir(), &fs) == nil {
 		set("server_disk_bytes", "Size of the file system with this server's log.", float64(fs.Blocks)*float64(fs.Bsize))
 		set("server_disk_free_bytes", "Free space on the file system with this server's log.", float64(fs.Bavail)*float64(fs.Bsize))
 	}

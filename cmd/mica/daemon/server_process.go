@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/server"
@@ -42,7 +43,7 @@ import (
 type serverProcess struct {
 	leaderParts assembly.Parts // filled in while the server starts
 
-	cfg       *Config
+	cfg       *settings.Config
 	log       *slog.Logger
 	fail      context.CancelCauseFunc
 	node      *consensus.Node
@@ -79,16 +80,16 @@ type serverProcess struct {
 
 	certs       *ownerCertificates
 	apiNetwork  *apiNetwork // nil without a cluster
-	mainAddress string      // Config.detectedAddress at startup, which is in the server's certificate
+	mainAddress string      // detectedAddress at startup, which is in the server's certificate
 
 	// stored serializes changes to the settings in the data directory.
 	stored struct {
 		sync.Mutex
 		clusterListen string // in force now, or after the restart that is under way
 
-		move        addressMove // the pending change of address
-		moveProblem string      // why it waits
-		moved       bool        // it is stored, and the server is restarting
+		move        settings.AddressMove // the pending change of address
+		moveProblem string               // why it waits
+		moved       bool                 // it is stored, and the server is restarting
 	}
 
 	leading struct {
@@ -99,19 +100,19 @@ type serverProcess struct {
 
 // startServer opens the state and starts what works on it. The API is served later,
 // when the hosts are there.
-func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *Config, log *slog.Logger) (*serverProcess, error) {
+func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *settings.Config, log *slog.Logger) (*serverProcess, error) {
 	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: newRegistry(), visitors: dispatch.NewVisitors()}
-	s.mainAddress, s.stored.clusterListen = cfg.detectedAddress(), cfg.ClusterListen
+	s.mainAddress, s.stored.clusterListen = detectedAddress(cfg), cfg.ClusterListen
 	var err error
-	if s.certs, err = cfg.openCertificates(log); err != nil {
+	if s.certs, err = openCertificates(cfg, log); err != nil {
 		return nil, err
 	}
 	if err := s.listen(); err != nil {
 		return nil, err
 	}
-	err = cfg.noteRestoreStarted(log)
+	err = noteRestoreStarted(cfg, log)
 	if err == nil {
-		err = cfg.keepDefaults()
+		err = cfg.KeepDefaults()
 	}
 	if err == nil {
 		err = s.openNode(ctx)
@@ -134,14 +135,14 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	id, secret, err := cfg.rootKey()
+	id, secret, err := cfg.RootCredentials()
 	if err != nil {
 		return err
 	}
 	if s.uploads, err = upload.NewSpool(filepath.Join(cfg.DataDir, "uploads"), cfg.AccountID); err != nil {
 		return err
 	}
-	certificates, err := cfg.acmConfig()
+	certificates, err := acmConfig(cfg)
 	if err != nil {
 		return err
 	}
@@ -163,23 +164,23 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		s.dispatch.Metrics = stores.samples
 	}
 	parts, err := assembly.New(assembly.Config{
-		Node: s.node, Log: s.log, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
-		HealthCheckReach: cfg.healthCheckReach,
+		Node: s.node, Log: s.log, Hosts: s.dispatch, Placement: cfg.Policy(), Front: s.frontConfig(), Targets: targets,
+		HealthCheckReach: cfg.HealthCheckNetworks,
 		Callers: server.Signed(&auth.Verifier{
-			Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now, CloudNow: s.cloudNow,
+			Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.Now, CloudNow: s.cloudNow,
 		}),
 		Services: services.Config{
 			Env: kit.Env{
-				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil, Objects: s.objects,
-				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
+				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.Mailer != nil, Objects: s.objects,
+				CheckTarget: targets.Check, IssuerReach: cfg.IssuerNetworks, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
 				Audit: s.auditServiceCall,
 			},
 			EC2: ec2.Deps{
-				Regions: s.regions(), Types: types, PublicPool: cfg.pool, IPv6Pool: cfg.pool6, Placement: cfg.policy(), Quotas: cfg.quotas,
+				Regions: s.regions(), Types: types, PublicPool: cfg.Pool, IPv6Pool: cfg.Pool6, Placement: cfg.Policy(), Quotas: cfg.Quotas,
 				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
-				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach, Catalog: s.catalog,
+				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.ImageBuckets, ImageReach: cfg.ImageNetworks, Catalog: s.catalog,
 			},
-			Logs: stores.lines, Route53: cfg.route53(), ACM: certificates, Memory: cfg.serverMemory(),
+			Logs: stores.lines, Route53: cfg.Route53(), ACM: certificates, Memory: serverMemory(&cfg.Server),
 		},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})
@@ -198,7 +199,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 func (s *serverProcess) newDispatch() *dispatch.Server {
 	d := &dispatch.Server{
 		Name: s.id, Lease: s.cfg.HostLease, Keys: s.keys, Visitors: s.visitors, Authorities: s.ca.Trusted,
-		Operator: s.cfg.AccountID, SnapshotQuota: ec2.SnapshotQuota(s.cfg.quotas),
+		Operator: s.cfg.AccountID, SnapshotQuota: ec2.SnapshotQuota(s.cfg.Quotas),
 		Role: guestRole, SentKeys: sentKeys(&instanceconnect.Signer{Authority: s.ca, Domain: "amazonaws.com"}),
 	}
 	s.metrics.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
@@ -213,7 +214,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	if err := s.serveNames(ctx); err != nil {
 		return err
 	}
-	l, err := server.Listen(cfg.agentSocket())
+	l, err := server.Listen(cfg.AgentSocket())
 	if err != nil {
 		return err
 	}
@@ -257,7 +258,7 @@ func (s *serverProcess) end(err error) {
 
 func (s *serverProcess) regions() []ec2.Region {
 	var out []ec2.Region
-	for _, r := range s.cfg.regions {
+	for _, r := range s.cfg.Regions {
 		region := ec2.Region{Name: r.Name, Endpoint: s.hostPort()}
 		for _, z := range r.Zones {
 			region.Zones = append(region.Zones, ec2.Zone{Name: z, ID: model.ZoneID(z)})
@@ -269,14 +270,14 @@ func (s *serverProcess) regions() []ec2.Region {
 
 func (s *serverProcess) frontConfig() server.Config {
 	cfg := server.Config{Pprof: s.cfg.Pprof, Log: s.log, Metrics: s.metrics, Ready: s.ready, Used: keysUsed, Audit: s.journal, Tunnel: s.openTunnel}
-	cfg.Session, cfg.Memory = s.openSession, s.cfg.serverMemory()
+	cfg.Session, cfg.Memory = s.openSession, serverMemory(&s.cfg.Server)
 	if s.cluster != nil {
 		cfg.Cluster = s.cluster
 	}
 	if s.cfg.Witness {
 		cfg.Elsewhere = telemetryServices
 	}
-	cfg.Regions, cfg.Operator = s.cfg.regionNames(), s.cfg.AccountID
+	cfg.Regions, cfg.Operator = s.cfg.RegionNames(), s.cfg.AccountID
 	cfg.BucketDomains = s.bucketDomains()
 	if s.cfg.Throttle {
 		cfg.Throttle = server.Throttle{

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
@@ -38,7 +39,7 @@ var errWitnessRecovery = errors.New("this server is a witness, which cannot run 
 	"lost, set `witness: false` here, restart the server, and run the command again")
 
 // recoverIfRequested handles the error with which a server has stopped. It returns ErrRestart after a recovery.
-func (c *Config) recoverIfRequested(stopped error) error {
+func recoverIfRequested(c *settings.Config, stopped error) error {
 	if !errors.Is(stopped, errRecover) {
 		return stopped
 	}

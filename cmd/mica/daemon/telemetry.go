@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/controlplane/services/logs"
@@ -78,7 +79,7 @@ func (s *serverProcess) openTelemetry(targets *eventbus.Targets) (telemetryStore
 
 // remoteWriter returns nil unless samples are to go to a store of the operator's too.
 func (s *serverProcess) remoteWriter() (*telemetry.Remote, error) {
-	address, err := SecretText("remote-write", s.cfg.RemoteWrite)
+	address, err := settings.SecretText("remote-write", s.cfg.RemoteWrite)
 	if err != nil || address == "" {
 		return nil, err
 	}

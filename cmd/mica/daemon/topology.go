@@ -3,6 +3,7 @@ package daemon
 import (
 	"log/slog"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/internal/guest/cpuset"
@@ -10,7 +11,7 @@ import (
 
 // hostTopology returns this machine's topology with the dedicated cores set aside. If sysfs is unreadable, the host has
 // no dedicated cores and runs other guests as usual. guestCPUs is hypervisor.Host's.
-func hostTopology(cfg *Config, guestCPUs string, log *slog.Logger) (topology.Host, error) {
+func hostTopology(cfg *settings.Config, guestCPUs string, log *slog.Logger) (topology.Host, error) {
 	wanted, err := cpuset.Parse(cfg.DedicatedCPUs)
 	if err != nil {
 		return topology.Host{}, err
@@ -31,7 +32,7 @@ func hostTopology(cfg *Config, guestCPUs string, log *slog.Logger) (topology.Hos
 }
 
 // simTopology returns the topology of a simulated host. Its dedicated CPUs get their share of the memory as huge pages.
-func simTopology(cfg *Config, memoryMiB int64) topology.Host {
+func simTopology(cfg *settings.Config, memoryMiB int64) topology.Host {
 	wanted, _ := cpuset.Parse(cfg.DedicatedCPUs) // Check has accepted it
 	if len(wanted) == 0 {
 		return topology.Host{}

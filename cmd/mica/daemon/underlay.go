@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/netip"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -13,9 +14,9 @@ import (
 // tunnelOverhead is what VXLAN adds to a packet over IPv4.
 const tunnelOverhead = 50
 
-// peers has a host give guests to others and take theirs, if it has an address among them. A simulated host
+// setMigrationPeers lets a host send and receive live migrations, if it has an underlay address. A simulated host
 // does so only with a loopback address, which is never a default: several simulated hosts share one machine's ports.
-func (c *Config) peers(a *agent.Config, member *pki.Member, accept func(pki.Identity) error) {
+func setMigrationPeers(c *settings.Agent, a *agent.Config, member *pki.Member, accept func(pki.Identity) error) {
 	if !a.Underlay.IsValid() || c.MovePort == 0 || (c.Hypervisor == "sim" && !a.Underlay.IsLoopback()) {
 		return
 	}
@@ -24,7 +25,7 @@ func (c *Config) peers(a *agent.Config, member *pki.Member, accept func(pki.Iden
 }
 
 // defaultUnderlay gives the host of `mica up` the address of its server's cluster port, unless the settings name another.
-func (c *Config) defaultUnderlay() error {
+func defaultUnderlay(c *settings.Config) error {
 	if c.Underlay != "" || c.ClusterListen == "" {
 		return nil
 	}
@@ -35,9 +36,9 @@ func (c *Config) defaultUnderlay() error {
 	return err
 }
 
-// underlay is this host's address among the others, invalid without one, and the MTU of
+// findUnderlay returns this host's underlay address, which is invalid if there is none, and the MTU of
 // guests' networks.
-func (c *Config) underlay() (address netip.Addr, mtu int, err error) {
+func findUnderlay(c *settings.Agent) (address netip.Addr, mtu int, err error) {
 	mtu = c.MTU
 	if c.Underlay == "" {
 		if mtu == 0 {

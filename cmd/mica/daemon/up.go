@@ -9,70 +9,77 @@ import (
 
 	sd "github.com/coreos/go-systemd/v22/daemon"
 
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
 // Up runs `mica up`: it checks the settings, runs a server and an agent until ctx ends, and stops them in the opposite
 // order. It calls ready once the cloud answers.
-func Up(ctx context.Context, cfg *Config, ready func()) error {
-	if err := cmp.Or(cfg.noWitness(), cfg.noSecondCloud()); err != nil {
+func Up(ctx context.Context, cfg *settings.Config, ready func()) error {
+	if err := cmp.Or(cfg.RefuseWitness(), noSecondCloud(cfg)); err != nil {
 		return err
 	}
-	if err := cfg.rejoinIfInvited(ctx); err != nil {
+	if err := rejoinIfInvited(ctx, cfg); err != nil {
 		return err
 	}
-	if err := cfg.joinAsServer(ctx); err != nil {
+	if err := joinAsServer(ctx, cfg); err != nil {
 		return err
 	}
-	if err := cmp.Or(cfg.settleAddress(), cfg.Check(), cfg.settleWitness()); err != nil {
+	if err := settleAddress(cfg); err != nil {
 		return err
 	}
-	return cfg.changeRoles(cfg.recoverIfRequested(cfg.explainLostAddress(serveWithHost(ctx, cfg, ready))))
+	if err := cfg.Check(); err != nil {
+		return err
+	}
+	if err := cfg.SettleWitness(); err != nil {
+		return err
+	}
+	return changeRoles(cfg, recoverIfRequested(cfg, explainLostAddress(cfg, serveWithHost(ctx, cfg, ready))))
 }
 
 // joinAsServer makes a new machine a server of the cluster that Join names, and loads that cluster's settings.
-func (c *Config) joinAsServer(ctx context.Context) error {
-	if len(c.Join) == 0 || !c.IsUnused() {
+func joinAsServer(ctx context.Context, c *settings.Config) error {
+	if len(c.Join) == 0 || !IsUnused(c) {
 		return nil
 	}
 	if c.ClusterListen == "" {
 		return errors.New("cluster-listen: `mica up --join` makes this machine a server, which requires an address for the other servers. " +
 			"To join only as a host, run `mica agent`")
 	}
-	if err := c.makeDirs(); err != nil {
+	if err := makeDirs(c); err != nil {
 		return err
 	}
 
-	joined, err := becomeServer(ctx, c.flags, c)
+	joined, err := becomeServer(ctx, c.Flags, c)
 	if err == nil {
-		joined.mayRestart = c.mayRestart
+		joined.MayRestart = c.MayRestart
 		*c = *joined
 	}
 	return err
 }
 
-func serveWithHost(ctx context.Context, cfg *Config, ready func()) error {
+func serveWithHost(ctx context.Context, cfg *settings.Config, ready func()) error {
 	log, err := logTo(cfg)
 	if err != nil {
 		return err
 	}
-	if err := cfg.makeDirs(); err != nil {
+	if err := makeDirs(cfg); err != nil {
 		return err
 	}
-	lock, err := cfg.lockHost(ctx)
+	lock, err := lockHost(ctx, cfg)
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
 
-	if server, err := cfg.removedServer(ctx); err != nil {
+	if server, err := removedServer(ctx, cfg); err != nil {
 		return err
 	} else if server != nil {
 		return serveWithoutServer(ctx, cfg, log, server)
 	}
 
 	cfg.Bootstrap = true
-	tuneCollector(ctx, cfg.serverMemory())
+	tuneCollector(ctx, serverMemory(&cfg.Server))
 	// Whatever fails ends all the rest.
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
@@ -111,7 +118,7 @@ func serveWithHost(ctx context.Context, cfg *Config, ready func()) error {
 
 // lockHost keeps this host's guests and networks from another Mica with the same names, by
 // whatever folders: each would take the other's for litter. Simulated hosts have none.
-func (c *Config) lockHost(ctx context.Context) (io.Closer, error) {
+func lockHost(ctx context.Context, c *settings.Config) (io.Closer, error) {
 	if c.Hypervisor == "sim" {
 		return io.NopCloser(nil), nil
 	}
@@ -119,7 +126,7 @@ func (c *Config) lockHost(ctx context.Context) (io.Closer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w; stop it first, or use a different --name-prefix", err)
 	}
-	if err := c.refuseOtherCloud(ctx); err != nil {
+	if err := refuseOtherCloud(ctx, c); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}
 	return l, nil

@@ -29,9 +29,9 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	}
 	socket := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	pages := console.New(console.Config{
-		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Wall: s.cfg.now, Log: s.log, Operator: dial,
+		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.RegionNames(), Until: ctx, Wall: s.cfg.Now, Log: s.log, Operator: dial,
 		Catalog: s.catalog, Uploads: s.uploads, CA: func() ([]byte, error) { return os.ReadFile(s.ca.File()) },
-		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.issuerReach, EventReach: s.cfg.eventReach,
+		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.IssuerNetworks, EventReach: s.cfg.EventNetworks,
 		RuleWarning: services.RuleWarnings(s.services), Audit: s.auditOperator, TakeLinkElsewhere: s.takeLinkElsewhere,
 		SignIn: func(ctx context.Context, in console.Login) (*action.Identity, error) {
 			return askLeader(ctx, socket, in)

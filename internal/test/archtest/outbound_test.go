@@ -78,7 +78,7 @@ func connections(file *ast.File) (found []*ast.SelectorExpr) {
 func TestOutboundConnections(t *testing.T) {
 	files, used := token.NewFileSet(), map[string]bool{}
 	for _, p := range packages(t) {
-		if !anyMatch([]string{"controlplane/...", "cmd/mica/daemon"}, Relative(p.ImportPath)) {
+		if !anyMatch([]string{"controlplane/...", "cmd/mica/daemon", "cmd/mica/settings"}, Relative(p.ImportPath)) {
 			continue
 		}
 		for _, base := range p.GoFiles {

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
@@ -20,7 +21,7 @@ func ConsoleLoginCommand() *cobra.Command {
 		Use: "console-login", Short: "Print a one-time sign-in link for the web console", Args: cobra.NoArgs,
 		Long: "Print a link that signs you in to the web console as the operator. The link works once and expires after five\n" +
 			"minutes. If the server listens only on loopback, the command also explains how to reach it from another machine.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		address, err := cli.Get[operator.ConsoleAddress](cmd, operator.PathConsoleAddress)
 		if err != nil { // a server of an earlier release
 			access, err := cli.Get[operator.Access](cmd, "/v1/access")
@@ -54,13 +55,13 @@ func ConsoleLoginCommand() *cobra.Command {
 
 // sshDestination returns the arguments with which the user reaches this machine by SSH, preferably those of the current
 // session.
-func sshDestination(cfg *daemon.Config) string {
+func sshDestination(cfg *settings.Config) string {
 	user := cmp.Or(os.Getenv("SUDO_USER"), os.Getenv("USER"), "root")
 	// The client's address and port, then the server's.
 	if session := strings.Fields(os.Getenv("SSH_CONNECTION")); len(session) == 4 {
 		return strings.TrimPrefix("-p "+session[3]+" ", "-p 22 ") + user + "@" + session[2]
 	}
-	if main, ok := cfg.MainAddress(); ok {
+	if main, ok := daemon.MainAddress(cfg); ok {
 		return user + "@" + main.Address.String()
 	}
 	host, _ := os.Hostname()

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -30,7 +31,7 @@ type cloudRestore struct {
 	keepHosts                                        bool
 
 	cmd   *cobra.Command
-	cfg   *daemon.Config
+	cfg   *settings.Config
 	infos map[string]cluster.BackupInfo // by the name of the state
 }
 
@@ -54,7 +55,7 @@ func RestoreCommand() *cobra.Command {
 			return r.run(args[0])
 		},
 	}
-	daemon.UpFlags(c.Flags())
+	settings.UpFlags(c.Flags())
 	f := c.Flags()
 	f.VisitAll(func(flag *pflag.Flag) { flag.Hidden = flag.Name != "cluster-listen" })
 	f.StringVar(&r.key, "key", "", "backup `key` that mica backup key prints, or @FILE to read it from a file")
@@ -79,7 +80,7 @@ func RestoreCommand() *cobra.Command {
 func (r *cloudRestore) source(place string) (*backup.Source, error) {
 	src := &backup.Source{Call: snapshot.Caller{}.Call, From: r.from, Quick: r.quick, KeepHosts: r.keepHosts,
 		Open: r.open}
-	text, err := daemon.SecretText("key", r.key)
+	text, err := settings.SecretText("key", r.key)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +115,7 @@ func (r *cloudRestore) open(name string, saved []byte) (*backup.Saved, error) {
 }
 
 func (r *cloudRestore) run(place string) (err error) {
-	if r.cfg, err = daemon.Load(r.cmd.Flags()); err != nil {
+	if r.cfg, err = settings.Load(r.cmd.Flags()); err != nil {
 		return err
 	}
 	src, err := r.source(place)
@@ -124,10 +125,10 @@ func (r *cloudRestore) run(place string) (err error) {
 	if r.list {
 		return r.printStates(src)
 	}
-	if r.up && !r.dryRun && r.cfg.RestoreStarted() { // an earlier run was interrupted
+	if r.up && !r.dryRun && daemon.RestoreStarted(r.cfg) { // an earlier run was interrupted
 		return runRestored(r.cmd)
 	}
-	if err := r.cfg.CheckRestoreTarget(); err != nil && !r.dryRun {
+	if err := daemon.CheckRestoreTarget(r.cfg); err != nil && !r.dryRun {
 		return err
 	}
 	plan, err := src.Plan(r.cmd.Context())
@@ -249,7 +250,7 @@ func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
 
 // runRestored runs `mica up` on a prepared data directory until the restore has ended.
 func runRestored(cmd *cobra.Command) error {
-	cfg, err := daemon.Load(cmd.Flags()) // again, for the settings that the restore has written
+	cfg, err := settings.Load(cmd.Flags()) // again, for the settings that the restore has written
 	if err != nil {
 		return err
 	}

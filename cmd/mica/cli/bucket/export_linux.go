@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/export"
 	directory "github.com/micacloud/mica/controlplane/objects/local"
@@ -32,7 +33,7 @@ func exportCommand() *cobra.Command {
 	return local.OnConfig(c, runExport)
 }
 
-func runExport(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+func runExport(cmd *cobra.Command, cfg *settings.Config, args []string) error {
 	state, keys, err := daemon.ReadStopped(cfg)
 	if err != nil {
 		return err
@@ -71,7 +72,7 @@ func runExport(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
 }
 
 // locate returns the directory with a bucket's store. given may be empty.
-func locate(cfg *daemon.Config, b *model.Bucket, given string) (objects.Location, error) {
+func locate(cfg *settings.Config, b *model.Bucket, given string) (objects.Location, error) {
 	all, err := cfg.BucketLocations()
 	if err != nil {
 		return objects.Location{}, err

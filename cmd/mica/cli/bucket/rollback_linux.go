@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/objects"
 	directory "github.com/micacloud/mica/controlplane/objects/local"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -27,7 +28,7 @@ func rollBackCommand() *cobra.Command {
 	}, runRollBack)
 }
 
-func runRollBack(cmd *cobra.Command, cfg *daemon.Config, dirs []string) error {
+func runRollBack(cmd *cobra.Command, cfg *settings.Config, dirs []string) error {
 	state, _, err := daemon.ReadStopped(cfg)
 	if err != nil {
 		return err

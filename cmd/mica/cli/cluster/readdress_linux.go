@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 func readdressCommand() *cobra.Command {
@@ -29,7 +30,7 @@ func readdressCommand() *cobra.Command {
 			"with the current address.\n\n" +
 			"On a host that has missed the change, the command tells the agent where its server is now.",
 		Example: "  mica cluster readdress 192.168.1.20\n  mica cluster readdress 10.0.0.1 --later",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, args []string) error {
 		in.Address = args[0]
 		plan, err := cli.Post[daemon.ReaddressPlan](cmd, daemon.PathReaddress, in)
 		defer cli.Limit(cmd, timeout)()
@@ -37,7 +38,7 @@ func readdressCommand() *cobra.Command {
 		switch {
 		case stopped && cfg.HasCloud():
 			return readdressStopped(cmd, cfg, in)
-		case stopped && !cfg.IsUnused():
+		case stopped && !daemon.IsUnused(cfg):
 			return hintServer(cmd, cfg, in)
 		case err != nil:
 			return err
@@ -111,7 +112,7 @@ func awaitReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) error {
 	return nil
 }
 
-func readdressStopped(cmd *cobra.Command, cfg *daemon.Config, in daemon.Readdress) error {
+func readdressStopped(cmd *cobra.Command, cfg *settings.Config, in daemon.Readdress) error {
 	plan, err := daemon.ReaddressStopped(cfg, in)
 	if err != nil || in.DryRun {
 		return cli.Report(cmd, err, "The server is not running. It would move from %s to %s at its next start.\n",
@@ -122,7 +123,7 @@ func readdressStopped(cmd *cobra.Command, cfg *daemon.Config, in daemon.Readdres
 	return awaitReaddress(cmd, plan)
 }
 
-func hintServer(cmd *cobra.Command, cfg *daemon.Config, in daemon.Readdress) error {
+func hintServer(cmd *cobra.Command, cfg *settings.Config, in daemon.Readdress) error {
 	address, confirmed, err := daemon.HintServer(cfg, in)
 	if err != nil || in.DryRun {
 		return cli.Report(cmd, err, "This machine is a host. Its agent would also look for a server at %s.\n", address)

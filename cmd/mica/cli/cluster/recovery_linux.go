@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -33,7 +34,7 @@ func clusterBackupCommand() *cobra.Command {
 			"The file does not contain images, volumes, the CA key, or the key file that encrypts secrets (--key-file).\n" +
 			"Keep a copy of the key file separately. To back up images and volumes too, use `mica backup`.",
 		Example: "  mica cluster backup /var/backups/mica",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, args []string) error {
 		err := cli.Stream(cmd, "/v1/backup", func(r io.Reader) error {
 			return keepBackup(cmd, backupFile(args[0], time.Now()), r)
 		})
@@ -102,7 +103,7 @@ func clusterRestoreCommand() *cobra.Command {
 			"hosts keep running. To keep the old CA, so that existing certificates stay valid, copy the pki directory of an\n" +
 			"old server into the data directory before you restore.",
 		Example: "  mica cluster restore /var/backups/mica",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, args []string) error {
 		path, err := newestBackup(args[0])
 		if err != nil {
 			return err
@@ -119,12 +120,12 @@ func clusterRestoreCommand() *cobra.Command {
 			return showHosts(cmd, cfg, state)
 		})
 	})
-	daemon.ClusterFlags(c.Flags())
+	settings.ClusterFlags(c.Flags())
 	return c
 }
 
 // showHosts says which hosts of a backup the server that was made of it will let in.
-func showHosts(cmd *cobra.Command, cfg *daemon.Config, state io.Reader) error {
+func showHosts(cmd *cobra.Command, cfg *settings.Config, state io.Reader) error {
 	ca, err := pki.Open(cfg.PKIDir())
 	if err != nil {
 		return err
@@ -162,7 +163,7 @@ func clusterRecoverCommand() *cobra.Command {
 			"permanently lost, because committed changes that this server did not receive are lost too. Without --yes,\n" +
 			"the command only prints the consequences.\n\n" +
 			"A running server first checks that it reaches no quorum. It then restarts, and its instances keep running.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		if !yes {
 			cmd.PrintErrf(recoverWarning, cfg.DataDir)
 			return errors.New("nothing was changed")
@@ -174,7 +175,7 @@ func clusterRecoverCommand() *cobra.Command {
 		return cli.Report(cmd, err, "%s is now the only server; start it with: mica server --data-dir %s\n",
 			id, cfg.DataDir)
 	})
-	daemon.ClusterFlags(c.Flags())
+	settings.ClusterFlags(c.Flags())
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that the other servers are permanently lost")
 	return c
 }
@@ -217,7 +218,7 @@ func beginAnewCommand() *cobra.Command {
 		Use: "begin-anew", Short: "Start an empty cloud on a server that permanently lost its log", Args: cobra.NoArgs,
 		Long: "Let a server that has lost its replicated log start again with an empty cloud. Use this command only if you\n" +
 			"have no backup and the cluster has no other servers. Without --yes, the command only prints the consequences.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		if err := daemon.RequireLostLog(cfg); err != nil {
 			return err
 		}
@@ -228,7 +229,7 @@ func beginAnewCommand() *cobra.Command {
 		return cli.Report(cmd, daemon.BeginAnew(cfg),
 			"%s will start as an empty cloud; run mica up or mica server --bootstrap\n", cfg.DataDir)
 	})
-	daemon.ClusterFlags(c.Flags())
+	settings.ClusterFlags(c.Flags())
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that the log is permanently lost")
 	return c
 }

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 // storeCopyChecks warns of two stores in this machine's settings that have the same ID. A server uses the first of them, which
 // may be the outdated copy.
-func storeCopyChecks(cfg *daemon.Config) (checks []doctor.Check) {
+func storeCopyChecks(cfg *settings.Config) (checks []doctor.Check) {
 	all, _ := cfg.BucketLocations() // the command has checked the settings
 	used := map[string]objects.Location{}
 	for _, at := range all {

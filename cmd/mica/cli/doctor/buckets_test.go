@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/test/require"
 )
@@ -15,7 +15,7 @@ func TestCopyOfAStoreIsReported(t *testing.T) {
 	original, duplicate, link := t.TempDir(), t.TempDir(), filepath.Join(t.TempDir(), "link")
 	require.NoError(t, os.WriteFile(filepath.Join(original, objects.StoreIDFile), []byte("mica1234\n"), 0o600))
 	require.NoError(t, os.Symlink(original, link))
-	cfg := &daemon.Config{DataDir: t.TempDir(), Buckets: original, BucketStores: []string{link, duplicate}}
+	cfg := &settings.Config{Common: settings.Common{DataDir: t.TempDir()}, Server: settings.Server{Buckets: original, BucketStores: []string{link, duplicate}}}
 	if checks := storeCopyChecks(cfg); len(checks) > 0 {
 		t.Errorf("a link and two empty directories are reported: %+v", checks)
 	}

@@ -14,6 +14,7 @@ import (
 	clustercli "github.com/micacloud/mica/cmd/mica/cli/cluster"
 	"github.com/micacloud/mica/cmd/mica/cli/host"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
@@ -32,11 +33,11 @@ func clockCheck(o cluster.Overview) []doctor.Check {
 
 // certificateChecks reports on the certificates that the running server uses, or else on the files that the settings
 // name.
-func certificateChecks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
+func certificateChecks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
 	if checks, err := ask[[]doctor.Check](cmd, slow, daemon.PathCertificateChecks); err == nil {
 		return checks
 	}
-	return cfg.CertificateChecks()
+	return daemon.CertificateChecks(cfg)
 }
 
 // backupsCheck reports nothing before `mica backup on`.
@@ -136,7 +137,7 @@ func rebalancingCheck(cmd *cobra.Command) []doctor.Check {
 }
 
 // unknownGuests checks that the servers know all guests of this host, or on a server, of all hosts.
-func unknownGuests(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
+func unknownGuests(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
 	kept, err := assigned.Kept(cfg.DataDir)
 	strays, _ := ask[[]adminapi.StrayView](cmd, quick, "/v1/strays")
 	for _, s := range strays {

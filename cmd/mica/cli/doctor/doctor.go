@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 )
@@ -28,18 +29,18 @@ func Command() *cobra.Command {
 			"The command fails if any check fails, except with --json.",
 		Example: "  mica doctor\n" +
 			"  mica doctor --config /etc/mica/mica.yaml --fix",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		if err := cfg.Check(); err != nil {
 			return err
 		}
 		return diagnose(cmd, cfg)
 	})
-	daemon.UpFlags(c.Flags())
+	settings.UpFlags(c.Flags())
 	c.Flags().Bool("fix", false, "apply the automatic fixes without asking for confirmation")
 	return cli.WithCompactJSON(c)
 }
 
-func diagnose(cmd *cobra.Command, cfg *daemon.Config) error {
+func diagnose(cmd *cobra.Command, cfg *settings.Config) error {
 	checks := Checks(cmd, cfg)
 	if cli.Bool(cmd, "fix") {
 		for _, c := range checks {
@@ -76,7 +77,7 @@ func diagnose(cmd *cobra.Command, cfg *daemon.Config) error {
 const quick, slow = 5 * time.Second, 20 * time.Second
 
 // Checks checks this machine and, if a server runs here, the whole cloud. The settings must have passed Check.
-func Checks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
+func Checks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
 	return slices.Concat(
 		daemon.HostChecks(cmd.Context(), cfg),
 		unknownGuests(cmd, cfg),

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 // FollowCommand returns `mica host follow`.
@@ -15,7 +16,7 @@ func FollowCommand() *cobra.Command {
 		Long: "A host normally rejects a server whose state is older than what the host has already received, because that\n" +
 			"usually means that the server lost its log. This command makes the host accept the next server that responds.\n" +
 			"The host's guests keep running, even if that server has no record of them.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		err := daemon.FollowNextServer(cfg)
 		return cli.Report(cmd, err, "this host will accept the next server that responds, even if its state is older\n")
 	})

@@ -23,7 +23,7 @@ import (
 
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/test/require"
@@ -35,7 +35,7 @@ const digest = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 func admin(t *testing.T, h http.HandlerFunc) (runDir string) {
 	t.Helper()
 	runDir = t.TempDir()
-	l, err := net.Listen("unix", (&daemon.Config{RunDir: runDir}).AdminSocket())
+	l, err := net.Listen("unix", (&settings.Common{RunDir: runDir}).AdminSocket())
 	require.NoError(t, err)
 	mux := http.NewServeMux()
 	mux.Handle("/", h)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
@@ -17,26 +18,27 @@ import (
 // Attach gives the command mica the flags that say where this machine's server is, and lets all commands find that server.
 func Attach(root *cobra.Command) *cobra.Command {
 	cli.FindServer = findServer
-	daemon.GlobalFlags(root.PersistentFlags())
+	settings.GlobalFlags(root.PersistentFlags())
 	return root
 }
 
 func findServer(cmd *cobra.Command) (*cli.Server, error) {
-	cfg, err := daemon.Load(cmd.Flags())
+	cfg, err := settings.Load(cmd.Flags())
 	if err != nil {
 		return nil, err
 	}
-	socket := operator.Client{Socket: cfg.AdminSocket(), Advice: cfg.UnreachableAdvice}
+	advice := func(err error) string { return daemon.UnreachableAdvice(cfg, err) }
+	socket := operator.Client{Socket: cfg.AdminSocket(), Advice: advice}
 	linkOf := func(vpc, eni string) (string, string) {
 		return plan.NamespaceName(cfg.NamePrefix, vpc), plan.TapName(cfg.NamePrefix, eni)
 	}
-	return &cli.Server{Client: socket, Expected: cfg.ExpectsServer(cmd.Flags()), Catalog: cfg.Catalog, NamePrefix: cfg.NamePrefix, LinkOf: linkOf}, nil
+	return &cli.Server{Client: socket, Expected: daemon.ExpectsServer(cfg, cmd.Flags()), Catalog: cfg.Catalog, NamePrefix: cfg.NamePrefix, LinkOf: linkOf}, nil
 }
 
 // OnConfig makes a command run with the settings from its flags, the environment and the files.
-func OnConfig(c *cobra.Command, run func(*cobra.Command, *daemon.Config, []string) error) *cobra.Command {
+func OnConfig(c *cobra.Command, run func(*cobra.Command, *settings.Config, []string) error) *cobra.Command {
 	c.RunE = func(cmd *cobra.Command, args []string) error {
-		cfg, err := daemon.Load(cmd.Flags())
+		cfg, err := settings.Load(cmd.Flags())
 		if err != nil {
 			return err
 		}
@@ -46,7 +48,7 @@ func OnConfig(c *cobra.Command, run func(*cobra.Command, *daemon.Config, []strin
 }
 
 // NameMissingKeys prints the keys that a restored state needs, and that this machine's key file lacks.
-func NameMissingKeys(cmd *cobra.Command, cfg *daemon.Config, v store.View) error {
+func NameMissingKeys(cmd *cobra.Command, cfg *settings.Config, v store.View) error {
 	keys, err := seal.Load(cfg.KeyPath())
 	if err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 // initSettings are the settings that `mica init` accepts as flags, besides data-dir.
@@ -41,7 +42,7 @@ func initCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error { return runInit(cmd) },
 	}
 	up := pflag.NewFlagSet("", pflag.ContinueOnError)
-	daemon.UpFlags(up)
+	settings.UpFlags(up)
 	for _, name := range initSettings {
 		c.Flags().AddFlag(up.Lookup(name))
 	}
@@ -61,9 +62,9 @@ func initCommand() *cobra.Command {
 type setup struct {
 	cmd      *cobra.Command
 	path     string
-	file     *daemon.SettingsFile // with the answers so far
-	cfg      *daemon.Config       // loaded from file
-	before   *daemon.Config
+	file     *settings.File   // with the answers so far
+	cfg      *settings.Config // loaded from file
+	before   *settings.Config
 	answers  *bufio.Reader
 	terminal bool
 }
@@ -111,10 +112,10 @@ func newSetup(cmd *cobra.Command) (*setup, error) {
 	if in, ok := cmd.InOrStdin().(*os.File); ok {
 		s.terminal = term.IsTerminal(int(in.Fd()))
 	}
-	if s.file, err = daemon.OpenSettingsFile(path); err != nil {
+	if s.file, err = settings.OpenFile(path); err != nil {
 		return nil, err
 	}
-	s.cfg, err = s.file.Load(false) // the answers may correct an invalid setting
+	s.cfg, err = s.file.Load(nil) // the answers may correct an invalid setting
 	s.before = s.cfg
 	return s, err
 }
@@ -150,7 +151,7 @@ func (s *setup) apply(values map[string]any) error {
 	if err != nil {
 		return err
 	}
-	cfg, err := file.Load(true)
+	cfg, err := file.Load(daemon.Validate)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
@@ -82,7 +83,7 @@ func (s *setup) askYesNo(question string, fallback bool) (bool, error) {
 }
 
 // isRemote reports whether other machines can connect to the HTTPS listener.
-func (s *setup) isRemote() bool { return s.cfg.Listen != "" && !daemon.IsLoopback(s.cfg.Listen) }
+func (s *setup) isRemote() bool { return s.cfg.Listen != "" && !settings.IsLoopback(s.cfg.Listen) }
 
 func (s *setup) askReach(values map[string]any) error {
 	headless := os.Getenv("SSH_CONNECTION") != "" && !s.cfg.HasCloud() && s.cfg.PublicURL == ""
@@ -99,7 +100,7 @@ func (s *setup) askName(values map[string]any) error {
 		return nil
 	}
 	fallback := strings.Join(s.cfg.ServerName, ", ")
-	if main, ok := s.cfg.MainAddress(); ok && fallback == "" {
+	if main, ok := daemon.MainAddress(s.cfg); ok && fallback == "" {
 		fallback = main.Address.String()
 	}
 	answer, err := s.ask("Which name or address do they use for this host?", fallback)
@@ -199,7 +200,7 @@ func (s *setup) askPool(values map[string]any) error {
 		return nil
 	}
 	lan, fallback := "your LAN", "none"
-	if main, ok := s.cfg.MainAddress(); ok {
+	if main, ok := daemon.MainAddress(s.cfg); ok {
 		lan += " (" + main.Network.String() + ")"
 	}
 	if s.cfg.PoolOnLAN {
@@ -217,7 +218,7 @@ func (s *setup) askPool(values map[string]any) error {
 		return nil
 	}
 	values["public-pool"], values["public-pool-on-lan"] = answer, true
-	return checkLANRange(answer, s.cfg.LocalAddresses())
+	return checkLANRange(answer, daemon.LocalAddresses(s.cfg))
 }
 
 // checkLANRange requires a range that is inside one of the machine's networks and excludes the machine's own addresses.
@@ -253,7 +254,7 @@ func (s *setup) askDataDir(values map[string]any) error {
 // askMoreHosts is only for a new cloud. A running cloud opens its port with `mica token create`, which protects running
 // guests.
 func (s *setup) askMoreHosts(values map[string]any) error {
-	main, ok := s.cfg.MainAddress()
+	main, ok := daemon.MainAddress(s.cfg)
 	if !ok || s.cfg.HasCloud() || s.cfg.ClusterListen != "" {
 		return nil
 	}

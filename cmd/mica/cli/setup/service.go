@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/base/userdoc"
 	"github.com/micacloud/mica/internal/crypto/join"
@@ -25,9 +26,9 @@ func (s *setup) joinCloud() error {
 	if len(servers) == 0 {
 		return errors.New("--token requires --join")
 	}
-	token, err := daemon.SecretText("token", given)
+	token, err := settings.SecretText("token", given)
 	if err == nil {
-		err = (&daemon.Config{Join: servers, Token: token}).CheckJoin()
+		err = (&settings.Common{Join: servers, Token: token}).CheckJoin()
 	}
 	if err != nil {
 		return err
@@ -62,7 +63,7 @@ func (s *setup) joinCloud() error {
 // checkMachine returns an error unless the data directory is unused, or a command can continue with what it has.
 func (s *setup) checkMachine(command, token string) error {
 	if !s.cfg.HasCloud() {
-		if command != "agent" && !s.cfg.IsUnused() {
+		if command != "agent" && !daemon.IsUnused(s.cfg) {
 			return fmt.Errorf("this machine is a host of a cluster (data directory %s), and a host cannot become a server. "+
 				"To rejoin as a host, leave out --server and --witness, and use a token for an agent", s.cfg.DataDir)
 		}
@@ -71,7 +72,7 @@ func (s *setup) checkMachine(command, token string) error {
 
 	rejoining := *s.cfg
 	rejoining.Token = token // its file is not written yet
-	if err := rejoining.CheckRejoin(s.cmd.Context()); err != nil {
+	if err := daemon.CheckRejoin(s.cmd.Context(), &rejoining); err != nil {
 		return err
 	}
 	if command == "agent" {
@@ -184,12 +185,12 @@ const (
 // The package does not start the service when it is installed. The first start creates a cloud and fixes its regions,
 // which is wrong for a machine that is going to join a cluster or restore a backup.
 func StartFirstCloud(cmd *cobra.Command, noCloud error) (*cli.API, error) {
-	cfg, err := daemon.Load(cmd.Flags())
-	if err != nil || os.Geteuid() != 0 || hasOtherCloud(cmd) || !cfg.IsUnused() ||
+	cfg, err := settings.Load(cmd.Flags())
+	if err != nil || os.Geteuid() != 0 || hasOtherCloud(cmd) || !daemon.IsUnused(cfg) ||
 		cfg.RunDir != cmd.Flag("run-dir").DefValue || cfg.DataDir != cmd.Flag("data-dir").DefValue {
 		return nil, noCloud
 	}
-	if settings, err := os.ReadFile(packageConfig); err != nil || !settingsStartCloud(settings, cfg.DataDir) {
+	if text, err := os.ReadFile(packageConfig); err != nil || !settingsStartCloud(text, cfg.DataDir) {
 		return nil, noCloud
 	}
 	unit, err := exec.CommandContext(cmd.Context(), "systemctl", "show", "-p", "ExecStart,ActiveState,UnitFileState",
@@ -226,8 +227,8 @@ func hasProfile(home string) bool {
 
 // settingsStartCloud reports whether the service's settings are for a new cloud in dataDir, and not for joining a
 // cluster.
-func settingsStartCloud(settings []byte, dataDir string) bool {
-	root, err := userdoc.Dialect{Local: true, Aliases: true}.Read(userdoc.Text(settings))
+func settingsStartCloud(text []byte, dataDir string) bool {
+	root, err := userdoc.Dialect{Local: true, Aliases: true}.Read(userdoc.Text(text))
 	if err != nil {
 		return false
 	}

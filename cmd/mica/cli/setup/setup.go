@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/objects/engine"
 	"github.com/micacloud/mica/hostagent/storage/fileserver"
 	"github.com/micacloud/mica/internal/upkeep"
@@ -40,8 +41,8 @@ func upCommand() *cobra.Command {
 		Example: "  mica up\n" +
 			"  mica up --config /etc/mica/mica.yaml\n" +
 			"  mica up --region eu-central-1 --listen 0.0.0.0:8443 --server-name cloud.example.org",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error { return runUp(cmd.Context(), cfg) })
-	daemon.UpFlags(c.Flags())
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error { return runUp(cmd.Context(), cfg) })
+	settings.UpFlags(c.Flags())
 	return c
 }
 
@@ -62,7 +63,7 @@ func serverCommand() *cobra.Command {
 			return restartIfAsked(cmd.Context(), program, daemon.RunServer(cmd.Context(), cmd.Flags()))
 		},
 	}
-	daemon.ServerFlags(c.Flags())
+	settings.ServerFlags(c.Flags())
 	return c
 }
 
@@ -78,7 +79,7 @@ func agentCommand() *cobra.Command {
 		Example: "  mica agent --join https://10.0.0.1:7443 --token @token.txt",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return daemon.RunAgent(cmd.Context(), cmd.Flags()) },
 	}
-	daemon.AgentFlags(c.Flags())
+	settings.AgentFlags(c.Flags())
 	return c
 }
 
@@ -89,7 +90,7 @@ func guardianCommand() *cobra.Command {
 			"another host. Such instances do not start on a host unless the guardian is running.\n\n" +
 			"The guardian is a separate process from the agent, and it does not depend on the disk, the network or libvirt.\n" +
 			"Run it under an init system that restarts it immediately.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		return daemon.RunGuardian(cmd.Context(), cfg.RunDir, cfg.LogFormat)
 	})
 	c.Flags().String("log-format", "text", "log `format`: text or json")
@@ -143,7 +144,7 @@ func downCommand() *cobra.Command {
 			"Guests and networks of another cloud with the same --name-prefix are left as they are. The command then names\n" +
 			"them and fails. The data directory decides which cloud is meant.\n\n" +
 			"The command fails while `mica up` or `mica agent` is running with the same --name-prefix.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	}, func(cmd *cobra.Command, cfg *settings.Config, _ []string) error {
 		return daemon.Down(cmd.Context(), cfg, otherClouds, func(instance string) { cmd.PrintErrf("Powered off %s.\n", instance) })
 	})
 	c.Flags().BoolVar(&otherClouds, "other-clouds", false,
@@ -154,14 +155,14 @@ func downCommand() *cobra.Command {
 }
 
 // runUp runs `mica up`.
-func runUp(ctx context.Context, cfg *daemon.Config) error {
+func runUp(ctx context.Context, cfg *settings.Config) error {
 	program, err := os.Executable()
 	if err == nil {
-		cfg.AllowRestart()
+		cfg.MayRestart = true
 	}
-	err = daemon.Up(ctx, cfg, cfg.KeepClusterPort)
+	err = daemon.Up(ctx, cfg, func() { daemon.KeepClusterPort(cfg) })
 	if err != nil && ctx.Err() == nil && !errors.Is(err, daemon.ErrRestart) {
-		err = cfg.RecoverClusterPort(err)
+		err = daemon.RecoverClusterPort(cfg, err)
 	}
 	return restartIfAsked(ctx, program, err)
 }

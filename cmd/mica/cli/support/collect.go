@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/cmd/mica/cli/doctor"
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/hostagent/host/kernellog"
 )
 
@@ -30,7 +30,7 @@ var clusterViews = []struct{ file, path string }{
 }
 
 // collect adds every part. A part that fails does not stop the others.
-func collect(cmd *cobra.Command, b *bundle, cfg *daemon.Config) {
+func collect(cmd *cobra.Command, b *bundle, cfg *settings.Config) {
 	ctx, root := cmd.Context(), os.DirFS("/")
 	since := b.created.Add(-period)
 
@@ -57,7 +57,7 @@ func collect(cmd *cobra.Command, b *bundle, cfg *daemon.Config) {
 	addCluster(cmd, b, cfg)
 }
 
-func addCluster(cmd *cobra.Command, b *bundle, cfg *daemon.Config) {
+func addCluster(cmd *cobra.Command, b *bundle, cfg *settings.Config) {
 	if _, err := os.Stat(cfg.AdminSocket()); err != nil {
 		b.gaps = append(b.gaps, "the cluster's status: no server is running on this machine")
 		return

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 // shownSettings are the settings with text whose values the bundle has. Of any other text, such as that of a new setting,
@@ -20,15 +20,14 @@ var shownSettings = strings.Fields(`
 	event-reach image-reach issuer-reach health-check-reach
 	ceph-pool ceph-user ceph-config sim-memory sim-cpu-models`)
 
-func describeSettings(cfg *daemon.Config) string {
+func describeSettings(cfg *settings.Config) string {
 	var text strings.Builder
 
-	for field, value := range reflect.ValueOf(cfg).Elem().Fields() {
-		name := field.Tag.Get("flag")
+	for name, value := range cfg.Fields() {
 		isText := value.Kind() == reflect.String || value.Kind() == reflect.Slice
 
 		switch {
-		case name == "", isText && value.Len() == 0:
+		case isText && value.Len() == 0:
 		case isText && !slices.Contains(shownSettings, name):
 			fmt.Fprintf(&text, "%s: %s\n", name, omitted)
 		default:

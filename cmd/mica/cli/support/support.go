@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/cmd/mica/cli"
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 // packagedConfig is the file that the package's service reads.
@@ -41,7 +41,7 @@ func Command() *cobra.Command {
 		},
 	}
 
-	daemon.UpFlags(c.Flags())
+	settings.UpFlags(c.Flags())
 	c.Flags().String("log", "", "`file` with Mica's log, if Mica does not run under systemd")
 	return c
 }
@@ -80,7 +80,7 @@ func write(cmd *cobra.Command, file string, now time.Time) error {
 
 // loadSettings returns the machine's settings. A file that is invalid may be the reason for the bug report, so that is only
 // noted in the bundle.
-func loadSettings(cmd *cobra.Command, b *bundle) (*daemon.Config, error) {
+func loadSettings(cmd *cobra.Command, b *bundle) (*settings.Config, error) {
 	flags := cmd.Flags()
 
 	chosen := flags.Changed("config") || flags.Changed("data-dir") || os.Getenv("MICA_CONFIG")+os.Getenv("MICA_DATA_DIR") != ""
@@ -90,7 +90,7 @@ func loadSettings(cmd *cobra.Command, b *bundle) (*daemon.Config, error) {
 		}
 	}
 
-	cfg, err := daemon.Load(flags)
+	cfg, err := settings.Load(flags)
 	if err == nil {
 		return cfg, nil
 	}
@@ -99,7 +99,7 @@ func loadSettings(cmd *cobra.Command, b *bundle) (*daemon.Config, error) {
 	if err := flags.Set("config", ""); err != nil {
 		return nil, err
 	}
-	if cfg, err = daemon.Load(flags); err != nil {
+	if cfg, err = settings.Load(flags); err != nil {
 		return nil, fmt.Errorf("read the settings: %w", err)
 	}
 	return cfg, nil

@@ -1,13 +1,12 @@
 package support
 
 import (
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
 func TestLogLines(t *testing.T) {
@@ -78,8 +77,8 @@ func TestMachineFilesWithCredentials(t *testing.T) {
 
 func TestShownSettingsExist(t *testing.T) {
 	var all []string
-	for field := range reflect.TypeFor[daemon.Config]().Fields() {
-		all = append(all, field.Tag.Get("flag"))
+	for name := range new(settings.Config).Fields() {
+		all = append(all, name)
 	}
 
 	for _, name := range shownSettings {

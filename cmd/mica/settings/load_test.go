@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"encoding/binary"
@@ -58,11 +58,9 @@ func settingsOf(t *testing.T, args ...string) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
-	out, fields := map[string]any{}, reflect.ValueOf(cfg).Elem()
-	for i := range fields.NumField() {
-		if name := fields.Type().Field(i).Tag.Get("flag"); name != "" {
-			out[name] = fields.Field(i).Interface()
-		}
+	out := map[string]any{}
+	for name, field := range cfg.Fields() {
+		out[name] = field.Interface()
 	}
 	return out, nil
 }
@@ -118,9 +116,28 @@ func TestEverySourceIsParsedLikeTheFlag(t *testing.T) {
 
 func TestEveryFieldHasAFlag(t *testing.T) {
 	all := settingFlags()
-	for field := range reflect.TypeFor[Config]().Fields() {
-		if field.IsExported() && all.Lookup(field.Tag.Get("flag")) == nil {
-			t.Errorf("config.%s has no flag", field.Name)
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[Config]()) {
+		name := field.Tag.Get("flag")
+		if field.IsExported() && !field.Anonymous && name != "-" && all.Lookup(name) == nil {
+			t.Errorf("Config.%s has no flag", field.Name)
+		}
+	}
+}
+
+// A setting is in Common if both commands have its flag, and otherwise in the part of the command that has the flag.
+func TestPartsMatchTheCommands(t *testing.T) {
+	server, agent := commandFlags("server"), commandFlags("agent")
+	for part, want := range map[reflect.Type]struct{ server, agent bool }{
+		reflect.TypeFor[Common](): {true, true},
+		reflect.TypeFor[Server](): {true, false},
+		reflect.TypeFor[Agent]():  {false, true},
+	} {
+		for field := range part.Fields() {
+			name := field.Tag.Get("flag")
+			inServer, inAgent := server.Lookup(name) != nil, agent.Lookup(name) != nil
+			if name != "-" && (inServer != want.server || inAgent != want.agent) {
+				t.Errorf("--%s is in %s, but mica server has it: %t, and mica agent has it: %t", name, part.Name(), inServer, inAgent)
+			}
 		}
 	}
 }
@@ -225,7 +242,7 @@ func TestOneFileForAllCommands(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", command, err)
 		}
-		cfg.hostOnly = command == "agent"
+		cfg.HostOnly = command == "agent"
 		if err := cfg.Check(); err != nil || cfg.HostZone != "us-east-1b" {
 			t.Errorf("%s: zone %s, %v", command, cfg.HostZone, err)
 		}
@@ -244,7 +261,7 @@ func TestStoredSettings(t *testing.T) {
 	path := writeSettings(t, filepath.Join(dir, "settings.json"), storedByEarlierRelease)
 	cfg, err := load(t, "--data-dir", dir)
 	require.NoError(t, err)
-	if again, err := cfg.settings(pki.RoleServer); err != nil || string(again) != storedByEarlierRelease {
+	if again, err := cfg.Shared(pki.RoleServer); err != nil || string(again) != storedByEarlierRelease {
 		t.Errorf("the settings changed when they were read and written:\n%s, %v", again, err)
 	}
 

@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"encoding/json"
@@ -8,11 +8,11 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// settings are what all servers of a cluster have in common, by the names of the flags.
-// A host receives a part of them.
-func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
+// Shared returns the settings that all servers of a cluster have in common, as JSON with the names of the flags.
+// A host receives only some of them.
+func (c *Config) Shared(role pki.Role) (json.RawMessage, error) {
 	var regions []string
-	for _, r := range c.regions {
+	for _, r := range c.Regions {
 		regions = append(regions, r.Name+"="+strings.Join(r.Zones, "+"))
 	}
 	out := map[string]any{"region": regions, "public-pool": c.PublicPool, "public-pool-on-lan": c.PoolOnLAN, nestedSetting: c.Nested}
@@ -26,7 +26,7 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		out["public-pool-routed"] = true
 	}
 	if role == pki.RoleServer {
-		if id, secret, err := c.rootKey(); err != nil {
+		if id, secret, err := c.RootCredentials(); err != nil {
 			return nil, err
 		} else if id != "" {
 			out["root-access-key"], out["root-secret-key"] = id, secret

@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"cmp"
@@ -13,8 +13,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/hostagent/hypervisor/cores"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
@@ -24,11 +28,11 @@ var (
 	prefixName  = regexp.MustCompile(`^[a-z][a-z0-9]{0,7}$`)
 )
 
-// Check validates the settings and derives the untagged fields of Config. An error names the
+// Check validates the settings and fills the derived fields of Config. An error names the
 // file and line, or the variable, that has the wrong value.
 func (c *Config) Check() error {
 	steps := []func() error{c.checkRegions, c.checkProcess, c.checkHost, c.checkEdge, c.checkAPI, c.checkLists, c.checkPaths}
-	if !c.hostOnly {
+	if !c.HostOnly {
 		steps = append(steps, c.checkServer, c.checkRemote)
 	}
 	for _, step := range steps {
@@ -39,8 +43,8 @@ func (c *Config) Check() error {
 	return nil
 }
 
-// blame prefixes an error with the origin of a setting. It returns nil for a nil error.
-func (c *Config) blame(setting string, err error) error {
+// Blame prefixes an error with the origin of a setting. It returns nil for a nil error.
+func (c *Config) Blame(setting string, err error) error {
 	if origin := c.origins[setting]; err != nil && origin != "" {
 		return fmt.Errorf("%s: %w", origin, err)
 	}
@@ -52,15 +56,15 @@ func (c *Config) require(ok bool, setting string, value any, wanted string) erro
 	if ok {
 		return nil
 	}
-	return c.blame(setting, fmt.Errorf("%s %q: must be %s", setting, fmt.Sprint(value), wanted))
+	return c.Blame(setting, fmt.Errorf("%s %q: must be %s", setting, fmt.Sprint(value), wanted))
 }
 
-// named is blame for an error that does not name the setting.
-func (c *Config) named(setting string, err error) error {
+// Named is Blame for an error that does not name the setting.
+func (c *Config) Named(setting string, err error) error {
 	if err == nil {
 		return nil
 	}
-	return c.blame(setting, fmt.Errorf("%s: %w", setting, err))
+	return c.Blame(setting, fmt.Errorf("%s: %w", setting, err))
 }
 
 func (c *Config) checkRegions() (err error) {
@@ -73,29 +77,29 @@ func (c *Config) checkRegions() (err error) {
 		if hasZones {
 			setting, letters = "region", strings.Split(zones, "+")
 		}
-		region := regionConfig{Name: name}
+		region := Region{Name: name}
 		for _, z := range letters {
 			if z = strings.TrimPrefix(z, name); len(z) != 1 || z < "a" || z > "z" {
-				return c.named(setting, fmt.Errorf("zone %q of %s must be a letter, or a name such as %[2]sa", z, name))
+				return c.Named(setting, fmt.Errorf("zone %q of %s must be a letter, or a name such as %[2]sa", z, name))
 			}
 			region.Zones = append(region.Zones, name+z)
 		}
-		c.regions = append(c.regions, region)
+		c.Regions = append(c.Regions, region)
 	}
-	if len(c.regions) == 0 {
-		return c.named("region", errors.New("at least one region is required"))
+	if len(c.Regions) == 0 {
+		return c.Named("region", errors.New("at least one region is required"))
 	}
-	if len(c.regions[0].Zones) == 0 {
-		return c.named("zones", errors.New("at least one zone is required"))
+	if len(c.Regions[0].Zones) == 0 {
+		return c.Named("zones", errors.New("at least one zone is required"))
 	}
-	c.HostZone, err = c.zone(cmp.Or(c.HostZone, c.regions[0].Zones[0]))
-	return c.named("host-zone", err)
+	c.HostZone, err = c.Zone(cmp.Or(c.HostZone, c.Regions[0].Zones[0]))
+	return c.Named("host-zone", err)
 }
 
-// checkProcess checks what servers and hosts both have.
+// checkProcess checks the name prefix, the pools, the log and the listeners.
 func (c *Config) checkProcess() (err error) {
-	c.pool, err = netip.ParsePrefix(c.PublicPool)
-	isPool := err == nil && c.pool.Addr().Is4() && c.pool == c.pool.Masked()
+	c.Pool, err = netip.ParsePrefix(c.PublicPool)
+	isPool := err == nil && c.Pool.Addr().Is4() && c.Pool == c.Pool.Masked()
 	isLevel := new(slog.Level).UnmarshalText([]byte(c.LogLevel)) == nil
 	return cmp.Or(
 		c.require(prefixName.MatchString(c.NamePrefix), "name-prefix", c.NamePrefix, "1 to 8 lower-case letters and digits"),
@@ -155,14 +159,14 @@ func (c *Config) checkAPI() (err error) {
 	if (c.RootKey == "") != (c.RootPass == "") {
 		err := errors.New("root-access-key and root-secret-key must be set together")
 		if c.RootKey == "" {
-			return c.blame("root-secret-key", err)
+			return c.Blame("root-secret-key", err)
 		}
-		return c.blame("root-access-key", err)
+		return c.Blame("root-access-key", err)
 	}
 	if err := c.checkNames(); err != nil {
 		return err
 	}
-	if c.mailer, err = c.newMailer(); err != nil {
+	if c.Mailer, err = c.newMailer(); err != nil {
 		return err
 	}
 	if _, err := c.BucketLocations(); err != nil {
@@ -170,39 +174,39 @@ func (c *Config) checkAPI() (err error) {
 	}
 	if c.Trails != "" {
 		if _, err := repository.At(c.Trails); err != nil {
-			return c.named("trails", err)
+			return c.Named("trails", err)
 		}
 	}
 	return c.require(c.SpotReserve >= 0 && c.SpotReserve <= 50, "spot-reserve", c.SpotReserve, "from 0 to 50")
 }
 
 func (c *Config) checkLists() (err error) {
-	if c.reach, err = parseNetworks(c.GuestReach); err != nil {
-		return c.named("guest-reach", err)
+	if c.GuestNetworks, err = parseNetworks(c.GuestReach); err != nil {
+		return c.Named("guest-reach", err)
 	}
-	if c.eventReach, err = parseNetworks(c.EventReach); err != nil {
-		return c.named("event-reach", err)
+	if c.EventNetworks, err = parseNetworks(c.EventReach); err != nil {
+		return c.Named("event-reach", err)
 	}
-	if c.imageReach, err = parseNetworks(c.ImageReach); err != nil {
-		return c.named("image-reach", err)
+	if c.ImageNetworks, err = parseNetworks(c.ImageReach); err != nil {
+		return c.Named("image-reach", err)
 	}
-	if c.issuerReach, err = parseNetworks(c.IssuerReach); err != nil {
-		return c.named("issuer-reach", err)
+	if c.IssuerNetworks, err = parseNetworks(c.IssuerReach); err != nil {
+		return c.Named("issuer-reach", err)
 	}
 	if c.Resolvers, err = parseResolvers(c.Resolvers); err != nil {
-		return c.blame("guest-resolvers", err)
+		return c.Blame("guest-resolvers", err)
 	}
-	if c.quotas, err = parseQuotas(c.Quota); err != nil {
-		return c.blame("quota", err)
+	if c.Quotas, err = parseQuotas(c.Quota); err != nil {
+		return c.Blame("quota", err)
 	}
-	if c.audit, err = parseAudit(c.Audit); err != nil {
-		return c.blame("audit", err)
+	if c.AuditedCalls, err = parseAudit(c.Audit); err != nil {
+		return c.Blame("audit", err)
 	}
-	if c.eventCommands, err = parseCommands(c.EventCommand); err != nil {
-		return c.blame("event-command", err)
+	if c.EventCommands, err = parseCommands(c.EventCommand); err != nil {
+		return c.Blame("event-command", err)
 	}
-	c.imageBuckets, err = parseBuckets(c.ImageBucket)
-	return c.blame("image-bucket", err)
+	c.ImageBuckets, err = parseBuckets(c.ImageBucket)
+	return c.Blame("image-bucket", err)
 }
 
 // checkPaths also makes the paths absolute and fills in those that default to the data directory.
@@ -217,19 +221,42 @@ func (c *Config) checkPaths() (err error) {
 		}
 	}
 	if inside, err := filepath.Rel(c.DataDir, c.KeyFile); err == nil && filepath.IsLocal(inside) {
-		return c.named("key-file", fmt.Errorf("%s is in the data directory, so a copy of that directory would contain both the secrets and their "+
+		return c.Named("key-file", fmt.Errorf("%s is in the data directory, so a copy of that directory would contain both the secrets and their "+
 			"keys; choose another location", c.KeyFile))
 	}
 	if c.Snapshots == "" {
 		c.Snapshots = filepath.Join(c.DataDir, "snapshots")
 	} else if _, err := repository.At(c.Snapshots); err != nil {
-		return c.named("snapshots", err)
+		return c.Named("snapshots", err)
 	}
 	if c.StorageName != "" && c.StorageDir == c.DataDir {
-		return c.named("storage-name", errors.New("shared storage requires a storage-dir other than the data directory"))
+		return c.Named("storage-name", errors.New("shared storage requires a storage-dir other than the data directory"))
 	}
 	if c.CephPool != "" && c.StorageName == "" {
-		return c.named("ceph-pool", errors.New("requires storage-name and storage-dir, with the same values on all hosts that share the pool"))
+		return c.Named("ceph-pool", errors.New("requires storage-name and storage-dir, with the same values on all hosts that share the pool"))
 	}
 	return nil
+}
+
+func (c *Config) checkArch() error {
+	_, err := cpuarch.Parse(c.GuestArch)
+	return cmp.Or(
+		c.require(c.GuestArch == "" || err == nil, "guest-arch", c.GuestArch, "x86_64 or arm64"),
+		c.require(c.Arch().IsNative() || c.Accel != string(accel.KVM), "guest-arch", c.GuestArch,
+			fmt.Sprintf("%s with --accel kvm, because KVM runs only the machine's own architecture", cpuarch.Native())),
+		c.require(slices.Contains([]string{"", cores.Auto, cores.Big, cores.Little}, c.GuestCores), "guest-cores", c.GuestCores, "auto, big or little"),
+	)
+}
+
+// newMailer returns nil without a mail server.
+func (c *Config) newMailer() (*eventbus.Mailer, error) {
+	server, err := SecretText("smtp", c.SMTP)
+	if err != nil || server == "" {
+		return nil, c.Blame("smtp", err)
+	}
+	m, err := eventbus.NewMailer(server, c.SMTPFrom)
+	if errors.Is(err, eventbus.ErrSender) {
+		return nil, c.Named("smtp-from", err)
+	}
+	return m, c.Named("smtp", err)
 }

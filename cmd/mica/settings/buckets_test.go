@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"fmt"
@@ -15,7 +15,7 @@ func TestBucketLocations(t *testing.T) {
 		{ceph, "s3://ceph?endpoint=https://b.example.org", "two stores have the prefix ceph"},
 		{"", "relative", "bucket-stores"},
 	} {
-		cfg := &Config{DataDir: "/data", Buckets: c.buckets, BucketStores: strings.Fields(c.stores)}
+		cfg := &Config{Common: Common{DataDir: "/data"}, Server: Server{Buckets: c.buckets, BucketStores: strings.Fields(c.stores)}}
 		if got := fmt.Sprint(cfg.BucketLocations()); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: got %s", c, got)
 		}

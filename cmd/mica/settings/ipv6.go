@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"net/netip"
@@ -14,11 +14,11 @@ var (
 // checkIPv6Pool parses ipv6-pool, which is optional.
 func (c *Config) checkIPv6Pool() error {
 	if c.IPv6Pool == "" {
-		c.pool6 = netip.Prefix{}
+		c.Pool6 = netip.Prefix{}
 		return nil
 	}
 	p, err := netip.ParsePrefix(c.IPv6Pool)
-	c.pool6 = p
+	c.Pool6 = p
 	usable := err == nil && p == p.Masked() && p.Bits() >= 16 && p.Bits() <= model.IPv6VPCBits &&
 		(globalUnicast.Overlaps(p) || uniqueLocal.Overlaps(p)) && !p.Overlaps(model.IPv6Services)
 	return c.require(usable, "ipv6-pool", c.IPv6Pool,

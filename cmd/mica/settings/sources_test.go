@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"errors"
@@ -25,7 +25,7 @@ func load(t *testing.T, args ...string) (*Config, error) {
 	return cfg, cfg.Check()
 }
 
-// TestConfigSources: flags win over the environment, and that over the file.
+// TestConfigSources: flags win over the environment, and the environment wins over the file.
 func TestConfigSources(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "mica.yaml")
 	require.NoError(t, os.WriteFile(file, []byte("account-id: \"111111111111\"\nlisten: 127.0.0.1:1\nlisten-http: 127.0.0.1:1\nregion: [eu-west-1, us-east-1=a+b]\n"), 0o600))
@@ -37,11 +37,11 @@ func TestConfigSources(t *testing.T) {
 	if cfg.AccountID != "111111111111" || cfg.Listen != "127.0.0.1:2" || cfg.ListenHTTP != "127.0.0.1:3" {
 		t.Errorf("account %s, https %s, http %s", cfg.AccountID, cfg.Listen, cfg.ListenHTTP)
 	}
-	if len(cfg.regions) != 2 || strings.Join(cfg.regions[0].Zones, " ") != "eu-west-1a eu-west-1c" || strings.Join(cfg.regions[1].Zones, " ") != "us-east-1a us-east-1b" {
-		t.Errorf("regions %+v", cfg.regions)
+	if len(cfg.Regions) != 2 || strings.Join(cfg.Regions[0].Zones, " ") != "eu-west-1a eu-west-1c" || strings.Join(cfg.Regions[1].Zones, " ") != "us-east-1a us-east-1b" {
+		t.Errorf("regions %+v", cfg.Regions)
 	}
-	if len(cfg.quotas) != 2 || cfg.quotas["vpcs-per-region"] != 50 {
-		t.Errorf("quotas %v", cfg.quotas)
+	if len(cfg.Quotas) != 2 || cfg.Quotas["vpcs-per-region"] != 50 {
+		t.Errorf("quotas %v", cfg.Quotas)
 	}
 	if got := strings.Join(cfg.Resolvers, " "); got != "192.88.99.53:53 [2001:db8::53]:5353" {
 		t.Errorf("resolvers %s", got)
@@ -51,7 +51,7 @@ func TestConfigSources(t *testing.T) {
 	}
 }
 
-// TestPoolOfAnInstallation: another default is for new ones alone.
+// TestPoolOfAnInstallation: a changed default applies only to new installations.
 func TestPoolOfAnInstallation(t *testing.T) {
 	for _, c := range []struct {
 		name string
@@ -71,19 +71,19 @@ func TestPoolOfAnInstallation(t *testing.T) {
 				require.NoError(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)))
 			}
 			args := append([]string{"--data-dir", dir}, c.args...)
-			for range 2 { // and so it stays after the first start
+			for range 2 { // the pool stays the same after the first start
 				cfg, err := load(t, args...)
 				require.NoError(t, err)
 				if cfg.PublicPool != c.want {
 					t.Errorf("%s, want %s", cfg.PublicPool, c.want)
 				}
-				require.NoError(t, errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700)))
+				require.NoError(t, errors.Join(cfg.KeepDefaults(), os.MkdirAll(cfg.RaftDir(), 0o700)))
 			}
 		})
 	}
 }
 
-// TestConfigRefuses what makes no sense, and says what is wanted instead.
+// TestConfigRefuses: an invalid value is refused with an error that names the valid values.
 func TestConfigRefuses(t *testing.T) {
 	for _, c := range []struct {
 		args []string
@@ -130,20 +130,20 @@ func TestConfigRefuses(t *testing.T) {
 	}
 }
 
-// TestSecretsByFile: a flag's secret is the text, or what a file has.
+// TestSecretsByFile: a secret is the flag's text, or the content of a file.
 func TestSecretsByFile(t *testing.T) {
 	dir := t.TempDir()
 	full, empty := filepath.Join(dir, "full"), filepath.Join(dir, "empty")
 	require.NoError(t, errors.Join(os.WriteFile(full, []byte("s3cret/+\n"), 0o600), os.WriteFile(empty, []byte("\n"), 0o600)))
 	for value, want := range map[string]string{"s3cret/+": "s3cret/+", "@" + full: "s3cret/+", "": ""} {
-		c := &Config{RootKey: "AKIA", RootPass: value}
-		if _, got, err := c.rootKey(); got != want || err != nil {
+		c := &Config{Server: Server{RootKey: "AKIA", RootPass: value}}
+		if _, got, err := c.RootCredentials(); got != want || err != nil {
 			t.Errorf("%q is %q, %v", value, got, err)
 		}
 	}
 	for _, path := range []string{empty, filepath.Join(dir, "none")} {
-		c := &Config{Token: "@" + path}
-		if _, _, err := c.joining(); err == nil || !strings.Contains(err.Error(), "--token: ") || !strings.Contains(err.Error(), path) {
+		c := &Config{Common: Common{Token: "@" + path}}
+		if _, _, err := c.ParseJoin(); err == nil || !strings.Contains(err.Error(), "--token: ") || !strings.Contains(err.Error(), path) {
 			t.Errorf("%s: %v", path, err)
 		}
 	}
@@ -154,13 +154,13 @@ func TestJoiningServersReceiveTheReach(t *testing.T) {
 	const networks = "10.0.0.5,2001:db8::/64"
 	first, err := load(t, "--data-dir", t.TempDir(), "--event-reach", networks, "--image-reach", networks, "--issuer-reach", networks)
 	require.NoError(t, err)
-	shared, err := first.settings(pki.RoleServer)
+	shared, err := first.Shared(pki.RoleServer)
 	require.NoError(t, err)
 	dir := t.TempDir()
 	writeSettings(t, filepath.Join(dir, "settings.json"), string(shared))
 	second, err := load(t, "--data-dir", dir)
 	require.NoError(t, err)
-	for name, got := range map[string][]netip.Prefix{"event": second.eventReach, "image": second.imageReach, "issuer": second.issuerReach} {
+	for name, got := range map[string][]netip.Prefix{"event": second.EventNetworks, "image": second.ImageNetworks, "issuer": second.IssuerNetworks} {
 		if fmt.Sprint(got) != "[10.0.0.5/32 2001:db8::/64]" {
 			t.Errorf("%s-reach is %v", name, got)
 		}

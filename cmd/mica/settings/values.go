@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"fmt"
@@ -49,7 +49,7 @@ func parseBuckets(all []string) (map[string]string, error) {
 	return out, nil
 }
 
-// parseResolvers reads addresses of DNS servers, and gives those without a port theirs.
+// parseResolvers reads addresses of DNS servers, and adds port 53 to an address without a port.
 func parseResolvers(all []string) (out []string, err error) {
 	for _, s := range all {
 		at, err := netip.ParseAddrPort(s)
@@ -82,7 +82,7 @@ func parseQuotas(all []string) (map[string]int, error) {
 	return out, nil
 }
 
-// SecretText returns what a flag with a secret says: the secret, or @FILE with the secret in it.
+// SecretText returns the secret that a flag specifies. The value is the secret, or @FILE to read it from a file.
 func SecretText(flag, value string) (string, error) {
 	path, isFile := strings.CutPrefix(value, "@")
 	if !isFile {

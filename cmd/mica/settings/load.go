@@ -1,11 +1,8 @@
-package daemon
+package settings
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
-	"log/slog"
 	"os"
 	"reflect"
 	"slices"
@@ -15,7 +12,6 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/base/units/unitflag"
 )
 
@@ -59,20 +55,18 @@ func Load(command *pflag.FlagSet) (*Config, error) {
 		return nil, err
 	}
 	c := mergeLayers(defaults, stored, file, env, flags)
-	c.flags = command
-	c.clusterListenGiven = slices.ContainsFunc([]layer{file, env, flags}, func(l layer) bool { return l["cluster-listen"].value != nil })
+	c.Flags = command
+	c.ClusterListenGiven = slices.ContainsFunc([]layer{file, env, flags}, func(l layer) bool { return l["cluster-listen"].value != nil })
 	return c, c.loadAddress()
 }
 
 // mergeLayers fills a config. A later layer wins over an earlier one.
 func mergeLayers(layers ...layer) *Config {
 	c := &Config{origins: map[string]string{}}
-	fields := reflect.ValueOf(c).Elem()
 	for _, l := range layers {
-		for i := range fields.NumField() {
-			name := fields.Type().Field(i).Tag.Get("flag")
+		for name, field := range c.Fields() {
 			if s, ok := l.lookup(name); ok {
-				assignField(fields.Field(i), s.value)
+				assignField(field, s.value)
 				c.origins[name] = s.origin
 			}
 		}
@@ -212,63 +206,4 @@ func similarSetting(name string) string {
 		}
 	})
 	return like
-}
-
-// storedLayer reads the settings in the data directory. They were written when the installation began, when this
-// machine joined a cluster, or by a restore. Unknown names are ignored, because a later release may have written them.
-func (c *Config) storedLayer() (layer, error) {
-	stored, err := readLayer(c.settingsFile(), func(string) error { return nil })
-	formerDefaults := map[string]string{nestedSetting: "true"}
-	switch {
-	case errors.Is(err, fs.ErrPermission):
-		return nil, nil // tools also run as other users
-	case errors.Is(err, fs.ErrNotExist):
-		if !exists(c.raftDir()) {
-			return nil, nil
-		}
-		stored, formerDefaults["public-pool"] = layer{}, firstPool
-	case err != nil:
-		return nil, err
-	}
-	dropMisreadDurations(stored)
-	// An installation that is older than a setting, or than its present default, keeps the behavior that it had.
-	all := settingFlags()
-	for name, text := range formerDefaults {
-		if _, ok := stored[name]; ok {
-			continue
-		}
-		if err := all.Set(name, text); err != nil {
-			return nil, err
-		}
-		stored[name] = setting{value: all.Lookup(name).Value}
-	}
-	return stored, nil
-}
-
-// dropMisreadDurations removes durations below a millisecond. Earlier releases read `audit-keep: 90` as
-// 90 nanoseconds, and passed that value on to joining servers and to backups.
-func dropMisreadDurations(stored layer) {
-	for name, s := range stored {
-		if s.value.Type() != "duration" {
-			continue
-		}
-		if d, err := time.ParseDuration(s.value.String()); err == nil && d > 0 && d < time.Millisecond {
-			slog.Warn("ignoring a stored duration that an earlier release read without its unit; correct or remove it",
-				"origin", s.origin, "setting", name, "value", d)
-			delete(stored, name)
-		}
-	}
-}
-
-// keepDefaults stores the defaults that a new installation takes from this release, so that a later
-// release with other defaults does not change the installation.
-func (c *Config) keepDefaults() error {
-	if exists(c.raftDir()) || exists(c.settingsFile()) {
-		return nil
-	}
-	b, err := json.Marshal(map[string]any{"public-pool": defaultPool, nestedSetting: false})
-	if err != nil {
-		return err
-	}
-	return atomicfile.Write(c.settingsFile(), b, 0o600)
 }

@@ -1,4 +1,4 @@
-package daemon
+package settings
 
 import (
 	"encoding/json"
@@ -19,19 +19,19 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// SettingsFile is a configuration file that is being changed. Lines that hold no changed setting stay as they are.
-type SettingsFile struct {
+// File is a configuration file that is being changed. Lines that hold no changed setting stay as they are.
+type File struct {
 	path, original string
 	lines          []string
 }
 
-// OpenSettingsFile reads a configuration file, which need not exist.
-func OpenSettingsFile(path string) (*SettingsFile, error) {
+// OpenFile reads a configuration file, which need not exist.
+func OpenFile(path string) (*File, error) {
 	text, err := readText(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	f := &SettingsFile{path: path, original: text}
+	f := &File{path: path, original: text}
 	if text = strings.TrimRight(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "\n"); text != "" {
 		f.lines = strings.Split(text, "\n")
 	}
@@ -39,8 +39,8 @@ func OpenSettingsFile(path string) (*SettingsFile, error) {
 }
 
 // With returns a copy of the file with new values, which are strings, booleans or lists of strings.
-func (f *SettingsFile) With(values map[string]any) (*SettingsFile, error) {
-	next := &SettingsFile{f.path, f.original, slices.Clone(f.lines)}
+func (f *File) With(values map[string]any) (*File, error) {
+	next := &File{f.path, f.original, slices.Clone(f.lines)}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if err := next.set(name, values[name]); err != nil {
 			return nil, fmt.Errorf("%s: %w", f.path, err)
@@ -50,7 +50,7 @@ func (f *SettingsFile) With(values map[string]any) (*SettingsFile, error) {
 }
 
 // set replaces a setting's lines. It puts a new setting below its commented-out example, or else at the end.
-func (f *SettingsFile) set(name string, value any) error {
+func (f *File) set(name string, value any) error {
 	root, err := settingsDialect.ReadAsWritten(strings.ToValidUTF8(strings.Join(f.lines, "\n"), "?"))
 	if err != nil {
 		return err
@@ -110,7 +110,7 @@ func yamlValue(value any) string {
 	return string(b)
 }
 
-func (f *SettingsFile) text() string {
+func (f *File) text() string {
 	lineEnd := "\n"
 	if strings.Contains(f.original, "\r\n") {
 		lineEnd = "\r\n"
@@ -121,11 +121,11 @@ func (f *SettingsFile) text() string {
 	return strings.Join(f.lines, lineEnd) + lineEnd
 }
 
-// Changed reports whether the file differs from what OpenSettingsFile read.
-func (f *SettingsFile) Changed() bool { return f.text() != f.original }
+// Changed reports whether the file differs from what OpenFile read.
+func (f *File) Changed() bool { return f.text() != f.original }
 
-// Load returns the settings that `mica up` would read from the file, and with validate also checks them.
-func (f *SettingsFile) Load(validate bool) (*Config, error) {
+// Load returns the settings that `mica up` would read from the file. It also checks them with validate, unless that is nil.
+func (f *File) Load(validate func(*Config) error) (*Config, error) {
 	draft, err := os.CreateTemp("", "mica-settings-")
 	if err != nil {
 		return nil, err
@@ -139,8 +139,8 @@ func (f *SettingsFile) Load(validate bool) (*Config, error) {
 		return nil, err
 	}
 	cfg, err := Load(flags)
-	if err == nil && validate {
-		err = cfg.Validate()
+	if err == nil && validate != nil {
+		err = validate(cfg)
 	}
 	if err != nil {
 		return nil, errors.New(strings.ReplaceAll(err.Error(), draft.Name(), f.path))
@@ -149,7 +149,7 @@ func (f *SettingsFile) Load(validate bool) (*Config, error) {
 }
 
 // Save writes the file with its former owner and permissions. It fails if somebody else has changed the file meanwhile.
-func (f *SettingsFile) Save() error {
+func (f *File) Save() error {
 	if now, _ := readText(f.path); now != f.original {
 		return fmt.Errorf("%s was changed meanwhile, so nothing was written; run the command again", f.path)
 	}
@@ -172,13 +172,4 @@ func (f *SettingsFile) Save() error {
 		return fmt.Errorf("the settings are saved, but the file has a new owner or group: %w", err)
 	}
 	return nil
-}
-
-// HasCloud reports whether a server has already stored its state in the data directory.
-func (c *Config) HasCloud() bool { return exists(c.raftDir()) }
-
-// CheckJoin checks the form of the settings join and token without contacting a server.
-func (c *Config) CheckJoin() error {
-	_, _, err := c.joining()
-	return err
 }

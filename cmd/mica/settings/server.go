@@ -1,33 +1,105 @@
-package daemon
+package settings
 
 import (
+	"net/netip"
 	"time"
 
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/internal/crypto/join"
 )
 
-// GlobalFlags declares --config and the settings that every command has.
-func GlobalFlags(f *pflag.FlagSet) {
-	f.String("config", "", "YAML configuration `file`; flags and MICA_* environment variables override it (default: no file is read)")
-	commonFlags(f)
-}
+// Server holds the settings that `mica server` has and `mica agent` lacks.
+type Server struct {
+	// The operator's account and the cloud's zones.
+	Zones     []string `flag:"zones"`
+	AccountID string   `flag:"account-id"`
+	RootKey   string   `flag:"root-access-key"`
+	RootPass  string   `flag:"root-secret-key"`
+	KeyFile   string   `flag:"key-file"`
 
-// commonFlags declares the settings that every command has.
-func commonFlags(f *pflag.FlagSet) {
-	f.String("data-dir", "/var/lib/mica", "`directory` for state, images and volumes; do not move it after the first start")
-	f.String("run-dir", "/run/mica", "`directory` for sockets")
-	f.String("name-prefix", "mica", "`prefix` for the names of network namespaces, links, iptables chains and libvirt domains: "+
-		"1 to 8 lower-case letters and digits, starting with a letter")
-}
+	// Listeners and names.
+	Listen       string   `flag:"listen"`
+	ListenHTTP   string   `flag:"listen-http"`
+	ListenDNS    string   `flag:"listen-dns"`
+	DNSDomain    string   `flag:"dns-domain"`
+	NameServers  []string `flag:"dns-name-servers"`
+	SerialListen string   `flag:"serial-console-listen"`
+	ServerName   []string `flag:"server-name"`
 
-// UpFlags declares the flags of `mica up`; their defaults are the configuration's.
-func UpFlags(f *pflag.FlagSet) {
-	apiFlags(f)
-	hostFlags(f)
-	clusterFlags(f, "")
-	joinFlags(f)
+	// The API and the process.
+	Skew         time.Duration `flag:"signature-skew"`
+	Pprof        bool          `flag:"pprof"`
+	Throttle     bool          `flag:"throttle"`
+	ServerMemory string        `flag:"server-memory"`
+	ClockOffset  time.Duration `flag:"clock-offset"`
+
+	// Certificates and reverse proxies.
+	TLSCert         string   `flag:"tls-cert"`
+	TLSKey          string   `flag:"tls-key"`
+	TLSCA           string   `flag:"tls-ca"`
+	ACMEName        []string `flag:"acme-name"`
+	ACMEDirectory   string   `flag:"acme-directory"`
+	ACMEEmail       string   `flag:"acme-email"`
+	ACMECA          string   `flag:"acme-ca"`
+	ACMEAcceptTerms bool     `flag:"acme-accept-terms"`
+	PublicURL       string   `flag:"public-url"`
+	TrustedProxy    []string `flag:"trusted-proxy"`
+
+	// Instances and their placement.
+	TypesFile   string        `flag:"instance-types"`
+	CPURatio    float64       `flag:"cpu-overcommit"`
+	MemRatio    float64       `flag:"memory-overcommit"`
+	SpotReserve int           `flag:"spot-reserve"`
+	DiskRatio   float64       `flag:"disk-overcommit"`
+	Placement   string        `flag:"placement"`
+	Quota       []string      `flag:"quota"`
+	Metadata    string        `flag:"metadata-tokens"`
+	HostLease   time.Duration `flag:"host-lease"`
+
+	// The audit log and S3.
+	Audit        []string      `flag:"audit"`
+	AuditKeep    time.Duration `flag:"audit-keep"`
+	Trails       string        `flag:"trails"`
+	Buckets      string        `flag:"buckets"`
+	BucketStores []string      `flag:"bucket-stores"`
+
+	// Systems outside the cloud.
+	EventCommand     []string `flag:"event-command"`
+	EventReach       []string `flag:"event-reach"`
+	SMTP             string   `flag:"smtp"`
+	SMTPFrom         string   `flag:"smtp-from"`
+	RemoteWrite      string   `flag:"remote-write"`
+	ImageBucket      []string `flag:"image-bucket"`
+	ImageReach       []string `flag:"image-reach"`
+	Catalog          string   `flag:"catalog"`
+	IssuerReach      []string `flag:"issuer-reach"`
+	HealthCheckReach []string `flag:"health-check-reach"`
+
+	// The cluster.
+	ClusterListen    string        `flag:"cluster-listen"`
+	ClusterAdvertise string        `flag:"cluster-advertise"`
+	Bootstrap        bool          `flag:"bootstrap"`
+	Witness          bool          `flag:"witness"`
+	CertificateLife  time.Duration `flag:"certificate-life"`
+	RemoveDeadAfter  time.Duration `flag:"remove-dead-after"`
+	UpgradeGrace     time.Duration `flag:"upgrade-grace"`
+	Heartbeat        time.Duration `flag:"heartbeat"`
+
+	// Check derives these fields from the settings above.
+	Proxies             []netip.Prefix    `flag:"-"`
+	Quotas              map[string]int    `flag:"-"`
+	AuditedCalls        trail.What        `flag:"-"`
+	EventCommands       map[string]string `flag:"-"`
+	EventNetworks       []netip.Prefix    `flag:"-"`
+	Mailer              *eventbus.Mailer  `flag:"-"` // nil without smtp
+	ImageBuckets        map[string]string `flag:"-"`
+	ImageNetworks       []netip.Prefix    `flag:"-"`
+	IssuerNetworks      []netip.Prefix    `flag:"-"`
+	HealthCheckNetworks []netip.Prefix    `flag:"-"`
 }
 
 // ServerFlags declares the flags of `mica server`.
@@ -36,29 +108,14 @@ func ServerFlags(f *pflag.FlagSet) {
 	ClusterFlags(f)
 	joinFlags(f)
 	f.Bool("bootstrap", false, "create a new cluster with this server; ignored if the server already has state")
-	f.Bool(witnessSetting, false, "join as a witness, which votes but stores no buckets, images or telemetry and runs no instances; "+
+	f.Bool(WitnessSetting, false, "join as a witness, which votes but stores no buckets, images or telemetry and runs no instances; "+
 		"required only at the first start")
-}
-
-// AgentFlags declares the flags of `mica agent`.
-func AgentFlags(f *pflag.FlagSet) {
-	hostFlags(f)
-	joinFlags(f)
-	f.String("zone", "", "availability `zone` of this host, as a letter or a full name (default: the first zone)")
-	metricsFlag(f)
-	f.Lookup("host-zone").Hidden = true
-	f.StringSlice("region", []string{"us-east-1"}, "regions to serve")
-	_ = f.MarkHidden("region") // the servers say which
 }
 
 // ClusterFlags declares how a server takes part in a cluster, for commands that work on a server's data directory.
 func ClusterFlags(f *pflag.FlagSet) { clusterFlags(f, ":"+join.DefaultPort) }
 
-func metricsFlag(f *pflag.FlagSet) {
-	f.String("listen-metrics", "", "`HOST:PORT` on which to serve /metrics without authentication, such as 127.0.0.1:9180; empty disables it")
-}
-
-// apiFlags are a server's.
+// apiFlags declares the flags of the control plane, which `mica up` and `mica server` share.
 func apiFlags(f *pflag.FlagSet) {
 	metricsFlag(f)
 	f.StringSlice("region", []string{"us-east-1"}, "`regions` to serve, each as NAME, or as NAME=a+b to list its zones; "+
@@ -141,106 +198,24 @@ func apiFlags(f *pflag.FlagSet) {
 	nestedFlag(f)
 }
 
-const (
-	// defaultPool is in the range for benchmarks (RFC 2544): home networks, Docker, VPNs and
-	// the internet have other ones, and Linux routes it. Programs that give out made-up
-	// addresses take the lower half, 198.18.0.0/16.
-	defaultPool = "198.19.0.0/16"
-	// firstPool was the default before there was a settings file from the start. It is in
-	// Tailscale's range.
-	firstPool = "100.127.0.0/16"
-)
-
-// poolFlag and logFlags are servers' and hosts'.
-func poolFlag(f *pflag.FlagSet) {
-	if f.Lookup("public-pool") == nil {
-		f.String("public-pool", defaultPool, "IPv4 `network` (CIDR) from which public addresses are allocated; "+
-			"choose it before the first start, because an existing installation keeps its pool")
-		f.Bool("public-pool-on-lan", false, "the public pool is part of the hosts' LAN, so hosts answer ARP requests for its addresses")
-		sharedEdgeFlags(f)
-		f.String("ipv6-pool", "", "IPv6 `network` (CIDR) that is routed to the hosts, from which each VPC gets a /56; "+
-			"without it, VPCs get unique local addresses")
-	}
+// remoteFlags declares the settings for clients on other machines: certificates and reverse proxies.
+func remoteFlags(f *pflag.FlagSet) {
+	f.String("tls-cert", "", "PEM `file` with your own certificate and its chain, for the names that it lists; reloaded when it changes")
+	f.String("tls-key", "", "PEM `file` with the private key for --tls-cert (default: the certificate's file)")
+	f.String("tls-ca", "", "PEM `file` with the private CA that issued your certificate or your proxy's, for the profile of mica aws-config")
+	f.StringSlice("acme-name", nil, "DNS `names` for which to get certificates by ACME; the CA must reach --listen on port 443 of each name")
+	f.String("acme-directory", "", "directory `URL` of the ACME server for --acme-name and, with --listen-dns, for the certificates that "+
+		"accounts request from ACM; empty disables such requests")
+	f.String("acme-email", "", "contact `address` for the ACME account")
+	f.String("acme-ca", "", "PEM `file` with the CA of a private ACME server (default: the system's CAs)")
+	f.Bool("acme-accept-terms", false, "agree to the terms of service of the ACME server; required to get any certificate from it")
+	f.String("public-url", "", "`URL` at which clients reach the API and the web console through a reverse proxy or a forwarded port, "+
+		"such as https://cloud.example.org")
+	f.StringSlice("trusted-proxy", nil, "IP addresses and CIDR `networks` of reverse proxies whose X-Forwarded-For, X-Forwarded-Proto and "+
+		"X-Forwarded-Host headers are trusted")
 }
 
-// nestedFlag is a host's setting. Servers have it too, because they pass it to the hosts that join.
-func nestedFlag(f *pflag.FlagSet) {
-	if f.Lookup(nestedSetting) == nil {
-		f.Bool(nestedSetting, false, "let instances run virtual machines unless their CpuOptions disable it; "+
-			"on by default in installations that predate this setting")
-	}
-}
-
-const nestedSetting = "nested-virtualization"
-
-func metricFlags(f *pflag.FlagSet) {
-	if f.Lookup("guest-metrics") == nil {
-		f.Bool("guest-metrics", true, "collect instance metrics for CloudWatch; must be enabled on both servers and hosts")
-	}
-}
-
-func logFlags(f *pflag.FlagSet) {
-	if f.Lookup("log-level") == nil {
-		f.String("log-level", "info", "log `level`: debug, info, warn or error")
-		f.String("log-format", "text", "log `format`: text or json")
-	}
-}
-
-// hostFlags are a host's.
-func hostFlags(f *pflag.FlagSet) {
-	logFlags(f)
-	metricFlags(f)
-	poolFlag(f)
-	nestedFlag(f)
-	f.String("host-name", "", "`name` of this host, which must be unique in the cluster (default: the machine's host name)")
-	f.String("host-zone", "", "availability `zone` of this host, as a letter or a full name (default: the first zone)")
-	f.String("hypervisor", "libvirt", "hypervisor `driver`: libvirt, or sim to simulate hosts and guests")
-	f.String("libvirt-socket", "", "`path` of the libvirt socket (default: the first standard path that exists)")
-	f.String("accel", "auto", "acceleration `mode`: kvm, tcg (software emulation), or auto to use KVM if a test boot succeeds")
-	archFlags(f)
-	f.String("emulator", "", "`path` of the QEMU binary (default: chosen by libvirt)")
-	f.String("dedicated-cpus", "", "`list` of CPUs, such as 2-7,10-15, to set aside for instance types with dedicated cores; "+
-		"it must name all threads of each core")
-	f.Bool("memory-sharing", false, "let the kernel's KSM merge identical memory pages of this host's guests; "+
-		"a guest can then detect what other guests have in memory")
-	f.Int("mtu", 0, "MTU of guest networks in `bytes`; 0 means 1500, or the underlay's MTU minus 50 if that is smaller")
-	f.Int("migration-port", 7446, "TCP `port` on the underlay address for incoming live migrations; 0 disables them")
-	f.Bool("network-rates", true, "limit each instance's network bandwidth to that of its instance type")
-	f.String("underlay", "", "IPv4 `address` of this host for VXLAN tunnels and live migration between hosts (default: "+
-		"the address that it uses to reach the servers)")
-	f.Int("tunnel-port", 4789, "UDP `port` on which this host receives VXLAN traffic; it can differ between hosts")
-	f.Int("wireguard-port", 7447, "first of two consecutive UDP `port`s on which this host receives encrypted tunnels; it can differ between hosts")
-	bgpFlags(f)
-	f.StringSlice("guest-reach", nil, "IP addresses and CIDR `networks` that guests may connect to, in addition to the internet, "+
-		"such as 192.168.50.0/24")
-	f.StringSlice("guest-resolvers", nil, "upstream DNS `servers` for guests, each as ADDRESS or ADDRESS:PORT (default: "+
-		"the servers in this host's /etc/resolv.conf)")
-	f.Bool("end-revoked-connections", false, "close established connections as soon as no security group rule allows them; "+
-		"EC2 keeps tracked connections open")
-	f.String("storage-dir", "", "`directory` for images and volumes (default: the data directory)")
-	f.String("storage-name", "", "`name` of the shared storage at --storage-dir, which other hosts mount at the same path; "+
-		"instances on it are recovered when a host fails; requires mica guardian; empty means local storage")
-	f.String("ceph-pool", "", "Ceph `pool` in which to create new volumes as RBD images; requires --storage-name and --storage-dir; "+
-		"empty stores volumes as files")
-	f.String("ceph-user", "mica", "Ceph `user` for --ceph-pool, without the \"client.\" prefix")
-	f.String("ceph-config", "/etc/ceph/ceph.conf", "Ceph configuration `file`, which names the monitors and the user's keyring")
-	f.String("snapshots", "", "`location` of snapshots, the same on all hosts: a directory or s3://BUCKET/PREFIX?endpoint=https://HOST (default: "+
-		"snapshots in the data directory, which only this host can read)")
-	f.Bool("volumes-at-once", true, "make a volume created from a snapshot usable while its data is still loading; "+
-		"if false, the host first downloads the whole snapshot")
-	f.Int("sim-hosts", 1, "`number` of simulated hosts, spread across the zones (with --hypervisor sim)")
-	f.StringSlice("sim-cpu-models", nil, "`processors` that the simulated hosts of a zone have in turn: "+
-		"qemu64, Nehalem, Haswell, Skylake-Server or Icelake-Server")
-	f.Int("sim-arm64-hosts", 0, "`number` of the simulated hosts that are arm64, counted from the last")
-	f.Int("sim-vcpus", 64, "`number` of CPUs of each simulated host")
-	f.Int("sim-devices", 0, "`number` of GPUs, of USB sticks and of disks that each simulated host has")
-	f.String("sim-memory", "256G", "memory `size` of each simulated host, with the unit M, G or T")
-	f.String("maintenance-hook", "", "executable `file` that mica host maintain runs as root when this host is empty "+
-		"(default: /etc/mica/maintenance-hook, if it exists and Mica runs as a systemd service)")
-	f.String("reboot-command", "", "shell `command` with which mica host maintain reboots this host (default: systemctl reboot, if Mica runs as a systemd service)")
-}
-
-// clusterFlags are those of a server that has, or may get, others beside it.
+// clusterFlags declares the flags of the cluster port and of Raft. listen is the default of cluster-listen.
 func clusterFlags(f *pflag.FlagSet, listen string) {
 	f.String("cluster-listen", listen, "`HOST:PORT` on which to accept other servers and hosts; required for mica server; "+
 		"if empty, no other machine can join until mica token create or the web console opens the port")
@@ -254,8 +229,14 @@ func clusterFlags(f *pflag.FlagSet, listen string) {
 	f.Duration("heartbeat", time.Second, "how long a server waits without contact from the leader before it starts an election")
 }
 
-// joinFlags are those of what joins a cluster.
-func joinFlags(f *pflag.FlagSet) {
-	f.StringSlice("join", nil, "`URLs` of servers in the cluster to join, such as https://10.0.0.1:7443; required only at the first start")
-	f.String("token", "", "join `token` from mica token create, or @FILE to read it from a file; required only at the first start")
+// Now returns this server's wall clock, which checks signatures and is the source of the cloud's time. Leases and
+// elections use monotonic clocks, and certificates use the machine's clock without the offset.
+func (c *Server) Now() time.Time { return time.Now().Add(c.ClockOffset) }
+
+// Policy returns the scheduler's settings.
+func (c *Server) Policy() scheduler.Policy {
+	return scheduler.Policy{
+		Strategy: scheduler.Strategy(c.Placement), SpotReserve: c.SpotReserve,
+		VCPUPercent: int(c.CPURatio*100 + 0.5), MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5),
+	}
 }
