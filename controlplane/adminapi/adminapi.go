@@ -213,8 +213,7 @@ func answer(fn func(*http.Request) (any, error)) http.HandlerFunc {
 			refuse(w, err)
 			return
 		}
-		w.Header().Set("Content-Type", "application/json")
-		_ = json.NewEncoder(w).Encode(v) // a caller who left hears nothing
+		writeJSON(w, v)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
@@ -72,7 +73,7 @@ func (s *serverProcess) lookupCalls(ctx context.Context, q trail.Query) (trail.F
 func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 	s.bg.wg.Go(func() { s.journal.Run(ctx) })
 	if s.cluster != nil {
-		s.cluster.HandleServers("POST "+pathCalls, answering(s.journal.Lookup))
+		s.cluster.HandleServers("POST "+pathCalls, adminapi.PeerHandler(s.journal.Lookup))
 	}
 	s.leaderParts.Trails = &trail.Deliverer{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cloudNow}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/s3/notification"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -16,7 +17,7 @@ func (s *serverProcess) forwardChanges(r *notification.Recorder) {
 	if s.cluster == nil {
 		return
 	}
-	s.cluster.HandleServers("POST "+pathObjectChanges, answering(func(ctx context.Context, c objects.Change) (struct{}, error) {
+	s.cluster.HandleServers("POST "+pathObjectChanges, adminapi.PeerHandler(func(ctx context.Context, c objects.Change) (struct{}, error) {
 		return struct{}{}, r.Record(ctx, c)
 	}))
 

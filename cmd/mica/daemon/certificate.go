@@ -16,9 +16,6 @@ import (
 	"github.com/micacloud/mica/hostagent/network/dns"
 )
 
-// PathCertificateChecks is where the operator's socket reports on the certificates that the server uses.
-const PathCertificateChecks = "/v1/certificate-checks"
-
 // ownerCertificates are the API's certificates that do not come from Mica's CA.
 type ownerCertificates struct {
 	files     *certificateFiles // nil without tls-cert

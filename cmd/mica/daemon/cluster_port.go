@@ -1,12 +1,11 @@
 package daemon
 
 import (
-	"encoding/json"
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
-	"net/http"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -14,15 +13,12 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
-	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/crypto/join"
 )
-
-// PathJoining is where the operator's socket describes how other machines join (GET), and opens the cluster port (POST).
-const PathJoining = "/v1/joining"
 
 // ErrRestart is the error with which Up or RunServer ends after a change that requires a new process.
 var ErrRestart = errors.New("mica must restart to apply a new setting")
@@ -43,13 +39,7 @@ type Joining struct {
 	Firewall *doctor.Check `json:",omitempty"`
 }
 
-// OpenPort asks a server to open its cluster port.
-type OpenPort struct {
-	// Address is an IPv4 address of the server's machine, with an optional port.
-	Address string
-}
-
-func (s *serverProcess) describeJoining(w http.ResponseWriter, r *http.Request) {
+func (s *serverProcess) describeJoining(ctx context.Context, tokenID string, firewall bool) (any, error) {
 	out := Joining{Version: Version}
 	if s.cluster == nil {
 		out.Choices = LocalAddresses(s.cfg)
@@ -58,54 +48,42 @@ func (s *serverProcess) describeJoining(w http.ResponseWriter, r *http.Request) 
 	} else if self := store.Servers.Get(s.node.Stale(), s.id); self != nil {
 		out.Address = self.Address
 	} else {
-		operator.Refuse(w, http.StatusServiceUnavailable, errors.New("this server is still starting; try again"))
-		return
+		return nil, errors.New("this server is still starting; try again")
 	}
-	if token := store.JoinTokens.Get(s.node.Stale(), r.URL.Query().Get("token")); token != nil {
+
+	if token := store.JoinTokens.Get(s.node.Stale(), tokenID); token != nil {
 		out.UsedBy = token.UsedBy
 	}
-	if r.URL.Query().Has("firewall") {
-		out.Firewall = new(doctor.IncomingPorts(r.Context(), doctorConfig(s.cfg)))
+	if firewall {
+		out.Firewall = new(doctor.IncomingPorts(ctx, doctorConfig(s.cfg)))
 	}
-	writeJSON(w, out)
+	return out, nil
 }
 
-func writeJSON(w http.ResponseWriter, v any) {
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(v) // the caller may have left
-}
-
-// openClusterPort stores the port's address and restarts the process, because Raft's transport and the host's tunnels
+// openClusterPort stores the port's address. The process must then restart, because Raft's transport and the host's tunnels
 // are chosen at startup. Repeating the request with the same address does nothing.
-func (s *serverProcess) openClusterPort(w http.ResponseWriter, r *http.Request) {
-	var in OpenPort
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4<<10)).Decode(&in); err != nil {
-		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("invalid request: %w", err))
-		return
-	}
-	address, err := parseClusterAddress(in.Address)
+func (s *serverProcess) openClusterPort(text string) (opened string, restart bool, err error) {
+	address, err := parseClusterAddress(text)
 	if err != nil {
-		operator.Refuse(w, http.StatusBadRequest, err)
-		return
+		return "", false, err
 	}
+
 	s.stored.Lock()
 	defer s.stored.Unlock()
-	switch open := s.stored.clusterListen; open {
-	case address.String():
-	case "":
-		if err := storeClusterPort(s.cfg, address); err != nil {
-			operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("cannot open the cluster port: %w", err))
-			return
-		}
-		s.stored.clusterListen = address.String()
-		s.log.Info("restarting to open the cluster port; guests keep running", "cluster", address)
-		defer s.fail(ErrRestart) // the listeners finish the responses that are under way
-	default:
-		operator.Refuse(w, http.StatusConflict,
-			errors.New("the cluster port is already open on "+open+"; to move it, run `mica cluster readdress`"))
-		return
+	open := s.stored.clusterListen
+	if open == address.String() {
+		return open, false, nil
 	}
-	writeJSON(w, OpenPort{address.String()})
+	if open != "" {
+		return "", false, &adminapi.PortOpenError{Address: open}
+	}
+
+	if err := storeClusterPort(s.cfg, address); err != nil {
+		return "", false, fmt.Errorf("cannot open the cluster port: %w", err)
+	}
+	s.stored.clusterListen = address.String()
+	s.log.Info("restarting to open the cluster port; guests keep running", "cluster", address)
+	return address.String(), true, nil
 }
 
 func parseClusterAddress(text string) (netip.AddrPort, error) {

@@ -3,7 +3,6 @@ package daemon
 import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
 )
 
@@ -26,13 +25,4 @@ func dataDisks(o *adminapi.OVA) (out []ec2.DataDisk) {
 		}
 	}
 	return out
-}
-
-// forOlderLeader removes the fields that a leader before schema 10 would refuse. It fails if the image depends on them.
-func forOlderLeader(in *adminapi.Image) error {
-	if in.ImagePlatform() != "" || len(dataDisks(in.OVA)) > 0 {
-		return store.ErrUpgrading
-	}
-	in.Platform, in.OVA = "", nil
-	return nil
 }

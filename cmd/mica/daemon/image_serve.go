@@ -1,89 +1,24 @@
 package daemon
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
-	"net/http"
-	"os"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/client/operator"
-	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// serveImage gives a member the file of an image, an upload or a package, if it is here.
-func (s *serverProcess) serveImage(w http.ResponseWriter, r *http.Request) {
-	if f, err := s.upkeep.OpenPackage(r.PathValue("digest")); err == nil {
-		defer f.Close()
-		http.ServeContent(w, r, "", time.Time{}, f)
-		return
-	}
-	if f, err := s.uploads.Open(r.PathValue("digest")); err == nil {
-		defer f.Close()
-		w.Header().Set("Content-Type", "application/octet-stream")
-		http.ServeContent(w, r, "", time.Time{}, f)
-		return
-	}
+// imagePath returns the file of an image, if this server has it.
+func (s *serverProcess) imagePath(digest string) (string, bool) {
 	if s.images == nil {
-		http.NotFound(w, r)
-		return
+		return "", false
 	}
-	info, err := s.images.Get(r.PathValue("digest"))
-	if err != nil {
-		http.NotFound(w, r)
-		return
-	}
-	f, err := os.Open(info.Path)
-	if err != nil {
-		http.Error(w, "cannot read the image", http.StatusInternalServerError)
-		return
-	}
-	defer f.Close()
-	w.Header().Set("Content-Type", "application/octet-stream")
-	http.ServeContent(w, r, "", time.Time{}, f)
-}
-
-// importHere keeps an image's file where the operator has it, on this server, whoever
-// leads: the others come for it.
-func (s *serverProcess) importHere(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method != http.MethodPost || r.URL.Path != "/v1/images" || s.cluster.Leads() {
-			next.ServeHTTP(w, r)
-			return
-		}
-		in, err := s.operator.Received(r)
-		if err == nil && !in.Check {
-			in, err = s.operator.Import(r.Context(), in)
-		}
-		if err == nil && !s.node.Stale().Knows(schema.Peripherals) {
-			err = forOlderLeader(&in)
-		}
-		if err != nil {
-			operator.Refuse(w, http.StatusBadRequest, err)
-			return
-		}
-		if !s.node.Stale().Knows(schema.ImageOptions) {
-			in.Source = "" // a leader of an earlier version refuses what it does not know
-		}
-		if !s.node.Stale().Knows(schema.ImportOptions) {
-			in.Note = ""
-		}
-		b, err := json.Marshal(in)
-		if err != nil {
-			operator.Refuse(w, http.StatusInternalServerError, err)
-			return
-		}
-		out := r.Clone(r.Context())
-		out.Body, out.ContentLength = io.NopCloser(bytes.NewReader(b)), int64(len(b))
-		next.ServeHTTP(w, out)
-	})
+	info, err := s.images.Get(digest)
+	return info.Path, err == nil
 }
 
 // library keeps the files of all images on this server, so that losing one loses none.

@@ -7,14 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
@@ -41,31 +39,14 @@ func newUpkeep(c *settings.Config, dataDir string, fetch func(context.Context, s
 // newMaintenance connects the operator's jobs to this server.
 func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Service {
 	s.upkeep = newUpkeep(s.cfg, s.cfg.DataDir, s.fetcher())
-	s.admin.HandleFunc("PUT "+adminapi.PathPackage, func(w http.ResponseWriter, r *http.Request) {
-		if err := s.upkeep.Receive(r.URL.Query().Get("sha256"), r.Body); err != nil {
-			operator.Refuse(w, http.StatusBadRequest, err)
-		}
-	})
 	if s.cluster != nil {
-		s.cluster.HandleServers("POST "+pathUpkeep, s.serveUpkeep)
+		s.cluster.HandleServers("POST "+pathUpkeep, adminapi.UpkeepHandler(s.upkeep))
 	}
 
 	return maintenance.New(maintenance.Config{
 		DB: s.bus, Env: s.services, Placement: s.cfg.Policy(), OtherKinds: otherKinds,
 		Command: s.dispatch.Command, Servers: s.maintainedServers, AskServer: s.askServer, SaveState: s.saveState,
 	})
-}
-
-func (s *serverProcess) serveUpkeep(w http.ResponseWriter, r *http.Request) {
-	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<16))
-	if err == nil {
-		text, err = s.upkeep.ServeJSON(r.Context(), text)
-	}
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return
-	}
-	_, _ = w.Write(text) // the leader asks again
 }
 
 func (s *serverProcess) maintainedServers() (all []maintenance.Server) {

@@ -22,9 +22,6 @@ import (
 	"github.com/micacloud/mica/internal/net/acmehttp"
 )
 
-// PathNameChecks is where the operator's socket reports on the DNS listener, delegations and requested certificates.
-const PathNameChecks = "/v1/name-checks"
-
 // maxNameChecks bounds the zones, and the certificates, that `mica doctor` reports on.
 const maxNameChecks = 20
 

@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 	"fmt"
-	"net/http"
 
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/hostagent/network/dns"
@@ -11,10 +10,9 @@ import (
 
 // serveNames answers on --listen-dns until ctx ends.
 func (s *serverProcess) serveNames(ctx context.Context) error {
-	server := &nameserver.Server{
+	s.names = &nameserver.Server{
 		DB: s.bus, Regions: s.cfg.RegionNames(), NameServers: s.cfg.NameServers, Upstream: dns.AliasResolver(ctx, s.cfg.Resolvers),
 	}
-	s.admin.HandleFunc("GET "+PathNameChecks, func(w http.ResponseWriter, r *http.Request) { writeJSON(w, nameChecks(r.Context(), s.cfg, server)) })
 	if s.cfg.ListenDNS == "" {
 		return nil
 	}
@@ -22,6 +20,6 @@ func (s *serverProcess) serveNames(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("listen-dns: %w", err)
 	}
-	go func() { s.end(server.Serve(ctx, udp, tcp)) }()
+	go func() { s.end(s.names.Serve(ctx, udp, tcp)) }()
 	return nil
 }

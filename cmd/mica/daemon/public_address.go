@@ -21,10 +21,8 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// serveRemoteAccess adds the operator's handlers for addresses and certificates, and puts the proxy's headers into effect.
+// serveRemoteAccess makes the operator's socket report the current endpoint and CA, and puts the proxy's headers into effect.
 func (s *serverProcess) serveRemoteAccess() {
-	s.admin.HandleFunc("GET "+operator.PathConsoleAddress, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.consoleAddress()) })
-	s.admin.HandleFunc("GET "+PathCertificateChecks, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.certs.checks(time.Now())) })
 	currentAccess := adminapi.AccessHandler(s.bus, func(r *http.Request) adminapi.Access {
 		access := s.operator.Access
 		if r.URL.Query().Has("local") { // for commands on this machine, which should not depend on DNS or a proxy

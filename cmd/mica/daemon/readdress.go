@@ -3,15 +3,12 @@ package daemon
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"net/http"
 	"net/url"
 	"time"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
-	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/backoff"
@@ -19,29 +16,11 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// PathReaddress is where the operator's socket changes this server's address (POST), and reports the progress (GET).
-const PathReaddress = "/v1/readdress"
-
 const pathContactHosts = "/v1/peer/contact-hosts"
 
-// ReaddressStatus is the progress of a change of address.
-type ReaddressStatus struct {
-	// Address and Next are the server's current and next address, as the cluster has recorded them.
-	Address, Next string
-	// Problem says why the server does not move although the machine has the next address.
-	Problem string
-	// Hosts is the number of hosts. Silent names those that have not confirmed the addresses.
-	Hosts  int
-	Silent []string
-}
-
-// serveReaddress adds the handlers, and continues a pending move.
+// serveReaddress lets other servers contact the hosts through this server, and continues a pending move.
 func (s *serverProcess) serveReaddress(ctx context.Context) {
-	s.admin.HandleFunc("POST "+PathReaddress, s.readdress)
-	s.admin.HandleFunc("GET "+PathReaddress, s.readdressStatus)
-	s.cluster.HandleLeader("GET "+pathContactHosts, func(w http.ResponseWriter, r *http.Request) {
-		writeJSON(w, s.dispatch.ContactHosts(r.Context(), r.URL.Query().Get("try")))
-	})
+	s.cluster.HandleLeader("GET "+pathContactHosts, adminapi.ContactHandler(s.dispatch.ContactHosts))
 
 	record, _ := s.cfg.ReadAddress() // settleAddress has just read it
 	for _, r := range record.Replaced {
@@ -75,22 +54,8 @@ func (s *serverProcess) contactHosts(ctx context.Context, try string) (hosts []d
 	return hosts, err
 }
 
-// readdress records a move, which replaces a pending one. The server carries it out even if the command is interrupted.
-func (s *serverProcess) readdress(w http.ResponseWriter, r *http.Request) {
-	var in Readdress
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4<<10)).Decode(&in); err != nil {
-		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("invalid request: %w", err))
-		return
-	}
-	plan, err := s.beginMove(r.Context(), in)
-	if err != nil {
-		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("the address stays %s: %w", s.cluster.Address(), err))
-		return
-	}
-	writeJSON(w, plan)
-}
-
-func (s *serverProcess) beginMove(ctx context.Context, in Readdress) (plan ReaddressPlan, err error) {
+// beginMove records a move, which replaces a pending one. continueMove carries it out.
+func (s *serverProcess) beginMove(ctx context.Context, in adminapi.Readdress) (plan adminapi.ReaddressPlan, err error) {
 	s.stored.Lock()
 	defer s.stored.Unlock()
 	if s.stored.moved {
@@ -155,21 +120,20 @@ func (s *serverProcess) storeMove(ctx context.Context, m settings.AddressMove) e
 	return next.CompleteMove(m)
 }
 
-func (s *serverProcess) readdressStatus(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), 20*time.Second)
-	defer cancel()
-	var hosts []dispatch.HostContact
+func (s *serverProcess) moveStatus(ctx context.Context) (status adminapi.ReaddressStatus, err error) {
 	v, err := s.node.Read(ctx)
-	if err == nil {
-		hosts, err = s.contactHosts(ctx, "")
-	}
 	if err != nil {
-		operator.Refuse(w, http.StatusServiceUnavailable, fmt.Errorf("this server reaches no leader: %w", err))
-		return
+		return status, err
+	}
+	hosts, err := s.contactHosts(ctx, "")
+	if err != nil {
+		return status, err
 	}
 
 	s.stored.Lock()
 	defer s.stored.Unlock()
 	row := ptr.Val(store.Servers.Get(v, s.id))
-	writeJSON(w, ReaddressStatus{row.Address, row.NextAddress, s.stored.moveProblem, len(hosts), silentHosts(hosts)})
+	return adminapi.ReaddressStatus{
+		Address: row.Address, Next: row.NextAddress, Problem: s.stored.moveProblem, Hosts: len(hosts), Silent: silentHosts(hosts),
+	}, nil
 }

@@ -6,21 +6,18 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// errNoClusterPort answers a change of address on a single machine.
-var errNoClusterPort = errors.New("this server has no cluster port, so no other machine depends on its address. " +
-	"If the setting listen names the old address, change it and restart Mica")
-
 // ReaddressStopped records a move for a server that cannot start, because its machine has been renumbered. The server changes its
 // settings when it starts, because only it knows its flags.
-func ReaddressStopped(c *settings.Config, in Readdress) (plan ReaddressPlan, err error) {
+func ReaddressStopped(c *settings.Config, in adminapi.Readdress) (plan adminapi.ReaddressPlan, err error) {
 	member, err := pki.OpenMember(c.PKIDir())
 	if err != nil || member == nil {
-		return plan, cmp.Or(err, errNoClusterPort)
+		return plan, cmp.Or(err, adminapi.ErrNoClusterPort)
 	}
 	from, err := cluster.SavedAddress(c.DataDir, member.Identity().ID)
 	if err != nil {
@@ -34,7 +31,7 @@ func ReaddressStopped(c *settings.Config, in Readdress) (plan ReaddressPlan, err
 		return plan, errors.New("the server is not running, or uses another --run-dir. Start it first, so that it can tell the hosts")
 	}
 
-	plan = ReaddressPlan{From: from, To: m.To.String(), Renumbered: true}
+	plan = adminapi.ReaddressPlan{From: from, To: m.To.String(), Renumbered: true}
 	if in.DryRun {
 		return plan, nil
 	}
@@ -43,7 +40,7 @@ func ReaddressStopped(c *settings.Config, in Readdress) (plan ReaddressPlan, err
 
 // HintServer gives a host the new address of a server. It returns that address, and a function that reports whether a server has
 // confirmed it.
-func HintServer(c *settings.Config, in Readdress) (address string, confirmed func() bool, err error) {
+func HintServer(c *settings.Config, in adminapi.Readdress) (address string, confirmed func() bool, err error) {
 	servers, err := hostOf(c)
 	if err != nil {
 		return "", nil, err

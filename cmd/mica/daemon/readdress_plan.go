@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
@@ -19,27 +20,8 @@ import (
 	"github.com/micacloud/mica/internal/crypto/join"
 )
 
-// Readdress asks a server to change its address.
-type Readdress struct {
-	Address string // an IPv4 address, with an optional port
-	Later   bool   // the machine may get the address later
-	Force   bool   // leave hosts behind that are down or cannot connect
-	DryRun  bool
-}
-
-// ReaddressPlan describes a change of address. If From equals To, the server stays, and a pending change is canceled.
-type ReaddressPlan struct {
-	From, To string
-	// Waits says that the machine does not have the new address yet. Renumbered says that it has lost the old one.
-	Waits, Renumbered bool
-	Settings          []settings.Replacement
-	Notes             []string
-	// Excused are the hosts that are down, and that will learn the address from another server.
-	Excused []string
-}
-
 // parseMove checks what can be checked without the state. The port defaults to that of from.
-func parseMove(c *settings.Config, from string, in Readdress) (m settings.AddressMove, err error) {
+func parseMove(c *settings.Config, from string, in adminapi.Readdress) (m settings.AddressMove, err error) {
 	m = settings.AddressMove{From: from, Force: in.Force}
 	if m.To, err = parseNewAddress(in.Address, from); err != nil {
 		return m, err
@@ -74,8 +56,8 @@ func parseNewAddress(text, old string) (netip.AddrPort, error) {
 }
 
 // planMove checks a move, and changes nothing.
-func (s *serverProcess) planMove(ctx context.Context, m settings.AddressMove) (p ReaddressPlan, err error) {
-	p = ReaddressPlan{From: m.From, To: m.To.String(), Waits: !hasIP(m.To.Addr()), Renumbered: renumbered(&s.cfg.Server, m)}
+func (s *serverProcess) planMove(ctx context.Context, m settings.AddressMove) (p adminapi.ReaddressPlan, err error) {
+	p = adminapi.ReaddressPlan{From: m.From, To: m.To.String(), Waits: !hasIP(m.To.Addr()), Renumbered: renumbered(&s.cfg.Server, m)}
 	if p.From == p.To {
 		return p, nil
 	}
@@ -87,7 +69,10 @@ func (s *serverProcess) planMove(ctx context.Context, m settings.AddressMove) (p
 	if err != nil {
 		return p, err
 	}
-	p.Settings, p.Notes = changes, s.moveNotes(m, next)
+	for _, change := range changes {
+		p.Settings = append(p.Settings, adminapi.ChangedSetting(change))
+	}
+	p.Notes = s.moveNotes(m, next)
 
 	closePorts := func() {}
 	if !p.Waits {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
 	"github.com/micacloud/mica/controlplane/adminapi"
@@ -52,6 +53,27 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 	}
 	if cfg.Listen != "" {
 		api.Access.CABundle = s.ca.File()
+	}
+	return api
+}
+
+// newServerAPI connects the operator's requests about this process and its machine. Event streams end with ctx.
+func (s *serverProcess) newServerAPI(ctx context.Context) *adminapi.Server {
+	api := &adminapi.Server{
+		ID: s.id, DB: s.node, Events: s.bus, LeadershipMoved: s.leadership, Stopping: ctx.Done(),
+		Mailer: s.cfg.Mailer, Upkeep: s.upkeep,
+		ConsoleAddress:    s.consoleAddress,
+		CertificateChecks: func(context.Context) any { return s.certs.checks(time.Now()) },
+		NameChecks:        func(ctx context.Context) any { return nameChecks(ctx, s.cfg, s.names) },
+		DescribeJoining:   s.describeJoining,
+		OpenClusterPort:   s.openClusterPort,
+		Restart:           func() { s.fail(ErrRestart) },
+	}
+	if s.cluster != nil {
+		api.Member = &adminapi.Member{
+			Address: s.cluster.Address, CheckRecovery: s.checkRecovery, Recover: s.stopForRecovery,
+			BeginMove: s.beginMove, MoveStatus: s.moveStatus,
+		}
 	}
 	return api
 }

@@ -3,7 +3,6 @@ package daemon
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -164,40 +163,25 @@ func (s *serverProcess) finishUpgrades(ctx context.Context) {
 	s.leaderParts.Upgrader, s.leaderParts.Sealer, s.leaderParts.Cluster = u, s.sealer, s.cluster
 }
 
-// errNotInCluster answers the operator's requests about a cluster. The web console recognizes its code.
-var errNotInCluster = &operator.Error{
-	Code: operator.NotInCluster,
-	Message: "this server is not part of a cluster; start it with --cluster-listen, or add a host with " +
-		"`mica token create --role agent`",
-}
-
 // joinCluster starts what serves other servers and hosts.
 func (s *serverProcess) joinCluster(ctx context.Context) {
 	s.finishUpgrades(ctx)
-	s.admin.HandleFunc("GET "+PathJoining, s.describeJoining)
-	s.admin.HandleFunc("POST "+PathJoining, s.openClusterPort)
 	if s.cluster == nil {
-		for _, path := range []string{
+		adminapi.RefuseWithoutCluster(s.admin.HandleFunc,
 			"/v1/cluster", "/v1/members", "/v1/members/{id}", "/v1/members/{id}/forget-key", "/v1/tokens", "/v1/tokens/{id}", "/v1/backup",
-			"/v1/authority", "/v1/authority/drop", cluster.PathAPIAddress, PathRecover,
-		} {
-			s.admin.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
-				operator.Refuse(w, http.StatusBadRequest, errNotInCluster)
-			})
-		}
-		s.admin.HandleFunc(PathReaddress, func(w http.ResponseWriter, _ *http.Request) {
-			operator.Refuse(w, http.StatusBadRequest, errNoClusterPort)
-		})
+			"/v1/authority", "/v1/authority/drop", cluster.PathAPIAddress)
 		return
 	}
 	s.cluster.ServeCalls(s.front.Run)
 	s.cluster.ServeRelease(s.dispatch.ReleaseAll)
 	s.cluster.Register(s.admin.HandleFunc)
-	s.admin.HandleFunc("POST "+PathRecover, s.requestRecovery)
 	s.serveReaddress(ctx)
-	s.cluster.HandleLeader("GET "+pathConsole, s.serveConsole)
-	s.cluster.HandleMembers("GET "+pathImages+"{digest}", s.serveImage)
-	s.admin.Through(func(h http.Handler) http.Handler { return s.importHere(s.cluster.Operator(h, answeredHere)) })
+	s.cluster.HandleLeader("GET "+pathConsole, adminapi.ConsoleHandler(s.dispatch))
+	files := adminapi.Files{OpenPackage: s.upkeep.OpenPackage, OpenUpload: s.uploads.Open, ImagePath: s.imagePath}
+	s.cluster.HandleMembers("GET "+pathImages+"{digest}", files.Serve)
+	s.admin.Through(func(h http.Handler) http.Handler {
+		return s.operator.ImportHere(s.cluster.Operator(h, answeredHere), s.cluster.Leads)
+	})
 	s.dispatch.Leader, s.dispatch.HostOf = s.leader, cluster.HostOf
 	s.network = s.dispatch.NewServer(grpc.Creds(cluster.Credentials()))
 	s.bg.wg.Go(func() { s.end(s.network.Serve(s.cluster.Agents())) })
@@ -241,7 +225,8 @@ func (s *serverProcess) leadership() <-chan struct{} {
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
 		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, operator.PathTestMail,
-		PathJoining, operator.PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover, PathReaddress,
+		adminapi.PathJoining, operator.PathConsoleAddress, adminapi.PathCertificateChecks, adminapi.PathNameChecks,
+		adminapi.PathRecover, adminapi.PathReaddress,
 	}, r.URL.Path)
 }
 
@@ -255,24 +240,9 @@ func (s *serverProcess) console(ctx context.Context, host, instance string, late
 	if s.cluster == nil || s.cluster.Leads() {
 		return s.dispatch.Console(ctx, host, instance, latest)
 	}
-	var out consoleOutput
+	var out adminapi.ConsoleOutput
 	err := s.cluster.Ask(ctx, fmt.Sprintf("%s?host=%s&instance=%s&latest=%t", pathConsole, host, instance, latest), &out)
 	return out.Data, out.At, err
-}
-
-type consoleOutput struct {
-	Data []byte
-	At   time.Time
-}
-
-func (s *serverProcess) serveConsole(w http.ResponseWriter, r *http.Request) {
-	q := r.URL.Query()
-	data, at, err := s.dispatch.Console(r.Context(), q.Get("host"), q.Get("instance"), q.Get("latest") == "true")
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusBadGateway)
-		return
-	}
-	_ = json.NewEncoder(w).Encode(consoleOutput{data, at})
 }
 
 // holdings reads which buckets and images this server has.

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"log/slog"
 	"net"
-	"net/http"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
@@ -20,9 +19,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/assembly"
-	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services"
@@ -71,6 +70,7 @@ type serverProcess struct {
 	uploads   *upload.Spool
 	upkeep    *upkeep.Machine
 	objects   *objects.Router
+	names     *nameserver.Server
 	journal   *trail.Journal
 	bus       *eventbus.DB // the node, with the events of its updates
 	copying   *group       // and deletes images; nil for a server without any
@@ -229,8 +229,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	s.mirror(c, "/v1/peer/metrics", &stores.samples.Mirror)
 	s.mirror(c, "/v1/peer/log-events", &stores.logEvents.Mirror)
 	bg.wg.Go(func() { s.sweepRemovedAccounts(c, stores) })
-	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
-	s.admin.HandleFunc("POST "+operator.PathTestMail, s.sendTestMail)
+	s.newServerAPI(ctx).Register(s.admin.HandleFunc)
 	bg.wg.Go(func() { s.sweepUploads(c) })
 	bg.wg.Go(func() { parts.AccessLogs.Run(c) })
 	s.leaderParts.Backups, s.leaderParts.Maintenance, s.leaderParts.Witness = s.operator.Backups, s.operator.Maintenance, cfg.Witness

@@ -2,15 +2,13 @@ package daemon
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"io"
-	"net/http"
 	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/cmd/mica/settings"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/controlplane/services/logs"
@@ -92,7 +90,7 @@ func (s *serverProcess) mirror(ctx context.Context, path string, m *telemetry.Mi
 		s.bg.wg.Go(func() { m.Run(ctx, func() map[string]telemetry.Peer { return nil }) })
 		return
 	}
-	s.cluster.HandleServers("POST "+path, answering(m.Answer))
+	s.cluster.HandleServers("POST "+path, adminapi.PeerHandler(m.Answer))
 	peers := func() map[string]telemetry.Peer {
 		out := map[string]telemetry.Peer{}
 		if s.cfg.Witness { // it copies nothing, but the others copy the log events that hosts send while it leads
@@ -109,21 +107,4 @@ func (s *serverProcess) mirror(ctx context.Context, path string, m *telemetry.Mi
 		return out
 	}
 	s.bg.wg.Go(func() { m.Run(ctx, peers) })
-}
-
-// answering is the other end of a cluster.Ask.
-func answering[Q, A any](answer func(context.Context, Q) (A, error)) http.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) {
-		var q Q
-		if err := json.NewDecoder(io.LimitReader(r.Body, 64<<10)).Decode(&q); err != nil {
-			http.Error(w, err.Error(), http.StatusBadRequest)
-			return
-		}
-		a, err := answer(r.Context(), q)
-		if err != nil {
-			http.Error(w, err.Error(), http.StatusInternalServerError)
-			return
-		}
-		_ = json.NewEncoder(w).Encode(a) // a caller who left hears nothing
-	}
 }

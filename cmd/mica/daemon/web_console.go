@@ -10,11 +10,10 @@ import (
 	"os"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
@@ -38,11 +37,10 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 		},
 	})
 	s.admin.HandleFunc("POST "+PathLogin, pages.Link)
-	s.admin.HandleFunc("POST "+pathPassword, s.checkPassword)
 	s.admin.HandleFunc("POST "+console.PathSessions, pages.KeepSession)
 	s.admin.Through(pages.AuditCommands)
 	if s.cluster != nil {
-		s.cluster.HandleServers("POST "+pathTakeLink, answering(func(_ context.Context, code string) (bool, error) { return pages.TakeLink(code), nil }))
+		s.cluster.HandleServers("POST "+pathTakeLink, adminapi.PeerHandler(func(_ context.Context, code string) (bool, error) { return pages.TakeLink(code), nil }))
 	}
 	s.front.Through(func(api http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -83,36 +81,10 @@ func (s *serverProcess) takeLinkElsewhere(ctx context.Context, code string) bool
 	return false
 }
 
-// pathPassword is where the leader checks passwords: it counts the wrong ones of all servers.
-const pathPassword = "/v1/console-password"
-
-// checked is the leader's word on a password.
-type checked struct {
-	Who           *action.Identity
-	Code, Message string // of a refusal
-	Status        int
-}
-
-func (s *serverProcess) checkPassword(w http.ResponseWriter, r *http.Request) {
-	var in console.Login
-	if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
-		operator.Refuse(w, http.StatusBadRequest, err)
-		return
-	}
-	who, err := iam.EnterConsole(r.Context(), s.node, iam.SignIn(in))
-	out := checked{Who: who}
-	if err != nil {
-		e := apierr.From(err)
-		out = checked{Code: e.Code, Message: e.Message, Status: e.Status}
-	}
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(out) // a caller who left hears nothing
-}
-
 // askLeader has a password checked, by way of the operator's socket, which leads to whoever leads.
 func askLeader(ctx context.Context, socket *http.Client, in console.Login) (*action.Identity, error) {
 	body, _ := json.Marshal(in) // it is made of texts
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://mica"+pathPassword, bytes.NewReader(body))
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://mica"+adminapi.PathPassword, bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +93,7 @@ func askLeader(ctx context.Context, socket *http.Client, in console.Login) (*act
 		return nil, err
 	}
 	defer resp.Body.Close()
-	var out checked
+	var out adminapi.PasswordCheck
 	if err := json.NewDecoder(resp.Body).Decode(&out); err != nil || resp.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("read the leader's response: %s: %w", resp.Status, err)
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/micacloud/mica/cmd/mica/daemon"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -127,7 +127,7 @@ record(zone("corp.test"), "db.corp.test", "A", "10.8.8.8")`)
 	if out, _ := exec.Command("grep", "-rlF", "-D", "skip", "BEGIN PRIVATE KEY", filepath.Join(m.Dir, "data", "raft")).Output(); len(out) > 0 {
 		t.Errorf("a private key can be read in %s", out)
 	}
-	checks, err := m.Admin(daemon.PathNameChecks)
+	checks, err := m.Admin(adminapi.PathNameChecks)
 	for _, want := range []string{"over UDP and TCP", "gets example.test. from this cloud", "gets cloud.test. from this cloud", "/dir answers"} {
 		if !strings.Contains(string(checks), want) {
 			t.Errorf("mica doctor does not say %q: %s, %v", want, checks, err)

@@ -15,10 +15,11 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
 	"github.com/micacloud/mica/cmd/mica/settings"
+	"github.com/micacloud/mica/controlplane/adminapi"
 )
 
 func readdressCommand() *cobra.Command {
-	var in daemon.Readdress
+	var in adminapi.Readdress
 	var timeout time.Duration
 	c := local.OnConfig(&cobra.Command{
 		Use: "readdress NEW_ADDRESS[:PORT]", Short: "Change this server's address, and let the hosts follow",
@@ -32,7 +33,7 @@ func readdressCommand() *cobra.Command {
 		Example: "  mica cluster readdress 192.168.1.20\n  mica cluster readdress 10.0.0.1 --later",
 	}, func(cmd *cobra.Command, cfg *settings.Config, args []string) error {
 		in.Address = args[0]
-		plan, err := cli.Post[daemon.ReaddressPlan](cmd, daemon.PathReaddress, in)
+		plan, err := cli.Post[adminapi.ReaddressPlan](cmd, adminapi.PathReaddress, in)
 		defer cli.Limit(cmd, timeout)()
 		stopped := errors.Is(err, syscall.ENOENT) || errors.Is(err, syscall.ECONNREFUSED)
 		switch {
@@ -57,7 +58,7 @@ func readdressCommand() *cobra.Command {
 	return c
 }
 
-func printReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) {
+func printReaddress(cmd *cobra.Command, plan adminapi.ReaddressPlan) {
 	if plan.From == plan.To {
 		return
 	}
@@ -76,13 +77,13 @@ const hostsMissedIt = "The old address is already gone. If the hosts reach no ot
 	"themselves: run `mica cluster readdress %s` on each host.\n"
 
 // awaitReaddress returns when the cluster has recorded the address, and the hosts have confirmed it.
-func awaitReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) error {
-	var last daemon.ReaddressStatus
+func awaitReaddress(cmd *cobra.Command, plan adminapi.ReaddressPlan) error {
+	var last adminapi.ReaddressStatus
 	var missing []string
 	recorded, problem := false, ""
 	excused := func(host string) bool { return slices.Contains(plan.Excused, host) }
 	err := cli.Poll(cmd, func() (bool, error) {
-		now, err := cli.Get[daemon.ReaddressStatus](cmd, daemon.PathReaddress)
+		now, err := cli.Get[adminapi.ReaddressStatus](cmd, adminapi.PathReaddress)
 		if err != nil { // the server does not answer while it restarts
 			problem = cli.Either(cmd.Context().Err() == nil, err.Error(), problem)
 			return false, nil
@@ -112,7 +113,7 @@ func awaitReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) error {
 	return nil
 }
 
-func readdressStopped(cmd *cobra.Command, cfg *settings.Config, in daemon.Readdress) error {
+func readdressStopped(cmd *cobra.Command, cfg *settings.Config, in adminapi.Readdress) error {
 	plan, err := daemon.ReaddressStopped(cfg, in)
 	if err != nil || in.DryRun {
 		return cli.Report(cmd, err, "The server is not running. It would move from %s to %s at its next start.\n",
@@ -123,7 +124,7 @@ func readdressStopped(cmd *cobra.Command, cfg *settings.Config, in daemon.Readdr
 	return awaitReaddress(cmd, plan)
 }
 
-func hintServer(cmd *cobra.Command, cfg *settings.Config, in daemon.Readdress) error {
+func hintServer(cmd *cobra.Command, cfg *settings.Config, in adminapi.Readdress) error {
 	address, confirmed, err := daemon.HintServer(cfg, in)
 	if err != nil || in.DryRun {
 		return cli.Report(cmd, err, "This machine is a host. Its agent would also look for a server at %s.\n", address)

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/cmd/mica/cli/local"
 	"github.com/micacloud/mica/cmd/mica/daemon"
 	"github.com/micacloud/mica/cmd/mica/settings"
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -182,7 +183,7 @@ func clusterRecoverCommand() *cobra.Command {
 
 // recoverRunning has the running server recover itself, and returns when it leads.
 func recoverRunning(cmd *cobra.Command) error {
-	out, err := cli.Post[daemon.Recovery](cmd, daemon.PathRecover, nil)
+	out, err := cli.Post[adminapi.Recovery](cmd, adminapi.PathRecover, nil)
 	if err != nil {
 		return err
 	}

@@ -34,7 +34,7 @@ func clockCheck(o cluster.Overview) []doctor.Check {
 // certificateChecks reports on the certificates that the running server uses, or else on the files that the settings
 // name.
 func certificateChecks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
-	if checks, err := ask[[]doctor.Check](cmd, slow, daemon.PathCertificateChecks); err == nil {
+	if checks, err := ask[[]doctor.Check](cmd, slow, adminapi.PathCertificateChecks); err == nil {
 		return checks
 	}
 	return daemon.CertificateChecks(cfg)

@@ -94,7 +94,7 @@ func Checks(cmd *cobra.Command, cfg *settings.Config) []doctor.Check {
 		judge(cmd, slow, adminapi.PathCPUModels, cpuModelCheck),
 		rebalancingCheck(cmd),
 		judge(cmd, slow, adminapi.PathEncryption, encryptionCheck),
-		judge(cmd, quick, daemon.PathNameChecks, slices.Clone[[]doctor.Check]),
+		judge(cmd, quick, adminapi.PathNameChecks, slices.Clone[[]doctor.Check]),
 		judge(cmd, quick, "/v1/cluster", serverChecks),
 		judge(cmd, slow, "/v1/backups", backupsCheck),
 		judge(cmd, quick, adminapi.PathReplication, replicaChecks),
