@@ -1,6 +1,8 @@
-// Package conntrack reads and changes the kernel's table of tracked connections: to end those
-// that no rule allows, to take a moving guest's along, and to count flows. Every function works in
-// the calling thread's network namespace, unless it takes a namespace's name.
+// Package conntrack reads and changes the kernel's connection tracking table. The kernel records each connection there,
+// so that the firewall can admit replies and NAT can translate them. Mica uses the table to close connections that no
+// rule allows, to transfer a migrating guest's connections, and to count traffic for flow logs.
+//
+// Every function works in the calling thread's network namespace, unless it takes a namespace's name.
 package conntrack
 
 import (
@@ -17,7 +19,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Numbers of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h that the library lacks.
+// Constants from linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h that the netlink library lacks.
 const (
 	ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode       = 4, 5, 6
 	ctaProtoICMPv6ID, ctaProtoICMPv6Type, ctaProtoICMPv6Code = 7, 8, 9
@@ -26,9 +28,9 @@ const (
 
 	tcpSynSent = 1
 
-	statusSeenReply = 0x02
-	statusAssured   = 0x04
-	statusConfirmed = 0x08 // every entry of the table has it
+	statusSeenReply = 0x02 // a packet was seen in the reply direction
+	statusAssured   = 0x04 // the kernel does not evict the entry when the table is full
+	statusConfirmed = 0x08 // the entry is in the table; set on every listed entry
 )
 
 // Tuple is one direction of a tracked connection. Protocols without ports have port 0.
@@ -39,27 +41,27 @@ type Tuple struct {
 	ICMPType, ICMPCode uint8
 }
 
-// Count is how much went one way.
+// Count is the traffic in one direction of a connection.
 type Count struct{ Packets, Bytes uint64 }
 
 // Entry is a tracked connection.
 type Entry struct {
-	// Orig is as the first packet came. Reply is what answers have, which differs from Orig
-	// turned around where addresses are translated.
+	// Orig has the addresses of the first packet, and Reply the addresses that replies have. Without NAT, Reply is Orig
+	// with source and destination swapped.
 	Orig, Reply Tuple
-	// State is in the entry's labels.
+	// State records which interfaces have admitted the connection. The kernel stores it in the entry's labels.
 	State plan.State
 
-	key, id        []byte // as the kernel wrote them, to name the entry to it
+	key, id        []byte // raw netlink attributes that identify the entry in later requests
 	status         uint32
-	seconds        uint32 // until it is forgotten
+	seconds        uint32 // the time until the entry expires
 	tcpState       uint8
 	mark           uint32
-	counted        bool // the namespace kept counters when it began
+	counted        bool // accounting was enabled when the connection began, so the counters are valid
 	sent, answered Count
 }
 
-// List returns the table, with both families.
+// List returns all IPv4 and IPv6 entries.
 func List() ([]Entry, error) {
 	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
 		return request(nl.IPCTNL_MSG_CT_GET, unix.NLM_F_DUMP, unix.AF_UNSPEC).Execute(unix.NETLINK_NETFILTER, 0)
@@ -67,6 +69,7 @@ func List() ([]Entry, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list tracked connections: %w", err)
 	}
+
 	out := make([]Entry, 0, len(msgs))
 	for _, m := range msgs {
 		e, ok := parse(m)
@@ -78,7 +81,8 @@ func List() ([]Entry, error) {
 	return out, nil
 }
 
-// Event reads a message of a socket that listens to connection tracking. ok is false for other messages.
+// Event parses a message from a socket that subscribes to connection tracking events. ended is true if the entry was
+// deleted. ok is false for other messages.
 func Event(kind uint16, body []byte) (e Entry, ended, ok bool) {
 	if kind>>8 != unix.NFNL_SUBSYS_CTNETLINK {
 		return e, false, false
@@ -87,11 +91,11 @@ func Event(kind uint16, body []byte) (e Entry, ended, ok bool) {
 	return e, kind&0xff == nl.IPCTNL_MSG_CT_DELETE, ok
 }
 
-// Answered reports whether a packet came back.
+// Answered reports whether the connection has seen a reply.
 func (e Entry) Answered() bool { return e.status&statusSeenReply != 0 }
 
-// Forwarded is the connection as FORWARD sees it: the reply's source is where it really
-// went, and the original source is where it really came from.
+// Forwarded returns the connection as the firewall's FORWARD chain sees it: after destination NAT and before source
+// NAT. The destination is therefore the source of the replies.
 func (e Entry) Forwarded() plan.Flow {
 	o := e.Orig
 	f := plan.Flow{
@@ -99,6 +103,7 @@ func (e Entry) Forwarded() plan.Flow {
 		DstPort: int(o.Dst.Port()), ICMPType: int(o.ICMPType), ICMPCode: int(o.ICMPCode),
 		Via: plan.ForwarderOfMark(e.mark), State: e.State, Unanswered: !e.Answered(), Handshake: e.tcpState == tcpSynSent,
 	}
+
 	if o.Dst.Addr() != f.Dst {
 		f.NATDst = o.Dst.Addr()
 	}
@@ -108,13 +113,14 @@ func (e Entry) Forwarded() plan.Flow {
 	return f
 }
 
-// Delete ends the connection, unless it has ended already.
+// Delete removes the entry from the table. An entry that no longer exists is not an error.
 func (e Entry) Delete() error {
 	req := request(nl.IPCTNL_MSG_CT_DELETE, unix.NLM_F_ACK, familyOf(e.Orig.Src))
 	req.AddData(nl.NewRtAttr(nl.CTA_TUPLE_ORIG|unix.NLA_F_NESTED, e.key))
-	if e.id != nil { // so that a successor with the same addresses is left alone
+	if e.id != nil { // the ID protects a newer connection with the same addresses
 		req.AddData(nl.NewRtAttr(nl.CTA_ID, e.id))
 	}
+
 	_, err := req.Execute(unix.NETLINK_NETFILTER, 0)
 	if err == unix.ENOENT {
 		return nil
@@ -135,7 +141,7 @@ func (e Entry) SetState(state plan.State) error {
 	return err
 }
 
-// labelsAttr has the labels as the kernel stores them on the little-endian processors that Mica runs on.
+// labelsAttr encodes the labels as the kernel stores them on the little-endian processors that Mica runs on.
 func labelsAttr(state plan.State) *nl.RtAttr { return nl.NewRtAttr(nl.CTA_LABELS, state[:]) }
 
 // find returns the entry to which packets from one address and port to another belong, in either direction.
@@ -168,11 +174,12 @@ func request(cmd, flags int, family uint8) *nl.NetlinkRequest {
 	return req
 }
 
-// parse reads an entry of a dump or of an event. The entry points into m.
+// parse decodes an entry from a netlink dump or event. The entry refers to the memory of m.
 func parse(m []byte) (e Entry, ok bool) {
 	if len(m) < nl.SizeofNfgenmsg {
 		return e, false
 	}
+
 	for kind, value := range nlmsg.Attributes(m[nl.SizeofNfgenmsg:]) {
 		switch kind {
 		case nl.CTA_TUPLE_ORIG:
@@ -207,6 +214,7 @@ func parseTuple(b []byte) Tuple {
 		a, _ := netip.AddrFromSlice(nlmsg.Find(ip, address))
 		return netip.AddrPortFrom(a, uint16(field(port)))
 	}
+
 	src, dst, id, kind, code := nl.CTA_IP_V4_SRC, nl.CTA_IP_V4_DST, ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode
 	if nlmsg.Find(ip, nl.CTA_IP_V6_SRC) != nil {
 		src, dst, id, kind, code = nl.CTA_IP_V6_SRC, nl.CTA_IP_V6_DST, ctaProtoICMPv6ID, ctaProtoICMPv6Type, ctaProtoICMPv6Code
@@ -222,7 +230,7 @@ func parseCount(b []byte) Count {
 	return Count{number(nlmsg.Find(b, ctaCounterPackets)), number(nlmsg.Find(b, ctaCounterBytes))}
 }
 
-// number reads a big-endian attribute of any width. One that is missing is 0.
+// bigEndian decodes a big-endian attribute of any width. A missing attribute is 0.
 func number(b []byte) (n uint64) {
 	for _, digit := range b {
 		n = n<<8 | uint64(digit)

@@ -16,16 +16,16 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Flow is a tracked connection with its counters, as the two ends see it that are behind
-// the VPC's address translation: A began it.
+// Flow is a tracked connection with its traffic counters. The addresses are the endpoints' own, not the addresses that
+// NAT substitutes for them.
 type Flow struct {
-	ID       uint32 // the kernel's, good as long as the connection is tracked
+	ID       uint32 // the kernel's ID, unique while the connection is tracked
 	Protocol uint8
-	A, B     netip.AddrPort // without ports, and for ICMP, the port is 0
-	AB, BA   Count
+	A, B     netip.AddrPort // A opened the connection to B; the ports are 0 for protocols without ports, such as ICMP
+	AB, BA   Count          // the traffic from A to B, and from B to A
 }
 
-// Reject is a packet that no rule let pass.
+// Reject is a packet that the firewall dropped.
 type Reject struct {
 	Protocol uint8
 	Src, Dst netip.AddrPort
@@ -33,13 +33,12 @@ type Reject struct {
 	TCPFlags uint8
 }
 
-// FlowWatch receives what happens in a VPC's namespace. Its functions are called by one
-// goroutine.
+// FlowWatch has the callbacks through which WatchFlows reports a VPC's traffic. They are all called from one goroutine.
 type FlowWatch struct {
-	Ended    func(Flow)   // a connection is tracked no more; its last counters
-	Rejected func(Reject) // only in a VPC whose plan has LogFlows
-	Lost     func()       // the kernel had more to tell than was read in time
-	Ready    func()       // from now on nothing is missed; may be nil
+	Ended    func(Flow)   // a connection has ended, with these final counters
+	Rejected func(Reject) // a packet was dropped; only in a VPC whose plan has LogFlows
+	Lost     func()       // events were lost because the socket's buffer overflowed
+	Ready    func()       // the watch has started and misses no later event; may be nil
 }
 
 // Flows lists the connections that have counters. Those that began before the VPC's plan had
@@ -54,12 +53,13 @@ func Flows() (out []Flow, err error) {
 	return out, err
 }
 
-// flow has the first packet's source as who began. Who it reached, after any translation, is who answers.
+// flow converts an entry to a Flow. B is the source of the replies, which is the real destination after any NAT.
 func (e Entry) flow() Flow {
 	return Flow{ID: uint32(number(e.id)), Protocol: e.Orig.Protocol, A: e.Orig.Src, B: e.Reply.Src, AB: e.sent, BA: e.answered}
 }
 
-// WatchFlows reports the flows of a namespace until ctx ends (then nil) or its socket fails.
+// WatchFlows reports the ended connections and dropped packets of a namespace. It returns nil when ctx ends, or an
+// error if a socket fails.
 func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 	var ended, rejected *os.File
 	err := netns.In(namespace, func() (err error) {
@@ -72,6 +72,7 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 		}
 		return err
 	})
+
 	for _, f := range []*os.File{ended, rejected} {
 		if f != nil {
 			defer f.Close()
@@ -81,9 +82,12 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 	if err != nil {
 		return fmt.Errorf("watch flows in %s: %w", namespace, err)
 	}
+
 	if w.Ready != nil {
 		w.Ready()
 	}
+
+	// Read both sockets into one channel, so that the callbacks run on one goroutine.
 	type packet struct {
 		data []byte
 		err  error
@@ -107,6 +111,7 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 			}
 		}()
 	}
+
 	for {
 		var p packet
 		select {
@@ -122,6 +127,7 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 		case p.err != nil:
 			return fmt.Errorf("watch flows in %s: %w", namespace, p.err)
 		}
+
 		nlmsg.EachMessage(p.data, func(kind uint16, body []byte) {
 			if e, over, ok := Event(kind, body); ok && over && e.counted {
 				w.Ended(e.flow())
@@ -134,7 +140,7 @@ func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
 	}
 }
 
-// Numbers of linux/netfilter/nfnetlink_log.h.
+// Constants from linux/netfilter/nfnetlink_log.h.
 const (
 	nfulnlPacket     = 0
 	nfulnlConfig     = 1
@@ -145,7 +151,8 @@ const (
 	nfulnlCopyPacket = 2
 )
 
-// bindLog has the packets of an NFLOG group sent to the socket, their heads alone.
+// bindLog subscribes a socket to an NFLOG group. The firewall's NFLOG rules then send the socket the first
+// plan.RejectSize bytes of each packet that they match.
 func bindLog(f *os.File, group uint16) error {
 	config := func(attr int, value []byte) []byte {
 		req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_ULOG<<8|nfulnlConfig, 0)
@@ -153,16 +160,17 @@ func bindLog(f *os.File, group uint16) error {
 		req.AddData(nl.NewRtAttr(attr, value))
 		return req.Serialize()
 	}
+
 	mode := append(binary.BigEndian.AppendUint32(nil, plan.RejectSize), nfulnlCopyPacket, 0)
 	for _, m := range [][]byte{config(nfulaCfgCmd, []byte{nfulnlCmdBind}), config(nfulaCfgMode, mode)} {
 		if _, err := f.Write(m); err != nil {
-			return err
+			return err // WRAP "subscribe to NFLOG group %d", group
 		}
 	}
 	return nil
 }
 
-// parseReject reads the head of a packet that NFLOG shows.
+// parseReject parses the headers of the packet in an NFLOG message.
 func parseReject(m []byte) (r Reject, ok bool) {
 	if len(m) < nl.SizeofNfgenmsg {
 		return r, false
@@ -174,17 +182,19 @@ func parseReject(m []byte) (r Reject, ok bool) {
 	if len(p) < 20 || p[0]>>4 != 4 {
 		return r, false
 	}
+
 	head := int(p[0]&15) * 4
 	r.Protocol, r.Bytes = p[9], int(binary.BigEndian.Uint16(p[2:]))
 	var transport []byte
 	if first := binary.BigEndian.Uint16(p[6:])&0x1fff == 0; first && len(p) >= head { // a later fragment has no ports
 		transport = p[head:]
 	}
+
 	return r.between(netip.AddrFrom4([4]byte(p[12:16])), netip.AddrFrom4([4]byte(p[16:20])), transport), true
 }
 
-// parseReject6 reads the head of an IPv6 packet. If its extension headers are longer than the head, the last one
-// that was seen counts as the protocol.
+// parseReject6 parses the headers of an IPv6 packet. If the extension headers continue beyond the logged bytes, the
+// last header type that was seen counts as the protocol.
 func parseReject6(p []byte) Reject {
 	r, rest := Reject{Protocol: p[6], Bytes: 40 + int(binary.BigEndian.Uint16(p[4:]))}, p[40:]
 	for len(rest) >= 8 {
@@ -207,7 +217,7 @@ func parseReject6(p []byte) Reject {
 	return r.between(netip.AddrFrom16([16]byte(p[8:24])), netip.AddrFrom16([16]byte(p[24:40])), rest)
 }
 
-// between completes r with its addresses, and with the ports and flags that the transport header has.
+// withEndpoints returns r with its addresses, and with the ports and TCP flags from the transport header.
 func (r Reject) between(src, dst netip.Addr, transport []byte) Reject {
 	var from, to uint16
 	if (r.Protocol == plan.ProtocolTCP || r.Protocol == plan.ProtocolUDP) && len(transport) >= 4 {

@@ -12,21 +12,20 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Carried is a tracked connection of a guest that moves to another host: what that host's
-// connection tracking needs to know to let it go on.
+// MigratedFlow is a tracked connection of a migrating guest. It has what the destination host needs to recreate the
+// conntrack entry, so that its firewall lets the connection continue.
 type Carried struct {
 	Protocol uint8          `json:"protocol"` // TCP or UDP
-	From     netip.AddrPort `json:"from"`     // as it began
+	From     netip.AddrPort `json:"from"`     // From and To are the addresses of the first packet
 	To       netip.AddrPort `json:"to"`
-	// ReplyFrom and ReplyTo are what answers have. They differ from To and From where
-	// addresses are translated.
+	// ReplyFrom and ReplyTo are the addresses of replies. They differ from To and From if NAT applies.
 	ReplyFrom netip.AddrPort `json:"reply_from"`
 	ReplyTo   netip.AddrPort `json:"reply_to"`
-	State     uint8          `json:"state,omitempty"` // TCP's, as the kernel counts them
-	Status    uint32         `json:"status"`          // answered, assured
-	Seconds   uint32         `json:"seconds"`         // until it is forgotten
-	Mark      uint32         `json:"mark,omitempty"`  // of the load balancer node that gets the replies
-	// Labels are missing if the other host is of an earlier release.
+	State     uint8          `json:"state,omitempty"` // the TCP state, in the kernel's numbering
+	Status    uint32         `json:"status"`          // the kernel's status bits, such as "seen reply" and "assured"
+	Seconds   uint32         `json:"seconds"`         // the time until the entry expires
+	Mark      uint32         `json:"mark,omitempty"`  // identifies the load balancer node that must get the replies
+	// Labels record which interfaces have admitted the connection. A host of an earlier release sends none.
 	Labels plan.State `json:"labels,omitzero"`
 }
 
@@ -38,13 +37,13 @@ const (
 	ctaNATProto                      = 3
 	ctaPortMin, ctaPortMax           = 1, 2
 	ctaTCPFlagsOrig, ctaTCPFlagReply = 4, 5
-	tcpLiberal                       = 0x08 // windows are not checked: nobody knows them here
+	tcpLiberal                       = 0x08 // do not check TCP windows, because this host has not seen the handshake
 )
 
-// A Filter selects connections, and returns the state with which each goes on.
+// A Filter selects connections, and returns the labels that each selected connection keeps.
 type Filter func(plan.Flow) (plan.State, bool)
 
-// Export returns the connections that a filter selects, and that can be carried.
+// Export returns the TCP and UDP connections that filter selects, for Import on another host.
 func Export(filter Filter) (out []Carried, err error) {
 	list, err := List()
 	for _, e := range list {
@@ -55,7 +54,7 @@ func Export(filter Filter) (out []Carried, err error) {
 	return out, err
 }
 
-// Import adds those connections from another host that a filter selects.
+// Import adds the connections from another host that filter selects.
 func Import(flows []Carried, filter Filter) error {
 	var errs []error
 	for _, c := range flows {
@@ -69,7 +68,7 @@ func Import(flows []Carried, filter Filter) error {
 	return errors.Join(errs...)
 }
 
-// Carried returns what is needed to make the entry again. ok is false unless it is of TCP or UDP.
+// MigratedFlow returns what is needed to recreate the entry. ok is false unless the protocol is TCP or UDP.
 func (e Entry) Carried() (c Carried, ok bool) {
 	c = Carried{
 		Protocol: e.Orig.Protocol, From: e.Orig.Src, To: e.Orig.Dst, ReplyFrom: e.Reply.Src, ReplyTo: e.Reply.Dst,
@@ -96,9 +95,11 @@ func (c *Carried) Restore() error {
 	return errors.New("another entry with the same addresses keeps appearing")
 }
 
-// merge looks at the entry that is in the connection's way. If one end on this host has seen the whole connection, that
-// entry stays and gets the connection's labels. Other entries know too little: they come from a router that sees one
-// direction, or from a segment that arrived before the guest. Such an entry is deleted, and the connection gets its labels.
+// merge resolves a conflict with an existing entry for the same connection. If that entry's labels show that an
+// endpoint on this host has seen the whole connection, the entry stays, gains c's labels, and done is true.
+//
+// Any other entry is incomplete: it comes from a router that sees only one direction, or from a packet that arrived
+// before the guest. Such an entry is deleted, and c gains its labels.
 func (c *Carried) merge() (done bool, err error) {
 	// With translated addresses, only one of the two directions may match.
 	existing, found, err := find(c.Protocol, c.From, c.To)
@@ -129,7 +130,8 @@ func (c *Carried) merge() (done bool, err error) {
 	return false, existing.Delete()
 }
 
-// apply reports whether a filter selects the connection, and sets its labels. Connections to a host's own services end there.
+// applyFilter reports whether filter selects the connection, and sets the connection's labels. It never selects
+// connections to a host's own services, such as instance metadata, because they cannot continue on another host.
 func (c *Carried) apply(filter Filter) (selected bool) {
 	if c.To.Addr().IsLinkLocalUnicast() || plan.Services6.Contains(c.To.Addr()) {
 		return false
@@ -145,18 +147,20 @@ func (c *Carried) valid() bool {
 		c.From.IsValid() && !slices.ContainsFunc([]netip.AddrPort{c.To, c.ReplyFrom, c.ReplyTo}, otherFamily)
 }
 
-// request makes the connection as if it had begun here. The kernel takes the
-// original direction, and the translation in attributes beside it.
+// createRequest returns the netlink request that creates the connection's entry. The kernel expects both directions
+// without NAT, and the translated addresses in separate attributes.
 func (c *Carried) request() *nl.NetlinkRequest {
 	req := request(nl.IPCTNL_MSG_CT_NEW, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK, familyOf(c.From))
 	req.AddData(tupleAttr(nl.CTA_TUPLE_ORIG, c.Protocol, c.From, c.To))
 	req.AddData(tupleAttr(nl.CTA_TUPLE_REPLY, c.Protocol, c.To, c.From))
+
 	if c.ReplyFrom != c.To {
 		req.AddData(natAttr(ctaNATDst, c.ReplyFrom))
 	}
 	if c.ReplyTo != c.From {
 		req.AddData(natAttr(ctaNATSrc, c.ReplyTo))
 	}
+
 	req.AddData(nl.NewRtAttr(nl.CTA_STATUS, be32(c.Status&(statusSeenReply|statusAssured)|statusConfirmed)))
 	req.AddData(nl.NewRtAttr(nl.CTA_TIMEOUT, be32(max(c.Seconds, 1))))
 	if c.Mark != 0 {
@@ -165,6 +169,7 @@ func (c *Carried) request() *nl.NetlinkRequest {
 	if c.Labels != (plan.State{}) {
 		req.AddData(labelsAttr(c.Labels))
 	}
+
 	if c.Protocol == unix.IPPROTO_TCP {
 		info := nl.NewRtAttr(nl.CTA_PROTOINFO|unix.NLA_F_NESTED, nil)
 		tcp := info.AddRtAttr(nl.CTA_PROTOINFO_TCP|unix.NLA_F_NESTED, nil)
@@ -179,12 +184,14 @@ func (c *Carried) request() *nl.NetlinkRequest {
 func tupleAttr(kind int, protocol uint8, from, to netip.AddrPort) *nl.RtAttr {
 	t := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
 	ip := t.AddRtAttr(nl.CTA_TUPLE_IP|unix.NLA_F_NESTED, nil)
+
 	src, dst := nl.CTA_IP_V4_SRC, nl.CTA_IP_V4_DST
 	if from.Addr().Is6() {
 		src, dst = nl.CTA_IP_V6_SRC, nl.CTA_IP_V6_DST
 	}
 	ip.AddRtAttr(src, from.Addr().AsSlice())
 	ip.AddRtAttr(dst, to.Addr().AsSlice())
+
 	proto := t.AddRtAttr(nl.CTA_TUPLE_PROTO|unix.NLA_F_NESTED, nil)
 	proto.AddRtAttr(nl.CTA_PROTO_NUM, []byte{protocol})
 	proto.AddRtAttr(nl.CTA_PROTO_SRC_PORT, be16(from.Port()))
@@ -200,6 +207,7 @@ func natAttr(kind int, to netip.AddrPort) *nl.RtAttr {
 	}
 	n.AddRtAttr(first, to.Addr().AsSlice())
 	n.AddRtAttr(last, to.Addr().AsSlice())
+
 	p := n.AddRtAttr(ctaNATProto|unix.NLA_F_NESTED, nil)
 	p.AddRtAttr(ctaPortMin, be16(to.Port()))
 	p.AddRtAttr(ctaPortMax, be16(to.Port()))
