@@ -1,8 +1,9 @@
-// Package hostfirewall finds the ports that the owner's firewalls close to other machines.
+// Package hostfirewall finds the ports that the host's own firewalls, such as ufw or firewalld, close to other
+// machines.
 //
-// It does not interpret rules. It copies each firewall into a temporary network namespace that has a device with the host's
-// name and address, and sends real packets to it from a second namespace. The host's own rules are only read, and no packet
-// leaves the two namespaces.
+// It does not interpret rules. It copies each firewall into a temporary network namespace, whose device has the same
+// name and address as the host's device. It then sends real packets to that namespace from a second namespace. The
+// host's own rules are only read, and no packet leaves the two namespaces.
 package hostfirewall
 
 import (
@@ -42,20 +43,22 @@ func (m Manager) Program(ipv6 bool) string {
 // Firewall is one set of rules for incoming packets. A packet must pass all of a host's firewalls.
 type Firewall struct {
 	Manager Manager
-	// Chains are the input chains of a table of nftables, as nft names them. A firewall of iptables has none.
+	// Chains are the input chains of an nftables table, in the notation of the nft command. It is empty for an iptables
+	// firewall.
 	Chains []string
 
-	copies []input // recreate the firewall, in this order
+	copies []input // the commands that recreate the firewall, in order
 }
 
-// input is a command with its standard input.
+// invocation is a command line with its standard input.
 type input struct {
 	command []string
 	text    string
 }
 
-// List returns the firewalls of the calling thread's network namespace that could refuse an incoming IPv4 or IPv6 packet.
-// Mica's own chains, which have the prefix, are left out. The error wraps exec.ErrNotFound if nft is needed and missing.
+// List returns the firewalls of the calling thread's network namespace that could refuse an incoming IPv4 or IPv6
+// packet. Mica's own chains, whose names begin with prefix, are left out. The error wraps exec.ErrNotFound if nft is
+// needed and missing.
 func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
 	all, err := iptablesFirewalls(ctx, prefix, ipv6)
 	if err != nil {
@@ -99,13 +102,14 @@ func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
 	return all, nil
 }
 
-// ownerFlag ties a table to the process that created it. firewalld sets it, and a copy with it would end with nft.
+// ownerFlag matches the flag that ties a table to the process that created it. firewalld sets this flag. The copy must
+// not have it, or the kernel would delete the copy when nft exits.
 var ownerFlag = regexp.MustCompile(`(?m)^\s*flags owner.*$`)
 
 // filtersInput matches a saved table in which INPUT has a rule or drops by default.
 var filtersInput = regexp.MustCompile(`(?m)^(:INPUT DROP|-A INPUT) `)
 
-// iptablesFirewalls returns the filter table of iptables, and that of iptables-legacy if it is in use as well.
+// iptablesFirewalls returns the filter table of iptables, and also the filter table of iptables-legacy if it is in use.
 func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Firewall, err error) {
 	managers := []Manager{IPTables}
 	names := "ip_tables_names"
@@ -126,6 +130,7 @@ func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Fir
 		if strings.Contains(saved, "is incompatible") {
 			return nil, errors.New("iptables cannot read its table filter, because it has rules that nft wrote")
 		}
+
 		rules := slices.DeleteFunc(strings.SplitAfter(saved, "\n"), func(line string) bool {
 			return strings.HasPrefix(line, "#") || strings.Contains(line, strings.ToUpper(prefix)+"-")
 		})
@@ -147,7 +152,7 @@ func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Fir
 		}
 
 		if strings.Contains(saved, "*filter") && !strings.Contains(saved, "(nf_tables)") {
-			break // iptables is the legacy program itself
+			break // iptables is iptables-legacy on this host, so there is no second table
 		}
 	}
 	return all, nil

@@ -22,7 +22,7 @@ type Port struct {
 	Number   int
 }
 
-// Interface is where packets from other machines arrive.
+// Interface is the host's network device at which packets from other machines arrive.
 type Interface struct {
 	Device  string
 	Address netip.Prefix // the host's address, with the length of its network
@@ -58,7 +58,8 @@ func InterfaceWith(address netip.Addr) (Interface, bool) {
 	return Interface{}, false
 }
 
-// Network returns the addresses of the interface's neighbours. An address without a network has all machines as neighbours.
+// Network returns the network to which the interface is attached. If that network has at most two addresses, it returns
+// the whole address space instead.
 func (i Interface) Network() netip.Prefix {
 	if isTiny(i.Address) {
 		return everywhere(i.Address.Addr())
@@ -66,25 +67,26 @@ func (i Interface) Network() netip.Prefix {
 	return i.Address.Masked()
 }
 
-// isTiny reports whether a network has at most two addresses.
+// isPointToPoint reports whether a network has at most two addresses.
 func isTiny(p netip.Prefix) bool { return p.Bits() > p.Addr().BitLen()-2 }
 
-// everywhere returns the network of all addresses in the family of an address.
+// everywhere returns 0.0.0.0/0 or ::/0, depending on the IP version of a.
 func everywhere(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, 0).Masked() }
 
-// Admission says which machines reach a port. The zero value means that the port is closed.
+// Admission says which machines can reach a port. The zero value means that the port is closed.
 type Admission struct {
-	Network bool           // an arbitrary machine in the interface's network
-	Named   []netip.Prefix // the addresses and networks among those that the firewall's rules name
+	Network bool           // an arbitrary machine in the interface's network can reach it
+	Named   []netip.Prefix // otherwise: the addresses and networks from the firewall's rules that can reach it
 }
 
-// maxNamed limits the senders, because a block list can name many thousands of addresses.
+// maxNamed limits how many addresses from the rules are tested, because a block list can name many thousands.
 const maxNamed = 64
 
 var namedAddress = regexp.MustCompile(`\b(\d+\.\d+\.\d+\.\d+|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*)(/\d+)?`)
 
-// senders returns the interface's network, followed by the networks in the rules whose packets would arrive at the interface.
-// A careful owner opens a port only to certain machines, and those must not be reported as closed.
+// senders returns the networks from which to test: the interface's network, and then each network that the rules name
+// and that is routed through the interface. A port that is open only to certain machines must not be reported as
+// closed.
 func (f Firewall) senders(at Interface) []netip.Prefix {
 	all := []netip.Prefix{at.Network()}
 	link, err := netlink.LinkByName(at.Device)
@@ -92,7 +94,7 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 		return all
 	}
 
-	for _, c := range slices.Backward(f.copies) { // the rules come before the members of ipsets
+	for _, c := range slices.Backward(f.copies) { // search the rules before the members of ipsets
 		for _, text := range namedAddress.FindAllString(c.text, 1000) {
 			p, err := netip.ParsePrefix(text)
 			if err != nil {
@@ -113,8 +115,8 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 	return all
 }
 
-// memberOf returns the address of another machine in a network. It avoids the first address, which is often the router's and
-// can have its own rules.
+// sampleAddress returns the address of another machine in a network. It avoids the first address, which is often the
+// router's and can have its own rules.
 func memberOf(p netip.Prefix, at Interface) netip.Addr {
 	first := p.Masked().Addr()
 	switch {
@@ -139,7 +141,7 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 		sources = append(sources, memberOf(p, at))
 	}
 
-	// The namespaces have no names, so they end with the last of their sockets.
+	// The namespaces have no names, so the kernel deletes them when their last socket is closed.
 	var s sockets
 	defer s.close()
 	err := netns.OnThread(func() error {
@@ -193,11 +195,12 @@ func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port,
 	return nil
 }
 
-// buildSenders moves the thread from the host's copy to a new namespace with the sources, and connects the two.
+// buildSenders moves the thread from the namespace with the firewall's copy to a new namespace that has the source
+// addresses. It connects the two with a veth pair.
 func buildSenders(at Interface, sources []netip.Addr) error {
 	inHost, err := netlink.NewHandle(unix.NETLINK_ROUTE)
 	if err != nil {
-		return err
+		return err // WRAP "open a netlink socket"
 	}
 	defer inHost.Close()
 	host, err := netns.Current()
@@ -209,6 +212,7 @@ func buildSenders(at Interface, sources []netip.Addr) error {
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		return fmt.Errorf("create a network namespace: %w", err)
 	}
+
 	const device = "senders"
 	err = netlink.LinkAdd(&netlink.Veth{
 		LinkAttrs: netlink.LinkAttrs{Name: device, TxQLen: -1}, PeerName: at.Device, PeerNamespace: netlink.NsFd(host.Fd()),
@@ -228,15 +232,16 @@ func buildSenders(at Interface, sources []netip.Addr) error {
 func configure(h *netlink.Handle, device string, addresses ...netip.Prefix) error {
 	link, err := h.LinkByName(device)
 	if err != nil {
-		return err
+		return err // WRAP "find the link %s", device
 	}
 	for _, p := range addresses {
 		if err := h.AddrAdd(link, &netlink.Addr{IPNet: ipNet(p), Flags: unix.IFA_F_NODAD}); err != nil {
 			return fmt.Errorf("add the address %v: %w", p, err)
 		}
 	}
+
 	if err := h.LinkSetUp(link); err != nil {
-		return err
+		return err // WRAP "bring up %s", device
 	}
 	return h.RouteAdd(&netlink.Route{LinkIndex: link.Attrs().Index, Dst: ipNet(everywhere(addresses[0].Addr())), Scope: netlink.SCOPE_LINK})
 }
@@ -252,7 +257,8 @@ func sockaddr(a netip.Addr, port int) unix.Sockaddr {
 	return &unix.SockaddrInet4{Addr: a.As4(), Port: port}
 }
 
-// sockets are the non-blocking sockets of one test. Those of package net would need a thread in the namespace for each dial.
+// sockets holds the non-blocking sockets of one test. They are raw file descriptors, because package net would need a
+// thread in the namespace for each concurrent dial.
 type sockets struct {
 	all       []int
 	listeners map[Port]int
@@ -266,13 +272,14 @@ func (s *sockets) open(protocol string, local netip.Addr, port int) (int, error)
 	if protocol == "udp" {
 		kind = unix.SOCK_DGRAM
 	}
+
 	fd, err := unix.Socket(family, kind|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return 0, err
 	}
 	s.all = append(s.all, fd)
 
-	// A connection that closed gracefully would keep its namespace alive for a minute.
+	// Close connections with a reset. A connection that closed gracefully would keep its namespace alive for a minute.
 	if err := unix.SetsockoptLinger(fd, unix.SOL_SOCKET, unix.SO_LINGER, &unix.Linger{Onoff: 1}); err != nil {
 		return 0, err
 	}
@@ -291,7 +298,7 @@ func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error 
 		for _, source := range sources {
 			fd, err := s.open(p.Protocol, source, 0)
 			if err != nil {
-				return err
+				return err // WRAP "open a socket on %v", source
 			}
 
 			target := sockaddr(to, p.Number)
@@ -308,14 +315,16 @@ func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error 
 	return nil
 }
 
-// A veth delivers a packet while it is being sent, so the rounds only cover a new link and a busy kernel. Together they
-// outlast the repetition of a lost ARP request or neighbour solicitation.
+// receive polls the listeners pollRounds times. A veth normally delivers a packet at once, so waiting matters only for
+// a new link or a busy kernel. The total time is long enough for a lost ARP request or neighbour solicitation to be
+// repeated.
 const (
 	rounds    = 30
 	roundTime = 50 * time.Millisecond
 )
 
-// receive returns the sources whose packets arrived at each port. It stops early once one source has reached all ports.
+// receive returns the sources whose packets arrived at each port. It stops early once the source enough has reached all
+// ports.
 func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 	arrived := map[Port]map[netip.Addr]bool{}
 	for p := range s.listeners {
