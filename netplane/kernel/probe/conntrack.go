@@ -19,10 +19,10 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tuple is how connection tracking knows a probe.
+// tuple identifies a probe's connection in connection tracking.
 type tuple struct {
 	protocol uint8
-	src, dst netip.AddrPort // ICMP: the source's port is the echo's id
+	src, dst netip.AddrPort // for ICMP, the source port is the echo request's ID
 }
 
 func (p Packet) tuple() tuple {
@@ -40,7 +40,7 @@ func tupleOf(t conntrack.Tuple) tuple {
 	return tuple{t.Protocol, t.Src, t.Dst}
 }
 
-// place is a namespace in which connections are tracked; a NAT gateway's is of no VPC.
+// watchedNamespace is a network namespace whose connections are watched. vpc is empty for a NAT gateway's namespace.
 type place struct{ vpc, namespace string }
 
 func placesOf(list []plan.Namespace) (out []place) {
@@ -50,25 +50,26 @@ func placesOf(list []plan.Namespace) (out []place) {
 	return out
 }
 
-// sight is what connection tracking of a place said of a probe. It speaks once all
-// filters let the packet pass, and not before.
+// conntrackEvent is a connection tracking event about the probe. The kernel reports a new connection only after its
+// first packet has passed all firewall rules, so an event proves that the probe passed.
 type sight struct {
 	place    place
 	tuple    tuple
 	answered bool
-	to, back netip.AddrPort // where it went, and where answers go, after translation
+	to, back netip.AddrPort // the destinations of the probe and of its replies, after NAT
 	entry    conntrack.Entry
 }
 
-// trackedWatch listens to connection tracking. To look at its table afterwards would not
-// do: an answer that refuses a connection takes the entry away at once.
+// conntrackWatch subscribes to connection tracking events. Reading the table afterwards would miss a refused
+// connection, because a TCP reset deletes the entry at once.
 type trackedWatch struct {
 	match   func(tuple) bool
-	see     func(sight) // from a goroutine a place
+	see     func(sight) // called from one goroutine for each namespace
 	sockets []*os.File
 	readers sync.WaitGroup
 }
 
+// watchConntrack calls see for each event in the namespaces whose connection satisfies match.
 func watchTracked(places []place, match func(tuple) bool, see func(sight)) (*trackedWatch, error) {
 	w := &trackedWatch{match: match, see: see}
 	const groups = 1<<(unix.NFNLGRP_CONNTRACK_NEW-1) | 1<<(unix.NFNLGRP_CONNTRACK_UPDATE-1) | 1<<(unix.NFNLGRP_CONNTRACK_DESTROY-1)
@@ -102,7 +103,7 @@ func (w *trackedWatch) read(f *os.File, at place) {
 	buf := make([]byte, 1<<17)
 	for {
 		got, err := f.Read(buf)
-		if errors.Is(err, unix.ENOBUFS) {
+		if errors.Is(err, unix.ENOBUFS) { // events were lost, but the socket still works
 			continue
 		}
 		if err != nil {
@@ -117,8 +118,8 @@ func (w *trackedWatch) read(f *os.File, at place) {
 	}
 }
 
-// sightOf reads an event, if it is about the probe. An entry that ends this soon was ended
-// by an answer that refuses the connection.
+// parseEvent parses a netlink message, and reports whether it is an event about the probe. A deleted entry counts as
+// answered, because only a refusal deletes an entry so soon.
 func sightOf(kind uint16, body []byte, match func(tuple) bool) (s sight, ok bool) {
 	e, ended, ok := conntrack.Event(kind, body)
 	if !ok || !match(tupleOf(e.Orig)) {
@@ -127,8 +128,9 @@ func sightOf(kind uint16, body []byte, match func(tuple) bool) (s sight, ok bool
 	return sight{tuple: tupleOf(e.Orig), answered: ended || e.Answered(), to: e.Reply.Src, back: e.Reply.Dst, entry: e}, true
 }
 
-// await waits for a verdict, and after one that is yes for an answer. A connection that
-// nobody answered is forgotten again.
+// awaitOutcome waits for the probe to pass the firewalls, and then for a reply, and records both in out. own is the
+// sender's VPC, and places is the number of watched namespaces. If no reply comes, it deletes the probe's conntrack
+// entries.
 func await(ctx context.Context, sights <-chan sight, own string, places int, out *Result) error {
 	seen := map[string]sight{}
 	timer := time.NewTimer(waitVerdict)
@@ -157,7 +159,7 @@ func await(ctx context.Context, sights <-chan sight, own string, places int, out
 	return nil
 }
 
-// forget ends the connections of a probe.
+// deleteEntries deletes the conntrack entries that the events refer to.
 func forget(list []sight) error {
 	var errs []error
 	for _, s := range list {

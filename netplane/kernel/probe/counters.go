@@ -17,8 +17,8 @@ import (
 // savedChain is a chain as iptables-save -c prints it.
 type savedChain struct {
 	table, name string
-	policy      string // "-" of a chain that is no hook's
-	packets     uint64 // that the policy decided on
+	policy      string // "-" for a chain that is not built in
+	packets     uint64 // the number of packets to which the policy applied
 	rules       []savedRule
 }
 
@@ -27,7 +27,7 @@ type savedRule struct {
 	packets uint64
 }
 
-// parseCounters reads what iptables-save -c prints.
+// parseCounters parses the output of iptables-save -c.
 func parseCounters(r io.Reader) (out []savedChain) {
 	table := ""
 	lines := bufio.NewScanner(r)
@@ -61,12 +61,12 @@ func chainAt(list []savedChain, table, name string) int {
 	return slices.IndexFunc(list, func(c savedChain) bool { return c.table == table && c.name == name })
 }
 
-// hooks in the order in which a packet that is passed on, or is for the namespace itself,
-// meets them.
+// builtinChains lists tables and their built-in chains, in the order in which an incoming or forwarded packet passes
+// them.
 var hooks = [][2]string{{"raw", "PREROUTING"}, {"nat", "PREROUTING"}, {"filter", "INPUT"}, {"filter", "FORWARD"}, {"nat", "POSTROUTING"}}
 
-// movedCounters are the rules and policies that counted packets between two readings, in
-// the order in which a packet meets them.
+// increasedCounters returns the rules and policies whose counters increased between two readings, in the order in which
+// a packet passes them.
 func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
 	met := map[string]bool{}
 	var walk func(c savedChain)
@@ -75,10 +75,12 @@ func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
 			return
 		}
 		met[c.table+c.name] = true
+
 		old := savedChain{}
 		if i := chainAt(before, c.table, c.name); i >= 0 {
 			old = before[i]
 		}
+
 		for n, r := range c.rules {
 			if (n < len(old.rules) && old.rules[n].text == r.text && old.rules[n].packets == r.packets) || r.packets == 0 {
 				continue
@@ -88,10 +90,12 @@ func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
 				walk(after[i])
 			}
 		}
+
 		if c.policy != "-" && c.packets != old.packets {
 			out = append(out, Counter{vpc, c.table, "-P " + c.name + " " + c.policy})
 		}
 	}
+
 	for _, h := range hooks {
 		if i := chainAt(after, h[0], h[1]); i >= 0 {
 			walk(after[i])
@@ -100,7 +104,7 @@ func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
 	return out
 }
 
-// targetOf is the chain, or the verdict, that a rule leads to.
+// targetOf returns a rule's target, which is a chain or a verdict such as ACCEPT.
 func targetOf(rule string) string {
 	words := strings.Fields(rule)
 	for i, w := range words {
@@ -111,7 +115,7 @@ func targetOf(rule string) string {
 	return ""
 }
 
-// countersOf reads the filters' counters of namespaces, in iptables-save's words.
+// readCounters reads the firewall rules and their counters in each namespace, with iptables-save or ip6tables-save.
 func countersOf(ctx context.Context, f plan.Family, list []plan.Namespace) (out [][]savedChain, err error) {
 	for _, n := range list {
 		var text []byte

@@ -13,27 +13,31 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// frame is the probe on the wire.
+// frame returns the probe as an Ethernet frame with the given destination and source MACs.
 func (p Packet) frame(to, from net.HardwareAddr) []byte {
 	addresses, payload := slices.Concat(p.Source.AsSlice(), p.Destination.AsSlice()), p.segment()
-	// The fields of IPv6's pseudo-header have other sizes, but the same sum.
+
+	// The transport checksum also covers a pseudo-header with the addresses. IPv6's pseudo-header has wider fields, but
+	// the same sum.
 	pseudo := binary.BigEndian.AppendUint16(slices.Concat(addresses, []byte{0, byte(p.Protocol)}), uint16(len(payload)))
 	sum := checksum(append(pseudo, payload...))
 	switch p.Protocol {
 	case plan.ProtocolTCP:
 		binary.BigEndian.PutUint16(payload[16:], sum)
 	case plan.ProtocolUDP:
-		binary.BigEndian.PutUint16(payload[6:], cmp.Or(sum, 0xffff)) // 0 would say that there is none
+		binary.BigEndian.PutUint16(payload[6:], cmp.Or(sum, 0xffff)) // in UDP, 0 means "no checksum"
 	case plan.ProtocolICMP:
 		binary.BigEndian.PutUint16(payload[2:], checksum(payload))
 	case plan.ProtocolICMPv6:
 		binary.BigEndian.PutUint16(payload[2:], sum)
 	}
+
 	const hops = 64
 	if p.Source.Is6() {
 		ip := binary.BigEndian.AppendUint16([]byte{0x60, 0, 0, 0}, uint16(len(payload)))
 		return slices.Concat(to, from, binary.BigEndian.AppendUint16(nil, unix.ETH_P_IPV6), ip, []byte{byte(p.Protocol), hops}, addresses, payload)
 	}
+
 	ip := binary.BigEndian.AppendUint16([]byte{0x45, 0}, uint16(20+len(payload)))
 	ip = binary.BigEndian.AppendUint16(ip, uint16(rand.Uint32()))
 	ip = append(ip, 0x40, 0, hops, byte(p.Protocol), 0, 0) // don't fragment, and room for the checksum
@@ -42,12 +46,13 @@ func (p Packet) frame(to, from net.HardwareAddr) []byte {
 	return slices.Concat(to, from, binary.BigEndian.AppendUint16(nil, unix.ETH_P_IP), ip, payload)
 }
 
-// echoRequests are the types of an echo request, by protocol.
+// echoRequests maps ICMP and ICMPv6 to the message type of an echo request (ping).
 var echoRequests = map[int]byte{plan.ProtocolICMP: 8, plan.ProtocolICMPv6: 128}
 
 func isEcho(protocol int) bool { return echoRequests[protocol] != 0 }
 
-// protocolTo returns the protocol to use for a destination: an echo request is in the ICMP of its family.
+// protocolTo returns the protocol to use for a destination. For an echo request, that is ICMP or ICMPv6, depending on
+// the destination's IP version.
 func protocolTo(destination netip.Addr, protocol int) int {
 	if isEcho(protocol) {
 		return plan.FamilyOf(destination).ICMP()
@@ -55,8 +60,7 @@ func protocolTo(destination netip.Addr, protocol int) int {
 	return protocol
 }
 
-// segment is what IP carries, without its checksum: a TCP SYN, an empty UDP datagram, or
-// an ICMP echo request.
+// segment returns the IP payload, without its checksum: a TCP SYN, an empty UDP datagram, or an ICMP echo request.
 func (p Packet) segment() []byte {
 	var s []byte
 	switch p.Protocol {
@@ -68,15 +72,16 @@ func (p Packet) segment() []byte {
 		s = binary.BigEndian.AppendUint16(s, uint16(p.Port))
 		return append(s, 0, 8, 0, 0)
 	}
+
 	s = binary.BigEndian.AppendUint16(s, uint16(p.SourcePort))
 	s = binary.BigEndian.AppendUint16(s, uint16(p.Port))
 	s = binary.BigEndian.AppendUint32(s, rand.Uint32())
 	s = append(s, 0, 0, 0, 0)
-	s = append(s, 5<<4, 2) // five words, SYN
+	s = append(s, 5<<4, 2) // a header of five 32-bit words, and the SYN flag
 	return append(s, 0xff, 0xff, 0, 0, 0, 0)
 }
 
-// checksum is the Internet's (RFC 1071).
+// checksum returns the Internet checksum of b (RFC 1071).
 func checksum(b []byte) uint16 {
 	var sum uint32
 	for i := 0; i < len(b); i += 2 {

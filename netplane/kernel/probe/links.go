@@ -16,15 +16,16 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// linkFilter is what of a namespace's packets may be a probe. Only it comes to us, however
-// much else passes.
+// linkFilter describes the packets that could be the probe. The kernel applies the filter, so other traffic is never
+// copied to this process.
 type linkFilter struct {
 	family                plan.Family
 	protocol, port        int
 	sources, destinations []netip.Addr // sources may be nil, for any
 }
 
-// layout has the offsets in a frame without IPv4 options or IPv6 extension headers, as a probe is.
+// frameLayout has the offsets of header fields in an Ethernet frame. It assumes no IPv4 options or IPv6 extension
+// headers, which a probe never has.
 type layout struct {
 	protocol, source, destination, transport uint32
 	addressSize                              uint32
@@ -35,10 +36,10 @@ var layouts = [...]layout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38
 // Offsets of the Ethernet type and of IPv4 fields in a frame, and of the flags in a TCP header.
 const atType, atVersion, atFragment, atTCPFlags = 12, 14, 20, 13
 
-// program is the filter as the kernel runs it.
+// program compiles the filter to classic BPF, the bytecode with which the kernel filters a socket's packets.
 func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 	var p []bpf.Instruction
-	// need lets pass what has one of the values; the end is the refusal.
+	// need adds instructions that reject the packet unless a masked field has one of the values.
 	need := func(offset uint32, size int, mask uint32, values ...uint32) {
 		p = append(p, bpf.LoadAbsolute{Off: offset, Size: size}, bpf.ALUOpConstant{Op: bpf.ALUOpAnd, Val: mask})
 		for n, v := range values {
@@ -46,9 +47,10 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 		}
 		p = append(p, bpf.RetConstant{Val: 0})
 	}
+
 	const all = 0xffffffff
 	at := layouts[f.family]
-	// needAddress compares the last four bytes. The caller compares whole addresses.
+	// needAddress compares only the last four bytes. sightingOf compares the whole addresses later.
 	needAddress := func(offset uint32, list []netip.Addr) {
 		var values []uint32
 		for _, a := range list {
@@ -57,18 +59,21 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 		}
 		need(offset+at.addressSize-4, 4, all, values...)
 	}
+
 	if f.family == plan.IPv6 {
 		need(atType, 2, all, unix.ETH_P_IPV6)
 	} else {
 		need(atType, 2, all, unix.ETH_P_IP)
-		need(atVersion, 1, all, 0x45)
-		need(atFragment, 2, 0x1fff, 0)
+		need(atVersion, 1, all, 0x45)  // IPv4 without options
+		need(atFragment, 2, 0x1fff, 0) // not a later fragment
 	}
+
 	need(at.protocol, 1, all, uint32(f.protocol))
 	needAddress(at.destination, f.destinations)
 	if f.sources != nil {
 		needAddress(at.source, f.sources)
 	}
+
 	switch {
 	case isEcho(f.protocol):
 		need(at.transport, 1, all, uint32(echoRequests[f.protocol]))
@@ -78,38 +83,43 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 	default:
 		need(at.transport+2, 2, all, uint32(f.port))
 	}
+	// Accept the packet, and copy its first 128 bytes.
 	return bpf.Assemble(append(p, bpf.RetConstant{Val: 128}))
 }
 
-// sightingOf reads a frame that the filter let pass.
+// sightingOf parses a frame that the BPF program accepted. ok is false if the frame is not the probe after all.
 func (f linkFilter) sightingOf(frame []byte) (s Sighting, ok bool) {
 	at := layouts[f.family]
 	if len(frame) < int(at.transport)+8 {
 		return s, false
 	}
+
 	port := func(offset uint32) uint16 { return binary.BigEndian.Uint16(frame[at.transport+offset:]) }
 	from, to := port(0), port(2)
 	if isEcho(f.protocol) {
 		from, to = port(4), 0 // the echo's id
 	}
+
 	source, _ := netip.AddrFromSlice(frame[at.source:][:at.addressSize])
 	destination, _ := netip.AddrFromSlice(frame[at.destination:][:at.addressSize])
 	s.Source, s.Destination = netip.AddrPortFrom(source, from), netip.AddrPortFrom(destination, to)
 	return s, slices.Contains(f.destinations, destination) && (f.sources == nil || slices.Contains(f.sources, source))
 }
 
-// linkWatch sees packets on all links of a namespace, in the order of their coming. It sees
-// them at ports as they are sent, after queues, and as they come in, before any filter.
+// linkWatch captures packets on all links of a namespace, in order, as tcpdump does. It sees incoming packets before
+// the firewall, and outgoing packets after the link's queue.
 type linkWatch struct {
 	socket *os.File
 	reader sync.WaitGroup
 }
 
+// watchLinks calls see, from another goroutine, for each packet in a namespace that matches filter.
 func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkWatch, error) {
 	program, err := filter.program()
 	if err != nil {
 		return nil, err
 	}
+
 	w := &linkWatch{}
 	err = netns.In(namespace, func() (err error) {
 		w.socket, err = packetSocket(program)
@@ -118,11 +128,13 @@ func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkW
 	if err != nil {
 		return nil, err
 	}
+
 	raw, err := w.socket.SyscallConn()
 	if err != nil {
 		w.socket.Close()
 		return nil, err
 	}
+
 	w.reader.Go(func() {
 		buf := make([]byte, 256)
 		for {
@@ -140,8 +152,9 @@ func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkW
 			if err != nil {
 				return
 			}
+
 			at, ok := from.(*unix.SockaddrLinklayer)
-			if failed != nil || !ok { // such as a link that went down
+			if failed != nil || !ok { // for example, a link went down
 				continue
 			}
 			if s, ok := filter.sightingOf(buf[:got]); ok {
@@ -159,14 +172,15 @@ func (w *linkWatch) close() {
 	w.socket.Close()
 }
 
-// packetSocket hears all links of the calling thread's namespace, as far as a filter lets
-// it. It is bound after it has the filter, so that nothing else gets in.
+// packetSocket opens a socket that captures packets on all links of the calling thread's namespace. It attaches the
+// filter before it binds the socket, so that no unfiltered packet is queued.
 func packetSocket(filter []bpf.RawInstruction) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "open a packet socket"
 	}
 	f := os.NewFile(uintptr(fd), "packets")
+
 	code := make([]unix.SockFilter, len(filter))
 	for n, i := range filter {
 		code[n] = unix.SockFilter{Code: i.Op, Jt: i.Jt, Jf: i.Jf, K: i.K}
@@ -177,24 +191,26 @@ func packetSocket(filter []bpf.RawInstruction) (*os.File, error) {
 	}
 	if err != nil {
 		f.Close()
-		return nil, err
+		return nil, err // WRAP "set up the packet socket"
 	}
 	return f, nil
 }
 
-// linkName asks the socket, which is in its namespace wherever the thread is.
+// linkName returns the name of the link on which a packet was captured. It asks through the socket, which belongs to
+// the right namespace whichever namespace the thread is in.
 func linkName(fd int, from unix.Sockaddr) string {
 	at, ok := from.(*unix.SockaddrLinklayer)
 	if !ok {
 		return ""
 	}
+
 	r, err := unix.NewIfreq("")
 	if err != nil {
 		return ""
 	}
 	r.SetUint32(uint32(at.Ifindex))
 	if unix.IoctlIfreq(fd, unix.SIOCGIFNAME, r) != nil {
-		return "" // it is gone
+		return "" // the link has been deleted
 	}
 	return r.Name()
 }

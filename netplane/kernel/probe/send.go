@@ -1,5 +1,5 @@
-// Package probe sends one real packet in a guest's place, and watches what the kernel does with it, on
-// the host that sends it (Send) and on the one that is to receive it (Start).
+// Package probe tests connectivity with a real packet, called a probe. Send sends the probe on behalf of a guest and
+// reports what the firewall did with it. Start watches for the probe on the host that should receive it.
 package probe
 
 import (
@@ -22,50 +22,50 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Packet is a probe: a packet to be sent in an interface's place.
+// Packet describes a probe.
 type Packet struct {
-	VPC, ENI    string
-	Source      netip.Addr // one of the interface's
+	VPC, ENI    string     // the IDs of the sending network interface and its VPC
+	Source      netip.Addr // one of the interface's addresses
 	Destination netip.Addr
-	Protocol    int // TCP, UDP, or ICMP or ICMPv6, which is an echo request
-	SourcePort  int // the first one to try; one that is in use is passed over
-	Port        int
-	Others      []string // further VPCs that it may come to on this host
+	Protocol    int      // TCP, UDP, ICMP or ICMPv6; ICMP sends an echo request
+	SourcePort  int      // the first source port to try; ports that are in use are skipped
+	Port        int      // the destination port
+	Others      []string // the IDs of other VPCs that the probe may enter on this host
 }
 
 // Result is what the kernel did with a probe.
 type Result struct {
-	Unsent     string         // why there is no such packet; nothing else is said then
-	SourcePort int            // ICMP: the echo's id
-	Passed     []string       // the VPCs whose filters let it pass
-	Reached    netip.AddrPort // where it went, after the address translation of its own VPC
-	Answered   bool           // something came back
-	Moved      []Counter      // in the order in which a packet meets them
+	Unsent     string         // why the probe could not be sent; if set, the other fields are empty
+	SourcePort int            // for ICMP, the echo request's ID
+	Passed     []string       // the VPCs whose firewalls let the probe pass
+	Reached    netip.AddrPort // the destination after NAT in the sender's VPC
+	Answered   bool           // a reply or a refusal came back
+	Moved      []Counter      // the counters that increased, in the order in which a packet passes their rules
 }
 
-// Counter is a rule, or a chain's policy, that counted packets meanwhile: the probe, and
-// whatever else passed at that time.
+// Counter identifies a rule, or a chain's policy, whose packet counter increased during the probe. Other traffic at the
+// same time also increases counters.
 type Counter struct{ VPC, Table, Rule string }
 
-// The probe's veth pair. One end is a port of the subnet's bridge. The other has no name
-// of ours: it goes with the first.
+// The names of the veth pair through which a probe is injected. bridgeEnd is a port of the subnet's bridge, and
+// guestEnd stands in for the guest. Deleting bridgeEnd also deletes guestEnd.
 const (
 	nearLink = "probe"
 	farLink  = "probe-guest"
 )
 
-// How long is waited: for the links to be up, for a verdict, for an answer.
+// How long to wait for the veth pair to come up, for the firewall to pass the probe, and for a reply.
 const (
 	waitUp      = 5 * time.Second
 	waitVerdict = time.Second
 	waitAnswer  = time.Second
 )
 
-// sourcePorts is how many source ports are tried for one that nobody uses.
+// maxPortAttempts is how many source ports are tried to find an unused port.
 const sourcePorts = 256
 
-// portFlags are a tap's except the lock: the bridge's one entry for the guest's MAC
-// remains its tap's, and what is sent to it goes there. Nothing is learned nor flooded.
+// portFlags are the bridge port settings of the probe's veth. Unlike a tap, the port is not locked, so it can send from
+// the guest's MAC. It does not learn that MAC, so frames for the guest still go to the guest's tap.
 var portFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_LOCKED, On: 0},
 	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},
@@ -78,13 +78,15 @@ var portFlags = []nlmsg.PortFlag{
 // ErrNoInterface means that a probe is from or to an interface that the VPC's plan does not have.
 var ErrNoInterface = errors.New("the interface is not in any applied network plan")
 
-// Do makes one change to the kernel, and lets its caller note what that was.
+// Do runs change, which makes one change to the kernel. It lets the caller of Send log the description what.
 type Do func(what string, change func() error) error
 
-// Send sends one packet as an interface's guest would, from a port of its own beside the
-// guest's, and reports what the filters did with it. What is checked at taps alone, such as
-// whether the guest may use its address, is not tested. n is the interface's VPC, and others are
-// those of p.Others that this host has. Their plans must stay in force meanwhile.
+// Send sends one packet as the interface's guest would, and reports what the firewall did with it. The packet enters
+// through a temporary port on the guest's bridge, so checks that apply only to taps, such as the source address check,
+// are not tested.
+//
+// n is the plan of the interface's VPC, and others are the plans of the VPCs in p.Others that exist on this host. These
+// plans must not change during the call.
 func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespace, do Do) (out Result, err error) {
 	from, ok := interfaceOf(n, p.ENI)
 	if !ok {
@@ -97,12 +99,14 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 	if family != plan.FamilyOf(p.Destination) {
 		return out, fmt.Errorf("probe from %s: %s and %s are not of the same IP version", p.ENI, p.Source, p.Destination)
 	}
+
 	p.Protocol = protocolTo(p.Destination, p.Protocol)
 	to := nextHop(n, from, p.Destination)
 	if to == nil {
 		out.Unsent = fmt.Sprintf("a guest in %s gets no ARP reply for %s", from.SubnetID, p.Destination)
 		return out, nil
 	}
+
 	watched := append([]plan.Namespace{n}, others...)
 	before, err := countersOf(ctx, family, watched)
 	if err != nil {
@@ -111,6 +115,7 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 	if err := netns.In(n.Name, func() error { return send(ctx, p, n, from, to, watched, do, &out) }); err != nil {
 		return out, fmt.Errorf("probe from %s: %w", p.ENI, err)
 	}
+
 	after, err := countersOf(ctx, family, watched)
 	for i, w := range watched {
 		out.Moved = append(out.Moved, movedCounters(w.VPCID, before[i], after[i])...)
@@ -126,18 +131,20 @@ func interfaceOf(n plan.Namespace, id string) (plan.Interface, bool) {
 	return n.VPC.Interfaces[at], true
 }
 
-// nextHop is the MAC that a guest would send to: the neighbour's that has the address,
-// the router's, or nil where nobody answers.
+// nextHop returns the destination MAC that a guest would use: the MAC of the neighbour with that address, or else the
+// router's MAC. It returns nil for an unused address in the guest's subnet, for which ARP would get no answer.
 func nextHop(n plan.Namespace, from plan.Interface, to netip.Addr) net.HardwareAddr {
 	if to.Is6() { // always routed
 		return plan.RouterMAC(n.VPCID)
 	}
+
 	bridge := plan.BridgeName(from.SubnetID)
 	for _, nb := range n.Neighbours {
 		if nb.Link == bridge && nb.IP == to {
 			return nb.MAC
 		}
 	}
+
 	s := n.VPC.Subnets[slices.IndexFunc(n.VPC.Subnets, func(s plan.Subnet) bool { return s.ID == from.SubnetID })]
 	own := slices.ContainsFunc(n.Addresses, func(a plan.Address) bool { return a.Prefix.Addr() == to })
 	if s.CIDR.Contains(to) && !own {
@@ -146,15 +153,16 @@ func nextHop(n plan.Namespace, from plan.Interface, to netip.Addr) net.HardwareA
 	return n.Links[slices.IndexFunc(n.Links, func(l plan.Link) bool { return l.Name == bridge })].MAC
 }
 
-// send makes the port, sends the packet, waits for what becomes of it and takes the port
-// away. It runs in the namespace.
+// send creates the temporary port, sends the packet, waits for the outcome, and removes the port. It runs in the VPC's
+// namespace.
 func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, to net.HardwareAddr, watched []plan.Namespace, do Do, out *Result) (err error) {
 	port, err := freePort(p)
 	if err != nil {
 		return err
 	}
 	p.SourcePort, out.SourcePort = port, port
-	if err := removeLinks(); err != nil { // of an agent that was killed
+
+	if err := removeLinks(); err != nil { // a killed agent may have left them behind
 		return err
 	}
 	defer func() { err = errors.Join(err, removeLinks()) }()
@@ -162,6 +170,7 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	if err != nil {
 		return err
 	}
+
 	sights, done := make(chan sight), make(chan struct{})
 	w, err := watchTracked(placesOf(watched), func(t tuple) bool { return t == p.tuple() }, func(s sight) {
 		select {
@@ -174,6 +183,7 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	}
 	defer w.close()
 	defer close(done)
+
 	err = do(fmt.Sprintf("send a probe from %s to %s in %s", p.tuple().src, netip.AddrPortFrom(p.Destination, uint16(p.Port)), n.Name), func() error {
 		return sendFrame(far, p.frame(to, from.MAC))
 	})
@@ -183,7 +193,7 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	return await(ctx, sights, n.VPCID, len(watched), out)
 }
 
-// freePort is a source port with which no connection to the destination is tracked.
+// freePort returns a source port that no tracked connection to the same destination uses.
 func freePort(p Packet) (int, error) {
 	list, err := conntrack.List()
 	if err != nil {
@@ -193,6 +203,7 @@ func freePort(p Packet) (int, error) {
 	for _, e := range list {
 		used[tupleOf(e.Orig)] = true
 	}
+
 	first := max(p.SourcePort, 1024)
 	for n := range sourcePorts {
 		p.SourcePort = first + n
@@ -206,25 +217,26 @@ func freePort(p Packet) (int, error) {
 	return 0, fmt.Errorf("connections from %s to %s use all %d ports starting at %d", p.Source, p.Destination, sourcePorts, first)
 }
 
-// removeLinks takes the pair away, if it is there.
+// removeLinks deletes the probe's veth pair, if it exists.
 func removeLinks() error {
 	link, err := netlink.LinkByName(nearLink)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return nil
 	}
 	if err != nil {
-		return err
+		return err // WRAP "find the bridge end of the probe link"
 	}
 	return netlink.LinkDel(link)
 }
 
-// makeLinks makes the pair, one end a port of the bridge, and returns the other's index
-// once both carry.
+// createLinks creates the probe's veth pair, attaches one end to the bridge, and waits until both ends are up. It
+// returns the index of the other end.
 func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far int, err error) {
 	bridge, err := netlink.LinkByName(bridgeName)
 	if err != nil {
-		return 0, err
+		return 0, err // WRAP "find the bridge %s", bridgeName
 	}
+
 	err = do("create link "+nearLink+" in "+namespace, func() error {
 		return netlink.LinkAdd(&netlink.Veth{
 			LinkAttrs: netlink.LinkAttrs{Name: nearLink, MTU: bridge.Attrs().MTU, TxQLen: 1000}, PeerName: farLink,
@@ -233,19 +245,21 @@ func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far in
 	if err != nil {
 		return 0, err
 	}
+
 	near, err := netlink.LinkByName(nearLink)
 	if err != nil {
-		return 0, err
+		return 0, err // WRAP "find the bridge end of the probe link"
 	}
 	other, err := netlink.LinkByName(farLink)
 	if err != nil {
-		return 0, err
+		return 0, err // WRAP "find the guest end of the probe link"
 	}
+
 	err = do("put "+nearLink+" into "+bridgeName+" in "+namespace, func() error {
 		if err := netlink.LinkSetMaster(near, bridge); err != nil {
 			return err
 		}
-		// While it is down: one that is up would learn the guest's MAC.
+		// Set the flags while the port is still down. Otherwise it could learn the guest's MAC.
 		if err := nlmsg.SetPortFlags(near.Attrs().Index, portFlags); err != nil {
 			return err
 		}
@@ -257,10 +271,11 @@ func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far in
 	if err != nil {
 		return 0, err
 	}
+
 	return other.Attrs().Index, awaitUp(ctx, nearLink, farLink)
 }
 
-// awaitUp waits until links carry: the kernel drops what is sent before.
+// awaitUp waits until the links are operational, because the kernel drops frames that are sent earlier.
 func awaitUp(ctx context.Context, names ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, waitUp)
 	defer cancel()
@@ -269,12 +284,13 @@ func awaitUp(ctx context.Context, names ...string) error {
 		for _, name := range names {
 			l, err := netlink.LinkByName(name)
 			if err != nil {
-				return err
+				return err // WRAP "find the link %s", name
 			}
 			if l.Attrs().OperState == netlink.OperUp {
 				up++
 			}
 		}
+
 		if up == len(names) {
 			return nil
 		}
@@ -284,6 +300,7 @@ func awaitUp(ctx context.Context, names ...string) error {
 	}
 }
 
+// sendFrame sends a raw Ethernet frame from the device with the given index.
 func sendFrame(link int, frame []byte) error {
 	fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, 0)
 	if err != nil {

@@ -13,53 +13,52 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Watch is a probe to look out for, which another host sends, or this one.
+// Watch describes the probe to watch for. The sender may be this host or another host.
 type Watch struct {
-	VPC          string       // that it is to come to
-	ENI          string       // that is to get it: a guest's, or a NAT gateway's
-	Sources      []netip.Addr // it has one of these; nil is any
-	Destinations []netip.Addr // as it comes, and as it is delivered if that is another
+	VPC          string       // the ID of the destination VPC
+	ENI          string       // the ID of the receiving interface, which belongs to a guest or a NAT gateway
+	Sources      []netip.Addr // the possible source addresses; nil means any
+	Destinations []netip.Addr // the destination on arrival, and after NAT if that differs
 	Protocol     int
-	Port         int
+	Port         int // the destination port
 }
 
-// WatchResult is what became of a probe on this host.
+// WatchResult is what happened to a probe on this host.
 type WatchResult struct {
-	Arrived    string         // the link that it came by, "" if it did not come
-	Passed     bool           // the VPC's filters let it pass to the interface
-	Delivered  bool           // it went out at the interface's port
-	Translated netip.AddrPort // of a NAT gateway: what its source became there
-	Left       string         // of a NAT gateway: the link by which it went on after that
-	Seen       []Sighting     // in order
-	// Moved is in the order in which a packet meets them. Those of a NAT gateway's own
-	// namespace have its interface's id for VPC.
+	Arrived    string         // the link on which the probe arrived, or "" if it did not arrive
+	Passed     bool           // the VPC's firewall let the probe pass to the interface
+	Delivered  bool           // the probe was sent out of the interface's bridge port
+	Translated netip.AddrPort // only for a NAT gateway: the source after translation
+	Left       string         // only for a NAT gateway: the link through which the translated probe left
+	Seen       []Sighting     // in chronological order
+	// Moved lists the counters that increased, in the order in which a packet passes their rules. For rules in a NAT
+	// gateway's namespace, Counter.VPC is the ID of the gateway's interface.
 	Moved []Counter
 }
 
-// Sighting is the probe on a link of the VPC's namespace.
+// Sighting is one observation of the probe on a link in the VPC's namespace.
 type Sighting struct {
 	Link        string
-	Out         bool
+	Out         bool // the link sent the packet instead of receiving it
 	Source      netip.AddrPort
 	Destination netip.AddrPort
 }
 
-// watchGrace is how long a probe may take from one host to the other after its sender
-// gave up.
+// watchGrace is how long End waits for a probe that may still be on its way between the hosts.
 const watchGrace = 500 * time.Millisecond
 
-// mostSights bounds what is kept of others' packets that look like the probe.
+// maxObservations limits the recorded events and frames, because unrelated traffic can look like the probe.
 const mostSights = 512
 
-// Watching looks out for a probe until End or Close.
+// Watching is an active watch for a probe. Call End or Close to stop it.
 type Watching struct {
-	tap     string // of the interface
+	tap     string // the name of the receiving interface's tap
 	of      Watch
 	vpc     plan.Namespace
-	box     place // of the NAT gateway; its namespace is "" if there is none
-	own     []netip.Addr
-	counted []plan.Namespace // the VPC's and the NAT gateway's, which goes by its interface's id
-	before  [][]savedChain
+	box     place            // the NAT gateway's namespace; zero if the interface is not a NAT gateway
+	own     []netip.Addr     // the NAT gateway's addresses
+	counted []plan.Namespace // the namespaces whose rule counters are read: the VPC's and the NAT gateway's
+	before  [][]savedChain   // their counters at the start
 	tracked *trackedWatch
 	links   *linkWatch
 	closed  sync.Once
@@ -67,11 +66,11 @@ type Watching struct {
 	mu     sync.Mutex
 	sights []sight
 	frames []Sighting
-	more   chan struct{} // has an element after more was seen
+	more   chan struct{} // signals that events or frames has grown
 }
 
-// Start begins to look out for a probe in the VPC n, whose plan must be in force. When it returns,
-// nothing of the probe can be missed. prefix is the plan's Host.Prefix.
+// Start starts watching for a probe in the VPC whose applied plan is n. A probe that is sent after Start returns cannot
+// be missed. prefix is the plan's Host.Prefix.
 func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Watching, error) {
 	i, ok := interfaceOf(n, of.ENI)
 	if !ok {
@@ -80,9 +79,12 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 	if len(of.Destinations) == 0 {
 		return nil, fmt.Errorf("watch for a probe to %s: no destination", of.ENI)
 	}
+
 	of.Protocol = protocolTo(of.Destinations[0], of.Protocol)
 	w := &Watching{tap: plan.TapName(prefix, of.ENI), of: of, vpc: n, counted: []plan.Namespace{n}, more: make(chan struct{}, 1)}
 	places, from := placesOf([]plan.Namespace{n}), of.Sources
+
+	// A NAT gateway sends the probe on from its own address, so also watch its namespace and its addresses.
 	if i.NAT {
 		w.box = place{namespace: plan.NATName(prefix, i.ID)}
 		w.own = []netip.Addr{i.PrivateIP}
@@ -95,6 +97,7 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 			from = append(slices.Clone(from), w.own...)
 		}
 	}
+
 	var err error
 	if w.before, err = countersOf(ctx, w.family(), w.counted); err != nil {
 		return nil, err
@@ -111,8 +114,8 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 
 func (w *Watching) family() plan.Family { return plan.FamilyOf(w.of.Destinations[0]) }
 
-// matches says whether a connection may be the probe's: its source's port is not known
-// before it is sent.
+// matches reports whether a connection could be the probe. It ignores the source port, which is not known until the
+// probe is sent.
 func (w *Watching) matches(t tuple) bool {
 	port := w.of.Port
 	if isEcho(w.of.Protocol) {
@@ -134,7 +137,7 @@ func (w *Watching) track(s sight) {
 func (w *Watching) sighted(s Sighting) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.frames) < mostSights && s.Link != farLink { // that is its being sent
+	if len(w.frames) < mostSights && s.Link != farLink { // on guestEnd, the probe is only being injected
 		w.frames = append(w.frames, s)
 	}
 	w.notify()
@@ -155,10 +158,11 @@ func (w *Watching) Close() {
 	})
 }
 
-// End ends the watch, and tells what became of the probe from a source port. A connection
-// of it that nobody answered is forgotten.
+// End stops the watch, and reports what happened to the probe that has the given source port. If the probe got no
+// reply, its conntrack entries are deleted.
 func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 	defer w.Close()
+
 	timer := time.NewTimer(watchGrace)
 	defer timer.Stop()
 	out, of, over := w.result(port)
@@ -171,6 +175,7 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 		case <-w.more:
 		}
 	}
+
 	after, err := countersOf(ctx, w.family(), w.counted)
 	if err != nil {
 		return out, errors.Join(err, forget(of))
@@ -178,19 +183,21 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 	for n, c := range w.counted {
 		out.Moved = append(out.Moved, movedCounters(c.VPCID, w.before[n], after[n])...)
 	}
+
 	if slices.ContainsFunc(of, func(s sight) bool { return s.answered }) {
 		return out, nil
 	}
 	return out, forget(of)
 }
 
-// result is what was seen so far of the probe from a source port, with its connections. It
-// is over when nothing can be added to it.
+// result returns what has been observed so far of the probe with the given source port, and its conntrack events. over
+// is true if the probe has completed its path, so waiting longer would add nothing.
 func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	for _, s := range w.sights {
-		switch again := slices.Contains(w.own, s.tuple.src.Addr()); { // as the gateway sent it on
+		switch again := slices.Contains(w.own, s.tuple.src.Addr()); { // true for the packet that the NAT gateway sent on
 		case again && s.tuple.src == out.Translated:
 		case again || int(s.tuple.src.Port()) != port:
 			continue
@@ -201,6 +208,7 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 		}
 		of = append(of, s)
 	}
+
 	for _, f := range w.frames {
 		again := slices.Contains(w.own, f.Source.Addr())
 		if !again && int(f.Source.Port()) != port {
@@ -216,5 +224,6 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 			out.Arrived = cmp.Or(out.Arrived, f.Link)
 		}
 	}
+
 	return out, of, (out.Delivered && w.box.namespace == "") || out.Left != ""
 }
