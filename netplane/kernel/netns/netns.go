@@ -1,4 +1,7 @@
-// Package netns makes, enters and deletes named network namespaces, as "ip netns" does.
+// Package netns creates, enters and deletes named network namespaces, as "ip netns" does.
+//
+// A network namespace is a separate network stack, with its own devices, routes and firewall rules. Each OS thread is
+// in one namespace, so a goroutine must be locked to its thread while it works in another namespace.
 package netns
 
 import (
@@ -26,8 +29,8 @@ func Open(name string) (*os.File, error) { return os.Open(filepath.Join(dir, nam
 // Current returns a handle of the calling thread's namespace.
 func Current() (*os.File, error) { return os.Open(threadNS) }
 
-// In runs fn on an OS thread that is in the named namespace. Sockets that fn makes stay
-// there; goroutines that it starts do not run there.
+// In runs fn on an OS thread that is in the named namespace. Sockets that fn opens stay in that namespace. Goroutines
+// that fn starts do not run in it.
 func In(name string, fn func() error) error {
 	ns, err := Open(name)
 	if err != nil {
@@ -42,8 +45,9 @@ func In(name string, fn func() error) error {
 	})
 }
 
-// OnThread runs fn on a locked thread and brings the thread back to its namespace
-// after it. A thread that does not come back is never given to anybody else.
+// OnThread locks the goroutine to its OS thread and runs fn, which may change the thread's network namespace.
+// Afterwards it restores the namespace. If that fails, the thread stays locked, so no other goroutine ever runs in the
+// wrong namespace.
 func OnThread(fn func() error) error {
 	runtime.LockOSThread()
 	home, err := Current()
@@ -51,6 +55,7 @@ func OnThread(fn func() error) error {
 		runtime.UnlockOSThread()
 		return err
 	}
+
 	defer func() {
 		if unix.Setns(int(home.Fd()), unix.CLONE_NEWNET) == nil {
 			runtime.UnlockOSThread()
@@ -60,17 +65,19 @@ func OnThread(fn func() error) error {
 	return fn()
 }
 
-// Exists reports whether there is such a namespace. It says no to what a crash left between the file and the mount.
+// Exists reports whether the named namespace exists. It returns false for an empty file that an interrupted Create left
+// behind.
 func Exists(name string) bool {
 	var fs unix.Statfs_t
 	return unix.Statfs(filepath.Join(dir, name), &fs) == nil && fs.Type == unix.NSFS_MAGIC
 }
 
-// Create does what "ip netns add" does.
+// Create creates a named namespace, as "ip netns add" does.
 func Create(name string) error {
 	if err := shareDir(); err != nil {
-		return err
+		return err // WRAP "make %s a shared mount", dir
 	}
+
 	path := filepath.Join(dir, name)
 	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -80,6 +87,9 @@ func Create(name string) error {
 		return err
 	}
 	f.Close()
+
+	// A namespace lives only while something refers to it. Mounting it on the file keeps it alive after the thread has
+	// left.
 	err = OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return err
@@ -92,8 +102,8 @@ func Create(name string) error {
 	return err
 }
 
-// shareDir makes mounts and unmounts below /run/netns spread to other mount namespaces. Otherwise a QEMU with its own mount
-// namespace would keep a deleted network namespace alive.
+// shareDir makes mounts and unmounts below /run/netns propagate to other mount namespaces. Otherwise a QEMU with its
+// own mount namespace would keep a deleted network namespace alive.
 func shareDir() error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
@@ -119,7 +129,7 @@ func shareDir() error {
 	return share()
 }
 
-// Delete removes the name. The namespace ends when nothing uses it any more.
+// Delete removes a namespace's name. The kernel destroys the namespace when no process or socket uses it any more.
 func Delete(name string) error {
 	path := filepath.Join(dir, name)
 	if err := unix.Unmount(path, unix.MNT_DETACH); err != nil && !errors.Is(err, unix.EINVAL) && !errors.Is(err, unix.ENOENT) {
