@@ -1,4 +1,5 @@
-// Package nlmsg has the parts of netlink that the library lacks and that several packages need.
+// Package nlmsg has helpers for netlink, the socket protocol that configures Linux networking. They cover what the
+// netlink library lacks and several packages need.
 package nlmsg
 
 import (
@@ -13,10 +14,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// typeMask takes the flags off an attribute's type.
+// typeMask removes the flag bits from an attribute's type.
 const typeMask = 0x3fff
 
-// Retry repeats a dump that the kernel says was interrupted by a change.
+// Retry calls dump, which lists kernel objects, and repeats it if the kernel reports that a concurrent change
+// interrupted the listing.
 func Retry[T any](dump func() (T, error)) (T, error) {
 	for range 10 {
 		if v, err := dump(); !errors.Is(err, netlink.ErrDumpInterrupted) {
@@ -26,22 +28,25 @@ func Retry[T any](dump func() (T, error)) (T, error) {
 	return dump()
 }
 
-// NetfilterSocket opens a netlink socket in the calling thread's namespace.
+// NetfilterSocket opens a netfilter netlink socket in the calling thread's namespace. groups is a bit mask of the event
+// groups to subscribe to.
 func NetfilterSocket(groups uint32) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.NETLINK_NETFILTER)
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "open a netfilter socket"
 	}
 	f := os.NewFile(uintptr(fd), "netfilter")
+
+	// A large buffer loses fewer events in a burst. The socket also works without it.
 	_ = unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_RCVBUFFORCE, 4<<20)
 	if err := unix.Bind(fd, &unix.SockaddrNetlink{Family: unix.AF_NETLINK, Groups: groups}); err != nil {
 		f.Close()
-		return nil, err
+		return nil, err // WRAP "bind a netfilter socket"
 	}
 	return f, nil
 }
 
-// EachMessage walks the messages of a datagram.
+// EachMessage calls fn with the type and body of each netlink message in a datagram.
 func EachMessage(b []byte, fn func(kind uint16, body []byte)) {
 	for len(b) >= unix.NLMSG_HDRLEN {
 		n := int(binary.NativeEndian.Uint32(b))
@@ -49,11 +54,11 @@ func EachMessage(b []byte, fn func(kind uint16, body []byte)) {
 			return
 		}
 		fn(binary.NativeEndian.Uint16(b[4:]), b[unix.NLMSG_HDRLEN:n])
-		b = b[min((n+3)&^3, len(b)):]
+		b = b[min((n+3)&^3, len(b)):] // messages are padded to a multiple of 4 bytes
 	}
 }
 
-// Attributes walks netlink attributes, with their types. It stops at one that is damaged.
+// Attributes yields the type and value of each netlink attribute. It stops at the first malformed attribute.
 func Attributes(all []byte) iter.Seq2[int, []byte] {
 	return func(yield func(int, []byte) bool) {
 		for b := all; len(b) >= unix.SizeofNlAttr; {
@@ -79,13 +84,13 @@ func Find(b []byte, path ...int) []byte {
 	return nil
 }
 
-// Interrupt ends a read of the socket that is under way, and fails all later ones.
+// Interrupt aborts a blocked read on the socket, and makes all later reads fail.
 func Interrupt(socket *os.File) { _ = socket.SetReadDeadline(time.Unix(1, 0)) }
 
 // PortFlag is one setting of a bridge's port.
 type PortFlag struct {
-	Attr int
-	On   byte
+	Attr int  // the netlink attribute, one of IFLA_BRPORT_*
+	On   byte // 1 for on, 0 for off
 }
 
 // SetPortFlags sets all flags of a bridge's port in one message.
