@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Announce tells the neighbours on a link that addresses are here now: a gratuitous ARP
-// request for each, which updates who has an entry and adds none.
+// Announce tells the other machines on a link that IPv4 addresses have moved to this host. It sends a gratuitous ARP
+// request for each address, which updates existing ARP cache entries but creates none.
 func Announce(link string, addresses []netip.Addr) error {
 	l, err := netlink.LinkByName(link)
 	if err != nil {
@@ -18,13 +18,15 @@ func Announce(link string, addresses []netip.Addr) error {
 	}
 	mac := l.Attrs().HardwareAddr
 	if len(mac) != 6 {
-		return nil // a link without neighbours
+		return nil // not an Ethernet link, so it does not use ARP
 	}
+
 	fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return fmt.Errorf("announce on %s: %w", link, err)
 	}
 	defer unix.Close(fd)
+
 	for _, a := range addresses {
 		if err := unix.Sendto(fd, gratuitous(mac, a), 0, &unix.SockaddrLinklayer{Ifindex: l.Attrs().Index}); err != nil {
 			return fmt.Errorf("announce %s on %s: %w", a, link, err)
@@ -33,7 +35,7 @@ func Announce(link string, addresses []netip.Addr) error {
 	return nil
 }
 
-// gratuitous is an ARP request by which an address asks for itself.
+// gratuitousARP returns a broadcast frame with an ARP request whose sender and target are the same address.
 func gratuitous(mac []byte, a netip.Addr) []byte {
 	frame := []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	frame = append(frame, mac...)

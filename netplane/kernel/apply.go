@@ -10,43 +10,48 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Apply makes the kernel's state the desired one and does nothing when it already
-// is. Every object of ours that is not desired is removed. One VPC that cannot be
-// applied doesn't keep the others from it; the error then names it.
+// Apply compares the kernel's whole network state with the plan, and corrects every difference. It removes all of
+// Mica's objects that the plan does not contain. If one VPC fails, the others are still applied, and the error names
+// the failed VPC.
 func (k *Kernel) Apply(ctx context.Context, d plan.Desired) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	k.addUp()
 	done, err := k.begin(d)
 	if err != nil {
 		return err
 	}
 	defer done()
+
 	return errors.Join(k.applyAll(ctx, d), k.endRevoked(), k.refusals())
 }
 
-// begin notes the plan and what its application needs until done is called.
+// beginApply records the new plan and opens the host's network namespace. The caller must call done afterwards.
 func (k *Kernel) begin(d plan.Desired) (done func(), err error) {
 	if d.Prefix != k.cfg.Prefix {
 		return nil, fmt.Errorf("the plan's prefix is %q, expected %q", d.Prefix, k.cfg.Prefix)
 	}
+
 	k.steps = nil
 	if k.host, err = netns.Current(); err != nil {
 		return nil, err
 	}
-	k.settled = false // until all is done
+	k.settled = false // until the whole plan is applied
+
 	if !slices.Equal(d.Warnings, k.desired.Warnings) {
 		for _, w := range d.Warnings {
 			k.log.Warn("part of the network plan was skipped", "why", w)
 		}
 	}
+
 	k.desired = d
 	return func() { k.host.Close() }, nil
 }
 
-// applyAll looks at everything.
+// applyAll checks and corrects every object of the plan.
 func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
-	// The host's chains first: they are in force before any link comes up.
+	// Write the host's firewall chains first, so that they are active before any link comes up.
 	rest := []error{k.applyRootFilters(ctx, d.Host)}
 	var errs []error
 	if rest[0] == nil {
@@ -57,13 +62,14 @@ func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
 		}
 		rest = append(rest, k.applyRootLinks(ctx, d.Host), k.applyPeers(d), k.applyNATs(ctx, d))
 	}
+
 	err := errors.Join(append(rest, k.removeOrphans(d))...)
 	k.settled = err == nil
 	return errors.Join(append(errs, err)...)
 }
 
-// AppliedVPC tells whether the last plan of the VPC is in force as a whole. Apply's
-// error may be about another one.
+// AppliedVPC reports whether the VPC's last plan was applied completely. This can be true after Apply failed, because
+// the error may concern another VPC.
 func (k *Kernel) AppliedVPC(vpcID string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -71,7 +77,8 @@ func (k *Kernel) AppliedVPC(vpcID string) bool {
 	return ok
 }
 
-// applyNamespace has filters in force before any device that they guard comes up.
+// applyNamespace checks and corrects the whole network namespace of a VPC. It writes the firewall rules before it
+// brings up the devices that they protect.
 func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Namespace) error {
 	existed := netns.Exists(n.Name)
 	if !existed {
@@ -80,22 +87,28 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 			return err
 		}
 	}
+
 	before, known := k.applied[n.VPCID]
-	delete(k.applied, n.VPCID) // until it is in force again
+	delete(k.applied, n.VPCID) // until it is applied completely again
+
 	var staleSets func() error
 	var revoked bool
 	err := netns.In(n.Name, func() error {
 		sets, changed, err := k.applyFilters(ctx, n)
 		staleSets = func() error { return k.shrinkSets(n, sets) }
+		// Open connections must be checked again if a rule, a set or a route has changed, or if the previous state is
+		// unknown.
 		revoked = changed || sets.shrinks(n) || !known || !slices.Equal(before.Routes, n.Routes)
 		return err
 	})
 	if err != nil {
 		return err
 	}
+
 	if err := k.applyVeth(d.Host, n); err != nil {
 		return err
 	}
+
 	return netns.In(n.Name, func() error {
 		if err := k.applyLinks(n); err != nil {
 			return err
@@ -105,9 +118,11 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 				return err
 			}
 		}
+
 		if err := staleSets(); err != nil {
 			return err
 		}
+
 		if revoked && existed {
 			k.revoke(n.VPCID, nil)
 		}
@@ -116,6 +131,8 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	})
 }
 
+// applyServiceNamespaces applies the namespaces of NAT gateways, load balancer nodes and endpoints, and the PrivateLink
+// links between them.
 func (k *Kernel) applyNATs(ctx context.Context, d plan.Desired) error {
 	var errs []error
 	for _, b := range d.NATs {
@@ -126,8 +143,8 @@ func (k *Kernel) applyNATs(ctx context.Context, d plan.Desired) error {
 	return errors.Join(append(errs, k.applyServiceLinks(d))...)
 }
 
-// applyNATBox has a NAT gateway's filters in force before it is tied to its VPC, if that is
-// in force itself.
+// applyServiceNamespace applies the namespace of one NAT gateway, load balancer node or endpoint. It writes the
+// firewall rules before it connects the namespace to its VPC. It does nothing until that VPC has been applied.
 func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 	i := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return n.Name == b.VPC })
 	if i < 0 {
@@ -137,13 +154,15 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 	if !ok {
 		return nil
 	}
-	delete(k.nats, b.ENI) // until it is in force again
+
+	delete(k.nats, b.ENI) // until it is applied completely again
 	if !netns.Exists(b.Name) {
 		delete(k.tables, b.Name)
 		if err := k.do("create namespace "+b.Name, func() error { return netns.Create(b.Name) }); err != nil {
 			return err
 		}
 	}
+
 	err := netns.In(b.Name, func() error {
 		if err := k.applySysctls(b.Sysctls, b.Name); err != nil {
 			return err
@@ -159,36 +178,41 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 	if err != nil {
 		return err
 	}
+
 	if err := k.joinVPN(b); err != nil {
 		return err
 	}
 	if err := k.applyNAT(b, vpc); err != nil {
 		return err
 	}
+
 	k.nats[b.ENI] = true
 	return nil
 }
 
-// NATState says of a NAT gateway's interface whether it is in force as planned, and whether
-// nothing of it is left on this host. Neither is so while its VPC is not as planned.
+// NATState reports whether the namespace of a NAT gateway's interface works as planned, and whether it has been removed
+// completely from this host. Both results are false while its VPC differs from the plan.
 func (k *Kernel) NATState(vpcID, eniID string) (works, gone bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	_, current := k.applied[vpcID]
 	planned := slices.ContainsFunc(k.desired.NATs, func(b plan.NATBox) bool { return b.ENI == eniID })
 	if planned {
 		return current && k.nats[eniID], false
 	}
+
 	vpcGone := !netns.Exists(plan.NamespaceName(k.cfg.Prefix, vpcID))
 	return false, k.settled && (current || vpcGone) && !netns.Exists(plan.NATName(k.cfg.Prefix, eniID))
 }
 
-// removeOrphans removes what bears our name and is not wanted.
+// removeOrphans removes the namespaces and links that have Mica's prefix but are not in the plan.
 func (k *Kernel) removeOrphans(d plan.Desired) error {
 	names, err := k.ownNamespaces()
 	if err != nil {
 		return err
 	}
+
 	var errs []error
 	for _, name := range names {
 		wanted := slices.ContainsFunc(d.Namespaces, func(n plan.Namespace) bool { return n.Name == name }) ||
@@ -198,11 +222,12 @@ func (k *Kernel) removeOrphans(d plan.Desired) error {
 		}
 		errs = append(errs, k.removeNamespace(name))
 	}
+
 	return errors.Join(append(append(errs, k.removeMirrors(d)), k.removeRootLinks(d)...)...)
 }
 
-// removeNamespace deletes the devices itself: the namespace may live on for as long
-// as some process has a socket in it.
+// removeNamespace deletes a namespace and its cached state. It deletes the devices explicitly, because the kernel keeps
+// a namespace alive while any process has a socket in it.
 func (k *Kernel) removeNamespace(name string) error {
 	for id := range k.models {
 		if plan.NamespaceName(k.cfg.Prefix, id) == name {
@@ -211,6 +236,7 @@ func (k *Kernel) removeNamespace(name string) error {
 	}
 	delete(k.tables, name)
 	k.retireMeter(name)
+
 	return k.do("delete namespace "+name, func() error {
 		if netns.Exists(name) {
 			if err := netns.In(name, deleteOwnLinks); err != nil {

@@ -12,11 +12,13 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// joinVPN links the box of a VPN server to the host. It runs in the host's namespace, and ignores other boxes.
+// connectVPNToHost connects the namespace of a Client VPN server to the host with a veth pair. It runs in the host's
+// namespace, and ignores the namespaces of other services.
 func (k *Kernel) joinVPN(b plan.NATBox) error {
 	if b.VPN == nil {
 		return nil
 	}
+
 	host := k.desired.Host
 	if err := k.applyVeth(host, plan.Namespace{Name: b.Name}); err != nil {
 		return err
@@ -25,8 +27,8 @@ func (k *Kernel) joinVPN(b plan.NATBox) error {
 	return k.applyRootRoutes(host)
 }
 
-// applyVPN creates the devices and routes of a VPN server, and forgets the connections that are no longer allowed.
-// It runs in the box's namespace.
+// applyVPN creates the devices and routes of a VPN server, and deletes the tracked connections that are no longer
+// allowed. It runs in the server's namespace.
 func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
 	v := b.VPN
 	if _, err := netlink.LinkByName(plan.VPNDevice); errors.As(err, &netlink.LinkNotFoundError{}) {
@@ -34,6 +36,7 @@ func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
 			return err
 		}
 	}
+
 	n := plan.Namespace{
 		Name: b.Name, Routes: v.Routes, RoutingRules: []plan.RoutingRule{v.Rule},
 		Addresses: []plan.Address{{Link: plan.GatewayLink, Prefix: v.Public}, {Link: plan.VPNDevice, Prefix: v.Tunnel}},
@@ -48,12 +51,14 @@ func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
 			return err
 		}
 	}
+
 	if err := k.applyNeighbours(links[plan.GatewayLink], []plan.Neighbour{v.Neighbour}, b.Name); err != nil {
 		return err
 	}
 	if err := k.applyRouting(n, links); err != nil {
 		return err
 	}
+
 	_, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, unauthorized{v})
 	return err
 }
@@ -65,12 +70,14 @@ func createTun() error {
 		return err
 	}
 	defer f.Close()
+
 	request, err := unix.NewIfreq(plan.VPNDevice)
 	if err != nil {
-		return err
+		return err // WRAP "name the tun device %s", plan.VPNDevice
 	}
 	request.SetUint16(unix.IFF_TUN | unix.IFF_NO_PI)
 	fd := int(f.Fd())
+
 	if err := unix.IoctlIfreq(fd, unix.TUNSETIFF, request); err != nil {
 		return err
 	}
@@ -80,8 +87,8 @@ func createTun() error {
 	return unix.IoctlSetInt(fd, unix.TUNSETPERSIST, 1)
 }
 
-// unauthorized finds clients' connections to destinations that are not allowed. The firewall already drops their packets.
-// Without their entries they also cannot continue if the rule is added again.
+// unauthorizedFlows matches VPN clients' connections to forbidden destinations. The firewall already drops their
+// packets. Deleting their conntrack entries also keeps them from resuming if the rule is added again.
 type unauthorized struct{ vpn *plan.VPNBox }
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.

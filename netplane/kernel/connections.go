@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Flows returns the tracked connections of a VPC that a guest has admitted. The guest has the given addresses and
-// delegated prefixes. For a router, they include the connections that it passes on.
+// ExportFlows returns a guest's tracked connections, so that they can continue on another host after a live migration. The
+// guest is identified by its addresses and delegated prefixes. If the guest is a router, the result includes the
+// connections that it forwards.
 func (k *Kernel) Flows(_ context.Context, vpcID string, of []netip.Addr, delegated ...netip.Prefix) (out []conntrack.Carried, err error) {
 	vpc := k.model(vpcID)
 	err = k.InNamespace(vpcID, func() (err error) {
@@ -20,8 +21,8 @@ func (k *Kernel) Flows(_ context.Context, vpcID string, of []netip.Addr, delegat
 	return out, err
 }
 
-// Carry adds the connections of a guest that came from another host to a VPC's connection tracking. It ignores the
-// connections of other guests.
+// ImportFlows adds the tracked connections of a guest that migrated from another host. It ignores connections that do not
+// belong to the given addresses and prefixes.
 func (k *Kernel) Carry(_ context.Context, vpcID string, of []netip.Addr, flows []conntrack.Carried, delegated ...netip.Prefix) error {
 	vpc := k.model(vpcID)
 	return k.InNamespace(vpcID, func() error {
@@ -29,7 +30,7 @@ func (k *Kernel) Carry(_ context.Context, vpcID string, of []netip.Addr, flows [
 	})
 }
 
-// model returns a VPC as it was last applied.
+// vpcModel returns the input from which the VPC's last applied plan was built.
 func (k *Kernel) model(vpcID string) plan.VPC {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -38,6 +39,7 @@ func (k *Kernel) model(vpcID string) plan.VPC {
 	return k.models[vpcID]
 }
 
+// addressMatcher returns a function that reports whether an address is one of addresses, or is in a delegated prefix.
 func ownerOf(addresses []netip.Addr, delegated []netip.Prefix) func(netip.Addr) bool {
 	return func(a netip.Addr) bool {
 		return slices.Contains(addresses, a) || slices.ContainsFunc(delegated, func(p netip.Prefix) bool { return p.Contains(a) })

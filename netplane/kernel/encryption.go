@@ -22,25 +22,31 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// probeEvery is the keepalive interval that makes a device without traffic start its handshakes.
+// probeKeepalive is the keepalive interval of a device that is being tested. Keepalives make WireGuard complete its
+// handshakes although the device carries no traffic yet.
 const probeEvery = 5 * time.Second
 
-// ApplyEncryption makes the host's WireGuard devices and their routes match e. If a device cannot be made, the packets
-// that it should carry are refused, never sent in the clear.
+// ApplyEncryption makes the host's WireGuard devices and their routes match e. The devices encrypt the VXLAN tunnels
+// between hosts. Each generation of keys has its own device, so keys can be rotated without losing packets.
+//
+// If a device cannot be created, the packets that it should carry are rejected, never sent unencrypted.
 func (k *Kernel) ApplyEncryption(ctx context.Context, e plan.Encryption) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.steps = nil
+
 	have, err := k.wireGuardLinks()
 	if err != nil {
 		return err
 	}
+
 	var errs []error
-	for generation, link := range have { // first, because a new device may need its port
+	for generation, link := range have { // delete old devices first, because a new device may need the same UDP port
 		if !slices.Contains(e.Accept, generation) {
 			errs = append(errs, k.do("delete link "+link.Attrs().Name, func() error { return netlink.LinkDel(link) }))
 		}
 	}
+
 	var sender netlink.Link
 	for _, generation := range e.Generations() {
 		link, err := k.applyWireGuard(ctx, e, generation, have[generation])
@@ -49,10 +55,11 @@ func (k *Kernel) ApplyEncryption(ctx context.Context, e plan.Encryption) error {
 			sender = link
 		}
 	}
+
 	return errors.Join(append(errs, k.routeTunnels(e, sender))...)
 }
 
-// wireGuardLinks returns the host's devices by generation.
+// wireGuardLinks returns Mica's WireGuard devices, by key generation.
 func (k *Kernel) wireGuardLinks() (map[int64]netlink.Link, error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	found := map[int64]netlink.Link{}
@@ -65,23 +72,26 @@ func (k *Kernel) wireGuardLinks() (map[int64]netlink.Link, error) {
 	return found, err
 }
 
-// applyWireGuard creates and configures the device of a generation. It returns nil if the device is not up.
+// applyWireGuard creates and configures the device of one key generation. link is the existing device, or nil. The
+// returned link is nil if the device is not up.
 func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generation int64, link netlink.Link) (netlink.Link, error) {
 	name := plan.WireGuardName(k.cfg.Prefix, generation)
-	// The device takes whatever the underlay takes. WireGuard fragments what has then grown too large, so guests that
-	// still use the MTU of plain tunnels keep working.
+	// Give the device the full MTU of the underlay, the physical network between the hosts. Encrypted packets that
+	// exceed it are fragmented, so guests that still use the MTU of unencrypted tunnels keep working.
 	mtu, err := UnderlayMTU(e.Underlay)
 	if err != nil {
 		return link, err
 	}
+
 	if link == nil {
 		if err := k.do("create link "+name, func() error { return k.createWireGuard(ctx, name) }); err != nil {
 			return nil, err
 		}
 		if link, err = netlink.LinkByName(name); err != nil {
-			return nil, err
+			return nil, err // WRAP "find the new link %s", name
 		}
 	}
+
 	if err = k.loosenReversePath(link); err == nil {
 		err = k.configureWireGuard(name, e, generation)
 	}
@@ -91,14 +101,16 @@ func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generati
 	if errors.Is(err, unix.EADDRINUSE) {
 		err = fmt.Errorf("%w: another program uses UDP port %d; choose another --wireguard-port for this host", err, e.PortOf(generation))
 	}
+
 	if err != nil && link.Attrs().Flags&net.FlagUp == 0 {
 		return nil, err
 	}
 	return link, err
 }
 
-// loosenReversePath lets a device receive from addresses whose ordinary route leads through the underlay. Even the loose
-// check refuses those on a device without an address, so it gets one that the host never sends from.
+// loosenReversePath sets a device's reverse path filter to loose mode. Strict mode would drop the other hosts' packets,
+// because the normal route back to them does not use this device. Even loose mode drops them on a device without an
+// address, so the device gets an address that the host never sends from.
 func (k *Kernel) loosenReversePath(link netlink.Link) error {
 	name := link.Attrs().Name
 	err := netlink.AddrAdd(link, &netlink.Addr{IPNet: ipnet(netip.MustParsePrefix("169.254.0.3/32")), Scope: unix.RT_SCOPE_HOST})
@@ -111,13 +123,15 @@ func (k *Kernel) loosenReversePath(link netlink.Link) error {
 	}, "")
 }
 
-// createWireGuard uses wireguard-go if the kernel lacks WireGuard and that program is installed.
+// createWireGuard creates a WireGuard device. If the kernel lacks WireGuard, it falls back to the userspace program
+// wireguard-go.
 func (k *Kernel) createWireGuard(ctx context.Context, name string) error {
 	loadModule("wireguard")
 	err := netlink.LinkAdd(&netlink.Wireguard{LinkAttrs: netlink.LinkAttrs{Name: name, TxQLen: -1}})
 	if !errors.Is(err, unix.EOPNOTSUPP) {
 		return err
 	}
+
 	if _, err := exec.LookPath("wireguard-go"); err != nil {
 		return errors.New("the kernel has no WireGuard module; Debian's and Ubuntu's own kernels have it")
 	}
@@ -125,17 +139,20 @@ func (k *Kernel) createWireGuard(ctx context.Context, name string) error {
 	return err
 }
 
-// configureWireGuard gives a device its key, port and peers. The private key exists nowhere else.
+// configureWireGuard sets a device's key, port and peers. The private key is generated here, and is stored only in the
+// device.
 func (k *Kernel) configureWireGuard(name string, e plan.Encryption, generation int64) error {
 	client, err := wgctrl.New()
 	if err != nil {
-		return err
+		return err // WRAP "open the WireGuard control interface"
 	}
 	defer client.Close()
+
 	device, err := client.Device(name)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", name, err)
 	}
+
 	change := wgtypes.Config{Peers: peerChanges(device.Peers, wantedPeers(e, generation))}
 	if device.PrivateKey == (wgtypes.Key{}) {
 		key, err := wgtypes.GeneratePrivateKey()
@@ -147,12 +164,14 @@ func (k *Kernel) configureWireGuard(name string, e plan.Encryption, generation i
 	if port := e.PortOf(generation); device.ListenPort != port {
 		change.ListenPort = &port
 	}
+
 	if change.PrivateKey == nil && change.ListenPort == nil && len(change.Peers) == 0 {
 		return nil
 	}
 	return k.do("configure "+name, func() error { return client.ConfigureDevice(name, change) })
 }
 
+// wantedPeers returns the configuration of the other hosts for one key generation, by public key.
 func wantedPeers(e plan.Encryption, generation int64) map[wgtypes.Key]wgtypes.PeerConfig {
 	var keepalive time.Duration
 	if generation == e.Probe {
@@ -160,7 +179,7 @@ func wantedPeers(e plan.Encryption, generation int64) map[wgtypes.Key]wgtypes.Pe
 	}
 	peers := map[wgtypes.Key]wgtypes.PeerConfig{}
 	for _, p := range e.Peers {
-		if key, err := wgtypes.ParseKey(p.Keys[generation].Public); err == nil { // else the host has no key yet
+		if key, err := wgtypes.ParseKey(p.Keys[generation].Public); err == nil { // skip a host that has not published a key yet
 			peers[key] = wgtypes.PeerConfig{
 				PublicKey: key, Endpoint: &net.UDPAddr{IP: p.Underlay.AsSlice(), Port: p.Keys[generation].Port},
 				ReplaceAllowedIPs: true, AllowedIPs: []net.IPNet{*ipnet(netip.PrefixFrom(p.Underlay, 32))}, PersistentKeepaliveInterval: &keepalive,
@@ -170,7 +189,8 @@ func wantedPeers(e plan.Encryption, generation int64) map[wgtypes.Key]wgtypes.Pe
 	return peers
 }
 
-// peerChanges leaves unchanged peers alone, so that their sessions continue.
+// peerChanges returns the changes that turn have into want. It omits unchanged peers, so that their sessions continue.
+// It modifies want.
 func peerChanges(have []wgtypes.Peer, want map[wgtypes.Key]wgtypes.PeerConfig) (changes []wgtypes.PeerConfig) {
 	for _, p := range have {
 		w, wanted := want[p.PublicKey]
@@ -182,6 +202,7 @@ func peerChanges(have []wgtypes.Peer, want map[wgtypes.Key]wgtypes.PeerConfig) (
 			delete(want, p.PublicKey)
 		}
 	}
+
 	for _, w := range want {
 		changes = append(changes, w)
 	}
@@ -190,9 +211,9 @@ func peerChanges(have []wgtypes.Peer, want map[wgtypes.Key]wgtypes.PeerConfig) (
 
 // EncryptionState is what the host's WireGuard devices report.
 type EncryptionState struct {
-	Keys      map[int64]plan.PeerKey // the host's own, by generation
-	Silent    []string               // IDs of the peers that have not completed a handshake with the probed generation
-	Userspace bool
+	Keys      map[int64]plan.PeerKey // this host's public keys and ports, by generation
+	Silent    []string               // the IDs of the hosts that have not completed a handshake with the generation that is being tested
+	Userspace bool                   // a device is run by wireguard-go instead of the kernel
 }
 
 // EncryptionState reads the devices of e. A device that is missing or has no key is left out.
@@ -200,9 +221,10 @@ func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 	state := EncryptionState{Keys: map[int64]plan.PeerKey{}}
 	client, err := wgctrl.New()
 	if err != nil {
-		return state, err
+		return state, err // WRAP "open the WireGuard control interface"
 	}
 	defer client.Close()
+
 	heard := map[string]bool{}
 	for _, generation := range e.Generations() {
 		device, err := client.Device(plan.WireGuardName(k.cfg.Prefix, generation))
@@ -215,6 +237,7 @@ func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 			heard[p.PublicKey.String()] = p.LastHandshakeTime.Unix() > 0
 		}
 	}
+
 	for _, p := range e.Peers {
 		if e.Probe != 0 && !heard[p.Keys[e.Probe].Public] {
 			state.Silent = append(state.Silent, p.ID)
@@ -223,19 +246,21 @@ func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 	return state, nil
 }
 
-// UnderlayMTU returns the MTU of the device that has the host's underlay address.
+// UnderlayMTU returns the MTU of the device that has the host's underlay address, which is its address in the physical
+// network between the hosts.
 func UnderlayMTU(underlay netip.Addr) (int, error) {
 	addresses, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(nil, netlink.FAMILY_V4) })
 	if err != nil {
-		return 0, err
+		return 0, err // WRAP "list the host's addresses"
 	}
 	i := slices.IndexFunc(addresses, func(a netlink.Addr) bool { return a.IP.Equal(underlay.AsSlice()) })
 	if i < 0 {
 		return 0, fmt.Errorf("no network interface has the underlay address %s", underlay)
 	}
+
 	link, err := netlink.LinkByIndex(addresses[i].LinkIndex)
 	if err != nil {
-		return 0, err
+		return 0, err // WRAP "find the device with the address %s", underlay
 	}
 	return link.Attrs().MTU, nil
 }

@@ -13,26 +13,29 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tunnelRulePriority puts the rules before those of VPN programs, which would take the packets elsewhere.
+// tunnelRulePriority puts the tunnels' routing rules before the rules of VPN programs, which would otherwise divert the
+// packets.
 const tunnelRulePriority = 90
 
-// tunnelProtocol protects the rules and routes from systemd-networkd. When it configures a link, it deletes those of every
-// other protocol, and the tunnels would then send in the clear.
+// tunnelProtocol labels the routing rules and routes as the kernel's own. When systemd-networkd configures a link, it
+// deletes the rules and routes with any other label, and the tunnels would then send unencrypted.
 const tunnelProtocol = unix.RTPROT_KERNEL
 
-// A peer's route through WireGuard disappears with the device. Its unreachable route, which has the higher metric, then
-// keeps the lookup from going on to the main table.
+// Each peer has two routes, and the lower metric wins. The kernel deletes the route through WireGuard together with the
+// device. The unreachable route then rejects the packets, which would otherwise follow the main table unencrypted.
 const (
 	metricEncrypted = 1
 	metricRefused   = 2
 )
 
-// routeTunnels sends the VXLAN packets for other hosts through a WireGuard device, which is nil if it has failed.
-// The tunnels keep their addresses: a routing rule selects their packets by port, and leads to a table of ours.
+// routeTunnels routes the VXLAN packets for other hosts through a WireGuard device. device is nil if it could not be
+// created. The tunnels' addresses do not change: a routing rule selects their packets by UDP port, and looks them up in
+// a separate routing table.
 func (k *Kernel) routeTunnels(e plan.Encryption, device netlink.Link) error {
-	if e.Send == 0 { // the rules go first, so that no packet meets an unreachable route
+	if e.Send == 0 { // encryption is off; delete the rules first, so that no packet hits an unreachable route
 		return errors.Join(k.applyTunnelRules(nil), k.applyTunnelRoutes(nil))
 	}
+
 	ports, routes := map[uint16]bool{}, map[tunnelRoute]bool{}
 	for _, p := range e.Peers {
 		ports[uint16(cmp.Or(p.TunnelPort, plan.TunnelPort))] = true
@@ -44,27 +47,31 @@ func (k *Kernel) routeTunnels(e plan.Encryption, device netlink.Link) error {
 	return errors.Join(k.applyTunnelRoutes(routes), k.applyTunnelRules(ports))
 }
 
-// tunnelRoute is a route to a host. Without a link it is unreachable.
+// tunnelRoute is a route to another host.
 type tunnelRoute struct {
 	to   netip.Addr
-	link int
+	link int // the WireGuard device's index, or 0 for an unreachable route
 }
 
-// tunnelTable is the routing table of encrypted tunnels. Its number depends on the prefix.
+// tunnelTable returns the number of the routing table for encrypted tunnels. It is derived from the prefix, so each
+// installation has its own table.
 func (k *Kernel) tunnelTable() int { return k.routePriority() }
 
+// applyTunnelRoutes makes the routes in tunnelTable match want.
 func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, &netlink.Route{Table: k.tunnelTable()}, netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err
+		return err // WRAP "list the tunnel routes"
 	}
+
 	var errs []error
 	found, replaced := map[tunnelRoute]bool{}, map[netip.Addr]bool{}
 	for r := range want {
 		replaced[r.to] = replaced[r.to] || r.link != 0
 	}
+
 	for _, route := range have {
 		if route.Dst == nil {
 			continue
@@ -73,12 +80,15 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 		if route.Type == unix.RTN_UNREACHABLE {
 			r.link = 0
 		}
-		// A route through the previous device is replaced below. A moment without one would lose packets.
+
+		// Do not delete a route through the previous device: it is replaced atomically below, so that no packet is
+		// lost.
 		found[r] = true
 		if !want[r] && (r.link == 0 || !replaced[r.to]) {
 			errs = append(errs, k.do(fmt.Sprint("delete tunnel route to ", r.to), func() error { return netlink.RouteDel(&route) }))
 		}
 	}
+
 	for r := range want {
 		if found[r] {
 			continue
@@ -91,20 +101,25 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 		}
 		errs = append(errs, k.do(fmt.Sprint("set tunnel route to ", r.to), func() error { return netlink.RouteReplace(route) }))
 	}
+
 	return errors.Join(errs...)
 }
 
+// applyTunnelRules writes one routing rule for each tunnel port, which selects tunnelTable. It modifies ports.
 func (k *Kernel) applyTunnelRules(ports map[uint16]bool) error {
 	have, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
 	if err != nil {
-		return err
+		return err // WRAP "list the routing rules"
 	}
+
 	rule := func(port uint16) *netlink.Rule {
 		r := netlink.NewRule()
-		r.Family, r.Priority, r.Table, r.IifName = netlink.FAMILY_V4, tunnelRulePriority, k.tunnelTable(), "lo" // the host's own packets
+		// "iif lo" matches the packets that the host itself sends.
+		r.Family, r.Priority, r.Table, r.IifName = netlink.FAMILY_V4, tunnelRulePriority, k.tunnelTable(), "lo"
 		r.Protocol, r.IPProto, r.Dport = tunnelProtocol, unix.IPPROTO_UDP, netlink.NewRulePortRange(port, port)
 		return r
 	}
+
 	var errs []error
 	for _, r := range have {
 		switch {
@@ -115,6 +130,7 @@ func (k *Kernel) applyTunnelRules(ports map[uint16]bool) error {
 			errs = append(errs, k.do(fmt.Sprint("delete rule for tunnel port ", r.Dport.Start), func() error { return netlink.RuleDel(rule(r.Dport.Start)) }))
 		}
 	}
+
 	for port := range ports {
 		errs = append(errs, k.do(fmt.Sprint("add rule for tunnel port ", port), func() error { return netlink.RuleAdd(rule(port)) }))
 	}

@@ -12,14 +12,14 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// FilterChain is a chain that all packets of a hook must pass, whatever other tables say: in
-// nftables an accept ends one table's chain alone.
+// FilterChain is an nftables chain that sees all forwarded or all incoming packets. A packet must pass every such
+// chain, because "accept" in one chain does not skip the others.
 type FilterChain struct {
-	Family, Table, Name string // as nft writes them
+	Family, Table, Name string // in the notation of the nft command
 	Hook                string // forward or input
-	Closed              bool   // it drops what none of its rules accepts
+	Closed              bool   // the chain drops every packet that none of its rules accepts
 	Empty               bool   // it has no rules
-	Ours                bool   // its table has rules about our links
+	Ours                bool   // the chain is Closed, and its table has rules that name Mica's links
 }
 
 // String names the chain as nft does.
@@ -30,8 +30,8 @@ var (
 	families    = map[nftables.TableFamily]string{nftables.TableFamilyINet: "inet", nftables.TableFamilyIPv4: "ip", nftables.TableFamilyIPv6: "ip6"}
 )
 
-// FilterChains lists nf_tables' chains that IPv4 or IPv6 packets must pass on this host, those of iptables
-// and ip6tables among them.
+// FilterChains lists the nftables chains that incoming or forwarded IP packets must pass on this host. They include the
+// chains of iptables and ip6tables.
 func FilterChains(prefix string) ([]FilterChain, error) {
 	c, err := nftables.New()
 	if err != nil {
@@ -41,11 +41,13 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list the chains of nf_tables: %w", err)
 	}
+
 	var out []FilterChain
 	for _, chain := range chains {
 		if chain.Hooknum == nil || chain.Type != nftables.ChainTypeFilter || families[chain.Table.Family] == "" || filterHooks[*chain.Hooknum] == "" {
 			continue
 		}
+
 		f := FilterChain{
 			Family: families[chain.Table.Family], Table: chain.Table.Name, Name: chain.Name, Hook: filterHooks[*chain.Hooknum],
 			Closed: chain.Policy != nil && *chain.Policy == nftables.ChainPolicyDrop,
@@ -56,11 +58,12 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 		}
 		f.Empty = len(rules) == 0
 		f.Closed = f.Closed || (!f.Empty && refusesAll(rules[len(rules)-1]))
-		for _, other := range chains { // the rule may be in a chain that this one calls
+
+		for _, other := range chains { // a rule for Mica's links may be in any chain that this chain calls
 			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
 				continue
 			}
-			// Mica's own chains open only the chain of iptables that calls them.
+			// Rules in Mica's own chains help only in iptables' FORWARD and INPUT chains, which jump to them.
 			if chain.Name != "FORWARD" && chain.Name != "INPUT" && strings.HasPrefix(other.Name, strings.ToUpper(prefix)+"-") {
 				continue
 			}
@@ -69,12 +72,13 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 			}
 			f.Ours = slices.ContainsFunc(rules, func(r *nftables.Rule) bool { return aboutLinks(r, prefix) })
 		}
+
 		out = append(out, f)
 	}
 	return out, nil
 }
 
-// refusesAll says whether a rule drops or rejects whatever comes to it.
+// dropsAll reports whether a rule drops or rejects every packet that reaches it.
 func refusesAll(r *nftables.Rule) bool {
 	for _, e := range r.Exprs {
 		switch e := e.(type) {
@@ -90,7 +94,7 @@ func refusesAll(r *nftables.Rule) bool {
 	return false
 }
 
-// aboutLinks says whether a rule compares a link's name with ours.
+// matchesMicaLinks reports whether a rule matches on the name of Mica's links between the host and the VPCs.
 func aboutLinks(r *nftables.Rule, prefix string) bool {
 	link := false
 	for _, e := range r.Exprs {

@@ -20,7 +20,8 @@ import (
 // A floating address is an IPv4 address that moves between machines. It is a /32 with a short lifetime, so it is
 // never the source of the machine's own connections, and the kernel removes it when nobody renews it.
 
-// maxFloatingLifetime tells floating addresses from the owner's, which are permanent or have much longer leases.
+// maxFloatingLifetime is the longest lifetime of a floating address, in seconds. It distinguishes floating addresses
+// from the host's other addresses, which are permanent or have much longer DHCP leases.
 const maxFloatingLifetime = 30
 
 // FloatingLink returns the Ethernet device whose network contains an address.
@@ -44,7 +45,7 @@ func FloatingLink(ip netip.Addr) (string, error) {
 	return "", fmt.Errorf("no connected Ethernet interface of this machine is in the network of %s", ip)
 }
 
-// HasFixedAddress reports whether this machine has an address that is not a floating address.
+// HasFixedAddress reports whether ip is one of this machine's addresses, other than a floating address.
 func HasFixedAddress(ip netip.Addr) (bool, error) {
 	all, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(nil, netlink.FAMILY_V4) })
 	for _, a := range all {
@@ -128,11 +129,13 @@ func ProbeARP(ctx context.Context, link string, ip netip.Addr) (net.HardwareAddr
 	return nil, nil
 }
 
+// arpSocket opens a raw socket that sends and receives ARP frames on the device with the given index.
 func arpSocket(link int) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {
 		return nil, err
 	}
+	// The protocol number must be in network byte order.
 	arp := binary.NativeEndian.Uint16(binary.BigEndian.AppendUint16(nil, unix.ETH_P_ARP))
 	if err := unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: arp, Ifindex: link}); err != nil {
 		return nil, errors.Join(err, unix.Close(fd))

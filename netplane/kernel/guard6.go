@@ -15,7 +15,12 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// This file writes a plan.Guard6 as three nftables tables. netplane/plan/DESIGN.md explains them.
+// This file writes a plan.Guard6, the IPv6 rules that ip6tables cannot express, as three nftables tables. One table
+// drops forged addresses, one answers neighbour solicitations (IPv6's equivalent of ARP requests), and one marks
+// packets by their next hop. See netplane/plan/DESIGN.md.
+//
+// An nftables rule is a list of expressions for a small virtual machine in the kernel. They load parts of a packet into
+// numbered registers, compare them, and end with a verdict such as accept or drop.
 
 // Offsets in an IPv6 packet without extension headers.
 const (
@@ -29,11 +34,11 @@ const atChecksum, atFlags, atTarget, atOption = 2, 4, 8, 24
 // ICMPv6 types.
 const routerSolicitation, neighbourSolicitation, neighbourAdvertisement = 133, 135, 136
 
-// The sets of the bridge table.
+// The names of the sets in the address check table.
 const (
-	setAddresses = "addresses" // port . address
-	setPrefixes  = "prefixes"  // port . first address of a delegated prefix
-	setUnchecked = "unchecked" // port
+	setAddresses = "addresses" // pairs of a port and an address that it owns
+	setPrefixes  = "prefixes"  // pairs of a port and the first address of a prefix that is delegated to it
+	setUnchecked = "unchecked" // ports whose source/destination check is turned off
 )
 
 // applyGuard6 writes the address checks and the marks for next hops. A nil guard removes them.
@@ -56,13 +61,15 @@ func (k *Kernel) applyResponder(namespace string, g *plan.Guard6) error {
 	return k.applyNFTables(namespace, t)
 }
 
-// addressCheckTable sees every frame before br_netfilter does, so it checks each fragment, and conntrack never sees
-// a forged source. Whatever no rule accepts is dropped, so extension headers cannot hide anything from it.
+// addressCheckTable returns the table that drops IPv6 frames with forged addresses. It sees each frame before
+// br_netfilter passes it to connection tracking, so it checks every fragment, and conntrack never sees a forged source.
+// A frame that no rule accepts is dropped, so extension headers cannot be used to evade a rule.
 func addressCheckTable(g *plan.Guard6) nftTable {
 	t := nftTable{family: nftables.TableFamilyBridge}
 	if g == nil {
 		return t
 	}
+
 	addresses, prefixes, unchecked := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for _, o := range g.Owners {
 		key := portKey(o.Port) + string(o.Prefix.Addr().AsSlice())
@@ -75,6 +82,7 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	for _, port := range g.Unchecked {
 		unchecked[portKey(port)] = true
 	}
+
 	pair := nftables.MustConcatSetType(nftables.TypeIFName, nftables.TypeIP6Addr)
 	t.sets = []nftSet{{setAddresses, pair, addresses}, {setPrefixes, pair, prefixes}, {setUnchecked, nftables.TypeIFName, unchecked}}
 
@@ -94,7 +102,8 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 			rule("other", drop),
 		}},
 		{name: "source", rules: []nftRule{
-			// br_netfilter confirms the conntrack entry of a multicast frame before any filter has seen it.
+			// Drop other multicast here, because br_netfilter would create its conntrack entry before any filter rule
+			// saw it.
 			rule("not to "+g.Router.String(), notToRouter, verdict(expr.VerdictGoto, "discovery")),
 			rule("own address", owns(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
 			rule("own prefix", owns(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
@@ -117,22 +126,26 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	return t
 }
 
-// afterSecurityTable is a priority after that of the security table, which also reads the mark. It is 150 with iptables-nft.
+// afterSecurityTable is a chain priority that runs after ip6tables' security table, which also reads the mark. That
+// table's priority is 150 with iptables-nft.
 const afterSecurityTable = 160
 
-// hopTable marks packets by their next hop while they cross ip6tables' FORWARD. The mark is removed afterwards,
-// because a tunnel would pass it on to the host's policy routing.
+// hopTable returns the table that marks each packet with its next hop, so that ip6tables' FORWARD rules know which
+// interface will receive it. The mark is cleared afterwards, because a tunnel would pass it on to the host's policy
+// routing.
 func hopTable(g *plan.Guard6) nftTable {
 	t := nftTable{family: nftables.TableFamilyIPv6}
 	if g == nil || len(g.Hops) == 0 {
 		return t
 	}
+
 	setMark := func(mark int) []expr.Any {
 		return []expr.Any{
 			&expr.Immediate{Register: 1, Data: binary.NativeEndian.AppendUint32(nil, uint32(mark))},
 			&expr.Meta{Key: expr.MetaKeyMARK, SourceRegister: true, Register: 1},
 		}
 	}
+
 	mark := nftChain{name: "set-mark", hook: nftables.ChainHookForward, priority: -150}
 	for _, h := range g.Hops {
 		via := []expr.Any{&expr.Rt{Register: 1, Key: expr.RtNexthop6}, equals(h.Via.AsSlice())}
@@ -142,19 +155,22 @@ func hopTable(g *plan.Guard6) nftTable {
 	return t
 }
 
-// responderChain turns each well-formed neighbour solicitation on a bridge into the router's advertisement, and sends
-// it back to the asker's MAC. It keeps no state. Duplicate address detection, whose source is ::, gets no answer.
+// responderChain returns a chain that answers neighbour solicitations on a bridge. It rewrites each well-formed
+// solicitation into an advertisement of the router's MAC, and sends that back to the sender. It keeps no state.
+// Duplicate address detection, whose source address is ::, gets no answer.
 func responderChain(bridge string, index int, router net.HardwareAddr) nftChain {
 	solicitation := slices.Concat(isIPv6(), isICMPv6(neighbourSolicitation))
 	valid := slices.Concat(solicitation, header(atHopLimit, 255), header(atPayload6+1, 0), []expr.Any{
 		load(1, expr.PayloadBaseNetworkHeader, atSource6, 16),
 		&expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: make([]byte, 16)},
 	})
+
 	const sourceOption, targetOption = 1, 2 // link-layer addresses, 8 bytes long
 	hasOption := slices.Concat(header(atPayloadLength, be16(atOption+8)...), header(atPayload6+atOption, sourceOption, 1))
 	setOption := setICMPv6(atOption, slices.Concat([]byte{targetOption, 1}, router)...)
 	answer := answerSolicitation(index, router)
-	// A bridge that was created again has another index, so its chain is written again.
+
+	// A recreated bridge has a new index. Putting the index in the comment causes its chain to be rewritten.
 	comment := fmt.Sprintf("answer with %s on device %d", router, index)
 	return nftChain{name: bridge, hook: nftables.ChainHookIngress, device: bridge, rules: []nftRule{
 		rule(comment, valid, hasOption, setOption, answer),
@@ -163,7 +179,8 @@ func responderChain(bridge string, index int, router net.HardwareAddr) nftChain 
 	}}
 }
 
-// answerSolicitation rewrites the packet, sends a copy to the device, and drops the original.
+// answerSolicitation returns the expressions that rewrite a solicitation into an advertisement, send a copy out of the
+// device, and drop the original.
 func answerSolicitation(device int, router net.HardwareAddr) []expr.Any {
 	const source, destination, target = 2, 3, 4 // registers
 	const network, transport, link = expr.PayloadBaseNetworkHeader, expr.PayloadBaseTransportHeader, expr.PayloadBaseLLHeader
@@ -175,13 +192,16 @@ func answerSolicitation(device int, router net.HardwareAddr) []expr.Any {
 			load(source, network, atSource6, 16),
 			load(destination, network, atDestination6, 16),
 			load(target, transport, atTarget, 16),
-			// The checksum covers both addresses, and among them the target replaces the old destination. The library
-			// cannot ask the kernel to adjust it for that, so the same replacement is made once in the target field.
+			// The ICMPv6 checksum covers both IP addresses, and the target is about to replace the old destination
+			// among them. The library cannot ask the kernel to update the checksum for that. Instead, put the
+			// destination into the target field without a checksum update, and write the target back with an update,
+			// which has the same effect.
 			store(destination, transport, atTarget, 16),
 			storeICMPv6(target, atTarget, 16),
 			store(target, network, atSource6, 16),
 			store(source, network, atDestination6, 16),
 
+			// Send the frame to the MAC that it came from, with the router's MAC as its source.
 			load(1, link, 6, 6),
 			store(1, link, 0, 6),
 			&expr.Immediate{Register: 1, Data: router},
@@ -201,14 +221,15 @@ func verdict(kind expr.VerdictKind, chain string) []expr.Any {
 	return []expr.Any{&expr.Verdict{Kind: kind, Chain: chain}}
 }
 
-// equals compares register 1.
+// equals matches if register 1 holds value.
 func equals(value []byte) expr.Any { return &expr.Cmp{Op: expr.CmpOpEq, Register: 1, Data: value} }
 
+// load copies bytes of the packet into a register.
 func load(register uint32, base expr.PayloadBase, offset, size uint32) expr.Any {
 	return &expr.Payload{DestRegister: register, Base: base, Offset: offset, Len: size}
 }
 
-// store writes a register into the packet, and leaves checksums as they are.
+// store copies a register into the packet, without updating any checksum.
 func store(register uint32, base expr.PayloadBase, offset, size uint32) *expr.Payload {
 	return &expr.Payload{OperationType: expr.PayloadWrite, SourceRegister: register, Base: base, Offset: offset, Len: size}
 }
@@ -224,7 +245,7 @@ func setICMPv6(offset uint32, value ...byte) []expr.Any {
 	return []expr.Any{&expr.Immediate{Register: 1, Data: value}, storeICMPv6(1, offset, uint32(len(value)))}
 }
 
-// header matches bytes at an offset from the start of the IPv6 header.
+// matchHeader matches the bytes at an offset from the start of the IPv6 header.
 func header(offset uint32, value ...byte) []expr.Any {
 	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, uint32(len(value))), equals(value)}
 }
@@ -238,23 +259,28 @@ func isICMPv6(kind byte) []expr.Any {
 	return slices.Concat(header(atNextHeader, unix.IPPROTO_ICMPV6), header(atPayload6, kind))
 }
 
+// maskPrefix keeps only the first bits of the IPv6 address in a register.
 func mask(register uint32, bits int) expr.Any {
 	return &expr.Bitwise{SourceRegister: register, DestRegister: register, Len: 16, Mask: net.CIDRMask(bits, 128), Xor: make([]byte, 16)}
 }
 
+// addressIn matches if the IPv6 address at a header offset is in p.
 func addressIn(offset uint32, p netip.Prefix) []expr.Any {
 	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, 16), mask(1, p.Bits()), equals(p.Addr().AsSlice())}
 }
 
+// portHasPrefix matches if the name of the incoming or outgoing device begins with prefix.
 func portBegins(port expr.MetaKey, prefix string) []expr.Any {
 	return []expr.Any{&expr.Meta{Key: port, Register: 1}, equals([]byte(prefix))}
 }
 
+// portIn matches if the name of the incoming or outgoing device is in a set.
 func portIn(port expr.MetaKey, set string) []expr.Any {
 	return []expr.Any{&expr.Meta{Key: port, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: set}}
 }
 
-// owns matches if the port and the address at offset are a pair in setAddresses or setPrefixes.
+// portOwnsAddress matches if the device and the address at offset are a pair in set, which is setAddresses or
+// setPrefixes.
 func owns(port expr.MetaKey, offset uint32, set string) []expr.Any {
 	out := []expr.Any{&expr.Meta{Key: port, Register: 1}, load(2, expr.PayloadBaseNetworkHeader, offset, 16)}
 	if set == setPrefixes {
@@ -263,7 +289,7 @@ func owns(port expr.MetaKey, offset uint32, set string) []expr.Any {
 	return append(out, &expr.Lookup{SourceRegister: 1, SetName: set})
 }
 
-// portKey is a device's name as nftables holds it.
+// portKey pads a device's name with zero bytes, as nftables stores it.
 func portKey(name string) string {
 	var key [unix.IFNAMSIZ]byte
 	copy(key[:], name)

@@ -11,23 +11,26 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// GuestRoutes lists the destinations of both families that the calling thread's namespace routes to the VPCs of a prefix.
+// GuestRoutes lists the IPv4 and IPv6 destinations that the calling thread's namespace routes to Mica's VPCs. prefix is
+// the name prefix of Mica's devices.
 func GuestRoutes(prefix string) (out []netip.Prefix, err error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "list the links"
 	}
+
 	gateways := map[int]bool{}
 	for _, l := range links {
 		gateways[l.Attrs().Index] = l.Type() == "veth" && strings.HasPrefix(l.Attrs().Name, plan.GatewayPattern(prefix))
 	}
+
 	for _, family := range []int{netlink.FAMILY_V4, netlink.FAMILY_V6} {
 		routes, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 			filter := &netlink.Route{Type: unix.RTN_UNICAST, Table: unix.RT_TABLE_MAIN}
 			return netlink.RouteListFiltered(family, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
 		})
 		if err != nil {
-			return nil, err
+			return nil, err // WRAP "list the routes"
 		}
 		for _, r := range routes {
 			// A kernel without IPv6 answers with the routes of all families.

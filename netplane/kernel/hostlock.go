@@ -17,10 +17,10 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// HostLock is one process's right to all objects of a prefix on this host.
+// HostLock gives one process the exclusive right to manage the guests and networks with a name prefix on this host.
 type HostLock struct{ f *os.File }
 
-// Close gives the right back. So does the end of the process, in whatever way.
+// Close releases the lock. The kernel also releases it when the process exits or is killed.
 func (l *HostLock) Close() error {
 	if l.f == nil {
 		return nil
@@ -28,14 +28,14 @@ func (l *HostLock) Close() error {
 	return l.f.Close()
 }
 
-// Owner is a process that has the objects of a prefix.
+// Owner is the process that manages the guests and networks of a name prefix.
 type Owner struct {
-	PID     int    // 0 if it cannot be seen from here, as in another container
-	Command string // its command line, without anything that can be a secret
+	PID     int    // 0 if the process is not visible, for example because it is in another container
+	Command string // the command line, without any argument that could be a secret
 	uid     int
 }
 
-// String names the process for people.
+// String describes the process for an error message.
 func (o Owner) String() string {
 	if o.PID == 0 {
 		return "a process that is not visible from this PID namespace"
@@ -43,7 +43,7 @@ func (o Owner) String() string {
 	return fmt.Sprintf("process %d (%s)", o.PID, o.Command)
 }
 
-// InUseError says who has the objects of a prefix.
+// InUseError reports that another process already manages a name prefix.
 type InUseError struct {
 	Prefix string
 	Owner  Owner
@@ -54,28 +54,31 @@ func (e *InUseError) Error() string {
 	return fmt.Sprintf("%s already manages the guests and networks with the name prefix %q on this host", e.Owner, e.Prefix)
 }
 
-// mayBeMica is false for processes of users who cannot have networks here: any user may
-// bind the lock's name.
+// mayBeMica reports whether the process could be a Mica agent. Any user can bind the lock's name, so the processes of
+// other unprivileged users do not count.
 func (o Owner) mayBeMica() bool { return o.PID == 0 || o.uid == 0 || o.uid == os.Geteuid() }
 
 const (
-	// takeOver is how long LockHost waits for a process that was asked to end, or was killed.
+	// lockTimeout is how long LockHost waits for a previous owner to exit.
 	takeOver  = 3 * time.Second
 	lookAgain = 50 * time.Millisecond
 )
 
-// LockHost takes the right to all objects of a prefix on this host, or returns an
-// *InUseError. Whoever changes them needs it: what is in no plan of one Kernel is removed,
-// and another one's guests are in none.
+// LockHost takes the lock for a name prefix on this host, or returns an *InUseError. A process must hold the lock
+// before it changes the prefix's networks. Otherwise two agents would remove each other's objects, because each removes
+// everything that is not in its own plan.
 //
-// The lock is an abstract unix socket that is bound and never listens: it belongs to the
-// network namespace, as the objects do, whatever folders a process uses or sees, and the
-// kernel removes it with its process. Earlier releases took none, so whoever serves in one
-// of the prefix's namespaces has it, too.
+// The lock is an abstract Unix socket, which is bound but never listens. Unlike a lock file, it belongs to the network
+// namespace, as the protected objects do, and does not depend on which directories a process can see. The kernel
+// removes it when its process ends.
+//
+// Earlier releases took no lock, so a process that serves instance metadata in one of the prefix's namespaces also
+// counts as the owner.
 func LockHost(ctx context.Context, prefix string) (*HostLock, error) {
 	if prefix == "" {
 		prefix = plan.DefaultPrefix
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, takeOver)
 	defer cancel()
 	for {
@@ -94,13 +97,15 @@ func tryLock(prefix string) (*HostLock, error) {
 	if err != nil {
 		return nil, fmt.Errorf("lock the name prefix %q on this host: %w", prefix, err)
 	}
+
 	if l == nil {
 		o, found := lockOwner(prefix)
-		if !found || o.mayBeMica() { // not found: it has just ended, and the next try gets the name
+		if !found || o.mayBeMica() { // if not found, the owner has just exited, and the next attempt succeeds
 			return nil, &InUseError{prefix, o}
 		}
 		l = &HostLock{} // another user's process must not keep Mica from starting
 	}
+
 	o, ok, err := servingOwner(prefix)
 	if err == nil && ok {
 		err = &InUseError{prefix, o}
@@ -111,7 +116,7 @@ func tryLock(prefix string) (*HostLock, error) {
 	return l, nil
 }
 
-// HostOwner returns the process that has the objects of a prefix on this host, if any.
+// HostOwner returns the process that manages a name prefix on this host, if there is one.
 func HostOwner(prefix string) (Owner, bool) {
 	if prefix == "" {
 		prefix = plan.DefaultPrefix
@@ -125,7 +130,7 @@ func HostOwner(prefix string) (Owner, bool) {
 
 func lockName(prefix string) string { return "@mica/host/" + prefix }
 
-// bindLock returns nil if the name is taken.
+// bindLock binds the lock's socket. It returns nil without an error if another process has bound the name.
 func bindLock(name string) (*HostLock, error) {
 	fd, err := unix.Socket(unix.AF_UNIX, unix.SOCK_STREAM|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
@@ -136,6 +141,7 @@ func bindLock(name string) (*HostLock, error) {
 	if err == nil {
 		return &HostLock{f}, nil
 	}
+
 	_ = f.Close()
 	if errors.Is(err, unix.EADDRINUSE) {
 		err = nil
@@ -143,7 +149,7 @@ func bindLock(name string) (*HostLock, error) {
 	return nil, err
 }
 
-// lockOwner finds the process with the lock.
+// lockOwner finds the process that holds the lock.
 func lockOwner(prefix string) (Owner, bool) {
 	for line := range lines("/proc/thread-self/net/unix") { // Num RefCount Protocol Flags Type St Inode Path
 		if f := strings.Fields(line); len(f) == 8 && f[7] == lockName(prefix) {
@@ -153,17 +159,18 @@ func lockOwner(prefix string) (Owner, bool) {
 	return Owner{}, false
 }
 
-// metadataListener is how /proc/net/tcp writes a socket that listens on 169.254.169.254:80,
-// which every agent has in each of its VPCs.
+// metadataListener is how /proc/net/tcp shows a socket that listens on 169.254.169.254:80. An agent serves instance
+// metadata on that address in each of its VPCs.
 const metadataListener = "FEA9FEA9:0050 00000000:0000 0A"
 
-// servingOwner finds a process that serves the guests of a prefix's VPCs.
+// metadataServerOwner finds a process that serves instance metadata in one of the prefix's VPCs.
 func servingOwner(prefix string) (Owner, bool, error) {
 	k := &Kernel{cfg: Config{Prefix: prefix}}
 	names, err := k.ownNamespaces()
 	if err != nil {
 		return Owner{}, false, err
 	}
+
 	for _, name := range names {
 		inode := ""
 		err := netns.In(name, func() error {
@@ -174,7 +181,7 @@ func servingOwner(prefix string) (Owner, bool, error) {
 			}
 			return nil
 		})
-		if err == nil && inode != "" { // a namespace that cannot be entered is half made or half gone
+		if err == nil && inode != "" { // ignore a namespace that cannot be entered: it is being created or deleted
 			return socketOwner(inode), true, nil
 		}
 	}
@@ -183,28 +190,30 @@ func servingOwner(prefix string) (Owner, bool, error) {
 
 // socketOwner finds a process that has a socket open.
 func socketOwner(inode string) Owner {
-	fds, _ := filepath.Glob("/proc/[0-9]*/fd/*") // the pattern is good
+	fds, _ := filepath.Glob("/proc/[0-9]*/fd/*") // the pattern is valid, so Glob cannot fail
 	for _, fd := range fds {
 		if to, err := os.Readlink(fd); err != nil || to != "socket:["+inode+"]" {
 			continue
 		}
+
 		dir := filepath.Dir(filepath.Dir(fd))
 		var o Owner
 		if _, err := fmt.Sscanf(filepath.Base(dir), "%d", &o.PID); err != nil {
 			continue
 		}
+
 		if info, err := os.Stat(dir); err == nil {
 			o.uid = int(info.Sys().(*syscall.Stat_t).Uid)
 		}
-		b, _ := os.ReadFile(filepath.Join(dir, "cmdline")) // empty of one that has just ended
+		b, _ := os.ReadFile(filepath.Join(dir, "cmdline")) // empty if the process has just exited
 		o.Command = publicCommand(strings.Split(string(b), "\x00"))
 		return o
 	}
 	return Owner{}
 }
 
-// publicCommand returns the program, the subcommand, and the flags that tell which cloud a process serves. Other flags can have
-// keys, tokens and passwords, and the result goes into errors and support bundles.
+// publicCommand returns the program, the subcommand, and the flags that identify the cloud that a process serves. Other
+// flags can contain keys, tokens and passwords, and the result goes into errors and support bundles.
 func publicCommand(args []string) string {
 	var shown []string
 	for n, arg := range args {
@@ -222,7 +231,7 @@ func publicCommand(args []string) string {
 	return strings.TrimSpace(strings.Join(shown, " "))
 }
 
-// lines yields those of a file; of one that cannot be read, none.
+// fileLines yields the lines of a file, or nothing if the file cannot be read.
 func lines(path string) func(func(string) bool) {
 	b, _ := os.ReadFile(path)
 	return strings.Lines(string(b))

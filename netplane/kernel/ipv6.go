@@ -29,13 +29,15 @@ func addressFamily(f plan.Family) int {
 // applyFilters writes a VPC's sysctls, sets and rules, in the calling thread's namespace. It returns the sets as they
 // were before, and whether any table changed.
 //
-// ebtables lets IPv6 frames in only while everything that filters them is in place. When the VPC loses its last IPv6
-// block, the tables therefore change before the sysctls and the guard do.
+// The ebtables rules may admit IPv6 frames only while all IPv6 filters exist. When a VPC loses its last IPv6 block, the
+// tables therefore change first, and the sysctls and the nftables rules of plan.Guard6 afterwards.
 func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before setState, changed bool, err error) {
 	if before, err = k.growSets(n); err != nil {
 		return nil, false, err
 	}
-	// The IPv6 sets are created first and destroyed last, so they show what an earlier process may have left.
+
+	// The IPv6 sets are created first and destroyed last. If they exist, an earlier agent process may have left IPv6
+	// rules.
 	if n.Guard6 == nil && before.hasIPv6() {
 		s := k.state(n.Name)
 		s.ipv6, s.wanted = true, false
@@ -47,6 +49,7 @@ func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before set
 		}
 		changed = true
 	}
+
 	if err := k.applySysctls(n.Sysctls, n.Name); err != nil {
 		return nil, false, err
 	}
@@ -58,11 +61,12 @@ func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before set
 	if err := k.applyMeter(n); err != nil {
 		return nil, false, err
 	}
+
 	wrote, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
 	return before, changed || wrote, err
 }
 
-// amendGuard6 writes the guard if it differs between two plans of a VPC.
+// amendGuard6 rewrites the IPv6 address checks if they differ between two plans of a VPC.
 func (k *Kernel) amendGuard6(was, n plan.Namespace) error {
 	if reflect.DeepEqual(was.Guard6, n.Guard6) {
 		return nil
@@ -70,7 +74,7 @@ func (k *Kernel) amendGuard6(was, n plan.Namespace) error {
 	return k.applyGuard6(n.Name, n.Guard6)
 }
 
-// ipv6Support is the result of testIPv6, once there is one.
+// ipv6Support caches the result of testIPv6. It is nil until the test has finished.
 var ipv6Support atomic.Pointer[error]
 
 // SupportsIPv6 returns nil if this host can run VPCs with IPv6, and otherwise says what is missing.
@@ -96,13 +100,16 @@ func testIPv6() error {
 			return fmt.Errorf("%w: install the iptables package", err)
 		}
 	}
+
 	if err := LoadBridgeNetfilter(); err != nil {
 		return err
 	}
+
 	d, err := plan.Build(sampleHost())
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	err = netns.OnThread(func() error {
@@ -119,9 +126,10 @@ func testIPv6() error {
 
 // tryIPv6 writes one of each kind of IPv6 object into the calling thread's namespace.
 func tryIPv6(ctx context.Context, n plan.Namespace) error {
-	// With legacy set, ip6tables-restore waits for the xtables lock. The nf_tables backend ignores that option.
+	// With legacyIPTables set, ip6tables-restore waits for the xtables lock. The nf_tables backend ignores that option.
 	k := &Kernel{legacy: true, log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
 	n.Name = ""
+
 	if _, err := k.growSets(n); err != nil {
 		return err
 	}
@@ -138,7 +146,7 @@ func tryIPv6(ctx context.Context, n plan.Namespace) error {
 	return k.applyPolicies(n)
 }
 
-// sampleHost has a dual-stack VPC with a router instance.
+// sampleHost returns the input for testIPv6: a VPC with IPv4, IPv6, and an instance that acts as a router.
 func sampleHost() plan.Host {
 	const subnet, router, group = "subnet-00000001", "eni-00000001", "sg-00000001"
 	block, block6 := netip.MustParsePrefix("10.0.0.0/24"), netip.MustParsePrefix("2001:db8::/64")

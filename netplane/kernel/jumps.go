@@ -13,20 +13,22 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// rootTables are the tables of the host that contain our chains.
+// hostTables are the host's iptables tables that contain Mica's chains.
 var rootTables = []string{"filter", "nat"}
 
-// rootChains are the built-in chains of the host that jump to our chains.
+// hostChains are the host's built-in chains that jump to Mica's chains.
 var rootChains = []string{"INPUT", "FORWARD", "POSTROUTING"}
 
-// otherJump matches a jump to another Mica's chain, which may precede our jump.
+// otherMicaJump matches a jump to a chain of another Mica installation on this host. Such a jump may precede this
+// installation's jump.
 var otherJump = regexp.MustCompile(`^-j [A-Z][A-Z0-9-]*-(FORWARD|INPUT|POSTROUTING)$`)
 
 func isOtherJump(rule string) bool {
 	return otherJump.MatchString(rule) && !strings.HasPrefix(rule, "-j DOCKER")
 }
 
-// jumpChanges are the differences between the host's jumps to our chains and the planned jumps.
+// jumpChanges are the differences between the actual and the planned jumps. A jump is a rule in one of the host's
+// built-in chains that sends packets through one of Mica's chains.
 type jumpChanges struct {
 	obsolete  []plan.Jump // not in the plan; one entry for each copy
 	missing   []plan.Jump
@@ -41,7 +43,8 @@ type misplacedJump struct {
 
 func (c jumpChanges) none() bool { return len(c.obsolete)+len(c.missing)+len(c.misplaced) == 0 }
 
-// diffJumps finds the changes after which each of our chains is evaluated before any rule of another program.
+// diffJumps returns the changes that put each of Mica's jumps before all rules of other programs. Otherwise a rule of
+// Docker or firewalld could accept or drop a guest's packet first.
 func diffJumps(r plan.HostNamespace, read chainsAsRead) jumpChanges {
 	var c jumpChanges
 	for _, table := range rootTables {
@@ -54,6 +57,7 @@ func diffJumps(r plan.HostNamespace, read chainsAsRead) jumpChanges {
 			}
 		}
 	}
+
 	for _, j := range r.Jumps {
 		copies, behindForeign, sawForeign := 0, false, false
 		for _, rule := range read.rules(j.Table, j.Chain) {
@@ -63,6 +67,7 @@ func diffJumps(r plan.HostNamespace, read chainsAsRead) jumpChanges {
 				sawForeign = true
 			}
 		}
+
 		switch {
 		case copies == 0:
 			c.missing = append(c.missing, j)

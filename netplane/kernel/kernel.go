@@ -1,14 +1,14 @@
-// Package kernel makes the kernel's network what a plan wants: it looks, compares, and
-// does only what is missing. With the packages below it, it is the only code that speaks
-// netlink, ipset, iptables and ebtables: netns has namespaces, conntrack the tracked
-// connections, and probe sends test packets.
+// Package kernel makes the host's network match a plan. It reads the kernel's state, compares it with the plan, and
+// changes only what differs. Only this package and its subpackages use netlink, ipset, iptables and ebtables. Package
+// netns manages network namespaces, conntrack reads and changes tracked connections, and probe sends test packets.
 //
-// Links, addresses, routes, neighbours, set members and tracked connections go over
-// netlink; the content of chains goes through iptables-restore, a transaction a table, but
-// for public addresses, whose rules change with each launch (translate.go).
-// Single rules, such as the jumps in the host's built-in chains, go through go-iptables (rules.go).
-// Whether somebody else touched the rules is read from nf_tables' generation number,
-// so that looking again costs no process.
+// Links, addresses, routes, neighbours, ipset members and tracked connections are changed over netlink, the kernel's
+// socket interface for network configuration. Firewall chains are written by iptables-restore, in one transaction for
+// each table. The NAT rules of public addresses change with each launch, so they are written over netlink
+// (translate.go). Single rules, such as the jumps in the host's built-in chains, are written by go-iptables (rules.go).
+//
+// nf_tables, the kernel's packet filter, counts its transactions in a generation number. That number shows whether
+// another program has changed the rules, so a repeated check starts no process.
 package kernel
 
 import (
@@ -29,16 +29,17 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Config says whose objects these are.
+// Config configures a Kernel.
 type Config struct {
-	// Prefix is the plan's Host.Prefix. Everything on the host whose name begins with
-	// it is taken for ours, and removed when no plan wants it.
+	// Prefix is the plan's Host.Prefix. Every network object whose name begins with it is treated as Mica's, and is
+	// removed if no plan contains it.
 	Prefix string
-	// StateDir keeps the host's own sysctl values for Cleanup; "" means /run/mica.
+	// StateDir holds state that must survive a restart of the agent, such as the host's original sysctl values. The
+	// default is /run/mica.
 	StateDir string
 	Logger   *slog.Logger // nil means slog.Default
-	// EndRevoked ends every open connection as soon as no rule allows it, and for good. Else
-	// connections outlive a change of rules as they do on EC2.
+	// EndRevoked closes an open connection permanently as soon as no rule allows it. Otherwise connections survive a
+	// rule change as they do on EC2.
 	EndRevoked bool
 }
 
@@ -47,48 +48,50 @@ type Config struct {
 type Kernel struct {
 	cfg    Config
 	log    *slog.Logger
-	legacy bool // iptables without nf_tables: no generation number to ask for
+	legacy bool // iptables uses its old backend, which has no generation number
 
-	mu          sync.Mutex
-	desired     plan.Desired
-	applied     map[string]plan.Namespace // by VPC id; their filters are in force
-	tables      map[string]*tableState    // by namespace, "" is the host's
-	counts      Counts
-	steps       []string                       // of the last Apply, MoveTap, ...
-	crash       func() error                   // of tests: asked before each step
-	old         bool                           // of tests: bridges lock no ports, and say nothing
-	settled     bool                           // all but single VPCs is as the last plan wants it
-	later       []difference                   // that Amend made since the plan that desired is
-	revoked     map[string]map[netip.Addr]bool // VPCs in whose connections some may be that no rule allows any more: of these addresses, nil: of any
-	models      map[string]plan.VPC            // by VPC id, as last in force
-	lapsed      map[string][]plan.LapsedRule   // by VPC id: rules that went, and that connections may rest on
-	paused      map[string][]paused            // by VPC id
-	savedLapsed map[string][]plan.LapsedRule
-	host        *os.File // the caller's network namespace, during Apply
+	mu      sync.Mutex
+	desired plan.Desired
+	applied map[string]plan.Namespace // by VPC ID; only VPCs whose plans were applied completely
+	tables  map[string]*tableState    // by namespace; "" is the host's namespace
+	counts  Counts
+	steps   []string     // the changes that the last operation made
+	crash   func() error // for tests: called before each step, and an error aborts the step
+	old     bool         // for tests: simulates a kernel that silently ignores the "locked" port flag
+	settled bool         // the last plan was applied without errors, except errors in single VPCs
+	later   []difference // changes that Amend has made, but that are not yet merged into desired
+	// By VPC ID: the addresses whose connections may no longer be allowed; nil means all.
+	revoked     map[string]map[netip.Addr]bool
+	models      map[string]plan.VPC          // by VPC ID: the input of the last plan that was applied
+	lapsed      map[string][]plan.LapsedRule // by VPC ID: deleted security group rules that still keep connections open
+	paused      map[string][]paused          // by VPC ID: connections that resume if their rule is added again
+	savedLapsed map[string][]plan.LapsedRule // the content of removedRulesFile
+	host        *os.File                     // the host's network namespace; open only while a plan is being applied
 
-	nats map[string]bool // by interface: NAT gateways that were put in force as a whole
+	// By interface ID: service namespaces (NAT gateways, load balancer nodes, endpoints) that were applied completely.
+	nats map[string]bool
 	lan  lanState
 
-	redirects map[string]string // by namespace and index of a port, what it was seen to be led through
-	unshaped  bool              // it was said that this kernel cannot bound rates
+	redirects map[string]string // by namespace and port index: the traffic redirects that the port is known to have
+	unshaped  bool              // the warning that this kernel cannot limit bandwidth has been logged
 
 	unmetered bool       // the kernel cannot count data transfer
-	retired   []Transfer // the last readings of deleted namespaces
+	retired   []Transfer // the last data transfer counters of deleted namespaces
 }
 
-// Counts are what a Kernel did since it was made.
+// Counts are statistics of a Kernel's work since it was created.
 type Counts struct {
 	Steps int // changes to the kernel's state
 	Execs int // processes started
-	// HostExecs are those of them that looked at or changed the host's own chains, which
-	// others change too.
+	// HostExecs counts the processes that read or changed the host's own firewall chains, which other programs also
+	// change.
 	HostExecs int
 }
 
-// Errors that callers tell apart.
+// Errors that callers can test for.
 var (
-	// ErrNotPlanned means that a tap was to be moved that the last applied plan
-	// doesn't have: its filters would not be in force. Apply first.
+	// ErrNotPlanned means that an interface is not in the last applied plan, so no firewall rules would protect it.
+	// Call Apply first.
 	ErrNotPlanned = errors.New("the interface is not in any applied network plan")
 	// ErrTapBusy means that a process has the tap open.
 	ErrTapBusy = errors.New("the tap is in use")
@@ -96,10 +99,10 @@ var (
 
 const defaultStateDir = "/run/mica"
 
-// programs that Apply runs, all of Debian's packages iptables and ebtables.
+// programs lists the commands that Apply runs. Debian's packages iptables and ebtables provide them.
 var programs = []string{"iptables", "iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
 
-// New checks that the programs that are needed exist, and loads kernel modules.
+// New returns a Kernel. It checks that the required programs exist, and loads the kernel modules.
 func New(cfg Config) (*Kernel, error) {
 	cfg.Prefix = cmp.Or(cfg.Prefix, plan.DefaultPrefix)
 	cfg.StateDir = cmp.Or(cfg.StateDir, defaultStateDir)
@@ -109,6 +112,7 @@ func New(cfg Config) (*Kernel, error) {
 		models: map[string]plan.VPC{}, paused: map[string][]paused{},
 	}
 	k.loadLapsed()
+
 	for _, p := range programs {
 		if _, err := exec.LookPath(p); err != nil {
 			return nil, fmt.Errorf("%w: install the iptables and ebtables packages", err)
@@ -117,16 +121,19 @@ func New(cfg Config) (*Kernel, error) {
 	if _, err := openIPTables(); err != nil {
 		return nil, err
 	}
+
 	// go-iptables does not expose the backend.
 	version, err := exec.Command("iptables", "--version").Output()
 	if err != nil {
 		return nil, fmt.Errorf("iptables --version: %w", err)
 	}
 	k.legacy = bytes.Contains(version, []byte("legacy"))
+
 	for _, m := range []string{"bridge", "nf_conntrack", "ip_set", "tun", "veth", "vxlan", "sch_tbf", "sch_ingress", "cls_u32", "act_mirred"} {
 		loadModule(m)
 	}
-	loadModule("ifb", "numifbs=0") // the module would make two for nobody
+	loadModule("ifb", "numifbs=0") // without the option, the module creates two unused devices
+
 	return k, LoadBridgeNetfilter()
 }
 
@@ -139,55 +146,61 @@ func LoadBridgeNetfilter() error {
 	if _, err := os.Stat(dir); err == nil {
 		return nil
 	}
+
 	loadModule("br_netfilter")
 	for _, name := range []string{"bridge-nf-call-iptables", "bridge-nf-call-ip6tables", "bridge-nf-call-arptables"} {
 		if err := os.WriteFile(dir+name, []byte("0"), 0); err != nil {
 			return fmt.Errorf("the br_netfilter kernel module is missing: %w", err)
 		}
 	}
+
 	return nil
 }
 
-// loadModule does what it can: a kernel may have it built in, and a container may
-// not load any. What is really missing shows when it is used.
+// loadModule tries to load a kernel module, and ignores failures: the module may be built in, and a container cannot
+// load any. A feature that is really missing causes an error when it is used.
 func loadModule(name string, options ...string) {
 	if _, err := os.Stat("/sys/module/" + name); err != nil {
 		_ = exec.Command("modprobe", append([]string{"-q", name}, options...)...).Run()
 	}
 }
 
-// Counts tells what was done so far.
+// Counts returns the current statistics.
 func (k *Kernel) Counts() Counts {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.counts
 }
 
-// LastSteps are the changes that the last Apply, Update, MoveTap or Cleanup made, and what
-// EndRevoked ended after it.
+// LastSteps returns the changes that the last Apply, Update, MoveTap or Cleanup made, followed by the connections that
+// EndRevoked has closed since.
 func (k *Kernel) LastSteps() []string {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return slices.Clone(k.steps)
 }
 
-// do makes one change and tells of it.
+// runStep makes one change to the kernel by calling fn. what describes the change in the log, in LastSteps and in the
+// error.
 func (k *Kernel) do(what string, fn func() error) error {
 	if k.crash != nil {
 		if err := k.crash(); err != nil {
 			return err
 		}
 	}
+
 	if err := fn(); err != nil {
 		return fmt.Errorf("%s: %w", what, err)
 	}
+
 	k.counts.Steps++
 	k.steps = append(k.steps, what)
 	k.log.Debug("network changed", "step", what)
 	return nil
 }
 
-// restoreArgs are those of iptables-restore for changing single chains.
+// restoreArgs returns the arguments that make iptables-restore change only the chains in its input. Without --noflush,
+// it would empty the whole table.
 func (k *Kernel) restoreArgs() []string {
 	if k.legacy {
 		return []string{"--noflush", "--wait", strconv.Itoa(lockWait)}
@@ -195,7 +208,7 @@ func (k *Kernel) restoreArgs() []string {
 	return []string{"--noflush"}
 }
 
-// run starts a program in the calling thread's namespace.
+// runCommand runs a program in the calling thread's network namespace, and returns its standard output.
 func (k *Kernel) run(ctx context.Context, input, name string, args ...string) (string, error) {
 	k.counts.Execs++
 	cmd := exec.CommandContext(ctx, name, args...)

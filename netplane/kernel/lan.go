@@ -20,23 +20,29 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// lanState is what is known of the local network interfaces without asking the kernel.
+// lanState caches the state of the local network interfaces. Such an interface attaches a guest directly to a physical
+// LAN instead of a VPC. All their devices are in one namespace, the LAN namespace.
 type lanState struct {
-	applied  plan.LANNamespace // its filters are in force
-	noAccept bool              // the host's FORWARD chains are known to have no rules for veths
+	applied  plan.LANNamespace // the last plan whose firewall rules were written
+	noAccept bool              // the host's FORWARD chains are known to have no rules that accept LAN traffic
 }
 
 // lanLinks are the devices that Mica creates in the LAN namespace, except taps.
 var lanLinks = regexp.MustCompile(`^((br|mv|ve)-[0-9a-f]{11}|vl[0-9a-f]+\.[0-9]+)$`)
 
-// lanPortFlags make a bridge with two ports pass every frame from one port to the other.
+// lanPortFlags turn off MAC learning, so that a bridge with two ports passes every frame from one port to the other.
 var lanPortFlags = []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LEARNING, On: 0}}
 
-// ApplyLANs makes these the host's local network interfaces. An interface that fails does not affect the others. On a host
-// that has none, it costs one system call.
+// ApplyLANs makes the host's local network interfaces match the given list. Each interface gets a bridge that joins the
+// guest's tap to an uplink. The uplink is a macvlan (a virtual device with its own MAC on a physical device), or a veth
+// into one of the host's bridges.
+//
+// An interface that fails does not affect the others. On a host without such interfaces, the call costs one system
+// call.
 func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	name := plan.LANNamespaceName(k.cfg.Prefix)
 	exists := netns.Exists(name)
 	if !exists {
@@ -49,14 +55,17 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 			return err
 		}
 	}
+
 	links, err := HostLinks()
 	if err != nil {
 		return err
 	}
 	n := plan.BuildLANs(k.cfg.Prefix, interfaces, links)
+
 	var taps int
 	err = netns.In(name, func() (err error) {
-		// Uplinks are removed before the filters change, so no guest has a macvlan and the rules for a veth.
+		// Remove old uplinks before the rules change, so that no guest has a macvlan together with the rules meant for
+		// a veth.
 		if taps, err = k.removeLANLinks(n); err != nil {
 			return err
 		}
@@ -71,6 +80,7 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	k.lan.applied = n
+
 	errs := []error{k.applyLANAccept(ctx, n.Accept != nil)}
 	for _, v := range n.VLANs {
 		errs = append(errs, k.applyVLAN(v, name))
@@ -80,6 +90,8 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 			errs = append(errs, fmt.Errorf("%s: %w", p.ENI, err))
 		}
 	}
+
+	// Delete the namespace once it has no interfaces and no taps.
 	if err := errors.Join(errs...); err != nil || len(n.Ports)+taps > 0 {
 		return err
 	}
@@ -99,13 +111,14 @@ func (k *Kernel) removeLANs(ctx context.Context) error {
 	return nil
 }
 
-// removeLANLinks removes the devices that the plan lacks or wants different, and returns the number of taps that remain.
-// It runs in the namespace.
+// removeLANLinks removes the devices that are not in the plan or differ from it, and returns the number of taps that
+// remain. It runs in the LAN namespace.
 func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return 0, err
+		return 0, err // WRAP "list the links"
 	}
+
 	for _, link := range links {
 		name := link.Attrs().Name
 		if !lanLinks.MatchString(name) && !k.isTapName(name) {
@@ -126,12 +139,14 @@ func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 	return taps, nil
 }
 
-// wantedLANLink reports whether a device of the LAN namespace is one of the plan. A macvlan must also have the right parent.
+// wantedLANLink reports whether a device in the LAN namespace matches the plan. A macvlan must also have the planned
+// parent device and MAC.
 func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) bool {
 	a := link.Attrs()
 	if slices.ContainsFunc(n.VLANs, func(v plan.VLANLink) bool { return v.Name == a.Name }) {
-		return true // its name has the parent and the ID
+		return true // the name encodes the parent and the VLAN ID, so both match
 	}
+
 	return slices.ContainsFunc(n.Ports, func(p plan.LANPort) bool {
 		switch {
 		case a.Name != p.Uplink.Name:
@@ -139,6 +154,7 @@ func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) b
 		case p.Uplink.Kind == plan.KindVeth:
 			return true // createUplink moves its peer to the right bridge
 		case p.VLAN == "":
+			// A NetNsID of 0 or more means that the parent is in another namespace.
 			return a.NetNsID >= 0 && a.ParentIndex == lowestDevice(p.Device) && bytes.Equal(a.HardwareAddr, p.MAC)
 		}
 		isParent := func(l netlink.Link) bool { return l.Attrs().Name == p.VLAN && l.Attrs().Index == a.ParentIndex }
@@ -146,8 +162,8 @@ func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) b
 	})
 }
 
-// lowestDevice returns the index that the kernel reports as the parent of a macvlan on a device. It puts a macvlan of a
-// macvlan on the device below both.
+// lowestDevice returns the index that the kernel reports as the parent of a macvlan that is created on device. If
+// device is itself a macvlan, the kernel uses the physical device below it.
 func lowestDevice(device plan.HostLink) int {
 	if device.Kind != plan.KindMacvlan {
 		return device.Index
@@ -160,7 +176,8 @@ func hasLink(namespace, name string) bool {
 	return netns.In(namespace, func() error { _, err := netlink.LinkByName(name); return err }) == nil
 }
 
-// createIn creates a device in a namespace. Its parent or its peer is in the calling thread's namespace.
+// createIn creates a device directly in the named namespace. The device's parent or peer is in the calling thread's
+// namespace.
 func (k *Kernel) createIn(namespace, name string, link func(netlink.NsFd) netlink.Link) error {
 	ns, err := netns.Open(namespace)
 	if err != nil {
@@ -186,19 +203,21 @@ func (k *Kernel) applyVLAN(v plan.VLANLink, namespace string) error {
 	return netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(v.Name)
 		if err != nil {
-			return err
+			return err // WRAP "find the VLAN device %s", v.Name
 		}
 		return k.applyLink(link, nil, v.Parent.MTU, namespace)
 	})
 }
 
-// createUplink creates a port's uplink if it is missing. It runs in the host's namespace.
+// createUplink creates the device that connects a guest's bridge to the LAN, if it is missing. It runs in the host's
+// namespace.
 func (k *Kernel) createUplink(p plan.LANPort, namespace string) error {
 	u := p.Uplink
 	macvlan := func(parent int, ns any) netlink.Link {
 		attrs := netlink.LinkAttrs{Name: u.Name, HardwareAddr: u.MAC, ParentIndex: parent, Namespace: ns, TxQLen: -1}
 		return &netlink.Macvlan{LinkAttrs: attrs, Mode: netlink.MACVLAN_MODE_BRIDGE}
 	}
+
 	switch {
 	case u.Kind == plan.KindVeth:
 		return k.applyLANVeth(p, namespace)
@@ -207,6 +226,7 @@ func (k *Kernel) createUplink(p plan.LANPort, namespace string) error {
 	case p.VLAN == "":
 		return k.createIn(namespace, u.Name, func(ns netlink.NsFd) netlink.Link { return macvlan(p.Device.Index, ns) })
 	}
+
 	return netns.In(namespace, func() error {
 		vlan, err := netlink.LinkByName(p.VLAN)
 		if err != nil {
@@ -216,11 +236,13 @@ func (k *Kernel) createUplink(p plan.LANPort, namespace string) error {
 	})
 }
 
-// applyLANVeth creates a port's veth and puts its peer into the owner's bridge. It runs in the host's namespace.
+// applyLANVeth creates a veth uplink, and attaches its peer to the host's existing bridge for the LAN. It runs in the
+// host's namespace.
 func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 	u := p.Uplink
 	if !hasLink(namespace, u.Name) {
-		if stale, err := netlink.LinkByName(u.Peer); err == nil { // its other end is in a namespace that lost its name
+		// Left over from a LAN namespace that was deleted but is still in use.
+		if stale, err := netlink.LinkByName(u.Peer); err == nil {
 			if err := k.do("delete link "+u.Peer, func() error { return netlink.LinkDel(stale) }); err != nil {
 				return err
 			}
@@ -230,6 +252,7 @@ func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 			return err
 		}
 	}
+
 	peer, err := netlink.LinkByName(u.Peer)
 	if err != nil {
 		return fmt.Errorf("link %s: %w", u.Peer, err)
@@ -237,6 +260,7 @@ func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 	if err := k.applySysctls([]plan.Sysctl{{Path: "net/ipv6/conf/" + u.Peer + "/disable_ipv6", Value: "1", Optional: true}}, ""); err != nil {
 		return err
 	}
+
 	if peer.Attrs().MasterIndex != p.Device.Index {
 		err := k.do(fmt.Sprintf("put %s into %s", u.Peer, p.Device.Name), func() error { return netlink.LinkSetMasterByIndex(peer, p.Device.Index) })
 		if err != nil {
@@ -246,17 +270,19 @@ func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 	return k.applyLink(peer, nil, u.MTU, "")
 }
 
-// applyLANPort creates a port's bridge, and puts the uplink and the tap into it if they exist. It runs in the namespace.
+// applyLANPort creates an interface's bridge, and attaches the uplink and the tap if they exist. It runs in the LAN
+// namespace.
 func (k *Kernel) applyLANPort(p plan.LANPort, namespace string) error {
 	bridge, err := k.applyLANBridge(p, namespace)
 	if err != nil {
 		return err
 	}
+
 	var uplinkErr error
 	if uplink, err := netlink.LinkByName(p.Uplink.Name); p.Uplink.Name != "" && err == nil {
 		uplinkErr = k.joinLANBridge(uplink, bridge, p, namespace)
 	}
-	if tap, err := netlink.LinkByName(p.Tap); err == nil { // otherwise MoveTap will bring it
+	if tap, err := netlink.LinkByName(p.Tap); err == nil { // otherwise MoveTap adds the tap later
 		return errors.Join(uplinkErr, k.joinLANBridge(tap, bridge, p, namespace))
 	}
 	return uplinkErr
@@ -271,12 +297,12 @@ func (k *Kernel) applyLANBridge(p plan.LANPort, namespace string) (netlink.Link,
 		bridge, err = netlink.LinkByName(p.Bridge.Name)
 	}
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "find the bridge %s", p.Bridge.Name
 	}
 	return bridge, k.applyLink(bridge, p.Bridge.MAC, p.Bridge.MTU, namespace)
 }
 
-// joinLANBridge makes a port's tap or uplink a port of its bridge, and brings it up.
+// joinLANBridge attaches an interface's tap or uplink to its bridge, and brings it up.
 func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namespace string) error {
 	a := link.Attrs()
 	if a.MasterIndex != bridge.Attrs().Index {
@@ -285,6 +311,7 @@ func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namesp
 			return err
 		}
 	}
+
 	state, err := observePorts()
 	if err != nil {
 		return err
@@ -294,13 +321,15 @@ func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namesp
 			return err
 		}
 	}
-	// The macvlan has the guest's MAC address, so the bridge would keep the guest's frames for itself. This entry replaces
-	// the bridge's local entry for that address.
+
+	// The macvlan has the guest's MAC address, so the bridge would treat frames for the guest as its own. A static
+	// entry for the tap replaces the bridge's local entry for that address.
 	if a.Name == p.Tap {
 		if err := k.applyFDB(a.Index, plan.Port{Name: p.Tap, MAC: p.MAC}, state.fdb[a.Index], namespace); err != nil {
 			return err
 		}
 	}
+
 	return k.applyLink(link, nil, p.Bridge.MTU, namespace)
 }
 
@@ -323,12 +352,14 @@ func (k *Kernel) moveLANTap(p plan.LANPort) error {
 	})
 }
 
-// applyLANAccept adds or removes the rules for veths in the host's FORWARD chains, for IPv4 and IPv6.
+// applyLANAccept adds or removes the rules in the host's FORWARD chains that accept the IPv4 and IPv6 traffic of veth
+// uplinks. With br_netfilter, bridged frames pass those chains, whose policy may be DROP.
 func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 	if !wanted && k.lan.noAccept {
 		return nil
 	}
 	k.lan.noAccept = false
+
 	for program, protocol := range map[string]iptables.Protocol{"iptables": iptables.ProtocolIPv4, "ip6tables": iptables.ProtocolIPv6} {
 		if _, err := exec.LookPath(program); err != nil {
 			continue
@@ -350,13 +381,14 @@ func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 			return err
 		}
 	}
+
 	k.lan.noAccept = !wanted
 	return nil
 }
 
-// setRule makes a rule present in the FORWARD chain, or absent from it.
+// setRule adds a rule to the FORWARD chain if wanted is true, and removes it otherwise.
 func setRule(ipt *iptables.IPTables, rule []string, wanted bool) error {
-	// The check also fails where the kernel lacks the family or the match. No such rule can exist there.
+	// Exists also fails if the kernel lacks the IP version or the match module. Then there can be no rule to remove.
 	present, err := ipt.Exists("filter", "FORWARD", rule...)
 	switch {
 	case err != nil && !wanted, present == wanted:
@@ -381,9 +413,11 @@ func (k *Kernel) AnnounceOnLAN(eniID string) error {
 	if !planned || p.Uplink.Name == "" {
 		return fmt.Errorf("announce %s: %w", eniID, ErrNotPlanned)
 	}
+
 	// Ethernet, IPv4, their address lengths and "reverse request" (RFC 903), then the sender and the target.
 	broadcast, header, noAddress := bytes.Repeat([]byte{0xff}, 6), []byte{0x80, 0x35, 0, 1, 8, 0, 6, 4, 0, 3}, make([]byte, 4)
 	frame := slices.Concat[[]byte](broadcast, p.MAC, header, p.MAC, noAddress, p.MAC, noAddress, make([]byte, 18))
+
 	return netns.In(plan.LANNamespaceName(k.cfg.Prefix), func() error {
 		link, err := netlink.LinkByName(p.Uplink.Name)
 		if err != nil {
@@ -391,7 +425,7 @@ func (k *Kernel) AnnounceOnLAN(eniID string) error {
 		}
 		fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, 0)
 		if err != nil {
-			return err
+			return err // WRAP "open a packet socket"
 		}
 		defer unix.Close(fd)
 		return unix.Sendto(fd, frame, 0, &unix.SockaddrLinklayer{Ifindex: link.Attrs().Index})

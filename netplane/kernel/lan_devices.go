@@ -28,10 +28,12 @@ func HostLinks() (plan.HostLinks, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	addresses, rpFilterOfAll := map[int][]netip.Prefix{}, rpFilter("all")
 	for _, a := range all {
 		addresses[a.LinkIndex] = append(addresses[a.LinkIndex], prefixOf(a.IPNet))
 	}
+
 	var out plan.HostLinks
 	for _, link := range links {
 		a := link.Attrs()
@@ -41,7 +43,7 @@ func HostLinks() (plan.HostLinks, error) {
 			Up:       a.Flags&net.FlagUp != 0, Carrier: a.RawFlags&unix.IFF_LOWER_UP != 0, Addresses: addresses[a.Index],
 			RPFilter: max(rpFilterOfAll, rpFilter(a.Name)),
 		}
-		if a.NetNsID < 0 { // otherwise the index is one of another namespace
+		if a.NetNsID < 0 { // otherwise the parent's index belongs to another namespace
 			l.Parent = a.ParentIndex
 		}
 		if vlan, ok := link.(*netlink.Vlan); ok && vlan.VlanProtocol != netlink.VLAN_PROTOCOL_8021AD {
@@ -87,7 +89,8 @@ var (
 	})
 )
 
-// lacksKind reports whether the kernel does not know a kind of device, by creating one in a temporary namespace.
+// lacksLinkType reports whether the kernel lacks support for a type of device. It tries to create such a device in a
+// temporary namespace.
 func lacksKind(link func(netlink.LinkAttrs) netlink.Link) bool {
 	err := netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {

@@ -16,13 +16,14 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// ownLinks are the devices in a VPC's namespace that Mica makes there. Others (a
-// kernel may put tunl0 and the like into every namespace) are left alone.
+// ownLinks matches the devices that Mica creates in a VPC's namespace. Other devices are never touched, because the
+// kernel may put devices such as tunl0 into every namespace.
 var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
 
-// peerLink are the ends of peerings.
+// peerLink matches the ends of the veth pairs that connect peered VPCs.
 var peerLink = regexp.MustCompile(`^px-[0-9a-f]{11}$`)
 
+// deleteOwnLinks deletes all of Mica's devices in the calling thread's namespace.
 func deleteOwnLinks() error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
@@ -38,12 +39,12 @@ func deleteOwnLinks() error {
 	return nil
 }
 
-// applyLinks makes devices, addresses, routes, neighbours and ports of the calling
-// thread's namespace, which is n.
+// applyLinks makes the devices, addresses, routes, neighbours and bridge ports of a VPC match n. It runs in the VPC's
+// namespace.
 func (k *Kernel) applyLinks(n plan.Namespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return err
+		return err // WRAP "list the links"
 	}
 	have := map[string]netlink.Link{}
 	for _, l := range links {
@@ -52,6 +53,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 	if err := k.removeLinks(n, have); err != nil {
 		return err
 	}
+
 	for _, l := range n.Links {
 		link := have[l.Name]
 		if link == nil {
@@ -60,7 +62,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 				return err
 			}
 			if link, err = netlink.LinkByName(l.Name); err != nil {
-				return err
+				return err // WRAP "find the new link %s", l.Name
 			}
 			have[l.Name] = link
 		}
@@ -71,6 +73,8 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 			return err
 		}
 	}
+
+	// The veths to the host and to peered VPCs are created elsewhere. Bring up their ends in this namespace.
 	for name, link := range have {
 		outward := name == plan.GatewayLink || peerLink.MatchString(name)
 		if outward {
@@ -84,9 +88,11 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 			}
 		}
 	}
+
 	if err := k.applyRouting(n, have); err != nil {
 		return err
 	}
+
 	ports, err := observePorts()
 	if err != nil {
 		return err
@@ -97,7 +103,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 		}
 	}
 	for _, p := range n.Ports {
-		if link := have[p.Name]; link != nil { // otherwise MoveTap will bring it
+		if link := have[p.Name]; link != nil { // otherwise MoveTap adds the tap later
 			if err := k.applyPort(link, have[p.Bridge], p, ports, n.Name); err != nil {
 				return err
 			}
@@ -106,11 +112,11 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 	return nil
 }
 
-// removeLinks deletes devices of ours that the plan doesn't have, and takes them out
-// of have.
+// removeLinks deletes Mica's devices that the plan does not contain or that have the wrong type. It also removes them
+// from have.
 func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) error {
-	wanted := map[string]string{}
-	for _, nb := range n.Neighbours { // of both ends of a veth
+	wanted := map[string]string{}     // the type of each device by name; "" allows any type
+	for _, nb := range n.Neighbours { // the plan lists these veths only through their neighbour entries
 		if nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) {
 			wanted[nb.Link] = "veth"
 		}
@@ -133,6 +139,7 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 	for _, t := range n.Tunnels {
 		wanted[t.Name] = "vxlan"
 	}
+
 	for name, link := range have {
 		kind, ok := wanted[name]
 		if !ownLinks.MatchString(name) || (ok && (kind == "" || kind == link.Type())) {
@@ -146,13 +153,14 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 	return nil
 }
 
-// removeLink deletes a device. A tap that QEMU has open is only cut off: its guest lets go
-// of it in its own time, and QEMU would spin on a descriptor of a tap that is gone.
+// removeLink deletes a device. A tap that QEMU still has open is only disconnected. The guest may take a while to
+// release an unplugged interface, and QEMU would busy-loop on the file descriptor of a deleted tap.
 func (k *Kernel) removeLink(link netlink.Link, namespace string) error {
 	a := link.Attrs()
 	if link.Type() != "tuntap" || !tapBusy(a.Name) {
 		return k.do("delete link "+a.Name+in(namespace), func() error { return netlink.LinkDel(link) })
 	}
+
 	if a.Flags&net.FlagUp == 0 && a.MasterIndex == 0 {
 		return nil
 	}
@@ -164,6 +172,8 @@ func (k *Kernel) removeLink(link netlink.Link, namespace string) error {
 	})
 }
 
+// createBridge creates a bridge, which is a virtual Ethernet switch. A TxQLen of -1 keeps the kernel's default queue
+// length.
 func createBridge(l plan.Link) error {
 	if l.Kind != plan.KindBridge {
 		return fmt.Errorf("cannot create a link of type %s", l.Kind)
@@ -174,7 +184,7 @@ func createBridge(l plan.Link) error {
 	})
 }
 
-// applyLink sets MAC and MTU where they are given, and brings the device up.
+// applyLink sets a device's MAC and MTU, unless they are zero, and brings the device up.
 func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, namespace string) error {
 	a := link.Attrs()
 	if len(mac) > 0 && !bytes.Equal(a.HardwareAddr, mac) {
@@ -185,6 +195,7 @@ func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, nam
 			return err
 		}
 	}
+
 	if mtu > 0 && a.MTU != mtu {
 		err := k.do(fmt.Sprintf("set mtu %d of %s%s", mtu, a.Name, in(namespace)), func() error {
 			return netlink.LinkSetMTU(link, mtu)
@@ -193,17 +204,19 @@ func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, nam
 			return err
 		}
 	}
+
 	if a.Flags&net.FlagUp != 0 {
 		return nil
 	}
 	return k.do("bring up "+a.Name+in(namespace), func() error { return netlink.LinkSetUp(link) })
 }
 
+// applyAddresses gives a device the IP addresses that n has for it, and removes all others except loopback addresses.
 func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	name := link.Attrs().Name
 	addrs, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(link, netlink.FAMILY_ALL) })
 	if err != nil {
-		return err
+		return err // WRAP "list the addresses of %s", name
 	}
 	have := map[netip.Prefix]netlink.Addr{}
 	for _, a := range addrs {
@@ -211,6 +224,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 			have[prefixOf(a.IPNet)] = a
 		}
 	}
+
 	for _, a := range n.Addresses {
 		if a.Link != name {
 			continue
@@ -222,7 +236,8 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 		err := k.do(fmt.Sprintf("add address %s to %s%s", a.Prefix, name, in(n.Name)), func() error {
 			addr := &netlink.Addr{IPNet: ipnet(a.Prefix)}
 			if a.Prefix.Addr().Is6() {
-				addr.Flags = unix.IFA_F_NODAD // usable at once, even before the link has a carrier
+				// Skip duplicate address detection, so that the address works before the link has a carrier.
+				addr.Flags = unix.IFA_F_NODAD
 			}
 			return netlink.AddrAdd(link, addr)
 		})
@@ -230,6 +245,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 			return err
 		}
 	}
+
 	for p, a := range have {
 		err := k.do(fmt.Sprintf("remove address %s from %s%s", p, name, in(n.Name)), func() error { return netlink.AddrDel(link, &a) })
 		if err != nil {
@@ -239,16 +255,17 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	return nil
 }
 
-// applyRoutes makes want all the routes of link in the main table that the kernel
-// did not make by itself.
+// applyRoutes makes the routes through link in the main table match want. It keeps the routes that the kernel created
+// automatically.
 func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace string) error {
 	filter := &netlink.Route{LinkIndex: link.Attrs().Index, Table: unix.RT_TABLE_MAIN}
 	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_ALL, filter, netlink.RT_FILTER_OIF|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err
+		return err // WRAP "list the routes of %s", link.Attrs().Name
 	}
+
 	name := link.Attrs().Name
 	have := map[string]bool{}
 	for _, r := range routes {
@@ -264,6 +281,7 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 			return err
 		}
 	}
+
 	for _, r := range want {
 		if have[r.String()] {
 			continue
@@ -275,6 +293,7 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 	return nil
 }
 
+// routeOf converts a route from netlink's form to the plan's form. link is the name of the route's device.
 func routeOf(r netlink.Route, link string) plan.Route {
 	out := plan.Route{To: plan.IPv4.Everywhere(), Link: link, Via: addrOf(r.Gw), Source: addrOf(r.Src)}
 	if r.Family == unix.AF_INET6 {
@@ -293,12 +312,14 @@ func routeOf(r netlink.Route, link string) plan.Route {
 	return out
 }
 
-// applyNeighbours makes the permanent entries of link those of want that name it.
+// applyNeighbours makes a link's permanent neighbour (ARP and NDP) entries match the entries in want that name this
+// link. With such an entry, the kernel never asks the network for the address's MAC, so a guest cannot forge the
+// answer.
 func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, namespace string) error {
 	a := link.Attrs()
 	list, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_ALL) })
 	if err != nil {
-		return err
+		return err // WRAP "list the neighbours of %s", a.Name
 	}
 	have := map[netip.Addr]string{}
 	for _, n := range list {
@@ -306,6 +327,7 @@ func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, names
 			have[ip] = n.HardwareAddr.String()
 		}
 	}
+
 	for _, n := range want {
 		if n.Link != a.Name {
 			continue
@@ -319,6 +341,7 @@ func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, names
 			return err
 		}
 	}
+
 	for ip := range have {
 		if err := k.deleteNeighbour(link, ip, namespace); err != nil {
 			return err

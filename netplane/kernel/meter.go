@@ -18,12 +18,14 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// The counters of a meter. Their names are the ledger's types of data transfer.
+// A meter is an nftables table that counts a VPC's traffic for billing. These are the names of its counters, which are
+// also the types of data transfer in the billing ledger.
 const (
 	countOut, countIn, countZone, countNAT = "internet-out", "internet-in", "zone", "nat"
-	meterGeneration                        = "generation" // no rule changes it
+	meterGeneration                        = "generation" // holds a random ID instead of a count
 )
 
+// maxFinalReadings limits how many readings of deleted namespaces are kept.
 const maxRetired = 10_000
 
 var emptyMeter = nftTable{family: nftables.TableFamilyINet, name: "mica-meter"}
@@ -31,13 +33,16 @@ var emptyMeter = nftTable{family: nftables.TableFamilyINet, name: "mica-meter"}
 // Transfer has the bytes that a VPC's meter has counted since it was created.
 type Transfer struct {
 	VPC        string
-	Generation uint64
-	Bytes      map[string]uint64
+	Generation uint64            // a random ID that changes when the counters restart from zero
+	Bytes      map[string]uint64 // by counter name
 }
 
+// meterTable returns the table that counts a VPC's traffic to and from the internet, through NAT gateways, and between
+// Availability Zones.
 func meterTable(m plan.Meter) nftTable {
 	t := emptyMeter
 	t.counters = map[string]uint64{countOut: 0, countIn: 0, countZone: 0, countNAT: 0, meterGeneration: rand.Uint64()}
+
 	count := func(name string) []expr.Any {
 		return []expr.Any{&expr.Objref{Type: int(nftables.ObjTypeCounter), Name: name}}
 	}
@@ -49,16 +54,18 @@ func meterTable(m plan.Meter) nftTable {
 		return []expr.Any{&expr.Meta{Key: expr.MetaKeyIIFNAME, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: "zone-" + zone, Invert: true}}
 	}
 
-	const afterFilter = 100
+	const afterFilter = 100 // run after the filter table, so that dropped packets are not counted
 	forward := nftChain{name: "forward", hook: nftables.ChainHookForward, priority: afterFilter, rules: []nftRule{
 		rule("to the internet", portBegins(expr.MetaKeyOIFNAME, portKey(plan.GatewayLink)), count(countOut)),
 		rule("from the internet", portBegins(expr.MetaKeyIIFNAME, portKey(plan.GatewayLink)), count(countIn)),
 		rule("to a peer", portBegins(expr.MetaKeyOIFNAME, "px-"), fromSubnet, verdict(expr.VerdictJump, "peers")),
 	}}
+
 	for _, mac := range m.NATs {
 		fromNAT := []expr.Any{load(1, expr.PayloadBaseLLHeader, 6, 6), equals(mac)}
 		forward.rules = append(forward.rules, rule("from the NAT gateway "+mac.String(), fromSubnet, fromNAT, count(countNAT)))
 	}
+
 	for _, zone := range slices.Sorted(maps.Keys(m.Zones)) {
 		set := nftSet{"zone-" + zone, nftables.TypeIFName, map[string]bool{}}
 		for _, bridge := range m.Zones[zone] {
@@ -77,7 +84,7 @@ func meterTable(m plan.Meter) nftTable {
 	return t
 }
 
-// destinationIn matches a block of either family.
+// destinationIn matches packets whose destination is in an IPv4 or IPv6 block.
 func destinationIn(block netip.Prefix) []expr.Any {
 	family := &expr.Meta{Key: expr.MetaKeyNFPROTO, Register: 1}
 	if block.Addr().Is6() {
@@ -89,11 +96,13 @@ func destinationIn(block netip.Prefix) []expr.Any {
 	}
 }
 
-// applyMeter writes the meter of the calling thread's namespace. A kernel that lacks a part of it must still run the VPC.
+// applyMeter writes the meter of the calling thread's namespace. If the kernel lacks a feature that the meter needs,
+// metering is turned off, because the VPC must still work.
 func (k *Kernel) applyMeter(n plan.Namespace) error {
 	if k.unmetered {
 		return nil
 	}
+
 	err := k.applyNFTables(n.Name, meterTable(n.Meter))
 	for _, lack := range []error{unix.EOPNOTSUPP, unix.EAFNOSUPPORT, unix.ENOENT, unix.EINVAL} {
 		if errors.Is(err, lack) {
@@ -116,12 +125,13 @@ func readCounters(conn *nftables.Conn, table *nftables.Table) (map[string]uint64
 	return all, err
 }
 
-// readMeter returns nothing for a namespace that has counted nothing.
+// readMeter returns the reading of a VPC's meter, or an empty list if the meter has counted nothing.
 func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 	t := Transfer{VPC: strings.TrimPrefix(namespace, k.cfg.Prefix+"-")}
 	if k.unmetered || !strings.HasPrefix(t.VPC, "vpc-") || !netns.Exists(namespace) {
 		return nil, nil
 	}
+
 	err = netns.In(namespace, func() (err error) {
 		t.Bytes, err = readCounters(new(nftables.Conn), emptyMeter.handle())
 		return err
@@ -135,7 +145,7 @@ func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 	return out, err
 }
 
-// retireMeter keeps the last reading of a namespace that is about to be deleted.
+// saveFinalReading keeps the last reading of a namespace that is about to be deleted.
 func (k *Kernel) retireMeter(namespace string) {
 	last, err := k.readMeter(namespace)
 	if err != nil || len(k.retired) == maxRetired {
@@ -145,10 +155,12 @@ func (k *Kernel) retireMeter(namespace string) {
 	k.retired = append(k.retired, last...)
 }
 
-// Transfers reads all meters. The first `retired` readings are those of deleted namespaces, until ForgetRetired drops them.
+// Transfers reads all meters. The list begins with the final readings of deleted namespaces, and retired is their
+// number. They are returned again until ForgetRetired drops them.
 func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	all = slices.Clone(k.retired)
 	names, err := k.ownNamespaces()
 	for _, name := range names {

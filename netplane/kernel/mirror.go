@@ -16,15 +16,20 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// A mirror's devices take frames of any size. The VPC fragments what has grown too large for it.
+// The devices of a mirror have a very large MTU, so that they accept any frame. The VPC fragments a copy that is too
+// large after encapsulation.
 const (
 	mirrorMTU     = 65000
-	mirrorCopyMTU = mirrorMTU - 50
-	mirrorOut     = "out" // the end of the veth in the mirror's namespace
+	mirrorCopyMTU = mirrorMTU - 50 // minus the VXLAN overhead
+	mirrorOut     = "out"          // the name of the veth's end in the mirror's namespace
 )
 
-// applyMirror makes a port's mirror, in the VPC's namespace. It is rebuilt as a whole when anything of it differs. The
-// alias of its veth, which is written last, identifies what was built, so a restarted agent leaves it alone.
+// applyMirror sets up traffic mirroring for a port. It runs in the VPC's namespace. Filters on the tap copy the
+// selected frames to VXLAN devices, which send through a separate namespace. A veth brings the encapsulated copies
+// back, and injects them at the tap as if the guest had sent them.
+//
+// Any difference causes the whole mirror to be rebuilt. A hash of the configuration is stored last, as the veth's
+// alias, so a restarted agent recognizes a complete mirror.
 func (k *Kernel) applyMirror(tap netlink.Link, p plan.Port, state portState, namespace string) error {
 	index := tap.Attrs().Index
 	if !p.Mirror.Active() {
@@ -33,28 +38,33 @@ func (k *Kernel) applyMirror(tap netlink.Link, p plan.Port, state portState, nam
 		}
 		return k.removeMirrorFilters(tap, namespace)
 	}
+
 	stamp := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, index, p.MAC, p.Mirror)))
 	if intact, err := mirrorIntact(tap, p.Mirror, stamp); intact || err != nil {
 		return err
 	}
+
 	if err := k.removeMirrorFilters(tap, namespace); err != nil {
 		return err
 	}
 	return k.do("mirror "+p.Name+in(namespace), func() error { return buildMirror(tap, p, stamp) })
 }
 
-// tolerateMirror keeps a failed mirror from taking the guest's network down. The next full check tries again.
+// logMirrorError logs a mirror's failure, which must not take the guest's network down. The next Apply tries again.
 func (k *Kernel) tolerateMirror(p plan.Port, err error) {
 	if err != nil {
 		k.log.Warn("traffic is not mirrored; the kernel needs cls_bpf and act_mirred", "interface_id", p.ENI, "err", err)
 	}
 }
 
+// mirrorIntact reports whether a mirror was built with the configuration hash stamp, and still has all its devices and
+// filters.
 func mirrorIntact(tap netlink.Link, m plan.Mirror, stamp string) (bool, error) {
 	veth, err := netlink.LinkByName(m.Link)
 	if err != nil || veth.Attrs().Alias != stamp || !netns.Exists(m.Namespace) {
 		return false, nil
 	}
+
 	want := 0
 	for _, c := range m.Copies {
 		if !c.Target.IsValid() {
@@ -63,12 +73,14 @@ func mirrorIntact(tap netlink.Link, m plan.Mirror, stamp string) (bool, error) {
 		if l, err := netlink.LinkByName(c.Link); err != nil || l.Attrs().Flags&net.FlagUp == 0 {
 			return false, nil
 		}
-		want += 2
+		want += 2 // one filter for each direction
 	}
+
 	filters, err := mirrorFilters(tap)
 	return len(filters) == want, err
 }
 
+// buildMirror creates a port's mirror from scratch, and stores stamp as the veth's alias.
 func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	m := p.Mirror
 	names := []string{m.Link}
@@ -78,6 +90,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	if err := deleteLinks(names); err != nil {
 		return err
 	}
+
 	if !netns.Exists(m.Namespace) {
 		if err := netns.Create(m.Namespace); err != nil {
 			return err
@@ -86,6 +99,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	if err := createVeth(plan.Link{Name: m.Link, MTU: mirrorMTU, Peer: mirrorOut, PeerMAC: p.MAC}, m.Namespace); err != nil {
 		return err
 	}
+
 	here, err := netns.Current()
 	if err != nil {
 		return err
@@ -94,6 +108,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	if err := netns.In(m.Namespace, func() error { return buildMirrorSender(m, int(here.Fd())) }); err != nil {
 		return err
 	}
+
 	veth, err := netlink.LinkByName(m.Link)
 	if err != nil {
 		return err
@@ -101,6 +116,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 	if err := injectAt(veth, tap); err != nil {
 		return err
 	}
+
 	for i, c := range m.Copies {
 		if c.Target.IsValid() {
 			if err := startCopy(tap, m, i); err != nil {
@@ -108,6 +124,7 @@ func buildMirror(tap netlink.Link, p plan.Port, stamp string) error {
 			}
 		}
 	}
+
 	return netlink.LinkSetAlias(veth, stamp)
 }
 
@@ -122,14 +139,16 @@ func deleteLinks(names []string) error {
 	return nil
 }
 
-// buildMirrorSender runs in the mirror's namespace. It puts the VXLAN devices into the VPC's namespace, vpc.
+// buildMirrorSender configures the namespace that sends the encapsulated copies, and runs in it. It creates the VXLAN
+// devices in the VPC's namespace, whose file descriptor is vpc.
 func buildMirrorSender(m plan.Mirror, vpc int) error {
 	out, err := netlink.LinkByName(mirrorOut)
 	if err != nil {
 		return err
 	}
 	index := out.Attrs().Index
-	// With permanent neighbours and no IPv6 address, the namespace sends nothing by itself.
+
+	// With permanent neighbour entries and no IPv6 address, the namespace sends no ARP or neighbour discovery packets.
 	err = errors.Join(
 		withoutIPv6Address(out), netlink.AddrAdd(out, &netlink.Addr{IPNet: ipnet(netip.PrefixFrom(m.Source, 32))}), netlink.LinkSetUp(out))
 	for _, c := range m.Copies {
@@ -144,8 +163,9 @@ func buildMirrorSender(m plan.Mirror, vpc int) error {
 	return err
 }
 
-// addCopyDevice gives each device a port of its own to listen on, because sessions can have the same VNI. A device of a
-// session that was just deleted may still have a port.
+// addCopyDevice creates the VXLAN device of one mirror session. Devices with the same VNI need different listening
+// ports, and sessions can share a VNI. The function searches for a free port, because the device of a session that was
+// just deleted may still hold one.
 func addCopyDevice(m plan.Mirror, c plan.MirrorCopy, vpc int) (err error) {
 	for port := plan.MirrorPort; port < plan.MirrorPort+64; port++ {
 		err = netlink.LinkAdd(&netlink.Vxlan{
@@ -166,19 +186,22 @@ func startCopy(tap netlink.Link, m plan.Mirror, index int) error {
 	if err != nil {
 		return err
 	}
+
+	// The all-zero MAC is a VXLAN device's default entry, which applies to every frame.
 	everyMAC := plan.FDBEntry{MAC: make(net.HardwareAddr, 6), Host: c.Target, Port: plan.MirrorPort}
 	err = errors.Join(addFDBEntry(device.Attrs().Index, everyMAC, unix.NLM_F_APPEND), withoutIPv6Address(device), withoutOffloads(c.Link), netlink.LinkSetUp(device))
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(
 		addMirrorFilter(tap, netlink.HANDLE_MIN_INGRESS, index, m.Filter(index, true), device),
 		addMirrorFilter(tap, netlink.HANDLE_MIN_EGRESS, index, m.Filter(index, false), device))
 }
 
-// removeMirrors deletes the namespaces of mirrors that are no longer planned. Their devices go with them.
+// removeMirrors deletes the namespaces of mirrors that are no longer planned, which also deletes their devices.
 func (k *Kernel) removeMirrors(d plan.Desired) error {
-	if len(d.Keep) > 0 { // one of them may belong to a VPC that is left unchanged
+	if len(d.Keep) > 0 { // a mirror may belong to a VPC that must be left unchanged
 		return nil
 	}
 	names, err := netns.Names()
@@ -191,7 +214,7 @@ func (k *Kernel) removeMirrors(d plan.Desired) error {
 	return errors.Join(errs...)
 }
 
-// withoutIPv6Address keeps a device from getting a link-local address, and so from sending packets of its own.
+// disableLinkLocal keeps a device from getting an IPv6 link-local address, so that it sends no packets by itself.
 func withoutIPv6Address(link netlink.Link) error {
 	const none = 1 // IN6_ADDR_GEN_MODE_NONE
 	err := netlink.LinkSetIP6AddrGenMode(link, none)

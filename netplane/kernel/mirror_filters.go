@@ -13,18 +13,19 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// The priorities of a tap's filters. Sessions come first, in their order, because the redirect to a shaper ends the list.
+// The priorities of a tap's traffic control (tc) filters; lower runs first. Mirror sessions come first, in their order,
+// because no filter runs after the redirect to a rate-limiting device.
 const (
 	firstMirrorPriority = 10
 	redirectPriority    = 100
 )
 
-// mirrorFilters lists the filters of a tap's sessions, in both directions.
+// mirrorFilters lists the filters of a tap's mirror sessions, in both directions.
 func mirrorFilters(tap netlink.Link) (found []netlink.Filter, err error) {
 	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
 		filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(tap, parent) })
 		if err != nil {
-			return nil, err
+			return nil, err // WRAP "list the filters of %s", tap.Attrs().Name
 		}
 		found = append(found, only(filters, func(f netlink.Filter) bool { return f.Type() == "bpf" })...)
 	}
@@ -35,7 +36,7 @@ func (k *Kernel) removeMirrorFilters(tap netlink.Link, namespace string) error {
 	filters, err := mirrorFilters(tap)
 	for _, f := range filters {
 		attrs := *f.Attrs()
-		attrs.Handle = 0 // the whole priority
+		attrs.Handle = 0 // handle 0 deletes all filters of this priority
 		err = errors.Join(err, k.do("stop mirroring "+tap.Attrs().Name+in(namespace), func() error {
 			return netlink.FilterDel(&netlink.GenericFilter{FilterAttrs: attrs, FilterType: "bpf"})
 		}))
@@ -43,19 +44,23 @@ func (k *Kernel) removeMirrorFilters(tap netlink.Link, namespace string) error {
 	return err
 }
 
-// addMirrorFilter copies the frames that a program selects to a device. The library knows only eBPF programs.
+// addMirrorFilter adds a filter to a tap that copies the frames selected by a classic BPF program to a device. It
+// builds the netlink request itself, because the library supports only eBPF programs.
 func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf.Instruction, to netlink.Link) error {
 	raw, err := bpf.Assemble(program)
 	if err != nil {
-		return err
+		return err // WRAP "assemble the mirror filter"
 	}
 	ops, err := binary.Append(nil, binary.NativeEndian, raw)
 	if err != nil {
 		return err
 	}
+
+	// Filters attach to a clsact qdisc, which has a hook for each direction.
 	if err := netlink.QdiscAdd(hook("clsact", tap.Attrs().Index)); err != nil && !errors.Is(err, unix.EEXIST) {
-		return err
+		return err // WRAP "add the clsact qdisc"
 	}
+
 	options := nl.NewRtAttr(nl.TCA_OPTIONS, nil)
 	options.AddRtAttr(nl.TCA_BPF_OPS_LEN, nl.Uint16Attr(uint16(len(raw))))
 	options.AddRtAttr(nl.TCA_BPF_OPS, ops)
@@ -64,6 +69,7 @@ func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf
 	if err := netlink.EncodeActions(options.AddRtAttr(nl.TCA_BPF_ACT, nil), []netlink.Action{mirror}); err != nil {
 		return err
 	}
+
 	req := nl.NewNetlinkRequest(unix.RTM_NEWTFILTER, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK)
 	req.AddData(&nl.TcMsg{
 		Ifindex: int32(tap.Attrs().Index), Parent: parent, Info: netlink.MakeHandle(uint16(firstMirrorPriority+session), nl.Swap16(unix.ETH_P_ALL)),
@@ -74,7 +80,8 @@ func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf
 	return err
 }
 
-// injectAt makes what arrives at a veth arrive at a tap instead, as if the guest had sent it.
+// injectAt redirects the frames that arrive at a veth so that they arrive at a tap instead, as if the guest had sent
+// them.
 func injectAt(veth, tap netlink.Link) error {
 	index, redirect := veth.Attrs().Index, netlink.NewMirredAction(tap.Attrs().Index)
 	redirect.MirredAction = netlink.TCA_INGRESS_REDIR
@@ -87,20 +94,23 @@ func injectAt(veth, tap netlink.Link) error {
 		withoutIPv6Address(veth), netlink.LinkSetUp(veth))
 }
 
-// withoutOffloads makes the kernel finish checksums and cut large segments before a device encapsulates them. Otherwise
-// the tunnel between hosts would get a second level of offloading, which Linux does not support.
+// disableOffloads makes the kernel compute checksums and split large TCP segments before a device encapsulates them.
+// Otherwise the tunnel between hosts would add a second level of offloading, which Linux does not support.
 func withoutOffloads(name string) error {
 	ethtool, err := netlink.GenlFamilyGet(unix.ETHTOOL_GENL_NAME)
 	if err != nil {
-		return err
+		return err // WRAP "find the ethtool netlink family"
 	}
+
 	device := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_HEADER, nil)
 	device.AddRtAttr(unix.ETHTOOL_A_HEADER_DEV_NAME, nl.ZeroTerminated(name))
-	// A bit without a value is turned off. Segmentation offloads depend on this one.
+	// A feature that is listed without a value is turned off. That also turns off the segmentation offloads, which
+	// depend on checksum offload.
 	features := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_WANTED, nil)
 	features.AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS, nil).
 		AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS_BIT, nil).
 		AddRtAttr(unix.ETHTOOL_A_BITSET_BIT_NAME, nl.ZeroTerminated("tx-checksum-ip-generic"))
+
 	req := nl.NewNetlinkRequest(int(ethtool.ID), unix.NLM_F_ACK)
 	// The library's Genlmsg leaves the reserved bytes of this header undefined.
 	req.AddRawData(slices.Concat([]byte{unix.ETHTOOL_MSG_FEATURES_SET, unix.ETHTOOL_GENL_VERSION, 0, 0}, device.Serialize(), features.Serialize()))

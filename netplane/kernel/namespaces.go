@@ -8,18 +8,20 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// InNamespace runs fn on an OS thread that is in the VPC's namespace. Sockets that
-// fn makes stay there; goroutines that it starts do not run there.
+// InNamespace runs fn on an OS thread that is in the VPC's network namespace. Sockets that fn opens stay in that
+// namespace. Goroutines that fn starts do not run in it.
 func (k *Kernel) InNamespace(vpcID string, fn func() error) error {
 	return netns.In(plan.NamespaceName(k.cfg.Prefix, vpcID), fn)
 }
 
-// AtEndpoint is InNamespace for the namespace of an instance connect endpoint's interface.
+// InServiceNamespace is like InNamespace, but enters the namespace of a service's interface, such as an Instance Connect
+// endpoint or a load balancer node.
 func (k *Kernel) AtEndpoint(eniID string, fn func() error) error {
 	return netns.In(plan.NATName(k.cfg.Prefix, eniID), fn)
 }
 
-// ownNamespaces are the namespaces of VPCs and NAT gateways that bear our prefix.
+// ownNamespaces returns the names of the namespaces that Mica has created for VPCs and for services such as NAT
+// gateways.
 func (k *Kernel) ownNamespaces() ([]string, error) {
 	form := regexp.MustCompile(`^` + regexp.QuoteMeta(k.cfg.Prefix) + `-(vpc|eni)-[0-9a-f]{8,17}$`)
 	names, err := netns.Names()

@@ -22,7 +22,8 @@ type nftTable struct {
 	chains []nftChain
 	sets   []nftSet
 	name   string // empty for nftTableName
-	// counters have the first values of the named counters, which keep their values when the table is replaced.
+	// counters holds the initial values of the named counters. A counter that already exists keeps its value when the
+	// table is replaced.
 	counters map[string]uint64
 }
 
@@ -30,34 +31,38 @@ func (t nftTable) handle() *nftables.Table {
 	return &nftables.Table{Family: t.family, Name: cmp.Or(t.name, nftTableName)}
 }
 
-// nftChain is a base chain with the policy accept, or a regular chain if hook is nil.
+// nftChain is the desired content of one chain. With a hook, the kernel calls the chain at that point of a packet's
+// path, and accepts the packet by default. If hook is nil, only jumps reach the chain.
 type nftChain struct {
 	name     string
 	hook     *nftables.ChainHook
-	priority nftables.ChainPriority
-	device   string // of the netdev family
+	priority nftables.ChainPriority // the order among the chains of one hook; lower runs first
+	device   string                 // only in the netdev family: the device whose packets the chain sees
 	rules    []nftRule
 }
 
-// nftRule is a rule. It is recognized in the kernel by its comment, which must therefore name all its variable parts.
+// nftRule is one nftables rule. Rules are compared with the kernel's only by their comments, so a comment must include
+// every part of the rule that can vary.
 type nftRule struct {
 	comment string
 	exprs   []expr.Any
 }
 
+// nftSet is a named set in which rules can look up values.
 type nftSet struct {
 	name string
 	key  nftables.SetDatatype
-	keys map[string]bool
+	keys map[string]bool // the members, as raw bytes
 }
 
 var nftFamilies = map[nftables.TableFamily]string{
 	nftables.TableFamilyBridge: "bridge", nftables.TableFamilyIPv6: "ip6", nftables.TableFamilyNetdev: "netdev", nftables.TableFamilyINet: "inet",
 }
 
-// applyNFTables makes tables of the calling thread's namespace the desired ones, in one transaction.
-// If only set elements differ, only they are written.
+// applyNFTables makes nftables tables of the calling thread's namespace match the given content, in one transaction. If
+// only set elements differ, it writes only those elements.
 func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
+	// Estimate the transaction's size, so that the socket's buffers can hold it.
 	size := 0
 	for _, t := range tables {
 		size += len(t.counters)
@@ -68,11 +73,13 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 			size += len(s.keys)/16 + 1
 		}
 	}
+
 	conn, err := nftables.New(nftables.AsLasting(), nftables.WithSockOptions(roomFor(size)))
 	if err != nil {
 		return fmt.Errorf("open nftables: %w", err)
 	}
 	defer func() { _ = conn.CloseLasting() }()
+
 	chains, err := conn.ListChains()
 	if err != nil {
 		return fmt.Errorf("list nftables chains%s: %w", in(namespace), err)
@@ -88,7 +95,9 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 	if len(changes) == 0 {
 		return nil
 	}
-	// iptables shares the generation number. Counting this transaction saves reading its tables again.
+
+	// This transaction advances the generation number, which iptables shares. Advance the cached number too, so that
+	// the iptables rules need not be read again.
 	s := k.state(namespace)
 	known := k.untouched(s)
 	if err := k.do("nftables "+strings.Join(changes, ", ")+in(namespace), conn.Flush); err != nil {
@@ -100,7 +109,8 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 	return nil
 }
 
-// queueChanges adds what the table needs to the connection's transaction, and names the parts that change.
+// queueChanges adds the table's changes to the connection's pending transaction, and returns a description of each
+// change.
 func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]string, error) {
 	table := t.handle()
 	name := nftFamilies[t.family] + " " + table.Name
@@ -112,6 +122,7 @@ func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]st
 	if !same {
 		return []string{name}, t.queueReplacement(conn, table)
 	}
+
 	var changes []string
 	for _, s := range t.sets {
 		set := &nftables.Set{Table: table, Name: s.name, KeyType: s.key}
@@ -127,6 +138,7 @@ func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]st
 				surplus[key] = true
 			}
 		}
+
 		if err := queueElements(conn.SetDeleteElements, set, surplus); err != nil {
 			return nil, err
 		}
@@ -140,10 +152,12 @@ func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]st
 	return changes, nil
 }
 
+// sameChains reports whether the kernel's chains and their rules match the table.
 func (t nftTable) sameChains(conn *nftables.Conn, have []*nftables.Chain) (bool, error) {
 	if len(have) != len(t.chains) {
 		return false, nil
 	}
+
 	for _, want := range t.chains {
 		at := slices.IndexFunc(have, func(c *nftables.Chain) bool { return c.Name == want.name })
 		if at < 0 {
@@ -153,6 +167,7 @@ func (t nftTable) sameChains(conn *nftables.Conn, have []*nftables.Chain) (bool,
 		if (c.Hooknum == nil) != (want.hook == nil) || (c.Policy != nil && *c.Policy != nftables.ChainPolicyAccept) {
 			return false, nil
 		}
+
 		rules, err := conn.GetRules(c.Table, c)
 		if err != nil {
 			return false, err
@@ -168,6 +183,7 @@ func (t nftTable) sameChains(conn *nftables.Conn, have []*nftables.Chain) (bool,
 	return true, nil
 }
 
+// queueReplacement adds the commands that delete the table and create it again, with its counters' current values.
 func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) error {
 	if len(t.counters) > 0 {
 		counted, err := readCounters(conn, table)
@@ -182,15 +198,17 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 	if len(t.chains) == 0 {
 		return nil
 	}
+
 	conn.AddTable(table)
 	for name, bytes := range t.counters {
 		conn.AddObj(&nftables.CounterObj{Table: table, Name: name, Bytes: bytes})
 	}
+
 	for n, s := range t.sets {
 		// With an ID, the library does not use its global counter, which has no lock.
 		set := &nftables.Set{Table: table, ID: uint32(n + 1), Name: s.name, KeyType: s.key}
 		if s.key == nftables.TypeIFName {
-			set.KeyByteOrder = binaryutil.NativeEndian // nft prints the names only then
+			set.KeyByteOrder = binaryutil.NativeEndian // otherwise the nft command cannot print the names
 		}
 		if err := conn.AddSet(set, nil); err != nil {
 			return err
@@ -199,6 +217,7 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 			return err
 		}
 	}
+
 	chains := make([]*nftables.Chain, len(t.chains))
 	for n, c := range t.chains {
 		chains[n] = &nftables.Chain{Table: table, Name: c.name}
@@ -215,7 +234,8 @@ func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) e
 	return nil
 }
 
-// queueElements passes keys to add or delete in portions, because a netlink attribute holds at most 64 KiB.
+// queueElements passes a set's keys to queue, which adds or deletes them. It does so in batches, because a netlink
+// attribute holds at most 64 KiB.
 func queueElements(queue func(*nftables.Set, []nftables.SetElement) error, set *nftables.Set, keys map[string]bool) error {
 	var elements []nftables.SetElement
 	for key := range keys {

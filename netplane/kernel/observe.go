@@ -10,8 +10,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Cleanup removes everything of ours from the host, and gives it back the sysctls
-// that it had.
+// Cleanup removes all of Mica's network objects from the host, and restores the host's original sysctl values.
 func (k *Kernel) Cleanup(ctx context.Context) error {
 	empty, err := plan.Build(plan.Host{Prefix: k.cfg.Prefix})
 	if err != nil {
@@ -20,12 +19,13 @@ func (k *Kernel) Cleanup(ctx context.Context) error {
 	if err := errors.Join(k.removeLANs(ctx), k.ApplyEncryption(ctx, plan.Encryption{}), k.Apply(ctx, empty)); err != nil {
 		return err
 	}
+
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.restoreSysctls(ctx)
 }
 
-// Object is one kernel object and the command that shows it to a person.
+// Object is one kernel object, with the shell command that displays it.
 type Object struct {
 	Kind    string // namespace, bridge, tap, set, chain, route, ...
 	Name    string
@@ -38,16 +38,18 @@ type Object struct {
 // maxOutput limits Object.Output, so that a reply with many objects stays small.
 const maxOutput = 8 << 10
 
-// Observe lists the objects that the last applied plan has for one interface, or
-// for the whole VPC when eniID is empty, and looks whether they are there.
+// Observe lists the kernel objects that the last applied plan has for one interface, or for the whole VPC if eniID is
+// empty. It checks whether each object exists.
 func (k *Kernel) Observe(ctx context.Context, vpcID, eniID string) ([]Object, error) {
 	k.mu.Lock()
 	k.addUp()
 	d, lans := k.desired, k.lan.applied
 	k.mu.Unlock()
+
 	if p, local := lans.Port(plan.TapName(k.cfg.Prefix, eniID)); local {
 		return observe(ctx, lans.Objects(p)), nil
 	}
+
 	i := slices.IndexFunc(d.Namespaces, func(n plan.Namespace) bool { return n.VPCID == vpcID })
 	if i < 0 {
 		return nil, fmt.Errorf("%s: %w", vpcID, ErrNotPlanned)
@@ -55,6 +57,7 @@ func (k *Kernel) Observe(ctx context.Context, vpcID, eniID string) ([]Object, er
 	return observe(ctx, d.Objects(d.Namespaces[i], eniID)), nil
 }
 
+// checkObjects runs the check command of each object, and returns the results.
 func observe(ctx context.Context, objects []plan.Object) []Object {
 	out := make([]Object, 0, len(objects))
 	for _, o := range objects {

@@ -9,14 +9,15 @@ import (
 	"path/filepath"
 )
 
-// Cloud identifies the installation of Mica that owns the networks of a prefix. They have one owner together,
-// because a plan removes every object of its prefix that it does not contain.
+// Cloud identifies the Mica installation that owns all networks with a name prefix. Two installations cannot share a
+// prefix, because applying a plan removes every object of that prefix that the plan does not contain.
 type Cloud struct {
 	HostID  string `json:"host_id"`
 	DataDir string `json:"data_dir"`
 }
 
-// cloudFile lasts as long as the networks do, which is until the machine reboots.
+// cloudFile returns the path of the file that records the owner. Like the networks, the file lasts until the machine
+// reboots.
 func (k *Kernel) cloudFile() string {
 	return filepath.Join(k.cfg.StateDir, "cloud-"+k.cfg.Prefix+".json")
 }
@@ -39,9 +40,8 @@ func (k *Kernel) Release() error {
 	return err
 }
 
-// Networks returns the names of the prefix's namespaces, and their owner. The owner is zero if no cloud has claimed them,
-// which releases before schema 23 do not do.
-// Unlike New, it loads no kernel module.
+// Networks returns the names of the prefix's namespaces, and their owner. The owner is zero if no cloud has claimed
+// them, as with releases before schema 23. Unlike New, Networks loads no kernel module.
 func Networks(prefix string) (namespaces []string, owner Cloud, err error) {
 	k := &Kernel{cfg: Config{Prefix: prefix, StateDir: defaultStateDir}}
 	namespaces, err = k.ownNamespaces()

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// applyPeers ties the namespaces of peered VPCs together, once the filters of both are in
-// force.
+// applyPeers connects the namespaces of peered VPCs with veth pairs. It skips a peering until the firewall rules of
+// both VPCs have been applied.
 func (k *Kernel) applyPeers(d plan.Desired) error {
 	var errs []error
 	for _, p := range d.Peers {
@@ -25,7 +25,7 @@ func (k *Kernel) applyPeers(d plan.Desired) error {
 	return errors.Join(errs...)
 }
 
-// joined tells whether both ends are there and belong together.
+// peersConnected reports whether both ends of a peering's veth pair exist and are connected to each other.
 func (k *Kernel) joined(p plan.PeerLink) bool {
 	var index int
 	err := netns.In(p.Ends[0].Namespace, func() error {
@@ -38,7 +38,8 @@ func (k *Kernel) joined(p plan.PeerLink) bool {
 	return err == nil && peerIn(p.Ends[1].Namespace, p.Name, index)
 }
 
-// join makes the pair again, and then what of its namespaces hangs on it.
+// connectPeers replaces the veth pair of a peering, and then restores the routes and neighbour entries that use it in
+// both namespaces.
 func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 	for _, e := range p.Ends {
 		err := netns.In(e.Namespace, func() error {
@@ -52,6 +53,7 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 			return err
 		}
 	}
+
 	other, err := netns.Open(p.Ends[1].Namespace)
 	if err != nil {
 		return err
@@ -68,6 +70,7 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 	if err != nil {
 		return err
 	}
+
 	for _, n := range []plan.Namespace{a, b} {
 		if err := netns.In(n.Name, func() error { return k.applyLinks(n) }); err != nil {
 			return err
@@ -76,13 +79,14 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 	return nil
 }
 
-// applyNAT makes the namespace of a NAT gateway and ties it to its subnet's bridge. It
-// never touches the connections that it tracks.
+// applyServiceNetwork connects the namespace of a NAT gateway or another service to its subnet's bridge, and sets its
+// addresses and routes. A NAT gateway's tracked connections are not touched, so they continue.
 func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 	i := slices.IndexFunc(vpc.Ports, func(p plan.Port) bool { return p.Name == b.Port })
 	if i < 0 {
 		return nil
 	}
+
 	if !natJoined(b) {
 		if err := k.joinNAT(b); err != nil {
 			return err
@@ -91,11 +95,13 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 			return err
 		}
 	}
+
 	return netns.In(b.Name, func() error {
 		link, err := netlink.LinkByName(b.Link.Name)
 		if err != nil {
-			return err
+			return err // WRAP "find the link %s", b.Link.Name
 		}
+
 		n := b.Network()
 		if err := k.applyAddresses(link, n); err != nil {
 			return err
@@ -106,6 +112,7 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 		if err := k.applyNeighbours(link, n.Neighbours, b.Name); err != nil {
 			return err
 		}
+
 		if b.VPN != nil {
 			return k.applyVPN(b, link)
 		}
@@ -113,6 +120,7 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 	})
 }
 
+// serviceConnected reports whether the veth pair between a service's namespace and its VPC exists.
 func natJoined(b plan.NATBox) bool {
 	var index int
 	err := netns.In(b.VPC, func() error {
@@ -125,6 +133,7 @@ func natJoined(b plan.NATBox) bool {
 	return err == nil && peerIn(b.Name, b.Link.Name, index)
 }
 
+// connectService replaces the veth pair between a service's namespace and its VPC.
 func (k *Kernel) joinNAT(b plan.NATBox) error {
 	box, err := netns.Open(b.Name)
 	if err != nil {

@@ -20,48 +20,52 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// portFlags of a tap in a bridge, which plan's DESIGN.md gives the reasons for.
+// portFlags are the bridge port settings of a guest's tap. They keep a guest from forging its MAC address and from
+// receiving other guests' frames.
 var portFlags = []nlmsg.PortFlag{
-	{Attr: nl.IFLA_BRPORT_LOCKED, On: 1},        // only MACs of static entries may send
-	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},      // and nothing makes such an entry but us
-	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0}, // every MAC is known: nothing to flood
+	{Attr: nl.IFLA_BRPORT_LOCKED, On: 1},        // accept only source MACs that have a static forwarding entry for this port
+	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},      // never create forwarding entries from the guest's frames
+	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0}, // all valid MACs are known, so never copy a frame to all ports
 	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},
 	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},
-	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP for this guest
-	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},         // no BPDUs
+	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP requests on behalf of this guest
+	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},         // do not accept spanning tree messages (BPDUs) from the guest
 }
 
-// portState is what bridges of the calling thread's namespace know of their ports.
+// portState is a snapshot of the bridge ports in one namespace.
 type portState struct {
-	flags    map[int]map[int]byte // by index of the device, then by attribute
-	fdb      map[int][]netlink.Neigh
-	fdbPorts map[string]int // ports of tunnels' entries, by fdbKey
+	flags    map[int]map[int]byte    // by device index, then by netlink attribute
+	fdb      map[int][]netlink.Neigh // by device index: the forwarding database, which maps MACs to ports
+	fdbPorts map[string]int          // by fdbKey: the UDP destination ports of VXLAN entries
 
-	qdiscs map[int][]netlink.Qdisc
+	qdiscs map[int][]netlink.Qdisc // by device index: the queueing disciplines, which limit bandwidth
 }
 
+// observePorts reads the state of all bridge ports in the calling thread's namespace.
 func observePorts() (portState, error) {
 	s := portState{map[int]map[int]byte{}, map[int][]netlink.Neigh{}, nil, map[int][]netlink.Qdisc{}}
 	qdiscs, err := nlmsg.Retry(func() ([]netlink.Qdisc, error) { return netlink.QdiscList(nil) })
 	if err != nil {
-		return s, err
+		return s, err // WRAP "list the queueing disciplines"
 	}
 	for _, q := range qdiscs {
 		s.qdiscs[q.Attrs().LinkIndex] = append(s.qdiscs[q.Attrs().LinkIndex], q)
 	}
+
+	// The netlink library does not read all of the port flags, so request and parse them here.
 	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
 		req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_DUMP)
 		req.AddData(nl.NewIfInfomsg(unix.AF_BRIDGE))
 		return req.Execute(unix.NETLINK_ROUTE, 0)
 	})
 	if err != nil {
-		return s, err
+		return s, err // WRAP "list the bridge ports"
 	}
 	for _, m := range msgs {
 		info := nl.DeserializeIfInfomsg(m)
 		attrs, err := nl.ParseRouteAttr(m[info.Len():])
 		if err != nil {
-			return s, err
+			return s, err // WRAP "parse a bridge port"
 		}
 		for _, a := range attrs {
 			if a.Attr.Type != unix.IFLA_PROTINFO|unix.NLA_F_NESTED {
@@ -69,7 +73,7 @@ func observePorts() (portState, error) {
 			}
 			flags, err := nl.ParseRouteAttr(a.Value)
 			if err != nil {
-				return s, err
+				return s, err // WRAP "parse the flags of a bridge port"
 			}
 			have := map[int]byte{}
 			for _, f := range flags {
@@ -80,6 +84,7 @@ func observePorts() (portState, error) {
 			s.flags[int(info.Index)] = have
 		}
 	}
+
 	entries, far, err := listFDB()
 	s.fdbPorts = far
 	for _, e := range entries {
@@ -88,6 +93,7 @@ func observePorts() (portState, error) {
 	return s, err
 }
 
+// hasFlags reports whether a port has all the given flag values.
 func (s portState) has(index int, flags []nlmsg.PortFlag) bool {
 	for _, f := range flags {
 		if v, ok := s.flags[index][f.Attr]; !ok || v != f.On {
@@ -97,13 +103,13 @@ func (s portState) has(index int, flags []nlmsg.PortFlag) bool {
 	return true
 }
 
-// applyPort puts the device into its bridge with everything that guards it, and only
-// then brings it up. It runs in the namespace.
+// applyPort attaches a device to its bridge, sets its anti-spoofing protections, rate limits and mirroring, and only
+// then brings it up. It runs in the VPC's namespace.
 func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portState, namespace string) error {
 	a := link.Attrs()
 	if a.MasterIndex != bridge.Attrs().Index {
 		err := k.do(fmt.Sprintf("put %s into %s%s", p.Name, p.Bridge, in(namespace)), func() error {
-			// Down first: one that is up would be in the bridge without its flags.
+			// Take the device down first. Otherwise it would pass frames before its port flags are set.
 			if err := netlink.LinkSetDown(link); err != nil {
 				return err
 			}
@@ -112,13 +118,15 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 		if err != nil {
 			return err
 		}
+
 		if state, err = observePorts(); err != nil {
 			return err
 		}
 		if link, err = netlink.LinkByIndex(a.Index); err != nil {
-			return err
+			return err // WRAP "find the port %s", p.Name
 		}
 	}
+
 	if err := k.guardTap(a.Index, p, state, namespace); err != nil {
 		return err
 	}
@@ -129,28 +137,31 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 		return err
 	}
 	k.tolerateMirror(p, k.applyMirror(link, p, state, namespace))
+
 	return k.applyLink(link, nil, p.MTU, namespace)
 }
 
-// ErrUnlocked means that the kernel's bridges do not hold a port to its MAC, and that the plan
-// has no rules which do (plan.Host's Unlocked). The port stays down.
+// ErrUnlocked means that nothing would keep a guest from forging its MAC address: the kernel cannot lock bridge ports,
+// and the plan has no firewall rules that replace the lock (see plan.Host.NoLockedPorts). The port stays down.
 var ErrUnlocked = errors.New("the kernel does not support locked bridge ports (Linux 5.18 or newer does), " +
 	"and no rule restricts this port to its MAC address")
 
-// guardTap has the flags of a tap's port in force before it comes up. An older kernel takes
-// those that it does not know and does nothing, so they are read back.
+// applyPortFlags sets the bridge port flags of a tap. It reads them back, because an older kernel silently ignores the
+// flags that it does not know.
 func (k *Kernel) guardTap(index int, p plan.Port, state portState, namespace string) error {
 	flags := portFlags
-	if p.Ruled {
+	if p.Ruled { // a firewall rule checks the source MAC instead of the lock
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
 	if state.has(index, flags) {
 		return nil
 	}
+
 	return k.do("guard port "+p.Name+in(namespace), func() error {
 		if err := k.setFlags(index, flags); err != nil {
 			return err
 		}
+
 		now, err := flagsOf(index)
 		if err != nil {
 			return err
@@ -168,7 +179,7 @@ func (k *Kernel) guardTap(index int, p plan.Port, state portState, namespace str
 	})
 }
 
-// flagsOf reads the flags of one port.
+// readPortFlags returns the flags of one bridge port, by netlink attribute.
 func flagsOf(index int) (map[int]byte, error) {
 	req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_ACK)
 	msg := nl.NewIfInfomsg(unix.AF_UNSPEC)
@@ -178,6 +189,7 @@ func flagsOf(index int) (map[int]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	out := map[int]byte{}
 	for _, m := range msgs {
 		flags := nlmsg.Find(m[nl.DeserializeIfInfomsg(m).Len():], unix.IFLA_LINKINFO, nl.IFLA_INFO_SLAVE_DATA)
@@ -193,27 +205,29 @@ func flagsOf(index int) (map[int]byte, error) {
 	return out, nil
 }
 
-// LocksPorts says whether this kernel's bridges can hold a port to its MAC, by trying it in a
-// namespace of its own. Linux can since 5.18.
+// LocksPorts reports whether this kernel can lock a bridge port to its MAC address, as Linux can since 5.18. It tests
+// the feature once, in a temporary network namespace.
 var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 	err = netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
-			return err
+			return err // WRAP "create a network namespace"
 		}
+
 		bridge := &netlink.Bridge{LinkAttrs: netlink.LinkAttrs{Name: "br"}}
 		port := &netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "port"}, PeerName: "peer"}
 		if err := errors.Join(netlink.LinkAdd(bridge), netlink.LinkAdd(port)); err != nil {
-			return err
+			return err // WRAP "create a test bridge and port"
 		}
 		link, err := netlink.LinkByName("port")
 		if err != nil {
-			return err
+			return err // WRAP "find the test port"
 		}
 		if err := netlink.LinkSetMaster(link, bridge); err != nil {
-			return err
+			return err // WRAP "attach the test port to its bridge"
 		}
+
 		if err := nlmsg.SetPortFlags(link.Attrs().Index, []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LOCKED, On: 1}}); err != nil {
-			return err
+			return err // WRAP "lock the test port"
 		}
 		flags, err := flagsOf(link.Attrs().Index)
 		locks = flags[nl.IFLA_BRPORT_LOCKED] == 1
@@ -222,7 +236,7 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 	return locks, err
 })
 
-// setFlags is nlmsg.SetPortFlags, by an old kernel in tests.
+// setFlags calls nlmsg.SetPortFlags. In tests, it can simulate a kernel without locked ports.
 func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
 	if k.old {
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
@@ -230,19 +244,22 @@ func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
 	return nlmsg.SetPortFlags(index, flags)
 }
 
-// applyFDB makes the guest's MAC the only one that the port may send from.
+// applyFDB makes the guest's MAC the port's only entry in the bridge's forwarding database (FDB). The bridge then
+// delivers that MAC's frames to the port, and a locked port can send from no other MAC.
 func (k *Kernel) applyFDB(index int, p plan.Port, list []netlink.Neigh, namespace string) error {
 	return k.applyStatic(index, p.Name, []net.HardwareAddr{p.MAC}, list, namespace)
 }
 
-// applyStatic makes the bridge's entries for a port these ones.
+// applyStaticFDB makes the bridge's forwarding entries for a port match macs. list has the port's current entries.
 func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, list []netlink.Neigh, namespace string) error {
 	found := map[string]bool{}
 	for _, e := range list {
-		// NTF_SELF entries are the device's own; permanent ones the bridge's.
+		// Skip the device's own entries (NTF_SELF), and the permanent entries that the bridge creates for its ports'
+		// addresses.
 		if (e.Flags&netlink.NTF_MASTER == 0 && e.MasterIndex == 0) || e.State&netlink.NUD_PERMANENT != 0 || e.Flags&netlink.NTF_SELF != 0 {
 			continue
 		}
+
 		wanted := slices.ContainsFunc(macs, func(m net.HardwareAddr) bool { return bytes.Equal(m, e.HardwareAddr) })
 		if wanted && e.State&netlink.NUD_NOARP != 0 {
 			if e.Vlan == 0 { // a kernel with VLAN filtering adds an unused copy for VLAN 1
@@ -250,6 +267,7 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 			}
 			continue
 		}
+
 		e.Flags, e.Family = netlink.NTF_MASTER, unix.AF_BRIDGE
 		err := k.do(fmt.Sprintf("delete fdb entry %s of %s%s", e.HardwareAddr, port, in(namespace)), func() error {
 			return netlink.NeighDel(&e)
@@ -258,6 +276,7 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 			return err
 		}
 	}
+
 	for _, mac := range macs {
 		if found[mac.String()] {
 			continue
@@ -269,6 +288,7 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 	return nil
 }
 
+// addStaticFDB adds a forwarding entry that never expires. In a bridge's FDB, the state NUD_NOARP means "static".
 func (k *Kernel) setStatic(index int, port string, mac net.HardwareAddr, namespace string) error {
 	return k.do(fmt.Sprintf("add fdb entry %s to %s%s", mac, port, in(namespace)), func() error {
 		return netlink.NeighSet(&netlink.Neigh{
@@ -278,23 +298,28 @@ func (k *Kernel) setStatic(index int, port string, mac net.HardwareAddr, namespa
 	})
 }
 
-// isTapName tells whether a device in the host's namespace can be a tap of ours.
+// isTapName reports whether a name has the form of Mica's tap names.
 func (k *Kernel) isTapName(name string) bool {
 	ok, _ := regexp.MatchString(`^`+regexp.QuoteMeta(plan.TapPattern(k.cfg.Prefix))+`[0-9a-f]{9}$`, name)
 	return ok
 }
 
+// gatewayPattern returns the common prefix of the names of the host's veths to VPCs.
 func (k *Kernel) gatewayPattern() string {
 	name := plan.GatewayName(k.cfg.Prefix, "vpc-00000000000000000")
 	return name[:len(name)-9]
 }
 
-// CreateTap makes the persistent tap name in the host's namespace, ready for libvirt
-// to open (<interface type='ethernet'><target dev='...' managed='no'/>). A tap that
-// is already there, in whatever namespace, and that nobody has open is made again.
+// CreateTap creates a persistent tap in the host's namespace. A tap is a virtual Ethernet device whose frames a
+// process, here QEMU, reads and writes through a file descriptor. libvirt opens it with <interface
+// type='ethernet'><target dev='...' managed='no'/>.
+//
+// An existing tap of that name, in any of Mica's namespaces, is replaced. If a process has that tap open, the error is
+// ErrTapBusy.
 func (k *Kernel) CreateTap(_ context.Context, name string) error { return k.createTap(name, 0) }
 
-// CreateMultiqueueTap is CreateTap for an interface with several queues. The kernel refuses to open a tap as the other kind.
+// CreateMultiqueueTap is CreateTap for an interface with several queues. The kind is fixed at creation: the kernel
+// refuses to open a single-queue tap as multiqueue, or the reverse.
 func (k *Kernel) CreateMultiqueueTap(_ context.Context, name string) error {
 	return k.createTap(name, unix.IFF_MULTI_QUEUE)
 }
@@ -302,6 +327,7 @@ func (k *Kernel) CreateMultiqueueTap(_ context.Context, name string) error {
 func (k *Kernel) createTap(name string, flags uint16) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	k.steps = nil
 	if !k.isTapName(name) {
 		return fmt.Errorf("%q is not a Mica tap name (see plan.TapName)", name)
@@ -312,10 +338,11 @@ func (k *Kernel) createTap(name string, flags uint16) error {
 	return k.do("create tap "+name, func() error { return makeTap(name, flags) })
 }
 
-// DeleteTap removes a tap wherever it is. One that doesn't exist is no error.
+// DeleteTap deletes a tap, in whichever namespace it is. A missing tap is not an error.
 func (k *Kernel) DeleteTap(ctx context.Context, name string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	k.steps = nil
 	if !k.isTapName(name) {
 		return fmt.Errorf("%q is not a Mica tap name (see plan.TapName)", name)
@@ -323,7 +350,8 @@ func (k *Kernel) DeleteTap(ctx context.Context, name string) error {
 	return k.deleteTap(name, false)
 }
 
-// deleteTap looks in the host's namespace, in those of all VPCs, and in that of the LANs.
+// deleteTap searches the host's namespace, the VPCs' namespaces and the LAN namespace. With onlyIdle, it returns
+// ErrTapBusy instead of deleting a tap that is open.
 func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 	del := func(where string) func() error {
 		return func() error {
@@ -332,7 +360,7 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 				return nil
 			}
 			if err != nil {
-				return err
+				return err // WRAP "find the tap %s", name
 			}
 			if onlyIdle && link.Type() == "tuntap" && tapBusy(name) {
 				return fmt.Errorf("tap %s%s: %w", name, in(where), ErrTapBusy)
@@ -340,6 +368,7 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 			return k.do("delete tap "+name+in(where), func() error { return netlink.LinkDel(link) })
 		}
 	}
+
 	names, err := k.ownNamespaces()
 	if err != nil {
 		return err
@@ -353,17 +382,20 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 	return errors.Join(errs...)
 }
 
-// openTap attaches to a tap, making it when it doesn't exist.
+// openTap opens a tap, and creates it if it does not exist.
 func openTap(name string, flags uint16) (*os.File, error) {
 	f, err := os.OpenFile("/dev/net/tun", os.O_RDWR, 0)
 	if err != nil {
 		return nil, err
 	}
+
 	ifr, err := unix.NewIfreq(name)
 	if err != nil {
 		f.Close()
 		return nil, err
 	}
+	// Exchange plain Ethernet frames (IFF_TAP, IFF_NO_PI), each with the virtio header that describes checksum and
+	// segmentation offloads (IFF_VNET_HDR).
 	ifr.SetUint16(unix.IFF_TAP | unix.IFF_NO_PI | unix.IFF_VNET_HDR | flags)
 	if err := unix.IoctlIfreq(int(f.Fd()), unix.TUNSETIFF, ifr); err != nil {
 		f.Close()
@@ -378,14 +410,16 @@ func tapBusy(name string) bool {
 	if err == nil {
 		f.Close()
 	}
-	if errors.Is(err, unix.EINVAL) { // a multiqueue tap: opening it as one would succeed, and take packets from the guest
+	// A multiqueue tap; opening another queue would succeed and take packets from the guest, so count the queues.
+	if errors.Is(err, unix.EINVAL) {
 		queues, err := openQueues(name)
 		return err != nil || queues > 0
 	}
 	return errors.Is(err, unix.EBUSY)
 }
 
-// openQueues counts the descriptors of a multiqueue tap. QEMU disables those that the guest does not use.
+// countOpenQueues counts the open queues of a multiqueue tap. That includes the queues that QEMU has disabled because
+// the guest does not use them.
 func openQueues(name string) (int, error) {
 	req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_ACK)
 	req.AddData(nl.NewIfInfomsg(unix.AF_UNSPEC))
@@ -403,35 +437,39 @@ func openQueues(name string) (int, error) {
 	return queues, err
 }
 
-// makeTap makes a tap that outlives us and that only root may open: /dev/net/tun
-// itself is open to all, and a tap without an owner would be too.
+// createPersistentTap creates a tap that still exists after its descriptor is closed. It makes root the owner, because
+// every user can open /dev/net/tun and could otherwise attach to the tap.
 func makeTap(name string, flags uint16) error {
 	f, err := openTap(name, flags)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
+
 	if err := unix.IoctlSetInt(int(f.Fd()), unix.TUNSETOWNER, 0); err != nil {
 		return err
 	}
 	return unix.IoctlSetInt(int(f.Fd()), unix.TUNSETPERSIST, 1)
 }
 
-// MoveTap brings a tap that QEMU opened into the namespace of its VPC, protects its
-// bridge port and then brings it up. A tap that is there already is only checked.
-// The tap of a local network interface goes into the LAN namespace instead.
+// MoveTap moves a tap that QEMU has opened into the namespace of its VPC, protects its bridge port, and then brings it
+// up. QEMU's descriptor stays valid across the move. A tap that has already moved is only checked. The tap of a local
+// network interface, which attaches a guest directly to a physical LAN, moves into the LAN namespace instead.
 func (k *Kernel) MoveTap(ctx context.Context, name, vpcID string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.steps = nil
+
 	if p, local := k.lan.applied.Port(name); local {
 		return k.moveLANTap(p)
 	}
+
 	n, ok := k.applied[vpcID]
 	i := slices.IndexFunc(n.Ports, func(p plan.Port) bool { return p.Name == name })
 	if !ok || i < 0 {
 		return fmt.Errorf("move tap %s into %s: %w", name, vpcID, ErrNotPlanned)
 	}
+
 	if err := k.moveLink(name, n.Name); err != nil {
 		return err
 	}
@@ -440,6 +478,7 @@ func (k *Kernel) MoveTap(ctx context.Context, name, vpcID string) error {
 		if err != nil {
 			return fmt.Errorf("tap %s%s: %w", name, in(n.Name), err)
 		}
+
 		state, err := observePorts()
 		if err != nil {
 			return err
@@ -452,22 +491,24 @@ func (k *Kernel) MoveTap(ctx context.Context, name, vpcID string) error {
 	})
 }
 
-// moveLink takes a device out of the host's namespace, if it is there.
+// moveLink moves a device from the host's namespace to another namespace. It does nothing if the host's namespace has
+// no such device.
 func (k *Kernel) moveLink(name, namespace string) error {
 	link, err := netlink.LinkByName(name)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return nil
 	}
 	if err != nil {
-		return err
+		return err // WRAP "find the link %s", name
 	}
+
 	ns, err := netns.Open(namespace)
 	if err != nil {
 		return err
 	}
 	defer ns.Close()
 	return k.do("move "+name+" to "+namespace, func() error {
-		// Down, so that it doesn't arrive there running.
+		// Take the device down, so that it cannot pass frames on arrival.
 		if err := netlink.LinkSetDown(link); err != nil {
 			return err
 		}

@@ -7,13 +7,15 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Probe sends one packet in an interface's place, by the plan that is in force. No other change
-// of the network is made meanwhile.
+// Probe sends one test packet on behalf of an interface, and reports what the firewall did with it. It blocks all other
+// network changes while it runs.
 func (k *Kernel) Probe(ctx context.Context, p probe.Packet) (probe.Result, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	k.steps = nil
 	k.addUp()
+
 	var others []plan.Namespace
 	for _, id := range p.Others {
 		if o, ok := k.applied[id]; ok && id != p.VPC {
@@ -23,7 +25,7 @@ func (k *Kernel) Probe(ctx context.Context, p probe.Packet) (probe.Result, error
 	return probe.Send(ctx, p, k.applied[p.VPC], others, k.do)
 }
 
-// Watch begins to look out for a probe, by the plan that is in force.
+// Watch starts watching for a test packet that Probe sends, on this host or on another.
 func (k *Kernel) Watch(ctx context.Context, of probe.Watch) (*probe.Watching, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -15,12 +15,15 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// What a guest gets is bounded by a token bucket on its tap. What it sends comes in by the
-// tap, where Linux can only drop; so it is led through a device of its own (ifb), which has
-// a queue with another bucket, and goes on to the bridge from there.
+// This file limits bandwidth with Linux traffic control (tc). A qdisc (queueing discipline) decides when a device sends
+// its packets, and the tbf qdisc is a token bucket that delays them to a given rate.
+//
+// A tbf on the tap limits the traffic to the guest. Traffic from the guest arrives at the tap, where Linux can drop
+// packets but not queue them. It is therefore redirected through an ifb device, called a shaper here, which has its own
+// tbf and then passes the packets on to the bridge.
 
-// applyRate makes the buckets of a port, before it comes up. A kernel that lacks them is
-// told of once, and bounds nothing.
+// applyRate sets a port's bandwidth limits. If the kernel lacks the required modules, it logs one warning and applies
+// no limits.
 func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, namespace string) error {
 	err := k.shape(link, p, state, namespace)
 	if err == nil || (!errors.Is(err, unix.ENOENT) && !errors.Is(err, unix.EOPNOTSUPP)) {
@@ -33,13 +36,17 @@ func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, name
 	return nil
 }
 
+// applyShaping writes the qdiscs and redirects of a port. Ports that share one limit send both directions through
+// common shapers. A mirrored port uses the clsact qdisc instead of ingress, because mirroring needs filters in both
+// directions.
 func (k *Kernel) shape(link netlink.Link, p plan.Port, state portState, namespace string) error {
-	if p.Rate == (plan.Rate{}) && p.Mirror.Active() { // its filters need the hook
+	if p.Rate == (plan.Rate{}) && p.Mirror.Active() { // keep the clsact qdisc for the mirror's filters
 		return errors.Join(k.unshape(link, state, namespace, "tbf", "ingress"), k.dropRedirects(link, state, namespace))
 	}
 	if p.Rate == (plan.Rate{}) {
 		return k.unshape(link, state, namespace, "tbf", "ingress", "clsact")
 	}
+
 	up, err := k.shaper(plan.RateName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
@@ -50,6 +57,7 @@ func (k *Kernel) shape(link netlink.Link, p plan.Port, state portState, namespac
 		}
 		return k.redirect(link, lead{"clsact", []way{{netlink.HANDLE_MIN_INGRESS, up}}}, state, namespace)
 	}
+
 	if !p.Shared {
 		if err := k.unshape(link, state, namespace, "clsact"); err != nil {
 			return err
@@ -59,6 +67,7 @@ func (k *Kernel) shape(link netlink.Link, p plan.Port, state portState, namespac
 		}
 		return k.redirect(link, lead{"ingress", []way{{netlink.MakeHandle(0xffff, 0), up}}}, state, namespace)
 	}
+
 	down, err := k.shaper(plan.SharedRateName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
@@ -69,7 +78,7 @@ func (k *Kernel) shape(link netlink.Link, p plan.Port, state portState, namespac
 	return k.redirect(link, lead{"clsact", []way{{netlink.HANDLE_MIN_INGRESS, up}, {netlink.HANDLE_MIN_EGRESS, down}}}, state, namespace)
 }
 
-// shaper is a device with a bucket that packets are led through.
+// applyShaper creates or updates an ifb device that limits the rate of the packets redirected through it.
 func (k *Kernel) shaper(name string, p plan.Port, state portState, namespace string) (netlink.Link, error) {
 	ifb, err := netlink.LinkByName(name)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
@@ -83,13 +92,14 @@ func (k *Kernel) shaper(name string, p plan.Port, state portState, namespace str
 	if err != nil {
 		return nil, err
 	}
+
 	if err := k.applyBucket(ifb.Attrs().Index, name, p.Rate, state, namespace); err != nil {
 		return nil, err
 	}
 	return ifb, k.applyLink(ifb, nil, p.MTU, namespace)
 }
 
-// bucketOf is a rate as the kernel has it.
+// tokenBucket returns the tbf qdisc that enforces a rate on the device with the given index.
 func bucketOf(index int, r plan.Rate) *netlink.Tbf {
 	b := r.Bucket()
 	q := &netlink.Tbf{
@@ -98,13 +108,13 @@ func bucketOf(index int, r plan.Rate) *netlink.Tbf {
 		Buffer: ticks(b.Burst, b.Rate),
 	}
 	if b.Peak > 0 {
-		q.Minburst = uint32(max(b.Peak/1000, 128<<10)) // what it may send at once, at most
+		q.Minburst = uint32(max(b.Peak/1000, 128<<10)) // the most bytes that can be sent at once at the peak rate
 	}
 	return q
 }
 
-// ticks is how long a burst lasts at a rate, in the kernel's ticks of 64 ns. A minute's burst
-// of a fast interface has more nanoseconds times bytes than 64 bits hold.
+// burstTicks returns how long a burst lasts at a rate, in the kernel's ticks of 64 ns. It uses 128-bit arithmetic,
+// because the product overflows 64 bits for a minute's burst on a fast interface.
 func ticks(burst, rate uint64) uint32 {
 	const second = 1e9 / 64
 	hi, lo := bits.Mul64(burst, second)
@@ -115,6 +125,7 @@ func ticks(burst, rate uint64) uint32 {
 	return uint32(min(n, math.MaxUint32))
 }
 
+// applyBucket gives a device the tbf qdisc for a rate, unless it already has that qdisc.
 func (k *Kernel) applyBucket(index int, name string, r plan.Rate, state portState, namespace string) error {
 	want := bucketOf(index, r)
 	for _, q := range state.qdiscs[index] {
@@ -126,14 +137,15 @@ func (k *Kernel) applyBucket(index int, name string, r plan.Rate, state portStat
 	return k.do(fmt.Sprintf("limit %s to %s%s", name, r, in(namespace)), func() error { return netlink.QdiscReplace(want) })
 }
 
-// lead is the kind of hook that a port has, and the devices that packets go through from it.
+// redirectSpec describes how a port's packets are redirected to shapers.
 type lead struct {
-	kind string // of qdisc: ingress, or clsact for both ways
+	kind string // the qdisc that holds the filters: ingress, or clsact for both directions
 	ways []way
 }
 
+// redirectTarget sends the packets of one direction to a shaper.
 type way struct {
-	parent uint32
+	parent uint32 // the tc handle that selects the direction
 	to     netlink.Link
 }
 
@@ -145,6 +157,8 @@ func (l lead) String() string {
 	return s
 }
 
+// filterQdisc returns an ingress or clsact qdisc. These qdiscs queue nothing, and only provide a place to attach
+// filters.
 func hook(kind string, index int) netlink.Qdisc {
 	attrs := netlink.QdiscAttrs{LinkIndex: index, Handle: netlink.MakeHandle(0xffff, 0), Parent: netlink.HANDLE_INGRESS}
 	if kind == "clsact" {
@@ -153,12 +167,13 @@ func hook(kind string, index int) netlink.Qdisc {
 	return &netlink.Ingress{QdiscAttrs: attrs}
 }
 
-// redirect leads what comes in by a port, and where its rate is shared what goes out, through
-// other devices. A filter is looked for once a port and process: the kernel has no list of all.
+// redirect adds the filters that send a port's packets through shapers. The kernel cannot list the filters of all
+// devices in one request, so each port's filters are read only once, and then cached in k.redirects.
 func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace string) error {
 	index := link.Attrs().Index
 	key := fmt.Sprint(namespace, " ", index)
 	hooked := slices.ContainsFunc(state.qdiscs[index], func(q netlink.Qdisc) bool { return q.Type() == l.kind })
+
 	if hooked && k.redirects[key] == l.String() {
 		return nil
 	}
@@ -167,7 +182,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		for _, w := range l.ways {
 			filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, w.parent) })
 			if err != nil {
-				return err
+				return err // WRAP "list the filters of %s", link.Attrs().Name
 			}
 			same = same && slices.ContainsFunc(filters, func(f netlink.Filter) bool {
 				u, ok := f.(*netlink.U32)
@@ -179,12 +194,14 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 			return nil
 		}
 	}
+
 	err := k.do("lead "+link.Attrs().Name+" through "+l.names()+in(namespace), func() error {
-		if hooked { // with a filter that leads elsewhere
+		if hooked { // its filters are wrong, and deleting the qdisc deletes them
 			if err := netlink.QdiscDel(hook(l.kind, index)); err != nil {
 				return err
 			}
 		}
+
 		if err := netlink.QdiscAdd(hook(l.kind, index)); err != nil {
 			return err
 		}
@@ -205,12 +222,13 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 	return err
 }
 
-// redirects returns the indexes of the shapers that a clsact hook leads to. The kernel lists u32 filters of the same
-// priority under both directions, so each filter can appear twice.
+// redirectedTo returns the indexes of the shapers to which a port's clsact qdisc redirects. The kernel lists u32
+// filters of the same priority under both directions, so each filter can appear twice.
 func redirects(link netlink.Link) map[int]bool {
 	found := map[int]bool{}
 	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
-		filters, _ := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, parent) }) // a port without the hook has none
+		// A port without the qdisc has no filters.
+		filters, _ := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, parent) })
 		for _, f := range filters {
 			if u, ok := f.(*netlink.U32); ok {
 				found[u.RedirIndex] = true
@@ -220,7 +238,7 @@ func redirects(link netlink.Link) map[int]bool {
 	return found
 }
 
-// dropRedirects removes a clsact hook that still leads to shapers.
+// dropRedirects removes a port's clsact qdisc if it still redirects to shapers.
 func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace string) error {
 	if len(redirects(link)) == 0 {
 		return nil
@@ -236,7 +254,7 @@ func (l lead) names() string {
 	return strings.Join(names, " and ")
 }
 
-// unshape takes bounds of these kinds off a port.
+// removeQdiscs removes the qdiscs of the given kinds from a port.
 func (k *Kernel) unshape(link netlink.Link, state portState, namespace string, kinds ...string) error {
 	for _, q := range state.qdiscs[link.Attrs().Index] {
 		if !slices.Contains(kinds, q.Type()) {

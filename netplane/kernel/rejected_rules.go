@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// ruleOf is a rule of a chain that users' rules make.
+// ruleKey identifies an iptables rule that was generated from a security group rule or a network ACL entry.
 type ruleOf struct {
 	family             plan.Family
 	table, chain, rule string
@@ -26,16 +26,16 @@ func (r ruleOf) String() string {
 	return s
 }
 
-// tryAgain is after how many applications a rule that the kernel refused is tried again:
-// what it lacked may be there by then.
+// retryRejectedAfter is the number of applyTables calls after which a rejected rule is tried again. A missing kernel
+// module may have been installed by then.
 const tryAgain = 30
 
-// tryChain is where rules are tried that nothing leads to.
+// scratchChain is the chain in which rules are tested. No rule jumps to it, so it affects no packet.
 const tryChain = "try"
 
-// applyTables makes the tables of a VPC's namespace the desired ones, and says whether it
-// changed any. It runs in that namespace. A rule of a group or of an ACL that this kernel
-// refuses keeps no other from being written: it is left out, and refusals tells of it.
+// applyTables makes the tables of a VPC's namespace match the plan, and reports whether it changed any. It runs in that
+// namespace. If the kernel rejects a rule of a security group or network ACL, the other rules are still written, and
+// rejectedRulesError reports the omitted rule.
 func (k *Kernel) applyTables(ctx context.Context, namespace string, ip, bridge []plan.Table) (bool, error) {
 	s := k.state(namespace)
 	s.remember(ip)
@@ -43,34 +43,38 @@ func (k *Kernel) applyTables(ctx context.Context, namespace string, ip, bridge [
 	if err == nil || ctx.Err() != nil || !errors.As(err, new(*exec.ExitError)) {
 		return changed, err
 	}
+
+	// iptables-restore failed. Find the rules that caused the failure, and write the tables without them.
 	if found, tryErr := k.findRefused(ctx, s, namespace, ip); tryErr != nil || !found {
 		return changed, errors.Join(err, tryErr)
 	}
 	return k.writeTables(ctx, namespace, s.accepted(ip), bridge)
 }
 
-// remember drops refused rules that are not wanted any more, and all of them when they are
-// to be tried again.
+// expireRejected forgets the rejected rules that have left the plan. When a retry is due, it forgets all of them.
 func (s *tableState) remember(tables []plan.Table) {
 	if len(s.refused) == 0 {
 		return
 	}
+
 	s.patience--
 	if s.patience <= 0 {
 		s.refused = nil
 	}
+
 	maps.DeleteFunc(s.refused, func(r ruleOf, _ bool) bool {
 		return !slices.ContainsFunc(chainsOf(tables, r.family, r.table), func(c plan.Chain) bool { return c.Name == r.chain && slices.Contains(c.Rules, r.rule) })
 	})
 }
 
-// ofUsers says whether a chain is made of users' rules: of a security group or an ACL.
+// isUserChain reports whether a chain holds the rules of a security group or a network ACL.
 func ofUsers(chain string) bool {
 	return strings.HasPrefix(chain, "sg-") || strings.HasPrefix(chain, "acl-")
 }
 
-// accepted are the tables without the rules that the kernel refuses. A group's then lets
-// in nothing. Of an ACL's chain, where a rule may be there to deny, the rest is denied.
+// withoutRejected returns the tables without the rules that the kernel rejected. Omitting a security group rule is
+// safe, because such a rule can only allow traffic. An ACL entry may deny traffic, so an ACL's chain drops everything
+// from the rejected entry onward.
 func (s *tableState) accepted(tables []plan.Table) []plan.Table {
 	if len(s.refused) == 0 {
 		return tables
@@ -96,15 +100,15 @@ func (s *tableState) acceptedOf(t plan.Table, c plan.Chain) []string {
 	return slices.DeleteFunc(slices.Clone(c.Rules), refused)
 }
 
-// findRefused tries users' rules in a chain of their own, to find those that the kernel
-// does not take, and says whether there are more than before.
+// findRejected tests the rules of security groups and ACLs in the scratch chain, and records those that the kernel
+// rejects. It reports whether it found any new ones.
 func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace string, tables []plan.Table) (found bool, err error) {
-	s.wanted = false // a chain more, and a generation that is not ours
+	s.wanted = false // the scratch chain changes the tables and the generation, so the cache is stale
 	for _, t := range tables {
 		var rules []ruleOf
 		for _, c := range t.Chains {
 			if !ofUsers(c.Name) || (s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) })) {
-				continue // one that is there is no reason
+				continue // a chain that the kernel already has cannot have caused the failure
 			}
 			for _, r := range c.Rules {
 				if of := (ruleOf{t.Family, t.Name, c.Name, r}); !s.refused[of] {
@@ -112,12 +116,14 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 				}
 			}
 		}
+
 		if len(rules) == 0 {
 			continue
 		}
 		if err := k.try(ctx, t.Family, t.Name, nil); err != nil {
 			return found, fmt.Errorf("test rules%s: %w", in(namespace), err)
 		}
+
 		bad, err := k.bad(ctx, rules)
 		if err != nil {
 			return found, err
@@ -129,6 +135,7 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 			s.refused[r], s.patience, found = true, tryAgain, true
 			k.log.Error("skipping a rule that the kernel rejected", "namespace", namespace, "rule", r.String())
 		}
+
 		if _, err := k.run(ctx, fmt.Sprintf("*%s\n-F %s\n-X %s\nCOMMIT\n", t.Name, tryChain, tryChain), t.Family.Program()+"-restore", k.restoreArgs()...); err != nil {
 			return found, err
 		}
@@ -143,7 +150,7 @@ func chainsOf(tables []plan.Table, f plan.Family, name string) []plan.Chain {
 	return nil
 }
 
-// bad are those of some rules that the kernel does not take, found by halves.
+// bisectRejected returns the rules that the kernel rejects. It finds them by bisection.
 func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
 	switch err := k.try(ctx, rules[0].family, rules[0].table, rules); {
 	case err == nil:
@@ -153,6 +160,7 @@ func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
 	case len(rules) == 1:
 		return rules, nil
 	}
+
 	first, err := k.bad(ctx, rules[:len(rules)/2])
 	if err != nil {
 		return nil, err
@@ -161,7 +169,8 @@ func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
 	return append(first, second...), err
 }
 
-// try writes rules into a chain that nothing leads to, without where they lead themselves.
+// tryRules writes rules into the scratch chain, to test whether the kernel accepts them. It replaces each rule's target
+// with RETURN, because the target chain may not exist yet.
 func (k *Kernel) try(ctx context.Context, f plan.Family, table string, rules []ruleOf) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "*%s\n:%s - [0:0]\n", table, tryChain)
@@ -174,12 +183,13 @@ func (k *Kernel) try(ctx context.Context, f plan.Family, table string, rules []r
 		}
 		fmt.Fprintf(&b, "-A %s %s -j RETURN\n", tryChain, match)
 	}
+
 	b.WriteString("COMMIT\n")
 	_, err := k.run(ctx, b.String(), f.Program()+"-restore", k.restoreArgs()...)
 	return err
 }
 
-// refusals says which rules are not in force.
+// rejectedRulesError returns an error that lists all omitted rules, or nil if there are none.
 func (k *Kernel) refusals() error {
 	var errs []error
 	for _, namespace := range slices.Sorted(maps.Keys(k.tables)) {

@@ -16,16 +16,24 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// applyRelay prepares the calling thread's box for plan.RelayAddress. A box that stops relaying keeps the address and the
-// rule, which have no effect without HAProxy's connections.
+// applyRelay prepares a load balancer node so that targets see their clients' addresses. It runs in the node's
+// namespace.
+//
+// HAProxy would need root to connect from a client's address. Instead it connects to the client's address, from an
+// address in plan.RelayRange that stands for the target. NAT then makes the target the destination, and the client the
+// source. This function makes that range local, and adds the rule that changes the source.
+//
+// A node that stops relaying keeps the address and the rule, which have no effect without HAProxy's connections.
 func (k *Kernel) applyRelay(b plan.NATBox) error {
 	if !b.Relays {
 		return nil
 	}
+
 	lo, err := netlink.LinkByName("lo")
 	if err != nil {
-		return err
+		return err // WRAP "find the loopback device"
 	}
+
 	// On the loopback device, an address makes its whole prefix local.
 	own := plan.Address{Link: "lo", Prefix: netip.PrefixFrom(plan.RelayRange.Addr().Next(), plan.RelayRange.Bits())}
 	if err := k.applyAddresses(lo, plan.Namespace{Name: b.Name, Addresses: []plan.Address{own}}); err != nil {
@@ -34,26 +42,30 @@ func (k *Kernel) applyRelay(b plan.NATBox) error {
 	if err := k.applyLink(lo, nil, 0, b.Name); err != nil {
 		return err
 	}
+
 	conn, err := nftables.New()
 	if err != nil {
-		return err
+		return err // WRAP "open nftables"
 	}
 	table := &nftables.Table{Family: nftables.TableFamilyIPv4, Name: "relay"}
 	chain := &nftables.Chain{
 		Table: table, Name: "source", Type: nftables.ChainTypeNAT, Hooknum: nftables.ChainHookPostrouting,
-		Priority: nftables.ChainPriorityRef(*nftables.ChainPriorityNATSource + 10), // after iptables, which makes the exceptions
+		// Run after iptables' nat table, whose rules take precedence.
+		Priority: nftables.ChainPriorityRef(*nftables.ChainPriorityNATSource + 10),
 	}
 	chains, err := conn.ListChainsOfTableFamily(table.Family)
 	if err != nil || slices.ContainsFunc(chains, func(c *nftables.Chain) bool { return c.Table.Name == table.Name }) {
-		return err // the chain is created in one transaction with its rule
+		return err // an existing chain has its rule, because one transaction created both
 	}
+
 	conn.AddTable(table)
 	conn.AddChain(chain)
 	conn.AddRule(&nftables.Rule{Table: table, Chain: chain, Exprs: relayRule()})
 	return k.do("add the relay rule"+in(b.Name), conn.Flush)
 }
 
-// ReturnsReplies reports whether the kernel has what the rules of a plan.Forwarder need, by trying them in a new namespace.
+// ReturnsReplies reports whether the kernel can send a target's replies back to the load balancer node that forwarded
+// the request (see plan.Forwarder). It tests the required rules once, in a temporary network namespace.
 var ReturnsReplies = sync.OnceValue(func() bool {
 	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
@@ -72,7 +84,8 @@ var ReturnsReplies = sync.OnceValue(func() bool {
 	}) == nil
 })
 
-// relayRule is "ip saddr 240.0.0.0/4 snat to ct original ip daddr", which iptables cannot express.
+// relayRule returns the nftables rule "ip saddr 240.0.0.0/4 snat to ct original ip daddr", which iptables cannot
+// express. It replaces a relay source address with the address to which the connection was originally opened.
 func relayRule() []expr.Any {
 	const sourceOffset = 12 // in the IPv4 header
 	return []expr.Any{

@@ -20,26 +20,28 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// What becomes of open connections when rules change is as on EC2: those that it would track go
-// on; the others stand still until a rule allows them, and end when none does for a while. All
-// that changes besides rules (groups of an interface, routes, addresses) ends what is not
-// allowed any more.
+// This file decides what happens to open connections after a change. The firewall lets a tracked connection pass
+// without checking the rules again, so closing it means deleting its conntrack entry.
+//
+// When a security group rule is removed, Mica behaves like EC2. Connections that EC2 would track continue. The others
+// are paused: they resume if a rule allows them again soon, and otherwise end. Any other change, such as to an
+// interface's groups, routes or addresses, closes the connections that are no longer allowed.
 
-// pause is how long a connection may wait for its rule. Peers give up after some minutes.
+// maxPause is how long a paused connection can still be resumed. Its endpoints give up after a few minutes anyway.
 const pause = 10 * time.Minute
 
-// mostPaused bounds what is remembered of a VPC's waiting connections.
+// maxPausedFlows limits the number of paused connections that are kept for each VPC.
 const mostPaused = 1 << 16
 
-// paused is a connection that was ended because a rule went, and for no other reason.
+// pausedFlow is a connection whose conntrack entry was deleted only because a rule was removed.
 type paused struct {
 	at   time.Time
 	what conntrack.Carried
 	flow plan.Flow
-	ends [2]string // interfaces: their addresses may have gone to others when the rule is back
+	ends [2]string // the IDs of the interfaces at both ends; the addresses may have other owners when the rule returns
 }
 
-// inForce notes that a VPC is as planned now, and the rules that it lost.
+// markApplied records that a VPC now matches its plan, and which security group rules this plan has removed.
 func (k *Kernel) inForce(n plan.Namespace) {
 	if was, known := k.models[n.VPCID]; known && !k.cfg.EndRevoked {
 		if gone := plan.Lapsed(was, n.VPC); len(gone)+len(k.lapsed[n.VPCID]) > 0 {
@@ -49,7 +51,7 @@ func (k *Kernel) inForce(n plan.Namespace) {
 	k.models[n.VPCID], k.applied[n.VPCID] = n.VPC, n
 }
 
-// forget drops what is remembered of a VPC that is not here any more.
+// forgetVPC drops all cached state of a VPC that has left this host.
 func (k *Kernel) forget(vpcID string) {
 	delete(k.applied, vpcID)
 	delete(k.revoked, vpcID)
@@ -58,9 +60,8 @@ func (k *Kernel) forget(vpcID string) {
 	delete(k.paused, vpcID)
 }
 
-// EndRevoked ends the connections that are not to go on after the last Update, if that took
-// something away. The kernel's table of connections can only be walked as a whole, for
-// all namespaces, however few it has: this is why it is apart from Update.
+// EndRevoked closes the connections that recent calls of Update and Amend have forbidden. It is a separate call because
+// it is slow: to list the connections of one namespace, the kernel scans the conntrack table of all namespaces.
 func (k *Kernel) EndRevoked() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -72,9 +73,11 @@ func (k *Kernel) endRevoked() error {
 	for id := range k.revoked {
 		n, ok := k.applied[id]
 		if !ok {
-			continue // once it is in force all are looked at
+			continue // checked again after the VPC has been applied
 		}
+
 		err := netns.In(n.Name, func() error {
+			// Skip the slow scan if the namespace has no connections.
 			count, err := os.ReadFile(sysctlDir + "net/netfilter/nf_conntrack_count")
 			if err == nil && strings.TrimSpace(string(count)) == "0" {
 				delete(k.lapsed, id)
@@ -87,24 +90,27 @@ func (k *Kernel) endRevoked() error {
 			errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 			continue
 		}
+
 		delete(k.revoked, id)
 	}
 	return errors.Join(append(errs, k.saveLapsed())...)
 }
 
-// endFlows deletes tracked connections of the calling thread's namespace that the model does
-// not let go on. Their next packet is judged like a first one.
+// endFlows deletes the conntrack entries of the connections that may not continue. The firewall then treats their next
+// packet as the start of a new connection. It runs in the VPC's namespace.
 func (k *Kernel) endFlows(vpcID string) error {
 	list, err := conntrack.List()
 	if err != nil {
 		return err
 	}
+
 	if of := k.revoked[vpcID]; of != nil && len(k.lapsed[vpcID]) == 0 {
 		list = slices.DeleteFunc(list, func(t conntrack.Entry) bool { return !of[t.Orig.Src.Addr()] && !of[t.Reply.Src.Addr()] })
 	}
 	if len(list) == 0 && len(k.lapsed[vpcID]) == 0 {
 		return nil
 	}
+
 	k.addUp()
 	n := k.applied[vpcID]
 	judge, past, now := plan.Judge(n.VPC), plan.NewPast(n.VPC, k.lapsed[n.VPCID]), time.Now()
@@ -132,12 +138,15 @@ func (k *Kernel) endFlows(vpcID string) error {
 		if err != nil {
 			return err
 		}
+
 		if waiting := k.paused[n.VPCID]; byRule && len(waiting) < mostPaused {
 			if c, ok := t.Carried(); ok {
 				k.paused[n.VPCID] = append(waiting, paused{now, c, flow, n.VPC.Ends(flow)})
 			}
 		}
 	}
+
+	// Keep only the removed rules on which a connection still depends.
 	if left := past.Used(); len(left) > 0 {
 		k.lapsed[n.VPCID] = left
 	} else {
@@ -146,24 +155,27 @@ func (k *Kernel) endFlows(vpcID string) error {
 	return nil
 }
 
-// silenced is how long the server of an ended TCP connection cannot send in it. Linux retransmits for about 15 minutes.
+// serverBlockTime is how long the server of a closed TCP connection is blocked from sending on it. Linux retransmits
+// for about 15 minutes.
 const silenced = 20 * time.Minute
 
-// silenceServer adds a connection to plan.EndedSet.
+// silenceServer blocks the server's packets of a closed TCP connection, by adding the connection to the ipset
+// plan.EndedSet. Otherwise the server's egress rules would let it keep sending.
 func silenceServer(e conntrack.Entry) {
 	if e.Orig.Protocol != unix.IPPROTO_TCP || !e.Answered() {
 		return
 	}
 	server, client := e.Reply.Src.Addr(), e.Orig.Src
 
-	// If the set is full, the connection must end all the same. The client's segments are blocked in any case.
+	// Ignore errors: the connection must be closed even if the set is full. The client's segments are blocked in any
+	// case.
 	_ = netlink.IpsetAdd(plan.EndedSet(plan.FamilyOf(server)), &netlink.IPSetEntry{
 		IP: server.AsSlice(), Protocol: &e.Orig.Protocol, Port: new(client.Port()), IP2: client.Addr().AsSlice(),
 		Timeout: new(uint32(silenced.Seconds())), Replace: true,
 	})
 }
 
-// relabel changes which interfaces have admitted a connection.
+// relabel updates a connection's conntrack labels, which record the interfaces that have admitted the connection.
 func (k *Kernel) relabel(e conntrack.Entry, state plan.State, namespace string) error {
 	if state == e.State {
 		return nil
@@ -175,11 +187,13 @@ func describe(f plan.Flow) string {
 	return fmt.Sprintf("%s -> %s protocol %d port %d", f.Src, f.Dst, f.Protocol, f.DstPort)
 }
 
-// resume has connections go on whose rule is back.
+// resumePaused restores the conntrack entries of paused connections that a rule allows again. It forgets the
+// connections that waited too long, or whose addresses have changed owner.
 func (k *Kernel) resume(vpcID string) error {
 	if len(k.paused[vpcID]) == 0 {
 		return nil
 	}
+
 	k.addUp()
 	n := k.applied[vpcID]
 	judge := plan.Judge(n.VPC)
@@ -194,14 +208,15 @@ func (k *Kernel) resume(vpcID string) error {
 		errs = append(errs, k.do(fmt.Sprintf("resume connection %s%s", describe(p.flow), in(n.Name)), p.what.Restore))
 		return true
 	})
+
 	if len(k.paused[n.VPCID]) == 0 {
 		delete(k.paused, n.VPCID)
 	}
 	return errors.Join(errs...)
 }
 
-// lapsedFile keeps the rules that connections still rest on: it is gone when they are, by a
-// restart of the host.
+// removedRulesFile returns the path of the file that stores k.removedRules across restarts of the agent. A reboot
+// deletes the file, and also ends the connections that depend on it.
 func (k *Kernel) lapsedFile() string {
 	return filepath.Join(k.cfg.StateDir, "lapsed-"+k.cfg.Prefix+".json")
 }
@@ -224,6 +239,7 @@ func (k *Kernel) saveLapsed() error {
 	if reflect.DeepEqual(k.lapsed, k.savedLapsed) {
 		return nil
 	}
+
 	b, err := json.Marshal(k.lapsed)
 	if err != nil {
 		return err

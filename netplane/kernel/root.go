@@ -19,22 +19,24 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// applyRootFilters brings our chains, and the rules that lead to them, into the
-// host's own tables, and leaves everything else there alone.
+// applyHostFilters writes the host's sysctls, Mica's chains in the host's iptables, and the jumps to those chains. It
+// changes no other rules, because the owner, Docker or firewalld may have written them.
 func (k *Kernel) applyRootFilters(ctx context.Context, r plan.HostNamespace) error {
 	var plain []plan.Sysctl
 	for _, s := range r.Sysctls {
-		if !strings.Contains(s.Path, "/conf/"+r.LinkPattern) { // those of our links come with the links
+		if !strings.Contains(s.Path, "/conf/"+r.LinkPattern) { // applyVeth sets the sysctls of Mica's links after it creates them
 			plain = append(plain, s)
 		}
 	}
 	if err := k.applyHostSysctls(plain); err != nil {
 		return err
 	}
+
 	s := k.state("")
 	if k.untouched(s) && sameTables(s.ip, r.Tables) && slices.Equal(s.jumps, r.Jumps) {
 		return nil
 	}
+
 	s.wanted = false
 	defer func(before int) { k.counts.HostExecs += k.counts.Execs - before }(k.counts.Execs)
 	text, err := k.run(ctx, "", "iptables-save")
@@ -43,29 +45,33 @@ func (k *Kernel) applyRootFilters(ctx context.Context, r plan.HostNamespace) err
 	}
 	gen, genErr := generation()
 	read := parseSave(text)
+
 	jumps := diffJumps(r, read)
 	input, names := rootDiff(s, r, read, jumps)
 	if len(names) == 0 && jumps.none() {
 		s.ip, s.jumps, s.generation, s.wanted = r.Tables, r.Jumps, gen, genErr == nil
 		return nil
 	}
+
 	if err := k.writeRootFilters(ctx, input, names, jumps); err != nil {
 		return err
 	}
 	if read, err = k.verify(ctx, s, "", r.Tables, nil); err != nil {
 		return err
 	}
+
 	// If another program displaced a jump between our steps, the next Apply reads the tables again.
 	s.ip, s.jumps, s.wanted = r.Tables, r.Jumps, diffJumps(r, read).none()
 	return nil
 }
 
-// writeRootFilters changes the host's jumps and chains in the order that iptables requires:
-// a chain must exist before a jump to it is added, and can be deleted only after its last jump.
+// writeHostFilters changes the host's jumps and chains in the order that iptables requires: a chain must exist before a
+// jump to it is added, and can be deleted only after its last jump.
 func (k *Kernel) writeRootFilters(ctx context.Context, input string, names []string, jumps jumpChanges) error {
 	if err := k.deleteJumps(ctx, jumps.obsolete); err != nil {
 		return err
 	}
+
 	if len(names) > 0 {
 		err := k.do("iptables-restore "+strings.Join(names, ", "), func() error {
 			_, err := k.run(ctx, input, "iptables-restore", k.restoreArgs()...)
@@ -75,10 +81,12 @@ func (k *Kernel) writeRootFilters(ctx context.Context, input string, names []str
 			return err
 		}
 	}
+
 	return k.insertJumps(ctx, jumps.missing)
 }
 
-// rootDiff is the input of iptables-restore --noflush for the host's namespace.
+// hostRestoreInput returns the input for iptables-restore --noflush that updates Mica's chains in the host's namespace,
+// and the names of the changed chains and jumps.
 func rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead, jumps jumpChanges) (string, []string) {
 	var input strings.Builder
 	var names []string
@@ -88,6 +96,7 @@ func rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead, jumps jump
 		if i := slices.IndexFunc(r.Tables, func(t plan.Table) bool { return t.Name == table }); i >= 0 {
 			want = r.Tables[i]
 		}
+
 		diff, what := s.diff("iptables", want, have.only(func(chain string) bool { return isOurs(r, chain) }))
 		moves, moved := jumps.moves(table)
 		if len(what)+len(moved) == 0 {
@@ -99,7 +108,7 @@ func rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead, jumps jump
 	return input.String(), names
 }
 
-// only is the part of a table with the chains that ours accepts.
+// filterChains returns a view of the table with only the chains that ours accepts.
 func (t *tableAsRead) only(ours func(string) bool) *tableAsRead {
 	if t == nil {
 		return nil
@@ -113,37 +122,41 @@ func (t *tableAsRead) only(ours func(string) bool) *tableAsRead {
 	return out
 }
 
-// isOurs tells our chains from those of a Mica whose prefix begins as ours does.
+// isMicaChain reports whether a chain belongs to this installation. It compares the whole name, because another
+// installation's prefix may begin with this one's.
 func isOurs(r plan.HostNamespace, chain string) bool {
 	name, ok := strings.CutPrefix(chain, r.ChainPrefix)
 	return ok && (name == "TUNNELS" || name == "MEMBERS" || name == "SOURCES" || slices.Contains(rootChains, name))
 }
 
-// routePriority marks the host's unreachable routes as ours and no other Mica's.
+// routePriority returns the metric of the host's unreachable routes. It is derived from the prefix, so it identifies
+// the routes of this installation.
 func (k *Kernel) routePriority() int {
 	return 1<<24 | int(crc32.ChecksumIEEE([]byte(k.cfg.Prefix))&0xffff)
 }
 
-// applyRootLinks completes what hangs on the host's ends of the links.
+// applyHostLinks configures the host's ends of the links to the VPCs: IPv6, routes, neighbours and proxy ARP entries.
 func (k *Kernel) applyRootLinks(ctx context.Context, r plan.HostNamespace) error {
 	err := k.applyRootIPv6(ctx, r)
 	if err != nil {
 		err, r = fmt.Errorf("the host's IPv6: %w", err), withoutClosed6(r)
 	}
 
-	// The settings come last, so that the proxy entries are in place when an older release's proxy_arp is turned off.
+	// Restore the sysctls last, so that the proxy entries exist before an older release's proxy_arp is turned off.
 	return errors.Join(err, k.applyRootRoutes(r), k.applyProxyARP(r), k.undoUnplannedSysctls(r))
 }
 
+// applyHostRoutes writes the host's routes and neighbour entries for the links to the VPCs, and its unreachable routes.
 func (k *Kernel) applyRootRoutes(r plan.HostNamespace) error {
 	for _, l := range r.Links {
 		link, err := netlink.LinkByName(l.Name)
 		if err != nil && l.LeadsToBox() {
-			continue // joinVPN creates it
+			continue // connectVPNToHost creates it later
 		}
 		if err != nil {
 			return fmt.Errorf("link %s: %w", l.Name, err)
 		}
+
 		var routes []plan.Route
 		for _, route := range r.Routes {
 			if route.Link == l.Name {
@@ -157,18 +170,21 @@ func (k *Kernel) applyRootRoutes(r plan.HostNamespace) error {
 			return err
 		}
 	}
+
 	return k.applyUnreachable(r.Routes)
 }
 
-// applyUnreachable makes the routes that catch what no interface has.
+// applyUnreachable writes the host's "unreachable" routes. They reject packets for public addresses that no interface
+// has, which would otherwise follow the default route back out.
 func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 	filter := &netlink.Route{Type: unix.RTN_UNREACHABLE, Table: unix.RT_TABLE_MAIN}
 	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err
+		return err // WRAP "list the unreachable routes"
 	}
+
 	seen := map[netip.Prefix]bool{}
 	for _, route := range have {
 		if route.Priority != k.routePriority() || route.Dst == nil {
@@ -183,6 +199,7 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 			return err
 		}
 	}
+
 	for _, r := range routes {
 		if !r.Unreachable || seen[r.To] {
 			continue
@@ -197,16 +214,18 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 	return nil
 }
 
-// applyVeth makes the pair that ties a namespace to the host. It runs in the host's.
+// applyVeth creates and configures the veth pair that connects a namespace to the host. A veth pair is a virtual cable:
+// a frame that enters one end leaves the other. applyVeth runs in the host's namespace.
 func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	i := slices.IndexFunc(r.Links, func(l plan.Link) bool { return l.PeerIn == n.Name })
 	if i < 0 {
 		return nil
 	}
+
 	l := r.Links[i]
 	link, err := netlink.LinkByName(l.Name)
 	if err == nil && (link.Type() != "veth" || !peerIn(n.Name, l.Peer, link.Attrs().Index)) {
-		// Half of it, or something else with our name: make it again.
+		// The peer is missing, or another kind of device has this name. Create the pair again.
 		if err := k.do("delete link "+l.Name, func() error { return netlink.LinkDel(link) }); err != nil {
 			return err
 		}
@@ -214,18 +233,20 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	} else if errors.As(err, &netlink.LinkNotFoundError{}) {
 		link = nil
 	} else if err != nil {
-		return err
+		return err // WRAP "find the link %s", l.Name
 	}
+
 	if link == nil {
 		if err := k.do("create link "+l.Name, func() error { return createVeth(l, n.Name) }); err != nil {
 			return err
 		}
 		if link, err = netlink.LinkByName(l.Name); err != nil {
-			return err
+			return err // WRAP "find the new link %s", l.Name
 		}
 	}
+
 	var own []plan.Sysctl
-	if link.Attrs().Flags&net.FlagUp == 0 { // applyRootIPv6 switches it on, after the host's rules
+	if link.Attrs().Flags&net.FlagUp == 0 { // applyHostIPv6 enables IPv6 after it has written the host's IPv6 rules
 		own = append(own, disableIPv6(l.Name))
 	}
 	for _, s := range r.Sysctls {
@@ -236,10 +257,11 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	if err := k.applySysctls(own, ""); err != nil {
 		return err
 	}
+
 	return k.applyLink(link, l.MAC, l.MTU, "")
 }
 
-// peerIn tells whether the namespace has the other end of the host's link index.
+// hasVethPeer reports whether the device name in a namespace is the other end of the veth with the given index.
 func peerIn(namespace, name string, index int) bool {
 	var ok bool
 	err := netns.In(namespace, func() error {
@@ -250,6 +272,7 @@ func peerIn(namespace, name string, index int) bool {
 	return err == nil && ok
 }
 
+// createVeth creates a veth pair with one end in the calling thread's namespace, and the peer in the named namespace.
 func createVeth(l plan.Link, namespace string) error {
 	ns, err := netns.Open(namespace)
 	if err != nil {
@@ -264,13 +287,14 @@ func createVeth(l plan.Link, namespace string) error {
 	})
 }
 
-// removeRootLinks removes links and taps of ours in the host's namespace that the
-// plan doesn't have.
+// removeHostLinks deletes Mica's veths and taps in the host's namespace that the plan does not contain. It keeps all
+// taps while d.Keep lists a VPC that must stay unchanged, because they may belong to that VPC.
 func (k *Kernel) removeRootLinks(d plan.Desired) []error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return []error{err}
 	}
+
 	wanted := map[string]bool{}
 	for _, l := range d.Host.Links {
 		wanted[l.Name] = true
@@ -283,6 +307,7 @@ func (k *Kernel) removeRootLinks(d plan.Desired) []error {
 			wanted[p.Name] = true
 		}
 	}
+
 	veth := regexp.MustCompile(`^` + regexp.QuoteMeta(k.gatewayPattern()) + `[0-9a-f]{9}$`)
 	var errs []error
 	for _, l := range links {
@@ -292,6 +317,7 @@ func (k *Kernel) removeRootLinks(d plan.Desired) []error {
 		}
 		errs = append(errs, k.do("delete link "+name, func() error { return netlink.LinkDel(l) }))
 	}
+
 	if len(d.Host.Routes) == 0 {
 		errs = append(errs, k.applyUnreachable(nil))
 	}

@@ -16,14 +16,17 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// root6File exists from before Mica first changes the host's IPv6 until its rules and proxy entries are gone. A host
-// without the file is not even read. The file lists the proxy entries that may be ours, because they carry no mark.
+// hostIPv6File returns the path of the file that lists the IPv6 proxy entries that Mica may have added. The kernel does
+// not record who added an entry.
+//
+// The file is created before Mica first changes the host's IPv6 settings, and deleted after its rules and proxy entries
+// are gone. Without the file, there is nothing to clean up.
 func (k *Kernel) root6File() string {
 	return filepath.Join(k.cfg.StateDir, "ipv6-"+k.cfg.Prefix+".json")
 }
 
-// applyRootIPv6 makes the host's side of IPv6 what the plan wants, except routes and neighbours. A link has IPv6 only
-// while the host's rules for it are in force.
+// applyHostIPv6 applies the host's side of IPv6, except routes and neighbours. IPv6 is enabled on a link to a VPC only
+// while the host's firewall rules for that link exist.
 func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error {
 	var ours, want []proxy
 	text, err := os.ReadFile(k.root6File())
@@ -31,20 +34,24 @@ func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error 
 	if !used && !wanted {
 		return nil
 	}
+
 	if err == nil {
 		err = json.Unmarshal(text, &ours)
 	}
 	if used && err != nil {
 		return err
 	}
+
 	for _, a := range r.IPv6.Proxies {
 		want = append(want, proxy{r.IPv6.ProxyLink, a})
 	}
+	// Record the new entries before adding them, so that a crash cannot leave an entry that nobody owns.
 	if changed := !slices.Equal(ours, want); changed || !used {
 		if err := k.noteProxies(slices.Concat(ours, want)); err != nil {
 			return err
 		}
 	}
+
 	if err := k.closeGateways6(r); err != nil {
 		return err
 	}
@@ -54,6 +61,7 @@ func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error 
 	if err := k.openGateways6(r.IPv6); err != nil {
 		return err
 	}
+
 	switch err := k.applyProxies(ours, want); {
 	case err != nil:
 		return err
@@ -65,6 +73,7 @@ func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error 
 	return nil
 }
 
+// saveProxies writes the proxy entries to hostIPv6File, without duplicates.
 func (k *Kernel) noteProxies(list []proxy) error {
 	seen := map[proxy]bool{}
 	text, err := json.Marshal(slices.DeleteFunc(slices.Clone(list), func(p proxy) bool {
@@ -78,11 +87,12 @@ func (k *Kernel) noteProxies(list []proxy) error {
 	return k.writeState(k.root6File(), text)
 }
 
-// closeGateways6 switches IPv6 off on the links that are not to have it, including those that are about to be deleted.
+// disableGateways6 disables IPv6 on the host's links to VPCs that should not have it, including links that are about to
+// be deleted.
 func (k *Kernel) closeGateways6(r plan.HostNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return err
+		return err // WRAP "list the links"
 	}
 	var off []plan.Sysctl
 	for _, l := range links {
@@ -93,6 +103,7 @@ func (k *Kernel) closeGateways6(r plan.HostNamespace) error {
 	return k.applySysctls(off, "")
 }
 
+// enableGateways6 enables IPv6 forwarding on the host, and IPv6 on the planned links to VPCs.
 func (k *Kernel) openGateways6(x plan.HostIPv6) error {
 	if len(x.Links) == 0 {
 		return nil
@@ -108,14 +119,16 @@ func (k *Kernel) openGateways6(x plan.HostIPv6) error {
 	return nil
 }
 
-// applyWall6 is applyRootFilters for ip6tables. Chains and jumps change in one transaction.
+// applyHostFilters6 does for ip6tables what applyHostFilters does for iptables. Chains and jumps change in one
+// transaction.
 func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 	const program, table = "ip6tables", "filter"
 	r.Tables, r.Jumps = r.IPv6.Tables, r.IPv6.Jumps
-	s := k.state("/" + program) // no namespace has this name
+	s := k.state("/" + program) // a separate cache entry; no namespace has this name
 	if k.untouched(s) && sameTables(s.ip, r.Tables) {
 		return nil
 	}
+
 	s.wanted = false
 	defer func(before int) { k.counts.HostExecs += k.counts.Execs - before }(k.counts.Execs)
 	gen, genErr := generation()
@@ -123,6 +136,7 @@ func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 	if err != nil {
 		return err
 	}
+
 	want, read := plan.Table{Name: table}, parseSave(text)
 	if len(r.Tables) > 0 {
 		want = r.Tables[0]
@@ -133,6 +147,7 @@ func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 		s.ip, s.generation, s.wanted = r.Tables, gen, genErr == nil
 		return nil
 	}
+
 	var input strings.Builder
 	fmt.Fprintf(&input, "*%s\n", table)
 	for _, j := range jumps.obsolete {
@@ -145,18 +160,20 @@ func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 		moved = append(moved, jumpName(j))
 	}
 	input.WriteString("COMMIT\n")
+
 	err = k.do(program+"-restore "+strings.Join(append(names, moved...), ", "), func() error {
 		_, err := k.run(ctx, input.String(), program+"-restore", k.restoreArgs()...)
 		return err
 	})
 	if err == nil {
-		_, err = k.verify(ctx, s, "", r.Tables, nil) // the next Apply reads again, and sees whether a jump was displaced meanwhile
+		// The cache stays invalid, so the next Apply notices if another program has displaced a jump.
+		_, err = k.verify(ctx, s, "", r.Tables, nil)
 	}
 	return err
 }
 
-// withoutClosed6 leaves out the IPv6 routes and neighbours of links whose IPv6 could not be switched on, so that IPv4
-// still works there.
+// withoutDisabledIPv6 removes from the plan the IPv6 routes and neighbours of links on which IPv6 could not be enabled,
+// so that IPv4 still works on those links.
 func withoutClosed6(r plan.HostNamespace) plan.HostNamespace {
 	open := map[string]bool{}
 	for _, l := range r.IPv6.Links {

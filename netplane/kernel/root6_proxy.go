@@ -12,21 +12,24 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// proxy is an address for which the host answers neighbour solicitations on a device.
+// ndpProxy is an IPv6 address for which the host answers neighbour solicitations on a device. It is the IPv6 equivalent
+// of a proxy ARP entry.
 type proxy struct {
 	Link string
 	IP   netip.Addr
 }
 
-// applyProxies adds the wanted proxy entries, and deletes the other ones of ours. The owner's own entries stay.
+// applyProxies adds the entries in want, and deletes the other entries in ours. Entries that Mica did not add are kept.
 func (k *Kernel) applyProxies(ours, want []proxy) error {
 	if len(ours)+len(want) == 0 {
 		return nil
 	}
+
 	entries, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighProxyList(0, netlink.FAMILY_V6) })
 	if err != nil {
-		return err
+		return err // WRAP "list the IPv6 proxy entries"
 	}
+
 	type place struct {
 		device int
 		ip     netip.Addr
@@ -36,17 +39,20 @@ func (k *Kernel) applyProxies(ours, want []proxy) error {
 		ip, _ := netip.AddrFromSlice(e.IP)
 		have[place{e.LinkIndex, ip}] = true
 	}
+
 	wanted, links := map[proxy]bool{}, linksByName{}
 	for _, p := range want {
 		wanted[p] = true
 	}
 	for _, p := range slices.Concat(want, ours) {
 		link, err := links.get(p.Link)
-		if errors.As(err, &netlink.LinkNotFoundError{}) { // its entries went with it, and the next plan has another uplink
+		// The entries were deleted with the device, and the next plan will name another uplink.
+		if errors.As(err, &netlink.LinkNotFoundError{}) {
 			continue
 		} else if err != nil {
 			return err
 		}
+
 		at := place{link.Attrs().Index, p.IP}
 		if have[at] == wanted[p] {
 			continue
@@ -59,6 +65,7 @@ func (k *Kernel) applyProxies(ours, want []proxy) error {
 	return nil
 }
 
+// setProxy adds and announces a proxy entry if answer is true, and deletes the entry otherwise.
 func (k *Kernel) setProxy(link *netlink.LinkAttrs, ip netip.Addr, answer bool) error {
 	entry := &netlink.Neigh{LinkIndex: link.Index, Family: netlink.FAMILY_V6, Flags: netlink.NTF_PROXY, IP: ip.AsSlice()}
 	if !answer {
@@ -68,29 +75,32 @@ func (k *Kernel) setProxy(link *netlink.LinkAttrs, ip netip.Addr, answer bool) e
 		if err := netlink.NeighSet(entry); err != nil {
 			return err
 		}
-		if err := advertise(link, ip); err != nil { // the neighbours ask again by themselves, but that takes half a minute
+		if err := advertise(link, ip); err != nil { // not fatal: the neighbours ask again after about half a minute
 			k.log.Warn("cannot announce an IPv6 address", "address", ip, "device", link.Name, "err", err)
 		}
 		return nil
 	})
 }
 
-// advertise tells the neighbours on a link that an address is at this host now. The kernel's own answers for a proxy lack
-// the override flag, so a router would keep sending to a migrated guest's old host.
+// advertise tells the other machines on a link that an IPv6 address has moved to this host. The kernel's own proxy
+// answers lack the override flag, so a router would keep sending to a migrated guest's old host.
 func advertise(link *netlink.LinkAttrs, ip netip.Addr) error {
 	if len(link.HardwareAddr) != 6 {
-		return nil // a link without neighbours
+		return nil // not an Ethernet link, so it has no neighbour discovery
 	}
+
 	fd, err := unix.Socket(unix.AF_INET6, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.IPPROTO_ICMPV6)
 	if err != nil {
-		return err
+		return err // WRAP "open an ICMPv6 socket"
 	}
 	defer unix.Close(fd)
+	// Receivers accept neighbour discovery only with a hop limit of 255, which proves that no router forwarded it.
 	err = errors.Join(unix.SetsockoptInt(fd, unix.IPPROTO_IPV6, unix.IPV6_MULTICAST_HOPS, 255),
 		unix.SetsockoptInt(fd, unix.IPPROTO_IPV6, unix.IPV6_MULTICAST_LOOP, 0))
 	if err != nil {
-		return err
+		return err // WRAP "configure the ICMPv6 socket"
 	}
+
 	const neighbourAdvertisement, override, targetAddressOption = 136, 0x20, 2 // RFC 4861; the kernel adds the checksum
 	message := slices.Concat([]byte{neighbourAdvertisement, 0, 0, 0, override, 0, 0, 0}, ip.AsSlice(), []byte{targetAddressOption, 1}, link.HardwareAddr)
 	return unix.Sendto(fd, message, 0, &unix.SockaddrInet6{Addr: netip.IPv6LinkLocalAllNodes().As16(), ZoneId: uint32(link.Index)})

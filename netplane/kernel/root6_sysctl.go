@@ -13,17 +13,18 @@ const (
 	forwarding6 = conf6 + "all/forwarding"
 )
 
-// readSysctl returns a value of the calling thread's namespace, or "" if there is none.
+// readSysctl returns a sysctl's value in the calling thread's namespace, or "" if it cannot be read.
 func readSysctl(path string) string {
-	b, _ := os.ReadFile(sysctlDir + path) // a device can go at any time
+	b, _ := os.ReadFile(sysctlDir + path) // the sysctl's device can disappear at any time
 	return strings.TrimSpace(string(b))
 }
 
-// forwardIPv6 makes the host a router, and keeps the default route that it has from router advertisements.
+// forwardIPv6 enables IPv6 forwarding on the host, without losing a default route that the host learned from router
+// advertisements.
 //
-// Switching forwarding on, even for one device, deletes those routes of every device whose accept_ra is not 2, and such a
-// device then ignores advertisements. Devices whose advertisements systemd-networkd, NetworkManager or dhcpcd handle have
-// accept_ra 0, and the kernel leaves their routes alone.
+// When forwarding is enabled, even on one device, the kernel deletes such routes from every device whose accept_ra is
+// not 2. A forwarding device also ignores further advertisements unless its accept_ra is 2. Devices that
+// systemd-networkd, NetworkManager or dhcpcd configure have accept_ra 0, and the kernel does not touch their routes.
 func (k *Kernel) forwardIPv6(proxyLink string) error {
 	want := append([]plan.Sysctl{{Path: forwarding6, Value: "1"}}, proxySysctls6(proxyLink)...)
 	switching := slices.ContainsFunc(want, func(s plan.Sysctl) bool {
@@ -36,34 +37,40 @@ func (k *Kernel) forwardIPv6(proxyLink string) error {
 	return k.applyHostSysctls(append(listeners, want...))
 }
 
-// proxySysctls6 make the host answer for its proxy entries on a device, which may be empty for none.
+// proxySysctls6 returns the sysctls that make the host answer neighbour solicitations for its proxy entries on a
+// device. It returns nil if link is empty.
 func proxySysctls6(link string) []plan.Sysctl {
 	if link == "" {
 		return nil
 	}
 	return []plan.Sysctl{
-		// A network manager may reset this for a device that it configures, and only a forwarding device answers for others.
+		// Only a forwarding device answers as a proxy, and a network manager may reset this on a device that it
+		// configures.
 		{Path: conf6 + link + "/forwarding", Value: "1", Optional: true},
-		// The unicast probes of a router are answered only with the setting for all devices.
+		// The kernel answers a router's unicast solicitations only if proxy_ndp is set for "all".
 		{Path: conf6 + "all/proxy_ndp", Value: "1"},
+		// Answer at once, instead of after a random delay.
 		{Path: "net/ipv6/neigh/" + link + "/proxy_delay", Value: "0", Optional: true},
 	}
 }
 
-// advertisementListeners returns accept_ra = 2 for the devices that must keep accepting router advertisements: those that
-// accept them now, if forwarding is about to be switched on, and those that something has reset since. A device that
-// ignores them because the owner forwards on it keeps ignoring them.
+// acceptRASysctls returns accept_ra = 2 for each device that must keep accepting router advertisements. If forwarding
+// is about to be enabled (switching), that is every device that accepts them now. It is also every device that Mica
+// changed earlier and another program has reset. A device on which the owner has enabled forwarding already ignores
+// advertisements, and is not changed.
 func (k *Kernel) advertisementListeners(switching bool) (out []plan.Sysctl, err error) {
 	changed, err := k.readSysctls()
 	if err != nil {
 		return nil, err
 	}
+
 	paths := map[string]bool{}
 	for path := range changed {
 		paths[path] = strings.HasPrefix(path, conf6) && strings.HasSuffix(path, "/accept_ra")
 	}
+
 	if switching {
-		devices, err := os.ReadDir(sysctlDir + conf6) // "default" stands for those that come later
+		devices, err := os.ReadDir(sysctlDir + conf6) // the entry "default" applies to devices that are created later
 		if err != nil {
 			return nil, err
 		}
@@ -73,6 +80,7 @@ func (k *Kernel) advertisementListeners(switching bool) (out []plan.Sysctl, err 
 			}
 		}
 	}
+
 	for path, listens := range paths {
 		if listens && readSysctl(path) == "1" {
 			out = append(out, plan.Sysctl{Path: path, Value: "2", Optional: true})
@@ -82,7 +90,8 @@ func (k *Kernel) advertisementListeners(switching bool) (out []plan.Sysctl, err 
 	return out, nil
 }
 
-// gatewaySysctls6 switch IPv6 on at the host's end of a gateway, which gets no address and believes nothing that it hears.
+// gatewaySysctls6 returns the sysctls that enable IPv6 on the host's end of a link to a VPC. The device generates no
+// link-local address, and ignores router advertisements and redirects.
 func gatewaySysctls6(link string) []plan.Sysctl {
 	var out []plan.Sysctl
 	for _, s := range [][2]string{{"addr_gen_mode", "1"}, {"accept_ra", "0"}, {"accept_redirects", "0"}, {"disable_ipv6", "0"}} {

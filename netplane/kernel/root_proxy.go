@@ -15,15 +15,18 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// poolsFile lists the public pools in which proxy ARP entries may exist. An entry carries no mark, but a pool belongs to one
-// Mica, so all entries in these pools are ours. Unlike a list of addresses, the file does not change with each launch.
+// poolsFile returns the path of the file that lists the public address pools in which Mica may have added proxy ARP
+// entries. The kernel does not record who added an entry. A pool belongs to one installation, so all entries in these
+// pools are Mica's. Unlike a list of addresses, the file does not change with each launch.
 func (k *Kernel) poolsFile() string {
 	return filepath.Join(k.cfg.StateDir, "proxy-arp-"+k.cfg.Prefix+".json")
 }
 
-// applyProxyARP makes the host answer ARP requests for its own public addresses, and for no other address.
+// applyProxyARP makes the host answer ARP requests on the LAN for its guests' public addresses, and for no other
+// address. The LAN then sends their packets to this host, which routes them to the VPCs.
 //
-// The kernel deletes a device's entries when the device loses its carrier or its last address. The next Apply adds them again.
+// The kernel deletes a device's proxy entries when the device loses its carrier or its last address. The next Apply
+// adds them again.
 func (k *Kernel) applyProxyARP(r plan.HostNamespace) error {
 	pools, err := k.readPools()
 	if err != nil {
@@ -64,7 +67,7 @@ func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) err
 	}
 	entries, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighProxyList(0, netlink.FAMILY_V4) })
 	if err != nil {
-		return err
+		return err // WRAP "list the proxy ARP entries"
 	}
 
 	present := map[netip.Addr]bool{}
@@ -108,9 +111,9 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 	}
 	lan, err := netlink.LinkByName(r.ProxyLink)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
-		return 0, nil, nil // its entries went with it, and the next plan has another device
+		return 0, nil, nil // the entries were deleted with the device, and the next plan will name another device
 	} else if err != nil {
-		return 0, nil, err
+		return 0, nil, err // WRAP "find the link %s", r.ProxyLink
 	}
 
 	// A VPC whose plan is invalid stays as it is, so only the kernel knows its addresses.
@@ -129,13 +132,13 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 	return lan.Attrs().Index, addresses, nil
 }
 
-// routesBy returns the destinations of the kernel's IPv4 routes by a link, which may not exist.
+// routesThrough returns the kernel's IPv4 routes through a link, or none if the link does not exist.
 func routesBy(name string) (routes []plan.Route, err error) {
 	link, err := netlink.LinkByName(name)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return nil, nil
 	} else if err != nil {
-		return nil, err
+		return nil, err // WRAP "find the link %s", name
 	}
 
 	all, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteList(link, netlink.FAMILY_V4) })
@@ -171,7 +174,8 @@ func (k *Kernel) writePools(pools []netip.Prefix) error {
 	return k.writeState(k.poolsFile(), text)
 }
 
-// amendRootRoutes changes the host's routes to public addresses, and the proxy entries that follow from them.
+// amendHostRoutes applies the changes to the host's routes to public addresses, and to the proxy ARP entries for those
+// addresses.
 func (k *Kernel) amendRootRoutes(was, is plan.HostNamespace) error {
 	if err := k.amendRoutes(was.Routes, is.Routes, ""); err != nil {
 		return err

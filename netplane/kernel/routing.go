@@ -12,24 +12,26 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// policyPriority is that of our routing rules: after the local table, before the main one.
+// policyPriority is the priority of Mica's routing rules ("ip rule"). They come after the local table (0) and before
+// the main table (32766).
 const policyPriority = 1000
 
-// applyRouting makes all routes and routing rules of the calling thread's namespace those
-// of the plan. What is wanted comes before what is not goes: there is no moment in which a
-// packet finds a wider route than it should. A route whose link isn't there yet is a
-// blackhole until it is.
+// applyRouting makes the routes and routing rules of the calling thread's namespace match the plan. It adds new routes
+// before it deletes old ones, so a packet never falls through to a less specific route. A route whose link does not
+// exist yet is written as a blackhole, which drops packets.
 func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) error {
 	names := map[int]string{}
 	for name, l := range links {
 		names[l.Attrs().Index] = name
 	}
+
 	list, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_ALL, &netlink.Route{Table: unix.RT_TABLE_UNSPEC}, netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err
+		return err // WRAP "list the routes"
 	}
+
 	type place struct {
 		to    netip.Prefix
 		table int
@@ -40,6 +42,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 			have[routeOf(r, names[r.LinkIndex]).String()] = true
 		}
 	}
+
 	for _, r := range n.Routes {
 		link := links[r.Link]
 		if link == nil && !r.Throw {
@@ -53,6 +56,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 			return err
 		}
 	}
+
 	for _, r := range list {
 		as := routeOf(r, names[r.LinkIndex])
 		if !ours(r) || wanted[place{as.To, as.Table}] {
@@ -63,6 +67,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 			return err
 		}
 	}
+
 	return k.applyPolicies(n)
 }
 
@@ -70,18 +75,22 @@ func (k *Kernel) setRoute(r plan.Route, as *netlink.Route, namespace string) err
 	return k.do("add route "+r.String()+in(namespace), func() error { return netlink.RouteReplace(as) })
 }
 
-// ours says that a route is none that the kernel makes with an address.
+// isManagedRoute reports whether Mica manages a route according to the plan's routes. That excludes the routes that the
+// kernel adds for its addresses, and the routes of PrivateLink links.
 func ours(r netlink.Route) bool {
 	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Protocol != linkProtocol && r.Table != unix.RT_TABLE_LOCAL
 }
 
 func isIP(family int) bool { return family == unix.AF_INET || family == unix.AF_INET6 }
 
+// kernelRoute converts a planned route to netlink's form. link may be nil for a blackhole route, and for a throw route,
+// which continues the lookup with the next routing rule.
 func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 	out := &netlink.Route{Dst: ipnet(r.To), Table: r.Table, Realm: r.Realm}
 	if r.Table == 0 {
 		out.Table = unix.RT_TABLE_MAIN
 	}
+
 	if r.Blackhole {
 		out.Type = unix.RTN_BLACKHOLE
 		return out
@@ -90,8 +99,10 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 		out.Type = unix.RTN_THROW
 		return out
 	}
+
 	out.LinkIndex = link.Attrs().Index
 	if r.Via.IsValid() {
+		// "onlink" lets the kernel accept a gateway that is in none of the link's networks.
 		out.Gw, out.Flags = r.Via.AsSlice(), int(netlink.FLAG_ONLINK)
 	} else {
 		out.Scope = netlink.SCOPE_LINK
@@ -102,18 +113,21 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 	return out
 }
 
-// applyPolicies makes the rules that have a bridge's packets routed by its subnet's table.
+// applyRoutingRules writes the policy routing rules that select a routing table by incoming bridge. They give each
+// subnet its own route table.
 func (k *Kernel) applyPolicies(n plan.Namespace) error {
 	list, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_ALL) })
 	if err != nil {
-		return err
+		return err // WRAP "list the routing rules"
 	}
+
 	have := map[plan.RoutingRule]bool{}
 	for _, r := range list {
 		if !isIP(r.Family) || r.Priority == linkPriority ||
 			r.Table == unix.RT_TABLE_LOCAL || r.Table == unix.RT_TABLE_MAIN || r.Table == unix.RT_TABLE_DEFAULT {
 			continue
 		}
+
 		p := plan.RoutingRule{Link: r.IifName, Table: r.Table}
 		if r.Family == unix.AF_INET6 {
 			p.Family = plan.IPv6
@@ -127,6 +141,7 @@ func (k *Kernel) applyPolicies(n plan.Namespace) error {
 			return err
 		}
 	}
+
 	for _, p := range n.RoutingRules {
 		if have[p] {
 			continue

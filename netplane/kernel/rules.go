@@ -35,9 +35,9 @@ func openIPTables() (*iptables.IPTables, error) {
 
 // withIPTables runs fn in the calling thread's network namespace, and stops waiting for it when ctx ends.
 //
-// go-iptables cannot cancel its process, so fn runs on another thread and may finish after an error was returned.
-// A rule that changes so late advances the generation of nf_tables, and the next Apply corrects it.
-// If fn moves its thread to another namespace, the thread is moved back.
+// go-iptables cannot cancel its process, so fn runs on another thread and may finish after withIPTables has returned an
+// error. Such a late change advances the nf_tables generation number, so the next Apply notices and corrects it. If fn
+// moves its thread to another namespace, the thread is moved back.
 func withIPTables[T any](ctx context.Context, fn func(*iptables.IPTables) (T, error)) (T, error) {
 	var zero T
 	if err := ctx.Err(); err != nil {
@@ -47,6 +47,7 @@ func withIPTables[T any](ctx context.Context, fn func(*iptables.IPTables) (T, er
 	if err != nil {
 		return zero, err
 	}
+
 	var result T
 	done := make(chan error, 1)
 	go func() {
@@ -63,6 +64,7 @@ func withIPTables[T any](ctx context.Context, fn func(*iptables.IPTables) (T, er
 			return err
 		})
 	}()
+
 	select {
 	case err := <-done:
 		return result, err

@@ -15,19 +15,22 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// The routing rules and routes of service links have their own priority and protocol, so that applyRouting leaves them alone.
+// A service link implements PrivateLink. It is a veth pair between the namespaces of a VPC endpoint and a load balancer
+// node. Its routing rules and routes have their own priority and protocol number, so that applyRouting does not delete
+// them.
 const (
 	linkPriority = 900
 	linkProtocol = 207
 )
 
-// applyServiceLinks connects the boxes of endpoints and load balancers once the filters of both are in force, and removes
-// all other links.
+// applyServiceLinks creates the planned service links, and removes all others. A link is created only after the
+// firewall rules of both its namespaces have been applied.
 func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 	ready := map[string]bool{}
 	for _, b := range d.NATs {
 		ready[b.Name] = k.nats[b.ENI]
 	}
+
 	var errs []error
 	for _, step := range []func(plan.NATBox) error{
 		k.removeLinkEnds,
@@ -46,12 +49,13 @@ func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 	return errors.Join(errs...)
 }
 
-// removeLinkEnds deletes the links and routing rules of the calling thread's box that the plan does not have.
+// removeLinkEnds deletes the service links and their routing rules that are not in the plan. It runs in b's namespace.
 func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return err
+		return err // WRAP "list the links"
 	}
+
 	for _, link := range links {
 		name := link.Attrs().Name
 		at := slices.IndexFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Name == name })
@@ -63,9 +67,10 @@ func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 			return err
 		}
 	}
+
 	rules, err := linkRules()
 	if err != nil {
-		return err
+		return err // WRAP "list the routing rules"
 	}
 	for _, r := range rules {
 		if slices.ContainsFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Mark == r.Table }) {
@@ -78,17 +83,20 @@ func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 	return nil
 }
 
+// linkRules returns the routing rules of the service links in the calling thread's namespace.
 func linkRules() ([]netlink.Rule, error) {
 	rules, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
 	return slices.DeleteFunc(rules, func(r netlink.Rule) bool { return r.Priority != linkPriority }), err
 }
 
-// createLinks creates the missing links of the calling thread's box.
+// createLinks creates the missing service links of b, if the namespace at the other end is ready. It runs in b's
+// namespace.
 func (k *Kernel) createLinks(b plan.NATBox, ready map[string]bool) error {
 	for _, e := range b.Ends {
 		if _, err := netlink.LinkByName(e.Name); err == nil || !ready[e.Peer] {
 			continue
 		}
+
 		peer, err := netns.Open(e.Peer)
 		if err != nil {
 			return err
@@ -107,23 +115,26 @@ func (k *Kernel) createLinks(b plan.NATBox, ready map[string]bool) error {
 	return nil
 }
 
-// configureLinkEnds gives the links of the calling thread's box their addresses, routes and routing rules.
+// configureLinkEnds sets the addresses, routes and routing rules of b's service links. It runs in b's namespace.
 func (k *Kernel) configureLinkEnds(b plan.NATBox) error {
 	if len(b.Ends) == 0 {
 		return nil
 	}
 	rules, err := linkRules()
 	if err != nil {
-		return err
+		return err // WRAP "list the routing rules"
 	}
+
 	for _, e := range b.Ends {
 		link, err := netlink.LinkByName(e.Name)
 		if err != nil {
-			continue // the other box is not ready
+			continue // the namespace at the other end is not ready
 		}
 		if err := k.configureLinkEnd(b, e, link); err != nil {
 			return err
 		}
+
+		// Each link has its own routing table, which a packet's firewall mark selects.
 		if slices.ContainsFunc(rules, func(r netlink.Rule) bool { return r.Table == e.Mark }) {
 			continue
 		}
@@ -150,6 +161,7 @@ func (k *Kernel) configureLinkEnd(b plan.NATBox, e plan.LinkEnd, link netlink.Li
 	if err := k.applyNeighbours(link, []plan.Neighbour{e.Neighbour()}, b.Name); err != nil {
 		return err
 	}
+
 	route := kernelRoute(e.Route(), link)
 	route.Protocol = linkProtocol
 	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {

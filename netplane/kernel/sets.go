@@ -15,22 +15,24 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// setState is what the namespace's ipsets were when Apply looked: members by set.
+// setState is a snapshot of a namespace's ipsets, by name. An ipset is a set of addresses in the kernel. One firewall
+// rule can match a whole set, and the members can change without rewriting the rule.
 type setState map[string]observedSet
 
 type observedSet struct {
 	typ     string
 	ipv6    bool
-	members map[member]string // MAC, or ""
+	members map[member]string // the value is the member's MAC, or "" if the set has no MACs
 }
 
-// member is what an entry of a set is known by.
+// memberKey identifies an entry of an ipset.
 type member struct {
 	ip   netip.Addr
-	bits int // of a set of networks
+	bits int // the prefix length; only in a set of networks
 }
 
-// ownSets keeps the hands off sets that somebody else may have made for debugging.
+// ownSets matches the names of Mica's ipsets. Other sets, which an administrator may have created for debugging, are
+// never deleted.
 var ownSets = regexp.MustCompile(`^(local|public|remote|ended|resets|pairs-[0-9a-f]{11}|(sg|pl|resets)-[0-9a-f]{8,17})(-v6)?$`)
 
 func observeSets() (setState, error) {
@@ -38,21 +40,22 @@ func observeSets() (setState, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list ipsets: %w", err)
 	}
+
 	out := setState{}
-	for _, r := range list { // a large set comes in several parts
+	for _, r := range list { // the kernel returns a large set in several parts
 		s, ok := out[r.SetName]
 		if !ok {
 			s = observedSet{r.TypeName, r.Family == unix.AF_INET6, map[member]string{}}
 			out[r.SetName] = s
 		}
-		if r.TypeName == plan.SetRecent { // the plan does not know its members
+		if r.TypeName == plan.SetRecent { // firewall rules and revocations fill this set, so the plan does not list its members
 			continue
 		}
 		for _, e := range r.Entries {
 			if a, ok := netip.AddrFromSlice(e.IP); ok {
 				m := member{ip: a}
 				if r.TypeName == plan.SetHashNet {
-					m.bits = int(e.CIDR) % 128 // as in plan.Member
+					m.bits = int(e.CIDR) % 128 // a single IPv6 address has 0 bits, as in plan.Member
 				}
 				s.members[m] = e.MAC.String()
 			}
@@ -61,7 +64,7 @@ func observeSets() (setState, error) {
 	return out, nil
 }
 
-// hasIPv6 reports whether any of our sets is for IPv6.
+// hasIPv6 reports whether any of Mica's sets holds IPv6 addresses.
 func (state setState) hasIPv6() bool {
 	for name, s := range state {
 		if s.ipv6 && ownSets.MatchString(name) {
@@ -71,16 +74,19 @@ func (state setState) hasIPv6() bool {
 	return false
 }
 
-// growSets creates missing sets and adds missing members. Nothing is taken away yet:
-// rules still refer to it, and packets of devices that go are still on their way.
+// growSets creates missing sets and adds missing members. It returns the sets as they were before. Surplus sets and
+// members stay until shrinkSets, because the old rules still refer to them, and packets of removed devices may still be
+// in flight.
 func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 	state, err := observeSets()
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range n.Sets {
 		have, ok := state[s.Name]
-		if ok && (have.typ != s.Type || have.ipv6 != (s.Family == plan.IPv6)) { // somebody else's: no rule of ours can have named it
+		// Another program created it, so none of Mica's rules refers to it.
+		if ok && (have.typ != s.Type || have.ipv6 != (s.Family == plan.IPv6)) {
 			err := k.do(fmt.Sprintf("destroy set %s in %s, a %s", s.Name, n.Name, have.typ), func() error { return netlink.IpsetDestroy(s.Name) })
 			if err != nil {
 				return nil, fmt.Errorf("set %s is a %s, not a %s: %w", s.Name, have.typ, s.Type, err)
@@ -88,11 +94,13 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 			delete(state, s.Name)
 			have, ok = observedSet{}, false
 		}
+
 		if !ok {
 			if err := k.makeSet(s, n.Name); err != nil {
 				return nil, err
 			}
 		}
+
 		for _, m := range s.Members {
 			mac, there := have.members[member{m.IP, m.Bits}]
 			if there && mac == m.MAC {
@@ -106,7 +114,7 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 	return state, nil
 }
 
-// addMembers adds to the sets of one plan what another has more, and makes its new sets.
+// addMembers creates the sets and adds the members that n has and was lacks.
 func (k *Kernel) addMembers(was, n plan.Namespace) error {
 	old := setsByName(was)
 	for _, s := range n.Sets {
@@ -116,6 +124,7 @@ func (k *Kernel) addMembers(was, n plan.Namespace) error {
 				return err
 			}
 		}
+
 		gone, added := differences(before.Members, s.Members, sameMember, memberOf)
 		macs := map[member]plan.Member{}
 		for _, m := range gone {
@@ -131,8 +140,8 @@ func (k *Kernel) addMembers(was, n plan.Namespace) error {
 	return nil
 }
 
-// dropMembers takes from the sets of one plan what another has no more, and says whether
-// there was any.
+// dropMembers removes the sets and members that was has and n lacks. It reports whether a remaining set lost a member,
+// or a member changed its MAC.
 func (k *Kernel) dropMembers(was, n plan.Namespace) (dropped bool, err error) {
 	wanted := setsByName(n)
 	for _, s := range was.Sets {
@@ -143,11 +152,12 @@ func (k *Kernel) dropMembers(was, n plan.Namespace) (dropped bool, err error) {
 			}
 			continue
 		}
+
 		gone, added := differences(s.Members, now.Members, sameMember, memberOf)
 		for _, m := range gone {
 			dropped = true
 			if slices.ContainsFunc(added, func(a plan.Member) bool { return memberOf(a) == memberOf(m) }) {
-				continue // it has another MAC
+				continue // only its MAC changed, and addMembers has already replaced it
 			}
 			if err := k.do(fmt.Sprintf("remove %s from set %s in %s", m, s.Name, n.Name), func() error { return netlink.IpsetDel(s.Name, entry(m)) }); err != nil {
 				return false, err
@@ -173,8 +183,7 @@ func (k *Kernel) makeSet(s plan.Set, namespace string) error {
 	return k.do(fmt.Sprintf("create set %s in %s", s.Name, namespace), func() error { return createSet(s) })
 }
 
-// addMember puts a member into a set, in the place of another one that is held: of the same
-// address with another MAC.
+// addMember adds m to a set. If replace is true, it first deletes old, which has the same address but another MAC.
 func (k *Kernel) addMember(set, namespace string, m, other plan.Member, held bool) error {
 	return k.do(fmt.Sprintf("add %s to set %s in %s", m, set, namespace), func() error {
 		if held {
@@ -186,7 +195,7 @@ func (k *Kernel) addMember(set, namespace string, m, other plan.Member, held boo
 	})
 }
 
-// shrinks tells whether shrinkSets will take a member away.
+// hasSurplus reports whether shrinkSets will remove a member.
 func (state setState) shrinks(n plan.Namespace) bool {
 	for _, s := range n.Sets {
 		if len(surplus(state[s.Name], s)) > 0 {
@@ -196,6 +205,7 @@ func (state setState) shrinks(n plan.Namespace) bool {
 	return false
 }
 
+// surplusMembers returns the members that the kernel's set has and the planned set lacks.
 func surplus(have observedSet, want plan.Set) []member {
 	wanted := make(map[member]bool, len(want.Members))
 	for _, m := range want.Members {
@@ -210,7 +220,7 @@ func surplus(have observedSet, want plan.Set) []member {
 	return out
 }
 
-// shrinkSets removes members and sets that nobody wants.
+// shrinkSets removes the members and sets that are not in the plan.
 func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 	wanted := map[string]bool{}
 	for _, s := range n.Sets {
@@ -219,6 +229,7 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 			m := plan.Member{IP: a.ip, Bits: a.bits, MAC: state[s.Name].members[a]}
 			err := k.do(fmt.Sprintf("remove %s from set %s in %s", m, s.Name, n.Name), func() error {
 				err := netlink.IpsetDel(s.Name, entry(m))
+				// On deletion, IPSET_ERR_EXIST means that the member does not exist.
 				if errors.Is(err, nl.IPSetError(nl.IPSET_ERR_EXIST)) {
 					return nil
 				}
@@ -229,6 +240,7 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 			}
 		}
 	}
+
 	for name := range state {
 		if wanted[name] || !ownSets.MatchString(name) {
 			continue
@@ -244,12 +256,12 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 func entry(m plan.Member) *netlink.IPSetEntry {
 	e := &netlink.IPSetEntry{IP: m.IP.AsSlice(), CIDR: uint8(m.Bits)}
 	if m.MAC != "" {
-		e.MAC, _ = net.ParseMAC(m.MAC) // the plan made it from a MAC
+		e.MAC, _ = net.ParseMAC(m.MAC) // the plan formatted a valid MAC, so parsing cannot fail
 	}
 	return e
 }
 
-// recentSeconds is how long a member stays in a plan.SetRecent.
+// recentSeconds is the default time after which the kernel removes a member from a plan.SetExpiring set.
 const recentSeconds = 5
 
 func createSet(s plan.Set) error {
@@ -264,13 +276,14 @@ func createSet(s plan.Set) error {
 		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: unix.AF_INET})
 	}
 	if s.Type == plan.SetHashIP {
-		// A VPC of five /16 fits.
+		// This size holds all addresses of a VPC with five /16 blocks.
 		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{MaxElements: 1 << 19})
 	}
 	return createBitmap(s)
 }
 
-// createBitmap is what the library can't do: give the range of a bitmap set.
+// createBitmap creates a bitmap ipset with a raw netlink request, because the library cannot specify the set's address
+// range.
 func createBitmap(s plan.Set) error {
 	req := nl.NewNetlinkRequest(nl.IPSET_CMD_CREATE|unix.NFNL_SUBSYS_IPSET<<8, nl.GetIpsetFlags(nl.IPSET_CMD_CREATE)|unix.NLM_F_EXCL)
 	req.AddData(&nl.Nfgenmsg{NfgenFamily: unix.AF_INET, Version: nl.NFNETLINK_V0})
@@ -279,11 +292,13 @@ func createBitmap(s plan.Set) error {
 	req.AddData(nl.NewRtAttr(nl.IPSET_ATTR_TYPENAME, nl.ZeroTerminated(s.Type)))
 	req.AddData(nl.NewRtAttr(nl.IPSET_ATTR_REVISION, nl.Uint8Attr(3)))
 	req.AddData(nl.NewRtAttr(nl.IPSET_ATTR_FAMILY, nl.Uint8Attr(unix.AF_INET)))
+
 	data := nl.NewRtAttr(nl.IPSET_ATTR_DATA|int(nl.NLA_F_NESTED), nil)
 	ip := nl.NewRtAttr(nl.IPSET_ATTR_IPADDR_IPV4|int(nl.NLA_F_NET_BYTEORDER), s.Range.Masked().Addr().AsSlice())
 	data.AddChild(nl.NewRtAttr(nl.IPSET_ATTR_IP|int(nl.NLA_F_NESTED), ip.Serialize()))
 	data.AddChild(nl.NewRtAttr(nl.IPSET_ATTR_CIDR, nl.Uint8Attr(uint8(s.Range.Bits()))))
 	req.AddData(data)
+
 	_, err := req.Execute(unix.NETLINK_NETFILTER, 0)
 	return err
 }

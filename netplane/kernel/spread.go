@@ -16,20 +16,23 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Spread makes a load balancer's node translate the addresses of its targets. Flows to other targets end.
-// Targets follow health checks and not assignments, so they are no part of the plan.
+// SetBalancerRules writes the NAT rules with which a load balancer node distributes connections to its targets, and closes the
+// flows to former targets. The targets are not part of the plan, because they change with every health check result.
 func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	at := slices.IndexFunc(k.desired.NATs, func(b plan.NATBox) bool { return b.ENI == eniID })
 	if at < 0 {
 		return fmt.Errorf("%s is not in this host's network plan", eniID)
 	}
 	b := k.desired.NATs[at]
+
 	s, want := k.state(b.Name), []plan.Table{spread.Table(b.Address.Addr())}
 	if (spread.Empty() && s.nat == nil && !s.keepsNAT) || (s.nat != nil && reflect.DeepEqual(s.spread, spread)) {
 		return nil
 	}
+
 	return netns.In(b.Name, func() error {
 		if err := k.applySysctls(spread.Sysctls(), b.Name); err != nil {
 			return err
@@ -37,15 +40,17 @@ func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) e
 		if _, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, want), nil); err != nil {
 			return err
 		}
+
 		if _, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, strayUDP(spread.UDP), strayTCP(spread.TCP)); err != nil {
-			return err
+			return err // WRAP "close the flows to former targets"
 		}
 		s.nat, s.spread = want, spread
 		return nil
 	})
 }
 
-// strayUDP finds flows whose answers come from none of their port's targets.
+// staleUDPFlows matches the UDP flows whose replies come from an address that is no longer a target. It holds the
+// current targets, by listener port.
 type strayUDP map[uint16][]netip.AddrPort
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
@@ -53,8 +58,8 @@ func (targets strayUDP) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
 	return f.Forward.Protocol == unix.IPPROTO_UDP && !slices.Contains(targets[f.Forward.DstPort], targetOf(f))
 }
 
-// strayTCP finds the connections of targets that have left their group or lost their connections. The connections of a
-// group that no listener uses any more continue.
+// staleTCPFlows matches the TCP connections to targets that are no longer in their group's Connected list. The
+// connections of a group that no listener uses any more continue.
 type strayTCP []plan.TCPGroup
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
@@ -62,12 +67,14 @@ func (groups strayTCP) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
 	return slices.ContainsFunc(groups, func(g plan.TCPGroup) bool { return f.Mark == g.Mark() && !slices.Contains(g.Connected, targetOf(f)) })
 }
 
+// targetOf returns the target that NAT chose for a flow, which is the source of its replies.
 func targetOf(f *netlink.ConntrackFlow) netip.AddrPort {
 	from, _ := netip.AddrFromSlice(f.Reverse.SrcIP)
 	return netip.AddrPortFrom(from.Unmap(), f.Reverse.SrcPort)
 }
 
-// Forwarded returns what the kernel has forwarded for a load balancer's node.
+// Forwarded returns how many bytes and connections the kernel has forwarded for a load balancer node. It reads them
+// from the counters of the node's iptables rules.
 func (k *Kernel) Forwarded(ctx context.Context, eniID string) (plan.Forwarded, error) {
 	var text []byte
 	err := k.AtEndpoint(eniID, func() (err error) {

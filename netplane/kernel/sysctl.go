@@ -14,7 +14,8 @@ import (
 
 const sysctlDir = "/proc/sys/"
 
-// applyHostSysctls writes values that are the host's own, and notes what they were.
+// applyHostSysctls sets kernel parameters in the host's namespace. It first records their original values, so that they
+// can be restored.
 func (k *Kernel) applyHostSysctls(list []plan.Sysctl) error {
 	for _, s := range list {
 		now, err := os.ReadFile(sysctlDir + s.Path)
@@ -27,7 +28,8 @@ func (k *Kernel) applyHostSysctls(list []plan.Sysctl) error {
 	return k.applySysctls(list, "")
 }
 
-// applySysctls writes the values that differ, in the calling thread's namespace.
+// applySysctls sets the kernel parameters that differ, in the calling thread's namespace. where is the namespace's
+// name, for messages.
 func (k *Kernel) applySysctls(list []plan.Sysctl, where string) error {
 	for _, s := range list {
 		path := sysctlDir + s.Path
@@ -38,6 +40,7 @@ func (k *Kernel) applySysctls(list []plan.Sysctl, where string) error {
 		if err != nil {
 			return err
 		}
+
 		if strings.TrimSpace(string(now)) == s.Value {
 			continue
 		}
@@ -49,6 +52,7 @@ func (k *Kernel) applySysctls(list []plan.Sysctl, where string) error {
 	return nil
 }
 
+// in returns the suffix " in <namespace>" for messages, or "" for the host's namespace.
 func in(namespace string) string {
 	if namespace == "" {
 		return ""
@@ -56,11 +60,12 @@ func in(namespace string) string {
 	return " in " + namespace
 }
 
-// sysctlFile has what the host's sysctls were before us.
+// sysctlFile returns the path of the file that records the host's original sysctl values.
 func (k *Kernel) sysctlFile() string {
 	return filepath.Join(k.cfg.StateDir, "sysctl-"+k.cfg.Prefix+".json")
 }
 
+// readOriginalSysctls returns the recorded original values, by path.
 func (k *Kernel) readSysctls() (map[string]string, error) {
 	was := map[string]string{}
 	b, err := os.ReadFile(k.sysctlFile())
@@ -73,6 +78,7 @@ func (k *Kernel) readSysctls() (map[string]string, error) {
 	return was, json.Unmarshal(b, &was)
 }
 
+// rememberSysctl records a sysctl's original value, unless a value is already recorded.
 func (k *Kernel) rememberSysctl(path, value string) error {
 	was, err := k.readSysctls()
 	if err != nil {
@@ -85,7 +91,7 @@ func (k *Kernel) rememberSysctl(path, value string) error {
 	return k.writeSysctls(was)
 }
 
-// writeState replaces a file of StateDir.
+// writeState atomically replaces a file in StateDir.
 func (k *Kernel) writeState(path string, b []byte) error {
 	if err := os.MkdirAll(k.cfg.StateDir, 0o755); err != nil {
 		return err
@@ -96,13 +102,14 @@ func (k *Kernel) writeState(path string, b []byte) error {
 	return os.Rename(path+".new", path)
 }
 
-// restoreSysctls gives the host its own values back, unless another Mica is on it:
-// that one needs them as they are.
+// restoreSysctls restores the host's original sysctl values. It skips that if another Mica installation has rules on
+// this host, because that installation still needs the current values.
 func (k *Kernel) restoreSysctls(ctx context.Context) error {
 	was, err := k.readSysctls()
 	if err != nil {
 		return err
 	}
+
 	if len(was) > 0 {
 		k.counts.Execs++
 		rules, err := ListRules(ctx, "filter", "FORWARD")
@@ -113,11 +120,13 @@ func (k *Kernel) restoreSysctls(ctx context.Context) error {
 			was = nil
 		}
 	}
+
 	for path, value := range was {
 		if err := k.undoSysctl(path, value); err != nil {
 			return err
 		}
 	}
+
 	if err := os.Remove(k.sysctlFile()); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}

@@ -11,11 +11,13 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// hostSysctls describes, by their last names, the host's settings that this release or an older one changes.
+// hostSysctls describes the host's sysctls that this release or an older one changes, by the last element of their
+// path.
 var hostSysctls = map[string]struct {
-	value string // that Mica writes
-	// lasting settings stay until Cleanup. A program that turns forwarding on after Mica writes 1 over 1, which nothing can
-	// observe, so stopping the last guest must not turn forwarding off. accept_ra must stay 2 while forwarding is on.
+	value string // the value that Mica writes
+	// A lasting setting stays until Cleanup, even if no guest needs it. Another program may have enabled forwarding
+	// after Mica did, which cannot be detected, so stopping the last guest must not disable it. accept_ra must stay 2
+	// while forwarding is on, or the host would ignore IPv6 router advertisements.
 	lasting bool
 }{
 	"ip_forward":  {"1", true},
@@ -26,7 +28,7 @@ var hostSysctls = map[string]struct {
 	"proxy_delay": {"0", false},
 }
 
-// undoUnplannedSysctls gives the host its own values back for the settings that have left the plan.
+// undoUnplannedSysctls restores the original values of the host's sysctls that are no longer in the plan.
 func (k *Kernel) undoUnplannedSysctls(r plan.HostNamespace) error {
 	original, err := k.readSysctls()
 	if err != nil {
@@ -50,7 +52,8 @@ func (k *Kernel) undoUnplannedSysctls(r plan.HostNamespace) error {
 	return nil
 }
 
-// undoSysctl writes a setting's original value, unless the owner has chosen another one since Mica changed it.
+// undoSysctl restores a sysctl's original value, unless the host's owner has set a different value since Mica changed
+// it.
 func (k *Kernel) undoSysctl(name, original string) error {
 	if setting, known := hostSysctls[path.Base(name)]; known && readSysctl(name) != setting.value {
 		return nil

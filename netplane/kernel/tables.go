@@ -15,34 +15,37 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tableState is what is known of one namespace's rules without looking.
+// tableState caches what is known about one namespace's firewall rules, so that they need not be read again.
 type tableState struct {
-	nat    []plan.Table // what Spread has added to the plan
-	spread plan.Spread  // the source of nat
-	// keepsNAT says that a nat table stays even if nat is nil. An earlier process wrote it, and HAProxy cannot connect without it.
+	nat    []plan.Table // the nat table that SetBalancerRules has added for a load balancer's targets
+	spread plan.Spread  // the input from which nat was built
+	// keepsNAT keeps an existing nat table even if nat is nil. An earlier agent process wrote that table, and the load
+	// balancer's HAProxy cannot connect without it.
 	keepsNAT bool
-	// generation of nf_tables when the rules were last known to be the wanted ones.
+	// generation is the nf_tables transaction count at the time when the kernel last matched this cache.
 	generation uint32
-	wanted     bool // some are known
-	ip, bridge []plan.Table
-	ipv6       bool        // ip6tables may have rules, so it is read even if no IPv6 table is wanted
-	jumps      []plan.Jump // of the host's own namespace
-	// printed is how the kernel prints a chain that we wrote, where it differs from
-	// how we write it (a protocol's name for its number): by program, table and chain.
+	wanted     bool         // the cached tables and generation can be trusted
+	ip, bridge []plan.Table // the last tables written with iptables and ip6tables, and with ebtables
+	ipv6       bool         // ip6tables may have rules, so it is read even if no IPv6 table is wanted
+	jumps      []plan.Jump  // only for the host's namespace: the jumps from built-in chains to Mica's chains
+	// printed records, by chainKey, how iptables-save prints each chain that Mica wrote. The two texts can differ, for
+	// example by a protocol's name instead of its number.
 	printed map[string]printed
-	// refused are rules that the kernel does not take, and patience is after how many
-	// applications they are tried again.
+	// rejected holds the rules that the kernel does not accept. They are tried again after retryIn more calls of
+	// applyTables.
 	refused  map[ruleOf]bool
 	patience int
 }
 
+// printedChain holds a chain's rules as Mica wrote them, and as iptables-save prints them.
 type printed struct{ wrote, reads []string }
 
-// chainsAsRead are the tables of one program, as its -save prints them.
+// savedTables is the parsed output of iptables-save or ebtables-save, by table name.
 type chainsAsRead map[string]*tableAsRead
 
+// savedTable is one table of that output. Its maps are keyed by chain name.
 type tableAsRead struct {
-	order  []string
+	order  []string          // the chain names, in the order of the output
 	policy map[string]string // "-" for chains that are not built in
 	rules  map[string][]string
 }
@@ -68,6 +71,7 @@ func parseSave(text string) chainsAsRead {
 			// iptables-save pads some matches with a second space.
 			t.rules[chain] = append(t.rules[chain], strings.Join(strings.Fields(rule), " "))
 		}
+
 	}
 	return out
 }
@@ -79,7 +83,8 @@ func (c chainsAsRead) rules(table, chain string) []string {
 	return nil
 }
 
-// generation asks nf_tables for the number of its last change in this namespace.
+// nftGeneration returns the generation number of the calling thread's namespace. nf_tables increments that number with
+// every transaction that changes the firewall.
 func generation() (uint32, error) {
 	const getGen, attrID = 16, 1 // NFT_MSG_GETGEN, NFTA_GEN_ID
 	req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_NFTABLES<<8|getGen, 0)
@@ -88,10 +93,11 @@ func generation() (uint32, error) {
 	if err != nil {
 		return 0, fmt.Errorf("read the nf_tables generation: %w", err)
 	}
+
 	for _, m := range msgs {
 		attrs, err := nl.ParseRouteAttr(m[nl.SizeofNfgenmsg:])
 		if err != nil {
-			return 0, err
+			return 0, err // WRAP "parse the nf_tables generation"
 		}
 		for _, a := range attrs {
 			if a.Attr.Type == attrID && len(a.Value) == 4 {
@@ -102,7 +108,7 @@ func generation() (uint32, error) {
 	return 0, fmt.Errorf("nf_tables returned no generation")
 }
 
-// state returns what is remembered of a namespace's rules.
+// tableCache returns the cached state of a namespace's rules, and creates it if necessary.
 func (k *Kernel) state(namespace string) *tableState {
 	s := k.tables[namespace]
 	if s == nil {
@@ -112,7 +118,7 @@ func (k *Kernel) state(namespace string) *tableState {
 	return s
 }
 
-// untouched says that nobody has written rules in this namespace since we last knew them.
+// cacheIsCurrent reports whether the rules of the calling thread's namespace are unchanged since s was recorded.
 func (k *Kernel) untouched(s *tableState) bool {
 	if k.legacy || !s.wanted {
 		return false
@@ -129,11 +135,13 @@ func sameTables(a, b []plan.Table) bool {
 	})
 }
 
-// writeTables makes the tables of a VPC's namespace, which are wholly ours, the
-// desired ones, and says whether it changed any. It runs in that namespace.
+// writeTables makes the iptables (ip) and ebtables (bridge) tables of a namespace match the plan, and reports whether
+// it changed any. It runs in that namespace. Mica owns all tables there, so unplanned rules are removed.
 func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge []plan.Table) (bool, error) {
 	s := k.state(namespace)
 	wrote := false
+
+	// If the cache is current, the differences can be computed without reading the kernel's rules.
 	if k.untouched(s) && sameTables(s.bridge, bridge) {
 		if sameTables(s.ip, ip) {
 			return false, nil
@@ -141,8 +149,9 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 		if known, err := k.change(ctx, s, namespace, ip); known || err != nil {
 			return true, err
 		}
-		wrote = true // and so did somebody else
+		wrote = true // another program wrote at the same time, so read everything below
 	}
+
 	s.wanted = false
 	changed := false
 	for _, p := range s.programs(ip, bridge) {
@@ -152,15 +161,17 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 		}
 		changed = changed || differed
 	}
+
 	var err error
 	if changed {
-		// Look again the next time: between our write and now somebody may have written.
+		// Read the rules back, because another program may have written since the restore.
 		if _, err := k.verify(ctx, s, namespace, ip, bridge); err != nil {
 			return false, err
 		}
 	} else if s.generation, err = generation(); err != nil && !k.legacy {
 		return false, err
 	}
+
 	s.ip, s.bridge, s.wanted = ip, bridge, true
 	s.ipv6 = len(plan.IPv6.Tables(ip)) > 0
 	return wrote || changed, nil
@@ -172,8 +183,8 @@ type program struct {
 	tables []plan.Table
 }
 
-// programs returns the programs that a namespace uses, in the order of writing. ebtables lets IPv6 frames in,
-// so ip6tables is filled before it and emptied after it.
+// programs returns the programs that a namespace uses, in the order in which they must write. The ebtables rules admit
+// IPv6 frames, so the ip6tables rules are added before them and removed after them.
 func (s *tableState) programs(ip, bridge []plan.Table) []program {
 	four, six := program{plan.IPv4.Program(), plan.IPv4.Tables(ip)}, program{plan.IPv6.Program(), plan.IPv6.Tables(ip)}
 	frames := program{"ebtables", bridge}
@@ -187,12 +198,13 @@ func (s *tableState) programs(ip, bridge []plan.Table) []program {
 	return []program{four, frames}
 }
 
-// change writes the chains that differ from those that are known to be there, without
-// reading any. It says whether all is known again: nf_tables counts a generation for each
-// table written, so more of them than that are somebody else's.
+// writeChangedChains writes the chains that differ from the cache, without reading any rules from the kernel. It
+// reports whether the cache is still valid. Each table that is written advances the generation by one, so a larger
+// advance means that another program has also written.
 func (k *Kernel) change(ctx context.Context, s *tableState, namespace string, ip []plan.Table) (known bool, err error) {
 	s.wanted = false
 	s.ipv6 = s.ipv6 || len(plan.IPv6.Tables(ip)) > 0
+
 	tables := 0
 	for _, f := range []plan.Family{plan.IPv4, plan.IPv6} {
 		n, err := k.changeFamily(ctx, s, namespace, f, f.Tables(ip))
@@ -201,6 +213,7 @@ func (k *Kernel) change(ctx context.Context, s *tableState, namespace string, ip
 		}
 		tables += n
 	}
+
 	now, err := generation()
 	if err != nil {
 		return false, err
@@ -212,16 +225,18 @@ func (k *Kernel) change(ctx context.Context, s *tableState, namespace string, ip
 	return known, nil
 }
 
-// changeFamily is change for one family. It returns the number of transactions.
+// writeChangedFamily does the work of writeChangedChains for IPv4 or IPv6. It returns the number of transactions.
 func (k *Kernel) changeFamily(ctx context.Context, s *tableState, namespace string, f plan.Family, want []plan.Table) (int, error) {
 	read := chainsAsRead{}
 	for _, t := range f.Tables(s.ip) {
 		read[t.Name] = asRead(t)
 	}
+
 	input, names, tables := restoreInput(s, f.Program(), want, read)
 	if len(names) == 0 {
 		return 0, nil
 	}
+
 	if f == plan.IPv4 {
 		if done, err := k.rewriteTranslations(names, want, namespace); done || err != nil {
 			return 1, err
@@ -233,7 +248,7 @@ func (k *Kernel) changeFamily(ctx context.Context, s *tableState, namespace stri
 	})
 }
 
-// asRead is a table as it would be read if the kernel printed what we write.
+// toSavedTable converts a planned table to the form in which parseSave returns tables.
 func asRead(t plan.Table) *tableAsRead {
 	out := &tableAsRead{policy: map[string]string{}, rules: map[string][]string{}}
 	for _, c := range t.Chains {
@@ -243,12 +258,13 @@ func asRead(t plan.Table) *tableAsRead {
 	return out
 }
 
-// verify reads back what was written, to learn how the kernel prints it. It returns the output of iptables-save,
-// or nil if ip is empty.
+// verify reads back the chains that were written, checks the number of their rules, and records how iptables-save
+// prints them. It returns the parsed IPv4 tables, or nil if ip has none.
 func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip, bridge []plan.Table) (readIP chainsAsRead, err error) {
 	if s.generation, err = generation(); err != nil && !k.legacy {
 		return nil, err
 	}
+
 	for program, tables := range map[string][]plan.Table{"iptables": plan.IPv4.Tables(ip), "ip6tables": plan.IPv6.Tables(ip), "ebtables": bridge} {
 		if len(tables) == 0 {
 			continue
@@ -261,6 +277,7 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 		if program == "iptables" {
 			readIP = read
 		}
+
 		for _, t := range tables {
 			for _, c := range t.Chains {
 				have, ok := read[t.Name]
@@ -276,7 +293,8 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 
 func chainKey(program, table, chain string) string { return program + " " + table + " " + chain }
 
-// same compares a chain with how it is read, allowing for how the kernel prints it.
+// chainMatches reports whether the kernel's chain equals the planned chain c. It allows for rules that are printed
+// differently from how they were written.
 func (s *tableState) same(program, table string, c plan.Chain, have *tableAsRead) bool {
 	if have == nil {
 		return false
@@ -285,31 +303,37 @@ func (s *tableState) same(program, table string, c plan.Chain, have *tableAsRead
 	if !exists || (c.Policy != "" && policy != c.Policy) {
 		return false
 	}
+
 	rules := have.rules[c.Name]
 	if slices.Equal(rules, c.Rules) || (program == "ebtables" && slices.EqualFunc(rules, c.Rules, sameButForNegation)) {
 		return true
 	}
+
 	p, ok := s.printed[chainKey(program, table, c.Name)]
 	return ok && slices.Equal(p.wrote, c.Rules) && slices.Equal(p.reads, rules)
 }
 
 var leadingNegation = regexp.MustCompile(`! (-\S+)`)
 
-// sameButForNegation allows for ebtables 1.8.11, which prints "-p ! IPv4" as "! -p IPv4".
+// sameButForNegation compares two rules, ignoring the position of "!". ebtables 1.8.11 prints "-p ! IPv4" as "! -p
+// IPv4".
 func sameButForNegation(read, written string) bool {
 	return leadingNegation.ReplaceAllString(read, "$1 !") == written
 }
 
-// restore writes the chains that differ, each table in one transaction.
+// syncTables reads one program's tables and writes the chains that differ, in one transaction for each table. It
+// reports whether any chain differed.
 func (k *Kernel) restore(ctx context.Context, s *tableState, program, namespace string, tables []plan.Table) (bool, error) {
 	text, err := k.run(ctx, "", program+"-save")
 	if err != nil {
 		return false, err
 	}
+
 	input, names, _ := restoreInput(s, program, tables, parseSave(text))
 	if len(names) == 0 {
 		return false, nil
 	}
+
 	args := k.restoreArgs()
 	if program == "ebtables" {
 		args = nil
@@ -320,8 +344,8 @@ func (k *Kernel) restore(ctx context.Context, s *tableState, program, namespace 
 	})
 }
 
-// restoreInput is what to feed to a -restore program to make what was read the wanted
-// tables, with the names of the chains that differ and the number of tables.
+// restoreInput returns the input for iptables-restore or ebtables-restore that turns the tables in read into those in
+// want. It also returns the names of the changed chains, and the number of changed tables.
 func restoreInput(s *tableState, program string, want []plan.Table, read chainsAsRead) (input string, names []string, tables int) {
 	var b strings.Builder
 	for _, t := range want {
@@ -331,12 +355,13 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 		}
 		names = append(names, what...)
 		if program == "ebtables" {
-			diff = whole(t) // its restore has no transaction for a single chain
+			diff = whole(t) // ebtables-restore cannot replace a single chain atomically
 		}
 		fmt.Fprintf(&b, "*%s\n%sCOMMIT\n", t.Name, diff)
 		tables++
 	}
-	for name, t := range read { // tables that somebody made in a namespace of ours
+
+	for name, t := range read { // empty the tables that the plan does not have
 		if (name == "nat" && s.keepsNAT) || slices.ContainsFunc(want, func(t plan.Table) bool { return t.Name == name }) {
 			continue
 		}
@@ -349,8 +374,8 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 	return b.String(), names, tables
 }
 
-// diff is the input of iptables-restore --noflush that makes have t, and the names of
-// the chains that it touches.
+// diff returns the input for iptables-restore --noflush that turns the table have into t, and the names of the changed
+// chains.
 func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (string, []string) {
 	var declare, flush, rules, drop strings.Builder
 	var names []string
@@ -360,7 +385,7 @@ func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (stri
 		}
 		names = append(names, t.Name+"/"+c.Name)
 		if c.Policy == "" {
-			fmt.Fprintf(&declare, ":%s - [0:0]\n", c.Name) // also empties it
+			fmt.Fprintf(&declare, ":%s - [0:0]\n", c.Name) // declaring a user-defined chain also empties it
 		} else {
 			fmt.Fprintf(&declare, ":%s %s [0:0]\n", c.Name, c.Policy)
 			fmt.Fprintf(&flush, "-F %s\n", c.Name)
@@ -369,13 +394,15 @@ func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (stri
 			fmt.Fprintf(&rules, "-A %s %s\n", c.Name, r)
 		}
 	}
+
+	// Remove the chains that the plan does not have.
 	if have != nil {
 		for _, name := range have.order {
 			if slices.ContainsFunc(t.Chains, func(c plan.Chain) bool { return c.Name == name }) {
 				continue
 			}
 			if have.policy[name] != "-" && program != "ebtables" {
-				if len(have.rules[name]) > 0 { // a built-in chain that we don't use
+				if len(have.rules[name]) > 0 { // a built-in chain cannot be deleted, only emptied
 					names = append(names, t.Name+"/"+name)
 					fmt.Fprintf(&flush, "-F %s\n", name)
 				}
@@ -386,10 +413,11 @@ func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (stri
 			fmt.Fprintf(&drop, "-X %s\n", name)
 		}
 	}
+
 	return declare.String() + flush.String() + rules.String() + drop.String(), names
 }
 
-// whole is the input of ebtables-restore that replaces a table.
+// ebtablesInput returns the input for ebtables-restore that replaces a whole table.
 func whole(t plan.Table) string {
 	var b strings.Builder
 	for _, c := range t.Chains {
@@ -403,7 +431,8 @@ func whole(t plan.Table) string {
 	return b.String()
 }
 
-// empty is the input that takes all rules and chains out of a table.
+// clearInput returns the restore input that removes all rules and user-defined chains from a table, and resets its
+// policies to ACCEPT.
 func (t *tableAsRead) empty() string {
 	var policy, flush, drop strings.Builder
 	for _, name := range t.order {

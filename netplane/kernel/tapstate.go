@@ -11,17 +11,17 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TapState is where a tap is.
+// TapState says which network namespace a guest's tap device is in.
 type TapState int
 
-// Where a tap can be.
+// The states of a tap.
 const (
 	TapAbsent   TapState = iota
 	TapInHost            // in the host's namespace, as CreateTap leaves it
 	TapAttached          // in its VPC's namespace or the LAN namespace, as MoveTap leaves it
 )
 
-// TapState says where a tap is, with a look at that one link in the namespaces where it can be.
+// TapState finds a tap. It looks in the host's namespace, the VPC's namespace and the LAN namespace.
 func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, error) {
 	there := func() (bool, error) {
 		_, err := netlink.LinkByName(name)
@@ -30,10 +30,12 @@ func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, erro
 		}
 		return err == nil, err
 	}
+
 	ok, err := there()
 	if ok || err != nil {
 		return TapInHost, err
 	}
+
 	for _, namespace := range []string{plan.NamespaceName(k.cfg.Prefix, vpcID), plan.LANNamespaceName(k.cfg.Prefix)} {
 		if !netns.Exists(namespace) {
 			continue
@@ -57,10 +59,11 @@ func (k *Kernel) Traffic(vpcID, eniID string) (out Traffic, err error) {
 	if !hasLink(namespace, plan.TapName(k.cfg.Prefix, eniID)) {
 		namespace = plan.LANNamespaceName(k.cfg.Prefix)
 	}
+
 	err = netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(plan.TapName(k.cfg.Prefix, eniID))
 		if err == nil && link.Attrs().Statistics != nil {
-			s := link.Attrs().Statistics // what the tap sends, the guest receives
+			s := link.Attrs().Statistics // the tap counts from the host's side: it transmits what the guest receives
 			out = Traffic{BytesIn: s.TxBytes, BytesOut: s.RxBytes, PacketsIn: s.TxPackets, PacketsOut: s.RxPackets}
 		}
 		return err

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Throttled reads the tracked connections of the calling thread's namespace, which must be the host's. It returns the
-// value for plan.Host.Throttled, if that table holds capacity entries.
+// Throttled returns the public addresses whose accounts use too much of the host's connection tracking table, for
+// plan.Host.Throttled. capacity is the table's size. The calling thread must be in the host's namespace.
 func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 	entries, err := conntrack.List()
 	if err != nil {
@@ -43,7 +43,7 @@ func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 	return plan.Throttle(held, free), nil
 }
 
-// owners has the account of each address and delegated prefix that the host routes to a guest.
+// addressOwners maps each address and delegated prefix that the host routes to a guest to the guest's account.
 type owners map[netip.Prefix]string
 
 func (k *Kernel) outsideOwners() owners {
@@ -57,8 +57,8 @@ func (k *Kernel) outsideOwners() owners {
 			continue
 		}
 
-		// A Client VPN server has its own link, and a server of an earlier release names no account. The link then
-		// stands for the account.
+		// Use the link's name if the account is unknown. That is the case for a Client VPN server, which has its own
+		// link, and for VPCs from a control plane of an earlier release.
 		out[route.To] = route.Link
 		at := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return plan.GatewayName(k.cfg.Prefix, n.VPCID) == route.Link })
 		if at >= 0 && k.desired.Namespaces[at].VPC.Account != "" {
@@ -68,6 +68,7 @@ func (k *Kernel) outsideOwners() owners {
 	return out
 }
 
+// find returns the address or delegated IPv6 prefix that contains a, and its account.
 func (o owners) find(a netip.Addr) (address netip.Prefix, account string, found bool) {
 	address = netip.PrefixFrom(a, a.BitLen())
 	if account, found = o[address]; found || a.Is4() {

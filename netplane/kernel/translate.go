@@ -15,24 +15,26 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// translation is a rule that translates one address to another one and says no more.
+// natRule is a one-to-one NAT rule, which replaces one IPv4 address with another and has no other conditions.
 type translation struct {
-	target   string // DNAT, SNAT
+	target   string // DNAT changes the destination, and SNAT the source
 	from, to netip.Addr
 }
 
-// translationOf reads such a rule, and says no to any other.
+// parseNATRule parses a one-to-one NAT rule in iptables syntax. It returns false for any other rule.
 func translationOf(rule string) (t translation, ok bool) {
 	f := strings.Fields(rule)
 	if len(f) != 6 || f[2] != "-j" {
 		return t, false
 	}
+
 	t.target = f[3]
 	switch f[0] + " " + f[3] + " " + f[4] {
 	case "-d DNAT --to-destination", "-s SNAT --to-source":
 	default:
 		return t, false
 	}
+
 	from, err := netip.ParsePrefix(f[1])
 	if err != nil || from.Bits() != 32 {
 		return t, false
@@ -42,9 +44,9 @@ func translationOf(rule string) (t translation, ok bool) {
 	return t, err == nil && t.to.Is4()
 }
 
-// rewriteTranslations writes chains of such rules again, in one transaction and without a
-// process: they change with each launch and end of an instance with a public address. It
-// says no if there is anything else to write.
+// rewriteNATChains rewrites chains of one-to-one NAT rules over netlink, in one transaction. These rules change
+// whenever an instance with a public address starts or stops, and starting iptables-restore would slow that down. If
+// any other change is needed, it writes nothing and returns false.
 func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namespace string) (done bool, err error) {
 	var chains []plan.Chain
 	for _, t := range tables {
@@ -57,17 +59,19 @@ func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namesp
 			}
 		}
 	}
-	if len(chains) != len(names) { // one is to go
+	if len(chains) != len(names) { // a chain must be deleted
 		return false, nil
 	}
+
 	rules := 0
 	for _, c := range chains {
 		rules += len(c.Rules)
 	}
 	conn, err := nftables.New(nftables.WithSockOptions(roomFor(rules)))
 	if err != nil {
-		return false, err
+		return false, err // WRAP "open nftables"
 	}
+
 	nat := &nftables.Table{Family: nftables.TableFamilyIPv4, Name: "nat"}
 	for _, c := range chains {
 		chain := &nftables.Chain{Table: nat, Name: c.Name}
@@ -83,18 +87,18 @@ func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namesp
 	return true, k.do("rewrite "+strings.Join(names, ", ")+in(namespace), conn.Flush)
 }
 
-// roomFor has a socket hold a transaction of so many rules: it is sent in one piece, and the
-// kernel answers with all of them before the first answer is read. The default is full at
-// some hundred. These are bounds; memory is taken for what is there.
+// socketBuffersFor returns a socket option that makes the buffers large enough for a transaction with that many rules.
+// The transaction is sent in one piece, and the kernel queues all replies before the first is read. The default buffers
+// overflow at a few hundred rules. The sizes are only limits, so unused space costs no memory.
 func roomFor(rules int) nftables.SockOption {
-	const most = 4 << 10 // of a rule, with what the kernel counts for a message of its own
+	const most = 4 << 10 // bytes for each rule, including the kernel's overhead for a message
 	size := 1<<20 + rules*most
 	return func(c *netlink.Conn) error {
 		return errors.Join(c.SetReadBuffer(size), c.SetWriteBuffer(size))
 	}
 }
 
-// expressions are the rule as iptables writes it, so that iptables can print it.
+// expressions returns the rule in the form in which iptables-nft writes it, so that iptables-save can still print it.
 func (t translation) expressions() []expr.Any {
 	const sourceOffset, destinationOffset = 12, 16 // in an IPv4 header
 	offset := uint32(destinationOffset)
@@ -103,12 +107,13 @@ func (t translation) expressions() []expr.Any {
 	}}}
 	if t.target == "SNAT" {
 		offset = sourceOffset
-		// Of the first revision: struct nf_nat_ipv4_multi_range_compat.
+		// Use revision 0 of the SNAT target, whose argument is a struct nf_nat_ipv4_multi_range_compat.
 		info := binary.NativeEndian.AppendUint32(nil, 1)
 		info = binary.NativeEndian.AppendUint32(info, uint32(xt.NatRangeMapIPs))
 		info = append(append(info, t.to.AsSlice()...), t.to.AsSlice()...)
 		target.Rev, target.Info = 0, new(xt.Unknown(append(info, 0, 0, 0, 0)))
 	}
+
 	return []expr.Any{
 		&expr.Payload{DestRegister: 1, Base: expr.PayloadBaseNetworkHeader, Offset: offset, Len: 4},
 		&expr.Cmp{Op: expr.CmpOpEq, Register: 1, Data: t.from.AsSlice()},

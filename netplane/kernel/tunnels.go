@@ -21,19 +21,21 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// tunnelFlags of a VXLAN device in a bridge: it learns nothing and floods nothing. Source
-// MACs are not bound to it, as packets that were routed bear the router's.
+// tunnelFlags are the bridge port settings of a VXLAN device, which carries a subnet's frames to other hosts inside UDP
+// packets. The port neither learns nor floods, because the plan lists every remote MAC. Unlike a tap it is not locked
+// to those MACs, because routed packets have the router's source MAC.
 var tunnelFlags = []nlmsg.PortFlag{
 	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},
 	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0},
 	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},
 	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},
-	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP for the guests behind it
+	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP requests on behalf of the remote guests
 	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},
 }
 
-// applyTunnel has the device as planned, guarded before it comes up. It runs in the
-// namespace. A device with another VNI or address is made again: neither can be changed.
+// applyTunnel creates a VXLAN device, attaches it to its bridge, and sets its port flags and forwarding entries before
+// it brings the device up. It runs in the VPC's namespace. A device with the wrong network identifier (VNI) or local
+// address is recreated, because neither can be changed.
 func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports portState, namespace string) error {
 	if v, ok := link.(*netlink.Vxlan); link != nil && (!ok || !isTunnel(v, t)) {
 		if err := k.do("delete link "+t.Name+in(namespace), func() error { return netlink.LinkDel(link) }); err != nil {
@@ -41,15 +43,17 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 		}
 		link = nil
 	}
+
 	var err error
 	if link == nil {
 		if err := k.do("create tunnel "+t.Name+in(namespace), func() error { return k.createTunnel(t) }); err != nil {
 			return err
 		}
 		if link, err = netlink.LinkByName(t.Name); err != nil {
-			return err
+			return err // WRAP "find the new tunnel %s", t.Name
 		}
 	}
+
 	index := link.Attrs().Index
 	if link.Attrs().MasterIndex != bridge.Attrs().Index {
 		err := k.do(fmt.Sprintf("put %s into %s%s", t.Name, t.Bridge, in(namespace)), func() error {
@@ -59,17 +63,20 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 			return err
 		}
 		if link, err = netlink.LinkByIndex(index); err != nil {
-			return err
+			return err // WRAP "find the tunnel %s", t.Name
 		}
 		if ports, err = observePorts(); err != nil {
 			return err
 		}
 	}
+
 	if !ports.has(index, tunnelFlags) {
 		if err := k.do("guard port "+t.Name+in(namespace), func() error { return nlmsg.SetPortFlags(index, tunnelFlags) }); err != nil {
 			return err
 		}
 	}
+
+	// Each remote MAC needs two entries. The tunnel's entry names the host, and the bridge's entry names the tunnel.
 	var macs []net.HardwareAddr
 	for _, f := range t.Entries {
 		macs = append(macs, f.MAC)
@@ -80,22 +87,26 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 	if err := k.applyStatic(index, t.Name, macs, ports.fdb[index], namespace); err != nil {
 		return err
 	}
+
 	return k.applyLink(link, nil, t.MTU, namespace)
 }
 
+// tunnelMatches reports whether an existing VXLAN device has the planned settings.
 func isTunnel(v *netlink.Vxlan, t plan.Tunnel) bool {
 	local, _ := netip.AddrFromSlice(v.SrcAddr.To4())
 	return v.VxlanId == t.VNI && local == t.Local && v.Port == t.Port && !v.Learning
 }
 
-// createTunnel makes the device in the calling thread's namespace at once, with its outer
-// side in the host's: a device that were made there and moved could be left behind.
+// createTunnel creates a VXLAN device in the calling thread's namespace. The request is sent from the host's namespace,
+// because the device's UDP socket stays in the namespace that created it. Creating the device there and moving it
+// afterwards could leave it behind after a crash.
 func (k *Kernel) createTunnel(t plan.Tunnel) error {
 	here, err := netns.Current()
 	if err != nil {
 		return err
 	}
 	defer here.Close()
+
 	return netns.OnThread(func() error {
 		if err := unix.Setns(int(k.host.Fd()), unix.CLONE_NEWNET); err != nil {
 			return err
@@ -112,7 +123,8 @@ func (k *Kernel) createTunnel(t plan.Tunnel) error {
 	})
 }
 
-// applyFar makes the device's own entries, which say where a MAC is, those of the plan.
+// applyRemoteFDB makes a VXLAN device's own forwarding entries match the plan. Each entry maps a MAC address to the
+// host that has it.
 func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports map[string]int, namespace string) error {
 	have := map[string]plan.FDBEntry{}
 	for _, e := range list {
@@ -126,8 +138,9 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 			continue
 		}
 		if slices.ContainsFunc(t.Entries, func(f plan.FDBEntry) bool { return bytes.Equal(f.MAC, e.HardwareAddr) }) {
-			continue // it is replaced below: a moment without it would lose packets
+			continue // replaced atomically below, so that no packet is lost
 		}
+
 		e.Flags, e.Family = netlink.NTF_SELF, unix.AF_BRIDGE
 		err := k.do(fmt.Sprintf("delete fdb entry %s at %s on %s%s", e.HardwareAddr, to, t.Name, in(namespace)), func() error {
 			return netlink.NeighDel(&e)
@@ -136,6 +149,7 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 			return err
 		}
 	}
+
 	for _, f := range t.Entries {
 		if sameFDBEntry(have[f.MAC.String()], f) {
 			continue
@@ -147,16 +161,18 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 	return nil
 }
 
-// ndaPort is the attribute of an entry whose packets go to another port than the device's.
+// ndaPort is the netlink attribute NDA_PORT. It overrides the device's UDP destination port for one forwarding entry.
 const ndaPort = 6
 
-// setFDBEntry says where the packets to a MAC go. The library knows no ports of entries.
+// setFDBEntry tells a VXLAN device to which host and UDP port it must send the frames for a MAC.
 func (k *Kernel) setFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
 	return k.do(fmt.Sprintf("set fdb entry %s at %s on %s%s", f.MAC, f.At(), tunnel, in(namespace)), func() error {
 		return addFDBEntry(index, f, unix.NLM_F_REPLACE)
 	})
 }
 
+// addFDBEntry writes a VXLAN forwarding entry with a raw netlink request, because the library cannot set an entry's
+// port.
 func addFDBEntry(index int, f plan.FDBEntry, flags int) error {
 	req := nl.NewNetlinkRequest(unix.RTM_NEWNEIGH, unix.NLM_F_CREATE|unix.NLM_F_ACK|flags)
 	req.AddData(&netlink.Ndmsg{
@@ -169,12 +185,13 @@ func addFDBEntry(index int, f plan.FDBEntry, flags int) error {
 	return err
 }
 
-// fdbKey tells entries of tunnels apart.
+// fdbKey returns a map key that identifies a VXLAN forwarding entry.
 func fdbKey(e netlink.Neigh) string {
 	return fmt.Sprint(e.LinkIndex, " ", e.HardwareAddr, " ", e.IP)
 }
 
-// listFDB returns the entries of bridges and tunnels, and the ports of those that have one.
+// listFDB returns the forwarding entries of all bridges and VXLAN devices. The map has the UDP ports of the entries
+// that set one, by fdbKey.
 func listFDB() ([]netlink.Neigh, map[string]int, error) {
 	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
 		req := nl.NewNetlinkRequest(unix.RTM_GETNEIGH, unix.NLM_F_DUMP)
@@ -182,22 +199,24 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 		return req.Execute(unix.NETLINK_ROUTE, 0)
 	})
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, err // WRAP "list the forwarding entries"
 	}
+
 	var list []netlink.Neigh
 	ports := map[string]int{}
 	for _, m := range msgs {
 		e, err := netlink.NeighDeserialize(m)
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, err // WRAP "parse a forwarding entry"
 		}
 		list = append(list, *e)
 		if e.Flags&netlink.NTF_SELF == 0 || e.IP == nil {
 			continue
 		}
+
 		attrs, err := nl.ParseRouteAttr(m[new(netlink.Ndmsg).Len():])
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, err // WRAP "parse the attributes of a forwarding entry"
 		}
 		for _, a := range attrs {
 			if a.Attr.Type == ndaPort && len(a.Value) == 2 {
@@ -208,7 +227,8 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 	return list, ports, nil
 }
 
-// deleteFDBEntry takes both entries of a MAC away: where it is, and that its port may send it.
+// deleteFDBEntry deletes both entries of a remote MAC: the tunnel's entry, which names the host, and the bridge's
+// entry, which names the tunnel.
 func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
 	return k.do(fmt.Sprintf("delete fdb entries %s at %s on %s%s", f.MAC, f.Host, tunnel, in(namespace)), func() error {
 		entry := netlink.Neigh{LinkIndex: index, Family: unix.AF_BRIDGE, Flags: netlink.NTF_SELF, HardwareAddr: f.MAC, IP: f.Host.AsSlice()}
@@ -220,8 +240,8 @@ func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, names
 	})
 }
 
-// ReadsVNI says whether filters can tell tunnels apart by their network identifier, by trying it
-// in a namespace of its own. Without it plan.Host's MixedTunnels is to be set.
+// ReadsVNI reports whether iptables can match on a VXLAN packet's network identifier (VNI), which requires the u32
+// module. It tests that once, in a temporary network namespace. If the result is false, set plan.Host.NoVNIMatch.
 var ReadsVNI = sync.OnceValue(func() bool {
 	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {

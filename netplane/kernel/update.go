@@ -15,15 +15,15 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Update makes the kernel's state the desired one as Apply does, but looks only at what
-// differs from the last plan: what that put into the kernel is taken to be there still. It
-// costs what changes, not what is there. Where something is not as it was left, that VPC is
-// looked at as a whole; what nobody stumbles over is found by the next Apply.
+// Update makes the kernel match the plan as Apply does, but writes only the differences from the previous plan. It
+// assumes that the objects of the previous plan still exist, so its cost depends on the size of the change. If a step
+// finds an unexpected state, Update checks that whole VPC. Other outside changes remain until the next Apply.
 //
-// Connections that no rule allows any more are not ended yet: EndRevoked does.
+// Update does not close the connections that are no longer allowed. Call EndRevoked for that.
 func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	k.addUp()
 	before, settled := k.desired, k.settled
 	done, err := k.begin(d)
@@ -31,33 +31,41 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 		return err
 	}
 	defer done()
+
+	// After a failure the kernel's state is unknown, so everything must be checked.
 	if !settled {
 		return errors.Join(k.applyAll(ctx, d), k.refusals())
 	}
+
 	rest := []error{k.applyRootFilters(ctx, d.Host)}
 	if rest[0] != nil {
 		return rest[0]
 	}
+
 	whole, errs := k.updateNamespaces(ctx, before.Host, d)
 	if whole || !sameRoot(before.Host, d.Host) {
 		rest = append(rest, k.applyRootLinks(ctx, d.Host))
 	} else {
 		rest = append(rest, k.amendRootRoutes(before.Host, d.Host))
 	}
+
 	if whole || !reflect.DeepEqual(before.Peers, d.Peers) || !reflect.DeepEqual(before.NATs, d.NATs) {
 		rest = append(rest, k.applyPeers(d))
 		rest = append(rest, k.applyNATs(ctx, d))
 	}
+
 	rest = append(rest, k.dropRootTaps(before, d))
 	if !slices.Equal(namesOf(before), namesOf(d)) {
 		rest = append(rest, k.removeOrphans(d))
 	}
+
 	err = errors.Join(rest...)
 	k.settled = err == nil
 	return errors.Join(errs, err, k.refusals())
 }
 
-// updateNamespaces says whether any namespace was looked at as a whole.
+// updateNamespaces updates the namespace of each VPC, incrementally if possible. It reports whether any namespace
+// needed a full check.
 func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace, d plan.Desired) (whole bool, err error) {
 	var errs []error
 	for _, n := range d.Namespaces {
@@ -69,6 +77,7 @@ func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace
 			}
 			k.log.Info("a VPC's network changed unexpectedly; running a full resync", "vpc_id", n.VPCID, "why", err)
 		}
+
 		whole = true
 		if err := k.applyNamespace(ctx, d, n); err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
@@ -77,7 +86,7 @@ func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace
 	return whole, errors.Join(errs...)
 }
 
-// namesOf are the objects that removeOrphans goes by, except ports.
+// objectNames returns the names of the namespaces and host links that removeOrphans keeps. Ports are not included.
 func namesOf(d plan.Desired) []string {
 	names := slices.Concat(d.Keep, d.Host.KeepLinks, d.MirrorNamespaces())
 	for _, n := range d.Namespaces {
@@ -92,7 +101,8 @@ func namesOf(d plan.Desired) []string {
 	return names
 }
 
-// sameRoot says that at most routes by links differ, besides what is applied or looked at in any case: rules and kept links.
+// sameHostSetup reports whether two plans for the host's namespace are equal, ignoring the parts that Update handles
+// separately: firewall rules, KeepLinks, and routes through links.
 func sameRoot(a, b plan.HostNamespace) bool {
 	lasting := func(r plan.HostNamespace) plan.HostNamespace {
 		r.Tables, r.Jumps, r.KeepLinks = nil, nil, nil
@@ -102,7 +112,7 @@ func sameRoot(a, b plan.HostNamespace) bool {
 	return reflect.DeepEqual(lasting(a), lasting(b))
 }
 
-// only is a new list of the values for which keep holds, nil if there are none.
+// filterSlice returns a new slice with the values that keep accepts, or nil if there are none.
 func only[T any](list []T, keep func(T) bool) (out []T) {
 	for _, v := range list {
 		if keep(v) {
@@ -112,6 +122,7 @@ func only[T any](list []T, keep func(T) bool) (out []T) {
 	return out
 }
 
+// sameVeth reports whether both plans have the same veth pair between the host and a namespace.
 func sameVeth(a, b plan.HostNamespace, namespace string) bool {
 	of := func(r plan.HostNamespace) (l plan.Link) {
 		if i := slices.IndexFunc(r.Links, func(l plan.Link) bool { return l.PeerIn == namespace }); i >= 0 {
@@ -122,16 +133,18 @@ func sameVeth(a, b plan.HostNamespace, namespace string) bool {
 	return reflect.DeepEqual(of(a), of(b))
 }
 
-// amendable says that two plans of a VPC differ only in what amend changes: members, rules, neighbours, routes, and whole ports.
+// canAmendVPC reports whether two plans of a VPC differ only in ways that amendVPC supports: set members, firewall
+// rules, neighbours, routes, and added or removed ports.
 func amendable(was, n plan.Namespace) bool {
 	return reflect.DeepEqual(lasting(was), lasting(n)) && sameSets(was, n) && samePorts(was, n)
 }
 
-// lasting is a plan without what amend changes. A field that is new in the plan is in it until amend knows it.
+// fixedPart returns a plan without the parts that amendVPC can change. A field that is added to the plan stays in the
+// result, so a change of that field safely causes a full check.
 func lasting(n plan.Namespace) plan.Namespace {
 	n.Sets, n.Tables, n.Bridge, n.Ports, n.Routes, n.VPC = nil, nil, nil, nil, nil, plan.VPC{}
 	n.Guard6 = nil // its bridges change only together with Addresses
-	// Neighbours on links to other namespaces stand for those links.
+	// The plan lists the links to other namespaces only through their neighbour entries, so keep those entries.
 	n.Neighbours = only(n.Neighbours, func(nb plan.Neighbour) bool { return nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) })
 	n.Tunnels = slices.Clone(n.Tunnels)
 	for i := range n.Tunnels {
@@ -140,7 +153,7 @@ func lasting(n plan.Namespace) plan.Namespace {
 	return n
 }
 
-// sameSets says that sets of one name are of one kind.
+// sameSets reports whether the ipsets that are in both plans have kept their type and range.
 func sameSets(was, n plan.Namespace) bool {
 	kinds := map[string]plan.Set{}
 	for _, s := range was.Sets {
@@ -152,7 +165,7 @@ func sameSets(was, n plan.Namespace) bool {
 	})
 }
 
-// samePorts says that ports of one name are the same.
+// samePorts reports whether the ports that are in both plans are unchanged.
 func samePorts(was, n plan.Namespace) bool {
 	gone, added := differences(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
@@ -167,7 +180,7 @@ func samePort(a, b plan.Port) bool { return reflect.DeepEqual(a, b) }
 
 func portName(p plan.Port) string { return p.Name }
 
-// sameNeighbour and sameFDBEntry are for thousands of entries, which reflection would be slow for.
+// sameNeighbour avoids reflect.DeepEqual, which is too slow for thousands of entries. So does sameFDBEntry.
 func sameNeighbour(a, b plan.Neighbour) bool {
 	return a.Link == b.Link && a.IP == b.IP && bytes.Equal(a.MAC, b.MAC)
 }
@@ -176,15 +189,17 @@ func sameFDBEntry(a, b plan.FDBEntry) bool {
 	return a.Host == b.Host && a.Port == b.Port && bytes.Equal(a.MAC, b.MAC)
 }
 
-// differences tells what of two lists in one order is only in the first and only in the
-// second. What lies between the first and the last difference is compared by key.
+// diffLists returns the elements that are only in was, and those that are only in want. An element that changed but
+// kept its key is in both results. The function is fastest if both lists have the same order.
 func differences[T any, K comparable](was, want []T, same func(a, b T) bool, key func(T) K) (gone, added []T) {
+	// Skip the common beginning and end, so that only the rest needs a map.
 	for len(was) > 0 && len(want) > 0 && same(was[0], want[0]) {
 		was, want = was[1:], want[1:]
 	}
 	for len(was) > 0 && len(want) > 0 && same(was[len(was)-1], want[len(want)-1]) {
 		was, want = was[:len(was)-1], want[:len(want)-1]
 	}
+
 	have := make(map[K]T, len(was))
 	for _, v := range was {
 		have[key(v)] = v
@@ -196,6 +211,7 @@ func differences[T any, K comparable](was, want []T, same func(a, b T) bool, key
 			added = append(added, v)
 		}
 	}
+
 	for _, v := range was {
 		if _, left := have[key(v)]; left {
 			gone = append(gone, v)
@@ -204,9 +220,9 @@ func differences[T any, K comparable](was, want []T, same func(a, b T) bool, key
 	return gone, added
 }
 
-// amend makes of a VPC as one whole plan has it what another wants.
+// amendVPC applies the differences between two complete plans of a VPC.
 func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
-	delete(k.applied, n.VPCID) // until it is in force again
+	delete(k.applied, n.VPCID) // until it is applied completely again
 	return netns.In(n.Name, func() error {
 		ruled, dropped, err := k.amendObjects(ctx, was, n)
 		if err != nil {
@@ -220,9 +236,9 @@ func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
 	})
 }
 
-// amendObjects makes what differs between two plans of a VPC, in the order of applyNamespace: what
-// lets packets pass is there before what they need, and goes after it. It says whether rules or routes are others, and
-// whether sets have lost members.
+// amendObjects applies the differences between two plans of a VPC, in the same order as applyNamespace. Set members are
+// added before the rules and devices that use them, and are removed last. The results report whether rules or routes
+// changed, and whether any set lost a member.
 func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (ruled, dropped bool, err error) {
 	if err := k.addMembers(was, n); err != nil {
 		return false, false, err
@@ -234,6 +250,7 @@ func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (ruled
 	if err != nil {
 		return false, false, err
 	}
+
 	links := linksByName{}
 	if err := k.amendPorts(was, n); err != nil {
 		return false, false, err
@@ -249,11 +266,12 @@ func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (ruled
 			return false, false, err
 		}
 	}
+
 	dropped, err = k.dropMembers(was, n)
 	return ruled || !slices.Equal(was.Routes, n.Routes), dropped, err
 }
 
-// linksByName are devices of one namespace that were looked up.
+// linkCache caches the devices of one namespace by name.
 type linksByName map[string]netlink.Link
 
 func (l linksByName) get(name string) (netlink.Link, error) {
@@ -268,7 +286,8 @@ func (l linksByName) get(name string) (netlink.Link, error) {
 	return link, nil
 }
 
-// amendPorts removes those that went. A new one is not there yet, and comes by MoveTap.
+// amendPorts removes the devices of ports that have left the plan. A new port needs no work here, because MoveTap
+// brings its tap later.
 func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 	gone, added := differences(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
@@ -276,18 +295,21 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 			return fmt.Errorf("link %s unexpectedly exists already", p.Name)
 		}
 	}
+
 	for _, p := range gone {
 		names := []string{p.Name, plan.RateName(p.Shaper), plan.SharedRateName(p.Shaper)}
+		// Keep the rate-limiting devices if another port shares them.
 		if slices.ContainsFunc(n.Ports, func(o plan.Port) bool { return o.Shaper == p.Shaper }) {
 			names = names[:1]
 		}
+
 		for _, name := range names {
 			link, err := netlink.LinkByName(name)
 			if errors.As(err, &netlink.LinkNotFoundError{}) {
 				continue
 			}
 			if err != nil {
-				return err
+				return err // WRAP "find the link %s", name
 			}
 			if err := k.removeLink(link, n.Name); err != nil {
 				return err
@@ -297,27 +319,30 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 	return nil
 }
 
-// dropRootTaps deletes taps in the host's namespace whose ports went before they moved.
+// removeHostTaps deletes the taps whose ports left the plan before MoveTap took them out of the host's namespace.
 func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
 	if len(d.Keep) > 0 {
-		return nil // they may be those of a VPC that stays as it is
+		return nil // a tap may belong to a VPC that must be left unchanged
 	}
+
 	for _, n := range d.Namespaces {
 		i := slices.IndexFunc(before.Namespaces, func(b plan.Namespace) bool { return b.Name == n.Name })
 		if i < 0 {
 			continue
 		}
+
 		gone, _ := differences(before.Namespaces[i].Ports, n.Ports, samePort, portName)
 		for _, p := range gone {
 			if slices.Contains(d.Host.KeepLinks, p.Name) || slices.ContainsFunc(n.Ports, func(o plan.Port) bool { return o.Name == p.Name }) {
 				continue
 			}
+
 			link, err := netlink.LinkByName(p.Name)
 			if errors.As(err, &netlink.LinkNotFoundError{}) {
 				continue
 			}
 			if err != nil {
-				return err
+				return err // WRAP "find the link %s", p.Name
 			}
 			if err := k.do("delete link "+p.Name, func() error { return netlink.LinkDel(link) }); err != nil {
 				return err
@@ -327,6 +352,7 @@ func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
 	return nil
 }
 
+// amendNeighbours applies the changes to the permanent neighbour entries, which map IP addresses to MAC addresses.
 func (k *Kernel) amendNeighbours(links linksByName, was, n plan.Namespace) error {
 	type place struct {
 		link string
@@ -334,6 +360,7 @@ func (k *Kernel) amendNeighbours(links linksByName, was, n plan.Namespace) error
 	}
 	at := func(nb plan.Neighbour) place { return place{nb.Link, nb.IP} }
 	gone, added := differences(was.Neighbours, n.Neighbours, sameNeighbour, at)
+
 	held := map[place]bool{}
 	for _, nb := range added {
 		held[at(nb)] = true
@@ -345,6 +372,7 @@ func (k *Kernel) amendNeighbours(links linksByName, was, n plan.Namespace) error
 			return err
 		}
 	}
+
 	for _, nb := range gone {
 		if held[at(nb)] {
 			continue
@@ -360,7 +388,8 @@ func (k *Kernel) amendNeighbours(links linksByName, was, n plan.Namespace) error
 	return nil
 }
 
-// amendRoutes is for the calling thread's namespace, "" the host's.
+// amendRoutes applies the changes to the routes of the calling thread's namespace. namespace is its name, or "" for the
+// host.
 func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 	type place struct {
 		to    netip.Prefix
@@ -378,6 +407,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 		}
 		return kernelRoute(r, link), nil
 	}
+
 	gone, added := differences(was, want, func(a, b plan.Route) bool { return a == b }, at)
 	held := map[place]bool{}
 	for _, r := range added {
@@ -390,6 +420,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 			return err
 		}
 	}
+
 	for _, r := range gone {
 		if held[at(r)] {
 			continue
@@ -405,18 +436,22 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 	return nil
 }
 
-// amendTunnel tells a tunnel of what came to other hosts, moved between them, or went.
+// amendTunnel updates the forwarding entries of a VXLAN device for MAC addresses that were added on other hosts, moved
+// between hosts, or were removed.
 func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace string) error {
 	mac := func(f plan.FDBEntry) string { return string(f.MAC) }
 	gone, added := differences(was.Entries, t.Entries, sameFDBEntry, mac)
 	if len(gone)+len(added) == 0 {
 		return nil
 	}
+
 	link, err := links.get(t.Name)
 	if err != nil {
 		return err
 	}
 	index := link.Attrs().Index
+
+	// A MAC that is in both lists has moved, and needs only its new host. The MACs that stay in this map were removed.
 	moved := map[string]bool{}
 	for _, f := range gone {
 		moved[mac(f)] = true
@@ -433,6 +468,7 @@ func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace st
 			return err
 		}
 	}
+
 	for _, f := range gone {
 		if !moved[mac(f)] {
 			continue

@@ -13,29 +13,34 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
-// Uplinks are the devices of the calling thread's namespace that lead to the internet, and
-// the host's address there: plan.Host's Uplinks and Address. A VPN that has taken the default
-// route is one, and so is the network below it, which comes first: it stays when the VPN goes.
-// A host without a default route has none.
+// Uplinks returns the devices of the calling thread's namespace that lead to the internet, and the host's address on
+// the first of them. They are the values for plan.Host's Uplinks and Address. A host without a default route has no
+// uplinks.
+//
+// If a VPN has taken over the default route, both its device and the physical device are uplinks. The physical device
+// comes first, because it remains when the VPN disconnects.
 func Uplinks() (devices []string, source netip.Addr, err error) {
 	defaults, err := defaultRoutes()
 	if err != nil {
 		return nil, netip.Addr{}, err
 	}
+
 	var links []netlink.Link
 	for _, r := range defaults {
 		link, err := netlink.LinkByIndex(r.LinkIndex)
 		if err != nil {
 			return nil, netip.Addr{}, fmt.Errorf("find the device of a default route: %w", err)
 		}
-		if link.Attrs().Flags&net.FlagPointToPoint == 0 { // VPNs are, and Ethernet is not
+		if link.Attrs().Flags&net.FlagPointToPoint == 0 { // VPN devices are point-to-point, and Ethernet devices are not
 			links = append(links, link)
 			break
 		}
 	}
+
+	// Add the device that the kernel really uses, which a VPN's routing rules may have changed.
 	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere) })
 	if err != nil && !noRoute(err) {
-		return nil, netip.Addr{}, err
+		return nil, netip.Addr{}, err // WRAP "find the route to the internet"
 	}
 	for _, r := range routes {
 		link, err := netlink.LinkByIndex(r.LinkIndex)
@@ -46,6 +51,7 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 			links = append(links, link)
 		}
 	}
+
 	for _, l := range links {
 		if name := l.Attrs().Name; !slices.Contains(devices, name) {
 			devices = append(devices, name)
@@ -54,9 +60,10 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 	if len(devices) == 0 {
 		return nil, netip.Addr{}, nil
 	}
+
 	by, err := netlink.RouteGetWithOptions(somewhere, &netlink.RouteGetOptions{Oif: devices[0]})
 	if err != nil && !noRoute(err) {
-		return nil, netip.Addr{}, err
+		return nil, netip.Addr{}, err // WRAP "find the host's address on %s", devices[0]
 	}
 	if len(by) > 0 {
 		source, _ = netip.AddrFromSlice(by[0].Src.To4())
@@ -64,19 +71,24 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 	return devices, source, nil
 }
 
-// somewhere is an address of the internet that nobody has. Nothing is sent to it.
+// internetAddress stands for any address on the internet in route lookups. It is reserved for documentation (RFC 5737),
+// and nothing is sent to it.
 var somewhere = net.IPv4(192, 0, 2, 1)
 
+// isNoRoute reports whether a route lookup failed because there is no route, or the route is unreachable, prohibit or
+// blackhole.
 func noRoute(err error) bool {
 	return errors.Is(err, unix.ENETUNREACH) || errors.Is(err, unix.EHOSTUNREACH) || errors.Is(err, unix.EACCES) || errors.Is(err, unix.EINVAL)
 }
 
-// defaultRoutes are those of the main table, the preferred first, one for each device.
+// defaultRoutes returns the default routes of the main table, the preferred route first. A multipath route becomes one
+// route for each next hop.
 func defaultRoutes() ([]netlink.Route, error) {
 	all, err := mainRoutes()
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "list the routes"
 	}
+
 	var out []netlink.Route
 	for _, r := range all {
 		if r.Dst != nil && prefixOf(r.Dst).Bits() > 0 {
@@ -89,6 +101,7 @@ func defaultRoutes() ([]netlink.Route, error) {
 			out = append(out, r)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b netlink.Route) int { return a.Priority - b.Priority })
 	return out, nil
 }
@@ -100,13 +113,14 @@ func mainRoutes() ([]netlink.Route, error) {
 	})
 }
 
-// LinkOf is the device to the network of the host's own that a range of addresses is in, for
-// plan.Host's PoolLink. Without one it is an error.
+// LinkOf returns the device whose directly attached network contains an address pool, for plan.Host.PoolLink. It
+// returns an error if there is no such device.
 func LinkOf(pool netip.Prefix) (string, error) {
 	all, err := mainRoutes()
 	if err != nil {
-		return "", err
+		return "", err // WRAP "list the routes"
 	}
+
 	best, index := -1, 0
 	for _, r := range all {
 		if r.Dst == nil || len(r.Gw) > 0 || r.LinkIndex == 0 {
@@ -116,12 +130,13 @@ func LinkOf(pool netip.Prefix) (string, error) {
 			best, index = to.Bits(), r.LinkIndex
 		}
 	}
+
 	if best < 0 {
 		return "", fmt.Errorf("%s is not part of any of this host's networks, which public-pool-on-lan requires", pool)
 	}
 	link, err := netlink.LinkByIndex(index)
 	if err != nil {
-		return "", err
+		return "", err // WRAP "find the device of the network %s", pool
 	}
 	return link.Attrs().Name, nil
 }

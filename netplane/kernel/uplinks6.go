@@ -17,26 +17,28 @@ import (
 // ErrNoIPv6 means that the kernel was booted or built without IPv6.
 var ErrNoIPv6 = errors.New("the kernel has no IPv6; remove ipv6.disable=1 from its command line")
 
-// Uplink6 is what a host has of IPv6 besides Mica.
+// Uplink6 describes the host's own IPv6 connectivity.
 type Uplink6 struct {
-	// Devices lead to the internet, as those of Uplinks do for IPv4.
+	// Devices are the devices that lead to the internet, chosen as in Uplinks.
 	Devices []string
 	// Prefix is the current /64 of the device PrefixLink. It is invalid if no uplink has one.
 	Prefix     netip.Prefix
 	PrefixLink string
-	// Addresses are the host's own, sorted, without link-local ones.
+	// Addresses are the host's own IPv6 addresses, sorted, without the link-local addresses.
 	Addresses []netip.Addr
 }
 
-// somewhere6 is a documentation address (RFC 9637). Nothing is sent to it.
+// internetAddress6 stands for any IPv6 address on the internet in route lookups. It is reserved for documentation (RFC
+// 9637), and nothing is sent to it.
 var somewhere6 = net.ParseIP("3fff:fff::1")
 
-// Uplinks6 describes the calling thread's namespace, and changes nothing. A host without an IPv6 default route has the
-// devices of fallback as its uplinks.
+// Uplinks6 reads the IPv6 connectivity of the calling thread's namespace. If there is no IPv6 default route, the
+// devices in fallback are used as the uplinks.
 func Uplinks6(fallback []string) (out Uplink6, err error) {
 	if _, err := os.Stat(sysctlDir + "net/ipv6"); err != nil {
 		return out, ErrNoIPv6
 	}
+
 	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		filter := &netlink.Route{Type: unix.RTN_UNICAST, Table: unix.RT_TABLE_MAIN}
 		return netlink.RouteListFiltered(netlink.FAMILY_V6, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
@@ -44,6 +46,7 @@ func Uplinks6(fallback []string) (out Uplink6, err error) {
 	if err != nil {
 		return out, fmt.Errorf("list the host's IPv6 routes: %w", err)
 	}
+
 	addresses, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(nil, netlink.FAMILY_V6) })
 	if err != nil {
 		return out, fmt.Errorf("list the host's IPv6 addresses: %w", err)
@@ -55,6 +58,7 @@ func Uplinks6(fallback []string) (out Uplink6, err error) {
 	}
 	slices.SortFunc(out.Addresses, netip.Addr.Compare)
 	out.Addresses = slices.Compact(out.Addresses)
+
 	links, err := uplinkDevices6(routes, fallback)
 	for _, l := range links {
 		if slices.Contains(out.Devices, l.Name) {
@@ -68,7 +72,8 @@ func Uplinks6(fallback []string) (out Uplink6, err error) {
 	return out, err
 }
 
-// uplinkDevices6 returns the device of the best default route that is not a VPN's, and the device that leads to the internet.
+// uplinkDevices6 returns the device of the best default route that is not a VPN, and the device that the kernel really
+// uses to reach the internet.
 func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.LinkAttrs, err error) {
 	var defaults []netlink.Route
 	for _, r := range routes {
@@ -82,13 +87,15 @@ func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.L
 			defaults = append(defaults, r)
 		}
 	}
+
 	slices.SortStableFunc(defaults, func(a, b netlink.Route) int { return a.Priority - b.Priority })
-	for _, r := range defaults { // a device that has just gone is no uplink
+	for _, r := range defaults { // skip a device that has just been deleted
 		if link, err := netlink.LinkByIndex(r.LinkIndex); err == nil && link.Attrs().Flags&(net.FlagPointToPoint|net.FlagLoopback) == 0 {
 			out = append(out, link.Attrs())
 			break
 		}
 	}
+
 	used, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere6) })
 	if err != nil && !noRoute(err) {
 		return nil, fmt.Errorf("find the IPv6 route to the internet: %w", err)
@@ -98,6 +105,7 @@ func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.L
 			out = append(out, link.Attrs())
 		}
 	}
+
 	if len(out) > 0 {
 		return out, nil
 	}
@@ -109,8 +117,9 @@ func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.L
 	return out, nil
 }
 
-// currentPrefix returns the /64 of a device's newest preferred address, a global one if there is one. The kernel lists
-// the newest first. That choice also follows a router that has rebooted with a new prefix and never withdraws the old one.
+// currentPrefix returns the /64 of a device's newest preferred address, favouring global over private addresses. The
+// kernel lists the newest address first. The newest is right even if the router has rebooted with a new prefix and
+// never withdraws the old prefix.
 func currentPrefix(device int, addresses []netlink.Addr, routes []netlink.Route) (best netip.Prefix) {
 	// A temporary address says nothing about the age of its prefix.
 	const unusable = unix.IFA_F_DEPRECATED | unix.IFA_F_TENTATIVE | unix.IFA_F_DADFAILED | unix.IFA_F_TEMPORARY
@@ -119,7 +128,8 @@ func currentPrefix(device int, addresses []netlink.Addr, routes []netlink.Route)
 		if !ok || a.LinkIndex != device || a.Flags&unusable != 0 || !ip.IsGlobalUnicast() {
 			continue
 		}
-		// The route counts, because an address from DHCPv6 is a /128.
+
+		// Check the routes instead of the address's prefix length, because an address from DHCPv6 is a /128.
 		p := netip.PrefixFrom(ip, 64).Masked()
 		onLink := slices.ContainsFunc(routes, func(r netlink.Route) bool {
 			return r.LinkIndex == device && len(r.Gw) == 0 && r.Dst != nil && prefixOf(r.Dst) == p
