@@ -6,11 +6,11 @@ import (
 	"slices"
 )
 
-// chainACL judges packets that cross a subnet's border, in both directions and without a
-// memory: it comes before connection tracking is consulted.
+// chainACL applies the network ACLs to packets that enter or leave a subnet. ACLs are stateless, so this chain runs
+// before the rule that accepts established connections.
 const chainACL = "acl"
 
-// open says that the ACL lets everything pass, so that nothing needs to be checked.
+// allowsAll reports whether the ACL allows all traffic in both directions, and therefore needs no rules.
 func (a ACL) open() bool {
 	all := func(list []ACLEntry) bool {
 		return len(list) > 0 && list[0].Allow && list[0].Protocol == ProtocolAll && list[0].CIDR.Bits() == 0
@@ -18,7 +18,7 @@ func (a ACL) open() bool {
 	return all(a.Ingress) && all(a.Egress)
 }
 
-// acl is the subnet's, if it has one that decides anything.
+// acl returns the subnet's network ACL. It returns false if the subnet has none, or if the ACL allows everything.
 func (v VPC) acl(s Subnet) (ACL, bool) {
 	i := slices.IndexFunc(v.ACLs, func(a ACL) bool { return a.ID == s.ACL })
 	if s.ACL == "" || i < 0 || v.ACLs[i].open() {
@@ -39,9 +39,10 @@ func (v VPC) aclChainsOf(bridges []string) (names []string) {
 
 // aclChains returns the chain that selects the ACLs of a packet, and their chains. An ACL that allows everything has none.
 //
-// The host that routes a packet checks the outbound ACL. The inbound ACL is usually left to the destination's host, whose
-// flow logs then show a rejection. That host knows a routed packet by the router's MAC, and knows by the source address
-// whether it was routed only within the subnet, as IPv6 and the packets of boxes are.
+// The host that routes a packet checks the outbound ACL. The inbound ACL is usually left to the destination's host, so
+// that its flow logs show a rejection. That host recognizes a routed packet by the router's source MAC. It skips
+// packets with a source address in the same subnet, because IPv6 and the packets of service namespaces are routed even
+// within a subnet.
 func (n *nsBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}
 	used := map[string]bool{}
@@ -55,13 +56,15 @@ func (n *nsBuilder) aclChains() []Chain {
 		used[a.ID] = true
 		br, block := BridgeName(s.ID), s.CIDR.Masked()
 
-		// The source address says nothing about the path to or from a router. Only the host that routes such a packet knows
-		// whether it crosses the subnet's border.
+		// A router is a guest that forwards packets for others, so its packets' source addresses do not show where they
+		// came from. Only the host that routes such a packet knows whether it enters the subnet.
 		atSource := n.vpc.hasRouter(s)
 		if n.joined(s) && !(atSource && n.host.ACLsAtSource) {
+			// Check the packets that another host has routed into the subnet.
 			find.Rules = append(find.Rules, fmt.Sprintf("! -s %s -o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in",
 				block, br, TunnelName(s.ID), n.routerMAC(), a.ID))
 		}
+		// ACLs do not apply to packets that are routed within one subnet.
 		find.Rules = append(find.Rules, fmt.Sprintf("-i %s -o %s -m physdev ! --physdev-is-bridged -j RETURN", br, br))
 
 		routed = append(routed, fmt.Sprintf("-i %s -j %s-out", br, a.ID))
@@ -70,7 +73,7 @@ func (n *nsBuilder) aclChains() []Chain {
 			continue
 		}
 		routed = append(routed, fmt.Sprintf("-o %s -m set ! --match-set %s dst -j %s-in", br, n.family.set(setRemote), a.ID))
-		if n.vpc.hasDetours() { // a router in another subnet can use an address of this one
+		if n.vpc.hasDetours() { // a router in another subnet can send from this subnet's addresses
 			routed = append(routed, fmt.Sprintf("-s %s -o %s -j %s-in", block, br, a.ID))
 		}
 		for _, gateway := range n.unchecked() {
@@ -79,10 +82,14 @@ func (n *nsBuilder) aclChains() []Chain {
 			}
 		}
 	}
+
 	if len(used) == 0 {
 		return nil
 	}
+
+	// Any other bridged packet stays within its subnet, so only routed packets reach the remaining rules.
 	find.Rules = append(append(find.Rules, "-m physdev --physdev-is-bridged -j RETURN"), routed...)
+
 	out := []Chain{find}
 	for _, a := range n.vpc.ACLs {
 		if used[a.ID] {
@@ -94,8 +101,9 @@ func (n *nsBuilder) aclChains() []Chain {
 	return out
 }
 
-// aclRules is one direction of an ACL. An entry that makes no sense must neither open
-// anything nor have later ones decide what it would have denied: the rest is denied.
+// aclRules compiles an ACL's inbound or outbound entries. An allowed packet returns to the caller, because security
+// groups must still check it. An invalid entry ends the list, because later entries could allow traffic that it was
+// meant to deny.
 func (n *nsBuilder) aclRules(id string, entries []ACLEntry, ingress bool) []string {
 	var out []string
 	for _, e := range entries {
@@ -113,13 +121,13 @@ func (n *nsBuilder) aclRules(id string, entries []ACLEntry, ingress bool) []stri
 	return append(out, "-j DROP")
 }
 
-// rule is the entry's matches as those of a security group's rule.
+// rule converts the entry's conditions to a security group Rule, so that both share the code that matches packets.
 func (e ACLEntry) rule() Rule {
 	return Rule{Protocol: e.Protocol, CIDR: e.CIDR, FromPort: e.FromPort, ToPort: e.ToPort, ICMPType: e.ICMPType, ICMPCode: e.ICMPCode}
 }
 
-// Allows judges one packet with the peer outside of the subnet, and names the entry that
-// decides, counted from 0; -1 is the last one, which denies all.
+// Allows evaluates the ACL for one packet. peer is the address outside the subnet. entry is the index of the deciding
+// entry, or -1 for the implicit final entry, which denies everything.
 func (a ACL) Allows(ingress bool, peer netip.Addr, f Flow) (allowed bool, entry int) {
 	entries := a.Egress
 	if ingress {
@@ -140,7 +148,7 @@ func (a ACL) Allows(ingress bool, peer netip.Addr, f Flow) (allowed bool, entry 
 	return false, -1
 }
 
-// crosses asks the subnet's ACL, and says why not.
+// aclDenial returns the reason why the subnet's ACL denies a packet, or "" if the ACL allows it.
 func (v VPC) crosses(s Subnet, ingress bool, peer netip.Addr, f Flow) string {
 	a, ok := v.acl(s)
 	if !ok {

@@ -2,10 +2,10 @@ package plan
 
 import "fmt"
 
-// bridgeTables are ebtables' rules: what may enter a bridge from a tap at all. ARP is
-// answered here (for routers and services) and by the bridge itself (for guests, from
-// its neighbour table: see Port). No guest's ARP packet is read by anybody, so none
-// can lie.
+// bridgeTables returns the ebtables rules, which filter Ethernet frames as they enter a bridge.
+//
+// No ARP packet from a guest is ever delivered, so guests cannot spoof ARP. These rules answer requests for the router
+// and service addresses. The bridge answers requests for other guests from its neighbour table (proxy ARP).
 func (n *nsBuilder) bridgeTables() []Table {
 	arp := []string{}
 	mac := n.routerMAC()
@@ -15,23 +15,32 @@ func (n *nsBuilder) bridgeTables() []Table {
 	for _, a := range n.serviceAddresses() {
 		arp = append(arp, arpReply(a.String(), mac.String()))
 	}
+
+	// Other requests go on to the bridge's proxy ARP. ARP replies are dropped.
 	arp = append(arp, "-p ARP --arp-op Request -j ACCEPT", "-j DROP")
+
 	pre := []string{fmt.Sprintf("-i %s+ -j %s", n.tapPattern(), chainGuest)}
 	if n.tunnelled() {
 		pre = append(pre, n.tooBigFrames()...)
 	}
+
+	// A guest may send only ARP and IP. The IP packets are checked later.
 	guest := []string{"-p ARP -j arp", "-p IPv4 -j RETURN"}
-	if len(n.vpc.CIDRs6) > 0 { // Guard6 checks it
+	if len(n.vpc.CIDRs6) > 0 { // Guard6 checks IPv6 frames
 		guest = append(guest, "-p IPv6 -j RETURN")
 		if n.tunnelled() {
+			// IPv6 for a guest must be accepted before the rule below drops everything but IPv4 from tunnels.
 			pre = append(pre, fmt.Sprintf("-p IPv6 -d ! %s -i vx-+ -j ACCEPT", mac))
 		}
 	}
 	guest = append(guest, "-j DROP") // VLAN tags, 802.2, STP, LLDP and the rest
+
 	if n.tunnelled() {
-		// What another host routed is for interfaces, not for the router.
+		// The sending host has already routed the packet, so a frame from a tunnel must be addressed to a guest and not
+		// to the router.
 		pre = append(pre, "-p ! IPv4 -i vx-+ -j DROP", fmt.Sprintf("-d %s -i vx-+ -j DROP", mac))
 	}
+
 	return []Table{
 		{Name: "nat", Chains: []Chain{
 			{Name: "PREROUTING", Policy: "ACCEPT", Rules: pre},
@@ -41,6 +50,7 @@ func (n *nsBuilder) bridgeTables() []Table {
 			{Name: chainGuest, Policy: "RETURN", Rules: guest},
 		}},
 		{Name: "filter", Chains: []Chain{
+			// Drop ARP requests before they reach the namespace (INPUT) or another guest (FORWARD).
 			{Name: "INPUT", Policy: "ACCEPT", Rules: []string{"-p ARP -j DROP"}},
 			{Name: "FORWARD", Policy: "ACCEPT", Rules: []string{"-p ARP -j DROP"}},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
@@ -48,6 +58,7 @@ func (n *nsBuilder) bridgeTables() []Table {
 	}
 }
 
+// arpReply returns an ebtables rule that answers ARP requests for ip with mac.
 func arpReply(ip, mac string) string {
 	return fmt.Sprintf("-p ARP --arp-op Request --arp-ip-dst %s -j arpreply --arpreply-mac %s", ip, mac)
 }

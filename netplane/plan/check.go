@@ -8,13 +8,15 @@ import (
 	"slices"
 )
 
-// check finds what would make the namespace wrong or impossible. What can be left
-// out without opening anything is only warned of, when it is left out.
+// check validates the VPC, and returns an error if its namespace cannot be built safely. Invalid parts whose omission
+// allows no extra traffic are only removed, with a warning. seen holds the names and addresses that must be unique on
+// the whole host.
 func (n *nsBuilder) check(seen claims) error {
 	v := n.vpc
 	if !isID(v.ID) {
 		return fmt.Errorf("the ID does not match %s", idForm)
 	}
+
 	errs := []error{
 		seen.take("VPC", v.ID, v.ID),
 		seen.take("link", GatewayName(n.host.Prefix, v.ID), v.ID),
@@ -27,6 +29,8 @@ func (n *nsBuilder) check(seen claims) error {
 			errs = append(errs, fmt.Errorf("invalid CIDR %v: expected IPv4 from /16 to /28", c))
 		}
 	}
+
+	// local holds the names and addresses that must be unique within the VPC.
 	local := make(claims, 2*len(v.Interfaces)+2*len(v.Remotes)+len(v.Groups)+len(v.Subnets))
 	for _, s := range v.Subnets {
 		errs = append(errs, n.checkSubnet(s, local))
@@ -35,15 +39,18 @@ func (n *nsBuilder) check(seen claims) error {
 		errs = append(errs, n.checkInterface(i, local, seen))
 	}
 	errs = append(errs, n.checkRemotes(local, seen))
+
 	n.checkIPv6()
 	n.checkPeerings(local)
 	n.checkLists(local)
+
 	for _, g := range v.Groups {
 		if !isID(g.ID) {
 			errs = append(errs, fmt.Errorf("invalid group ID %q", g.ID))
 		}
 		errs = append(errs, local.take("group", g.ID, g.ID))
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -58,6 +65,7 @@ func (n *nsBuilder) checkSubnet(s Subnet, local claims) error {
 	case !s.CIDR.Contains(s.Router):
 		return fmt.Errorf("%s: the router %s is outside of %s", s.ID, s.Router, s.CIDR)
 	}
+
 	for _, o := range n.vpc.Subnets {
 		if o.ID < s.ID && o.CIDR.Overlaps(s.CIDR) && !s.ipv6Only() {
 			return fmt.Errorf("%s overlaps %s", s.ID, o.ID)
@@ -73,6 +81,7 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 		return fmt.Errorf("invalid interface ID %q", i.ID)
 	case !ok:
 		return fmt.Errorf("%s: subnet %q not found", i.ID, i.SubnetID)
+	// The lowest bit of the first byte marks a multicast MAC.
 	case len(i.MAC) != 6 || i.MAC[0]&1 != 0 || isZero(i.MAC):
 		return fmt.Errorf("%s: invalid MAC %v", i.ID, i.MAC)
 	case !i.PrivateIP.IsValid():
@@ -80,6 +89,7 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 	case bytes.Equal(i.MAC, n.router):
 		return fmt.Errorf("%s: MAC %v belongs to the router", i.ID, i.MAC)
 	}
+
 	errs := []error{
 		local.take("MAC", i.MAC.String(), i.ID),
 		seen.take("tap", n.tap(i), i.ID),
@@ -90,6 +100,7 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 		}
 		errs = append(errs, local.takeAddr("address", a.IP, i.ID))
 	}
+
 	for _, a := range n.vpc.public(i) {
 		if n.host.PublicPool.IsValid() && !n.host.PublicPool.Contains(a.Public) {
 			errs = append(errs, fmt.Errorf("%s: public address %s is not in %s", i.ID, a.Public, n.host.PublicPool))
@@ -99,8 +110,8 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 	return errors.Join(errs...)
 }
 
-// checkLists leaves out prefix lists and ACLs that make no sense: rules that name such a
-// list match nothing, and a subnet with such an ACL lets nothing pass.
+// checkLists removes prefix lists and ACLs whose ID is invalid or a duplicate. Rules that refer to a missing prefix
+// list match nothing.
 func (n *nsBuilder) checkLists(local claims) {
 	n.vpc.PrefixLists = slices.DeleteFunc(n.vpc.PrefixLists, func(l PrefixList) bool {
 		bad := !isID(l.ID) || local.take("prefix list", l.ID, l.ID) != nil
@@ -109,6 +120,7 @@ func (n *nsBuilder) checkLists(local claims) {
 		}
 		return bad
 	})
+
 	n.vpc.ACLs = slices.DeleteFunc(n.vpc.ACLs, func(a ACL) bool {
 		bad := !isID(a.ID) || local.take("ACL", a.ID, a.ID) != nil
 		if bad {
@@ -118,8 +130,8 @@ func (n *nsBuilder) checkLists(local claims) {
 	})
 }
 
-// checkRemotes leaves out what cannot be reached: another host's row must not take down
-// what is here.
+// checkRemotes validates the subnets' VXLAN identifiers, and removes invalid interfaces of other hosts. Those are not
+// an error, because another host's bad record must not take this host's network down.
 func (n *nsBuilder) checkRemotes(local, seen claims) error {
 	var errs []error
 	for _, s := range n.vpc.Subnets {
@@ -130,6 +142,7 @@ func (n *nsBuilder) checkRemotes(local, seen claims) error {
 			errs = append(errs, seen.take("VNI", fmt.Sprint(s.VNI), s.ID))
 		}
 	}
+
 	var kept []Remote
 	for _, r := range n.vpc.Remotes {
 		s, ok := n.vpc.subnet(r.SubnetID)
@@ -141,7 +154,8 @@ func (n *nsBuilder) checkRemotes(local, seen claims) error {
 		case r.Host == n.host.Underlay:
 			n.warn("%s is skipped: it is listed as remote, but with this host's address", r.ID)
 		case local.takeAll("address", r.Addresses(), r.ID) != nil || local.take("MAC", r.MAC.String(), r.ID) != nil:
-			n.warn("%s on another host is skipped: it has the address or MAC of another interface", r.ID) // on its way from host to host
+			// Possible while an interface moves between hosts.
+			n.warn("%s on another host is skipped: it has the address or MAC of another interface", r.ID)
 		default:
 			kept = append(kept, r)
 			continue
@@ -151,10 +165,12 @@ func (n *nsBuilder) checkRemotes(local, seen claims) error {
 			n.vpc.skipped = append(n.vpc.skipped, r)
 		}
 	}
+
 	n.vpc.Remotes = kept
 	return errors.Join(errs...)
 }
 
+// inSubnet reports whether all addresses are in the subnet and none is the router's.
 func inSubnet(s Subnet, list []netip.Addr) bool {
 	return !slices.ContainsFunc(list, func(a netip.Addr) bool { return !s.CIDR.Contains(a) || a == s.Router })
 }
@@ -168,5 +184,5 @@ func isZero(mac []byte) bool {
 	return true
 }
 
-// host32 is the prefix of one address.
+// hostPrefix returns the prefix that contains only a: a /32 for IPv4, or a /128 for IPv6.
 func host32(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, a.BitLen()) }

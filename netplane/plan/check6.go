@@ -5,11 +5,12 @@ import (
 	"slices"
 )
 
-// checkIPv6 leaves out invalid IPv6 blocks, addresses and prefixes, with a warning. Leaving them out allows nothing,
+// checkIPv6 removes invalid IPv6 blocks, addresses and prefixes, with a warning. Removing them allows no extra traffic,
 // and the VPC's IPv4 keeps working.
 func (n *nsBuilder) checkIPv6() {
 	v := &n.vpc
 	v.CIDRs6 = filtered(v.CIDRs6, n.checkBlock6)
+
 	blocks := map[string]netip.Prefix{}
 	for i, s := range v.Subnets {
 		if n.checkSubnet6(s, v.Subnets[:i]) {
@@ -17,13 +18,15 @@ func (n *nsBuilder) checkIPv6() {
 		}
 		v.Subnets[i].CIDR6 = blocks[s.ID]
 	}
+
 	owners := map[netip.Prefix]string{}
-	// claim gives p to an interface, unless another interface has p or the delegated prefix around it.
+	// claim assigns p to an interface and reports whether it could. It fails if p is invalid, or if another interface
+	// has p or the delegated prefix that contains p.
 	claim := func(id, subnet string, p netip.Prefix, wellFormed bool) bool {
 		block := blocks[subnet]
 		around, _ := p.Addr().Prefix(DelegatedBits)
 		switch {
-		case len(v.CIDRs6) == 0: // blocks are removed before addresses, or checkBlock6 has warned
+		case len(v.CIDRs6) == 0: // no warning: either the VPC's blocks were just removed, or checkBlock6 has warned
 		case !wellFormed || !block.Contains(p.Addr()) || p.Contains(block.Addr()) || p.Contains(router6(block)):
 			n.warn("%s: %v is skipped: it is not a valid guest address or prefix in the IPv6 block of %s", id, p, subnet)
 		case owners[p] != "" || (owners[around] != "" && owners[around] != id):
@@ -34,6 +37,7 @@ func (n *nsBuilder) checkIPv6() {
 		}
 		return false
 	}
+
 	each := func(visit func(id, subnet string, addrs *[]netip.Addr, prefixes *[]netip.Prefix)) {
 		for k := range v.Interfaces {
 			i := &v.Interfaces[k]
@@ -44,6 +48,8 @@ func (n *nsBuilder) checkIPv6() {
 			visit(r.ID, r.SubnetID, &r.IPv6, &r.Prefixes6)
 		}
 	}
+
+	// Claim all prefixes first, so that an address inside another interface's prefix is detected.
 	each(func(id, subnet string, _ *[]netip.Addr, prefixes *[]netip.Prefix) {
 		*prefixes = filtered(*prefixes, func(p netip.Prefix) bool { return claim(id, subnet, p, isDelegated(p)) })
 	})
@@ -52,6 +58,7 @@ func (n *nsBuilder) checkIPv6() {
 	})
 }
 
+// checkBlock6 reports whether this host can use an IPv6 block of the VPC, and records a warning if it cannot.
 func (n *nsBuilder) checkBlock6(c netip.Prefix) bool {
 	switch {
 	case n.host.NoIPv6:
@@ -71,6 +78,7 @@ func isBlock6(c netip.Prefix) bool {
 	return c.IsValid() && a.Is6() && !a.Is4In6() && a.IsGlobalUnicast() && c.Bits() >= 32 && c.Bits() <= 64 && !c.Overlaps(Services6)
 }
 
+// checkSubnet6 reports whether a subnet has a valid IPv6 block that overlaps none of the earlier subnets.
 func (n *nsBuilder) checkSubnet6(s Subnet, earlier []Subnet) bool {
 	within := func(c netip.Prefix) bool { return c.Contains(s.CIDR6.Addr()) && c.Bits() <= s.CIDR6.Bits() }
 	switch {

@@ -8,35 +8,39 @@ import (
 )
 
 const (
-	// VPNDevice is the tun device in the namespace of a VPN server.
+	// VPNDevice is the tun device through which a VPN server's process exchanges decrypted packets with the kernel.
 	VPNDevice = "tun0"
-	// VPNMTU is the MTU of that device and of the link to the host. Neither crosses a tunnel between hosts.
+	// VPNMTU is the MTU of VPNDevice and of the server's link to the host. Neither link needs room for a VXLAN header.
 	VPNMTU = 1500
 
-	vpnRouteTable   = 100
-	chainAuthorized = "authorized"
+	vpnRouteTable   = 100          // the routing table for packets from VPN clients
+	chainAuthorized = "authorized" // accepts the destinations that clients may reach
 )
 
-// VPNBox is what the NATBox of a Client VPN server has besides its port in the VPC. Clients arrive over the box's own link
-// to the host, so the VPC needs no internet gateway, and its groups and ACLs see only the decrypted traffic.
+// VPNServer is the part of a ServiceNamespace that only a Client VPN server has. Clients arrive over a separate link
+// from the host. The VPC therefore needs no internet gateway, and its security groups and ACLs see only the decrypted
+// traffic.
 type VPNBox struct {
-	HostLink  Link         // the host's end; the box's end is GatewayLink
-	Neighbour Neighbour    // the host, on GatewayLink
-	Public    netip.Prefix // on GatewayLink
-	Tunnel    netip.Prefix // on VPNDevice: the server's address among the clients
-	// Routes replace NATBox.Route. The main table leads to the host. Rule selects the table that leads into the VPC.
+	HostLink  Link         // the host's end of that link; the server's end is GatewayLink
+	Neighbour Neighbour    // the neighbour entry for the host, on GatewayLink
+	Public    netip.Prefix // the address that clients connect to, on GatewayLink
+	Tunnel    netip.Prefix // the server's address in the clients' block, on VPNDevice
+	// Routes replace ServiceNamespace.Route. The main table leads to the host. Rule sends the clients' packets to a
+	// second table, which leads into the VPC.
 	Routes []Route
 	Rule   RoutingRule
 	// Allowed are the destinations that clients can reach.
 	Allowed []netip.Prefix
 }
 
-// addVPNs completes the boxes of the VPC's VPN servers. The box of an invalid server stays closed.
+// addVPNs adds the VPN settings to the namespaces of the VPC's VPN servers. An invalid server is skipped, so its
+// namespace accepts no connections.
 func (n *nsBuilder) addVPNs(root *HostNamespace) {
 	for _, i := range n.vpc.Interfaces {
 		if i.ClientVPN == nil {
 			continue
 		}
+
 		at := slices.IndexFunc(n.nats, func(b NATBox) bool { return b.ENI == i.ID })
 		switch v := i.ClientVPN; {
 		case at < 0 || !v.Address.Is4() || !v.Clients.Addr().Is4() || v.Clients.Bits() > 29 || v.Port < 1 || v.Port > 65535:
@@ -49,11 +53,14 @@ func (n *nsBuilder) addVPNs(root *HostNamespace) {
 	}
 }
 
+// addVPN plans one server's firewall and its link to the host, and makes the host route the server's public address to
+// it.
 func (n *nsBuilder) addVPN(b *NATBox, i Interface, root *HostNamespace) {
 	v, name := i.ClientVPN, GatewayName(n.host.Prefix, i.ID)
 	outer, inner := derivedMAC(n.host.Prefix, i.ID, "host"), derivedMAC(n.host.Prefix, i.ID, "gateway")
 	intoVPC := b.Route
 	intoVPC.Table = vpnRouteTable
+
 	b.VPN = &VPNBox{
 		HostLink:  Link{Name: name, Kind: KindVeth, MAC: outer, MTU: VPNMTU, Peer: GatewayLink, PeerMAC: inner, PeerIn: b.Name},
 		Neighbour: Neighbour{GatewayLink, hostHop, outer},
@@ -64,30 +71,37 @@ func (n *nsBuilder) addVPN(b *NATBox, i Interface, root *HostNamespace) {
 		Allowed:   intersection(v.Routes, v.Authorized),
 	}
 	b.Tables = vpnTables(i, b.VPN.Allowed)
+
 	root.Links = append(root.Links, b.VPN.HostLink)
 	root.Sysctls = append(root.Sysctls, Sysctl{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true})
 	root.Neighbours = append(root.Neighbours, Neighbour{name, guestHop, inner})
 	root.Routes = append(root.Routes, Route{To: b.VPN.Public, Via: guestHop, Link: name, Source: n.host.Address})
 }
 
-// vpnTables check every packet of a client's connection against the allowed destinations, in both directions. A revoked
-// rule therefore stops open connections too. The server's process can only answer its clients.
+// vpnTables returns the firewall of a VPN server. It checks every packet of a client's connection against the allowed
+// destinations, in both directions, so revoking a rule also stops open connections. The server's process can only
+// answer its clients.
 func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 	v, protocol := i.ClientVPN, "udp"
 	if v.TCP {
 		protocol = "tcp"
 	}
+
 	clients := v.Clients.Masked()
 	authorized := Chain{Name: chainAuthorized}
 	for _, p := range allowed {
+		// --ctorigdst matches the destination of the connection's first packet, so one rule covers the replies too.
 		authorized.Rules = append(authorized.Rules, fmt.Sprintf("-m conntrack --ctorigdst %s -j ACCEPT", p))
 	}
+
 	return []Table{
 		{Name: "filter", Chains: []Chain{
+			// From outside, accept only the VPN's port, and ICMP errors about its connections.
 			{Name: "INPUT", Policy: "DROP", Rules: []string{
 				fmt.Sprintf("-d %s/32 -i gw -p %s -m %[2]s --dport %d -j ACCEPT", v.Address, protocol, v.Port),
 				"-i gw -m conntrack --ctstate RELATED -j ACCEPT",
 			}},
+			// Clients must not reach link-local services, such as metadata, or each other.
 			{Name: "FORWARD", Policy: "DROP", Rules: []string{
 				"-m conntrack --ctstate INVALID -j DROP",
 				fmt.Sprintf("-d %s -j DROP", linkLocal),
@@ -105,6 +119,7 @@ func vpnTables(i Interface, allowed []netip.Prefix) []Table {
 			{Name: "PREROUTING", Policy: "ACCEPT"},
 			{Name: "INPUT", Policy: "ACCEPT"},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
+			// The VPC has no route to the clients' addresses, so their packets get the interface's address.
 			{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{fmt.Sprintf("-o eth0 -j SNAT --to-source %s", i.PrivateIP)}},
 		}},
 	}
@@ -123,11 +138,12 @@ func intersection(a, b []netip.Prefix) (out []netip.Prefix) {
 			}
 		}
 	}
+
 	slices.SortFunc(out, comparePrefix)
 	return slices.Compact(out)
 }
 
-// vpnLinks names the host's links to a VPC's VPN servers.
+// vpnLinks returns the names of the host's links to a VPC's VPN servers.
 func vpnLinks(prefix string, v VPC) (names []string) {
 	for _, i := range v.Interfaces {
 		if i.ClientVPN != nil {
@@ -137,7 +153,8 @@ func vpnLinks(prefix string, v VPC) (names []string) {
 	return names
 }
 
-// LeadsToBox reports whether a link of the host leads to a VPN server. Such a link is created with the server's box.
+// LeadsToVPNServer reports whether a link of the host leads to a VPN server. Such a link is created together with the
+// server's namespace.
 func (l Link) LeadsToBox() bool { return strings.Contains(l.PeerIn, "-eni-") }
 
 func (v *VPNBox) write(b *strings.Builder, x NATBox) {

@@ -7,12 +7,12 @@ import (
 	"slices"
 )
 
-// A plan can be made of a share of its input: of all that is on this host, but of the interfaces on
-// other hosts, and of the members of groups, only of some. Two such plans, from before and after a
-// change, tell what the change is at a cost that does not grow with the VPC.
+// This file supports incremental updates. A partial plan is built from everything on this host, but from only some of
+// the remote interfaces and security group members. Two partial plans of the same selection, from before and after a
+// change, differ by exactly that change. Building them takes a time that does not grow with the VPC.
 
-// Amended returns the whole plan after a change that two plans of the same share tell of. It goes through
-// all that there is of the VPCs that differ.
+// WithDelta returns the full plan d with the change between two partial plans applied. Its cost grows with the size of
+// the VPCs that changed.
 func (d Desired) Amended(was, is Desired) Desired {
 	d.Namespaces = slices.Clone(d.Namespaces)
 	for i, n := range is.Namespaces {
@@ -22,27 +22,31 @@ func (d Desired) Amended(was, is Desired) Desired {
 		at := slices.IndexFunc(d.Namespaces, func(o Namespace) bool { return o.Name == n.Name })
 		d.Namespaces[at] = d.Namespaces[at].Amended(was.Namespaces[i], n)
 	}
-	tables := d.Host.Tables // of the hosts behind tunnels a share has some
+
+	tables := d.Host.Tables // a partial plan has tunnel rules for only some of the other hosts
 	d.Host = is.Host
 	d.Host.Tables = tables
 	return d
 }
 
-// Amended returns the whole plan of a VPC after a change that two plans of the same share tell of.
+// WithDelta returns the full plan of one VPC with the change between two partial plans applied.
 func (n Namespace) Amended(was, is Namespace) Namespace {
 	out := is
 	out.Sets = slices.Clone(is.Sets)
 	for i, s := range out.Sets {
 		out.Sets[i].Members = amended(membersOf(n, s.Name), membersOf(was, s.Name), s.Members, Member.key)
 	}
+
 	out.Neighbours = amended(n.Neighbours, was.Neighbours, is.Neighbours, Neighbour.key)
-	if is.Guard6 != nil { // delegated prefixes have routes
+	if is.Guard6 != nil { // each delegated IPv6 prefix has a route, so a partial plan lacks some routes
 		out.Routes = amended(n.Routes, was.Routes, is.Routes, Route.key)
 	}
+
 	out.Tunnels = slices.Clone(is.Tunnels)
 	for i, t := range out.Tunnels {
 		out.Tunnels[i].Entries = amended(entriesOf(n, t.Name), entriesOf(was, t.Name), t.Entries, FDBEntry.key)
 	}
+
 	out.VPC.Remotes = amended(n.VPC.Remotes, was.VPC.Remotes, is.VPC.Remotes, func(r Remote) string { return r.ID })
 	out.VPC.Groups = slices.Clone(is.VPC.Groups)
 	for i, g := range out.VPC.Groups {
@@ -53,11 +57,13 @@ func (n Namespace) Amended(was, is Namespace) Namespace {
 	return out
 }
 
-// amended has what a list had, without what went and with what came.
+// applyDelta updates the full list all. It removes the entries that are only in before, and adds or replaces the
+// entries that are in after. key identifies an entry.
 func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
 	if len(was)+len(is) == 0 || reflect.DeepEqual(was, is) { // most lists are not part of a change
 		return all
 	}
+
 	now, had := make(map[K]T, len(is)), make(map[K]bool, len(was))
 	for _, v := range is {
 		now[key(v)] = v
@@ -65,6 +71,7 @@ func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
 	for _, v := range was {
 		had[key(v)] = true
 	}
+
 	out := make([]T, 0, len(all)+len(is))
 	for _, v := range all {
 		if v2, there := now[key(v)]; there {
@@ -74,6 +81,8 @@ func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
 			out = append(out, v)
 		}
 	}
+
+	// The entries that remain in now are new.
 	for _, v := range is {
 		if _, left := now[key(v)]; left {
 			out = append(out, v)
@@ -82,7 +91,7 @@ func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
 	return out
 }
 
-// What an entry is known by in its list.
+// These keys identify an entry within its list.
 type (
 	memberKey struct {
 		ip   netip.Addr
@@ -124,8 +133,9 @@ func (v VPC) group(id string) Group {
 	return Group{}
 }
 
-// SameShape says that two plans of the same share tell all of a change: that it is one of members,
-// neighbours, routes, interfaces, or what follows from these, and not of what decides about all members.
+// SameShape reports whether two partial plans are enough to apply a change. That holds if only individual members,
+// neighbours, routes or interfaces changed. It does not hold for a change that also affects members outside the
+// selection, such as a new security group rule.
 func SameShape(was, is Desired) bool {
 	return len(was.Keep)+len(is.Keep) == 0 && slices.Equal(was.Warnings, is.Warnings) &&
 		reflect.DeepEqual(was.NATs, is.NATs) && reflect.DeepEqual(was.Peers, is.Peers) &&
@@ -142,14 +152,15 @@ func (v VPC) sameShape(o VPC) bool {
 	sameBlock6 := func(a, b Subnet) bool { return a.CIDR6 == b.CIDR6 }
 	return slices.Equal(v.CIDRs6, o.CIDRs6) && (len(v.CIDRs6) == 0 || slices.EqualFunc(v.Subnets, o.Subnets, sameBlock6)) &&
 		slices.Equal(v.CIDRs, o.CIDRs) && v.InternetGateway == o.InternetGateway && v.DNS == o.DNS && v.LogFlows == o.LogFlows &&
-		reflect.DeepEqual(v.Peerings, o.Peerings) && (!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) && // routes decide whose address a peer's member has
+		// Routes decide which members of a peered VPC's group count.
+		reflect.DeepEqual(v.Peerings, o.Peerings) && (!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) &&
 		slices.EqualFunc(v.Groups, o.Groups, func(a, b Group) bool {
 			return a.ID == b.ID && a.VPC == b.VPC && slices.Equal(a.Ingress, b.Ingress) && slices.Equal(a.Egress, b.Egress)
 		})
 }
 
-// Differences tells in what two plans of VPCs differ that should be the same, whatever the order of
-// their lists; at most a line a list.
+// Differences describes how two plans differ, with at most one line for each list. It ignores the order of members,
+// neighbours, ports and routes.
 func Differences(have, want Desired) []string {
 	var out []string
 	for _, w := range want.Namespaces {
@@ -159,6 +170,7 @@ func Differences(have, want Desired) []string {
 			continue
 		}
 		h := have.Namespaces[i]
+
 		tell := func(what string) {
 			if what != "" {
 				out = append(out, w.Name+": "+what)
@@ -171,6 +183,7 @@ func Differences(have, want Desired) []string {
 		for _, t := range w.Tunnels {
 			tell(apart("tunnel "+t.Name, entriesOf(h, t.Name), t.Entries, func(f FDBEntry) [2]string { return [2]string{string(f.MAC), f.At()} }))
 		}
+
 		tell(apart("ports", h.Ports, w.Ports, func(p Port) string { return fmt.Sprint(p) }))
 		tell(apart("routes", h.Routes, w.Routes, func(r Route) Route { return r }))
 		tell(apart("interfaces elsewhere", h.VPC.Remotes, w.VPC.Remotes, func(r Remote) string { return fmt.Sprint(r) }))
@@ -178,10 +191,12 @@ func Differences(have, want Desired) []string {
 			tell(apart("group "+g.ID, h.VPC.group(g.ID).Members, g.Members, func(a netip.Addr) netip.Addr { return a }))
 			tell(apart("group "+g.ID, h.VPC.group(g.ID).Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p }))
 		}
+
 		if !reflect.DeepEqual(h.Tables, w.Tables) || !reflect.DeepEqual(h.Bridge, w.Bridge) || !reflect.DeepEqual(h.Guard6, w.Guard6) {
 			tell("rules differ")
 		}
 	}
+
 	if r := apart("host's routes", have.Host.Routes, want.Host.Routes, func(r Route) Route { return r }); r != "" {
 		out = append(out, r)
 	}
@@ -191,12 +206,14 @@ func Differences(have, want Desired) []string {
 	return out
 }
 
-// apart says what one list has that the other lacks, with an example of each; "" for nothing.
+// describeDifference counts the missing and the extra entries of have, and gives an example of each. It returns "" if
+// both lists have the same entries.
 func apart[T any, K comparable](what string, have, want []T, key func(T) K) string {
 	left := make(map[K]T, len(have))
 	for _, v := range have {
 		left[key(v)] = v
 	}
+
 	var lacking []T
 	for _, v := range want {
 		if _, there := left[key(v)]; there {
@@ -205,6 +222,7 @@ func apart[T any, K comparable](what string, have, want []T, key func(T) K) stri
 			lacking = append(lacking, v)
 		}
 	}
+
 	out := ""
 	if len(lacking) > 0 {
 		out = fmt.Sprintf(" lacks %d, such as %v", len(lacking), lacking[0])

@@ -10,45 +10,47 @@ import (
 // WireGuardPort is the first of the two UDP ports of a host's WireGuard devices.
 const WireGuardPort = 7447
 
-// Encryption says how a host's tunnels are encrypted. Each generation of keys has its own WireGuard device, so that keys
-// can be replaced without losing a packet. Generation 0 stands for no encryption. The zero value encrypts nothing.
+// Encryption configures how WireGuard encrypts a host's tunnels. Keys are replaced in numbered generations. Each
+// generation has its own WireGuard device, so that a replacement loses no packets. Generation 0 means no encryption,
+// and the zero value encrypts nothing.
 type Encryption struct {
-	Underlay netip.Addr
-	Port     int // the first of two; 0 is WireGuardPort
-	Send     int64
-	Accept   []int64
-	Probe    int64 // a generation whose devices exchange handshakes although they carry no traffic yet
+	Underlay netip.Addr // this host's address on the network between the hosts
+	Port     int        // the first of two UDP ports; 0 means WireGuardPort
+	Send     int64      // the generation with which this host sends
+	Accept   []int64    // the generations whose packets this host accepts
+	Probe    int64      // a generation whose devices exchange handshakes although they carry no traffic yet
 	Peers    []EncryptedPeer
 }
 
-// EncryptedPeer is another host.
+// EncryptedPeer is another host with which this host exchanges encrypted packets.
 type EncryptedPeer struct {
 	ID         string
 	Underlay   netip.Addr
-	TunnelPort int               // 0 is TunnelPort
+	TunnelPort int               // its VXLAN port; 0 means the standard port
 	Keys       map[int64]PeerKey // by generation
 }
 
-// PeerKey is a host's public key of one generation, and the UDP port of its device.
+// PeerKey is a host's public key for one generation, and the UDP port of that generation's WireGuard device.
 type PeerKey struct {
 	Public string // base64
 	Port   int
 }
 
-// Generations are the accepted generations that have a device.
+// Generations returns the accepted generations that need a WireGuard device, which excludes generation 0.
 func (e Encryption) Generations() []int64 {
 	return slices.DeleteFunc(slices.Clone(e.Accept), func(g int64) bool { return g == 0 })
 }
 
-// PortOf is the UDP port of a generation's device. The servers never use two odd or two even generations at once.
+// PortOf returns the UDP port of a generation's device. Two ports are enough, because the control plane never uses two
+// odd or two even generations at once.
 func (e Encryption) PortOf(generation int64) int {
 	return cmp.Or(e.Port, WireGuardPort) + int(generation%2)
 }
 
-// Admission says which tunnel packets a host accepts.
+// Admission says whether a host accepts unencrypted tunnel packets, encrypted ones, or both.
 type Admission int
 
-// A host accepts both kinds of packet while encryption is being turned on or off.
+// The values of Admission. AdmitBoth applies while encryption is being turned on or off.
 const (
 	AdmitPlain Admission = iota
 	AdmitBoth
@@ -66,16 +68,19 @@ func (e Encryption) Admission() Admission {
 	return AdmitEncrypted
 }
 
-// WireGuardPattern is how the names of a host's WireGuard devices begin. The generation follows.
+// WireGuardPattern returns the beginning of the names of a host's WireGuard devices. The generation's number follows
+// it.
 func WireGuardPattern(prefix string) string { return tag(orDefault(prefix)) + "wg" }
 
-// WireGuardName is the device of a generation.
+// WireGuardName returns the name of a generation's WireGuard device.
 func WireGuardName(prefix string, generation int64) string {
 	return WireGuardPattern(prefix) + strconv.FormatInt(generation, 10)
 }
 
-// EncryptedMTU is the largest guest packet that crosses an underlay of this MTU in one piece when tunnels are encrypted.
+// EncryptedMTU returns the size of the largest guest packet that crosses the network between hosts without
+// fragmentation, if tunnels are encrypted. underlay is that network's MTU.
 func EncryptedMTU(underlay int) int {
+	// WireGuard adds 60 bytes of headers, and pads its payload to a multiple of 16 bytes.
 	const wireGuard, padding = 60, 16
 	return (underlay-wireGuard)/padding*padding - TunnelOverhead
 }

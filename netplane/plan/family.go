@@ -41,7 +41,7 @@ func (f Family) Tables(all []Table) []Table {
 	return filtered(all, func(t Table) bool { return t.Family == f })
 }
 
-// set returns the name of the family's version of an ipset. Both families share one name space.
+// set returns the name of the family's version of an ipset. IPv4 and IPv6 sets cannot have the same name.
 func (f Family) set(name string) string {
 	if f == IPv6 {
 		return name + "-v6"
@@ -52,6 +52,7 @@ func (f Family) set(name string) string {
 // excludes reports whether p is a prefix of the other family. An invalid prefix is excluded by neither family.
 func (f Family) excludes(p netip.Prefix) bool { return p.IsValid() && FamilyOf(p.Addr()) != f }
 
+// prefixes returns the prefixes that do not belong to the other family.
 func (f Family) prefixes(all []netip.Prefix) []netip.Prefix {
 	return filtered(all, func(p netip.Prefix) bool { return !f.excludes(p) })
 }
@@ -72,7 +73,7 @@ func filtered[T any](list []T, keep func(T) bool) []T {
 	return out
 }
 
-// family returns the family of a view.
+// family returns the IP family of a VPC that view has returned.
 func (v VPC) family() Family {
 	if len(v.CIDRs) == 0 {
 		return IPv4
@@ -80,11 +81,11 @@ func (v VPC) family() Family {
 	return FamilyOf(v.CIDRs[0].Addr())
 }
 
-// view returns the VPC as the packets of one family see it. The builder and the models work on views,
-// so the same code serves both families.
+// view returns a copy of the VPC with only the addresses, routes and rules of one IP family. The builder and the
+// evaluators work on such views, so the same code serves both families.
 //
-// In the IPv6 view, CIDRs and CIDR hold the IPv6 blocks. An interface has no PrivateIP there:
-// all its IPv6 addresses are Secondary.
+// In the IPv6 view, VPC.CIDRs and Subnet.CIDR hold the IPv6 blocks. An interface has no PrivateIP there, and all its
+// IPv6 addresses are in Secondary.
 func (v VPC) view(f Family) VPC {
 	dualStack := len(v.CIDRs6) > 0
 	if f == IPv6 {
@@ -92,15 +93,18 @@ func (v VPC) view(f Family) VPC {
 	} else {
 		v.gateway6 = gateway6{}
 	}
+
 	v.Subnets = slices.Clone(v.Subnets)
 	for i, s := range v.Subnets {
 		v.Subnets[i].Routes = filtered(s.Routes, func(r SubnetRoute) bool { return !f.excludes(r.To) })
 	}
+
 	v.ACLs = slices.Clone(v.ACLs)
 	entry := func(e ACLEntry) bool { return !f.excludes(e.CIDR) }
 	for i, a := range v.ACLs {
 		v.ACLs[i].Ingress, v.ACLs[i].Egress = filtered(a.Ingress, entry), filtered(a.Egress, entry)
 	}
+
 	v.PrefixLists = slices.Clone(v.PrefixLists)
 	for i, l := range v.PrefixLists {
 		v.PrefixLists[i].CIDRs = f.prefixes(l.CIDRs)
@@ -109,7 +113,8 @@ func (v VPC) view(f Family) VPC {
 	for i, p := range v.Peerings {
 		v.Peerings[i].CIDRs = f.prefixes(p.CIDRs)
 	}
-	if dualStack { // otherwise the builder warns that an IPv6 rule has no effect
+
+	if dualStack { // in an IPv4-only VPC, IPv6 rules stay so that the builder warns about them
 		v.Groups = slices.Clone(v.Groups)
 		rule := func(r Rule) bool { return !f.excludes(r.CIDR) }
 		for i, g := range v.Groups {
@@ -126,6 +131,7 @@ func (v VPC) addressedByIPv6() VPC {
 		ID: v.ID, CIDRs: v.CIDRs6, Groups: v.Groups, PrefixLists: v.PrefixLists, ACLs: v.ACLs, Peerings: v.Peerings,
 		LogFlows: v.LogFlows, DNS: v.DNS, gateway6: v.gateway6,
 	}
+
 	has := map[string]bool{}
 	for _, s := range v.Subnets {
 		if s.CIDR6.IsValid() && len(v.CIDRs6) > 0 {
@@ -133,6 +139,7 @@ func (v VPC) addressedByIPv6() VPC {
 			out.Subnets = append(out.Subnets, Subnet{ID: s.ID, CIDR: s.CIDR6, Router: router6(s.CIDR6), Routes: s.Routes, ACL: s.ACL, VNI: s.VNI})
 		}
 	}
+
 	out.Interfaces = make([]Interface, 0, len(v.Interfaces))
 	for _, i := range v.Interfaces {
 		if !has[i.SubnetID] || i.NAT {
@@ -145,6 +152,7 @@ func (v VPC) addressedByIPv6() VPC {
 		}
 		out.Interfaces = append(out.Interfaces, six)
 	}
+
 	out.skipped = filtered(v.skipped, func(r Remote) bool { return has[r.SubnetID] && r.Router })
 	out.Remotes = make([]Remote, 0, len(v.Remotes))
 	for _, r := range v.Remotes {
@@ -157,7 +165,7 @@ func (v VPC) addressedByIPv6() VPC {
 	return out
 }
 
-// Has reports whether the interface has a private address, an IPv6 address, or a delegated prefix that contains it.
+// Has reports whether a is one of the interface's private or IPv6 addresses, or is in one of its delegated prefixes.
 func (i Interface) Has(a netip.Addr) bool {
 	return i.PrivateIP == a || slices.Contains(i.IPv6, a) || containsAddr(i.Prefixes6, a) ||
 		slices.ContainsFunc(i.Secondary, func(p PrivateAddress) bool { return p.IP == a })

@@ -7,59 +7,80 @@ import (
 	"slices"
 )
 
-// Chain names in a namespace. Chains of groups are <group id>-in and -out.
+// The names of iptables chains in a VPC's namespace. Each security group also has the chains <group id>-in and <group
+// id>-out.
 const (
-	chainBridged   = "bridged"   // destination check of bridged packets
-	chainTransit   = "transit"   // egress of interfaces without SourceDestCheck
-	chainEgress    = "egress"    // dispatch by source
-	chainIngress   = "ingress"   // dispatch by destination; always decides
-	chainDelivered = "delivered" // ingress of interfaces without SourceDestCheck
-	chainServices  = "services"  // what guests may ask of the namespace itself
-	chainGuest     = "guest"     // source check
-	chainPorts     = "ports"     // MAC check, where the bridge has none
-	chainInbound   = "inbound"   // public to private
-	chainOutbound  = "outbound"  // private to public
+	chainBridged   = "bridged"   // checks that a bridged packet's destination address and MAC belong together
+	chainTransit   = "transit"   // checks packets from interfaces without SourceDestCheck
+	chainEgress    = "egress"    // calls the egress chains of the sender's security groups
+	chainIngress   = "ingress"   // calls the ingress chains of the receiver's groups; always accepts or drops
+	chainDelivered = "delivered" // checks packets to interfaces without SourceDestCheck
+	chainServices  = "services"  // admits guests to DHCP, DNS, metadata and time
+	chainGuest     = "guest"     // checks that a guest sends from its own address and MAC
+	chainPorts     = "ports"     // checks source MACs if the bridge cannot
+	chainInbound   = "inbound"   // translates public destination addresses to private ones
+	chainOutbound  = "outbound"  // translates private source addresses to public ones
 )
 
-// untranslatedFromGateway drops what the outside sends to a private address.
+// untranslatedFromGateway drops packets from outside that NAT has not translated. They were sent directly to a private
+// address.
 const untranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DROP"
 
-// filterTable decides on connections. A packet crosses FORWARD once on its way from one interface to the next, whether
-// it is bridged or routed.
+// filterTable returns the iptables table that enforces network ACLs and security groups. INPUT sees the packets for the
+// namespace's own services. FORWARD sees every other packet once on its way between two interfaces, whether it is
+// bridged or routed.
+//
+// In the rules, -j calls a chain and -g (goto) continues in it without returning. The physdev match selects a bridge
+// port. "gw" is the link to the host, and a trailing + is a wildcard: px-+ matches peerings, br-+ bridges and vx-+
+// tunnels.
 func (n *nsBuilder) filterTable() Table {
 	var forward []string
 	if n.family == IPv4 { // Guard6 checks the destination of bridged IPv6 packets
 		forward = append(forward, fmt.Sprintf("-m physdev --physdev-out %s+ --physdev-is-bridged -j %s", n.tapPattern(), chainBridged))
 	}
+
+	// ACLs are stateless, so they come before the rules that accept established connections.
 	acls := n.aclChains()
 	if len(acls) > 0 {
 		forward = append(forward, "-j "+chainACL)
 	}
+
 	if len(n.vpc.Peerings) > 0 {
+		// A peered VPC may send only to subnets that route their replies back to it.
 		forward = append(forward, "-i px-+ -j "+chainPeered)
 		if n.tunnelled() {
-			forward = append(forward, "-i px-+ -m conntrack --ctstate UNTRACKED -j ACCEPT") // the destination's host decides
+			// Packets that continue to another host are untracked (see peerOnlyRules).
+			forward = append(forward, "-i px-+ -m conntrack --ctstate UNTRACKED -j ACCEPT") // the destination's host checks them
 		}
 	}
+
 	if n.vpc.InternetGateway && (n.tunnelled() || n.vpc.hasDetours()) {
-		// What left by the internet gateway is answered by it. An answer that a route table sends to a router or a NAT
-		// gateway instead would otherwise be taken or lost, depending on whose host that is on.
+		// Replies to a connection that left through the internet gateway must return through it. Otherwise, a reply
+		// that is routed to a router or NAT gateway would be delivered or lost depending on which host runs that
+		// interface.
 		forward = append(forward, "! -i gw -m conntrack --ctstate SNAT --ctdir REPLY -j DROP")
 	}
+
+	// Established connections skip the security groups, which makes the groups stateful.
 	forward = append(forward, n.trackedRules()...)
 	forward = append(forward, n.neverForwarded()...)
+
 	if n.tunnelled() {
-		// The sender's host has checked egress, and the bridge delivers only what belongs to the port.
+		// The sender's host has checked the egress rules, so only the ingress rules remain.
 		forward = append(forward, fromTunnel+" -g "+chainIngress)
 	}
 	if len(n.vpc.Peerings) > 0 {
+		// The peered VPC's namespace has checked the egress rules.
 		forward = append(forward, "-i px-+ -g "+chainIngress)
 	}
+
 	if n.vpc.InternetGateway {
-		// What is the VPC's stays in it, even where no subnet has the address.
+		// Packets for the VPC's own addresses must not leave it, even if no subnet contains the address.
 		for _, c := range n.vpc.CIDRs {
 			forward = append(forward, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 		}
+		// Packets from outside must be for a public address and pass the ingress rules. Only interfaces with a public
+		// address may send to the outside.
 		forward = append(forward,
 			untranslatedFromGateway,
 			"-i gw -g "+chainIngress,
@@ -68,6 +89,9 @@ func (n *nsBuilder) filterTable() Table {
 	if n.family == IPv6 {
 		forward = append(forward, n.gatewayForward6()...)
 	}
+
+	// Check the sender's egress rules. A packet from an unknown source matches nothing, and the chain's policy drops
+	// it.
 	forward = append(forward,
 		"-j "+chainTransit,
 		"-m set --match-set "+n.family.set(setLocal)+" src -g "+chainEgress)
@@ -86,6 +110,7 @@ func (n *nsBuilder) filterTable() Table {
 			Chain{Name: "OUTPUT", Policy: "ACCEPT", Rules: outputRules6()},
 			Chain{Name: chainServices, Rules: n.serviceRules6()})
 	}
+
 	t.Chains = append(t.Chains,
 		Chain{Name: chainTransit, Rules: n.transitRules()},
 		Chain{Name: chainEgress, Rules: append([]string{isEstablished + " -j " + chainSenderState}, n.dispatch("src", "-out")...)},
@@ -95,9 +120,10 @@ func (n *nsBuilder) filterTable() Table {
 	if len(n.vpc.Peerings) > 0 {
 		t.Chains = append(t.Chains, Chain{Name: chainPeered, Rules: n.peeredRules()})
 	}
+
 	for _, g := range n.vpc.Groups {
 		if g.VPC != "" && g.VPC != n.vpc.ID {
-			continue // of it there are members alone
+			continue // a peered VPC's group needs only its set of members
 		}
 		t.Chains = append(t.Chains,
 			Chain{Name: g.ID + "-in", Rules: n.groupRules(g.ID, g.Ingress, true)},
@@ -106,9 +132,10 @@ func (n *nsBuilder) filterTable() Table {
 	return t
 }
 
-// neverForwarded drops the addresses that are not routed.
+// neverForwarded returns the rules that drop packets which must stay on their link, such as those with link-local
+// addresses.
 func (n *nsBuilder) neverForwarded() (out []string) {
-	if n.family == IPv6 { // conntrack does not track neighbour discovery and MLD
+	if n.family == IPv6 { // neighbour discovery and MLD are untracked, so this stops forged router advertisements
 		out = append(out, "-m conntrack --ctstate UNTRACKED -j DROP")
 	}
 	for _, p := range unrouted[n.family] {
@@ -120,42 +147,50 @@ func (n *nsBuilder) neverForwarded() (out []string) {
 // unrouted are each family's link-local, service and unspecified addresses.
 var unrouted = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, host32(netip.IPv6Unspecified())}}
 
-// viaRealm matches packets whose next hop has the realm. See Guard6.Hops.
+// viaRealm matches packets whose route has a realm, which is a number that identifies the next hop. IPv6 routes have no
+// realm, so a packet mark replaces it (see Guard6.Hops).
 func (n *nsBuilder) viaRealm(realm int) string {
 	if n.family == IPv6 {
 		return fmt.Sprintf("-m mark --mark %#x", realm)
 	}
 
-	// The kernel puts the realm of the route back to the source into the upper 16 bits.
+	// The mask ignores the upper 16 bits, where the kernel puts the realm of the route back to the source.
 	return fmt.Sprintf("-m realm --realm %#x/0xffff", realm)
 }
 
+// ingressRules returns the rules that check the receiver of a packet. Packets whose receiver is not in this namespace
+// are accepted, because the receiver's side checks them.
 func (n *nsBuilder) ingressRules() []string {
 	var out []string
 	if n.vpc.InternetGateway || n.vpc.gateway6.open() {
 		out = append(out, "-o gw -j ACCEPT")
 	}
 	if len(n.vpc.Peerings) > 0 {
-		out = append(out, "-o px-+ -j ACCEPT") // the other VPC decides
+		out = append(out, "-o px-+ -j ACCEPT") // the peered VPC checks its own ingress rules
 	}
+
 	out = append(out, "-j "+chainDelivered)
 	if n.tunnelled() {
-		out = append(out, // the host of the destination, or of what leads there, decides
+		out = append(out, // the host of the destination, or of the next hop, checks the ingress rules
 			n.viaRealm(realmElsewhere)+" -j ACCEPT",
 			toTunnel+" -j ACCEPT",
 			"-m set --match-set "+n.family.set(setRemote)+" dst -j ACCEPT")
 	}
+
+	// Any remaining packet must be for a local interface. It passes if that interface has already admitted the
+	// connection.
 	out = append(out,
 		"-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP",
 		isEstablished+" -j "+chainReceiverState)
 	if n.vpc.hasDetours() {
+		// A reset can arrive after its conntrack entry was deleted (see resets.go).
 		out = append(out, isRemembered(n.resetsOfSources())+" -j ACCEPT")
 	}
 	return append(out, n.dispatch("dst", "-in")...)
 }
 
-// dispatch asks the chain of every group that the address is in. Nothing decided
-// means no.
+// jumpToGroups returns rules that call the chain of every security group that contains the packet's address. side is
+// "src" or "dst". If no group allows the packet, it is dropped.
 func (n *nsBuilder) dispatch(side, suffix string) []string {
 	var out []string
 	for _, g := range n.vpc.Groups {
@@ -166,14 +201,15 @@ func (n *nsBuilder) dispatch(side, suffix string) []string {
 	return append(out, "-j DROP")
 }
 
-// bridgedRules drop what a guest sends to a neighbour's MAC for another address: the
-// group asked would be that of the address, the one who gets it that of the MAC.
+// bridgedRules drop frames whose destination MAC and destination address belong to different interfaces. Otherwise a
+// packet could be checked against one interface's security groups and delivered to another interface.
 func (n *nsBuilder) bridgedRules() []string {
 	var out []string
 	for _, i := range n.unchecked() {
-		if i.NAT { // only what was routed to it, and its neighbours' replies
+		if i.NAT { // packets for other addresses may reach a NAT gateway only through the router
 			out = append(out, fmt.Sprintf("! -d %s/32 -m physdev --physdev-out %s -m mac ! --mac-source %s -j DROP", i.PrivateIP, n.tap(i), n.routerMAC()))
 		}
+		// An interface without SourceDestCheck may receive packets for any address.
 		out = append(out, fmt.Sprintf("-m physdev --physdev-out %s -j RETURN", n.tap(i)))
 	}
 	for _, s := range n.vpc.Subnets {
@@ -182,19 +218,22 @@ func (n *nsBuilder) bridgedRules() []string {
 	return out
 }
 
-// serviceRules let guests ask for DHCP, DNS, metadata and the time. The sender is known by its
-// address, so that the pair is checked here even without SourceDestCheck.
+// serviceRules let guests reach DHCP (port 67), metadata, time (NTP) and DNS. These services identify a guest by its
+// address, so the source address and MAC are checked here even without SourceDestCheck.
 func (n *nsBuilder) serviceRules() []string {
+	// A guest that asks for its first DHCP lease has no address yet.
 	out := []string{"-s 0.0.0.0/32 -p udp -m udp --sport 68 --dport 67 -j ACCEPT"}
 	for _, s := range n.vpc.Subnets {
 		out = append(out, fmt.Sprintf("-i %s -m set ! --match-set %s src,src -j DROP", BridgeName(s.ID), pairsSet(s.ID)))
 	}
+
 	out = append(out,
-		"-p tcp -m conntrack --ctstate ESTABLISHED --ctdir REPLY -j ACCEPT", // to the operator's mica ssh
+		"-p tcp -m conntrack --ctstate ESTABLISHED --ctdir REPLY -j ACCEPT", // replies to mica ssh, which connects from here
 		"-p udp -m udp --sport 68 --dport 67 -j ACCEPT",
 		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 80 -j ACCEPT", MetadataAddress),
-		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 443 -j ACCEPT", MetadataAddress), // the API
+		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 443 -j ACCEPT", MetadataAddress), // the cloud's API
 		fmt.Sprintf("-d %s/32 -p udp -m udp --dport 123 -j ACCEPT", TimeAddress))
+
 	if n.vpc.DNS {
 		for _, a := range []netip.Addr{DNSAddress, DNSOf(n.vpc)} {
 			out = append(out,
@@ -205,15 +244,18 @@ func (n *nsBuilder) serviceRules() []string {
 	return out
 }
 
-// rawTable drops forged packets before connection tracking sees them.
+// rawTable returns the iptables table that drops packets with forged sources. The raw table runs before connection
+// tracking, so such packets cannot create or change a conntrack entry.
 func (n *nsBuilder) rawTable() Table {
 	pre := []string{fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainGuest)}
 	if n.host.Unlocked {
 		pre = append([]string{fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainPorts)}, pre...)
 	}
 	pre = append(pre, n.borderRules()...)
+
 	if n.vpc.InternetGateway {
-		// From outside nobody may pretend to be a member of a group.
+		// Security groups match their members by address, so packets from outside must not have an internal or
+		// link-local source.
 		for _, c := range n.vpc.CIDRs {
 			pre = append(pre, fmt.Sprintf("-s %s -i gw -j DROP", c.Masked()))
 		}
@@ -224,16 +266,22 @@ func (n *nsBuilder) rawTable() Table {
 		}
 		pre = append(pre, "-s 169.254.0.0/16 -i gw -j DROP")
 	}
+
+	// A DHCP client has no address yet, so its broadcast passes without the source check.
 	guest := []string{
 		"-s 0.0.0.0/32 -d 255.255.255.255/32 -p udp -m udp --sport 68 --dport 67 -j ACCEPT",
-		"-p udp -m udp --sport 67 --dport 68 -j DROP", // answers of a DHCP server
+		"-p udp -m udp --sport 67 --dport 68 -j DROP", // a guest must not act as a DHCP server
 	}
+
+	// Interfaces without SourceDestCheck may send from any address. For all others, the source address and MAC must be
+	// a pair in the subnet's set.
 	for _, i := range n.unchecked() {
 		guest = append(guest, fmt.Sprintf("-m physdev --physdev-in %s -j ACCEPT", n.tap(i)))
 	}
 	for _, s := range n.vpc.Subnets {
 		guest = append(guest, fmt.Sprintf("-i %s -m set ! --match-set %s src,src -j DROP", BridgeName(s.ID), pairsSet(s.ID)))
 	}
+
 	t := Table{Name: "raw", Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: pre},
 		{Name: "OUTPUT", Policy: "ACCEPT"},
@@ -243,31 +291,38 @@ func (n *nsBuilder) rawTable() Table {
 	return t
 }
 
-// borderRules (raw) check the addresses of packets from tunnels and peerings.
+// borderRules returns the rules of the raw table that check the addresses of packets from tunnels and peerings.
 func (n *nsBuilder) borderRules() (pre []string) {
 	local := n.family.set(setLocal)
 	if n.tunnelled() {
-		// Another host may not send as an interface of this host, unless a router there may be passing its packets on.
+		// Another host must not send from the address of a local interface, unless a router or NAT gateway there may be
+		// forwarding the packet.
 		if !n.vpc.hasDetours() {
 			pre = append(pre, fromTunnel+" -m set --match-set "+local+" src -j DROP")
 		}
-		if len(n.routers()) > 0 { // a tunnel's error about a packet that a router has passed on is for a foreign address
+
+		// A tunnel sends its "too big" error to the packet's source. If a local router forwarded the packet, that
+		// address is not local, and the next rules would drop the error.
+		if len(n.routers()) > 0 {
 			pre = append(pre, tooBig[n.family].icmp(n.family)+fromTunnel+" -j ACCEPT")
 		}
+
 		for _, s := range n.vpc.Subnets {
-			// Only an interface that takes packets for others may get what is for nobody here.
+			// A packet from a tunnel must be for a local address, unless the subnet has a router or NAT gateway on this
+			// host.
 			if n.joined(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
 				pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set %s dst -j DROP", TunnelName(s.ID), local))
 			}
 		}
 	}
+
 	if len(n.vpc.Peerings) > 0 {
 		pre = append(pre, "-i px-+ -j "+chainPeerOnly)
 	}
 	return pre
 }
 
-// rawChains are the chains of raw that both families have.
+// rawChains returns the chains of the raw table that IPv4 and IPv6 have in common.
 func (n *nsBuilder) rawChains() (out []Chain) {
 	if n.host.Unlocked {
 		out = append(out, Chain{Name: chainPorts, Rules: n.portRules()})
@@ -278,11 +333,12 @@ func (n *nsBuilder) rawChains() (out []Chain) {
 	return out
 }
 
-// portRules drop what bears another MAC than its port's.
+// portRules drop frames whose source MAC is not that of the sending interface. They replace the bridge's locked ports
+// on kernels before Linux 5.18.
 func (n *nsBuilder) portRules() []string {
 	var out []string
 	interfaces := n.vpc.Interfaces
-	if n.family == IPv6 { // interfaces outside the view can still send solicitations
+	if n.family == IPv6 { // interfaces without IPv6 can still send neighbour solicitations
 		interfaces = n.out.VPC.Interfaces
 	}
 	for _, i := range interfaces {
@@ -291,9 +347,9 @@ func (n *nsBuilder) portRules() []string {
 	return out
 }
 
-// natTable is the internet gateway: one public address for one private one. A guest
-// that asks for a neighbour's public address goes out and comes in again, so that
-// the neighbour sees the public address, as on EC2.
+// natTable returns the iptables table that implements the internet gateway. DNAT rewrites a public destination address
+// to the private one, and SNAT rewrites a private source address to the public one. A packet to another guest's public
+// address leaves the VPC and enters it again, so the receiver sees the sender's public address, as on EC2.
 func (n *nsBuilder) natTable() Table {
 	t := Table{Name: "nat", Family: n.family, Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{"-i gw -j " + chainInbound}},
@@ -301,6 +357,7 @@ func (n *nsBuilder) natTable() Table {
 		{Name: "OUTPUT", Policy: "ACCEPT"},
 		{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{"-o gw -j " + chainOutbound}},
 	}}
+
 	in, out := Chain{Name: chainInbound}, Chain{Name: chainOutbound}
 	for _, i := range n.vpc.Interfaces {
 		for _, a := range n.vpc.public(i) {
@@ -312,15 +369,16 @@ func (n *nsBuilder) natTable() Table {
 			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", p, outside))
 		}
 	}
+
 	t.Chains = append(t.Chains, in, out)
 	return t
 }
 
-// tunnelled says that any subnet reaches other hosts. It does not depend on what is
-// there, so that a launch on another host changes no rule.
+// usesOverlay reports whether any subnet can have a tunnel to other hosts. It does not depend on whether other hosts
+// have interfaces now, so a launch on another host changes no rule.
 func (n *nsBuilder) tunnelled() bool { return slices.ContainsFunc(n.vpc.Subnets, n.joined) }
 
-// knownGroups are the interface's groups that the input describes.
+// knownGroups returns the interface's security groups that the input defines, sorted and without duplicates.
 func (n *nsBuilder) knownGroups(i Interface) []string {
 	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(i.Groups))), func(g string) bool {
 		return !n.grouped[g]

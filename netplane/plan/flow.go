@@ -7,27 +7,28 @@ import (
 	"sync"
 )
 
-// Flow is one connection, as the security groups see it: after the destination was
-// translated and before the source is.
+// Flow is one connection as the security groups see it, with the private addresses of the VPC's interfaces.
 type Flow struct {
 	Protocol           int
 	Src, Dst           netip.Addr
-	DstPort            int // of TCP and UDP
+	DstPort            int // only for TCP and UDP
 	ICMPType, ICMPCode int
-	// NATSrc and NATDst are the public addresses that stand for Src and Dst on the
-	// outside, invalid when not translated.
+	// NATSrc and NATDst are the public addresses of Src and Dst that the connection uses. Each is invalid if that
+	// address is not translated.
 	NATSrc, NATDst netip.Addr
-	// Tracked says that all translations are known: the flow is one that passed before.
+	// Tracked means that the flow comes from the kernel's connection tracker (conntrack), so NATSrc and NATDst are
+	// known.
 	Tracked bool
-	// Via is the address of the Forwarder that opened the connection for Src, or invalid.
+	// Via is the address of the load balancer node (Forwarder) that opened the connection on behalf of Src. It is
+	// invalid otherwise.
 	Via netip.Addr
-	// State is that of a tracked flow, and Unanswered says that this host has seen no reply.
+	// State records which interfaces have admitted a tracked flow.
 	State      State
-	Unanswered bool
-	Handshake  bool // the entry has seen a SYN, and waits for the rest of TCP's handshake
+	Unanswered bool // this host has seen no reply
+	Handshake  bool // conntrack has seen a SYN, and waits for the rest of TCP's handshake
 }
 
-// Verdict is what the security groups say of a flow, and why.
+// Verdict says whether a flow is allowed, and why.
 type Verdict struct {
 	Allowed bool
 	Reason  string
@@ -36,23 +37,24 @@ type Verdict struct {
 func no(format string, args ...any) Verdict  { return Verdict{false, fmt.Sprintf(format, args...)} }
 func yes(format string, args ...any) Verdict { return Verdict{true, fmt.Sprintf(format, args...)} }
 
-// Allows judges a flow by the model alone, as the chains of Build do for a new
-// connection on this host: egress of the source, where the route leads, then ingress of
-// the destination. ACLs are no part of it: they have no memory, and ask each packet.
+// Allows decides in Go what the firewall rules from Build decide for a new connection on this host. It checks the
+// source's egress rules, the route, and the destination's ingress rules. It ignores network ACLs, because the kernel
+// checks those for every packet.
 func Allows(v VPC, f Flow) Verdict { return Judge(v)(f) }
 
-// Judge is Allows for many flows.
+// Evaluator returns a function that works like Allows. It prepares the VPC only once, so it is faster for many flows.
 func Judge(v VPC) func(Flow) Verdict {
 	of := judgesOf(v)
 	return func(f Flow) Verdict { return of(f).allows() }
 }
 
-// newJudge returns the judge of a view.
+// newEvaluator returns an evaluator for one IP family of a VPC (see VPC.view).
 func newJudge(view VPC) judge {
 	return judge{v: view, members: view.groupMembers(), delegated: view.groupPrefixes(), detours: view.hasDetours()}
 }
 
-// judgesOf returns a function that gives a flow to the judge of its family. Each judge is prepared when it is first needed.
+// evaluatorsFor returns a function that supplies the evaluator for a flow. The data for each IP family is prepared on
+// first use.
 func judgesOf(v VPC) func(Flow) judge {
 	judges := [...]func() judge{
 		IPv4: sync.OnceValue(func() judge { return newJudge(v.view(IPv4)) }),
@@ -73,22 +75,27 @@ func (j judge) allows() Verdict {
 	if node, ok := j.forwarder(); ok {
 		return j.forwarded(node)
 	}
+
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
 	if reason := j.nat(src, srcHere, dst, dstHere); reason != "" {
 		return no("%s", reason)
 	}
+
 	if blocks := unrouted[FamilyOf(f.Src)]; containsAddr(blocks, f.Dst) || containsAddr(blocks, f.Src) {
 		return no("link-local addresses are not routed")
 	}
+	// With routers or NAT gateways, the addresses do not tell which path an existing connection takes.
 	if f.Tracked && j.detours {
 		return j.stillAllowed()
 	}
+
 	if ok, reason := j.egress(src, srcHere); !ok {
 		return no("%s", reason)
 	}
 	if srcHere {
-		if s, _ := v.subnet(src.SubnetID); !s.CIDR.Contains(f.Dst) { // else it is bridged
+		// Within the subnet, the packet is bridged and no route applies.
+		if s, _ := v.subnet(src.SubnetID); !s.CIDR.Contains(f.Dst) {
 			if h := v.hop(s, f.Dst); h.Kind != HopLocal {
 				return j.follow(h, src)
 			}
@@ -97,6 +104,7 @@ func (j judge) allows() Verdict {
 			return no("the connection left the VPC as %s, but its route is now local", f.NATSrc)
 		}
 	}
+
 	if j.remote(f.Dst) {
 		if j.remote(f.Src) {
 			return no("neither endpoint is on this host")
@@ -106,12 +114,13 @@ func (j judge) allows() Verdict {
 	return j.ingress(dst, dstHere)
 }
 
-// follow judges what a route leads out of the VPC's local ones.
+// followRoute evaluates a flow whose route is not the VPC's local route.
 func (j judge) follow(h Hop, src Interface) Verdict {
 	f := j.flow
 	if f.NATSrc.IsValid() && h.Kind != HopInternet {
 		return no("the connection left the VPC as %s, but its route has changed", f.NATSrc)
 	}
+
 	switch h.Kind {
 	case HopInternet:
 		pub, ok := j.v.publicOf(src, f.Src)
@@ -140,7 +149,9 @@ func (j judge) follow(h Hop, src Interface) Verdict {
 	case HopPeering:
 		return yes("the peer VPC of %s checks ingress", h.ID)
 	}
-	if v := j.toUnchecked(); v.Allowed && f.Dst.Is4() { // within the subnet, by its MAC
+
+	// The sender may have used the MAC of a router in its subnet, which needs no route.
+	if v := j.toUnchecked(); v.Allowed && f.Dst.Is4() {
 		return v
 	}
 	if h.Kind == HopInternet {
@@ -149,15 +160,17 @@ func (j judge) follow(h Hop, src Interface) Verdict {
 	return no("the route table has no route to %s", f.Dst)
 }
 
+// evaluator decides whether the security groups and routes of a VPC allow one flow.
 type judge struct {
 	v         VPC
-	members   map[string][]netip.Addr
-	delegated map[string][]netip.Prefix // of each group
-	detours   bool                      // VPC.hasDetours
+	members   map[string][]netip.Addr   // the addresses in each security group
+	delegated map[string][]netip.Prefix // the delegated IPv6 prefixes in each security group
+	detours   bool                      // the VPC has a router or a NAT gateway
 	flow      Flow
-	past      *Past // whose lapsed rules count too; nil for none
+	past      *Past // if set, these removed rules count too
 }
 
+// byAddress returns the interface on this host that has an address.
 func (j judge) byAddress(a netip.Addr) (Interface, bool) {
 	i := slices.IndexFunc(j.v.Interfaces, func(i Interface) bool { return i.Has(a) })
 	if i < 0 {
@@ -166,11 +179,13 @@ func (j judge) byAddress(a netip.Addr) (Interface, bool) {
 	return j.v.Interfaces[i], true
 }
 
-// remote says that an interface on another host has the address.
+// isRemote reports whether an interface on another host has the address.
 func (j judge) remote(a netip.Addr) bool {
 	return slices.ContainsFunc(j.v.Remotes, func(r Remote) bool { return r.has(a) })
 }
 
+// isService reports whether the flow's destination is the VPC's router or one of its services, to which security groups
+// do not apply.
 func (j judge) isService() bool {
 	d := j.flow.Dst
 	if d.Is6() {
@@ -181,7 +196,7 @@ func (j judge) isService() bool {
 		slices.ContainsFunc(j.v.Subnets, func(s Subnet) bool { return s.Router == d })
 }
 
-// nat says why the flow's translation is not one that is in force.
+// staleNAT returns the reason why the flow's address translation is no longer valid, or "" if it is valid.
 func (j judge) nat(src Interface, srcHere bool, dst Interface, dstHere bool) string {
 	f := j.flow
 	if f.NATDst.IsValid() {
@@ -200,6 +215,7 @@ func (j judge) nat(src Interface, srcHere bool, dst Interface, dstHere bool) str
 	return ""
 }
 
+// egress reports whether the flow's source may send it, and why. here means that src is an interface on this host.
 func (j judge) egress(src Interface, here bool) (bool, string) {
 	switch {
 	case here && src.NAT:
@@ -211,7 +227,7 @@ func (j judge) egress(src Interface, here bool) (bool, string) {
 		return false, fmt.Sprintf("no egress rule of %s allows it", src.ID)
 	case j.remote(j.flow.Src):
 		return true, "the source's host checked egress"
-	case j.v.contains(j.flow.Src): // the VPC's, and nobody's that we know of
+	case j.v.contains(j.flow.Src): // the address is in the VPC, but no known interface has it
 	case j.fromOutside():
 		return true, "from outside, to a public address"
 	default:
@@ -221,7 +237,8 @@ func (j judge) egress(src Interface, here bool) (bool, string) {
 			}
 		}
 	}
-	// Whoever sends with foreign addresses may do so within its groups.
+
+	// An interface without SourceDestCheck may send from any address, if its egress rules allow the flow.
 	for _, i := range j.v.Interfaces {
 		if !i.SourceDestCheck && j.anyRule(i, j.flow.Dst, false) != "" {
 			return true, i.ID + " can send traffic from other addresses"
@@ -230,6 +247,7 @@ func (j judge) egress(src Interface, here bool) (bool, string) {
 	return false, fmt.Sprintf("no interface has the source address %s", j.flow.Src)
 }
 
+// ingress decides whether the flow's destination may receive it. here means that dst is an interface on this host.
 func (j judge) ingress(dst Interface, here bool) Verdict {
 	if here {
 		if r := j.anyRule(dst, j.flow.Src, true); r != "" {
@@ -240,7 +258,8 @@ func (j judge) ingress(dst Interface, here bool) Verdict {
 	return j.toUnchecked()
 }
 
-// toUnchecked is for destinations that no interface has.
+// toUnchecked decides whether a router or NAT gateway on this host may receive a flow that is addressed to someone
+// else.
 func (j judge) toUnchecked() Verdict {
 	for _, i := range j.v.unchecked() {
 		if i.NAT && !j.v.contains(j.flow.Dst) && j.remote(j.flow.Src) {
@@ -253,7 +272,8 @@ func (j judge) toUnchecked() Verdict {
 	return no("no interface on this host has the destination address %s", j.flow.Dst)
 }
 
-// anyRule names a rule of the interface's groups that allows the flow with peer, or "".
+// allowingRule describes the first rule of the interface's security groups that allows the flow. It returns "" if no
+// rule does. peer is the address of the other end.
 func (j judge) anyRule(i Interface, peer netip.Addr, ingress bool) string {
 	for _, g := range j.v.Groups {
 		if !slices.Contains(i.Groups, g.ID) {
@@ -269,20 +289,22 @@ func (j judge) anyRule(i Interface, peer netip.Addr, ingress bool) string {
 			}
 		}
 	}
+
 	if j.past != nil {
 		return j.past.rule(j, i, peer, ingress)
 	}
 	return ""
 }
 
-// bound says that a rule's group is of this VPC, or of one that the interface's subnet has
-// a route to: see qualified.
+// reachesRuleGroup reports whether a rule applies in the interface's subnet. A rule that names a group of a peered VPC
+// applies only if the subnet has a route to that VPC.
 func (j judge) bound(r Rule, i Interface) bool {
 	p, other := j.v.peerOfGroup(r.Group)
 	s, _ := j.v.subnet(i.SubnetID)
 	return !other || slices.ContainsFunc(s.Routes, func(t SubnetRoute) bool { return t.Target == p.ID })
 }
 
+// matches reports whether a rule covers the peer's address and the flow's protocol, port or ICMP type.
 func (j judge) matches(r Rule, peer netip.Addr) bool {
 	f := j.flow
 	switch {
@@ -291,6 +313,7 @@ func (j judge) matches(r Rule, peer netip.Addr) bool {
 		r.CIDR.IsValid() && !r.CIDR.Contains(peer):
 		return false
 	}
+
 	switch {
 	case r.Protocol == ProtocolAll:
 		return true

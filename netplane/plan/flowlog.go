@@ -5,28 +5,31 @@ import (
 	"strings"
 )
 
-// RejectGroup is the NFLOG group of a VPC's namespace that packets are sent to which no
-// rule let pass, when its flows are logged.
+// RejectGroup is the NFLOG group that receives a VPC's dropped packets for its flow logs. NFLOG is the iptables target
+// that copies packets to a program.
 const RejectGroup = 5
 
-// RejectSize is how many bytes of a packet are sent there at most. It leaves room for IPv6 extension headers.
+// RejectSize is the maximum number of bytes that are copied from each packet. It leaves room for IPv6 extension
+// headers.
 const RejectSize = 128
 
-// logRejects has every rule that drops a forwarded packet show it to whoever listens
-// first. So what is logged is what is dropped, whatever the rules are. Only the head of a
-// packet is copied, and several at a time.
+// logRejects returns the table with an NFLOG rule before every rule that drops a forwarded packet. The log is derived
+// from the finished rules, so it always matches what is dropped. To keep the cost low, the kernel copies only the
+// headers, in batches of up to 16 packets.
 func logRejects(t Table) Table {
 	size := 64
 	if t.Family == IPv6 {
 		size = RejectSize
 	}
 	show := fmt.Sprintf("-j NFLOG --nflog-group %d --nflog-size %d --nflog-threshold 16", RejectGroup, size)
+
 	out := Table{Name: t.Name, Family: t.Family}
 	for _, c := range t.Chains {
 		if c.Name == "INPUT" || c.Name == "OUTPUT" || c.Name == chainServices {
 			out.Chains = append(out.Chains, c)
 			continue
 		}
+
 		var rules []string
 		for _, r := range c.Rules {
 			if match, drops := strings.CutSuffix(r, "-j DROP"); drops {
@@ -34,6 +37,7 @@ func logRejects(t Table) Table {
 			}
 			rules = append(rules, r)
 		}
+		// The chain's policy drops any packet that reaches its end.
 		if c.Policy == "DROP" {
 			rules = append(rules, show)
 		}

@@ -9,17 +9,19 @@ import (
 	"strings"
 )
 
-// A Forwarder opens connections from its clients' addresses. The hosts of the node and of the target put the node's mark on
-// such a connection. The mark tells the filter whose groups apply, and where replies go (ADR 206).
+// A Forwarder is a load balancer node that opens connections to its targets from its clients' addresses. Both the
+// node's host and the target's host store the node's mark, a 32-bit number, in the conntrack entry of such a
+// connection. The mark tells the firewall whose security groups apply, and where to send replies (ADR 206).
 
 const (
-	chainFromNode  = "from-node" // raw: a client's address may come from a tunnel even if the client is on this host
-	chainMark      = "mark-new"  // mangle: marks the connections that a forwarder opens
-	chainForwarded = "forwarded" // mangle: dispatch by connection mark
-	chainReturned  = "returned"  // filter: the ACLs for replies on their way to a forwarder
+	chainFromNode  = "from-node" // raw table: lets a node on another host send from the address of a local client
+	chainMark      = "mark-new"  // mangle table: marks the connections that a node opens
+	chainForwarded = "forwarded" // mangle table: selects a node's chain by the connection's mark
+	chainReturned  = "returned"  // filter table: applies network ACLs to replies on their way to a node
 )
 
-// mark is the node's address as a number, so it is unique in the VPC and the same on all hosts.
+// mark returns the node's connection mark. It is the node's address as a number, so it is unique in the VPC and the
+// same on all hosts.
 func (f Forwarder) mark() uint32 { return binary.BigEndian.Uint32(f.PrivateIP.AsSlice()) }
 
 // ForwarderOfMark returns the address of the Forwarder that a connection mark stands for. It is invalid for the mark 0.
@@ -30,10 +32,11 @@ func ForwarderOfMark(mark uint32) netip.Addr {
 	return netip.AddrFrom4([4]byte(binary.BigEndian.AppendUint32(nil, mark)))
 }
 
-// marked matches the packets of the node's connections, in both directions.
+// markMatch returns the iptables match for the packets of the node's connections, in both directions.
 func (f Forwarder) marked() string { return fmt.Sprintf("-m connmark --mark %#x", f.mark()) }
 
-// carrier is the source MAC of what the node forwards through a tunnel. A guest cannot send from it.
+// tunnelMAC returns the source MAC that the node's forwarded frames have in a tunnel. Marks do not cross the network,
+// so the target's host recognizes the node by this MAC. A guest cannot send from it.
 func (f Forwarder) carrier() net.HardwareAddr {
 	return append(net.HardwareAddr{0x0e, 0}, f.PrivateIP.AsSlice()...)
 }
@@ -52,6 +55,7 @@ func (n *nsBuilder) buildForwarders() {
 	if len(all) == 0 {
 		return
 	}
+
 	n.out.Tables = append(n.out.Tables, Table{Name: "mangle", Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{
 			"-m conntrack --ctstate NEW -j " + chainMark,
@@ -59,11 +63,13 @@ func (n *nsBuilder) buildForwarders() {
 		}},
 		{Name: chainMark}, {Name: chainForwarded},
 	}})
+
 	if n.tunnelled() {
 		raw := tableNamed(n.out.Tables, "raw")
 		raw.prepend("PREROUTING", "-m physdev --physdev-in vx-+ -m set --match-set local src -j "+chainFromNode)
 		raw.add(chainFromNode)
 	}
+
 	for _, f := range all {
 		if at := slices.IndexFunc(n.vpc.Interfaces, func(i Interface) bool { return i.ID == f.ID && i.Balancer }); at >= 0 {
 			n.localForwarder(f, n.vpc.Interfaces[at])
@@ -79,35 +85,44 @@ func (n *nsBuilder) buildForwarders() {
 func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
 	filter, raw, mangle := tableNamed(n.out.Tables, "filter"), tableNamed(n.out.Tables, "raw"), tableNamed(n.out.Tables, "mangle")
 	from := "-m physdev --physdev-in " + n.tap(i)
+
+	// Exempt the node from the check of source addresses, which begins at the first rule for a bridge.
 	guest := raw.chain(chainGuest)
 	pairCheck := slices.IndexFunc(guest.Rules, func(r string) bool { return strings.HasPrefix(r, "-i br-") })
 	guest.Rules = slices.Insert(guest.Rules, pairCheck, from+" -j ACCEPT")
 	mangle.add(chainMark, fmt.Sprintf("! -s %s/32 %s %s", f.PrivateIP, from, f.setMark()))
+
+	// The source address is the client's, so the node's port and mark select its security groups.
 	for _, g := range n.knownGroups(i) {
 		filter.add(chainTransit, fmt.Sprintf("%s %s -j %s-out", from, f.marked(), g))
 	}
 	filter.add(chainTransit, fmt.Sprintf("%s %s -j DROP", from, f.marked()))
+
 	if n.tunnelled() {
+		// ebtables cannot read connection marks. A packet mark tells it which frames must get the node's tunnelMAC.
 		mangle.add(f.chain(), fmt.Sprintf("%s -j MARK --set-xmark %#x/0xffffffff", from, f.mark()))
 		nat, tunnel := tableNamed(n.out.Bridge, "nat"), fmt.Sprintf("-p IPv4 -o vx-+ --mark %#x", f.mark())
 		nat.add("POSTROUTING",
 			fmt.Sprintf("%s -j snat --to-src %s --snat-target CONTINUE", tunnel, f.carrier()),
 			tunnel+" -j mark --mark-set 0x0 --mark-target ACCEPT") // the host's own routing rules must not see the mark
 
-		// Replies from other hosts are for addresses that are not the node's.
+		// Replies from other hosts are addressed to the clients, so the checks of the destination address must let them
+		// reach the node.
 		notLocal := fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set local dst -j DROP", TunnelName(f.SubnetID))
 		pre := raw.chain("PREROUTING")
 		pre.Rules = slices.DeleteFunc(pre.Rules, func(r string) bool { return r == notLocal })
+
 		filter.prepend(chainBridged, fmt.Sprintf("-m physdev --physdev-out %s %s -j RETURN", n.tap(i), f.marked()))
 		s, _ := n.vpc.subnet(f.SubnetID)
-		if filter.chain(chainACL) != nil { // they have the router's MAC even within the subnet
+		if filter.chain(chainACL) != nil { // replies within the subnet have the router's MAC too, but ACLs must not apply to them
 			filter.prepend(chainACL, fmt.Sprintf("-s %s %s -m conntrack --ctdir REPLY -j RETURN", s.CIDR.Masked(), f.marked()))
 		}
 	}
+
 	n.returnReplies(f, from)
 }
 
-// remoteForwarder recognizes the packets of a node on another host by its carrier.
+// remoteForwarder adds the rules for a node on another host, whose packets are recognized by its tunnelMAC.
 func (n *nsBuilder) remoteForwarder(f Forwarder) {
 	if !n.tunnelled() {
 		return
@@ -115,22 +130,28 @@ func (n *nsBuilder) remoteForwarder(f Forwarder) {
 	filter, from := tableNamed(n.out.Tables, "filter"), "-m physdev --physdev-in vx-+ -m mac --mac-source "+f.carrier().String()
 	tableNamed(n.out.Tables, "raw").add(chainFromNode, from+" -j ACCEPT")
 	tableNamed(n.out.Tables, "mangle").add(chainMark, from+" "+f.setMark())
+
+	// The usual rule for inbound ACLs recognizes routed packets by the router's MAC, which the node's packets no longer
+	// have.
 	for _, s := range n.vpc.Subnets {
-		if a, ok := n.vpc.acl(s); ok && s.ID != f.SubnetID { // routed elsewhere, but without the router's MAC
+		if a, ok := n.vpc.acl(s); ok && s.ID != f.SubnetID {
 			filter.prepend(chainACL, fmt.Sprintf("-o %s %s -j %s-in", BridgeName(s.ID), from, a.ID))
 		}
 	}
 	n.returnReplies(f, from)
 }
 
+// setMark returns the end of a rule that gives the node's mark to a connection that has no mark yet.
 func (f Forwarder) setMark() string {
 	return fmt.Sprintf("-m connmark --mark 0x0 -j CONNMARK --set-xmark %#x/0xffffffff", f.mark())
 }
 
+// chain returns the name of the node's chain in the mangle table.
 func (f Forwarder) chain() string { return "node-" + tail(f.ID, 17) }
 
-// returnReplies sends a target's replies to the node, and keeps others from using the node's connections. TEE does the former,
-// because a routing rule would miss a reply to a client in the target's subnet, which is bridged.
+// returnReplies sends a target's replies to the node instead of the client, and stops others from sending into the
+// node's connections. TEE sends a copy of the reply to the node, and the original is dropped. A routing rule would not
+// work, because a reply to a client in the target's subnet is bridged.
 func (n *nsBuilder) returnReplies(f Forwarder, fromNode string) {
 	mangle, fromTap := tableNamed(n.out.Tables, "mangle"), fmt.Sprintf("-m physdev --physdev-in %s+", n.tapPattern())
 	mangle.add(chainForwarded, f.marked()+" -j "+f.chain())
@@ -141,7 +162,8 @@ func (n *nsBuilder) returnReplies(f Forwarder, fromNode string) {
 		fromTap+" -j DROP")
 }
 
-// admitByGroup lets the ingress rules that name one of the node's groups match its connections.
+// admitByGroup makes ingress rules that name one of the node's security groups match the node's connections. They would
+// not match by address, because the source is the client's.
 func (n *nsBuilder) admitByGroup(f Forwarder) {
 	filter := tableNamed(n.out.Tables, "filter")
 	for _, g := range n.vpc.Groups {
@@ -155,6 +177,7 @@ func (n *nsBuilder) admitByGroup(f Forwarder) {
 				rules = append(rules, match+f.marked()+" -j ACCEPT")
 			}
 		}
+
 		if c := filter.chain(g.ID + "-in"); c != nil {
 			slices.Sort(rules)
 			c.Rules = append(c.Rules, slices.Compact(rules)...)
@@ -162,7 +185,8 @@ func (n *nsBuilder) admitByGroup(f Forwarder) {
 	}
 }
 
-// returnedACLs checks the replies that TEE sends. They cross OUTPUT instead of FORWARD, and only they are untracked there.
+// addReplyACLs applies network ACLs to the copies of replies that TEE sends. These copies pass OUTPUT instead of
+// FORWARD, and are the only untracked packets there.
 func (n *nsBuilder) returnedACLs() {
 	var within, crossing []string
 	for _, s := range n.vpc.Subnets {
@@ -172,6 +196,7 @@ func (n *nsBuilder) returnedACLs() {
 			crossing = append(crossing, fmt.Sprintf("-s %s -j %s-out", cidr, a.ID), fmt.Sprintf("-o %s -j %s-in", br, a.ID))
 		}
 	}
+
 	filter := tableNamed(n.out.Tables, "filter")
 	if within != nil {
 		filter.add(chainReturned, append(within, crossing...)...)
@@ -210,7 +235,7 @@ func (t *Table) prepend(chain, rule string) {
 	c.Rules = slices.Insert(c.Rules, 0, rule)
 }
 
-// forwarder returns the node that opened the flow for a client.
+// forwarder returns the load balancer node that opened the flow for a client, if any.
 func (j judge) forwarder() (Forwarder, bool) {
 	if i := slices.IndexFunc(j.v.Forwarders, func(f Forwarder) bool { return f.PrivateIP == j.flow.Via }); i >= 0 {
 		return j.v.Forwarders[i], true
@@ -218,7 +243,7 @@ func (j judge) forwarder() (Forwarder, bool) {
 	return Forwarder{}, false
 }
 
-// forwarded judges a forwarder's flow by the node's egress rules and the target's ingress rules.
+// forwarded evaluates a flow that a node has opened, by the node's egress rules and the target's ingress rules.
 func (j judge) forwarded(f Forwarder) Verdict {
 	if node, here := j.byAddress(f.PrivateIP); here && j.anyRule(node, j.flow.Dst, false) == "" {
 		return no("no egress rule of %s allows it", node.ID)
@@ -229,7 +254,7 @@ func (j judge) forwarded(f Forwarder) Verdict {
 	return yes("the destination's host checks ingress")
 }
 
-// forwardedBy reports whether peer is the client of a flow that a node in the group forwards.
+// forwardedBy reports whether a node in the security group forwards the flow, and peer is its client.
 func (j judge) forwardedBy(group string, peer netip.Addr) bool {
 	f, ok := j.forwarder()
 	return ok && peer == j.flow.Src && slices.Contains(f.Groups, group)

@@ -7,24 +7,28 @@ import (
 	"slices"
 )
 
-// This file holds what IPv6 needs of the gw link. Its methods run on the IPv6 view, in which InternetGateway is false.
+// This file plans IPv6 on "gw", the link between a VPC's namespace and the host. The builder's methods here work on the
+// VPC's IPv6 view (see VPC.view), in which InternetGateway is always false.
 
-// chainGateway decides whether a new connection from outside comes through the internet gateway.
+// chainGateway admits a new connection from outside only if the subnet routes its replies to the internet gateway. It
+// thereby makes the egress-only gateway one-way.
 const chainGateway = "gateway"
 
-// hostHop6 and guestHop6 are the IPv6 counterparts of hostHop and guestHop.
+// hostNextHop6 and vpcNextHop6 are the next hops that IPv6 routes use for the two ends of the link. No device has these
+// addresses.
 var (
 	hostHop6  = netip.MustParseAddr("fe80::a9fe:1")
 	guestHop6 = netip.MustParseAddr("fe80::a9fe:2")
 )
 
-// gateway6 is a VPC's way to the outside for IPv6. It is zero if the link to the host carries no IPv6.
+// gateway6 describes a VPC's IPv6 access to the outside. It is zero if the link to the host carries no IPv6.
 type gateway6 struct {
 	Outside6
 	internet bool // the VPC has an internet gateway
 }
 
-// withGateway6 returns the whole VPC with its way to the outside, if it has an IPv6 route to a gateway.
+// withGateway6 returns the VPC with gateway6 filled in. The field stays zero unless a subnet has an IPv6 route to a
+// gateway.
 func (v VPC) withGateway6(o Outside6) VPC {
 	v.gateway6 = gateway6{o, v.InternetGateway}
 	leaves := func(s Subnet) bool { return s.CIDR6.IsValid() && v.leaves6(s) }
@@ -34,21 +38,21 @@ func (v VPC) withGateway6(o Outside6) VPC {
 	return v
 }
 
-// takes reports whether a route leads to the outside.
+// isTargetOf reports whether an IPv6 route leads to a working gateway.
 func (g gateway6) takes(r SubnetRoute) bool {
 	return g.open() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || (r.Target == TargetInternet && g.internet))
 }
 
-// leaves6 reports whether a subnet has an IPv6 route to the internet gateway or to the egress-only gateway.
+// hasGatewayRoute6 reports whether a subnet has an IPv6 route to the internet gateway or to the egress-only gateway.
 func (v VPC) leaves6(s Subnet) bool { return slices.ContainsFunc(s.Routes, v.gateway6.takes) }
 
-// outward6 reports whether an interface's IPv6 addresses are in force outside.
+// hasOutsideAccess6 reports whether this host carries an interface's IPv6 traffic to and from the outside.
 func (v VPC) outward6(i Interface) bool {
 	s, ok := v.subnet(i.SubnetID)
 	return ok && v.leaves6(s) && !v.gateway6.Withdrawn[i.ID]
 }
 
-// public6 returns an interface's IPv6 addresses with those that stand for them outside.
+// publicAddresses6 returns an interface's IPv6 addresses, each with the address under which it appears outside.
 func (v VPC) public6(i Interface) (out []PrivateAddress) {
 	if !v.outward6(i) {
 		return nil
@@ -61,7 +65,8 @@ func (v VPC) public6(i Interface) (out []PrivateAddress) {
 	return out
 }
 
-// routedPrefixes returns an interface's delegated prefixes that are in force outside. A host cannot answer for a prefix on a LAN.
+// routedPrefixes returns an interface's delegated prefixes that the outside can reach without translation. That
+// requires routed mode, because on a LAN the host can answer neighbour solicitations only for single addresses.
 func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
 	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6Routed || !v.outward6(i) {
 		return nil
@@ -69,8 +74,8 @@ func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
 	return i.Prefixes6
 }
 
-// sharedPrefixes returns an interface's delegated prefixes that leave under its first outside address, and that address.
-// Nothing outside can open a connection to them.
+// masqueradedPrefixes returns an interface's delegated prefixes whose packets leave with the interface's first outside
+// address, and that address. This applies only in LAN mode. Nothing outside can open a connection to these prefixes.
 func (v VPC) sharedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6LAN {
 		return nil, netip.Addr{}
@@ -82,7 +87,7 @@ func (v VPC) sharedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 	return i.Prefixes6, public[0].Public
 }
 
-// privateOf returns the address that gets the connections to an outside address.
+// privateOf returns the interface's address that receives the connections to an outside address.
 func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
 	for _, a := range v.public(i) {
 		if a.Public == public {
@@ -92,14 +97,15 @@ func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
 	return public, containsAddr(v.routedPrefixes(i), public)
 }
 
-// admits6 reports whether an outside address can open connections to a subnet: the subnet must route the replies to the
-// internet gateway, and not to the egress-only gateway.
+// admitsInbound6 reports whether an outside address can open connections to a subnet. The subnet must route the replies
+// to the internet gateway, and not to the egress-only gateway.
 func (v VPC) admits6(s Subnet, from netip.Addr) bool {
 	h := v.hop(s, from)
 	return h.Kind == HopInternet && h.ID == TargetInternet && !containsAddr(v.inside6(), from)
 }
 
-// inside6 returns the ranges that no packet from outside may claim as its source, because it could pass for a group's member.
+// internalRanges6 returns the ranges that a packet from outside must not have as its source. Such a packet could pass
+// as a member of a security group.
 func (v VPC) inside6() []netip.Prefix {
 	out := slices.Clone(v.CIDRs)
 	for _, p := range v.Peerings {
@@ -108,19 +114,21 @@ func (v VPC) inside6() []netip.Prefix {
 	return append(out, Services6)
 }
 
-// fromOutside reports whether a flow has entered through the internet gateway, and would do so again.
+// fromOutside reports whether a flow entered through the internet gateway and the gateway would still admit it.
 func (j judge) fromOutside() bool {
 	f := j.flow
 	if f.Dst.Is4() {
 		return f.NATDst.IsValid()
 	}
+
 	i, here := j.byAddress(f.Dst)
 	inside, public := j.v.privateOf(i, cmp.Or(f.NATDst, f.Dst))
 	s, _ := j.v.subnet(i.SubnetID)
 	return here && public && inside == f.Dst && j.v.admits6(s, f.Src)
 }
 
-// gatewayRaw6 returns the last rules of raw PREROUTING.
+// gatewayRaw6 returns the rules of the raw table that drop packets from outside with a forged internal source. Without
+// a gateway, they drop all IPv6 from the link.
 func (n *nsBuilder) gatewayRaw6() (out []string) {
 	if !n.vpc.gateway6.open() {
 		return []string{"-i gw -j DROP"}
@@ -131,17 +139,22 @@ func (n *nsBuilder) gatewayRaw6() (out []string) {
 	return out
 }
 
-// gatewayForward6 returns the rules of FORWARD for new connections, before the source's groups are checked.
+// gatewayForward6 returns the rules of FORWARD for new connections through the gateway. They run before the sender's
+// security groups are checked.
 func (n *nsBuilder) gatewayForward6() (out []string) {
 	if !n.vpc.gateway6.open() {
 		return []string{"-o gw -j DROP"}
 	}
+
+	// Packets for the VPC's own addresses must not leave it, even if no subnet contains the address.
 	for _, c := range n.vpc.CIDRs {
 		out = append(out, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 	}
 	if n.vpc.gateway6.Mode == Mode6LAN {
 		out = append(out, untranslatedFromGateway)
 	}
+
+	// Only addresses with outside access may use the gateway, in either direction.
 	public := IPv6.set(setPublic)
 	return append(out,
 		"-i gw -m set ! --match-set "+public+" dst -j DROP",
@@ -150,16 +163,20 @@ func (n *nsBuilder) gatewayForward6() (out []string) {
 		"-o gw -m set ! --match-set "+public+" src -j DROP")
 }
 
-// gatewayChains6 returns the chain that is admits6 in the kernel, if there is a gateway.
+// gatewayChains6 returns chainGateway, which enforces admitsInbound6 in the kernel. It returns nil if there is no
+// gateway.
 func (n *nsBuilder) gatewayChains6() []Chain {
 	if !n.vpc.gateway6.open() {
 		return nil
 	}
+
 	c := Chain{Name: chainGateway}
 	for _, s := range n.vpc.Subnets {
 		if !slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet && n.vpc.gateway6.takes(r) }) {
 			continue
 		}
+
+		// Imitate a route lookup for the sender's address: the longest matching prefix decides.
 		routes := slices.Clone(s.Routes)
 		slices.SortStableFunc(routes, func(a, b SubnetRoute) int { return b.To.Bits() - a.To.Bits() })
 		for _, r := range routes {
@@ -175,23 +192,26 @@ func (n *nsBuilder) gatewayChains6() []Chain {
 			}
 		}
 	}
+
 	c.Rules = append(c.Rules, "-j DROP")
 	return []Chain{c}
 }
 
-// buildGateway6 adds the IPv6 routes, neighbours, set and translation of the gw link to n.out and to the host's namespace.
-// It runs after the rest of the namespace is planned.
+// buildGateway6 adds the gateway's IPv6 routes, neighbour entries, ipset and NAT rules to the plans of the VPC and of
+// the host. It must run after the rest of the namespace is planned.
 func (n *nsBuilder) buildGateway6(root *HostNamespace) {
 	if !n.vpc.gateway6.open() {
 		return
 	}
+
 	link := n.gatewayLink()
-	if !n.vpc.gateway6.internet { // only an egress-only gateway
+	if !n.vpc.gateway6.internet { // with an internet gateway, buildGateway has already added the link
 		root.Links = append(root.Links, link)
 	}
 	root.Neighbours = append(root.Neighbours, Neighbour{link.Name, guestHop6, link.PeerMAC})
 	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostHop6, link.MAC})
 	n.out.Routes = append(n.out.Routes, Route{To: IPv6.Everywhere(), Via: hostHop6, Link: GatewayLink})
+
 	public := Set{Name: IPv6.set(setPublic), Type: SetHashNet, Family: IPv6}
 	for _, i := range n.vpc.Interfaces {
 		for _, a := range n.vpc.public6(i) {
@@ -209,6 +229,7 @@ func (n *nsBuilder) buildGateway6(root *HostNamespace) {
 	}
 	sortMembers([]Set{public})
 	n.out.Sets = append(n.out.Sets, public)
+
 	if n.vpc.gateway6.Mode == Mode6LAN {
 		n.out.Tables = append(n.out.Tables, n.natTable())
 	}

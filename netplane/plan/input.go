@@ -7,99 +7,98 @@ import (
 	"slices"
 )
 
-// Host is everything the plan is made from: what of VPCs is on this host.
+// Host is the input of Build: a host's network settings, and the VPCs that it takes part in.
 type Host struct {
 	// Prefix starts every host-global name (namespaces, links, chains), so that
 	// several Micas can share a machine. Lower case letters, digits and dashes;
 	// empty means "mica".
 	Prefix string
-	// PublicPool is the host-routed pool that public addresses come from. Invalid
-	// means that there is none.
+	// PublicPool is the range from which public addresses are allocated. It is invalid if there is none.
 	PublicPool netip.Prefix
-	// PoolLink is set where the pool is a range of a network of the host's own, to the device
-	// to it: this host answers ARP there for the addresses of its guests, who are seen with them.
+	// PoolLink is set if the pool is part of a LAN that the host is attached to, and names the host's device on that
+	// LAN. The host answers ARP there for its guests' public addresses, and does not masquerade them.
 	PoolLink string
-	// PoolRouted says that the owner's routers know which host has each public address, so that guests are not masqueraded.
+	// PoolRouted means that the site's routers know which host has each public address. Guests then need not be
+	// masqueraded (hidden behind the host's address).
 	PoolRouted bool
-	// Outside6 is the way to the outside for IPv6.
+	// Outside6 configures IPv6 access to networks outside the cloud.
 	Outside6 Outside6
-	// Address is the source address of the host's own packets to public addresses,
-	// so what a guest sees when the host connects to it. Invalid lets the kernel choose.
+	// Address is the source address that a guest sees when the host connects to the guest's public address. If it is
+	// invalid, the kernel chooses one.
 	Address netip.Addr
-	// Uplinks are the devices by which guests may begin connections. Whoever came in, by
-	// whatever network of the host, is answered.
+	// Uplinks are the host's devices through which guests may open connections. Replies to inbound connections may
+	// leave through any device.
 	Uplinks []string
-	// GuestReach are networks behind the host that guests may begin connections to besides.
+	// GuestReach are further networks to which guests may open connections, through any device.
 	GuestReach []netip.Prefix
-	// Underlay is this host's address among the other hosts, the end of its tunnels.
-	// Invalid means that nothing leads to other hosts.
+	// Underlay is this host's address on the physical network that carries the tunnels between hosts. If it is invalid,
+	// the host has no tunnels.
 	Underlay netip.Addr
-	// TunnelPort is the UDP port where the other hosts reach it; 0 is VXLAN's own.
+	// TunnelPort is the UDP port on which this host receives tunnel packets. 0 means the standard VXLAN port.
 	TunnelPort int
 	// Admission says whether tunnel packets must arrive through WireGuard. See Encryption.
 	Admission Admission
-	// MixedTunnels says that filters cannot tell tunnels apart (they lack xt_u32), so that other
-	// software's at the same port are dropped with what strangers send into ours.
+	// NoVNIMatch means that the kernel lacks xt_u32, which iptables needs to match a VXLAN network identifier. The rule
+	// that drops tunnel packets from unknown hosts then also drops other software's VXLAN packets on the same port.
 	MixedTunnels bool
-	// Members are addresses of hosts and servers of the cluster and of their storage. Guests do not
-	// reach them but by GuestReach: they would pass for this host, whose address they are
-	// masqueraded with.
+	// ClusterAddresses are the addresses of the cluster's hosts, servers and storage. Guests cannot reach them unless
+	// GuestReach allows it. Masqueraded packets have this host's address, so those machines would trust them.
 	Members []netip.Addr
-	MTU     int // that guests are told to use, and of gateways; 0 means 1500
-	// CarriedMTU is the size of the largest packet of a guest that reaches other hosts in one piece; 0 means MTU.
+	MTU     int // the MTU that DHCP announces to guests, and that gateways have; 0 means 1500
+	// CarriedMTU is the size of the largest guest packet that reaches other hosts without fragmentation. 0 means MTU.
 	CarriedMTU int
-	// Throttled are outside addresses and prefixes that may have no new connections. See Throttle.
+	// Throttled are the public addresses and prefixes whose new connections are dropped. See Throttle.
 	Throttled []netip.Prefix
-	// Unlocked says that the kernel's bridges (before Linux 5.18) do not hold a port to its MAC:
-	// rules do then, one a port.
+	// NoLockedPorts means that the kernel's bridges cannot restrict a port to one source MAC, as before Linux 5.18. A
+	// firewall rule for each port does that instead.
 	Unlocked bool
 	// NoIPv6 says that the kernel cannot filter IPv6. VPCs are then planned without their IPv6 blocks.
 	NoIPv6 bool
-	// ACLsAtSource says that no host is of an earlier release, which would leave some inbound ACLs to the receiving host.
+	// ACLsAtSource means that all hosts are recent enough to check the inbound ACL of a subnet with a router on the
+	// sending side. The receiving host can then skip that check.
 	ACLsAtSource bool
 	VPCs         []VPC
 }
 
-// VPC is one VPC as far as this host needs to know it.
+// VPC is the part of a VPC that this host needs to know.
 type VPC struct {
 	ID         string // vpc-...
-	Account    string // its owner; only the share of the host's tracked connections depends on it
+	Account    string // the owner; used only to limit each account's tracked connections
 	CIDRs      []netip.Prefix
-	CIDRs6     []netip.Prefix // its IPv6 blocks; without one, nothing of IPv6 is planned
-	Subnets    []Subnet       // at least those with an interface here
-	Interfaces []Interface    // on this host only
-	Remotes    []Remote       // those on other hosts
-	// Groups has every group that an interface here is in, or that a rule of such a
-	// group names.
+	CIDRs6     []netip.Prefix // its IPv6 blocks; if there are none, IPv6 is off
+	Subnets    []Subnet       // at least the subnets with an interface on this host
+	Interfaces []Interface    // the interfaces on this host
+	Remotes    []Remote       // the interfaces on other hosts
+	// Groups has the security groups of the interfaces on this host, and the groups that their rules refer to.
 	Groups          []Group
-	PrefixLists     []PrefixList  // that rules of Groups name
-	ACLs            []ACL         // of the subnets; one that is not here allows all
-	Peerings        []Peering     // that are active
-	Forwarders      []Forwarder   // on any host
-	ServiceLinks    []ServiceLink // of the endpoint nodes here
-	InternetGateway bool          // public addresses work: 1:1 NAT
-	LogFlows        bool          // what is tracked is counted, and what is dropped is shown to NFLOG
+	PrefixLists     []PrefixList  // the lists that rules in Groups refer to
+	ACLs            []ACL         // the subnets' network ACLs; a missing ACL allows everything
+	Peerings        []Peering     // active peerings only
+	Forwarders      []Forwarder   // load balancer nodes that keep client addresses, on any host
+	ServiceLinks    []ServiceLink // the PrivateLink connections of endpoint nodes on this host
+	InternetGateway bool          // translate between private and public addresses
+	LogFlows        bool          // count accepted traffic and log dropped packets, for flow logs
 	DNS             bool          // the resolver answers at the VPC's base + 2 and 169.254.169.253
 
 	gateway6 gateway6 // set by the builder
-	// skipped are the routers and NAT gateways on other hosts that the builder has left out. They still count for
-	// hasDetours, because a share of the input may have no others.
+	// skippedForwarders are the routers and NAT gateways on other hosts that validation removed from Remotes. They
+	// still count for hasMiddleboxes, so that a plan of a partial input gets the same rules as the full plan.
 	skipped []Remote
 }
 
-// Subnet is one subnet. Router is its first usable address when left invalid.
+// Subnet is a subnet of a VPC. If Router is invalid, the router gets the subnet's first usable address.
 type Subnet struct {
 	ID     string       // subnet-...
 	CIDR   netip.Prefix // link-local in an IPv6-only subnet
 	CIDR6  netip.Prefix // its IPv6 block; invalid when it has none
 	Router netip.Addr
-	Zone   string // only the meter uses it
-	// Routes are those of the subnet's route table besides the local ones. Without one to
-	// the internet gateway an interface's public addresses are not put into force.
+	Zone   string // the availability zone; used only to count data transfer
+	// Routes are the entries of the subnet's route table, except for the local routes. Public addresses work only if a
+	// route leads to the internet gateway.
 	Routes []SubnetRoute
 	ACL    string // acl-...
-	// VNI is the VXLAN network identifier that the subnet has on all hosts; 0 for a
-	// subnet that is on this host alone.
+	// VNI is the VXLAN network identifier that the subnet has on all hosts. It is 0 if the subnet exists only on this
+	// host.
 	VNI int
 }
 
@@ -114,29 +113,29 @@ type Interface struct {
 	IPv6            []netip.Addr   // addresses in its subnet's CIDR6
 	Prefixes6       []netip.Prefix // delegated prefixes in its subnet's CIDR6
 	Groups          []string       // security group ids
-	SourceDestCheck bool
-	Rate            Rate   // of the whole instance
-	Instance        string // whose interfaces share its rate
+	SourceDestCheck bool           // the interface may send and receive only with its own addresses
+	Rate            Rate           // the bandwidth limit of the whole instance
+	Instance        string         // the instance's ID; its interfaces share Rate
 	// Mirrors are its mirror sessions, in order.
 	Mirrors []MirrorSession
-	// NAT says that the interface is a NAT gateway's: what stands behind it is not a guest
-	// but a namespace that the kernel package makes. It has no groups.
+	// NAT means that the interface belongs to a NAT gateway. A ServiceNamespace is attached to it instead of a guest,
+	// and it has no security groups.
 	NAT bool
-	// Connect says that it is an instance connect endpoint's: there is such a namespace, too, from which the agent
-	// connects to others. To the VPC it is as any guest.
+	// Connect means that the interface belongs to a ServiceNamespace that the VPC treats like a guest. If none of the
+	// next fields is set, it is an Instance Connect endpoint, from which the host agent connects to guests.
 	Connect bool
-	// Balancer says, with Connect, that it is a load balancer's node, which also takes connections.
+	// Balancer marks a load balancer node, which also accepts connections. It requires Connect.
 	Balancer bool
-	// DenyInternet6 says, with Balancer, that the node accepts IPv6 connections only from its VPC and from peered VPCs.
+	// DenyInternet6 makes a load balancer node accept IPv6 connections only from its VPC and from peered VPCs.
 	DenyInternet6 bool
-	// VPCEndpoint says, with Connect, that it is a node of a VPC endpoint, which accepts connections on port 443.
+	// VPCEndpoint marks a node of a VPC endpoint, which accepts connections on port 443. It requires Connect.
 	VPCEndpoint bool
-	// MountTarget says, with Connect, that it is a mount target of a file system, which accepts connections on port 2049.
+	// MountTarget marks a file system's mount target, which accepts NFS connections on port 2049. It requires Connect.
 	MountTarget bool
-	// ClientVPN is set, with Connect, if a VPN server runs behind the interface.
+	// ClientVPN is set if a VPN server runs behind the interface. It requires Connect.
 	ClientVPN *ClientVPN
 
-	privateIP4 netip.Addr // PrivateIP, which an IPv6 view leaves invalid
+	privateIP4 netip.Addr // keeps PrivateIP in the IPv6 copy that VPC.view makes
 }
 
 // ClientVPN is the server of a Client VPN endpoint.
@@ -145,29 +144,28 @@ type ClientVPN struct {
 	TCP     bool       // otherwise UDP
 	Port    int
 	Clients netip.Prefix // the clients' addresses inside the tunnel
-	// Clients reach the addresses that are in one of Routes and in one of Authorized.
+	// Clients can reach an address only if both Routes and Authorized contain it.
 	Routes, Authorized []netip.Prefix
 }
 
-// Boxed reports whether a namespace of ours stands behind the interface, and no guest.
+// HasServiceNamespace reports whether a ServiceNamespace is attached to the interface instead of a guest.
 func (i Interface) Boxed() bool { return i.NAT || i.Connect }
 
-// PrivateAddress is a private address and the public one that stands for it outside, if
-// there is one.
+// PrivateAddress is a private address and its public address. Public is invalid if there is none.
 type PrivateAddress struct{ IP, Public netip.Addr }
 
 // Addresses are all IPv4 addresses of the interface, the primary one first.
 func (i Interface) Addresses() []PrivateAddress {
-	if !i.PrivateIP.IsValid() { // in an IPv6 view
+	if !i.PrivateIP.IsValid() { // in the IPv6 copy that VPC.view makes
 		return slices.Clone(i.Secondary)
 	}
 	return append([]PrivateAddress{{i.PrivateIP, i.PublicIP}}, i.Secondary...)
 }
 
-// primary returns the interface's primary IPv4 address, also in an IPv6 view.
+// primary returns the interface's primary IPv4 address, even in the IPv6 copy that VPC.view makes.
 func (i Interface) primary() netip.Addr { return cmp.Or(i.PrivateIP, i.privateIP4) }
 
-// ownBlocks returns the interface's addresses and delegated prefixes in the family of its view.
+// ownBlocks returns the interface's addresses as prefixes. For IPv6, it adds the delegated prefixes.
 func (i Interface) ownBlocks() (out []netip.Prefix) {
 	for _, a := range i.Addresses() {
 		out = append(out, host32(a.IP))
@@ -181,8 +179,8 @@ func (i Interface) ownBlocks() (out []netip.Prefix) {
 // SubnetRoute is a route of a route table.
 type SubnetRoute struct {
 	To netip.Prefix // of either family
-	// Target is TargetInternet, TargetEgressOnly, eni-... or pcx-.... What the VPC doesn't have,
-	// or no host has at the moment, is a blackhole.
+	// Target is TargetInternet, TargetEgressOnly, eni-... or pcx-.... If the target does not exist or is on no host,
+	// the route drops its packets.
 	Target string
 }
 
@@ -200,8 +198,8 @@ func ToInternet() SubnetRoute {
 // Peering joins the VPC to another one.
 type Peering struct {
 	ID    string         // pcx-...
-	VPC   string         // the other one
-	CIDRs []netip.Prefix // of both families
+	VPC   string         // the peer VPC's ID
+	CIDRs []netip.Prefix // the peer's IPv4 and IPv6 blocks
 }
 
 // PrefixList is a managed prefix list.
@@ -210,13 +208,13 @@ type PrefixList struct {
 	CIDRs []netip.Prefix
 }
 
-// ACL is a network ACL. What no entry decides is denied.
+// ACL is a network ACL. It denies packets that match no entry.
 type ACL struct {
 	ID              string     // acl-...
 	Ingress, Egress []ACLEntry // in order
 }
 
-// ACLEntry is a rule of a network ACL. Ports and ICMP types are as those of a Rule.
+// ACLEntry is a rule of a network ACL. Ports and ICMP types have the same meaning as in Rule.
 type ACLEntry struct {
 	Allow              bool
 	Protocol           int
@@ -235,9 +233,9 @@ type Remote struct {
 	IPv6      []netip.Addr
 	Prefixes6 []netip.Prefix // delegated
 	Host      netip.Addr     // the other host's Underlay
-	Port      int            // its TunnelPort; 0 when nobody said
-	Router    bool           // it is a guest's, and has no source/destination check
-	NAT       bool           // it is a NAT gateway's
+	Port      int            // the other host's TunnelPort; 0 if it has not reported one
+	Router    bool           // the interface belongs to a guest and has no source/destination check
+	NAT       bool           // the interface belongs to a NAT gateway
 }
 
 // Addresses are all private IPv4 addresses of the interface, the primary one first.
@@ -248,12 +246,12 @@ type Group struct {
 	ID      string // sg-...
 	Ingress []Rule
 	Egress  []Rule
-	// Members are all IPv4 and IPv6 addresses of the VPC in the group, on whatever host.
+	// Members are the IPv4 and IPv6 addresses of the group's interfaces, on all hosts.
 	Members []netip.Addr
-	// Prefixes6 are the delegated prefixes of the group's interfaces, on whatever host.
+	// Prefixes6 are the delegated prefixes of the group's interfaces, on all hosts.
 	Prefixes6 []netip.Prefix
-	// VPC is the peered one that the group is of; empty for this one. Of such a group
-	// there are members alone.
+	// VPC is the ID of the peered VPC that owns the group, or empty for a group of this VPC. A peered VPC's group has
+	// members but no rules here.
 	VPC string
 }
 
@@ -266,9 +264,9 @@ const (
 	ProtocolICMPv6 = 58
 )
 
-// Rule is one permission. Exactly one of CIDR, Group and PrefixList says who the peer is.
+// Rule is a security group rule. Exactly one of CIDR, Group and PrefixList selects the other end of the connection.
 type Rule struct {
-	ID       string // sgr-..., for people only
+	ID       string // sgr-...; used only in messages
 	Protocol int    // IANA number, or ProtocolAll
 	// FromPort and ToPort are an inclusive range for TCP and UDP; -1 and -1 mean all.
 	FromPort, ToPort int

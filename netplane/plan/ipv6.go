@@ -21,21 +21,22 @@ var (
 	DHCPServers6 = netip.MustParseAddr("ff02::1:2")
 
 	linkLocal6 = netip.MustParsePrefix("fe80::/10")
-	// peerHop6 is the IPv6 counterpart of peerHop.
+	// peerNextHop6 is the next hop of IPv6 routes to a peered VPC. No device has this address.
 	peerHop6 = netip.MustParseAddr("fe80::3")
 )
 
 // Guard6 is the part of IPv6 filtering that ip6tables cannot express. The kernel package writes it as nftables rules.
 type Guard6 struct {
 	Taps   string           // the names of guests' ports begin with this
-	Router net.HardwareAddr // the answer to every neighbour solicitation on Bridges
-	// Bridges are those of the subnets that have an IPv6 block.
+	Router net.HardwareAddr // the MAC with which every neighbour solicitation (IPv6's ARP request) is answered
+	// Bridges are the bridges of the subnets that have an IPv6 block.
 	Bridges []string
-	// Owners say from which addresses a port may send, and for which addresses it may receive.
+	// Owners list the addresses that each port may send from and receive for.
 	Owners []Owner
 	// Unchecked are the ports without SourceDestCheck.
 	Unchecked []string
-	// Hops mark packets by their next hop, because IPv6 routes have no realm.
+	// Hops give packets a mark for their next hop, so that firewall rules can tell which interface receives them. IPv4
+	// uses route realms for this, which IPv6 lacks.
 	Hops []HopMark
 }
 
@@ -45,17 +46,17 @@ type Owner struct {
 	Prefix netip.Prefix
 }
 
-// HopMark is the mark that packets have in FORWARD if they are routed via an interface.
+// HopMark is the packet mark that firewall rules see on packets that are routed to the next hop Via.
 type HopMark struct {
 	Via  netip.Addr
 	Mark int
 }
 
-// router6 is the router's address in a subnet. It is the source of the ICMPv6 errors that the router sends.
+// router6 returns the router's address in a subnet's IPv6 block. It is the source of the router's ICMPv6 errors.
 func router6(block netip.Prefix) netip.Addr { return block.Masked().Addr().Next() }
 
-// hopOf returns the next hop that stands for an interface in IPv6 routes: the link-local address that EUI-64
-// derives from its MAC. It has a permanent neighbour entry, so the guest need not have that address, or any other.
+// linkLocalOf derives a link-local address from a MAC (EUI-64). IPv6 routes to an interface use it as their next hop.
+// It has a permanent neighbour entry, so the guest need not configure it.
 func hopOf(mac net.HardwareAddr) netip.Addr {
 	if len(mac) != 6 {
 		return netip.Addr{}
@@ -63,13 +64,14 @@ func hopOf(mac net.HardwareAddr) netip.Addr {
 	return netip.AddrFrom16([16]byte{0xfe, 0x80, 8: mac[0] ^ 2, mac[1], mac[2], 0xff, 0xfe, mac[3], mac[4], mac[5]})
 }
 
-// buildIPv6 runs a second builder over the IPv6 view, and adds its result to the namespace. IPv6 is always routed,
-// so it needs no links of its own.
+// buildIPv6 runs a second builder over the VPC's IPv6 addresses and rules (see VPC.view), and adds the result to the
+// namespace. IPv6 uses the devices that were planned for IPv4.
 func (n *nsBuilder) buildIPv6(root *HostNamespace) {
 	six := &nsBuilder{
 		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spans: n.spans, taps: n.taps, router: n.router, grouped: n.grouped, peered: n.peered,
 	}
 	six.loose, six.members = six.vpc.unchecked(), six.vpc.groupMembers()
+
 	six.out.Sets = append(six.out.Sets, six.sets6()...)
 	filter := six.filterTable()
 	if n.vpc.LogFlows {
@@ -78,21 +80,23 @@ func (n *nsBuilder) buildIPv6(root *HostNamespace) {
 	six.out.Tables = append(six.out.Tables, filter, six.rawTable6(), six.securityTable())
 	six.clampMSS()
 	six.out.Guard6 = six.guard6()
+
 	six.buildAddresses6()
 	six.buildPeerings()
 	six.buildRoutes()
 	six.buildNeighbours6()
 	six.buildGateway6(root)
+
 	n.out = six.out
-	for _, w := range six.warnings { // a rule that names a group is compiled for both families
+	for _, w := range six.warnings { // a rule that names a group is compiled for both families, so skip repeated warnings
 		if !slices.Contains(n.warnings, w) {
 			n.warnings = append(n.warnings, w)
 		}
 	}
 }
 
-// withIPv6 turns IPv6 on in a list of sysctls that turns it off. Links get no automatic addresses, and ignore
-// what neighbours advertise.
+// withIPv6 changes a list of sysctls from IPv6 off to IPv6 on, and passes bridged IPv6 packets through ip6tables.
+// Devices get no automatic link-local address (addr_gen_mode) and ignore router advertisements (accept_ra).
 func withIPv6(list []Sysctl, forwarding string) []Sysctl {
 	var out []Sysctl
 	for _, s := range list {
@@ -114,7 +118,8 @@ func withIPv6(list []Sysctl, forwarding string) []Sysctl {
 	return out
 }
 
-// sets6 are sets of networks, because they hold delegated prefixes as well as addresses.
+// sets6 returns the namespace's IPv6 ipsets. They have the type hash:net, because they hold delegated prefixes as well
+// as addresses.
 func (n *nsBuilder) sets6() []Set {
 	set := func(name string, addrs []netip.Addr, prefixes []netip.Prefix) Set {
 		s := Set{Name: IPv6.set(name), Type: SetHashNet, Family: IPv6, Members: make([]Member, 0, len(addrs)+len(prefixes))}
@@ -126,12 +131,14 @@ func (n *nsBuilder) sets6() []Set {
 		}
 		return s
 	}
+
 	var addrs []netip.Addr
 	var prefixes []netip.Prefix
 	for _, i := range n.vpc.Interfaces {
 		addrs, prefixes = append(addrs, i.IPv6...), append(prefixes, i.Prefixes6...)
 	}
 	out := append([]Set{set(setLocal, addrs, prefixes)}, n.recentSets()...)
+
 	if n.tunnelled() {
 		addrs, prefixes = nil, nil
 		for _, r := range n.vpc.Remotes {
@@ -139,10 +146,12 @@ func (n *nsBuilder) sets6() []Set {
 		}
 		out = append(out, set(setRemote, addrs, prefixes))
 	}
+
 	delegated := n.vpc.groupPrefixes()
 	for _, g := range sortedKeys(n.members) {
 		out = append(out, set(g, n.members[g], delegated[g]))
 	}
+
 	for _, l := range n.lists() {
 		out = append(out, Set{Name: IPv6.set(l), Type: SetHashNet, Family: IPv6, Members: n.listMembers(l)})
 	}
@@ -150,7 +159,7 @@ func (n *nsBuilder) sets6() []Set {
 	return out
 }
 
-// groupPrefixes is groupMembers for delegated prefixes. It returns nothing for an IPv4 view.
+// groupPrefixes returns the delegated IPv6 prefixes in each security group. For IPv4, all lists are empty.
 func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 	out := map[string][]netip.Prefix{}
 	for _, i := range v.Interfaces {
@@ -160,12 +169,14 @@ func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 			}
 		}
 	}
+
 	blocks := v.groupBlocks()
 	for _, g := range v.Groups {
 		if len(g.Prefixes6) > 0 {
 			out[g.ID] = append(out[g.ID], g.Prefixes6...)
 		}
 	}
+
 	for g, list := range out {
 		slices.SortFunc(list, comparePrefix)
 		out[g] = slices.DeleteFunc(slices.Compact(list), func(p netip.Prefix) bool {
@@ -182,6 +193,7 @@ func (n *nsBuilder) guard6() *Guard6 {
 	for _, s := range n.vpc.Subnets {
 		g.Bridges = append(g.Bridges, BridgeName(s.ID))
 	}
+
 	for _, i := range n.vpc.Interfaces {
 		port := n.tap(i)
 		for _, a := range i.IPv6 {
@@ -194,6 +206,7 @@ func (n *nsBuilder) guard6() *Guard6 {
 			g.Unchecked = append(g.Unchecked, port)
 		}
 	}
+
 	realms := n.realms()
 	for _, id := range sortedKeys(n.vpc.routeTargets()) {
 		via, _, _ := n.vpc.nextHop(id)
@@ -215,8 +228,9 @@ func (v VPC) routeTargets() map[string]bool {
 	return out
 }
 
-// buildAddresses6 gives the bridges no link-local address. With one, the kernel would prepare a redirect for packets
-// within a subnet, and create a neighbour entry for whatever destination a guest has made up.
+// buildAddresses6 adds the IPv6 addresses of the services and the router. The bridges get no link-local address. If
+// they had one, the kernel would prepare ICMPv6 redirects for packets within a subnet, and create a neighbour entry for
+// any destination that a guest invents.
 func (n *nsBuilder) buildAddresses6() {
 	for _, a := range n.serviceAddresses() {
 		n.out.Addresses = append(n.out.Addresses, Address{"lo", host32(a)})
@@ -226,8 +240,8 @@ func (n *nsBuilder) buildAddresses6() {
 	}
 }
 
-// buildNeighbours6 adds the neighbour entries of all interfaces, and the routes to their delegated prefixes.
-// Those routes exist only once, in the main table, where the subnets' tables continue for local destinations.
+// buildNeighbours6 adds the neighbour entries of all interfaces, and the routes to their delegated prefixes. Those
+// routes are only in the main table. The subnets' tables pass lookups of local destinations on to it.
 func (n *nsBuilder) buildNeighbours6() {
 	routers := n.vpc.routeTargets()
 	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
@@ -241,6 +255,7 @@ func (n *nsBuilder) buildNeighbours6() {
 			n.out.Routes = append(n.out.Routes, Route{To: p, Via: hopOf(mac), Link: bridge})
 		}
 	}
+
 	bridges := map[string]string{}
 	for _, s := range n.vpc.Subnets {
 		bridges[s.ID] = BridgeName(s.ID)
@@ -253,8 +268,8 @@ func (n *nsBuilder) buildNeighbours6() {
 	}
 }
 
-// outputRules6 keep the namespace from flooding its bridges with multicast, and from resolving source addresses
-// that a guest made up. The neighbour table is shared by all namespaces of a host.
+// outputRules6 stop the namespace from flooding its bridges with multicast, and from answering addresses that a guest
+// invented. Each such answer would add an entry to the neighbour table, which all namespaces of a host share.
 func outputRules6() []string {
 	return []string{
 		"-d ff00::/8 -j DROP",
@@ -262,8 +277,9 @@ func outputRules6() []string {
 	}
 }
 
-// serviceRules6 admit requests for metadata, time and DNS. Guard6 has checked their source. Router solicitations
-// and DHCPv6 requests need no rule: packet sockets receive them before INPUT.
+// serviceRules6 let guests reach metadata, the API, time and DNS. Guard6 has already checked the source address. Router
+// solicitations and DHCPv6 requests need no rule, because the host agent reads them from packet sockets before the
+// firewall sees them.
 func (n *nsBuilder) serviceRules6() []string {
 	out := []string{
 		"-p ipv6-icmp -m conntrack --ctstate RELATED -j ACCEPT", // such as Packet Too Big
@@ -279,13 +295,15 @@ func (n *nsBuilder) serviceRules6() []string {
 	return out
 }
 
-// rawTable6 sees whole packets, because conntrack reassembles fragments first. Its matches skip extension headers.
+// rawTable6 returns the ip6tables table that drops forged packets before connections are tracked. A guest cannot evade
+// its rules: the kernel reassembles fragments first, and the matches skip extension headers.
 func (n *nsBuilder) rawTable6() Table {
 	var pre []string
 	if n.host.Unlocked {
 		pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainPorts))
 	}
-	pre = append(pre, fmt.Sprintf("-p udp -m udp --dport 546 -m physdev --physdev-in %s+ -j DROP", n.tapPattern())) // DHCPv6 answers
+	// A guest must not act as a DHCPv6 server.
+	pre = append(pre, fmt.Sprintf("-p udp -m udp --dport 546 -m physdev --physdev-in %s+ -j DROP", n.tapPattern()))
 	pre = slices.Concat(pre, n.borderRules(), n.gatewayRaw6())
 	return Table{Name: "raw", Family: IPv6, Chains: append([]Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: pre},
@@ -293,13 +311,15 @@ func (n *nsBuilder) rawTable6() Table {
 	}, n.rawChains()...)}
 }
 
-// withIPv6 gives the namespace of a load balancer node or an endpoint its IPv6 addresses. v is its VPC.
+// withIPv6 gives the namespace of a load balancer node or an endpoint its IPv6 addresses and firewall. v is its VPC.
 func (b NATBox) withIPv6(v VPC, i Interface) NATBox {
 	if i.NAT || len(i.IPv6) == 0 {
 		return b
 	}
+
 	b.Sysctls = withIPv6(b.Sysctls, "0")
 	b.IPv6 = i.IPv6
+
 	input := []string{"-i lo -j ACCEPT", "-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"}
 	switch { // security groups are checked in the VPC's namespace
 	case i.Balancer && i.DenyInternet6:
@@ -315,6 +335,7 @@ func (b NATBox) withIPv6(v VPC, i Interface) NATBox {
 	case i.VPCEndpoint:
 		input = append(input, "-p tcp -m tcp --dport 443 -j ACCEPT")
 	}
+
 	b.Tables = append(b.Tables, Table{Name: "filter", Family: IPv6, Chains: []Chain{
 		{Name: "INPUT", Policy: "DROP", Rules: input},
 		{Name: "FORWARD", Policy: "DROP"},
@@ -323,7 +344,7 @@ func (b NATBox) withIPv6(v VPC, i Interface) NATBox {
 	return b
 }
 
-// Network returns the addresses, routes and neighbours of the box's link.
+// Network returns the addresses, routes and neighbour entries of the service's link to its VPC.
 func (b NATBox) Network() Namespace {
 	n := Namespace{Name: b.Name, Addresses: []Address{{b.Link.Name, b.Address}}, Routes: []Route{b.Route}, Neighbours: []Neighbour{b.Router}}
 	for _, a := range b.IPv6 {

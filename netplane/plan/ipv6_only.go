@@ -2,11 +2,13 @@ package plan
 
 import "net/netip"
 
-// ipv6Only reports whether the subnet's IPv4 block is link-local (ADR 210). All such subnets of a VPC share that block.
-// It is false in an IPv6 view, where these subnets are like all others.
+// ipv6Only reports whether the subnet is IPv6-only. Such a subnet still has a link-local IPv4 block, through which its
+// guests reach services such as metadata (ADR 210). All IPv6-only subnets of a VPC share that block. The result is
+// false in the IPv6 copy that VPC.view makes.
 func (s Subnet) ipv6Only() bool { return linkLocal.Contains(s.CIDR.Addr()) }
 
-// routerAddress is the IPv4 address of the subnet's bridge. A shared block must not become a route to one bridge.
+// routerAddress returns the IPv4 address of the subnet's bridge. It is a /32 in an IPv6-only subnet, because the kernel
+// would otherwise route the whole shared block to this bridge.
 func (s Subnet) routerAddress() netip.Prefix {
 	if s.ipv6Only() {
 		return host32(s.Router)
@@ -14,7 +16,8 @@ func (s Subnet) routerAddress() netip.Prefix {
 	return netip.PrefixFrom(s.Router, s.CIDR.Bits())
 }
 
-// routeLinkLocal leads the services' replies to the bridge of each interface in an IPv6-only subnet.
+// routeLinkLocal adds a route for each interface in an IPv6-only subnet, so that the services' IPv4 replies reach the
+// right bridge.
 func (n *nsBuilder) routeLinkLocal() {
 	for _, i := range n.vpc.Interfaces {
 		if linkLocal.Contains(i.PrivateIP) {
@@ -23,8 +26,8 @@ func (n *nsBuilder) routeLinkLocal() {
 	}
 }
 
-// ipv6OnlyRules drop all forwarded IPv4 of IPv6-only subnets. Interfaces without SourceDestCheck could otherwise exchange
-// packets between addresses that are not link-local.
+// ipv6OnlyRules drop all IPv4 packets that would be forwarded from an IPv6-only subnet. Interfaces without
+// SourceDestCheck could otherwise exchange packets between addresses that are not link-local.
 func (n *nsBuilder) ipv6OnlyRules() (out []string) {
 	for _, s := range n.vpc.Subnets {
 		if s.ipv6Only() {

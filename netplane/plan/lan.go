@@ -9,11 +9,11 @@ import (
 	"strings"
 )
 
-// LANInterface is a local network interface: a guest's interface on one of the owner's networks.
+// LANInterface is a local network interface, which connects a guest directly to a physical LAN instead of a VPC.
 type LANInterface struct {
 	ID  string // eni-...
 	MAC net.HardwareAddr
-	LAN LAN // without a Device, the interface is connected to nothing
+	LAN LAN // if LAN.Device is empty, the interface is disconnected
 	// SourceDestCheck restricts the guest to its own MAC address and to untagged frames. Turning it off has an effect only
 	// if the LAN's device is a bridge.
 	SourceDestCheck bool
@@ -23,10 +23,11 @@ type LANInterface struct {
 type LANNamespace struct {
 	Name    string
 	Sysctls []Sysctl
-	Bridge  []Table // ebtables
+	Bridge  []Table // ebtables, the firewall for Ethernet frames
 	VLANs   []VLANLink
 	Ports   []LANPort
-	// Accept has the rules for the host's FORWARD chains, without which a policy of DROP would block the veths' frames.
+	// HostAcceptRules are rules for the host's FORWARD chains. Bridged packets can pass through iptables, so a DROP
+	// policy, such as Docker's, would otherwise block the guests' traffic in the host's bridges.
 	Accept [][]string
 }
 
@@ -38,28 +39,29 @@ type VLANLink struct {
 	ID     int
 }
 
-// LANPort is a bridge with two ports: a guest's tap, and its uplink to the LAN.
+// LANPort connects one guest to a LAN. It is a bridge with two ports: the guest's tap device, and an uplink to the LAN.
 type LANPort struct {
 	ENI         string
 	Tap         string
 	MAC         net.HardwareAddr // the guest's
 	Bridge      Link
-	Uplink      Link     // a macvlan or a veth; it has no name while the interface is connected to nothing
+	Uplink      Link     // a macvlan or a veth; its Name is empty while the interface is disconnected
 	Device      HostLink // the macvlan's parent unless VLAN is set, or the bridge that the veth's peer is in
 	VLAN        string   // name of the VLANLink that is the macvlan's parent
 	Unconnected string   // why there is no uplink
 }
 
-// KindMacvlan is the kind of an uplink that carries one MAC address.
+// KindMacvlan is the Link kind of a macvlan, a virtual device that adds a second MAC address to a physical device.
 const KindMacvlan = "macvlan"
 
 // LANNamespaceName is the network namespace of a host's local network interfaces.
 func LANNamespaceName(prefix string) string { return orDefault(prefix) + "-lan" }
 
-// lanPeerPattern is what the names of the veths in the owner's bridges begin with.
+// lanPeerPattern returns the beginning of the names of the veths that Mica attaches to the host's existing bridges.
 func lanPeerPattern(prefix string) string { return tag(orDefault(prefix)) + "l" }
 
-// LANAcceptRules returns the FORWARD rules that accept the bridged packets of the veths in the owner's bridges.
+// LANAcceptRules returns the iptables FORWARD rules that accept packets to and from the veths that Mica attaches to the
+// host's existing bridges.
 func LANAcceptRules(prefix string) (rules [][]string) {
 	for _, direction := range []string{"--physdev-in", "--physdev-out"} {
 		rules = append(rules, []string{"-m", "physdev", direction, lanPeerPattern(prefix) + "+", "--physdev-is-bridged", "-j", "ACCEPT"})
@@ -67,11 +69,12 @@ func LANAcceptRules(prefix string) (rules [][]string) {
 	return rules
 }
 
-// BuildLANs plans a host's local network interfaces, given the host's devices. An interface whose LAN cannot be reached
-// gets its bridge without an uplink, so its guest runs and is connected as soon as the LAN is back.
+// BuildLANs plans a host's local network interfaces, given the host's devices. If a LAN is unavailable, the interface
+// gets a bridge without an uplink. Its guest can then run, and is connected as soon as the LAN is back.
 func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNamespace {
 	out := LANNamespace{Name: LANNamespaceName(prefix), Sysctls: lanSysctls()}
 	var rules []string
+
 	for _, i := range slices.SortedFunc(slices.Values(interfaces), func(a, b LANInterface) int { return cmp.Compare(a.ID, b.ID) }) {
 		p := LANPort{
 			ENI: i.ID, Tap: TapName(prefix, i.ID), MAC: i.MAC,
@@ -81,6 +84,8 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 		rules = append(rules, p.filter(i.SourceDestCheck)...)
 		out.Ports = append(out.Ports, p)
 	}
+
+	// The namespace only bridges frames. It must neither receive nor send any itself.
 	out.Bridge = []Table{{Name: "filter", Chains: []Chain{
 		{Name: "INPUT", Policy: "DROP"},
 		{Name: "FORWARD", Policy: "ACCEPT", Rules: rules},
@@ -89,20 +94,24 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 	return out
 }
 
-// connect gives a port its uplink.
+// connect gives a port its uplink: a veth if the LAN's device is a bridge, and a macvlan otherwise. If that is
+// impossible, it records the reason in the port.
 func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links HostLinks) {
 	if i.LAN.Device == "" {
 		p.Unconnected = "the LAN is not granted to the instance's account, or this host does not have the LAN"
 		return
 	}
+
 	device, needsVLAN, err := i.LAN.resolve(links)
 	if err != nil {
 		p.Unconnected = err.Error()
 		return
 	}
+
 	p.Device, p.Bridge.MTU = device, device.MTU
 	if device.Kind == KindBridge && !needsVLAN {
-		// A bridge without a fixed MAC address takes the lowest of its ports, so the peer's address is high.
+		// A bridge without a fixed MAC takes the lowest MAC of its ports. The peer gets a high MAC, so that the host's
+		// bridge keeps its address.
 		p.Uplink = Link{
 			Name: "ve-" + tail(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
 			Peer: lanPeerPattern(prefix) + tail(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
@@ -110,10 +119,12 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 		n.Accept = LANAcceptRules(prefix)
 		return
 	}
+
 	p.Uplink = Link{Name: "mv-" + tail(i.ID, 11), Kind: KindMacvlan, MAC: i.MAC, MTU: device.MTU}
 	if !needsVLAN {
 		return
 	}
+
 	p.VLAN = fmt.Sprintf("vl%x.%d", device.Index, i.LAN.VLAN)
 	if !slices.ContainsFunc(n.VLANs, func(v VLANLink) bool { return v.Name == p.VLAN }) {
 		n.VLANs = append(n.VLANs, VLANLink{Name: p.VLAN, Parent: device, ID: i.LAN.VLAN})
@@ -122,12 +133,15 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 
 // filter returns the ebtables rules for the frames that the guest sends.
 func (p *LANPort) filter(sourceDestCheck bool) []string {
-	// A switch with BPDU guard would turn off the host's port. The second address is that of per-VLAN spanning tree.
+	// Drop spanning tree frames (BPDUs), because a switch with BPDU guard would turn off the host's port. BGA is their
+	// standard destination, and the second address is that of per-VLAN spanning tree.
 	matches := []string{"-d BGA", "-d 01:00:0c:cc:cc:cd"}
 	if sourceDestCheck || p.Uplink.Kind != KindVeth {
-		// An uplink sends whatever it is given. On a trunk, a tagged frame would enter another VLAN.
+		// Drop frames with a forged source MAC or a VLAN tag, because the uplink sends any frame. On a trunk port, a
+		// tagged frame would enter another VLAN.
 		matches = append(matches, "-s ! "+p.MAC.String(), "-p 0x8100", "-p 0x88a8", "-p 0x9100")
 	}
+
 	var rules []string
 	for _, m := range matches {
 		rules = append(rules, fmt.Sprintf("%s -i %s -j DROP", m, p.Tap))
@@ -135,11 +149,13 @@ func (p *LANPort) filter(sourceDestCheck bool) []string {
 	return rules
 }
 
-// lanSysctls keep the namespace itself off the LANs. Its bridges still pass IPv6.
+// lanSysctls returns the kernel settings of the LAN namespace. IPv6 is off, so that the namespace gets no address on
+// the LANs. Its bridges still forward the guests' IPv6.
 func lanSysctls() []Sysctl {
 	return []Sysctl{
-		// The namespace has no iptables rules. However, a packet that reaches a macvlan through a bridge of the host keeps
-		// br_netfilter's state, which names a device of the host. The kernel drops it unless br_netfilter renews that state.
+		// These settings enable br_netfilter, which passes bridged packets to iptables, although the namespace has no
+		// iptables rules. A packet that reaches a macvlan through one of the host's bridges still carries
+		// br_netfilter's state from the host. The kernel drops the packet unless br_netfilter renews that state here.
 		{Path: "net/bridge/bridge-nf-call-iptables", Value: "1"},
 		{Path: "net/bridge/bridge-nf-call-ip6tables", Value: "1"},
 		{Path: "net/bridge/bridge-nf-call-arptables", Value: "0"},
@@ -163,7 +179,7 @@ func (n LANNamespace) Port(tap string) (LANPort, bool) {
 	return n.Ports[i], true
 }
 
-// Objects lists what a person can look at of one port.
+// Objects lists the kernel objects of one port, with the commands that show them.
 func (n LANNamespace) Objects(p LANPort) []Object {
 	link := func(kind, name string) Object {
 		return Object{Kind: kind, Name: name, Check: []string{"ip", "-n", n.Name, "-d", "link", "show", "dev", name}}
@@ -178,7 +194,7 @@ func (n LANNamespace) Objects(p LANPort) []Object {
 	return append(out, Object{Kind: "chain", Name: "FORWARD", Check: []string{"ip", "netns", "exec", n.Name, "ebtables", "-L", "FORWARD", "--Lc"}})
 }
 
-// String is the plan as text, with a line for each object.
+// String returns the plan as text, with a line for each object.
 func (n LANNamespace) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "namespace %s\n", n.Name)

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// LAN says how a host reaches one of the owner's networks.
+// LAN identifies a physical network by the host's device and a VLAN ID.
 type LAN struct {
 	Device string
 	VLAN   int // 0 is untagged
@@ -18,13 +18,13 @@ type HostLink struct {
 	Index, MTU int
 	Master     int // index of the bridge or bond that it is a port of
 	Parent     int // index of the device that a VLAN or macvlan device is on
-	Lower      int // like Parent, but it can be an index in another namespace
+	Lower      int // like Parent, but it can be the index of a device in another namespace
 	VLAN       int // the ID of a VLAN device
-	RPFilter   int // the rp_filter in effect: 0 is off, 1 is strict and 2 is loose
+	RPFilter   int // reverse path filtering (the sysctl rp_filter): 0 is off, 1 is strict and 2 is loose
 	Ethernet   bool
 	Wireless   bool
 	Up         bool
-	Carrier    bool
+	Carrier    bool // the device has a signal, as when a cable is plugged in
 	Addresses  []netip.Prefix
 }
 
@@ -42,8 +42,8 @@ func (h HostLinks) byIndex(index int) (HostLink, bool) {
 	return h.find(func(l HostLink) bool { return l.Index == index })
 }
 
-// resolve returns the device to connect guests to. needsVLAN means that Mica must create a VLAN device on it. The kernel
-// allows one such device for each VLAN, so an existing device is used instead.
+// resolve returns the device to connect guests to. needsVLAN means that Mica must create a VLAN device on it. If the
+// host already has a device for the VLAN, resolve returns that device, because the kernel allows only one.
 func (l LAN) resolve(links HostLinks) (device HostLink, needsVLAN bool, err error) {
 	device, found := links.find(func(x HostLink) bool { return x.Name == l.Device })
 	switch {
@@ -54,6 +54,7 @@ func (l LAN) resolve(links HostLinks) (device HostLink, needsVLAN bool, err erro
 	case !device.Ethernet:
 		return device, false, fmt.Errorf("%s is not an Ethernet device", l.Device)
 	}
+
 	if l.VLAN != 0 {
 		existing, found := links.find(func(x HostLink) bool { return x.Parent == device.Index && x.VLAN == l.VLAN })
 		if found {
@@ -61,6 +62,8 @@ func (l LAN) resolve(links HostLinks) (device HostLink, needsVLAN bool, err erro
 		}
 		needsVLAN = !found
 	}
+
+	// A bridge or bond takes all frames that arrive on its ports, so a macvlan on such a port would not work.
 	if master, isPort := links.byIndex(device.Master); isPort {
 		return device, false, fmt.Errorf("%s is a port of %s; use %s as the LAN's device", device.Name, master.Name, master.Name)
 	}
@@ -82,26 +85,32 @@ func (l LAN) Check(links HostLinks) (needsVLAN bool, err error) {
 	return needsVLAN, nil
 }
 
-// Exposure says how guests on the LAN could send frames into the cluster's underlay network, or returns "" if the host's
-// devices show no way. Tunnels trust source addresses, so such a guest could inject packets into any VPC.
+// Exposure describes how guests on the LAN could send frames into the underlay, the network that carries the tunnels
+// between hosts. It returns "" if the host's devices show no such path. Tunnels trust source addresses, so such a guest
+// could inject packets into any VPC.
 func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 	device, needsVLAN, err := l.resolve(links)
 	carrier, found := links.find(func(x HostLink) bool {
 		return slices.ContainsFunc(x.Addresses, func(p netip.Prefix) bool { return p.Addr() == underlay })
 	})
 	if err != nil || !found || needsVLAN {
-		return "" // the host is in no VLAN that it lacks a device for, and guests in a VLAN cannot send tags
+		// With needsVLAN, the host itself is not in the VLAN, and guests cannot send tagged frames to leave it.
+		return ""
 	}
+
 	const risk = "could forge the tunnel packets between hosts, and so bypass the security groups of every VPC"
 	sameSubnet := slices.ContainsFunc(device.Addresses, func(p netip.Prefix) bool { return p.Contains(underlay) })
 	if sameSubnet || carrier.segment() == device.segment() {
 		return fmt.Sprintf("%s is on the cluster's underlay network (%s), so guests on this LAN %s", device.Name, underlay, risk)
 	}
+
 	if vlan := links.vlanBelow(carrier, device); vlan != 0 && device.Kind == KindBridge {
 		return fmt.Sprintf("the bridge %s is on a trunk that carries the cluster's underlay (%s, VLAN %d), so guests without "+
 			"source/destination checks %s", device.Name, underlay, vlan, risk)
 	}
-	// Linux accepts a packet for any of its addresses on any device. Loose filtering stops that only on a device without addresses.
+
+	// Linux accepts a packet for any of its addresses on any device, unless reverse path filtering drops it. Loose
+	// filtering does so only on a device without addresses.
 	if device.RPFilter == 0 || (device.RPFilter == 2 && len(device.Addresses) > 0) {
 		return fmt.Sprintf("the host accepts packets for its underlay address (%s) on %s, because rp_filter is not 1 there, "+
 			"so guests on this LAN %s", underlay, device.Name, risk)
@@ -117,8 +126,8 @@ func (l HostLink) segment() int {
 	return l.Index
 }
 
-// vlanBelow returns the ID of the VLAN through which a device, or one of its ports, runs over a bridge or one of that
-// bridge's ports. It returns 0 if there is no such VLAN.
+// vlanBelow returns the ID of the VLAN that upper uses on the same trunk as bridge, or 0 if there is none. The VLAN
+// device can be upper or one of its ports, and its parent can be bridge or one of its ports.
 func (h HostLinks) vlanBelow(upper, bridge HostLink) int {
 	for _, l := range h {
 		if l.VLAN == 0 || (l.Index != upper.Index && l.Master != upper.Index) {

@@ -9,14 +9,15 @@ import (
 	"strings"
 )
 
-// Meter says which forwarded packets a VPC's namespace counts for the ledger, besides those on the gateway's link.
+// Meter describes the data transfer that a VPC's namespace counts for usage reports: traffic between availability zones
+// and through NAT gateways. Traffic through the internet gateway is counted too, but needs no description.
 type Meter struct {
-	Zones map[string][]string // the bridges of each zone
+	Zones map[string][]string // the subnets' bridges, by availability zone
 	Peers []MeteredPeer
-	NATs  []net.HardwareAddr // of the NAT gateways on this host
+	NATs  []net.HardwareAddr // the MACs of the NAT gateways on this host
 }
 
-// MeteredPeer is a subnet behind a peering.
+// MeteredPeer is a subnet of a peered VPC. Link is the peering's device.
 type MeteredPeer struct {
 	Link, Zone string
 	Block      netip.Prefix
@@ -40,12 +41,14 @@ func (n *nsBuilder) meter() Meter {
 		}
 		for _, s := range n.host.VPCs[peer].Subnets {
 			for _, block := range []netip.Prefix{s.CIDR, s.CIDR6} {
+				// If all local subnets are in the peer subnet's zone, no traffic to it crosses zones.
 				if block.IsValid() && len(m.Zones[s.Zone]) < len(n.vpc.Subnets) {
 					m.Peers = append(m.Peers, MeteredPeer{PeeringName(p.ID), s.Zone, block.Masked()})
 				}
 			}
 		}
 	}
+
 	slices.SortFunc(m.Peers, func(a, b MeteredPeer) int {
 		return cmp.Or(cmp.Compare(a.Link, b.Link), a.Block.Addr().Compare(b.Block.Addr()), cmp.Compare(a.Zone, b.Zone))
 	})

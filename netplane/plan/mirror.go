@@ -11,21 +11,22 @@ import (
 // MirrorPort is the UDP port at which a target receives mirrored packets.
 const MirrorPort = 4789
 
-// MirrorTOS marks the outer header of mirrored packets as low-priority traffic. They are recognized by it, so that they
-// are never mirrored again.
+// MirrorTOS is the type-of-service byte in the outer IP header of mirrored packets, and means low priority. The filters
+// also use it to recognize these packets, so that they are not mirrored again.
 const MirrorTOS = 0x04
 
-// MirrorSession copies some of an interface's packets to a target, in VXLAN.
+// MirrorSession copies some of an interface's packets, and sends the copies to a target inside VXLAN packets.
 type MirrorSession struct {
 	ID        string
-	VNI       int
-	Target    netip.Addr       // invalid if it is gone; the session's packets are then not copied
+	VNI       int              // the VXLAN network identifier of the copies
+	Target    netip.Addr       // invalid if the target no longer exists; nothing is copied then
 	TargetMAC net.HardwareAddr // nil if the target is in another subnet
 	DNS       bool             // the rules also apply to traffic with the VPC's resolver
-	Rules     []MirrorRule     // in order; a packet that none matches is not copied
+	Rules     []MirrorRule     // in order; a packet that matches no rule is not copied
 }
 
-// MirrorRule accepts or rejects packets of one direction. Source and Destination are of the same family.
+// MirrorRule selects (Accept) or excludes packets of one direction for mirroring. Source and Destination have the same
+// IP family.
 type MirrorRule struct {
 	Egress, Accept                bool
 	Protocol                      int // 0 is all
@@ -33,22 +34,23 @@ type MirrorRule struct {
 	SourcePorts, DestinationPorts *[2]uint16 // inclusive; nil is all
 }
 
-// Mirror is what a port needs for its sessions. Filters on the tap copy packets to one VXLAN device for each session.
-// Those send from a namespace that has the interface's own addresses, and its packets are injected at the tap. To the
-// VPC they are therefore the guest's, and routes, ACLs and the target's groups apply to them.
+// Mirror is the kernel state for one interface's traffic mirroring. Filters on the guest's tap device copy packets to a
+// VXLAN device for each session. These devices send from a separate namespace that has the interface's address, and
+// their packets are injected at the tap. The VPC therefore treats the copies as the guest's own packets, and applies
+// routes, ACLs and the target's security groups.
 type Mirror struct {
 	Namespace string
-	Link      string // the veth from that namespace, in the VPC's
-	Source    netip.Addr
-	Resolver  netip.Addr
+	Link      string     // the veth in the VPC's namespace that leads to Namespace
+	Source    netip.Addr // the interface's private address
+	Resolver  netip.Addr // the address of the VPC's DNS resolver
 	Copies    []MirrorCopy
 }
 
-// MirrorCopy is one session.
+// MirrorCopy is a MirrorSession with the device and next hop that carry its copies.
 type MirrorCopy struct {
 	MirrorSession
 	Link    string           // its VXLAN device, in the VPC's namespace
-	NextHop net.HardwareAddr // the target or the router
+	NextHop net.HardwareAddr // the MAC of the target or of the router
 }
 
 // MirrorNamespace is the namespace from which an interface's mirrored packets are sent.
@@ -74,7 +76,7 @@ func (n *nsBuilder) mirror(i Interface) Mirror {
 // Active reports whether the port has sessions.
 func (m Mirror) Active() bool { return len(m.Copies) > 0 }
 
-// String has everything that the kernel's objects depend on.
+// String returns the sessions as text. It includes every value that affects the kernel's state.
 func (m Mirror) String() string {
 	var b strings.Builder
 	for _, c := range m.Copies {
@@ -87,7 +89,7 @@ func (m Mirror) String() string {
 	return b.String()
 }
 
-// MirrorNamespaces are the namespaces of all ports' mirrors.
+// MirrorNamespaces returns the sorted names of all namespaces that send mirrored packets.
 func (d Desired) MirrorNamespaces() (names []string) {
 	for _, n := range d.Namespaces {
 		for _, p := range n.Ports {

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/net/bpf"
 )
 
-// Offsets in an Ethernet frame.
+// The byte offsets of header fields in an Ethernet frame, and some values of those fields.
 const (
 	atType                      = 12
 	atIP                        = 14
@@ -19,25 +19,28 @@ const (
 	atPorts6                    = atIP + 40
 	typeIPv4, typeIPv6          = 0x0800, 0x86dd
 	fragmentOffset              = 0x1fff
-	sourcePort, destinationPort = 0, 2 // in the header of TCP or UDP
+	sourcePort, destinationPort = 0, 2 // offsets in the TCP or UDP header
 )
 
-// The results of a filter.
+// The return values of a BPF filter.
 const skipPacket, selectPacket = 0, 0xffffffff
 
-// A check loads a value from the frame and compares it. A clause is a list of checks that must all pass.
+// A check loads a value from the frame and compares it. Without load instructions, it compares the previous value
+// again. A clause is a list of checks that must all pass.
 type check struct {
 	load []bpf.Instruction
 	cond bpf.JumpTest
 	val  uint32
 }
 
-// Filter returns the classic BPF program that selects the frames which the session of this index copies. egress is the
-// direction from the guest. A frame that an earlier session accepts is not selected.
+// Filter returns the program that selects the frames for the session m.Copies[index]. It is in classic BPF, the
+// kernel's bytecode for packet filters. egress selects the frames that the guest sends. A frame is mirrored only by the
+// first session that accepts it.
 func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
 	for _, clause := range slices.Concat(neverMirrored(egress), m.copies(egress)) {
 		program = append(program, when(clause, bpf.RetConstant{Val: skipPacket})...)
 	}
+
 	for i, c := range m.Copies[:index+1] {
 		accept := bpf.RetConstant{Val: skipPacket}
 		if i == index {
@@ -48,18 +51,21 @@ func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
 	return append(program, bpf.RetConstant{Val: skipPacket})
 }
 
-// session ends with accept if the session accepts the frame, and else goes on after its last instruction.
+// session compiles one session's rules. The code executes accept if the session accepts the frame. Otherwise the
+// program continues after this code.
 func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code []bpf.Instruction) {
 	var rejections []int
 	reject := func(clause []check) {
 		code = append(code, when(clause, bpf.Jump{})...)
 		rejections = append(rejections, len(code)-1)
 	}
+
 	for _, resolver := range []netip.Addr{m.Resolver, DNSAddress, netip.MustParseAddr("fd00:ec2::253")} {
 		if !c.DNS && resolver.IsValid() {
 			reject(addressIn(netip.PrefixFrom(resolver, resolver.BitLen()), egress))
 		}
 	}
+
 	for _, r := range c.Rules {
 		switch {
 		case r.Egress != egress:
@@ -69,13 +75,16 @@ func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code
 			reject(r.clause())
 		}
 	}
+
+	// The length of the code is known now, so point each rejection's jump at its end.
 	for _, at := range rejections {
 		code[at] = bpf.Jump{Skip: uint32(len(code) - at - 1)}
 	}
 	return code
 }
 
-// neverMirrored describes metadata, time, DHCP and neighbour discovery. ARP matches no rule.
+// neverMirrored returns clauses that match metadata, time, DHCP and neighbour discovery packets. ARP needs no clause,
+// because rules match only IP.
 func neverMirrored(egress bool) (clauses [][]check) {
 	for _, p := range []string{"169.254.169.254/32", "169.254.169.123/32", "fd00:ec2::254/128", "fd00:ec2::123/128"} {
 		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), egress))
@@ -83,6 +92,7 @@ func neverMirrored(egress bool) (clauses [][]check) {
 	for _, p := range []string{"fe80::/10", "ff02::/16"} {
 		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), true), addressIn(netip.MustParsePrefix(p), false))
 	}
+
 	udp := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP)}
 	icmpType := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6, Size: 1}}
 	dhcp := &[2]uint16{67, 68}
@@ -95,8 +105,9 @@ func neverMirrored(egress bool) (clauses [][]check) {
 		})
 }
 
-// copies describes mirrored packets, which are not mirrored again. Outbound packets must go to one of the interface's own
-// targets, so that a guest cannot hide other traffic by imitating them. Inbound copies can come through a load balancer.
+// mirroredPacketClauses returns clauses that match packets which are already copies, so that they are not mirrored
+// again. Outbound copies must go to one of the interface's own targets, so that a guest cannot hide other traffic by
+// imitating them. Inbound copies can have any source, because they may come through a load balancer.
 func (m Mirror) copies(egress bool) (clauses [][]check) {
 	marked := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP), masked(atTOS4, 1, 0xfc, MirrorTOS)}
 	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
@@ -107,6 +118,7 @@ func (m Mirror) copies(egress bool) (clauses [][]check) {
 			slices.Concat(marked, address, []check{laterFragment}),
 		}
 	}
+
 	if !egress {
 		return both(nil)
 	}
@@ -129,16 +141,18 @@ func (r MirrorRule) clause() []check {
 	return slices.Concat(clause, portsIn(is6, sourcePort, r.SourcePorts), portsIn(is6, destinationPort, r.DestinationPorts))
 }
 
-// addressIn checks the destination or the source. The guest's peer is the destination of its egress traffic.
+// addressIn returns a clause that matches if the packet's destination address, or else its source address, is in p.
 func addressIn(p netip.Prefix, destination bool) []check {
 	kind, at := uint32(typeIPv4), [2]uint32{atSource4, atDestination4}
 	if p.Addr().Is6() {
 		kind, at = typeIPv6, [2]uint32{atSource6, atDestination6}
 	}
+
 	clause, offset, address := []check{equal(atType, 2, kind)}, at[0], p.Masked().Addr().AsSlice()
 	if destination {
 		offset = at[1]
 	}
+
 	for word := 0; word*32 < p.Bits(); word++ {
 		mask := ^uint32(0) << max(0, (word+1)*32-p.Bits())
 		clause = append(clause, masked(offset+uint32(4*word), 4, mask, binary.BigEndian.Uint32(address[4*word:])))
@@ -146,14 +160,17 @@ func addressIn(p netip.Prefix, destination bool) []check {
 	return clause
 }
 
-// portsIn checks a port. A fragment after the first has no ports, and does not pass.
+// portsIn returns a clause that matches a range of ports. port is sourcePort or destinationPort. Only the first
+// fragment of a packet has ports, so later fragments do not match.
 func portsIn(is6 bool, port uint32, within *[2]uint16) (clause []check) {
 	if within == nil {
 		return nil
 	}
+
 	load := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6 + port, Size: 2}}
 	if !is6 {
 		clause = []check{masked(atFragment4, 2, fragmentOffset, 0)}
+		// The IPv4 header has a variable length, which LoadMemShift reads.
 		load = []bpf.Instruction{bpf.LoadMemShift{Off: atIP}, bpf.LoadIndirect{Off: atIP + port, Size: 2}}
 	}
 	return append(clause, check{load, bpf.JumpGreaterOrEqual, uint32(within[0])}, check{nil, bpf.JumpLessOrEqual, uint32(within[1])})
@@ -169,12 +186,13 @@ func masked(offset uint32, size int, mask, value uint32) check {
 	return c
 }
 
-// when compiles a clause. If all checks pass, then is executed; otherwise the program goes on after it.
+// compileClause returns code that executes the instruction then if all checks pass, and skips it otherwise.
 func when(clause []check, then bpf.Instruction) (code []bpf.Instruction) {
 	left := 1
 	for _, c := range clause {
 		left += len(c.load) + 1
 	}
+
 	for _, c := range clause {
 		left -= len(c.load) + 1
 		code = append(append(code, c.load...), bpf.JumpIf{Cond: c.cond, Val: c.val, SkipFalse: uint8(left)})

@@ -10,16 +10,17 @@ const (
 	ethernetMTU = 1500
 	// JumboMTU is the largest MTU that EC2 allows within a VPC.
 	JumboMTU = 9001
-	// TunnelOverhead is what VXLAN adds to a guest's packet.
+	// TunnelOverhead is the number of bytes that VXLAN adds to a guest's packet.
 	TunnelOverhead = 50
 )
 
-// jumbo reports whether the network between the hosts carries more than Ethernet's MTU. An operator who has set a lower
-// MTU knows better than the host's card.
+// jumbo reports whether guests may use packets above 1500 bytes. The network between the hosts must carry them, and the
+// operator must not have set an MTU below 1500, which overrides the network card's MTU.
 func (h Host) jumbo() bool { return h.CarriedMTU > ethernetMTU && h.MTU >= ethernetMTU }
 
-// subnetMTU is the MTU of a subnet's bridge and of everything in it. A bridge drops a frame that is too large without telling
-// the sender, so it must carry what any guest may send. The host fragments a tunnelled packet that the underlay cannot carry.
+// subnetMTU returns the MTU of a subnet's bridge and its ports. A bridge silently drops a frame that is too large, so
+// it must carry the largest frame that a guest may send. If a tunnel packet is too large for the network between the
+// hosts, the host fragments it.
 func (h Host) subnetMTU() int {
 	if h.jumbo() {
 		return max(h.MTU, JumboMTU)
@@ -27,7 +28,8 @@ func (h Host) subnetMTU() int {
 	return max(h.MTU, ethernetMTU)
 }
 
-// pathMTU is the size of the largest packet that reaches any interface of a VPC or its peers in one piece.
+// pathMTU returns the size of the largest packet that reaches any interface of a VPC or its peers without
+// fragmentation.
 func (h Host) pathMTU() int {
 	if h.jumbo() {
 		return max(h.MTU, min(h.CarriedMTU, JumboMTU))
@@ -35,8 +37,9 @@ func (h Host) pathMTU() int {
 	return h.MTU
 }
 
-// tooBigFrames (ebtables) let a tunnel's own ICMP errors reach the router. A tunnel answers a packet that it must not fragment
-// to the MAC that sent it, which is the router's for a routed packet. FORWARD passes only errors about tracked connections.
+// tooBigFrames returns the ebtables rules that let a tunnel device's ICMP errors reach the router. If a packet is too
+// large and must not be fragmented, the device sends an error to the packet's source MAC. For a routed packet, that is
+// the router's MAC. The exception is safe, because FORWARD passes only errors about tracked connections.
 func (n *nsBuilder) tooBigFrames() []string {
 	const rule = "-p %s -d %s -i vx-+ %s -j ACCEPT"
 
@@ -47,14 +50,15 @@ func (n *nsBuilder) tooBigFrames() []string {
 	return out
 }
 
-// tooBig are the ICMP errors of path MTU discovery.
+// tooBig has the type and code of each IP family's "packet too big" ICMP error.
 var tooBig = [...]Rule{IPv4: {ICMPType: 3, ICMPCode: 4}, IPv6: {ICMPType: 2, ICMPCode: -1}}
 
-// headerSizes are those of IP and TCP without options.
+// headerSizes has the combined size of the IP and TCP headers, without options, for each IP family.
 var headerSizes = [...]int{IPv4: 40, IPv6: 60}
 
-// clampMSS keeps a guest's TCP segments within the MTU of their path, whatever MTU the guest has chosen. Otherwise each
-// connection would depend on ICMP errors, which many sites drop. The target only ever lowers the MSS.
+// clampMSS adds rules that lower the maximum segment size (MSS) in TCP's SYN packets, so that segments fit the path
+// whatever MTU the guest uses. Otherwise each connection would depend on ICMP errors, which many sites drop. The rules
+// never raise the MSS.
 func (n *nsBuilder) clampMSS() {
 	clamp := func(match string, mtu int) string {
 		return fmt.Sprintf("%s-p tcp -m tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss %d", match, mtu-headerSizes[n.family])

@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// DefaultPrefix starts host-global names when Host.Prefix is empty.
+// DefaultPrefix begins the names of Mica's namespaces, links and chains if Host.Prefix is empty.
 const DefaultPrefix = "mica"
 
-// tail is the last n characters of an id's part after the dash, padded with zeros
-// on the left: short, stable, and as unique as n hex digits are.
+// idSuffix returns the last n hex digits of a resource ID, padded with zeros on the left. Device names use it, because
+// Linux limits them to 15 characters.
 func tail(id string, n int) string {
 	if _, hexpart, ok := strings.Cut(id, "-"); ok {
 		id = hexpart
@@ -21,9 +21,9 @@ func tail(id string, n int) string {
 	return id[len(id)-n:]
 }
 
-// tag is what names of links in the host's namespace begin with. Link names have at
-// most 15 characters, so that a long prefix is hashed; one with a dash is too, so that
-// no prefix's names begin like another's.
+// linkTag returns the short form of a prefix that begins device names in the host's namespace. A long prefix is hashed,
+// because device names have at most 15 characters. A prefix with a dash is hashed too, so that its devices cannot be
+// mistaken for those of a shorter prefix.
 func tag(prefix string) string {
 	if len(prefix) <= 4 && !strings.Contains(prefix, "-") {
 		return prefix
@@ -41,17 +41,17 @@ func BridgeName(subnetID string) string { return "br-" + tail(subnetID, 11) }
 // TunnelName is the VXLAN device of a subnet, inside the VPC's namespace.
 func TunnelName(subnetID string) string { return "vx-" + tail(subnetID, 11) }
 
-// TapName is the tap of an interface. It begins with the prefix's own letters, since
-// a tap starts its life among other software's in the host's namespace.
+// TapName returns the name of an interface's tap device. The name includes the prefix, because a tap is created in the
+// host's namespace, next to other software's devices.
 func TapName(prefix, eniID string) string { return TapPattern(prefix) + tail(eniID, 9) }
 
-// TapPattern is what the name of every tap of ours begins with; 9 hex digits follow.
+// TapPattern returns the beginning of the names of Mica's taps. Nine hex digits follow it.
 func TapPattern(prefix string) string { return tag(orDefault(prefix)) + "t" }
 
-// GatewayPattern is what the host's end of every such link begins with.
+// GatewayPattern returns the beginning that all results of GatewayName share.
 func GatewayPattern(prefix string) string { return tag(orDefault(prefix)) + "-" }
 
-// GatewayName is the host's end of the veth to a VPC's namespace.
+// GatewayName returns the name of the host's end of the veth pair that connects it to a VPC's namespace.
 func GatewayName(prefix, vpcID string) string {
 	return GatewayPattern(prefix) + tail(vpcID, 9)
 }

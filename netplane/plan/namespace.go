@@ -8,13 +8,15 @@ import (
 	"slices"
 )
 
-// Sets that every namespace has besides one for each group and subnet.
+// The names of ipsets. A namespace also has a set for each security group, subnet and prefix list.
 const (
 	setLocal  = "local"  // private addresses of interfaces on this host
-	setPublic = "public" // those of them with a public address in force
+	setPublic = "public" // local addresses that have a working public address
 	setRemote = "remote" // private addresses of interfaces on other hosts
 )
 
+// build plans the VPC's namespace in n.out, and adds the host's end of its gateway to root. It plans IPv4 first, and
+// then IPv6 if the VPC has an IPv6 block.
 func (n *nsBuilder) build(root *HostNamespace) {
 	whole := n.vpc.withGateway6(n.host.Outside6)
 	n.vpc = whole.view(IPv4)
@@ -32,7 +34,8 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	n.buildForwarders()
 	n.clampMSS()
 
-	// The setting is always in the plan, so that the kernel stops counting when the last flow log is deleted.
+	// Flow logs need conntrack to count each connection's packets and bytes. The setting is always in the plan, so that
+	// the kernel stops counting when the last flow log is deleted.
 	counters := Sysctl{Path: "net/netfilter/nf_conntrack_acct", Value: "0", Optional: true}
 	if n.vpc.LogFlows {
 		n.out.Tables[0] = logRejects(n.out.Tables[0])
@@ -40,6 +43,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	}
 	n.out.Sysctls = append(n.out.Sysctls, counters)
 
+	// The service addresses are on the loopback device. Each subnet is a bridge that has the router's address.
 	n.out.Links = append(n.out.Links, Link{Name: "lo", Kind: KindLoopback, MTU: 65536})
 	for _, a := range n.serviceAddresses() {
 		n.out.Addresses = append(n.out.Addresses, Address{"lo", host32(a)})
@@ -49,6 +53,9 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		n.out.Links = append(n.out.Links, Link{Name: br, Kind: KindBridge, MAC: n.routerMAC(), MTU: n.host.subnetMTU()})
 		n.out.Addresses = append(n.out.Addresses, Address{br, s.routerAddress()})
 	}
+
+	// Each interface is a bridge port. Permanent neighbour entries let the router and proxy ARP find its MAC without
+	// asking the guest.
 	for _, i := range n.vpc.Interfaces {
 		if known := n.knownGroups(i); len(known) == 0 && !i.NAT {
 			n.warn("%s: none of its security groups %q is defined, so it is unreachable", i.ID, i.Groups)
@@ -66,6 +73,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		}
 	}
 	share(n.out.Ports)
+
 	n.buildTunnels()
 	n.buildPeerings()
 	n.buildRoutes()
@@ -73,18 +81,18 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	if n.vpc.InternetGateway {
 		n.buildGateway(root)
 	}
+
 	if len(whole.CIDRs6) > 0 {
 		n.out.Sysctls = withIPv6(n.out.Sysctls, "1")
 		n.buildIPv6(root)
 	}
 }
 
-// joined says that a subnet reaches other hosts.
+// hasOverlay reports whether a subnet can have a VXLAN tunnel to other hosts.
 func (n *nsBuilder) joined(s Subnet) bool { return s.VNI > 0 && n.host.Underlay.IsValid() }
 
-// buildTunnels leads to the interfaces on other hosts, if the VPC or a peered one has any. The
-// router is on every host, so that a packet is routed where it starts and arrives in its
-// destination's subnet.
+// buildTunnels gives each subnet a VXLAN device, if the VPC or a peered VPC has interfaces on other hosts. Every host
+// runs the VPC's router, so a packet is routed on the sender's host and then tunnelled within the destination's subnet.
 func (n *nsBuilder) buildTunnels() {
 	for _, s := range n.vpc.Subnets {
 		if !n.joined(s) || !n.spans {
@@ -103,7 +111,7 @@ func (n *nsBuilder) buildTunnels() {
 	}
 }
 
-// spanning are the VPCs that have, or are peered with one that has, interfaces on other hosts.
+// multiHostVPCs returns the IDs of the VPCs that have interfaces on other hosts, and of the VPCs peered with them.
 func spanning(all []VPC) map[string]bool {
 	out := map[string]bool{}
 	for _, v := range all {
@@ -117,32 +125,38 @@ func spanning(all []VPC) map[string]bool {
 	return out
 }
 
-// namespaceSysctls in the order of writing: ip_forward resets what follows it.
+// namespaceSysctls returns the kernel settings of a VPC's namespace, in the order in which they must be written.
+// Writing ip_forward resets other settings, so it comes first.
 func namespaceSysctls() []Sysctl {
 	return []Sysctl{
+		// The namespace is the VPC's router.
 		{Path: "net/ipv4/ip_forward", Value: "1"},
-		// Bridged packets meet iptables, so that they are filtered as routed ones are.
+		// Pass bridged IPv4 packets through iptables, so that security groups also apply within a subnet.
 		{Path: "net/bridge/bridge-nf-call-iptables", Value: "1"},
 		{Path: "net/bridge/bridge-nf-call-arptables", Value: "0"},
 		{Path: "net/bridge/bridge-nf-call-ip6tables", Value: "0"},
 		{Path: "net/bridge/bridge-nf-filter-vlan-tagged", Value: "0"},
-		// The pairs sets say more than a reverse path check, and know SourceDestCheck.
+		// Reverse path filtering is off. The sets of address and MAC pairs are stricter, and they exempt interfaces
+		// without SourceDestCheck.
 		{Path: "net/ipv4/conf/all/rp_filter", Value: "0"},
 		{Path: "net/ipv4/conf/default/rp_filter", Value: "0"},
+		// Only route tables may choose a packet's path, so ICMP redirects and source routing are off.
 		{Path: "net/ipv4/conf/all/send_redirects", Value: "0"},
 		{Path: "net/ipv4/conf/default/send_redirects", Value: "0"},
 		{Path: "net/ipv4/conf/all/accept_redirects", Value: "0"},
 		{Path: "net/ipv4/conf/default/accept_redirects", Value: "0"},
 		{Path: "net/ipv4/conf/all/accept_source_route", Value: "0"},
 		{Path: "net/ipv4/conf/default/accept_source_route", Value: "0"},
-		// ebtables and the bridge answer ARP; the stack itself never does.
+		// ebtables and the bridge answer ARP requests. The value 8 stops the IP stack from answering too.
 		{Path: "net/ipv4/conf/all/arp_ignore", Value: "8"},
 		{Path: "net/ipv4/conf/all/arp_announce", Value: "2"},
+		// IPv6 stays off unless the VPC has an IPv6 block (see withIPv6).
 		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
-		// A segment without an entry is judged as a new connection, so that the server's reset can return.
+		// Treat a TCP segment without a conntrack entry as a new connection, so that the server's reset can return.
 		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: "1"},
-		// Behind a router, conntrack sees each segment twice, and the second time possibly outside the window.
+		// If a guest routes a connection, conntrack sees each segment twice. The second pass can be outside the TCP
+		// window, and must not count as invalid.
 		{Path: "net/netfilter/nf_conntrack_tcp_be_liberal", Value: "1"},
 		// EC2's idle timeouts, in seconds. Linux's default for a UDP stream is shorter.
 		{Path: "net/netfilter/nf_conntrack_tcp_timeout_established", Value: "432000"},
@@ -151,7 +165,7 @@ func namespaceSysctls() []Sysctl {
 	}
 }
 
-// serviceAddresses are those that the agent's servers listen on.
+// serviceAddresses returns the addresses on which the host agent serves metadata, time and DNS inside the namespace.
 func (n *nsBuilder) serviceAddresses() []netip.Addr {
 	out, dns := []netip.Addr{MetadataAddress, TimeAddress}, []netip.Addr{DNSAddress, DNSOf(n.vpc)}
 	if n.family == IPv6 {
@@ -163,6 +177,8 @@ func (n *nsBuilder) serviceAddresses() []netip.Addr {
 	return out
 }
 
+// sets returns the namespace's IPv4 ipsets. Rules match these sets instead of single addresses, so most launches only
+// add members.
 func (n *nsBuilder) sets() []Set {
 	local := Set{Name: setLocal, Type: SetHashIP}
 	public := Set{Name: setPublic, Type: SetHashIP}
@@ -177,6 +193,7 @@ func (n *nsBuilder) sets() []Set {
 			public.Members = append(public.Members, Member{IP: a.IP})
 		}
 	}
+
 	out := append([]Set{local, public}, n.recentSets()...)
 	if n.tunnelled() {
 		remote := Set{Name: setRemote, Type: SetHashIP}
@@ -187,6 +204,7 @@ func (n *nsBuilder) sets() []Set {
 		}
 		out = append(out, remote)
 	}
+
 	for _, s := range n.vpc.Subnets {
 		out = append(out, Set{Name: pairsSet(s.ID), Type: SetBitmapIPMAC, Range: s.CIDR.Masked(), Members: pairs[s.ID]})
 	}
@@ -200,6 +218,7 @@ func (n *nsBuilder) sets() []Set {
 	for _, l := range n.lists() {
 		out = append(out, Set{Name: l, Type: SetHashNet, Members: n.listMembers(l)})
 	}
+
 	sortMembers(out)
 	return out
 }
@@ -210,7 +229,8 @@ func sortMembers(sets []Set) {
 	}
 }
 
-// lists are the prefix lists that rules name, known or not.
+// referencedPrefixLists returns the IDs of the prefix lists that security group rules name, including lists that the
+// input does not define.
 func (n *nsBuilder) lists() []string {
 	named := map[string]bool{}
 	for _, g := range n.vpc.Groups {
@@ -223,13 +243,14 @@ func (n *nsBuilder) lists() []string {
 	return sortedKeys(named)
 }
 
+// listMembers returns the ipset members for a prefix list.
 func (n *nsBuilder) listMembers(id string) []Member {
 	seen := map[netip.Prefix]bool{}
 	for _, c := range n.vpc.prefixes(id) {
 		switch {
 		case !c.IsValid() || c.Addr().Is4In6():
 			n.warn("%s: %v is skipped: it is not a valid block", id, c)
-		case c.Bits() == 0 && n.family == IPv6: // which such a set cannot hold
+		case c.Bits() == 0 && n.family == IPv6: // an ipset cannot hold a /0, so it is split into halves
 			seen[netip.MustParsePrefix("::/1")], seen[netip.MustParsePrefix("8000::/1")] = true, true
 		case c.Bits() == 0:
 			seen[netip.MustParsePrefix("0.0.0.0/1")], seen[netip.MustParsePrefix("128.0.0.0/1")] = true, true
@@ -237,6 +258,7 @@ func (n *nsBuilder) listMembers(id string) []Member {
 			seen[c.Masked()] = true
 		}
 	}
+
 	var out []Member
 	for p := range seen {
 		out = append(out, Member{IP: p.Addr(), Bits: p.Bits() % 128})
@@ -244,6 +266,7 @@ func (n *nsBuilder) listMembers(id string) []Member {
 	return out
 }
 
+// prefixes returns the CIDR blocks of a prefix list, or nil if the list is unknown.
 func (v VPC) prefixes(list string) []netip.Prefix {
 	i := slices.IndexFunc(v.PrefixLists, func(l PrefixList) bool { return l.ID == list })
 	if i < 0 {
@@ -252,21 +275,25 @@ func (v VPC) prefixes(list string) []netip.Prefix {
 	return v.PrefixLists[i].CIDRs
 }
 
-// pairsSet has the (address, MAC) pairs of a subnet's interfaces.
+// pairsSet returns the name of the ipset that holds the (address, MAC) pairs of a subnet's local interfaces.
 func pairsSet(subnetID string) string { return "pairs-" + tail(subnetID, 11) }
 
-// buildGateway ties the namespace to the host: a veth pair whose ends know each
-// other's MAC, so that neither side ever asks by ARP.
+// buildGateway connects the namespace to the host with a veth pair. Each end has a permanent neighbour entry for the
+// other, so the link needs no ARP.
 func (n *nsBuilder) buildGateway(root *HostNamespace) {
 	link := n.gatewayLink()
 	name, outer, inner := link.Name, link.MAC, link.PeerMAC
 	root.Links = append(root.Links, link)
 	if !n.out.VPC.gateway6.open() {
+		// The host's IPv6 firewall does not cover this link, so IPv6 must be off on it.
 		root.Sysctls = append(root.Sysctls, Sysctl{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true})
 	}
+
 	root.Neighbours = append(root.Neighbours, Neighbour{name, guestHop, inner})
 	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostHop, outer})
 	n.out.Routes = append(n.out.Routes, Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: hostHop, Link: GatewayLink})
+
+	// The host routes each public address into the namespace, where NAT translates it.
 	for _, i := range n.vpc.Interfaces {
 		for _, a := range n.vpc.public(i) {
 			root.Routes = append(root.Routes, Route{To: host32(a.Public), Via: guestHop, Link: name, Source: n.host.Address})
@@ -282,11 +309,11 @@ func (n *nsBuilder) gatewayLink() Link {
 	}
 }
 
-// routerMAC is that of every bridge of the VPC, the same on every host: a guest that
-// moves keeps its gateway.
+// routerMAC returns the MAC of the VPC's bridges. It is the same on every host, so a guest's ARP cache stays valid when
+// the guest migrates.
 func (n *nsBuilder) routerMAC() net.HardwareAddr { return n.router }
 
-// derivedMAC is a locally administered unicast MAC made from names.
+// derivedMAC hashes names into a stable, locally administered unicast MAC.
 func derivedMAC(parts ...string) net.HardwareAddr {
 	h := sha256.New()
 	for _, p := range parts {
@@ -294,6 +321,6 @@ func derivedMAC(parts ...string) net.HardwareAddr {
 		h.Write([]byte{0})
 	}
 	mac := net.HardwareAddr(h.Sum(nil)[:6])
-	mac[0] = 0x06 // interfaces of guests begin with 02
+	mac[0] = 0x06 // guests' MACs begin with 02, so the two kinds cannot collide
 	return mac
 }

@@ -7,36 +7,38 @@ import (
 	"slices"
 )
 
-// NATBox is a NAT gateway: a namespace that stands behind a port of its subnet's bridge as a
-// guest does. What is routed to it goes back to the router with its own address for source;
-// an internet gateway then translates that as any interface's. It has its own connection
-// tracking, so that a connection's two halves are two connections to the VPC.
+// ServiceNamespace is a network namespace that is attached to a subnet's bridge in place of a guest. It runs a NAT
+// gateway, a load balancer node, an endpoint, a mount target or a VPN server.
 //
-// An instance connect endpoint is the same without translation: what begins there is the agent's own.
+// A NAT gateway replaces the source of each packet with its own private address, and sends the packet back to the VPC's
+// router. The internet gateway then translates that address like any other. The namespace has its own connection
+// tracking, so the VPC sees two separate connections.
 type NATBox struct {
-	Name    string // of the namespace: <prefix>-eni-...
-	VPC     string // the namespace of the VPC
-	Port    string // its port's name there; the other end is eth0
+	Name    string // the namespace's name: <prefix>-eni-...
+	VPC     string // the name of the VPC's namespace
+	Port    string // the bridge port in the VPC's namespace; the other end of that veth is eth0
 	ENI     string
 	MTU     int
 	Sysctls []Sysctl
 	Tables  []Table
 	Link    Link // eth0
 	Address netip.Prefix
-	Route   Route
+	Route   Route // the default route, via the VPC's router
 	Router  Neighbour
-	IPv6    []netip.Addr // see Network
-	// Relays says that the box is a Forwarder's. RelayRange is local in it, and a connection from that range leaves with its
-	// original destination as the source, unless the nat table has translated the source.
+	IPv6    []netip.Addr // the IPv6 addresses of eth0
+	// Relays is set for a load balancer node that keeps client addresses (a Forwarder). RelayRange is then local in the
+	// namespace. A connection from that range gets its original destination as its source address, unless the nat table
+	// has translated the source. See node.go.
 	Relays bool
-	Ends   []LinkEnd // of service links
+	Ends   []LinkEnd // its ends of PrivateLink connections (see ServiceLink)
 	VPN    *VPNBox   // nil unless it is a Client VPN server
 }
 
-// NATName is the namespace of a NAT gateway or an instance connect endpoint.
+// ServiceNamespaceName returns the name of an interface's ServiceNamespace.
 func NATName(prefix, eniID string) string { return orDefault(prefix) + "-" + eniID }
 
-// natBox is the NAT gateway of an interface.
+// serviceNamespace plans the namespace behind an interface. Its address is a /32 and its only neighbour is the router,
+// so it needs no ARP.
 func (n *nsBuilder) natBox(i Interface) NATBox {
 	s, _ := n.vpc.subnet(i.SubnetID)
 	return NATBox{
@@ -50,15 +52,21 @@ func (n *nsBuilder) natBox(i Interface) NATBox {
 	}
 }
 
+// serviceTables returns the firewall inside a ServiceNamespace. Security groups are not part of it, because the VPC's
+// namespace checks them.
 func boxTables(i Interface) []Table {
-	if i.Balancer { // its security groups are checked in the VPC's namespace
+	// A load balancer node accepts all connections, and forwards only packets that its nat table has directed to a
+	// target.
+	if i.Balancer {
 		return []Table{{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "ACCEPT"},
 			{Name: "FORWARD", Policy: "DROP", Rules: []string{"-m conntrack --ctstate DNAT -j ACCEPT"}},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 		}}}
 	}
-	if i.VPCEndpoint || i.MountTarget { // likewise
+
+	// A VPC endpoint accepts only HTTPS, and a mount target only NFS.
+	if i.VPCEndpoint || i.MountTarget {
 		port := "443"
 		if i.MountTarget {
 			port = "2049"
@@ -72,6 +80,8 @@ func boxTables(i Interface) []Table {
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 		}}}
 	}
+
+	// An Instance Connect endpoint only opens connections, so it accepts only replies.
 	if i.Connect {
 		return []Table{{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "DROP", Rules: []string{"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"}},
@@ -79,14 +89,19 @@ func boxTables(i Interface) []Table {
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 		}}}
 	}
+
+	// A NAT gateway only forwards, and gives each connection its own address as the source.
 	return []Table{
 		{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "DROP"},
 			{Name: "FORWARD", Policy: "DROP", Rules: []string{
 				"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT",
+				// NAT cannot translate an invalid packet, so it would leave with the client's address.
 				"-m conntrack --ctstate INVALID -j DROP",
+				// Drop packets that are addressed to the gateway itself and belong to no connection.
 				fmt.Sprintf("-d %s/32 -j DROP", i.PrivateIP),
-				// As on EC2, a client learns at once that the gateway does not know its connection.
+				// As on EC2, a TCP segment of an unknown connection gets a reset, so the client need not wait for a
+				// timeout.
 				isMidstream + " -j REJECT --reject-with tcp-reset",
 				"-i eth0 -o eth0 -j ACCEPT",
 			}},
@@ -101,11 +116,14 @@ func boxTables(i Interface) []Table {
 	}
 }
 
-// udpTable sends each new flow to a port of a load balancer's node to one of that port's targets, by chance.
+// udpTable returns the nat table with which a load balancer node sends each new UDP flow to a random target of its
+// listener port.
 func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	var rules []string
 	for _, port := range slices.Sorted(maps.Keys(targets)) {
 		for k, to := range targets[port] {
+			// The rules are tried in order. With the probabilities 1/n, 1/(n-1), ..., 1, every target gets an equal
+			// share.
 			rules = append(rules, fmt.Sprintf("-p udp -m udp --dport %d -m statistic --mode random --probability %.11f -j DNAT --to-destination %s", port, 1/float64(len(targets[port])-k), to))
 		}
 	}
@@ -117,9 +135,12 @@ func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	}}
 }
 
+// serviceSysctls returns the kernel settings of a ServiceNamespace. It forwards packets out of the device on which they
+// arrived, so it must not send ICMP redirects. namespaceSysctls explains the other settings.
 func natSysctls(i Interface) []Sysctl {
-	// A box that translates its clients' addresses takes up a segment of a connection that it does not know, so that the
-	// client gets a reset. The other boxes answer such a segment themselves, as its destination.
+	// With tcp_loose, conntrack also tracks a connection that it first sees in the middle. NAT gateways and VPN servers
+	// need that so that the client gets a reset. The other services are the segment's destination, and send the reset
+	// themselves.
 	loose := "0"
 	if i.NAT || i.ClientVPN != nil {
 		loose = "1"

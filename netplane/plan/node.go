@@ -5,44 +5,51 @@ import (
 	"net/netip"
 )
 
-// HAProxy needs root to connect from a client's address, so the kernel does that in a node's namespace. HAProxy connects *to*
-// the client's address, *from* the target's RelayAddress. NAT then makes the target the destination, and the original
-// destination the source (ADR 206).
+// This file plans the NAT rules of a load balancer node, which runs HAProxy in its own network namespace.
+//
+// A target may need to see the client's address, but HAProxy would need root to connect from that address. So HAProxy
+// connects *to* the client's address, *from* an address that encodes the target (RelayAddress). NAT then makes the
+// target the destination, and the client the source (ADR 206).
 
-// RelayRange is local in the namespace of a Forwarder, and never leaves it.
+// RelayRange contains all results of RelayAddress. These addresses are local in the node's namespace, and never leave
+// it.
 var RelayRange = netip.MustParsePrefix("240.0.0.0/4")
 
-// markRelayed is the mark of a connection from RelayRange whose target is known. The marks of links are higher.
+// markRelayed marks a connection from RelayRange that NAT has directed to its target. The marks of ServiceLinks are
+// higher, so they do not collide with it.
 const markRelayed = 1
 
-// RelayAddress returns the address in RelayRange that stands for an IPv4 target. Private addresses never share one.
+// RelayAddress returns the address in RelayRange that encodes an IPv4 target. Different private addresses give
+// different results.
 func RelayAddress(target netip.Addr) netip.Addr {
 	a := target.As4()
 	a[0] |= 0xf0
 	return netip.AddrFrom4(a)
 }
 
-// Spread is the part of a load balancer node's rules that follows its targets.
+// BalancerRules describes the NAT rules of a load balancer node. They change whenever its targets change.
 type Spread struct {
 	UDP map[uint16][]netip.AddrPort // the targets that get new flows, by listener port
-	// KeptUDP are the listener ports whose target groups keep the client's address.
+	// ClientIPUDPPorts are the UDP listener ports whose target groups preserve the client's address.
 	KeptUDP []uint16
 	// Relayed are the targets that HAProxy reaches through their RelayAddress.
 	Relayed []netip.Addr
-	// SeeClient are the targets whose hosts return replies to the node. All others see the node's address.
+	// ClientIPTargets are the targets that can see the client's address, because their hosts return replies to the
+	// node. All other targets see the node's address.
 	SeeClient []netip.Addr
 
-	TCP         []TCPGroup
-	IdleSeconds int // the longest idle timeout of its listeners
+	TCP         []TCPGroup // the target groups for TCP
+	IdleSeconds int        // the longest idle timeout of the node's listeners
 }
 
 // Empty reports whether the node needs no rules.
 func (s Spread) Empty() bool { return len(s.UDP)+len(s.Relayed)+len(s.TCP) == 0 }
 
-// chainClient has the exceptions to masquerading.
+// chainClient has the rules that preserve a client's address. All other connections get the node's address as their
+// source (masquerading).
 const chainClient = "client"
 
-// Table returns the nat table of the node with a private address.
+// Table returns the node's iptables nat table. node is its private address.
 func (s Spread) Table(node netip.Addr) Table {
 	t, masquerade := udpTable(s.UDP), "-p udp -j MASQUERADE"
 	if len(s.Relayed)+len(s.KeptUDP) > 0 {
@@ -54,37 +61,49 @@ func (s Spread) Table(node netip.Addr) Table {
 	return t
 }
 
+// preserveClientIPs adds the rules that let targets see their clients' addresses.
 func (s Spread) keepClients(t *Table) {
+	// Send each connection from a RelayAddress to the target that the address encodes.
 	for _, a := range s.Relayed {
 		t.add("OUTPUT",
 			fmt.Sprintf("-s %s/32 -j CONNMARK --set-xmark %#x/0xffffffff", RelayAddress(a), markRelayed),
 			fmt.Sprintf("-s %s/32 -j DNAT --to-destination %s", RelayAddress(a), a))
 	}
-	for _, a := range s.SeeClient { // unless the target is its own client: it would drop a packet from its own address
+
+	// A target that is its own client must see the node's address, because it would drop a packet from its own address.
+	for _, a := range s.SeeClient {
 		t.add("POSTROUTING", fmt.Sprintf("-d %[1]s/32 -m conntrack ! --ctorigsrc %[1]s ! --ctorigdst %[1]s -j %s", a, chainClient))
 	}
+
 	t.add(chainClient,
-		fmt.Sprintf("-m conntrack --ctorigdst %s -j RETURN", linkLocal), // from a ServiceLink
-		fmt.Sprintf("-s %s -j ACCEPT", RelayRange))                      // see NATBox.Relays
-	for _, port := range s.KeptUDP { // with the client's own port, its flows through two nodes would be one flow to the target
+		fmt.Sprintf("-m conntrack --ctorigdst %s -j RETURN", linkLocal), // PrivateLink clients are masqueraded
+		fmt.Sprintf("-s %s -j ACCEPT", RelayRange))                      // see ServiceNamespace.Relays
+
+	// Choose a random source port. With the client's own port, the target could not tell its flows through two nodes
+	// apart.
+	for _, port := range s.KeptUDP {
 		t.add(chainClient, fmt.Sprintf("-p udp -m conntrack --ctorigdstport %d -j SNAT --to-source :1024-65535 --random", port))
 	}
 }
 
-// finishNodes adds to the boxes of a plan what forwarders and service links need.
+// completeBalancerNodes adds the rules for Forwarders and ServiceLinks to the service namespaces. A link can connect
+// two VPCs, so this runs after all VPCs are planned.
 func finishNodes(d *Desired) {
 	boxes := map[string]*NATBox{}
 	for i := range d.NATs {
 		boxes[d.NATs[i].ENI] = &d.NATs[i]
 	}
+
 	for _, n := range d.Namespaces {
 		for _, f := range n.VPC.Forwarders {
 			if b := boxes[f.ID]; b != nil && b.VPC == n.Name {
 				b.Relays = true
-				// Until the target is in the nat table, the packet would go to the client.
+				// HAProxy addresses relayed packets to the client. Drop them until a NAT rule redirects them to the
+				// target.
 				tableNamed(b.Tables, "filter").add("OUTPUT", fmt.Sprintf("-s %s -m connmark ! --mark %#x -j DROP", RelayRange, markRelayed))
 			}
 		}
+
 		for _, l := range n.VPC.ServiceLinks {
 			if err := linkService(d, n, l, boxes); err != nil {
 				d.Warnings = append(d.Warnings, fmt.Sprintf("%s: the link of %s is skipped: %v", n.VPCID, l.Endpoint, err))

@@ -1,6 +1,6 @@
 package plan
 
-// This file has the rules with which a load balancer's node forwards TCP connections in the kernel.
+// This file has the NAT rules with which a load balancer node forwards TCP connections in the kernel, without HAProxy.
 
 import (
 	"fmt"
@@ -11,47 +11,57 @@ import (
 // A TCPGroup is a target group of a network load balancer.
 type TCPGroup struct {
 	Name        string
-	Ports       []uint16         // the listeners that the kernel serves; HAProxy gets the connections of all others
-	Serving     []netip.AddrPort // get new connections, in turn
-	Connected   []netip.AddrPort // keep their open connections
-	KeepsClient bool
+	Ports       []uint16         // the listener ports that the kernel serves; HAProxy serves all others
+	Serving     []netip.AddrPort // the targets that get new connections, round robin
+	Connected   []netip.AddrPort // the targets that may keep their open connections
+	KeepsClient bool             // targets see the client's address
 }
 
 // ChainListeners is the nat chain whose rules count new connections. It is not rewritten when targets change, so its counters continue.
 const ChainListeners = "listeners"
 
-// markGroup is set in the mark of every TCPGroup, and in no other mark of a node.
+// markGroup is a bit that is set in every TCPGroup's connection mark, and in no other mark of a node.
 const markGroup = 1 << 31
 
-// sourcePorts are Linux's ephemeral ports, so a network ACL that admits HAProxy's connections admits the kernel's too.
+// sourcePorts is Linux's range of ephemeral ports, which HAProxy uses. NAT uses it too, so that one network ACL entry
+// admits both.
 const sourcePorts = "32768-60999"
 
-// Mark is the connection mark of the group's connections.
+// Mark returns the number that labels the group's connections in the kernel's connection tracker.
 func (g TCPGroup) Mark() uint32 { return crc32.ChecksumIEEE([]byte(g.Name)) | markGroup }
 
-// Chain is the nat chain that chooses a target.
+// Chain returns the name of the nat chain that chooses one of the group's targets.
 func (g TCPGroup) Chain() string { return fmt.Sprintf("group-%x", g.Mark()) }
 
-// addTCP adds the rules for connections to the node's own address. Those from a ServiceLink need their mark for routing, and go to HAProxy.
+// addTCP adds the rules that forward connections to the node's own address. Connections from a ServiceLink go to
+// HAProxy instead, because they already use the connection mark for routing.
 func (s Spread) addTCP(t *Table, node netip.Addr) {
 	for _, g := range s.TCP {
 		if len(g.Ports) == 0 {
 			continue
 		}
+
 		for _, port := range g.Ports {
 			t.add(ChainListeners, fmt.Sprintf("-p tcp -m tcp --dport %d -j %s", port, g.Chain()))
 		}
+
 		t.add(g.Chain(), fmt.Sprintf("-j CONNMARK --set-xmark %#x/0xffffffff", g.Mark()))
+		// The rules take every nth, every (n-1)th, ... of the remaining connections, which results in round robin.
 		for k, to := range g.Serving {
 			turn := fmt.Sprintf("-m statistic --mode nth --every %d --packet 0 ", len(g.Serving)-k)
 			t.add(g.Chain(), fmt.Sprintf("-p tcp %s-j DNAT --to-destination %s", turn, to))
 		}
-		if g.KeepsClient { // the port changes for the same reason as with UDP
+
+		// Keep the client's address, but choose a random port, so that the target can tell connections through two
+		// nodes apart.
+		if g.KeepsClient {
 			t.add(chainClient, fmt.Sprintf("-p tcp -m connmark --mark %#x -j SNAT --to-source :%s --random", g.Mark(), sourcePorts))
 		}
 	}
+
 	if t.chain(ChainListeners) != nil {
 		t.add("PREROUTING", fmt.Sprintf("-d %s/32 -i eth0 -j %s", node, ChainListeners))
+		// All other connections get the node's address as their source, so that replies return through the node.
 		t.add("POSTROUTING", fmt.Sprintf("-p tcp -m connmark --mark %#x/%#[1]x -j MASQUERADE --to-ports %s", uint32(markGroup), sourcePorts))
 	}
 }
@@ -61,20 +71,24 @@ func (s Spread) Sysctls() []Sysctl {
 	if len(s.TCP) == 0 {
 		return nil
 	}
+
 	const tcp = "net/netfilter/nf_conntrack_tcp_"
 	return []Sysctl{
-		// HAProxy's connections are tracked too, and it must be able to close them after its own timeout.
+		// HAProxy's connections are tracked too. Their entries must outlive HAProxy's idle timeout, so that it can
+		// still close them.
 		{Path: tcp + "timeout_established", Value: fmt.Sprint(s.IdleSeconds + 2)},
 		// A closed connection holds its source port. With the default of 120 s, a target would get only 235 connections a second.
 		{Path: tcp + "timeout_time_wait", Value: "2"},
 		{Path: tcp + "timeout_close", Value: "2"},
-		// A late segment would otherwise stay untranslated, and the node would answer it with a reset.
+		// Accept segments outside the TCP window. They would otherwise stay untranslated, and the node would answer
+		// them with a reset.
 		{Path: tcp + "be_liberal", Value: "1"},
 	}
 }
 
-// Forwarded has the counters of a node's rules. A counter returns to zero when its rule is rewritten.
+// BalancerCounters has the traffic counters of a node's firewall rules. A counter returns to zero when its rule is
+// rewritten.
 type Forwarded struct {
-	Bytes       uint64            // of TCP and UDP, in both directions and with headers
-	Connections map[string]uint64 // by TCPGroup.Chain
+	Bytes       uint64            // TCP and UDP bytes in both directions, including headers
+	Connections map[string]uint64 // new connections, by TCPGroup.Chain
 }

@@ -6,20 +6,19 @@ import (
 	"strings"
 )
 
-// Object is something of the plan that a person can look at.
+// Object is a kernel object of the plan, such as a device or a chain, that an operator can inspect.
 type Object struct {
 	Kind, Name string
-	// Check is the command that shows it: it fails, or with NeedsOutput prints
-	// nothing, when the object isn't there.
+	// Check is the command that shows the object. If the object does not exist, the command fails or, if NeedsOutput is
+	// set, prints nothing.
 	Check       []string
 	NeedsOutput bool
 }
 
-// Command is the object's command as one types it.
+// Command returns Check as a command line.
 func (o Object) Command() string { return strings.Join(o.Check, " ") }
 
-// Objects lists what of the plan concerns one interface, or the whole VPC when eniID
-// is empty.
+// Objects lists the kernel objects that belong to one interface, or to the whole VPC if eniID is empty.
 func (d Desired) Objects(n Namespace, eniID string) []Object {
 	inside := func(args ...string) []string { return append([]string{"ip", "netns", "exec", n.Name}, args...) }
 	out := []Object{{Kind: "namespace", Name: n.Name, Check: []string{"ip", "-n", n.Name, "link", "show"}}}
@@ -28,11 +27,13 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 			out = append(out, Object{Kind: "veth", Name: l.Name, Check: []string{"ip", "-d", "link", "show", "dev", l.Name}})
 		}
 	}
+
 	var groups, bridges []string
 	for _, i := range n.VPC.Interfaces {
 		if eniID != "" && i.ID != eniID {
 			continue
 		}
+
 		tap := TapName(d.Prefix, i.ID)
 		groups, bridges = append(groups, i.Groups...), append(bridges, BridgeName(i.SubnetID))
 		out = append(out,
@@ -45,6 +46,7 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 		for _, g := range i.Groups {
 			out = append(out, Object{Kind: "set", Name: g, Check: inside("ipset", "test", g, i.PrivateIP.String())})
 		}
+
 		for _, a := range i.IPv6 {
 			out = append(out,
 				Object{Kind: "neighbour", Name: a.String(), NeedsOutput: true,
@@ -54,11 +56,13 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 		for _, p := range i.Prefixes6 {
 			out = append(out, Object{Kind: "route", Name: p.String(), Check: []string{"ip", "-n", n.Name, "-6", "route", "show", p.String()}, NeedsOutput: true})
 		}
+
 		for _, a := range n.VPC.public(i) {
 			out = append(out, Object{Kind: "route", Name: a.Public.String(), Check: []string{"ip", "route", "show", a.Public.String()}, NeedsOutput: true})
 		}
 		out = append(out, Object{Kind: "routes", Name: i.SubnetID, Check: []string{"ip", "-n", n.Name, "route", "show", "table", strconv.Itoa(RouteTable(i.SubnetID))}, NeedsOutput: true})
 	}
+
 	slices.Sort(bridges)
 	for _, b := range slices.Compact(bridges) {
 		out = append(out, Object{Kind: "bridge", Name: b, Check: []string{"ip", "-n", n.Name, "-d", "addr", "show", "dev", b}})
@@ -70,6 +74,7 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 				Object{Kind: "fdb", Name: t.Name, Check: inside("bridge", "fdb", "show", "dev", t.Name)})
 		}
 	}
+
 	slices.Sort(groups)
 	for _, g := range slices.Compact(groups) {
 		for _, c := range []string{g + "-in", g + "-out"} {
@@ -79,6 +84,7 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 			}
 		}
 	}
+
 	for _, c := range n.VPC.aclChainsOf(bridges) {
 		out = append(out, Object{Kind: "chain", Name: c, Check: inside("iptables", "-nvL", c)})
 	}

@@ -2,28 +2,31 @@ package plan
 
 import "net/netip"
 
-// Outside6 says how IPv6 packets get from this host's VPCs to the outside. The zero value lets none through.
+// Outside6 configures IPv6 between this host's VPCs and networks outside the cloud. The zero value allows no such
+// traffic.
 type Outside6 struct {
 	Mode Mode6
-	// Pool contains the blocks of all VPCs. Invalid means that it is not known.
+	// Pool contains the IPv6 blocks of all VPCs. It is invalid if it is unknown.
 	Pool netip.Prefix
-	// Uplinks are the devices by which guests may open IPv6 connections.
+	// Uplinks are the host's devices through which guests may open IPv6 connections.
 	Uplinks []string
-	// LANPrefix is the current /64 of the device LANLink. Without it, Mode6LAN lets nothing through.
+	// LANPrefix is the current /64 of the host's device LANLink. Mode6LAN passes no traffic without it.
 	LANPrefix netip.Prefix
 	LANLink   string
-	// LANIDs has the low 64 bits that each guest address gets behind LANPrefix. An address without an entry stays in its VPC.
+	// LANIDs maps each guest address to the low 64 bits of its address in LANPrefix. An address without an entry cannot
+	// reach the outside.
 	LANIDs map[netip.Addr]uint64
-	// Withdrawn has the IDs of interfaces whose guests have ended here. Another host may have their addresses by now.
+	// Withdrawn has the IDs of interfaces whose guests no longer run on this host. They get no outside access, because
+	// another host may have their addresses by now.
 	Withdrawn map[string]bool
 }
 
-// Mode6 is a way to the outside for IPv6.
+// Mode6 selects how IPv6 traffic reaches the outside.
 type Mode6 string
 
-// The ways to the outside for IPv6.
+// The values of Mode6.
 const (
 	Mode6Off    Mode6 = "off"
-	Mode6Routed Mode6 = "routed" // the owner's routers know the way to the VPCs' blocks, and nothing is translated
-	Mode6LAN    Mode6 = "lan"    // addresses are translated into the uplink's /64, where the host answers for them
+	Mode6Routed Mode6 = "routed" // the site's routers have routes to the VPCs' blocks, so nothing is translated
+	Mode6LAN    Mode6 = "lan"    // addresses are translated into the LAN's /64, where the host answers for them
 )

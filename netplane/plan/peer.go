@@ -8,24 +8,25 @@ import (
 	"slices"
 )
 
-// peerHop is the other VPC's namespace, seen from one of a peering.
+// peerNextHop is the next hop of routes to a peered VPC. No device has this address. A permanent neighbour entry maps
+// it to the other end of the peering's link.
 var peerHop = netip.MustParseAddr("169.254.0.3")
 
-// chainPeered judges what comes in from peered VPCs, and chainPeerOnly (of raw) lets only
-// addresses of the two VPCs cross.
+// The chains for packets from peered VPCs. chainPeered (filter table) requires a route back to the peer. chainPeerOnly
+// (raw table) admits only packets between the two VPCs' addresses.
 const (
 	chainPeered   = "peered"
 	chainPeerOnly = "peers"
 )
 
-// PeeringName is the link of a peering, in the namespaces of both VPCs.
+// PeeringName returns the name of a peering's device, which is the same in both VPCs' namespaces.
 func PeeringName(id string) string { return "px-" + tail(id, 11) }
 
-// PeerLink is the veth pair of a peering, its ends in the namespaces of two VPCs.
+// PeerLink is the veth pair (a virtual cable) that connects the namespaces of two peered VPCs.
 type PeerLink struct {
 	Name string
 	MTU  int
-	Ends [2]PeerEnd // by VPC id
+	Ends [2]PeerEnd // sorted by VPC ID
 }
 
 // PeerEnd is one end of a PeerLink.
@@ -34,14 +35,15 @@ type PeerEnd struct {
 	MAC              net.HardwareAddr
 }
 
-// String is the link as text, for golden files and people.
+// String returns the link as one line of text.
 func (p PeerLink) String() string {
 	return fmt.Sprintf("peering %s mtu %d between %s mac %s and %s mac %s", p.Name, p.MTU,
 		p.Ends[0].Namespace, p.Ends[0].MAC, p.Ends[1].Namespace, p.Ends[1].MAC)
 }
 
-// checkPeerings leaves out what cannot be: one with a VPC that has addresses of this one.
-// One whose other VPC isn't on this host has no link, so that routes to it lead nowhere.
+// checkPeerings removes invalid peerings, such as those between VPCs with overlapping addresses. It also removes,
+// without a warning, a peering whose other side is missing from the host's input. Routes to a removed peering drop
+// their packets.
 func (n *nsBuilder) checkPeerings(local claims) {
 	var kept []Peering
 	for _, p := range n.vpc.Peerings {
@@ -51,6 +53,7 @@ func (n *nsBuilder) checkPeerings(local claims) {
 		known := slices.ContainsFunc(n.host.VPCs, func(v VPC) bool {
 			return v.ID == p.VPC && slices.ContainsFunc(v.Peerings, func(o Peering) bool { return o.ID == p.ID && o.VPC == n.vpc.ID })
 		})
+
 		switch {
 		case !known:
 		case !isID(p.ID), p.VPC == n.vpc.ID, overlaps:
@@ -61,12 +64,13 @@ func (n *nsBuilder) checkPeerings(local claims) {
 			kept = append(kept, p)
 		}
 	}
+
 	slices.SortFunc(kept, func(a, b Peering) int { return cmp.Compare(a.ID, b.ID) })
 	n.vpc.Peerings = kept
 }
 
-// buildPeerings adds what the ends of the links need here. The links themselves are the
-// host's: see peerLinks.
+// buildPeerings adds a neighbour entry for the far end of each peering. The links belong to two namespaces, so
+// peerLinks plans them separately.
 func (n *nsBuilder) buildPeerings() {
 	for _, p := range n.vpc.Peerings {
 		n.out.Neighbours = append(n.out.Neighbours, Neighbour{PeeringName(p.ID), n.peerHop(), peerMAC(n.host.Prefix, p.ID, p.VPC)})
@@ -82,7 +86,7 @@ func (n *nsBuilder) peerHop() netip.Addr {
 
 func peerMAC(prefix, peering, vpc string) net.HardwareAddr { return derivedMAC(prefix, peering, vpc) }
 
-// peerLinks are the links between the namespaces of a plan.
+// peerLinks returns one link for each peering whose two namespaces are in the plan.
 func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 	var out []PeerLink
 	for _, n := range namespaces {
@@ -91,6 +95,7 @@ func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 			if there < 0 || n.VPCID > p.VPC {
 				continue
 			}
+
 			end := func(vpc string) PeerEnd {
 				return PeerEnd{vpc, NamespaceName(h.Prefix, vpc), peerMAC(h.Prefix, p.ID, vpc)}
 			}
@@ -100,9 +105,9 @@ func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 	return out
 }
 
-// peerOnlyRules (raw) let the peer's addresses in to ours and no others. What goes on to
-// another host is not tracked: only one direction of it comes by here, and its ends' hosts
-// judge it.
+// peerOnlyRules admit a packet from a peering only if it goes from the peer's addresses to this VPC's addresses. A
+// packet that continues to another host is not tracked, because its replies cross the peering on that host and never
+// pass here. The destination's host checks its ingress rules.
 func (n *nsBuilder) peerOnlyRules() []string {
 	var out []string
 	for _, p := range n.vpc.Peerings {
@@ -119,18 +124,20 @@ func (n *nsBuilder) peerOnlyRules() []string {
 	return append(out, "-j DROP")
 }
 
-// peeredRules let a packet in from a peer only where the destination's subnet would send
-// the answer to that peer. So an address means one and the same peer to all of a subnet,
-// though two peers may both have it.
+// peeredRules admit a packet from a peer only if the destination's subnet would route the reply to that peer. Two peers
+// may use the same addresses, and this ensures that a subnet hears each address from only one of them.
 func (n *nsBuilder) peeredRules() []string {
+	// Peering is not transitive: the packet must be for one of this VPC's subnets.
 	out := []string{"! -o br-+ -j DROP"}
 	for _, s := range n.vpc.Subnets {
+		// Imitate a route lookup for the sender's address: the longest matching prefix decides.
 		routes := slices.Clone(s.Routes)
 		slices.SortStableFunc(routes, func(a, b SubnetRoute) int { return cmp.Compare(b.To.Bits(), a.To.Bits()) })
 		for i, r := range routes {
 			if !r.To.IsValid() || slices.ContainsFunc(routes[:i], func(o SubnetRoute) bool { return o.To == r.To }) {
 				continue
 			}
+
 			match := fmt.Sprintf("-s %s ", r.To.Masked())
 			if r.To.Bits() == 0 {
 				match = ""
@@ -144,7 +151,7 @@ func (n *nsBuilder) peeredRules() []string {
 	return append(out, "-j DROP")
 }
 
-// peer is the peering by which an address of another VPC is reached from a subnet.
+// peeringFor returns the peering through which a subnet reaches an address of another VPC.
 func (v VPC) peer(s Subnet, a netip.Addr) (Peering, bool) {
 	h := v.hop(s, a)
 	i := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })

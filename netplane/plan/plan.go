@@ -1,8 +1,8 @@
-// Package plan turns what of VPCs is on a host into the kernel state it needs:
-// namespaces, links, routes, sets and filter chains as plain values. It is pure:
-// equal input gives equal output, and it touches nothing.
+// Package plan computes the kernel state that a host needs for its VPCs: network namespaces, devices, routes, ipsets
+// and firewall chains, as plain values. The package is pure: equal input gives equal output, and it changes nothing on
+// the host. Package kernel applies the plan.
 //
-// DESIGN.md in this folder walks a packet through what comes out.
+// DESIGN.md in this folder follows a packet through a plan.
 package plan
 
 import (
@@ -19,12 +19,12 @@ import (
 var (
 	// MetadataAddress is where the instance metadata service listens, on port 80.
 	MetadataAddress = netip.MustParseAddr("169.254.169.254")
-	// DNSAddress is the second address of the resolver; the first is DNSOf.
+	// DNSAddress is the DNS resolver's link-local address. DNSOf returns its other address, which is inside the VPC.
 	DNSAddress = netip.MustParseAddr("169.254.169.253")
 	// TimeAddress is where the time service listens, on UDP port 123.
 	TimeAddress = netip.MustParseAddr("169.254.169.123")
-	// The two ends of the link between a namespace and the host. They are next hops
-	// with a permanent neighbour and sit on no device.
+	// hostNextHop and vpcNextHop stand for the two ends of the link between the host and a VPC's namespace. No device
+	// has these addresses. Routes use them as next hops, and permanent neighbour entries supply their MACs.
 	hostHop  = netip.MustParseAddr("169.254.0.1")
 	guestHop = netip.MustParseAddr("169.254.0.2")
 
@@ -43,26 +43,27 @@ var (
 	RouterLinkLocal = netip.MustParseAddr("fe80::1")
 )
 
-// RouterMAC is the MAC of every bridge of a VPC, on every host.
+// RouterMAC returns the MAC of a VPC's router. Every bridge of the VPC has this MAC, on every host.
 func RouterMAC(vpcID string) net.HardwareAddr { return derivedMAC(vpcID, "router") }
 
-// GatewayLink is the namespace's end of the link to the host.
+// GatewayLink is the name of the device that connects a VPC's namespace to the host, and thereby to the internet.
 const GatewayLink = "gw"
 
 var prefixForm = regexp.MustCompile(`^[a-z]([a-z0-9-]{0,14}[a-z0-9])?$`)
 
-// idForm is how ids look, for people; isID asks for it.
+// idPattern describes a valid resource ID in error messages.
 const idForm = "^[a-z]+-[0-9a-f]{8,17}$"
 
-// isID is asked for each interface of a host at each change.
+// isID reports whether s matches idPattern. It avoids a regular expression, because it runs for every interface at
+// every change.
 func isID(s string) bool {
 	kind, digits, ok := strings.Cut(s, "-")
 	return ok && kind != "" && len(digits) >= 8 && len(digits) <= 17 &&
 		strings.Trim(kind, "abcdefghijklmnopqrstuvwxyz") == "" && strings.Trim(digits, "0123456789abcdef") == ""
 }
 
-// Build makes the desired kernel state of a host. A VPC whose input makes no sense
-// is kept as it is and named in Warnings; an error means the host as a whole.
+// Build computes the desired kernel state of a host. A VPC with invalid input is left unchanged and reported in
+// Warnings. An error means that the host cannot be planned at all.
 func Build(h Host) (Desired, error) {
 	h.Prefix = orDefault(h.Prefix)
 	if !prefixForm.MatchString(h.Prefix) {
@@ -71,8 +72,10 @@ func Build(h Host) (Desired, error) {
 	if h.PublicPool.IsValid() && !h.PublicPool.Addr().Is4() {
 		return Desired{}, fmt.Errorf("public pool %s: expected IPv4", h.PublicPool)
 	}
+
 	h.MTU, h.TunnelPort = cmp.Or(h.MTU, 1500), cmp.Or(h.TunnelPort, TunnelPort)
 	d := Desired{Prefix: h.Prefix, Host: rootOf(h)}
+
 	interfaces := 0
 	for _, v := range h.VPCs {
 		interfaces += len(v.Interfaces)
@@ -80,14 +83,17 @@ func Build(h Host) (Desired, error) {
 	seen := make(claims, 2*interfaces)
 	var members []Remote
 	var vnis []int
+
 	spans := spanning(h.VPCs)
 	for _, v := range slices.SortedFunc(slices.Values(h.VPCs), func(a, b VPC) int { return cmp.Compare(a.ID, b.ID) }) {
 		n := newBuilder(h, v)
 		n.spans = spans[v.ID]
 		if err := n.check(seen); err != nil {
+			// Without a valid ID, there is no namespace name to put into Keep.
 			if !isID(v.ID) {
 				return Desired{}, fmt.Errorf("VPC %q: %w", v.ID, err)
 			}
+
 			d.Keep = append(d.Keep, NamespaceName(h.Prefix, v.ID))
 			for _, i := range v.Interfaces {
 				if i.Boxed() {
@@ -96,7 +102,7 @@ func Build(h Host) (Desired, error) {
 			}
 			d.Host.KeepLinks = append(d.Host.KeepLinks, GatewayName(h.Prefix, v.ID))
 			d.Host.KeepLinks = append(d.Host.KeepLinks, vpnLinks(h.Prefix, v)...)
-			if spans[v.ID] && h.Underlay.IsValid() { // its tunnels stay, and so does their guard
+			if spans[v.ID] && h.Underlay.IsValid() { // its tunnels stay, so their firewall rules must too
 				for _, s := range v.Subnets {
 					vnis = append(vnis, s.VNI)
 				}
@@ -105,6 +111,7 @@ func Build(h Host) (Desired, error) {
 			d.Warnings = append(d.Warnings, fmt.Sprintf("%s is left unchanged: %v", v.ID, err))
 			continue
 		}
+
 		n.build(&d.Host)
 		n.addVPNs(&d.Host)
 		d.NATs = append(d.NATs, n.nats...)
@@ -115,6 +122,7 @@ func Build(h Host) (Desired, error) {
 		d.Namespaces = append(d.Namespaces, n.out)
 		d.Warnings = append(d.Warnings, n.warnings...)
 	}
+
 	d.Peers = peerLinks(h, d.Namespaces)
 	finishNodes(&d)
 	for _, m := range members {
@@ -127,7 +135,7 @@ func Build(h Host) (Desired, error) {
 	return d, nil
 }
 
-// DNSOf is the resolver's address in a VPC: the first CIDR's base + 2.
+// DNSOf returns the DNS resolver's address in a VPC. As on EC2, it is the base of the first CIDR block plus 2.
 func DNSOf(v VPC) netip.Addr {
 	if len(v.CIDRs) == 0 {
 		return netip.Addr{}
@@ -135,9 +143,10 @@ func DNSOf(v VPC) netip.Addr {
 	return v.CIDRs[0].Masked().Addr().Next().Next()
 }
 
-// claims are the names and addresses that only one object of the host may have.
+// claims detects duplicates among names and addresses that must be unique. It maps each to the ID of its owner.
 type claims map[claim]string
 
+// claim is a name or an address of some kind, such as "tap" or "public address".
 type claim struct {
 	what, name string
 	addr       netip.Addr
@@ -149,6 +158,7 @@ func (c claims) takeAddr(what string, addr netip.Addr, by string) error {
 	return c.claim(claim{what: what, addr: addr}, by)
 }
 
+// claim records an owner for key. It returns an error if key already has an owner.
 func (c claims) claim(key claim, by string) error {
 	if other, taken := c[key]; taken {
 		name := key.name
@@ -170,24 +180,24 @@ func (c claims) takeAll(what string, list []netip.Addr, by string) error {
 	return nil
 }
 
-// nsBuilder makes one VPC's namespace.
+// namespaceBuilder plans the namespace of one VPC, for one IP family.
 type nsBuilder struct {
 	host     Host
 	family   Family
-	vpc      VPC // the family's view, after check
+	vpc      VPC // during build, only the part for family (see VPC.view)
 	out      Namespace
-	members  map[string][]netip.Addr // of each group, sorted
+	members  map[string][]netip.Addr // the sorted addresses in each security group
 	nats     []NATBox
 	warnings []string
-	spans    bool // it has tunnels
+	spans    bool // the VPC or a peered VPC has interfaces on other hosts
 
-	// What is asked for each interface again.
-	taps    string // how their names begin
+	// These values are cached, because they are needed for every interface.
+	taps    string // the names of all taps begin with this
 	router  net.HardwareAddr
-	loose   []Interface     // those without SourceDestCheck
-	realmOf map[string]int  // of those; see toInterface
-	grouped map[string]bool // groups that are described
-	peered  map[string]bool // groups of other VPCs
+	loose   []Interface     // the local interfaces without SourceDestCheck
+	realmOf map[string]int  // the route realms of uncheckedInterfaces, by ID; see routedTo
+	grouped map[string]bool // the security groups that the input defines
+	peered  map[string]bool // the security groups that belong to peered VPCs
 }
 
 func newBuilder(h Host, v VPC) *nsBuilder {
@@ -206,7 +216,8 @@ func (n *nsBuilder) warn(format string, args ...any) {
 	n.warnings = append(n.warnings, n.vpc.ID+": "+fmt.Sprintf(format, args...))
 }
 
-// clone copies what build sorts or completes.
+// clone returns a copy that the builder may modify. It fills in the subnets' default router addresses, and sorts the
+// lists so that the plan does not depend on the input's order.
 func (v VPC) clone() VPC {
 	v.Subnets = slices.Clone(v.Subnets)
 	for i, s := range v.Subnets {
@@ -214,11 +225,13 @@ func (v VPC) clone() VPC {
 			v.Subnets[i].Router = s.CIDR.Masked().Addr().Next()
 		}
 	}
+
 	v.Interfaces = slices.Clone(v.Interfaces)
 	v.Groups = slices.Clone(v.Groups)
 	v.Remotes = slices.Clone(v.Remotes)
 	v.ACLs = slices.Clone(v.ACLs)
 	v.PrefixLists = slices.Clone(v.PrefixLists)
+
 	slices.SortFunc(v.ACLs, func(a, b ACL) int { return cmp.Compare(a.ID, b.ID) })
 	slices.SortFunc(v.PrefixLists, func(a, b PrefixList) int { return cmp.Compare(a.ID, b.ID) })
 	slices.SortFunc(v.Remotes, func(a, b Remote) int { return cmp.Compare(a.ID, b.ID) })
@@ -238,7 +251,7 @@ func (v VPC) subnet(id string) (Subnet, bool) {
 
 func (v VPC) contains(a netip.Addr) bool { return containsAddr(v.CIDRs, a) }
 
-// subnetOf is the subnet that has the address.
+// subnetOf returns the subnet that contains an address.
 func (v VPC) subnetOf(a netip.Addr) (Subnet, bool) {
 	i := slices.IndexFunc(v.Subnets, func(s Subnet) bool { return s.CIDR.Contains(a) })
 	if i < 0 {
@@ -247,7 +260,8 @@ func (v VPC) subnetOf(a netip.Addr) (Subnet, bool) {
 	return v.Subnets[i], true
 }
 
-// public are the interface's addresses that have a public one in force.
+// publicAddresses returns the interface's private addresses that have a working public address. That requires a route
+// from the subnet to a gateway.
 func (v VPC) public(i Interface) []PrivateAddress {
 	if v.family() == IPv6 {
 		return v.public6(i)
@@ -259,7 +273,7 @@ func (v VPC) public(i Interface) []PrivateAddress {
 	return slices.DeleteFunc(i.Addresses(), func(a PrivateAddress) bool { return !a.Public.IsValid() })
 }
 
-// publicOf is the address that stands for a private one of the interface outside.
+// publicOf returns the address under which a private address of the interface appears outside the VPC.
 func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 	for _, a := range v.public(i) {
 		if a.IP == private {
@@ -275,17 +289,18 @@ func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 	return netip.Addr{}, false
 }
 
-// groupMembers joins what the input says of members with the interfaces here. Only
-// addresses of the group's VPC can be members.
+// groupMembers returns the sorted addresses in each security group. It combines the members that the input lists with
+// the interfaces on this host, and drops addresses outside the group's VPC.
 func (v VPC) groupMembers() map[string][]netip.Addr {
 	m, in, family := map[string][]netip.Addr{}, v.groupBlocks(), v.family()
 	for _, g := range v.Groups {
 		m[g.ID] = slices.DeleteFunc(slices.Clone(g.Members), func(a netip.Addr) bool { return FamilyOf(a) != family })
 	}
+
 	addNamed := func(rules []Rule) {
 		for _, r := range rules {
 			if _, known := m[r.Group]; r.Group != "" && !known && isID(r.Group) {
-				m[r.Group] = nil // named, and empty as far as we know
+				m[r.Group] = nil // a rule refers to the group, so its ipset must exist
 			}
 		}
 	}
@@ -293,6 +308,7 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 		addNamed(g.Ingress)
 		addNamed(g.Egress)
 	}
+
 	for _, i := range v.Interfaces {
 		for _, g := range i.Groups {
 			if _, known := m[g]; known {
@@ -302,6 +318,7 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 			}
 		}
 	}
+
 	for g, addrs := range m {
 		slices.SortFunc(addrs, netip.Addr.Compare)
 		m[g] = slices.DeleteFunc(slices.Compact(addrs), func(a netip.Addr) bool { return !containsAddr(in[g], a) || v.ambiguous(g, a) })
@@ -309,7 +326,7 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 	return m
 }
 
-// groupBlocks returns the blocks of each group's VPC.
+// groupBlocks returns, for each security group, the CIDR blocks of the VPC that owns the group.
 func (v VPC) groupBlocks() map[string][]netip.Prefix {
 	in := map[string][]netip.Prefix{}
 	for _, g := range v.Groups {
@@ -322,8 +339,9 @@ func (v VPC) groupBlocks() map[string][]netip.Prefix {
 	return in
 }
 
-// ambiguous says that a member of a peered VPC's group has an address that some subnet with
-// a route to that VPC sends to another one: there, whoever has it is not the member.
+// routedToOtherPeer reports whether the address of a member of a peered VPC's group is ambiguous. Two peers can use the
+// same addresses. If a subnet has a route to the group's VPC but routes this address elsewhere, the address does not
+// identify the member there.
 func (v VPC) ambiguous(group string, member netip.Addr) bool {
 	p, other := v.peerOfGroup(group)
 	return other && slices.ContainsFunc(v.Subnets, func(s Subnet) bool {

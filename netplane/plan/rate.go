@@ -2,29 +2,26 @@ package plan
 
 import "fmt"
 
-// Rate bounds what an instance sends and what it gets, each by itself. The zero Rate is
-// no bound.
+// Rate limits an instance's bandwidth, separately in each direction. The zero Rate means no limit.
 type Rate struct {
-	BaselineMbps int // megabits a second that it always has
-	BurstMbps    int // and that it has while it has credit; not more than the baseline for none
+	BaselineMbps int // the sustained rate, in megabits per second
+	BurstMbps    int // the rate while burst credit lasts; no bursting if it is at most the baseline
 }
 
-// creditSeconds is how long an interface that was silent may send as fast as it always may
-// before its credit is used up; at its burst rate it is so the sooner. EC2 doesn't publish
-// the size of its bucket: this is the low end of the "5 to 60 minutes, typically" at which
-// types with a small burst use theirs up.
+// creditSeconds is the size of the burst credit, in seconds of traffic at the baseline rate. EC2 does not publish the
+// size of its credit, and says only that bursts typically last 5 to 60 minutes. This value aims at the low end of that
+// range for instance types whose burst rate is close to their baseline.
 const creditSeconds = 60
 
-// Bucket is a token bucket with the figures that the kernel takes, in bytes and bytes a
-// second. Peak is 0 without a burst.
+// Bucket has the parameters of the kernel's token bucket filter, which enforces a Rate.
 type Bucket struct {
-	Rate, Peak   uint64
-	Burst, Queue uint64
+	Rate, Peak   uint64 // in bytes per second; Peak is 0 without bursting
+	Burst, Queue uint64 // the sizes of the bucket and of the packet queue, in bytes
 }
 
-// Bucket returns the bucket that a rate is.
+// Bucket converts the rate to the parameters of a token bucket.
 func (r Rate) Bucket() Bucket {
-	const leastBurst, leastQueue = 128 << 10, 256 << 10 // two segments of 64 KiB, as guests send them
+	const leastBurst, leastQueue = 128 << 10, 256 << 10 // guests send segments of up to 64 KiB, and at least two must fit
 	b := Bucket{Rate: uint64(r.BaselineMbps) * 1e6 / 8}
 	b.Burst = max(b.Rate/100, leastBurst)
 	top := b.Rate
@@ -32,11 +29,11 @@ func (r Rate) Bucket() Bucket {
 		b.Peak, top = uint64(r.BurstMbps)*1e6/8, uint64(r.BurstMbps)*1e6/8
 		b.Burst = max(b.Rate*creditSeconds, leastBurst)
 	}
-	b.Queue = max(top/100, leastQueue) // what waits at most: 10 ms at full speed
+	b.Queue = max(top/100, leastQueue) // packets wait for about 10 ms at full speed
 	return b
 }
 
-// String is the rate for people.
+// String returns the rate in Mbit/s.
 func (r Rate) String() string {
 	if r.BurstMbps > r.BaselineMbps {
 		return fmt.Sprintf("%d to %d Mbit/s", r.BaselineMbps, r.BurstMbps)
@@ -44,15 +41,14 @@ func (r Rate) String() string {
 	return fmt.Sprintf("%d Mbit/s", r.BaselineMbps)
 }
 
-// RateName is the device that what an instance's interfaces send goes through on its way to
-// their bridges, where it is bounded. It is named after the instance, or after an interface
-// that is nobody's.
+// RateName returns the name of the device that limits what an instance sends. Packets from all its interfaces pass this
+// device on their way to their bridges. shaper is the instance's ID, or the interface's ID if it has no instance.
 func RateName(shaper string) string { return "up-" + shaper[max(0, len(shaper)-11):] }
 
-// SharedRateName is the device that what an instance gets by several interfaces goes through.
+// SharedRateName returns the name of the device that limits what an instance with several interfaces receives.
 func SharedRateName(shaper string) string { return "dn-" + shaper[max(0, len(shaper)-11):] }
 
-// share marks the ports that have their rate together.
+// markSharedRates sets SharesRate on the ports that share a bandwidth limit with another port.
 func share(ports []Port) {
 	of := map[string]int{}
 	for _, p := range ports {

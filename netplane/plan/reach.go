@@ -7,16 +7,16 @@ import (
 	"slices"
 )
 
-// Site is everything that packets can meet: all VPCs with all their interfaces, wherever
-// these are. It is the model of what the plans of all hosts do together.
+// Site is a model of the whole cloud's network: all VPCs with all their interfaces, regardless of hosts.
 type Site struct {
 	VPCs []VPC
-	Pool netip.Prefix // of public addresses
-	// Outside6 is the way to the outside for IPv6 that all hosts have.
+	Pool netip.Prefix // the range of public addresses
+	// Outside6 configures IPv6 access to the outside, which is the same on all hosts.
 	Outside6 Outside6
 }
 
-// Probe is the first packet of a connection. From outside, VPC is empty.
+// Probe is the first packet of a simulated connection. VPC is the sender's VPC, or empty if the sender is outside the
+// cloud.
 type Probe struct {
 	VPC                string
 	Src, Dst           netip.Addr
@@ -25,20 +25,21 @@ type Probe struct {
 	ICMPType, ICMPCode int
 }
 
-// Reached is what becomes of a probe and of the answer to it.
+// ProbeResult says whether a probe and its reply get through.
 type Reached struct {
 	Verdict
-	Interface string   // that took it; empty outside of all VPCs
-	Steps     []string // what the packet met, in order
+	Interface string   // the receiving interface; empty if no interface received the probe
+	Steps     []string // descriptions of the probe's steps, in order
 }
 
-// Reach follows a probe through groups, ACLs, routes, gateways and peerings, and then looks
-// whether the answer comes back the same way.
+// Reach simulates a probe's path through security groups, ACLs, routes, gateways and peerings. It then checks that the
+// reply can return along the same path.
 func (s Site) Reach(p Probe) Reached {
 	s.VPCs = slices.Clone(s.VPCs)
 	for i, v := range s.VPCs {
 		s.VPCs[i] = v.withGateway6(s.Outside6).view(FamilyOf(p.Src))
 	}
+
 	w := &walk{site: s, probe: p}
 	var v Verdict
 	if p.VPC == "" {
@@ -48,6 +49,7 @@ func (s Site) Reach(p Probe) Reached {
 	} else {
 		v = w.leave(vpc, i, p.Src, p.Dst)
 	}
+
 	if v.Allowed {
 		if reason := w.back(); reason != "" {
 			v = no("the reply is blocked: %s", reason)
@@ -56,7 +58,7 @@ func (s Site) Reach(p Probe) Reached {
 	return Reached{v, w.to, w.steps}
 }
 
-// find is the interface that has an address in a VPC.
+// find returns a VPC and its interface with the given address.
 func (s Site) find(vpc string, a netip.Addr) (VPC, Interface, bool) {
 	for _, v := range s.VPCs {
 		if v.ID == vpc {
@@ -67,19 +69,20 @@ func (s Site) find(vpc string, a netip.Addr) (VPC, Interface, bool) {
 	return VPC{}, Interface{}, false
 }
 
-// walk is one probe on its way.
+// walk holds the state of a probe's simulation.
 type walk struct {
 	site  Site
 	probe Probe
-	hops  int
-	to    string
+	hops  int    // counted to detect routing loops
+	to    string // the ID of the interface that received the probe
 	steps []string
-	// crossed are the borders of subnets that the answer crosses the other way.
+	// crossed lists the subnet boundaries that the probe has crossed. Their ACLs must also allow the reply.
 	crossed []border
-	// ways are the routes that the answer needs.
+	// returnRoutes are the routes that the reply needs.
 	ways []way
 }
 
+// aclCrossing records that a probe entered (ingress) or left a subnet. peer is the address outside the subnet.
 type border struct {
 	vpc     VPC
 	subnet  Subnet
@@ -87,19 +90,20 @@ type border struct {
 	peer    netip.Addr
 }
 
+// returnRoute says which kind of next hop a subnet must have for the reply's destination.
 type way struct {
 	vpc    VPC
 	subnet Subnet
 	to     netip.Addr
 	by     HopKind
-	id     string // of the peering
+	id     string // the peering's ID, for HopPeering
 }
 
 func (w *walk) say(format string, args ...any) {
 	w.steps = append(w.steps, fmt.Sprintf(format, args...))
 }
 
-// flow is the packet with its present ends.
+// flow returns the probe as a Flow with its current addresses, which NAT may have changed.
 func (w *walk) flow(src, dst netip.Addr) Flow {
 	p := w.probe
 	return Flow{Protocol: p.Protocol, Src: src, Dst: dst, DstPort: p.DstPort, ICMPType: p.ICMPType, ICMPCode: p.ICMPCode}
@@ -111,18 +115,19 @@ func (w *walk) judge(v VPC, src, dst netip.Addr) judge {
 	return j
 }
 
-// cross asks a subnet's ACL on the way to or from peer.
+// crossACL checks a subnet's ACL, and records the crossing for the reply. It returns the reason for a denial, or "".
 func (w *walk) cross(v VPC, s Subnet, ingress bool, peer, src, dst netip.Addr) string {
 	w.crossed = append(w.crossed, border{v, s, ingress, peer})
 	return v.crosses(s, ingress, peer, w.flow(src, dst))
 }
 
-// leave takes the packet from an interface to its next hop.
+// leave checks the egress rules of the sending interface, and follows the packet's route.
 func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	w.hops++
 	if w.hops > 8 {
 		return no("the routes form a loop")
 	}
+
 	if !i.NAT {
 		r := w.judge(v, src, dst).anyRule(i, dst, false)
 		if r == "" {
@@ -130,6 +135,7 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 		}
 		w.say("%s: %s allows the outbound packet", i.ID, r)
 	}
+
 	s, ok := v.subnet(i.SubnetID)
 	if !ok {
 		return no("%s has no subnet", i.ID)
@@ -140,6 +146,7 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	if s.CIDR.Contains(dst) {
 		return w.enter(v, s, false, src, dst)
 	}
+
 	h := v.hop(s, dst)
 	w.say("%s: route %s leads to %s", s.ID, h.Route, cmp.Or(h.ID, "local"))
 	if h.Kind == HopInterface {
@@ -148,6 +155,7 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	if reason := w.cross(v, s, false, dst, src, dst); reason != "" {
 		return no("%s", reason)
 	}
+
 	switch h.Kind {
 	case HopLocal:
 		t, ok := v.subnetOf(dst)
@@ -172,11 +180,12 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	return no("the route table of %s has no route to %s", s.ID, dst)
 }
 
-// nextHop hands the packet to a router's or NAT gateway's interface.
+// nextHop delivers the packet to the router or NAT gateway that a route names.
 func (w *walk) nextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
 	n := slices.IndexFunc(v.Interfaces, func(i Interface) bool { return i.ID == h.ID })
 	i := v.Interfaces[n]
 	t, _ := v.subnet(i.SubnetID)
+
 	if t.ID != s.ID {
 		if reason := w.cross(v, s, false, dst, src, dst); reason != "" {
 			return no("%s", reason)
@@ -186,6 +195,7 @@ func (w *walk) nextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
 		}
 		w.ways = append(w.ways, way{v, t, src, HopLocal, ""})
 	}
+
 	if !i.NAT {
 		if r := w.judge(v, src, dst).anyRule(i, src, true); r == "" {
 			return no("no ingress rule of %s allows it", i.ID)
@@ -193,11 +203,12 @@ func (w *walk) nextHop(v VPC, s Subnet, h Hop, src, dst netip.Addr) Verdict {
 		w.to = i.ID
 		return yes("%s receives the packet as the next hop for %s", i.ID, dst)
 	}
+
 	w.say("%s translates the source address to %s", i.ID, i.PrivateIP)
 	return w.leave(v, i, i.PrivateIP, dst)
 }
 
-// peer crosses to another VPC, if that would send the answer back by the same peering.
+// crossPeering takes the packet into a peered VPC. That VPC must route the reply back through the same peering.
 func (w *walk) peer(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	p := v.Peerings[slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })]
 	o := slices.IndexFunc(w.site.VPCs, func(o VPC) bool {
@@ -206,6 +217,7 @@ func (w *walk) peer(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	if o < 0 || !containsAddr(p.CIDRs, dst) || !v.contains(src) {
 		return no("%s does not carry traffic between these addresses", p.ID)
 	}
+
 	other := w.site.VPCs[o]
 	t, ok := other.subnetOf(dst)
 	if !ok {
@@ -214,11 +226,13 @@ func (w *walk) peer(v VPC, h Hop, src, dst netip.Addr) Verdict {
 	if back, ok := other.peer(t, src); !ok || back.ID != p.ID {
 		return no("%s has no return route to %s via %s", t.ID, src, p.ID)
 	}
+
 	w.ways = append(w.ways, way{other, t, src, HopPeering, p.ID})
 	return w.enter(other, t, true, src, dst)
 }
 
-// arrive brings the packet to a public address, or to somewhere outside.
+// arriveFromOutside follows a packet that is outside all VPCs. It enters a VPC if its destination is an interface's
+// public address.
 func (w *walk) arrive(src, dst netip.Addr) Verdict {
 	for _, v := range w.site.VPCs {
 		for _, i := range v.Interfaces {
@@ -226,6 +240,7 @@ func (w *walk) arrive(src, dst netip.Addr) Verdict {
 			if !ok {
 				continue
 			}
+
 			s, _ := v.subnet(i.SubnetID)
 			if v.contains(src) || slices.ContainsFunc(v.Peerings, func(p Peering) bool { return containsAddr(p.CIDRs, src) }) {
 				return no("%s is not an external address", src)
@@ -233,6 +248,7 @@ func (w *walk) arrive(src, dst netip.Addr) Verdict {
 			if dst.Is6() && !v.admits6(s, src) {
 				return no("%s does not route %s to the internet gateway", s.ID, src)
 			}
+
 			w.say("%s maps to %s in %s", dst, private, v.ID)
 			w.ways = append(w.ways, way{v, s, src, HopInternet, ""})
 			return w.enter(v, s, true, src, private)
@@ -241,24 +257,28 @@ func (w *walk) arrive(src, dst netip.Addr) Verdict {
 			return no("%s is not reachable from outside %s", dst, v.ID)
 		}
 	}
+
 	if (w.site.Pool.IsValid() && w.site.Pool.Contains(dst)) || w.probe.VPC == "" {
 		return no("%s is not associated with any interface", dst)
 	}
 	return yes("%s is an external address", dst)
 }
 
-// enter delivers the packet in its destination's subnet.
+// enter delivers the packet to an interface in subnet s. border means that the packet comes from outside the subnet, so
+// the ACL applies.
 func (w *walk) enter(v VPC, s Subnet, border bool, src, dst netip.Addr) Verdict {
 	if border {
 		if reason := w.cross(v, s, true, src, src, dst); reason != "" {
 			return no("%s", reason)
 		}
 	}
+
 	j := w.judge(v, src, dst)
 	i, ok := j.byAddress(dst)
 	if !ok {
 		return no("no interface has the address %s", dst)
 	}
+
 	r := j.anyRule(i, src, true)
 	if r == "" {
 		return no("no ingress rule of %s allows it", i.ID)
@@ -267,21 +287,25 @@ func (w *walk) enter(v VPC, s Subnet, border bool, src, dst netip.Addr) Verdict 
 	return yes("%s of %s allows the inbound packet", r, i.ID)
 }
 
-// back says why the answer does not come back. What comes from outside by itself does.
+// replyDenial returns the reason why the reply cannot return, or "" if it can. Security groups are stateful, so only
+// ACLs and routes can block it.
 func (w *walk) back() string {
 	f := w.flow(netip.Addr{}, netip.Addr{})
 	f.DstPort = w.probe.SrcPort
+	// The reply to an echo request (ping) has another ICMP type.
 	if f.Protocol == ProtocolICMP && f.ICMPType == 8 {
 		f.ICMPType = 0
 	}
 	if f.Protocol == ProtocolICMPv6 && f.ICMPType == 128 {
 		f.ICMPType = 129
 	}
+
 	for _, b := range w.crossed {
 		if reason := b.vpc.crosses(b.subnet, !b.ingress, b.peer, f); reason != "" {
 			return reason
 		}
 	}
+
 	for _, y := range w.ways {
 		if h := y.vpc.hop(y.subnet, y.to); h.Kind != y.by || (y.by == HopPeering && h.ID != y.id) {
 			return fmt.Sprintf("%s routes the reply along a different path than the request", y.subnet.ID)

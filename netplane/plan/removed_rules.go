@@ -5,29 +5,30 @@ import (
 	"slices"
 )
 
-// LapsedRule is a rule that a group here had and has no more. As on EC2, the connections that
-// it let begin go on, unless they were not tracked.
+// RemovedRule is a rule that was removed from a security group. As on EC2, the connections that it admitted continue,
+// unless EC2 would not have tracked them (see RuleHistory.Allows).
 type LapsedRule struct {
-	Owner   string // the group that had it
+	Owner   string // the ID of the group that had the rule
 	Ingress bool
 	Rule    Rule
-	// Peers is whom the rule's group or prefix list stood for when it went: nobody tells this
-	// host of one that no rule names.
+	// Peers are the addresses that the rule's group or prefix list contained when the rule was removed. They are saved
+	// because the host gets no more data about a group or list that no rule refers to.
 	Peers []netip.Prefix `json:",omitempty"`
 }
 
-// Lapsed returns the rules that groups of a VPC lost between two of its states. A group that
-// no interface here is in any more has lost none: its interfaces lost the group.
+// RemovedRules returns the rules that were removed from a VPC's security groups between two of its states. It ignores
+// groups that are missing from now, because their rules were not removed: the local interfaces have left those groups.
 func Lapsed(was, now VPC) []LapsedRule {
 	var out []LapsedRule
-	var judges []judge // of each family
+	var judges []judge // one for each IP family, created on first use
 	for i, old := range was.Groups {
-		if i >= len(now.Groups) || now.Groups[i].ID != old.ID { // else it is where it was, as a rule
+		if i >= len(now.Groups) || now.Groups[i].ID != old.ID { // search only if the group's index has changed
 			i = slices.IndexFunc(now.Groups, func(g Group) bool { return g.ID == old.ID })
 		}
 		if i < 0 || old.VPC != now.Groups[i].VPC {
 			continue
 		}
+
 		for _, side := range []struct {
 			ingress  bool
 			old, now []Rule
@@ -35,6 +36,7 @@ func Lapsed(was, now VPC) []LapsedRule {
 			if slices.Equal(side.old, side.now) {
 				continue
 			}
+
 			left := map[Rule]bool{}
 			for _, r := range side.now {
 				left[r.unnamed()] = true
@@ -53,7 +55,7 @@ func Lapsed(was, now VPC) []LapsedRule {
 	return out
 }
 
-// Restored says whether the group has the rule again, or another that says the same.
+// Restored reports whether the group has the rule again, possibly under another ID.
 func (l LapsedRule) Restored(v VPC) bool {
 	return slices.ContainsFunc(v.Groups, func(g Group) bool {
 		rules := g.Egress
@@ -64,16 +66,18 @@ func (l LapsedRule) Restored(v VPC) bool {
 	})
 }
 
-// unnamed is the rule without its id: a rule that replaces an equal one has another.
+// withoutID returns the rule without its ID, so that a rule and an identical replacement compare as equal.
 func (r Rule) unnamed() Rule {
 	r.ID = ""
 	return r
 }
 
+// peersOf returns the addresses in the group or prefix list that a rule refers to.
 func (v VPC) peersOf(r Rule, judges []judge) []netip.Prefix {
 	if r.PrefixList != "" {
 		return slices.Clone(v.prefixes(r.PrefixList))
 	}
+
 	var out []netip.Prefix
 	for _, j := range judges {
 		for _, a := range j.members[r.Group] {
@@ -84,34 +88,36 @@ func (v VPC) peersOf(r Rule, judges []judge) []netip.Prefix {
 	return out
 }
 
-// Past judges connections by rules that lapsed, besides those in force. It is for connections
-// that Judge does not allow.
+// RuleHistory evaluates connections against both the current and the removed rules. It decides whether a connection
+// that the current rules deny may continue.
 type Past struct {
 	judge func(Flow) judge
 	rules []LapsedRule
-	used  []bool
-	hits  []int // of the flow at hand
-	loose bool  // one of them let it pass untracked
+	used  []bool // for each of rules, whether a connection still depends on it
+	hits  []int  // the indexes of the rules that the current flow has matched
+	loose bool   // the current flow has matched a rule under which EC2 would not track it
 }
 
-// NewPast returns a judge of connections of a VPC.
+// NewRuleHistory returns the RuleHistory of a VPC with the given removed rules.
 func NewPast(v VPC, rules []LapsedRule) *Past {
 	return &Past{judge: judgesOf(v), rules: rules, used: make([]bool, len(rules))}
 }
 
-// Allows says whether the flow would be allowed if no rule had lapsed, and whether EC2 would
-// track it. It does not track TCP and UDP that a rule lets pass for everybody, if another one
-// lets all answers pass: that ends with its rule.
+// Allows reports whether the flow would be allowed if no rule had been removed, and whether EC2 would track it. EC2
+// does not track a TCP or UDP flow if one rule allows it for all addresses and another rule allows all replies. Such a
+// flow ends when its rule is removed.
 func (p *Past) Allows(f Flow) (allowed, tracked bool) {
 	if len(p.rules) == 0 {
 		return false, false
 	}
+
 	p.hits, p.loose = p.hits[:0], false
 	j := p.judge(f)
 	j.past = p
 	if !j.allows().Allowed {
 		return false, false
 	}
+
 	if !p.loose {
 		for _, n := range p.hits {
 			p.used[n] = true
@@ -120,7 +126,7 @@ func (p *Past) Allows(f Flow) (allowed, tracked bool) {
 	return true, !p.loose
 }
 
-// Used returns the rules by which tracked flows were allowed. The others matter no more.
+// Used returns the removed rules on which a tracked flow depends. The caller can forget the other rules.
 func (p *Past) Used() []LapsedRule {
 	var out []LapsedRule
 	for n, r := range p.rules {
@@ -131,7 +137,8 @@ func (p *Past) Used() []LapsedRule {
 	return out
 }
 
-// rule finds a lapsed rule of the interface's groups that allowed the judge's flow.
+// allowingRule describes a removed rule of the interface's groups that allows j's flow, and records the match. It
+// returns "" if there is none.
 func (p *Past) rule(j judge, i Interface, peer netip.Addr, ingress bool) string {
 	for n, l := range p.rules {
 		if l.Ingress == ingress && slices.Contains(i.Groups, l.Owner) && p.matches(j, l, peer) && j.bound(l.Rule, i) {
@@ -143,6 +150,8 @@ func (p *Past) rule(j judge, i Interface, peer netip.Addr, ingress bool) string 
 	return ""
 }
 
+// matches reports whether a removed rule covers the flow. If the rule's group or prefix list is no longer known, it
+// uses the saved Peers.
 func (p *Past) matches(j judge, l LapsedRule, peer netip.Addr) bool {
 	r := l.Rule
 	_, known := j.members[r.Group]
@@ -155,8 +164,8 @@ func (p *Past) matches(j judge, l LapsedRule, peer netip.Addr) bool {
 	return j.matches(r, peer)
 }
 
-// untracked says whether rules of the interface's groups let the flow pass for everybody, and
-// everything of its protocol the other way.
+// untracked reports whether EC2 would leave the flow untracked. That is so if the interface's rules allow the flow for
+// all addresses, and allow all ports of its protocol in the other direction.
 func (p *Past) untracked(j judge, i Interface, peer netip.Addr, ingress bool) bool {
 	if j.flow.Protocol != ProtocolTCP && j.flow.Protocol != ProtocolUDP {
 		return false
@@ -169,7 +178,7 @@ func (p *Past) untracked(j judge, i Interface, peer netip.Addr, ingress bool) bo
 	return p.any(j, i, ingress, there) && p.any(j, i, !ingress, back)
 }
 
-// any says whether a rule of the interface's groups, in force or lapsed, is such a one.
+// hasRule reports whether a current or removed rule of the interface's groups satisfies the predicate is.
 func (p *Past) any(j judge, i Interface, ingress bool, is func(Rule) bool) bool {
 	for _, g := range j.v.Groups {
 		rules := g.Egress
@@ -185,7 +194,8 @@ func (p *Past) any(j judge, i Interface, ingress bool, is func(Rule) bool) bool 
 	})
 }
 
-// Ends are the interfaces of this host that a flow has, "" where it has none.
+// LocalInterfaces returns the IDs of the flow's source and destination interfaces. An ID is "" if that end is not on
+// this host.
 func (v VPC) Ends(f Flow) [2]string {
 	j := judge{v: v}
 	src, _ := j.byAddress(f.Src)

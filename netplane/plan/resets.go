@@ -2,22 +2,28 @@ package plan
 
 import "fmt"
 
-// If the first reply of a connection is a reset, conntrack deletes the entry at once. When a router passes that reset on,
-// it crosses the host again, and nothing says any more who had admitted the connection. So its first crossing copies the
-// labels into sets, whose members expire after a few seconds: one set for the connections' sources, and one for each router.
+// This file lets a TCP reset return through a router, which is a guest that forwards packets for others. If the first
+// reply of a connection is a reset, the kernel's connection tracker deletes the entry at once. When the router forwards
+// that reset, the firewall no longer knows which interfaces had admitted the connection. So the reset's first pass
+// records that in ipsets whose members expire after a few seconds. There is one set for the connections' sources, and
+// one for each router.
 
 const setResets = "resets"
 
-// replyKey selects a reply's sender, and the port and the address that it goes to.
+// replyKey tells ipset which fields of a reply form a set member: the source address, the destination port and the
+// destination address.
 const replyKey = "src,dst,dst"
 
+// resetsOfSources returns the name of the set of resets that may return to a connection's source.
 func (n *nsBuilder) resetsOfSources() string { return n.family.set(setResets) }
 
+// resetsOf returns the name of the set of resets that may pass a router.
 func (n *nsBuilder) resetsOf(router Interface) string {
 	return n.family.set(setResets + "-" + tail(router.ID, 17))
 }
 
-// recentSets returns the sets whose members expire. Those for resets exist only if a packet can cross a host twice.
+// expiringSets returns the ipsets whose members expire. The sets for resets are needed only if the VPC has a router or
+// a NAT gateway.
 func (n *nsBuilder) recentSets() []Set {
 	out := []Set{{Name: EndedSet(n.family), Type: SetRecent, Family: n.family}}
 	if !n.vpc.hasDetours() {
@@ -31,7 +37,7 @@ func (n *nsBuilder) recentSets() []Set {
 	return out
 }
 
-// resetRules fill the sets.
+// resetRules add a reset to the set of each interface that has admitted its connection.
 func (n *nsBuilder) resetRules() []string {
 	remember := func(label int, set string) string {
 		return fmt.Sprintf("%s -j SET --add-set %s %s --exist", hasLabel(label), set, replyKey)
@@ -45,7 +51,7 @@ func (n *nsBuilder) resetRules() []string {
 	return out
 }
 
-// isRemembered matches a reset that is in a set.
+// matchRecordedReset returns the iptables match for a reset that resetRules has added to a set.
 func isRemembered(set string) string {
 	return fmt.Sprintf("%s -m set --match-set %s %s", isReset, set, replyKey)
 }

@@ -2,16 +2,18 @@ package plan
 
 import "slices"
 
-// This file judges tracked connections in a VPC that has routers or NAT gateways. Such a connection may cross this host
-// several times, on a path that the guests choose. So only the interfaces that have admitted it are asked again.
+// This file checks open connections again after a change, in a VPC that has NAT gateways or routers (guests that
+// forward packets for others). Such a connection may cross this host several times, on a path that the guests choose.
+// So only the interfaces that have admitted it are checked. The labels in its State say which interfaces those are.
 
-// stillAllowed reports whether a tracked connection keeps its conntrack entry.
+// stillAllowed decides whether a connection keeps its entry in the kernel's connection tracker (conntrack).
 func (j judge) stillAllowed() Verdict {
 	f := j.flow
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
 
-	// A guest that has just moved here has no labels yet, so its own translation is not at stake.
+	// Check the route only if the source has sent through this entry. A guest that has just migrated here has no labels
+	// yet.
 	sentHere := srcHere && (f.State.holds(labelSource) || f.State.has(labelSourceMidstream))
 	if sentHere && !f.State.has(labelBridged) {
 		if reason := j.rerouted(src); reason != "" {
@@ -33,15 +35,16 @@ func (j judge) stillAllowed() Verdict {
 		}
 	}
 
-	// A router that sees only requests has an entry that waits for the handshake forever. If the destination comes to this
-	// host, that entry would make its segments invalid, and keep it from answering with a reset.
+	// If a router sees only the requests, the entry waits for TCP's handshake forever. If the destination then moves to
+	// this host, conntrack would treat its segments as invalid, and it could not answer with a reset. So the entry is
+	// removed.
 	oneWay := f.Protocol == ProtocolTCP && f.Unanswered && f.State.has(labelPartial)
 	if oneWay && !srcHere && (dstHere || j.endIsGone(labelDestination)) {
 		return no("its destination may have changed")
 	}
 
-	// A router that sees only replies has an entry in the wrong direction, which would do the same. The next segment
-	// creates such an entry again.
+	// If a router sees only the replies, the entry has the wrong direction, which causes the same problem. Removing it
+	// is harmless, because the next segment creates it again.
 	if oneWay && !f.Handshake {
 		return no("it has neither a beginning nor an answer")
 	}
@@ -52,7 +55,8 @@ func (j judge) stillAllowed() Verdict {
 	return yes("its interfaces on this host still allow it")
 }
 
-// rerouted says why a connection's translation no longer fits its source's route. Conntrack cannot change a translation.
+// routeConflict returns the reason why a connection's address translation no longer fits its source's route, or "" if
+// it still fits. Conntrack cannot change the translation of an open connection, so such a connection must end.
 func (j judge) rerouted(src Interface) string {
 	f := j.flow
 	s, _ := j.v.subnet(src.SubnetID)
@@ -68,13 +72,14 @@ func (j judge) rerouted(src Interface) string {
 	return ""
 }
 
-// mayCarry reports whether a router or a NAT gateway may be passing the connection on.
+// mayCarry reports whether a router or a NAT gateway may be forwarding the connection.
 func (j judge) mayCarry(i Interface) bool {
 	return i.NAT || j.flow.State.unlabelled() || len(j.flow.State.among(labelsOf(i))) > 0
 }
 
-// DeniedByGroups reports whether the groups of one of a connection's ends on this host forbid it. A connection can also lose
-// its entry because an end has moved, and then its packets may still cross this host.
+// DeniedByGroups reports whether the security groups of a local source or destination forbid a connection. This tells a
+// forbidden connection from one that lost its entry only because an end moved. The packets of the latter may still
+// cross this host.
 func (p *Past) DeniedByGroups(f Flow) bool {
 	j := p.judge(f)
 	src, srcHere := j.byAddress(f.Src)
@@ -84,9 +89,9 @@ func (p *Past) DeniedByGroups(f Flow) bool {
 	return (sends && j.anyRule(src, f.Dst, false) == "") || (dstHere && j.anyRule(dst, f.Src, true) == "")
 }
 
-// Remaining returns the state of a connection that keeps its entry. A router loses its labels if it has left, or if its
-// groups no longer allow the connection. An address that no interface has loses its label, which its next owner would
-// otherwise inherit.
+// Remaining returns the labels that a connection keeps after a change. A router loses its labels if it has left this
+// host, or if its groups no longer allow the connection. An address that no interface has loses its label, because its
+// next owner would otherwise inherit the connection.
 func (p *Past) Remaining(f Flow) State {
 	j := p.judge(f)
 	if !j.detours || f.State.unlabelled() {
@@ -116,7 +121,8 @@ func (p *Past) Remaining(f Flow) State {
 	return kept
 }
 
-// endIsGone reports whether a label stands for an address of the VPC that no interface has.
+// endIsGone reports whether label is that of the source or destination, and that end's address is in the VPC but
+// belongs to no interface.
 func (j judge) endIsGone(label int) bool {
 	address := j.flow.Src
 	switch label {
@@ -131,7 +137,8 @@ func (j judge) endIsGone(label int) bool {
 	return j.v.contains(address) && !here && !j.remote(address)
 }
 
-// routerAllows asks one direction of a router's groups, with the removed rules under which EC2 would track the connection.
+// routerAllows reports whether a router's ingress or egress rules allow the flow. Removed rules count too, if EC2 would
+// have tracked the connection under them.
 func (p *Past) routerAllows(j judge, router Interface, ingress bool) bool {
 	peer := j.flow.Dst
 	if ingress {

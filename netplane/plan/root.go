@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// rootOf is the part of the host's namespace that is there without any VPC.
+// newHostNamespace returns the plan of the host's own namespace before any VPC is added.
 func rootOf(h Host) HostNamespace {
 	return HostNamespace{
 		LinkPattern: tag(h.Prefix) + "-",
@@ -17,31 +17,38 @@ func rootOf(h Host) HostNamespace {
 	}
 }
 
-// finishRoot adds what the links to VPCs need of the host: forwarding, masquerading
-// to the uplink, and a wall before the host's own services. Without such a link the
-// host is left as it was.
+// addHostRules makes the host forward IPv4 between its VPCs and the outside, and protects the host's own services and
+// networks from guests. It changes nothing if no VPC has a link to the host.
 func finishRoot(h Host, r *HostNamespace) {
 	if len(r.Links)+len(r.KeepLinks) == 0 {
 		return
 	}
+
 	r.Sysctls = append(r.Sysctls, Sysctl{Path: "net/ipv4/ip_forward", Value: "1"})
+	// In iptables, a trailing + is a wildcard. This pattern matches the links to all VPCs.
 	ours := r.LinkPattern + "+"
 	forward := throttleRules(h, IPv4)
 	if h.PublicPool.IsValid() {
+		// A VPC's namespace translates addresses, so only public addresses may cross its link.
 		forward = append(forward,
 			fmt.Sprintf("! -s %s -i %s -j DROP", h.PublicPool.Masked(), ours),
 			fmt.Sprintf("! -d %s -o %s -j DROP", h.PublicPool.Masked(), ours))
-		if h.PoolRouted { // an address that is not here would go back and forth between this host and the router
+		if h.PoolRouted { // a packet for an address that is not on this host would loop between the host and the router
 			forward = append(forward, fmt.Sprintf("-d %s ! -i %s ! -o %[2]s -j DROP", h.PublicPool.Masked(), ours))
 		}
 	}
+
 	forward = append(forward,
+		// The VPC's own firewall checks inbound packets.
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
-		// Who came in is answered, by whatever network that was.
+		// Replies to inbound connections may leave through any device, because the client can be on any network.
 		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
+
+	// Guests must not reach the cluster's machines. GuestReach can make exceptions, but never for the tunnel ports,
+	// through which a guest could inject packets into any VPC.
 	members := r.memberChain(h)
 	for _, port := range h.tunnelPorts() {
-		if len(members.Rules) > 0 && len(h.GuestReach) > 0 { // nobody lets guests into tunnels
+		if len(members.Rules) > 0 && len(h.GuestReach) > 0 {
 			forward = append(forward, fmt.Sprintf("-i %s -p udp -m udp --dport %d -j %s", ours, port, members.Name))
 		}
 	}
@@ -53,13 +60,17 @@ func finishRoot(h Host, r *HostNamespace) {
 	if len(members.Rules) > 0 {
 		forward = append(forward, fmt.Sprintf("-i %s -j %s", ours, members.Name))
 	}
+
+	// Guests may open connections through the uplinks.
 	for _, u := range h.Uplinks {
 		forward = append(forward, fmt.Sprintf("-i %s -o %s -j ACCEPT", ours, u))
 	}
-	// Other networks of the host (containers, its own VMs) are not the guests' business.
+	// Guests must not reach the host's other networks, such as those of containers or other VMs.
 	forward = append(forward, fmt.Sprintf("-i %s -j DROP", ours))
+
 	r.Tables = []Table{{Name: "filter", Chains: []Chain{
 		{Name: r.ChainPrefix + "FORWARD", Rules: forward},
+		// The host can connect to guests, but guests cannot connect to the host's services.
 		{Name: r.ChainPrefix + "INPUT", Rules: []string{
 			fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours),
 			fmt.Sprintf("-i %s -j DROP", ours),
@@ -72,13 +83,14 @@ func finishRoot(h Host, r *HostNamespace) {
 		{"filter", "FORWARD", r.ChainPrefix + "FORWARD"},
 		{"filter", "INPUT", r.ChainPrefix + "INPUT"},
 	}
+
 	// A routed pool needs no masquerading, and its addresses on other hosts are reached through the router.
 	if h.PublicPool.IsValid() && !h.PoolRouted {
 		finishPool(h, r)
 	}
 }
 
-// memberChain keeps guests from the cluster's own machines.
+// memberChain returns the chain that drops packets for the cluster's own machines.
 func (r *HostNamespace) memberChain(h Host) Chain {
 	c := Chain{Name: r.ChainPrefix + "MEMBERS"}
 	for _, p := range merge(h.Members) {
@@ -87,8 +99,8 @@ func (r *HostNamespace) memberChain(h Host) Chain {
 	return c
 }
 
-// merge are the fewest networks that have these IPv4 addresses and no other: those of machines
-// often follow each other.
+// aggregateAddresses returns the fewest prefixes that contain exactly the given IPv4 addresses. Machines often have
+// consecutive addresses, so this saves rules.
 func merge(all []netip.Addr) []netip.Prefix {
 	have := map[netip.Prefix]bool{}
 	for _, a := range all {
@@ -96,6 +108,8 @@ func merge(all []netip.Addr) []netip.Prefix {
 			have[host32(a)] = true
 		}
 	}
+
+	// Starting with the longest prefixes, replace each pair of halves with the prefix that contains both.
 	for bits := 32; bits > 0; bits-- {
 		for p := range have {
 			up := netip.PrefixFrom(p.Addr(), bits-1).Masked()
@@ -111,26 +125,33 @@ func merge(all []netip.Addr) []netip.Prefix {
 			}
 		}
 	}
+
 	return slices.SortedFunc(maps.Keys(have), func(a, b netip.Prefix) int { return a.Addr().Compare(b.Addr()) })
 }
 
-// finishPool has the host answer for the pool's addresses, and stand for them where nobody
-// knows the way to them.
+// addPoolRules connects a public pool for which the site's routers have no route. Outbound packets are masqueraded,
+// which means that they leave with the host's address. If the pool is part of a LAN, the host instead answers ARP for
+// its guests' addresses on that LAN.
 func finishPool(h Host, r *HostNamespace) {
 	pool, ours := h.PublicPool.Masked(), r.LinkPattern+"+"
 	masquerade := []string{fmt.Sprintf("-s %s ! -d %s ! -o %s -j MASQUERADE", pool, pool, ours)}
+
 	if h.PoolLink != "" {
-		// Each address gets a proxy entry. With the sysctl proxy_arp, Linux would answer for every address whose route leaves
-		// by another device, and on a host with two ports in the LAN that can be the router's.
+		// Each address gets its own proxy ARP entry. With the sysctl proxy_arp, Linux would answer for every address
+		// that it routes through another device. On a host with two ports in the LAN, that can include the router's
+		// address.
 		r.ProxyLink, r.ProxyPool = h.PoolLink, pool
 
 		// By default, the kernel delays its answers for proxy entries by up to 0.8 seconds.
 		r.Sysctls = append(r.Sysctls, Sysctl{Path: "net/ipv4/neigh/" + h.PoolLink + "/proxy_delay", Value: "0"})
+
+		// The LAN can reach the pool directly, so packets to the LAN are not masqueraded.
 		masquerade = append([]string{fmt.Sprintf("-o %s -j RETURN", h.PoolLink)}, masquerade...)
 	} else {
-		// Public addresses that nobody has must not leave by the default route.
+		// Packets for unassigned public addresses must not leave by the default route.
 		r.Routes = append(r.Routes, Route{To: pool, Unreachable: true})
 	}
+
 	r.Tables = append(r.Tables, Table{Name: "nat", Chains: []Chain{{Name: r.ChainPrefix + "POSTROUTING", Rules: masquerade}}})
 	r.Jumps = append(r.Jumps, Jump{"nat", "POSTROUTING", r.ChainPrefix + "POSTROUTING"})
 }

@@ -8,28 +8,30 @@ import (
 	"strings"
 )
 
-// HostIPv6 is Mica's part of the IPv6 of the host's own namespace, besides its routes and neighbours. It is zero until a
-// VPC on the host has an IPv6 route to a gateway.
+// HostIPv6 is Mica's IPv6 configuration in the host's own namespace, except for routes and neighbour entries. It is
+// zero unless a VPC on the host has an IPv6 route to a gateway.
 type HostIPv6 struct {
-	// Links are the host's ends of the gateways that carry IPv6. It is switched on there only after Tables are in force.
+	// Links are the host's links to the VPCs that use IPv6. IPv6 is enabled on them only after Tables are loaded.
 	Links  []string
-	Tables []Table // ip6tables; only our own chains
+	Tables []Table // ip6tables; only Mica's own chains
 	Jumps  []Jump
-	// Proxies are the addresses for which the host answers neighbour solicitations on ProxyLink.
+	// ProxyLink is the device on which the host answers neighbour solicitations (IPv6's ARP requests) for the addresses
+	// in Proxies.
 	ProxyLink string
 	Proxies   []netip.Addr
 }
 
-// open reports whether there is a way to the outside at the moment.
+// enabled reports whether guests can currently reach the outside over IPv6.
 func (o Outside6) open() bool {
 	return o.Mode == Mode6Routed || (o.Mode == Mode6LAN && o.LANPrefix.Addr().Is6() && o.LANPrefix.Bits() == 64 && o.LANLink != "")
 }
 
-// Of returns the address under which a guest's address appears outside. It is invalid if there is none.
+// OutsideAddress returns the address under which a guest's address appears outside. It is invalid if there is none.
 func (o Outside6) Of(a netip.Addr) netip.Addr {
 	if o.Mode == Mode6Routed {
 		return a
 	}
+
 	id, known := o.LANIDs[a]
 	if !known || !o.open() {
 		return netip.Addr{}
@@ -39,7 +41,8 @@ func (o Outside6) Of(a netip.Addr) netip.Addr {
 	return netip.AddrFrom16(b)
 }
 
-// finishRoot6 is finishRoot for IPv6. It also covers VPCs that are kept as they are, because their links stay.
+// addHostRules6 plans the host's IPv6 firewall. It includes the VPCs that are left unchanged because of invalid input,
+// since their links still exist.
 func finishRoot6(h Host, d *Desired) {
 	var vpcs []VPC
 	for _, n := range d.Namespaces {
@@ -50,15 +53,19 @@ func finishRoot6(h Host, d *Desired) {
 			vpcs = append(vpcs, v.withGateway6(h.Outside6))
 		}
 	}
+
 	slices.SortFunc(vpcs, func(a, b VPC) int { return strings.Compare(a.ID, b.ID) })
 	d.Host.wall6(h, vpcs)
 }
 
-// wall6 plans the host's side of the VPCs' IPv6 gateways.
+// addFirewall6 plans the host's side of the VPCs' IPv6 gateways: its ip6tables chains and proxy entries.
 func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 	o, ours := h.Outside6, r.LinkPattern+"+"
+
+	// The chain SOURCES lets each VPC send only from its own blocks, or from the LAN's prefix if addresses are
+	// translated.
 	sources := Chain{Name: r.ChainPrefix + "SOURCES"}
-	var blocks []netip.Prefix // that the owner's router may send here
+	var blocks []netip.Prefix // the blocks that the site's router may send to this host
 	if o.Pool.IsValid() {
 		blocks = append(blocks, o.Pool.Masked())
 	}
@@ -66,6 +73,7 @@ func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 		if !v.gateway6.open() {
 			continue
 		}
+
 		link, own := GatewayName(h.Prefix, v.ID), v.CIDRs6
 		r.IPv6.Links = append(r.IPv6.Links, link)
 		if o.Mode == Mode6LAN {
@@ -82,15 +90,18 @@ func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 			}
 		}
 	}
+
 	if len(r.IPv6.Links) == 0 {
 		return
 	}
+
 	sources.Rules = append(sources.Rules, "-j DROP")
 	slices.SortFunc(r.IPv6.Proxies, netip.Addr.Compare)
 	replies := fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours)
 	r.IPv6.Tables = []Table{{Name: "filter", Family: IPv6, Chains: []Chain{
 		{Name: r.ChainPrefix + "FORWARD", Rules: r.forwardRules6(h, blocks)},
-		// Both ends know each other's MAC, so not even neighbour discovery is needed.
+		// Guests cannot connect to the host. Neighbour discovery needs no exception, because both ends of a link know
+		// each other's MAC.
 		{Name: r.ChainPrefix + "INPUT", Rules: []string{replies, fmt.Sprintf("-i %s -j DROP", ours)}},
 		{Name: r.ChainPrefix + "MEMBERS", Rules: memberRules6(h.Members)},
 		sources,
@@ -98,6 +109,7 @@ func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 	r.IPv6.Jumps = []Jump{{"filter", "FORWARD", r.ChainPrefix + "FORWARD"}, {"filter", "INPUT", r.ChainPrefix + "INPUT"}}
 }
 
+// addProxies makes the host answer on the LAN for the outside addresses of a VPC's guests.
 func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 	x.ProxyLink = o.LANLink
 	for _, i := range v.Interfaces {
@@ -107,23 +119,29 @@ func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 	}
 }
 
+// forwardRules6 returns the rules for the IPv6 packets that the host forwards between VPCs and the outside.
 func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	ours := r.LinkPattern + "+"
+	// Inbound packets are accepted, because the VPC's own firewall checks them. Replies may leave through any device.
 	out := append(throttleRules(h, IPv6),
 		fmt.Sprintf("-i %s -j %sSOURCES", ours, r.ChainPrefix),
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
 		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
+
+	// Guests may open connections to GuestReach, and through the uplinks to anything but the cluster's machines.
 	for _, n := range h.GuestReach {
 		if n.Addr().Is6() {
 			out = append(out, fmt.Sprintf("-d %s -i %s -j ACCEPT", n.Masked(), ours))
 		}
 	}
+
 	out = append(out, fmt.Sprintf("-i %s -j %sMEMBERS", ours, r.ChainPrefix))
 	for _, u := range h.Outside6.Uplinks {
 		out = append(out, fmt.Sprintf("-i %s -o %s -j ACCEPT", ours, u))
 	}
 	out = append(out, fmt.Sprintf("-i %s -j DROP", ours))
-	// An address that is not here would go back and forth between this host and the router.
+
+	// A packet for an address that is not on this host would loop between the host and the router.
 	for _, b := range blocks {
 		for _, u := range h.Outside6.Uplinks {
 			out = append(out, fmt.Sprintf("-d %s -i %s -o %[2]s -j DROP", b, u))
@@ -132,6 +150,7 @@ func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	return out
 }
 
+// memberRules6 drop packets for the IPv6 addresses of the cluster's own machines.
 func memberRules6(members []netip.Addr) (out []string) {
 	for _, a := range slices.Compact(slices.SortedFunc(slices.Values(members), netip.Addr.Compare)) {
 		if a.Is6() && !a.Is4In6() {

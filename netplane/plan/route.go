@@ -17,7 +17,7 @@ type HopKind int
 
 // The kinds of next hops.
 const (
-	HopNone      HopKind = iota // no route, or one to what is gone
+	HopNone      HopKind = iota // no route, or a route whose target does not exist
 	HopLocal                    // within the VPC
 	HopInternet                 // the internet gateway, or the egress-only gateway
 	HopInterface                // a router's or NAT gateway's interface
@@ -27,12 +27,12 @@ const (
 // Hop is where a packet goes next.
 type Hop struct {
 	Kind  HopKind
-	ID    string // of the interface or peering
-	Route netip.Prefix
+	ID    string       // the route's target, such as the ID of an interface or peering
+	Route netip.Prefix // the destination prefix of the matching route
 }
 
-// hop is the model of a subnet's routing: the longest prefix decides, and a route of the
-// table goes before the local one of the same length.
+// lookupRoute returns where a subnet's route table sends packets for an address. The longest matching prefix wins. An
+// explicit route wins over the VPC's local route of the same length.
 func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 	var best Hop
 	for _, c := range v.CIDRs {
@@ -40,6 +40,7 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 			best = Hop{HopLocal, "", c.Masked()}
 		}
 	}
+
 	matched, static := best.Route.IsValid(), false
 	for _, r := range s.Routes {
 		if !r.To.IsValid() || !r.To.Contains(to) {
@@ -52,14 +53,15 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 		best = v.target(r)
 	}
 
-	// An interface whose check is on still receives the packets for its own addresses.
+	// A route to an interface with SourceDestCheck drops packets, except those for the interface's own addresses.
 	if best.Kind == HopNone && slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return i.ID == best.ID && i.Has(to) }) {
 		best.Kind = HopLocal
 	}
 	return best
 }
 
-// target is what a route of a table leads to.
+// resolveTarget returns the next hop of a route. Its Kind is HopNone if the target is missing or cannot receive the
+// packets.
 func (v VPC) target(r SubnetRoute) Hop {
 	h := Hop{HopNone, r.Target, r.To.Masked()}
 	switch {
@@ -77,8 +79,8 @@ func (v VPC) target(r SubnetRoute) Hop {
 	return h
 }
 
-// nextHop is the address of an interface that routes lead to, here or on another host. One
-// with SourceDestCheck takes nothing for others, and an IPv6-only interface takes no IPv4.
+// nextHop returns the address and subnet through which routes reach an interface, on this host or another. ok is false
+// if the interface is unknown, if it is local and has SourceDestCheck, or if it is IPv6-only and the route is for IPv4.
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	via := func(private netip.Addr, mac net.HardwareAddr) netip.Addr {
 		if v.family() == IPv6 {
@@ -86,6 +88,7 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 		}
 		return private
 	}
+
 	for _, i := range v.Interfaces {
 		if i.ID == eni {
 			return via(i.PrivateIP, i.MAC), i.SubnetID, !i.SourceDestCheck && !linkLocal.Contains(i.PrivateIP)
@@ -99,17 +102,18 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	return netip.Addr{}, "", false
 }
 
-// RouteTable is the number of a subnet's routing table in its VPC's namespace.
+// RouteTable returns the number of a subnet's kernel routing table in its VPC's namespace.
 func RouteTable(subnetID string) int {
 	n, _ := strconv.ParseUint(tail(subnetID, 7), 16, 32)
 	return 1<<28 | int(n)
 }
 
-// realmElsewhere marks routes to interfaces on other hosts: what may enter is judged there.
+// realmElsewhere is the realm of routes to interfaces on other hosts. Those hosts check the ingress rules.
 const realmElsewhere = 1
 
-// realms numbers the interfaces here that routes lead to. The kernel keeps a route's realm
-// with each packet, so that rules know the next hop of a packet that goes to another address.
+// realms assigns a realm to each local router and NAT gateway, by interface ID. A realm is a 16-bit tag on a route that
+// firewall rules can match. It tells them which interface will receive a packet, which the destination address does
+// not.
 func (n *nsBuilder) realms() map[string]int {
 	out, taken := map[string]int{}, map[int]bool{}
 	for _, i := range n.unchecked() {
@@ -123,21 +127,24 @@ func (n *nsBuilder) realms() map[string]int {
 	return out
 }
 
-// buildRoutes gives each subnet its own table, asked for what comes in by its bridge.
+// buildRoutes gives each subnet its own kernel routing table, which applies to the packets that arrive from the
+// subnet's bridge.
 func (n *nsBuilder) buildRoutes() {
 	realms := n.realms()
 	for _, s := range n.vpc.Subnets {
 		table := RouteTable(s.ID)
 		n.out.RoutingRules = append(n.out.RoutingRules, RoutingRule{BridgeName(s.ID), table, n.family})
+
 		routes := map[netip.Prefix]Route{}
 		add := func(r Route) {
-			if _, there := routes[r.To]; !there { // the first of equal ones counts
+			if _, there := routes[r.To]; !there { // the first route for a prefix wins
 				r.Table = table
 				routes[r.To] = r
 			}
 		}
+
 		for _, r := range s.Routes {
-			// IPv6 within a subnet is routed too, but the route table must not apply to it.
+			// Mica routes IPv6 even within a subnet, but the subnet's route table must not apply to that traffic.
 			ownSubnet := n.family == IPv6 && s.CIDR.Contains(r.To.Addr()) && r.To.Bits() >= s.CIDR.Bits()
 			if r.To.IsValid() && !r.To.Addr().Is4In6() && !ownSubnet {
 				add(n.route(n.vpc.target(r), realms))
@@ -146,27 +153,31 @@ func (n *nsBuilder) buildRoutes() {
 		for _, r := range n.routesToChecked(s) {
 			add(r)
 		}
+
+		// The local routes lead to the subnets' bridges.
 		for _, o := range n.vpc.Subnets {
 			switch local := n.vpc.hop(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
 				add(Route{To: o.CIDR.Masked(), Link: BridgeName(o.ID)})
-			case n.family == IPv6 && (local || o.ID == s.ID): // the main table also has the delegated prefixes
+			case n.family == IPv6 && (local || o.ID == s.ID): // continue in the main table, which also has the delegated prefixes
 				add(Route{To: o.CIDR.Masked(), Throw: true})
 			}
 		}
 		for _, c := range n.vpc.CIDRs {
-			add(Route{To: c.Masked(), Blackhole: true}) // no subnet has it
+			add(Route{To: c.Masked(), Blackhole: true}) // addresses of the VPC that are in no subnet
 		}
-		// Nothing else is to be looked up in the main table, which is the namespace's own.
+
+		// Without a default route, lookups would continue in the main table, which is for the namespace's own packets.
 		add(Route{To: n.family.Everywhere(), Blackhole: true})
+
 		for _, to := range slices.SortedFunc(maps.Keys(routes), comparePrefix) {
 			n.out.Routes = append(n.out.Routes, routes[to])
 		}
 	}
 }
 
-// routesToChecked returns the exceptions to the routes that lead to interfaces whose check is on. Such a route is a
-// blackhole, except for the addresses of the interface itself.
+// routesToChecked returns routes for the own addresses of interfaces that are a route's target but have
+// SourceDestCheck. A route to such an interface drops all other packets.
 func (n *nsBuilder) routesToChecked(s Subnet) (out []Route) {
 	for _, r := range s.Routes {
 		if !strings.HasPrefix(r.Target, "eni-") {
@@ -191,7 +202,7 @@ func (n *nsBuilder) routesToChecked(s Subnet) (out []Route) {
 	return out
 }
 
-// route is a hop in the kernel's terms.
+// route converts a Hop to a kernel route.
 func (n *nsBuilder) route(h Hop, realms map[string]int) Route {
 	r := Route{To: h.Route}
 	switch h.Kind {
@@ -215,7 +226,7 @@ func comparePrefix(a, b netip.Prefix) int {
 	return cmp.Or(a.Addr().Compare(b.Addr()), cmp.Compare(a.Bits(), b.Bits()))
 }
 
-// reachesInternet says that any IPv4 route of the subnet leads to the internet gateway.
+// reachesInternet reports whether any IPv4 route of the subnet leads to the internet gateway.
 func (v VPC) reachesInternet(s Subnet) bool {
 	return v.InternetGateway && slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet && !IPv4.excludes(r.To) })
 }

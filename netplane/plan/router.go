@@ -5,10 +5,11 @@ import (
 	"slices"
 )
 
-// This file has the filter rules of interfaces whose packets may carry any address: routers and NAT gateways. Their
-// security groups are selected by port, because the addresses say nothing about them.
+// This file has the firewall rules for routers and NAT gateways. A router is a guest's interface without the
+// source/destination check. The packets of both can have any address, so the rules recognize these interfaces by bridge
+// port or by route.
 
-// isRouter reports whether the interface is a guest's, and has no source/destination check.
+// isRouter reports whether the interface belongs to a guest and has no source/destination check.
 func (i Interface) isRouter() bool { return !i.SourceDestCheck && !i.NAT }
 
 // routers returns the routers on this host.
@@ -27,8 +28,8 @@ func (v VPC) unchecked() []Interface {
 	return out
 }
 
-// hasDetours reports whether any host has a router or a NAT gateway of the VPC. Only then can a packet come from another
-// interface than the owner of its source address, or cross a host twice.
+// hasMiddleboxes reports whether the VPC has a router or a NAT gateway on any host. Only then can an interface send
+// from another's address, or a packet cross a host twice.
 func (v VPC) hasDetours() bool {
 	return slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return !i.SourceDestCheck }) ||
 		v.anyRemote(Remote.forwards)
@@ -46,8 +47,10 @@ func (v VPC) hasRouter(s Subnet) bool {
 		v.anyRemote(func(r Remote) bool { return r.SubnetID == s.ID && r.Router })
 }
 
+// fromChain returns the name of the chain for the packets that a router or NAT gateway sends.
 func fromChain(i Interface) string { return "from-" + tail(i.ID, 17) }
 
+// toChain returns the name of the chain for the packets that a router or NAT gateway receives.
 func toChain(i Interface) string { return "to-" + tail(i.ID, 17) }
 
 // fromInterface matches the packets that an interface sends.
@@ -58,8 +61,8 @@ func (n *nsBuilder) toInterface(i Interface) []string {
 	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.routedTo(i)}
 }
 
-// routedTo matches the packets that are routed to a router or a NAT gateway. The port of a routed packet is not known yet
-// in FORWARD, so its route's realm stands for the port.
+// routedTo matches the packets that are routed to a router or a NAT gateway. The firewall sees a routed packet before
+// its bridge port is chosen. So the match uses the route's realm, a tag that identifies the next hop.
 func (n *nsBuilder) routedTo(i Interface) string {
 	if n.realmOf == nil {
 		n.realmOf = n.realms()
@@ -67,7 +70,8 @@ func (n *nsBuilder) routedTo(i Interface) string {
 	return n.viaRealm(n.realmOf[i.ID])
 }
 
-// ownRules returns a rule for each address and delegated prefix of an interface. flag is -s or -d.
+// ownAddressRules returns a rule for each address and delegated prefix of an interface. flag is -s (source) or -d
+// (destination).
 func ownRules(i Interface, flag, target string) (out []string) {
 	for _, own := range i.ownBlocks() {
 		out = append(out, fmt.Sprintf("%s %s %s", flag, own, target))
@@ -75,7 +79,7 @@ func ownRules(i Interface, flag, target string) (out []string) {
 	return out
 }
 
-// transitRules lead the packets of each router and NAT gateway to its chain.
+// transitRules send the packets from each router and NAT gateway to its fromChain.
 func (n *nsBuilder) transitRules() (out []string) {
 	for _, i := range n.unchecked() {
 		out = append(out, n.fromInterface(i)+" -g "+fromChain(i))
@@ -83,7 +87,7 @@ func (n *nsBuilder) transitRules() (out []string) {
 	return out
 }
 
-// deliveredRules do the same for the packets to them.
+// deliveredRules send the packets for each router and NAT gateway to its toChain.
 func (n *nsBuilder) deliveredRules() (out []string) {
 	for _, i := range n.unchecked() {
 		for _, match := range n.toInterface(i) {
@@ -105,11 +109,14 @@ func (n *nsBuilder) uncheckedChains() (out []Chain) {
 	return out
 }
 
-// routerRules decide on the packets that a router passes on. Those with its own addresses return to the ordinary checks.
+// routerRules check the packets that a router forwards. Packets with the router's own addresses return to the ordinary
+// checks. Other packets pass if a connection label shows that the router has admitted their connection, or if its
+// security groups allow them.
 func (n *nsBuilder) routerRules(r Interface) (from, to []string) {
 	labels := labelsOf(r)
 
-	// The gateway translates only the addresses on this host, so it must not translate any for another interface.
+	// A router cannot send to the internet gateway ("gw") for others. The gateway translates only the addresses on this
+	// host, so the result would depend on where the guests run.
 	from = append(ownRules(r, "-s", "-j RETURN"),
 		"-o gw -j DROP",
 		isOriginal+" "+hasLabel(labels.sent)+" -g "+chainIngress,
@@ -127,7 +134,8 @@ func (n *nsBuilder) routerRules(r Interface) (from, to []string) {
 	return append(from, "-j DROP"), append(to, "-j DROP")
 }
 
-// natGatewayRules need no groups. The gateway opens connections only from its own address, and accepts none there.
+// natGatewayRules check a NAT gateway's packets. It has no security groups. It may send from its own address, and pass
+// replies back to its clients. It receives packets for any other address, but only replies at its own.
 func natGatewayRules(i Interface) (from, to []string) {
 	from = append(ownRules(i, "-s", "-g "+chainIngress), isReply+" -g "+chainIngress, "-j DROP")
 	to = append(ownRules(i, "-d", "-j RETURN"), "-j ACCEPT")

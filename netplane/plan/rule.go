@@ -7,8 +7,8 @@ import (
 	"strconv"
 )
 
-// groupRules compiles one direction of a group. A rule that makes no sense opens
-// nothing: it is left out with a warning, so that it cannot keep others from loading.
+// groupRules compiles a security group's ingress or egress rules into iptables rules. An invalid rule is skipped with a
+// warning, because iptables would otherwise reject the valid rules with it.
 func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []string {
 	out := slices.Grow([]string(nil), len(rules))
 	for _, r := range rules {
@@ -17,6 +17,9 @@ func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []strin
 			n.warn("%s: rule %s is skipped: %v", group, r.ID, err)
 			continue
 		}
+
+		// A packet that passes the sender's egress rules must still pass the receiver's ingress rules. -g (goto)
+		// continues there and does not return.
 		target := "-g " + chainIngress
 		if ingress {
 			target = "-j ACCEPT"
@@ -25,23 +28,27 @@ func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []strin
 			out = append(out, at+match+target)
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
+// anySubnet is the result of subnetMatches for a rule that applies in all subnets.
 var unqualified = []string{""}
 
-// qualified bind a rule that names a group of a peered VPC to the subnets that reach that
-// VPC: another peer may have the same addresses. Other rules are not bound.
+// subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of a
+// peered VPC applies only in subnets with a route to that VPC, because another peer may use the same addresses.
 func (n *nsBuilder) qualified(r Rule, ingress bool) []string {
 	if !n.peered[r.Group] {
 		return unqualified
 	}
+
 	p, _ := n.vpc.peerOfGroup(r.Group)
 	flag := "-i"
 	if ingress {
 		flag = "-o"
 	}
+
 	var out []string
 	for _, s := range n.vpc.Subnets {
 		if slices.ContainsFunc(s.Routes, func(t SubnetRoute) bool { return t.Target == p.ID }) {
@@ -51,15 +58,18 @@ func (n *nsBuilder) qualified(r Rule, ingress bool) []string {
 	return out
 }
 
-// peerOfGroup is the peering with the VPC of a group, if that is not this one.
+// peerOfGroup returns the peering to the VPC that owns a security group. It returns false for a group of this VPC or an
+// unknown group. If no such peering exists, the result has an ID that no route uses.
 func (v VPC) peerOfGroup(id string) (Peering, bool) {
 	if id == "" { // most rules name no group
 		return Peering{}, false
 	}
+
 	g := slices.IndexFunc(v.Groups, func(g Group) bool { return g.ID == id })
 	if g < 0 || v.Groups[g].VPC == "" || v.Groups[g].VPC == v.ID {
 		return Peering{}, false
 	}
+
 	p := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.VPC == v.Groups[g].VPC })
 	if p < 0 {
 		return Peering{ID: "none"}, true
@@ -67,16 +77,16 @@ func (v VPC) peerOfGroup(id string) (Peering, bool) {
 	return v.Peerings[p], true
 }
 
-// check says whether the rule is one that can be enforced.
+// check returns an error if iptables cannot enforce the rule exactly.
 func (r Rule) check() error {
 	switch {
 	case r.Protocol < ProtocolAll || r.Protocol > 255:
 		return fmt.Errorf("protocol %d", r.Protocol)
 	case r.Protocol == 0:
-		// iptables takes 0 for all protocols, which is far more than was asked for.
+		// iptables treats 0 as all protocols, which would allow far more than the rule says.
 		return fmt.Errorf("protocol 0 cannot be matched")
 	case r.Protocol == ProtocolICMP || r.Protocol == ProtocolICMPv6:
-		// iptables takes type 255 for any.
+		// iptables treats type 255 as any type.
 		if r.ICMPType < -1 || r.ICMPType > 254 || r.ICMPCode < -1 || r.ICMPCode > 255 {
 			return fmt.Errorf("invalid ICMP type %d code %d", r.ICMPType, r.ICMPCode)
 		}
@@ -88,6 +98,7 @@ func (r Rule) check() error {
 			return fmt.Errorf("invalid port range %d-%d", r.FromPort, r.ToPort)
 		}
 	}
+
 	peers := 0
 	for _, named := range []bool{r.Group != "", r.PrefixList != "", r.CIDR.IsValid()} {
 		if named {
@@ -115,7 +126,7 @@ func (r Rule) allPorts() bool {
 	return (r.FromPort == -1 && r.ToPort == -1) || (r.FromPort == 0 && r.ToPort == 65535)
 }
 
-// match renders the rule's matches as iptables-save does.
+// match returns the rule's conditions in the syntax of iptables-save, without a target such as -j ACCEPT.
 func (r Rule) match(f Family, ingress bool) (string, error) {
 	if err := r.check(); err != nil {
 		return "", err
@@ -123,6 +134,7 @@ func (r Rule) match(f Family, ingress bool) (string, error) {
 	if f.excludes(r.CIDR) {
 		return "", fmt.Errorf("%s is not %s", r.CIDR, f)
 	}
+
 	flag, side := "-d", "dst"
 	if ingress {
 		flag, side = "-s", "src"
@@ -131,6 +143,7 @@ func (r Rule) match(f Family, ingress bool) (string, error) {
 	if r.CIDR.IsValid() && r.CIDR.Bits() > 0 {
 		m += fmt.Sprintf("%s %s ", flag, r.CIDR.Masked())
 	}
+
 	switch r.Protocol {
 	case ProtocolAll:
 	case ProtocolTCP:
@@ -142,12 +155,14 @@ func (r Rule) match(f Family, ingress bool) (string, error) {
 	default:
 		m += fmt.Sprintf("-p %d ", r.Protocol)
 	}
+
 	if set := cmp.Or(r.Group, r.PrefixList); set != "" {
 		m += "-m set --match-set " + f.set(set) + " " + side + " "
 	}
 	return m, nil
 }
 
+// ports returns the iptables match for the rule's destination ports, or "" for all ports.
 func (r Rule) ports(proto string) string {
 	switch {
 	case r.allPorts():
@@ -158,6 +173,7 @@ func (r Rule) ports(proto string) string {
 	return fmt.Sprintf("-m %s --dport %d:%d ", proto, r.FromPort, r.ToPort)
 }
 
+// icmp returns the iptables match for ICMP packets of the rule's type and code.
 func (r Rule) icmp(f Family) string {
 	protocol, byType := "-p icmp ", "-m icmp --icmp-type"
 	if f == IPv6 {

@@ -8,49 +8,56 @@ import (
 	"strings"
 )
 
-// A ServiceLink is a veth pair between two boxes. The endpoint's box translates the destination to the link's address. The
-// source stays the consumer's, which may also exist in the service's VPC or at another consumer. So the load balancer tells
-// connections apart by the link's address, and routes replies by a connection mark (ADR 207).
+// This file plans PrivateLink. A ServiceLink is a veth pair (a virtual cable) between the namespace of an endpoint and
+// the namespace of a load balancer node. The endpoint translates each packet's destination to the link's address. The
+// source remains the consumer's address, which may also exist in the service's VPC or at another consumer. So the load
+// balancer tells connections apart by the link's address, and routes replies by a mark on the connection (ADR 207).
 
-// LinkPattern is how the names of both ends of a ServiceLink begin.
+// ServiceLinkPattern begins the device names of both ends of a ServiceLink.
 const LinkPattern = "pl-"
 
-// overlapSource replaces a consumer's address that is also the node's, because the node would take it for its own.
+// overlapSource replaces a consumer's source address if the load balancer node has the same address. The node would
+// otherwise drop the packet as coming from itself.
 var overlapSource = netip.MustParseAddr("169.254.0.4")
 
-// LinkEnd is a box's end of a ServiceLink.
+// LinkEnd is one namespace's end of a ServiceLink.
 type LinkEnd struct {
 	Name         string // the same at both ends
 	Peer         string // the namespace of the other end
 	MAC, PeerMAC net.HardwareAddr
-	Address      netip.Addr // of the load balancer's end; invalid at the endpoint's end
-	// Mark is the packet mark that routes a packet into the link, and the number of the routing table that does so.
+	Address      netip.Addr // set only at the load balancer's end
+	// Mark is the packet mark that routes a packet into the link. It is also the number of the routing table for such
+	// packets.
 	Mark int
 }
 
-// Route returns the route in the table Mark.
+// Route returns the default route that leads into the link, in the routing table with the number Mark.
 func (e LinkEnd) Route() Route {
 	return Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: peerHop, Link: e.Name, Table: e.Mark}
 }
 
-// Neighbour returns the entry of the route's next hop.
+// Neighbour returns the permanent neighbour entry for the next hop of Route.
 func (e LinkEnd) Neighbour() Neighbour { return Neighbour{Link: e.Name, IP: peerHop, MAC: e.PeerMAC} }
 
-// linkService adds a link to its two boxes. It does nothing while one of them is on another host.
+// linkService adds a ServiceLink to the namespaces of its endpoint and its load balancer node. It does nothing while
+// either is on another host.
 func linkService(d *Desired, consumer Namespace, l ServiceLink, boxes map[string]*NATBox) error {
 	endpoint, node := boxes[l.Endpoint], boxes[l.Node]
 	if endpoint == nil || node == nil || endpoint.VPC != consumer.Name {
 		return nil
 	}
+
 	provider := d.Namespaces[slices.IndexFunc(d.Namespaces, func(n Namespace) bool { return n.Name == node.VPC })].VPC
 	balancer := provider.Interfaces[slices.IndexFunc(provider.Interfaces, func(i Interface) bool { return i.ID == l.Node })]
 	if !linkLocal.Contains(l.Address) || l.Address.As4()[2] == 0 || !balancer.Balancer || len(endpoint.Ends) > 0 {
 		return fmt.Errorf("its address %v or its node %s is invalid", l.Address, l.Node)
 	}
+
 	name, mark := LinkPattern+tail(l.Endpoint, 11), int(l.Address.As4()[2])<<8|int(l.Address.As4()[3])
 	if slices.ContainsFunc(node.Ends, func(e LinkEnd) bool { return e.Mark == mark || e.Name == name }) {
 		return fmt.Errorf("%s has another link with the same name or address", l.Node)
 	}
+
 	near, far := derivedMAC(l.Endpoint, "endpoint"), derivedMAC(l.Endpoint, "service")
 	endpoint.Ends = []LinkEnd{{Name: name, Peer: node.Name, MAC: near, PeerMAC: far, Mark: mark}}
 	admitted := []string{"-j ACCEPT"}
@@ -60,6 +67,8 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, boxes map[string
 	endpoint.Tables = endpointTables(endpoint.Ends[0], l.Address, balancer.PrivateIP, admitted)
 
 	if len(node.Ends) == 0 {
+		// Copy the connection's mark to each reply, so that the reply is routed into the link that the request came
+		// from.
 		restore := "-m conntrack --ctdir REPLY -j CONNMARK --restore-mark --nfmask 0xffffffff --ctmask 0xffffffff"
 		node.Tables = append(node.Tables, Table{Name: "mangle", Chains: []Chain{
 			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{restore}},
@@ -68,12 +77,15 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, boxes map[string
 		// A guest of the service's VPC must not reach a link's address.
 		tableNamed(node.Tables, "filter").add("INPUT", fmt.Sprintf("-d %s -i eth0 -j DROP", linkLocal))
 	}
+
 	node.Ends = append(node.Ends, LinkEnd{Name: name, Peer: endpoint.Name, MAC: far, PeerMAC: near, Address: l.Address, Mark: mark})
 	tableNamed(node.Tables, "mangle").add("PREROUTING", fmt.Sprintf("-i %s -j CONNMARK --set-xmark %#x/0xffffffff", name, mark))
 	return nil
 }
 
-// endpointTables let connections begin only in the consumer's VPC, which has checked the endpoint's security groups.
+// endpointTables returns the firewall of a PrivateLink endpoint. Only the consumer's VPC (eth0) can open connections,
+// and that VPC has already checked the endpoint's security groups. admitted has the rules for the connections that the
+// service accepts.
 func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []Table {
 	const chainService = "service"
 	return []Table{
@@ -86,6 +98,7 @@ func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 			{Name: chainService, Rules: admitted},
 		}},
+		// The mark routes packets from the consumer into the link.
 		{Name: "mangle", Chains: []Chain{
 			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{fmt.Sprintf("-i eth0 -j MARK --set-xmark %#x/0xffffffff", end.Mark)}},
 		}},
@@ -103,7 +116,8 @@ func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []
 	}
 }
 
-// admitted returns the ingress rules of an interface for clients in other VPCs. A rule that names a group matches none of them.
+// consumerIngressRules compiles an interface's ingress rules for clients in other VPCs. It skips rules that name a
+// security group, because no such client is a member.
 func (v VPC) admitted(i Interface) []string {
 	var out []string
 	for _, g := range v.Groups {
@@ -122,11 +136,12 @@ func (v VPC) admitted(i Interface) []string {
 			}
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
-// writeNode prints what only the boxes of load balancers and PrivateLink endpoints have.
+// writeNode prints the settings that only load balancer nodes and PrivateLink endpoints have.
 func (x NATBox) writeNode(b *strings.Builder) {
 	if x.Relays {
 		fmt.Fprintf(b, "  relays from %s\n", RelayRange)

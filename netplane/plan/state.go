@@ -6,32 +6,35 @@ import (
 	"slices"
 )
 
-// State says which interfaces have admitted a connection, and therefore let its replies pass. EC2 tracks connections for
-// each interface. A namespace has only one conntrack entry for a connection, however many of its interfaces that crosses,
-// so the entry's labels name the interfaces. DESIGN.md explains them.
+// State records which interfaces have admitted a connection, and therefore let its replies pass. EC2 tracks connections
+// separately for each interface. Linux's connection tracker (conntrack) has only one entry for a connection in a
+// namespace, however many interfaces the connection crosses. So Mica records the interfaces in the entry's 128 label
+// bits. DESIGN.md has the details.
 //
-// The bits are in the order of the kernel's labels. A connection that an earlier release tracked has none.
+// The bits are in the kernel's order. An entry that an earlier release of Mica created has no labels.
 type State [16]byte
 
 // The labels of a connection.
 const (
-	// labelPartial means that the owner of one of the two addresses may be on this host without having admitted the
-	// connection. Without it, the packets of ordinary interfaces need no further check.
+	// labelPartial means that the source or destination interface may be on this host without having admitted the
+	// connection. If it is not set, packets between ordinary interfaces need no further check.
 	labelPartial     = iota
-	labelSource      // the owner of the source address has sent the first packet
-	labelDestination // the owner of the destination address has admitted it
-	labelBridged     // the source has sent it to a neighbour's MAC, so no route applies
-	// The next two labels say that an end has admitted only a segment from the middle of a TCP connection. That lets
-	// the other end's reset return, and nothing else.
+	labelSource      // the interface with the source address has sent the first packet
+	labelDestination // the interface with the destination address has admitted the first packet
+	labelBridged     // the source sent the packet directly to a MAC in its subnet, so no route applies
+	// The next two labels mean that the source or destination has admitted only a segment from the middle of a TCP
+	// connection. They let only the other end's reset return.
 	labelSourceMidstream
 	labelDestinationMidstream
 	firstRouterLabel // even, so that the two labels of a router differ in their last bit
 )
 
-// routerSlots is the number of routers that the labels can tell apart.
+// routerSlots is the number of routers that the labels can tell apart. A router is a guest that forwards packets for
+// others.
 const routerSlots = (len(State{})*8 - firstRouterLabel) / 2
 
-// routerLabels say that a router has received, or sent, a packet in the direction of the connection's first packet.
+// routerLabels are the two labels of one router. They mean that it has received, or sent, a packet in the connection's
+// original direction.
 type routerLabels struct{ received, sent int }
 
 // labelsOf derives a router's labels from its primary address, so they are the same on every host.
@@ -52,14 +55,14 @@ func (s State) with(labels ...int) State {
 // unlabelled reports whether an earlier release tracked the connection. Every interface lets such a connection pass.
 func (s State) unlabelled() bool { return s == State{} }
 
-// holds reports whether the owner of an address has admitted the connection. end is labelSource or labelDestination.
+// admittedBy reports whether one end has admitted the connection. end is labelSource or labelDestination.
 func (s State) holds(end int) bool { return s.has(end) || s.unlabelled() }
 
-// HasEnd reports whether the owner of one of the two addresses has admitted the connection. Such an entry has seen both
-// directions, whereas a router may see only one.
+// HasEnd reports whether the source or the destination has admitted the connection. Such a conntrack entry has seen
+// both directions, whereas the entry of a router may have seen only one.
 func (s State) HasEnd() bool { return s.holds(labelSource) || s.holds(labelDestination) }
 
-// Union returns the state of a connection of which two hosts knew different interfaces.
+// Union merges two hosts' states of the same connection, as is needed when a guest migrates.
 func (s State) Union(other State) State {
 	if s.unlabelled() || other.unlabelled() {
 		return State{}
@@ -75,11 +78,12 @@ func (s State) Union(other State) State {
 	return s
 }
 
-// Reversed returns the state for an entry in which the other direction counts as the original one.
+// Reversed returns the state for a conntrack entry of the same connection with source and destination swapped.
 func (s State) Reversed() State {
 	var out State
 	for label := range len(s) * 8 {
 		switch {
+		// Not carried over.
 		case !s.has(label), label == labelBridged, label == labelSourceMidstream, label == labelDestinationMidstream:
 		case label == labelPartial:
 			out = out.with(label)
@@ -87,21 +91,22 @@ func (s State) Reversed() State {
 			out = out.with(labelDestination)
 		case label == labelDestination:
 			out = out.with(labelSource)
-		default: // a router has received what it would have sent, and the reverse
+		default: // swap the router's received and sent labels
 			out = out.with(label ^ 1)
 		}
 	}
 	return out
 }
 
-// Leaving returns the state that a guest takes along to another host. owns recognizes the guest's addresses. The result
-// is false if the guest has not admitted the connection.
+// ExportState returns the state that a migrating guest takes to its new host. owns reports whether an address is the
+// guest's. The bool is false if the guest has not admitted the connection.
 func (v VPC) Leaving(f Flow, owns func(netip.Addr) bool) (State, bool) {
 	_, admitted := v.share(f, owns)
 	return f.State, admitted
 }
 
-// Arriving returns the part of a connection's state that a host accepts from a guest that moves there.
+// ImportState returns the part of a connection's state that this host accepts from a guest that migrates here. The bool
+// is false if the guest has not admitted the connection.
 func (v VPC) Arriving(f Flow, owns func(netip.Addr) bool) (State, bool) {
 	share, admitted := v.share(f, owns)
 
@@ -117,7 +122,8 @@ func (v VPC) Arriving(f Flow, owns func(netip.Addr) bool) (State, bool) {
 	return f.State, admitted
 }
 
-// share returns the labels of a connection that belong to one guest.
+// guestLabels returns the labels of a connection that belong to one guest, plus labelPartial. admitted is false if the
+// guest has no label.
 func (v VPC) share(f Flow, owns func(netip.Addr) bool) (share State, admitted bool) {
 	if owns(f.Src) && f.State.holds(labelSource) {
 		share = share.with(labelSource)
@@ -128,6 +134,7 @@ func (v VPC) share(f Flow, owns func(netip.Addr) bool) (share State, admitted bo
 	if owns(f.Dst) && f.State.holds(labelDestination) {
 		share = share.with(labelDestination)
 	}
+
 	for _, i := range v.Interfaces {
 		if i.isRouter() && owns(i.PrivateIP) {
 			share = share.with(f.State.among(labelsOf(i))...)
@@ -137,12 +144,12 @@ func (v VPC) share(f Flow, owns func(netip.Addr) bool) (share State, admitted bo
 	return share.with(labelPartial), !share.unlabelled()
 }
 
-// among returns those of a router's labels that are set.
+// presentLabels returns the labels of a router that are set in s.
 func (s State) among(r routerLabels) []int {
 	return slices.DeleteFunc([]int{r.received, r.sent}, func(label int) bool { return !s.has(label) })
 }
 
-// The matches for labels, as iptables-save prints them.
+// The following functions return iptables matches that test or set a label, as iptables-save prints them.
 
 func hasLabel(label int) string { return fmt.Sprintf(`-m connlabel --label "%d"`, label) }
 

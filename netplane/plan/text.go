@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// String is the plan as text, a line an object, for golden files and people.
+// String returns the plan as text, with a line for each object. Operators read it, and tests compare it with golden
+// files.
 func (d Desired) String() string {
 	var b strings.Builder
 	for _, n := range d.Namespaces {
@@ -19,6 +20,7 @@ func (d Desired) String() string {
 	for _, p := range d.Peers {
 		fmt.Fprintln(&b, p)
 	}
+
 	d.Host.write(&b)
 	for _, k := range d.Keep {
 		fmt.Fprintf(&b, "keep %s\n", k)
@@ -32,6 +34,7 @@ func (d Desired) String() string {
 func (n Namespace) write(b *strings.Builder) {
 	fmt.Fprintf(b, "namespace %s\n", n.Name)
 	writeSysctls(b, n.Sysctls)
+
 	for _, s := range n.Sets {
 		fmt.Fprintf(b, "  set %s %s", s.Name, s.Type)
 		if s.Family == IPv6 {
@@ -45,6 +48,7 @@ func (n Namespace) write(b *strings.Builder) {
 		}
 		b.WriteByte('\n')
 	}
+
 	writeTables(b, "iptables", n.Tables)
 	writeTables(b, "ebtables", n.Bridge)
 	n.Guard6.write(b)
@@ -53,6 +57,7 @@ func (n Namespace) write(b *strings.Builder) {
 	for _, p := range n.RoutingRules {
 		fmt.Fprintf(b, "  %s\n", p)
 	}
+
 	for _, p := range n.Ports {
 		fmt.Fprintf(b, "  port %s of %s in %s mac %s mtu %d", p.Name, p.ENI, p.Bridge, p.MAC, p.MTU)
 		if p.Rate != (Rate{}) {
@@ -63,6 +68,7 @@ func (n Namespace) write(b *strings.Builder) {
 		}
 		b.WriteString("\n" + p.Mirror.String())
 	}
+
 	for _, t := range n.Tunnels {
 		fmt.Fprintf(b, "  tunnel %s in %s vni %d from %s port %d mtu %d\n", t.Name, t.Bridge, t.VNI, t.Local, t.Port, t.MTU)
 		for _, f := range t.Entries {
@@ -103,7 +109,7 @@ func (g *Guard6) write(b *strings.Builder) {
 	}
 }
 
-// String describes the rule in the words of ip.
+// String returns the rule in the terms of `ip rule`.
 func (r RoutingRule) String() string {
 	s := fmt.Sprintf("rule iif %s lookup %d", r.Link, r.Table)
 	if r.Family == IPv6 {
@@ -126,7 +132,7 @@ func (r HostNamespace) write(b *strings.Builder) {
 	writeLinks(b, r.Links, nil, r.Routes, r.Neighbours)
 }
 
-// String is the member as ipset prints it.
+// String returns the member as ipset prints it.
 func (m Member) String() string {
 	if m.Bits > 0 {
 		return netip.PrefixFrom(m.IP, m.Bits).String()
@@ -167,18 +173,21 @@ func writeLinks(b *strings.Builder, links []Link, addrs []Address, routes []Rout
 		}
 		b.WriteByte('\n')
 	}
+
 	for _, a := range addrs {
 		fmt.Fprintf(b, "  address %s dev %s\n", a.Prefix, a.Link)
 	}
+
 	for _, r := range routes {
 		fmt.Fprintf(b, "  route %s\n", r)
 	}
+
 	for _, n := range neighs {
 		fmt.Fprintf(b, "  neighbour %s is %s dev %s\n", n.IP, n.MAC, n.Link)
 	}
 }
 
-// String is the route as ip prints it.
+// String returns the route as `ip route` prints it.
 func (r Route) String() string {
 	s := r.To.String()
 	switch {
@@ -191,6 +200,7 @@ func (r Route) String() string {
 	case r.Via.IsValid():
 		s += " via " + r.Via.String()
 	}
+
 	if r.Link != "" {
 		s += " dev " + r.Link
 	}

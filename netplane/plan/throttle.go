@@ -6,16 +6,19 @@ import (
 	"slices"
 )
 
-// Each namespace counts its own tracked connections against the kernel's limit, so no VPC can fill the table of another.
-// But connections to the outside also cross the host's namespace, whose table all accounts share with the host itself.
+// The kernel's connection tracker has a table of limited size in each network namespace, so no VPC can fill the table
+// of another. But connections to the outside also cross the host's namespace, whose table all accounts share with the
+// host itself.
 
 // spareConnections is how many connections an address may always have. An account's quiet guests thus keep working
 // while another of its guests is throttled.
 const spareConnections = 256
 
-// Throttle returns the outside addresses that may open and accept no further connections. An account may hold as many
-// entries of the host's table as are still free. One account thus gets at most half of the table, the next one half of
-// the rest, and so on. held has the entries of each address by account.
+// Throttle returns the public addresses that must not open or accept further connections. held has the number of
+// entries in the host's table, by account and address. free is the number of unused entries.
+//
+// An account is throttled when it holds as many entries as are still free. One account thus gets at most half of the
+// table, the next account half of the rest, and so on.
 func Throttle(held map[string]map[netip.Prefix]int, free int) (throttled []netip.Prefix) {
 	for _, addresses := range held {
 		total := 0
@@ -37,7 +40,8 @@ func Throttle(held map[string]map[netip.Prefix]int, free int) (throttled []netip
 	return throttled
 }
 
-// throttleRules are the first rules of the host's FORWARD chain. A dropped first packet leaves no entry behind.
+// throttleRules drop new connections from and to the throttled addresses. They come first in the host's FORWARD chain.
+// The kernel keeps no entry for a connection whose first packet is dropped.
 func throttleRules(h Host, family Family) (out []string) {
 	for _, address := range family.prefixes(h.Throttled) {
 		for _, side := range []string{"-s", "-d"} {

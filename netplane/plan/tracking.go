@@ -5,19 +5,22 @@ import (
 	"slices"
 )
 
-// This file has the rules that read and write a connection's State.
+// This file has the firewall rules that make security groups stateful. The kernel's connection tracker (conntrack)
+// keeps an entry for each connection. The rules set and test labels on that entry, which record the interfaces that
+// have admitted the connection (see State).
 
 // Chains of the filter table.
 const (
-	chainComplete      = "complete"       // connections that both ends have admitted: only routers must still be asked
-	chainTracked       = "tracked"        // what passes for any tracked connection
-	chainInvalid       = "invalid"        // packets that conntrack cannot place
+	chainComplete      = "complete"       // for connections that both ends have admitted; only routers still need a check
+	chainTracked       = "tracked"        // for connections that one end may not have admitted
+	chainInvalid       = "invalid"        // for packets that conntrack cannot assign to a connection
 	chainResets        = "resets"         // see resets.go
-	chainSenderState   = "sender-state"   // has the owner of the source address admitted the connection?
-	chainReceiverState = "receiver-state" // the same for the destination address
+	chainSenderState   = "sender-state"   // passes a packet if its sender has admitted the connection
+	chainReceiverState = "receiver-state" // accepts a packet if its receiver has admitted the connection
 )
 
-// Chains of the security table, which sees only the packets that the filter table has accepted.
+// Chains of the security table, which set the labels. That table sees only the packets that the filter table has
+// accepted.
 const (
 	chainSent          = "sent"
 	chainReceived      = "received"
@@ -25,7 +28,8 @@ const (
 	chainOwnerReceived = "owner-received"
 )
 
-// Matches, as iptables-save prints them.
+// Common iptables matches, as iptables-save prints them. The original direction is that of a connection's first packet.
+// A midstream segment is any TCP segment but the opening SYN.
 const (
 	isEstablished = "-m conntrack --ctstate ESTABLISHED"
 	isOriginal    = isEstablished + " --ctdir ORIGINAL"
@@ -37,11 +41,13 @@ const (
 	toTunnel      = "-m physdev --physdev-out vx-+ --physdev-is-bridged"
 )
 
-// EndedSet names the set of the TCP connections that were ended because a security group forbids them. Its members have the
-// server's address, and the client's port and address. Without it, the server's egress rules would let it send on.
+// EndedSet returns the name of the ipset of TCP connections that were ended because a security group forbids them. A
+// member consists of the server's address and the client's port and address. Without the set, the server's next segment
+// would count as a new connection, which its egress rules may allow.
 func EndedSet(f Family) string { return f.set("ended") }
 
-// trackedRules are the rules of FORWARD for packets that have a conntrack entry. Most packets need only one of them.
+// trackedRules returns the rules of FORWARD that handle packets by their conntrack state. Most packets are accepted by
+// the rule for connections without labelPartial.
 func (n *nsBuilder) trackedRules() []string {
 	var out []string
 	if n.vpc.hasDetours() {
@@ -56,16 +62,18 @@ func (n *nsBuilder) trackedRules() []string {
 	return append(out,
 		isTracked+" "+lacksLabel(labelPartial)+" -j "+target,
 		isTracked+" -j "+chainTracked,
+		// Keep a server from continuing a connection that was ended (see EndedSet).
 		"-p tcp -m tcp --tcp-flags SYN,RST NONE -m conntrack --ctstate INVALID,NEW -m set --match-set "+EndedSet(n.family)+" "+replyKey+" -j DROP",
 		"-m conntrack --ctstate INVALID -j "+chainInvalid)
 }
 
-// trackingChains returns the chains to which trackedRules and the checks of both ends lead.
+// trackingChains returns the chains that trackedRules and the egress and ingress chains call.
 func (n *nsBuilder) trackingChains() []Chain {
 	out := []Chain{
 		{Name: chainTracked, Rules: []string{
+			// RELATED packets are ICMP errors about a tracked connection.
 			"-m conntrack --ctstate RELATED -j ACCEPT",
-			"-i gw -j " + chainReceiverState, // before the gateways' checks, which are for new connections
+			"-i gw -j " + chainReceiverState, // accept replies from outside before the gateway's checks for new connections
 		}},
 		{Name: chainInvalid, Rules: n.invalidRules()},
 		{Name: chainSenderState, Rules: []string{
@@ -89,8 +97,9 @@ func (n *nsBuilder) trackingChains() []Chain {
 	return out
 }
 
-// invalidRules leave TCP segments and echo replies to the security groups. A router that gets only one direction of a
-// connection sees nothing but such packets. They cannot cross the gateway, which translates only tracked packets.
+// invalidRules handle packets that conntrack calls invalid. TCP segments and echo replies go on to the security groups,
+// because all packets look invalid to a router that sees only one direction of a connection. Invalid packets must not
+// cross the gateway ("gw"), because NAT cannot translate them.
 func (n *nsBuilder) invalidRules() []string {
 	echoReply := Rule{ICMPType: [...]int{IPv4: 0, IPv6: 129}[n.family], ICMPCode: -1}
 
@@ -103,9 +112,10 @@ func (n *nsBuilder) invalidRules() []string {
 	}
 }
 
-// completeRules accept a packet unless it comes from a router or goes to one.
+// completeRules accept a packet unless it comes from or goes to a router, which is a guest that forwards packets for
+// others.
 func (n *nsBuilder) completeRules() []string {
-	out := []string{lacksLabel(labelSource) + " -j ACCEPT"} // an earlier release has tracked it
+	out := []string{lacksLabel(labelSource) + " -j ACCEPT"} // an entry from an earlier release of Mica has no labels
 	for _, r := range n.routers() {
 		for _, match := range append(n.toInterface(r), n.fromInterface(r)) {
 			out = append(out, match+" -j RETURN")
@@ -114,8 +124,8 @@ func (n *nsBuilder) completeRules() []string {
 	return append(out, "-j ACCEPT")
 }
 
-// securityTable records which interfaces have admitted a packet. Only packets in the direction of the first one count.
-// Otherwise a server's reply would reopen a connection whose rule was removed.
+// securityTable returns the iptables table that records which interfaces have admitted a connection. Only packets in
+// the original direction set labels. Otherwise a server's reply would reopen a connection whose rule was removed.
 func (n *nsBuilder) securityTable() Table {
 	const admitted = "admitted"
 
@@ -123,10 +133,11 @@ func (n *nsBuilder) securityTable() Table {
 		"-m conntrack --ctstate NEW -g " + admitted,
 		hasLabel(labelPartial) + " " + isOriginal + " -g " + admitted,
 	}
-	if len(n.routers()) > 0 { // a route may have moved an ordinary connection to a router
+	if len(n.routers()) > 0 { // a route change may have moved an established connection to a router
 		forward = append(forward, hasLabel(labelSource)+" "+isOriginal+" -g "+admitted)
 	}
 
+	// A midstream segment sets only a label that lets a reset return. It must not open the connection.
 	ownerSent := []string{
 		isMidstream + " -m conntrack --ctstate NEW " + setLabel(labelPartial),
 		isMidstream + " " + setLabel(labelSourceMidstream) + " -j RETURN",
@@ -150,7 +161,8 @@ func (n *nsBuilder) securityTable() Table {
 	}, n.routerLabelChains()...)}
 }
 
-// sentRules find out who has sent a packet: a router, the owner of the source address, or a router on another host.
+// sentRules set the label for a packet's sender, which can be a local router, a router on another host, or the
+// interface that has the source address.
 func (n *nsBuilder) sentRules() (out []string) {
 	for _, r := range n.routers() {
 		out = append(out, n.fromInterface(r)+" -g "+fromChain(r))
@@ -161,7 +173,8 @@ func (n *nsBuilder) sentRules() (out []string) {
 	return append(out, "-g "+chainOwnerSent)
 }
 
-// receivedRules do the same for the receiver.
+// receivedRules set the label for a packet's receiver, which can be a local router, a NAT gateway, a router on another
+// host, or the interface that has the destination address.
 func (n *nsBuilder) receivedRules() (out []string) {
 	for _, i := range n.unchecked() {
 		for _, match := range n.toInterface(i) {
@@ -178,12 +191,14 @@ func (n *nsBuilder) receivedRules() (out []string) {
 	return append(out, "-g "+chainOwnerReceived)
 }
 
-// detourRule is for a packet with a local address on one side, whose owner has not seen the packet.
+// markPartialRule returns a rule that sets labelPartial. It is for packets whose source or destination (side) is a
+// local address, but which a router or NAT gateway sends or receives in place of that address's interface.
 func (n *nsBuilder) detourRule(match, side string) string {
 	return fmt.Sprintf("%s -m set --match-set %s %s %s -j RETURN", match, n.family.set(setLocal), side, setLabel(labelPartial))
 }
 
-// routerLabelChains label what each router sends and receives. For its own addresses, a router is an ordinary interface.
+// routerLabelChains returns the chains that set a router's sent and received labels. For packets with its own
+// addresses, a router gets the labels of an ordinary interface.
 func (n *nsBuilder) routerLabelChains() (out []Chain) {
 	for _, r := range n.routers() {
 		labels := labelsOf(r)

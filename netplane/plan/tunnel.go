@@ -8,10 +8,10 @@ import (
 	"strings"
 )
 
-// TunnelPort is VXLAN's, of RFC 7348.
+// TunnelPort is the standard UDP port of VXLAN (RFC 7348), the protocol that carries guests' frames between hosts.
 const TunnelPort = 4789
 
-// At is the other end of the tunnel to a MAC, with its port where that is not VXLAN's own.
+// Endpoint returns the address of the entry's host. It includes the port only if that is not the standard port.
 func (f FDBEntry) At() string {
 	if f.Port == TunnelPort {
 		return f.Host.String()
@@ -19,7 +19,7 @@ func (f FDBEntry) At() string {
 	return netip.AddrPortFrom(f.Host, uint16(f.Port)).String()
 }
 
-// tunnelPorts are those that hosts of the cluster are known to listen at.
+// tunnelPorts returns all UDP ports on which the cluster's hosts are known to receive tunnel packets.
 func (h Host) tunnelPorts() []int {
 	ports := []int{TunnelPort, h.TunnelPort}
 	for _, v := range h.VPCs {
@@ -31,36 +31,43 @@ func (h Host) tunnelPorts() []int {
 	return slices.Compact(ports)
 }
 
-// guardTunnels lets in the packets of tunnels from hosts alone that have a share in a VPC
-// that is here. Without a tunnel nothing is checked for that port, and other software's
-// tunnels pass where they can be told from ours.
+// addTunnelFilter makes the host accept VXLAN packets only from hosts that share a VPC with it. VXLAN has no
+// authentication, so any other sender could inject frames into a VPC. vnis are the VXLAN network identifiers of Mica's
+// tunnels, and members are the interfaces on other hosts. Other software's tunnels keep working if the kernel can match
+// packets by VNI.
 func (r *HostNamespace) guardTunnels(h Host, vnis []int, members []Remote) {
 	vnis = slices.DeleteFunc(vnis, func(v int) bool { return v <= 0 || v >= 1<<24 })
 	if len(vnis) == 0 {
 		return
 	}
+
 	from := map[string]bool{}
 	for _, m := range members {
 		if m.Host.Is4() {
 			from[m.Host.String()] = true
 		}
 	}
+
 	guard := Chain{Name: r.ChainPrefix + "TUNNELS"}
 	for _, a := range sortedKeys(from) {
-		// To the address that hosts use among themselves: they keep their guests from that one.
+		// Require this host's address on the cluster's network, because the other hosts block their guests from that
+		// address.
 		between := fmt.Sprintf("-s %s/32 -d %s/32", a, h.Underlay)
-		if h.Admission != AdmitPlain { // accepted, because the owner's firewall does not know these devices
+		if h.Admission != AdmitPlain { // accept at once, because the host's own firewall does not know the WireGuard devices
 			guard.Rules = append(guard.Rules, fmt.Sprintf("%s -i %s+ -j ACCEPT", between, WireGuardPattern(h.Prefix)))
 		}
 		if h.Admission != AdmitEncrypted {
 			guard.Rules = append(guard.Rules, between+" -j RETURN")
 		}
 	}
+
 	if h.MixedTunnels {
 		guard.Rules = append(guard.Rules, "-j DROP")
 	} else {
 		guard.Rules = append(guard.Rules, dropVNIs(vnis)...)
 	}
+
+	// Call the chain first in Mica's INPUT chain, which is created if no VPC has a gateway.
 	jump := fmt.Sprintf("-p udp -m udp --dport %d -j %s", h.TunnelPort, guard.Name)
 	for i, t := range r.Tables {
 		if t.Name != "filter" {
@@ -74,14 +81,16 @@ func (r *HostNamespace) guardTunnels(h Host, vnis []int, members []Remote) {
 		r.Tables[i].Chains = append(r.Tables[i].Chains, guard)
 		return
 	}
+
 	r.Tables = append(r.Tables, Table{Name: "filter", Chains: []Chain{{Name: r.ChainPrefix + "INPUT", Rules: []string{jump}}, guard}})
 	r.Jumps = append(r.Jumps, Jump{"filter", "INPUT", r.ChainPrefix + "INPUT"})
 }
 
-// dropVNIs drop VXLAN packets with these network identifiers: the three bytes that are 12 after
-// the beginning of the UDP header, which is after an IP header of the length that it says.
+// dropVNIs returns rules that drop VXLAN packets with the given network identifiers. iptables cannot parse VXLAN, so
+// the u32 match reads raw bytes. Its expression skips the IP header, and compares the three bytes at offset 12 from the
+// start of the UDP header.
 func dropVNIs(vnis []int) []string {
-	const most = 10 // values in a match
+	const most = 10 // the limit of values in one u32 match
 	slices.Sort(vnis)
 	var out []string
 	for some := range slices.Chunk(vnis, most) {
@@ -94,12 +103,13 @@ func dropVNIs(vnis []int) []string {
 	return out
 }
 
-// unheard warns of hosts that send to VXLAN's own port, as programs did that knew no other,
-// when this host listens at another one.
+// tunnelPortWarnings warns about hosts that cannot reach this host's tunnels. Older versions of Mica send only to the
+// standard VXLAN port, so they fail if this host listens on another port.
 func unheard(h Host, members []Remote) []string {
 	if h.TunnelPort == TunnelPort {
 		return nil
 	}
+
 	old := map[string]bool{}
 	for _, m := range members {
 		if m.Port == 0 {
@@ -109,6 +119,7 @@ func unheard(h Host, members []Remote) []string {
 	if len(old) == 0 {
 		return nil
 	}
+
 	return []string{fmt.Sprintf("guests on %s cannot reach guests on this host: "+
 		"those hosts or a server run an older version that only supports tunnel port %d, but this host uses %d; "+
 		"upgrade them, or use the default port until then",
