@@ -10,41 +10,41 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// device is what plans and steps need to know of what a running guest is given and lets go of.
+// device is a network interface (NIC) or a Disk. Both can be plugged into and unplugged from a running guest.
 type device interface {
-	id() string // of the interface or the volume
-	key() string
+	id() string  // the ID of the interface or the volume
+	key() string // the hypervisor's identifier: the MAC address or the serial number
 	parting() Parting
 }
 
-// Parting is how far a guest is to let go of a device. It is part of the record.
+// Parting is the progress of a hot unplug, which needs the guest's cooperation. It is part of the boot record.
 type Parting struct {
-	// Leaving is when the guest was first asked to let go of the device, and Asked when
-	// last. One that leaves is plugged again only when it has left. Stuck is when it was
-	// said that the guest does not let go; Cut when nothing got through it any more and it was
-	// given up, whatever the guest does.
+	// Leaving is when the guest was first asked to release the device, and Asked is when it was last asked. Once
+	// Leaving is set, the device is not plugged in again until the unplug completes. Stuck is when the unplug was
+	// reported as overdue. Cut is when a forced detach cut the device off without the guest's consent.
 	Leaving time.Time `json:"leaving,omitzero"`
 	Asked   time.Time `json:"asked,omitzero"`
 	Stuck   time.Time `json:"stuck,omitzero"`
 	Cut     time.Time `json:"cut,omitzero"`
 }
 
-// NIC names an interface for as long as its tap exists, which may be longer than its
-// assignment: it is part of the record.
+// NIC is a guest's network interface, whose end on the host is a tap device. The boot record keeps the NIC until the
+// tap is deleted, which may be after the interface has left the assignment.
 type NIC struct {
 	ID     string `json:"id"`
 	Tap    string `json:"tap"`
 	VPC    string `json:"vpc"`
 	Subnet string `json:"subnet"`
 	MAC    string `json:"mac"`
-	// Local is set for an interface on a LAN.
+	// Local is set for an interface on a physical LAN instead of a VPC.
 	Local bool `json:"local,omitempty"`
-	// Queues is the number of queue pairs; 0 is 1. The tap is made for it, and the guest's device must agree with the tap.
+	// Queues is the number of queue pairs, and 0 means 1. The guest's device must match the tap, because the kernel
+	// refuses to open a multiqueue tap as single-queue, or the reverse.
 	Queues int `json:"queues,omitempty"`
 
 	Parting
-	// Lost is when it was found that somebody had deleted the tap of a running guest. The guest
-	// is without this interface until it has let go of it and has it again.
+	// Lost is when the agent found that someone had deleted the tap of a running guest. The interface is unusable until
+	// it is unplugged and plugged in again.
 	Lost time.Time `json:"lost,omitzero"`
 }
 
@@ -52,16 +52,17 @@ func (n NIC) id() string       { return n.ID }
 func (n NIC) key() string      { return n.MAC }
 func (n NIC) parting() Parting { return n.Parting }
 
-// forGuest returns the interface as the hypervisor takes it.
+// forGuest converts the interface to the hypervisor's type.
 func (n NIC) forGuest() hypervisor.NIC {
 	return hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, Queues: n.Queues}
 }
 
-// Disk is a volume besides the root, for as long as the guest may have its file open.
+// Disk is an attached volume other than the root volume. The boot record keeps the Disk as long as the guest may have
+// the volume's file open.
 type Disk struct {
 	ID     string `json:"id"`     // vol-...
-	Device string `json:"device"` // as its user calls it
-	// Hotplugged is as in the assignment.
+	Device string `json:"device"` // the device name in the EC2 API, such as /dev/sdf
+	// Hotplugged is copied from the assignment. It keeps the disk on the virtio bus, from which it can be unplugged.
 	Hotplugged bool `json:"hotplugged,omitempty"`
 	Parting
 }
@@ -70,8 +71,8 @@ func (d Disk) id() string       { return d.ID }
 func (d Disk) key() string      { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
 func (d Disk) parting() Parting { return d.Parting }
 
-// cdDrives has the serial number of each CD drive, by its device name. A CD is known by its drive, because it has no
-// serial number of its own.
+// cdDrives maps the device name of each CD drive to its serial number. A CD has no serial number, so it is identified
+// by its drive.
 var cdDrives = map[string]string{"/dev/sr0": hypervisor.CDSerials[0], "/dev/sr1": hypervisor.CDSerials[1]}
 
 func (d Disk) isCD() bool { return cdDrives[d.Device] != "" }
@@ -80,14 +81,14 @@ func diskOf(d *agentpb.Disk) Disk {
 	return Disk{ID: d.GetVolumeId(), Device: d.GetDevice(), Hotplugged: d.GetHotplugged()}
 }
 
-// Serial is what a guest sees of a volume's id: what EC2's show, without the dash. It is what
-// virtio has room for, 20 bytes.
+// Serial returns the serial number that a guest sees for a volume. As in EC2, it is the volume ID without the dash.
+// virtio limits it to 20 bytes.
 func Serial(volume string) string {
 	s := strings.ReplaceAll(volume, "-", "")
 	return s[:min(len(s), 20)]
 }
 
-// volumeOf is the boot's volume of a serial.
+// volumeOf returns the ID of the assigned volume with a serial number. The default is the root volume.
 func volumeOf(serial string, b *agentpb.Boot) string {
 	for _, a := range assignedTo(b) {
 		if a.key == serial {
@@ -97,8 +98,8 @@ func volumeOf(serial string, b *agentpb.Boot) string {
 	return b.GetRootVolume()
 }
 
-// name is what a guest's disk is called by the name of EC2's device: vdf for /dev/sdf and
-// /dev/xvdf. Empty: it has no such name.
+// name converts the EC2 device name to a virtio disk name, such as vdf for /dev/sdf or /dev/xvdf. It returns "" for
+// names of another form.
 func (d Disk) name() string {
 	for _, prefix := range []string{"/dev/sd", "/dev/xvd", "/dev/vd", "sd", "xvd", "vd"} {
 		if letters, ok := strings.CutPrefix(d.Device, prefix); ok {
@@ -108,7 +109,7 @@ func (d Disk) name() string {
 	return ""
 }
 
-// devices are the record's, interfaces first.
+// devices returns the record's interfaces, followed by its disks.
 func (r *Record) devices() []device {
 	var out []device
 	for _, n := range r.NICs {
@@ -120,18 +121,18 @@ func (r *Record) devices() []device {
 	return out
 }
 
-// volumes are the ids of the record's, the root's first.
+// volumes returns the IDs of the volumes that the guest may have open, with the root volume first.
 func (r *Record) volumes() []string {
 	out := []string{r.Volume}
 	for _, d := range r.Disks {
-		if d.Cut.IsZero() { // else it is another's
+		if d.Cut.IsZero() { // a force-detached volume is closed, and may belong to another guest
 			out = append(out, d.ID)
 		}
 	}
 	return out
 }
 
-// put has the record have a device, last of its kind.
+// put adds a device to the end of the record's interfaces or disks, and removes any earlier entry for it.
 func (r *Record) put(d device) {
 	r.remove(d)
 	switch d := d.(type) {
@@ -142,7 +143,7 @@ func (r *Record) put(d device) {
 	}
 }
 
-// remove takes a device from the record. The lists are replaced: others may have them.
+// remove removes a device from the record. It copies the list, because copies of the record may share it.
 func (r *Record) remove(d device) {
 	switch d.(type) {
 	case NIC:
@@ -152,8 +153,8 @@ func (r *Record) remove(d device) {
 	}
 }
 
-// part returns what the record has of a device's leaving; of one that it does not have, what
-// nobody keeps.
+// unplugProgressOf returns a pointer to a device's unplug progress in the record. For an unknown device, it returns a
+// throwaway value.
 func (r *Record) part(d device) *Parting {
 	for i := range r.NICs {
 		if r.NICs[i].ID == d.id() {
@@ -168,7 +169,7 @@ func (r *Record) part(d device) *Parting {
 	return new(Parting)
 }
 
-// find returns a device of a list, by its id.
+// find returns the device with an ID from a list.
 func find[D device](all []D, id string) (D, bool) {
 	i := slices.IndexFunc(all, func(d D) bool { return d.id() == id })
 	if i < 0 {
@@ -178,17 +179,18 @@ func find[D device](all []D, id string) (D, bool) {
 	return all[i], true
 }
 
-// without is a list less one device.
+// without returns a copy of a list that omits the device with an ID.
 func without[D device](all []D, id string) []D {
 	return slices.DeleteFunc(slices.Clone(all), func(d D) bool { return d.id() == id })
 }
 
-// assigned is a device as an assignment has it.
+// assignedDevice has the fields that an assignment's interfaces and disks have in common.
 type assigned struct {
 	id, key, attachment string
 	detach              agentpb.Interface_Detach
 }
 
+// assignedDevices returns an assignment's interfaces and disks, except the root disk.
 func assignedTo(want *agentpb.Boot) []assigned {
 	var out []assigned
 	for _, i := range want.GetInterfaces() {

@@ -18,46 +18,48 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Again is Reconcile's answer when there is more to do at once.
+// Again is the delay that Reconcile returns when the next step can run at once.
 const Again = time.Nanosecond
 
-// Executor does the steps of PlanBoot. The exported fields are set before the first
-// call and not changed. One instance is reconciled by one goroutine at a time;
-// different ones side by side.
+// Executor runs the steps that PlanBoot returns. Set the exported fields before the first call, and do not change them
+// afterwards. Different instances may be reconciled concurrently, but each by only one goroutine at a time.
 type Executor struct {
 	Hypervisor hypervisor.Hypervisor
 	Volumes    Volumes
 	Network    Network
-	Guardian   Guardian // nil: no guest here may be started elsewhere
-	Mover      Mover    // nil: no guest moves from or to this host
-	Memories   Memories // nil: guests are simulated, and have no memory to save
-	// Devices is the hardware that guests can be given; nil: the host has none.
+	Guardian   Guardian // kills guests if the host is cut off; nil if no guest can be recovered on another host
+	Mover      Mover    // performs live migrations; nil if this host does not support them
+	Memories   Memories // saves and restores guest memory; nil for simulated guests
+	// Devices lists the host's hardware that can be passed through to guests. It is nil if there is none.
 	Devices hostdev.Source
-	// Hint has an instance reconciled soon; nil: it is when its wait is over.
+	// Hint requests an early Reconcile of an instance. If it is nil, the instance is reconciled when its delay expires.
 	Hint func(instance string)
-	// Ready is called before a guest's first instruction: ErrNotYet if somebody is still to see its
-	// disks as they were before that. Nil: nobody is.
+	// Ready is called before a guest's first instruction. It returns ErrNotYet while other work still needs the disks
+	// unmodified. It may be nil.
 	Ready func(b *agentpb.Boot) error
-	// Fence blocks a volume's earlier writers, unless leased fails. It may be nil.
+	// Fence blocks a volume's earlier writers on shared storage. It does nothing if leased, which checks this host's
+	// lease, returns an error. Fence may be nil.
 	Fence func(ctx context.Context, volume string, leased func() error) error
-	// Exclusive says that nobody else touches this host's guests, and that all of it ends at once: a plan
-	// is done to its end without a look after each step, and the record saved once.
+	// Exclusive is for simulated hosts, whose guests nothing else can change and which lose all running state in a
+	// crash. The executor then runs a plan up to its first wait without observing between steps, and saves the record
+	// once.
 	Exclusive bool
-	// Records are where the instances' are; nil: in files below DataDir.
+	// Records stores the boot records. If it is nil, they are files below DataDir.
 	Records Records
-	DataDir string // records and console logs are in instances/<id> below
-	RunDir  string // console sockets are in consoles below
+	DataDir string // records and console logs are in DataDir/instances/<id>
+	RunDir  string // console sockets are in RunDir/consoles
 	Accel   hypervisor.Accel
 	VNC     bool                    // give guests a display on a unix socket
-	TapName func(eni string) string // names an interface's tap; nil: TapName
+	TapName func(eni string) string // names an interface's tap device; the default is the function TapName
 	Limits  Limits
-	Log     *slog.Logger     // nil: slog.Default
-	Now     func() time.Time // nil: time.Now
-	// HostRun names the host's run, and GoingDown says whether it is about to end; nil: they
-	// are looked up.
+	Log     *slog.Logger     // the default is slog.Default
+	Now     func() time.Time // the default is time.Now
+	// HostRun identifies the host's current uptime period, and ShuttingDown reports whether the host is shutting down.
+	// If they are nil, the real machine is asked.
 	HostRun   func() string
 	GoingDown func(context.Context) bool
-	// Offline decides about a guest that the host's restart has ended. If it is nil, only a server restarts guests.
+	// Offline decides whether the host may restart a guest by itself after the host has rebooted. If it is nil, only
+	// the control plane restarts guests.
 	Offline func(*agentpb.Boot) Offline
 	// Uptime is the time since the host started. If it is nil, run times are not measured.
 	Uptime func() time.Duration
@@ -67,31 +69,30 @@ type Executor struct {
 	starting  starting
 
 	mu   sync.Mutex
-	live map[string]*live
+	live map[string]*live // by instance ID
 }
 
-// live is what this process saw to or saw for an instance. Losing it costs looking
-// again.
+// bootCache is the in-memory state of one boot. Losing it in an agent restart only causes some steps to be repeated.
 type live struct {
 	epoch         int64
-	image, volume bool
-	network       string // nicsKey of the interfaces that it was applied for; empty if it was not
-	reboots       int    // of hypervisor.Guest.Reboots, those in the record
-	// moments of the timeline that the next save of the record takes along: they are not
-	// worth a wait for the disk, and work that is done again marks them again.
+	image, volume bool   // whether the image and the volumes are ready
+	network       string // the nicsKey for which the network was applied; empty if it was not applied
+	reboots       int    // how many of hypervisor.Guest.Reboots the record already counts
+	// pendingEvents are timeline events that are written with the next save of the record. They do not justify their
+	// own fsync, because a repeated step adds them again.
 	moments []Moment
-	resumed time.Time
-	stalled bool                              // the guest, when it was last seen
-	paused  bool                              // the same
-	disks   map[string]hypervisor.DeviceState // that it had then, by serial
-	shapes  map[string]hypervisor.Shape       // that the guest's volumes were given
-	held    map[string]time.Time              // devices whose last step failed, and until when they wait
-	fenced  map[string]bool                   // by volume
-	copying *copying                          // of the guest's memory to or from its file; nil: none of this process
-	going   *attempt                          // to move the guest elsewhere; nil: none of this process
+	resumed time.Time                         // when this process last resumed the guest
+	stalled bool                              // whether a disk error had paused the guest at the last observation
+	paused  bool                              // whether the guest was paused at the last observation
+	disks   map[string]hypervisor.DeviceState // the guest's disks at the last observation, by serial number
+	shapes  map[string]hypervisor.Shape       // the size and I/O limits that were applied, by volume ID
+	held    map[string]time.Time              // when to retry each device whose last step failed
+	fenced  map[string]bool                   // the volumes whose earlier writers were blocked
+	copying *copying                          // the save or restore of guest memory in progress, or nil
+	going   *attempt                          // this process's outgoing migration, or nil
 }
 
-// records returns Records, or those in files.
+// records returns e.Records, and sets it to the file-based default if it is nil.
 func (e *Executor) records() Records {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -116,13 +117,14 @@ func (e *Executor) ConsoleSocket(instance string) string {
 	return filepath.Join(e.RunDir, "consoles", instance+".sock")
 }
 
-// Instances returns the instances that this host knows of: those with a directory
-// and those with a guest. With the assignments they are the keys to reconcile.
+// Instances returns the IDs of the instances that have a directory or a guest on this host. The caller must reconcile
+// these in addition to the assigned instances.
 func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 	here, err := e.records().Instances()
 	if err != nil {
 		return nil, err
 	}
+
 	known := map[string]bool{}
 	for _, id := range here {
 		known[id] = true
@@ -131,23 +133,25 @@ func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 	for _, g := range guests {
 		known[g.Instance] = true
 	}
+
 	return slices.Sorted(maps.Keys(known)), err
 }
 
-// Reconcile looks at an instance, does the next step towards its assignment, and
-// says where the boot now is and when to look again unasked: Again when there is more
-// to do at once, 0 when all is as it should be until a hint says otherwise. want is
-// nil for an instance that is no longer assigned to this host.
+// Reconcile observes an instance and runs the next step towards its assignment. want is nil for an instance that is no
+// longer assigned to this host.
 //
-// The status is nil when nothing may be said: the host knows nothing of the instance,
-// or a newer boot of it than the assignment. It is worth reporting beside an error
-// too.
+// It returns the boot's status and the delay until the next call. The delay is Again if more steps can run at once, and
+// 0 if no call is needed until something changes.
+//
+// The status is nil if there is nothing to report: the host does not know the instance, or has a newer epoch than the
+// assignment. A status that is returned with an error should still be reported.
 func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance string) (*agentpb.BootStatus, time.Duration, error) {
 	if (want != nil && want.GetInstanceId() != instance) || !validName(instance) {
 		return nil, 0, fmt.Errorf("boot of %q: the assignment is for %q", instance, want.GetInstanceId())
 	}
 
-	// A full disk can fail the record of a release, and must not keep the guest from stopping.
+	// An error here is only logged. A full disk can keep the record from being saved, and that must not keep the guest
+	// from stopping.
 	waits, guardErr := e.followGuard(want)
 	status, again, err := e.nextStep(ctx, want, instance)
 	if guardErr != nil {
@@ -160,12 +164,13 @@ func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance s
 	return status, again, err
 }
 
-// nextStep does the first step of the plan. Its results are those of Reconcile.
+// nextStep runs the first step of the plan. Its results are the same as Reconcile's.
 func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance string) (status *agentpb.BootStatus, again time.Duration, err error) {
 	o, err := e.observe(ctx, want, instance)
 	if err != nil {
 		return statusOf(o, want), 0, fmt.Errorf("boot of %s: %w", instance, err)
 	}
+
 	steps := PlanBoot(want, o)
 	if len(steps) == 0 {
 		return statusOf(o, want), 0, nil
@@ -177,9 +182,11 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 		e.log().Warn("assignment refused", "instance_id", instance, "boot", step.Epoch, "why", step.Why)
 		return nil, 0, nil
 	}
-	before := statusOf(o, want) // of what is saved: a step that fails may have got ahead of it
+
+	before := statusOf(o, want) // reported after a failure, because a failed step may have changed the record without saving it
 	t := &task{Executor: e, o: &o, at: o.Now, want: want, instance: instance}
 	defer func() { err = errors.Join(err, t.write()) }()
+
 	for n, step := range steps {
 		if n > 0 && (!e.Exclusive || step.Op == OpWait || step.Op == OpRefuse) {
 			break
@@ -197,31 +204,34 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 			break
 		}
 	}
+
 	return statusOf(o, want), Again, nil
 }
 
-// step does a step. A failure that trying again cannot cure ends a boot that has not run: then the
-// rest of the plan is over.
+// runStep runs one step. If the step fails permanently before the guest has run, runStep ends the boot and returns
+// true, and the rest of the plan must be skipped.
 func (t *task) step(ctx context.Context, step Step) (over bool, err error) {
 	if log := t.log(); log.Enabled(ctx, slog.LevelDebug) {
 		log.Debug("boot step", "instance_id", t.instance, "boot", step.Epoch, "step", step.String())
 	}
+
 	failpoint.Hit("boot.before." + string(step.Op))
 	err = t.do(ctx, step)
 	failpoint.Hit("boot.after." + string(step.Op))
+
 	if failure, ok := errors.AsType[*Failure](err); ok && t.o.Record != nil && !t.o.Record.Resuming && t.o.Record.Ended == nil {
 		return true, t.end(Ending{Cause: CauseFailed, Code: failure.Code, Message: failure.Error()})
 	}
 	return false, err
 }
 
-// Runs reports whether a boot has run on this host, as far as its record says, and has not ended.
+// Runs reports whether, according to its record, a boot has run on this host and has not ended.
 func (e *Executor) Runs(instance string, epoch int64) bool {
 	r, err := e.load(instance)
 	return err == nil && r != nil && r.Epoch == epoch && r.Resuming && r.Ended == nil
 }
 
-// Root returns the root volume of an instance's last boot here, empty if none is known.
+// RootVolume returns the root volume of an instance's last boot on this host, or "" if it is unknown.
 func (e *Executor) Root(instance string) string {
 	if instance == "" {
 		return ""
@@ -233,8 +243,7 @@ func (e *Executor) Root(instance string) string {
 	return r.Volume
 }
 
-// Stalled reports whether an instance's guest was last seen to stand still because a disk of it is
-// full or fails, and Has whether it had a volume besides its root.
+// Stalled reports whether an instance's guest was paused by a full or failing disk when it was last observed.
 func (e *Executor) Stalled(instance string) bool {
 	l := e.seen(instance, 0)
 	e.mu.Lock()
@@ -251,7 +260,7 @@ func (e *Executor) Paused(instance string) bool {
 	return l != nil && l.paused
 }
 
-// Has is beside Stalled.
+// HasVolume reports whether a volume was plugged into an instance's guest when the guest was last observed.
 func (e *Executor) Has(instance, volume string) bool {
 	l := e.seen(instance, 0)
 	e.mu.Lock()
@@ -259,7 +268,7 @@ func (e *Executor) Has(instance, volume string) bool {
 	return l.disks[Serial(volume)] != hypervisor.Gone
 }
 
-// Plan returns what Reconcile would do, step by step, for people.
+// Plan returns the steps that Reconcile would run, for display.
 func (e *Executor) Plan(ctx context.Context, want *agentpb.Boot, instance string) ([]Step, error) {
 	o, err := e.observe(ctx, want, instance)
 	if err != nil {
@@ -268,13 +277,14 @@ func (e *Executor) Plan(ctx context.Context, want *agentpb.Boot, instance string
 	return PlanBoot(want, o), nil
 }
 
-// observe looks at all that a plan is made from.
+// observe collects the input of PlanBoot from the record, the hypervisor, the network and the in-memory cache.
 func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance string) (Observed, error) {
 	o := Observed{Now: e.now(), Limits: e.Limits.withDefaults(), TapName: e.TapName, Taps: map[string]TapState{}}
 	var err error
 	if o.Record, err = e.load(instance); err != nil {
 		return o, err
 	}
+
 	guests, err := e.Hypervisor.Observe(ctx, instance)
 	if err != nil {
 		return o, err
@@ -282,6 +292,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	if len(guests) > 0 {
 		o.Guest = &guests[0]
 	}
+
 	if err := e.host(ctx, &o, want); err != nil {
 		return o, err
 	}
@@ -289,6 +300,8 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 		e.sight(r)
 	}
 	e.observeUSB(want, &o)
+
+	// Look up the tap of every interface that is assigned or still recorded.
 	nics, taps := map[string]NIC{}, e.TapName
 	if taps == nil {
 		taps = TapName
@@ -308,6 +321,8 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 			return o, err
 		}
 	}
+
+	// Add the state that only this process has.
 	l := e.seen(instance, want.GetEpoch())
 	if o.Record != nil && o.Record.Epoch == l.epoch {
 		for _, m := range l.moments {
@@ -316,6 +331,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	}
 	o.ImageReady, o.VolumeReady, o.LastResume = l.image, l.volume, l.resumed
 	o.Held = maps.Clone(l.held)
+
 	e.mu.Lock()
 	l.stalled, l.disks = false, nil
 	if o.Guest != nil {
@@ -323,6 +339,8 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	}
 	l.paused = o.Guest != nil && o.Guest.State == hypervisor.Paused
 	e.mu.Unlock()
+
+	// Find the disks whose size or I/O limits differ from those last applied.
 	if o.Guest != nil && o.Guest.State == hypervisor.Running {
 		o.Shapeless = map[string]bool{}
 		for _, a := range append(assignedTo(want), assigned{id: want.GetRootVolume(), key: Serial(want.GetRootVolume())}) {
@@ -331,16 +349,19 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 			}
 		}
 	}
+
 	o.NetworkReady = l.network != "" && l.network == nicsKey(want)
 	o.Going, o.GivenUp, o.GoingError = l.going.state()
 	o.Expected = want != nil && e.Mover != nil && e.Mover.Expects(instance, want.GetEpoch())
-	if r := o.Record; r != nil && r.Epoch == want.GetEpoch() { // files outlive this process
+	if r := o.Record; r != nil && r.Epoch == want.GetEpoch() { // images and volumes are files, so they survive an agent restart
 		o.ImageReady, o.VolumeReady = o.ImageReady || r.has(StepImage), o.VolumeReady || r.has(StepVolume)
 	}
+
 	return o, errors.Join(e.countReboots(&o, l), e.noteWatchdog(o.Record, o.Guest), e.notePanic(o.Record, o.Guest))
 }
 
-// noteWatchdog adds the guest's latest reset by its watchdog to the record.
+// noteWatchdog adds the guest's latest watchdog reset to the record. A watchdog is a virtual timer that resets the
+// guest if the guest stops feeding it.
 func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
 	if r == nil || g == nil || g.Epoch != r.Epoch || g.LastWatchdog.IsZero() {
 		return nil
@@ -355,12 +376,13 @@ func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
 	return e.save(r)
 }
 
-// countReboots adds the guest's reboots since the last look to the record.
+// countReboots adds the guest's reboots since the last observation to the record.
 func (e *Executor) countReboots(o *Observed, l *live) error {
 	r, g := o.Record, o.Guest
 	if r == nil || g == nil || g.Epoch != r.Epoch || r.Ended != nil || g.Reboots <= l.reboots {
 		return nil
 	}
+
 	r.Reboots += g.Reboots - l.reboots
 	r.mark(StepReboot, g.LastReboot, fmt.Sprintf("%d times", r.Reboots))
 	if err := e.save(r); err != nil {
@@ -370,7 +392,7 @@ func (e *Executor) countReboots(o *Observed, l *live) error {
 	return nil
 }
 
-// load reads an instance's record; nil if there is none.
+// load returns an instance's record, or nil if it has none.
 func (e *Executor) load(instance string) (*Record, error) { return e.records().Load(instance) }
 
 // save replaces an instance's record.
@@ -383,8 +405,8 @@ func (e *Executor) save(r *Record) error {
 	return nil
 }
 
-// seen returns what this process knows of an instance's boot. A new epoch starts
-// with nothing; epoch 0 (no assignment) asks for whatever there is.
+// cacheFor returns the in-memory state of an instance's boot. A different epoch gets an empty cache. Epoch 0 (no
+// assignment) matches any existing cache.
 func (e *Executor) seen(instance string, epoch int64) *live {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -399,8 +421,8 @@ func (e *Executor) seen(instance string, epoch int64) *live {
 	return l
 }
 
-// statusOf reports the record, if it is the assignment's or nobody's; else the
-// assignment's boot has only been taken note of.
+// statusOf returns the status to report. That is the record's status if the record has the assigned epoch or nothing is
+// assigned. An epoch that has no record yet is reported as PhaseAssigned, and an outdated assignment gets nil.
 func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 	switch r := o.Record; {
 	case r != nil && (want == nil || r.Epoch == want.GetEpoch()):
@@ -417,7 +439,7 @@ func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 	return nil
 }
 
-// validName keeps an id that goes into paths to one path element.
+// validName reports whether an ID is safe to use as a single path element.
 func validName(id string) bool {
 	return id != "" && id != "." && id != ".." && !strings.ContainsAny(id, "/\x00")
 }

@@ -2,8 +2,9 @@ package boot
 
 import "context"
 
-// fence blocks the earlier writers of volumes that the guest is about to open. It does so once for each attachment, because after
-// a hot plug with an unknown result, the writer may be this guest.
+// fence blocks the earlier writers of volumes that the guest is about to open, such as a failed host with the same
+// shared storage. It does so only once per attachment, because after a hot plug with an unknown result, the writer may
+// be this guest.
 func (t *task) fence(ctx context.Context, disks ...Disk) error {
 	if t.Fence == nil {
 		return nil

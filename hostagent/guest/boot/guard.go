@@ -4,8 +4,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guard marks a guest that may be started elsewhere, before it exists, and has it wait for the lease. The mark stays
-// until the servers release the guest.
+// guard runs before a guest is created or resumed. If the guest can be recovered on another host, guard marks it for
+// the guardian, the process that kills marked guests when this host's lease from the control plane expires. It then
+// returns ErrNotYet until the host has a lease. The mark stays until the control plane releases the guest from the
+// guardian.
 func (t *task) guard() error {
 	r := t.o.Record
 	switch released := t.want.GetGuard().GetReleased(); {
@@ -21,12 +23,13 @@ func (t *task) guard() error {
 		return t.Guardian.Unmark(t.instance)
 	}
 
-	if err := t.mark(t.want, r); err != nil { // again after a restart of this host
+	if err := t.mark(t.want, r); err != nil { // repeated every time, because marks do not survive a restart of the host
 		return err
 	}
 	return t.awaitLease()
 }
 
+// awaitLease returns ErrNotYet unless the host has a lease and its guardian is running.
 func (t *task) awaitLease() error {
 	if err := t.Guardian.May(); err != nil {
 		t.log().Warn("a guest is waiting for the host's lease and guardian", "instance_id", t.instance, "boot", t.o.Record.Epoch, "why", err)
@@ -35,7 +38,8 @@ func (t *task) awaitLease() error {
 	return nil
 }
 
-// mark gives a guest to the guardian. The record follows, because the servers count on what it says.
+// mark registers a guest with the guardian. The record is updated only afterwards, because the control plane relies on
+// the reported mark.
 func (e *Executor) mark(want *agentpb.Boot, r *Record) error {
 	if err := e.Guardian.Mark(r.Instance, r.Epoch); err != nil {
 		return err
@@ -52,8 +56,9 @@ func (e *Executor) recordGuard(r *Record, guarded bool, round int64) error {
 	return e.save(r)
 }
 
-// followGuard releases a guest, or marks a guest that already runs, as its assignment says. It is not a step of the plan,
-// because it must work while the hypervisor does not answer. waits means that the guest is to be marked once the host has a lease.
+// syncGuard removes a guest's mark, or marks a guest that is already running, as its assignment says. It is not a step
+// of the plan, because it must work while the hypervisor is unresponsive. waits means that the guest still has to be
+// marked once the host has a lease.
 func (e *Executor) followGuard(want *agentpb.Boot) (waits bool, err error) {
 	g := want.GetGuard()
 	if e.Guardian == nil || g == nil {
@@ -73,7 +78,7 @@ func (e *Executor) followGuard(want *agentpb.Boot) (waits bool, err error) {
 
 	case !want.Recoverable, r.Guarded && r.GuardRound == g.Round:
 		return false, nil
-	case !r.Resuming: // it is marked before it runs
+	case !r.Resuming: // guard marks the guest before it runs
 		return false, nil
 	case !e.Guardian.MayMarkRunning():
 		return true, nil

@@ -31,8 +31,9 @@ func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	return spec
 }
 
-// HardwareKey names the machine that a guest gets on this host. A fast launch may only use a template with the same key,
-// because a restored guest keeps the machine that it was saved with.
+// HardwareKey identifies the virtual hardware that a guest gets on this host. A fast launch restores a guest from a
+// template's saved memory. It may use only a template with the same key, because a restored guest keeps the hardware
+// that it was saved with.
 func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Hardware) string {
 	spec := WithHardware(hypervisor.Spec{}, h)
 	if c, ok := hv.(hypervisor.Configured); ok {
@@ -45,12 +46,13 @@ func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Ha
 		accel, spec.Host.CPU, h.GetCores(), spec.Threads, spec.Nests(), spec.IOThreads)
 }
 
-// HardwareFeatures returns the host features that describe guest hardware. They equal the control plane's
-// model.FeatureHardware and model.FeatureNested.
+// HardwareFeatures returns the hardware features that this host advertises, including whether its guests can run their
+// own virtual machines (nested virtualization). They equal the control plane's model.FeatureHardware and
+// model.FeatureNested.
 func HardwareFeatures(accel hypervisor.Accel) []string { return hardwareFeatures("/sys/module", accel) }
 
 func hardwareFeatures(modules string, accel hypervisor.Accel) []string {
-	nests := accel != hypervisor.KVM // TCG emulates svm
+	nests := accel != hypervisor.KVM // QEMU's software emulator (TCG) emulates AMD's virtualization extension, SVM
 	for _, module := range []string{"kvm_intel", "kvm_amd"} {
 		b, _ := os.ReadFile(filepath.Join(modules, module, "parameters", "nested")) // at most one of them is loaded
 		value := strings.TrimSpace(string(b))

@@ -8,14 +8,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// held are the volumes that guests of this host may have open, by instance. It is read from the records when
-// somebody asks first, and kept with each that is saved: a host may have thousands.
+// openVolumes caches which volumes each guest on this host may have open. A host may have thousands of records, so they
+// are read once, on first use, and each save updates the cache.
 type held struct {
 	mu sync.Mutex
-	by map[string][]string // nil: not read
+	by map[string][]string // volume IDs by instance; nil until the records are read
 }
 
-// Holder returns the instance whose guest may have a volume's file open; empty: none has.
+// Holder returns the instance whose guest may have a volume's file open, or "" if there is none.
 func (e *Executor) Holder(volume string) (string, error) {
 	e.held.mu.Lock()
 	defer e.held.mu.Unlock()
@@ -26,6 +26,7 @@ func (e *Executor) Holder(volume string) (string, error) {
 		}
 		e.held.by = by
 	}
+
 	for instance, volumes := range e.held.by {
 		if slices.Contains(volumes, volume) {
 			return instance, nil
@@ -39,6 +40,7 @@ func (e *Executor) readHeld() (map[string][]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	by := map[string][]string{}
 	for _, id := range here {
 		r, err := e.load(id)
@@ -52,7 +54,7 @@ func (e *Executor) readHeld() (map[string][]string, error) {
 	return by, nil
 }
 
-// saved notes what a record says that is on disk now. r is nil where the instance is forgotten.
+// update updates the cache after a record was saved. r is nil if the record was deleted.
 func (h *held) saved(instance string, r *Record) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -65,20 +67,21 @@ func (h *held) saved(instance string, r *Record) {
 	}
 }
 
-// unknown has all records read again.
+// invalidate clears the cache, so that the next lookup reads all records again.
 func (h *held) unknown() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.by = nil
 }
 
-// DiscardEnded removes the records and consoles of the instances that match, so that any epoch of them can begin here. It fails
-// if one of their guests has not been released.
+// DiscardEnded removes the records and console logs of the matching instances, so that they can start here again with
+// any epoch. It fails if one of their guests has not ended and been cleaned up.
 func (e *Executor) DiscardEnded(match func(instance string) bool) error {
 	here, err := e.records().Instances()
 	if err != nil {
 		return err
 	}
+
 	for _, id := range here {
 		r, err := e.load(id)
 		switch {
@@ -96,12 +99,13 @@ func (e *Executor) DiscardEnded(match func(instance string) bool) error {
 	return nil
 }
 
-// LastBoots returns what the records say, by instance.
+// LastBoots returns the epoch and the end cause of each instance's last boot on this host, by instance ID.
 func (e *Executor) LastBoots() (map[string]*agentpb.LastBoot, error) {
 	here, err := e.records().Instances()
 	if err != nil {
 		return nil, err
 	}
+
 	out := map[string]*agentpb.LastBoot{}
 	for _, id := range here {
 		r, err := e.load(id)
@@ -114,5 +118,6 @@ func (e *Executor) LastBoots() (map[string]*agentpb.LastBoot, error) {
 		}
 		out[id] = last
 	}
+
 	return out, nil
 }

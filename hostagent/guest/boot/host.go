@@ -12,12 +12,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// HostRun names the time from this host's start to its end. It is another one after a reboot or
-// a power cut: of the machine, or of the container that is its host.
+// HostRun returns an ID for the host's current uptime period, which changes with every reboot or power failure. It
+// combines the kernel's boot ID with the start time of process 1, so it also changes when a container that acts as the
+// host restarts.
 func HostRun() string {
 	id, _ := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	stat, _ := os.ReadFile("/proc/1/stat")
-	_, after, _ := strings.Cut(string(stat), ") ") // the name may have spaces, and no process 1 has this in it
+	_, after, _ := strings.Cut(string(stat), ") ") // skip the process name, which is in parentheses and may contain spaces
 	started := ""
 	if f := strings.Fields(after); len(f) > 19 {
 		started = f[19] // starttime, in ticks since the kernel's start
@@ -25,18 +26,18 @@ func HostRun() string {
 	return strings.TrimSpace(string(id)) + "/" + started
 }
 
-// thisRun is HostRun, which does not change while this process lives.
+// currentHostRun caches HostRun, which cannot change during the life of this process.
 var thisRun = sync.OnceValue(HostRun)
 
-// hostState answers whether the host is going down. An answer is good for a second: many
-// guests end together.
+// shutdownCache caches for one second whether the host is shutting down, because many guests end at the same time in a
+// shutdown.
 type hostState struct {
 	mu   sync.Mutex
 	at   time.Time
 	down bool
 }
 
-// machine is this one, of which many simulated hosts may be a part.
+// hostShutdown is global, because all simulated hosts in a process share one machine.
 var machine hostState
 
 func (h *hostState) goingDown(ctx context.Context) bool {
@@ -49,16 +50,17 @@ func (h *hostState) goingDown(ctx context.Context) bool {
 	return h.down
 }
 
-// goingDown asks systemd, which knows from the moment that a shutdown begins. Where there is
-// none, /run/nologin is the custom. That file also decides if systemd is too busy to answer:
-// systemd-user-sessions creates it at the start of a shutdown.
+// shuttingDown reports whether the host is shutting down. It asks systemd, which knows as soon as a shutdown begins. If
+// systemd is absent or too busy to answer, it checks for /run/nologin, which is conventionally created at the start of
+// a shutdown (by systemd-user-sessions under systemd).
 func goingDown(ctx context.Context) bool { return goingDownIn(ctx, "/run") }
 
 func goingDownIn(ctx context.Context, run string) bool {
 	if _, err := os.Stat(run + "/systemd/system"); err == nil {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
-		out, _ := exec.CommandContext(ctx, "systemctl", "is-system-running").Output() // fails unless all is well
+		// The exit status is nonzero in every state but "running".
+		out, _ := exec.CommandContext(ctx, "systemctl", "is-system-running").Output()
 		if state := strings.TrimSpace(string(out)); state != "" && state != "unknown" {
 			return state == "stopping"
 		}
@@ -74,7 +76,7 @@ func (e *Executor) hostRun() string {
 	return thisRun()
 }
 
-// HostIsGoingDown reports whether the machine is shutting down or rebooting.
+// HostIsShuttingDown reports whether the machine is shutting down or rebooting.
 func (e *Executor) HostIsGoingDown(ctx context.Context) bool {
 	if e.GoingDown != nil {
 		return e.GoingDown(ctx)
@@ -82,8 +84,8 @@ func (e *Executor) HostIsGoingDown(ctx context.Context) bool {
 	return machine.goingDown(ctx)
 }
 
-// host adds what the host does, where that matters: to a boot that is to begin, or whose guest
-// has ended.
+// observeHost adds the host's state to o, and updates the record if the host has restarted. It checks for a shutdown
+// only if a boot is about to begin or its guest has ended.
 func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) error {
 	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
@@ -94,26 +96,33 @@ func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) er
 	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.Offline != nil {
 		o.Offline = e.Offline(want)
 	}
+
+	// If the guest ran and is gone, the record keeps its old HostRun as evidence that the host's restart ended the
+	// guest.
 	if r == nil || r.Ended != nil || r.HostRun == o.HostRun || (r.Resuming && gone) {
 		return nil
 	}
-	if !r.Resuming && r.HostRun != "" { // the host ended before the guest ran: it has as long as any
+
+	if !r.Resuming && r.HostRun != "" { // the host restarted before the guest ran, so its time limit and attempts start over
 		r.Accepted, r.Starts, r.Delays, r.StartTried, r.StartError = o.Now, 0, 0, time.Time{}, ""
 	}
 	r.HostRun = o.HostRun
 	return e.save(r)
 }
 
-// byHost says whether a guest that had run was ended by its host, and not by itself.
+// endedByHost returns the ending of a guest that was ended by its host's shutdown, or by another program on the host.
+// Otherwise it returns false.
 func (o *Observed) byHost() (Ending, bool) {
 	ending := func(cause, why string) (Ending, bool) {
 		const code = "Server.HostInitiatedShutdown"
 		return Ending{Cause: cause, Code: code, Message: code + ": " + why}, true
 	}
+
 	end := hypervisor.EndUnknown
 	if o.Guest != nil {
 		end = o.Guest.End
 	}
+
 	switch {
 	case o.Record.HostRun != "" && o.Record.HostRun != o.HostRun:
 		return ending(CauseHost, "the host was restarted")

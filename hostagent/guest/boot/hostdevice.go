@@ -12,20 +12,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The steps that follow a USB device of a running guest to its new address.
+// The steps that reconnect a running guest's USB device. A USB device gets a new bus address whenever it is reset or
+// plugged in again.
 const (
-	OpUnplugUSB Op = "unplug-usb" // remove a device that has left its address
-	OpPlugUSB   Op = "plug-usb"   // give the guest the device at its present address
+	OpUnplugUSB Op = "unplug-usb" // remove the device at its old address from the guest
+	OpPlugUSB   Op = "plug-usb"   // give the guest the device at its current address
 )
 
-// The moments that those steps add to the timeline.
+// The timeline events of the USB steps.
 const (
 	StepUSBLost    = "usb-disconnected"
 	StepUSBPlugged = "usb-reconnected"
 )
 
-// deviceDelays is how often a start is put off for a host device before the boot fails. The pauses add up to about a
-// minute, which a USB device may need to appear after the host boots.
+// maxDeviceDelays is how many times a start is postponed for an unavailable host device before the boot fails. The
+// pauses add up to about a minute, which a USB device may need to appear after the host boots.
 const deviceDelays = 5
 
 var (
@@ -33,13 +34,15 @@ var (
 	errHasDevices  = errors.New("the guest has host devices, whose state cannot be saved or moved")
 )
 
-// starting are the host devices of the guests that this process is starting. The hypervisor does not list them yet.
+// deviceClaims reserves host devices (physical hardware that is passed through to a guest) for the guests that this
+// process is starting. The hypervisor does not list these guests yet.
 type starting struct {
 	mu sync.Mutex
 	by map[string]string // the instance, by device ID
 }
 
-// claim reserves devices for an instance unless another instance has reserved a device that overlaps with them.
+// claim reserves a device for an instance. It returns false if another instance has reserved one of the overlapping
+// devices.
 func (s *starting) claim(instance, id string, overlaps []string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -65,12 +68,13 @@ func (s *starting) release(instance string) {
 
 // launchWithDevices is launch for a guest that may have host devices.
 //
-// A device is claimed before the hypervisor is asked who has it, and stays claimed until the hypervisor lists the new
-// guest. Two simultaneous starts therefore cannot both find it free.
+// A device is claimed before the hypervisor is asked whether another guest has it, and stays claimed until the
+// hypervisor lists the new guest. Two simultaneous starts therefore cannot both find it free.
 func (t *task) launchWithDevices(ctx context.Context, spec hypervisor.Spec) error {
 	if len(t.want.GetDevices()) == 0 {
 		return t.launch(ctx, spec)
 	}
+
 	defer t.starting.release(t.instance)
 	for _, want := range t.want.GetDevices() {
 		d, err := t.claimDevice(ctx, want)
@@ -79,7 +83,8 @@ func (t *task) launchWithDevices(ctx context.Context, spec hypervisor.Spec) erro
 		}
 		spec.HostDevices = append(spec.HostDevices, d)
 	}
-	return t.Hypervisor.Start(ctx, spec) // saved memory never has these devices
+
+	return t.Hypervisor.Start(ctx, spec) // a guest with host devices is never restored from saved memory
 }
 
 // claimDevice checks that the device is the assigned hardware, and that neither the host nor another guest uses it.
@@ -87,6 +92,7 @@ func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hyper
 	if t.Devices == nil {
 		return hypervisor.HostDevice{}, hostdev.ErrMissing
 	}
+
 	d, overlaps, err := hostdev.Find(t.Devices, want)
 	if err != nil {
 		return d, err
@@ -94,6 +100,7 @@ func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hyper
 	if !t.starting.claim(t.instance, d.ID, overlaps) {
 		return d, errDeviceTaken
 	}
+
 	guests, err := t.Hypervisor.Observe(ctx, "")
 	for _, g := range guests {
 		for _, has := range g.HostDevices {
@@ -105,14 +112,16 @@ func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hyper
 	return d, err
 }
 
-// deviceUnavailable turns an error of claimDevice into a delay, and after deviceDelays into the boot's failure.
-// The details name the host's mounts and other accounts' instances, so only the log has them.
+// deviceUnavailable turns an error of claimDevice into a temporary error, or into a permanent failure after
+// maxDeviceDelays attempts. The details can name the host's mounts and other accounts' instances, so they are only
+// logged.
 func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
 	reasons := []error{hostdev.ErrMissing, hostdev.ErrReplaced, hostdev.ErrRefused, errDeviceTaken}
 	at := slices.IndexFunc(reasons, func(reason error) bool { return errors.Is(err, reason) })
 	if at < 0 {
 		return err
 	}
+
 	t.log().Warn("a guest cannot have a host device", "instance_id", t.instance, "boot", t.want.GetEpoch(), "device", want.GetId(), "why", err)
 	message := fmt.Sprintf("the %s device %s %v", want.GetKind(), want.GetId(), reasons[at])
 	if t.o.Record.Delays < deviceDelays {
@@ -121,12 +130,13 @@ func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
 	return &Failure{Code: "Server.InsufficientInstanceCapacity", Message: message + "; ask the operator to check `mica host device ls`"}
 }
 
-// observeUSB looks up where the USB devices of a running guest are connected. A device that cannot be looked up is left
-// as it is, and does not keep the guest from being stopped.
+// observeUSB looks up the current addresses of a running guest's USB devices. It skips a device whose lookup fails, so
+// that the error does not keep the guest from being stopped.
 func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) {
 	if e.Devices == nil || o.Guest == nil || o.Guest.State != hypervisor.Running {
 		return
 	}
+
 	for _, d := range want.GetDevices() {
 		if d.GetKind() != hostdev.USB {
 			continue
@@ -143,7 +153,8 @@ func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) {
 	}
 }
 
-// followUSB gives a running guest its USB devices again after they were reset or reconnected. libvirt does not do that.
+// planUSBReconnect gives a running guest its USB devices again after they were reset or reconnected. libvirt does not
+// do that by itself.
 func followUSB(o Observed) []Step {
 	var steps []Step
 	for _, has := range o.Guest.HostDevices {
@@ -151,6 +162,7 @@ func followUSB(o Observed) []Step {
 		if !isUSB || slices.Contains(addresses, has.USB) {
 			continue
 		}
+
 		var do []Step
 		if has.USB != (hypervisor.USBAddress{}) {
 			do = append(do, Step{Op: OpUnplugUSB, Epoch: o.Record.Epoch, USB: has.ID})
@@ -166,8 +178,8 @@ func followUSB(o Observed) []Step {
 	return steps
 }
 
-// usbStep does OpUnplugUSB or OpPlugUSB. A device that comes back is checked as it is at a start: the host may have
-// mounted it in the meantime.
+// usbStep runs OpUnplugUSB or OpPlugUSB. A returning device gets the same checks as at a start, because the host may
+// have mounted it in the meantime.
 func (t *task) usbStep(ctx context.Context, s Step) (err error) {
 	d, state, moment := hypervisor.HostDevice{ID: s.USB}, hypervisor.Gone, StepUSBLost
 	if s.Op == OpPlugUSB {
@@ -178,6 +190,7 @@ func (t *task) usbStep(ctx context.Context, s Step) (err error) {
 		}
 		state, moment = hypervisor.Up, StepUSBPlugged
 	}
+
 	if err := t.Hypervisor.Plug(ctx, t.instance, s.Epoch, d, state); err != nil {
 		return err
 	}

@@ -9,10 +9,12 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// storeDir has the disks of the instance store. It is removed when a boot is released, and before the next one begins.
+// storeDir returns the directory of the instance store, EC2's temporary local disks. It is removed when a boot is
+// cleaned up, and again before the next boot begins.
 func (t *task) storeDir() string { return filepath.Join(t.Dir(t.instance), "store") }
 
-// instanceStore makes the boot's scratch disks: sparse files on this host, wherever its volumes are.
+// instanceStore creates the boot's temporary disks. They are sparse files on this host, even if the volumes are on
+// shared storage.
 func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
 	for n := range t.want.GetStoreDisks() {
 		d := hypervisor.Disk{Format: "raw", Serial: fmt.Sprintf("ephemeral%d", n)}
@@ -27,6 +29,7 @@ func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
 	return disks, nil
 }
 
+// createSparse creates a file of the given size that takes up no disk space until it is written.
 func sparse(path string, size int64) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o711); err != nil {
 		return err

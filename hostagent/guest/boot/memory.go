@@ -8,14 +8,16 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// copying is a guest's memory on its way to or from its file. That may take longer than a step may.
+// memoryCopy is a save or restore of a guest's memory. It runs in the background, because it can take longer than a
+// step may block.
 type copying struct {
 	cancel context.CancelFunc
 	done   chan struct{}
 	err    error
 }
 
-// copyMemory runs do in the background unless it runs already, and returns its error, or ErrNotYet after a while.
+// copyMemory starts do in the background, unless a copy is already running. It waits a few seconds, and returns the
+// copy's result, or ErrNotYet if the copy is still running.
 func (t *task) copyMemory(ctx context.Context, do func(context.Context) error) error {
 	l := t.seen(t.instance, t.want.GetEpoch())
 	if l.copying == nil {
@@ -28,18 +30,19 @@ func (t *task) copyMemory(ctx context.Context, do func(context.Context) error) e
 			c.err = do(ctx)
 		}()
 	}
+
 	select {
 	case <-l.copying.done:
 		err := l.copying.err
 		l.copying = nil
 		return err
-	case <-time.After(t.o.Limits.Force): // the assignment may say by now that the guest is to end at once
+	case <-time.After(t.o.Limits.Force): // return to the planner, because a forced stop may have been requested meanwhile
 	case <-ctx.Done():
 	}
 	return ErrNotYet
 }
 
-// endCopying gives up what copyMemory began.
+// cancelMemoryCopy cancels a running copy, and waits for it to end.
 func (t *task) endCopying() {
 	if l := t.seen(t.instance, t.want.GetEpoch()); l.copying != nil {
 		l.copying.cancel()
@@ -48,7 +51,8 @@ func (t *task) endCopying() {
 	}
 }
 
-// hibernate saves the guest's memory. Where that fails the guest runs again, to be shut down as EC2 does it.
+// hibernate saves the guest's memory to disk. If that fails, it resumes the guest so that it can be shut down normally,
+// as EC2 does.
 func (t *task) hibernate(ctx context.Context) (err error) {
 	r := t.o.Record
 	if r.StopAsked.IsZero() {
@@ -57,10 +61,12 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 			return err
 		}
 	}
+
 	if len(t.want.GetDevices()) > 0 {
 		r.SaveError = errHasDevices.Error()
 		return t.save()
 	}
+
 	if t.Memories != nil {
 		err = t.copyMemory(ctx, func(ctx context.Context) error { return t.Memories.Save(ctx, t.want) })
 	}
@@ -77,18 +83,21 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 		r.Saved = true
 		r.mark(StepSaved, t.now(), "")
 	}
+
 	return t.save()
 }
 
-// launch starts the guest paused: from saved memory if the assignment names some, and else to boot. The last try boots.
+// launch starts the guest paused. It restores the saved memory that the assignment names, if any, and otherwise boots
+// the guest normally.
 func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
 	r, l := t.o.Record, t.seen(t.instance, t.want.GetEpoch())
 	if l.copying == nil {
-		if r.Restoring && t.o.Guest != nil { // of an attempt that failed, or died with its process
+		if r.Restoring && t.o.Guest != nil { // a partly restored guest, left by a failed attempt or a crashed agent
 			if err := t.Hypervisor.Signal(ctx, t.instance, r.Epoch, hypervisor.Destroy); err != nil {
 				return err
 			}
 		}
+
 		restore, err := t.restorable(l)
 		if err != nil {
 			return err
@@ -99,19 +108,23 @@ func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
 				return err
 			}
 		}
+
 		if !restore {
 			return t.Hypervisor.Start(ctx, spec)
 		}
 	}
+
 	if err := t.copyMemory(ctx, func(ctx context.Context) error { return t.Memories.Restore(ctx, t.want, spec) }); err != nil {
 		return err
 	}
+
 	r.Restoring = false
 	r.mark(StepRestored, t.now(), t.want.GetMemory())
 	return t.save()
 }
 
-// restorable reports whether the guest is to continue from saved memory. Where it was to and cannot, the timeline says why.
+// restorable reports whether the guest should be restored from saved memory. The last start attempt always boots
+// normally. If a requested restore is not possible, the reason is added to the timeline.
 func (t *task) restorable(l *live) (bool, error) {
 	if t.Memories == nil || t.want.GetMemory() == "" {
 		return false, nil

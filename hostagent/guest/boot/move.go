@@ -10,17 +10,19 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// attempt is one to move a guest to another host. It lives as long as this process.
+// migrationAttempt is an outgoing live migration that runs in the background. It does not survive a restart of this
+// process.
 type attempt struct {
 	cancel context.CancelFunc
 
 	mu      sync.Mutex
 	done    bool
-	givenUp bool
-	sent    hypervisor.Sent
+	givenUp bool            // cancel was called before the attempt finished
+	sent    hypervisor.Sent // after a success, the handle of the paused guest on this host
 	err     error
 }
 
+// state returns the attempt's progress, and its error text if it failed. a may be nil.
 func (a *attempt) state() (g Going, givenUp bool, failure string) {
 	if a == nil {
 		return GoingNot, false, ""
@@ -36,7 +38,7 @@ func (a *attempt) state() (g Going, givenUp bool, failure string) {
 	return GoingGone, a.givenUp, ""
 }
 
-// move does the steps of moves.
+// migrationStep runs one step of a live migration.
 func (t *task) move(ctx context.Context, s Step) error {
 	r, l := t.o.Record, t.seen(t.instance, t.want.GetEpoch())
 	switch s.Op {
@@ -45,7 +47,7 @@ func (t *task) move(ctx context.Context, s Step) error {
 	case OpArrive:
 		r.Arrived = t.now()
 		r.markOnce(StepArrived, r.Arrived, "from "+r.Incoming.Host)
-		l.network = "" // its interfaces are here now, and were not when it was made ready
+		l.network = "" // apply the network again, because it was prepared before the guest's interfaces moved here
 		return t.save()
 	case OpGo:
 		return t.begin(l, s.Count)
@@ -61,6 +63,7 @@ func (t *task) move(ctx context.Context, s Step) error {
 				return err
 			}
 		}
+
 		t.log().Warn("migration failed; the guest stays on this host", "instance_id", t.instance, "boot", s.Epoch, "as", s.Count, "why", s.Why)
 		r.Going, r.Stays, r.StaysWhy = s.Count, s.Count, s.Why
 		if err := t.save(); err != nil {
@@ -71,17 +74,20 @@ func (t *task) move(ctx context.Context, s Step) error {
 	case OpLetGo:
 		return t.letGo(ctx, l, s)
 	}
+
+	// The remaining step is OpDropVolumes.
 	for _, v := range r.volumes() {
 		if err := t.Volumes.Drop(ctx, v); err != nil {
 			return err
 		}
 	}
+
 	r.Volume = ""
 	return t.save()
 }
 
-// receive makes this host ready for the guest. It is marked for the guardian before it can
-// be there.
+// prepareIncoming makes this host ready to receive a migrating guest. The guest is marked for the guardian first, so
+// that it never exists here without fencing.
 func (t *task) receive(ctx context.Context, l *live) error {
 	if t.Mover == nil {
 		return &Failure{Code: "Server.InternalError", Message: "this host does not accept incoming migrations"}
@@ -89,23 +95,27 @@ func (t *task) receive(ctx context.Context, l *live) error {
 	if err := t.guard(); err != nil {
 		return err
 	}
+
 	spec, err := t.spec(ctx)
 	if err != nil {
 		return err
 	}
+
 	t.Mover.Expect(spec, t.want.GetFrom())
 	t.o.Expected = true
 	t.note(l, StepReady, "")
 	return nil
 }
 
-// begin starts an attempt, after it was written down: this process may not see its end.
+// startMigration starts an outgoing migration in the background. The attempt is saved in the record first, so that the
+// next agent process can resolve it if this process crashes.
 func (t *task) begin(l *live, epoch int64) error {
 	r := t.o.Record
 	r.Going, r.GoingShared = epoch, t.want.GetTo().GetShared()
 	if err := t.save(); err != nil {
 		return err
 	}
+
 	if t.Mover == nil {
 		l.going = &attempt{done: true, err: errors.New("this host does not support outgoing migrations")}
 		return nil
@@ -114,9 +124,11 @@ func (t *task) begin(l *live, epoch int64) error {
 		l.going = &attempt{done: true, err: errHasDevices}
 		return nil
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	a := &attempt{cancel: cancel}
 	l.going = a
+
 	b, hint := proto.CloneOf(t.want), t.Hint
 	go func() {
 		defer cancel()
@@ -131,8 +143,8 @@ func (t *task) begin(l *live, epoch int64) error {
 	return nil
 }
 
-// letGo ends the guest whose move is written down. An attempt of a process before leaves
-// that to the next step.
+// destroySource destroys the paused guest that a completed migration leaves on the source. It confirms the migration to
+// the hypervisor if this process ran the attempt. Otherwise, or if that fails, it kills the guest.
 func (t *task) letGo(ctx context.Context, l *live, s Step) error {
 	if l.going != nil && l.going.sent != nil {
 		sent := l.going.sent
@@ -141,6 +153,7 @@ func (t *task) letGo(ctx context.Context, l *live, s Step) error {
 			return nil
 		}
 	}
+
 	err := t.Hypervisor.Signal(ctx, t.instance, s.Epoch, hypervisor.Destroy)
 	if errors.Is(err, hypervisor.ErrNoGuest) {
 		return nil

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// StepPanic is the timeline's step for the guest's latest kernel panic. It equals model.StepKernelPanic.
+// StepPanic is the timeline event for the guest's latest kernel panic. It equals model.StepKernelPanic.
 const StepPanic = "kernel-panic"
 
 // notePanic adds the guest's latest kernel panic to the record. The hypervisor has already reset the guest.

@@ -5,7 +5,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// pinningOf returns the cores and huge pages of a dedicated guest, or nil if p is nil.
+// pinningOf converts the host CPU cores and huge pages that are reserved for a guest to the hypervisor's type. It
+// returns nil if p is nil.
 func pinningOf(p *agentpb.Pinning) *hypervisor.Pinning {
 	if p == nil {
 		return nil

@@ -9,20 +9,20 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Limits bound how long a boot waits for others. Zero fields take the default.
+// Limits has the timeouts and retry intervals of a boot. A zero field takes the default in parentheses.
 type Limits struct {
-	Prepare time.Duration // from the assignment to a running guest; 30 min (an image may have to come from far)
-	Starts  int           // failed starts before the boot fails, except those that passing errors failed; 3
-	Pause   time.Duration // after the first failed start; twice as long after each further one, up to 32 s; 2 s
-	Stop    time.Duration // from the power button to the hard end; 2 min
-	Reboot  time.Duration // from the power button to the reset button; 2 min
-	Button  time.Duration // between presses: a guest that still boots misses the first; 10 s
-	Stall   time.Duration // before a guest that its disk stopped is resumed again; 10 s
-	Arrive  time.Duration // from a guest's arrival from another host until it runs; 1 min
-	Poll    time.Duration // before looking again at what others are making; 1 s
-	Unplug  time.Duration // for a guest to let go of a device, before it is said that it does not; 2 min
-	Force   time.Duration // the same, before one that is taken by force is given up; 5 s
-	Keep    time.Duration // how long the console of a boot no longer assigned is kept; 7 days
+	Prepare time.Duration // from the assignment to a running guest, including the image's download (30 min)
+	Starts  int           // failed starts before the boot fails, not counting temporary errors (3)
+	Pause   time.Duration // after the first failed start; doubles with each further failure, up to 16 times this value (2 s)
+	Stop    time.Duration // from the first press of the power button until the guest is destroyed (2 min)
+	Reboot  time.Duration // from a reboot request until the guest is reset (2 min)
+	Button  time.Duration // between presses of the power button, which a booting guest misses, and between other retries (10 s)
+	Stall   time.Duration // between attempts to resume a guest that a disk error has paused (10 s)
+	Arrive  time.Duration // for a migrated guest to resume on its destination (1 min)
+	Poll    time.Duration // between checks on background work (1 s)
+	Unplug  time.Duration // for a guest to release a device before the device is reported as stuck (2 min)
+	Force   time.Duration // for a guest to release a device before a forced detach cuts it off (5 s)
+	Keep    time.Duration // how long the console log of an unassigned boot is kept (7 days)
 }
 
 func (l Limits) withDefaults() Limits {
@@ -31,6 +31,7 @@ func (l Limits) withDefaults() Limits {
 			*d = def
 		}
 	}
+
 	pick(&l.Prepare, 30*time.Minute)
 	pick(&l.Pause, 2*time.Second)
 	pick(&l.Stop, 2*time.Minute)
@@ -42,40 +43,44 @@ func (l Limits) withDefaults() Limits {
 	pick(&l.Unplug, 2*time.Minute)
 	pick(&l.Force, 5*time.Second)
 	pick(&l.Keep, 7*24*time.Hour)
+
 	if l.Starts <= 0 {
 		l.Starts = 3
 	}
 	return l
 }
 
-// Observed is what a plan is made from, besides the assignment.
+// Observed is the actual state of an instance on this host. PlanBoot compares it with the assignment, which is the
+// desired state.
 type Observed struct {
 	Now     time.Time
 	Limits  Limits
-	TapName func(eni string) string // names the taps of a boot that is new here
-	Record  *Record                 // nil: none
-	Guest   *hypervisor.Guest       // nil: the hypervisor knows none of the instance
-	Taps    map[string]TapState     // by interface, of the record's and the assignment's
-	// What was done for the assignment's epoch: the network by this process, as it
-	// may not have outlived the one before, and for the interfaces that are assigned now.
+	TapName func(eni string) string // names the tap devices of a new record
+	Record  *Record                 // nil if the instance has no record
+	Guest   *hypervisor.Guest       // nil if the hypervisor has no guest for the instance
+	Taps    map[string]TapState     // by interface ID, for the interfaces of both the record and the assignment
+	// These flags say which prerequisites of the assigned epoch are ready. NetworkReady is set only if this process
+	// applied the network for the current set of interfaces, because the host may have rebooted since an earlier
+	// process did.
 	ImageReady, VolumeReady, NetworkReady bool
-	LastResume                            time.Time // zero: this process resumed nothing
-	// Held are devices that are left alone until then, as a step with them has just failed.
+	LastResume                            time.Time // when this process last resumed the guest; zero if it has not
+	// RetryAt has the time of the next attempt for each device whose last step failed, by device ID.
 	Held map[string]time.Time
-	// Shapeless are volumes of a running guest that this process has not yet given the size and
-	// the limits that they are to have now.
+	// NeedsShape is the set of a running guest's volumes whose current shape (size and I/O limits) this process has not
+	// applied yet.
 	Shapeless map[string]bool
 	// USB has the addresses at which the host finds each USB device of a running guest, by the device's ID.
 	USB map[string][]hypervisor.USBAddress
-	// HostRun is the host's now. GoingDown says that it is being shut down; it is looked up
-	// only where it matters.
+	// HostRun identifies the host's current uptime period, and changes when the host restarts. HostShuttingDown is
+	// looked up only if it can affect the plan.
 	HostRun   string
 	GoingDown bool
-	// Offline is looked up only for a guest that has run and is gone.
+	// Offline says whether the host may restart the guest without the control plane. It is looked up only for a guest
+	// that ran and has ended.
 	Offline Offline
 
-	// Of moves, by this process: whether it waits for the guest that comes, and how far
-	// an attempt is to send it away, which it may have given up.
+	// ExpectsIncoming means that this process is ready to receive the guest by live migration. The other fields
+	// describe this process's attempt to migrate the guest to another host.
 	Expected   bool
 	Going      Going
 	GivenUp    bool
@@ -87,49 +92,49 @@ type Op string
 
 // The kinds of steps.
 const (
-	OpAccept       Op = "accept"        // make the record of an epoch
-	OpImage        Op = "image"         // see to the image
-	OpVolume       Op = "volume"        // see to the volumes
-	OpNetwork      Op = "network"       // see to the VPC on this host
-	OpTap          Op = "tap"           // create a tap
+	OpAccept       Op = "accept"        // create the record for a new epoch
+	OpImage        Op = "image"         // make sure that the image is on this host
+	OpVolume       Op = "volume"        // make sure that the volumes are on this host
+	OpNetwork      Op = "network"       // set up the guest's VPC on this host
+	OpTap          Op = "tap"           // create a tap device, which is the host's end of a guest's network interface
 	OpStart        Op = "start"         // start the guest, paused
-	OpAttach       Op = "attach"        // move a tap into its VPC
-	OpResume       Op = "resume"        // let the guest run
-	OpSeen         Op = "seen"          // record that the guest runs
+	OpAttach       Op = "attach"        // move a tap into its VPC's network namespace
+	OpResume       Op = "resume"        // let the paused guest run
+	OpSeen         Op = "seen"          // record that the guest is running
 	OpReboot       Op = "reboot"        // ask the guest to reboot
-	OpReset        Op = "reset"         // reboot it hard
-	OpDone         Op = "done"          // record that the reboot was done
-	OpButton       Op = "button"        // press the power button
+	OpReset        Op = "reset"         // reset the guest, as the reset button of a physical machine does
+	OpDone         Op = "done"          // record that the reboot is complete
+	OpButton       Op = "button"        // press the virtual power button, which asks the guest to shut down
 	OpSave         Op = "save"          // pause the guest and save its memory
-	OpDestroy      Op = "destroy"       // end the guest at once
+	OpDestroy      Op = "destroy"       // kill the guest at once, like pulling its power cord
 	OpEnd          Op = "end"           // record the end and its cause
-	OpForget       Op = "forget"        // drop the ended guest from the hypervisor
+	OpForget       Op = "forget"        // remove the ended guest's definition from the hypervisor
 	OpDeleteTap    Op = "delete-tap"    // remove a tap
-	OpRecordDevice Op = "record-device" // record that there is to be a device: an interface or a disk
-	OpForgetDevice Op = "forget-device" // record that nothing of one is left
-	OpPlug         Op = "plug"          // plug one into a running guest; an interface has no link yet
-	OpLink         Op = "link"          // give it the link
-	OpUnplug       Op = "unplug"        // ask a running guest to let go of a device
-	OpStuck        Op = "stuck"         // say that it does not
-	OpShape        Op = "shape"         // give a disk of a running guest its size and its limits
-	OpCut          Op = "cut"           // record that nothing gets through one that it has not let go
-	OpRelease      Op = "release"       // record that nothing is left but the console
-	OpDiscard      Op = "discard"       // remove the console and the record
-	OpWait         Op = "wait"          // look again later
-	OpRefuse       Op = "refuse"        // leave alone what is newer than the assignment
+	OpRecordDevice Op = "record-device" // add an interface or a disk to the record
+	OpForgetDevice Op = "forget-device" // remove a device from the record once it is cleaned up
+	OpPlug         Op = "plug"          // hot-plug a device into a running guest; an interface's link stays down
+	OpLink         Op = "link"          // bring a hot-plugged interface's link up
+	OpUnplug       Op = "unplug"        // ask a running guest to release a device
+	OpStuck        Op = "stuck"         // record that the guest has not released a device in time
+	OpShape        Op = "shape"         // apply a disk's size and I/O limits in a running guest
+	OpCut          Op = "cut"           // cut off a device that the guest has not released, and record that
+	OpRelease      Op = "release"       // record that the cleanup is complete; only the console log and the record remain
+	OpDiscard      Op = "discard"       // remove the console log and the record
+	OpWait         Op = "wait"          // do nothing, and plan again later
+	OpRefuse       Op = "refuse"        // ignore the assignment, because this host has a newer epoch
 )
 
-// Step is one thing to do. String tells it to people.
+// Step is one action of a plan. Op determines which of the other fields are set.
 type Step struct {
 	Op     Op
 	Epoch  int64
-	NIC    NIC           // of those that are about an interface,
-	Disk   Disk          // or about a disk
-	USB    string        // or about a USB device: its ID
-	Count  int64         // of reboot, reset, done; of go and stay, the epoch of the move
-	Ending Ending        // of end
-	After  time.Duration // of wait
-	Why    string        // of wait, refuse, destroy, stay; of unplug, if it is not as the assignment says
+	NIC    NIC           // for a step on an interface
+	Disk   Disk          // for a step on a disk
+	USB    string        // for a step on a USB device: its ID
+	Count  int64         // for a reboot step, the reboot count; for a migration step, the epoch on the destination
+	Ending Ending        // for OpRecordEnd
+	After  time.Duration // for OpWait
+	Why    string        // the reason, if any; for OpUnplug, set only if the assignment did not ask for the unplug
 }
 
 // String returns the step as a line of a plan.
@@ -159,7 +164,7 @@ func (s Step) String() string {
 	}
 }
 
-// about is a step on a device.
+// stepFor returns a step that acts on a device.
 func about(op Op, epoch int64, d device) Step {
 	s := Step{Op: op, Epoch: epoch}
 	switch d := d.(type) {
@@ -171,7 +176,7 @@ func about(op Op, epoch int64, d device) Step {
 	return s
 }
 
-// device is the one that the step is about.
+// device returns the disk or the interface that the step acts on.
 func (s Step) device() device {
 	if s.Disk.ID != "" {
 		return s.Disk
@@ -179,25 +184,27 @@ func (s Step) device() device {
 	return s.NIC
 }
 
-// PlanBoot returns what remains to be done to give the assignment what it wants;
-// nothing, when all is as it should be. A nil assignment is an orphan's: an instance
-// that this host knows of and nobody assigns to it. An orphan's guest is left
-// running: only an assignment of that epoch, or of a newer one, ends a guest.
+// PlanBoot returns the steps that bring the observed state to the desired state, or nil if they already match. want is
+// nil for an instance that is no longer assigned to this host. Its guest is left running, because only an assignment of
+// the same or a newer epoch may end a guest.
 //
-// Doing the first step and planning again yields the rest of the plan, unless the
-// world has moved.
+// Running the first step and planning again returns the rest of the plan, unless something else has changed in between.
 func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	o.Limits = o.Limits.withDefaults()
 	if o.Record != nil && o.Guest != nil && o.Guest.Epoch > o.Record.Epoch {
-		o.Record = nil // lost, and an older one found: the guest is the better witness
+		o.Record = nil // the guest is newer than the record, so the record is stale
 	}
+
 	if want == nil {
 		return orphan(o)
 	}
+
 	epoch := want.GetEpoch()
 	if known := o.newest(); known > epoch {
 		return []Step{{Op: OpRefuse, Epoch: epoch, Why: fmt.Sprintf("epoch %d is on this host", known)}}
 	}
+
+	// A new epoch begins. The previous epoch is removed first.
 	var steps []Step
 	if o.Record == nil || o.Record.Epoch < epoch {
 		if o.GoingDown {
@@ -212,6 +219,7 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 		steps = append(steps, Step{Op: OpAccept, Epoch: epoch})
 		o.Record = newRecord(want, o.Now, o.TapName)
 	}
+
 	r := o.Record
 	if !r.Released.IsZero() {
 		return steps
@@ -219,14 +227,18 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	if r.Ended != nil {
 		return append(steps, clearFor(want, o)...)
 	}
+
+	// An outgoing migration takes precedence over everything below.
 	if move, busy := going(want, o); busy {
 		return append(steps, move...)
 	}
+
 	switch {
 	case r.Resuming && (o.Guest == nil || o.Guest.State == hypervisor.Ended):
 		return append(steps, afterEnd(want, o)...)
 	case r.Incoming != nil && !r.Resumed && want.GetWant() == agentpb.Boot_WANT_ENDED && r.StopAsked.IsZero() && o.Guest != nil && o.Guest.State == hypervisor.Paused:
-		return append(steps, planIncoming(want, o)...) // it was to end when it had moved: it runs, to be asked
+		// A stop was requested during the migration: resume the guest first, so that it can shut down.
+		return append(steps, planIncoming(want, o)...)
 	case want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero():
 		return append(steps, stop(want, o)...)
 	case r.Incoming != nil && r.Arrived.IsZero():
@@ -240,7 +252,7 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	}
 }
 
-// newest returns the highest epoch known on this host.
+// newestEpoch returns the highest epoch of the instance that is known on this host.
 func (o *Observed) newest() int64 {
 	var e int64
 	if o.Record != nil {
@@ -252,27 +264,33 @@ func (o *Observed) newest() int64 {
 	return e
 }
 
-// newRecord names the taps with tap, or TapName if that is nil.
+// newRecord returns the initial record for an assignment. It names the tap devices with tap, or with TapName if tap is
+// nil.
 func newRecord(want *agentpb.Boot, now time.Time, tap func(eni string) string) *Record {
 	if tap == nil {
 		tap = TapName
 	}
+
 	r := &Record{Instance: want.GetInstanceId(), Epoch: want.GetEpoch(), Accepted: now, RebootsDone: want.GetRebootCount(), Volume: want.GetRootVolume()}
 	if f := want.GetFrom(); f != nil {
 		r.Incoming = &IncomingMigration{Host: f.GetHost(), Epoch: f.GetEpoch(), Shared: f.GetShared()}
 	}
+
 	for _, i := range want.GetInterfaces() {
-		if i.GetDetach() == agentpb.Interface_NO || r.Incoming != nil { // a guest that moves here brings it along
+		// A migrating guest still has the devices that are being detached.
+		if i.GetDetach() == agentpb.Interface_NO || r.Incoming != nil {
 			nic := nicOf(i, tap)
 			nic.Queues = int(want.GetHardware().GetNetQueues())
 			r.NICs = append(r.NICs, nic)
 		}
 	}
+
 	for _, d := range want.GetDisks() {
 		if d.GetDetach() == agentpb.Interface_NO || r.Incoming != nil {
 			r.Disks = append(r.Disks, diskOf(d))
 		}
 	}
+
 	return r
 }
 
@@ -280,8 +298,8 @@ func nicOf(i *agentpb.Interface, tap func(eni string) string) NIC {
 	return NIC{ID: i.GetId(), Tap: tap(i.GetId()), VPC: i.GetVpcId(), Subnet: i.GetSubnetId(), MAC: i.GetMac(), Local: i.GetLan() != nil}
 }
 
-// retire clears away an older epoch: its guest is destroyed before the newer starts,
-// so that no two ever run here. It leaves o as it will be then.
+// removeOldEpoch returns the steps that clean up an older epoch. Its guest is destroyed before the newer guest starts,
+// so the two never run together. It updates o to the state after these steps.
 func retire(o *Observed) []Step {
 	var steps []Step
 	if g := o.Guest; g != nil {
@@ -297,36 +315,44 @@ func retire(o *Observed) []Step {
 	return steps
 }
 
-// deleteTap removes the record's taps, and notes in o that they are gone.
+// planDeleteTaps returns the steps that delete the record's taps, and marks the taps as absent in o.
 func deleteTap(o *Observed) []Step {
 	var steps []Step
 	taps := map[string]TapState{}
 	for id, t := range o.Taps {
 		taps[id] = t
 	}
+
 	for _, n := range o.Record.NICs {
 		if taps[n.ID] != TapAbsent {
 			steps = append(steps, Step{Op: OpDeleteTap, Epoch: o.Record.Epoch, NIC: n})
 			taps[n.ID] = TapAbsent
 		}
 	}
+
 	o.Taps = taps
 	return steps
 }
 
-// prepare brings a boot that has not run yet to where it does.
+// planStart plans the launch of a boot whose guest has not run yet.
+//
+// The guest starts paused, because QEMU opens its taps in the host's network namespace. The guest must not send a frame
+// until the taps have moved into the VPC's namespace, behind its firewall rules.
 func prepare(want *agentpb.Boot, o Observed) []Step {
 	if why, over := hopeless(o); over {
 		return finish(o, Ending{Cause: CauseFailed, Code: "Server.InternalError", Message: "Server.InternalError: " + why})
 	}
+
 	steps := o.reassign(want)
 	r, g := o.Record, o.Guest
 	if failed := r.Starts + r.Delays; failed > 0 && (g == nil || g.State == hypervisor.Ended) {
 		pause := backoff.Between(o.Limits.Pause, 16*o.Limits.Pause).After(failed)
-		if left := r.StartTried.Add(pause).Sub(o.Now); left > 0 { // hints of the failure itself come at once
+		// The failure's own events wake the loop at once, so the wait is explicit.
+		if left := r.StartTried.Add(pause).Sub(o.Now); left > 0 {
 			steps = append(steps, Step{Op: OpWait, After: left, Why: "before starting it again"})
 		}
 	}
+
 	add := func(op Op) { steps = append(steps, Step{Op: op, Epoch: r.Epoch}) }
 	paused := g != nil && g.State == hypervisor.Paused && !r.Restoring
 	if !paused && !o.ImageReady {
@@ -335,6 +361,8 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 	if !paused && !o.VolumeReady {
 		add(OpVolume)
 	}
+
+	// QEMU cannot reopen a deleted tap, so the paused guest must be started again.
 	for _, n := range r.NICs {
 		if paused && o.Taps[n.ID] == TapAbsent {
 			steps = append(steps, Step{Op: OpDestroy, Epoch: r.Epoch, Why: "its tap was deleted before it first ran"})
@@ -342,6 +370,8 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 			break
 		}
 	}
+
+	// QEMU can open only a tap in the host's namespace, so a tap that is already in its VPC is recreated.
 	if !paused {
 		for _, n := range r.NICs {
 			if o.Taps[n.ID] == TapAttached {
@@ -353,8 +383,8 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 		}
 		add(OpStart)
 	}
-	// The network is wanted when the taps move into it, and not before: it is made while
-	// the guest's processes start.
+
+	// The network is needed only when the taps move into it. It is set up in the background while QEMU starts.
 	if !o.NetworkReady && !(paused && o.allAttached()) {
 		add(OpNetwork)
 	}
@@ -363,12 +393,13 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 			steps = append(steps, Step{Op: OpAttach, Epoch: r.Epoch, NIC: n})
 		}
 	}
+
 	add(OpResume)
 	add(OpSeen)
 	return steps
 }
 
-// allAttached reports whether each of the record's taps is where the guest needs it.
+// allAttached reports whether all of the record's taps are in their VPC's network namespace.
 func (o *Observed) allAttached() bool {
 	for _, n := range o.Record.NICs {
 		if o.Taps[n.ID] != TapAttached {
@@ -378,12 +409,13 @@ func (o *Observed) allAttached() bool {
 	return true
 }
 
-// hopeless says why a boot that has not run yet never will.
+// startFailure reports whether a boot has used up its attempts or its time to start, and returns the reason.
 func hopeless(o Observed) (string, bool) {
 	r := o.Record
 	if r.Starts >= o.Limits.Starts {
 		return fmt.Sprintf("the guest failed to start after %d attempts: %s", r.Starts, r.StartError), true
 	}
+
 	if o.Now.Sub(r.Accepted) >= o.Limits.Prepare {
 		why := "not ready"
 		switch {
@@ -398,10 +430,12 @@ func hopeless(o Observed) (string, bool) {
 		}
 		return fmt.Sprintf("the guest did not start within %v: %s", o.Limits.Prepare, why), true
 	}
+
 	return "", false
 }
 
-// keep looks after a boot that runs, or is about to.
+// planRunning plans for a guest that is running or was about to be resumed: reboots, device changes, and recovery from
+// disk errors.
 func keep(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	switch {
@@ -409,9 +443,9 @@ func keep(want *agentpb.Boot, o Observed) []Step {
 		return append([]Step{{Op: OpSeen, Epoch: r.Epoch}}, abreast(reboots(want, o), rewire(want, o))...)
 	case g.State == hypervisor.Running:
 		return abreast(abreast(reboots(want, o), rewire(want, o)), followUSB(o))
-	case !r.Resumed: // we stopped between recording the intent and resuming
+	case !r.Resumed: // the agent stopped between saving Resuming and resuming the guest
 		return []Step{{Op: OpResume, Epoch: r.Epoch}, {Op: OpSeen, Epoch: r.Epoch}}
-	case g.Stalled:
+	case g.Stalled: // QEMU paused the guest because its disk is full or failing; resuming retries the I/O
 		resume := []Step{{Op: OpResume, Epoch: r.Epoch}}
 		if left := o.LastResume.Add(o.Limits.Stall).Sub(o.Now); left > 0 {
 			return append([]Step{{Op: OpWait, After: left, Why: "for the guest's disk"}}, resume...)
@@ -422,16 +456,18 @@ func keep(want *agentpb.Boot, o Observed) []Step {
 	}
 }
 
-// reboots asks the guest for the reboots that the assignment counts, once for all
-// that came together.
+// planReboot plans a reboot if the assignment's reboot count is ahead of the record's. One reboot satisfies all pending
+// requests. A guest that does not reboot in time is reset.
 func reboots(want *agentpb.Boot, o Observed) []Step {
 	r, n := o.Record, want.GetRebootCount()
 	if n <= r.RebootsDone {
 		return nil
 	}
+
 	done := Step{Op: OpDone, Epoch: r.Epoch, Count: n}
 	hard := []Step{{Op: OpReset, Epoch: r.Epoch, Count: n}, done}
 	wait := func(d time.Duration) Step { return Step{Op: OpWait, After: d, Why: "for the guest to reboot"} }
+
 	if r.RebootAsked.IsZero() {
 		return append([]Step{{Op: OpReboot, Epoch: r.Epoch, Count: n}, wait(o.Limits.Reboot)}, hard...)
 	}

@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// nicsKey names the set of interfaces that the network serves, in whatever order.
+// nicsKey returns a string that identifies the set of interfaces that should carry traffic. When it changes, the
+// network must be applied again.
 func nicsKey(want *agentpb.Boot) string {
 	var ids []string
 	for _, i := range want.GetInterfaces() {
@@ -21,12 +22,12 @@ func nicsKey(want *agentpb.Boot) string {
 	return "nics " + strings.Join(ids, " ")
 }
 
-// Served reports whether an assigned interface is to have traffic: one that the guest is asked
-// for has, until it is let go.
+// CarriesTraffic reports whether an assigned interface should carry traffic. In a normal detach, it does until the
+// guest releases it. Only a forced detach cuts it off earlier.
 func Served(i *agentpb.Interface) bool { return i.GetDetach() != agentpb.Interface_FORCED }
 
-// detachOf says how a device is to leave the guest. One that is not assigned at all is
-// given up by the servers, and is only to be cleared away.
+// detachOf returns the detach mode that the assignment gives a device. A device that is missing from the assignment
+// counts as a normal detach: the control plane has forgotten it, and only the cleanup remains.
 func detachOf(want *agentpb.Boot, id string) agentpb.Interface_Detach {
 	for _, a := range assignedTo(want) {
 		if a.id == id {
@@ -36,20 +37,22 @@ func detachOf(want *agentpb.Boot, id string) agentpb.Interface_Detach {
 	return agentpb.Interface_ASKED
 }
 
-// attachments says which of the assigned devices the guest has, and which of those that it
-// is asked for it has no more.
+// attachments returns the status of each assigned device whose attach or detach is complete. Devices in transition are
+// omitted.
 func (o *Observed) attachments(want *agentpb.Boot) []*agentpb.AttachmentStatus {
 	r := o.Record
 	if r == nil || r.Ended != nil || r.Epoch != want.GetEpoch() {
 		return nil
 	}
+
 	var out []*agentpb.AttachmentStatus
 	for _, a := range assignedTo(want) {
 		d, there := find(r.devices(), a.id)
 		at := o.has(a.key)
 		state := agentpb.AttachmentStatus_ATTACHED
 		switch {
-		case a.detach == agentpb.Interface_NO && there && d.parting().Leaving.IsZero() && r.Resumed && at == hypervisor.Up: // a link comes after its rules
+		// An interface's link is up only after its firewall rules are in place.
+		case a.detach == agentpb.Interface_NO && there && d.parting().Leaving.IsZero() && r.Resumed && at == hypervisor.Up:
 		case a.detach != agentpb.Interface_NO && !there && at == hypervisor.Gone && o.Taps[a.id] == TapAbsent,
 			a.detach == agentpb.Interface_FORCED && there && !d.parting().Cut.IsZero():
 			state = agentpb.AttachmentStatus_DETACHED
@@ -58,10 +61,12 @@ func (o *Observed) attachments(want *agentpb.Boot) []*agentpb.AttachmentStatus {
 		}
 		out = append(out, &agentpb.AttachmentStatus{Id: a.attachment, State: state})
 	}
+
 	return out
 }
 
-// has says how far the guest has a device.
+// deviceState returns the state of a device in the guest. The key is an interface's MAC address or a disk's serial
+// number.
 func (o *Observed) has(key string) hypervisor.DeviceState {
 	if o.Guest == nil {
 		return hypervisor.Gone
@@ -69,7 +74,7 @@ func (o *Observed) has(key string) hypervisor.DeviceState {
 	return max(o.Guest.NICs[key], o.Guest.Disks[key])
 }
 
-// recordDevice and forgetDevice are steps on the record's devices; they note in o that they are done.
+// recordDevice returns the step that adds a device to the record, and updates o to the state after that step.
 func (o *Observed) recordDevice(d device) Step {
 	r := *o.Record
 	r.put(d)
@@ -77,6 +82,7 @@ func (o *Observed) recordDevice(d device) Step {
 	return about(OpRecordDevice, r.Epoch, d)
 }
 
+// forgetDevice returns the step that removes a device from the record, and updates o to the state after that step.
 func (o *Observed) forgetDevice(d device) Step {
 	r := *o.Record
 	r.remove(d)
@@ -84,29 +90,32 @@ func (o *Observed) forgetDevice(d device) Step {
 	return about(OpForgetDevice, r.Epoch, d)
 }
 
-// reassign gives a boot that has not run yet the devices that it is assigned now, in their
-// order.
+// syncDevices makes the record's devices match the assignment, including their order, for a guest that has not run yet.
+// A guest that was already started paused is destroyed, so that it starts again with the new devices.
 func (o *Observed) reassign(want *agentpb.Boot) []Step {
 	wanted := newRecord(want, o.Now, o.TapName)
 	if alike(o.Record.devices(), wanted.devices()) {
 		return nil
 	}
+
 	var steps []Step
 	if o.Guest != nil && o.Guest.State == hypervisor.Paused {
 		steps = append(steps, Step{Op: OpDestroy, Epoch: o.Record.Epoch, Why: "its devices changed before it first ran"})
 		*o = o.ended()
 	}
+
 	for _, d := range o.Record.devices() {
 		if _, keep := find(wanted.devices(), d.id()); keep {
 			continue
 		}
 		steps = append(steps, o.clearDevice(d)...)
 	}
+
 	steps = append(steps, enlistAll(o, wanted.NICs, func(r *Record) []NIC { return r.NICs })...)
 	return append(steps, enlistAll(o, wanted.Disks, func(r *Record) []Disk { return r.Disks })...)
 }
 
-// enlistAll puts each device last, until all are in order.
+// recordInOrder moves each wanted device to the end of the record's list, until the list equals wanted.
 func enlistAll[D device](o *Observed, wanted []D, have func(*Record) []D) []Step {
 	var steps []Step
 	for _, d := range wanted {
@@ -117,11 +126,12 @@ func enlistAll[D device](o *Observed, wanted []D, have func(*Record) []D) []Step
 	return steps
 }
 
+// sameDevices reports whether two lists have the same device IDs in the same order.
 func alike[D device](a, b []D) bool {
 	return slices.EqualFunc(a, b, func(a, b D) bool { return a.id() == b.id() })
 }
 
-// clearDevice clears away what the host has of a device that the guest does not have.
+// cleanUpDevice returns the steps that remove a device's tap and record entry, once the guest no longer has the device.
 func (o *Observed) clearDevice(d device) []Step {
 	var steps []Step
 	if o.Taps[d.id()] != TapAbsent {
@@ -130,11 +140,12 @@ func (o *Observed) clearDevice(d device) []Step {
 	return append(steps, o.forgetDevice(d))
 }
 
-// rewire plugs devices into a running guest and has it let go of others, until it has
-// those that it is assigned. One that has to wait holds up no other.
+// planHotplug plugs and unplugs devices until a running guest has exactly its assigned devices. A device that has to
+// wait does not delay the others.
 func rewire(want *agentpb.Boot, o Observed) []Step {
 	wanted := newRecord(want, o.Now, o.TapName).devices()
 	had := o.Record.devices()
+
 	var steps, waits []Step
 	add := func(d device, do []Step) {
 		if left := o.Held[d.id()].Sub(o.Now); left > 0 && len(do) > 0 && do[0].Op != OpWait {
@@ -146,15 +157,19 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 			steps = append(steps, do...)
 		}
 	}
+
+	// Unplug the devices that are no longer wanted. An unplug that has begun always runs to completion.
 	for _, d := range had {
 		if _, keep := find(wanted, d.id()); !keep || !d.parting().Leaving.IsZero() {
 			add(d, leave(&o, d, detachOf(want, d.id()) == agentpb.Interface_FORCED))
 		}
 	}
+
+	// Plug in the missing devices, and apply changed sizes and I/O limits.
 	for _, d := range wanted {
 		have, there := find(had, d.id())
 		if there && !have.parting().Leaving.IsZero() {
-			continue // it is plugged again when it has left
+			continue // it is plugged in again after its unplug completes
 		}
 		if !there && slices.ContainsFunc(o.Record.Disks, func(other Disk) bool { return other.key() == d.key() }) {
 			continue // another CD must leave the drive first
@@ -162,6 +177,7 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 		if !there {
 			steps = append(steps, o.recordDevice(d))
 		}
+
 		switch d := d.(type) {
 		case NIC:
 			add(d, join(&o, d))
@@ -174,42 +190,50 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 			}
 		}
 	}
+
 	if root := (Disk{ID: want.GetRootVolume(), Device: want.GetRootDevice()}); o.Shapeless[root.ID] {
 		add(root, []Step{about(OpShape, o.Record.Epoch, root)})
 	}
+
 	return abreast(steps, waits)
 }
 
-// join gives a running guest an interface. It sees the link when the tap is where its
-// packets are filtered, and not before.
+// planPlugNIC hot-plugs a network interface into a running guest. The link comes up only after the tap (the host's end
+// of the interface) is in its VPC, where the firewall filters its packets.
 func join(o *Observed, n NIC) []Step {
 	epoch := o.Record.Epoch
 	at, tap := o.has(n.MAC), o.Taps[n.ID]
 	step := func(op Op) Step { return Step{Op: op, Epoch: epoch, NIC: n} }
+
 	var steps []Step
 	switch {
 	case at == hypervisor.Up && tap == TapAttached:
 		return nil
-	case at != hypervisor.Gone && tap == TapAbsent: // somebody deleted the tap that it has open
+	// Someone deleted the tap, and QEMU cannot open a replacement without a new hot plug.
+	case at != hypervisor.Gone && tap == TapAbsent:
 		lost := step(OpUnplug)
 		lost.Why = lostTap
 		return []Step{lost}
-	case at == hypervisor.Gone && tap == TapAttached: // of an agent that died, or a guest that let go unasked
+	// Left by a crashed agent or by a guest that ejected the device; QEMU needs the tap in the host's namespace.
+	case at == hypervisor.Gone && tap == TapAttached:
 		steps, tap = append(steps, step(OpDeleteTap)), TapAbsent
 	}
+
 	if tap == TapAbsent {
 		steps, tap = append(steps, step(OpTap)), TapInHost
 	}
 	if at == hypervisor.Gone {
 		steps = append(steps, step(OpPlug))
 	}
+
 	if tap == TapInHost {
 		if !o.NetworkReady {
 			steps, o.NetworkReady = append(steps, Step{Op: OpNetwork, Epoch: epoch}), true
 		}
 		steps = append(steps, step(OpAttach))
 	}
-	if at == hypervisor.Up { // somebody had moved the tap
+
+	if at == hypervisor.Up { // the link is already up; someone had only moved the tap
 		return steps
 	}
 	return append(steps, step(OpLink))
@@ -217,7 +241,7 @@ func join(o *Observed, n NIC) []Step {
 
 const lostTap = "its tap was deleted"
 
-// impaired says what a running guest lacks of the host, and what to do; empty if nothing.
+// impaired returns a message for the user if a running guest has lost an interface's tap, or else "".
 func (r *Record) impaired() string {
 	if r.Ended != nil {
 		return ""
@@ -231,15 +255,16 @@ func (r *Record) impaired() string {
 	return ""
 }
 
-// leave has a running guest let go of a device. One that is taken by force is given up soon:
-// the network serves the interface no more, or the volume's file is closed, and what the guest
-// has of it leads nowhere.
+// planUnplug removes a device from a running guest. A hot unplug needs the guest's cooperation, so the request is
+// repeated until the guest releases the device. With force, the device is cut off after a short wait: the interface's
+// traffic is blocked, or the volume's file is closed. The guest may then still list the device, but cannot use it.
 func leave(o *Observed, d device, force bool) []Step {
 	epoch, p := o.Record.Epoch, d.parting()
-	after := o.clearDevice(d) // the tap goes last: QEMU has it open
+	after := o.clearDevice(d) // the tap is deleted last, because QEMU has it open
 	if o.has(d.key()) == hypervisor.Gone {
 		return after
 	}
+
 	wait := Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to release " + d.id()}
 	again := o.Limits.Button
 	if !p.Leaving.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.Unplug { // overdue
@@ -249,9 +274,11 @@ func leave(o *Observed, d device, force bool) []Step {
 			return append([]Step{about(OpStuck, epoch, d), wait}, after...)
 		}
 	}
+
 	if p.Leaving.IsZero() || o.Now.Sub(p.Asked) >= again {
 		return append([]Step{about(OpUnplug, epoch, d), wait}, after...)
 	}
+
 	if force && p.Cut.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.Force {
 		var cut []Step
 		if _, nic := d.(NIC); nic && !o.NetworkReady {
@@ -259,10 +286,12 @@ func leave(o *Observed, d device, force bool) []Step {
 		}
 		return append(append(cut, about(OpCut, epoch, d), wait), after...)
 	}
+
 	return append([]Step{wait}, after...)
 }
 
-// abreast puts one plan before another, so that what only waits holds up nothing.
+// mergePlans concatenates two independent plans. Only the first step of a plan is run, so b goes first if a begins with
+// a wait and b can proceed sooner.
 func abreast(a, b []Step) []Step {
 	waits := func(s []Step) bool { return len(s) > 0 && s[0].Op == OpWait }
 	switch {

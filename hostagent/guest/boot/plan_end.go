@@ -7,13 +7,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// stop ends a boot that is wanted no longer.
+// planStop plans a requested stop. It hibernates the guest or presses its power button, and destroys a guest that does
+// not power off in time. A forced stop destroys the guest at once.
 func stop(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	asked := r.asked()
 	if g == nil || g.State == hypervisor.Ended {
 		return finish(o, asked)
 	}
+
 	destroy := func(why string) []Step {
 		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: why}}, finish(o.ended(), asked)...)
 	}
@@ -31,10 +33,13 @@ func stop(want *agentpb.Boot, o Observed) []Step {
 		button := []Step{{Op: OpButton, Epoch: r.Epoch}, {Op: OpWait, After: o.Limits.Button, Why: "for the guest to power off"}}
 		return append(button, finish(o.ended(), asked)...)
 	}
+
 	left := r.StopAsked.Add(o.Limits.Stop).Sub(o.Now)
 	if left <= 0 {
 		return destroy(fmt.Sprintf("it did not power off within %v", o.Limits.Stop))
 	}
+
+	// The button is pressed repeatedly, because a guest that is still booting misses a press.
 	again := r.Button.Add(o.Limits.Button).Sub(o.Now)
 	wait := Step{Op: OpWait, After: min(left, max(again, 0)), Why: "for the guest to power off"}
 	if again <= 0 {
@@ -44,10 +49,10 @@ func stop(want *agentpb.Boot, o Observed) []Step {
 	return append([]Step{wait}, finish(o.ended(), asked)...)
 }
 
-// hibernated is the end of a guest whose memory is saved. The servers know it by its code.
+// hibernated is the ending of a guest whose memory was saved. The control plane recognizes it by its code.
 var hibernated = Ending{Cause: CauseAsked, Code: "Client.UserInitiatedHibernate"}
 
-// asked is the end of a guest that was to end.
+// requestedEnding returns the ending of a guest whose stop was requested.
 func (r *Record) asked() Ending {
 	switch {
 	case r.Saved:
@@ -59,7 +64,7 @@ func (r *Record) asked() Ending {
 	return Ending{Cause: CauseAsked}
 }
 
-// ended returns o as it is once the guest has ended.
+// withGuestEnded returns a copy of o in which the guest has ended, for planning the steps that follow its end.
 func (o Observed) ended() Observed {
 	if o.Guest != nil {
 		g := *o.Guest
@@ -69,14 +74,16 @@ func (o Observed) ended() Observed {
 	return o
 }
 
-// finish records an end and clears the guest away.
+// planEnd returns the steps that record a boot's end and then clean up.
 func finish(o Observed, e Ending) []Step {
 	return append([]Step{{Op: OpEnd, Epoch: o.Record.Epoch, Ending: e}}, clear(o)...)
 }
 
-// clear removes what a boot whose end is recorded has left.
+// planCleanup returns the steps that remove an ended boot's guest, taps and leftover files.
 func clear(o Observed) []Step { return clearFor(nil, o) }
 
+// planCleanupFor is planCleanup with the assignment, which may be nil. After a migration, the assignment determines
+// when the source may remove its volume files.
 func clearFor(want *agentpb.Boot, o Observed) []Step {
 	r := o.Record
 	var steps []Step
@@ -89,17 +96,19 @@ func clearFor(want *agentpb.Boot, o Observed) []Step {
 		}
 		steps = append(steps, Step{Op: OpForget, Epoch: g.Epoch})
 	}
+
 	steps = append(steps, deleteTap(&o)...)
 	steps = append(steps, drops(want, o)...)
 	return append(steps, Step{Op: OpRelease, Epoch: r.Epoch})
 }
 
-// ending says why a guest that had run is there no longer.
+// endReason works out why a guest that was running has ended.
 func (o *Observed) ending(want *agentpb.Boot) Ending {
 	r, g := o.Record, o.Guest
 	if (want != nil && want.GetWant() != agentpb.Boot_WANT_RUNNING) || !r.StopAsked.IsZero() {
 		return r.asked()
 	}
+
 	end := hypervisor.EndUnknown
 	if g != nil {
 		end = g.End
@@ -107,12 +116,14 @@ func (o *Observed) ending(want *agentpb.Boot) Ending {
 	crashed := func(why string) Ending {
 		return Ending{Cause: CauseCrashed, Code: "Server.InternalError", Message: "Server.InternalError: " + why}
 	}
+
 	if r.Incoming != nil && !r.Arrived.IsZero() && !r.Resumed {
 		return lostOnArrival("it could not be resumed")
 	}
 	if e, ok := o.byHost(); ok {
 		return e
 	}
+
 	switch end {
 	case hypervisor.EndPoweroff:
 		return Ending{Cause: CausePoweroff, Code: "Client.InstanceInitiatedShutdown",
@@ -128,22 +139,26 @@ func (o *Observed) ending(want *agentpb.Boot) Ending {
 	}
 }
 
-// orphan looks after an instance that nobody assigns to this host. What runs goes on.
+// planUnassigned plans for an instance that is no longer assigned to this host. A running guest keeps running. An ended
+// guest is cleaned up, and its console log is kept for a while.
 func orphan(o Observed) []Step {
 	r, g := o.Record, o.Guest
 	if r == nil && g == nil {
 		return nil
 	}
+
 	if g != nil && g.State == hypervisor.Paused && r != nil && r.Incoming != nil && r.Arrived.IsZero() {
 		return append([]Step{{Op: OpDestroy, Epoch: g.Epoch, Why: "its incoming " +
 			"migration was cancelled"}}, finish(o.ended(), notArrived("its assignment was withdrawn"))...)
 	}
+
 	if g != nil && g.State != hypervisor.Ended {
 		return nil
 	}
 	if r == nil {
 		return []Step{{Op: OpForget, Epoch: g.Epoch}}
 	}
+
 	switch {
 	case r.Released.IsZero() && r.Ended == nil:
 		e := Ending{Cause: CauseAsked, Message: "its assignment was withdrawn before it ran"}
@@ -154,6 +169,7 @@ func orphan(o Observed) []Step {
 	case r.Released.IsZero():
 		return clear(o)
 	}
+
 	if left := r.Released.Add(o.Limits.Keep).Sub(o.Now); left > 0 {
 		return []Step{{Op: OpWait, After: left, Why: "to keep the console"}, {Op: OpDiscard, Epoch: r.Epoch}}
 	}

@@ -8,42 +8,44 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Going is how far an attempt of this process is to move a guest to another host.
+// MigrationState is the state of this process's attempt to live-migrate a guest to another host.
 type Going int
 
-// The stages of an attempt.
+// The states of an outgoing migration.
 const (
-	GoingNot    Going = iota
-	GoingOn           // under way
-	GoingFailed       // the guest is here
-	GoingGone         // the other host has all of it, and it is paused here
+	GoingNot    Going = iota // no attempt exists
+	GoingOn                  // the guest is being copied to the destination
+	GoingFailed              // the guest remains on this host
+	GoingGone                // the destination has the guest's complete state, and the guest is paused here
 )
 
-// The steps of moves.
+// The steps of a live migration, which copies a running guest from a source host to a destination host.
 const (
-	OpReceive Op = "receive" // be ready for the guest that comes
-	OpArrive  Op = "arrive"  // record that it is this boot now
-	OpGo      Op = "go"      // begin to move the guest to another host
-	OpGiveUp  Op = "give-up" // end the attempt
-	OpStay    Op = "stay"    // record that the guest stays
-	OpLetGo   Op = "let-go"  // end the guest that has moved
-	OpDrop    Op = "drop"    // remove the volumes' files, if they are another host's now
+	OpReceive Op = "receive" // destination: get ready to accept the guest
+	OpArrive  Op = "arrive"  // destination: record that the guest now belongs to this host
+	OpGo      Op = "go"      // source: start copying the guest to the destination
+	OpGiveUp  Op = "give-up" // source: cancel the attempt in progress
+	OpStay    Op = "stay"    // source: record that the attempt is over and the guest stays here
+	OpLetGo   Op = "let-go"  // source: destroy the paused guest that a completed migration leaves behind
+	OpDrop    Op = "drop"    // either host: remove the files of volumes that belong to the other host
 )
 
-// planIncoming brings a boot that another host's guest moves to as far as to where it can
-// arrive, and no further.
+// planIncoming plans the destination's side of a live migration. It prepares the host and then waits. The guest is
+// resumed only once the assignment no longer names a source, which means that the source will never run the guest
+// again.
 func planIncoming(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	step := func(op Op) Step { return Step{Op: op, Epoch: r.Epoch} }
+
 	switch {
 	case !r.Arrived.IsZero():
 		return arrived(want, o)
-	case want.GetFrom() == nil:
+	case want.GetFrom() == nil: // the control plane has handed the guest over to this host
 		next := *r
 		next.Arrived = o.Now
 		o.Record, o.NetworkReady = &next, false
 		return append([]Step{step(OpArrive)}, arrived(want, o)...)
-	case g != nil && g.State == hypervisor.Running: // somebody resumed it by hand, and the source may run
+	case g != nil && g.State == hypervisor.Running: // someone resumed the guest by hand, and it may also be running on the source
 		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: "it was resumed before the " +
 			"migration finished"}}, finish(o.ended(), notArrived("it was resumed during the migration"))...)
 	case g != nil && g.State == hypervisor.Ended:
@@ -51,6 +53,7 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 	case g != nil:
 		return []Step{{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to arrive"}}
 	}
+
 	var steps []Step
 	if !o.ImageReady {
 		steps = append(steps, step(OpImage))
@@ -61,6 +64,8 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 	if !o.NetworkReady {
 		steps = append(steps, step(OpNetwork))
 	}
+
+	// QEMU can open only a tap in the host's network namespace, so a tap that is already in its VPC is recreated.
 	for _, n := range r.NICs {
 		if o.Taps[n.ID] == TapAttached {
 			steps = append(steps, Step{Op: OpDeleteTap, Epoch: r.Epoch, NIC: n})
@@ -69,27 +74,31 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 			steps = append(steps, Step{Op: OpTap, Epoch: r.Epoch, NIC: n})
 		}
 	}
+
 	if !o.Expected {
 		steps = append(steps, step(OpReceive))
 	}
 	return append(steps, Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to arrive"})
 }
 
+// notArrived returns the ending of a destination's boot whose guest was never handed over.
 func notArrived(why string) Ending {
 	return Ending{Cause: CauseFailed, Code: "Server.MigrationFailed", Message: "Server.MigrationFailed: " +
 		"the guest did not reach the destination host: " + why}
 }
 
+// lostOnArrival returns the ending of a guest that was lost after the handover, when the source can no longer resume
+// it.
 func lostOnArrival(why string) Ending {
 	return Ending{Cause: CauseCrashed, Code: "Server.MigrationFailed", Message: "Server.MigrationFailed: " +
 		"the guest was lost after it migrated to the destination host: " + why}
 }
 
-// arrived lets a guest run that has moved here: the source let go of it for ever. There is
-// nothing to start it from if it is lost.
+// planAfterArrival connects and resumes a guest that has migrated to this host. The source has given the guest up for
+// good, so if the guest is lost here, the boot has crashed.
 //
-// An interface that was taken from it by force on its way is in no plan of the network: it is
-// let go once the guest runs.
+// An interface that was force-detached during the migration is skipped, because the network no longer includes it. It
+// is unplugged once the guest runs.
 func arrived(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	lost := func(why string) []Step {
@@ -99,12 +108,14 @@ func arrived(want *agentpb.Boot, o Observed) []Step {
 		}
 		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: why}}, finish(o.ended(), e)...)
 	}
+
 	switch {
 	case g == nil || g.State == hypervisor.Ended:
 		return lost("its process exited")
 	case !r.Arrived.IsZero() && o.Now.Sub(r.Arrived) >= o.Limits.Arrive:
 		return lost(fmt.Sprintf("it did not resume within %v", o.Limits.Arrive))
 	}
+
 	var steps []Step
 	if !o.NetworkReady {
 		steps = append(steps, Step{Op: OpNetwork, Epoch: r.Epoch})
@@ -120,18 +131,21 @@ func arrived(want *agentpb.Boot, o Observed) []Step {
 			steps = append(steps, Step{Op: OpAttach, Epoch: r.Epoch, NIC: n})
 		}
 	}
+
 	return append(steps, Step{Op: OpResume, Epoch: r.Epoch}, Step{Op: OpSeen, Epoch: r.Epoch})
 }
 
-// going moves a guest to the host that the assignment names, or sees to it that it stays.
-// It reports false if there is nothing of that to do.
+// planOutgoing plans the source's side of a live migration: it starts, cancels or completes an attempt, or records its
+// failure. It returns false if no migration needs attention.
 func going(want *agentpb.Boot, o Observed) ([]Step, bool) {
 	r, g := o.Record, o.Guest
 	to := want.GetTo()
 	wanted := to != nil && !to.GetCancel() && want.GetWant() == agentpb.Boot_WANT_RUNNING && r.StopAsked.IsZero()
 	wait := Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to move"}
+
 	switch o.Going {
 	case GoingGone:
+		// The end is saved first, so that this host never resumes the guest, even after a crash.
 		return append([]Step{{Op: OpEnd, Epoch: r.Epoch, Ending: Ending{Cause: CauseMoved}}, {Op: OpLetGo, Epoch: r.Epoch}}, clear(o)...), true
 	case GoingOn:
 		if !wanted && !o.GivenUp {
@@ -139,9 +153,12 @@ func going(want *agentpb.Boot, o Observed) ([]Step, bool) {
 		}
 		return []Step{wait}, true
 	}
+
 	if g == nil || g.State == hypervisor.Ended {
 		return nil, false
 	}
+
+	// The record has the epoch of the last attempt that began (Going), and of the last attempt that failed (Stays).
 	begun := r.Going > r.Stays
 	if !begun && (to == nil || to.GetEpoch() <= r.Stays) {
 		return nil, false
@@ -149,14 +166,15 @@ func going(want *agentpb.Boot, o Observed) ([]Step, bool) {
 	if !begun && wanted && r.Resumed && g.State == hypervisor.Running {
 		return []Step{{Op: OpGo, Epoch: r.Epoch, Count: to.GetEpoch()}, wait}, true
 	}
+
 	var steps []Step
-	if begun && g.State == hypervisor.Paused { // the attempt has left it so, and the other host never runs it
+	if begun && g.State == hypervisor.Paused { // the failed attempt paused the guest, and the destination will never run it
 		steps = append(steps, Step{Op: OpResume, Epoch: r.Epoch})
 	}
 	return append(steps, stay(to, r, o)), true
 }
 
-// stay records why a guest does not move.
+// migrationFailureStep returns the step that records why the guest stays on this host.
 func stay(to *agentpb.To, r *Record, o Observed) Step {
 	s := Step{Op: OpStay, Epoch: r.Epoch, Count: max(r.Going, to.GetEpoch())}
 	switch {
@@ -172,12 +190,13 @@ func stay(to *agentpb.To, r *Record, o Observed) Step {
 	return s
 }
 
-// drops removes what a move leaves of the volume: the source's file once the move is the
-// control plane's truth too, the destination's if the guest never came.
+// planDropVolumes removes the volume files that a migration leaves behind. The source removes its files once the
+// control plane has confirmed the migration. The destination removes its files if the guest never arrived. Files on
+// shared storage are kept.
 func drops(want *agentpb.Boot, o Observed) []Step {
 	r := o.Record
 	switch {
-	case r.Volume == "": // done
+	case r.Volume == "": // already removed
 	case r.Ended != nil && r.Ended.Cause == CauseMoved && !r.GoingShared:
 		if want.GetEpoch() == r.Epoch && want.GetWant() == agentpb.Boot_WANT_RUNNING {
 			return []Step{{Op: OpWait, After: 10 * time.Second, Why: "for the control plane to confirm the migration"}, {Op: OpDrop, Epoch: r.Epoch}}

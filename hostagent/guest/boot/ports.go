@@ -8,106 +8,108 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Volumes gives a boot its volumes. The methods are idempotent. They answer
-// ErrNotYet while somebody else's work is under way, and a *Failure when trying again
-// is of no use.
+// Volumes provides a boot's volumes. The methods are idempotent. They return ErrNotYet while background work is in
+// progress, and a *Failure if retrying cannot help.
 type Volumes interface {
-	// Image sees to it that the image a volume rests on is on this host.
+	// Image makes sure that the image from which a volume was created is on this host.
 	Image(ctx context.Context, volume string) error
-	// Volume sees to it that the volume's file is on this host, and says where.
+	// Volume makes sure that the volume's file is on this host, and returns its location.
 	Volume(ctx context.Context, volume string) (hypervisor.Disk, error)
-	// Shape is what a volume is to be like for its guest; zero if nothing is known of it.
+	// Shape returns the volume's desired size and I/O limits, or zero if the volume is unknown.
 	Shape(volume string) hypervisor.Shape
-	// UEFI sees to it that the volume has the variables that its guest starts with, and says
-	// what starts it; nil if that is a BIOS.
+	// UEFI makes sure that the guest's UEFI variables (its firmware settings) exist, and returns its firmware
+	// configuration. It returns nil if the guest boots with a BIOS.
 	UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UEFI, error)
-	// Drop removes the volume's file, unless the volume is this host's.
+	// Drop removes the volume's file, unless the volume is assigned to this host.
 	Drop(ctx context.Context, volume string) error
-	// Abandon removes the file of a volume that no guest has ever used: its boot could not
-	// begin here, and may elsewhere. Anything that was written stays.
+	// Abandon removes the file of a volume that no guest has used, after its boot failed to start here and may be
+	// retried on another host. It keeps a file that contains written data.
 	Abandon(volume string) error
 }
 
-// Memories keeps the memory of guests beside their root volumes. Save and Restore take as long as the memory is large.
+// Memories saves and restores the RAM of guests, for hibernation and fast launch. The memory is stored next to the root
+// volume. Save and Restore take time in proportion to its size.
 type Memories interface {
 	// Save pauses the boot's guest and stores its memory durably, under the name that the assignment gives.
 	Save(ctx context.Context, b *agentpb.Boot) error
-	// Has reports whether the memory that the assignment names is here.
+	// Has reports whether the saved memory that the assignment names is on this host.
 	Has(b *agentpb.Boot) (bool, error)
-	// Restore starts a guest, paused, that continues from that memory.
+	// Restore starts a paused guest from the saved memory that the assignment names.
 	Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.Spec) error
-	// Forget durably removes the memory beside the boot's volumes, whatever its name.
+	// Forget durably removes all saved memory that is stored with the boot's volumes.
 	Forget(b *agentpb.Boot) error
-	// Woke is called when a restored guest runs.
+	// OnResume is called when a restored guest has been resumed.
 	Woke(b *agentpb.Boot)
 }
 
-// Mover carries guests from host to host.
+// Mover performs live migrations between hosts.
 type Mover interface {
-	// Expect has this host take the guest that becomes the one of spec.
+	// Expect allows the source host to send a guest, which is created on this host from spec.
 	Expect(spec hypervisor.Spec, from *agentpb.From)
-	// Expects says whether it would take, or has taken, a boot's.
+	// Expects reports whether Expect was called for a boot. It stays true after the guest has arrived.
 	Expects(instance string, epoch int64) bool
-	// Forget ends that.
+	// Forget undoes Expect.
 	Forget(instance string)
-	// Settle gives a guest that has arrived its connections, before it runs.
+	// RestoreConnections adds a migrated guest's open connections to this host's stateful firewall, before the guest
+	// resumes.
 	Settle(ctx context.Context, b *agentpb.Boot) error
-	// Go moves a guest as the assignment says, as far as to where the other host has all
-	// of it and it is paused here. After an error the guest is here.
+	// Send migrates a guest to the destination that the assignment names. On success, the destination has the guest's
+	// complete state, and the guest is paused here. After an error, the guest remains on this host.
 	Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error)
 }
 
-// Network gives a boot its interfaces. The methods that change are idempotent, and
-// may answer ErrNotYet or a *Failure.
+// Network connects a boot's interfaces. Each interface has a tap: a virtual Ethernet device on the host, through which
+// QEMU passes the guest's frames. The methods that make changes are idempotent, and may return ErrNotYet or a *Failure.
 type Network interface {
-	// Apply makes the boot's VPC ready for its interfaces: namespace, bridges, rules,
-	// DHCP and metadata, before any packet of the guest can pass.
+	// Apply sets up the boot's VPC on this host: the network namespace, bridges, firewall rules, DHCP and the metadata
+	// service. It must finish before the guest can send a packet.
 	Apply(ctx context.Context, b *agentpb.Boot) error
-	// Tap says where an interface's tap is.
+	// Tap returns the location of an interface's tap.
 	Tap(ctx context.Context, nic NIC) (TapState, error)
-	// CreateTap makes the tap in the host's namespace: a multiqueue tap if the interface has several queues.
+	// CreateTap creates the tap in the host's namespace. It is a multiqueue tap if the interface has several queues.
 	CreateTap(ctx context.Context, nic NIC) error
-	// AttachTap moves the tap into its VPC's namespace, onto its bridge, and up.
+	// AttachTap moves the tap into its VPC's namespace, adds it to its bridge, and brings it up.
 	AttachTap(ctx context.Context, nic NIC) error
 	// RemoveTap deletes the tap, wherever it is.
 	RemoveTap(ctx context.Context, nic NIC) error
 }
 
-// Guardian ends guests that may be started elsewhere when this host's lease has run out.
-// Marked guests begin to run only under a lease.
+// Guardian fences guests that the control plane may restart on another host. The host holds a lease, which it renews by
+// contact with the control plane. When the lease expires, the guardian kills the marked guests, so that an instance
+// never runs twice.
 type Guardian interface {
-	// Mark has a boot ended with the lease. It is in force when it returns.
+	// Mark registers a guest to be killed when the lease expires. The mark is in effect when Mark returns.
 	Mark(instance string, epoch int64) error
-	// Unmark ends that.
+	// Unmark removes an instance's mark.
 	Unmark(instance string) error
-	// May returns nil if marked guests may begin to run now.
+	// CheckLease returns nil if a marked guest may start now.
 	May() error
 	// MayMarkRunning reports whether a guest that already runs can be marked without being ended at once.
 	MayMarkRunning() bool
-	// Ended reports whether the guardian has ended a boot.
+	// Ended reports whether the guardian has killed a boot's guest.
 	Ended(instance string, epoch int64) bool
 }
 
-// TapState is where a tap is.
+// TapState is the location of a tap device.
 type TapState int
 
-// Where a tap can be.
+// The locations of a tap.
 const (
 	TapAbsent   TapState = iota
 	TapInHost            // in the host's namespace, for QEMU to open
 	TapAttached          // in its VPC's namespace
 )
 
-// TapName returns the name of an interface's tap: "tap" and the last 11 digits of
-// its id, as a link's name has at most 15 bytes.
+// TapName returns the name of an interface's tap: "tap" and the last 11 digits of the interface's ID. Linux limits a
+// link name to 15 bytes.
 func TapName(eni string) string { return "tap" + eni[max(0, len(eni)-11):] }
 
-// ErrNotYet is a port's answer when what is asked for is being made. The executor
-// looks again later and counts no failure.
+// ErrNotYet means that the requested resource is still being prepared. The executor tries again later, and does not
+// count a failure.
 var ErrNotYet = errors.New("not ready yet")
 
-// Failure is a port's answer when what is asked for can never be: the boot fails with
-// it. Code is EC2's, such as Server.InternalError; Message is for the user.
+// Failure is a permanent error, which fails a boot that has not run yet. Code is an EC2 error code, such as
+// Server.InternalError. Message is shown to the user.
 type Failure struct {
 	Code    string
 	Message string

@@ -10,24 +10,24 @@ import (
 	"path/filepath"
 )
 
-// Records keep the records of a host's instances, and what else outlives this process of them.
+// Records stores the boot records of a host's instances.
 type Records interface {
-	// Make prepares a place for an instance that gets its first record.
+	// Make creates an instance's directory, before its first record is saved.
 	Make(instance string) error
-	// Load returns an instance's record, which the caller may change; nil if there is none.
+	// Load returns an instance's record, or nil if it has none. The caller may modify the record.
 	Load(instance string) (*Record, error)
-	// Save replaces an instance's record so that a crash leaves the old one or the new one.
+	// Save replaces an instance's record atomically: a crash leaves either the old or the new record.
 	Save(r *Record) error
-	// Forget removes an instance's record, and all that is beside it.
+	// Forget removes an instance's record and its other files, such as the console log.
 	Forget(instance string) error
-	// Instances returns those that have a place, in any order.
+	// Instances returns the IDs of the stored instances, in any order.
 	Instances() ([]string, error)
 }
 
-// files are the records of a real host: boot.json in a folder for each instance, where its console's log is too.
+// fileRecords implements Records on a real host. Each instance has a directory with boot.json and the console log.
 type files struct {
-	dir      string // of the folders
-	volatile bool   // nothing has to outlive a power cut, so that nothing waits for the disk
+	dir      string // the parent of the instances' directories
+	volatile bool   // skips fsync, for records that need not survive a power failure
 	log      *slog.Logger
 }
 
@@ -36,14 +36,16 @@ const recordFile = "boot.json"
 // Make implements Records.
 func (f *files) Make(instance string) error {
 	dir := filepath.Join(f.dir, instance)
-	if err := os.MkdirAll(dir, 0o711); err != nil { // QEMU's user passes through to its own files
+	if err := os.MkdirAll(dir, 0o711); err != nil { // QEMU's user must traverse the directory to reach its files
 		return err
 	}
+
 	if selinux() {
-		if err := labelConsole(dir); err != nil { // the guest runs without its console's log
+		if err := labelConsole(dir); err != nil { // not fatal: the guest can run without a console log
 			f.log.Warn("virtlogd may be unable to write a console log", "instance_id", instance, "err", err)
 		}
 	}
+
 	return f.sync()
 }
 
@@ -57,6 +59,7 @@ func (f *files) Load(instance string) (*Record, error) {
 	if err != nil {
 		return nil, fmt.Errorf("boot record: %w", err)
 	}
+
 	r := &Record{}
 	if err := json.Unmarshal(b, r); err != nil {
 		return nil, fmt.Errorf("boot record %s: %w", path, err)
@@ -90,6 +93,7 @@ func (f *files) Instances() ([]string, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("list this host's instances: %w", err)
 	}
+
 	var out []string
 	for _, d := range dirs {
 		if d.IsDir() {
@@ -106,12 +110,15 @@ func (f *files) sync() error {
 	return syncDir(f.dir)
 }
 
+// replaceFile replaces a file atomically, by renaming a temporary file over it. With sync, the change also survives a
+// power failure.
 func replace(path string, content []byte, sync bool) error {
 	tmp := path + ".new"
 	f, err := os.OpenFile(tmp, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
+
 	_, err = f.Write(content)
 	if err == nil && sync {
 		err = f.Sync()
@@ -120,18 +127,21 @@ func replace(path string, content []byte, sync bool) error {
 	if err == nil {
 		err = cerr
 	}
+
 	if err == nil {
 		err = os.Rename(tmp, path)
 	}
 	if err != nil {
 		return errors.Join(err, os.Remove(tmp))
 	}
+
 	if !sync {
 		return nil
 	}
 	return syncDir(filepath.Dir(path))
 }
 
+// syncDir flushes a directory to disk. A file's creation, renaming or removal is durable only after that.
 func syncDir(dir string) error {
 	d, err := os.Open(dir)
 	if err != nil {

@@ -7,34 +7,35 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Offline says whether a host may start a guest again by itself after the host has restarted.
+// Offline says whether a host that has rebooted may restart a guest without asking a server of the control plane.
 type Offline struct {
 	// Allowed is false for a guest that could run on another host by now, or that needs a server to start.
 	Allowed bool
-	// ServerAnswers leaves the restart to the server.
+	// ServerAnswers means that a server is reachable, so the restart is left to the server.
 	ServerAnswers bool
-	// Wait is how much longer a server may take to answer.
+	// Wait is how much longer the host waits for a server before it restarts the guest.
 	Wait time.Duration
 }
 
 // The steps of a restart without a server.
 const (
 	OpInterrupt Op = "interrupt" // record that the host's shutdown has ended the guest
-	OpRestart   Op = "restart"   // make the record that of a boot which has not run
+	OpRestart   Op = "restart"   // reset the record, so that the same epoch is launched again
 )
 
-// StepRestarted is in the timeline of a boot that its host has started again.
+// StepRestarted is the timeline event of a boot that its host restarted without a server.
 const StepRestarted = "restarted-without-server"
 
-// afterEnd plans for a guest that has run and is gone.
+// planAfterEnd plans for a guest that ran and has ended. Usually it records the end. If the host's shutdown ended the
+// guest and no server answers, the host may restart the guest instead.
 func afterEnd(want *agentpb.Boot, o Observed) []Step {
 	r, ending := o.Record, o.ending(want)
 	if ending.Cause != CauseHost || !o.Offline.Allowed {
 		return finish(o, ending)
 	}
 
-	// The end stays unreported during a shutdown. Otherwise the server would withdraw the assignment, which the host needs if it
-	// returns before the server.
+	// The end is not reported during a shutdown. Otherwise the server would withdraw the assignment, which the host
+	// needs if it comes back before the server does.
 	var steps []Step
 	if !r.Interrupted {
 		steps = append(steps, Step{Op: OpInterrupt, Epoch: r.Epoch})
@@ -50,6 +51,7 @@ func afterEnd(want *agentpb.Boot, o Observed) []Step {
 	return append(append(steps, retire(&o)...), Step{Op: OpRestart, Epoch: r.Epoch})
 }
 
+// recordInterruption records that the host's shutdown ended the guest, and saves the run time so far.
 func (t *task) interrupt() error {
 	r := t.o.Record
 	r.Ran += t.runTime(r)
@@ -61,7 +63,8 @@ func (t *task) interrupt() error {
 	return nil
 }
 
-// restart keeps the epoch, so the servers need not hear of it, and the guest keeps running when they return.
+// restart resets the record so that the guest is launched again. The epoch stays the same, so the servers need not be
+// told, and the guest keeps running when they return.
 func (t *task) restart() error {
 	if err := os.RemoveAll(t.storeDir()); err != nil {
 		return err

@@ -13,38 +13,43 @@ import (
 
 const (
 	sightingsFile = "run-times.json"
-	// saveEvery, plus the time between two looks at a guest, bounds the run time that a power cut leaves uncounted.
+	// saveEvery is how often run times are saved. A power failure loses at most this much run time, plus the time
+	// between two observations.
 	saveEvery = 10 * time.Second
-	// unwatched is the longest time that a guest is assumed to have run after it was last seen.
+	// maxUnobserved is the longest time that a guest is assumed to have run after it was last seen.
 	unwatched = 15 * time.Second
 )
 
-// Stopwatch says when a guest was first resumed, by a clock that nobody can set.
+// Stopwatch records the host's uptime when a guest was first resumed. Unlike the wall clock, uptime cannot be set. It
+// is valid only until the host restarts, which changes HostRun.
 type Stopwatch struct {
 	HostRun string        `json:"host_run"`
 	Uptime  time.Duration `json:"uptime"`
 }
 
-// A sighting is how long a guest had run when it was last seen.
+// A runTimeSample is how long a guest had run when it was last seen.
 type sighting struct {
 	Epoch int64         `json:"epoch"`
 	Ran   time.Duration `json:"ran"`
-	// Unknown is set for a guest that outlived the host's clock, for example because libvirt saved and restored it.
+	// Unknown is set for a guest that survived a restart of the host, for example because libvirt saved and restored
+	// it.
 	Unknown bool `json:"unknown,omitempty"`
 }
 
-// sightings are saved together, so that the number of writes does not grow with the number of guests.
+// runTimeSamples has the latest sample of every guest. They are saved in one file, so that the number of writes does
+// not grow with the number of guests.
 type sightings struct {
 	mu         sync.Mutex
 	byInstance map[string]sighting // nil until the file is read
 	changed    bool
 }
 
-// withSightings calls fn with the lock held.
+// withSamples calls fn with the lock held. It loads the samples from their file on first use.
 func (e *Executor) withSightings(fn func(s *sightings)) {
 	s := &e.sightings
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.byInstance == nil {
 		data, err := os.ReadFile(filepath.Join(e.DataDir, sightingsFile))
 		if err == nil {
@@ -57,10 +62,11 @@ func (e *Executor) withSightings(fn func(s *sightings)) {
 			s.byInstance = map[string]sighting{}
 		}
 	}
+
 	fn(s)
 }
 
-// startStopwatch returns the zero value if the executor has no clock.
+// startStopwatch returns a stopwatch that starts now, or the zero value if Uptime is nil.
 func (e *Executor) startStopwatch() Stopwatch {
 	if e.Uptime == nil {
 		return Stopwatch{}
@@ -68,13 +74,13 @@ func (e *Executor) startStopwatch() Stopwatch {
 	return Stopwatch{e.hostRun(), e.Uptime()}
 }
 
-// elapsed returns a stopwatch's time, unless the host has restarted since it began.
+// elapsed returns the time since a stopwatch started. It returns false if the host has restarted since then.
 func (e *Executor) elapsed(w Stopwatch) (time.Duration, bool) {
 	now := e.startStopwatch()
 	return now.Uptime - w.Uptime, now.HostRun == w.HostRun
 }
 
-// sight notes that the guest of a record is running.
+// sampleRunTime stores the current run time of a guest that was just seen running.
 func (e *Executor) sight(r *Record) {
 	if r.Stopwatch == (Stopwatch{}) {
 		return
@@ -83,21 +89,23 @@ func (e *Executor) sight(r *Record) {
 	e.withSightings(func(s *sightings) { s.byInstance[r.Instance], s.changed = sighting{r.Epoch, ran, !known}, true })
 }
 
-// SawProcess notes that an instance's guest is running, for when the hypervisor cannot say so.
+// SawProcess notes that an instance's QEMU process still exists. It keeps the run time current while the hypervisor is
+// unreachable.
 func (e *Executor) SawProcess(instance string) {
 	if r, err := e.load(instance); err == nil && r != nil && r.Ended == nil {
 		e.sight(r)
 	}
 }
 
-// runTime returns how long the guest of a record ran, now that it has ended, or 0 if that is not known.
+// runTime returns how long an ended guest ran, or 0 if that is unknown.
 func (e *Executor) runTime(r *Record) time.Duration {
 	if r.Incoming != nil && !r.Resuming {
-		return time.Nanosecond // the servers charge from the handover, but the guest never ran here
+		return time.Nanosecond // the guest never ran here; with 0 (unknown), the control plane would charge from the handover
 	}
 	if r.Stopwatch == (Stopwatch{}) {
 		return 0
 	}
+
 	var last sighting
 	e.withSightings(func(s *sightings) { last = s.byInstance[r.Instance] })
 	if last.Epoch != r.Epoch {
@@ -106,13 +114,15 @@ func (e *Executor) runTime(r *Record) time.Duration {
 	if last.Unknown {
 		return 0
 	}
+
+	// If the guest was seen recently, assume that it ran until now.
 	if ran, known := e.elapsed(r.Stopwatch); known && ran-last.Ran <= unwatched {
 		last.Ran = ran
 	}
 	return max(last.Ran, time.Nanosecond)
 }
 
-// forgetSighting is called when the record has the run time.
+// forgetSample removes an instance's sample, once the final run time is in the record.
 func (e *Executor) forgetSighting(instance string) {
 	e.withSightings(func(s *sightings) {
 		if _, ok := s.byInstance[instance]; ok {
@@ -132,6 +142,7 @@ func (e *Executor) SaveRunTimes(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
+
 		err := e.saveSightings()
 		if err != nil && !failing {
 			e.log().Warn("cannot save the run times of guests", "err", err)

@@ -9,12 +9,12 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
-// Simulated returns the records of a simulated host, which are on its disk.
+// Simulated returns a Records that is stored on a simulated host's disk.
 func Simulated(disk *simdisk.Disk) Records {
 	return &simulated{disk: disk, known: map[string]*Record{}}
 }
 
-// simulated has the records as they were last saved in memory too: each step begins with a look at one.
+// simulated implements Records. It caches the saved records in memory, because every step begins by loading a record.
 type simulated struct {
 	disk  *simdisk.Disk
 	mu    sync.Mutex
@@ -31,6 +31,7 @@ func (s *simulated) Load(instance string) (*Record, error) {
 	if r := s.known[instance]; r != nil {
 		return r.clone(), nil
 	}
+
 	f, ok := s.disk.Read(simdisk.Boots + instance)
 	if !ok {
 		return nil, nil
@@ -39,6 +40,7 @@ func (s *simulated) Load(instance string) (*Record, error) {
 	if err := json.Unmarshal(f.Content, r); err != nil {
 		return nil, fmt.Errorf("boot record %s%s: %w", simdisk.Boots, instance, err)
 	}
+
 	s.known[instance] = r
 	return r.clone(), nil
 }
@@ -49,6 +51,7 @@ func (s *simulated) Save(r *Record) error {
 	if err != nil {
 		return fmt.Errorf("boot record: %w", err)
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := s.disk.Write(simdisk.Boots+r.Instance, b); err != nil {
@@ -69,7 +72,7 @@ func (s *simulated) Forget(instance string) error {
 // Instances implements Records.
 func (s *simulated) Instances() ([]string, error) { return s.disk.Names(simdisk.Boots), nil }
 
-// clone returns a copy that shares nothing that can be changed.
+// clone returns a deep copy of the record.
 func (r *Record) clone() *Record {
 	out := *r
 	out.NICs, out.Disks, out.Timeline = slices.Clone(r.NICs), slices.Clone(r.Disks), slices.Clone(r.Timeline)

@@ -12,18 +12,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// task is one step's surroundings.
+// task has the state that the steps of one Reconcile call work on.
 type task struct {
 	*Executor
 	o        *Observed
-	at       time.Time // of the look
+	at       time.Time // the time of the observation
 	want     *agentpb.Boot
 	instance string
-	unsaved  bool // the record, on a host that is Alone
+	unsaved  bool // the record has changes that flush must save; only if Executor.Exclusive is set
 }
 
-// do does one step. Whatever it changes is either found again by looking, or saved in
-// the record before the change that it speaks of.
+// do runs one step. Each change that it makes is either observable afterwards, or saved in the record before it is
+// made. The agent can therefore crash at any point.
 func (t *task) do(ctx context.Context, s Step) error {
 	signal := func(sig hypervisor.Signal) error { return t.Hypervisor.Signal(ctx, t.instance, s.Epoch, sig) }
 	switch s.Op {
@@ -74,6 +74,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 		t.log().Info("destroying a guest", "instance_id", t.instance, "boot", s.Epoch, "why", s.Why)
 		return signal(hypervisor.Destroy)
 	case OpEnd:
+		// A guest that the guardian killed, because the host was cut off, would otherwise look like a crash.
 		if unasked(s.Ending.Cause) && t.Guardian != nil && t.Guardian.Ended(t.instance, s.Epoch) {
 			s.Ending = Ending{Cause: CauseFenced, Code: "Server.HostLost", Message: "Server.HostLost: the host lost contact with the control " +
 				"plane, and its lease expired"}
@@ -92,6 +93,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 		if t.Mover != nil {
 			t.Mover.Forget(t.instance)
 		}
+
 		t.o.Record.Released = t.at
 		if !t.Exclusive {
 			if err := os.Remove(t.ConsoleSocket(t.instance)); err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -108,11 +110,13 @@ func (t *task) do(ctx context.Context, s Step) error {
 	return fmt.Errorf("unknown step %q", s.Op)
 }
 
-// unasked holds for the causes that the guardian's end of a guest looks like.
+// couldBeFencing reports whether an end with this cause may really be a kill by the guardian, which ends guests when
+// the host's lease expires.
 func unasked(cause string) bool {
 	return cause == CauseCrashed || cause == CauseHost || cause == CauseOutside
 }
 
+// save writes the record, or defers that to flush if Executor.Exclusive is set.
 func (t *task) save() error {
 	if t.Exclusive {
 		t.unsaved = true
@@ -121,7 +125,7 @@ func (t *task) save() error {
 	return t.Executor.save(t.o.Record)
 }
 
-// write saves the record if that was put off.
+// flush writes the record if save has deferred that.
 func (t *task) write() error {
 	if !t.unsaved || t.o.Record == nil {
 		return nil
@@ -129,27 +133,30 @@ func (t *task) write() error {
 	return t.Executor.save(t.o.Record)
 }
 
+// accept creates the directories and the record for a new epoch.
 func (t *task) accept() error {
-	if !t.Exclusive { // else no guest has a socket
+	if !t.Exclusive { // simulated guests have no sockets or files
 		if err := os.MkdirAll(filepath.Dir(t.ConsoleSocket(t.instance)), 0o711); err != nil {
 			return err
 		}
-		if t.o.Guest == nil { // else it is adopted, with what it has
+		if t.o.Guest == nil { // a new guest gets an empty instance store; an existing guest is adopted with its data
 			if err := os.RemoveAll(t.storeDir()); err != nil {
 				return err
 			}
 		}
 	}
+
 	if err := t.records().Make(t.instance); err != nil {
 		return err
 	}
+
 	r := newRecord(t.want, t.at, t.TapName)
 	r.HostRun = t.o.HostRun
 	t.o.Record = r
 	return t.save()
 }
 
-// ready sees to what the guest rests on.
+// ensure prepares one of the guest's prerequisites: its image, its volumes or its network.
 func (t *task) ready(ctx context.Context, op Op) error {
 	l := t.seen(t.instance, t.want.GetEpoch())
 	switch op {
@@ -171,7 +178,7 @@ func (t *task) ready(ctx context.Context, op Op) error {
 			return err
 		}
 		if r := t.o.Record; r.Incoming != nil && !r.Arrived.IsZero() && t.Mover != nil {
-			if err := t.Mover.Settle(ctx, t.want); err != nil { // the guest is more than its connections
+			if err := t.Mover.Settle(ctx, t.want); err != nil { // not fatal: losing connections is better than losing the guest
 				t.log().Warn("cannot restore the tracked connections of a migrated guest", "instance_id", t.instance, "boot", r.Epoch, "err", err)
 			}
 		}
@@ -181,17 +188,20 @@ func (t *task) ready(ctx context.Context, op Op) error {
 	return nil
 }
 
-// note marks a moment that need not be on disk by itself.
+// addEvent adds an event to the timeline without saving the record. The next save includes the event.
 func (t *task) note(l *live, name, detail string) {
 	at := t.now()
 	t.o.Record.markOnce(name, at, detail)
 	l.moments = append(l.moments, Moment{name, at, detail})
 }
 
+// start starts the guest paused. It counts a failure in the record, so that the planner can back off and eventually
+// give up.
 func (t *task) start(ctx context.Context) error {
 	if err := t.guard(); err != nil {
 		return err
 	}
+
 	spec, err := t.spec(ctx)
 	if err != nil {
 		return err
@@ -199,10 +209,11 @@ func (t *task) start(ctx context.Context) error {
 	if err := t.fence(ctx, append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...)...); err != nil {
 		return err
 	}
+
 	err = t.launchWithDevices(ctx, spec)
 	switch {
 	case err == nil:
-		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes
+		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes, without the instance store's disks
 			t.shaped(volumeOf(d.Serial, t.want), d.Shape)
 		}
 		t.note(t.seen(t.instance, t.want.GetEpoch()), StepStarted, "paused")
@@ -210,6 +221,7 @@ func (t *task) start(ctx context.Context) error {
 	case errors.Is(err, ErrNotYet), errors.Is(err, hypervisor.ErrUnavailable), errors.Is(err, hypervisor.ErrEpoch), ctx.Err() != nil:
 		return err
 	}
+
 	if errors.Is(err, hypervisor.ErrPassing) {
 		t.o.Record.Delays++
 	} else {
@@ -219,11 +231,11 @@ func (t *task) start(ctx context.Context) error {
 	return errors.Join(err, t.save())
 }
 
-// MaxDisks is how many disks a running guest can have, its root included.
+// MaxDisks is how many volumes a running guest can have, including its root volume.
 const MaxDisks = 16
 
-// disks sees to the volumes that the guest starts with, the root first. Of a guest that comes
-// with their content, what an attempt before has left is not this guest's.
+// disks makes sure that the guest's initial volumes are on this host, and returns them with the root first. With fresh,
+// it first removes files left by an earlier migration attempt, because the incoming guest brings the content.
 func (t *task) disks(ctx context.Context, fresh bool) ([]hypervisor.Disk, error) {
 	var out []hypervisor.Disk
 	for _, d := range append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...) {
@@ -241,7 +253,7 @@ func (t *task) disks(ctx context.Context, fresh bool) ([]hypervisor.Disk, error)
 	return out, nil
 }
 
-// spec is what the guest is on this host.
+// spec builds the description of the guest that the hypervisor needs to start or receive it.
 func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 	disks, err := t.disks(ctx, false)
 	if err != nil {
@@ -255,6 +267,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 	if err != nil {
 		return hypervisor.Spec{}, err
 	}
+
 	spec := hypervisor.Spec{
 		Instance:      t.instance,
 		Epoch:         t.o.Record.Epoch,
@@ -277,22 +290,24 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 	for _, n := range t.o.Record.NICs {
 		spec.NICs = append(spec.NICs, n.forGuest())
 	}
+
 	return WithHardware(spec, t.want.GetHardware()), nil
 }
 
-// resume saves the intent first: from then on the guest may have run, and is never
-// started again. That it does run is reported before the next step saves it.
+// resume lets the paused guest run. It saves Resuming first, because from then on the guest may have run and must never
+// be started again. Resumed is only set in memory, so it is reported at once and saved by the next step.
 func (t *task) resume(ctx context.Context, s Step) error {
 	if err := t.guard(); err != nil {
 		return err
 	}
+
 	if !t.o.Record.Resuming {
 		if t.Ready != nil {
 			if err := t.Ready(t.want); err != nil {
 				return err
 			}
 		}
-		if t.Memories != nil { // saved memory does not fit the disks once the guest has run
+		if t.Memories != nil { // saved memory no longer matches the disks once the guest has run
 			if err := t.Memories.Forget(t.want); err != nil {
 				return err
 			}
@@ -303,9 +318,11 @@ func (t *task) resume(ctx context.Context, s Step) error {
 			return err
 		}
 	}
+
 	if err := t.Hypervisor.Signal(ctx, t.instance, s.Epoch, hypervisor.Resume); err != nil {
 		return err
 	}
+
 	l := t.seen(t.instance, t.want.GetEpoch())
 	l.resumed = t.now()
 	if !t.o.Record.Resumed {
@@ -318,13 +335,14 @@ func (t *task) resume(ctx context.Context, s Step) error {
 	return nil
 }
 
+// recordReboot records that the requested reboots up to count are complete.
 func (t *task) rebooted(count int64) error {
 	t.o.Record.RebootsDone, t.o.Record.RebootAsked = count, time.Time{}
 	return t.save()
 }
 
-// button presses the power button. When it was first pressed is saved before: the
-// guest's end is then ours.
+// pressPowerButton asks the guest to shut down. It saves the time of the request first, so that the guest's end counts
+// as a requested stop even if the agent crashes.
 func (t *task) button(signal func(hypervisor.Signal) error) error {
 	if t.o.Record.StopAsked.IsZero() {
 		t.o.Record.StopAsked = t.at
@@ -333,32 +351,38 @@ func (t *task) button(signal func(hypervisor.Signal) error) error {
 	if err := t.save(); err != nil {
 		return err
 	}
+
 	err := signal(hypervisor.Shutdown)
 	if errors.Is(err, hypervisor.ErrState) {
-		return nil // it has ended meanwhile: the next look sees it
+		return nil // the guest has just ended, which the next observation will show
 	}
 	return err
 }
 
+// recordEnd saves the boot's ending and its total run time.
 func (t *task) end(e Ending) error {
 	t.endCopying()
 	if e.At.IsZero() {
 		e.At = t.at
 	}
+
 	if r := t.o.Record; e.Cause == CauseFailed && !r.Resuming && r.Incoming == nil && r.Ended == nil {
-		// Before anybody hears of the end: the next host may have the same storage.
+		// Remove the unused volumes before the end is reported, because the boot may then be retried on a host with the
+		// same storage.
 		for _, v := range r.volumes() {
 			if err := t.Volumes.Abandon(v); err != nil {
 				t.log().Warn("cannot delete an unused volume", "instance_id", t.instance, "boot", r.Epoch, "volume", v, "err", err)
 			}
 		}
 	}
+
 	if t.o.Record.Ended == nil {
 		t.o.Record.Ran += t.runTime(t.o.Record)
 	}
 	t.o.Record.Ended = &e
 	t.o.Record.mark(StepStopped, e.At, e.Cause)
 	t.log().Info("boot ended", "instance_id", t.instance, "boot", t.o.Record.Epoch, "cause", e.Cause, "reason", e.Message)
+
 	if err := t.save(); err != nil {
 		return err
 	}
@@ -366,6 +390,7 @@ func (t *task) end(e Ending) error {
 	return nil
 }
 
+// discard removes everything that remains of an instance on this host, including its record and console log.
 func (t *task) discard() error {
 	t.mu.Lock()
 	delete(t.live, t.instance)

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// deviceStep does a step on one of a boot's devices.
+// deviceStep runs a step that acts on an interface or a disk.
 func (t *task) deviceStep(ctx context.Context, s Step) error {
 	r, d := t.o.Record, s.device()
 	switch s.Op {
@@ -22,6 +22,7 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		r.remove(d)
 		delete(t.seen(t.instance, t.want.GetEpoch()).fenced, d.id())
 	case OpPlug:
+		// An interface is plugged in with its link down, because its tap is not yet behind the firewall.
 		if _, nic := d.(NIC); nic {
 			return t.plug(ctx, s, hypervisor.Down)
 		}
@@ -42,8 +43,8 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		}
 		r.markDevice(d, devicePlugged, t.at)
 	case OpUnplug:
-		// Saved before the guest is asked: a device that is assigned again meanwhile has to
-		// leave first.
+		// The record is saved before the guest is asked. If the device is assigned again meanwhile, the unplug must
+		// still complete first.
 		p := r.part(d)
 		if p.Leaving.IsZero() {
 			p.Leaving = t.at
@@ -57,6 +58,8 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		}
 		return t.plug(ctx, s, hypervisor.Gone)
 	case OpCut:
+		// A disk is cut off by closing its file. An interface was already cut off when the network was applied without
+		// it.
 		if _, disk := d.(Disk); disk {
 			if err := t.plug(ctx, s, hypervisor.Down); err != nil {
 				return err
@@ -72,7 +75,7 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 	return t.save()
 }
 
-// lost notes that a running guest is without an interface.
+// markInterfaceLost records that a running guest has lost an interface because its tap was deleted.
 func (t *task) lost(s Step) {
 	r := t.o.Record
 	for i := range r.NICs {
@@ -84,7 +87,8 @@ func (t *task) lost(s Step) {
 	}
 }
 
-// plug brings the guest's device to a state.
+// plug asks the hypervisor to bring the step's device to a state: plugged in and working (Up), plugged in but
+// disconnected (Down), or unplugged (Gone).
 func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) error {
 	var d hypervisor.Device = s.NIC.forGuest()
 	if s.Disk.ID != "" {
@@ -103,7 +107,7 @@ func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) er
 	return t.Hypervisor.Plug(ctx, t.instance, s.Epoch, d, want)
 }
 
-// disk sees to a volume, and says what the guest gets of it.
+// disk makes sure that a volume is on this host, and returns its description for the hypervisor.
 func (t *task) disk(ctx context.Context, d Disk) (hypervisor.Disk, error) {
 	disk, err := t.Volumes.Volume(ctx, d.ID)
 	disk.Serial, disk.Name, disk.Shape = d.key(), d.name(), t.Volumes.Shape(d.ID)
@@ -111,7 +115,7 @@ func (t *task) disk(ctx context.Context, d Disk) (hypervisor.Disk, error) {
 	return disk, err
 }
 
-// shaped notes what a guest has of a volume.
+// rememberShape caches the size and I/O limits that were applied to a volume, so that they are not applied again.
 func (t *task) shaped(volume string, shape hypervisor.Shape) {
 	l := t.seen(t.instance, t.want.GetEpoch())
 	if l.shapes == nil {
@@ -120,14 +124,15 @@ func (t *task) shaped(volume string, shape hypervisor.Shape) {
 	l.shapes[volume] = shape
 }
 
-// hold has a device left alone for a while whose step has failed, so that it holds up no other
-// one. It reports false for what is no fault of the device.
+// deferRetry postpones the next attempt for a device whose step failed, so that the device does not block the others.
+// It returns false if the step or the error is not specific to a device.
 func (t *task) hold(s Step, err error) bool {
 	switch s.Op {
 	case OpPlug, OpLink, OpUnplug, OpCut, OpShape, OpPlugUSB, OpUnplugUSB:
 	default:
 		return false
 	}
+
 	pause := t.o.Limits.Button
 	switch {
 	case errors.Is(err, ErrNotYet):
@@ -138,6 +143,7 @@ func (t *task) hold(s Step, err error) bool {
 	default:
 		t.log().Warn("a device change failed; will retry", "instance_id", t.instance, "boot", s.Epoch, "step", s.String(), "err", err)
 	}
+
 	l := t.seen(t.instance, t.want.GetEpoch())
 	if l.held == nil {
 		l.held = map[string]time.Time{}
