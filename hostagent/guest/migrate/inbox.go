@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// run identifies this Mover in its answers to writes. A host that restarts may have lost the writes that it had not synced.
+// processID returns a random ID that changes when the agent restarts. It is part of each response to a write, so that
+// the writer notices a restart, which may have lost unsynced writes.
 func (m *Mover) run() string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -22,7 +23,8 @@ func (m *Mover) run() string {
 	return m.runID
 }
 
-// answerWrite makes another host's write to this host's repository. If it returns an error, the connection is unusable.
+// answerWrite applies another host's write to this host's snapshot repository. If it returns an error, the connection
+// is unusable.
 func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest, c io.Reader) (response, error) {
 	if in.Size < 0 || in.Size > maxFrame {
 		return response{}, fmt.Errorf("a blob of %d bytes is too large", in.Size)
@@ -61,7 +63,8 @@ func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest
 // An Inbox is another host's repository, opened to write a snapshot that the host expects.
 type Inbox struct {
 	Repository *repository.Repository
-	// Room is how many bytes it accepted when it was opened. It is nil for a bucket, and for a host of an older release.
+	// Room is how many more bytes the repository could accept when it was opened. It is nil for a bucket, and for a
+	// host of an older release.
 	Room  *int64
 	Close func()
 }
@@ -69,6 +72,7 @@ type Inbox struct {
 // OpenInbox opens another host's repository, to write a snapshot that it expects from this host.
 func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (Inbox, error) {
 	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, at: at}}
+	// Deleting a blob that does not exist checks the permission to write, and returns the free space.
 	probe, err := remote.change(ctx, blobRequest{Delete: snapshot + "/probe"})
 	if err != nil {
 		remote.close()
@@ -96,6 +100,7 @@ func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
 	return err
 }
 
+// change sends a write request, and checks that the same agent process has answered all writes.
 func (r *remoteInbox) change(ctx context.Context, in blobRequest) (response, error) {
 	out, _, err := r.ask(ctx, in)
 	if err != nil {

@@ -1,11 +1,10 @@
-// Package migrate carries running guests from host to host: the two agents speak to each
-// other over one TLS connection a stream, each drives its own hypervisor, and what QEMU
-// sends goes through unix sockets at either end.
+// Package migrate transfers running guests between hosts (live migration). Each host's agent drives its own hypervisor.
+// QEMU reads and writes the guest's memory and disks through local unix sockets, and the agents relay each of these
+// streams over a separate TLS connection. The package also transfers volume files and snapshots.
 //
-// It decides nothing. That a guest is to move, and whose it is, is in the assignments;
-// what came of an attempt is for package boot to write down. The streams of an attempt
-// live and die with the agents: one that ends fails the attempt, and the guest runs on
-// where it was.
+// It makes no decisions. The control plane's assignments say which guest moves and which host owns it, and package boot
+// records the outcome. If either agent exits, its streams close, the attempt fails, and the guest keeps running on the
+// source.
 package migrate
 
 import (
@@ -27,44 +26,46 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Peers reach the agents of other hosts.
+// Peers provides authenticated connections to the agents of other hosts.
 type Peers interface {
-	// Serve hands over connections until ctx ends, each with the host that is proven to
-	// have made it.
+	// Serve accepts connections until ctx ends. It calls accept with each connection and the authenticated ID of the
+	// remote host.
 	Serve(ctx context.Context, accept func(host string, c net.Conn)) error
-	// Dial connects to a host at an address, and to no other.
+	// Dial connects to an address, and fails unless the peer there is the given host.
 	Dial(ctx context.Context, host, address string) (net.Conn, error)
 }
 
-// Flows carry what connection tracking knows of a guest's connections.
+// Flows transfers a guest's entries in the kernel's connection tracking table. Without them, the destination's stateful
+// firewall would not recognize the guest's open connections.
 type Flows interface {
-	// Dump returns those of a boot's interfaces.
+	// Dump returns the tracked connections of a boot's interfaces.
 	Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error)
-	// Restore makes this host know them, and its neighbours that the boot's addresses are
-	// here. Without flows it does the latter alone.
+	// Restore adds the tracked connections to this host, and announces to the network that the boot's addresses are now
+	// here. If flows is empty, it only makes the announcement.
 	Restore(ctx context.Context, b *agentpb.Boot, flows []byte) error
 }
 
-// Mover is boot.Mover over TLS. The exported fields are set before the first call.
+// Mover implements boot.Mover. Set the exported fields before the first call.
 type Mover struct {
 	Hypervisor hypervisor.Migrator
 	Peers      Peers
-	Flows      Flows // nil: connections are not tracked here
-	Files      Files // nil: no volume goes from here by itself
-	Bases      Bases // nil: whole files are sent
+	Flows      Flows // nil if this host does not track connections
+	Files      Files // nil if this host does not send volumes outside a live migration
+	Bases      Bases // nil if whole files are always sent
 	// ExportCredits returns the CPU credits of a guest that leaves, and ImportCredits takes those of a guest that arrives.
 	// Both may be nil.
 	ExportCredits func(b *agentpb.Boot) []byte
 	ImportCredits func(instance string, epoch int64, credits []byte)
-	// Repository returns what other hosts may read of this host's repository, if it has that ID. Nil serves none.
+	// Repository returns this host's snapshot repository for other hosts to read, if it has the given ID. If the field
+	// is nil, reads are refused.
 	Repository func(ctx context.Context, id string) (repository.Blobs, error)
-	// Inbox is like Repository, for a host's writes. Nil accepts none.
+	// Inbox is like Repository, but for another host's writes. If it is nil, writes are refused.
 	Inbox func(ctx context.Context, id, host string) (repository.Blobs, error)
-	// Socket names the socket of a boot's stream. Its folder is for these alone, and becomes
-	// QEMU's. Nil: the hypervisor needs none.
+	// Socket returns the path of the unix socket for one stream of a migration. Its directory must hold only these
+	// sockets, because QEMU's user becomes the owner. Socket is nil if the hypervisor needs no sockets.
 	Socket func(instance string, epoch int64, stream string) string
-	// Keep is a folder for the connections of guests that have arrived, in case this process
-	// ends before they are entered; empty: they are lost then.
+	// FlowsDir is where the tracked connections of incoming guests are saved, in case this process exits before it
+	// restores them. If it is empty, they are kept only in memory.
 	Keep string
 	Log  *slog.Logger
 
@@ -75,16 +76,16 @@ type Mover struct {
 
 var _ boot.Mover = (*Mover)(nil)
 
-// expected is a guest that this host is ready for, or has.
+// incomingGuest is a guest that this host is ready to receive, or has received.
 type expected struct {
 	spec  hypervisor.Spec
 	from  *agentpb.From
-	taken bool // somebody has begun to send it
-	flows []byte
+	taken bool   // the source has opened the control stream
+	flows []byte // the guest's tracked connections, from Flows.Dump on the source
 }
 
-// How long the steps that a guest may be paused for may take, and how long a connection
-// may be silent before the other host is taken for gone.
+// How long the source waits for the destination to answer the prepare and finish requests. The guest is paused during
+// the finish request.
 const (
 	prepareLimit = 3 * time.Minute // libvirt may first have to ask QEMU what it can do
 	finishLimit  = 30 * time.Second
@@ -116,17 +117,19 @@ func (m *Mover) Forget(instance string) {
 	defer m.mu.Unlock()
 	delete(m.expected, instance)
 	if m.Keep != "" {
-		_ = os.Remove(m.kept(instance)) // what is left is replaced by the next
+		_ = os.Remove(m.kept(instance)) // a leftover file is harmless: the next migration replaces it
 	}
 }
 
 func (m *Mover) kept(instance string) string { return filepath.Join(m.Keep, instance+".flows") }
 
-// keep remembers a guest's connections. They need not survive this host, only this process.
+// saveFlows stores an incoming guest's tracked connections. The file must survive only an agent restart, so it is not
+// synced.
 func (m *Mover) keep(e *expected, flows []byte) {
 	m.mu.Lock()
 	e.flows = flows
 	m.mu.Unlock()
+
 	if m.Keep == "" {
 		return
 	}
@@ -139,7 +142,7 @@ func (m *Mover) keep(e *expected, flows []byte) {
 	}
 }
 
-// Settle implements boot.Mover.
+// RestoreConnections implements boot.Mover.
 func (m *Mover) Settle(ctx context.Context, b *agentpb.Boot) error {
 	m.mu.Lock()
 	var flows []byte
@@ -147,16 +150,18 @@ func (m *Mover) Settle(ctx context.Context, b *agentpb.Boot) error {
 		flows = e.flows
 	}
 	m.mu.Unlock()
+
 	if m.Flows == nil {
 		return nil
 	}
 	if len(flows) == 0 && m.Keep != "" {
-		flows, _ = os.ReadFile(m.kept(b.InstanceId)) // it was another process that took the guest
+		flows, _ = os.ReadFile(m.kept(b.InstanceId)) // an earlier agent process received the guest
 	}
 	return m.Flows.Restore(ctx, b, flows)
 }
 
-// route returns the sockets of an attempt, with their folder made.
+// route returns the socket paths of a migration, and creates their directory. With shared storage, no disks are copied,
+// so there is no socket for them.
 func (m *Mover) route(instance string, epoch int64, shared bool) (hypervisor.Route, error) {
 	if m.Socket == nil {
 		return hypervisor.Route{}, nil
@@ -165,6 +170,7 @@ func (m *Mover) route(instance string, epoch int64, shared bool) (hypervisor.Rou
 	if !shared {
 		r.Disks = m.Socket(instance, epoch, streamDisks)
 	}
+
 	dir := filepath.Dir(r.Memory)
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
 		return hypervisor.Route{}, err
@@ -175,7 +181,7 @@ func (m *Mover) route(instance string, epoch int64, shared bool) (hypervisor.Rou
 	return r, nil
 }
 
-// Go implements boot.Mover.
+// Send implements boot.Mover.
 func (m *Mover) Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -184,16 +190,21 @@ func (m *Mover) Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error
 	if err != nil {
 		return nil, err
 	}
-	if err := sweep(route); err != nil { // an agent that died leaves them
+
+	if err := sweep(route); err != nil { // a crashed agent leaves its sockets behind
 		return nil, err
 	}
 	defer func() { _ = sweep(route) }()
+
+	// The control stream carries the requests to the destination. If it closes, the migration is cancelled.
 	c, err := m.open(ctx, b, streamControl)
 	if err != nil {
 		return nil, err
 	}
 	other := newCaller(c, cancel)
 	defer other.close()
+
+	// QEMU connects to local sockets, and its memory and disk streams are relayed from there.
 	for name, path := range streams(route) {
 		stop, err := m.forward(ctx, b, name, path, cancel)
 		if err != nil {
@@ -201,6 +212,7 @@ func (m *Mover) Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error
 		}
 		defer stop()
 	}
+
 	s, err := m.Hypervisor.Send(ctx, b.InstanceId, b.Epoch, route, receiver{m, b, other})
 	if err != nil && ctx.Err() != nil {
 		err = errors.Join(context.Cause(ctx), err)
@@ -208,7 +220,7 @@ func (m *Mover) Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error
 	return s, err
 }
 
-// open connects a stream to the host that a boot goes to.
+// open connects one stream to the migration's destination host.
 func (m *Mover) open(ctx context.Context, b *agentpb.Boot, stream string) (net.Conn, error) {
 	dial, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -223,7 +235,8 @@ func (m *Mover) open(ctx context.Context, b *agentpb.Boot, stream string) (net.C
 	return c, nil
 }
 
-// receiver is the other host, for the hypervisor.
+// receiver implements hypervisor.Receiver on the source, by forwarding the hypervisor's requests to the destination
+// host.
 type receiver struct {
 	m     *Mover
 	b     *agentpb.Boot
@@ -244,8 +257,8 @@ func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.A
 	return out.Answer, nil
 }
 
-// Finish implements hypervisor.Receiver. The guest is paused by now: its connections are
-// what they will be when it runs again.
+// Finish implements hypervisor.Receiver. The guest is paused by now, so this is the moment to copy its tracked
+// connections and CPU credits.
 func (r receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
 	in := request{Finish: true, Cookie: cookie, Cancelled: cancelled}
 	if !cancelled && r.m.Flows != nil {
@@ -263,7 +276,7 @@ func (r receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) err
 	return err
 }
 
-// Serve takes guests that are expected until ctx ends.
+// Serve accepts streams from other hosts until ctx ends.
 func (m *Mover) Serve(ctx context.Context) error {
 	return m.Peers.Serve(ctx, func(host string, c net.Conn) {
 		defer c.Close()
@@ -283,22 +296,26 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 		return err
 	}
 	_ = c.SetReadDeadline(time.Time{})
+
 	switch h.Stream {
 	case streamVolume, streamCompanion:
 		return m.give(host, h, c)
 	case streamRepository:
 		return m.serveRepository(ctx, h.Repository, host, c)
 	}
+
+	// Accept a migration only for the expected boot, and only from the expected host.
 	m.mu.Lock()
 	e := m.expected[h.Instance]
 	ok := e != nil && e.spec.Epoch == h.Epoch && e.from.Host == host && (h.Stream != streamControl || !e.taken)
 	if ok && h.Stream == streamControl {
-		e.taken = true // whoever fails starts over with another epoch
+		e.taken = true // an attempt is never repeated: a retry has a new epoch
 	}
 	m.mu.Unlock()
 	if !ok {
 		return fmt.Errorf("unexpected migration of boot %d of %s from host %s", h.Epoch, h.Instance, host)
 	}
+
 	route, err := m.route(h.Instance, h.Epoch, e.from.Shared)
 	if h.Stream == streamControl {
 		if err = errors.Join(err, sweep(route)); err != nil {
@@ -306,6 +323,8 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 		}
 		return m.control(ctx, c, e, route)
 	}
+
+	// Relay a memory or disk stream to the socket on which the incoming QEMU listens.
 	path := streams(route)[h.Stream]
 	if path == "" {
 		return fmt.Errorf("unknown stream %q", h.Stream)
@@ -320,8 +339,8 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 	return nil
 }
 
-// control does what the sender asks for. When it is gone, so is a guest that has not
-// wholly arrived.
+// serveControl answers the source's requests on the control stream. When the stream closes, a guest that has not
+// arrived completely is destroyed.
 func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hypervisor.Route) error {
 	bases := m.basesOf(e.spec)
 	var guest hypervisor.Arriving
@@ -331,14 +350,16 @@ func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hype
 		}
 		_ = sweep(route)
 	}()
+
 	for {
 		var in request
 		if err := readFrame(c, &in); err != nil {
 			if errors.Is(err, io.EOF) {
-				return nil // it is done, one way or the other
+				return nil // the source has finished or given up
 			}
 			return err
 		}
+
 		var out response
 		switch {
 		case in.Offer != nil && !in.Changes && len(bases) > 0:
@@ -365,6 +386,7 @@ func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hype
 		default:
 			out.Error = "unexpected request at this stage of the migration"
 		}
+
 		if err := writeFrame(c, out); err != nil {
 			return err
 		}

@@ -16,10 +16,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// streamRepository carries requests for the blobs of a repository, one at a time. A blob's bytes follow its response.
+// streamRepository carries requests for the blobs (stored objects) of a snapshot repository, one at a time. A blob's
+// bytes follow its response.
 const streamRepository = "repository"
 
-// blobRequest has one operation. The Size bytes of a blob to put follow it.
+// blobRequest describes exactly one operation on a repository. A Put request is followed by Size bytes of content.
 type blobRequest struct {
 	Get  string `json:"get,omitempty"`
 	List string `json:"list,omitempty"`
@@ -66,6 +67,7 @@ func (m *Mover) serveRepository(ctx context.Context, id, host string, c net.Conn
 	}
 }
 
+// answerRead serves a Get or List request from this host's repository.
 func (m *Mover) answer(ctx context.Context, id string, in blobRequest) (out response, blob []byte, err error) {
 	if m.Repository == nil {
 		return out, nil, errors.New("this host has no repository")
@@ -108,14 +110,15 @@ type remoteBlobs struct {
 
 	mu       sync.Mutex
 	idle     []net.Conn
-	answered bool
+	answered bool // the host has responded at least once
 	closed   bool
 }
 
 const (
-	// restartPatience is how long a read waits for an agent that has answered before, so that a long fetch survives its restart.
+	// restartGrace is how long a request is retried if the other agent has answered before, so that a long transfer
+	// survives that agent's restart.
 	restartPatience = time.Minute
-	// blobLimit is how long the other host has for one answer. Its repository may be a bucket that retries.
+	// blobTimeout is how long the other host has for one answer. Its repository may be a bucket that retries.
 	blobLimit = 6 * time.Minute
 )
 
@@ -149,7 +152,8 @@ func (r *remoteBlobs) Folders(context.Context) ([]string, error) {
 	return nil, errors.New("another host's repository cannot be listed")
 }
 
-// ask sends a request, and repeats it while the connection fails.
+// requestWithRetry sends a request. After a connection error, it retries for up to restartGrace if the host has
+// answered before.
 func (r *remoteBlobs) ask(ctx context.Context, in blobRequest) (response, []byte, error) {
 	for began := time.Now(); ; {
 		out, blob, err := r.exchange(ctx, in)
@@ -183,6 +187,7 @@ func (r *remoteBlobs) exchange(ctx context.Context, in blobRequest) (out respons
 	if err != nil {
 		return out, nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, blobLimit)
 	defer cancel()
 	keep := context.AfterFunc(ctx, func() { c.Close() })
@@ -197,6 +202,7 @@ func (r *remoteBlobs) exchange(ctx context.Context, in blobRequest) (out respons
 	if err != nil {
 		return out, nil, err
 	}
+
 	if out.Size < 0 || out.Size > maxFrame {
 		return out, nil, fmt.Errorf("a blob of %d bytes is too large", out.Size)
 	}
@@ -205,6 +211,7 @@ func (r *remoteBlobs) exchange(ctx context.Context, in blobRequest) (out respons
 	return out, blob, err
 }
 
+// connect returns an idle connection, or opens a new connection.
 func (r *remoteBlobs) connect(ctx context.Context) (net.Conn, error) {
 	r.mu.Lock()
 	if last := len(r.idle) - 1; last >= 0 {
@@ -228,6 +235,7 @@ func (r *remoteBlobs) connect(ctx context.Context) (net.Conn, error) {
 	return c, nil
 }
 
+// release returns a connection to the idle pool, or closes it if it cannot be reused.
 func (r *remoteBlobs) release(c net.Conn, reusable bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

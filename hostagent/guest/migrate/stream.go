@@ -18,51 +18,56 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The streams of a migration, each a connection of its own.
+// The streams of a live migration. Each stream has its own connection.
 const (
 	streamControl = "control"
 	streamMemory  = "memory"
 	streamDisks   = "disks"
 )
 
-// hello begins each connection. After it a control stream has requests and responses, the
-// others are what QEMU sends.
+// hello is the first message on every connection, and says which stream follows. A control stream continues with
+// requests and responses. The memory and disk streams continue with QEMU's raw data.
 type hello struct {
 	Instance string `json:"instance"`
 	Epoch    int64  `json:"epoch"`
 	Stream   string `json:"stream"`
-	Volume   string `json:"volume,omitempty"` // of a volume's stream, in place of an instance
+	Volume   string `json:"volume,omitempty"` // set instead of Instance when a volume's file is transferred
 
-	Companion  string `json:"companion,omitempty"`
-	Repository string `json:"repository,omitempty"` // its ID
+	Companion  string `json:"companion,omitempty"`  // names one of the volume's auxiliary files
+	Repository string `json:"repository,omitempty"` // the ID of a snapshot repository
 }
 
+// request is a message from the source on the control stream. The first request has Offer, and asks the destination to
+// start a QEMU that waits for the guest. The second has Finish, and completes or cancels the migration.
 type request struct {
 	Offer     *hypervisor.Offer `json:"offer,omitempty"`
 	Changes   bool              `json:"changes,omitempty"` // with an offer: the source understands response.Bases
 	Finish    bool              `json:"finish,omitempty"`
-	Cookie    []byte            `json:"cookie,omitempty"`
+	Cookie    []byte            `json:"cookie,omitempty"` // opaque data that libvirt passes between the phases of a migration
 	Cancelled bool              `json:"cancelled,omitempty"`
-	Flows     []byte            `json:"flows,omitempty"`
-	Credits   []byte            `json:"credits,omitempty"`
+	Flows     []byte            `json:"flows,omitempty"`   // the guest's tracked connections
+	Credits   []byte            `json:"credits,omitempty"` // the guest's CPU credit balance
 }
 
+// response is the reply to a request on any stream. The kind of request determines which fields are set.
 type response struct {
 	Answer hypervisor.Answer `json:"answer"`
 	Error  string            `json:"error,omitempty"`
-	Size   int64             `json:"size,omitempty"` // of the volume's file that follows
+	Size   int64             `json:"size,omitempty"` // the length of the file or blob that follows
 
-	Bases map[string]string `json:"bases,omitempty"` // with an answer: see Mover.basesOf
+	// With Answer: each volume's base snapshot, so that only later changes are sent.
+	Bases map[string]string `json:"bases,omitempty"`
 
 	Absent bool     `json:"absent,omitempty"` // the file or blob does not exist
-	Names  []string `json:"names,omitempty"`  // of blobs
-	Run    string   `json:"run,omitempty"`    // see Mover.run
-	Room   *int64   `json:"room,omitempty"`   // the bytes that a repository still accepts; in the answer to a deletion
+	Names  []string `json:"names,omitempty"`  // the result of listing blobs
+	Run    string   `json:"run,omitempty"`    // identifies the agent process, so that a writer notices a restart
+	Room   *int64   `json:"room,omitempty"`   // in the reply to a deletion: how many more bytes the repository accepts
 }
 
-// maxFrame bounds what the other host may send at once.
+// maxFrame is the maximum size of one message, in bytes.
 const maxFrame = 64 << 20
 
+// writeFrame writes v as JSON, preceded by its length as a 4-byte big-endian number.
 func writeFrame(w io.Writer, v any) error {
 	b, err := json.Marshal(v)
 	if err != nil {
@@ -75,6 +80,7 @@ func writeFrame(w io.Writer, v any) error {
 	return err
 }
 
+// readFrame reads a message that writeFrame wrote.
 func readFrame(r io.Reader, v any) error {
 	var size [4]byte
 	if _, err := io.ReadFull(r, size[:]); err != nil {
@@ -91,8 +97,8 @@ func readFrame(r io.Reader, v any) error {
 	return json.Unmarshal(b, v)
 }
 
-// caller asks the other host, one question at a time. The end of the connection ends the
-// attempt.
+// controlClient sends requests on the control stream, one at a time. If the connection closes, it cancels the
+// migration.
 type caller struct {
 	c       net.Conn
 	answers chan response
@@ -100,7 +106,7 @@ type caller struct {
 	once    sync.Once
 }
 
-// errGone says that the other host cannot be reached any more.
+// errDisconnected means that the control connection to the other host has closed.
 var errGone = errors.New("the connection to the other host was closed")
 
 func newCaller(c net.Conn, cancel context.CancelCauseFunc) *caller {
@@ -130,14 +136,15 @@ func (o *caller) close() {
 	})
 }
 
-// call asks and waits. One that gets no answer in time ends the connection: the answer
-// to come would be taken for another's.
+// call sends a request and waits for the response. A timeout closes the connection, because a late response would be
+// mistaken for the response to the next request.
 func (o *caller) call(ctx context.Context, limit time.Duration, in request) (response, error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	if err := writeFrame(o.c, in); err != nil {
 		return response{}, fmt.Errorf("%w: %w", errGone, err)
 	}
+
 	select {
 	case out := <-o.answers:
 		if out.Error != "" {
@@ -152,7 +159,7 @@ func (o *caller) call(ctx context.Context, limit time.Duration, in request) (res
 	}
 }
 
-// streams are a route's sockets by their streams' names.
+// streams returns a route's socket paths by stream name.
 func streams(r hypervisor.Route) map[string]string {
 	out := map[string]string{}
 	if r.Memory != "" {
@@ -164,6 +171,7 @@ func streams(r hypervisor.Route) map[string]string {
 	return out
 }
 
+// removeSockets deletes a route's socket files, if they exist.
 func sweep(r hypervisor.Route) error {
 	for _, path := range streams(r) {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -173,16 +181,17 @@ func sweep(r hypervisor.Route) error {
 	return nil
 }
 
-// forward takes QEMU's connections at a socket to the other host.
+// forward listens on a unix socket, and relays each connection from the local QEMU to the destination host.
 func (m *Mover) forward(ctx context.Context, b *agentpb.Boot, name, path string, cancel context.CancelCauseFunc) (stop func(), err error) {
 	l, err := net.Listen("unix", path)
 	if err != nil {
 		return nil, err
 	}
-	if err := socket.Admit(path); err != nil { // the folder lets only QEMU through
+	if err := socket.Admit(path); err != nil { // the directory's permissions admit only QEMU's user
 		l.Close()
 		return nil, err
 	}
+
 	var all sync.WaitGroup
 	all.Go(func() {
 		for {
@@ -207,7 +216,8 @@ func (m *Mover) forward(ctx context.Context, b *agentpb.Boot, name, path string,
 	return func() { l.Close() }, nil
 }
 
-// join copies both ways until either end has closed.
+// relay copies data between two connections in both directions, until both directions have ended. It passes on a
+// half-close if it can.
 func join(a, b net.Conn) {
 	var both sync.WaitGroup
 	one := func(to, from net.Conn) {

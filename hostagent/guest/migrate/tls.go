@@ -15,18 +15,20 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// proto is what agents speak to each other.
+// proto is the protocol name that agents negotiate in the TLS handshake (ALPN).
 const proto = "mica-migrate/1"
 
-// TLS is Peers by the hosts' own certificates: each side knows which host the other is.
+// TLS implements Peers with mutual TLS. Each side identifies the other host by its certificate.
 type TLS struct {
 	Member *pki.Member
 	Listen string // host:port
-	// Accept refuses hosts that were removed from the cluster. Nil takes all.
+	// Accept returns an error for a host that was removed from the cluster. If it is nil, all hosts with a valid
+	// certificate are accepted.
 	Accept func(pki.Identity) error
 }
 
-// A host that is silent for this long is gone: the guest may be paused meanwhile.
+// ackTimeout is how long sent data may stay unacknowledged before the connection fails. It is short because the guest
+// may be paused meanwhile.
 const silence = 15 * time.Second
 
 // Serve implements Peers.
@@ -38,6 +40,7 @@ func (t *TLS) Serve(ctx context.Context, accept func(host string, c net.Conn)) e
 	}
 	stop := context.AfterFunc(ctx, func() { l.Close() })
 	defer stop()
+
 	var all sync.WaitGroup
 	defer all.Wait()
 	for {
@@ -59,7 +62,8 @@ func (t *TLS) Serve(ctx context.Context, accept func(host string, c net.Conn)) e
 	}
 }
 
-// admit lets in hosts of this cluster alone.
+// handshake authenticates an incoming connection, and returns the ID of the remote host. Only hosts of this cluster
+// pass.
 func (t *TLS) admit(ctx context.Context, c net.Conn) (string, net.Conn, error) {
 	host := ""
 	conn := tls.Server(c, t.Member.PeerServerConfig(proto, func(who pki.Identity) error {
@@ -74,7 +78,7 @@ func (t *TLS) admit(ctx context.Context, c net.Conn) (string, net.Conn, error) {
 	return host, conn, nil
 }
 
-// accept takes hosts that are members.
+// checkPeer returns an error unless the identity belongs to a host that is still a member of the cluster.
 func (t *TLS) accept(who pki.Identity) error {
 	if who.Role != pki.RoleHost {
 		return fmt.Errorf("%v is not a host", who)
@@ -90,6 +94,7 @@ func (t *TLS) Dial(ctx context.Context, host, address string) (net.Conn, error) 
 	if address == "" {
 		return nil, errors.New("the host does not accept incoming migrations")
 	}
+
 	d := tls.Dialer{
 		NetDialer: &net.Dialer{Control: impatient, KeepAliveConfig: keepAlive},
 		Config: t.Member.PeerClientConfig(proto, func(who pki.Identity) error {
@@ -107,8 +112,8 @@ func (t *TLS) Dial(ctx context.Context, host, address string) (net.Conn, error) 
 
 var keepAlive = net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 3 * time.Second, Count: 3}
 
-// impatient gives up a connection whose data is not acknowledged: by default TCP goes on
-// for a quarter of an hour.
+// setAckTimeout sets TCP_USER_TIMEOUT, which closes a connection whose data is not acknowledged. By default, TCP
+// retransmits for about 15 minutes.
 func impatient(_, _ string, c syscall.RawConn) error {
 	var failed error
 	err := c.Control(func(fd uintptr) {

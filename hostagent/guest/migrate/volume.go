@@ -14,25 +14,27 @@ import (
 	"github.com/micacloud/mica/internal/base/failpoint"
 )
 
-// Files gives other hosts the files of volumes that go there.
+// Files opens the files of volumes that are moving to another host.
 type Files interface {
-	// Open opens a volume's file for the host, if it is to go there and no guest here has it.
-	// Companion is empty for the disk, or else one of imagestore.Companions. The file is nil if the volume has no such companion.
+	// Open opens a volume's file for sending. It fails unless the volume is moving to that host and no guest here uses
+	// it. companion is empty for the disk, or else names an auxiliary file from imagestore.Companions. The file is nil
+	// if the volume has no such companion.
 	Open(volume, companion, host string) (*os.File, error)
 }
 
-// streamVolume carries a volume's file: a response with its size, all of it, and its SHA-256. The
-// hello has the number of the move for its epoch.
+// streamVolume transfers a volume's file: a response with the size, then the content, then its SHA-256. The Epoch in
+// the stream's hello message is the sequence number of the volume's move.
 const streamVolume = "volume"
 
-// streamCompanion carries one of a volume's other files in the same way. Older agents refuse it.
+// streamCompanion transfers one of a volume's auxiliary files in the same way. Older agents refuse it.
 const streamCompanion = "companion"
 
-// give sends a volume's file to the host that is to have it.
+// sendVolume sends a volume's file to the host that requested it.
 func (m *Mover) give(host string, h hello, c net.Conn) error {
 	if m.Files == nil {
 		return errors.New("this host does not send volumes to other hosts")
 	}
+
 	f, err := m.Files.Open(h.Volume, h.Companion, host)
 	if err != nil {
 		return errors.Join(err, writeFrame(c, response{Error: err.Error()}))
@@ -41,6 +43,7 @@ func (m *Mover) give(host string, h hello, c net.Conn) error {
 		return writeFrame(c, response{Absent: true})
 	}
 	defer f.Close()
+
 	stat, err := f.Stat()
 	if err != nil {
 		return err
@@ -48,6 +51,7 @@ func (m *Mover) give(host string, h hello, c net.Conn) error {
 	if err := writeFrame(c, response{Size: stat.Size()}); err != nil {
 		return err
 	}
+
 	sum := sha256.New()
 	if _, err := io.Copy(io.MultiWriter(c, sum), io.LimitReader(f, stat.Size())); err != nil {
 		return err
@@ -57,13 +61,13 @@ func (m *Mover) give(host string, h hello, c net.Conn) error {
 	return err
 }
 
-// Take copies a volume's file from the host that has it. What read gets ends with an error unless
-// it was the whole file, unchanged: until then nothing is to be made of it.
+// FetchVolume copies a volume's file from another host, and passes the content to read. The reader returns io.EOF only
+// if the file is complete and its checksum matches, so the data must not be used before that.
 func (m *Mover) Take(ctx context.Context, host, address, volume string, move int64, read func(io.Reader) error) error {
 	return m.take(ctx, host, address, hello{Volume: volume, Epoch: move, Stream: streamVolume}, read)
 }
 
-// TakeCompanion is Take for one of a volume's other files. If the volume has no such file, read gets nil.
+// FetchCompanion is FetchVolume for one of a volume's auxiliary files. If the volume has no such file, read gets nil.
 func (m *Mover) TakeCompanion(ctx context.Context, host, address, volume, companion string, read func(io.Reader) error) error {
 	return m.take(ctx, host, address, hello{Volume: volume, Companion: companion, Stream: streamCompanion}, read)
 }
@@ -77,9 +81,11 @@ func (m *Mover) take(ctx context.Context, host, address string, h hello, read fu
 	}
 	defer c.Close()
 	defer context.AfterFunc(ctx, func() { c.Close() })()
+
 	if err := writeFrame(c, h); err != nil {
 		return err
 	}
+
 	var out response
 	if err := readFrame(c, &out); err != nil {
 		return fmt.Errorf("host %s did not send %s: %w", host, h.Volume, err)
@@ -93,7 +99,8 @@ func (m *Mover) take(ctx context.Context, host, address string, h hello, read fu
 	return read(&checked{from: c, left: out.Size, sum: sha256.New()})
 }
 
-// checked reads so many bytes and then their SHA-256. It ends well only if that is right.
+// verifyingReader reads a known number of bytes, followed by their SHA-256. It returns io.EOF only if the checksum
+// matches.
 type checked struct {
 	from io.Reader
 	left int64
@@ -112,6 +119,7 @@ func (r *checked) Read(b []byte) (int, error) {
 		}
 		return 0, io.EOF
 	}
+
 	n, err := r.from.Read(b[:min(int64(len(b)), r.left)])
 	r.sum.Write(b[:n])
 	r.left -= int64(n)
