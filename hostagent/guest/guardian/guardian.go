@@ -17,30 +17,31 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Tick is how often the guardian looks. What runs longer than the lease by mistake, such
-// as a guest whose start was under way, ends within it.
+// Tick is how often the guardian checks the lease. A guest that appears after the lease has expired, because its start
+// was already in progress, is killed within this time.
 const Tick = 100 * time.Millisecond
 
-// Guardian ends marked guests when the lease has run out.
+// Guardian kills the marked guests when the host's lease expires, because the control plane may then restart them on
+// another host.
 type Guardian struct {
 	Folder Folder
 	Log    *slog.Logger
-	// Processes are where guests run. Nil: this machine's.
+	// Processes finds and kills the guests' processes. The default is QEMUs.
 	Processes Processes
 	// Tick replaces the constant in simulations, unless it is zero.
 	Tick time.Duration
 }
 
-// Processes finds guests and ends them, without anybody's help.
+// Processes finds and kills guest processes directly, without libvirt or the agent.
 type Processes interface {
-	// Guests returns the processes of each domain.
+	// Guests returns the process IDs of each domain, which is libvirt's term for a guest.
 	Guests() (map[string][]int, error)
-	// Kill ends a process that is still the domain's; gone waits until it has ended. The
-	// error is unix.ESRCH when it is not there.
+	// Kill kills a process if it still belongs to the domain, and otherwise returns unix.ESRCH. The returned function
+	// waits until the process has exited.
 	Kill(pid int, domain string) (gone func() error, err error)
 }
 
-// Ended is what the guardian wrote of a guest that it ended, in times of Now's clock.
+// Ended is the guardian's record of a guest that it killed. The times are on the clock of Now.
 type Ended struct {
 	Mark
 	Pid    int           `json:"pid"`
@@ -48,17 +49,19 @@ type Ended struct {
 	Gone   time.Duration `json:"gone"`   // when the process was seen to have ended
 }
 
-// Run works until ctx ends. It is to be started again at once: while it is away, nobody
-// ends anything.
+// Run enforces the lease until ctx ends. If the guardian's process exits, it must be restarted at once, because nothing
+// else kills the guests.
 func (g *Guardian) Run(ctx context.Context) error {
 	if err := g.Folder.Make(); err != nil {
 		return err
 	}
+
 	expired := false
 	for {
 		if err := g.Folder.write("alive", Now()); err != nil {
 			g.Log.Error("cannot write the guardian's heartbeat", "err", err)
 		}
+
 		over := Now() >= g.Folder.Until()
 		if over {
 			g.endAll()
@@ -67,6 +70,8 @@ func (g *Guardian) Run(ctx context.Context) error {
 			g.Log.Info("lease state changed", "run_out", over)
 			expired = over
 		}
+
+		// Wake up exactly when the lease expires, if that is before the next tick.
 		wait := cmp.Or(g.Tick, Tick)
 		if left := g.Folder.Until() - Now(); left > 0 {
 			wait = min(wait, left)
@@ -77,7 +82,8 @@ func (g *Guardian) Run(ctx context.Context) error {
 	}
 }
 
-// endAll kills every marked guest that runs here, all at once, then waits for each.
+// killAll kills all marked guests. It signals all of them before it waits for any, so that a stuck process does not
+// delay the others.
 func (g *Guardian) endAll() {
 	marks, err := g.Folder.Marks()
 	if err != nil {
@@ -86,6 +92,7 @@ func (g *Guardian) endAll() {
 	if len(marks) == 0 {
 		return
 	}
+
 	processes := g.Processes
 	if processes == nil {
 		processes = QEMUs{}
@@ -95,6 +102,7 @@ func (g *Guardian) endAll() {
 		g.Log.Error("cannot list processes", "err", err)
 		return
 	}
+
 	type victim struct {
 		Ended
 		gone func() error
@@ -113,6 +121,7 @@ func (g *Guardian) endAll() {
 			victims = append(victims, victim{Ended{Mark: m, Pid: pid, Killed: Now()}, gone})
 		}
 	}
+
 	for _, v := range victims {
 		if err := v.gone(); err != nil {
 			g.Log.Error("a killed guest has not exited", "instance_id", v.Instance, "boot", v.Epoch, "pid", v.Pid, "err", err)
@@ -127,16 +136,17 @@ func (g *Guardian) endAll() {
 	}
 }
 
-// QEMUs are the Processes of this machine.
+// QEMUs implements Processes for the QEMU processes of this machine.
 type QEMUs struct{}
 
-// Guests finds the QEMUs of this host by their domain. It does not ask libvirt, which may
-// be what has failed.
+// Guests finds the QEMU processes in /proc, and returns them by domain name. It does not ask libvirt, because libvirt
+// may have failed too.
 func (QEMUs) Guests() (map[string][]int, error) {
 	dirs, err := os.ReadDir("/proc")
 	if err != nil {
 		return nil, err
 	}
+
 	out := map[string][]int{}
 	for _, d := range dirs {
 		pid, err := strconv.Atoi(d.Name())
@@ -150,13 +160,14 @@ func (QEMUs) Guests() (map[string][]int, error) {
 	return out, nil
 }
 
-// domainOf returns the domain of a process that libvirt started as QEMU, from its
-// argument "-name guest=DOMAIN,...".
+// domainOf returns the domain name of a QEMU process that libvirt started, from its argument "-name guest=DOMAIN,...".
+// It returns "" for other processes.
 func domainOf(pid int) string {
 	line, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
 	if err != nil {
 		return ""
 	}
+
 	args := bytes.Split(line, []byte{0})
 	for i := 1; i+1 < len(args); i++ {
 		if string(args[i]) != "-name" {
@@ -172,17 +183,19 @@ func domainOf(pid int) string {
 
 // Kill implements Processes.
 func (QEMUs) Kill(pid int, domain string) (func() error, error) {
+	// A pidfd refers to one specific process, so the signal cannot hit a later process that reuses the ID.
 	fd, err := unix.PidfdOpen(pid, 0)
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "open a pidfd"
 	}
-	if domainOf(pid) != domain { // the pid is somebody else's by now
+	if domainOf(pid) != domain { // the process ID was reused
 		_ = unix.Close(fd)
 		return nil, unix.ESRCH
 	}
+
 	if err := unix.PidfdSendSignal(fd, unix.SIGKILL, nil, 0); err != nil {
 		_ = unix.Close(fd)
-		return nil, err
+		return nil, err // WRAP "send SIGKILL"
 	}
 	return func() error {
 		defer unix.Close(fd)
@@ -190,8 +203,8 @@ func (QEMUs) Kill(pid int, domain string) (func() error, error) {
 	}, nil
 }
 
-// gone waits until a killed process has ended. It looks again at the next tick if that
-// takes long: a process that waits for a disk cannot be ended by anybody.
+// waitForExit waits up to two seconds for a killed process to exit, which makes its pidfd readable. A process that is
+// blocked on a hung disk cannot be killed, so the guardian tries again at the next tick.
 func gone(fd int) error {
 	fds := []unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}
 	for deadline := time.Now().Add(2 * time.Second); ; {
@@ -200,7 +213,7 @@ func gone(fd int) error {
 		case errors.Is(err, unix.EINTR):
 			continue
 		case err != nil:
-			return err
+			return err // WRAP "poll the pidfd"
 		case n == 0:
 			return errors.New("the process was killed but still exists: it is stuck in the kernel")
 		}
@@ -208,7 +221,7 @@ func gone(fd int) error {
 	}
 }
 
-// EndedGuest returns what the guardian wrote of an instance, if it ended it.
+// EndedGuest returns the guardian's record of killing an instance's guest, or an error if there is no such record.
 func (f Folder) EndedGuest(instance string) (Ended, error) {
 	var e Ended
 	return e, f.read(filepath.Join("ended", instance), &e)

@@ -1,16 +1,16 @@
-// Package guardian is the host's half of fencing: guests that the control plane may
-// start elsewhere are ended here, by this host's own clock, before it does.
+// Package guardian is the host's side of fencing, which keeps an instance from running on two hosts at once. If a host
+// loses contact with the control plane, the control plane may restart its guests elsewhere. The guardian kills those
+// guests first, when the host's lease expires by the host's own clock.
 //
-// The agent and the guardian are processes apart and share a folder in memory:
+// The guardian is a separate process from the host agent. They share a directory on an in-memory file system:
 //
-//	lease        until when this host may run such guests
-//	guests/ID    the guests that are marked, one file an instance
-//	alive        when the guardian last looked
-//	ended/ID     what the guardian ended
+//   - lease says until when this host may run such guests.
+//   - guests/ID marks an instance's guest to be killed when the lease expires.
+//   - alive has the time of the guardian's last check.
+//   - ended/ID records a guest that the guardian killed.
 //
-// The guardian needs no disk, no network, no libvirt and no agent. It never starts
-// anything. An agent that hangs lets the lease run out; a guardian that is gone keeps
-// the agent from starting marked guests.
+// The guardian needs no disk, network, libvirt or agent, and never starts anything. If the agent hangs, the lease
+// expires. If the guardian is not running, the agent does not start marked guests.
 package guardian
 
 import (
@@ -27,31 +27,31 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Mark is a guest that the guardian is to end when the lease has run out.
+// Mark identifies a guest that the guardian must kill when the lease expires.
 type Mark struct {
 	Instance string `json:"instance"`
 	Epoch    int64  `json:"epoch"`
-	Domain   string `json:"domain"` // libvirt's name of it, which is on QEMU's command line
+	Domain   string `json:"domain"` // the guest's name in libvirt, which appears on QEMU's command line
 }
 
-// lease is the file of that name. A boot's clock begins again, so its id is part of it.
+// lease is the content of the lease file. It includes the kernel's boot ID, because the lease clock restarts from zero
+// when the host reboots.
 type lease struct {
 	Boot  string        `json:"boot_id"`
-	Until time.Duration `json:"until"` // of Now's clock
+	Until time.Duration `json:"until"` // the expiry time, on the clock of Now
 }
 
-// Clock is what Now asks; only a simulation of whole hosts sets it, before it uses
-// anything here.
+// Clock is the time source of Now. Only simulations replace it, before they use this package.
 var Clock = sinceBoot
 
-// Now is the host's clock for leases: time since it started, suspension included. No
-// administrator and no NTP sets it.
+// Now returns the time on the lease clock: the time since the host booted, including any time spent suspended. Neither
+// an administrator nor NTP can set this clock.
 func Now() time.Duration { return Clock() }
 
 func sinceBoot() time.Duration {
 	var ts unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts); err != nil {
-		panic(err) // the kernel has had it since 2.6.39
+		panic(err) // Linux has had CLOCK_BOOTTIME since 2.6.39
 	}
 	return time.Duration(ts.Nano())
 }
@@ -61,14 +61,14 @@ var bootID = sync.OnceValues(func() (string, error) {
 	return strings.TrimSpace(string(b)), err
 })
 
-// ErrNoLease says why a marked guest may not run now.
+// ErrNoLease means that a marked guest may not start now.
 var ErrNoLease = errors.New("this host is not allowed to run guests that can be recovered on another host")
 
-// Folder is what agent and guardian share, usually guardian in the run directory.
+// Folder is the path of the directory that the agent and the guardian share. It is usually "guardian" in the run
+// directory.
 type Folder string
 
-// Make creates the folder. It must be on a file system in memory: a disk that hangs must
-// not keep the guardian from its work.
+// Make creates the folder. It must be on an in-memory file system, so that a hung disk cannot block the guardian.
 func (f Folder) Make() error {
 	for _, d := range []string{"guests", "ended"} {
 		if err := os.MkdirAll(filepath.Join(string(f), d), 0o700); err != nil {
@@ -78,7 +78,8 @@ func (f Folder) Make() error {
 	return nil
 }
 
-// Extend moves the end of the lease. The caller has counted from before it asked for it.
+// Extend sets the lease's expiry time. The caller must count the lease's duration from before it requested the renewal,
+// so that the lease expires here no later than the control plane assumes.
 func (f Folder) Extend(until time.Duration) error {
 	id, err := bootID()
 	if err != nil {
@@ -87,7 +88,7 @@ func (f Folder) Extend(until time.Duration) error {
 	return f.write("lease", lease{Boot: id, Until: until})
 }
 
-// Until returns the end of the lease: the past if there is none.
+// Until returns the lease's expiry time, or 0 (already expired) if there is no valid lease.
 func (f Folder) Until() time.Duration {
 	var l lease
 	id, err := bootID()
@@ -97,10 +98,10 @@ func (f Folder) Until() time.Duration {
 	return l.Until
 }
 
-// Mark gives a guest into the guardian's hands. It is in force when it returns.
+// Mark registers a guest to be killed when the lease expires. The mark is in effect when Mark returns.
 func (f Folder) Mark(m Mark) error { return f.write(filepath.Join("guests", m.Instance), m) }
 
-// Unmark takes a guest out of them.
+// Unmark removes an instance's mark, if it has one.
 func (f Folder) Unmark(instance string) error {
 	err := os.Remove(filepath.Join(string(f), "guests", instance))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -114,20 +115,21 @@ func (f Folder) IsMarked(instance string) bool {
 	return f.read(filepath.Join("guests", instance), new(Mark)) == nil
 }
 
-// Marks are the guests that are marked.
+// Marks returns all marked guests.
 func (f Folder) Marks() ([]Mark, error) {
 	files, err := os.ReadDir(filepath.Join(string(f), "guests"))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
+
 	var out []Mark
 	for _, file := range files {
 		var m Mark
 		if strings.HasPrefix(file.Name(), ".") {
-			continue // being written
+			continue // a temporary file that is still being written
 		}
 		if err := f.read(filepath.Join("guests", file.Name()), &m); errors.Is(err, fs.ErrNotExist) {
-			continue // it was just released
+			continue // the mark was just removed
 		} else if err != nil {
 			return out, fmt.Errorf("record of guarded guest %s: %w", file.Name(), err)
 		}
@@ -136,16 +138,16 @@ func (f Folder) Marks() ([]Mark, error) {
 	return out, nil
 }
 
-// Alive says whether a guardian has looked within a time.
+// Alive reports whether the guardian has checked the lease within the given time.
 func (f Folder) Alive(within time.Duration) bool {
 	var last time.Duration
 	return f.read("alive", &last) == nil && Now()-last < within
 }
 
-// aliveWithin is how fresh the guardian's last look must be for a marked guest to start.
+// aliveWithin is how recent the guardian's last check must be for a marked guest to start.
 const aliveWithin = 2 * time.Second
 
-// May returns nil if a marked guest may begin to run now, and why not otherwise.
+// CheckLease returns nil if a marked guest may start now. That requires a valid lease and a running guardian.
 func (f Folder) May() error {
 	if Now() >= f.Until() {
 		return fmt.Errorf("%w: its lease expired because the control plane has not acknowledged its heartbeats", ErrNoLease)
@@ -156,17 +158,19 @@ func (f Folder) May() error {
 	return nil
 }
 
-// write replaces a file whole. It is in memory, so there is nothing to sync.
+// write replaces a file atomically with v as JSON. The file is in memory, so it needs no fsync.
 func (f Folder) write(name string, v any) error {
 	b, err := json.Marshal(v)
 	if err != nil {
 		return err
 	}
+
 	path := filepath.Join(string(f), name)
 	tmp, err := os.CreateTemp(filepath.Dir(path), ".new-*")
 	if err != nil {
 		return err
 	}
+
 	_, err = tmp.Write(b)
 	if err = errors.Join(err, tmp.Close()); err == nil {
 		err = os.Rename(tmp.Name(), path)
