@@ -1,7 +1,10 @@
-// Package credits counts the CPU credits of burstable guests, by EC2's rules. A credit is one minute of one vCPU.
+// Package credits counts the CPU credits of burstable guests, by EC2's rules. Such a guest earns credits at a fixed
+// rate, and spends one credit for each minute of one vCPU. Without credits, it is throttled, unless it is in unlimited
+// mode and can borrow surplus credits.
 //
-// The balances stay on the host and out of the Raft log, because they change all the time. A file keeps them through a
-// restart of the agent, and a migration hands a balance to the other host. A new boot begins without earned credits.
+// The balances stay on the host and out of the Raft log, because they change all the time. A file preserves them across
+// a restart of the agent, and a migration passes a balance to the other host. An instance that is stopped and started
+// begins without earned credits.
 package credits
 
 import (
@@ -11,14 +14,14 @@ import (
 )
 
 const (
-	// hoursSaved limits the balance, and the surplus, to what a guest earns in that many hours.
+	// hoursSaved limits the balance, and the borrowed surplus, to what a guest earns in this many hours.
 	hoursSaved = 24
-	// overdraft is how long all vCPUs can run on after the last credit, until the limit is in force. The guest repays
-	// that, so that it cannot gain from the delay.
+	// overdraft is how long all vCPUs can keep running after the last credit is spent, before the throttle takes
+	// effect. The guest repays this time, so that it cannot gain from the delay.
 	overdraft = 30 * time.Second
 )
 
-// account has a guest's credits.
+// account is a guest's credit balance.
 type account struct {
 	// Earned is negative if an unlimited guest has spent surplus credits, or if a limited guest is overdrawn.
 	Earned float64 `json:"earned"`
@@ -43,7 +46,7 @@ func (a *account) advance(b *agentpb.Boot, period, used time.Duration) (charged 
 	case terms.Unlimited:
 		charged = max(-most-a.Earned, 0)
 		a.Earned = max(a.Earned, -most)
-	case before < -allowance: // the surplus of a guest that was unlimited until now
+	case before < -allowance: // the guest has just left unlimited mode, so its surplus is charged now
 		charged, a.Earned = -before, 0
 	case terms.Enforced:
 		a.Earned = max(a.Earned, -allowance)

@@ -14,25 +14,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Ledger has the accounts of a host's guests. The zero value is empty, and safe for concurrent use.
+// Ledger has the CPU credit accounts of a host's guests. The zero value is empty and ready to use. It is safe for
+// concurrent use.
 type Ledger struct {
 	mu      sync.Mutex
 	entries map[string]*entry // by instance
 	changed bool              // since the last Save
 }
 
-// entry is an account as of one reading of the guest's CPU time. Because the reading is saved with the account, a
-// restarted agent can also count the time in which it did not run.
+// entry is an account together with the last reading of the guest's CPU time. Both are saved, so a restarted agent can
+// also account for the time in which the agent was down.
 type entry struct {
 	account
 	Epoch int64         `json:"epoch"`
 	At    time.Time     `json:"at,omitzero"` // zero before the first reading on this host
-	Used  time.Duration `json:"used"`
+	Used  time.Duration `json:"used"`        // the guest's total CPU time at At
 
 	spent, charged float64 // since the last call of Metrics
 }
 
-// Count records the CPU time that the process of a burstable guest has used since it began.
+// Count updates a guest's account. used is the total CPU time of the guest's process at the given time.
 func (l *Ledger) Count(b *agentpb.Boot, used time.Duration, at time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -43,7 +44,8 @@ func (l *Ledger) Count(b *agentpb.Boot, used time.Duration, at time.Time) {
 		l.put(b.InstanceId, e)
 	}
 
-	// A smaller counter is that of a new process, after a restart of the host.
+	// If the counter has decreased, the guest has a new process after a host restart, and this reading is only the new
+	// baseline.
 	if period := at.Sub(e.At); !e.At.IsZero() && period > 0 && used >= e.Used {
 		spent := min(used-e.Used, period*time.Duration(b.Vcpus)) // QEMU's other threads can add to the vCPUs' time
 		e.charged += e.advance(b, period, spent)
@@ -77,7 +79,8 @@ func (l *Ledger) Limit(b *agentpb.Boot) float64 {
 	return 0
 }
 
-// Metrics returns a guest's metrics by CloudWatch's names, or nil if it has no account. Amounts are since the last call.
+// Metrics returns a guest's metrics by their CloudWatch names, or nil if it has no account. Usage and charges cover the
+// time since the last call.
 func (l *Ledger) Metrics(b *agentpb.Boot) map[string]float64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -114,7 +117,7 @@ func (l *Ledger) Export(b *agentpb.Boot) []byte {
 	if e == nil {
 		return nil
 	}
-	data, _ := json.Marshal(e.account) // two finite numbers
+	data, _ := json.Marshal(e.account) // two finite numbers always encode
 	return data
 }
 
