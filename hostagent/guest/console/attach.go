@@ -13,26 +13,24 @@ import (
 	"time"
 )
 
-// ErrNotRunning: there is no guest behind the console.
+// ErrNotRunning means that the console cannot be opened because the guest is not running.
 var ErrNotRunning = errors.New("cannot open the console because the guest is not running; its last output can still be read")
 
-// ErrTooSlow ends a session whose reader did not keep up with the guest: the guest is
-// not made to wait.
+// ErrTooSlow ends a session whose reader did not keep up with the guest's output. A slow reader never blocks the guest.
 var ErrTooSlow = errors.New("the client is reading the console output too slowly")
 
-// backlog is how much output waits for a slow reader.
+// backlog is how many bytes of output are buffered for a slow reader.
 const backlog = 256 << 10
 
-// lines are the open connections of this process, by socket. QEMU serves one client
-// at a time and lets others wait unanswered, so all sessions of a guest share one.
+// serialConns has this process's open console connections, by socket path. QEMU serves only one client at a time, so
+// all sessions of a guest share one connection.
 var (
 	linesMu sync.Mutex
 	lines   = map[string]*line{}
 )
 
-// Attach opens a session on a guest's serial port: what the log has of it first, then
-// what the guest says from now on. Any number of sessions see the same output, and
-// what is typed in any of them reaches the guest. ctx bounds the opening alone.
+// Attach opens a session on a guest's serial port. The session returns the end of the console log first, and then live
+// output. All sessions of a guest see the same output, and all can send input. ctx applies only to opening the session.
 func Attach(ctx context.Context, socket, log string) (*Session, error) {
 	s := &Session{wake: make(chan struct{}, 1)}
 	if !s.join(socket, nil) {
@@ -42,7 +40,8 @@ func Attach(ctx context.Context, socket, log string) (*Session, error) {
 		}
 		s.join(socket, conn)
 	}
-	// Listening before reading the log loses nothing; what is in both is said once.
+
+	// The session joins before the log is read, so that no output is lost. prepend removes the overlap.
 	scroll, _, err := Tail(log)
 	if err != nil {
 		_ = s.Close()
@@ -52,12 +51,12 @@ func Attach(ctx context.Context, socket, log string) (*Session, error) {
 	return s, nil
 }
 
-// join adds the session to the socket's line. Where there is none, it makes one of
-// conn, or reports false if there is no conn either. A conn that is not needed, as
-// another session was faster, is closed.
+// join adds the session to the socket's shared connection. If there is none yet, conn becomes the shared connection, or
+// join returns false if conn is nil. If another session has connected first, conn is closed.
 func (s *Session) join(socket string, conn net.Conn) bool {
 	linesMu.Lock()
 	defer linesMu.Unlock()
+
 	l := lines[socket]
 	switch {
 	case l != nil && conn != nil:
@@ -69,6 +68,7 @@ func (s *Session) join(socket string, conn net.Conn) bool {
 		lines[socket] = l
 		go l.pump()
 	}
+
 	l.sessions[s] = struct{}{}
 	s.line = l
 	return true
@@ -86,8 +86,7 @@ func dial(ctx context.Context, socket string) (net.Conn, error) {
 	return conn, nil
 }
 
-// line is the one connection to a guest's serial port. Its sessions are guarded by
-// linesMu.
+// serialConn is the shared connection to a guest's serial port. serialConnsMu guards its sessions.
 type line struct {
 	socket   string
 	conn     net.Conn
@@ -95,7 +94,7 @@ type line struct {
 	write    sync.Mutex
 }
 
-// pump hands the guest's output to every session until the connection ends.
+// broadcast copies the guest's output to every session until the connection ends.
 func (l *line) pump() {
 	buf := make([]byte, 16<<10)
 	for {
@@ -116,7 +115,7 @@ func (l *line) pump() {
 	}
 }
 
-// drop ends the line; the caller holds linesMu.
+// drop closes the connection and unregisters it. The caller holds serialConnsMu.
 func (l *line) drop() {
 	_ = l.conn.Close()
 	if lines[l.socket] == l {
@@ -125,14 +124,14 @@ func (l *line) drop() {
 	clear(l.sessions)
 }
 
-// Session is one view of a console. One goroutine may read while another writes.
+// Session is one client's attachment to a console. One goroutine may read while another writes.
 type Session struct {
 	line *line
 	wake chan struct{}
 
 	mu    sync.Mutex
-	ready bool // the scrollback is in front
-	out   []byte
+	ready bool   // the output from the log has been inserted at the start of out
+	out   []byte // output that has not been read yet
 	err   error
 }
 
@@ -156,7 +155,7 @@ func (s *Session) Read(b []byte) (int, error) {
 	}
 }
 
-// Write types on the guest's console.
+// Write sends input to the guest's console.
 func (s *Session) Write(b []byte) (int, error) {
 	s.mu.Lock()
 	err := s.err
@@ -164,6 +163,7 @@ func (s *Session) Write(b []byte) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	s.line.write.Lock()
 	defer s.line.write.Unlock()
 	n, err := s.line.conn.Write(b)
@@ -173,7 +173,7 @@ func (s *Session) Write(b []byte) (int, error) {
 	return n, nil
 }
 
-// Close ends the session; the last one's end frees the guest's port.
+// Close ends the session. Closing a guest's last session also closes the connection to QEMU.
 func (s *Session) Close() error {
 	linesMu.Lock()
 	defer linesMu.Unlock()
@@ -187,7 +187,7 @@ func (s *Session) Close() error {
 	return nil
 }
 
-// add queues output.
+// add queues output for Read, or fails the session if its backlog is full.
 func (s *Session) add(b []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -202,8 +202,7 @@ func (s *Session) add(b []byte) {
 	s.poke()
 }
 
-// prepend puts the scrollback in front of what was said since, without what both
-// have.
+// prepend inserts the output from the log before the live output that has arrived so far, and removes their overlap.
 func (s *Session) prepend(scroll []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -226,7 +225,7 @@ func (s *Session) end(err error) {
 	s.poke()
 }
 
-// poke wakes a reader; the caller holds mu.
+// wakeReader wakes a blocked Read. The caller holds mu.
 func (s *Session) poke() {
 	select {
 	case s.wake <- struct{}{}:

@@ -10,21 +10,22 @@ import (
 
 // Follower reads a console's log as it grows. The zero value begins with the last MaxTail bytes.
 type Follower struct {
-	file os.FileInfo
-	at   int64
+	file os.FileInfo // identifies the file that was last read, to detect rotation
+	at   int64       // the offset of the next read
 }
 
-// SkipTo has it begin with what is written from now on.
+// SkipToEnd makes the follower ignore what the log already contains.
 func (f *Follower) SkipTo(path string) {
 	if info, err := os.Stat(path); err == nil {
 		f.file, f.at = info, info.Size()
 	}
 }
 
-// escapes are a terminal's control sequences, and single control characters other than tab and newline.
+// escapes matches a terminal's control sequences, and single control characters other than tab and newline.
 var escapes = regexp.MustCompile(`\x1b\[[0-9;?=]*[ -/]*[@-~]|[\x00-\x08\x0b-\x1f\x7f]`)
 
-// Lines returns the whole lines that are new, as plain text. Of more than MaxTail bytes it returns the last.
+// Lines returns the complete lines that were added since the last call, as plain text. It reads at most the last
+// MaxTail bytes.
 func (f *Follower) Lines(path string) (out []string, err error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -35,13 +36,16 @@ func (f *Follower) Lines(path string) (out []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if f.file == nil || !os.SameFile(f.file, info) || info.Size() < f.at { // it was rotated, or begun again
+
+	if f.file == nil || !os.SameFile(f.file, info) || info.Size() < f.at { // the log was rotated or truncated
 		f.at = 0
 	}
 	f.file, f.at = info, max(f.at, info.Size()-MaxTail)
+
 	text, err := io.ReadAll(io.NewSectionReader(file, f.at, info.Size()-f.at))
 	text = text[:bytes.LastIndexByte(text, '\n')+1]
 	f.at += int64(len(text))
+
 	for line := range strings.Lines(string(text)) {
 		if line = strings.TrimRight(escapes.ReplaceAllString(strings.ToValidUTF8(line, "\uFFFD"), ""), " \n"); line != "" {
 			out = append(out, line)

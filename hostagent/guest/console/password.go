@@ -11,7 +11,8 @@ import (
 const (
 	// maxPasswordBlock has room for the ciphertext of an RSA key with 16,384 bits, in base64 with line breaks.
 	maxPasswordBlock = 4096
-	// maxLogFile and maxBackups are twice virtlogd's defaults.
+	// maxLogFile and maxBackups are twice the defaults of virtlogd, the libvirt daemon that writes and rotates console
+	// logs.
 	maxLogFile, maxBackups = 4 << 20, 6
 )
 
@@ -23,6 +24,7 @@ func Password(output []byte) string {
 		if at < 0 {
 			return ""
 		}
+
 		rest := output[at+len("<Password>"):]
 		block, _, closed := bytes.Cut(rest[:min(len(rest), maxPasswordBlock)], []byte("</Password>"))
 		text := string(bytes.Join(bytes.Fields(escapes.ReplaceAll(block, nil)), nil))
@@ -35,7 +37,7 @@ func Password(output []byte) string {
 
 // LoggedPassword is Password for a console log, including its rotated files.
 func LoggedPassword(path string) (string, error) {
-	var newer []byte // the start of the files that were read: a block can span a rotation
+	var newer []byte // the start of the newer files, because a block can span a rotation
 	for n := -1; n < maxBackups; n++ {
 		name := path
 		if n >= 0 {
@@ -45,6 +47,7 @@ func LoggedPassword(path string) (string, error) {
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return "", fmt.Errorf("console log: %w", err)
 		}
+
 		text = append(text, newer...)
 		if found := Password(text); found != "" {
 			return found, nil

@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// largestScreen bounds the pixels of a screen, whose size the guest chooses.
+	// maxScreenPixels limits memory use, because the guest chooses the size of its screen.
 	largestScreen = 4096 * 2304
-	// largestScreenshot is EC2's limit. A busy screen is compressed harder to keep it.
+	// maxScreenshotBytes is EC2's limit. The JPEG quality is lowered until the picture fits.
 	largestScreenshot = 100 << 10
 )
 
@@ -25,6 +25,7 @@ func Screenshot(vnc io.ReadWriter) ([]byte, error) {
 	if c.err != nil {
 		return nil, fmt.Errorf("guest display: %w", c.err)
 	}
+
 	var out bytes.Buffer
 	for _, quality := range []int{85, 60, 35, 10} {
 		out.Reset()
@@ -35,7 +36,7 @@ func Screenshot(vnc io.ReadWriter) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// viewer is the client's end of a connection. After the first error it reads and writes nothing.
+// vncClient is a minimal VNC client. After the first error, it reads and writes nothing.
 type viewer struct {
 	r   *bufio.Reader
 	w   io.Writer
@@ -68,27 +69,34 @@ func (c *viewer) fail(why string) {
 	}
 }
 
+// readScreen performs the VNC handshake and reads one full picture. The caller must check c.err.
 func (c *viewer) look() *image.RGBA {
 	u16 := func(b []byte) int { return int(binary.BigEndian.Uint16(b)) }
 	const noPassword, shared = 1, 1
+
+	// Agree on the protocol version and on no authentication.
 	c.read(12) // the server's version
 	c.write([]byte("RFB 003.008\n")...)
 	if !bytes.Contains(c.read(int(c.read(1)[0])), []byte{noPassword}) {
 		c.fail("the VNC server requires a password")
 	}
 	c.write(noPassword)
-	c.read(4) // accepted, or the connection ends
+	c.read(4) // the result of the authentication; after a failure, the server disconnects
 	c.write(shared)
+
+	// The ServerInit message has the screen's size and the desktop's name.
 	head := c.read(24)
-	c.skip(binary.BigEndian.Uint32(head[20:])) // its name
+	c.skip(binary.BigEndian.Uint32(head[20:])) // the name is not needed
 	size := image.Rect(0, 0, u16(head), u16(head[2:]))
 	if size.Empty() || size.Dx()*size.Dy() > largestScreen {
 		c.fail(fmt.Sprintf("unsupported size of %d by %d pixels", size.Dx(), size.Dy()))
 		return nil
 	}
+
 	c.write(0, 0, 0, 0, 32, 24, 0, 1, 0, 255, 0, 255, 0, 255, 0, 8, 16, 0, 0, 0) // SetPixelFormat: the bytes of image.RGBA
 	c.write(2, 0, 0, 1, 0, 0, 0, 0)                                              // SetEncodings: raw
 	c.write(append([]byte{3, 0, 0, 0, 0, 0}, head[:4]...)...)                    // FramebufferUpdateRequest: everything
+
 	const update, bell = 0, 2
 	kind := c.read(1)[0]
 	for kind == bell {
@@ -97,6 +105,8 @@ func (c *viewer) look() *image.RGBA {
 	if kind != update {
 		c.fail("the VNC server sent no image")
 	}
+
+	// The update is a list of rectangles, each with a header and raw pixels.
 	picture := image.NewRGBA(size)
 	for n := u16(c.read(3)[1:]); n > 0 && c.err == nil; n-- {
 		h := c.read(12)
@@ -104,7 +114,8 @@ func (c *viewer) look() *image.RGBA {
 		if !part.In(size) || binary.BigEndian.Uint32(h[8:]) != 0 {
 			c.fail("the size changed during the screenshot")
 		}
-		for y := part.Min.Y; y < part.Max.Y && !part.Empty() && c.err == nil; y++ { // an empty part can be anywhere
+		// An empty rectangle may lie outside the picture.
+		for y := part.Min.Y; y < part.Max.Y && !part.Empty() && c.err == nil; y++ {
 			copy(picture.Pix[picture.PixOffset(part.Min.X, y):], c.read(4*part.Dx())) // JPEG ignores the fourth byte
 		}
 	}

@@ -5,12 +5,12 @@ import (
 	"regexp"
 )
 
-// unbootable is what firmware says last when it has found nothing to start, up to the console's
-// end: SeaBIOS, then OVMF, which goes on once a key was pressed.
+// unbootable matches the last output of firmware that found nothing to boot. The alternatives are for SeaBIOS (the
+// BIOS) and for OVMF (the UEFI firmware). The message must end the output, because OVMF continues after a key press.
 var unbootable = regexp.MustCompile(`(?:(No bootable device\.)|(No bootable option or device was found\.)\s+\S+ Press any key to enter the Boot Manager Menu\.)\s*$`)
 
-// Unbootable returns what a guest's firmware said, if the console ends with it having found
-// nothing to start, and else nothing.
+// Unbootable returns the firmware's message if the console output ends with a failure to find a boot device. Otherwise
+// it returns "".
 func Unbootable(tail []byte) string {
 	tail = tail[max(0, len(tail)-4096):]
 	said := unbootable.FindSubmatch(escapes.ReplaceAll(tail, nil))
