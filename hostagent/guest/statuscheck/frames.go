@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Offsets in an Ethernet frame with an ARP packet (RFC 826), or with neighbour discovery (RFC 4861).
+// Byte offsets in an Ethernet frame that carries ARP (RFC 826) or its IPv6 counterpart, neighbour discovery (RFC 4861).
 const (
 	atSourceMAC = 6
 	atEtherType = 12
@@ -24,7 +24,7 @@ const (
 	atICMPv6Type = 54
 	atNDTarget   = 62
 
-	// headersLength includes the last of these fields. The filter cuts off the rest of a frame.
+	// headersLength covers all of these fields. The socket filter truncates frames to this length.
 	headersLength = atNDTarget + net.IPv6len
 )
 
@@ -36,13 +36,13 @@ const (
 	neighbourAdvertisement = 136
 )
 
-// asker is the machine in whose name a host asks a guest.
+// probeSource has the source addresses that the host uses in its requests to a guest.
 type asker struct {
 	mac        net.HardwareAddr
 	ipv4, ipv6 netip.Addr
 }
 
-// request returns the frame that asks a guest who has an address.
+// request returns an ARP request or a neighbour solicitation for target, addressed to the guest's MAC address.
 func (a asker) request(guest net.HardwareAddr, target netip.Addr) []byte {
 	if target.Is4() {
 		// The EtherType, then Ethernet and IPv4 with the lengths of their addresses.
@@ -50,7 +50,8 @@ func (a asker) request(guest net.HardwareAddr, target netip.Addr) []byte {
 		return slices.Concat[[]byte](guest, a.mac, header, a.mac, a.ipv4.AsSlice(), make([]byte, len(guest)), target.AsSlice())
 	}
 
-	// The option carries the asker's MAC address, so that the guest can answer without looking that address up.
+	// The option at the end carries the source's MAC address, so that the guest can answer without looking that address
+	// up.
 	message := slices.Concat[[]byte]([]byte{neighbourSolicitation, 7: 0}, target.AsSlice(), []byte{1, 1}, a.mac)
 	addresses := slices.Concat(a.ipv6.AsSlice(), target.AsSlice())
 	pseudoHeader := slices.Concat(addresses, []byte{3: byte(len(message)), 7: unix.IPPROTO_ICMPV6})
@@ -73,10 +74,10 @@ func checksum(data []byte) uint16 {
 	return ^uint16(sum)
 }
 
-// claim is a guest's statement that it has an address.
+// claim is an ARP or neighbour discovery frame in which a guest says that it has an IP address.
 type claim struct {
 	address  netip.Addr
-	from, to net.HardwareAddr // they share the frame's memory
+	from, to net.HardwareAddr // the frame's source and destination; slices of the frame's buffer
 }
 
 // parseClaim reads a frame that has passed the filter. A guest that is still checking whether an address is free sends
@@ -101,11 +102,11 @@ func parseClaim(frame []byte) (c claim, ok bool) {
 	return c, !c.address.IsUnspecified()
 }
 
-// answers reports whether the claim is a reply to an asker.
+// answers reports whether the claim is addressed to the probe's source, and so is a reply to a probe.
 func (c claim) answers(a asker) bool { return bytes.Equal(c.to, a.mac) }
 
-// filter returns a socket filter for ARP replies and neighbour advertisements, and optionally for their requests. It
-// runs for every frame that the guest sends, and keeps the rest of that traffic in the kernel.
+// filter returns a BPF program, which the kernel runs on every frame that the guest sends. It passes only ARP replies
+// and neighbour advertisements, and optionally their requests, so other traffic is never copied to this process.
 func filter(withRequests bool) ([]bpf.RawInstruction, error) {
 	var firstOperation, firstType uint32 = arpReply, neighbourAdvertisement
 	if withRequests {

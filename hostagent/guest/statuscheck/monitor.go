@@ -18,13 +18,13 @@ const (
 	Interval = 10 * time.Second
 	// bootInterval replaces Interval until a guest first answers, because scripts wait for that answer.
 	bootInterval = time.Second
-	// closingAtOnce bounds the threads that wait in close(2). The kernel needs milliseconds to release a packet socket.
+	// maxConcurrentCloses bounds the threads that wait in close(2). The kernel needs milliseconds to release a packet socket.
 	closingAtOnce = 64
 )
 
-// A Probe asks one guest. One goroutine uses it at a time.
+// A Probe checks whether one guest responds on the network. One goroutine uses it at a time.
 type Probe interface {
-	// Ask returns the reply to the earlier requests, and sends another. It does not wait.
+	// Ask returns the outcome of the earlier requests, and sends another request. It does not wait for a reply.
 	Ask(b *agentpb.Boot) Reply
 	// Close releases the probe's sockets.
 	Close()
@@ -42,7 +42,7 @@ type Guest struct {
 type Config struct {
 	// NewProbe returns a probe for a guest. If it is nil, guests are simulated.
 	NewProbe func() Probe
-	// Pace returns the share of the time in which a guest can run, from 0 for a paused guest to 1.
+	// RunnableShare returns the share of the time in which a guest can run, from 0 for a paused guest to 1.
 	Pace func(b *agentpb.Boot) float64
 	// Changed is called when Track has a new result for an instance.
 	Changed func(instance string)
@@ -56,9 +56,10 @@ type Monitor struct {
 
 	mu     sync.Mutex
 	guests map[string]*tracked // by instance
-	ended  []*tracked          // their probes are still open
+	ended  []*tracked          // forgotten guests whose probes still have to be closed
 }
 
+// trackedGuest is the monitor's state for one guest.
 type tracked struct {
 	// Monitor.mu guards these fields.
 	Guest
@@ -85,7 +86,7 @@ func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
 		m.forget(g.Boot.InstanceId)
 		t = &tracked{}
 		if g.Booted.Before(m.created) {
-			t.Booted = g.Booted // an earlier process has seen that boot
+			t.Booted = g.Booted // the guest booted before this agent started, so this is not a new boot
 		}
 		m.guests[g.Boot.InstanceId] = t
 	}
@@ -96,7 +97,8 @@ func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
 	}
 	t.Guest = g
 
-	// A simulated guest boots at once. Its first report says so, which saves a write to the log for each launch.
+	// A simulated guest boots at once. Its first report already says so, which saves a write to the Raft log for each
+	// launch.
 	if m.cfg.NewProbe == nil && (simulated{}).Ask(g.Boot) == Answered {
 		t.verdict.add(Answered, 0, g.HasCD)
 	}
@@ -125,6 +127,7 @@ func (m *Monitor) forget(instance string) {
 	m.hint() // an open socket keeps a deleted VPC's namespace alive
 }
 
+// wakeUp makes Run continue without waiting for the next interval.
 func (m *Monitor) hint() {
 	select {
 	case m.wake <- struct{}{}:
@@ -174,7 +177,7 @@ func (m *Monitor) round(all bool) (waiting bool) {
 	return waiting
 }
 
-// ask probes a guest if that is due, and reports whether its first answer is still expected.
+// ask probes a guest if a probe is due, and reports whether the guest's first answer is still expected.
 func (m *Monitor) ask(t *tracked, all bool) (waits bool) {
 	m.mu.Lock()
 	b, stale, due := t.Boot, t.stale, all || t.verdict.waits()
@@ -191,7 +194,8 @@ func (m *Monitor) ask(t *tracked, all bool) (waits bool) {
 	}
 	reply := t.probe.Ask(b)
 
-	// If the agent itself was held up, the guest got no requests in that time.
+	// Count only the time in which the guest could have answered. If the agent itself was delayed, it sent no requests
+	// in that time.
 	ran := min(time.Since(t.asked), Interval+bootInterval)
 	t.asked = time.Now()
 	if reply != Answered {

@@ -19,8 +19,9 @@ const (
 	maxLearned = 4
 )
 
-// On a LAN, the router is unknown, so the host asks from addresses that belong to no machine. RFC 3927 reserves the first
-// 256 link-local addresses. The sender 0.0.0.0 would look like a conflict to a guest that is just taking its address.
+// On a physical LAN, the router's address is unknown, so the host sends its requests from addresses that belong to no
+// machine. RFC 3927 reserves the first 256 link-local addresses. The sender 0.0.0.0 would look like an address conflict
+// to a guest that is just configuring its address.
 var (
 	lanAskerIPv4 = netip.MustParseAddr("169.254.0.254")
 	lanAskerIPv6 = netip.MustParseAddr("fe80::f86d:69ff:fe63:6101")
@@ -28,24 +29,25 @@ var (
 
 // Network describes the network of a host with real guests.
 type Network struct {
-	Prefix string // of the names of namespaces and taps
+	Prefix string // the prefix of the names of network namespaces and taps
 	// VPC returns an assigned VPC, or nil.
 	VPC func(id string) *agentpb.VPC
-	// LANPort returns the applied plan of an interface on a LAN.
+	// LANPort returns the applied network configuration of an interface on a LAN.
 	LANPort func(eni string) (plan.LANPort, bool)
 	Log     *slog.Logger
 }
 
-// NewProbe returns a probe that asks a guest through its taps.
+// NewProbe returns a probe that sends requests to a guest through its taps, which are the host's ends of its
+// interfaces.
 func (n Network) NewProbe() Probe { return &tapProbe{network: n} }
 
-// tapProbe asks a guest on each of its interfaces. Many guests configure only some of them, so one answer is enough.
+// tapProbe probes a guest on each of its interfaces. Many guests configure only some of them, so one answer is enough.
 type tapProbe struct {
 	network Network
 	ports   []*port
 }
 
-// port is the probe's end of one interface.
+// port is the probe's socket and state for one interface.
 type port struct {
 	id     string
 	socket socket
@@ -53,7 +55,7 @@ type port struct {
 	mac    net.HardwareAddr // the guest's
 	// learned has the addresses that the guest has used on a LAN, the latest first.
 	learned []netip.Addr
-	// proven means that the guest has answered a request on this interface, so its silence has a meaning.
+	// hasAnswered means that the guest has answered a request on this interface before, so silence indicates a failure.
 	proven bool
 }
 
@@ -142,7 +144,8 @@ func (p *tapProbe) drop(id string) {
 	}
 }
 
-// routerOf returns the router of an interface's subnet. A guest knows its addresses, so the requests teach it nothing new.
+// routerOf returns the addresses of the subnet's router, as the source of probes. The guest already knows these
+// addresses, so the requests add nothing to its neighbour cache.
 func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
 	for _, s := range n.VPC(i.VpcId).AllSubnets() {
 		if s.Id != i.SubnetId {
@@ -154,8 +157,9 @@ func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
 		}
 		router := asker{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}
 
-		// The namespace does not have the link-local address, and would answer each reply to it with an ICMP error. That
-		// address remains only for a subnet that gets its IPv6 block while the guest runs.
+		// Prefer the router's global IPv6 address. The VPC's namespace does not own the link-local address, and would
+		// answer each reply to it with an ICMP error. The link-local address is only the fallback for a subnet that
+		// gets its IPv6 block while the guest runs.
 		if block6, err := netip.ParsePrefix(s.Ipv6Cidr); err == nil {
 			router.ipv6 = block6.Masked().Addr().Next()
 		}
@@ -165,8 +169,8 @@ func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
 	return asker{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)
 }
 
-// bridgeOf returns the asker for an interface on a LAN. It has the MAC address of the interface's bridge, so that the
-// replies end there and are not flooded to the LAN.
+// bridgeOf returns the source of probes for an interface on a LAN. It has the MAC address of the interface's bridge, so
+// that the replies end there and are not flooded to the LAN.
 func (n Network) bridgeOf(i *agentpb.Interface) (asker, error) {
 	port, planned := n.LANPort(i.Id)
 	if !planned {
@@ -199,7 +203,8 @@ func (o *port) listen(i *agentpb.Interface) (heard bool) {
 	return heard
 }
 
-// learn remembers an address that the guest uses on a LAN. Frames from other MAC addresses are of its containers.
+// learn remembers an address that the guest uses on a LAN. It ignores frames from other MAC addresses, which come from
+// the guest's containers.
 func (o *port) learn(c claim) {
 	if !bytes.Equal(c.from, o.mac) {
 		return

@@ -13,8 +13,9 @@ import (
 // bufferBytes has room for a few frames. The kernel drops what a guest sends beyond that between two probes.
 const bufferBytes = 8 << 10
 
-// socket is a packet socket on a tap. What it sends goes straight to the guest, and it sees the guest's frames before the
-// bridge and its rules do. It never blocks, so it is not in Go's poller.
+// socket is a packet socket (AF_PACKET), which sends and receives raw Ethernet frames, on a guest's tap device. Its
+// frames go straight to the guest, and it sees the guest's frames before the bridge and the firewall do. It never
+// blocks, so it is not registered with Go's poller.
 type socket int
 
 // openSocket opens a socket on a link in a named network namespace.
@@ -37,14 +38,15 @@ func openSocket(namespace, link string, withRequests bool) (socket, error) {
 	return s, nil
 }
 
+// bind attaches the filter to the socket, and binds the socket to a link.
 func (s socket) bind(link string, withRequests bool) error {
-	// net.InterfaceByName would read all links of the namespace, for each of them.
+	// Get the link's index with an ioctl. net.InterfaceByName would list all links of the namespace on every call.
 	request, err := unix.NewIfreq(link)
 	if err != nil {
 		return err
 	}
 	if err := unix.IoctlIfreq(int(s), unix.SIOCGIFINDEX, request); err != nil {
-		return err
+		return err // WRAP "look up the link's index"
 	}
 
 	instructions, err := filter(withRequests)
@@ -59,14 +61,16 @@ func (s socket) bind(link string, withRequests bool) error {
 	err = errors.Join(
 		unix.SetsockoptSockFprog(int(s), unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &unix.SockFprog{Len: uint16(len(program)), Filter: &program[0]}),
 		unix.SetsockoptInt(int(s), unix.SOL_SOCKET, unix.SO_RCVBUF, bufferBytes),
-		// Otherwise the kernel would clone every frame for the guest, and other machines' frames would pass as the guest's.
+		// Ignore frames that are sent to the guest. Otherwise the kernel would clone each of them, and other machines'
+		// frames would be mistaken for the guest's.
 		unix.SetsockoptInt(int(s), unix.SOL_PACKET, unix.PACKET_IGNORE_OUTGOING, 1),
 	)
 	if err != nil {
-		return err
+		return err // WRAP "set the socket's options"
 	}
 
-	// On a bridge's port, only a socket for all protocols receives anything.
+	// On a link that is part of a bridge, only a socket that is bound to all protocols receives anything. The protocol
+	// is in network byte order.
 	all := binary.NativeEndian.Uint16([]byte{0, unix.ETH_P_ALL})
 	return unix.Bind(int(s), &unix.SockaddrLinklayer{Protocol: all, Ifindex: int(request.Uint32())})
 }

@@ -11,9 +11,10 @@ import (
 
 // How long a guest may be silent. Only the time in which it could have answered counts.
 const (
-	// silenceLimit covers the end of a shutdown before a reboot, in which the network is already down.
+	// silenceLimit applies to a guest that has answered before. It allows for the last part of a shutdown before a
+	// reboot, when the network is already down.
 	silenceLimit = 3 * time.Minute
-	// bootLimit covers a check of the file systems, and the first boot of Windows.
+	// bootLimit applies until a guest first answers. It allows for a file system check, or the first boot of Windows.
 	bootLimit = 20 * time.Minute
 
 	// A guest with a CD may run an installer, which waits for a person before and while it configures the network.
@@ -36,7 +37,8 @@ const (
 	Unheard
 )
 
-// verdict turns a guest's replies into a result. The zero value is a guest that was running before the first probe.
+// verdict turns a guest's replies into the result of its status check. The zero value describes a guest that was
+// already running when monitoring began.
 type verdict struct {
 	result  agentpb.StatusCheck_Result
 	silence time.Duration
@@ -50,7 +52,7 @@ func (v *verdict) boot() {
 	}
 }
 
-// waits reports whether the guest is expected to answer for the first time at any moment.
+// awaitsFirstAnswer reports whether the guest has not answered yet and is still within its time limit.
 func (v *verdict) waits() bool {
 	return v.result == agentpb.StatusCheck_PENDING || v.result == agentpb.StatusCheck_BOOTING
 }

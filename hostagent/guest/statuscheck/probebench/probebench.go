@@ -26,8 +26,8 @@ import (
 
 const vpcID, subnetID = "vpc-0123456789abcdef0", "subnet-0123456789abcdef0"
 
-// Run returns the share of a core that this process uses for some rounds of probes, after all guests have answered. With 0
-// rounds, it measures the time until they have answered.
+// Run returns the share of a CPU core that this process uses during the given number of probe rounds, after all guests
+// have answered once. With 0 rounds, it measures the period until they have answered.
 func Run(ctx context.Context, guests, rounds int) (share float64, err error) {
 	prefix := fmt.Sprintf("pb%x", os.Getpid())
 	namespace, err := nstest.Open(plan.NamespaceName(prefix, vpcID))
@@ -100,7 +100,8 @@ func startGuests(ctx context.Context, namespace *nstest.NS, prefix string, boots
 	var taps []*os.File
 	var answering sync.WaitGroup
 	stop = func() {
-		_ = namespace.IP("link delete group 1") // at once, which is much faster; otherwise closing deletes them
+		// Deleting the taps as a group is much faster; if it fails, closing them deletes them.
+		_ = namespace.IP("link delete group 1")
 		for _, tap := range taps {
 			tap.Close()
 		}
@@ -136,6 +137,7 @@ func startGuests(ctx context.Context, namespace *nstest.NS, prefix string, boots
 	return stop, nil
 }
 
+// openTap creates a tap device, and returns the file through which its frames are read and written.
 func openTap(name string) (*os.File, error) {
 	request, err := unix.NewIfreq(name)
 	if err != nil {
