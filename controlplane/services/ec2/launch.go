@@ -29,8 +29,8 @@ func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
 	wire.DryRun(r, "RunInstances", a.tryRun)
 }
 
-// zoneOfLaunch is the zone that a request names, itself or by a subnet. A client token counts
-// once in each (EC2 developer guide, "RunInstances idempotency").
+// zoneOfLaunch returns the Availability Zone that a request names, directly or through a subnet. A client token is
+// scoped to that zone (EC2 developer guide, "RunInstances idempotency").
 func (a *API) zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if in.Placement != nil && in.Placement.AvailabilityZone != nil {
 		return *in.Placement.AvailabilityZone
@@ -38,6 +38,7 @@ func (a *API) zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if zone, _ := a.placementZone(c, in.Placement); zone != "" { // the handler reports the error
 		return zone
 	}
+
 	subnet := in.SubnetId
 	if len(in.NetworkInterfaces) > 0 {
 		subnet = in.NetworkInterfaces[0].SubnetId
@@ -48,45 +49,46 @@ func (a *API) zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	return ""
 }
 
-// launch is one RunInstances, resolved: everything that its instances have in common.
+// launch is a RunInstances request whose references have been looked up. It has everything that the new instances have
+// in common.
 type launch struct {
 	in           *gen.RunInstancesRequest
 	image        *model.Image
 	instanceType *InstanceType
 	key          *model.KeyPair
 	userData     []byte
-	volumes      []volumeSpec // the root first
-	nics         []nic        // primary first
-	zones        []string
-	tags         map[string]model.Tags
+	volumes      []volumeSpec          // the root volume first
+	nics         []nic                 // the primary interface first
+	zones        []string              // the Availability Zones that the instances may be placed in
+	tags         map[string]model.Tags // by resource type
 	metadata     model.MetadataOptions
 	devices      []model.DeviceNeed
-	credits      string
+	credits      string // the CPU credit option: standard or unlimited
 	cpu          model.CPUOptions
 	place        model.Placement
-	profile      *model.InstanceProfile // nil: the guests have no role
-	firmware     []string               // what the guests start by; none is a BIOS
-	spot         *model.SpotRequest     // nil: on demand. Without an id, each instance gets one like it
-	ids          []string               // of the instances, by launch index
+	profile      *model.InstanceProfile // nil if the instances have no IAM role
+	firmware     []string               // the firmware features that the guests need, such as UEFI; empty for a BIOS
+	spot         *model.SpotRequest     // nil for On-Demand; if it has no ID, each instance gets its own copy
+	ids          []string               // the instance IDs, by launch index
 }
 
-// nic is what an interface of the instances is to be: an existing one, or a new one.
+// nic describes one network interface of the new instances: either an existing interface, or one to create.
 type nic struct {
 	existing *model.Interface
-	subnet   *model.Subnet // nil: the default subnet of the zone that is chosen
-	groups   []string      // empty with subnet nil: the default group
-	names    []string      // groups by name, with subnet nil
-	index    int
-	wanted   vpc.AddressRequest
+	subnet   *model.Subnet      // nil means the default subnet of the chosen zone
+	groups   []string           // security group IDs; without IDs or names, the VPC's default group is used
+	names    []string           // security group names, until resolveSubnetsAndGroups converts them to IDs
+	index    int                // the device index; 0 is the primary interface
+	wanted   vpc.AddressRequest // the requested private IPv4 addresses
 	ipv6     vpc.IPv6Request
-	public   *bool // nil: as the subnet says
+	public   *bool // whether to assign a public address; nil means the subnet's default
 	delete   bool
 	text     string
 	tracking *gen.ConnectionTrackingSpecificationRequest
 }
 
-// tryRun looks up all that a launch names. Whether there is room for it is not asked, as
-// EC2 does not either.
+// dryRunInstances answers a dry run by looking up everything that the request names. Like EC2, it does not check for
+// capacity.
 func (a *API) tryRun(c *action.Call, in *gen.RunInstancesRequest) error {
 	l, err := a.resolve(c, in)
 	if err != nil {
@@ -95,15 +97,20 @@ func (a *API) tryRun(c *action.Call, in *gen.RunInstancesRequest) error {
 	return a.settleNetwork(l, c, l.zones[0])
 }
 
+// runInstances resolves the request, chooses hosts, and stores the new instances. The hosts start the guests
+// afterwards.
 func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Reservation, error) {
 	l, err := a.resolve(c, in)
 	if err != nil {
 		return nil, err
 	}
-	// Known before anything is placed: everybody else waits while a launch is worked out.
+
+	// Refuse a launch that cannot fit into one state update before placing it, because placement blocks all other
+	// writes.
 	if least := int(ptr.Val(l.in.MinCount)); least*l.size() > store.MaxUpdate {
 		return nil, store.ErrTooLarge
 	}
+
 	place, err := a.placeLaunch(c, l)
 	if err != nil {
 		return nil, err
@@ -111,27 +118,30 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 	return a.launchAt(c, l, place)
 }
 
-// launchAt makes the instances. Nothing is written before it.
+// launchAt creates the instances on the chosen hosts. The earlier phases of a launch write nothing.
 func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*gen.Reservation, error) {
 	if err := a.settleNetwork(l, c, place.Zone); err != nil {
 		return nil, err
 	}
+
 	l.ids = ascending(len(place.Assignments))
 	res := &model.Reservation{ID: ids.New(ids.Reservation), Owned: c.Owner(), Created: c.Now()}
 	if err := store.Reservations.Put(c.Tx, res); err != nil {
 		return nil, err
 	}
+
 	for index, assignment := range place.Assignments {
 		if err := a.launchOne(c, l, res.ID, index, assignment); err != nil {
 			return nil, err
 		}
 	}
+
 	c.Made = res.ID
 	return a.reservation(c, res.ID), nil
 }
 
-// ascending returns fresh ids of instances in their order, which is that of listings: there
-// the instances of a reservation come by launch index.
+// sortedInstanceIDs returns n new instance IDs in ascending order. Listings are sorted by ID, so they then show a
+// reservation's instances in the order of their launch indexes.
 func ascending(n int) []string {
 	out := make([]string, n)
 	for i := range out {
@@ -141,8 +151,8 @@ func ascending(n int) []string {
 	return out
 }
 
-// size is what each instance at least adds to the state: its user data, and the tags of all that
-// it has.
+// minStoredBytes returns a lower bound for the bytes that each instance adds to the state: its user data, and the tags
+// of the instance and its resources.
 func (l *launch) size() int {
 	n := len(l.userData)
 	for kind, tags := range l.tags {
@@ -157,8 +167,8 @@ func (l *launch) size() int {
 	return n
 }
 
-// replayRun answers a repeated client token with the reservation as it is now, as long as
-// any of it is left.
+// replayRun answers a retried request, which repeats a client token, with the current state of its reservation. It
+// fails if all of the instances were terminated.
 func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, error) {
 	for i := range store.InstancesByReservation.All(c, reservation) {
 		if i.Effective() != model.WantTerminated {
@@ -168,7 +178,7 @@ func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, e
 	return nil, apierr.New("IdempotentInstanceTerminated", "The client token you have provided is associated with a terminated instance. Please use a different client token.")
 }
 
-// reservation shows a reservation as it is now.
+// reservation returns the API description of a reservation: the instances that one request launched.
 func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
 	res := &gen.Reservation{ReservationId: &reservation, OwnerId: &c.Account, Groups: []*gen.GroupIdentifier{}, Instances: []*gen.Instance{}}
 	for i := range store.InstancesByReservation.All(c, reservation) {
@@ -180,7 +190,7 @@ func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
 	return res
 }
 
-// resolve looks up what a request and its launch template name.
+// resolve validates a request, merged with its launch template, and looks up the resources that it names.
 func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, error) {
 	in, err := a.withTemplate(c, in)
 	if err != nil {
@@ -189,10 +199,12 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err := refuse(in); err != nil {
 		return nil, err
 	}
+
 	l := &launch{in: in}
 	if l.image, err = a.launchImage(c, ptr.Val(in.ImageId)); err != nil {
 		return nil, err
 	}
+
 	if in.InstanceType == nil {
 		l.instanceType = a.deps.Types.usual(l.image.Arch)
 	}
@@ -207,6 +219,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.instanceType.Arch != l.image.Arch {
 		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' of the specified instance type does not match the architecture '%s' of the specified AMI. Specify an instance type and an AMI that have matching architectures, and try again.", l.instanceType.Arch, l.image.Arch)
 	}
+
 	if l.firmware, err = firmwareOf(l.image, l.instanceType); err != nil {
 		return nil, err
 	}
@@ -216,6 +229,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.cpu, err = changeCPU(c, l.instanceType, model.CPUOptions{}, in.CpuOptions); err != nil {
 		return nil, err
 	}
+
 	if in.KeyName != nil && *in.KeyName != "" {
 		if l.key = keyPairNamed(c, *in.KeyName); l.key == nil {
 			return nil, noKeyPair(*in.KeyName)
@@ -230,6 +244,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.userData, err = userData(in.UserData); err != nil {
 		return nil, err
 	}
+
 	tagged := []string{"instance", "volume", "network-interface"}
 	if in.InstanceMarketOptions != nil {
 		tagged = append(tagged, resource.SpotRequests.Name)
@@ -238,12 +253,14 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 		return nil, err
 	}
 	l.tags["instance"] = fromTemplate(l.tags["instance"], in.LaunchTemplate)
+
 	if l.volumes, err = launchVolumes(c, in.BlockDeviceMappings, l.image); err != nil {
 		return nil, err
 	}
 	if err := cmp.Or(l.checkPeripherals(c), checkRunLimitTags(c, l.tags["instance"])); err != nil {
 		return nil, err
 	}
+
 	if l.credits, err = creditOption(c, in.CreditSpecification, l.instanceType); err != nil {
 		return nil, err
 	}
@@ -254,9 +271,11 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err := checkMetadataStorable(c, l.metadata); err != nil {
 		return nil, err
 	}
+
 	if err := a.resolveNetwork(c, l); err != nil {
 		return nil, err
 	}
+
 	if l.place, err = a.resolvePlacement(c, l); err != nil {
 		return nil, err
 	}
@@ -269,7 +288,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	return l, l.checkRequirements(c)
 }
 
-// instanceType returns the type of a name, as RunInstances answers to wrong ones.
+// instanceType looks up an instance type by name. For an invalid name, it returns the error that RunInstances uses.
 func (a *API) instanceType(c *action.Call, name *string) (*InstanceType, error) {
 	if ptr.Val(name) == "" {
 		return nil, resource.MissingParameter("InstanceType")
@@ -280,8 +299,8 @@ func (a *API) instanceType(c *action.Call, name *string) (*InstanceType, error) 
 	return nil, apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType.%s", apierr.Clip(*name), a.deps.Types.whyUnknown(*name))
 }
 
-// placeLaunch decides how many instances there are to be, in which zone, on which
-// hosts. The number is one decision: what hosts and subnet both have room for.
+// placeLaunch decides how many instances to launch, in which zone, and on which hosts. The number is limited by the
+// account's quotas, the hosts' capacity, and the subnets' free addresses.
 func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error) {
 	if err := a.admitLaunch(c); err != nil {
 		return scheduler.Placement{}, err
@@ -289,11 +308,14 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if err := cmp.Or(l.resolveDevices(c), l.checkRequirements(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags
 		return scheduler.Placement{}, err
 	}
+
 	least := int(*l.in.MinCount)
 	most, err := a.affordable(c, l, least, int(*l.in.MaxCount))
 	if err != nil {
 		return scheduler.Placement{}, err
 	}
+
+	// Keep the zones that have enough free addresses, and for Spot Instances enough spare capacity.
 	var zones []string
 	for _, z := range l.zones {
 		if l.freeAddresses(c, z) >= least {
@@ -303,6 +325,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if len(zones) == 0 {
 		return scheduler.Placement{}, apierr.New("InsufficientFreeAddressesInSubnet", "The specified subnet does not have enough free addresses to satisfy the request.")
 	}
+
 	var spare map[string]int
 	if l.spot != nil {
 		if spare, err = a.spareRoom(c, l.spot, l.instanceType, zones, least); err != nil {
@@ -310,6 +333,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		}
 		zones = slices.Sorted(maps.Keys(spare))
 	}
+
+	// Describe to the scheduler what each instance needs from its host.
 	request, err := a.placementRequest(c, l.place, l.instanceType, l.image.Platform, zones)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -331,6 +356,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		request.Features = append(request.Features, model.FeatureIPv6)
 	}
 	request.Features = append(request.Features, l.peripheralFeatures()...)
+
+	// Try the hosts that have the volumes' snapshots locally first.
 	near, able, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -342,12 +369,16 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		request.Hosts = both(among, able)
 		place, why = a.placeByFirmware(c, l, request)
 	}
+
+	// Spot Instances may use only spare capacity. On-Demand Instances that do not fit may displace Spot Instances.
 	if l.spot != nil {
 		place.Assignments = place.Assignments[:min(len(place.Assignments), spare[place.Zone])]
 	} else if len(place.Assignments) == 0 {
 		request.Firmware = l.firmware
 		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
 	}
+
+	// If nothing could be placed, return the most specific error.
 	if len(place.Assignments) == 0 && why.NoLAN() {
 		return place, noLAN(c, request)
 	}
@@ -360,6 +391,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		}
 		return place, withDeviceAdvice(c, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), able), l.devices, zones)
 	}
+
 	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
 		place.Assignments = place.Assignments[:free]
 	}
@@ -367,8 +399,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	return place, err
 }
 
-// noCapacity is EC2's error, which it counts among its own faults. The scheduler's reasons
-// tell how full the hosts are with others' instances, so they are for the log alone.
+// noCapacity returns the error for a failed placement. As in EC2, a lack of capacity is a server error. The scheduler's
+// explanation reveals how much other accounts use the hosts, so it goes only to the log.
 func noCapacity(instanceType string, zones []string, why scheduler.Explanation) error {
 	if why.NoFirmware() {
 		return noFirmware(zones)
@@ -382,6 +414,7 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 	if why.NoKeptHardware() {
 		return noKeptHardware(zones)
 	}
+
 	advice := noNodeAdvice(why)
 	if why.TooFewCPUs() { // this reveals nothing about other accounts' instances
 		advice = " The type has more vCPUs than any available host has CPUs. Choose a type with fewer vCPUs."
@@ -391,6 +424,7 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 		instanceType, strings.Join(zones, ", "), advice).Because(why.String())
 }
 
+// launchOne stores one new instance with its interfaces and volumes, and assigns it to its host.
 func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int, assignment scheduler.Assignment) error {
 	now, id := c.Now(), l.ids[index]
 	i := &model.Instance{
@@ -407,6 +441,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
 		CPUClass: l.instanceType.cpuClass(), ImageRequirements: lifecycle.ImageRequirements(l.image).String(),
 	}
+
 	i.StoreDevices = storeDevices(l.in.BlockDeviceMappings)
 	l.withPeripherals(i)
 	if l.key != nil {
@@ -415,6 +450,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 	if m := l.in.MaintenanceOptions; m != nil {
 		i.AutoRecovery = ptr.Val(m.AutoRecovery)
 	}
+
 	for n := range l.nics {
 		eni, err := l.nics[n].attach(c, i, l.tags["network-interface"])
 		if err != nil {
@@ -429,16 +465,19 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 	if err := a.network.AssignPublicAddresses(c, i.Interfaces); err != nil {
 		return err
 	}
+
 	if err := a.makeVolumes(c, l, i, assignment.Host); err != nil {
 		return err
 	}
+
 	if err := errors.Join(fulfil(c, l.spot, i), store.Instances.Put(c.Tx, i)); err != nil {
 		return err
 	}
 	return a.begin(c, i, l.instanceType, assignment)
 }
 
-// begin gives an instance its next boot.
+// beginBoot assigns an instance's next boot (one run, from start to stop) to a host, and interrupts Spot Instances if
+// the host needs their capacity.
 func (a *API) begin(c *action.Call, i *model.Instance, instanceType *InstanceType, at scheduler.Assignment) error {
 	if err := lifecycle.BeginIn(c.Tx, i, instanceType.size(), at); err != nil {
 		return err

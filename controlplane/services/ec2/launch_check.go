@@ -14,18 +14,19 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxUserData is EC2's bound, before base64.
+// maxUserData is EC2's limit on user data, in bytes before base64 encoding.
 const maxUserData = 16 << 10
 
 // maxLaunch is how many instances one request may start.
 const maxLaunch = 1000
 
-// checkRunInstances checks a request's values against what any of them may be. It looks
-// at nothing else: it runs before a dry run is answered.
+// checkRunInstances validates the request's parameters. It does not read the state, and it runs before a dry run is
+// answered.
 func checkRunInstances(in *gen.RunInstancesRequest) error {
 	if err := checkCounts(ptr.Val(in.MinCount), ptr.Val(in.MaxCount)); err != nil {
 		return err
 	}
+
 	if in.ImageId == nil && in.LaunchTemplate == nil {
 		return resource.MissingParameter("ImageId")
 	}
@@ -35,12 +36,14 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 	if in.SubnetId != nil && !ids.Valid(ids.Subnet, *in.SubnetId) {
 		return resource.Subnets.Kind.Check(*in.SubnetId)
 	}
+
 	if _, err := userData(in.UserData); err != nil {
 		return err
 	}
 	if err := resource.CheckOneOf("instanceInitiatedShutdownBehavior", in.InstanceInitiatedShutdownBehavior, "stop", "terminate"); err != nil {
 		return err
 	}
+
 	if s := in.CreditSpecification; s != nil {
 		if err := resource.CheckOneOf("cpuCredits", s.CpuCredits, creditStandard, creditUnlimited); err != nil {
 			return err
@@ -51,6 +54,7 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 			return err
 		}
 	}
+
 	if err := checkNetwork(in); err != nil {
 		return err
 	}
@@ -71,12 +75,12 @@ func checkCounts(least, most int64) error {
 	return nil
 }
 
-// userData decodes user data.
+// userData decodes base64 user data, and checks its size.
 func userData(encoded *string) ([]byte, error) {
 	if ptr.Val(encoded) == "" {
 		return nil, nil
 	}
-	plain := strings.Join(strings.Fields(*encoded), "") // some clients fold their lines
+	plain := strings.Join(strings.Fields(*encoded), "") // some clients wrap base64 in lines
 	raw, err := base64.StdEncoding.DecodeString(plain)
 	if err != nil {
 		return nil, apierr.New("InvalidUserData.Malformed", "Invalid BASE64 encoding of user data.")
@@ -106,7 +110,7 @@ func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
 	return nil
 }
 
-// withMetadata returns o with what a request sets of it.
+// withMetadata returns the metadata options o, overridden by the arguments that are not nil.
 func withMetadata(o model.MetadataOptions, tokens, endpoint, tags, ipv6 *string, hops *int64) model.MetadataOptions {
 	o.HTTPTokens = ptr.Or(tokens, o.HTTPTokens)
 	o.HTTPEndpoint = ptr.Or(endpoint, o.HTTPEndpoint)
@@ -116,7 +120,8 @@ func withMetadata(o model.MetadataOptions, tokens, endpoint, tags, ipv6 *string,
 	return o
 }
 
-// checkNetwork holds the two ways of describing interfaces apart.
+// checkNetwork validates the network parameters. A request may describe its primary interface with top-level
+// parameters, or list NetworkInterfaces, but not both.
 func checkNetwork(in *gen.RunInstancesRequest) error {
 	if p := in.Placement; p != nil {
 		if err := resource.CheckOneZone(p.AvailabilityZone, p.AvailabilityZoneId); err != nil {
@@ -129,10 +134,12 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 	if ptr.Val(in.MaxCount) > 1 && in.PrivateIpAddress != nil {
 		return apierr.New("InvalidParameterCombination", "A private IP address cannot be specified when launching multiple instances")
 	}
+
 	if len(in.NetworkInterfaces) == 0 {
 		primary := &gen.InstanceNetworkInterfaceSpecification{Ipv6Addresses: in.Ipv6Addresses, Ipv6AddressCount: in.Ipv6AddressCount}
 		return checkLaunchIPv6(primary, ptr.Val(in.MaxCount))
 	}
+
 	both := func(what string) error {
 		return apierr.New("InvalidParameterCombination", "Network interfaces and an instance-level %s may not be specified on the same request", what)
 	}
@@ -146,6 +153,7 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 	case len(in.Ipv6Addresses) > 0 || ptr.Val(in.Ipv6AddressCount) != 0:
 		return both("IPv6 address or address count")
 	}
+
 	seen := map[int64]bool{}
 	for _, n := range in.NetworkInterfaces {
 		if err := checkInterfaceSpec(n, len(in.NetworkInterfaces), ptr.Val(in.MaxCount)); err != nil {
@@ -156,12 +164,14 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 		}
 		seen[*n.DeviceIndex] = true
 	}
+
 	if !seen[0] {
 		return apierr.New("InvalidParameterCombination", "A network interface with device index 0 must be specified")
 	}
 	return nil
 }
 
+// checkInterfaceSpec validates one of count interfaces, in a launch of up to most instances.
 func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int, most int64) error {
 	switch {
 	case n == nil || n.DeviceIndex == nil:
@@ -178,6 +188,7 @@ func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int,
 		return apierr.New("InvalidParameterCombination",
 			"A subnet, security groups, private address, description or public address cannot be specified for an existing network interface")
 	}
+
 	if err := vpc.CheckInterfaceDescription(n.Description); err != nil {
 		return err
 	}
@@ -188,8 +199,8 @@ func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int,
 	return err
 }
 
-// refuse gives EC2's error for what a request asks for and Mica lacks: nothing that a
-// user asks for is dropped silently.
+// refuseUnsupported returns an EC2 error if the request uses a feature that Mica lacks, so that no option is silently
+// ignored.
 func refuse(in *gen.RunInstancesRequest) error {
 	unsupported := func(what string) error {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: %s.", what)
@@ -211,6 +222,7 @@ func refuse(in *gen.RunInstancesRequest) error {
 	return refuseOptions(in, unsupported)
 }
 
+// refuseOptions is the part of refuseUnsupported that checks the DNS, maintenance and interface options.
 func refuseOptions(in *gen.RunInstancesRequest, unsupported func(string) error) error {
 	if err := checkNames(in.PrivateDnsNameOptions); err != nil {
 		return err
@@ -220,6 +232,7 @@ func refuseOptions(in *gen.RunInstancesRequest, unsupported func(string) error) 
 			return err
 		}
 	}
+
 	for _, n := range in.NetworkInterfaces {
 		switch {
 		case ptr.Val(n.Ipv4PrefixCount) > 0 || len(n.Ipv4Prefixes) > 0:

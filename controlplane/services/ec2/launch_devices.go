@@ -17,9 +17,10 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// This file resolves the host devices that a launch or a start asks for, by the instance's type and by its tag.
+// This file resolves the host devices (physical hardware, such as GPUs) that an instance needs. Its instance type can
+// ask for any device of a class. Its tag can name specific devices that the operator has granted to the account.
 
-// quotaDevices counts the devices of instance types. Granted devices need no quota.
+// quotaDevices limits the devices that instances get through their instance types. Granted devices do not count.
 var quotaDevices = quota.Quota{
 	Name: "devices-per-region", Default: 0, Error: "InstanceLimitExceeded", Noun: "host devices", AWS: "ec2",
 	Title: "GPUs and other host devices of running instances per Region", Capacity: true,
@@ -50,8 +51,8 @@ func (a *API) devicesToStart(c *action.Call, next *model.Instance, t *InstanceTy
 	return err
 }
 
-// checkDeviceUse refuses what an instance with devices cannot do. A Spot guest could keep a device from the On-Demand
-// instances that need it, because only memory and vCPUs are reclaimed.
+// checkDeviceUse refuses hibernation and Spot for an instance with devices. A Spot Instance could withhold a device
+// from the On-Demand Instances that need it, because Spot Instances are interrupted only to free memory and vCPUs.
 func checkDeviceUse(hibernation, spot bool) error {
 	switch {
 	case hibernation:
@@ -64,7 +65,8 @@ func checkDeviceUse(hibernation, spot bool) error {
 	return nil
 }
 
-// deviceNeeds returns what an instance's tag and type ask for, in that order. The instance is empty for a launch.
+// deviceNeeds returns the devices that an instance's tag asks for, followed by those of its type. instance is the
+// instance's ID, or "" for a launch.
 func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance string) (needs []model.DeviceNeed, err error) {
 	names := model.DevicesInTag(tags)
 	switch n := len(names) + t.deviceCount(); {
@@ -75,6 +77,7 @@ func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance stri
 	case n > model.MaxDevices:
 		return nil, apierr.New("InvalidParameterValue", "The instance would have %d host devices; the limit is %d.", n, model.MaxDevices)
 	}
+
 	host := ""
 	for _, name := range names {
 		d := store.DevicesByGrant.First(c, store.Key(c.Account, name))
@@ -87,20 +90,24 @@ func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance stri
 		}
 		needs = append(needs, model.DeviceNeed{Class: name, Count: 1, Granted: true})
 	}
+
 	return append(needs, t.deviceNeeds()...), nil
 }
 
-// checkGranted refuses a granted device that an instance cannot have now. The device is nil if the account has no such grant.
+// checkGranted returns an error if an instance cannot have a granted device now. d is nil if the account has no such
+// grant.
 func checkGranted(c *action.Call, d *model.Device, name, instance string) error {
 	if d == nil || !inRegion(c, d) {
 		return apierr.New("InvalidParameterValue", "The device '%s' in the tag %s is not granted to your account in %s. "+
 			"Ask the operator of this cloud to grant it.", apierr.Clip(name), model.TagDevices, c.Region)
 	}
+
 	keeper := lifecycle.DeviceKeeper(c, d)
 	if keeper == "" || keeper == instance {
 		return nil
 	}
-	if i := store.Instances.Get(c, keeper); i == nil || i.Account != c.Account { // an adopted guest from before the grant
+	// Another account's guest had the device before it was granted.
+	if i := store.Instances.Get(c, keeper); i == nil || i.Account != c.Account {
 		return apierr.New("IncorrectState", "The device '%s' is in use. Ask the operator of this cloud.", name)
 	}
 	return apierr.New("IncorrectState", "The device '%s' belongs to the instance '%s'. "+
@@ -112,7 +119,7 @@ func inRegion(c *action.Call, d *model.Device) bool {
 	return h != nil && h.Region == c.Region
 }
 
-// withDeviceAdvice adds to a refused placement which devices it needed.
+// withDeviceAdvice extends a capacity error with advice about the devices that the instance needs.
 func withDeviceAdvice(c *action.Call, err error, needs []model.DeviceNeed, zones []string) error {
 	e, ok := errors.AsType[*apierr.Error](err)
 	if !ok || len(needs) == 0 || !strings.HasPrefix(e.Code, "Insufficient") {
@@ -123,7 +130,8 @@ func withDeviceAdvice(c *action.Call, err error, needs []model.DeviceNeed, zones
 	return &out
 }
 
-// deviceAdvice does not say whether a device is busy or its host is full, because that depends on other accounts.
+// deviceAdvice explains why the devices may be unavailable. It does not say whether a device is busy or its host is
+// full, because that would reveal other accounts' usage.
 func deviceAdvice(c *action.Call, needs []model.DeviceNeed, zones []string) string {
 	var wanted []string
 	for _, need := range needs {
@@ -185,7 +193,8 @@ func (a *API) withinDeviceQuota(c *action.Call, t *InstanceType, least, most int
 	return most, nil
 }
 
-// grantedDevices is the account attribute model.TagDevices: the names that the caller's instances can have in that tag.
+// grantedDevices returns the account attribute that lists the devices granted to the caller. Instances can name them in
+// the tag model.TagDevices.
 func grantedDevices(c *action.Call) *gen.AccountAttribute {
 	out := &gen.AccountAttribute{AttributeName: new(model.TagDevices), AttributeValues: []*gen.AccountAttributeValue{}}
 	for d := range store.DevicesByGrant.Prefix(c, store.Key(c.Account, "")) {

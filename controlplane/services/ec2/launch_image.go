@@ -10,15 +10,16 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// byParameter begins an ImageId that names a parameter which has the image's id.
+// ssmImagePrefix starts an ImageId that names a Parameter Store parameter, whose value is the image's ID.
 const byParameter = "resolve:ssm:"
 
-// launchImage returns the image that a launch names, itself or by a parameter.
+// launchImage returns the image that a launch names, either by ID or through a parameter.
 func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
 	name, ok := strings.CutPrefix(id, byParameter)
 	if !ok {
 		return getImage(c, id)
 	}
+
 	if a.env.Parameter == nil {
 		return nil, apierr.New("UnsupportedOperation", "Parameter Store is not available in this cloud.")
 	}
@@ -32,6 +33,7 @@ func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if !ids.Valid(ids.Image, value) {
 		return nil, apierr.New("InvalidParameterValue",
 			"The image cannot be resolved from the parameter '%s': its value is not an image ID.", apierr.Clip(name))

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// checkLaunchIPv6 checks the IPv6 parameters of one interface, in a launch of at most so many instances.
+// checkLaunchIPv6 checks the IPv6 parameters of one interface. most is the launch's maximum number of instances.
 func checkLaunchIPv6(s *gen.InstanceNetworkInterfaceSpecification, most int64) error {
 	q, err := vpc.ParseIPv6Request(s)
 	switch {
@@ -35,6 +35,7 @@ func (n *nic) resolveIPv6(l *launch, s *gen.InstanceNetworkInterfaceSpecificatio
 			return err
 		}
 	}
+
 	spec := *s
 	if n.index == 0 && ptr.Val(l.in.EnablePrimaryIpv6) {
 		spec.PrimaryIpv6 = new(true)
@@ -42,6 +43,7 @@ func (n *nic) resolveIPv6(l *launch, s *gen.InstanceNetworkInterfaceSpecificatio
 	if n.ipv6, err = vpc.ParseIPv6Request(&spec); err != nil {
 		return err
 	}
+
 	count := n.ipv6.InSubnet(n.subnet).Total()
 	if n.existing != nil {
 		eni := *n.existing
@@ -56,12 +58,13 @@ func (n *nic) resolveIPv6(l *launch, s *gen.InstanceNetworkInterfaceSpecificatio
 	return nil
 }
 
-// subnetIn returns the interface's subnet if the launch goes to a zone, or nil if it would have none there.
+// subnetIn returns the subnet that the interface would use in a zone: its explicit subnet, or else the zone's default
+// subnet, or else nil.
 func (n *nic) subnetIn(c *action.Call, zone string) *model.Subnet {
 	if n.subnet != nil {
 		return n.subnet
 	}
-	s, _ := vpc.DefaultSubnet(c, zone) // settleNetwork reports the error
+	s, _ := vpc.DefaultSubnet(c, zone) // resolveSubnetsAndGroups reports the error
 	return s
 }
 
@@ -97,7 +100,7 @@ func (l *launch) dualStack(c *action.Call, zones []string) bool {
 	})
 }
 
-// checkMetadataStorable refuses HttpProtocolIpv6 while older servers would not pass it to the hosts.
+// checkMetadataStorable refuses HttpProtocolIpv6 during an upgrade, while older servers would not pass it to the hosts.
 func checkMetadataStorable(c *action.Call, o model.MetadataOptions) error {
 	if o.HTTPIPv6 == "enabled" && !c.Knows(schema.IPv6) {
 		return store.ErrUpgrading

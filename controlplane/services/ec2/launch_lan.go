@@ -13,15 +13,16 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// lan returns the ID of the LAN that the interface joins, or "" if it is in the VPC.
+// lan returns the ID of the physical LAN that the interface is bridged to, or "" for an ordinary VPC interface.
 func (n *nic) lan() string {
 	if n.subnet == nil {
 		return "" // a default subnet
-	}
+	} // a default subnet is never on a LAN
 	return n.subnet.LANAt(n.index)
 }
 
-// checkLAN returns an error if the interface would join a LAN and may not.
+// checkLAN returns an error if the interface is on a LAN and has a public address, or if the account has no access to
+// that LAN.
 func (n *nic) checkLAN(c *action.Call) error {
 	if n.lan() == "" {
 		return nil
@@ -45,7 +46,8 @@ func (l *launch) requireLANs(request *scheduler.Request) {
 	}
 }
 
-// requireLANsToStart restricts a start to the hosts that have the instance's LANs. It fails if a grant was revoked.
+// requireLANsToStart restricts a start to the hosts that have the instance's LANs. It fails if the account's access to
+// one of them was revoked.
 func requireLANsToStart(c *action.Call, i *model.Instance, request *scheduler.Request) error {
 	for _, n := range lifecycle.LocalInterfaces(c, i) {
 		if _, err := vpc.RequireGrant(c, n.LAN); err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// resolveNetwork fills in a launch's interfaces and the zones that it may go to.
+// resolveNetwork fills in a launch's interfaces, and the zones in which its instances may be placed.
 func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 	specs := l.in.NetworkInterfaces
 	if len(specs) == 0 {
@@ -26,9 +26,11 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 			Ipv6Addresses: l.in.Ipv6Addresses, Ipv6AddressCount: l.in.Ipv6AddressCount,
 		}}
 	}
+
 	if len(specs) > l.instanceType.Interfaces {
 		return apierr.New("AttachmentLimitExceeded", "Interface count %d exceeds the limit for %s", len(specs), l.instanceType.Name)
 	}
+
 	for _, s := range specs {
 		n, err := resolveNIC(c, s)
 		if err != nil {
@@ -37,6 +39,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		if len(l.in.NetworkInterfaces) == 0 {
 			n.names = l.in.SecurityGroups
 		}
+
 		if int(n.index) >= l.instanceType.Interfaces {
 			return apierr.New("InvalidParameterValue", "Device index %d exceeds the limit for %s", n.index, l.instanceType.Name)
 		}
@@ -51,6 +54,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		}
 		l.nics = append(l.nics, n)
 	}
+
 	slices.SortFunc(l.nics, func(x, y nic) int { return x.index - y.index })
 	if err := a.chooseZones(c, l); err != nil {
 		return err
@@ -58,7 +62,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 	return l.keepIPv6Zones(c)
 }
 
-// addresses is how many private addresses the interface has, or is to have.
+// addresses returns how many private IPv4 addresses the interface has or will have.
 func (n nic) addresses() int {
 	if n.existing != nil {
 		return len(n.existing.PrivateIPs())
@@ -66,6 +70,7 @@ func (n nic) addresses() int {
 	return n.wanted.Total()
 }
 
+// resolveNIC looks up the existing interface or the subnet that an interface specification names.
 func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (nic, error) {
 	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, text: ptr.Val(s.Description)}
 	if s.NetworkInterfaceId != nil {
@@ -83,6 +88,7 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 		n.subnet, err = resource.Subnets.Require(c, eni.Subnet)
 		return n, err
 	}
+
 	n.delete, n.tracking = ptr.Or(s.DeleteOnTermination, true), s.ConnectionTrackingSpecification
 	var err error
 	if n.wanted, err = vpc.ParseAddressRequest(s.PrivateIpAddress, s.PrivateIpAddresses, s.SecondaryPrivateIpAddressCount); err != nil {
@@ -107,12 +113,14 @@ func (a *API) placementZone(c *action.Call, p *gen.Placement) (string, error) {
 	return a.cloud.ZoneName(c, ptr.Val(p.AvailabilityZone), ptr.Val(p.AvailabilityZoneId))
 }
 
-// chooseZones fills in the zones in which a launch's interfaces can be.
+// chooseZones sets the zones that a launch may use: the zone of its subnets, or the requested zone, or else every zone
+// with a default subnet.
 func (a *API) chooseZones(c *action.Call, l *launch) error {
 	wanted, err := a.placementZone(c, l.in.Placement)
 	if err != nil {
 		return err
 	}
+
 	zone, defaultVPC := "", ""
 	for _, n := range l.nics {
 		if n.subnet == nil {
@@ -123,6 +131,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 		}
 		zone, defaultVPC = n.subnet.Zone, n.subnet.VPC
 	}
+
 	switch {
 	case zone != "" && wanted != "" && zone != wanted:
 		return apierr.New("InvalidParameterValue", "The availability zone [%s] does not match the one of the specified subnet [%s]", wanted, zone)
@@ -136,6 +145,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 		l.zones = []string{wanted}
 		return nil
 	}
+
 	if _, err := vpc.DefaultSubnet(c, ""); err != nil {
 		return err
 	}
@@ -147,8 +157,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 	return nil
 }
 
-// freeAddresses returns how many instances of a launch the subnets of a zone have
-// addresses for.
+// freeAddresses returns how many of the launch's instances can get private addresses from the subnets in a zone.
 func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
 	for _, n := range l.nics {
@@ -157,6 +166,7 @@ func (l *launch) freeAddresses(c *action.Call, zone string) int {
 			subnets[s.ID] = s
 		}
 	}
+
 	free := math.MaxInt
 	for id, n := range per {
 		free = min(free, vpc.AddressCapacity(c, subnets[id])/n)
@@ -164,7 +174,8 @@ func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	return free
 }
 
-// settleNetwork fills in what depends on the zone: default subnets, and groups.
+// resolveSubnetsAndGroups completes the new interfaces once the zone is chosen. It fills in default subnets, and looks
+// up the security groups in each subnet's VPC.
 func (a *API) settleNetwork(l *launch, c *action.Call, zone string) error {
 	for k := range l.nics {
 		n := &l.nics[k]
@@ -178,6 +189,7 @@ func (a *API) settleNetwork(l *launch, c *action.Call, zone string) error {
 			}
 			n.subnet = s
 		}
+
 		if len(n.names) > 0 && l.in.SubnetId != nil && !isDefaultVPC(c, n.subnet.VPC) {
 			return apierr.New("InvalidParameterCombination", "The parameter groupName cannot be used with the parameter subnet")
 		}
@@ -195,7 +207,7 @@ func isDefaultVPC(c *action.Call, id string) bool {
 	return v != nil && v.Default
 }
 
-// attach makes the interface for an instance, or takes the existing one.
+// attach attaches the existing interface to an instance, or creates a new interface for it.
 func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model.Interface, error) {
 	if n.existing != nil {
 		eni := *n.existing

@@ -8,11 +8,11 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxStoreDisks is the most disks that an instance type's store can have.
+// maxStoreDisks is the maximum number of instance store disks (temporary local disks) of an instance type.
 const maxStoreDisks = 8
 
-// storeDevices returns the device name that a launch maps each disk of an instance store to. It includes disks that the launch's
-// type lacks, because the instance may get another type later.
+// storeDevices returns the device names that a launch gives its instance store disks, indexed by the N in ephemeralN.
+// It includes disks that the instance type lacks, because the instance may get another type later.
 func storeDevices(mappings []*gen.BlockDeviceMapping) (out []string) {
 	for _, m := range mappings {
 		number, ok := strings.CutPrefix(ptr.Val(m.VirtualName), "ephemeral")

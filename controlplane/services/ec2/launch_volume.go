@@ -19,18 +19,18 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// volumeSpec is what a volume of the instances of a launch is to be.
+// volumeSpec describes a volume to create for each instance of a launch.
 type volumeSpec struct {
 	device string
 	root   bool
-	shape  model.VolumeShape
-	from   content
-	delete bool // with its instance
+	shape  model.VolumeShape // the type, size and performance
+	from   content           // the snapshot or image that the volume is created from; zero for an empty volume
+	delete bool              // delete the volume when its instance terminates
 
 	encryption encryption
 }
 
-// rootVolume is the one that an image's instances get unless a launch says otherwise.
+// rootVolume returns an image's default root volume, which a launch can override.
 func rootVolume(image *model.Image) volumeSpec {
 	s := contentVolume(image, image.RootDevice)
 	s.root = true
@@ -43,16 +43,17 @@ func rootVolume(image *model.Image) volumeSpec {
 	return s
 }
 
-// imageVolumes are those that an image's instances get unless a launch says otherwise, the root
-// first.
+// imageVolumes returns an image's default volumes, with the root volume first. A launch can override them.
 func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
 	out := []volumeSpec{rootVolume(image)}
 	if image.ISO {
 		out = append(out, contentVolume(image, model.CDDevices[0]))
 	}
+
 	for _, d := range image.Devices {
 		s := volumeSpec{device: d.Device, shape: d.Shape, delete: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
-		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil { // whoever's: the image is the caller's to use
+		// The snapshot's owner does not matter, because the caller may use the image.
+		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil {
 			s.from = content{made.ID, "", made.SizeGiB}
 		} else if d.SnapshotID != "" {
 			var err error
@@ -65,7 +66,7 @@ func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
 	return out, nil
 }
 
-// imageDevices reads the volumes besides the root that the instances of a new image are to have.
+// imageDevices converts the block device mappings of a new image to its list of non-root volumes.
 func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (out []model.ImageDevice, err error) {
 	if err := checkMappings(all); err != nil {
 		return nil, err
@@ -86,13 +87,14 @@ func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (o
 	return out, nil
 }
 
-// launchVolumes reads the block device mappings of a launch over those of its image.
+// launchVolumes returns the volumes of a launch: the image's volumes, changed by the request's block device mappings.
 func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.Image) ([]volumeSpec, error) {
 	out, err := imageVolumes(c, image)
 	if err != nil {
 		return nil, err
 	}
 	root := rootMapping(all, image.RootDevice, kit.Map(out[1:], func(s volumeSpec) string { return s.device }))
+
 	for _, m := range all {
 		at := slices.IndexFunc(out, func(s volumeSpec) bool { return attachmentPoint(s.device) == attachmentPoint(*m.DeviceName) })
 		if m == root {
@@ -101,7 +103,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 		omit := omits(m)
 		switch {
 		case at == 0 && m != root:
-			continue // the request omits this name, and maps the root under the other name
+			continue // the root device has two names; the request omits this name, and maps the other
 		case at > 0 && out[at].device != *m.DeviceName:
 			return nil, apierr.New("InvalidBlockDeviceMapping",
 				"The device '%s' is the same device as '%s' in the image. Use the image's device name.", *m.DeviceName, out[at].device)
@@ -111,11 +113,12 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 			out = slices.Delete(out, at, at+1)
 			continue
 		case omit, at < 0 && m.VirtualName != nil:
-			continue // a guest has the instance store of its type whatever is mapped, as on EC2's Nitro types
+			continue // a guest gets its type's instance store disks regardless of the mappings, as on EC2's Nitro types
 		case m.Ebs == nil:
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The block device mapping for '%s' does not specify a volume.",
 				apierr.Clip(*m.DeviceName))
 		}
+
 		s := newDataVolume(c, *m.DeviceName)
 		if at >= 0 {
 			s = out[at]
@@ -129,13 +132,14 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 			out = append(out, s)
 		}
 	}
+
 	if len(out) > 1 && !c.Knows(schema.Volumes) {
 		return nil, store.ErrUpgrading
 	}
 	return out, nil
 }
 
-// mapped changes a volume by what a launch says of it.
+// applyMapping overrides the volume's settings with those of a block device mapping.
 func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 	invalid := func(format string, args ...any) error {
 		return apierr.New("InvalidBlockDeviceMapping", format, args...)
@@ -152,6 +156,7 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 		}
 		s.from, s.shape.SizeGiB = from, from.sizeGiB
 	}
+
 	size := ptr.Or(e.VolumeSize, int64(max(s.shape.SizeGiB, s.from.sizeGiB)))
 	kind, rates := ptr.Or(e.VolumeType, s.shape.Type), shapeRequest{e.Iops, e.Throughput}
 	switch {
@@ -162,12 +167,14 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 	case s.root && !volumeTypes[kind].boots:
 		return invalid("Volume type %s cannot be used as a boot volume.", kind)
 	}
-	if kind == s.shape.Type && s.shape.IOPS > 0 { // the image's rates
+
+	if kind == s.shape.Type && s.shape.IOPS > 0 { // with the same volume type, the image's IOPS and throughput are the defaults
 		rates.iops = cmp.Or(rates.iops, new(int64(s.shape.IOPS)))
 		if volumeTypes[kind].throughput {
 			rates.throughput = cmp.Or(rates.throughput, new(int64(s.shape.ThroughputMiB)))
 		}
 	}
+
 	s.delete = ptr.Or(e.DeleteOnTermination, s.delete)
 	if e.Encrypted != nil {
 		s.encryption = encryptionOf(e.Encrypted, e.KmsKeyId)
@@ -176,7 +183,7 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 	return err
 }
 
-// checkMappings looks at what block device mappings say by themselves.
+// checkMappings validates block device mappings without reading the state.
 func checkMappings(all []*gen.BlockDeviceMapping) error {
 	seen := map[string]bool{}
 	for _, m := range all {
@@ -222,7 +229,7 @@ func (s *volumeSpec) encrypts(c *action.Call) bool {
 	return s.encryption.encrypts(c, store.Snapshots.Get(c, s.from.snapshot))
 }
 
-// makeVolumes makes the volumes of a new instance on its host.
+// createVolumes stores the volumes of a new instance, and assigns them to its host.
 func (a *API) makeVolumes(c *action.Call, l *launch, i *model.Instance, host string) error {
 	for _, s := range l.volumes {
 		v := model.Volume{
@@ -233,6 +240,7 @@ func (a *API) makeVolumes(c *action.Call, l *launch, i *model.Instance, host str
 			v.ID = i.RootVolume
 		}
 		setShape(&v, s.shape)
+
 		of := store.Snapshots.Get(c, s.from.snapshot)
 		var err error
 		if v.KMSKey, v.DataKey, err = a.newKey(c, s.encryption, of, false); err != nil {
@@ -245,8 +253,8 @@ func (a *API) makeVolumes(c *action.Call, l *launch, i *model.Instance, host str
 	return nil
 }
 
-// disks is how many disks besides the root a host must be able to give a guest. Programs that give none do not encrypt
-// the root either.
+// disks returns how many non-root disks the host must support. For encrypted volumes it is at least 1, because agents
+// that are too old to support extra disks do not support encryption either.
 func (l *launch) disks(c *action.Call) int {
 	if slices.ContainsFunc(l.volumes, func(s volumeSpec) bool { return s.encrypts(c) }) {
 		return max(1, len(l.volumes)-1)
@@ -261,8 +269,9 @@ func (l *launch) volumesToPlace() []scheduler.Volume {
 	})
 }
 
-// reaching returns the hosts that have the snapshots of a launch's volumes in their own repository, and the hosts that can read
-// these snapshots at all. Nil is any host.
+// hostsWithSnapshots returns the hosts that can create a launch's volumes from their snapshots. The hosts in near have
+// all the snapshots in their own repository. The hosts in able can read them, possibly from another host. A nil list
+// means all hosts.
 func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err error) {
 	var of []*model.Snapshot
 	for _, v := range volumes {
@@ -284,6 +293,7 @@ func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err er
 			able = append(able, h.ID)
 		}
 	}
+
 	switch {
 	case able == nil:
 		return nil, nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "No host can currently access the snapshot '%s'.", of[0].ID).
@@ -296,7 +306,8 @@ func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err er
 	return near, able, nil
 }
 
-// explainReach adds to a capacity error that only some hosts were candidates, if reaching returned any.
+// explainSnapshotAccess adds to a capacity error that only some hosts can read the snapshots. reach lists these hosts,
+// or is nil if all hosts can.
 func explainReach(err error, reach []string) error {
 	if reach == nil || !apierr.Is(err, "InsufficientInstanceCapacity") {
 		return err
