@@ -1,8 +1,8 @@
-// Package accel finds out by measuring whether this host's KVM runs guests at speed.
+// Package accel measures whether KVM runs guests at full speed on this host.
 //
-// That /dev/kvm exists and opens says little: nested or emulated KVM may take seconds
-// for what hardware does in milliseconds, and guests on it are slower than under
-// TCG, QEMU's own translator. So a tiny guest is timed.
+// KVM is the kernel module that runs guest code directly on the processor. TCG is QEMU's software emulator, which is
+// much slower. Opening /dev/kvm proves little: nested or emulated KVM may need seconds for work that hardware does in
+// milliseconds, and is then slower than TCG. The package therefore times a tiny guest, the probe.
 package accel
 
 import (
@@ -26,10 +26,10 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-// Mode is what the operator asks for, and Accel in a Result what is used.
+// Mode is a way to run guest code. It is both the operator's setting and the outcome in a Result.
 type Mode string
 
-// The modes. Auto is never a result.
+// The modes. Auto lets the probe decide, and never appears in a Result.
 const (
 	Auto Mode = "auto"
 	KVM  Mode = "kvm"
@@ -40,15 +40,16 @@ const (
 // the rest. A busy host or a cold disk cache adds to the wall time, but hardly to the CPU time.
 const Limit = 3 * time.Second
 
-// patience is the wall time that each try of the probe may take. The first try warms the cache for the second.
+// attemptTimeouts is the wall time that each attempt of the probe may take. The first attempt warms the disk cache for
+// the second.
 var patience = []time.Duration{Limit, 5 * Limit}
 
-// rhelQEMU is where Red Hat's distributions have QEMU, outside of PATH.
-var rhelQEMU = "/usr/libexec/qemu-kvm" // another in tests
+// rhelQEMU is where Red Hat's distributions install QEMU, outside of PATH.
+var rhelQEMU = "/usr/libexec/qemu-kvm" // tests override it
 
-var device = "/dev/kvm" // another in tests
+var device = "/dev/kvm" // tests override it
 
-// Result says what runs guests here, and why.
+// Result says whether this host uses KVM or TCG, and why.
 type Result struct {
 	Accel    Mode          `json:"accel"`       // KVM or TCG
 	Duration time.Duration `json:"duration_ns"` // how long the probe took; 0 when none ran
@@ -56,23 +57,23 @@ type Result struct {
 	// Degraded is set by Cached if KVM passed the probe on this host before, and did not now.
 	Degraded bool `json:"-"`
 
-	probe error // why the last try failed; nil if it passed or if none was needed
+	probe error // why the probe's last attempt failed; nil if it passed or was not needed
 }
 
 // Denied reports whether KVM was not measured because this user may not use it.
 func (r Result) Denied() bool { return errors.Is(r.probe, os.ErrPermission) }
 
 var (
-	// ErrTooSlow says that the probe did not end within its limit.
+	// ErrTooSlow means that the probe did not finish within its time limit.
 	ErrTooSlow = errors.New("too slow")
-	// ErrUnusable says that KVM was demanded and does not run guests at all.
+	// ErrUnusable means that the operator requires KVM, but KVM cannot run guests at all.
 	ErrUnusable = errors.New("KVM is not usable")
-	// errCPUTime is the ErrTooSlow that load on the host does not explain.
+	// errCPUTime is an ErrTooSlow for a probe that used too much CPU time. A busy host cannot cause that.
 	errCPUTime = fmt.Errorf("%w: the probe was stopped after %v of CPU time", ErrTooSlow, Limit)
 )
 
-// Program returns the QEMU to run for guests of an architecture. qemu is the operator's choice; if it is empty or the usual
-// name, QEMU is looked for.
+// Program returns the QEMU binary for guests of an architecture. qemu is the operator's setting. If it is empty or the
+// default name, Program also tries Red Hat's location.
 func Program(arch cpuarch.Arch, qemu string) string {
 	usual := arch.Emulator()
 	if qemu = cmp.Or(qemu, usual); qemu == usual && arch.IsNative() && lookPath(qemu) == "" && lookPath(rhelQEMU) != "" {
@@ -81,8 +82,9 @@ func Program(arch cpuarch.Arch, qemu string) string {
 	return qemu
 }
 
-// Measure decides how guests run. qemu is as for Program. Auto falls back to TCG if all tries of the probe fail.
-// KVM is obeyed even when it is slow, and is ErrUnusable when it does not work at all.
+// Measure chooses between KVM and TCG. qemu is the operator's setting, as for Program. The mode Auto falls back to TCG
+// if all attempts of the probe fail. The mode KVM uses KVM even if it is slow, and returns ErrUnusable if KVM does not
+// work at all.
 func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	switch mode {
 	case TCG:
@@ -91,6 +93,7 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	default:
 		return Result{}, fmt.Errorf("invalid acceleration %q: expected auto, kvm or tcg", string(mode))
 	}
+
 	var took time.Duration
 	err := openable(device)
 	if err == nil {
@@ -100,6 +103,7 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 			}
 		}
 	}
+
 	switch {
 	case ctx.Err() != nil:
 		return Result{}, context.Cause(ctx)
@@ -111,10 +115,12 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	case mode == KVM:
 		return Result{}, fmt.Errorf("%w: %w", ErrUnusable, err)
 	}
+
 	reason := fmt.Sprintf("TCG is used because KVM is unavailable or too slow: %v", err)
 	return Result{Accel: TCG, Duration: took, Reason: reason, probe: err}, nil
 }
 
+// checkKVMDevice opens the KVM device, and explains the common reasons for a failure.
 func openable(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	switch {
@@ -129,19 +135,21 @@ func openable(path string) error {
 	return f.Close()
 }
 
-// Probe boots the probe under KVM or TCG and returns how long QEMU took for it, start
-// and end included. ErrTooSlow says that it was stopped after limit, or under KVM after Limit of CPU time.
+// Probe boots the probe guest under KVM or TCG, and returns how long QEMU ran. It returns ErrTooSlow if it had to stop
+// QEMU: after limit of wall time or, under KVM, after Limit of CPU time.
 func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (time.Duration, error) {
 	disk, err := os.CreateTemp("", "mica-probe-*.img")
 	if err != nil {
 		return 0, err
 	}
 	defer os.Remove(disk.Name())
+
 	machine := probeMachines[probeArch]
 	_, err = disk.Write(machine.image())
 	if err := errors.Join(err, disk.Close()); err != nil {
 		return 0, err
 	}
+
 	probing, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	command := machine.command(qemu, mode, disk.Name())
@@ -149,10 +157,12 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	cmd.WaitDelay = time.Second
+
 	begin := time.Now()
 	if err := cmd.Start(); err != nil {
 		return 0, cmp.Or(context.Cause(ctx), err)
 	}
+
 	var usedUp atomic.Bool
 	if mode == KVM {
 		go func() {
@@ -162,6 +172,7 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 			}
 		}()
 	}
+
 	err = cmd.Wait()
 	took := time.Since(begin)
 	exit, exited := errors.AsType[*exec.ExitError](err)
@@ -187,6 +198,7 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 // RLIMIT_CPU is no substitute: it counts clock ticks, which in a busy virtual machine add up to much more than the CPU time.
 func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
 	clock := int32(^pid<<3 | 2) // the ID that clock_getcpuclockid(3) returns
+
 	for {
 		var used unix.Timespec
 		if unix.ClockGettime(clock, &used) != nil {
@@ -201,20 +213,22 @@ func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
 	}
 }
 
-// cache is a result that took long to find, and what it holds for.
+// cachedResult is a stored Result, with the conditions under which it stays valid.
 type cache struct {
-	// Boot is the kernel's boot id. Releases that remembered a single slow try use another key, so their entries do not match.
+	// Boot is the kernel's boot ID. Older releases cached the result of a single slow attempt. They used another JSON
+	// key, so their entries never match.
 	Boot   string `json:"boot_id"`
-	Device string // /dev/kvm as it was
-	QEMU   string
+	Device string // the fingerprint of /dev/kvm
+	QEMU   string // QEMU's path and fingerprint
 	Mode   Mode
 	Result Result
 }
 
-// Cached is Measure with a memory in file, and beside it.
+// Cached is like Measure, but stores a slow result in file, and records in a second file that KVM has worked.
 //
-// A probe that ran out of CPU time is not repeated until the host boots, or QEMU or /dev/kvm changes. No other failure is
-// remembered. Once KVM has passed on this host, a slow probe no longer selects TCG, and every failure is Degraded.
+// A probe that ran out of CPU time is not repeated until the host reboots, or QEMU or /dev/kvm changes. No other
+// failure is cached. Once KVM has passed on this host, a slow probe no longer selects TCG, and every failure is
+// reported as Degraded.
 func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	qemu = Program(probeArch, qemu)
 	now := cache{Boot: bootID(), Device: identity(device), QEMU: qemu + " " + identity(lookPath(qemu)), Mode: mode}
@@ -224,10 +238,12 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 			return then.Result, nil
 		}
 	}
+
 	r, err := Measure(ctx, qemu, mode)
 	if err != nil || mode == TCG {
 		return r, err
 	}
+
 	passed := file + ".had-kvm"
 	_, err = os.Stat(passed)
 	switch hadKVM := err == nil; {
@@ -238,6 +254,7 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	case !errors.Is(r.probe, errCPUTime):
 		return r, nil
 	}
+
 	now.Result = r
 	b, err := json.Marshal(now)
 	if err != nil {
@@ -246,7 +263,7 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	return r, remember(file, b)
 }
 
-// degraded turns a failed probe into the result for a host that had KVM.
+// degraded adjusts the result of a failed probe for a host on which KVM has worked before.
 func degraded(r Result) Result {
 	r.Degraded = true
 	if errors.Is(r.probe, ErrTooSlow) {
@@ -257,7 +274,8 @@ func degraded(r Result) Result {
 	return r
 }
 
-// remember writes a file, unless its folder is missing: doctor may run before the first start.
+// writeCacheFile writes a file. A missing directory is not an error, because `mica doctor` may run before Mica's first
+// start.
 func remember(file string, content []byte) error {
 	if err := atomicfile.Write(file, content, 0o600); !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -275,7 +293,7 @@ func lookPath(program string) string {
 	return p
 }
 
-// identity changes when the file is replaced or changes its mode.
+// fileFingerprint returns a string that changes when the file is replaced or its mode changes.
 func identity(path string) string {
 	info, err := os.Stat(path)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 // kvmCheckExtension is the ioctl KVM_CHECK_EXTENSION.
 const kvmCheckExtension = 0xAE03
 
-// hyperVCapabilities are the KVM_CAP_HYPERV* constants of linux/kvm.h that the enlightenments of Windows guests need.
+// hyperVCapabilities are the KVM_CAP_HYPERV* constants of linux/kvm.h that Windows guests need. Each enables an
+// "enlightenment": an interface of Microsoft's hypervisor that KVM imitates, and that makes Windows faster.
 var hyperVCapabilities = []struct {
 	name   string
 	number uintptr
@@ -24,6 +25,7 @@ func MissingHyperV() (missing []string, err error) {
 		return nil, err
 	}
 	defer kvm.Close()
+
 	for _, c := range hyperVCapabilities {
 		has, _, errno := unix.Syscall(unix.SYS_IOCTL, kvm.Fd(), kvmCheckExtension, c.number)
 		if errno != 0 {

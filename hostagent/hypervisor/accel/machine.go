@@ -8,11 +8,13 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-// probeArch is the architecture of the probe. KVM runs only the host's own; tests run the other under TCG.
+// probeArch is the architecture of the probe guest. It is the host's, because KVM can run no other. Tests change it and
+// use TCG.
 var probeArch = cpuarch.Native()
 
-// A probeMachine runs the probe on one architecture.
+// A probeMachine says how to run the probe guest on one architecture.
 type probeMachine struct {
+	// image returns the probe's machine code, as the file that QEMU boots.
 	image func() []byte
 	// command returns the command line that boots the image, which is in file.
 	command func(qemu string, mode Mode, file string) []string
@@ -25,26 +27,32 @@ var probeMachines = map[cpuarch.Arch]probeMachine{
 	cpuarch.ARM64: {arm64Image, arm64Command, func(status int, output string) bool { return status == 0 && output == "K" }},
 }
 
+// bareQEMU returns the command line of a minimal guest: no default devices, no configuration files, no display, and 32
+// MiB of memory. With -no-reboot, QEMU exits if the probe crashes, instead of booting it again.
 func bareQEMU(qemu string, mode Mode, more ...string) []string {
 	return append([]string{qemu, "-nodefaults", "-no-user-config", "-display", "none", "-no-reboot", "-m", "32", "-accel", string(mode)}, more...)
 }
 
+// x86Command boots the probe from an IDE disk. A write to the port of the isa-debug-exit device makes QEMU exit.
 func x86Command(qemu string, mode Mode, file string) []string {
 	return bareQEMU(qemu, mode, "-M", "pc",
 		"-device", fmt.Sprintf("isa-debug-exit,iobase=%#x,iosize=1", exitPort), "-drive", "if=ide,format=raw,file="+file)
 }
 
 func arm64Command(qemu string, mode Mode, file string) []string {
-	// "max" is the host's own under KVM, for both the processor and the interrupt controller.
+	// Under KVM, "max" selects the host's model of both the processor and the interrupt controller (GIC).
 	command := bareQEMU(qemu, mode, "-M", "virt,gic-version=max", "-cpu", "max", "-serial", "stdio", "-kernel", file)
+
+	// On a board with fast and slow cores, KVM's threads must stay on one kind of core.
 	if kinds := cores.Kinds(""); len(kinds) > 1 {
 		return append([]string{"taskset", "--cpu-list", cores.Choose(kinds, cores.Auto).List()}, command...)
 	}
 	return command
 }
 
-// arm64Code is the probe for arm64, which QEMU loads as a kernel. It counts down, prints K on virt's serial port, and powers
-// off. The count is smaller than on x86-64 because the probe runs without an MMU, where a core may not cache instructions.
+// arm64Code is the probe for arm64, which QEMU loads as a kernel. It counts down, prints K on the serial port, and
+// powers off. The count is smaller than on x86-64 because the probe runs with the MMU off, and a core may then not
+// cache instructions.
 var arm64Code = []uint32{
 	0x52a00200, // movz w0, #0x10, lsl #16     ; about one million
 	0x71000400, // subs w0, w0, #1

@@ -1,9 +1,8 @@
 package accel
 
-// The probe for x86-64 is a boot sector: the BIOS loads it at 0x7c00 in real mode; it enters
-// long mode, counts down from 50 million in a loop of two instructions, and ends QEMU
-// through the isa-debug-exit device. Whoever cannot run guest code at speed, as a
-// nested or emulated KVM, cannot hide it here: every step is the guest's own.
+// x86Code is the probe for x86-64, a boot sector. The BIOS loads it at 0x7c00 in 16-bit real mode. It enters 64-bit long mode,
+// counts down from 50 million in a loop of two instructions, and makes QEMU exit through the isa-debug-exit device. The loop
+// needs nothing from the host, so its duration shows whether KVM runs guest code at full speed.
 //
 //	7c00  fa                    cli
 //	7c01  31 c0                 xor   ax, ax
@@ -63,7 +62,7 @@ const (
 	exitStatus = 0x10<<1 | 1 // isa-debug-exit's status for the byte that the probe writes
 )
 
-// bootSector is the probe as a disk of one sector, with the BIOS's signature.
+// bootSector returns the probe as a disk of one sector. The BIOS boots only a sector that ends with 0x55 0xaa.
 func bootSector() []byte {
 	b := make([]byte, sectorSize)
 	copy(b, code)
