@@ -17,7 +17,7 @@ import (
 
 // The settings that choose a kind.
 const (
-	Auto   = "auto"   // the kind whose cores are fastest together
+	Auto   = "auto"   // the kind with the highest total speed of all its cores
 	Big    = "big"    // the kind with the fastest cores
 	Little = "little" // the kind with the slowest cores
 )
@@ -31,7 +31,7 @@ type Kind struct {
 	Capacity int
 }
 
-// List returns the CPUs in the syntax of libvirt and taskset.
+// List formats the CPU numbers for libvirt and taskset, such as "0-3,6".
 func (k Kind) List() string {
 	var out []string
 	for rest := k.CPUs; len(rest) > 0; {
@@ -48,8 +48,8 @@ func (k Kind) List() string {
 	return strings.Join(out, ",")
 }
 
-// Kinds returns the kinds of the online cores, slowest first. It returns none on other architectures. root is the root of
-// the file system; empty is the real one.
+// Kinds returns the kinds of the online cores, slowest first. It returns nil on architectures other than arm64. root is
+// the directory that contains sys; empty means "/".
 func Kinds(root string) []Kind {
 	dirs, _ := filepath.Glob(filepath.Join(root+"/", "sys/devices/system/cpu/cpu[0-9]*"))
 	var kinds []Kind
@@ -59,10 +59,13 @@ func Kinds(root string) []Kind {
 		if err != nil || !online {
 			continue
 		}
+
 		capacity, known := readNumber(filepath.Join(dir, "cpu_capacity"))
 		if !known {
 			capacity = 1024
 		}
+
+		// The register MIDR_EL1 identifies a core's model: its implementer, part number, variant and revision.
 		name := fmt.Sprintf("arm64 %#02x-%#03x-r%dp%d", midr>>24&0xff, midr>>4&0xfff, midr>>20&0xf, midr&0xf)
 		at := slices.IndexFunc(kinds, func(k Kind) bool { return k.Name == name })
 		if at < 0 {
@@ -70,10 +73,12 @@ func Kinds(root string) []Kind {
 		}
 		kinds[at].CPUs, kinds[at].Capacity = append(kinds[at].CPUs, cpu), max(kinds[at].Capacity, int(capacity))
 	}
+
 	for _, k := range kinds {
 		slices.Sort(k.CPUs)
 	}
-	// Without capacities, rely on the custom that the efficient cores have the lowest numbers.
+
+	// If the capacities are equal or unknown, rely on the convention that the efficient cores have the lowest numbers.
 	slices.SortFunc(kinds, func(a, b Kind) int { return cmp.Or(a.Capacity-b.Capacity, a.CPUs[0]-b.CPUs[0]) })
 	return kinds
 }
@@ -86,6 +91,7 @@ func Choose(kinds []Kind, setting string) Kind {
 	case Big:
 		return kinds[len(kinds)-1]
 	}
+
 	best := kinds[0]
 	for _, k := range kinds {
 		if k.Capacity*len(k.CPUs) >= best.Capacity*len(best.CPUs) {

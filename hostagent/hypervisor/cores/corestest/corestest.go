@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Values of the register MIDR_EL1.
+// Values of the register MIDR_EL1, which identifies a core's model.
 const (
 	CortexA53 = 0x410fd034
 	CortexA55 = 0x412fd050
