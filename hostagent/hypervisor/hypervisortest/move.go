@@ -10,14 +10,14 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// Pair is two hosts' hypervisors between which guests move.
+// Pair is the hypervisors of a migration's source and destination hosts.
 type Pair struct {
 	From, To *Bench
-	// Route returns the sockets of either end, joined to each other.
+	// Route returns the migration sockets of both hosts, connected to each other.
 	Route func(t *testing.T) (from, to hypervisor.Route)
 }
 
-// RunMoves tests what open returns, opened again for each test.
+// RunMigrations runs the migration tests. It calls open for a new Pair in each test.
 func RunMoves(t *testing.T, open func(t *testing.T) *Pair) {
 	for _, c := range []struct {
 		name string
@@ -33,14 +33,14 @@ func RunMoves(t *testing.T, open func(t *testing.T) *Pair) {
 	}
 }
 
-// receiver is the other hypervisor without a network between.
+// receiver is a hypervisor.Receiver that calls the destination's hypervisor directly, without a network.
 type receiver struct {
 	m      hypervisor.Migrator
 	spec   hypervisor.Spec
 	route  hypervisor.Route
 	guest  hypervisor.Arriving
-	refuse error // Prepare's answer
-	lose   error // Finish's, after the guest is dropped
+	refuse error // if set, Prepare returns it
+	lose   error // if set, Finish discards the guest and returns it
 }
 
 // Prepare implements hypervisor.Receiver.
@@ -64,7 +64,8 @@ func (r *receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) er
 	return r.guest.Finish(ctx, cookie, cancelled)
 }
 
-// begin runs a guest of epoch 1, and returns what it is to become on the other host.
+// begin runs a guest of epoch 1 on the source. It returns the guest's spec, a receiver that accepts it as epoch 2, and
+// the source's route.
 func (p *Pair) begin(t *testing.T) (spec hypervisor.Spec, to *receiver, route hypervisor.Route) {
 	t.Helper()
 	spec = p.From.Spec(t, 1)
@@ -80,7 +81,7 @@ func (p *Pair) send(t *testing.T, spec hypervisor.Spec, route hypervisor.Route, 
 	return p.From.Hypervisor.(hypervisor.Migrator).Send(t.Context(), spec.Instance, spec.Epoch, route, to)
 }
 
-// in says which state a guest is in on a host: "none" if there is no such guest.
+// stateOf returns the name of a guest's state, or "none" if the host has no such guest.
 func (b *Bench) in(t *testing.T, instance string) string {
 	t.Helper()
 	if g := b.guest(t, instance); g != nil {
@@ -101,15 +102,19 @@ func sent(t *testing.T, p *Pair) {
 	s, err := p.send(t, spec, route, to)
 	require.NoError(t, err)
 	p.are(t, spec.Instance, "paused", "paused")
-	to.guest.Close() // of what has finished it ends nothing
+
+	to.guest.Close() // Close does nothing after a successful Finish
 	p.are(t, spec.Instance, "paused", "paused")
+
 	require.NoError(t, s.Release(t.Context()))
 	p.are(t, spec.Instance, "ended", "paused")
+
 	p.To.signal(t, to.spec, hypervisor.Resume)
 	p.are(t, spec.Instance, "ended", "running")
 	if g := p.To.guest(t, spec.Instance); g.Epoch != 2 {
 		t.Errorf("it is boot %d there", g.Epoch)
 	}
+
 	p.From.signal(t, spec, hypervisor.Forget)
 	p.are(t, spec.Instance, "none", "running")
 }
@@ -139,6 +144,7 @@ func notSent(t *testing.T, p *Pair) {
 	if _, err := p.send(t, other, route, to); !errors.Is(err, hypervisor.ErrEpoch) {
 		t.Errorf("another epoch: %v", err)
 	}
+
 	p.From.signal(t, spec, hypervisor.Destroy)
 	p.are(t, spec.Instance, "ended", "none")
 	if _, err := p.send(t, spec, route, to); !errors.Is(err, hypervisor.ErrState) {

@@ -1,5 +1,5 @@
-// Package hypervisortest holds every hypervisor to the port's contract: the same
-// tests run over the simulation and over real guests.
+// Package hypervisortest is the conformance suite of hypervisor.Hypervisor. The same tests run against the simulation
+// and against real guests.
 package hypervisortest
 
 import (
@@ -14,28 +14,26 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// Bench is a hypervisor to test, with the hands that reach into its guests.
+// Bench is a hypervisor under test, with functions that act on its guests from outside that interface.
 type Bench struct {
 	Hypervisor hypervisor.Hypervisor
-	// Spec returns what a guest of the epoch is started with. It is called for one
-	// instance a test.
+	// Spec returns the spec of a guest with the given epoch. Within one test, all specs must name the same instance.
 	Spec func(t *testing.T, epoch int64) hypervisor.Spec
-	// Ready waits until a resumed guest's own software is up.
+	// Ready waits until the operating system of a resumed guest has booted.
 	Ready func(t *testing.T, s hypervisor.Spec)
-	// Kill ends the guest's process from outside; PowerOff, Reboot are done by the
-	// guest itself, once Ready.
+	// Kill kills the guest's process. PowerOff and Reboot run those commands inside a guest that is Ready.
 	Kill, PowerOff, Reboot func(t *testing.T, s hypervisor.Spec)
-	// ShutDown presses the power button as others on the host may, not by Signal.
+	// ShutDown presses the power button without using Signal, as `virsh shutdown` does.
 	ShutDown func(t *testing.T, s hypervisor.Spec)
-	// NIC returns an interface that no guest has yet, its tap in the host's namespace.
+	// NIC returns an unused interface whose tap device is in the host's network namespace.
 	NIC func(t *testing.T) hypervisor.NIC
-	// Disk returns a disk that no guest has yet.
+	// Disk returns an unused disk.
 	Disk func(t *testing.T) hypervisor.Disk
-	// Patience bounds each wait for a guest.
+	// Timeout limits each wait for a guest.
 	Patience time.Duration
 }
 
-// Run tests what open returns, opened again for each test.
+// Run runs the conformance tests. It calls open for a new Bench in each test.
 func Run(t *testing.T, open func(t *testing.T) *Bench) {
 	for _, c := range []struct {
 		name string
@@ -77,19 +75,21 @@ func (b *Bench) signal(t *testing.T, s hypervisor.Spec, sig hypervisor.Signal) {
 	require.NoError(t, b.Hypervisor.Signal(t.Context(), s.Instance, s.Epoch, sig))
 }
 
-// guest returns the instance's guest, or nil, and checks that the list of all agrees.
+// guest returns the instance's guest, or nil. It also checks that the list of all guests agrees.
 func (b *Bench) guest(t *testing.T, instance string) *hypervisor.Guest {
 	t.Helper()
 	one, err := b.Hypervisor.Observe(t.Context(), instance)
 	require.NoError(t, err)
 	all, err := b.Hypervisor.Observe(t.Context(), "")
 	require.NoError(t, err)
+
 	listed := 0
 	for _, g := range all {
 		if g.Instance == instance {
 			listed++
 		}
 	}
+
 	if len(one) > 1 || listed != len(one) {
 		t.Fatalf("instance %s: %d guests by name, %d in the list", instance, len(one), listed)
 	}
@@ -110,7 +110,7 @@ func (b *Bench) want(t *testing.T, s hypervisor.Spec, state hypervisor.State, en
 	}
 }
 
-// become waits for a state.
+// waitForState waits until the guest is in a state, and then checks its End.
 func (b *Bench) become(t *testing.T, s hypervisor.Spec, state hypervisor.State, end hypervisor.End) {
 	t.Helper()
 	testkit.Wait(t, b.Patience, "the guest to be "+state.String(), func() bool {
@@ -133,15 +133,18 @@ func startsPaused(t *testing.T, b *Bench) {
 		t.Fatalf("before the start: %+v", g)
 	}
 	b.refuses(t, s, hypervisor.Resume, hypervisor.ErrNoGuest)
+
 	b.start(t, s)
 	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
 	for _, sig := range []hypervisor.Signal{hypervisor.Forget, hypervisor.Shutdown, hypervisor.Reboot, hypervisor.Reset} {
 		b.refuses(t, s, sig, hypervisor.ErrState)
 	}
 	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+
 	if out, err := os.ReadFile(s.ConsoleLog); err == nil && len(out) > 0 {
 		t.Fatalf("a guest that was not resumed said %q", out)
 	}
+
 	b.signal(t, s, hypervisor.Resume)
 	b.signal(t, s, hypervisor.Resume)
 	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
@@ -153,18 +156,22 @@ func startTwice(t *testing.T, b *Bench) {
 	b.start(t, s)
 	b.start(t, s)
 	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+
 	b.signal(t, s, hypervisor.Resume)
 	b.start(t, s)
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone) // not started over under its feet
+	b.want(t, s, hypervisor.Running, hypervisor.EndNone) // the repeated Start did not restart it
+
 	newer := b.Spec(t, 2)
 	if err := b.Hypervisor.Start(t.Context(), newer); !errors.Is(err, hypervisor.ErrEpoch) {
 		t.Fatalf("start of a newer epoch beside an older: %v", err)
 	}
 	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
+
 	b.signal(t, s, hypervisor.Destroy)
 	if err := b.Hypervisor.Start(t.Context(), newer); !errors.Is(err, hypervisor.ErrEpoch) {
 		t.Fatalf("start of a newer epoch over one that ended and is still known: %v", err)
 	}
+
 	b.signal(t, s, hypervisor.Forget)
 	b.start(t, newer)
 	b.want(t, newer, hypervisor.Paused, hypervisor.EndNone)
@@ -173,6 +180,7 @@ func startTwice(t *testing.T, b *Bench) {
 func otherEpoch(t *testing.T, b *Bench) {
 	s := b.Spec(t, 5)
 	b.run(t, s)
+
 	for _, epoch := range []int64{4, 6} {
 		other := s
 		other.Epoch = epoch
@@ -180,6 +188,7 @@ func otherEpoch(t *testing.T, b *Bench) {
 			b.refuses(t, other, sig, hypervisor.ErrEpoch)
 		}
 	}
+
 	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
 	if g := b.guest(t, s.Instance); g.Reboots != 0 {
 		t.Fatalf("it was rebooted: %+v", g)
@@ -193,9 +202,11 @@ func failedStart(t *testing.T, b *Bench) {
 	if err := b.Hypervisor.Start(t.Context(), bad); err == nil {
 		t.Fatal("a guest without its disk was started")
 	}
+
 	if g := b.guest(t, s.Instance); g != nil && g.State != hypervisor.Ended {
 		t.Fatalf("after a failed start: %+v", g)
 	}
+
 	b.start(t, s)
 	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
 }
@@ -216,11 +227,13 @@ func powerButton(t *testing.T, b *Bench) {
 	b.Ready(t, s)
 	b.signal(t, s, hypervisor.Shutdown)
 	b.become(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
+
 	for _, sig := range []hypervisor.Signal{hypervisor.Resume, hypervisor.Shutdown, hypervisor.Reboot, hypervisor.Reset} {
 		b.refuses(t, s, sig, hypervisor.ErrState)
 	}
-	b.signal(t, s, hypervisor.Destroy) // nothing to do, and the cause stays
+	b.signal(t, s, hypervisor.Destroy) // does nothing, and keeps the reason for the end
 	b.want(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
+
 	b.signal(t, s, hypervisor.Forget)
 	if g := b.guest(t, s.Instance); g != nil {
 		t.Fatalf("forgotten, and still there: %+v", g)
@@ -253,6 +266,7 @@ func killed(t *testing.T, b *Bench) {
 func reboots(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.run(t, s)
+
 	for i, c := range []struct {
 		who string
 		do  func()
@@ -271,9 +285,11 @@ func reboots(t *testing.T, b *Bench) {
 			t.Fatalf("%s: %d reboots, the last at %v, want %d, after %v", c.who, g.Reboots, g.LastReboot, i+1, before)
 		}
 	}
+
 	b.Ready(t, s)
-	b.PowerOff(t, s) // no reboot: it must not be taken for one
+	b.PowerOff(t, s) // a power-off must not count as a reboot
 	b.become(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
+
 	b.signal(t, s, hypervisor.Forget)
 	s = b.Spec(t, 2)
 	b.start(t, s)
@@ -286,6 +302,7 @@ func events(t *testing.T, b *Bench) {
 	ctx, cancel := context.WithCancel(t.Context())
 	ch := b.Hypervisor.Events(ctx)
 	s := b.Spec(t, 1)
+
 	hint := func(after string) {
 		t.Helper()
 		limit := time.After(b.Patience)
@@ -303,6 +320,7 @@ func events(t *testing.T, b *Bench) {
 			}
 		}
 	}
+
 	b.start(t, s)
 	hint("start")
 	b.signal(t, s, hypervisor.Resume)
@@ -310,6 +328,7 @@ func events(t *testing.T, b *Bench) {
 	b.Kill(t, s)
 	hint("kill")
 	b.become(t, s, hypervisor.Ended, hypervisor.EndCrashed)
+
 	cancel()
 	limit := time.After(b.Patience)
 	for {
@@ -327,6 +346,7 @@ func events(t *testing.T, b *Bench) {
 func ended(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.start(t, s)
+
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if _, err := b.Hypervisor.Observe(ctx, ""); !errors.Is(err, context.Canceled) {
@@ -338,7 +358,7 @@ func ended(t *testing.T, b *Bench) {
 	if err := b.Hypervisor.Start(ctx, s); !errors.Is(err, context.Canceled) {
 		t.Errorf("start: %v", err)
 	}
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone) // and the next call works again
+	b.want(t, s, hypervisor.Paused, hypervisor.EndNone) // a call with a live context still works
 }
 
 func described(t *testing.T, b *Bench) {
@@ -347,9 +367,11 @@ func described(t *testing.T, b *Bench) {
 	if !ok {
 		t.Fatal("it shows no guests")
 	}
+
 	if _, err := h.Describe(t.Context(), s.Instance); !errors.Is(err, hypervisor.ErrNoGuest) {
 		t.Fatalf("describe before the start: %v", err)
 	}
+
 	b.start(t, s)
 	d, err := h.Describe(t.Context(), s.Instance)
 	require.NoError(t, err)
@@ -380,12 +402,14 @@ func plugs(t *testing.T, b *Bench) {
 			t.Fatalf("plug: %v, want %v", err, want)
 		}
 	}
+
 	refuses(4, hypervisor.ErrNoGuest)
 	b.run(t, s)
 	b.has(t, s, first, hypervisor.Up)
 	refuses(3, hypervisor.ErrEpoch)
+
 	b.Ready(t, s)
-	for range 2 { // again, after the first is let go
+	for range 2 { // the second round plugs the interface in again after its removal
 		b.plug(t, s, second, hypervisor.Gone)
 		b.plug(t, s, second, hypervisor.Down)
 		b.plug(t, s, second, hypervisor.Down)
@@ -397,13 +421,14 @@ func plugs(t *testing.T, b *Bench) {
 			t.Fatal("there was a slot for one more than MaxNICs")
 		}
 		b.plug(t, s, second, hypervisor.Gone)
-		b.plug(t, s, second, hypervisor.Gone) // asked again while it is at it
+		b.plug(t, s, second, hypervisor.Gone) // repeated while the removal is in progress
 		testkit.Wait(t, b.Patience, "the guest to let go", func() bool {
 			_, there := b.guest(t, s.Instance).NICs[second.MAC]
 			return !there
 		})
 		b.has(t, s, first, hypervisor.Up)
 	}
+
 	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
 	b.signal(t, s, hypervisor.Destroy)
 	refuses(4, hypervisor.ErrState)
@@ -413,10 +438,11 @@ func plugsDisks(t *testing.T, b *Bench) {
 	s := b.Spec(t, 4)
 	first, second, third := b.Disk(t), b.Disk(t), b.Disk(t)
 	second.Name = "vdf"
-	s.GuestAgent = true // its channel takes a slot, and none of the disks'
+	s.GuestAgent = true // the agent's channel needs a PCI slot, and must not take a disk's
 	s.Disks, s.MaxDisks = append(s.Disks, first), len(s.Disks)+2
 	b.run(t, s)
 	b.Ready(t, s)
+
 	has := func(d hypervisor.Disk, want hypervisor.DeviceState) {
 		t.Helper()
 		if got := b.guest(t, s.Instance).Disks[d.Serial]; got != want {
@@ -427,8 +453,9 @@ func plugsDisks(t *testing.T, b *Bench) {
 		t.Helper()
 		require.NoError(t, b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, d, want))
 	}
+
 	has(first, hypervisor.Up)
-	for range 2 { // again, after it is let go
+	for range 2 { // the second round plugs the disk in again after its removal
 		plug(second, hypervisor.Gone)
 		plug(second, hypervisor.Up)
 		plug(second, hypervisor.Up)
@@ -444,6 +471,7 @@ func plugsDisks(t *testing.T, b *Bench) {
 		})
 		has(first, hypervisor.Up)
 	}
+
 	lost := third
 	lost.Path += ".missing"
 	if err := b.Hypervisor.Plug(t.Context(), s.Instance, 4, lost, hypervisor.Up); err == nil {
