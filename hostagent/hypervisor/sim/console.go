@@ -6,7 +6,8 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
-// maxLog bounds a simulated console's log, as virtlogd bounds a real one: nobody is shown more.
+// maxLog limits the size of a simulated console's log, as virtlogd limits a real log. Users are never shown more than
+// this.
 const maxLog = 64 << 10
 
 func (h *Hypervisor) bootText(g *guest) string {
@@ -17,8 +18,8 @@ func (h *Hypervisor) bootText(g *guest) string {
 		g.Guest.Instance, g.Guest.Epoch, g.Spec.VCPUs, g.Spec.MemoryMiB)
 }
 
-// say adds text to the console's log, which is on the host's disk. A console that cannot be written
-// is not the guest's trouble, on real hardware neither.
+// writeConsole appends text to the guest's console log. It ignores errors, because a failed log does not affect a real
+// guest either.
 func (h *Hypervisor) say(g *guest, text string) {
 	name := simdisk.Consoles + g.Guest.Instance
 	log, _ := h.opt.Disk.Read(name)

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
-// coresFree refuses dedicated cores that another guest still has, as the libvirt driver does. The caller holds h.mu.
+// checkCoresFree fails if another guest still has the spec's dedicated cores, as the libvirt driver does. The caller
+// holds h.mu.
 func (h *Hypervisor) coresFree(spec hypervisor.Spec) error {
 	if spec.Pinning == nil {
 		return nil

@@ -16,8 +16,8 @@ func (h *Hypervisor) Processor(context.Context, hypervisor.Accel) (hypervisor.Pr
 	return h.opt.Processor, nil
 }
 
-// generations are the processors that simulated hosts can have, oldest first, each with a few of the features that it
-// added to the one before.
+// generations are the processors that simulated hosts can have, oldest first. Each lists a few of the features that it
+// introduced.
 var generations = []struct{ model, features string }{
 	{"qemu64", "cx16 lm pni sse sse2"},
 	{"Nehalem", "lahf_lm popcnt sse4.1 sse4.2 ssse3"},

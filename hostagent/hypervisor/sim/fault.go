@@ -2,8 +2,8 @@ package sim
 
 import "github.com/micacloud/mica/hostagent/hypervisor"
 
-// Inject makes f the instance's fault; the zero Fault ends it. Without an instance no guest
-// starts, as on a host whose hypervisor is broken.
+// Inject sets the fault of an instance. The zero Fault clears it. If instance is empty, f.Start applies to every guest,
+// as on a host whose hypervisor is broken.
 func (h *Hypervisor) Inject(instance string, f Fault) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -11,8 +11,8 @@ func (h *Hypervisor) Inject(instance string, f Fault) {
 	h.starts[instance] = 0
 }
 
-// Fail makes every call return err, as when libvirtd is down; nil ends it. Guests go
-// on, and their changes in between cause no events.
+// Fail makes every call return err, as when libvirtd is down. Guests keep running. Fail(nil) ends the outage, and sends
+// an event that any guest may have changed.
 func (h *Hypervisor) Fail(err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -22,7 +22,7 @@ func (h *Hypervisor) Fail(err error) {
 	}
 }
 
-// Shape returns what a disk of the instance's guest was last given while it ran.
+// Shape returns the size and I/O limits that Plug last applied to a disk of the instance's guest.
 func (h *Hypervisor) Shape(instance, serial string) hypervisor.Shape {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -32,8 +32,8 @@ func (h *Hypervisor) Shape(instance, serial string) hypervisor.Shape {
 	return hypervisor.Shape{}
 }
 
-// Crash ends the instance's guest as when its process is killed. It reports whether
-// there was one to crash.
+// Crash ends the instance's guest as if its process had been killed. It reports whether the guest was running or
+// paused.
 func (h *Hypervisor) Crash(instance string) bool {
 	return h.itself(instance, func(g *guest) { h.become(g, hypervisor.Ended, hypervisor.EndCrashed) })
 }
@@ -43,7 +43,7 @@ func (h *Hypervisor) PowerOff(instance string) bool {
 	return h.running(instance, func(g *guest) { h.become(g, hypervisor.Ended, hypervisor.EndPoweroff) })
 }
 
-// ShutDown ends the guest from its host and not by Signal, as `virsh shutdown` does.
+// ShutDown shuts the guest down from the host without using Signal, as `virsh shutdown` does.
 func (h *Hypervisor) ShutDown(instance string) bool {
 	return h.running(instance, func(g *guest) { h.become(g, hypervisor.Ended, hypervisor.EndOutside) })
 }
@@ -73,12 +73,12 @@ func (h *Hypervisor) LoseCauses() {
 	}
 }
 
-// Say adds text to a guest's console.
+// WriteConsole appends text to a running guest's console log.
 func (h *Hypervisor) Say(instance, text string) bool {
 	return h.running(instance, func(g *guest) { h.say(g, text) })
 }
 
-// itself does something to a guest that has processes.
+// withActiveGuest calls do if the instance's guest is running or paused, and reports whether it did.
 func (h *Hypervisor) itself(instance string, do func(*guest)) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -90,6 +90,7 @@ func (h *Hypervisor) itself(instance string, do func(*guest)) bool {
 	return true
 }
 
+// withRunningGuest calls do if the instance's guest is running, and reports whether it did.
 func (h *Hypervisor) running(instance string, do func(*guest)) bool {
 	ran := false
 	h.itself(instance, func(g *guest) {

@@ -12,14 +12,14 @@ import (
 
 var _ hypervisor.Migrator = (*Hypervisor)(nil)
 
-// Send implements hypervisor.Migrator. Nothing of a simulated guest has to be carried but
-// its specification.
+// Send implements hypervisor.Migrator. A simulated guest has no memory, so only its spec is transferred.
 func (h *Hypervisor) Send(ctx context.Context, instance string, epoch int64, _ hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
 	fail := func(err error) error { return fmt.Errorf("send %s/%d: %w", instance, epoch, err) }
 	spec, err := h.leaving(ctx, instance, epoch)
 	if err != nil {
 		return nil, fail(err)
 	}
+
 	offer, err := json.Marshal(spec)
 	if err != nil {
 		return nil, fail(err)
@@ -27,6 +27,7 @@ func (h *Hypervisor) Send(ctx context.Context, instance string, epoch int64, _ h
 	if _, err := to.Prepare(ctx, hypervisor.Offer{Definition: string(offer)}); err != nil {
 		return nil, fail(err)
 	}
+
 	if err := h.turn(instance, epoch, hypervisor.Running, hypervisor.Paused); err != nil {
 		_ = to.Finish(context.WithoutCancel(ctx), nil, true)
 		return nil, fail(err)
@@ -34,15 +35,18 @@ func (h *Hypervisor) Send(ctx context.Context, instance string, epoch int64, _ h
 	if err := to.Finish(ctx, nil, false); err != nil {
 		return nil, fail(errors.Join(err, h.turn(instance, epoch, hypervisor.Paused, hypervisor.Running)))
 	}
+
 	return sent{h, instance, epoch}, nil
 }
 
+// specToSend returns the spec of a guest, after checking that the guest can be migrated.
 func (h *Hypervisor) leaving(ctx context.Context, instance string, epoch int64) (hypervisor.Spec, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if err := h.usable(ctx); err != nil {
 		return hypervisor.Spec{}, err
 	}
+
 	g := h.guests[instance]
 	switch {
 	case g == nil:
@@ -55,7 +59,7 @@ func (h *Hypervisor) leaving(ctx context.Context, instance string, epoch int64) 
 	return g.Spec, nil
 }
 
-// turn moves a guest from one state to another, if it is in that.
+// transition changes a guest's state. It fails with ErrState unless the guest is in the state from.
 func (h *Hypervisor) turn(instance string, epoch int64, from, to hypervisor.State) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -73,7 +77,7 @@ type sent struct {
 	epoch    int64
 }
 
-// Release implements hypervisor.Sent.
+// Release implements hypervisor.SentGuest.
 func (s sent) Release(ctx context.Context) error {
 	return s.h.Signal(ctx, s.instance, s.epoch, hypervisor.Destroy)
 }
@@ -86,6 +90,7 @@ func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hyperv
 	if err := h.usable(ctx); err != nil {
 		return nil, fail(err)
 	}
+
 	var theirs hypervisor.Spec
 	if err := json.Unmarshal([]byte(offer.Definition), &theirs); err != nil || theirs.Instance != spec.Instance {
 		return nil, fail(fmt.Errorf("unexpected guest definition %q", offer.Definition))
@@ -96,6 +101,7 @@ func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hyperv
 	if err := h.coresFree(spec); err != nil {
 		return nil, fail(err)
 	}
+
 	g := &guest{Spec: spec, Guest: hypervisor.Guest{Instance: spec.Instance, Epoch: spec.Epoch}}
 	g.Guest.NICs, g.Guest.Disks = devicesOf(spec)
 	h.guests[spec.Instance] = g
@@ -109,20 +115,22 @@ type arriving struct {
 	finished bool
 }
 
-// Answer implements hypervisor.Arriving.
+// Answer implements hypervisor.IncomingGuest.
 func (a *arriving) Answer() hypervisor.Answer { return hypervisor.Answer{} }
 
-// Finish implements hypervisor.Arriving.
+// Finish implements hypervisor.IncomingGuest.
 func (a *arriving) Finish(ctx context.Context, _ []byte, cancelled bool) error {
 	if cancelled {
 		a.Close()
 		return nil
 	}
+
 	a.h.mu.Lock()
 	defer a.h.mu.Unlock()
 	if err := a.h.usable(ctx); err != nil {
 		return err
 	}
+
 	g := a.h.guests[a.spec.Instance]
 	if g == nil || g.Guest.Epoch != a.spec.Epoch || g.Guest.State != hypervisor.Paused {
 		return hypervisor.ErrNoGuest
@@ -131,7 +139,7 @@ func (a *arriving) Finish(ctx context.Context, _ []byte, cancelled bool) error {
 	return nil
 }
 
-// Close implements hypervisor.Arriving.
+// Close implements hypervisor.IncomingGuest.
 func (a *arriving) Close() {
 	a.h.mu.Lock()
 	defer a.h.mu.Unlock()

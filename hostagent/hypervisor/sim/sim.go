@@ -1,7 +1,6 @@
-// Package sim is a simulated hypervisor: its guests move through the same states as
-// real ones, at once and without a process. It serves tests of everything above the
-// hypervisor, scale tests, and `--hypervisor=sim`, where people try their API clients
-// against Mica without booting anything.
+// Package sim is a simulated hypervisor. Its guests go through the same states as real guests, but instantly and
+// without a process. It is used by the tests of the layers above the hypervisor, by scale tests, and by
+// `--hypervisor=sim`, with which people try their API clients against Mica without booting anything.
 //
 // Faults are injected per instance: see Fault.
 package sim
@@ -24,27 +23,26 @@ import (
 
 // Options say how the simulation behaves.
 type Options struct {
-	// Disk keeps the guests over a restart of this process, as libvirt does; nil keeps them in
-	// memory alone.
+	// Disk stores the guests, so that they survive a restart of this process as libvirt's do. If it is nil, they are
+	// only in memory.
 	Disk *simdisk.Disk
-	// BootText is said on the console when a guest is resumed; empty for a default.
+	// BootText is written to the console when a guest is resumed. Empty selects a default text.
 	BootText string
-	// Processor is what the host reports of its CPU models: see ProcessorNamed.
+	// Processor lists the CPU models that the host reports. See ProcessorNamed.
 	Processor hypervisor.Processor
-	// Now is the clock of reboots; nil for time.Now.
+	// Now supplies the time of reboots. The default is time.Now.
 	Now func() time.Time
 }
 
-// Fault is what goes wrong with an instance's guests.
+// Fault is a failure to simulate for an instance's guests.
 type Fault struct {
-	Start      error // Start returns it, this often
-	StartTimes int   // 0: always
-	// Deaf guests ignore the power button, and keep interfaces that they are to let go,
-	// as one whose kernel hangs.
+	Start      error // the error that Start returns
+	StartTimes int   // how many starts fail; 0 means all
+	// Unresponsive guests ignore the power button and requests to release a device, like a guest whose kernel hangs.
 	Deaf bool
 }
 
-// Hypervisor is a simulated hypervisor. Make it with New.
+// Hypervisor is a simulated hypervisor. Create it with New.
 type Hypervisor struct {
 	opt Options
 
@@ -52,14 +50,14 @@ type Hypervisor struct {
 	guests map[string]*guest // by instance
 	faults map[string]*Fault
 	subs   map[chan hypervisor.Event]struct{}
-	down   error // every call's answer, when set
-	starts map[string]int
+	down   error          // if set, every call returns it
+	starts map[string]int // attempts to start, by instance; for Fault.StartTimes
 }
 
 type guest struct {
 	Spec  hypervisor.Spec
 	Guest hypervisor.Guest
-	// Shapes are what its disks were last given, by serial.
+	// Shapes has the size and I/O limits that Plug last applied to each disk, by serial number.
 	Shapes map[string]hypervisor.Shape
 }
 
@@ -68,7 +66,7 @@ var (
 	_ hypervisor.Describer  = (*Hypervisor)(nil)
 )
 
-// New returns a simulation with the guests that Disk remembers.
+// New returns a simulated hypervisor with the guests that are stored in opt.Disk.
 func New(opt Options) (*Hypervisor, error) {
 	if opt.Now == nil {
 		opt.Now = time.Now
@@ -83,6 +81,7 @@ func New(opt Options) (*Hypervisor, error) {
 	if opt.Disk == nil {
 		h.opt.Disk, _ = simdisk.Open("")
 	}
+
 	for _, id := range h.opt.Disk.Names(simdisk.Guests) {
 		f, _ := h.opt.Disk.Read(simdisk.Guests + id)
 		g := &guest{}
@@ -95,7 +94,7 @@ func New(opt Options) (*Hypervisor, error) {
 	return h, nil
 }
 
-// Start implements hypervisor.Hypervisor. Disks without a path are taken as there.
+// Start implements hypervisor.Hypervisor. A disk without a path is assumed to exist.
 func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -105,6 +104,7 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 	if len(spec.Disks) == 0 {
 		return errors.New("a guest needs a disk")
 	}
+
 	g := h.guests[spec.Instance]
 	if g != nil {
 		if g.Guest.Epoch != spec.Epoch {
@@ -117,6 +117,7 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 	if err := h.coresFree(spec); err != nil {
 		return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err)
 	}
+
 	g = &guest{Spec: spec, Guest: hypervisor.Guest{Instance: spec.Instance, Epoch: spec.Epoch}}
 	h.guests[spec.Instance] = g
 	h.starts[spec.Instance]++
@@ -124,6 +125,7 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 		h.become(g, hypervisor.Ended, hypervisor.EndFailed)
 		return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err)
 	}
+
 	if f := h.faults[""]; f != nil && f.Start != nil {
 		h.become(g, hypervisor.Ended, hypervisor.EndFailed)
 		return f.Start
@@ -132,13 +134,14 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 		h.become(g, hypervisor.Ended, hypervisor.EndFailed)
 		return f.Start
 	}
+
 	g.Guest.NICs, g.Guest.Disks = devicesOf(spec)
 	g.Guest.HostDevices = hostDevicesOf(spec)
 	h.become(g, hypervisor.Paused, hypervisor.EndNone)
 	return nil
 }
 
-// disksThere looks for the disks that have a path, as QEMU would.
+// checkDisksExist fails if a disk's file is missing, as QEMU would.
 func (h *Hypervisor) disksThere(spec hypervisor.Spec) error {
 	for _, d := range spec.Disks {
 		if err := diskThere(d); err != nil {
@@ -163,12 +166,14 @@ func (h *Hypervisor) Observe(ctx context.Context, instance string) ([]hypervisor
 	if err := h.usable(ctx); err != nil {
 		return nil, err
 	}
+
 	if instance != "" {
 		if g := h.guests[instance]; g != nil {
 			return []hypervisor.Guest{g.seen()}, nil
 		}
 		return nil, nil
 	}
+
 	all := make([]hypervisor.Guest, 0, len(h.guests))
 	for _, id := range slices.Sorted(maps.Keys(h.guests)) {
 		all = append(all, h.guests[id].seen())
@@ -176,7 +181,7 @@ func (h *Hypervisor) Observe(ctx context.Context, instance string) ([]hypervisor
 	return all, nil
 }
 
-// devicesOf are the interfaces and disks that a guest begins with.
+// devicesOf returns the states of the interfaces and disks that a guest starts with.
 func devicesOf(spec hypervisor.Spec) (nics, disks map[string]hypervisor.DeviceState) {
 	nics, disks = map[string]hypervisor.DeviceState{}, map[string]hypervisor.DeviceState{}
 	for _, n := range spec.NICs {
@@ -188,7 +193,7 @@ func devicesOf(spec hypervisor.Spec) (nics, disks map[string]hypervisor.DeviceSt
 	return nics, disks
 }
 
-// seen is the guest as callers may keep it.
+// snapshot returns a deep copy of the guest's state, which callers may keep.
 func (g *guest) seen() hypervisor.Guest {
 	out := g.Guest
 	out.NICs, out.Disks = maps.Clone(out.NICs), maps.Clone(out.Disks)
@@ -203,6 +208,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 	if err := h.usable(ctx); err != nil {
 		return err
 	}
+
 	fail := func(err error) error { return fmt.Errorf("plug %s of %s/%d: %w", d.Key(), instance, epoch, err) }
 	g, err := h.guest(instance, epoch)
 	if err == nil && g.Guest.State == hypervisor.Ended {
@@ -211,12 +217,14 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 	if err != nil {
 		return fail(err)
 	}
+
 	if usb, ok := d.(hypervisor.HostDevice); ok {
 		return h.plugUSB(g, usb, want)
 	}
+
 	all, slots := g.Guest.NICs, max(g.Spec.MaxNICs, len(g.Spec.NICs))
 	if disk, ok := d.(hypervisor.Disk); ok {
-		if g.Guest.Disks == nil { // started by a program that knew no disks
+		if g.Guest.Disks == nil { // stored by an older release, which did not track disks
 			_, g.Guest.Disks = devicesOf(g.Spec)
 		}
 		all, slots = g.Guest.Disks, max(g.Spec.MaxDisks, len(g.Spec.Disks))
@@ -224,6 +232,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 			return fail(err)
 		}
 	}
+
 	have := all[d.Key()]
 	if disk, ok := d.(hypervisor.Disk); ok && want == hypervisor.Up {
 		if g.Shapes == nil {
@@ -231,10 +240,11 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 		}
 		g.Shapes[d.Key()] = disk.Shape
 	}
+
 	deaf := h.faults[instance] != nil && h.faults[instance].Deaf
 	switch {
 	case want == have, want == hypervisor.Gone && (deaf || g.Guest.State != hypervisor.Running):
-		return nil // a guest that does not run lets nothing go
+		return nil // only a running, responsive guest can release a device
 	case want == hypervisor.Gone:
 		delete(all, d.Key())
 	case have == hypervisor.Gone && len(all) >= slots:
@@ -242,6 +252,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 	default:
 		all[d.Key()] = want
 	}
+
 	h.save(g)
 	h.report(instance, "device "+d.Key()+" "+want.String())
 	return nil
@@ -266,6 +277,7 @@ func (h *Hypervisor) Signal(ctx context.Context, instance string, epoch int64, s
 	if err := h.usable(ctx); err != nil {
 		return err
 	}
+
 	g, err := h.guest(instance, epoch)
 	if err == nil {
 		err = h.signal(g, s)
@@ -276,7 +288,7 @@ func (h *Hypervisor) Signal(ctx context.Context, instance string, epoch int64, s
 	return nil
 }
 
-// signal does it; the caller holds mu.
+// signal applies a signal to a guest. The caller holds mu.
 func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 	active := g.Guest.State == hypervisor.Paused || g.Guest.State == hypervisor.Running
 	switch s {
@@ -304,6 +316,7 @@ func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 		}
 		return nil
 	}
+
 	if g.Guest.State != hypervisor.Running {
 		return hypervisor.ErrState
 	}
@@ -348,6 +361,7 @@ func (h *Hypervisor) Describe(ctx context.Context, instance string) (hypervisor.
 	if err := h.usable(ctx); err != nil {
 		return hypervisor.Description{}, err
 	}
+
 	g := h.guests[instance]
 	if g == nil {
 		return hypervisor.Description{}, fmt.Errorf("describe %s: %w", instance, hypervisor.ErrNoGuest)
@@ -359,7 +373,7 @@ func (h *Hypervisor) Describe(ctx context.Context, instance string) (hypervisor.
 	return hypervisor.Description{Definition: string(b) + "\n", Commands: []string{"# simulated guest: it has no resources on the host"}}, nil
 }
 
-// usable says why no call works; the caller holds mu.
+// checkAvailable returns an error if ctx has ended or Fail is in effect. The caller holds mu.
 func (h *Hypervisor) usable(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -367,7 +381,7 @@ func (h *Hypervisor) usable(ctx context.Context) error {
 	return h.down
 }
 
-// become moves a guest, saves it and tells; the caller holds mu.
+// setState changes a guest's state, stores the guest and sends an event. The caller holds mu.
 func (h *Hypervisor) become(g *guest, s hypervisor.State, end hypervisor.End) {
 	g.Guest.State, g.Guest.End = s, end
 	if s == hypervisor.Ended {
@@ -385,8 +399,8 @@ func (h *Hypervisor) rebooted(g *guest) {
 	h.report(g.Guest.Instance, "rebooted")
 }
 
-// report gives every subscriber a hint. One who does not keep up loses hints, as with
-// a real hypervisor.
+// report sends an event to every subscriber. A subscriber whose channel is full loses the event, as with the real
+// hypervisor.
 func (h *Hypervisor) report(instance, what string) {
 	for ch := range h.subs {
 		select {
@@ -396,8 +410,8 @@ func (h *Hypervisor) report(instance, what string) {
 	}
 }
 
-// save writes a guest for the next process. A simulated guest that is lost with a
-// full disk is no loss, so errors end there.
+// save stores a guest, so that it survives a restart of this process. It ignores errors, because losing a simulated
+// guest is harmless.
 func (h *Hypervisor) save(g *guest) {
 	if b, err := json.Marshal(g); err == nil {
 		_ = h.opt.Disk.Write(simdisk.Guests+g.Guest.Instance, b)
