@@ -16,13 +16,14 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// profiles is a directory of per-guest AppArmor profiles. libvirt writes libvirt-UUID there when a guest first starts, and
-// never deletes that file. The guest's rules are in libvirt-UUID.files, which exists while the guest runs.
+// profileDir is a directory of AppArmor profiles. Each profile confines one guest's QEMU to that guest's files. libvirt
+// writes libvirt-UUID there when a guest first starts, and never deletes it. The guest's rules are in
+// libvirt-UUID.files, which exists only while the guest runs.
 type profiles string
 
 const hostProfiles profiles = "/etc/apparmor.d/libvirt"
 
-// ownProfiles matches the profiles of the UUIDs that hypervisor.UUID returns.
+// micaProfilePattern matches the profiles of Mica's guests, whose UUIDs come from hypervisor.UUID.
 const ownProfiles = "libvirt-ec2?????-????-8???-????-????????????"
 
 func profileName(instance string) string { return "libvirt-" + hypervisor.UUID(instance) }
@@ -37,6 +38,8 @@ func (p profiles) remove(name string) error {
 	} else if err != nil {
 		return err
 	}
+
+	// A line that is not from libvirt's template means that the operator has edited the profile.
 	template, err := os.ReadFile(filepath.Join(string(p), "TEMPLATE.qemu"))
 	if err != nil {
 		return err
@@ -47,18 +50,21 @@ func (p profiles) remove(name string) error {
 			return nil
 		}
 	}
+
 	if err := os.Remove(path + ".files"); err != nil && !errors.Is(err, fs.ErrNotExist) { // a failed start can leave it
 		return err
 	}
 	return os.Remove(path)
 }
 
-// sweep deletes the profiles of Mica's guests that libvirt no longer has. An older release or a crash left them.
+// removeUnused deletes the profiles of Mica's guests that libvirt no longer has. An older release or a crash can leave
+// such profiles.
 func (p profiles) sweep(defined func() ([]golibvirt.Domain, error)) error {
 	paths, err := filepath.Glob(filepath.Join(string(p), ownProfiles))
 	if err != nil || len(paths) == 0 {
 		return err
 	}
+
 	domains, err := defined()
 	if err != nil {
 		return err
@@ -67,6 +73,7 @@ func (p profiles) sweep(defined func() ([]golibvirt.Domain, error)) error {
 	for _, d := range domains {
 		inUse[hex.EncodeToString(d.UUID[:])] = true
 	}
+
 	for _, path := range paths {
 		name := filepath.Base(path)
 		// If the rules exist, the guest may be running under another libvirtd on this machine.
@@ -78,7 +85,8 @@ func (p profiles) sweep(defined func() ([]golibvirt.Domain, error)) error {
 	return err
 }
 
-// sweepProfiles runs before a new session is used, so that no guest of this driver is starting.
+// removeUnusedProfiles must run before a new session is put to use, because no guest of this driver can be starting
+// then.
 func (v *supervisor) sweepProfiles(ctx context.Context, s *session) {
 	err := hostProfiles.sweep(func() ([]golibvirt.Domain, error) {
 		var listed []golibvirt.Domain
@@ -96,8 +104,9 @@ func (v *supervisor) sweepProfiles(ctx context.Context, s *session) {
 	}
 }
 
-// whySlow names the likely reason that libvirt has not finished a call for a guest. libvirt compiles a guest's AppArmor
-// profile again for every file that it gives to QEMU, and the programs that do so have the profile's name in their arguments.
+// explainSlowCall returns the likely reason that libvirt has not finished a call for a guest. libvirt recompiles a
+// guest's AppArmor profile for every file that it gives to QEMU, so this function looks for AppArmor's tools with that
+// profile in their arguments.
 func whySlow(instance string) string {
 	commands, _ := filepath.Glob("/proc/[0-9]*/cmdline")
 	for _, path := range commands {

@@ -22,13 +22,14 @@ import (
 
 var _ hypervisor.Backuper = (*Driver)(nil)
 
-// backupSocket has a name that AppArmor's policy lets a guest's QEMU bind: see migrateDir.
+// backupSocket returns the path of the NBD socket for a guest's backup. AppArmor lets QEMU bind only certain names: see
+// socketDir.
 func (d *Driver) backupSocket(instance string) string {
 	return fmt.Sprintf("%s/backup.tunnelmigrate.dest.%s", migrateDir, DomainName(d.opt.Prefix, instance))
 }
 
-// BeginBackup implements hypervisor.Backuper. The moment is a checkpoint of libvirt's: from then on
-// a bitmap in each volume's file notes what the guest writes.
+// BeginBackup implements hypervisor.Backuper. It also creates a libvirt checkpoint: from then on, a dirty bitmap in
+// each volume's qcow2 file marks the blocks that the guest writes. The next backup needs to read only those blocks.
 func (d *Driver) BeginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
 	name, views, err := d.beginBackup(ctx, instance, epoch, b)
 	if err != nil {
@@ -37,7 +38,8 @@ func (d *Driver) BeginBackup(ctx context.Context, instance string, epoch int64, 
 	return name, views, nil
 }
 
-// lockDisks keeps changes of a guest's disks and the beginning of a backup apart. libvirt allows both at once, and then crashes.
+// lockDisks prevents a guest's disks from being attached or detached while a backup begins. libvirt allows both at
+// once, and then crashes.
 func (d *Driver) lockDisks(instance string) (unlock func()) {
 	lock, _ := d.diskLocks.LoadOrStore(instance, new(sync.Mutex))
 	lock.(*sync.Mutex).Lock()
@@ -51,6 +53,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	if err != nil {
 		return "", nil, err
 	}
+
 	socket := d.backupSocket(instance)
 	running, err := d.backup(ctx, dom)
 	if err != nil {
@@ -58,6 +61,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	} else if running != nil {
 		return underWay(running, socket, b)
 	}
+
 	if err := d.clearForBackup(ctx, socket, b); err != nil {
 		return "", nil, err
 	}
@@ -66,7 +70,8 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 		return "", nil, err
 	}
 	defer allow()
-	d.forgetMoment(ctx, dom, b.Name) // of one that ended, and whose maker did too before it noted that
+
+	d.forgetMoment(ctx, dom, b.Name) // left over if the agent died before it could record an earlier attempt
 	for i, x := range b.Disks {
 		if disks[x.Path] == "" {
 			return "", nil, fmt.Errorf("the guest does not have the disk %s", x.Path)
@@ -75,16 +80,20 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 			b.Disks[i].Since = ""
 		}
 	}
+
 	if ownsScratch(b) {
 		defer d.removeScratch(ctx, dom, b)
 
-		// A LUKS header takes seconds on a busy host, and a disk that is being attached must not wait for that.
+		// Creating a LUKS (encryption) header takes seconds on a busy host, and attaching a disk must not wait for
+		// that.
 		unlock()
 		err := d.createScratch(ctx, dom, b, disks)
 		unlock = d.lockDisks(instance)
 		if err != nil {
 			return "", nil, err
 		}
+
+		// The disks may have changed while the lock was released.
 		if _, disks, err = d.backedUp(ctx, instance, epoch); err != nil {
 			return "", nil, err
 		}
@@ -92,12 +101,15 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 			return "", nil, fmt.Errorf("the guest no longer has the disk %s", b.Disks[n].Path)
 		}
 	}
+
 	if !b.Unfrozen {
 		defer d.freeze(ctx, instance, dom)()
 	}
+
 	err = d.startBackup(ctx, instance, dom, socket, b, disks)
 	if err != nil && ctx.Err() == nil && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Since != "" }) {
-		for i, x := range b.Disks { // a bitmap is not to be trusted, as after a crash of QEMU
+		// A bitmap may be unusable, for example after a crash of QEMU. Fall back to a full backup.
+		for i, x := range b.Disks {
 			d.forgetMoment(ctx, dom, x.Since)
 			b.Disks[i].Since = ""
 		}
@@ -106,6 +118,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	if err != nil {
 		return "", nil, err
 	}
+
 	views := make([]hypervisor.View, len(b.Disks))
 	for i, x := range b.Disks {
 		views[i] = hypervisor.View{Socket: socket, Export: exportName(x.Export, b.Name)}
@@ -116,16 +129,19 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	return b.Name, views, nil
 }
 
+// exportBitmapName returns the name under which NBD clients find the dirty bitmap of a disk such as vda.
 func bitmapOf(dev string) string { return "backup-" + dev }
 
-// exportName has a backup's name too: libvirt has no other place for it.
+// exportName returns the name of a disk's NBD export. It includes the backup's name, because libvirt has no other place
+// to store that.
 func exportName(export, backup string) string { return export + "@" + backup }
 
-// clearForBackup removes the files of a backup that ended with its guest, and makes way for the socket.
+// clearForBackup prepares the socket's directory, and removes the files that a backup leaves behind if its guest ends.
 func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor.Backup) error {
 	if err := os.MkdirAll(migrateDir, 0o700); err != nil {
 		return err
 	}
+
 	s, err := d.own(ctx)
 	if err != nil {
 		return err
@@ -135,6 +151,7 @@ func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor
 	if err != nil {
 		return err
 	}
+
 	stale := []string{socket}
 	for _, x := range b.Disks {
 		stale = append(stale, x.Scratch)
@@ -147,12 +164,13 @@ func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor
 	return nil
 }
 
-// backedUp finds a guest, and the names of its disks by their files.
+// diskNamesByPath returns a guest's domain, and a map from each disk's path to its device name, such as vda.
 func (d *Driver) backedUp(ctx context.Context, instance string, epoch int64) (dom golibvirt.Domain, disks map[string]string, err error) {
 	dom, have, err := d.devicesNow(ctx, instance, epoch)
 	if err != nil {
 		return dom, nil, err
 	}
+
 	disks = map[string]string{}
 	for _, disk := range have.Disks {
 		path := "without a file: " + disk.Target.Dev
@@ -166,7 +184,7 @@ func (d *Driver) backedUp(ctx context.Context, instance string, epoch int64) (do
 	return dom, disks, nil
 }
 
-// backup returns the backup of a guest that is under way, or nil.
+// activeBackup returns the guest's backup that is in progress, or nil.
 func (d *Driver) backup(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.DomainBackup, error) {
 	var text string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -182,12 +200,13 @@ func (d *Driver) backup(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.
 	return b, b.Unmarshal(text)
 }
 
-// underWay returns the name of a backup that was begun before, and its views of disks.
+// existingExports returns the name of a backup that is already in progress, and its exports of the disks in b.
 func underWay(running *libvirtxml.DomainBackup, socket string, b hypervisor.Backup) (name string, views []hypervisor.View, err error) {
 	views = make([]hypervisor.View, len(b.Disks))
 	if running.Pull == nil || running.Pull.Disks == nil {
 		return "", nil, errForeignBackup
 	}
+
 	for _, disk := range running.Pull.Disks.Disks {
 		export, of, ok := strings.Cut(disk.ExportName, "@")
 		if !ok {
@@ -198,6 +217,7 @@ func underWay(running *libvirtxml.DomainBackup, socket string, b hypervisor.Back
 			views[i] = hypervisor.View{Socket: socket, Export: disk.ExportName, Bitmap: disk.ExportBitmap, Resumed: true}
 		}
 	}
+
 	if name == "" {
 		return "", nil, errForeignBackup
 	}
@@ -206,13 +226,16 @@ func underWay(running *libvirtxml.DomainBackup, socket string, b hypervisor.Back
 
 var errForeignBackup = errors.New("another program is backing up the guest")
 
-// backupXML returns a backup and its checkpoint, of some of the disks.
+// backupXML returns the definitions of a backup and of its checkpoint. In pull mode, QEMU exports the disks over NBD,
+// and Mica reads them. Before the guest overwrites a block, QEMU saves the old content in a scratch file. libvirt
+// includes a disk by default, so each other disk is listed with "no".
 func backupXML(socket string, b hypervisor.Backup, disks map[string]string) (*libvirtxml.DomainBackup, *libvirtxml.DomainCheckpoint) {
 	backup := &libvirtxml.DomainBackup{Pull: &libvirtxml.DomainBackupPull{
 		Server: &libvirtxml.DomainBackupPullServer{UNIX: &libvirtxml.DomainBackupPullServerUNIX{Socket: socket}},
 		Disks:  &libvirtxml.DomainBackupPullDisks{},
 	}}
 	checkpoint := &libvirtxml.DomainCheckpoint{Name: b.Name, Disks: &libvirtxml.DomainCheckpointDisks{}}
+
 	for _, path := range slices.Sorted(maps.Keys(disks)) {
 		disk, kind := libvirtxml.DomainBackupPullDisk{Name: disks[path], Backup: "no"}, "no"
 		if i := slices.IndexFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Path == path }); i >= 0 {
@@ -227,18 +250,22 @@ func backupXML(socket string, b hypervisor.Backup, disks map[string]string) (*li
 				disk.BackupMode, disk.Incremental, disk.ExportBitmap = "incremental", x.Since, bitmapOf(disk.Name)
 			}
 		}
+
 		backup.Pull.Disks.Disks = append(backup.Pull.Disks.Disks, disk)
 		checkpoint.Disks.Disks = append(checkpoint.Disks.Disks, libvirtxml.DomainCheckpointDisk{Name: disk.Name, Checkpoint: kind})
 	}
 	return backup, checkpoint
 }
 
+// startBackup has libvirt begin the backup and create its checkpoint in one atomic step.
 func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt.Domain, socket string, b hypervisor.Backup, disks map[string]string) error {
 	backup, checkpoint := backupXML(socket, b, disks)
 	what, err := backup.Marshal()
 	if err != nil {
 		return err
 	}
+
+	// Raw disks cannot store a bitmap, so a backup of only raw disks has no checkpoint.
 	var moment golibvirt.OptString
 	if slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return !x.Raw }) {
 		text, err := checkpoint.Marshal()
@@ -247,17 +274,22 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 		}
 		moment = golibvirt.OptString{text}
 	}
+
 	var secrets []secret
 	limit := d.opt.CallLimit
 	for _, x := range b.Disks {
 		if x.Passphrase != "" {
-			secrets, limit = append(secrets, secret{path: x.Scratch, passphrase: x.Passphrase}), d.opt.StartLimit // QEMU may make a LUKS header
+			// QEMU may have to create a LUKS header, which is slow.
+			secrets, limit = append(secrets, secret{path: x.Scratch, passphrase: x.Passphrase}), d.opt.StartLimit
 		}
 	}
+
+	// ReuseExternal makes libvirt open the existing scratch files instead of creating them.
 	var flags golibvirt.DomainBackupBeginFlags
 	if ownsScratch(b) {
 		flags = golibvirt.DomainBackupBeginReuseExternal
 	}
+
 	return d.withSecrets(ctx, secrets, func() error {
 		// The guest's QEMU writes the headers of scratch files that Mica did not create. libvirt removes them after a failure.
 		return imagestore.FormatLUKS(func() error {
@@ -268,8 +300,9 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	})
 }
 
-// knowMoment reports whether libvirt knows a checkpoint. It forgets them when a guest ends, and
-// takes back what it has described itself: the bitmap is in the volume's file.
+// ensureCheckpoint reports whether the earlier checkpoint b.Since is usable. libvirt forgets its checkpoints with the
+// domain, but their bitmaps stay in the volume's file. So ensureCheckpoint defines a missing checkpoint again from its
+// saved XML. The flag Redefine creates no new bitmap, and RedefineValidate checks that the existing bitmap is intact.
 func (d *Driver) knowMoment(ctx context.Context, dom golibvirt.Domain, b hypervisor.BackupDisk) bool {
 	const again = uint32(golibvirt.DomainCheckpointCreateRedefine | golibvirt.DomainCheckpointCreateRedefineValidate)
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
@@ -279,7 +312,10 @@ func (d *Driver) knowMoment(ctx context.Context, dom golibvirt.Domain, b hypervi
 		}
 		return err
 	})
-	if err != nil && b.Moment != "" && ctx.Err() == nil { // what it noted is of no use, and it is not to go on
+
+	// The bitmap is unusable, and should stop recording. Define its checkpoint without validation, so that libvirt can
+	// delete both.
+	if err != nil && b.Moment != "" && ctx.Err() == nil {
 		_ = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 			_, err := l.DomainCheckpointCreateXML(dom, b.Moment, uint32(golibvirt.DomainCheckpointCreateRedefine))
 			return err
@@ -289,11 +325,13 @@ func (d *Driver) knowMoment(ctx context.Context, dom golibvirt.Domain, b hypervi
 	return err == nil
 }
 
-// forgetMoment deletes a checkpoint with its bitmap, or by itself where that is gone. The caller has called stopPulls.
+// deleteCheckpoint deletes a checkpoint and its bitmap. If that fails because the bitmap is missing, it deletes only
+// libvirt's metadata. The caller has called stopPulls.
 func (d *Driver) forgetMoment(ctx context.Context, dom golibvirt.Domain, name string) {
 	if name == "" {
 		return
 	}
+
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		c, err := l.DomainCheckpointLookupByName(dom, name, 0)
 		if err != nil {
@@ -314,10 +352,11 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 	fail := func(err error) error { return fmt.Errorf("end the backup of %s/%d: %w", instance, epoch, err) }
 	dom, g, err := d.find(ctx, instance)
 	if errors.Is(err, hypervisor.ErrNoGuest) || (err == nil && (g.Epoch != epoch || g.State == hypervisor.Ended)) {
-		return "", nil // it ended with its guest
+		return "", nil // the backup ended with its guest
 	} else if err != nil {
 		return "", fail(err)
 	}
+
 	running, err := d.backup(ctx, dom)
 	if err != nil {
 		return "", fail(err)
@@ -329,18 +368,23 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 			}
 		}
 	}
+
 	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
 	if err != nil {
 		return "", fail(err)
 	}
 	defer allow()
+
 	if !use {
 		d.forgetMoment(ctx, dom, name)
 		return "", nil
 	}
+
 	for _, x := range earlier {
 		d.forgetMoment(ctx, dom, x)
 	}
+
+	// Return the checkpoint's XML for ensureCheckpoint. NoDomain omits the copy of the domain's definition.
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		c, err := l.DomainCheckpointLookupByName(dom, name, 0)
 		if err == nil {
@@ -354,10 +398,12 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 	return parent.ReplaceAllString(moment, ""), nil
 }
 
-// parent is what a checkpoint is described after. Each is to be known by itself.
+// parentElement matches a checkpoint's reference to its predecessor. EndBackup removes it, so that each checkpoint can
+// be redefined without the earlier checkpoints.
 var parent = regexp.MustCompile(`(?s)\s*<parent>.*</parent>`)
 
-// abortBackup ends a backup, and waits until libvirt has removed what it made for it.
+// abortBackup ends a backup, and waits until libvirt has cleaned up. A backup in pull mode never ends by itself, so
+// aborting is its normal end.
 func (d *Driver) abortBackup(ctx context.Context, dom golibvirt.Domain) error {
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return l.DomainAbortJob(dom) })
 	for err == nil {

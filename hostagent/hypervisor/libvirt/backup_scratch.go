@@ -12,12 +12,15 @@ import (
 	"github.com/micacloud/mica/imagestore"
 )
 
-// ownsScratch reports whether Mica creates a backup's scratch files instead of QEMU, which stops its guest for several seconds to
-// make each LUKS header. libvirt accepts existing files only for all disks, and does not remove them.
+// micaCreatesScratch reports whether Mica, instead of QEMU, creates a backup's scratch files. QEMU would stop its guest
+// for several seconds to create the LUKS header of each encrypted file. libvirt accepts existing scratch files only for
+// all disks together, and does not remove them.
 func ownsScratch(b hypervisor.Backup) bool {
 	return !b.InFirmware && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Passphrase != "" })
 }
 
+// createScratch creates a scratch file for each disk of the backup. QEMU saves the old content of a block there before
+// the guest overwrites it.
 func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup, disks map[string]string) error {
 	for _, x := range b.Disks {
 		var size uint64

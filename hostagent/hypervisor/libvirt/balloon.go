@@ -7,8 +7,11 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// balloon gives the host memory that the guest has freed, and its memory statistics.
-// VFIO locks all of a guest's memory, so such a guest has no balloon.
+// addBalloon adds the virtio balloon, a device through which the guest returns memory to the host. With free page
+// reporting, the guest returns the pages that it has freed. With autodeflate, it can take memory back from the balloon
+// before it runs out. The device also reports the guest's memory statistics, every 10 seconds.
+//
+// PCI passthrough (VFIO) locks all of a guest's memory, so such a guest has no balloon.
 func balloon(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
 		d.Devices.MemBalloon = &libvirtxml.DomainMemBalloon{Model: "none"}

@@ -10,17 +10,16 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// maxStuck is how many calls may wait for QEMUs that do not answer. libvirtd has 20 workers by
-// default for all of its clients, and each of these calls keeps one until its QEMU is back or
-// has ended.
+// maxStuck is how many guests may have calls that wait for an unresponsive QEMU. By default, libvirtd has 20 worker
+// threads for all of its clients, and each such call occupies a worker until QEMU responds or exits.
 const maxStuck = 10
 
 // maxIdle connections are kept for the next calls.
 const maxIdle = 4
 
-// lanes are connections for calls that a guest's QEMU has to answer. QEMU stands still while
-// its storage does, and libvirtd serves a client five calls at a time: on the connection by
-// which we look at guests, five such guests would hide all others.
+// connPool holds the libvirtd connections for calls that a guest's QEMU must answer. QEMU hangs while its storage
+// hangs, and libvirtd serves only five calls at a time on each connection. On the main connection, five hung guests
+// would therefore block the calls for all others.
 type lanes struct {
 	mu    sync.Mutex
 	idle  []*session
@@ -29,16 +28,16 @@ type lanes struct {
 	ended bool
 }
 
-// stuck is a guest whose QEMU does not answer.
+// stuckGuest is a guest whose QEMU does not respond.
 type stuck struct {
 	since   time.Time
-	calls   int  // that wait for it
-	killing bool // one of them is to end it
+	calls   int  // calls that are still waiting for QEMU
+	killing bool // one of those calls destroys the guest
 }
 
-// reach runs a call that has to be answered by an instance's QEMU. A call that is not answered
-// within the limit goes on by itself; until it returns, which is reported as an event, the guest gets
-// no further one, except one that kills it.
+// callQEMU runs a libvirt call that the instance's QEMU must answer. If the call exceeds limit, callQEMU returns
+// ErrUnavailable, and the call continues in the background. Until it returns, further calls for the guest are refused,
+// except for one call that destroys the guest (kill). An event reports when the call has returned.
 func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration, kill bool, call func(*golibvirt.Libvirt) error) error {
 	if err := d.lanes.refuse(instance, kill); err != nil {
 		return fmt.Errorf("%w: %s", err, whySlow(instance))
@@ -47,12 +46,14 @@ func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration
 	if err != nil {
 		return err
 	}
+
 	done := make(chan error, 1)
 	go func() {
 		err := s.within(context.Background(), sendLimit, call)
 		d.lanes.back(s)
 		done <- err
 	}()
+
 	timer := time.NewTimer(limit)
 	defer timer.Stop()
 	select {
@@ -61,6 +62,8 @@ func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration
 	case <-timer.C:
 	case <-ctx.Done():
 	}
+
+	// libvirt cannot cancel a call. Count the guest as stuck until the call returns.
 	d.lanes.wait(instance, kill, 1)
 	go func() {
 		<-done
@@ -70,15 +73,17 @@ func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration
 	return fmt.Errorf("%w: libvirt has not finished a call for the guest: %s", hypervisor.ErrUnavailable, whySlow(instance))
 }
 
-// lane returns a connection that nobody uses.
+// pooledSession takes an idle connection from the pool, or opens a new connection.
 func (d *Driver) lane(ctx context.Context) (*session, error) {
 	if s := d.lanes.take(); s != nil {
 		return s, nil
 	}
+
 	s, err := d.own(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	d.lanes.mu.Lock()
 	defer d.lanes.mu.Unlock()
 	if d.lanes.ended {
@@ -89,6 +94,7 @@ func (d *Driver) lane(ctx context.Context) (*session, error) {
 	return s, nil
 }
 
+// take removes a live connection from the idle list. It returns nil if there is none.
 func (l *lanes) take() *session {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -103,7 +109,8 @@ func (l *lanes) take() *session {
 	return nil
 }
 
-// back keeps a connection whose call has returned, if it is of use.
+// put returns a connection to the pool. It closes the connection instead if it is dead, or if the pool is full or
+// closed.
 func (l *lanes) back(s *session) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -120,7 +127,8 @@ func (l *lanes) drop(s *session) {
 	_ = s.conn.Close()
 }
 
-// refuse says why a guest is not called.
+// checkCallAllowed returns an error if the guest's QEMU is stuck, or if too many others are. A call that destroys the
+// guest (kill) is refused only if another such call is waiting.
 func (l *lanes) refuse(instance string, kill bool) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -133,10 +141,11 @@ func (l *lanes) refuse(instance string, kill bool) error {
 	return nil
 }
 
-// wait counts the calls that wait for a guest's QEMU.
+// addStuckCalls adds n, which is 1 or -1, to the number of calls that wait for a guest's QEMU.
 func (l *lanes) wait(instance string, kill bool, n int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	s := l.stuck[instance]
 	if s.calls == 0 {
 		s.since = time.Now()
@@ -151,7 +160,7 @@ func (l *lanes) wait(instance string, kill bool, n int) {
 	l.stuck[instance] = s
 }
 
-// close ends all connections, and with them the calls that still wait.
+// close closes all connections, which also ends the calls that are still waiting.
 func (l *lanes) close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -21,19 +21,21 @@ func cdBus(spec hypervisor.Spec) string {
 	return "sata"
 }
 
-// cdDrives adds the CD drives with their media, and sets the boot order. SATA has no hot-plug, so the drives exist from
-// the start and only their media change.
+// addCDDrives adds the CD drives with their media, and sets the boot order. libvirt cannot hot-plug a SATA device, so
+// the drives exist from the start, and only their media change.
 //
-// The root disk comes first unless the spec says otherwise. The firmware passes over an empty disk, so an installer boots
-// until it has written the disk, and never after that.
+// The root disk comes first unless the spec says otherwise. The firmware skips an empty disk, so the guest boots from
+// an installer CD only until the system is installed.
 func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.CDDrives {
 		return
 	}
+
 	bus := cdBus(spec)
 	if bus == "scsi" {
 		addSCSIController(d)
 	}
+
 	order := []*libvirtxml.DomainDeviceBoot{}
 	for n, serial := range hypervisor.CDSerials {
 		drive := libvirtxml.DomainDisk{
@@ -45,17 +47,21 @@ func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		} else if bus == "scsi" {
 			drive.Address = scsiTarget(n)
 		}
+
 		var medium hypervisor.Disk
 		if at := slices.IndexFunc(spec.Disks, func(d hypervisor.Disk) bool { return d.Serial == serial }); at >= 0 {
 			medium = spec.Disks[at]
 		}
-		// Every arm64 guest has drives, and its firmware would scan all SCSI targets for each drive in the boot order.
+
+		// Leave empty SCSI drives out of the boot order. Every arm64 guest has drives, and its firmware would scan all
+		// SCSI targets for each of them.
 		if medium.Path != "" || bus == "sata" {
 			drive.Boot = &libvirtxml.DomainDeviceBoot{}
 			order = append(order, drive.Boot)
 		}
 		d.Devices.Disks = append(d.Devices.Disks, withMedium(drive, medium))
 	}
+
 	root := d.Devices.Disks[0].Boot
 	if spec.BootCD {
 		order = append(order, root)
@@ -79,14 +85,15 @@ func withMedium(drive libvirtxml.DomainDisk, v hypervisor.Disk) libvirtxml.Domai
 
 func isDrive(d libvirtxml.DomainDisk) bool { return d.Device == "cdrom" }
 
-// isEmptyDrive reports whether a device is a CD drive without a medium. A medium that the guest has ejected stays in the open
-// tray, and still counts.
+// isEmptyDrive reports whether a device is a CD drive without a medium. A medium that the guest has ejected stays in
+// the open tray, so that drive is not empty.
 func isEmptyDrive(d libvirtxml.DomainDisk) bool {
 	s := d.Source
 	return isDrive(d) && (s == nil || ((s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == "")))
 }
 
-// changeMedium inserts or ejects a CD, even if the guest has locked the tray.
+// changeMedium returns the call that inserts or ejects a CD. The flag Force makes it work even if the guest has locked
+// the tray.
 func changeMedium(have []libvirtxml.DomainDisk, cd hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
 	at := slices.IndexFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Serial == cd.Serial })
 	inserted := at >= 0 && !isEmptyDrive(have[at])
@@ -100,6 +107,7 @@ func changeMedium(have []libvirtxml.DomainDisk, cd hypervisor.Disk, want hypervi
 	case cd.Path == "":
 		return nil, errors.New("the CD is not in the guest's drive")
 	}
+
 	drive := withMedium(have[at], cd)
 	drive.Target.Tray = ""
 	text, err := drive.Marshal()

@@ -6,13 +6,15 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// The compatible hardware set has SATA disks and e1000e interfaces, for systems without virtio drivers.
+// Guests normally get virtio devices, which are designed for virtual machines. The "compatible" hardware set emulates
+// real SATA disks and Intel e1000e NICs instead, for operating systems without virtio drivers.
 
 const (
-	sataPorts = 6 // of each controller
+	sataPorts = 6 // ports per controller
 	// firstCDPort is the port of the first CD drive. The drives have the last two ports of q35's built-in controller.
 	firstCDPort = 4
-	// sataSlot is the slot of the root bus after which further controllers follow. The PCIe root ports end before it.
+	// sataSlot is the base slot of additional SATA controllers on the PCI root bus: controller n is in slot sataSlot+n.
+	// The PCIe root ports use lower slots.
 	sataSlot = 0x10
 )
 
@@ -25,7 +27,7 @@ func portName(port int) string {
 	return "sd" + name
 }
 
-// nextSATATarget returns the place of a domain's next SATA disk, and adds a controller if the others are full.
+// nextSATATarget returns the target name for a domain's next SATA disk, and adds a controller if the others are full.
 func nextSATATarget(d *libvirtxml.Domain) *libvirtxml.DomainDiskTarget {
 	port := 0
 	for _, disk := range d.Devices.Disks {
@@ -33,9 +35,12 @@ func nextSATATarget(d *libvirtxml.Domain) *libvirtxml.DomainDiskTarget {
 			port++
 		}
 	}
+
+	// Skip the ports of the CD drives.
 	if port >= firstCDPort {
 		port += sataPorts - firstCDPort
 	}
+
 	if index := uint(port / sataPorts); index > 0 && port%sataPorts == 0 {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{
 			Type: "sata", Index: &index,
@@ -53,5 +58,5 @@ func onSATA(d libvirtxml.DomainDisk) bool {
 // isCompatible reports whether a guest booted with the compatible hardware set.
 func isCompatible(d *libvirtxml.DomainDeviceList) bool { return slices.ContainsFunc(d.Disks, onSATA) }
 
-// asE1000E turns a virtio interface into an Intel 82574L. That has one queue.
+// asE1000E turns a virtio NIC into an emulated Intel 82574L, which has only one queue.
 func asE1000E(i *libvirtxml.DomainInterface) { i.Model.Type, i.Driver = "e1000e", nil }

@@ -18,26 +18,25 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// session is one connection to libvirtd. It ends once and is never mended: a call that
-// times out, a missed answer to a ping and a lost socket all close it, and the
-// supervisor makes the next.
+// session is one connection to libvirtd. It is closed when a call times out, a ping gets no answer, or the socket
+// fails. A closed session is never reopened; the supervisor creates a new session.
 type session struct {
 	lib  *golibvirt.Libvirt
 	conn *watched
 }
 
-// watched is a connection that says when it has ended. go-libvirt's own word for that
-// is not to be had while it connects.
+// watchedConn is a net.Conn that signals its end, and extracts QEMU's events from the data that it reads. go-libvirt
+// has its own signal for a lost connection, but that is not usable while it connects.
 type watched struct {
 	net.Conn
 	once sync.Once
-	dead chan struct{}
+	dead chan struct{} // closed when the connection has ended
 
 	hear   atomic.Pointer[func(qemuEvent)]
 	events eavesdropper
 }
 
-// Read notes the connection's end, and what QEMUs say.
+// Read passes the received data to the event parser, and marks the connection as dead after an error.
 func (w *watched) Read(b []byte) (int, error) {
 	n, err := w.Conn.Read(b)
 	w.events.read(b[:n], w.report)
@@ -61,7 +60,7 @@ func (w *watched) Close() error {
 
 func (w *watched) end() { w.once.Do(func() { close(w.dead) }) }
 
-// connect makes a session over the first socket that answers.
+// connect opens a session on the first socket that accepts it.
 func connect(ctx context.Context, sockets []string, uri string, limit time.Duration) (*session, error) {
 	var errs []error
 	for _, path := range sockets {
@@ -84,6 +83,7 @@ func open(ctx context.Context, path, uri string, limit time.Duration) (*session,
 	if err != nil {
 		return nil, err
 	}
+
 	s := &session{conn: &watched{Conn: c, dead: make(chan struct{})}}
 	s.lib = golibvirt.NewWithDialer(dialers.NewAlreadyConnected(s.conn))
 	err = s.within(ctx, limit, func(l *golibvirt.Libvirt) error { return l.ConnectToURI(golibvirt.ConnectURI(uri)) })
@@ -94,13 +94,14 @@ func open(ctx context.Context, path, uri string, limit time.Duration) (*session,
 	return s, nil
 }
 
-// within runs a call with a time limit, which the library lacks. When the limit ends
-// first, the whole session is closed: libvirtd is stuck, or the answer still to come
-// belongs to nobody. A caller whose context ends leaves early, and hurts nobody else.
+// callWithTimeout runs a call with a time limit, because go-libvirt has none. If the limit expires, it closes the whole
+// session, because libvirtd is probably stuck. If ctx ends, it returns early, but leaves the session open for other
+// callers.
 func (s *session) within(ctx context.Context, limit time.Duration, call func(*golibvirt.Libvirt) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	done := make(chan error, 1)
 	overdue := time.AfterFunc(limit, func() { _ = s.conn.Close() })
 	go func() {
@@ -108,6 +109,7 @@ func (s *session) within(ctx context.Context, limit time.Duration, call func(*go
 		overdue.Stop()
 		done <- err
 	}()
+
 	select {
 	case err := <-done:
 		return s.answer(err)
@@ -115,15 +117,17 @@ func (s *session) within(ctx context.Context, limit time.Duration, call func(*go
 		return ctx.Err()
 	case <-s.conn.dead:
 	}
+
 	select {
-	case err := <-done: // it was answered before the end, or told of the end
+	case err := <-done: // the call finished in time, or failed because the connection ended
 		return s.answer(err)
-	case <-time.After(time.Second): // the library did not notice
+	case <-time.After(time.Second): // go-libvirt did not notice the closed connection
 		return fmt.Errorf("%w: no response", hypervisor.ErrUnavailable)
 	}
 }
 
-// answer tells libvirt's own errors from those of the connection.
+// classifyError returns an error from libvirt unchanged. Any other error is treated as a broken connection:
+// classifyError closes the session and returns ErrUnavailable.
 func (s *session) answer(err error) error {
 	if _, ok := errors.AsType[golibvirt.Error](err); err == nil || ok {
 		return err
@@ -132,11 +136,11 @@ func (s *session) answer(err error) error {
 	return fmt.Errorf("%w: %w", hypervisor.ErrUnavailable, err)
 }
 
-// supervisor keeps one session alive.
+// supervisor maintains the driver's main connection to libvirtd, and reconnects when it is lost.
 type supervisor struct {
 	opt    Options
 	log    *slog.Logger
-	onOpen func(*session) error // subscribes; called before anybody gets the session
+	onOpen func(*session) error // subscribes to events; runs before any caller gets the session
 
 	mu      sync.Mutex
 	current *session
@@ -144,7 +148,7 @@ type supervisor struct {
 	changed chan struct{} // closed when current or lastErr changes
 }
 
-// run connects, watches and connects again until ctx ends.
+// run connects to libvirtd, and reconnects after each failure, until ctx ends.
 func (v *supervisor) run(ctx context.Context) {
 	for failures := 1; ctx.Err() == nil; failures++ {
 		s, err := connect(ctx, v.opt.Sockets, v.opt.URI, v.opt.CallLimit)
@@ -153,6 +157,7 @@ func (v *supervisor) run(ctx context.Context) {
 				_ = s.conn.Close()
 			}
 		}
+
 		if err == nil {
 			v.log.Info("connected to libvirt", "uri", v.opt.URI)
 			v.sweepProfiles(ctx, s)
@@ -171,10 +176,11 @@ func (v *supervisor) run(ctx context.Context) {
 	}
 }
 
-// watch returns when the session has ended, and ends it when libvirtd does not
-// answer.
+// watch pings libvirtd periodically, and returns when the session or ctx has ended. It closes the session if a ping
+// fails.
 func (v *supervisor) watch(ctx context.Context, s *session) {
 	defer s.conn.Close()
+
 	ping := time.NewTicker(v.opt.Ping)
 	defer ping.Stop()
 	for {
@@ -203,7 +209,7 @@ func (v *supervisor) set(s *session, err error) {
 	v.changed = make(chan struct{})
 }
 
-// call runs one call on the live session, waiting a moment for there to be one.
+// call runs f on the current session. If there is no session, it waits up to Options.ConnectWait for one.
 func (v *supervisor) call(ctx context.Context, limit time.Duration, f func(*golibvirt.Libvirt) error) error {
 	wait := time.NewTimer(v.opt.Wait)
 	defer wait.Stop()
@@ -211,6 +217,7 @@ func (v *supervisor) call(ctx context.Context, limit time.Duration, f func(*goli
 		v.mu.Lock()
 		s, lastErr, changed := v.current, v.lastErr, v.changed
 		v.mu.Unlock()
+
 		if s != nil {
 			return s.within(ctx, limit, f)
 		}

@@ -5,10 +5,10 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// console adds the serial port: a unix socket that libvirt binds, and a log that
-// virtlogd writes and rotates. virtlogd bounds it by max_size (2 MiB) and max_backups
-// (3) of /etc/libvirt/virtlogd.conf: a guest can fill 8 MiB, not the disk. That holds
-// as long as stdio_handler in qemu.conf is logd, its default.
+// addConsole adds the serial port. libvirt binds a Unix socket for interactive use, and its daemon virtlogd writes the
+// output to a log. virtlogd rotates the log by max_size (2 MiB) and max_backups (3) in /etc/libvirt/virtlogd.conf, so a
+// guest can use only 8 MiB of the host's disk. This requires that stdio_handler in qemu.conf has its default value,
+// logd.
 func console(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	port := uint(0)
 	d.Devices.Serials = []libvirtxml.DomainSerial{{

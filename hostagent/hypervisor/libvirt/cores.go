@@ -19,16 +19,18 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
-// The servers choose a dedicated guest's cores, but this file has the last word: no guest starts on a core that another
-// guest can run on. It goes by the running domains, so the rule holds across crashes and changes of the setting.
+// The control plane chooses the cores of a dedicated guest, but this file enforces the rule: no dedicated guest starts
+// on a core that another guest can run on. It checks the running domains, so the rule also holds after a crash or a
+// change of --dedicated-cpus.
 
 // repinEvery is the pause between attempts to bring running guests onto the shared CPUs.
 const repinEvery = 5 * time.Second
 
-// cores is what the driver remembers about dedicated guests.
+// coreState is the driver's state for placing guests on the host's CPUs.
 type cores struct {
 	mu sync.Mutex
-	// leftover are the CPUs outside the dedicated set that guests of an earlier setting hold. It only shrinks.
+	// leftover are CPUs that are no longer in --dedicated-cpus, but that running dedicated guests still hold. The set
+	// only shrinks.
 	leftover cpuset.Set
 	known    bool                  // leftover has been read
 	starting map[string]cpuset.Set // by instance: dedicated guests that libvirt may not list yet
@@ -36,7 +38,8 @@ type cores struct {
 	noWeight atomic.Bool // libvirt has refused a CPU weight
 }
 
-// tuned calls start with the guest's Tuning. If libvirt cannot set a CPU weight, it calls start again without the weight.
+// startTuned fills in spec.Tuning, which has the guest's host CPUs and CPU weight, and calls start. If libvirt cannot
+// set a CPU weight, it calls start again without the weight.
 func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hypervisor.Spec) error) error {
 	var err error
 	if spec.Pinning != nil {
@@ -51,23 +54,27 @@ func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hyp
 	if err != nil {
 		return fmt.Errorf("choose the CPUs of %s/%d: %w", spec.Instance, spec.Epoch, err)
 	}
+
 	if err = start(spec); spec.Tuning.Shares == 0 || !refusesWeight(err) {
 		return err
 	}
+
 	d.opt.Log.Warn("all instances get the same CPU weight, because libvirt cannot use the cpu cgroup controller", "err", err)
 	d.cores.noWeight.Store(true)
 	spec.Tuning.Shares = 0
 	return start(spec)
 }
 
-// refusesWeight recognizes a cpu controller that exists, but that qemu.conf disables or a container does not delegate.
-// Under systemd, libvirt sets the weight as a property of the guest's scope, so a refusal can name that property.
+// isWeightUnsupported reports whether err means that libvirt cannot use the cpu cgroup controller, because qemu.conf
+// disables it or a container does not delegate it. Under systemd, libvirt sets the weight as a property of the guest's
+// scope, so the error can name that property.
 func refusesWeight(err error) bool {
 	e, ok := errors.AsType[golibvirt.Error](err)
 	return ok && slices.ContainsFunc([]string{"CPU tuning is not available", "cpu.weight", "cpu.shares", "CPUWeight", "CPUShares"},
 		func(words string) bool { return strings.Contains(e.Message, words) })
 }
 
+// claim reserves CPUs for a dedicated guest while it starts, so that two concurrent starts cannot take the same cores.
 func (c *cores) claim(instance string, cpus cpuset.Set) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -92,17 +99,20 @@ func (c *cores) release(instance string) {
 // errCoresBusy does not name the other guest, because the instance's owner can read it.
 var errCoresBusy = fmt.Errorf("%w: another guest still uses the dedicated cores", hypervisor.ErrPassing)
 
-// clearCores returns nil only if no other guest can run on a dedicated guest's cores.
+// vacateCores moves other guests' threads off a dedicated guest's cores. It returns nil only if no other guest can run
+// on those cores.
 func (d *Driver) clearCores(ctx context.Context, spec hypervisor.Spec) error {
 	host, cpus := d.opt.Topology, cpuset.Set(spec.Pinning.CPUs())
 	if !slices.Equal(host.WholeCores(cpus).Intersect(host.Dedicated).Intersect(host.NodeCPUs(spec.Pinning.Node)), cpus) ||
 		!slices.Equal(host.WholeCores(cpus), cpus) {
 		return fmt.Errorf("the CPUs %v are no longer whole dedicated cores of NUMA node %d; start the instance again", cpus, spec.Pinning.Node)
 	}
+
 	guests, err := d.readPins(ctx)
 	if err != nil {
 		return err
 	}
+
 	for _, g := range guests {
 		if g.instance == spec.Instance || !g.reaches(host).Overlaps(cpus) {
 			continue
@@ -118,7 +128,7 @@ func (d *Driver) clearCores(ctx context.Context, spec hypervisor.Spec) error {
 	return nil
 }
 
-// tuningOf says where the threads of a new guest run.
+// tuningOf returns the shared CPUs and the CPU weight for a new guest.
 func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervisor.Tuning, err error) {
 	host := d.opt.Topology
 	if spec.Pinning == nil {
@@ -127,10 +137,12 @@ func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervis
 	if len(host.Nodes) == 0 {
 		return t, nil
 	}
+
 	var own cpuset.Set
 	if spec.Pinning != nil {
 		own, t.OneNode = spec.Pinning.CPUs(), len(host.Nodes) == 1
 	}
+
 	shared, err := d.sharedCPUs(ctx, own)
 	if err == nil && len(shared) < len(host.Online()) {
 		t.SharedCPUs = shared.String()
@@ -138,23 +150,25 @@ func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervis
 	return t, err
 }
 
-// sharedCPUs returns the CPUs for a guest's threads other than dedicated vCPUs. For a guest with its own cores, these are
-// on the same node if possible.
+// sharedCPUs returns the host CPUs for all of a guest's threads except dedicated vCPUs. own is the guest's dedicated
+// CPUs, if any. The result is then in the same NUMA node if possible.
 func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, error) {
 	leftover, known := d.cores.leftovers()
 	if !known {
-		// On a host without dedicated cores, one unreadable guest must not keep all others from starting. If it holds
-		// leftover CPUs, followSetting moves the new guests off them later.
+		// On a host without dedicated cores, one unreadable guest must not prevent all others from starting. If that
+		// guest holds leftover CPUs, repinExistingGuests later moves the new guests off them.
 		if _, err := d.readPins(ctx); err != nil && len(d.opt.Topology.Dedicated) > 0 {
 			return nil, err
 		}
 		leftover, _ = d.cores.leftovers()
 	}
+
 	shared := d.opt.Topology.Shared(leftover)
 	if len(shared) == 0 {
 		return nil, errors.New("the host has no shared CPUs, because guests from before a change of --dedicated-cpus hold them; " +
 			"stop or migrate those guests")
 	}
+
 	for _, n := range d.opt.Topology.Nodes {
 		if near := shared.Intersect(n.CPUs()); len(near) > 0 && n.CPUs().Overlaps(own) {
 			return near, nil
@@ -169,34 +183,40 @@ func (c *cores) leftovers() (cpus cpuset.Set, known bool) {
 	return c.leftover, c.known
 }
 
-// pins says where the threads of a running guest may run. An empty set is any CPU.
+// guestAffinity says on which host CPUs each thread of a running guest may run. An empty set means any CPU.
 type pins struct {
 	instance  string
 	dom       golibvirt.Domain
 	dedicated bool
 	vcpus     []cpuset.Set
 	ioThreads []cpuset.Set // libvirt numbers them from 1
-	emulator  cpuset.Set
+	emulator  cpuset.Set   // QEMU's main thread
 }
 
-// pinsOf reads the definition of a running domain. libvirt writes its CPU lists in the kernel's form.
+// affinityOf reads the CPU affinity from the definition of a running domain. libvirt writes CPU lists in the kernel's
+// syntax, such as "0-3,8".
 func pinsOf(d *libvirtxml.Domain) (g pins, err error) {
 	if d.VCPU == nil {
 		return g, errors.New("the domain has no vCPUs")
 	}
+
 	parse := func(list string) cpuset.Set {
 		set, bad := cpuset.Parse(list)
 		err = errors.Join(err, bad)
 		return set
 	}
+
+	// The cpuset of the vcpu element is the default for all threads. cputune overrides it for single threads.
 	g.emulator = parse(d.VCPU.CPUSet)
 	g.vcpus = slices.Repeat([]cpuset.Set{g.emulator}, int(d.VCPU.Value))
 	g.ioThreads = slices.Repeat([]cpuset.Set{g.emulator}, int(d.IOThreads))
+
 	tune := d.CPUTune
 	if tune == nil {
 		return g, err
 	}
 	g.dedicated = len(tune.VCPUPin) > 0 && d.MemoryBacking != nil && d.MemoryBacking.MemoryHugePages != nil
+
 	for _, p := range tune.VCPUPin {
 		if p.VCPU < d.VCPU.Value {
 			g.vcpus[p.VCPU] = parse(p.CPUSet)
@@ -213,7 +233,7 @@ func pinsOf(d *libvirtxml.Domain) (g pins, err error) {
 	return g, err
 }
 
-// held returns the cores of a dedicated guest, and none for other guests.
+// dedicatedCPUs returns all CPUs of a dedicated guest's cores, and nil for other guests.
 func (g pins) held(host topology.Host) cpuset.Set {
 	if !g.dedicated {
 		return nil
@@ -221,7 +241,7 @@ func (g pins) held(host topology.Host) cpuset.Set {
 	return host.WholeCores(cpuset.Of(slices.Concat(g.vcpus...)...))
 }
 
-// reaches returns the CPUs that the guest holds or can run on.
+// usableCPUs returns the CPUs that the guest holds or can run on.
 func (g pins) reaches(host topology.Host) cpuset.Set {
 	all := g.held(host)
 	for _, set := range slices.Concat(g.vcpus, g.ioThreads, []cpuset.Set{g.emulator}) {
@@ -233,7 +253,7 @@ func (g pins) reaches(host topology.Host) cpuset.Set {
 	return all
 }
 
-// readPins returns the pins of this driver's running guests, and updates the leftover CPUs.
+// readAffinities returns the CPU affinity of each of this driver's running guests, and updates the leftover CPUs.
 func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 	var doms []golibvirt.Domain
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -243,12 +263,14 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var held cpuset.Set
 	for _, dom := range doms {
 		instance, ours := strings.CutPrefix(dom.Name, d.opt.Prefix+"-")
 		if !ours {
 			continue
 		}
+
 		text, err := d.definition(ctx, dom)
 		if hasCode(err, golibvirt.ErrNoDomain) {
 			continue
@@ -259,8 +281,9 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 		if err := def.Unmarshal(text); err != nil {
 			return nil, err
 		}
+
 		if def.ID == nil || !strings.EqualFold(def.UUID, hypervisor.UUID(instance)) {
-			continue // it has ended since, or is somebody else's under a name like ours
+			continue // the domain has ended meanwhile, or is not Mica's despite its name
 		}
 		g, err := pinsOf(&def)
 		if err != nil {
@@ -269,6 +292,7 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 		g.instance, g.dom = instance, dom
 		guests, held = append(guests, g), held.Union(g.held(d.opt.Topology))
 	}
+
 	d.cores.mu.Lock()
 	defer d.cores.mu.Unlock()
 	held = held.Minus(d.opt.Topology.Dedicated)
@@ -283,12 +307,14 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 func (d *Driver) repin(ctx context.Context, g pins) error {
 	host := d.opt.Topology
 	if !g.reaches(host).Overlaps(host.Online()) {
-		return nil // it was started on the board's other kind of core, and cannot change that while it runs
+		return nil // the guest runs on the board's other kind of core (big.LITTLE), and cannot leave it
 	}
+
 	want, err := d.sharedCPUs(ctx, g.held(host))
 	if err != nil {
 		return err
 	}
+
 	anywhere := len(want) == len(host.Online())
 	wrong := func(has cpuset.Set) bool { return !slices.Equal(has, want) && !(anywhere && len(has) == 0) }
 	if g.dedicated {
@@ -302,6 +328,7 @@ func (d *Driver) repin(ctx context.Context, g pins) error {
 	} else if len(g.emulator) == 0 {
 		return nil // it was never pinned
 	}
+
 	// This also runs if the definition is right already, because an agent may have died between the two steps.
 	if err := pinHelperThreads(g.dom.Name, want); err != nil {
 		d.opt.Log.Warn("only the cpuset cgroup confines QEMU's helper threads", "instance_id", g.instance, "err", err)
@@ -309,12 +336,14 @@ func (d *Driver) repin(ctx context.Context, g pins) error {
 	return nil
 }
 
-// pinThreads has libvirt move a guest's emulator and I/O threads, and the vCPUs in g.vcpus.
+// pinThreads has libvirt move QEMU's main thread, its I/O threads and the vCPUs in g.vcpus to cpus. AffectLive changes
+// the running guest, and not its stored definition.
 func (d *Driver) pinThreads(ctx context.Context, g pins, cpus cpuset.Set) error {
 	mask := make([]byte, cpus[len(cpus)-1]/8+1)
 	for _, cpu := range cpus {
 		mask[cpu/8] |= 1 << (cpu % 8)
 	}
+
 	return d.reach(ctx, g.instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
 		for n := range g.vcpus {
 			if err := l.DomainPinVcpuFlags(g.dom, uint32(n), mask, uint32(golibvirt.DomainAffectLive)); err != nil {
@@ -330,8 +359,8 @@ func (d *Driver) pinThreads(ctx context.Context, g pins, cpus cpuset.Set) error 
 	})
 }
 
-// followSetting moves the guests of an earlier agent to this agent's shared CPUs. It returns when all are there and no
-// guest holds leftover CPUs, or when ctx ends.
+// repinExistingGuests moves the guests that were already running to the current shared CPUs, because --dedicated-cpus
+// may have changed. It returns when all have moved and no guest holds leftover CPUs, or when ctx ends.
 func (d *Driver) followSetting(ctx context.Context) {
 	for logged := false; len(d.opt.Topology.Nodes) > 0; {
 		guests, err := d.readPins(ctx)
@@ -339,6 +368,7 @@ func (d *Driver) followSetting(ctx context.Context) {
 		for _, g := range guests {
 			err = errors.Join(err, d.repin(ctx, g))
 		}
+
 		if err == nil && len(leftover) == 0 {
 			return
 		}

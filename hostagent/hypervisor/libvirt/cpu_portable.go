@@ -16,14 +16,17 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// derivedFeatures are bits that QEMU computes from a guest's cores and threads, whatever its command line says. Every version
-// gives them to the guest, but only some report them: libvirt 11.3 with QEMU 10.0 lists them, and 9.0 and 12.8 do not.
+// derivedFeatures are CPU features that QEMU derives from a guest's cores and threads, whatever its command line says.
+// Every version gives them to the guest, but only some report them: libvirt 11.3 with QEMU 10.0 lists them, and libvirt
+// 9.0 and 12.8 do not.
 var derivedFeatures = []string{"ht", "cmp_legacy"}
 
-// portableCPU turns what any version of libvirt has recorded about a running guest's CPU into a request that every version accepts.
+// portableCPU converts the CPU that libvirt recorded for a running guest into a definition that every libvirt version
+// accepts.
 //
-// The record has check="full", with which libvirt insists that this host's QEMU reports exactly the same features. That compares
-// what two versions report, and not what the guest sees. The request therefore has no check, and checkFeaturesKept replaces it.
+// The record has check="full", which requires this host's QEMU to report exactly the same features. Versions report
+// features differently even if the guest sees no difference. So portableCPU turns that check off, and checkFeaturesKept
+// replaces it.
 func portableCPU(recorded *libvirtxml.DomainCPU) *libvirtxml.DomainCPU {
 	if !isNamed(recorded) {
 		return recorded
@@ -38,7 +41,8 @@ func portableCPU(recorded *libvirtxml.DomainCPU) *libvirtxml.DomainCPU {
 	return &c
 }
 
-// arrivingCPU returns the cookie with which to accept a migration, and the CPU that libvirt then asks QEMU for.
+// incomingCPU returns the cookie with which to accept a migration, and the CPU that libvirt will request from QEMU. The
+// cookie is the XML that the source's libvirt sends to the destination's libvirt.
 func arrivingCPU(offered []byte, definition string) ([]byte, *libvirtxml.DomainCPU, error) {
 	cookie, c, err := portableCookie(offered)
 	if err != nil || c != nil {
@@ -54,9 +58,11 @@ func arrivingCPU(offered []byte, definition string) ([]byte, *libvirtxml.DomainC
 	return cookie, def.CPU, nil
 }
 
-// portableCookie applies portableCPU to the cookie that begins a migration, and also returns that CPU, or nil if there is none.
-// The definition in an offer has only the CPU that the guest once asked for. libvirt sends the CPU that the guest really got in
-// its cookie, and the destination starts QEMU with that CPU. All other bytes of the cookie stay as they are.
+// portableCookie applies portableCPU to the CPU in a migration's first cookie. It returns the new cookie and that CPU,
+// which is nil if the cookie has none. The rest of the cookie is unchanged.
+//
+// The offered definition has only the CPU that was requested at boot. The cookie has the CPU that the guest really got,
+// and the destination starts QEMU with that CPU.
 func portableCookie(cookie []byte) ([]byte, *libvirtxml.DomainCPU, error) {
 	decoder := xml.NewDecoder(bytes.NewReader(bytes.TrimSuffix(cookie, []byte{0})))
 	inRoot := false
@@ -105,8 +111,9 @@ func replaceCPU(cookie []byte, start, end int64) ([]byte, *libvirtxml.DomainCPU,
 	return slices.Concat(cookie[:start], []byte(text), cookie[end:]), c, nil
 }
 
-// checkFeaturesKept fails with hypervisor.ErrCPU if the QEMU that waits for a guest's memory lacks a feature that the guest had.
-// compareCPU has asked libvirt before, also about the model's own features. This function looks at what QEMU really provides.
+// checkFeaturesKept fails with hypervisor.ErrCPU if the QEMU that waits for a guest's memory lacks a CPU feature that
+// the guest had. compareCPU has already checked libvirt's prediction, including the features that the model implies.
+// This function checks what the started QEMU really provides.
 func (d *Driver) checkFeaturesKept(ctx context.Context, instance string, had *libvirtxml.DomainCPU) error {
 	if !isNamed(had) {
 		return nil

@@ -20,11 +20,11 @@ var _ hypervisor.CPUModeler = (*Driver)(nil)
 // topologyFeatures follow from a guest's cores and threads, so they are not part of a CPU model or of a comparison.
 var topologyFeatures = append([]string{"topoext"}, derivedFeatures...)
 
-// namedCPU is the processor of a guest with a CPU model.
+// namedCPU returns the CPU element of a guest with a named CPU model, such as EPYC.
 //
-// The check is "none" because libvirt's partial check uses its own definitions of the models, which have features that
-// QEMU's lack, such as EPYC's monitor. When the guest has started, libvirt records what it really got, and
-// portableCPU asks for that on the next host.
+// The check is "none" because libvirt's "partial" check uses libvirt's definitions of the models. Those include
+// features that QEMU's definitions lack, such as monitor in EPYC. After the start, libvirt records the features that
+// the guest really got, and portableCPU requests them on the next host.
 func namedCPU(spec hypervisor.Spec) *libvirtxml.DomainCPU {
 	c := customCPU(spec.CPUModel.Name)
 	c.Check = "none"
@@ -36,13 +36,15 @@ func namedCPU(spec hypervisor.Spec) *libvirtxml.DomainCPU {
 	return c
 }
 
+// customCPU returns a CPU element for exactly this model. Fallback "forbid" prevents libvirt from substituting a
+// similar model.
 func customCPU(model string) *libvirtxml.DomainCPU {
 	return &libvirtxml.DomainCPU{Mode: "custom", Match: "exact", Model: &libvirtxml.DomainCPUModel{Fallback: "forbid", Value: model}}
 }
 
 func isNamed(c *libvirtxml.DomainCPU) bool { return c != nil && c.Mode == "custom" && c.Model != nil }
 
-// required returns the sorted names of the features that a CPU requires.
+// requiredFeatures returns the sorted names of the features that a CPU requires, without topologyFeatures.
 func required(c *libvirtxml.DomainCPU) (names []string) {
 	for _, f := range c.Features {
 		if f.Policy == "require" && !slices.Contains(topologyFeatures, f.Name) {
@@ -67,7 +69,7 @@ func (d *Driver) cpuQuery(l *golibvirt.Libvirt, virtType string) cpuQuery {
 	return q
 }
 
-// capabilities returns the host's own processor and the named models that the host can run.
+// capabilities returns the host's processor, and the named models that the host can run.
 func (q cpuQuery) capabilities() (*libvirtxml.DomainCPU, []libvirtxml.DomainCapsCPUModel, error) {
 	text, err := q.l.ConnectGetDomainCapabilities(q.emulator, q.arch, q.machine, q.virtType, 0)
 	if err != nil {
@@ -76,11 +78,14 @@ func (q cpuQuery) capabilities() (*libvirtxml.DomainCPU, []libvirtxml.DomainCaps
 	return cpuCapabilities(text)
 }
 
+// cpuCapabilities parses libvirt's domain capabilities. The mode "host-model" describes the host's processor, and the
+// mode "custom" lists the named models.
 func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel, err error) {
 	caps := libvirtxml.DomainCaps{CPU: &libvirtxml.DomainCapsCPU{}}
 	if err := caps.Unmarshal(text); err != nil {
 		return nil, nil, err
 	}
+
 	for _, mode := range caps.CPU.Modes {
 		switch {
 		case mode.Name == "custom":
@@ -93,18 +98,21 @@ func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxm
 			}
 		}
 	}
+
 	if own == nil {
 		return nil, nil, errors.New("libvirt's domain capabilities do not describe the host's processor")
 	}
 	return own, usable, nil
 }
 
-// expand returns a CPU that lists all of its features, except those that block migration.
+// expand returns c with all features of its model listed explicitly, except those that block migration. libvirt's
+// baseline call computes the features common to several CPUs, and is given only one here.
 func (q cpuQuery) expand(c *libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error) {
 	text, err := c.Marshal()
 	if err != nil {
 		return nil, err
 	}
+
 	const flags = golibvirt.ConnectBaselineCPUExpandFeatures | golibvirt.ConnectBaselineCPUMigratable
 	if text, err = q.l.ConnectBaselineHypervisorCPU(q.emulator, q.arch, q.machine, q.virtType, []string{text}, uint32(flags)); err != nil {
 		return nil, err
@@ -113,7 +121,7 @@ func (q cpuQuery) expand(c *libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error)
 	return out, out.Unmarshal(text)
 }
 
-// ownProcessor returns the host's own processor, with all of its features listed.
+// hostProcessor returns the host's processor, with all of its features listed.
 func (q cpuQuery) ownProcessor() (*libvirtxml.DomainCPU, error) {
 	own, _, err := q.capabilities()
 	if err != nil {
@@ -122,7 +130,8 @@ func (q cpuQuery) ownProcessor() (*libvirtxml.DomainCPU, error) {
 	return q.expand(own)
 }
 
-// hasFeatures reports whether the host's own processor has all features that the XML of another ownProcessor requires.
+// hasFeatures reports whether this host's processor has all features of cpu, which is the XML of another host's
+// processor.
 func (q cpuQuery) hasFeatures(cpu string) bool {
 	var theirs libvirtxml.DomainCPU
 	own, err := q.ownProcessor()
@@ -133,16 +142,19 @@ func (q cpuQuery) hasFeatures(cpu string) bool {
 	return !slices.ContainsFunc(required(&theirs), func(name string) bool { return !slices.Contains(has, name) })
 }
 
-// Processor implements hypervisor.CPUModeler. On arm64, KVM gives guests only the host's own processor.
+// Processor implements hypervisor.CPUModeler. arm64 has no CPU models, because KVM can only pass the host's processor
+// through there.
 func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.Processor, error) {
 	if d.opt.Host.Arch == cpuarch.ARM64 {
 		return hypervisor.Processor{}, nil
 	}
-	s, err := d.own(ctx) // libvirt may have to start QEMU to answer
+
+	s, err := d.own(ctx) // libvirt may have to start QEMU to answer, which is slow
 	if err != nil {
 		return hypervisor.Processor{}, err
 	}
 	defer s.conn.Close()
+
 	var out hypervisor.Processor
 	err = s.within(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
 		q := d.cpuQuery(l, virtType(a))
@@ -158,7 +170,8 @@ func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.
 	return out, nil
 }
 
-// describeProcessor ranks the usable models: the host's vendor first, and then by their number of features.
+// describeProcessor lists the host's features, and ranks the usable models: those of the host's vendor first, and then
+// by their number of features.
 func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel,
 	expand func(*libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error),
 ) (hypervisor.Processor, error) {
@@ -167,6 +180,7 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 	if err != nil {
 		return out, err
 	}
+
 	for _, name := range required(all) {
 		if hypervisor.IsNestedFeature(name) {
 			out.NestedFeatures = append(out.NestedFeatures, name)
@@ -174,6 +188,7 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 			out.Features = append(out.Features, name)
 		}
 	}
+
 	rank := map[string]int{}
 	for _, m := range usable {
 		c, err := expand(customCPU(m.Name))
@@ -182,7 +197,7 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 		} else if err != nil {
 			return out, err
 		}
-		if features := required(c); slices.Contains(features, "lm") { // long mode: the model has 64 bits
+		if features := required(c); slices.Contains(features, "lm") { // "lm" is long mode, so this is a 64-bit model
 			const ownVendor = 10_000 // more than any number of features
 			rank[m.Name] = len(features)
 			if m.Vendor == own.Vendor {
@@ -191,11 +206,13 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 			out.Models = append(out.Models, m.Name)
 		}
 	}
+
 	slices.SortFunc(out.Models, func(a, b string) int { return cmp.Or(rank[b]-rank[a], strings.Compare(a, b)) })
 	return out, nil
 }
 
-// liveDomain returns the definition of a running guest. A CPU model in it has the features that the guest really got.
+// liveDomain returns the definition of a running guest. If it has a named CPU model, it lists the features that the
+// guest really got.
 func liveDomain(l *golibvirt.Libvirt, dom golibvirt.Domain) (*libvirtxml.Domain, error) {
 	text, err := l.DomainGetXMLDesc(dom, 0)
 	if err != nil {
@@ -211,6 +228,7 @@ func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, e
 	if d.opt.Host.Arch == cpuarch.ARM64 {
 		return "", nil
 	}
+
 	def, err := liveDomain(l, dom)
 	if err != nil || def.CPU == nil {
 		return "", err
@@ -218,10 +236,13 @@ func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, e
 	if isNamed(def.CPU) {
 		return forComparison(def.CPU)
 	}
+
+	// The guest has the host's processor, so describe that.
 	own, err := d.cpuQuery(l, def.Type).ownProcessor()
 	if err != nil {
 		return "", err
 	}
+
 	nests := !slices.Contains(def.CPU.Features, libvirtxml.DomainCPUFeature{Policy: "disable", Name: "svm"})
 	for i, f := range own.Features {
 		if !nests && hypervisor.IsNestedFeature(f.Name) {
@@ -231,7 +252,7 @@ func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, e
 	return forComparison(own)
 }
 
-// forComparison returns the XML of a CPU's model and features, without what depends on its topology.
+// comparableCPUXML returns the XML of a CPU's model and features, with topologyFeatures disabled.
 func forComparison(c *libvirtxml.DomainCPU) (string, error) {
 	out := customCPU(c.Model.Value)
 	out.Features = slices.Clone(c.Features)
@@ -249,16 +270,18 @@ func (d *Driver) compareCPU(ctx context.Context, spec hypervisor.Spec, cpu strin
 	if cpu == "" {
 		return nil
 	}
+
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		q := d.cpuQuery(l, virtType(spec.Accel))
 		_, err := l.ConnectCompareHypervisorCPU(q.emulator, q.arch, q.machine, q.virtType, cpu, uint32(golibvirt.ConnectCompareCPUFailIncompatible))
-		// For a guest with its host's own processor, the model is only libvirt's closest name. Its definition differs
-		// between versions, and must not keep the guest from a host that has all of the listed features.
+		// For a guest that has its host's processor, the model is only the closest name that libvirt knows. That
+		// model's definition differs between libvirt versions, so accept any host that has all of the listed features.
 		if hasCode(err, golibvirt.ErrCPUIncompatible) && spec.CPUModel.Name == "" && q.hasFeatures(cpu) {
 			return nil
 		}
 		return err
 	})
+
 	refusal, refused := errors.AsType[golibvirt.Error](err)
 	switch {
 	case !refused:
@@ -269,23 +292,27 @@ func (d *Driver) compareCPU(ctx context.Context, spec hypervisor.Spec, cpu strin
 	case spec.CPUModel.Name != "":
 		return fmt.Errorf("%w: %s; upgrade libvirt on this host, or stop and start the instance", hypervisor.ErrCPU, refusal.Message)
 	}
-	// An older libvirt does not know all names that a newer one has for the same processor. The servers have compared the
-	// processors' family, model and stepping.
+
+	// An older libvirt may not know the names that a newer libvirt uses for the same processor. Continuing is safe,
+	// because the control plane has compared the processors' family, model and stepping.
 	d.opt.Log.Warn("libvirt cannot compare a guest's processor with this host's", "instance_id", spec.Instance, "err", err)
 	return nil
 }
 
-// savedDefinition returns the definition to save with a paused guest's memory. It says which processor the guest needs:
-// the exact features of its CPU model, or else this host's own processor.
+// savedDefinition returns the definition to save with a paused guest's memory. It records which processor the guest
+// needs: the exact features of its CPU model, or else this host's processor. The flag Migratable requests XML that is
+// suitable for another host.
 func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, error) {
 	text, err := l.DomainGetXMLDesc(dom, golibvirt.DomainXMLMigratable)
 	if err != nil {
 		return "", err
 	}
+
 	live, err := liveDomain(l, dom)
 	if err != nil || !isNamed(live.CPU) || d.opt.Host.Arch == cpuarch.ARM64 {
 		return withCPU(text, d.opt.Host.CPU), err
 	}
+
 	var saved libvirtxml.Domain
 	if err := saved.Unmarshal(text); err != nil {
 		return "", err
@@ -294,7 +321,7 @@ func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (st
 	return saved.Marshal()
 }
 
-// compareSavedCPU is compareCPU for a guest that is restored from saved memory with a CPU model.
+// compareSavedCPU calls compareCPU for a saved guest, if that guest has a named CPU model.
 func (d *Driver) compareSavedCPU(ctx context.Context, spec hypervisor.Spec, def *libvirtxml.Domain) error {
 	if !isNamed(def.CPU) || spec.ARM64() {
 		return nil

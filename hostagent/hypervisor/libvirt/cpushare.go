@@ -12,9 +12,10 @@ import (
 var _ hypervisor.CPUSharer = (*Driver)(nil)
 
 const (
-	// burstableDivisor is how many times less CPU weight a burstable guest has than other guests.
+	// burstableDivisor divides the CPU weight of a burstable guest.
 	burstableDivisor = 4
-	// maxWeightFactor is how many times the default weight fits into cpu.weight of cgroup v2, whose maximum is 10,000.
+	// maxWeightFactor limits a weight to this multiple of the default. In cgroup v2, the default of cpu.weight is 100
+	// and its maximum is 10,000.
 	maxWeightFactor = 100
 
 	// The kernel grants a quota of CPU time in each period. Both are in microseconds.
@@ -23,8 +24,9 @@ const (
 	noQuota     = -1
 )
 
-// weightOf returns a guest's CPU weight, or 0 if the host cannot set one. Each guest is one cgroup, so without the factor
-// of its vCPUs, many small guests would get more than a large guest with as many vCPUs.
+// weightOf returns a guest's CPU weight, or 0 if the host cannot set weights. The kernel divides CPU time between
+// cgroups by weight, and each guest is one cgroup. The weight grows with the number of vCPUs, because several small
+// guests would otherwise get more than one large guest with as many vCPUs.
 func (d *Driver) weightOf(vcpus int, burstable bool) int {
 	if d.cores.noWeight.Load() {
 		return 0
@@ -66,7 +68,7 @@ func (d *Driver) ShareCPU(ctx context.Context, instance string, share hypervisor
 	return nil
 }
 
-// schedulerChanges returns the parameters that differ from those that a guest has.
+// schedulerChanges returns the scheduler parameters that must change to give a guest the weight and the limit.
 func schedulerChanges(have []golibvirt.TypedParam, weight int, limit float64) (changes []golibvirt.TypedParam) {
 	var haveWeight uint64
 	var haveQuota int64
@@ -86,7 +88,7 @@ func schedulerChanges(have []golibvirt.TypedParam, weight int, limit float64) (c
 		set("cpu_shares", golibvirt.NewTypedParamValueUllong(uint64(weight)))
 	}
 
-	// No quota reads as a negative number under cgroup v1, and as a huge number under v2.
+	// An unlimited quota reads as a negative number under cgroup v1, and as a huge number under v2.
 	quota := max(int64(limit*quotaPeriod), minQuota)
 	switch {
 	case limit == 0 && haveQuota > 0 && haveQuota <= quotaPeriod:

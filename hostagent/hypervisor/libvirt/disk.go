@@ -12,7 +12,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// disks adds the volumes other than CDs. The guest starts from the first, and from no other.
+// addDisks adds all volumes except CDs. Only the first disk is bootable.
 func disks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.IOThreads = uint(spec.IOThreads)
 	for i, v := range spec.Disks {
@@ -32,17 +32,19 @@ func disks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// newDisk is a volume as a virtio disk. The format is said all along the backing chain, and
-// its end too: nothing is probed.
+// newDisk returns a volume as a virtio disk. It states the format of every file in the backing chain, so that libvirt
+// and QEMU never guess it from data that a guest has written.
 //
-// The host's page cache is used (writeback): guests' flushes are still fsyncs, and
-// guests of one image share its pages. A full disk pauses the guest instead of
-// showing it errors, and so does a server that a part of the disk is read from: it comes back.
+// Cache "writeback" uses the host's page cache, so guests of the same image share its pages. A guest's flush still
+// causes an fsync. Discard "unmap" frees the host's space when the guest trims blocks.
 func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
+	// If the host's storage is full, pause the guest ("enospace") instead of giving it I/O errors. If the disk still
+	// loads from an NBD server, pause on every error ("stop"), because that server will come back.
 	onWrite, onRead := "enospace", "report"
 	if v.Backing != nil && v.Backing.Socket != "" {
 		onWrite, onRead = "stop", "stop"
 	}
+
 	return libvirtxml.DomainDisk{
 		Device: "disk",
 		Driver: &libvirtxml.DomainDiskDriver{
@@ -57,7 +59,7 @@ func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
 	}
 }
 
-// source is a volume's file, or its image in Ceph.
+// diskSource returns the source element for a volume: a file, or an RBD image in Ceph.
 func source(v hypervisor.Disk) *libvirtxml.DomainDiskSource {
 	s := &libvirtxml.DomainDiskSource{Encryption: luks(v.Path, v.Passphrase)}
 	if v.Ceph == nil {
@@ -71,7 +73,7 @@ func source(v hypervisor.Disk) *libvirtxml.DomainDiskSource {
 	return s
 }
 
-// ioTune is how QEMU holds a disk to its limits; nil without any.
+// ioTune returns the element with which QEMU throttles a disk, or nil if the disk has no limits.
 func ioTune(s hypervisor.Shape) *libvirtxml.DomainDiskIOTune {
 	if s.IOPS == 0 && s.ThroughputMiB == 0 {
 		return nil
@@ -83,11 +85,11 @@ func ioTune(s hypervisor.Shape) *libvirtxml.DomainDiskIOTune {
 	return t
 }
 
-// operation is the size up to which EC2 counts a read or a write as one.
+// ioOperationSize is the largest read or write that EC2 counts as one operation.
 const operation = 256 << 10
 
-// shape brings a disk that a guest has to the shape that is wanted; nil if it has it. QEMU knows
-// the size alone, so it is asked for that.
+// resizeAndThrottle returns the call that applies the wanted I/O limits and size to an attached disk. The domain's XML
+// does not contain the current size, so the call asks QEMU for it.
 func shape(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 	name, limits := have.Target.Dev, cmp.Or(ioTune(want), &libvirtxml.DomainDiskIOTune{})
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
@@ -103,6 +105,7 @@ func shape(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 				return err
 			}
 		}
+
 		size := uint64(want.SizeGiB) << 30
 		if size == 0 {
 			return nil
@@ -111,10 +114,13 @@ func shape(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 		if err != nil || capacity >= size {
 			return err
 		}
+
 		err = l.DomainBlockResize(dom, name, size, golibvirt.DomainBlockResizeBytes)
 		if err == nil || !strings.Contains(err.Error(), "is inconsistent") {
 			return err
 		}
+
+		// An inconsistent dirty bitmap has blocked the resize.
 		if err := (qmp{l, dom}).dropBrokenBitmaps(); err != nil {
 			return err
 		}
@@ -122,8 +128,8 @@ func shape(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 	}
 }
 
-// dropBrokenBitmaps removes those that a killed QEMU has left in a guest's disks. They tell nothing, libvirt does not know of
-// them, and QEMU resizes no disk that has one.
+// dropBrokenBitmaps removes the inconsistent dirty bitmaps that a killed QEMU has left in a guest's disks. They are
+// useless, libvirt does not know them, and QEMU refuses to resize a disk that has one.
 func (q qmp) dropBrokenBitmaps() error {
 	var nodes []struct {
 		Name    string `json:"node-name"`
@@ -133,6 +139,7 @@ func (q qmp) dropBrokenBitmaps() error {
 		} `json:"dirty-bitmaps"`
 	}
 	err := q.do("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
+
 	for _, n := range nodes {
 		for _, b := range n.Bitmaps {
 			if b.Inconsistent {
@@ -143,14 +150,15 @@ func (q qmp) dropBrokenBitmaps() error {
 	return err
 }
 
-// diskName is what a virtio disk can be called.
+// virtioDiskName matches the valid names of a virtio disk.
 var diskName = regexp.MustCompile(`^vd[a-z]{1,2}$`)
 
-// freeName returns the wanted name, or the first that no other disk has.
+// freeDiskName returns the wanted name if it is valid and unused, and otherwise the first unused name.
 func freeName(have []libvirtxml.DomainDisk, want string) string {
 	free := func(name string) bool {
 		return !slices.ContainsFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == name })
 	}
+
 	if diskName.MatchString(want) && free(want) {
 		return want
 	}
@@ -165,13 +173,16 @@ func freeName(have []libvirtxml.DomainDisk, want string) string {
 	}
 }
 
-// backing returns a chain that ends in an empty element: without it libvirt would
-// look into the file for more. What backs others is shared, so its owner stays root:
-// QEMU's user must not come to own, and so to write, an image.
+// backingChain returns the chain of backing files, which supply the blocks that a qcow2 overlay has not written. An
+// empty element ends the chain. Without it, libvirt would search the last file's header for more backing files.
+//
+// Backing files are shared between guests. Relabel "no" keeps root as their owner, because libvirt would otherwise give
+// them to QEMU's user, who could then write to an image.
 func backing(v *hypervisor.Disk) *libvirtxml.DomainDiskBackingStore {
 	if v == nil {
 		return &libvirtxml.DomainDiskBackingStore{}
 	}
+
 	if v.Socket != "" {
 		return &libvirtxml.DomainDiskBackingStore{
 			Format: &libvirtxml.DomainDiskFormat{Type: v.Format},
@@ -181,6 +192,7 @@ func backing(v *hypervisor.Disk) *libvirtxml.DomainDiskBackingStore {
 			BackingStore: &libvirtxml.DomainDiskBackingStore{},
 		}
 	}
+
 	return &libvirtxml.DomainDiskBackingStore{
 		Format: &libvirtxml.DomainDiskFormat{Type: v.Format},
 		Source: &libvirtxml.DomainDiskSource{File: &libvirtxml.DomainDiskSourceFile{

@@ -14,7 +14,7 @@ import (
 
 var _ hypervisor.DiskCopier = (*Driver)(nil)
 
-// diskWith returns the disk with a serial number. Its Target is nil if there is none.
+// diskWithSerial returns the disk with a serial number. The result's Target is nil if there is no such disk.
 func diskWith(all []libvirtxml.DomainDisk, serial string) libvirtxml.DomainDisk {
 	if at := slices.IndexFunc(all, func(d libvirtxml.DomainDisk) bool { return d.Serial == serial }); at >= 0 {
 		return all[at]
@@ -31,19 +31,22 @@ func fileOf(s *libvirtxml.DomainDiskSource) string {
 
 // DiskCopy implements hypervisor.DiskCopier.
 func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, serial string) (out hypervisor.DiskCopy, err error) {
-	// A call that has timed out may still switch the disk.
+	// While an earlier call is stuck, that call may still switch the disk to its copy.
 	if err := d.lanes.refuse(instance, false); err != nil {
 		return out, err
 	}
+
 	dom, have, err := d.devicesNow(ctx, instance, epoch)
 	if err != nil {
 		return out, err
 	}
+
 	disk := diskWith(have.Disks, serial)
 	out.Path = fileOf(disk.Source)
 	if disk.Mirror == nil {
 		return out, nil
 	}
+	// libvirt calls a copy a mirror, and the switch to the copy a pivot.
 	if disk.Mirror.Ready == "pivot" {
 		return out, fmt.Errorf("%w: libvirt is switching %s to its copy", hypervisor.ErrBusy, serial)
 	}
@@ -60,7 +63,8 @@ func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, ser
 	return out, noGuest(err)
 }
 
-// withOnlyCopies runs a call for a disk while the guest has no backup, migration or pull, and cannot get one. See pull.go.
+// withExclusiveDiskJobs runs a call for a disk, and prevents a backup, migration or block pull from starting meanwhile.
+// It returns ErrBusy if one is in progress. pull.go explains why they must not overlap.
 func (d *Driver) withOnlyCopies(ctx context.Context, instance string, epoch int64, serial string, call func(*golibvirt.Libvirt, golibvirt.Domain, string) error) error {
 	lock := d.pullLock(instance)
 	if !lock.TryLock() {
@@ -91,7 +95,10 @@ func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to
 	if err != nil {
 		return err
 	}
-	// Without TransientJob, libvirt copies only the disks of transient domains.
+
+	// Shallow copies only the top file, and not its backing image. ReuseExt writes to the existing file instead of
+	// creating it. TransientJob accepts that the job is lost if QEMU exits; without it, libvirt refuses to copy a disk
+	// of a persistent domain.
 	const flags = golibvirt.DomainBlockCopyShallow | golibvirt.DomainBlockCopyReuseExt | golibvirt.DomainBlockCopyTransientJob
 	return d.withSecrets(ctx, secretsOf([]hypervisor.Disk{to}), func() error {
 		return d.withOnlyCopies(ctx, instance, epoch, to.Serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
@@ -106,6 +113,7 @@ func (d *Driver) SwitchToCopy(ctx context.Context, instance string, epoch int64,
 		if err := l.DomainSuspend(dom); err != nil {
 			return err
 		}
+		// With the flag Pivot, ending the job switches the disk to the copy.
 		return l.DomainBlockJobAbort(dom, dev, golibvirt.DomainBlockJobAbortPivot)
 	})
 }
@@ -127,7 +135,7 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 		err := d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
 			err := l.DomainBlockJobAbort(dom, disk.Target.Dev, 0)
 			if found, _, _, _, _, asked := l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0); asked == nil && found == 0 {
-				return nil // it may have failed just before
+				return nil // no job is left; the copy may have failed just before the abort
 			}
 			return err
 		})
@@ -138,12 +146,14 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 	return nil
 }
 
-// stopJobs is stopPulls for an operation that cannot run beside a copy either. Such operations can make QEMU reopen
-// the guest's files, so it also repairs their owner.
+// stopJobs cancels a guest's block pulls and disk copies, and prevents new ones until the caller calls allow. Backups,
+// migrations and saves need that. They can also make QEMU reopen the guest's files, so stopJobs repairs the files'
+// owner.
 func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Domain) (allow func(), err error) {
 	if allow, err = d.stopPulls(ctx, instance, dom, d.opt.CallLimit); err != nil {
 		return nil, err
 	}
+
 	def, err := d.liveDomain(ctx, dom)
 	if err == nil {
 		err = d.cancelCopies(ctx, instance, dom, def.Devices.Disks...)

@@ -5,13 +5,15 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// display adds VNC on a unix socket in the domain's own directory, which libvirt
-// names and guards; never on a port. Start drops it where QEMU was built without.
+// addDisplay adds a graphics card and a VNC server, if the spec asks for them. The server never listens on a TCP port.
+// It uses a Unix socket in the domain's private directory, whose path and permissions libvirt sets. Start omits the
+// display if QEMU was built without VNC.
 func display(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.Devices.Videos = []libvirtxml.DomainVideo{{Model: libvirtxml.DomainVideoModel{Type: "none"}}}
 	if !spec.VNC {
 		return
 	}
+
 	d.Devices.Videos[0].Model = libvirtxml.DomainVideoModel{Type: "vga"}
 	if spec.ARM64() {
 		d.Devices.Videos[0].Model.Type = "virtio"
@@ -21,12 +23,13 @@ func display(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}}}
 }
 
-// screenOf finds where libvirt has a running guest's QEMU listen; empty: the guest has no screen.
+// vncSocketOf returns the VNC socket from the definition of a running guest, or "" if the guest has no screen.
 func screenOf(definition string) string {
 	var d libvirtxml.Domain
 	if err := d.Unmarshal(definition); err != nil || d.Devices == nil {
 		return ""
 	}
+
 	for _, g := range d.Devices.Graphics {
 		if g.VNC == nil {
 			continue
@@ -40,12 +43,13 @@ func screenOf(definition string) string {
 	return ""
 }
 
-// hasVNC reads libvirt's answer about what its QEMU can do.
+// hasVNC reports whether libvirt's domain capabilities list VNC.
 func hasVNC(capabilities string) bool {
 	var caps libvirtxml.DomainCaps
 	if err := caps.Unmarshal(capabilities); err != nil || caps.Devices == nil || caps.Devices.Graphics == nil {
 		return false
 	}
+
 	for _, e := range caps.Devices.Graphics.Enums {
 		for _, v := range e.Values {
 			if e.Name == "type" && v == "vnc" {

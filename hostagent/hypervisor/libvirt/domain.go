@@ -9,21 +9,23 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// A device adds its part to a domain. There is one small file a device.
+// A configurator adds one device or feature to a domain's definition. Most have their own small file.
 type device func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
-// devices are all that a guest has, in the order of their PCI slots. Ports come last: they count the others.
+// configurators build a guest's hardware. Their order is the order of the PCI slots. addRootPorts is last, because it
+// counts the other devices.
 var devices = []device{
 	smbios, loader, cpu, hyperV, disks, scsi, cdDrives, nics, console, display, tablet, rng, balloon, panics, watchdog, tpm, guestAgent,
 	tuning, memorySharing, hostDevices, ports,
 }
 
-// DomainXML returns the definition of a guest. Nothing in it is left for libvirt or
-// QEMU to find out by looking into a file that a guest has written.
+// DomainXML returns libvirt's definition of a guest, which libvirt calls a domain. The definition is complete, so
+// libvirt and QEMU never have to inspect a file that a guest has written.
 func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	if spec.ARM64() && spec.UEFI == nil {
 		return "", fmt.Errorf("domain of %s: an arm64 guest can only boot with UEFI", spec.Instance)
 	}
+
 	meta, err := metadataXML(bootElement{
 		Instance: spec.Instance,
 		Epoch:    spec.Epoch,
@@ -35,6 +37,7 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}
+
 	d := &libvirtxml.Domain{
 		Type:     virtType(spec.Accel),
 		Name:     DomainName(prefix, spec.Instance),
@@ -42,14 +45,17 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 		Metadata: &libvirtxml.DomainMetadata{XML: meta},
 		Memory:   &libvirtxml.DomainMemory{Value: uint(spec.MemoryMiB), Unit: "MiB"},
 		VCPU:     &libvirtxml.DomainVCPU{Placement: "static", Value: uint(spec.VCPUs)},
-		// A guest that ends stays defined and off, and libvirt remembers why.
+		// On power-off, QEMU exits ("destroy"). The domain stays defined, and libvirt remembers why it ended. A reboot
+		// resets the machine within the same QEMU.
 		OnPoweroff: "destroy",
 		OnReboot:   "restart",
 		Devices: &libvirtxml.DomainDeviceList{
-			Emulator:    spec.Host.Emulator,
+			Emulator: spec.Host.Emulator,
+			// Without this element, libvirt would add a USB controller to every guest.
 			Controllers: []libvirtxml.DomainController{{Type: "usb", Model: "none"}},
 		},
 	}
+
 	board(d, spec)
 	for _, add := range devices {
 		add(d, spec)
@@ -57,6 +63,7 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	if err := vfio(d, spec); err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}
+
 	xml, err := d.Marshal()
 	if err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
@@ -64,6 +71,7 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	return xml + "\n", nil
 }
 
+// virtType returns libvirt's domain type. "qemu" means emulation by TCG.
 func virtType(a hypervisor.Accel) string {
 	if a == hypervisor.KVM {
 		return "kvm"
@@ -71,10 +79,10 @@ func virtType(a hypervisor.Accel) string {
 	return "qemu"
 }
 
-// DomainName is libvirt's name of an instance's guest; QEMU has it on its command line.
+// DomainName returns libvirt's name for an instance's guest. The name also appears on QEMU's command line.
 func DomainName(prefix, instance string) string { return prefix + "-" + instance }
 
-// addQEMUArgs appends arguments that libvirt has no element for to QEMU's command line.
+// addQEMUArgs appends arguments to QEMU's command line. It is for options that libvirt has no XML element for.
 func addQEMUArgs(d *libvirtxml.Domain, args ...string) {
 	if d.QEMUCommandline == nil {
 		d.QEMUCommandline = &libvirtxml.DomainQEMUCommandline{}

@@ -1,8 +1,9 @@
-// Package libvirt runs guests through libvirtd, monolithic or modular, over its unix
-// socket. It alone imports go-libvirt.
+// Package libvirt implements hypervisor.Hypervisor with libvirt, a daemon that starts and controls one QEMU process for
+// each guest. libvirt calls a guest a domain, and describes it in XML. The package talks to libvirtd, or to the modular
+// virtqemud, over a Unix socket. No other package imports go-libvirt.
 //
-// Guests are persistent domains: libvirtd then remembers why one that is off ended,
-// for as long as it runs itself. A guest's epoch is in its domain's metadata.
+// Guests are persistent domains, which stay defined after they end. libvirtd then remembers why a guest ended, until
+// libvirtd itself restarts. A guest's epoch (its boot number) is stored in the domain's metadata.
 package libvirt
 
 import (
@@ -21,21 +22,21 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Options say where libvirtd is and how patient to be. Zero fields take the default.
+// Options configure the connection to libvirtd and its timeouts. A zero field takes the default that its comment names.
 type Options struct {
-	Sockets    []string        // tried in this order; libvirtd's, then virtqemud's
-	URI        string          // qemu:///system
-	Prefix     string          // of domain names; mica
-	TPMs       string          // folder of libvirt's with the states of TPMs, by the domains' UUIDs; /var/lib/libvirt/swtpm
-	CallLimit  time.Duration   // for one call; 30 s
-	GuestLimit time.Duration   // for a call that a guest's QEMU answers; 10 s
-	StartLimit time.Duration   // for starting a guest; 3 min, as libvirt may first probe QEMU for one
-	Ping       time.Duration   // between questions whether libvirtd is alive; 10 s
-	Wait       time.Duration   // how long a call waits for a connection; 2 s
-	Backoff    backoff.Policy  // between connection attempts, first and longest; 100 ms, 5 s
-	Log        *slog.Logger    // slog.Default
+	Sockets    []string        // tried in order; default libvirtd's socket, then virtqemud's
+	URI        string          // default qemu:///system
+	Prefix     string          // prefix of domain names; default mica
+	TPMs       string          // libvirt's directory of TPM states, by domain UUID; default /var/lib/libvirt/swtpm
+	CallLimit  time.Duration   // timeout of an ordinary call; default 30 s
+	GuestLimit time.Duration   // timeout of a call that a guest's QEMU answers; default 10 s
+	StartLimit time.Duration   // timeout of a guest's start, before which libvirt may probe QEMU; default 3 min
+	Ping       time.Duration   // interval of checks that libvirtd is alive; default 10 s
+	Wait       time.Duration   // how long a call waits for a connection; default 2 s
+	Backoff    backoff.Policy  // pause between connection attempts; default from 100 ms to 5 s
+	Log        *slog.Logger    // default slog.Default()
 	Host       hypervisor.Host // settings of all guests
-	Topology   topology.Host   // with its dedicated cores; zero leaves all guests unpinned
+	Topology   topology.Host   // the host's CPUs and dedicated cores; zero leaves all guests unpinned
 }
 
 func (o Options) withDefaults() Options {
@@ -51,6 +52,7 @@ func (o Options) withDefaults() Options {
 	set(&o.Wait, 2*time.Second)
 	set(&o.Backoff.First, 100*time.Millisecond)
 	set(&o.Backoff.Longest, 5*time.Second)
+
 	if len(o.Sockets) == 0 {
 		o.Sockets = []string{"/run/libvirt/libvirt-sock", "/run/libvirt/virtqemud-sock"}
 	}
@@ -69,21 +71,21 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// Driver is a hypervisor. Make it with Open.
+// Driver runs guests through libvirt. Create it with Open.
 type Driver struct {
 	opt  Options
 	conn supervisor
 	stop context.CancelFunc
 	done chan struct{}
 
-	ioThreadsSince int // the constant, or less in tests
+	ioThreadsSince int // the first major version of QEMU that gets I/O threads; tests lower it
 
 	lanes     lanes
 	groups    groups
 	cores     cores
 	measuring measuring
 	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
-	surviving sync.Map // instances that survivePanics is working on
+	surviving sync.Map // instances for which ensureResetAfterPanic is running
 	execCalls execCalls
 	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
 	diskLocks sync.Map // *sync.Mutex by instance: see lockDisks
@@ -91,32 +93,33 @@ type Driver struct {
 	mu      sync.Mutex
 	subs    map[chan hypervisor.Event]struct{}
 	reboots map[string]rebootCount // by instance
-	// What QEMU said since this session began to listen, by instance.
+	// shutdowns has QEMU's shutdown events by instance. listeningSince is when the current session subscribed to them.
 	words     map[string]*lastWords
 	listening time.Time
 }
 
-// rebootCount counts a guest's reboots. One reboot is a burst of resets: SeaBIOS, when
-// it finds itself started softly, resets the machine again, a few times over.
+// rebootCount counts a guest's reboots. One reboot can cause a burst of reset events, because the BIOS (SeaBIOS) resets
+// the machine a few more times after a soft reset.
 type rebootCount struct {
 	n     int
-	began time.Time // the latest burst's first reset
-	reset time.Time // and its latest
+	began time.Time // the first reset of the latest burst
+	reset time.Time // the last reset of that burst
 
 	watchdog time.Time // when the watchdog last expired
 	panicked time.Time // when the kernel last panicked
 }
 
-// burst is how far apart the resets of one reboot may be. A small guest on a fast host
-// may be up within that time: a reboot that we are asked for ends the burst before.
+// resetBurstGap is the longest interval between two resets of the same reboot. A small guest on a fast host can boot
+// within that time, so a requested reboot ends the previous burst explicitly.
 const burst = 3 * time.Second
 
-// over ends the latest burst.
+// endBurst makes the next reset count as a new reboot.
 func (c rebootCount) over() rebootCount {
 	c.reset = time.Time{}
 	return c
 }
 
+// add records a reset, and counts a reboot unless the reset belongs to the current burst.
 func (c rebootCount) add(now time.Time) rebootCount {
 	if c.n == 0 || now.Sub(c.reset) > burst {
 		c.n, c.began = c.n+1, now
@@ -131,8 +134,8 @@ var (
 	_ hypervisor.Configured = (*Driver)(nil)
 )
 
-// Open returns a driver that connects in the background, and again whenever the
-// connection is lost. It needs no libvirtd to be there yet.
+// Open returns a driver that connects to libvirtd in the background, and reconnects whenever the connection is lost.
+// libvirtd does not have to be running yet.
 func Open(opt Options) *Driver {
 	ctx, cancel := context.WithCancel(context.Background())
 	d := &Driver{
@@ -145,9 +148,11 @@ func Open(opt Options) *Driver {
 		lanes:   lanes{open: map[*session]bool{}, stuck: map[string]stuck{}},
 	}
 	d.ioThreadsSince = ioThreadsSince
+
 	d.conn.opt, d.conn.log, d.conn.changed = d.opt, d.opt.Log, make(chan struct{})
 	d.conn.lastErr = errors.New("not connected yet")
 	d.conn.onOpen = d.subscribe
+
 	go func() {
 		defer close(d.done)
 		var following sync.WaitGroup
@@ -158,7 +163,7 @@ func Open(opt Options) *Driver {
 	return d
 }
 
-// Close ends the connection. Guests go on.
+// Close closes the connections to libvirtd. Guests keep running.
 func (d *Driver) Close() {
 	d.stop()
 	d.lanes.close()
@@ -182,7 +187,7 @@ func (d *Driver) boot(ctx context.Context, spec hypervisor.Spec) error {
 	})
 }
 
-// start defines a domain and starts it paused, unless the guest is there.
+// start defines a domain and starts it paused. It does nothing if the guest is already running or paused.
 func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition func() (string, error)) error {
 	fail := func(err error) error { return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err) }
 	_, g, err := d.find(ctx, spec.Instance)
@@ -195,25 +200,32 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 	case g.State != hypervisor.Ended:
 		return nil
 	}
+
 	xml, err := definition()
 	if err != nil {
 		return fail(err)
 	}
+
 	var dom golibvirt.Domain
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
-		dom, err = l.DomainDefineXMLFlags(xml, 0) // its schema check costs 20 ms: the tests do it
+		dom, err = l.DomainDefineXMLFlags(xml, 0) // no schema validation: it costs 20 ms, and the tests do it
 		return err
 	})
 	if err != nil {
 		return fail(passing(err))
 	}
+
 	if spec.TPM() != "" {
 		if err := restoreTPM(d.tpmFolder(spec.Instance), spec.TPM()); err != nil {
 			return fail(err)
 		}
 	}
+
 	d.forgetReboots(spec.Instance)
 	d.startAnew(spec.Instance)
+
+	// "Create" starts QEMU. Start the guest paused, because its tap devices are still in the host's network namespace.
+	// It must not send a frame before the caller has moved them behind the VPC's firewall.
 	err = d.withSecrets(ctx, secretsOf(spec.Disks), func() error {
 		return d.reach(ctx, spec.Instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error {
 			_, err := l.DomainCreateWithFlags(dom, uint32(golibvirt.DomainStartPaused))
@@ -226,13 +238,14 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 	return nil
 }
 
-// vnc asks what this QEMU can do; no answer is a no.
+// supportsVNC reports whether this host's QEMU has a VNC server. It returns false if libvirt does not answer.
 func (d *Driver) vnc(ctx context.Context, a hypervisor.Accel) bool {
 	var caps string
 	var emulator golibvirt.OptString
 	if d.opt.Host.Emulator != "" {
 		emulator = golibvirt.OptString{d.opt.Host.Emulator}
 	}
+
 	err := d.conn.call(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
 		caps, err = l.ConnectGetDomainCapabilities(emulator,
 			golibvirt.OptString{d.opt.Host.Arch.QEMU()}, golibvirt.OptString{d.opt.Host.Arch.Machine()}, golibvirt.OptString{virtType(a)}, 0)
@@ -254,6 +267,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 		d.thawLeft(ctx, dom, g)
 		return []hypervisor.Guest{g}, nil
 	}
+
 	var doms []golibvirt.Domain
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		doms, _, err = l.ConnectListAllDomains(1, 0)
@@ -262,6 +276,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 	if err != nil {
 		return nil, fmt.Errorf("observe: %w", err)
 	}
+
 	var guests []hypervisor.Guest
 	for _, dom := range doms {
 		id, ours := strings.CutPrefix(dom.Name, d.opt.Prefix+"-")
@@ -271,7 +286,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 		g, err := d.look(ctx, dom, id)
 		switch {
 		case errors.Is(err, hypervisor.ErrNoGuest), errors.Is(err, errNotOurs):
-			continue // gone since, or somebody else's under a name like ours
+			continue // deleted meanwhile, or not Mica's despite its name
 		case err != nil:
 			return nil, fmt.Errorf("observe %s: %w", dom.Name, err)
 		}
@@ -280,7 +295,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 	return guests, nil
 }
 
-// find looks up an instance's domain; ErrNoGuest if there is none.
+// find returns an instance's domain and its state, or ErrNoGuest.
 func (d *Driver) find(ctx context.Context, instance string) (golibvirt.Domain, hypervisor.Guest, error) {
 	var dom golibvirt.Domain
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -294,14 +309,15 @@ func (d *Driver) find(ctx context.Context, instance string) (golibvirt.Domain, h
 	return dom, g, err
 }
 
-// look reads a domain's epoch and state. The reboots are read before the state, so
-// that one who sees a state has seen the reboots before it.
+// observeDomain reads a domain's epoch, state and devices. It reads the reboot count before the state, so the count is
+// never newer than the state.
 func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string) (hypervisor.Guest, error) {
 	var meta string
 	var state, reason int32
 	d.mu.Lock()
 	reboots := d.reboots[instance]
 	d.mu.Unlock()
+
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		meta, err = l.DomainGetMetadata(dom, int32(golibvirt.DomainMetadataElement), golibvirt.OptString{namespace}, golibvirt.DomainAffectCurrent)
 		if err == nil {
@@ -315,6 +331,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 	if err != nil {
 		return hypervisor.Guest{}, noGuest(err)
 	}
+
 	e, err := parseMetadata(meta)
 	if err != nil {
 		return hypervisor.Guest{}, err
@@ -322,18 +339,22 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 	if e.Instance != instance {
 		return hypervisor.Guest{}, fmt.Errorf("the metadata of domain %s names instance %s: %w", dom.Name, e.Instance, errNotOurs)
 	}
+
 	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.began, LastWatchdog: reboots.watchdog}
 	g.LastPanic = reboots.panicked
 	g.Owner = hypervisor.Owner{HostID: e.HostID, DataDir: e.DataDir}
+
 	if g.State, g.End, g.Stalled = guestState(state, reason); g.State == hypervisor.Ended {
 		if g.End == hypervisor.EndPoweroff {
 			g.End = d.whoShutDown(ctx, instance)
 		}
 		return g, nil
 	}
+
 	for id := range strings.FieldsSeq(e.Devices) {
 		g.HostDevices = append(g.HostDevices, hypervisor.HeldDevice{ID: id})
 	}
+
 	definition, err := d.definition(ctx, dom)
 	if err != nil {
 		return hypervisor.Guest{}, noGuest(err)
@@ -348,6 +369,7 @@ func (d *Driver) Describe(ctx context.Context, instance string) (hypervisor.Desc
 	if err != nil {
 		return hypervisor.Description{}, fmt.Errorf("describe %s: %w", instance, err)
 	}
+
 	var xml string
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		xml, err = l.DomainGetXMLDesc(dom, 0)
@@ -356,6 +378,7 @@ func (d *Driver) Describe(ctx context.Context, instance string) (hypervisor.Desc
 	if err != nil {
 		return hypervisor.Description{}, fmt.Errorf("describe %s: %w", instance, noGuest(err))
 	}
+
 	virsh := "virsh -c " + d.opt.URI + " "
 	return hypervisor.Description{Definition: xml, Screen: screenOf(xml), Commands: []string{
 		virsh + "domstate --reason " + dom.Name,
@@ -374,7 +397,8 @@ func hasCode(err error, code golibvirt.ErrorNumber) bool {
 	return ok && e.Code == uint32(code)
 }
 
-// noGuest turns libvirt's word for a domain that is not there into ours.
+// mapNoDomain converts libvirt's error for a missing domain to hypervisor.ErrNoGuest, and returns other errors
+// unchanged.
 func noGuest(err error) error {
 	if hasCode(err, golibvirt.ErrNoDomain) {
 		return hypervisor.ErrNoGuest

@@ -26,8 +26,8 @@ func (d *Driver) Events(ctx context.Context) <-chan hypervisor.Event {
 	return ch
 }
 
-// report hands out a hint. A reader who does not keep up loses it and finds the change
-// by looking.
+// report sends an event to every subscriber. A subscriber whose channel is full loses the event, and notices the change
+// at its next Observe.
 func (d *Driver) report(instance, what string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -39,15 +39,16 @@ func (d *Driver) report(instance, what string) {
 	}
 }
 
-// subscribe asks a new session for events, and hints that anything may have changed
-// while there was none. Subscriptions last as long as the session: to cancel one on a
-// live connection can deadlock the library's reader.
+// subscribe registers a new session for libvirt's events. It then reports that any guest may have changed, because
+// events were lost while there was no session. Subscriptions are never cancelled, because that can deadlock
+// go-libvirt's reader on a live connection.
 func (d *Driver) subscribe(s *session) error {
 	forever := context.Background()
 	err := s.within(forever, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		if err := d.listen(s, l); err != nil {
 			return err
 		}
+
 		life, err := l.LifecycleEvents(forever)
 		if err != nil {
 			return err
@@ -58,6 +59,7 @@ func (d *Driver) subscribe(s *session) error {
 				d.event(e.Dom.Name, lifecycleWord(e.Event), false)
 			}
 		}()
+
 		reboots, err := l.SubscribeEvents(forever, golibvirt.DomainEventIDReboot, nil)
 		if err != nil {
 			return err
@@ -69,6 +71,8 @@ func (d *Driver) subscribe(s *session) error {
 				}
 			}
 		}()
+
+		// A hot-unplug completes later, when the guest releases the device.
 		removed, err := l.SubscribeEvents(forever, golibvirt.DomainEventIDDeviceRemoved, nil)
 		if err != nil {
 			return err
@@ -80,16 +84,19 @@ func (d *Driver) subscribe(s *session) error {
 				}
 			}
 		}()
+
 		return d.subscribeWatchdogs(l)
 	})
 	if err != nil {
 		return fmt.Errorf("subscribe to events: %w", err)
 	}
+
 	d.report("", "connected")
 	return nil
 }
 
-// subscribeWatchdogs notes when a watchdog expires. QEMU resets the guest by itself, also while the agent is not running.
+// subscribeWatchdogs records when a guest's watchdog expires. QEMU resets the guest by itself, even while Mica's agent
+// is not running.
 func (d *Driver) subscribeWatchdogs(l *golibvirt.Libvirt) error {
 	expired, err := l.SubscribeEvents(context.Background(), golibvirt.DomainEventIDWatchdog, nil)
 	if err != nil {
@@ -120,11 +127,13 @@ func (d *Driver) watchdogExpired(domain string) {
 	d.report(instance, "watchdog")
 }
 
+// handleEvent forwards a libvirt event to the subscribers if the domain is Mica's, and counts reboots.
 func (d *Driver) event(domain, what string, reboot bool) {
 	instance, ours := strings.CutPrefix(domain, d.opt.Prefix+"-")
 	if !ours {
 		return
 	}
+
 	if reboot {
 		d.mu.Lock()
 		d.reboots[instance] = d.reboots[instance].add(time.Now())
@@ -133,7 +142,7 @@ func (d *Driver) event(domain, what string, reboot bool) {
 	d.report(instance, what)
 }
 
-// expectReboot notes that a reboot is asked for: the next reset is that one's.
+// expectReboot makes the guest's next reset count as a new reboot, even if it closely follows the previous reset.
 func (d *Driver) expectReboot(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -149,6 +158,7 @@ func (d *Driver) forgetReboots(instance string) {
 	delete(d.words, instance)
 }
 
+// lifecycleEventName returns the name of a virDomainEventType, for the log.
 func lifecycleWord(event int32) string {
 	words := []string{"defined", "undefined", "started", "suspended", "resumed", "stopped", "shutdown", "pmsuspended", "crashed"}
 	if event < 0 || int(event) >= len(words) {

@@ -10,13 +10,14 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// cut takes the file from behind a disk that a guest does not let go. The guest keeps the disk, and
-// each read and write of it fails; the file is closed, so that another guest may have it. libvirt has no
-// word for that, QEMU does: a disk may get another node behind it, and the old one be deleted.
+// forceDetach returns a call that closes the file of a disk that the guest refuses to release, so that another guest
+// can use the file. The guest still sees the disk, but every read and write fails. libvirt cannot do this, so the call
+// talks to QEMU directly. It replaces the disk's block node, which is QEMU's object for the storage behind a device.
 func cut(have libvirtxml.DomainDisk) (plugCall, error) {
 	if have.Alias == nil {
 		return nil, errors.New("the disk has no name in QEMU")
 	}
+
 	alias := have.Alias.Name
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		q := qmp{l, dom}
@@ -28,8 +29,10 @@ func cut(have libvirtxml.DomainDisk) (plugCall, error) {
 		if ioThreadOf(have) == nil {
 			return q.replaceNode(alias, node, blank)
 		}
-		// QEMU only replaces a node by one in the same thread. It moves a disk to its I/O thread and back whenever the guest
-		// resets the device, but all disks of a paused guest are in the main loop, as new nodes are.
+
+		// QEMU can only replace a node with another node in the same thread, and new nodes are in the main loop. A disk
+		// moves between its I/O thread and the main loop whenever the guest resets the device. While the guest is
+		// paused, all disks are in the main loop.
 		return whilePaused(l, dom, func() error { return q.replaceNode(alias, node, blank) })
 	}, nil
 }
@@ -43,19 +46,22 @@ func whilePaused(l *golibvirt.Libvirt, dom golibvirt.Domain, do func() error) er
 	if golibvirt.DomainState(state) != golibvirt.DomainRunning {
 		return do()
 	}
+
 	if err := l.DomainSuspend(dom); err != nil {
 		return err
 	}
 	return errors.Join(do(), l.DomainResume(dom))
 }
 
-// replaceNode puts a new node named blank, which fails all requests, behind a disk, and closes the old node.
+// replaceNode connects a disk to a new node named blank, which fails all requests, and closes the old node. The new
+// node is QEMU's error injector, blkdebug, on top of an empty null-co node. Error number 5 is EIO.
 func (q qmp) replaceNode(alias, node, blank string) error {
 	type step struct {
 		command string
 		args    map[string]any
 	}
-	size := 1 << 30 // nobody reads it
+
+	size := 1 << 30 // arbitrary, because every request fails
 	steps := []step{
 		{"blockdev-add", map[string]any{"driver": "null-co", "node-name": blank + "-null", "size": size, "read-zeroes": true}},
 		{"blockdev-add", map[string]any{"driver": "blkdebug", "node-name": blank, "image": blank + "-null",
@@ -63,32 +69,38 @@ func (q qmp) replaceNode(alias, node, blank string) error {
 		{"qom-set", map[string]any{"path": "/machine/peripheral/" + alias, "property": "drive", "value": blank}},
 		{"blockdev-del", map[string]any{"node-name": node}},
 	}
+	// libvirt gives a disk a format node, such as qcow2, on top of a storage node for the file.
 	if name, ok := strings.CutSuffix(node, "-format"); ok { // newer libvirt gives raw disks only a storage node
 		steps = append(steps, step{"blockdev-del", map[string]any{"node-name": name + "-storage"}})
 	}
+
 	for _, s := range steps {
-		if err := q.do(s.command, s.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") { // of a try before
+		// An earlier attempt added the node.
+		if err := q.do(s.command, s.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") {
 			return err
 		}
 	}
 	return nil
 }
 
-// qmp speaks to a guest's QEMU.
+// qmp sends commands to a guest's QEMU in QMP, QEMU's JSON control protocol. libvirt forwards them.
 type qmp struct {
 	l   *golibvirt.Libvirt
 	dom golibvirt.Domain
 }
 
+// execute runs a QMP command, and decodes its result into out unless out is nil.
 func (q qmp) do(command string, args map[string]any, out any) error {
 	text, err := json.Marshal(map[string]any{"execute": command, "arguments": args})
 	if err != nil {
 		return err
 	}
+
 	said, err := q.l.QEMUDomainMonitorCommand(q.dom, string(text), 0)
 	if err != nil {
 		return err
 	}
+
 	var answer struct {
 		Return json.RawMessage `json:"return"`
 		Error  *struct {
@@ -101,13 +113,14 @@ func (q qmp) do(command string, args map[string]any, out any) error {
 	if answer.Error != nil {
 		return fmt.Errorf("QEMU's %s: %s", command, answer.Error.Desc)
 	}
+
 	if out == nil {
 		return nil
 	}
 	return json.Unmarshal(answer.Return, out)
 }
 
-// nodeOf returns the name of the block node behind a disk.
+// nodeOf returns the name of a disk's block node. alias is the disk's device ID in QEMU.
 func (q qmp) nodeOf(alias string) (string, error) {
 	var all []struct {
 		QDev     string `json:"qdev"`
@@ -118,6 +131,7 @@ func (q qmp) nodeOf(alias string) (string, error) {
 	if err := q.do("query-block", map[string]any{}, &all); err != nil {
 		return "", err
 	}
+
 	for _, b := range all {
 		if b.QDev == alias || strings.HasPrefix(b.QDev, "/machine/peripheral/"+alias+"/") {
 			return b.Inserted.Node, nil

@@ -18,7 +18,8 @@ var _ hypervisor.Gauge = (*Driver)(nil)
 // tick is the unit of the times in /proc/stat and /proc/PID/stat: USER_HZ is 100 on x86-64 and arm64.
 const tick = 10 * time.Millisecond
 
-// ReadLoad implements hypervisor.Gauge. It reads /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot delay it.
+// ReadLoad implements hypervisor.LoadGauge. It reads /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot
+// delay it.
 func (d *Driver) ReadLoad() (hypervisor.LoadCounters, error) {
 	root := os.DirFS("/")
 	load, err := readLoad(root, d.opt.Prefix)
@@ -34,6 +35,7 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	if err := errors.Join(statErr, memoryErr); err != nil {
 		return hypervisor.LoadCounters{}, err
 	}
+
 	// The first line has the ticks of user, nice, system, idle, iowait, irq, softirq and steal. User and nice include guests.
 	t := fieldsAfter(string(stat), "cpu ")
 	out := hypervisor.LoadCounters{
@@ -45,6 +47,7 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 		return hypervisor.LoadCounters{}, fmt.Errorf("/proc reports %d processors and %d KiB of memory", out.CPUs, out.MemoryKiB)
 	}
 	out.AvailableKiB = min(out.MemoryKiB, out.AvailableKiB+reclaimableARC(root))
+
 	files, err := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid")
 	for _, file := range files {
 		pid, _ := fs.ReadFile(root, file) // the guest may have just ended
@@ -55,7 +58,8 @@ func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
 	return out, err
 }
 
-// reclaimableARC returns the KiB of ZFS's cache that the kernel frees on demand. MemAvailable does not count them.
+// reclaimableARC returns the KiB of ZFS's cache (the ARC) that the kernel frees on demand. MemAvailable does not count
+// them.
 func reclaimableARC(root fs.FS) int64 {
 	stats, _ := fs.ReadFile(root, "proc/spl/kstat/zfs/arcstats") // lines of name, type and value; missing without ZFS
 	return max(0, sumOf(fieldsAfter(string(stats), "size "), 1)-sumOf(fieldsAfter(string(stats), "c_min "), 1)) >> 10
@@ -67,13 +71,15 @@ func readProcess(root fs.FS, dir string) (out hypervisor.GuestCounters, ok bool)
 	if err != nil {
 		return out, false
 	}
+
 	// The command, in parentheses, can contain spaces. After it, utime, stime and rss have the indexes 11, 12 and 21.
 	fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
 	out.Busy = tick * time.Duration(sumOf(fields, 11, 12))
 	out.ResidentKiB = sumOf(fields, 21) * int64(os.Getpagesize()) >> 10
+
 	threads, _ := fs.Glob(root, dir+"/task/*/schedstat") // missing in a kernel without CONFIG_SCHED_INFO
 	for _, file := range threads {
-		text, _ := fs.ReadFile(root, file) // nanoseconds on a processor, and waiting for one
+		text, _ := fs.ReadFile(root, file) // fields: nanoseconds spent running, and waiting for a processor
 		out.Waiting += time.Duration(sumOf(strings.Fields(string(text)), 1))
 	}
 	return out, true

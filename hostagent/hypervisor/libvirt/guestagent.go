@@ -13,10 +13,12 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// agentLimit is how long qemu-guest-agent may take for an answer. It is the guest's program, and libvirt alone would wait for ever.
+// agentTimeout is how long qemu-guest-agent may take to answer. That daemon runs inside the guest and cannot be trusted
+// to answer, and by default libvirt waits forever.
 const agentLimit = 20 * time.Second
 
-// guestAgent adds the channel that qemu-guest-agent looks for. libvirt names and guards its socket.
+// addGuestAgentChannel adds the virtio serial port on which qemu-guest-agent listens in the guest. The agent finds the
+// port by its name. libvirt sets the path and permissions of the socket on the host.
 func guestAgent(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.GuestAgent {
 		d.Devices.Channels = []libvirtxml.DomainChannel{{
@@ -26,7 +28,7 @@ func guestAgent(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// askAgent makes a call that the guest's agent answers.
+// callGuestAgent runs a libvirt call that the guest's agent answers, with a timeout.
 func (d *Driver) askAgent(ctx context.Context, instance string, dom golibvirt.Domain, call func(*golibvirt.Libvirt) error) error {
 	return d.reach(ctx, instance, 2*agentLimit, false, func(l *golibvirt.Libvirt) error {
 		if _, err := l.DomainAgentSetResponseTimeout(dom, int32(agentLimit.Seconds()), 0); err != nil {
@@ -36,7 +38,7 @@ func (d *Driver) askAgent(ctx context.Context, instance string, dom golibvirt.Do
 	})
 }
 
-// hasAgent reports whether a guest runs, with a program that listens on the agent's channel.
+// hasAgent reports whether a guest is running, and a program in it has opened the agent's channel.
 func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Domain) bool {
 	if g, err := d.look(ctx, dom, instance); err != nil || g.State != hypervisor.Running {
 		return false
@@ -47,11 +49,12 @@ func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Do
 	})
 }
 
-// frozenMark is a folder that exists while a guest's file systems may be frozen, for the process after this one.
+// frozenMarker returns the path of a directory that exists while a guest's file systems may be frozen. If this process
+// dies, its successor finds the marker and thaws them.
 func frozenMark(dom golibvirt.Domain) string { return migrateDir + "/frozen." + dom.Name }
 
-// freeze has a guest's agent flush its file systems and hold back writes until thaw is called. Where that fails, or there
-// is no agent, the disks are as after a power cut.
+// freeze has a guest's agent flush its file systems and block writes until thaw is called, so that a snapshot is
+// consistent. If that fails or the guest has no agent, the snapshot looks like a disk after a power failure.
 func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Domain) (thaw func()) {
 	if !d.hasAgent(ctx, instance, dom) {
 		return func() {}
@@ -59,6 +62,7 @@ func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Doma
 	if _, thawing := d.freezing.LoadOrStore(instance, true); thawing {
 		return func() {}
 	}
+
 	err := os.MkdirAll(frozenMark(dom), 0o700)
 	if err == nil {
 		err = d.askAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
@@ -69,6 +73,7 @@ func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Doma
 	if err != nil {
 		d.opt.Log.Warn("creating a snapshot without freezing the guest's file systems", "instance_id", instance, "err", err)
 	}
+
 	failpoint.Hit("snapshot.frozen")
 	return func() { d.thaw(ctx, instance, dom) }
 }
@@ -87,7 +92,8 @@ func (d *Driver) thaw(ctx context.Context, instance string, dom golibvirt.Domain
 	_ = os.Remove(frozenMark(dom))
 }
 
-// thawLeft thaws a guest that was left frozen by a process that died, or by an agent that answered late.
+// thawIfLeftFrozen thaws a guest that was left frozen because Mica's process died, or because the guest's agent
+// answered too late.
 func (d *Driver) thawLeft(ctx context.Context, dom golibvirt.Domain, g hypervisor.Guest) {
 	if _, err := os.Lstat(frozenMark(dom)); err != nil {
 		return
@@ -99,7 +105,7 @@ func (d *Driver) thawLeft(ctx context.Context, dom golibvirt.Domain, g hyperviso
 	}
 }
 
-// SetClock implements hypervisor.Saver.
+// SetClock implements hypervisor.MemorySaver.
 func (d *Driver) SetClock(ctx context.Context, instance string, epoch int64) error {
 	dom, _, err := d.devicesNow(ctx, instance, epoch)
 	if err == nil {

@@ -15,17 +15,18 @@ import (
 const (
 	// execLimit is how long the guest agent may take to answer one request. Requests only start or check a process.
 	execLimit = 10 * time.Second
-	// maxExecCalls limits how many of libvirtd's workers wait for guest agents. See maxStuck.
+	// maxExecCalls limits how many of libvirtd's few worker threads may wait for guest agents.
 	maxExecCalls = 4
 )
 
-// execCalls admits one call for each guest, and maxExecCalls in total.
+// execLimiter allows one guest agent call at a time for each guest, and maxExecCalls in total.
 type execCalls struct {
 	mu     sync.Mutex
 	guests map[string]bool
 	left   chan struct{} // closed when a call ends
 }
 
+// acquire waits until the guest may make a call.
 func (e *execCalls) enter(ctx context.Context, instance string) error {
 	for {
 		e.mu.Lock()
@@ -55,7 +56,7 @@ func (e *execCalls) leave(instance string) {
 	e.left = make(chan struct{})
 }
 
-// GuestAgent implements hypervisor.GuestAgents.
+// GuestAgent implements hypervisor.GuestAgentProvider.
 func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (guestexec.Agent, error) {
 	dom, devices, err := d.devicesNow(ctx, instance, epoch)
 	switch {
@@ -66,16 +67,19 @@ func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (
 	case !d.hasAgent(ctx, instance, dom):
 		return nil, guestexec.ErrNoAgent
 	}
+
 	return func(ctx context.Context, request string) (string, error) {
 		if err := d.execCalls.enter(ctx, instance); err != nil {
 			return "", err
 		}
 		defer d.execCalls.leave(instance)
+
 		if _, frozen := d.freezing.Load(instance); frozen {
 			return "", errors.New("the guest's file systems are frozen for a snapshot")
 		}
+
 		var answer golibvirt.OptString
-		// The call is not cancelled, because reach would then treat the guest's QEMU as stuck.
+		// The call ignores cancellation, because callQEMU would then treat the guest's QEMU as stuck.
 		err := d.reach(context.WithoutCancel(ctx), instance, 2*agentLimit, false, func(l *golibvirt.Libvirt) (err error) {
 			answer, err = l.QEMUDomainAgentCommand(dom, request, int32(execLimit.Seconds()), 0)
 			return err

@@ -14,7 +14,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// hostDevices adds the parts of the host that libvirt finds an address for: whole disks and USB devices.
+// addHostDevices passes the host's whole disks and USB devices through to the guest. libvirt chooses their addresses in
+// the guest. addVFIODevices handles PCI devices.
 func hostDevices(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	for _, dev := range spec.HostDevices {
 		switch {
@@ -31,8 +32,9 @@ func hostDevices(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// wholeDisk is a disk of the host as a raw virtio disk. It bypasses the host's page cache. The guest sees I/O errors,
-// so that its RAID or ZFS can handle them.
+// wholeDisk returns a block device of the host as a raw virtio disk. Cache "none" bypasses the host's page cache, which
+// Linux's native asynchronous I/O requires. The guest sees I/O errors ("report"), so that its RAID or ZFS can handle
+// them.
 func wholeDisk(dev hypervisor.HostDevice, name string) libvirtxml.DomainDisk {
 	disk := libvirtxml.DomainDisk{
 		Device: "disk",
@@ -52,8 +54,8 @@ func wholeDisk(dev hypervisor.HostDevice, name string) libvirtxml.DomainDisk {
 	return disk
 }
 
-// usbAlias is the start of a USB device's alias in the domain. The address's Connection follows it.
-// libvirt keeps aliases that start with "ua-".
+// usbAlias returns the prefix of a USB device's alias, its name in the domain. USBAddress.Connection follows the
+// prefix. libvirt accepts a user-defined alias only if it starts with "ua-".
 func usbAlias(id string) string { return fmt.Sprintf("ua-usb-%.8x-", sha256.Sum256([]byte(id))) }
 
 // usbHostdev names the device by its address, because libvirt cannot select a device by its serial number.
@@ -81,18 +83,19 @@ func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hy
 	case dev.USB == (hypervisor.USBAddress{}):
 		return nil, errors.New("only USB devices can be plugged into a running guest")
 	}
+
 	h := usbHostdev(dev)
 	text, err := h.Marshal()
 	return attach(text), err
 }
 
-// usbPart is what readParts needs of a hostdev element.
+// hostdevXML is the part of a hostdev element that readDevices needs.
 type usbPart struct {
 	Alias struct {
 		Name string `xml:"name,attr"`
 	} `xml:"alias"`
 	Address struct {
-		Bus    string `xml:"bus,attr"` // that of a PCI device is hexadecimal
+		Bus    string `xml:"bus,attr"` // a string, because a PCI device's bus is hexadecimal
 		Device int    `xml:"device,attr"`
 	} `xml:"source>address"`
 }
@@ -125,18 +128,22 @@ func deviceIDs(spec hypervisor.Spec) []string {
 	return ids
 }
 
-// vfio adds PCI functions and mediated devices. They get root ports after all others, so the guest's other devices keep
-// their addresses and names. libvirt binds the functions to vfio-pci at the start, and gives them back when QEMU ends.
+// addVFIODevices passes PCI functions and mediated devices (slices of a device such as a GPU) through to the guest.
+// They get the last PCIe root ports, so the guest's other devices keep their addresses and names. With Managed, libvirt
+// binds each function to the vfio-pci driver at the start, and returns it to the host's driver when QEMU exits.
 func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	if !slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
 		return nil
 	}
+
 	have := 0
 	for _, c := range d.Devices.Controllers {
 		if c.Model == "pcie-root-port" {
 			have++
 		}
 	}
+
+	// Each slot of the host becomes slot 0 behind its own root port. A port's index is also the number of its bus.
 	last := max(have, onPorts(d.Devices))
 	for _, dev := range spec.HostDevices {
 		slots, err := vfioSlots(dev)
@@ -149,6 +156,7 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 				h.Address = &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{
 					Domain: new(uint(0)), Bus: new(uint(last)), Slot: new(uint(0)), Function: new(uint(n)),
 				}}
+				// Without this flag, the guest would look only for function 0.
 				if n == 0 && len(functions) > 1 {
 					h.Address.PCI.MultiFunction = "on"
 				}
@@ -156,6 +164,7 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 			}
 		}
 	}
+
 	for n := have + 1; n <= last; n++ {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "pci", Index: new(uint(n)), Model: "pcie-root-port"})
 	}
@@ -163,8 +172,8 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	return nil
 }
 
-// vfioSlots returns a device's functions by their slot on the host. The functions of a card stay together, because the
-// drivers of a GPU and of its sound function expect that.
+// vfioSlots groups a device's PCI functions by their slot on the host. The functions of a card must stay together,
+// because the drivers of a GPU and of its audio function expect that.
 func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, err error) {
 	if dev.MDev != "" {
 		return [][]libvirtxml.DomainHostdev{{{SubsysMDev: &libvirtxml.DomainHostdevSubsysMDev{
@@ -172,6 +181,7 @@ func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, e
 			Source: &libvirtxml.DomainHostdevSubsysMDevSource{Address: &libvirtxml.DomainAddressMDev{UUID: dev.MDev}},
 		}}}}, nil
 	}
+
 	var previous [3]uint
 	for i, address := range dev.PCI {
 		var domain, bus, slot, function uint
@@ -190,21 +200,26 @@ func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, e
 	return slots, nil
 }
 
-// ovmfWindowMiB is the default size of the 64-bit window in which OVMF places the memory regions of PCI devices.
+// ovmfWindowMiB is the default size of the 64-bit address range in which OVMF, QEMU's UEFI firmware, places the memory
+// regions of PCI devices.
 const ovmfWindowMiB = 32 << 10
 
-// namedModelBits is the width of the physical addresses of a named processor model.
+// namedModelAddressBits is the width of physical addresses in a guest with a named CPU model.
 const namedModelBits = 40
 
-// addressSpace makes room for the memory regions of large GPUs, and keeps all regions within reach of the IOMMU.
+// sizeAddressSpace makes room for the memory regions of large GPUs, and keeps all regions at addresses that the IOMMU
+// can translate.
 //
-// A region is aligned to its size, so the window is at least twice as large as the regions. SeaBIOS, and the firmware of
-// arm64, size their windows themselves. Firmware puts the window near the top of the processor's addresses, and many of
-// Intel's IOMMUs translate fewer bits than their processors have. VFIO then fails to map the regions.
+// A region is aligned to its size, so the firmware's address window must be at least twice as large as the regions.
+// Only OVMF on x86-64 must be told; SeaBIOS and arm64's firmware size the window themselves.
+//
+// Firmware puts the window near the top of the processor's address range. Many Intel IOMMUs translate fewer address
+// bits than their processors have, and VFIO would then fail to map the regions.
 func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.ARM64() {
 		return
 	}
+
 	var mmioMiB int64
 	var widths []int
 	for _, dev := range spec.HostDevices {
@@ -215,7 +230,7 @@ func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 
 	large := 2*mmioMiB > ovmfWindowMiB
-	if large && spec.UEFI != nil { // libvirt's own element for fw_cfg refuses OVMF's names
+	if large && spec.UEFI != nil { // libvirt's element for firmware settings (fw_cfg) refuses OVMF's names
 		window := uint64(1) << bits.Len64(uint64(2*mmioMiB-1))
 		addQEMUArgs(d, "-fw_cfg", fmt.Sprintf("name=opt/ovmf/X-PciMmio64Mb,string=%d", window))
 	}
@@ -223,7 +238,8 @@ func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		return
 	}
 
-	// The limit applies only to a guest that has the host's width, which a named model does not have by default.
+	// host-phys-bits gives the guest the host's address width, which a named CPU model does not have by default. The
+	// limit below has no effect without it.
 	if large || (len(widths) > 0 && slices.Min(widths) < namedModelBits) {
 		addQEMUArgs(d, "-global", "x86_64-cpu.host-phys-bits=on")
 	}

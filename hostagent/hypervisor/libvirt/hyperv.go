@@ -5,15 +5,21 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// spinlockRetries is how often a guest spins on a lock before it tells the hypervisor: QEMU's documented 0x1fff.
+// spinlockRetries is how often a guest spins on a lock before it notifies the hypervisor. QEMU's documentation uses
+// this value, 0x1fff.
 const spinlockRetries = 8191
 
-// hyperV gives a Windows guest Hyper-V enlightenments. They are listed by name, because passthrough blocks migration.
+// addHyperV gives a Windows guest "enlightenments": interfaces of Microsoft's Hyper-V that KVM imitates, and that are
+// faster than emulated hardware. They are listed by name, because passing the host's list through blocks migration.
 // Without KVM, QEMU would refuse to start with them.
 func hyperV(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.HyperV || spec.Accel != hypervisor.KVM {
 		return
 	}
+
+	// Relaxed keeps Windows from crashing when the host delays a vCPU. VAPIC, IPI and TLBFlush make interrupts and TLB
+	// flushes cheaper. STimer provides efficient timers, and needs Synic, VPIndex and the clock below. Runtime and
+	// Frequencies report the vCPUs' run time and the timers' rates.
 	on := libvirtxml.DomainFeatureState{State: "on"}
 	d.Features.HyperV = &libvirtxml.DomainFeatureHyperV{
 		Relaxed: &on, VAPIC: &on, VPIndex: &on, Runtime: &on, Synic: &on, IPI: &on, Frequencies: &on,
@@ -24,7 +30,7 @@ func hyperV(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.Clock.Timer = append(d.Clock.Timer, libvirtxml.DomainTimer{Name: "hypervclock", Present: "yes"})
 }
 
-// inheritHyperV gives d exactly the enlightenments that a guest booted with, whatever this release would choose.
+// inheritHyperV gives d exactly the enlightenments that a guest booted with, even if this release would choose others.
 func inheritHyperV(d, theirs *libvirtxml.Domain) {
 	var has *libvirtxml.DomainFeatureHyperV
 	if theirs.Features != nil {

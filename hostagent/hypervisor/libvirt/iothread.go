@@ -12,11 +12,13 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// ioThreadsSince is the major version of QEMU from which disks are served by I/O threads. Debian 12's QEMU 7.2 aborts in
-// nbd_blockdev_client_closed when a client disconnects from the NBD export of such a disk, and every snapshot does that.
+// minIOThreadQEMU is the first major version of QEMU on which disks get I/O threads, which take disk requests off
+// QEMU's main loop. Debian 12's QEMU 7.2 aborts in nbd_blockdev_client_closed when a client disconnects from the NBD
+// export of such a disk, and every snapshot does that.
 const ioThreadsSince = 9
 
-// onThisHost completes a spec with the host's settings and with what its QEMU can do.
+// withHostSettings returns spec with the host's settings added, and with the I/O threads idle if QEMU is too old for
+// them.
 func (d *Driver) onThisHost(ctx context.Context, spec hypervisor.Spec) hypervisor.Spec {
 	spec.Host = d.opt.Host
 	if spec.IOThreads > 0 {
@@ -40,6 +42,7 @@ func (d *Driver) qemuMajor(ctx context.Context) (int, error) {
 		_, err = fmt.Sscanf(string(out), "QEMU emulator version %d", &major)
 		return major, err
 	}
+
 	var version uint64
 	err := d.conn.call(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
 		version, err = l.ConnectGetVersion()
@@ -57,6 +60,7 @@ func nextIOThread(d *libvirtxml.Domain) *uint {
 	if d.IOThreads == 0 {
 		return nil
 	}
+
 	load := make([]int, d.IOThreads)
 	for _, disk := range d.Devices.Disks {
 		if id := ioThreadOf(disk); id != nil && *id >= 1 && *id <= d.IOThreads {
@@ -66,7 +70,7 @@ func nextIOThread(d *libvirtxml.Domain) *uint {
 	return new(uint(slices.Index(load, slices.Min(load)) + 1))
 }
 
-// ioThreadOf returns nil for a disk that QEMU's main loop serves.
+// ioThreadOf returns the number of a disk's I/O thread, or nil if QEMU's main loop serves the disk.
 func ioThreadOf(disk libvirtxml.DomainDisk) *uint {
 	if disk.Driver == nil {
 		return nil

@@ -17,12 +17,13 @@ import (
 
 var _ hypervisor.Loader = (*Driver)(nil)
 
-// diskSocket has a name that AppArmor's policy lets that guest's QEMU alone use: see migrateDir.
+// diskSocket returns a socket path that AppArmor lets only this guest's QEMU use. See socketDir.
 func (d *Driver) diskSocket(instance, volume string) string {
 	return fmt.Sprintf("%s/%s.tunnelmigrate.dest.%s", migrateDir, volume, DomainName(d.opt.Prefix, instance))
 }
 
-// DiskSocket implements hypervisor.Loader. The agent calls it every second for each loading volume, so it must be cheap.
+// DiskSocket implements hypervisor.DiskLoader. The agent calls it every second for each loading volume, so it must be
+// cheap.
 func (d *Driver) DiskSocket(ctx context.Context, instance, volume string) (string, error) {
 	if err := os.MkdirAll(migrateDir, 0o700); err != nil {
 		return "", err
@@ -34,11 +35,13 @@ func (d *Driver) DiskSocket(ctx context.Context, instance, volume string) (strin
 	return d.diskSocket(instance, volume), os.Chown(migrateDir, uid, gid)
 }
 
-// Load implements hypervisor.Loader, by libvirt's block pull. The definition of the guest that runs loses the server at its end.
+// Load implements hypervisor.DiskLoader with a block pull, a QEMU job that copies the data of a disk's backing chain
+// into its top file. When the pull completes, libvirt removes the NBD server from the running guest's definition.
 func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial string) (percent int, whole bool, err error) {
 	fail := func(err error) (int, bool, error) {
 		return 0, false, fmt.Errorf("load %s of %s/%d: %w", serial, instance, epoch, err)
 	}
+
 	dom, have, err := d.devicesNow(ctx, instance, epoch)
 	if err != nil {
 		return fail(err)
@@ -48,6 +51,7 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 		return fail(errors.New("the disk is not attached to the guest"))
 	}
 	disk := have.Disks[at]
+
 	var found int32
 	var done, all uint64
 	err = d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
@@ -67,21 +71,23 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 		}
 		return 100, true, nil
 	}
+
 	if err := d.startPull(ctx, instance, dom, disk.Target.Dev); err != nil && !hasJob(err) {
 		return fail(noGuest(err))
 	}
 	return 0, false, nil
 }
 
-// hasJob knows libvirt's answer when a backup has the disk.
+// isDiskBusy reports whether err is libvirt's error for a disk that has another job, such as a backup.
 func hasJob(err error) bool { return strings.Contains(err.Error(), "already in active block job") }
 
-// flush has QEMU write down what it knows of where a disk's data is. Without that a power cut would lose what was brought over,
-// and libvirt has no call for it.
+// flush has QEMU write a disk's cached qcow2 metadata to its file. Without that, a power failure would lose the loaded
+// data. libvirt has no call for it, so flush uses the qemu-io command of QEMU's human monitor.
 func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domain, disk libvirtxml.DomainDisk) error {
 	if disk.Alias == nil {
 		return errors.New("the disk has no name in QEMU")
 	}
+
 	device := "/machine/peripheral/" + disk.Alias.Name
 	if !onSATA(disk) && !onSCSI(disk) {
 		device += "/virtio-backend"
@@ -92,6 +98,7 @@ func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domai
 	if err != nil {
 		return err
 	}
+
 	var said string
 	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
 		said, err = l.QEMUDomainMonitorCommand(dom, string(command), 0)
@@ -100,6 +107,7 @@ func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domai
 	if err != nil {
 		return err
 	}
+
 	var answer struct {
 		Return string
 		Error  any

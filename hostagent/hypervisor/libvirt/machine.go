@@ -15,7 +15,7 @@ import (
 
 var _ hypervisor.Machiner = (*Driver)(nil)
 
-// Machines implements hypervisor.Machiner.
+// Machines implements hypervisor.MachineTypeLister.
 func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, error) {
 	if d.opt.Host.Emulator != "" { // libvirt's capabilities describe only its default QEMU
 		help, err := exec.CommandContext(ctx, d.opt.Host.Emulator, "-machine", "help").Output()
@@ -24,6 +24,7 @@ func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, er
 		}
 		return machinesInHelp(string(help), d.opt.Host.Arch), nil
 	}
+
 	var text string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		text, err = l.ConnectGetCapabilities()
@@ -42,6 +43,7 @@ func machinesOf(capabilities, virtType string, arch cpuarch.Arch) ([]string, err
 	if err := caps.Unmarshal(capabilities); err != nil {
 		return nil, err
 	}
+
 	var out []string
 	for _, g := range caps.Guests {
 		if g.OSType != "hvm" || g.Arch.Name != arch.QEMU() {
@@ -49,21 +51,23 @@ func machinesOf(capabilities, virtType string, arch cpuarch.Arch) ([]string, err
 		}
 		all := g.Arch.Machines
 		for _, d := range g.Arch.Domains {
-			if d.Type == virtType && len(d.Machines) > 0 { // where they are not those of all
+			if d.Type == virtType && len(d.Machines) > 0 { // a domain type can override the architecture's list
 				all = d.Machines
 			}
 		}
+
 		for _, m := range all {
 			if strings.HasPrefix(m.Name, arch.MachinePrefix()) {
 				out = append(out, m.Name)
 			}
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out), nil
 }
 
-// machinesInHelp reads the same versions from the output of QEMU's "-machine help".
+// machinesInHelp reads the versions of an architecture's machine type from the output of QEMU's "-machine help".
 func machinesInHelp(help string, arch cpuarch.Arch) []string {
 	var out []string
 	for line := range strings.Lines(help) {

@@ -12,8 +12,9 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// memorySharing keeps KSM away from a guest's memory, unless the host allows merging. The time that a write takes shows a
-// guest whether another guest has the same page. The guest cannot see the setting, so it may change in a migration.
+// setMemorySharing excludes a guest's memory from the kernel's merging of identical pages (KSM), unless the host allows
+// merging. A write to a merged page is slower, so a guest could find out what another guest has in memory. The guest
+// cannot see the setting, so it may change in a migration.
 func memorySharing(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Host.MemorySharing {
 		d.MemoryBacking = cmp.Or(d.MemoryBacking, &libvirtxml.DomainMemoryBacking{})
@@ -28,7 +29,7 @@ func (d *Driver) ReadMemory() hypervisor.Memory { return readMemory(os.DirFS("/"
 
 func readMemory(root fs.FS, prefix string) (m hypervisor.Memory) {
 	read := func(file string) string {
-		text, _ := fs.ReadFile(root, file) // the kernel may lack PSI or KSM, and a guest may have just ended
+		text, _ := fs.ReadFile(root, file) // the kernel may lack pressure statistics or KSM, and a guest may have just ended
 		return strings.TrimSpace(string(text))
 	}
 

@@ -7,26 +7,25 @@ import (
 	"strings"
 )
 
-// namespace is that of our element in a domain's metadata. It is how a domain is
-// known to be ours, and of which epoch.
+// metadataNamespace is the XML namespace of Mica's element in a domain's metadata. That element marks the domain as
+// Mica's, and stores its epoch (the boot number).
 const namespace = "https://github.com/micacloud/mica/xmlns/boot/1"
 
-// bootElement is <mica:boot xmlns:mica=... instance="i-..." epoch="1"/>. A guest with a TPM has an
-// attribute more, the file where its state is kept.
+// bootElement is Mica's metadata in a domain: <mica:boot xmlns:mica=... instance="i-..." epoch="1"/>.
 type bootElement struct {
 	XMLName  xml.Name `xml:"boot"`
 	Instance string   `xml:"instance,attr"`
 	Epoch    int64    `xml:"epoch,attr"`
-	TPM      string   `xml:"tpm,attr"`
+	TPM      string   `xml:"tpm,attr"` // the file that stores the TPM's state, if the guest has a TPM
 	// Devices has the IDs of the guest's host devices, separated by spaces. A USB device stays listed while it is unplugged.
 	Devices string `xml:"devices,attr"`
-	// HostID and DataDir name the guest's owner.
+	// HostID and DataDir identify the installation of Mica that started the guest.
 	HostID  string `xml:"host,attr"`
 	DataDir string `xml:"data-dir,attr"`
 }
 
-// metadataXML returns the element. It is written by hand as encoding/xml knows no
-// prefixes, which libvirt insists on.
+// metadataXML formats the element by hand, because libvirt requires a namespace prefix and encoding/xml cannot write
+// one.
 func metadataXML(e bootElement) (string, error) {
 	instance, epoch := e.Instance, e.Epoch
 	if epoch <= 0 {
@@ -37,6 +36,7 @@ func metadataXML(e bootElement) (string, error) {
 			return "", fmt.Errorf("invalid instance ID %q: a domain name can only contain a-z, 0-9 and -", instance)
 		}
 	}
+
 	more := ""
 	optional := []struct{ name, value string }{{"tpm", e.TPM}, {"devices", e.Devices}, {"host", e.HostID}, {"data-dir", e.DataDir}}
 	for _, attr := range optional {
@@ -49,12 +49,13 @@ func metadataXML(e bootElement) (string, error) {
 		}
 		more += fmt.Sprintf(` %s="%s"`, attr.name, &value)
 	}
+
 	return fmt.Sprintf(`<mica:boot xmlns:mica=%q instance=%q epoch="%d"%s/>`, namespace, instance, epoch, more), nil
 }
 
 var errNotOurs = errors.New("the domain has no Mica metadata")
 
-// parseMetadata reads the element as libvirt gives it back.
+// parseMetadata parses the element that libvirt returns.
 func parseMetadata(s string) (e bootElement, err error) {
 	if err := xml.Unmarshal([]byte(s), &e); err != nil {
 		return e, fmt.Errorf("metadata %q: %w", s, err)

@@ -19,30 +19,40 @@ var (
 	_ hypervisor.Socketed = (*Driver)(nil)
 )
 
-// migrateDir is where the sockets of migrations are. Debian's and Ubuntu's AppArmor policy lets a
-// guest's QEMU bind and connect to names below /run/libvirt that end as those of libvirt's own
-// tunnels do, and to few others. It is in a folder of QEMU's own: the one above is root's.
+// socketDir holds the sockets of migrations, backups and loading disks. The AppArmor policy of Debian and Ubuntu lets a
+// guest's QEMU use few sockets. It allows those below /run/libvirt whose names end in ".tunnelmigrate.dest." and the
+// domain's name, as libvirt's migration tunnels do, so Mica's sockets have such names. QEMU's user owns this directory;
+// its parent belongs to root.
 const migrateDir = "/run/libvirt/qemu/mica"
 
-// MigrationSocket implements hypervisor.Socketed.
+// MigrationSocket implements hypervisor.SocketMigrator.
 func (d *Driver) MigrationSocket(instance string, epoch int64, stream string) string {
 	return fmt.Sprintf("%s/%d.%s.tunnelmigrate.dest.%s", migrateDir, epoch, stream, DomainName(d.opt.Prefix, instance))
 }
 
-// sendLimit bounds the transfer itself; who sends gives up by its context long before.
+// longCallTimeout is the timeout of calls that have no useful limit, such as a migration's transfer. Callers give up
+// much earlier through their context.
 const sendLimit = 24 * time.Hour
 
-// migrateFlags are those of both sides: the guest stays defined here until we say
-// otherwise, arrives paused, and is slowed down if it writes faster than the wire.
+// migrateFlags returns the flags of a migration, which both hosts pass:
+//
+//   - Live: the guest keeps running while its memory is copied.
+//   - PersistDest: the domain is persistent on the destination too. It stays defined on the source until Mica forgets it.
+//   - Paused: the guest arrives paused, so that Mica decides when it runs.
+//   - ChangeProtection: libvirt refuses changes to the domain during the migration.
+//   - AutoConverge: QEMU slows down a guest that changes its memory faster than the network can copy it.
+//   - AbortOnError: an I/O error on a disk cancels the migration.
+//   - NonSharedInc: without shared storage, copy each disk's top file. The destination already has the backing images.
 func migrateFlags(r hypervisor.Route) golibvirt.DomainMigrateFlags {
 	f := golibvirt.MigrateLive | golibvirt.MigratePersistDest | golibvirt.MigratePaused |
 		golibvirt.MigrateChangeProtection | golibvirt.MigrateAutoConverge | golibvirt.MigrateAbortOnError
 	if r.Disks == "" {
-		return f | golibvirt.MigrateUnsafe // libvirt cannot tell that the storage is shared: we know
+		return f | golibvirt.MigrateUnsafe // libvirt cannot always detect that the storage is shared, and would refuse
 	}
 	return f | golibvirt.MigrateNonSharedInc
 }
 
+// routeParams returns the migration parameters that direct QEMU's data to the route's Unix sockets.
 func routeParams(r hypervisor.Route, more ...golibvirt.TypedParam) []golibvirt.TypedParam {
 	p := append(more, stringParam(golibvirt.MigrateParamURI, "unix://"+r.Memory))
 	if r.Disks != "" {
@@ -55,8 +65,8 @@ func stringParam(name, value string) golibvirt.TypedParam {
 	return golibvirt.TypedParam{Field: name, Value: *golibvirt.NewTypedParamValueString(value)}
 }
 
-// own opens a connection for one migration alone: libvirt ties what is half done to it,
-// and calls on it may take long.
+// openSession opens a separate connection to libvirtd, for calls that may take long. Each migration needs its own
+// connection, because libvirt aborts an unfinished migration when the connection closes.
 func (d *Driver) own(ctx context.Context) (*session, error) {
 	s, err := connect(ctx, d.opt.Sockets, d.opt.URI, d.opt.CallLimit)
 	if err != nil {
@@ -65,19 +75,20 @@ func (d *Driver) own(ctx context.Context) (*session, error) {
 	return s, nil
 }
 
-// sending is a migration as its source sees it.
+// outgoingMigration is a migration on its source host.
 type sending struct {
 	d      *Driver
 	s      *session
 	dom    golibvirt.Domain
 	flags  golibvirt.DomainMigrateFlags
-	cookie []byte
+	cookie []byte // libvirt's data from the Perform phase, for the destination's Finish
 
 	instance string
 }
 
-// Send implements hypervisor.Migrator: libvirt's own protocol, of which each step is a
-// call to this host's libvirtd.
+// Send implements hypervisor.Migrator. It drives the five phases of libvirt's migration protocol: Begin on the source,
+// Prepare on the destination, Perform on the source, Finish on the destination, and Confirm on the source. Each host
+// calls only its local libvirtd, and Mica carries libvirt's data (cookies) between them.
 func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
 	fail := func(err error) error { return fmt.Errorf("send %s/%d: %w", instance, epoch, err) }
 	dom, g, err := d.find(ctx, instance)
@@ -89,6 +100,8 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	case g.State != hypervisor.Running:
 		return nil, fail(hypervisor.ErrState)
 	}
+
+	// Clean up after an earlier, failed migration.
 	if err := d.EndSending(ctx, instance, epoch); err != nil {
 		return nil, fail(err)
 	}
@@ -97,6 +110,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 		return nil, fail(err)
 	}
 	defer allow()
+
 	s, err := d.own(ctx)
 	if err != nil {
 		return nil, fail(err)
@@ -112,6 +126,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	return m, nil
 }
 
+// send runs the phases from Begin to Finish. After a failure, it lets the guest continue on this host.
 func (m *sending) send(ctx context.Context, route hypervisor.Route, to hypervisor.Receiver) error {
 	var offer hypervisor.Offer
 	err := m.s.within(ctx, m.d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -124,18 +139,21 @@ func (m *sending) send(ctx context.Context, route hypervisor.Route, to hyperviso
 	if err != nil {
 		return err
 	}
+
 	answer, err := to.Prepare(ctx, offer)
-	if err == nil && len(answer.Cookie) == 0 { // which ends libvirtd 9
+	if err == nil && len(answer.Cookie) == 0 { // an empty cookie crashes libvirtd 9
 		err = errors.New("the other host sent no libvirt migration data")
 	}
 	if err != nil {
 		return errors.Join(err, m.confirm(true))
 	}
+
 	if len(answer.Bitmaps) > 0 {
 		err = m.performWithChanges(ctx, route, answer)
 	} else {
 		err = m.perform(ctx, route, answer)
 	}
+
 	if err == nil {
 		err = to.Finish(ctx, m.cookie, false)
 	} else {
@@ -149,22 +167,23 @@ func (m *sending) send(ctx context.Context, route hypervisor.Route, to hyperviso
 	return nil
 }
 
-// perform sends all of the guest, and leaves it paused here.
+// perform transfers the guest, and leaves it paused on this host.
 func (m *sending) perform(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) error {
 	params := routeParams(route, stringParam(golibvirt.MigrateParamPersistXML, answer.Definition))
 	stop := context.AfterFunc(ctx, func() {
 		_ = m.s.within(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return l.DomainAbortJob(m.dom) })
 	})
 	defer stop()
-	// Not with ctx: the call returns when the job was aborted, and until then it is not
-	// known what became of the guest.
+
+	// The call ignores ctx. Cancelling ctx aborts the job above, and the guest's state is unknown until this call has
+	// returned.
 	return m.s.within(context.WithoutCancel(ctx), sendLimit, func(l *golibvirt.Libvirt) (err error) {
 		m.cookie, err = l.DomainMigratePerform3Params(m.dom, nil, params, answer.Cookie, m.flags)
 		return err
 	})
 }
 
-// confirm ends the guest here, or lets it run on.
+// confirm ends the guest on this host, or resumes it if the migration was cancelled.
 func (m *sending) confirm(cancelled bool) error {
 	var flag int32
 	if cancelled {
@@ -175,14 +194,14 @@ func (m *sending) confirm(cancelled bool) error {
 	})
 }
 
-// Release implements hypervisor.Sent.
+// Release implements hypervisor.SentGuest.
 func (m *sending) Release(context.Context) error {
 	defer m.s.conn.Close()
-	_ = removeSocket(m.d.mirrorSocket(m.instance)) // otherwise the guest's next migration from here removes it
+	_ = removeSocket(m.d.mirrorSocket(m.instance)) // if this fails, the guest's next migration from this host removes the socket
 	return m.confirm(false)
 }
 
-// arriving is a migration as its destination sees it.
+// incomingMigration is a migration on its destination host.
 type arriving struct {
 	d      *Driver
 	s      *session
@@ -190,7 +209,7 @@ type arriving struct {
 	answer hypervisor.Answer
 	route  hypervisor.Route
 
-	hasBases bool // the source fills the disks itself: see migrate_changes.go
+	hasBases bool // this host has older copies of disks, and the source sends only the changes: see migrate_changes.go
 }
 
 // Receive implements hypervisor.Migrator.
@@ -204,6 +223,7 @@ func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 
 func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
 	fail := func(err error) error { return fmt.Errorf("receive %s/%d: %w", spec.Instance, spec.Epoch, err) }
+
 	_, g, err := d.find(ctx, spec.Instance)
 	switch {
 	case errors.Is(err, hypervisor.ErrNoGuest):
@@ -212,6 +232,7 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	default:
 		return nil, fail(fmt.Errorf("%w (%d)", hypervisor.ErrEpoch, g.Epoch))
 	}
+
 	if err := d.compareCPU(ctx, spec, offer.CPU); err != nil {
 		return nil, fail(err)
 	}
@@ -223,20 +244,25 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	if err != nil {
 		return nil, fail(fmt.Errorf("libvirt's migration data from the other host: %w", err))
 	}
+
 	s, err := d.own(ctx)
 	if err != nil {
 		return nil, fail(err)
 	}
-	if spec.TPM() != "" { // the other host sends it
+
+	if spec.TPM() != "" { // the migration carries the TPM's state, so remove any stale state
 		if err := os.RemoveAll(d.tpmFolder(spec.Instance)); err != nil {
 			_ = s.conn.Close()
 			return nil, fail(err)
 		}
 	}
+
 	m := &arriving{d: d, s: s, name: DomainName(d.opt.Prefix, spec.Instance), route: route, answer: hypervisor.Answer{Definition: xml}}
 	m.hasBases = slices.ContainsFunc(spec.Disks, func(v hypervisor.Disk) bool { return v.Backing != nil && v.Backing.Socket != "" })
 	d.forgetReboots(spec.Instance)
 	d.startAnew(spec.Instance)
+
+	// Prepare starts a QEMU that waits for the guest's memory.
 	if err = d.lend(ctx, s, route); err == nil {
 		err = d.withSecrets(ctx, secretsOf(spec.Disks), func() error {
 			return s.within(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -246,6 +272,7 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 			})
 		})
 	}
+
 	if err == nil {
 		err = d.checkFeaturesKept(ctx, spec.Instance, cpu)
 	}
@@ -256,15 +283,16 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	return m, nil
 }
 
-// Answer implements hypervisor.Arriving.
+// Answer implements hypervisor.IncomingGuest.
 func (m *arriving) Answer() hypervisor.Answer { return m.answer }
 
-// Finish implements hypervisor.Arriving.
+// Finish implements hypervisor.IncomingGuest.
 func (m *arriving) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
 	var flag int32
 	if cancelled {
 		flag = 1
 	}
+
 	err := m.s.within(ctx, m.d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
 		params := routeParams(m.route, stringParam(golibvirt.MigrateParamDestName, m.name))
 		dom, _, err := l.DomainMigrateFinish3Params(params, cookie, uint32(migrateFlags(m.route)), flag)
@@ -276,16 +304,16 @@ func (m *arriving) Finish(ctx context.Context, cookie []byte, cancelled bool) er
 		return qmp{l, dom}.stopNBDServer()
 	})
 	if cancelled {
-		return nil // there is no domain to return, which is an answer like a failure
+		return nil // libvirt always returns an error for a cancelled migration, because it has no domain to return
 	}
 	return err
 }
 
-// Close implements hypervisor.Arriving: libvirt ends what has not finished.
+// Close implements hypervisor.IncomingGuest. Closing the connection makes libvirt abort an unfinished migration.
 func (m *arriving) Close() { _ = m.s.conn.Close() }
 
-// lend makes the folder of the sockets QEMU's own: it makes them there, and nobody else
-// may.
+// chownSocketDir gives the sockets' directory to QEMU's user, so that QEMU, and no other unprivileged user, can create
+// sockets there.
 func (d *Driver) lend(ctx context.Context, s *session, route hypervisor.Route) error {
 	uid, gid, err := d.qemuUser(ctx, s)
 	if err != nil {
@@ -294,14 +322,15 @@ func (d *Driver) lend(ctx context.Context, s *session, route hypervisor.Route) e
 	return os.Chown(filepath.Dir(route.Memory), uid, gid)
 }
 
-// rehome returns the definition of a guest on the host that takes it. It is that host's
-// own; the other's is only asked for what the guest has seen: the machine's version, the
-// processor, and where the devices are on their buses.
+// destinationXML returns the definition of a migrating guest on this host. It builds the definition from spec, and
+// takes from the source's definition only what the guest can see: the machine type, the processor, and the devices' bus
+// addresses.
 func rehome(prefix, definition string, spec hypervisor.Spec) (string, error) {
 	var theirs libvirtxml.Domain
 	if err := theirs.Unmarshal(definition); err != nil {
 		return "", fmt.Errorf("domain definition from the other host: %w", err)
 	}
+
 	d, err := inherit(prefix, &theirs, spec)
 	if err != nil {
 		return "", err

@@ -17,8 +17,9 @@ import (
 	"github.com/micacloud/mica/internal/base/failpoint"
 )
 
-// libvirt can only mirror a disk's whole file. If the destination has an earlier state of a disk, the driver therefore fills the
-// destination's NBD exports itself, and has libvirt migrate the guest as if the storage were shared:
+// libvirt can only mirror a disk's whole file. If the destination has an older copy of a disk, the driver therefore writes the
+// changes to the destination's NBD (Network Block Device) exports itself, and has libvirt migrate the guest as if the storage
+// were shared:
 //
 //  1. A mirror job repeats each new write of the guest on the destination, and copies nothing else.
 //  2. The driver copies the clusters that a dirty bitmap marks. See mirrorLink for how both are kept in order.
@@ -29,18 +30,20 @@ import (
 
 var _ hypervisor.ChangeSender = (*Driver)(nil)
 
-// mirrorPrefix begins the names of all jobs, nodes, exports and bitmaps that such a migration creates in QEMU.
+// mirrorPrefix begins the names of all jobs, block nodes, exports and bitmaps that such a migration creates in QEMU.
 const mirrorPrefix = "mica-move-"
 
-// activeMirrorsSince is the first QEMU whose mirror jobs can safely start in the mode write-blocking while the guest writes.
+// minActiveMirrorQEMU is the first QEMU version (7.2) whose mirror jobs can safely start in write-blocking mode while
+// the guest writes.
 const activeMirrorsSince = 7_002_000
 
-// mirrorSocket is where QEMU's mirror jobs connect. Its file exists for as long as QEMU may have anything to clean up.
+// mirrorSocket returns the socket to which QEMU's mirror jobs connect. Its file is also a marker: it exists as long as
+// QEMU may have jobs or nodes to clean up.
 func (d *Driver) mirrorSocket(instance string) string {
 	return d.MigrationSocket(instance, 0, "mirror")
 }
 
-// changesSocket is where QEMU serves the guest's disks with their bitmaps.
+// changesSocket returns the socket on which QEMU exports the guest's disks with their dirty bitmaps.
 func (d *Driver) changesSocket(instance string) string {
 	return d.MigrationSocket(instance, 0, "dirty")
 }
@@ -57,19 +60,20 @@ func (d *Driver) SendsChanges(ctx context.Context) bool {
 
 // mirroredDisk is a disk that the driver sends itself.
 type mirroredDisk struct {
-	name   string // of its job, its target node, its export here and the copy of its bitmap
-	node   string // the qcow2 node of its file
-	export string // on the destination
-	sync   string // what the job copies besides new writes: none, top or full
-	bitmap string // with none, the bitmap of the changes that the destination lacks
+	name   string // names its mirror job, its target node, its local export and the copy of its bitmap
+	node   string // QEMU's block node for the disk's qcow2 file
+	export string // the name of its NBD export on the destination
+	sync   string // the data that the job copies besides new writes: "none", "top" (the top file) or "full"
+	bitmap string // if sync is "none", the dirty bitmap of the changes that the destination lacks
 }
 
-// monitor runs QMP commands on the migration's connection. A canceled context must not leave a command running unobserved.
+// monitor runs commands of QEMU's control protocol (QMP) on the migration's connection. It takes no context, because
+// returning on cancellation would leave a command running with an unknown outcome.
 func (m *sending) monitor(call func(qmp) error) error {
 	return m.s.within(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return call(qmp{l, m.dom}) })
 }
 
-// performWithChanges is perform for a destination that has an earlier state of some disks.
+// performWithChanges replaces perform if the destination has older copies of some disks.
 func (m *sending) performWithChanges(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) (err error) {
 	disks, err := m.planMirrors(ctx, answer.Bitmaps)
 	if err != nil {
@@ -98,6 +102,7 @@ func (m *sending) performWithChanges(ctx context.Context, route hypervisor.Route
 		return err
 	}
 
+	// The mirrors keep the disks in sync, so libvirt transfers only the memory.
 	route.Disks = ""
 	m.flags = migrateFlags(route)
 	if err := m.perform(link.ctx, route, answer); err != nil {
@@ -139,7 +144,7 @@ func (m *sending) planMirrors(ctx context.Context, bitmaps map[string]string) (d
 		switch {
 		case usable:
 			next.sync, next.bitmap = "none", bitmap
-		case hasBase: // the base must not show through anywhere
+		case hasBase: // overwrite every block, so that nothing of the destination's older copy remains visible
 			next.sync = "full"
 			m.d.opt.Log.Warn("the changes since a disk's replica are unknown; sending the whole disk", "instance_id", m.instance, "disk", disk.Serial)
 		}
@@ -151,8 +156,9 @@ func (m *sending) planMirrors(ctx context.Context, bitmaps map[string]string) (d
 	return disks, nil
 }
 
-// startMirrors starts a job for each disk. A guest's write then completes only when the destination has it too. That is necessary
-// because QEMU cannot write to any disk after it has sent the memory.
+// startMirrors starts a mirror job for each disk. In write-blocking mode, a guest's write completes only when the
+// destination has it too. That is necessary because QEMU cannot write to any disk after it has sent the memory. Without
+// auto-dismiss, a job that has ended stays listed, so that its error can be read.
 func (m *sending) startMirrors(ctx context.Context, disks []mirroredDisk) error {
 	server := map[string]any{"type": "unix", "path": m.d.mirrorSocket(m.instance)}
 	for _, disk := range disks {
@@ -196,7 +202,8 @@ func (m *sending) copyChanges(link *mirrorLink, disks []mirroredDisk) error {
 	return m.monitor(func(q qmp) error { return q.stopServingChanges(socket) })
 }
 
-// awaitMirrors waits until all jobs have a status. It fails if one has failed, is missing or has ended early.
+// awaitMirrors waits until all jobs have reached the given status. It fails if a job has failed, is missing or has
+// ended early.
 func (m *sending) awaitMirrors(ctx context.Context, disks []mirroredDisk, status string) error {
 	for _, disk := range disks {
 		for pause := time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
@@ -220,7 +227,8 @@ func (m *sending) awaitMirrors(ctx context.Context, disks []mirroredDisk, status
 	return nil
 }
 
-// finishMirrors ends the jobs of the paused guest. Canceling a ready mirror flushes its target, and leaves the guest on its own file.
+// finishMirrors ends the jobs of the paused guest. Cancelling a ready mirror flushes its target, and does not switch
+// the disk to it.
 func (m *sending) finishMirrors(ctx context.Context, disks []mirroredDisk) error {
 	if err := m.awaitMirrors(ctx, disks, "ready"); err != nil {
 		return err
@@ -281,7 +289,7 @@ func removeSocket(path string) error {
 // qemuJob is an element of the answer to query-jobs.
 type qemuJob struct{ ID, Status, Error string }
 
-// mirrorJobs returns the jobs of a migration by their names.
+// mirrorJobs returns the migration's mirror jobs by name.
 func (q qmp) mirrorJobs() (map[string]qemuJob, error) {
 	var all []qemuJob
 	if err := q.do("query-jobs", map[string]any{}, &all); err != nil {
@@ -305,7 +313,8 @@ func (q qmp) dismissMirrors(deadline time.Time) error {
 			return err
 		}
 
-		// A job can end by itself at any moment, so a refused command is an error only if the job stays.
+		// A job can end by itself at any moment, so a refused command is an error only if the job still exists at the
+		// deadline.
 		for _, job := range jobs {
 			command := "job-cancel"
 			if job.Status == "concluded" {
@@ -320,7 +329,8 @@ func (q qmp) dismissMirrors(deadline time.Time) error {
 	}
 }
 
-// blockNode is an element of the answer to query-named-block-nodes. See pull.go before you cause that command.
+// blockNode is an element of the answer to query-named-block-nodes. That command can crash QEMU during a block pull:
+// see pull.go.
 type blockNode struct {
 	Name    string `json:"node-name"`
 	Bitmaps []struct {
@@ -334,7 +344,8 @@ func (q qmp) blockNodes() (nodes []blockNode, err error) {
 	return nodes, err
 }
 
-// isRecording reports whether a node has a bitmap that has missed no write. A bitmap is inconsistent after a crash of QEMU.
+// isRecording reports whether a block node has the named dirty bitmap, and the bitmap has recorded every write. A
+// bitmap is inconsistent after a crash of QEMU.
 func (q qmp) isRecording(node, bitmap string) (bool, error) {
 	nodes, err := q.blockNodes()
 	for _, n := range nodes {
@@ -347,7 +358,8 @@ func (q qmp) isRecording(node, bitmap string) (bool, error) {
 	return false, err
 }
 
-// serveChanges exports the disks for reading. QEMU exports only a bitmap that no longer changes, so each export gets a copy.
+// serveChanges exports the disks read-only over NBD. QEMU exports only a bitmap that no longer changes, so each export
+// gets a disabled copy of its bitmap.
 func (q qmp) serveChanges(socket string, disks []mirroredDisk) error {
 	address := map[string]any{"type": "unix", "data": map[string]any{"path": socket}}
 	if err := q.do("nbd-server-start", map[string]any{"addr": address}, nil); err != nil {
@@ -379,7 +391,7 @@ func (q qmp) stopNBDServer() error {
 	return err
 }
 
-// stopServingChanges undoes as much of serveChanges as was done.
+// stopServingChanges undoes serveChanges, even if that failed halfway.
 func (q qmp) stopServingChanges(socket string) error {
 	if _, err := os.Lstat(socket); err == nil {
 		if err := q.stopNBDServer(); err != nil {

@@ -15,43 +15,48 @@ import (
 )
 
 const (
-	// dataStep and zeroStep are how much is copied or zeroed while the guest's writes wait.
+	// dataStep and zeroStep are the most bytes that are copied or zeroed in one step. The guest's writes wait during a
+	// step.
 	dataStep = 1 << 20
 	zeroStep = 64 << 20
 
-	// stallLimit is how long the destination may be silent. The guest's writes wait for it, so the migration then gives up.
+	// stallLimit is how long the destination may take to respond before the migration fails. The guest's writes are
+	// blocked meanwhile.
 	stallLimit = 15 * time.Second
 )
 
 var errStalled = errors.New("the other host's disks have stopped responding")
 
-// mirrorLink carries the writes of QEMU's mirror jobs to the destination, and copies the earlier changes between them.
+// mirrorLink sends two streams of disk data to a migration's destination: the guest's new writes, which come from
+// QEMU's mirror jobs, and the clusters (qcow2 blocks) that changed before the migration.
 //
-// The guest can overwrite a cluster while that cluster is being copied, and the older data must not arrive last. So no byte of a
-// mirror passes from the time that a cluster is read until the destination has written it. QEMU writes to the guest's own file first.
-// A mirrored write that has passed earlier is therefore part of what was read, and any other arrives afterwards.
+// The guest can overwrite a cluster while that cluster is being copied, and the older data must not arrive last. So the
+// link holds back all mirrored writes from the time that it reads a cluster until the destination has written it. QEMU
+// writes to the guest's file before it mirrors a write. An earlier mirrored write is therefore included in the data
+// that was read, and a later write arrives after that data.
 type mirrorLink struct {
 	// ctx ends when the link has failed or is closed. All its connections end with it, which releases the guest's writes.
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 
-	destination string // the socket that leads to the destination's NBD server
-	turn        sync.Mutex
+	destination string     // the socket that leads to the destination's NBD server
+	turn        sync.Mutex // held while a part is copied or a mirrored write is forwarded
 	running     sync.WaitGroup
 }
 
-// openMirrorLink listens for QEMU at a path, whose file it never removes. It uses one export to watch the destination.
+// openMirrorLink listens at path for QEMU's mirror jobs. It never removes the socket's file, which marks that QEMU
+// needs cleaning up. It reads from the given export to check that the destination responds.
 func openMirrorLink(ctx context.Context, path, destination, export string) (*mirrorLink, error) {
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: path, Net: "unix"})
 	if err != nil {
-		return nil, err
+		return nil, err // WRAP "listen for QEMU's mirror jobs"
 	}
 	listener.SetUnlinkOnClose(false)
 
 	k := &mirrorLink{destination: destination}
 	k.ctx, k.cancel = context.WithCancelCause(ctx)
 	context.AfterFunc(k.ctx, func() { _ = listener.Close() })
-	if err := socket.Admit(path); err != nil { // the folder lets only QEMU through
+	if err := socket.Admit(path); err != nil { // the directory's permissions admit only QEMU
 		k.close()
 		return nil, err
 	}
@@ -74,7 +79,7 @@ func (k *mirrorLink) close() {
 	k.running.Wait()
 }
 
-// promptly runs a step, and ends the link if the step takes too long.
+// withStallTimeout runs a step, and ends the link if the step takes longer than stallLimit.
 func (k *mirrorLink) promptly(step func() error) error {
 	overdue := time.AfterFunc(stallLimit, func() { k.cancel(errStalled) })
 	defer overdue.Stop()
@@ -133,7 +138,8 @@ func (k *mirrorLink) forward(local net.Conn) {
 	}
 }
 
-// copyChanges copies the clusters that a disk's bitmap marks from QEMU's NBD server at a socket to the destination.
+// copyChanges copies the clusters that a disk's dirty bitmap marks. It reads them from QEMU's NBD server at the socket
+// source, and writes them to the destination.
 func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 	from, err := blocks.Dial(k.ctx, source, disk.name, disk.name)
 	if err != nil {
@@ -150,6 +156,7 @@ func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 	if err != nil {
 		return err
 	}
+
 	buffer := make([]byte, dataStep)
 	for _, e := range changes {
 		step := int64(dataStep)
@@ -163,7 +170,8 @@ func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 			}
 		}
 	}
-	return to.Flush() // now, so that the last flush is short: the guest is paused during it
+
+	return to.Flush() // flush now, so that the final flush, during which the guest is paused, is short
 }
 
 // copyPart copies a part of a disk while the mirrors wait.

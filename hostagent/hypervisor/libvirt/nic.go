@@ -6,9 +6,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// nics adds virtio interfaces on taps that somebody else made and keeps: libvirt
-// opens them in the host's namespace and never touches them again. No boot ROM: EC2
-// has no network boot.
+// addNICs adds the guest's network interfaces. Each is backed by a tap device, through which QEMU exchanges Ethernet
+// frames with the host's kernel.
 func nics(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	for _, n := range spec.NICs {
 		i := newNIC(n)
@@ -19,6 +18,9 @@ func nics(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
+// newNIC returns a virtio NIC on an existing tap device. Mica creates and configures the tap itself. With the type
+// "ethernet" and Managed "no", libvirt only opens it in the host's network namespace, and never touches it again. The
+// NIC has no boot ROM, because EC2 has no network boot.
 func newNIC(n hypervisor.NIC) libvirtxml.DomainInterface {
 	i := libvirtxml.DomainInterface{
 		MAC:    &libvirtxml.DomainInterfaceMAC{Address: n.MAC},
@@ -28,8 +30,11 @@ func newNIC(n hypervisor.NIC) libvirtxml.DomainInterface {
 		ROM:    &libvirtxml.DomainROM{Enabled: "no"},
 	}
 
-	// The device has no MTU, because Linux would take it as the largest that the guest may set. DHCP announces the MTU.
-	// The driver is not named: libvirt then uses vhost under KVM if the host has /dev/vhost-net, and QEMU's own otherwise.
+	// The NIC has no MTU element, because Linux would treat it as the largest MTU that the guest may set. DHCP
+	// announces the MTU instead.
+	//
+	// The backend is not named either. libvirt then uses vhost-net, which moves frames inside the kernel, if the guest
+	// runs under KVM and the host has /dev/vhost-net. Otherwise QEMU moves the frames.
 	if n.Queues > 1 {
 		i.Driver = &libvirtxml.DomainInterfaceDriver{Queues: uint(n.Queues)}
 	}
@@ -44,9 +49,9 @@ func queuesOf(i libvirtxml.DomainInterface) uint {
 	return max(i.Driver.Queues, 1)
 }
 
-// ports adds the PCIe root ports of the devices that a guest may get later: QEMU can plug
-// nothing into the root bus, and no port into a running machine. libvirt gives each
-// device a port of its own, and would add none except those that are there at the start.
+// addRootPorts adds spare PCIe root ports for the devices that may be hot-plugged later. Each such device needs its own
+// port, because QEMU cannot hot-plug into the root bus, and cannot add a port to a running guest. libvirt by itself
+// adds ports for the devices that exist at the start, and not enough for later devices.
 func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	spare := max(spec.MaxNICs-len(spec.NICs), 0)
 	if !spec.SCSI {
@@ -55,6 +60,7 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spare == 0 {
 		return
 	}
+
 	for n := range onPorts(d.Devices) + spare {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{
 			Type: "pci", Index: new(uint(n + 1)), Model: "pcie-root-port", // 0 is the root bus
@@ -62,8 +68,8 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// onPorts counts the devices that take a PCIe root port: all of virtio, e1000e and xHCI. Channels share one controller.
-// A test names a device that is missing here.
+// usedRootPorts counts the devices that occupy a PCIe root port: all virtio devices, e1000e NICs and the USB
+// controller. All channels share one controller. A test fails if a kind of device is missing here.
 func onPorts(d *libvirtxml.DomainDeviceList) int {
 	n := len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
 	if len(d.Videos) > 0 && d.Videos[0].Model.Type == "virtio" {

@@ -11,17 +11,18 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// panics lets the guest's kernel say that it has panicked. libvirt then resets the guest within the same QEMU, so a panic costs
-// no more than a reboot. arm64 has no ISA bus, and libvirt 9.0 has no other panic device for it.
+// addPanicDevice adds pvpanic, a device through which the guest's kernel reports a panic. libvirt then resets the guest
+// within the same QEMU, so a panic costs no more than a reboot. arm64 has no ISA bus, and libvirt 9.0 has no other
+// panic device for it.
 func panics(d *libvirtxml.Domain, spec hypervisor.Spec) {
-	d.OnCrash = "restart" // this is only about panics: a QEMU that dies stays dead
+	d.OnCrash = "restart" // applies only to guest panics; libvirt does not restart a QEMU that has died
 	if spec.ARM64() {
 		return
 	}
 	d.Devices.Panics = []libvirtxml.DomainPanic{{Model: "isa"}}
 }
 
-// notePanic records when a guest has panicked.
+// handlePanicEvent records a guest's panic, and ignores all other lifecycle events.
 func (d *Driver) notePanic(e golibvirt.DomainEventLifecycleMsg) {
 	instance, ours := strings.CutPrefix(e.Dom.Name, d.opt.Prefix+"-")
 	if ours && e.Event == int32(golibvirt.DomainEventCrashed) && e.Detail == int32(golibvirt.DomainEventCrashedPanicked) {
@@ -37,18 +38,21 @@ func (d *Driver) panicked(instance string) {
 	d.reboots[instance] = c
 }
 
-// haltedByPanic reports whether a guest stands still after a panic. If libvirtd was not running at the time of the panic, it does not
-// reset the guest later. A reset turns the first state into the second.
+// haltedByPanic reports whether a guest is halted after a panic. That happens if libvirtd was not running at the time,
+// because it does not reset the guest later. The state is "crashed" at first, and "paused" after a reset.
 func haltedByPanic(state, reason int32) bool {
 	return state == int32(golibvirt.DomainCrashed) || (state == int32(golibvirt.DomainPaused) && reason == int32(golibvirt.DomainPausedCrashed))
 }
 
-// ownResetTime is how long libvirt gets to reset a guest by itself.
+// libvirtResetDelay is how long the driver waits for libvirt to reset a panicked guest by itself.
 const ownResetTime = 3 * time.Second
 
-// survivePanics does for a guest what libvirt would not: it resets a halted guest, and it changes the action of a guest that an earlier
-// release has started, whose panic would end QEMU. It works in the background, because libvirt may be busy with the guest for
-// minutes. After a failure, the next look at the guest tries again.
+// ensureResetAfterPanic handles two cases in which libvirt would not reset a panicked guest. It resets a guest that is
+// already halted. It also changes on_crash to "restart" for a guest that an older release started, whose panic would
+// end QEMU.
+//
+// It works in the background, because libvirt may be busy with the guest for minutes. After a failure, the next Observe
+// tries again.
 func (d *Driver) survivePanics(ctx context.Context, dom golibvirt.Domain, instance, definition string, halted bool) {
 	outdated := strings.Contains(definition, "<on_crash>destroy</on_crash>")
 	if !outdated && !halted {
@@ -74,6 +78,7 @@ func (d *Driver) survivePanics(ctx context.Context, dom golibvirt.Domain, instan
 		}
 		return l.DomainResume(dom)
 	}
+
 	go func() {
 		if !outdated {
 			time.Sleep(ownResetTime)

@@ -14,12 +14,13 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// Plug implements hypervisor.Hypervisor. It changes the running domain alone: the saved
-// definition is written again at each start, and a guest that ended never runs again.
+// Plug implements hypervisor.Hypervisor. It changes only the running domain, and not the stored definition, which every
+// start replaces.
 func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hypervisor.Device, want hypervisor.DeviceState) error {
 	fail := func(err error) error {
 		return fmt.Errorf("plug %s of %s/%d %s: %w", dev.Key(), instance, epoch, want, err)
 	}
+
 	if _, isDisk := dev.(hypervisor.Disk); isDisk {
 		defer d.lockDisks(instance)()
 	}
@@ -27,6 +28,7 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	if err != nil {
 		return fail(err)
 	}
+
 	have := def.Devices
 	var call plugCall
 	switch dev := dev.(type) {
@@ -43,7 +45,9 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	if call == nil {
 		return nil
 	}
-	// A disk cannot be removed during its own pull, and its size cannot be read during any pull.
+
+	// A disk cannot be removed during its own block pull, and reading its size during any pull can crash QEMU: see
+	// pull.go.
 	at := slices.IndexFunc(have.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == dev.Key() })
 	if at >= 0 && (want == hypervisor.Up || served(have.Disks[at])) {
 		allow, err := d.stopPulls(ctx, instance, dom, d.opt.GuestLimit)
@@ -52,11 +56,13 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 		}
 		defer allow()
 	}
+
 	if at >= 0 && want != hypervisor.Up {
 		if err := d.cancelCopies(ctx, instance, dom, have.Disks[at]); err != nil {
 			return fail(err)
 		}
 	}
+
 	var secrets []secret
 	if disk, is := dev.(hypervisor.Disk); is {
 		secrets = secretsOf([]hypervisor.Disk{disk})
@@ -64,10 +70,11 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	err = d.withSecrets(ctx, secrets, func() error {
 		return d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom) })
 	})
+
 	switch {
 	case err == nil, want == hypervisor.Gone && isLettingGo(err):
 		return nil
-	case hasCode(err, golibvirt.ErrOperationInvalid): // it ended since we looked
+	case hasCode(err, golibvirt.ErrOperationInvalid): // the guest has ended meanwhile
 		return fail(errors.Join(hypervisor.ErrState, err))
 	case noSlot(err):
 		return fail(fmt.Errorf("the guest has no free slot for another device; stop and start the instance to add slots: %w", err))
@@ -75,15 +82,17 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	return fail(noGuest(err))
 }
 
-// isLettingGo knows QEMU's answer when a guest is asked to let go of what it is letting go.
+// isUnplugPending reports whether err is QEMU's error for a device that the guest was already asked to release.
 func isLettingGo(err error) bool { return strings.Contains(err.Error(), "in the process of unplug") }
 
-// noSlot knows libvirt's answer when each PCIe root port has its device.
+// isOutOfSlots reports whether err is libvirt's error for a guest without a free PCIe root port.
 func noSlot(err error) bool { return strings.Contains(err.Error(), "No more available PCI slots") }
 
-// plugCall brings a device to a state; nil if it is there.
+// plugCall is a libvirt call that attaches, changes or detaches a device. A nil plugCall means that nothing has to
+// change.
 type plugCall func(*golibvirt.Libvirt, golibvirt.Domain) error
 
+// modifyLive applies a change to the running guest, and not to its stored definition.
 const live = uint32(golibvirt.DomainDeviceModifyLive)
 
 func attach(device string) plugCall {
@@ -98,6 +107,7 @@ func detach(device string) plugCall {
 	}
 }
 
+// plugNIC returns the call that attaches or detaches a NIC, or sets its link up or down.
 func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hypervisor.DeviceState) (plugCall, error) {
 	have := devices.Interfaces
 	at := slices.IndexFunc(have, hasMAC(nic.MAC))
@@ -113,6 +123,7 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 		text, err := i.Marshal()
 		return attach(text), err
 	}
+
 	i := have[at]
 	if (i.Link != nil && linkState(i.Link.State) == want) || (i.Link == nil && want == hypervisor.Up) {
 		return nil, nil
@@ -120,6 +131,7 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 	if want != hypervisor.Gone {
 		i.Link = link(want)
 	}
+
 	text, err := i.Marshal()
 	if want == hypervisor.Gone {
 		return detach(text), err
@@ -129,11 +141,13 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 	}, err
 }
 
+// plugDisk returns the call that brings a disk into the wanted state. Down detaches it by force.
 func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
 	have := def.Devices.Disks
 	if disk.IsCD() {
 		return changeMedium(have, disk, want)
 	}
+
 	at := slices.IndexFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Serial == disk.Serial })
 	switch {
 	case at < 0 && want != hypervisor.Up:
@@ -148,17 +162,18 @@ func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.Devi
 		d := newDisk(disk, freeName(have, disk.Name))
 		if slices.ContainsFunc(have, onSCSI) {
 			asSCSI(&d, have)
-		} else if len(have) > 0 && ioThreadOf(have[0]) != nil { // as was decided for this QEMU when it started
+		} else if len(have) > 0 && ioThreadOf(have[0]) != nil { // use I/O threads only if the root disk got one at the start
 			d.Driver.IOThread = nextIOThread(def)
 		}
 		text, err := d.Marshal()
 		return attach(text), err
 	}
+
 	text, err := have[at].Marshal()
 	return detach(text), err
 }
 
-// link is libvirt's word for a state; none is up.
+// linkElement returns the XML element for a NIC's link state.
 func link(s hypervisor.DeviceState) *libvirtxml.DomainInterfaceLink {
 	if s == hypervisor.Down {
 		return &libvirtxml.DomainInterfaceLink{State: "down"}
@@ -166,6 +181,7 @@ func link(s hypervisor.DeviceState) *libvirtxml.DomainInterfaceLink {
 	return &libvirtxml.DomainInterfaceLink{State: "up"}
 }
 
+// linkState parses a NIC's link state. A NIC without a link element is up.
 func linkState(word string) hypervisor.DeviceState {
 	if word == "down" {
 		return hypervisor.Down
@@ -173,7 +189,7 @@ func linkState(word string) hypervisor.DeviceState {
 	return hypervisor.Up
 }
 
-// devicesNow returns a guest that has not ended, and the devices that it has.
+// activeDevices returns the domain and the current devices of a guest that is running or paused.
 func (d *Driver) devicesNow(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.DomainDeviceList, error) {
 	dom, def, err := d.domainNow(ctx, instance, epoch)
 	if err != nil {
@@ -182,7 +198,8 @@ func (d *Driver) devicesNow(ctx context.Context, instance string, epoch int64) (
 	return dom, def.Devices, nil
 }
 
-// domainNow returns a guest that has not ended, and its live definition.
+// activeDomain returns the domain and the current definition of a guest. It fails with ErrEpoch for another epoch, and
+// with ErrState if the guest has ended.
 func (d *Driver) domainNow(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.Domain, error) {
 	dom, g, err := d.find(ctx, instance)
 	switch {
@@ -197,7 +214,7 @@ func (d *Driver) domainNow(ctx context.Context, instance string, epoch int64) (g
 	return dom, def, noGuest(err)
 }
 
-// liveDomain reads the definition that a domain has now. Its Devices are never nil.
+// liveDomain reads and parses a domain's current definition. The result's Devices is never nil.
 func (d *Driver) liveDomain(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.Domain, error) {
 	text, err := d.definition(ctx, dom)
 	if err != nil {
@@ -218,8 +235,8 @@ func (d *Driver) definition(ctx context.Context, dom golibvirt.Domain) (text str
 	return text, err
 }
 
-// readParts adds to g what each look at a guest needs, its interfaces, its disks and its machine
-// type, at a fraction of what reading the whole definition costs.
+// readDevices fills in g's NICs, disks, USB addresses and machine type from a domain's XML. Every Observe needs them,
+// so it parses only those elements, which is much cheaper than parsing the whole definition.
 func readParts(definition string, g *hypervisor.Guest) error {
 	var def struct {
 		Type struct {
@@ -243,9 +260,11 @@ func readParts(definition string, g *hypervisor.Guest) error {
 		} `xml:"devices>disk"`
 		Hostdevs []usbPart `xml:"devices>hostdev"`
 	}
+
 	if err := xml.Unmarshal([]byte(definition), &def); err != nil {
 		return err
 	}
+
 	g.NICs, g.Disks, g.Machine = map[string]hypervisor.DeviceState{}, map[string]hypervisor.DeviceState{}, def.Type.Machine
 	for _, n := range def.NICs {
 		g.NICs[n.MAC.Address] = linkState(n.Link.State)

@@ -13,7 +13,10 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// When a block pull completes, fails or is cancelled, QEMU keeps a filter node without a child until libvirt dismisses the job.
+// A block pull is a QEMU job that copies the data of a disk's backing chain into its top file while the guest runs. Mica uses it
+// to load a disk from an NBD server.
+//
+// When a pull completes, fails or is cancelled, QEMU keeps a filter node without a child until libvirt dismisses the job.
 // If QEMU gets the command query-named-block-nodes in that interval, it crashes (https://gitlab.com/qemu-project/qemu/-/issues/3149).
 // The command lists the nodes of all disks, and a pull can end at any moment. So the driver never causes that command
 // while any disk of the guest has a pull.
@@ -23,12 +26,14 @@ import (
 //
 //   - A guest has one pull at a time. Otherwise the query after one pull can hit the end of another.
 //   - Call stopPulls before any of the other operations.
-//   - Only a disk that is served has a pull. libvirt removes the server from the definition after it has dismissed the job.
+//   - Only a disk that is backed by an NBD server has a pull. libvirt removes the server from the definition after it has
+//     dismissed the job.
 //
 // The driver asks libvirt which pulls exist, so these rules also hold for pulls that an earlier agent started.
 
-// pullLock returns a guest's lock. Starting a pull or a copy holds it for writing. A reader knows that neither starts.
-// Writers never wait for the lock, so a reader may take it twice.
+// pullLock returns the lock that controls the start of a guest's pulls and disk copies. Starting one takes the write
+// lock, so holding the read lock prevents both. Writers use only TryLock, so a goroutine can safely take the read lock
+// twice.
 func (d *Driver) pullLock(instance string) *sync.RWMutex {
 	lock, _ := d.pullLocks.LoadOrStore(instance, new(sync.RWMutex))
 	return lock.(*sync.RWMutex)
@@ -40,12 +45,15 @@ func (d *Driver) startPull(ctx context.Context, instance string, dom golibvirt.D
 	if !lock.TryLock() {
 		return nil
 	}
-	// If reach returns before its call does, it refuses the guest's other calls until then, including those of stopPulls.
+	// Unlocking is safe even if callQEMU times out, because it refuses the guest's other calls, including those of
+	// stopPulls, until its call has returned.
 	defer lock.Unlock()
+
 	devs, err := d.servedDisks(ctx, dom)
-	if err != nil || !slices.Contains(devs, dev) { // its pull has completed since the caller read the definition
+	if err != nil || !slices.Contains(devs, dev) { // the disk's pull has completed since the caller read the definition
 		return err
 	}
+
 	return d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
 		for _, other := range devs {
 			if found, err := hasPull(l, dom, other); found || err != nil {
@@ -56,8 +64,8 @@ func (d *Driver) startPull(ctx context.Context, instance string, dom golibvirt.D
 	})
 }
 
-// stopPulls cancels a guest's pulls, and prevents new ones until the caller calls allow. The data that was loaded stays, and
-// Load starts the pulls again. If no disk is served, stopPulls does not call QEMU.
+// stopPulls cancels a guest's pulls, and prevents new pulls until the caller calls allow. The data that was loaded
+// stays, and Load starts the pulls again. If no disk is loading, stopPulls does not call QEMU.
 func (d *Driver) stopPulls(ctx context.Context, instance string, dom golibvirt.Domain, limit time.Duration) (allow func(), err error) {
 	lock := d.pullLock(instance)
 	lock.RLock()
@@ -73,6 +81,7 @@ func (d *Driver) stopPulls(ctx context.Context, instance string, dom golibvirt.D
 			return nil
 		})
 	}
+
 	if hasCode(err, golibvirt.ErrOperationInvalid) { // the guest has ended
 		err = errors.Join(hypervisor.ErrState, err)
 	}
@@ -106,7 +115,7 @@ func hasPull(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) (bool, erro
 	return found != 0 && golibvirt.DomainBlockJobType(kind) == golibvirt.DomainBlockJobTypePull, err
 }
 
-// servedDisks returns the names of the disks that still read from a server, such as vdb.
+// loadingDisks returns the names, such as vdb, of the disks that still read from an NBD server.
 func (d *Driver) servedDisks(ctx context.Context, dom golibvirt.Domain) (devs []string, err error) {
 	def, err := d.liveDomain(ctx, dom)
 	if err != nil {
@@ -120,7 +129,7 @@ func (d *Driver) servedDisks(ctx context.Context, dom golibvirt.Domain) (devs []
 	return devs, nil
 }
 
-// served reports whether a part of a disk is still read from a server.
+// isLoading reports whether a disk still reads its missing blocks from an NBD server.
 func served(disk libvirtxml.DomainDisk) bool {
 	b := disk.BackingStore
 	return b != nil && b.Source != nil && b.Source.Network != nil

@@ -6,24 +6,24 @@ import (
 	"errors"
 )
 
-// qemuEvent is what a guest's QEMU said.
+// qemuEvent is an event from a guest's QEMU, such as SHUTDOWN.
 type qemuEvent struct {
 	domain string
 	name   string
-	guest  bool // it says that the guest is the reason
+	guest  bool // the guest, and not the host, caused the event
 }
 
-// eavesdropper finds QEMU's events in what libvirtd sends. The library drops those without
-// details, as the one that says that the power button was pressed.
+// eventParser extracts QEMU's events from the byte stream that libvirtd sends. It is needed because go-libvirt drops
+// events without details, such as POWERDOWN, which reports a press of the power button.
 type eavesdropper struct {
 	head    [headerSize]byte
-	have    int    // bytes of head
-	skip    int    // bytes of the message that are not looked at
-	payload []byte // of an event, until it has all of its bytes
+	have    int    // bytes of head received so far
+	skip    int    // remaining bytes of a message that is not an event
+	payload []byte // the body of the event being received; its capacity is the full size
 }
 
-// libvirt's RPC: each message begins with its length, program, version, procedure, type,
-// serial and status, of four bytes each.
+// Constants of libvirt's RPC protocol. Each message begins with seven fields of four bytes: length, program, version,
+// procedure, type, serial and status.
 const (
 	headerSize       = 28
 	qemuProgram      = 0x20008087
@@ -31,7 +31,8 @@ const (
 	maxEvent         = 1 << 20
 )
 
-// read looks at what was received, however it is cut, and calls hear for each event.
+// read consumes the next received bytes, and calls onEvent for each complete event. A message may be split across
+// calls.
 func (e *eavesdropper) read(b []byte, hear func(qemuEvent)) {
 	for len(b) > 0 {
 		switch {
@@ -58,7 +59,7 @@ func (e *eavesdropper) read(b []byte, hear func(qemuEvent)) {
 	}
 }
 
-// begin decides what to do with the message whose header is there.
+// beginMessage parses a complete header, and prepares to collect or skip the message's body.
 func (e *eavesdropper) begin() {
 	word := func(n int) uint32 { return binary.BigEndian.Uint32(e.head[4*n:]) }
 	e.have = 0
@@ -70,8 +71,8 @@ func (e *eavesdropper) begin() {
 	e.skip = max(size, 0)
 }
 
-// decodeEvent reads qemu_domain_monitor_event_msg, in XDR: the callback's id, the domain (name,
-// UUID, id), the event, seconds, microseconds, and details where there are any.
+// decodeEvent decodes a qemu_domain_monitor_event_msg, which is in XDR format. Its fields are the callback's ID, the
+// domain (name, UUID and ID), the event's name, seconds, microseconds, and optional details in JSON.
 func decodeEvent(b []byte) (qemuEvent, error) {
 	short := false
 	take := func(n int) []byte {
@@ -92,15 +93,16 @@ func decodeEvent(b []byte) (qemuEvent, error) {
 	text := func() string {
 		n := number()
 		s := take(n)
-		take(-n & 3) // to a multiple of four
+		take(-n & 3) // XDR pads strings to a multiple of four bytes
 		return string(s)
 	}
+
 	var e qemuEvent
-	number()
+	number() // the callback's ID
 	e.domain = text()
-	take(16 + 4)
+	take(16 + 4) // the domain's UUID and ID
 	e.name = text()
-	take(8 + 4)
+	take(8 + 4) // seconds and microseconds
 	if number() != 0 {
 		var details struct{ Guest bool }
 		if err := json.Unmarshal([]byte(text()), &details); err != nil {
@@ -108,6 +110,7 @@ func decodeEvent(b []byte) (qemuEvent, error) {
 		}
 		e.guest = details.Guest
 	}
+
 	if short {
 		return e, errors.New("truncated event")
 	}

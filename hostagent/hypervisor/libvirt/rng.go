@@ -5,7 +5,8 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// rng feeds the guest's entropy, so that a first boot does not wait to make its keys.
+// addRNG adds a virtio device that supplies random numbers from the host. A new guest has little entropy, and its first
+// boot would otherwise wait to generate its keys.
 func rng(d *libvirtxml.Domain, _ hypervisor.Spec) {
 	d.Devices.RNGs = []libvirtxml.DomainRNG{{
 		Model:   "virtio",

@@ -19,13 +19,13 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// A saved guest is its definition, a zero byte, and QEMU's migration stream. libvirt's own save and restore do not fit:
-// they write memory to a file unencrypted, and restore only the domain that was saved. So the driver asks QEMU directly to migrate
-// to a socket of ours, and from one.
+// A saved guest consists of its definition, a zero byte, and QEMU's migration stream. libvirt's save and restore are
+// unsuitable: they write the memory to an unencrypted file, and restore only the same domain. So the driver tells QEMU
+// directly to migrate to, or from, a Unix socket that Mica serves.
 
 var _ hypervisor.Saver = (*Driver)(nil)
 
-// Save implements hypervisor.Saver.
+// Save implements hypervisor.MemorySaver.
 func (d *Driver) Save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
 	if err := d.save(ctx, instance, epoch, to); err != nil {
 		return fmt.Errorf("save %s/%d: %w", instance, epoch, err)
@@ -43,23 +43,26 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	} else if running != nil {
 		return errors.New("a backup of the guest's disks is in progress")
 	}
+
 	socket, err := d.memorySocket(ctx, instance)
 	if err != nil {
 		return err
 	}
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket})
 	if err != nil {
-		return err
+		return err // WRAP "listen for the guest's memory"
 	}
 	defer listener.Close()
-	if err := os.Chmod(socket, 0o666); err != nil { // the folder is closed to all but QEMU
+	if err := os.Chmod(socket, 0o666); err != nil { // safe, because only QEMU can enter the directory
 		return err
 	}
+
 	allow, err := d.stopJobs(ctx, instance, dom)
 	if err != nil {
 		return err
 	}
 	defer allow()
+
 	var definition string
 	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
 		if err := quiesce(l, dom); err != nil {
@@ -68,6 +71,8 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 		if definition, err = d.savedDefinition(l, dom); err != nil {
 			return err
 		}
+
+		// Lift QEMU's default bandwidth limit, which is meant for networks.
 		q := qmp{l, dom}
 		if err := errors.Join(q.oneWay(), q.do("migrate-set-parameters", map[string]any{"max-bandwidth": 1 << 40}, nil)); err != nil {
 			return err
@@ -77,24 +82,28 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	if err != nil {
 		return err
 	}
+
 	_ = listener.SetDeadline(time.Now().Add(d.opt.CallLimit))
 	conn, err := listener.Accept()
 	if err != nil {
-		return err
+		return err // WRAP "wait for QEMU to send the guest's memory"
 	}
+
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	_, err = io.Copy(to, io.MultiReader(strings.NewReader(definition+"\x00"), conn))
 	_ = conn.Close()
-	return errors.Join(err, d.migrated(ctx, instance, dom)) // after an error too: until then QEMU cannot be resumed
+
+	// Wait even after an error, because the guest cannot resume before the migration has ended.
+	return errors.Join(err, d.migrated(ctx, instance, dom))
 }
 
-// quiesce pauses a guest so that QEMU can save it.
+// pauseForSave pauses a guest so that QEMU can save it.
 func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 	var state struct{ Status string }
 	if err := (qmp{l, dom}).do("query-status", map[string]any{}, &state); err != nil {
 		return err
 	}
-	if state.Status == "postmigrate" { // a process that saved it has died; QEMU sends a guest again only after it has run
+	if state.Status == "postmigrate" { // an earlier save was interrupted; QEMU saves a guest again only after it has run
 		if err := l.DomainResume(dom); err != nil {
 			return err
 		}
@@ -102,7 +111,8 @@ func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 	return l.DomainSuspend(dom)
 }
 
-// oneWay turns off what a move between hosts may have left on, and what would have QEMU wait for the other side.
+// disableMigrationHandshakes turns off the capabilities that make QEMU wait for the destination or for libvirt, or send
+// dirty bitmaps. An earlier migration between hosts may have left them on.
 func (q qmp) oneWay() error {
 	var off []any
 	for _, name := range []string{"return-path", "pause-before-switchover", "dirty-bitmaps"} {
@@ -119,7 +129,7 @@ func (d *Driver) memorySocket(ctx context.Context, instance string) (string, err
 	return path, os.RemoveAll(path)
 }
 
-// migrated waits until QEMU has sent or received all of a guest.
+// waitForMigration waits until QEMU has finished sending or receiving a guest's memory.
 func (d *Driver) migrated(ctx context.Context, instance string, dom golibvirt.Domain) error {
 	ctx, cancel := context.WithTimeout(ctx, d.opt.StartLimit)
 	defer cancel()
@@ -143,14 +153,16 @@ func (d *Driver) migrated(ctx context.Context, instance string, dom golibvirt.Do
 	}
 }
 
-// Restore implements hypervisor.Saver.
+// Restore implements hypervisor.MemorySaver.
 func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Reader) error {
 	fail := func(err error) error { return fmt.Errorf("restore %s/%d: %w", spec.Instance, spec.Epoch, err) }
+
 	in := bufio.NewReaderSize(from, 1<<20)
 	saved, err := in.ReadSlice(0)
 	if err != nil {
 		return fail(err)
 	}
+
 	var later []hypervisor.Device
 	err = d.tuned(ctx, d.onThisHost(ctx, spec), func(spec hypervisor.Spec) error {
 		def, lacking, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
@@ -172,9 +184,12 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	if err != nil {
 		return err
 	}
+
 	if err := d.load(ctx, spec.Instance, in); err != nil {
 		return fail(err)
 	}
+
+	// The saved memory fits only the saved guest's hardware, so additional devices are hot-plugged afterwards.
 	for _, dev := range later {
 		if err := d.Plug(ctx, spec.Instance, spec.Epoch, dev, hypervisor.Up); err != nil {
 			return fail(err)
@@ -183,14 +198,14 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	return nil
 }
 
-// The definition does not say which processor a guest with host-passthrough saw. A comment after it does, which releases
-// without the check ignore.
+// The definition of a guest with host-passthrough does not say which processor the guest saw. An XML comment after the
+// definition records it. Older releases ignore the comment.
 const cpuComment, endComment = "<!-- host processor: ", " -->"
 
 func withCPU(definition, cpu string) string { return definition + cpuComment + cpu + endComment }
 
-// checkCPU refuses memory that was saved on another processor model. QEMU would load it, and the guest would crash at the
-// first instruction that this processor lacks.
+// checkCPU refuses memory that was saved on another processor model. QEMU would load it, and the guest would crash at
+// the first instruction that this processor lacks.
 func checkCPU(saved, cpu string) error {
 	_, was, _ := strings.Cut(saved, cpuComment)
 	if was = strings.TrimSuffix(was, endComment); was != "" && cpu != "" && was != cpu {
@@ -199,11 +214,13 @@ func checkCPU(saved, cpu string) error {
 	return nil
 }
 
-// restored returns the definition of a guest that waits for saved memory, and the devices that the saved guest lacked.
+// restoreDefinition returns the definition of a guest that waits for saved memory. It also returns the devices of spec
+// that the saved guest lacked.
 func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
 	if err := checkCPU(saved, spec.Host.CPU); err != nil {
 		return nil, nil, err
 	}
+
 	var was libvirtxml.Domain
 	if err := was.Unmarshal(saved); err != nil {
 		return nil, nil, err
@@ -211,7 +228,10 @@ func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domai
 	if was.Devices == nil || len(was.Devices.Disks) == 0 {
 		return nil, nil, errors.New("the saved guest has no disk")
 	}
-	was.UUID, was.Devices.Disks[0].Serial = hypervisor.UUID(spec.Instance), spec.Disks[0].Serial // a template's are others
+
+	// A template was saved by another instance, with other values.
+	was.UUID, was.Devices.Disks[0].Serial = hypervisor.UUID(spec.Instance), spec.Disks[0].Serial
+
 	disks, nics := spec.Disks, spec.NICs
 	spec.Disks, spec.NICs = nil, nil
 	for _, n := range nics {
@@ -228,39 +248,45 @@ func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domai
 			later = append(later, disk)
 		}
 	}
+
 	if def, err = inherit(prefix, &was, spec); err != nil {
 		return nil, nil, err
 	}
+
+	// QEMU does not boot, but waits for the command migrate-incoming.
 	addQEMUArgs(def, "-incoming", "defer")
 	return def, later, nil
 }
 
-// load gives a QEMU that waits for it a guest's memory.
+// loadMemory sends saved memory to a QEMU that was started with "-incoming defer".
 func (d *Driver) load(ctx context.Context, instance string, from io.Reader) error {
 	dom, _, err := d.find(ctx, instance)
 	if err != nil {
 		return err
 	}
+
 	socket, err := d.memorySocket(ctx, instance)
 	if err != nil {
 		return err
 	}
 	defer os.Remove(socket)
+
 	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
 		return qmp{l, dom}.do("migrate-incoming", map[string]any{"uri": "unix:" + socket}, nil)
 	})
 	if err != nil {
 		return err
 	}
+
 	conn, err := net.Dial("unix", socket)
 	if err != nil {
-		return err
+		return err // WRAP "connect to QEMU to load the guest's memory"
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	_, err = io.Copy(conn, from)
 	_ = conn.Close()
 	if err != nil {
-		return err
+		return err // WRAP "load the guest's memory"
 	}
 	return d.migrated(ctx, instance, dom)
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// scsi moves the volumes to a virtio-scsi controller, in the order that they would have as virtio disks.
+// moveDisksToSCSI moves the volumes to a virtio-scsi controller if the spec asks for that. They keep the order that
+// they would have as virtio disks.
 func scsi(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.SCSI {
 		return
@@ -25,14 +26,16 @@ func scsi(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// addSCSIController adds the controller that the disks share with an arm64 guest's CD drives, unless the domain has it.
+// addSCSIController adds a virtio-scsi controller, unless the domain has one. The disks and an arm64 guest's CD drives
+// share it.
 func addSCSIController(d *libvirtxml.Domain) {
 	if !slices.ContainsFunc(d.Devices.Controllers, func(c libvirtxml.DomainController) bool { return c.Type == "scsi" }) {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "scsi", Model: "virtio-scsi"})
 	}
 }
 
-// asSCSI turns a virtio disk into the first SCSI target that is free. The names and targets of the CD drives stay free.
+// asSCSI turns a virtio disk into a SCSI disk at the first free target. It skips the targets that are reserved for CD
+// drives.
 func asSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
 	port := 0
 	hasPort := func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == portName(port) }
@@ -44,8 +47,8 @@ func asSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
 	disk.Driver.IOThread = nil
 }
 
-// scsiTarget returns the address of a target's only LUN. QEMU reports several LUNs of one target in reverse order, so Linux
-// would give the first device the last name.
+// scsiTarget returns the address of logical unit (LUN) 0 of a SCSI target. Each device gets its own target, because
+// QEMU reports the LUNs of one target in reverse order, and Linux would give the first device the last name.
 func scsiTarget(n int) *libvirtxml.DomainAddress {
 	zero := new(uint(0))
 	return &libvirtxml.DomainAddress{Drive: &libvirtxml.DomainAddressDrive{Controller: zero, Bus: zero, Target: new(uint(n)), Unit: zero}}

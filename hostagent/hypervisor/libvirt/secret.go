@@ -11,14 +11,16 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// secret is the passphrase of an encrypted disk, or the key to its Ceph. libvirt knows it by a UUID that follows from the path.
+// secret is the passphrase of an encrypted disk, or a disk's Ceph key. libvirt identifies it by a UUID, which Mica
+// derives from the path.
 type secret struct {
 	path       string
 	passphrase hypervisor.Passphrase
 	ceph       bool
 }
 
-// cephSecret is one for each disk, so that a start that forgets its secrets takes none from another.
+// cephSecret returns the secret with a disk's Ceph key. Each disk has its own secret, so that deleting it after one
+// guest's start cannot break another guest's start.
 func cephSecret(d hypervisor.Disk) secret {
 	return secret{path: "rbd:" + d.Path, passphrase: d.Ceph.Key, ceph: true}
 }
@@ -44,7 +46,8 @@ func secretsOf(disks []hypervisor.Disk) (out []secret) {
 	return out
 }
 
-// luks says how a file is encrypted; nil if it is not. The definition has the secret's name alone.
+// luksEncryption returns the element that describes a file's LUKS encryption, or nil if the file is not encrypted. The
+// element has only the secret's UUID, and not the passphrase.
 func luks(path string, passphrase hypervisor.Passphrase) *libvirtxml.DomainDiskEncryption {
 	if passphrase == "" {
 		return nil
@@ -52,13 +55,14 @@ func luks(path string, passphrase hypervisor.Passphrase) *libvirtxml.DomainDiskE
 	return &libvirtxml.DomainDiskEncryption{Format: "luks", Secrets: []libvirtxml.DomainDiskSecret{{Type: "passphrase", UUID: secret{path: path}.uuid()}}}
 }
 
-// withSecrets makes a call for which libvirt needs the passphrases of files: to start a guest, or to give it a disk. It has them in
-// memory (ephemeral), tells them to QEMU alone (private), and forgets them after the call. QEMU gets them encrypted by a key
-// of that guest's.
+// withSecrets gives libvirt the secrets for the duration of a call, such as starting a guest or attaching a disk.
+// Ephemeral makes libvirt keep them only in memory, and Private makes it refuse to reveal them to clients. libvirt
+// passes them to QEMU encrypted with a key for that guest.
 func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() error) error {
 	if len(all) == 0 {
 		return call()
 	}
+
 	defer func() {
 		late, cancel := context.WithTimeout(context.WithoutCancel(ctx), d.opt.CallLimit)
 		defer cancel()
@@ -69,6 +73,7 @@ func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() erro
 			}
 		}
 	}()
+
 	for _, s := range all {
 		text, err := (&libvirtxml.Secret{
 			Ephemeral: "yes", Private: "yes", UUID: s.uuid(), Description: "a volume of Mica's",
@@ -77,6 +82,7 @@ func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() erro
 		if err != nil {
 			return err
 		}
+
 		err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 			made, err := l.SecretDefineXML(text, 0)
 			if err == nil {
@@ -85,9 +91,10 @@ func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() erro
 			return err
 		})
 		if err != nil {
-			return err
+			return err // WRAP "give libvirt the secret of %s", s.path
 		}
 	}
+
 	return call()
 }
 
@@ -96,6 +103,7 @@ func (d *Driver) forgetSecret(ctx context.Context, s secret) error {
 	if err != nil || len(b) != 16 {
 		return errors.Join(err, errors.New("no UUID"))
 	}
+
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		return l.SecretUndefine(golibvirt.Secret{UUID: golibvirt.UUID(b)})
 	})

@@ -10,38 +10,39 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// lastWords are what a guest's QEMU said of its shutting down. libvirt has one reason for a
-// guest that powered itself off, one whose power button was pressed by `virsh shutdown` or
-// libvirt-guests.service, and one whose QEMU was sent SIGTERM. QEMU tells them apart.
+// shutdownEvents records QEMU's events about a guest's shutdown. libvirt reports the same reason in three cases: the
+// guest powered itself off, `virsh shutdown` or libvirt-guests.service pressed its power button, or QEMU got SIGTERM.
+// QEMU's events tell these cases apart.
 type lastWords struct {
-	whole   bool          // nothing was missed since the guest's machine was last started or reset
-	ours    int           // presses of the power button that were asked for here and are still to be heard of
-	pressed bool          // somebody else pressed it
-	itself  bool          // it was the guest that shut down
-	down    chan struct{} // closed when it did, or was made to
+	whole   bool          // no event was missed since the guest was last started or reset
+	ours    int           // Mica's presses of the power button whose events have not arrived yet
+	pressed bool          // something other than Mica pressed the power button
+	itself  bool          // the guest, and not a signal to QEMU, caused the shutdown
+	down    chan struct{} // closed when the SHUTDOWN event arrives
 }
 
-// pressLimit is how long after a press of the power button a guest may end by it: the time
-// that libvirt-guests.service gives them all.
+// powerButtonWindow is how long a guest may take to shut down after a press of the power button. It is the time that
+// libvirt-guests.service allows.
 const pressLimit = 5 * time.Minute
 
-// listen asks a new session for what QEMU says. What a session before heard is forgotten: it
-// may have missed what came after.
+// subscribeQEMUEvents registers a new session for QEMU's shutdown events. It discards the events of earlier sessions,
+// because later events may have been missed.
 func (d *Driver) listen(s *session, l *golibvirt.Libvirt) error {
 	d.mu.Lock()
 	d.words, d.listening = map[string]*lastWords{}, time.Now()
 	d.mu.Unlock()
+
 	s.conn.hear.Store(new(d.hear))
 	const regex = 1 // VIR_CONNECT_DOMAIN_QEMU_MONITOR_EVENT_REGISTER_REGEX
 	_, err := l.QEMUConnectDomainMonitorEventRegister(nil, golibvirt.OptString{"^(POWERDOWN|SHUTDOWN|RESET)$"}, regex)
-	if _, refused := errors.AsType[golibvirt.Error](err); refused { // all else works without
+	if _, refused := errors.AsType[golibvirt.Error](err); refused { // everything else works without these events
 		d.opt.Log.Warn("libvirt does not report shutdown reasons: no shutdown will be treated as initiated by the guest", "err", err)
 		return nil
 	}
 	return err
 }
 
-// wordsOf returns the instance's; the caller holds mu.
+// shutdownEventsOf returns the instance's record, and creates it if necessary. The caller holds mu.
 func (d *Driver) wordsOf(instance string) *lastWords {
 	w := d.words[instance]
 	if w == nil {
@@ -51,17 +52,18 @@ func (d *Driver) wordsOf(instance string) *lastWords {
 	return w
 }
 
-// hear notes what a QEMU said.
+// handleQEMUEvent records an event from a guest's QEMU.
 func (d *Driver) hear(e qemuEvent) {
 	instance, ours := strings.CutPrefix(e.domain, d.opt.Prefix+"-")
 	if !ours {
 		return
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	w := d.wordsOf(instance)
 	switch e.name {
-	case "POWERDOWN": // the button was pressed
+	case "POWERDOWN": // the power button was pressed
 		if w.ours > 0 {
 			w.ours--
 			return
@@ -71,7 +73,7 @@ func (d *Driver) hear(e qemuEvent) {
 		d.words[instance] = &lastWords{whole: true, down: make(chan struct{})}
 	case "SHUTDOWN":
 		select {
-		case <-w.down: // libvirt ends the QEMU of a guest that has shut down, which says so again
+		case <-w.down: // a second SHUTDOWN follows when libvirt ends the QEMU of a guest that has shut down
 		default:
 			w.itself = e.guest
 			close(w.down)
@@ -79,14 +81,14 @@ func (d *Driver) hear(e qemuEvent) {
 	}
 }
 
-// startAnew forgets what was heard of a boot before.
+// resetShutdownEvents discards the events of the instance's previous boot.
 func (d *Driver) startAnew(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.words[instance] = &lastWords{whole: true, down: make(chan struct{})}
 }
 
-// press notes that the power button is about to be pressed here, or, with -1, that it was not.
+// countOwnPress records that Mica is about to press the power button (n = 1), or that the press has failed (n = -1).
 func (d *Driver) press(instance string, n int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -94,29 +96,31 @@ func (d *Driver) press(instance string, n int) {
 	w.ours = max(w.ours+n, 0)
 }
 
-// whoShutDown says whose wish the end of a guest was that libvirt calls shut down. Without
-// QEMU's own word it is nobody's.
+// shutdownCause determines who caused the end of a guest that libvirt reports as shut down. Without an event from QEMU,
+// it returns EndUnattributed.
 func (d *Driver) whoShutDown(ctx context.Context, instance string) hypervisor.End {
 	d.mu.Lock()
 	w, since := d.wordsOf(instance), d.listening
 	d.mu.Unlock()
+
 	late := time.NewTimer(2 * time.Second)
 	defer late.Stop()
 	select {
-	case <-w.down: // libvirtd may send it a moment after its answer
+	case <-w.down: // libvirtd may deliver the event shortly after it reports the state
 	case <-late.C:
 		return hypervisor.EndUnseen
 	case <-ctx.Done():
 		return hypervisor.EndUnseen
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	switch {
 	case w.pressed:
 		return hypervisor.EndOutside
 	case !w.whole && time.Since(since) < pressLimit:
-		// The button may have been pressed before we listened. And a guest that shut down while libvirtd was away is only
-		// then ended by it, which is the first that we may hear.
+		// The button may have been pressed before this session subscribed. Also, if the guest shut down while libvirtd
+		// was not running, libvirtd ends its QEMU later, and that may be the only event that arrives.
 		return hypervisor.EndUnseen
 	case !w.itself:
 		return hypervisor.EndOutside

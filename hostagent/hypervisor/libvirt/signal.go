@@ -22,6 +22,7 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	if g.Epoch != epoch {
 		return fail(fmt.Errorf("%w (%d)", hypervisor.ErrEpoch, g.Epoch))
 	}
+
 	call, err := signalCall(dom, g.State, s)
 	if err != nil {
 		return fail(err)
@@ -29,14 +30,17 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	if call == nil {
 		return nil
 	}
+
+	// Prepare for the events that the signal will cause, so that they are attributed to Mica.
 	if s == hypervisor.Reboot || s == hypervisor.Reset {
 		d.expectReboot(instance)
 	}
 	if s == hypervisor.Reboot || s == hypervisor.Shutdown {
 		d.press(instance, 1)
 	}
+
 	do := func() error {
-		if s == hypervisor.Forget { // there is no QEMU any more
+		if s == hypervisor.Forget { // QEMU has exited, so this call cannot hang on it
 			if err := d.keepTPM(ctx, dom, instance); err != nil {
 				return err
 			}
@@ -48,6 +52,8 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	if err != nil && (s == hypervisor.Reboot || s == hypervisor.Shutdown) {
 		d.press(instance, -1)
 	}
+
+	// Resuming can make QEMU reopen the guest's files, which fails if they have the wrong owner.
 	if err != nil && s == hypervisor.Resume && g.State == hypervisor.Paused {
 		if took, other := d.takeDisks(ctx, dom); other != nil {
 			err = errors.Join(err, other)
@@ -55,12 +61,14 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 			err = do()
 		}
 	}
+
 	switch {
-	case hasCode(err, golibvirt.ErrOperationInvalid): // it changed since we looked
+	case hasCode(err, golibvirt.ErrOperationInvalid): // the guest's state has changed meanwhile
 		return d.changed(ctx, instance, s, fail(errors.Join(hypervisor.ErrState, err)))
 	case err != nil:
 		return fail(noGuest(err))
 	}
+
 	if s == hypervisor.Forget {
 		d.forgetReboots(instance)
 		d.pullLocks.Delete(instance)
@@ -72,17 +80,20 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	return nil
 }
 
-// takeDisks gives a guest's files to QEMU's user, and reports whether any had another owner. On shared storage, the other host of
-// a migration can return them to root. QEMU keeps running then, but fails when it reopens them to gain or give up write access.
+// takeDisks makes QEMU's user the owner of a guest's files, and reports whether any had another owner. On shared
+// storage, libvirt on the other host of a migration can return them to root. QEMU keeps running then, but fails when it
+// reopens them to gain or give up write access.
 func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool, err error) {
 	def, err := d.liveDomain(ctx, dom)
 	if err != nil {
 		return false, err
 	}
+
 	uid, gid, err := d.rememberedUser(ctx)
 	if err != nil {
 		return false, err
 	}
+
 	for _, path := range written(def) {
 		f, err := os.Stat(path)
 		if err != nil {
@@ -99,7 +110,7 @@ func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool
 	return took, nil
 }
 
-// written returns the files that a guest writes: its disks, and its UEFI variables.
+// writableFiles returns the files that a guest writes: its disks, and its UEFI variables.
 func written(def *libvirtxml.Domain) (out []string) {
 	for _, disk := range def.Devices.Disks {
 		if disk.Source != nil && disk.Source.File != nil && disk.ReadOnly == nil {
@@ -112,8 +123,8 @@ func written(def *libvirtxml.Domain) (out []string) {
 	return out
 }
 
-// changed looks again after libvirt said that the state does not allow a signal: it
-// may be that what was asked for has come about by itself.
+// ignoreIfDone handles libvirt's error that the guest's state does not allow a signal. It returns nil if the guest has
+// reached the wanted state meanwhile, and err otherwise.
 func (d *Driver) changed(ctx context.Context, instance string, s hypervisor.Signal, err error) error {
 	_, g, lookErr := d.find(ctx, instance)
 	if lookErr != nil {
@@ -125,8 +136,8 @@ func (d *Driver) changed(ctx context.Context, instance string, s hypervisor.Sign
 	return err
 }
 
-// signalCall returns the call that a signal is in a state; nil if there is nothing to
-// do.
+// signalCall returns the libvirt call that delivers a signal to a guest in the given state, or nil if there is nothing
+// to do.
 func signalCall(dom golibvirt.Domain, state hypervisor.State, s hypervisor.Signal) (func(*golibvirt.Libvirt) error, error) {
 	ended, running := state == hypervisor.Ended, state == hypervisor.Running
 	switch s {
@@ -136,9 +147,11 @@ func signalCall(dom golibvirt.Domain, state hypervisor.State, s hypervisor.Signa
 		}
 		return func(l *golibvirt.Libvirt) error { return l.DomainDestroyFlags(dom, golibvirt.DomainDestroyDefault) }, nil
 	case hypervisor.Forget:
-		if !ended { // undefining a running domain would only make it forgetful
+		if !ended { // undefining a running domain would only make it transient
 			return nil, hypervisor.ErrState
 		}
+		// libvirt refuses to undefine a domain that has saved state, snapshots, checkpoints or UEFI variables, unless a
+		// flag says what to do with them. Keep the variables (NVRAM), which the next boot needs, and delete the rest.
 		return func(l *golibvirt.Libvirt) error {
 			return l.DomainUndefineFlags(dom, golibvirt.DomainUndefineManagedSave|golibvirt.DomainUndefineSnapshotsMetadata|golibvirt.DomainUndefineCheckpointsMetadata|golibvirt.DomainUndefineKeepNvram)
 		}, nil
@@ -151,9 +164,12 @@ func signalCall(dom golibvirt.Domain, state hypervisor.State, s hypervisor.Signa
 		}
 		return func(l *golibvirt.Libvirt) error { return l.DomainResume(dom) }, nil
 	}
+
 	if !running {
 		return nil, hypervisor.ErrState
 	}
+	// Name the ACPI power button explicitly. libvirt would otherwise prefer the guest agent, and QEMU would report no
+	// press of the button.
 	switch s {
 	case hypervisor.Shutdown:
 		return func(l *golibvirt.Libvirt) error {

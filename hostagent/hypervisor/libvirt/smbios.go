@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// smbios tells the guest who it is. cloud-init takes a system UUID and serial that
-// start with ec2 for EC2; the board's asset tag is the instance's id, as on EC2.
+// setSMBIOS fills in the SMBIOS tables, in which firmware describes the machine to the operating system. cloud-init
+// recognizes EC2 by a system UUID and serial number that start with "ec2". The board's asset tag is the instance's ID,
+// as on EC2.
 func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	type entry = libvirtxml.DomainSysInfoEntry
 	vendor := "Mica"
@@ -23,7 +24,7 @@ func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.NoEC2Identity {
 		uuid = cmp.Or(spec.UUID, d.UUID)
 		serial := uuid
-		if spec.Template { // cloud-init stays off, and the image's agent for fast launches looks for this word
+		if spec.Template { // keeps cloud-init off; the image's fast-launch agent looks for this value
 			serial = "mica-template"
 		}
 		system, board = append(system, entry{Name: "serial", Value: serial}), append(board, entry{Name: "asset", Value: spec.Instance})
@@ -37,6 +38,7 @@ func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		addQEMUArgs(d, "-uuid", uuid)
 	}
 
+	// The mode "sysinfo" makes libvirt pass the entries below to QEMU.
 	d.OS.SMBios = &libvirtxml.DomainSMBios{Mode: "sysinfo"}
 	d.SysInfo = []libvirtxml.DomainSysInfo{{SMBIOS: &libvirtxml.DomainSysInfoSMBIOS{
 		System:    &libvirtxml.DomainSysInfoSystem{Entry: system},
@@ -50,9 +52,10 @@ func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
 // amazon is the vendor that EC2's Nitro instances show.
 const amazon = "Amazon EC2"
 
-// amazonFirmware replaces the table that the firmware would write about itself. Ohai and Ansible read its vendor. QEMU sets the bit
-// "virtual machine" in its own table, without which systemd would take an EC2 machine for bare metal. Linux needs the date, because
-// it avoids features on firmware of unknown age.
+// amazonFirmware sets Amazon EC2 as the vendor of the BIOS and the chassis, because Ohai and Ansible recognize EC2 by
+// it. QEMU then writes the BIOS table instead of the firmware, and sets its "virtual machine" bit, without which
+// systemd would assume a bare-metal EC2 instance. The date is needed because Linux avoids some features on firmware of
+// unknown age.
 func amazonFirmware(s *libvirtxml.DomainSysInfoSMBIOS) {
 	type entry = libvirtxml.DomainSysInfoEntry
 	s.BIOS = &libvirtxml.DomainSysInfoBIOS{Entry: []entry{

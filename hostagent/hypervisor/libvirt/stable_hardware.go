@@ -10,16 +10,21 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// inherit returns the definition of spec with what a guest that has run under another definition has seen of its machine.
+// inheritHardware returns the definition of a guest that continues on this host after a migration or a restore. It
+// builds the definition from spec, and copies everything that the guest can see from its previous definition. QEMU can
+// load a guest's state only into identical virtual hardware.
 func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
 	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
 	if x := theirs.Devices; x != nil {
 		spec.Compatible, spec.CDDrives = isCompatible(x), slices.ContainsFunc(x.Disks, isDrive)
 		spec.SCSI = slices.ContainsFunc(x.Disks, onSCSI)
 	}
-	// The guest cannot tell which thread serves a disk, so this host decides that. libvirt insists on the number of threads.
+
+	// The guest cannot tell which thread serves a disk, so this host decides that. libvirt requires the number of I/O
+	// threads to stay the same.
 	spec.IdleIOThreads = spec.IdleIOThreads || spec.IOThreads == 0
 	spec.IOThreads = int(theirs.IOThreads)
+
 	text, err := DomainXML(prefix, spec)
 	if err != nil {
 		return nil, err
@@ -28,6 +33,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 	if err := d.Unmarshal(text); err != nil {
 		return nil, err
 	}
+
 	x, y := theirs.Devices, d.Devices
 	switch {
 	case theirs.UUID != d.UUID || theirs.Type != d.Type:
@@ -41,6 +47,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || smm(theirs) != smm(&d):
 		return nil, errors.New("the guest was booted with a different kind of firmware than this host would use")
 	}
+
 	d.OS.Type.Machine, d.OS.BIOS = theirs.OS.Type.Machine, theirs.OS.BIOS
 	d.CPU = portableCPU(theirs.CPU)
 	if theirs.Features != nil {
@@ -48,13 +55,15 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 	}
 	y.Controllers, y.Videos, y.Inputs = x.Controllers, x.Videos, usbInputs(x)
 	inheritHyperV(&d, theirs)
+
 	y.Graphics = nil
-	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
+	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // keep the display only if the guest started with one
 		y.Graphics = []libvirtxml.DomainGraphic{{VNC: &libvirtxml.DomainGraphicVNC{
 			Listeners: []libvirtxml.DomainGraphicListener{{Socket: &libvirtxml.DomainGraphicListenerSocket{}}},
 		}}}
 	}
-	for i := range y.Disks { // libvirt has them in the order of their names
+
+	for i := range y.Disks { // match by serial number, because libvirt sorts disks by name
 		at := slices.IndexFunc(x.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == y.Disks[i].Serial })
 		if at < 0 {
 			return nil, fmt.Errorf("the guest has no disk %s", y.Disks[i].Serial)
@@ -67,18 +76,22 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 			y.Disks[i].Driver.IOThread = nil
 		}
 	}
+
 	for i := range y.Interfaces {
-		at := slices.IndexFunc(x.Interfaces, hasMAC(y.Interfaces[i].MAC.Address)) // libvirt has them in the order in which they came
+		// Libvirt lists NICs in the order in which they were attached.
+		at := slices.IndexFunc(x.Interfaces, hasMAC(y.Interfaces[i].MAC.Address))
 		if at < 0 {
 			return nil, fmt.Errorf("the guest has no interface %s", y.Interfaces[i].MAC.Address)
 		}
-		if has, wanted := queuesOf(x.Interfaces[at]), queuesOf(y.Interfaces[i]); has != wanted { // the tap is made already
+		// The tap device already exists, and was created for the assigned number.
+		if has, wanted := queuesOf(x.Interfaces[at]), queuesOf(y.Interfaces[i]); has != wanted {
 			return nil, fmt.Errorf("interface %s of the guest has %d queues, but %d are assigned: stop and start the instance",
 				y.Interfaces[i].MAC.Address, has, wanted)
 		}
 		y.Interfaces[i].Address = x.Interfaces[at].Address
-		y.Interfaces[i].MTU = x.Interfaces[at].MTU // earlier releases gave the device one
+		y.Interfaces[i].MTU = x.Interfaces[at].MTU // older releases set an MTU, which the guest can see
 	}
+
 	for i := range y.RNGs {
 		y.RNGs[i].Address = x.RNGs[i].Address
 	}

@@ -7,8 +7,8 @@ import (
 
 // guestState translates libvirt's state and reason.
 //
-// The reason of a domain that is off is kept by libvirtd in memory: after its restart
-// it is "unknown", which is also that of a domain that was never started.
+// libvirtd keeps the reason for a domain's end only in memory. After a restart of libvirtd, the reason is "unknown", as
+// for a domain that was never started.
 func guestState(state, reason int32) (s hypervisor.State, end hypervisor.End, stalled bool) {
 	switch golibvirt.DomainState(state) {
 	case golibvirt.DomainShutoff:
@@ -16,21 +16,21 @@ func guestState(state, reason int32) (s hypervisor.State, end hypervisor.End, st
 	case golibvirt.DomainPaused:
 		switch golibvirt.DomainPausedReason(reason) {
 		case golibvirt.DomainPausedShuttingDown:
-			return hypervisor.Running, hypervisor.EndNone, false // its end is on the way
+			return hypervisor.Running, hypervisor.EndNone, false // QEMU is about to exit
 		case golibvirt.DomainPausedIoerror:
 			return hypervisor.Paused, hypervisor.EndNone, true
 		}
 		return hypervisor.Paused, hypervisor.EndNone, false
-	default: // running, blocked, or its end is on the way: there is a process
+	default: // running, blocked or shutting down: QEMU still exists
 		return hypervisor.Running, hypervisor.EndNone, false
 	}
 }
 
 func endOf(reason golibvirt.DomainShutoffReason) hypervisor.End {
 	switch reason {
-	case golibvirt.DomainShutoffShutdown: // by whom, only QEMU knows
+	case golibvirt.DomainShutoffShutdown: // only QEMU's events tell who caused it
 		return hypervisor.EndPoweroff
-	case golibvirt.DomainShutoffSaved: // `virsh managedsave`, as libvirt-guests.service does when it is to suspend
+	case golibvirt.DomainShutoffSaved: // `virsh managedsave`, which libvirt-guests.service can run when the host shuts down
 		return hypervisor.EndOutside
 	case golibvirt.DomainShutoffDestroyed:
 		return hypervisor.EndDestroyed
@@ -38,7 +38,7 @@ func endOf(reason golibvirt.DomainShutoffReason) hypervisor.End {
 		return hypervisor.EndCrashed
 	case golibvirt.DomainShutoffFailed:
 		return hypervisor.EndFailed
-	default: // unknown, or libvirtd itself ended what it could not reach after a restart
+	default: // unknown, or a restarted libvirtd killed a QEMU that it could not reconnect to
 		return hypervisor.EndUnknown
 	}
 }

@@ -12,23 +12,27 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
-// pinHelperThreads moves all threads of a guest's QEMU except its vCPUs to some CPUs.
+// pinHelperThreads restricts all threads of a guest's QEMU, except its vCPU threads, to cpus.
 //
-// libvirt sets the affinity of only the main thread, and leaves the others to the cpuset cgroup. A host may lack that
-// controller, and since Linux 6.2 a wider cpuset does not widen the affinity that a thread has inherited.
+// libvirt sets the affinity of only the main thread, and relies on the cpuset cgroup for the others. A host may lack
+// that controller. Also, since Linux 6.2, widening a cpuset does not widen the affinity that a thread has inherited.
 func pinHelperThreads(domain string, cpus cpuset.Set) error {
 	pid, err := os.ReadFile("/run/libvirt/qemu/" + domain + ".pid")
 	if err != nil {
 		return err
 	}
+
+	// The PID file may be stale, and its PID may belong to another process by now.
 	proc := "/proc/" + strings.TrimSpace(string(pid))
 	if command, _ := os.ReadFile(proc + "/cmdline"); !strings.Contains(string(command), "guest="+domain+",") {
 		return fmt.Errorf("%s is not the guest's process", proc)
 	}
+
 	var mask unix.CPUSet
 	for _, cpu := range cpus {
 		mask.Set(cpu)
 	}
+
 	threads, err := os.ReadDir(proc + "/task")
 	for _, thread := range threads {
 		name, gone := os.ReadFile(proc + "/task/" + thread.Name() + "/comm")

@@ -17,11 +17,12 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// libvirt runs a swtpm for each guest with a TPM, whose state is in a folder of this host's, and
-// goes with the domain. A guest's TPM is to outlive its domains and to be where its disk is. So the
-// state is put into that folder before a guest starts, and saved before its domain is forgotten.
+// A TPM is a chip that stores keys. libvirt emulates it with one swtpm process for each guest, keeps its state in a
+// local directory, and deletes that directory with the domain. An instance's TPM must outlive its domains and move with
+// its disk. So the driver copies the state into that directory before a guest starts, and saves it before the domain is
+// deleted.
 
-// tpm adds a TPM 2.0.
+// addTPM adds an emulated TPM 2.0. QEMU offers the CRB interface only on x86, so arm64 uses the older TIS interface.
 func tpm(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.TPM() == "" {
 		return
@@ -35,13 +36,13 @@ func tpm(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}}}
 }
 
-// savedTPM is the state of a TPM as it is kept.
+// savedTPM is the format of the file that stores a TPM's state between boots.
 type savedTPM struct {
-	Epoch int64             `json:"epoch"` // of the guest that had it last
+	Epoch int64             `json:"epoch"` // the boot that saved the state
 	Files map[string][]byte `json:"files"`
 }
 
-// readTPM returns what was saved, or nil.
+// readTPM reads a saved TPM state. It returns nil if the file does not exist.
 func readTPM(path string) (*savedTPM, error) {
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -50,6 +51,7 @@ func readTPM(path string) (*savedTPM, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &savedTPM{}
 	if err := json.Unmarshal(text, s); err != nil {
 		return nil, fmt.Errorf("TPM state in %s: %w", path, err)
@@ -57,16 +59,17 @@ func readTPM(path string) (*savedTPM, error) {
 	return s, nil
 }
 
-// saveTPM keeps the state that is in a folder, unless a later guest's was kept already: on
-// storage that hosts share, another host may have been the one to have it.
+// saveTPM saves swtpm's state from folder to the file at path. It never overwrites the state of a later epoch, which
+// another host may have written on shared storage.
 func saveTPM(folder, path string, epoch int64) error {
 	files, err := readTPMFolder(folder)
-	if errors.Is(err, fs.ErrNotExist) { // it was saved, or the guest never started
+	if errors.Is(err, fs.ErrNotExist) { // the state was already saved and deleted, or the guest never started
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+
 	old, err := readTPM(path)
 	if err != nil {
 		return err
@@ -77,6 +80,7 @@ func saveTPM(folder, path string, epoch int64) error {
 	if len(files) == 0 || (old != nil && old.Epoch == epoch && maps.EqualFunc(old.Files, files, bytes.Equal)) {
 		return nil
 	}
+
 	text, err := json.Marshal(savedTPM{Epoch: epoch, Files: files})
 	if err != nil {
 		return err
@@ -90,9 +94,10 @@ func readTPMFolder(folder string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	files := map[string][]byte{}
 	for _, f := range entries {
-		if !f.Type().IsRegular() || f.Name()[0] == '.' { // a lock
+		if !f.Type().IsRegular() || f.Name()[0] == '.' { // skip swtpm's lock file
 			continue
 		}
 		b, err := os.ReadFile(filepath.Join(folder, f.Name()))
@@ -106,13 +111,14 @@ func readTPMFolder(folder string) (map[string][]byte, error) {
 	return files, nil
 }
 
-// restoreTPM makes a folder what was saved; without anything saved it goes, and the guest gets a
-// new TPM. libvirt gives the files to swtpm's user.
+// restoreTPM replaces folder with the state that is saved at path. If there is no saved state, it only removes the
+// folder, and the guest gets a new TPM. libvirt later makes swtpm's user the owner of the files.
 func restoreTPM(folder, path string) error {
 	s, err := readTPM(path)
 	if err != nil {
 		return err
 	}
+
 	if err := os.RemoveAll(folder); err != nil || s == nil {
 		return err
 	}
@@ -122,6 +128,7 @@ func restoreTPM(folder, path string) error {
 	if err := os.Mkdir(folder, 0o700); err != nil {
 		return err
 	}
+
 	for name, content := range s.Files {
 		if name != filepath.Base(name) {
 			return fmt.Errorf("the TPM state in %s contains an invalid file name %q", path, name)
@@ -137,7 +144,7 @@ func (d *Driver) tpmFolder(instance string) string {
 	return filepath.Join(d.opt.TPMs, hypervisor.UUID(instance), "tpm2")
 }
 
-// keepTPM saves the TPM of a guest that has ended, if it has one.
+// saveEndedTPM saves the TPM state of a guest that has ended, if the guest has a TPM.
 func (d *Driver) keepTPM(ctx context.Context, dom golibvirt.Domain, instance string) error {
 	var meta string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -145,8 +152,9 @@ func (d *Driver) keepTPM(ctx context.Context, dom golibvirt.Domain, instance str
 		return err
 	})
 	if err != nil {
-		return err
+		return err // WRAP "read the domain's metadata"
 	}
+
 	e, err := parseMetadata(meta)
 	if err != nil || e.TPM == "" {
 		return err

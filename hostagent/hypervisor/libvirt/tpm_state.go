@@ -16,6 +16,7 @@ func (d *Driver) TPMState(instance, file string) ([]byte, error) {
 			return nil, err
 		}
 	}
+
 	if len(files) == 0 {
 		saved, err := readTPM(file)
 		if saved == nil {

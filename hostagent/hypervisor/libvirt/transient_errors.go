@@ -10,26 +10,26 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// passingCodes are libvirt's errors that say nothing of the guest: something is busy, or is
-// being restarted.
+// transientCodes are libvirt's error codes for a temporary problem of the host, such as a service that is busy or
+// restarting.
 var passingCodes = []golibvirt.ErrorNumber{
 	golibvirt.ErrNoConnect, golibvirt.ErrInvalidConn, golibvirt.ErrRPC, golibvirt.ErrOperationTimeout, golibvirt.ErrOperationAborted,
 	golibvirt.ErrResourceBusy, golibvirt.ErrDbusService, golibvirt.ErrAgentUnresponsive,
 }
 
-// passingWords are in errors of the codes that libvirt uses for everything else.
+// transientMessages identify temporary problems for which libvirt uses a generic error code.
 var passingWords = []string{
-	"Failed to connect socket",         // of virtlogd or virtlockd, that is being restarted
-	"Connection refused",               // the same
-	"Connection reset by peer",         //
-	"End of file while reading data",   //
-	"Resource temporarily unavailable", // no process could be made
-	"Device or resource busy",          // what a guest before had is not free yet
-	`Failed to get "write" lock`,       // a QEMU that is ending still has the disk
-	"imed out",                         // QEMU was not up in time on a busy host
+	"Failed to connect socket",         // virtlogd or virtlockd is restarting
+	"Connection refused",               // likewise
+	"Connection reset by peer",         // likewise
+	"End of file while reading data",   // likewise
+	"Resource temporarily unavailable", // a process could not be created
+	"Device or resource busy",          // a previous guest's resource is not free yet
+	`Failed to get "write" lock`,       // an exiting QEMU still has the disk open
+	"imed out",                         // "Timed out" or "timed out": QEMU started too slowly on a busy host
 }
 
-// passing marks an error that goes by itself with hypervisor.ErrPassing.
+// markTransient wraps err in hypervisor.ErrTransient if it describes a temporary problem.
 func passing(err error) error {
 	e, ok := errors.AsType[golibvirt.Error](err)
 	if !ok {

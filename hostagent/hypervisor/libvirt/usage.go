@@ -16,12 +16,13 @@ import (
 
 var _ hypervisor.Meter = (*Driver)(nil)
 
-// measure runs a call on a connection of its own. Unlike with reach, one that is slow does not get other calls for the guest refused.
-// A guest has one at a time, so that a QEMU that stands still does not use up libvirtd's workers.
+// measure runs a call on a pooled connection. Unlike with callQEMU, a slow call does not block the guest's other calls.
+// Each guest has at most one measurement at a time, so that a hung QEMU cannot use up libvirtd's worker threads.
 func (d *Driver) measure(ctx context.Context, instance string, call func(*golibvirt.Libvirt, golibvirt.Domain) error) error {
 	if err := d.lanes.refuse(instance, false); err != nil {
 		return err
 	}
+
 	s, err := d.lane(ctx)
 	if err != nil {
 		return err
@@ -30,6 +31,7 @@ func (d *Driver) measure(ctx context.Context, instance string, call func(*golibv
 		d.lanes.back(s)
 		return fmt.Errorf("%w: earlier measurements have not finished", hypervisor.ErrUnavailable)
 	}
+
 	done := make(chan error, 1)
 	go func() {
 		err := s.within(context.Background(), sendLimit, func(l *golibvirt.Libvirt) error {
@@ -43,6 +45,7 @@ func (d *Driver) measure(ctx context.Context, instance string, call func(*golibv
 		d.measuring.end(instance)
 		done <- noGuest(err)
 	}()
+
 	select {
 	case err := <-done:
 		return err
@@ -51,13 +54,13 @@ func (d *Driver) measure(ctx context.Context, instance string, call func(*golibv
 	}
 }
 
-// measuring has the guests whose measurements are under way.
+// measurementSet tracks the guests that have a measurement in progress.
 type measuring struct {
 	mu        sync.Mutex
 	instances []string
 }
 
-// maxMeasuring is how many measurements may hang before no more are begun.
+// maxMeasuring is the maximum number of measurements in progress. Further measurements are refused.
 const maxMeasuring = 3
 
 func (m *measuring) begin(instance string) bool {
@@ -76,7 +79,7 @@ func (m *measuring) end(instance string) {
 	m.instances = slices.DeleteFunc(m.instances, func(i string) bool { return i == instance })
 }
 
-// CPUTime implements hypervisor.Meter.
+// CPUTime implements hypervisor.UsageMeter.
 func (d *Driver) CPUTime(ctx context.Context, instance string) (time.Duration, error) {
 	var used uint64
 	err := d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) (err error) {
@@ -89,7 +92,7 @@ func (d *Driver) CPUTime(ctx context.Context, instance string) (time.Duration, e
 	return time.Duration(used), nil
 }
 
-// Usage implements hypervisor.Meter.
+// Usage implements hypervisor.UsageMeter.
 func (d *Driver) Usage(ctx context.Context, instance string) (hypervisor.Usage, error) {
 	var out hypervisor.Usage
 	err := d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) (err error) {
@@ -116,16 +119,20 @@ func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage
 		return out, err
 	}
 	def.Devices.Disks = slices.DeleteFunc(def.Devices.Disks, isDrive)
-	// Block statistics in bulk can crash QEMU during a pull: see pull.go.
+
+	// Bulk block statistics can crash QEMU while a disk is loading: see pull.go.
 	loading := slices.ContainsFunc(def.Devices.Disks, served)
 	what := golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU
 	if !loading {
 		what |= golibvirt.DomainStatsBlock
 	}
+
+	// With Nowait, libvirt omits the statistics for which it would have to wait for a busy QEMU.
 	records, err := l.ConnectGetAllDomainStats([]golibvirt.Domain{dom}, uint32(what), uint32(golibvirt.ConnectGetAllDomainsStatsNowait))
 	if err != nil || len(records) == 0 {
 		return out, err
 	}
+
 	out = parseUsage(records[0].Params, def.Devices.Disks)
 	if loading {
 		out.Disks = readDiskUsage(l, dom, def.Devices.Disks)
@@ -133,7 +140,8 @@ func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage
 	return out, nil
 }
 
-// readDiskUsage reads the counters of each disk with a call that is safe during a pull. It stops at the first error.
+// readDiskUsage reads the counters of each disk with a call that is safe while a disk is loading. It stops at the first
+// error.
 func readDiskUsage(l *golibvirt.Libvirt, dom golibvirt.Domain, disks []libvirtxml.DomainDisk) map[string]hypervisor.DiskUsage {
 	out := map[string]hypervisor.DiskUsage{}
 	for _, disk := range disks {
@@ -148,7 +156,8 @@ func readDiskUsage(l *golibvirt.Libvirt, dom golibvirt.Domain, disks []libvirtxm
 
 // parseUsage converts libvirt's statistics of a domain.
 func parseUsage(params []golibvirt.TypedParam, disks []libvirtxml.DomainDisk) (out hypervisor.Usage) {
-	numbers, blocks := map[string]uint64{}, map[string]string{} // blocks: "block.0." by "vda"
+	// Blocks maps a disk's name, such as "vda", to its prefix, such as "block.0.".
+	numbers, blocks := map[string]uint64{}, map[string]string{}
 	for _, p := range params {
 		switch v := p.Value.I.(type) {
 		case uint64:
@@ -162,6 +171,7 @@ func parseUsage(params []golibvirt.TypedParam, disks []libvirtxml.DomainDisk) (o
 			}
 		}
 	}
+
 	out.MemoryKiB, out.UsableKiB, out.Disks = numbers["balloon.available"], numbers["balloon.usable"], map[string]hypervisor.DiskUsage{}
 	for _, disk := range disks {
 		b := blocks[disk.Target.Dev]

@@ -14,7 +14,8 @@ const (
 	usbPorts = 15
 )
 
-// addUSBController gives a domain an xHCI controller in place of none. It can be called more than once.
+// addUSBController replaces the domain's USB controller, which is "none" by default, with a USB 3 (xHCI) controller. It
+// is idempotent.
 func addUSBController(d *libvirtxml.Domain) {
 	at := slices.IndexFunc(d.Devices.Controllers, func(c libvirtxml.DomainController) bool { return c.Type == "usb" })
 	d.Devices.Controllers[at] = libvirtxml.DomainController{
@@ -22,8 +23,9 @@ func addUSBController(d *libvirtxml.Domain) {
 	}
 }
 
-// tablet adds a pointer with absolute coordinates to a guest with a screen. A PS/2 mouse reports only movements, so the
-// guest's pointer drifts away from the viewer's. An arm64 guest also gets a keyboard, because it has no PS/2.
+// addTablet adds a pointing device with absolute coordinates to a guest with a screen. A PS/2 mouse reports only
+// movements, so the guest's pointer would drift away from the viewer's. An arm64 guest also gets a USB keyboard,
+// because it has no PS/2 keyboard.
 func tablet(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Tablet || !spec.VNC {
 		return
@@ -35,7 +37,7 @@ func tablet(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// usbInputs returns the USB tablet and keyboard of another definition, at their addresses.
+// usbInputs returns the USB tablet and keyboard of a guest's previous definition, with their addresses.
 func usbInputs(theirs *libvirtxml.DomainDeviceList) (out []libvirtxml.DomainInput) {
 	for _, i := range theirs.Inputs {
 		if i.Bus == "usb" && (i.Type == "tablet" || i.Type == "keyboard") {

@@ -14,25 +14,26 @@ import (
 
 var _ hypervisor.Grouped = (*Driver)(nil)
 
-// groups remembers a connection's answer: libvirtd reads its settings when it starts, and
-// takes a while to put all of its capabilities together.
+// qemuUserCache caches the user and group under which libvirt runs QEMU. The query is slow, and the answer can change
+// only when libvirtd restarts, so it is valid for one connection.
 type groups struct {
 	mu       sync.Mutex
 	of       *golibvirt.Libvirt
 	uid, gid int
 }
 
-// Group implements hypervisor.Grouped.
+// Group implements hypervisor.GroupProvider.
 func (d *Driver) Group(ctx context.Context) (gid int, err error) {
 	_, gid, err = d.rememberedUser(ctx)
 	return gid, err
 }
 
-// rememberedUser returns the user and group of QEMU. It asks libvirtd once for each connection.
+// cachedQEMUUser returns the user and group of QEMU. It asks libvirtd once for each connection.
 func (d *Driver) rememberedUser(ctx context.Context) (uid, gid int, err error) {
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		d.groups.mu.Lock()
 		defer d.groups.mu.Unlock()
+
 		if d.groups.of != l {
 			text, err := l.ConnectGetCapabilities()
 			if err != nil {
@@ -49,7 +50,7 @@ func (d *Driver) rememberedUser(ctx context.Context) (uid, gid int, err error) {
 	return uid, gid, err
 }
 
-// qemuUser asks libvirt as whom it runs QEMU.
+// qemuUser asks libvirt for the user and group under which it runs QEMU.
 func (d *Driver) qemuUser(ctx context.Context, s *session) (uid, gid int, err error) {
 	var text string
 	err = s.within(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -62,12 +63,14 @@ func (d *Driver) qemuUser(ctx context.Context, s *session) (uid, gid int, err er
 	return userOf(text)
 }
 
-// userOf reads from libvirt's capabilities as whom it runs QEMU.
+// parseQEMUUser reads QEMU's user and group from libvirt's capabilities. They are the label of the security model "dac"
+// (ordinary Unix permissions), in the form "+uid:+gid".
 func userOf(capabilities string) (uid, gid int, err error) {
 	var caps libvirtxml.Caps
 	if err := caps.Unmarshal(capabilities); err != nil {
 		return 0, 0, err
 	}
+
 	for _, m := range caps.Host.SecModel {
 		for _, label := range m.Labels {
 			if m.Name != "dac" || (label.Type != "kvm" && label.Type != "qemu") {
@@ -81,5 +84,5 @@ func userOf(capabilities string) (uid, gid int, err error) {
 			return uid, gid, err
 		}
 	}
-	return 0, 0, nil // it changes to nobody: as root
+	return 0, 0, nil // libvirt does not switch users, so QEMU runs as root
 }

@@ -23,7 +23,7 @@ func (d *Driver) Versions(ctx context.Context) (string, error) {
 	return fmt.Sprintf("libvirt %s, QEMU %s", dottedVersion(daemon), dottedVersion(qemu)), nil
 }
 
-// dottedVersion formats a version that libvirt has packed into three decimal digits for each part.
+// dottedVersion formats a version that libvirt encodes as major*1,000,000 + minor*1,000 + patch.
 func dottedVersion(v uint64) string {
 	return fmt.Sprintf("%d.%d.%d", v/1_000_000, v/1000%1000, v%1000)
 }
