@@ -2,47 +2,51 @@ package hypervisor
 
 import "context"
 
-// Backuper is a hypervisor that shows disks of a guest as they all were at one moment. The guest runs on
-// meanwhile. There is one backup a guest at a time.
+// Backuper is a hypervisor that can export a guest's disks as they were at one point in time, while the guest keeps
+// running. That point in time is called a checkpoint. A guest can have only one backup at a time.
 type Backuper interface {
-	// BeginBackup fixes the moment, and serves the disks by NBD. If a backup is under way already, it
-	// goes on: its name and its moment are those of then, and disks that it lacks have no view. A guest
-	// may be paused; ErrState: it has ended.
+	// BeginBackup creates the checkpoint and exports the disks over NBD (Network Block Device). It returns the backup's
+	// name and an export for each disk. If a backup is already in progress, BeginBackup returns that backup instead,
+	// with an empty export for each disk that it does not include. The guest may be paused. If it has ended, the error
+	// is ErrState.
 	BeginBackup(ctx context.Context, instance string, epoch int64, b Backup) (name string, views []View, err error)
 
-	// EndBackup ends it. That there is none is no error. If use is set, it returns the moment, for
-	// backups that follow this one, and forgets earlier ones.
+	// EndBackup ends the backup, and succeeds if there is none. If use is true, it deletes the checkpoints
+	// named in earlier, and returns the definition of this backup's checkpoint for the next incremental backup.
+	// Otherwise it deletes this backup's checkpoint.
 	EndBackup(ctx context.Context, instance string, epoch int64, name string, use bool, earlier []string) (moment string, err error)
 }
 
-// Backup is one of some disks.
+// Backup is a request to back up some of a guest's disks.
 type Backup struct {
-	Name  string // of its moment
+	Name  string // also names the backup's checkpoint
 	Disks []BackupDisk
 	// Unfrozen skips freezing the guest's file systems, which would stay frozen if the agent died before the thaw.
 	Unfrozen bool
-	// InFirmware says that the guest has just rebooted for the backup, and should get no time to run before the moment.
+	// InFirmware means that the guest has just been rebooted for the backup. The checkpoint must follow quickly, before
+	// the operating system starts again.
 	InFirmware bool
 }
 
 // BackupDisk is a disk in a backup.
 type BackupDisk struct {
-	Export  string // the name that it is served under
-	Since   string // the name of an earlier moment; empty: none
-	Moment  string // what EndBackup returned of that
-	Path    string // as the guest's Disk has it
-	Raw     bool   // it cannot note what changes
-	Scratch string // path for a file of what the guest overwrites meanwhile; the caller removes it after EndBackup
-	// Passphrase is the disk's, if that is encrypted: the scratch file is then, too.
+	Export  string // the name of the disk's NBD export
+	Since   string // the earlier checkpoint that an incremental backup starts from; empty for a full backup
+	Moment  string // the definition of that checkpoint, as EndBackup returned it
+	Path    string // the same as Disk.Path
+	Raw     bool   // the disk is in raw format, which cannot store a bitmap of changed blocks
+	Scratch string // a file for the old content of blocks that the guest overwrites; the caller removes it after EndBackup
+	// Passphrase is set if the disk is encrypted. The scratch file is then encrypted with it too.
 	Passphrase Passphrase
 }
 
-// View is where a disk is to be read. Without a Socket it is nowhere.
+// BackupExport says where to read a disk's backup over NBD. Socket is empty if the disk is not exported.
 type View struct {
 	Socket string
 	Export string
-	// Bitmap has what changed since the earlier moment; empty: that is not known any more.
+	// Bitmap names the dirty bitmap that marks the blocks changed since the earlier checkpoint. It is empty if the
+	// changes are unknown.
 	Bitmap string
-	// Resumed says that the moment is that of an earlier call.
+	// Resumed means that the backup was already in progress, so its data is from the time of an earlier BeginBackup.
 	Resumed bool
 }

@@ -8,7 +8,7 @@ import (
 
 // CPUModel is a virtual CPU that is the same on every host that can run it.
 type CPUModel struct {
-	Name     string   // one of Processor.Models; empty: the host's own processor
+	Name     string   // one of Processor.Models; empty passes the host's processor through
 	Features []string // in addition to those of the named model
 }
 
@@ -16,8 +16,8 @@ type CPUModel struct {
 type Processor struct {
 	Vendor   string
 	Models   []string // named 64-bit models, the best one first
-	Features []string // that a guest can keep through a migration, sorted, without NestedFeatures
-	// NestedFeatures are those for which IsNestedFeature is true, sorted.
+	Features []string // the features that do not block a migration, sorted, without NestedFeatures
+	// NestedFeatures are the features that only nested virtualization needs, sorted.
 	NestedFeatures []string
 }
 
@@ -27,7 +27,7 @@ type CPUModeler interface {
 	Processor(ctx context.Context, a Accel) (Processor, error)
 }
 
-// ErrCPU means that this host cannot provide the processor that a migrating or saved guest has seen.
+// ErrCPU means that this host cannot provide the CPU features that a migrating or saved guest was started with.
 var ErrCPU = errors.New("this host cannot provide the guest's CPU")
 
 // IsNestedFeature reports whether a CPU feature is useful only to a guest that runs virtual machines.

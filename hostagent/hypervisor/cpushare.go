@@ -4,13 +4,15 @@ import "context"
 
 // CPUSharer is a hypervisor that can change a running guest's share of the host's CPUs.
 type CPUSharer interface {
-	// ShareCPU is idempotent. It does nothing on a host that cannot weigh or limit its guests.
+	// ShareCPU sets the guest's CPU weight and limit. It is idempotent, and does nothing on a host that does not
+	// support them.
 	ShareCPU(ctx context.Context, instance string, share CPUShare) error
 }
 
-// CPUShare describes a guest on the host's shared CPUs.
+// CPUShare describes how much of the host's shared CPUs a guest may use.
 type CPUShare struct {
-	// VCPUs and Burstable decide the guest's weight, which matters only while guests compete.
+	// VCPUs and Burstable determine the guest's scheduling weight, which matters only while guests compete for CPU
+	// time.
 	VCPUs     int
 	Burstable bool
 	// Limit is the fraction of a CPU that each vCPU may use, even on an idle host. 0 is no limit.

@@ -5,27 +5,30 @@ import (
 	"errors"
 )
 
-// ErrBusy says that another job has one of the guest's disks, such as a backup. The caller tries again later.
+// ErrBusy means that another job, such as a backup, is using one of the guest's disks. The caller should try again
+// later.
 var ErrBusy = errors.New("another job has a disk of the guest")
 
-// DiskCopy is the state of a running guest's disk, and of its copy.
+// DiskCopy is the progress of copying a running guest's disk to another file.
 type DiskCopy struct {
-	Path    string // of the file that the guest writes
-	Target  string // of the copy; empty if no copy is being made
+	Path    string // the file that the guest uses now
+	Target  string // the destination file; empty if no copy is in progress
 	Percent int
-	Ready   bool // the copy has caught up, and follows the guest's writes
+	Ready   bool // the copy has caught up, and receives every new write of the guest
 }
 
-// DiskCopier is a hypervisor that can give a running guest's disk another file. A backup, a migration, saving the guest and
-// detaching a disk cancel the guest's copies.
+// DiskCopier is a hypervisor that can move a running guest's disk to another file. Starting a backup or a migration,
+// saving the guest, or detaching the disk cancels a copy.
 type DiskCopier interface {
-	// DiskCopy fails while it is unknown which file the guest has. Its Path is empty if the guest lacks the disk.
+	// DiskCopy returns the progress of a disk's copy. It fails while it is uncertain which file the guest uses. The
+	// result's Path is empty if the guest does not have the disk.
 	DiskCopy(ctx context.Context, instance string, epoch int64, serial string) (DiskCopy, error)
-	// StartCopy begins to copy the disk with the serial of to. That file must be empty, with the same size and backing image.
+	// StartCopy begins to copy the disk whose serial is to.Serial into the file to.Path. That file must be empty, and
+	// have the same size and backing image as the disk.
 	StartCopy(ctx context.Context, instance string, epoch int64, to Disk) error
-	// CancelCopy returns when the guest has closed the copy.
+	// CancelCopy stops the copy, and returns when QEMU has closed the destination file.
 	CancelCopy(ctx context.Context, instance string, epoch int64, serial string) error
-	// SwitchToCopy pauses the guest, completes a copy that is ready, and gives it to the guest in place of the disk's file.
-	// The guest stays paused, also after an error, so that the caller can record which file it has before the next write.
+	// SwitchToCopy pauses the guest, completes a copy that is ready, and switches the disk to the new file. The guest
+	// stays paused, even after an error, so that the caller can record which file is in use before the next write.
 	SwitchToCopy(ctx context.Context, instance string, epoch int64, serial string) error
 }

@@ -1,16 +1,15 @@
 package hypervisor
 
-// UEFI is the firmware of a guest that doesn't start by a BIOS.
+// UEFI is the firmware of a guest that boots with UEFI instead of a BIOS.
 type UEFI struct {
-	Code      string // file, raw, that all guests read
-	Variables string // file, raw, of the guest's own, which it writes
-	SMM       bool   // the code needs system management mode
-	// TPM is the file where the state of the guest's TPM is kept while there is no guest; empty: it
-	// has none.
+	Code      string // the raw file with the firmware's code, read-only and shared by all guests
+	Variables string // the raw file with this guest's UEFI variables, which the guest writes
+	SMM       bool   // the firmware needs System Management Mode, which protects Secure Boot's variables from the guest's kernel
+	// TPM is the file that stores the state of the guest's TPM between boots. It is empty if the guest has no TPM.
 	TPM string
 }
 
-// TPM returns UEFI's, empty without.
+// TPM returns the file with the guest's TPM state, or "" if the guest has no TPM.
 func (s *Spec) TPM() string {
 	if s.UEFI == nil {
 		return ""

@@ -2,7 +2,7 @@ package hypervisor
 
 import "time"
 
-// Gauge is a hypervisor that measures how much of the host is in use.
+// LoadGauge is a hypervisor that measures the host's CPU and memory use.
 type Gauge interface {
 	// ReadLoad reads the kernel's counters. It does not wait for the hypervisor or for any guest.
 	ReadLoad() (LoadCounters, error)
@@ -17,10 +17,10 @@ type LoadCounters struct {
 	Guests                  map[string]GuestCounters // by instance
 }
 
-// GuestCounters are the share of one guest's process in LoadCounters.
+// GuestCounters are the counters of one guest's QEMU process.
 type GuestCounters struct {
 	Busy        time.Duration
-	Waiting     time.Duration // that its threads waited for a processor; it decreases when a thread ends
+	Waiting     time.Duration // time that its threads waited for a processor; decreases when a thread ends
 	ResidentKiB int64
 }
 
@@ -36,6 +36,7 @@ type Memory struct {
 	TotalKiB, AvailableKiB int64
 	// StalledPercent is the share of about the last minute in which at least one task waited for memory.
 	StalledPercent float64
-	// ResidentKiB is the memory of the guests' processes, and MergedKiB the part of it that KSM has merged.
+	// ResidentKiB is the memory of the guests' processes. MergedKiB is the part of it that the kernel has merged with
+	// identical pages (KSM).
 	ResidentKiB, MergedKiB int64
 }

@@ -6,7 +6,8 @@ import (
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
-// GuestAgents is a hypervisor that can reach qemu-guest-agent in its guests.
+// GuestAgentProvider is a hypervisor that can talk to qemu-guest-agent, a daemon inside the guest that runs commands
+// for the host.
 type GuestAgents interface {
 	// GuestAgent returns the agent of a running guest, or guestexec.ErrNoAgent.
 	GuestAgent(ctx context.Context, instance string, epoch int64) (guestexec.Agent, error)

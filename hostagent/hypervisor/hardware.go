@@ -6,12 +6,13 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-// Nesting says whether a guest sees the processor's virtualization extensions (svm or vmx).
+// Nesting says whether a guest can run virtual machines itself. For that, it must see the processor's virtualization
+// extensions (AMD's svm or Intel's vmx).
 type Nesting int
 
 // The settings of nested virtualization.
 const (
-	NestingOfHost Nesting = iota // as Host.Nested says
+	NestingOfHost Nesting = iota // follow Host.Nested
 	NestingOn
 	NestingOff
 )
@@ -23,14 +24,15 @@ type Host struct {
 	// GuestCPUs lists the processors that guests may run on, such as "4-7". It is set on a board with several kinds of cores,
 	// and names cores of one kind. Empty means all processors.
 	GuestCPUs string
-	Emulator  string // absolute path of QEMU; empty: the hypervisor's choice
-	// CPU names the processor that guests see under KVM, vendor first. It is empty under TCG.
+	Emulator  string // absolute path of QEMU; empty lets libvirt choose
+	// CPU identifies the host's processor, such as "AuthenticAMD 25-1-1". It is empty under TCG, where guests do not
+	// see that processor.
 	CPU string
 	// Nested gives nested virtualization to guests that do not specify it.
 	Nested bool
 	// MemorySharing lets the kernel merge identical pages of different guests.
 	MemorySharing bool
-	// Owner is recorded in every guest.
+	// Owner is recorded in every guest's definition.
 	Owner Owner
 }
 
@@ -40,12 +42,12 @@ type Owner struct {
 	DataDir string // absolute
 }
 
-// AMD reports whether the processor describes its topology as AMD's do.
+// AMD reports whether the processor is AMD's, or Hygon's, which reports its cores and threads in the same way.
 func (h Host) AMD() bool {
 	return strings.HasPrefix(h.CPU, "AuthenticAMD") || strings.HasPrefix(h.CPU, "HygonGenuine")
 }
 
-// Configured is a hypervisor that has settings for its host.
+// HostSettingsProvider is a hypervisor that has settings for its host.
 type Configured interface {
 	// Host returns the settings. They do not change while the process runs.
 	Host() Host

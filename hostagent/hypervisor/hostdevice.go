@@ -1,11 +1,14 @@
 package hypervisor
 
-// HostDevice is a part of the host that a guest has exclusively. Exactly one of PCI, MDev, USB and Disk is set.
+// HostDevice is a device of the host that is passed through to one guest. Exactly one of PCI, MDev, USB and Disk is
+// set.
 type HostDevice struct {
-	ID string // as the host reports it
+	ID string // the ID in the host's inventory of devices
 
-	PCI  []string   // the addresses of an IOMMU group's functions, such as 0000:01:00.0, sorted
-	MDev string     // the UUID of a mediated device
+	// Sorted addresses, such as 0000:01:00.0, of PCI functions that can only be passed through together (an IOMMU
+	// group).
+	PCI  []string
+	MDev string     // the UUID of a mediated device, which is a slice of a device such as a GPU
 	USB  USBAddress // where the device is connected now
 	Disk string     // the path of a block device
 
@@ -13,9 +16,11 @@ type HostDevice struct {
 	Serial string
 	// LogicalBlock and PhysicalBlock are a Disk's sector sizes in bytes, or 0 if they are not known.
 	LogicalBlock, PhysicalBlock int
-	// MMIOMiB is the size of the device's memory regions together. The guest's firmware must find addresses for them.
+	// MMIOMiB is the total size of the device's memory-mapped regions. The guest's firmware must find address space for
+	// them.
 	MMIOMiB int64
-	// AddressBits is the width of the addresses that the device's IOMMU can translate, or 0 if that is no limit.
+	// AddressBits is the width of the addresses that the device's IOMMU can translate, or 0 if there is no limit. The
+	// IOMMU maps the addresses of the device's memory accesses to the guest's memory.
 	AddressBits int
 	// NUMANode is the host's node that the device is connected to, or -1 if that is not known.
 	NUMANode int
@@ -24,17 +29,20 @@ type HostDevice struct {
 // Key implements Device.
 func (d HostDevice) Key() string { return d.ID }
 
-// VFIO reports whether the device accesses the guest's memory directly. The host then locks all of that memory.
+// VFIO reports whether the device is passed through with the kernel's VFIO framework. Such a device accesses the
+// guest's memory directly, so the host locks all of that memory in RAM.
 func (d HostDevice) VFIO() bool { return len(d.PCI) > 0 || d.MDev != "" }
 
-// USBAddress is the place of a USB device. It changes each time the device is connected. The zero value is no address.
+// USBAddress is a USB device's bus and device number. It changes each time the device is connected. The zero value
+// means no address.
 type USBAddress struct {
 	Bus, Device int
-	// Connection differs when the kernel uses a number again, as it does after the controller was reset.
+	// Connection tells two connections apart that got the same device number. The kernel reuses numbers after a reset
+	// of the controller.
 	Connection uint64
 }
 
-// HeldDevice is a HostDevice that a guest has.
+// AssignedDevice is a HostDevice that is assigned to a guest.
 type HeldDevice struct {
 	ID string
 	// USB is the address at which the guest was given a USB device. It is zero while the device is unplugged.

@@ -1,11 +1,11 @@
-// Package hypervisor is the port to what runs guests: libvirt on a real host, a
-// simulation in tests and under --hypervisor=sim. Package hypervisortest holds both
-// to the same conduct.
+// Package hypervisor defines the interface through which Mica runs virtual machines. Package libvirt implements it on a
+// real host, and package sim in tests and under --hypervisor=sim. Package hypervisortest checks that both behave the
+// same.
 //
-// A guest is one boot of an instance, named by (instance, epoch). There is at most
-// one guest an instance: whoever wants a newer epoch destroys and forgets the older
-// first. A guest that ended stays known, with its cause, until it is forgotten, so
-// that a restarted agent still learns why.
+// A guest is one boot of an instance. It is identified by the instance's ID and an epoch, a number that grows with each
+// boot. An instance has at most one guest on a host, so a caller must destroy and forget the old guest before it starts
+// a newer epoch. A guest that has ended stays listed until it is forgotten, so that a restarted host agent can still
+// learn why it ended.
 package hypervisor
 
 import (
@@ -15,106 +15,105 @@ import (
 	"time"
 )
 
-// Hypervisor runs the guests of one host. Every method may be called from many
-// goroutines, and honours its context.
+// Hypervisor runs the guests of one host. All methods are safe for concurrent use, and return when their context ends.
 type Hypervisor interface {
-	// Start makes the guest and starts it paused: its processes and sockets are there,
-	// its taps are open, and no instruction of it has run. It is idempotent for one
-	// (instance, epoch), and starts over a guest that ended before it was resumed. It
-	// fails with ErrEpoch while a guest of another epoch is known.
+	// Start creates the guest and leaves it paused: its process and sockets exist and its tap devices are open, but it
+	// has not executed any instruction. Start is idempotent for the same instance and epoch, and starts the guest again
+	// if it ended before it was resumed. It fails with ErrEpoch while the instance has a guest of another epoch.
 	Start(ctx context.Context, spec Spec) error
 
-	// Observe returns our guests, or, if instance is not empty, that instance's: one
-	// or none.
+	// Observe returns all of Mica's guests on this host. If instance is not empty, it returns only that instance's
+	// guest, if there is one.
 	Observe(ctx context.Context, instance string) ([]Guest, error)
 
-	// Signal does something to a guest. It fails with ErrNoGuest if there is no such
-	// guest and with ErrEpoch if it is of another epoch: a signal never reaches a boot
-	// that it was not meant for.
+	// Signal changes a guest's power state. It fails with ErrNoGuest if the instance has no guest, and with ErrEpoch if
+	// the guest has another epoch, so a signal never reaches the wrong boot.
 	Signal(ctx context.Context, instance string, epoch int64, s Signal) error
 
-	// Events returns hints that a guest may have changed, until ctx ends. Events can be
-	// lost: one without an instance says that any guest may have changed.
+	// Events delivers hints that a guest may have changed, until ctx ends. Events can be lost. An event without an
+	// instance means that any guest may have changed.
 	Events(ctx context.Context) <-chan Event
 
-	// Plug brings a device of a paused or running guest to a state, and a disk that it has to
-	// the shape that is wanted: it may get larger, never smaller. It is idempotent, and
-	// fails as Signal does, with ErrState once the guest has ended. An interface that is new
-	// to the guest opens its tap in the host's namespace. Gone asks the guest to let the
-	// device go, and does not wait for it: until then Observe has it. Asked again, the guest
-	// is asked again.
+	// Plug attaches, changes or detaches a device of a paused or running guest. For an attached disk, it also applies
+	// the size and I/O limits; a disk can only grow. Plug is idempotent. It returns the same errors as Signal, and
+	// ErrState if the guest has ended.
+	//
+	// The tap device of a new NIC must be in the host's network namespace. Detaching (Gone) needs the cooperation of
+	// the guest's kernel, and Plug does not wait for it: Observe lists the device until the guest releases it. Each
+	// call repeats the request.
 	Plug(ctx context.Context, instance string, epoch int64, d Device, want DeviceState) error
 }
 
-// Describer is a hypervisor that can show its guests to people. All of ours are.
+// Describer is a hypervisor that can describe a guest for debugging. Both implementations can.
 type Describer interface {
-	// Describe says what an operator would look at for a guest.
+	// Describe returns the guest's definition, and commands to inspect it.
 	Describe(ctx context.Context, instance string) (Description, error)
 }
 
-// Machiner is a hypervisor that has several versions of the machine that guests see. A
-// guest keeps its own while it runs, and can move only to where that is known.
+// MachineTypeLister is a hypervisor that has versioned machine types, such as QEMU's pc-q35-7.2. A machine type fixes
+// the virtual chipset. A guest keeps its machine type while it runs, so it can migrate only to a host that supports
+// that type.
 type Machiner interface {
 	// Machines returns the machine types that a guest can be started with, sorted.
 	Machines(ctx context.Context, a Accel) ([]string, error)
 }
 
-// Grouped is a hypervisor whose guests' processes are of a group of their own.
+// GroupProvider is a hypervisor whose guests' processes run under a particular Unix group.
 type Grouped interface {
-	// Group returns the group's number. Files that guests share are readable for it.
+	// Group returns the ID of that group. Files that guests share, such as images, must be readable by it.
 	Group(ctx context.Context) (gid int, err error)
 }
 
-// The errors that callers tell apart. All others are worth another try.
+// The errors that callers handle specially. Callers retry after any other error.
 var (
-	// ErrNoGuest: the hypervisor knows no guest of that instance.
+	// ErrNoGuest means that the instance has no guest on this host.
 	ErrNoGuest = errors.New("no such guest")
-	// ErrEpoch: the instance's guest belongs to another boot.
+	// ErrEpoch means that the instance's guest belongs to another boot.
 	ErrEpoch = errors.New("the guest belongs to another epoch")
-	// ErrState: the guest's state does not allow the signal, such as resuming one that
-	// has ended.
+	// ErrState means that the guest's state does not allow the operation. For example, a guest that has ended cannot be
+	// resumed.
 	ErrState = errors.New("the operation is not allowed in the guest's current state")
-	// ErrUnavailable: the hypervisor cannot be reached at present. Guests are not
-	// affected.
+	// ErrUnavailable means that the hypervisor cannot be reached at present. Guests keep running.
 	ErrUnavailable = errors.New("the hypervisor is unreachable")
-	// ErrPassing: the guest could not be started now, for a reason that is not the guest's
-	// and passes.
+	// ErrTransient means that the guest could not be started because of a temporary problem on the host.
 	ErrPassing = errors.New("temporarily unavailable")
 )
 
-// Spec is all that a hypervisor needs to know to start a guest.
+// Spec describes the guest to start.
 type Spec struct {
 	Instance  string
 	Epoch     int64
 	VCPUs     int
 	MemoryMiB int64
 	Accel     Accel
-	Machine   string // one of Machiner's; empty: the hypervisor's default
-	UEFI      *UEFI  // nil: a BIOS
-	Disks     []Disk // the first is the one to boot from
+	Machine   string // a machine type from MachineTypeLister; empty for the default
+	UEFI      *UEFI  // nil boots with a BIOS
+	Disks     []Disk // the guest boots from the first disk
 	NICs      []NIC
-	MaxNICs   int // that it can have at a time, those plugged later included
-	MaxDisks  int // the same
-	// HostDevices are the parts of the host that the guest has from its start to its end.
+	MaxNICs   int // the most NICs at a time, including hot-plugged NICs
+	MaxDisks  int // the most disks at a time, including hot-plugged disks
+	// HostDevices are the host's devices that are passed through to the guest for as long as it runs.
 	HostDevices []HostDevice
-	// ConsoleSocket is where the serial console listens (one client at a time), and
-	// ConsoleLog the file that everything it says is added to. Both directories exist.
+	// ConsoleSocket is the Unix socket of the serial console, which accepts one client at a time. The console's output
+	// is also appended to the file ConsoleLog. Both directories must exist.
 	ConsoleSocket string
 	ConsoleLog    string
-	VNC           bool // a display on a unix socket; left out where QEMU has none
-	GuestAgent    bool // a channel for qemu-guest-agent
+	VNC           bool // add a screen, served on a Unix socket; ignored if QEMU lacks VNC
+	GuestAgent    bool // add a channel to qemu-guest-agent, a daemon in the guest
 	Peripherals
-	HyperV bool // Hyper-V enlightenments, for Windows; left out without KVM
-	// Template says that the guest is booted to be saved for fast launches. Its firmware tells it so, and not that it is on EC2.
+	HyperV bool // imitate Hyper-V's interfaces ("enlightenments"), which speed up Windows; ignored without KVM
+	// Template means that the guest boots only to have its memory saved, so that later instances can start from that
+	// memory. Its SMBIOS serial number then marks it as a template instead of an EC2 instance.
 	Template bool
 
-	Pinning   *Pinning // nil: the guest runs on the host's shared CPUs
-	Burstable bool     // it gets a lower CPU weight, if the host can set one
+	Pinning   *Pinning // dedicated cores; nil runs the guest on the host's shared CPUs
+	Burstable bool     // the guest gets a lower CPU weight, if the host can set weights
 
-	// Threads per core, in one socket. It divides VCPUs. 0 gives each vCPU its own socket.
+	// Threads is the number of threads per core, and must divide VCPUs. All cores are in one socket. 0 gives each vCPU
+	// its own socket.
 	Threads int
 	Nesting Nesting
-	// CPUModel is the guest's processor. The zero value is the host's own.
+	// CPUModel is the guest's processor. The zero value passes the host's processor through.
 	CPUModel CPUModel
 	// IOThreads is the number of threads that serve the disks, including those plugged later. 0 leaves them to QEMU's main loop.
 	IOThreads int
@@ -122,46 +121,47 @@ type Spec struct {
 	// The rest is set by the hypervisor, not by the caller.
 	Host   Host
 	Tuning Tuning
-	// IdleIOThreads keeps the disks in the main loop. The threads still exist, because a migration cannot change their number.
+	// IdleIOThreads keeps the disks in QEMU's main loop. The I/O threads still exist, because a migration cannot change
+	// their number.
 	IdleIOThreads bool
 }
 
-// Accel is how guest instructions run.
+// Accel is how QEMU runs guest code: directly on the processor (KVM), or by emulation in software (TCG).
 type Accel string
 
-// The accelerations.
+// QEMU's accelerators.
 const (
 	KVM Accel = "kvm"
 	TCG Accel = "tcg"
 )
 
-// Disk is a volume given to a guest. Formats are always said, never found out: the
-// guest writes the file's content.
+// Disk is a volume attached to a guest. Its format is always stated and never detected. A guest could otherwise write a
+// qcow2 header to a raw disk, and name any file of the host as its backing file.
 type Disk struct {
-	Path    string // of a file; with Ceph, POOL/IMAGE
+	Path    string // the file, or POOL/IMAGE for Ceph
 	Ceph    *Ceph  // nil for a file
 	Format  string // qcow2 or raw
-	Socket  string // where a disk without a Path is served by NBD: it backs one that a Loader brings over
-	Backing *Disk  // what an overlay rests on, down to the last; nil where nothing is
+	Socket  string // the NBD server of a backing disk without a Path; see DiskLoader
+	Backing *Disk  // the disk that supplies the blocks that this disk has not written; nil if there is none
 	Serial  string // shown to the guest, at most 20 bytes; empty for none
-	// Passphrase is that of an encrypted qcow2 file; empty: it is not encrypted.
+	// Passphrase opens an encrypted qcow2 file. It is empty if the file is not encrypted.
 	Passphrase Passphrase
 	Shape
 	// Hotplugged keeps the disk on virtio in a guest with Compatible hardware, so that it can be unplugged.
 	Hotplugged bool
-	// Name orders a guest's disks, which get their names in the order in which it finds them:
-	// vdb, vdc and so on, vda being the first. Empty, or another's: the next that is free.
+	// Name is the preferred device name, such as vdb. It only orders the disks, because the guest names them in the
+	// order in which it finds them. If Name is empty or taken, the disk gets the first free name.
 	Name string
 }
 
-// Ceph is how a guest's QEMU reaches the cluster that has a disk.
+// Ceph says how QEMU connects to the Ceph cluster that stores a disk.
 type Ceph struct {
 	Config string // path of ceph.conf
 	User   string
 	Key    Passphrase // the user's secret, as bytes
 }
 
-// Passphrase opens an encrypted disk. It is not printed.
+// Passphrase opens an encrypted disk. Formatting it with fmt hides its value.
 type Passphrase string
 
 // String implements fmt.Stringer.
@@ -175,25 +175,27 @@ func (p Passphrase) String() string {
 // GoString implements fmt.GoStringer.
 func (p Passphrase) GoString() string { return p.String() }
 
-// Shape is what can change of a disk while a guest has it.
+// Shape is a disk's size and I/O limits, which can change while the disk is attached.
 type Shape struct {
-	SizeGiB       int // of one that the guest has already; the file says what it begins with. 0: as it is
-	IOPS          int // at most, of up to 256 KiB each, as EC2 counts them; 0: no bound
-	ThroughputMiB int // a second, at most; 0: no bound
+	SizeGiB       int // the size to grow an attached disk to; 0 keeps the size of its file
+	IOPS          int // the limit of operations per second, each of up to 256 KiB as in EC2; 0 is unlimited
+	ThroughputMiB int // the limit of MiB per second; 0 is unlimited
 }
 
-// NIC is a network interface. Its tap exists in the host's namespace when Start is
-// called; once the guest is paused, the tap may be moved to another.
+// NIC is a guest's network interface. On the host, its frames enter and leave through a tap device. The tap must be in
+// the host's network namespace when Start is called. After Start, QEMU has it open, and it may move to another
+// namespace.
 type NIC struct {
 	Tap string
 	MAC string
-	// Queues is the number of queue pairs; 0 is 1. The tap must be a multiqueue tap if and only if there are several.
+	// Queues is the number of pairs of receive and transmit queues; 0 means 1. The tap must be a multiqueue tap if and
+	// only if there are several.
 	Queues int
 }
 
-// Device is what a guest can be given and let go of while it runs: a NIC, a Disk, or a HostDevice that is on USB.
+// Device is something that can be hot-plugged into a running guest: a NIC, a Disk, or a USB HostDevice.
 type Device interface {
-	// Key is what the guest's devices of its kind differ by: a MAC or a serial.
+	// Key identifies the device among the guest's devices of the same kind: a MAC address, a serial number or an ID.
 	Key() string
 }
 
@@ -203,14 +205,14 @@ func (n NIC) Key() string { return n.MAC }
 // Key implements Device.
 func (d Disk) Key() string { return d.Serial }
 
-// DeviceState is how far a guest has a device.
+// DeviceState says whether a device is attached to a guest, and whether it works.
 type DeviceState int
 
 // The states of a device.
 const (
-	Gone DeviceState = iota // the guest has none with that key
-	Down                    // it is there and leads nowhere: an interface without a link, a disk whose file was closed
-	Up
+	Gone DeviceState = iota // not attached
+	Down                    // attached but disconnected: a NIC without a link, or a disk whose file was closed
+	Up                      // attached and working
 )
 
 var deviceStateNames = [...]string{"gone", "down", "up"}
@@ -223,16 +225,16 @@ func (s DeviceState) String() string {
 	return deviceStateNames[s]
 }
 
-// State is what a guest does.
+// State is a guest's run state.
 type State int
 
 // The states of a guest.
 const (
-	// Paused: its processes are there and no instruction runs.
+	// Paused means that the guest's process exists, but executes no guest code.
 	Paused State = iota
-	// Running: its instructions run.
+	// Running means that the guest executes code.
 	Running
-	// Ended: none of its processes is there. End says why.
+	// Ended means that the guest's process has exited. Guest.End says why.
 	Ended
 )
 
@@ -249,70 +251,69 @@ func (s State) String() string {
 // End is why a guest ended.
 type End string
 
-// The ends of a guest.
+// The reasons for a guest's end.
 const (
 	EndNone      End = ""
-	EndPoweroff  End = "poweroff"  // it powered itself off, by itself or as Signal asked
-	EndOutside   End = "outside"   // it was shut down on its host, by somebody else than Signal
-	EndUnseen    End = "unseen"    // it shut down, and it is not known whether by itself
+	EndPoweroff  End = "poweroff"  // the guest powered off, by itself or after the signal Shutdown
+	EndOutside   End = "outside"   // something on the host other than Mica shut it down, such as `virsh shutdown`
+	EndUnseen    End = "unseen"    // the guest shut down, and it is unknown who asked for that
 	EndCrashed   End = "crashed"   // its process died
-	EndDestroyed End = "destroyed" // Destroy
+	EndDestroyed End = "destroyed" // the signal Destroy killed it
 	EndFailed    End = "failed"    // it could not be started
-	// EndUnknown: the guest never started, or the hypervisor no longer knows, as it or
-	// the host was restarted.
+	// EndUnknown means that the guest never started, or that the reason was lost in a restart of libvirtd or the host.
 	EndUnknown End = "unknown"
 )
 
-// Guest is one boot as the hypervisor sees it.
+// Guest is the observed state of one boot of an instance.
 type Guest struct {
 	Instance string
 	Epoch    int64
 	State    State
 	End      End // when State is Ended
-	// Stalled is set on a paused guest that the hypervisor paused itself because its
-	// disk failed or is full. Resume tries again.
+	// Stalled is set if the hypervisor paused the guest because a disk failed or its storage is full. Resume retries
+	// the I/O.
 	Stalled bool
-	// Reboots counts how often the guest has rebooted, for whatever reason, since this
-	// process began to watch, and LastReboot is when it last did.
+	// Reboots counts the guest's reboots, whatever their cause, since this process started. LastReboot is the time of
+	// the latest.
 	Reboots    int
 	LastReboot time.Time
 	// LastWatchdog is when this process last saw the guest's watchdog reset it.
 	LastWatchdog time.Time
 	// LastPanic is when this process last saw the guest's kernel panic. The hypervisor then resets the guest.
 	LastPanic time.Time `json:",omitzero"`
-	// NICs are the interfaces of a guest that is not ended, by MAC, and Disks its disks, by
-	// serial.
+	// NICs has the state of each interface by MAC address, and Disks of each disk by serial number. Both are empty if
+	// the guest has ended.
 	NICs, Disks map[string]DeviceState
-	// HostDevices are the parts of the host that a guest that is not ended has, sorted by ID.
+	// HostDevices are the passed-through devices, sorted by ID. There are none if the guest has ended.
 	HostDevices []HeldDevice
-	// Machine is the machine type of one that is not ended, if the hypervisor has such.
+	// Machine is QEMU's machine type, such as pc-q35-7.2. It is empty if the guest has ended or is simulated.
 	Machine string
-	// Owner is zero for a guest that a release before schema 23 has started.
+	// Owner is the installation of Mica that started the guest. It is zero if that was a release before schema 23.
 	Owner Owner
 }
 
-// Signal is something to do to a guest.
+// Signal is a command that changes a guest's power state.
 type Signal string
 
 // The signals. All are idempotent.
 const (
 	Resume   Signal = "resume"   // run a paused guest
-	Shutdown Signal = "shutdown" // press the ACPI power button
-	Reboot   Signal = "reboot"   // press the button, and start again once it is off
-	Reset    Signal = "reset"    // the reset button
-	Destroy  Signal = "destroy"  // end it at once; also ends one that is paused
-	Forget   Signal = "forget"   // drop what is known of an ended guest
+	Shutdown Signal = "shutdown" // press the ACPI power button, which asks the guest to shut down
+	Reboot   Signal = "reboot"   // press the power button, and boot again when the guest has shut down
+	Reset    Signal = "reset"    // reset the machine without warning the guest
+	Destroy  Signal = "destroy"  // kill the guest at once, even if it is paused
+	Forget   Signal = "forget"   // delete the record of a guest that has ended
 )
 
 // Event is a hint that a guest may have changed.
 type Event struct {
-	Instance string // empty: look at all of them
-	What     string // in the hypervisor's own words, for the log
+	Instance string // empty if any guest may have changed
+	What     string // the hypervisor's name for the event; only for the log
 }
 
-// Description is what an operator would look at.
+// Description helps an operator to inspect a guest.
 type Description struct {
-	Definition string   // of the guest, such as its domain XML
-	Commands   []string // shell commands that show or reach the same
-	Screen     string   // unix socket of the guest's VNC server; empty: it has no screen
+	Definition string   // the guest's definition, such as libvirt's domain XML
+	Commands   []string // shell commands that inspect the guest
+	Screen     string   // the Unix socket of the guest's VNC server; empty if it has no screen
 }

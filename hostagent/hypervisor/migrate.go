@@ -2,82 +2,86 @@ package hypervisor
 
 import "context"
 
-// Migrator moves running guests between hosts. Each host works with its own hypervisor
-// alone; what the two have to tell each other goes through a Receiver.
+// Migrator is a hypervisor that can move running guests between hosts (live migration). Each host talks only to its
+// local hypervisor. The messages between the hosts go through a Receiver.
 //
-// At no time do both guests run: the one that arrives is paused, and stays so until its
-// host resumes it. The one that leaves is paused once the other has all of it.
+// The two copies of a guest never run at the same time. The source pauses its guest for the last part of the transfer.
+// The destination's guest stays paused until that host resumes it.
 type Migrator interface {
-	// Send moves a guest as far as to where the other host has all of it and it is paused
-	// here. If it returns an error, the guest is here as if nothing had been, running
-	// unless the hypervisor went away meanwhile. Ending ctx gives up.
+	// Send transfers a guest to the destination, and leaves it paused on both hosts. After an error, the guest stays on
+	// this host and keeps running, unless the hypervisor became unreachable meanwhile. Cancel ctx to abort the
+	// migration.
 	Send(ctx context.Context, instance string, epoch int64, route Route, to Receiver) (Sent, error)
 
-	// Receive prepares for the guest that was offered, to become the guest of spec.
+	// Receive prepares this host for the offered guest, which will run here with the given spec.
 	Receive(ctx context.Context, spec Spec, route Route, offer Offer) (Arriving, error)
 }
 
-// ChangeSender is a Migrator that follows Answer.Bitmaps.
+// ChangeSender is a Migrator that can send only the blocks that changed since the destination's copy of a disk. See
+// Answer.Bitmaps.
 type ChangeSender interface {
-	// SendsChanges reports whether the hypervisor's version is recent enough for that.
+	// SendsChanges reports whether the installed QEMU is recent enough to send only the changes.
 	SendsChanges(ctx context.Context) bool
 	// EndSending removes what a failed or interrupted Send has left in a guest. Until then, the guest's disks may refuse other
 	// operations. It is not an error if nothing is left, or if the guest has ended.
 	EndSending(ctx context.Context, instance string, epoch int64) error
 }
 
-// Socketed is a Migrator whose data goes through sockets, and may only through some.
+// SocketMigrator is a Migrator that transfers data through Unix sockets, whose paths it must choose.
 type Socketed interface {
-	// MigrationSocket names the socket of a stream, by which a guest comes or goes as the boot
-	// of that epoch.
+	// MigrationSocket returns the socket path for one data stream of a migration. epoch is the guest's epoch on this
+	// host.
 	MigrationSocket(instance string, epoch int64, stream string) string
 }
 
-// Route is how data gets from host to host: unix sockets at either end, of which the
-// hypervisor connects to the sender's and listens on the receiver's.
+// Route names the local Unix sockets of a migration. The source's QEMU connects to its sockets, and the destination's
+// QEMU listens on its sockets. The caller forwards the data between the hosts.
 type Route struct {
 	Memory string // path of the socket for the guest's memory
-	Disks  string // for its disks; empty: both hosts have the storage that they are on
+	Disks  string // path of the socket for its disks; empty if the hosts share the disks' storage
 }
 
-// Offer is what a sender tells of its guest before anything is sent.
+// Offer is the source's description of a guest, and the first message of a migration. Cookie is libvirt's data for the
+// other host's libvirt.
 type Offer struct {
 	Definition string `json:"definition"`
 	Cookie     []byte `json:"cookie"`
-	// CPU describes the processor that the guest sees, for the receiver to compare with its own. Older releases omit it.
+	// CPU describes the processor that the guest sees, so that the destination can check its compatibility. Older
+	// releases omit it.
 	CPU string `json:"cpu,omitempty"`
 }
 
-// Answer is the receiver's to an Offer.
+// Answer is the destination's reply to an Offer.
 type Answer struct {
-	Definition string `json:"definition"` // what the guest will be there
+	Definition string `json:"definition"` // the guest's definition on the destination
 	Cookie     []byte `json:"cookie"`
-	// Bitmaps has an entry for the serial of each disk of which the receiver has an earlier state. It names the dirty bitmap with
-	// the changes since then. If the name is empty or the bitmap is unusable, the whole disk is sent, including its backing file.
+	// Bitmaps lists, by serial number, the disks of which the destination has an older copy. Each value names the dirty
+	// bitmap that marks the blocks changed since that copy. If the name is empty or the bitmap is unusable, the whole
+	// disk is sent, including its backing file.
 	Bitmaps map[string]string `json:"-"`
 }
 
-// Receiver is the other host, as a sender sees it.
+// Receiver is the source's interface to the destination host.
 type Receiver interface {
-	// Prepare passes an offer on.
+	// Prepare sends the offer to the destination, and returns its answer.
 	Prepare(ctx context.Context, o Offer) (Answer, error)
-	// Finish says that all was sent, or that nothing more will come. The guest there is
-	// whole and paused when it returns nil.
+	// Finish tells the destination that the transfer is complete or cancelled. If a complete transfer returns nil, the
+	// destination has the whole guest, paused.
 	Finish(ctx context.Context, cookie []byte, cancelled bool) error
 }
 
-// Sent is a guest that the other host has and that is paused here.
+// SentGuest is a guest that has been transferred to the destination, and is still paused on this host.
 type Sent interface {
-	// Release ends the guest here.
+	// Release ends the guest on this host.
 	Release(ctx context.Context) error
 }
 
-// Arriving is a guest that is on its way here.
+// IncomingGuest is a guest that is migrating to this host.
 type Arriving interface {
-	// Answer is for the sender.
+	// Answer returns the reply to send to the source.
 	Answer() Answer
-	// Finish waits for all of it, or drops it.
+	// Finish waits until the guest has arrived completely, or discards it if cancelled is set.
 	Finish(ctx context.Context, cookie []byte, cancelled bool) error
-	// Close drops the guest unless it has finished.
+	// Close discards the guest unless Finish has succeeded.
 	Close()
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// Peripherals are a guest's optional devices.
+// Peripherals are a guest's optional devices, and the identity that its firmware reports in the SMBIOS tables.
 type Peripherals struct {
 	Tablet     bool // a USB tablet, if the guest has a screen
-	Compatible bool // SATA disks and e1000e interfaces instead of virtio
+	Compatible bool // emulated SATA disks and e1000e NICs, for guests without virtio drivers
 	CDDrives   bool // a drive for each of CDSerials
 	BootCD     bool // the firmware tries the CDs before the first disk
 	SCSI       bool // the disks are on a virtio-scsi controller
-	Watchdog   bool // a device that resets the guest when the guest stops feeding it
+	Watchdog   bool // a timer that resets the guest if the guest stops restarting the timer
 
 	NoEC2Identity  bool   // SMBIOS does not look like EC2's
 	UUID           string // the system UUID in SMBIOS; empty derives it from the instance's ID
@@ -28,6 +28,6 @@ func (d Disk) IsCD() bool { return slices.Contains(CDSerials, d.Serial) }
 
 // Keyboard is a hypervisor that can type on a guest's keyboard.
 type Keyboard interface {
-	// PressEnter presses and releases the Enter key. It fails as Signal does.
+	// PressEnter presses and releases the Enter key. It returns the same errors as Hypervisor.Signal.
 	PressEnter(ctx context.Context, instance string, epoch int64) error
 }

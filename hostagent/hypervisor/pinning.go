@@ -2,12 +2,13 @@ package hypervisor
 
 import "slices"
 
-// Pinning gives a guest whole cores and huge pages of one NUMA node.
+// Pinning dedicates whole cores and huge pages to a guest. All of them are in one NUMA node, which is a group of cores
+// with their local memory.
 type Pinning struct {
 	Node    int
 	VCPUs   []int // the host CPU of each vCPU
-	Idle    []int // the other threads of those cores, which nothing may use
-	PageKiB int   // the size of the huge pages that back all of its memory
+	Idle    []int // the other hardware threads of those cores, which must stay unused
+	PageKiB int   // the size of the huge pages that back the guest's memory
 }
 
 // CPUs returns all host CPUs that the guest holds, sorted. It is nil if p is nil.

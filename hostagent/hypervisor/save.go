@@ -5,17 +5,19 @@ import (
 	"io"
 )
 
-// Saver is a hypervisor that writes a guest's memory to a stream, and makes a guest of such a stream again.
+// MemorySaver is a hypervisor that can save a guest's memory to a stream, and restore a guest from that stream.
 type Saver interface {
-	// Save pauses a guest, flushes its disks and writes its memory. The guest stays paused, after an error too. What was
-	// written is good for as long as nothing writes to the disks.
+	// Save pauses a guest, flushes its disks and writes its memory. The guest stays paused, even after an error. The
+	// saved memory is valid only as long as nothing writes to the disks.
 	Save(ctx context.Context, instance string, epoch int64, to io.Writer) error
 
-	// Restore is Start for a guest that continues where a saved one was paused. It may be of another instance, with a copy of
-	// the root disk. Devices that the saved guest lacked are plugged in; one that the spec lacks is an error. After an error
-	// a paused guest may be left, which must be destroyed.
+	// Restore is like Start, but the guest continues from saved memory. That memory may come from another instance, if
+	// the root disk is a copy of that instance's. Restore hot-plugs the devices of spec that the saved guest lacked,
+	// and fails if spec lacks a device of the saved guest. An error may leave a paused guest, which the caller must
+	// destroy.
 	Restore(ctx context.Context, spec Spec, from io.Reader) error
 
-	// SetClock sets the time of a guest that was restored and runs. It fails if the guest has no qemu-guest-agent.
+	// SetClock sets the clock of a restored, running guest to the current time. It fails if the guest has no
+	// qemu-guest-agent.
 	SetClock(ctx context.Context, instance string, epoch int64) error
 }

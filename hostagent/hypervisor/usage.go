@@ -5,19 +5,20 @@ import (
 	"time"
 )
 
-// Meter is a hypervisor that tells what guests use. Counters begin with the guest's process.
+// UsageMeter is a hypervisor that reports each guest's use of resources. The counters start at zero with the guest's
+// process.
 type Meter interface {
-	// CPUTime is cheap, and does not wait for the guest's QEMU.
+	// CPUTime returns the CPU time that the guest has used. It is cheap, and does not wait for the guest's QEMU.
 	CPUTime(ctx context.Context, instance string) (time.Duration, error)
-	// Usage asks the guest's QEMU. What that is too busy to tell is left out.
+	// Usage queries the guest's QEMU. It omits the values that a busy QEMU cannot report at once.
 	Usage(ctx context.Context, instance string) (Usage, error)
 }
 
-// Usage is what a guest has used.
+// Usage is a guest's use of resources.
 type Usage struct {
-	Steal time.Duration // that its vCPUs waited for the host's
-	// MemoryKiB is what the guest says that it has, and UsableKiB what it could use without swapping: its cache is not in use. Both are
-	// zero without a balloon driver.
+	Steal time.Duration // time that its vCPUs waited for a CPU of the host
+	// MemoryKiB is the total memory that the guest reports. UsableKiB is the part that it could use without swapping,
+	// including its page cache. Both are zero if the guest has no virtio balloon driver, which reports them.
 	MemoryKiB, UsableKiB uint64
 	Disks                map[string]DiskUsage // by serial
 }

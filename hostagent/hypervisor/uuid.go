@@ -5,10 +5,9 @@ import (
 	"encoding/hex"
 )
 
-// UUID returns the system UUID of an instance: the same for each of its boots, lower
-// case, and starting with ec2, by which cloud-init knows that there is a metadata
-// service to ask. The rest is a digest of the id, marked as a version 8 UUID (RFC
-// 9562: free form).
+// UUID returns an instance's system UUID, which is the same for all of its boots. It is in lower case and starts with
+// "ec2", which tells cloud-init to look for EC2's metadata service. The rest is a hash of the instance's ID, marked as
+// a UUID of version 8 (custom format, RFC 9562).
 func UUID(instance string) string {
 	sum := sha256.Sum256([]byte("mica system uuid " + instance))
 	b := sum[:16]
@@ -19,8 +18,8 @@ func UUID(instance string) string {
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }
 
-// PlainUUID is UUID for a guest that must not be taken for an EC2 instance. cloud-init also reads the first field with its
-// bytes reversed, so both ends of that field differ.
+// PlainUUID is like UUID, for a guest that must not look like an EC2 instance. cloud-init also checks the first field
+// with its bytes reversed, so PlainUUID replaces both ends of that field.
 func PlainUUID(instance string) string {
 	u := UUID(instance)
 	return "a0" + u[2:6] + "0a" + u[8:]
