@@ -1,4 +1,4 @@
-// Package api is the way of guests to the cloud's API: a name in every VPC that leads to a port in
-// its namespace. What comes there goes to a server on the host's own connection, unread, as guests
-// speak TLS with the server itself.
+// Package api connects guests to the cloud's API. In every VPC, the API's DNS name resolves to a port that the agent
+// opens in the VPC's network namespace. The agent relays each connection to a control plane server over the host's own
+// gRPC connection. It cannot read the traffic, because guests use TLS directly with the server.
 package api

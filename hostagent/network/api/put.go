@@ -29,6 +29,8 @@ func (s *Server) Put(ctx context.Context, vpcID string, from netip.Addr, path st
 
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
+	// The HTTP client writes into an in-memory pipe, which is relayed like a guest's TCP connection.
 	client, relay := net.Pipe()
 	go func() {
 		defer relay.Close()
@@ -41,12 +43,14 @@ func (s *Server) Put(ctx context.Context, vpcID string, from netip.Addr, path st
 		DisableKeepAlives: true, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 		DialContext: func(context.Context, string, string) (net.Conn, error) { return client, nil },
 	}
+
 	target := url.URL{Scheme: "https", Host: dns.API, Path: path}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPut, target.String(), bytes.NewReader(body))
 	if err != nil {
 		return 0, nil, err
 	}
-	answer, err := transport.RoundTrip(request) // unlike a Client, it keeps the URL out of its errors
+
+	answer, err := transport.RoundTrip(request) // unlike http.Client, RoundTrip keeps the secret URL out of its errors
 	if err != nil {
 		return 0, nil, err
 	}

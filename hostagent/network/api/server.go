@@ -22,30 +22,30 @@ import (
 var Address = netip.MustParseAddrPort("169.254.169.254:443")
 
 const (
-	// maxEach is how many connections one guest's address may have open, so that none takes the
-	// others' share of what a server can have open.
+	// maxConnsPerAddress limits the open connections of one guest address, so that one guest cannot use up a server's
+	// connections.
 	maxEach = 32
-	// giveUpAfter is how long sent bytes may stay unacknowledged.
+	// unackedTimeout is how long sent bytes may stay unacknowledged before the kernel closes the connection.
 	giveUpAfter = time.Minute
-	// opening is how long a server may take to let a guest in.
+	// openTimeout is how long a control plane server may take to accept a guest's connection.
 	opening = 10 * time.Second
 )
 
 // Config is what a Server needs from its agent.
 type Config struct {
-	// Boot returns the boot whose interface holds the address in the VPC, or nil.
+	// Boot returns the boot (one run of an instance) whose interface has the address in the VPC, or nil.
 	Boot func(vpcID string, ip netip.Addr) *agentpb.Boot
-	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
-	// made by fn stay there.
+	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
+	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Visit opens a guest's way to a server.
+	// Visit opens the gRPC stream that carries one guest connection to a control plane server.
 	Visit func(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error)
 	// Trust returns the certificates of the API's CAs in PEM, for Put.
 	Trust func(context.Context) ([]byte, error)
 	Log   *slog.Logger // nil is slog.Default()
 }
 
-// Server leads the guests of any number of VPCs to the API.
+// Server relays the API connections of guests in any number of VPCs.
 type Server struct{ cfg Config }
 
 // New returns a Server.
@@ -56,12 +56,13 @@ func New(cfg Config) *Server {
 	return &Server{cfg}
 }
 
-// Serve listens in the VPC's namespace until ctx ends (then nil) or listening fails. All
+// Serve listens in the VPC's namespace until listening fails or ctx ends. In the latter case it returns nil. All
 // connections have ended when it returns.
 func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	return s.serve(ctx, s.siteOf(vpcID))
 }
 
+// siteOf returns the listenSite of a VPC, which accepts only the addresses of this host's guests.
 func (s *Server) siteOf(vpcID string) site {
 	return site{
 		name: vpcID, address: Address, enter: func(fn func() error) error { return s.cfg.InNamespace(vpcID, fn) },
@@ -74,8 +75,8 @@ func (s *Server) siteOf(vpcID string) site {
 	}
 }
 
-// ServeEndpoint is like Serve, for the node of a VPC endpoint. enter runs a function in the node's namespace. Every
-// client is accepted, because its packets have passed the endpoint's security groups.
+// ServeEndpoint is like Serve, but listens in the network namespace of a VPC endpoint's node. enter runs a function in
+// that namespace. Every client is accepted, because its packets have passed the endpoint's security groups.
 func (s *Server) ServeEndpoint(ctx context.Context, nodeID string, enter func(fn func() error) error) error {
 	return s.serve(ctx, site{
 		name: nodeID, address: netip.AddrPortFrom(netip.IPv4Unspecified(), Address.Port()), enter: enter,
@@ -83,14 +84,15 @@ func (s *Server) ServeEndpoint(ctx context.Context, nodeID string, enter func(fn
 	})
 }
 
-// site is a place where the Server listens.
+// listenSite is a network namespace and address where the Server listens: a VPC or a VPC endpoint.
 type site struct {
 	name    string
 	address netip.AddrPort
-	enter   func(fn func() error) error
-	visitor func(from netip.Addr) *agentpb.Visitor // nil refuses the client
+	enter   func(fn func() error) error            // runs fn in the network namespace
+	visitor func(from netip.Addr) *agentpb.Visitor // identifies a client to the server; a nil result refuses it
 }
 
+// serve accepts and relays connections until ctx ends or the listener fails.
 func (s *Server) serve(ctx context.Context, at site) error {
 	var l net.Listener
 	err := at.enter(func() (err error) {
@@ -102,11 +104,13 @@ func (s *Server) serve(ctx context.Context, at site) error {
 	if err != nil {
 		return fmt.Errorf("listen for API requests in %s: %w", at.name, err)
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = l.Close() })()
+
 	var open places
 	for {
 		c, err := l.Accept()
@@ -119,6 +123,7 @@ func (s *Server) serve(ctx context.Context, at site) error {
 		case err != nil:
 			return fmt.Errorf("accept API requests in %s: %w", at.name, err)
 		}
+
 		from := c.RemoteAddr().(*net.TCPAddr).AddrPort()
 		if !open.enter(from.Addr()) {
 			_ = c.Close()
@@ -134,13 +139,15 @@ func (s *Server) serve(ctx context.Context, at site) error {
 	}
 }
 
-// lead joins a guest's connection to a server until either ends.
+// relay copies data in both directions between a guest's connection and a control plane server, until either side
+// closes.
 func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrPort) error {
 	who := at.visitor(from.Addr())
 	if who == nil {
 		return errors.New("no guest has this address")
 	}
 	who.Address = from.String()
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	late := time.AfterFunc(opening, cancel)
@@ -149,8 +156,9 @@ func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrP
 	if err != nil {
 		return err
 	}
+
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
-	go func() { // to the server
+	go func() { // from the guest to the server
 		defer func() { _ = stream.CloseSend() }()
 		buf := make([]byte, 16<<10)
 		for {
@@ -166,6 +174,8 @@ func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrP
 			}
 		}
 	}()
+
+	// From the server to the guest.
 	for {
 		in, err := stream.Recv()
 		if errors.Is(err, io.EOF) {
@@ -180,7 +190,8 @@ func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrP
 	}
 }
 
-// options let a restarted agent take the port at once, whether or not the address is on its link.
+// socketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned to
+// a network device (IP_FREEBIND). It also applies unackedTimeout, which accepted connections inherit.
 func options(_, _ string, rc syscall.RawConn) error {
 	var err error
 	outer := rc.Control(func(fd uintptr) {
@@ -196,18 +207,20 @@ func options(_, _ string, rc syscall.RawConn) error {
 	return errors.Join(outer, err)
 }
 
-// places counts each address's connections.
+// connLimiter counts the open connections of each address.
 type places struct {
 	mu   sync.Mutex
 	open map[netip.Addr]int
 }
 
+// acquire counts a new connection. It returns false if the address is at its limit.
 func (p *places) enter(a netip.Addr) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.open == nil {
 		p.open = map[netip.Addr]int{}
 	}
+
 	if p.open[a] >= maxEach {
 		return false
 	}
