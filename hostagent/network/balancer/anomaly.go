@@ -7,6 +7,7 @@ import (
 )
 
 const (
+	// HAProxy's weights for a normal target and for an anomalous target.
 	fullWeight    = 100
 	reducedWeight = 10
 
@@ -16,11 +17,13 @@ const (
 	anomalyMinTargets  = 3 // as in ELB
 )
 
-// mitigation returns the commands that reduce the weights of anomalous targets, given HAProxy's statistics at the start and
-// the end of a period. The weight of a target that is no longer anomalous doubles in each period until it is full.
+// mitigationCommands returns the HAProxy commands that reduce the weights of anomalous targets, given HAProxy's
+// statistics at the start and the end of a period. The weight of a target that is no longer anomalous doubles in each
+// period until it is full.
 func mitigation(c configuration, before, now map[string]stat) (commands []string) {
 	type outcome struct{ requests, failures float64 }
 	for _, group := range c.mitigated {
+		// Count each target's requests (stot) and failures: 5xx responses, connection errors and response errors.
 		targets, all := map[string]outcome{}, outcome{}
 		for name, s := range now {
 			if s["pxname"] != group || !c.servers[name].serves {
@@ -30,6 +33,8 @@ func mitigation(c configuration, before, now map[string]stat) (commands []string
 			o := outcome{grown("stot"), grown("hrsp_5xx") + grown("econ") + grown("eresp")}
 			targets[name], all = o, outcome{all.requests + o.requests, all.failures + o.failures}
 		}
+
+		// Compare each target's failure rate with that of the other targets.
 		for _, name := range slices.Sorted(maps.Keys(targets)) {
 			o, have := targets[name], int(now[name].number("uweight"))
 			weight := min(fullWeight, max(reducedWeight, 2*have))

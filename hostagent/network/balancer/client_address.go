@@ -9,14 +9,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// keepsClient reports whether a group's targets are to see their clients' addresses.
+// preservesClientIP reports whether a group's targets must see the client's IP address as the source of connections.
 func (w *writer) keepsClient(g *agentpb.Balancer_TargetGroup) bool {
 	node, _ := netip.ParseAddr(w.PrivateIp)
 	return g.KeepsClient && node.Is4()
 }
 
-// relayRules make a connection's destination the address that its target is to see as the source (see plan.RelayAddress). That is
-// the node's own address for clients that came over IPv6 or PrivateLink.
+// writeRelayRules sets a connection's destination to the address that the target must see as the source. HAProxy
+// connects to that address from the target's plan.RelayAddress, and the kernel then swaps source and destination.
+// Clients that came over IPv6 or PrivateLink appear with the node's own address.
 func (w *writer) relayRules(g *agentpb.Balancer_TargetGroup) {
 	if w.keepsClient(g) {
 		w.line(`  tcp-request content set-var(txn.source) ipv4(%[1]s)
@@ -25,12 +26,14 @@ func (w *writer) relayRules(g *agentpb.Balancer_TargetGroup) {
 	}
 }
 
-// serverAddress returns how HAProxy connects to a target, and notes the rules that the kernel needs for that.
+// serverAddress returns the address part of a target's "server" line. If the client's address is preserved, it also
+// records the target for the kernel's address translation rules.
 func (w *writer) serverAddress(g *agentpb.Balancer_TargetGroup, t *agentpb.Balancer_Target, to netip.AddrPort) string {
 	ip := to.Addr()
 	if !w.keepsClient(g) || !ip.Is4() {
 		return to.String()
 	}
+
 	relay := plan.RelayAddress(ip)
 	switch owner, taken := w.relays[relay]; {
 	case !taken:
@@ -44,7 +47,8 @@ func (w *writer) serverAddress(g *agentpb.Balancer_TargetGroup, t *agentpb.Balan
 	return fmt.Sprintf("0.0.0.0:%d source %s", to.Port(), relay) // 0.0.0.0 is the connection's destination
 }
 
-// keepUDP notes a UDP listener whose group keeps the client's address.
+// recordClientIPUDP adds a UDP listener's port to the kernel's rules if its target group preserves the client's
+// address.
 func (w *writer) keepUDP(l *agentpb.Balancer_Listener) {
 	if slices.ContainsFunc(w.Groups, func(g *agentpb.Balancer_TargetGroup) bool { return g.Arn == defaultGroup(l) && w.keepsClient(g) }) {
 		w.spread.KeptUDP = append(w.spread.KeptUDP, uint16(l.Port))

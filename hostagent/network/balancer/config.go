@@ -18,27 +18,29 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// configuration is what follows from a description and the health of its targets.
+// configuration is the desired state of HAProxy and the kernel, derived from a load balancer and the health of its
+// targets.
 type configuration struct {
-	files     map[string][]byte
-	version   string // a digest of all but the servers: a change of it needs a reload
+	files     map[string][]byte // by file name
+	version   string            // a digest of everything except the servers; a change needs a reload
 	backends  []string
 	mitigated []string          // the backends with anomaly mitigation
 	servers   map[string]server // by "backend/name"
-	spread    plan.Spread
+	spread    plan.Spread       // the traffic that the kernel forwards or translates
 }
 
-// server is a target as HAProxy has it.
+// server is a target in HAProxy's configuration.
 type server struct {
 	line   string // address and options
-	serves bool
-	cookie bool // sticky clients find it by one
-	cut    bool // its connections end when it stops serving
+	serves bool   // it receives new requests
+	cookie bool   // sticky sessions select it by a cookie
+	cut    bool   // its connections end when it stops serving
 }
 
-// maxConnections of a node take 16,000 file descriptors.
+// maxConnections is the limit of one node. Each connection takes two file descriptors.
 const maxConnections = 8000
 
+// writer builds a configuration line by line.
 type writer struct {
 	configuration
 	*agentpb.Balancer
@@ -47,20 +49,22 @@ type writer struct {
 	relays map[netip.Addr]netip.Addr // the target of each plan.RelayAddress
 }
 
+// line appends a line to the configuration file and includes it in the version digest.
 func (w *writer) line(format string, args ...any) {
 	fmt.Fprintf(io.MultiWriter(&w.text, w.digest), format+"\n", args...)
 }
 
-// file returns the name of a file with a content. The name follows from the content, so the version does too.
+// addFile adds a file and returns its name. The name is a hash of the content, so new content also changes the version.
 func (w *writer) file(content []byte, ext string) string {
 	name := fmt.Sprintf("%.8x%s", sha256.Sum256(content), ext)
 	w.files[name] = content
 	return name
 }
 
+// enabled reports whether a boolean attribute of the load balancer is true.
 func (w *writer) on(attribute string) bool { return w.Attributes[attribute] == "true" }
 
-// number returns an attribute that is one.
+// intAttribute returns an integer attribute, or fallback if it is missing or invalid.
 func number(attributes map[string]string, name string, fallback int) int {
 	if n, err := strconv.Atoi(attributes[name]); err == nil {
 		return n
@@ -68,7 +72,8 @@ func number(attributes map[string]string, name string, fallback int) int {
 	return fallback
 }
 
-// word makes any text one word of the configuration, which HAProxy reads as root. All text of users passes through here or is a file of its own.
+// quote escapes any text as a single word of the configuration, which HAProxy parses as root. All text from users must
+// pass through quote or go into a separate file.
 func word(s string) string {
 	var b strings.Builder
 	for _, c := range []byte(s) {
@@ -83,16 +88,21 @@ func word(s string) string {
 
 func isHTTP(protocol string) bool { return strings.HasPrefix(protocol, "HTTP") }
 
-// backend is HAProxy's name of a target group: the digits that its ARN ends with.
+// backendName is HAProxy's name for a target group. It uses the hexadecimal ID at the end of the group's ARN.
 func backend(arn string) string { return "g" + path.Base(arn) }
 
+// configure builds the configuration of a load balancer, given the health of its targets.
 func configure(b *agentpb.Balancer, health findings) configuration {
 	w := &writer{Balancer: b, digest: sha256.New(), configuration: configuration{files: map[string][]byte{}, servers: map[string]server{}}}
 	w.spread.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
+
 	idle := number(b.Attributes, "idle_timeout.timeout_seconds", 60)
 	if strings.Contains(b.Arn, ":loadbalancer/net/") {
 		idle = defaultIdleTimeout
 	}
+
+	// Workers run as nobody (65534) in a chroot. With "expose-fd listeners", a new worker can take over the listening
+	// sockets.
 	w.line(`global
   chroot %s
   uid 65534
@@ -110,6 +120,7 @@ defaults
   timeout client %[4]ds
   timeout server %[4]ds
   timeout tunnel %[4]ds`, jail, maxConnections, min(runtime.NumCPU(), 4), idle)
+
 	for _, l := range b.Listeners {
 		if strings.HasSuffix(l.Protocol, "UDP") {
 			w.datagrams(l, health)
@@ -123,15 +134,17 @@ defaults
 		w.backend(g, health)
 	}
 	w.forwardInKernel()
+
+	// HAProxy reports its description in "show info", which reveals the version that it is running.
 	w.version = fmt.Sprintf("%.8x", w.digest.Sum(nil))
 	w.line("global\n  description %s", w.version)
 	w.files[configFile] = w.text.Bytes()
 	return w.configuration
 }
 
-// serving returns the targets that get new requests: the healthy ones of the node's zone, else those of others.
-// If none is healthy, or fewer than the group asks for, all do, as with ELB: a broken health check must not take a
-// working service away.
+// servingTargets returns the targets that get new requests: the healthy targets in the node's zone, or otherwise those
+// in other zones. If fewer targets are healthy than the group requires, it returns all targets, as ELB does. A broken
+// health check must not take down a working service.
 func serving(g *agentpb.Balancer_TargetGroup, health findings) []*agentpb.Balancer_Target {
 	var near, far, all []*agentpb.Balancer_Target
 	for _, t := range g.Targets {
@@ -147,6 +160,7 @@ func serving(g *agentpb.Balancer_TargetGroup, health findings) []*agentpb.Balanc
 			near = append(near, t)
 		}
 	}
+
 	const least = "target_group_health.unhealthy_state_routing.minimum_healthy_targets."
 	switch well := len(near) + len(far); {
 	case well < number(g.Attributes, least+"count", 1), 100*well < number(g.Attributes, least+"percentage", 0)*len(all):
@@ -165,6 +179,7 @@ func defaultGroup(l *agentpb.Balancer_Listener) string {
 	return l.Routes[len(l.Routes)-1].Forward[0].Group
 }
 
+// addUDPListener passes a UDP listener's targets to the kernel's rules, because HAProxy does not forward UDP.
 func (w *writer) datagrams(l *agentpb.Balancer_Listener, health findings) {
 	for _, g := range w.Groups {
 		if g.Arn != defaultGroup(l) {
@@ -178,15 +193,18 @@ func (w *writer) datagrams(l *agentpb.Balancer_Listener, health findings) {
 	}
 }
 
+// frontend writes the HAProxy frontend of a listener.
 func (w *writer) frontend(l *agentpb.Balancer_Listener) {
 	w.line("frontend port%d\n  bind :%[1]d%s", l.Port, w.tls(l))
 	if w.DualStack { // with its own socket for IPv6, IPv4 clients do not get mapped addresses
 		w.line("  bind :::%d v6only%s", l.Port, w.tls(l))
 	}
+
 	if isHTTP(l.Protocol) {
 		w.requests(l)
 		return
 	}
+
 	w.logs(l)
 	if seconds := idleTimeout(l); seconds > 0 {
 		w.line("  timeout client %ds", seconds)
@@ -205,31 +223,37 @@ func idleTimeout(l *agentpb.Balancer_Listener) int {
 	return number(l.Attributes, "tcp.idle_timeout.seconds", 0)
 }
 
-// tls returns a listener's options for it.
+// tlsOptions returns the TLS options of a listener's "bind" line, or "" if the listener does not use TLS.
 func (w *writer) tls(l *agentpb.Balancer_Listener) string {
 	if l.Protocol != "HTTPS" && l.Protocol != "TLS" {
 		return ""
 	}
-	var list []byte // a line has room for few of them
+
+	var list []byte // certificates go into a list file, because a line has room for only a few
 	for _, c := range l.Certificates {
 		list = fmt.Appendln(list, w.file(c, ".pem"))
 	}
 	out := " ssl crt-list " + w.file(list, ".list.pem")
-	if slices.Contains(l.TlsVersions, "TLSv1.2") { // older ones are not spoken, whatever the policy
+
+	if slices.Contains(l.TlsVersions, "TLSv1.2") { // older versions are never offered, whatever the policy says
 		ciphers := slices.DeleteFunc(slices.Clone(l.Ciphers), func(c string) bool { return strings.HasPrefix(c, "TLS_") })
 		out += " ssl-min-ver TLSv1.2 ssl-max-ver " + slices.Max(l.TlsVersions) + " ciphers " + strings.Join(ciphers, ":")
 	} else {
 		out += " ssl-min-ver TLSv1.3"
 	}
+
+	// Mutual TLS. In passthrough mode, the target verifies the client's certificate.
 	switch {
-	case l.Mutual == "passthrough" && len(l.Certificates) > 0: // HAProxy wants a file, whose content plays no part
+	case l.Mutual == "passthrough" && len(l.Certificates) > 0: // HAProxy requires a CA file, but its content does not matter
 		out += " verify optional ca-ignore-err all crt-ignore-err all no-ca-names ca-file " + w.file(l.Certificates[0], ".pem")
 	case l.Mutual != "":
 		out += " verify required no-ca-names ca-file " + w.file(l.ClientAuthorities, ".ca.pem")
 		if l.AnyAge {
-			out += " crt-ignore-err 10" // OpenSSL's number for a certificate that has expired
+			out += " crt-ignore-err 10" // OpenSSL's error number for an expired certificate
 		}
 	}
+
+	// ALPN negotiates the HTTP version during the TLS handshake.
 	policy := l.AlpnPolicy
 	if l.Protocol == "HTTPS" {
 		policy = "HTTP2Preferred"
@@ -243,10 +267,12 @@ func (w *writer) tls(l *agentpb.Balancer_Listener) string {
 	return out
 }
 
+// backend writes the HAProxy backend of a target group, with one server for each target.
 func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 	name, options := backend(g.Arn), serverOptions(g)
 	w.backends = append(w.backends, name)
 	w.line("backend %s # servers have%s", name, options)
+
 	algorithm := map[string]string{"least_outstanding_requests": "leastconn", "weighted_random": "random"}[g.Attributes["load_balancing.algorithm.type"]]
 	if isHTTP(g.Protocol) {
 		w.line("  mode http")
@@ -258,6 +284,7 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 		w.mitigated = append(w.mitigated, name)
 		w.line("  # anomaly mitigation") // turning it off causes a reload, which restores the weights
 	}
+
 	switch cookie := g.Attributes["stickiness.app_cookie.cookie_name"]; {
 	case g.Attributes["stickiness.enabled"] != "true":
 	case !isHTTP(g.Protocol):
@@ -268,8 +295,11 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 	default:
 		w.line("  dynamic-cookie-key %s\n  cookie AWSALB insert indirect nocache dynamic maxidle %ds attr Max-Age=604800", name, number(g.Attributes, "stickiness.lb_cookie.duration_seconds", 86400))
 	}
+
 	w.relayRules(g)
 	w.line("  balance %s", cmp.Or(algorithm, "roundrobin"))
+
+	// The server lines bypass the digest, because runtime commands change servers without a reload.
 	serves := serving(g, health)
 	for _, t := range g.Targets {
 		to, err := netip.ParseAddrPort(t.Address)
@@ -286,17 +316,20 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 // serverName is HAProxy's name of a target. A name cannot contain brackets.
 func serverName(target netip.AddrPort) string { return fmt.Sprint(target.Addr(), ":", target.Port()) }
 
+// serverOptions returns the options that all of a group's "server" lines share.
 func serverOptions(g *agentpb.Balancer_TargetGroup) string {
 	out := fmt.Sprint(" weight ", fullWeight) // slow start rises to it in steps of one
+
 	secure, h2 := g.Protocol == "HTTPS" || g.Protocol == "TLS", g.Version == "HTTP2" || g.Version == "GRPC"
 	if secure {
-		out += " ssl verify none" // as ELB: targets have certificates of any sort
+		out += " ssl verify none" // like ELB, do not verify the target's certificate
 	}
 	if h2 && secure {
 		out += " alpn h2"
 	} else if h2 {
 		out += " proto h2"
 	}
+
 	if g.Attributes["proxy_protocol_v2.enabled"] == "true" {
 		out += " send-proxy-v2"
 	}

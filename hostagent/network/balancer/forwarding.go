@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// defaultIdleTimeout of a network load balancer's listeners, in seconds.
+// defaultIdleTimeout is the idle timeout of a network load balancer's listeners, in seconds.
 const defaultIdleTimeout = 350
 
-// forwardInKernel runs after the backends are written. It lists a group even if HAProxy serves it now, because the kernel
-// may still have older connections to its targets.
+// forwardInKernel records which TCP listeners the kernel forwards. It must run after the backends are written. It lists
+// a group even if HAProxy serves it now, because the kernel may still have older connections to its targets.
 func (w *writer) forwardInKernel() {
 	timeout := func(l *agentpb.Balancer_Listener) int { return cmp.Or(idleTimeout(l), defaultIdleTimeout) }
 	for _, l := range w.Listeners {
@@ -37,13 +37,13 @@ func (w *writer) forwardInKernel() {
 	}
 }
 
-// needsProxy reports whether a group uses something that only HAProxy does.
+// needsProxy reports whether a group uses a feature that only HAProxy provides.
 func (w *writer) needsProxy(g *agentpb.Balancer_TargetGroup) bool {
 	return g.Protocol == "TLS" || g.Attributes["proxy_protocol_v2.enabled"] == "true" || g.Attributes["stickiness.enabled"] == "true" ||
 		w.on("access_logs.s3.enabled")
 }
 
-// tcpGroup returns a group's IPv4 targets, in the states that HAProxy has for them.
+// tcpGroup returns a group's IPv4 targets for the kernel's rules. Each has the same state as its HAProxy server.
 func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
 	group := plan.TCPGroup{Name: backend(g.Arn), KeepsClient: w.keepsClient(g)}
 	for _, t := range g.Targets {
@@ -51,6 +51,7 @@ func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
 		if !to.Addr().Is4() {
 			continue
 		}
+
 		s := w.servers[group.Name+"/"+serverName(to)]
 		if s.serves {
 			group.Serving = append(group.Serving, to)

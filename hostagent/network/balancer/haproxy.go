@@ -18,11 +18,11 @@ import (
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
-// Names in a node's folder, which is HAProxy's working directory.
+// File names in a node's directory, which is HAProxy's working directory.
 const (
 	configFile   = "haproxy.cfg"
 	masterSocket = "master.sock"
-	jail         = child.Jail // the root of workers
+	jail         = child.Jail // the workers' chroot
 	logSocket    = "log.sock"
 	maxLogLine   = 8192
 )
@@ -33,15 +33,15 @@ func Installed() bool {
 	return err == nil
 }
 
-// Dir returns the folder of the node that has an interface.
+// Dir returns the directory of the load balancer node with the given network interface ID.
 func Dir(runDir, eni string) string { return filepath.Join(runDir, "balancers", eni) }
 
-// Sweep ends the nodes that are not to be kept, and removes their files.
+// Sweep stops the nodes for which keep returns false, and removes their files.
 func Sweep(runDir string, keep func(eni string) bool) error {
 	return child.Sweep(Dir(runDir, ""), 0, keep)
 }
 
-// haproxy is the master process that works in a folder. Its workers end with it.
+// haproxy controls one HAProxy master process, identified by its working directory. The master's workers exit with it.
 type haproxy struct{ child.Daemon }
 
 func haproxyIn(dir string) haproxy {
@@ -50,6 +50,7 @@ func haproxyIn(dir string) haproxy {
 
 // start leaves HAProxy running in the calling thread's network namespace.
 func (h haproxy) start(ctx context.Context, host systemd.Host) error {
+	// -W selects master-worker mode, -D runs HAProxy as a daemon, and -S opens the master's command socket.
 	c, err := h.Command(ctx, host, "haproxy", "-W", "-D", "-f", configFile, "-p", child.PIDFile, "-S", "unix@"+masterSocket)
 	if err != nil {
 		return err
@@ -57,6 +58,7 @@ func (h haproxy) start(ctx context.Context, host systemd.Host) error {
 	return h.run(c)
 }
 
+// run runs an HAProxy command, and adds HAProxy's alerts to its error.
 func (h haproxy) run(c *exec.Cmd) error {
 	if err := h.Run(c); err != nil {
 		log := h.Read(child.LogFile)
@@ -65,7 +67,7 @@ func (h haproxy) run(c *exec.Cmd) error {
 	return nil
 }
 
-// write replaces the configuration, and the certificates and bodies that it names.
+// write replaces the configuration file and the certificates and response bodies that it refers to.
 func (h haproxy) write(files map[string][]byte) error {
 	entries, err := os.ReadDir(h.Dir)
 	for _, e := range entries {
@@ -79,7 +81,8 @@ func (h haproxy) write(files map[string][]byte) error {
 	return err
 }
 
-// reload starts a new worker, which takes over the listening sockets. The old one finishes its connections.
+// reload checks the new configuration and starts a new worker, which takes over the listening sockets. The old worker
+// finishes its connections.
 func (h haproxy) reload(ctx context.Context, want configuration) error {
 	if err := h.write(want.files); err != nil {
 		return err
@@ -87,10 +90,12 @@ func (h haproxy) reload(ctx context.Context, want configuration) error {
 	if err := h.run(exec.Command("haproxy", "-c", "-f", configFile)); err != nil {
 		return err
 	}
+
 	_, _ = h.ask("reload") // the master may close the connection without an answer
 	return h.await(ctx, want.version)
 }
 
+// waitForVersion waits until the current worker runs the given version of the configuration.
 func (h haproxy) await(ctx context.Context, version string) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
 	defer cancel()
@@ -102,7 +107,7 @@ func (h haproxy) await(ctx context.Context, version string) error {
 	return nil
 }
 
-// version returns that of the current worker's configuration; empty if there is no answer.
+// version returns the version of the current worker's configuration, or "" if HAProxy does not answer.
 func (h haproxy) version() string {
 	info, _ := h.ask("@1 show info")
 	_, rest, _ := strings.Cut(info, "\ndescription: ")
@@ -110,7 +115,8 @@ func (h haproxy) version() string {
 	return version
 }
 
-// ask sends a command to the master, which passes what begins with @1 on to the current worker.
+// query sends a command to the master and returns the response. The master passes commands with the prefix "@1" to the
+// current worker.
 func (h haproxy) ask(command string) (string, error) {
 	c, err := h.Dial(masterSocket)
 	if err != nil {
@@ -120,13 +126,14 @@ func (h haproxy) ask(command string) (string, error) {
 
 	_, err = io.WriteString(c, command+"\n")
 	if err := errors.Join(err, c.SetDeadline(time.Now().Add(5*time.Second)), c.CloseWrite()); err != nil {
-		return "", err
+		return "", err // WRAP "send %q to haproxy", command
 	}
 	text, err := io.ReadAll(c)
 	return strings.TrimSpace(string(text)), err
 }
 
-// do has the worker carry out commands. A server that still has connections cannot be deleted: the next look tries again.
+// execute runs commands in the current worker, and returns the last refusal. It ignores a refused "del": a server that
+// still has connections cannot be deleted, and the next update tries again.
 func (h haproxy) do(commands []string) (refused error) {
 	for _, c := range commands {
 		answer, err := h.ask("@1 " + c)
@@ -140,26 +147,28 @@ func (h haproxy) do(commands []string) (refused error) {
 	return refused
 }
 
-// stat is a line of HAProxy's statistics, by the names of its columns.
+// statRow is one row of HAProxy's statistics, by column name.
 type stat map[string]string
 
 func (s stat) isServer() bool { return s["type"] == "2" }
 
 func (s stat) number(column string) float64 {
-	n, _ := strconv.ParseFloat(s[column], 64) // an empty one is zero
+	n, _ := strconv.ParseFloat(s[column], 64) // an empty column counts as zero
 	return n
 }
 
-// stats returns all lines, by "proxy/server". The sums of a proxy are those of the servers FRONTEND and BACKEND.
+// stats returns all rows, keyed by "proxy/server". A proxy's totals are in the pseudo-servers FRONTEND and BACKEND.
 func (h haproxy) stats() (map[string]stat, error) {
 	text, err := h.ask("@1 show stat")
 	if err != nil {
 		return nil, err
 	}
+
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(text, "# "))).ReadAll()
 	if err != nil || !strings.HasPrefix(text, "# pxname,svname") {
 		return nil, fmt.Errorf("cannot parse haproxy's statistics: %.100q", text)
 	}
+
 	out := map[string]stat{}
 	for _, row := range rows[1:] {
 		s := stat{}

@@ -24,17 +24,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The states of a target, in ELB's words.
+// The health states of a target, with ELB's names.
 const initial, healthy, unhealthy = "initial", "healthy", "unhealthy"
 
 // unhealthyDraining is the state of an unhealthy target that keeps its connections for its group's draining interval.
 const unhealthyDraining = "unhealthy.draining"
 
+// terminatesUnhealthy reports whether a group closes a target's connections as soon as the target is unhealthy.
 func terminates(g *agentpb.Balancer_TargetGroup) bool {
 	return g.Attributes["target_health_state.unhealthy.connection_termination.enabled"] != "false"
 }
 
-// drainingInterval applies only if connection termination is off.
+// drainingInterval is how long an unhealthy target keeps its connections. It applies only if connection termination is
+// off.
 func drainingInterval(g *agentpb.Balancer_TargetGroup) time.Duration {
 	if terminates(g) {
 		return 0
@@ -47,23 +49,26 @@ func endsConnections(g *agentpb.Balancer_TargetGroup) bool {
 	return !isHTTP(g.Protocol) && (terminates(g) || drainingInterval(g) > 0)
 }
 
+// targetHealth is a target's health state and the reason for it.
 type finding = agentpb.NodeStatus_Health
 
-// findings are by the ids of targets.
+// healthByTarget maps target IDs to their health.
 type findings = map[string]*finding
 
-// checker checks one target again and again.
+// checker runs the periodic health checks of one target.
 type checker struct {
 	group *agentpb.Balancer_TargetGroup
 	stop  context.CancelFunc
 	found atomic.Pointer[finding]
 }
 
-// check has a checker running for each target, and returns what they have found.
+// syncCheckers starts and stops checkers so that each target has one, and returns the targets' current health. Draining
+// targets are not checked.
 func (n *node) check(ctx context.Context, b *agentpb.Balancer) findings {
 	out, before := findings{}, n.checks
 	n.checks = map[string]*checker{}
 	n.logsChecks.Store(b.Attributes["health_check_logs.s3.enabled"] == "true")
+
 	for _, g := range b.Groups {
 		for _, t := range g.Targets {
 			if t.Draining {
@@ -78,15 +83,19 @@ func (n *node) check(ctx context.Context, b *agentpb.Balancer) findings {
 			n.checks[t.Id], out[t.Id] = c, c.found.Load()
 		}
 	}
+
 	for _, c := range before {
 		c.stop()
 	}
 	return out
 }
 
+// startChecker starts a goroutine that checks a target. The state changes only after the group's threshold of
+// consecutive results, except that a new target is healthy after one success.
 func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup, t *agentpb.Balancer_Target) *checker {
 	c := &checker{group: g}
 	ctx, c.stop = context.WithCancel(ctx)
+
 	state := initial
 	if t.Healthy || g.Check == nil {
 		state = healthy
@@ -95,9 +104,10 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 	if g.Check == nil {
 		return c
 	}
+
 	n.running.Go(func() {
 		var drainsUntil time.Time
-		for against := int32(0); ; { // checks in a row that differ from the state
+		for against := int32(0); ; { // consecutive results that contradict the current state
 			began := time.Now()
 			next := began.Add(time.Duration(g.Check.IntervalMs) * time.Millisecond)
 			f, needed := n.probe(ctx, g, t.Address), g.Check.Unhealthy
@@ -105,12 +115,14 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 				return
 			}
 			n.logHealthCheck(g, t.Address, f, began)
+
 			if f.State == healthy {
 				needed = g.Check.Healthy
 				if state == initial {
 					needed = 1
 				}
 			}
+
 			against++
 			if f.State == state || against >= needed {
 				if state == healthy && f.State == unhealthy {
@@ -123,6 +135,7 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 					n.changed.Store(true)
 				}
 			}
+
 			if !backoff.Sleep(ctx, time.Until(next)) {
 				return
 			}
@@ -135,21 +148,25 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, address string) *finding {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(g.Check.TimeoutMs)*time.Millisecond)
 	defer cancel()
-	to, _ := netip.ParseAddrPort(address) // a wrong one fails below
+	to, _ := netip.ParseAddrPort(address) // an invalid address fails in dial
 	to = netip.AddrPortFrom(to.Addr(), cmp.Or(uint16(g.Check.Port), to.Port()))
+
 	conn, err := n.dial(ctx, to)
 	if err == nil {
 		defer conn.Close()
 		if g.Attributes["proxy_protocol_v2.enabled"] == "true" {
-			_, err = io.WriteString(conn, "\r\n\r\n\x00\r\nQUIT\n\x20\x00\x00\x00") // the header without a client
+			// A PROXY protocol v2 header without a client address.
+			_, err = io.WriteString(conn, "\r\n\r\n\x00\r\nQUIT\n\x20\x00\x00\x00")
 		}
 	}
+
 	code := 0
 	if err == nil && isHTTP(g.Check.Protocol) {
 		if code, err = request(ctx, conn, g); err == nil && !matches(g.Check.Matcher, code) {
 			return &finding{State: unhealthy, Reason: "Target.ResponseCodeMismatch", Text: fmt.Sprintf("Health checks failed with these codes: [%d]", code)}
 		}
 	}
+
 	switch {
 	case err == nil:
 		return &finding{State: healthy}
@@ -159,17 +176,21 @@ func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, addre
 	return &finding{State: unhealthy, Reason: "Target.FailedHealthChecks", Text: "Health checks failed"}
 }
 
-// dial enters the namespace only to make the socket. To wait there would take a thread for each target that does not answer.
+// dial connects from the node's network namespace. It enters the namespace only to create the socket, because waiting
+// there would block one thread for each unresponsive target.
 func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 	family := syscall.AF_INET
 	if to.Addr().Is6() {
 		family = syscall.AF_INET6
 	}
+
+	// A socket stays in the namespace where it was created. Dup3 replaces the dialer's socket with one from the node's
+	// namespace.
 	d := net.Dialer{Control: func(_, _ string, c syscall.RawConn) error {
 		return n.InNamespace(func() error {
 			inside, err := syscall.Socket(family, syscall.SOCK_STREAM|syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC, 0)
 			if err != nil {
-				return err
+				return err // WRAP "create a socket in the node's namespace"
 			}
 			defer syscall.Close(inside)
 			closed := c.Control(func(fd uintptr) { err = syscall.Dup3(inside, int(fd), syscall.O_CLOEXEC) })
@@ -179,17 +200,18 @@ func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 	return d.DialContext(ctx, "tcp", to.String())
 }
 
-// request returns the status of HTTP or gRPC with which a target answers.
+// requestStatus sends the health check request over conn, and returns the target's HTTP or gRPC status code.
 func request(ctx context.Context, conn net.Conn, g *agentpb.Balancer_TargetGroup) (int, error) {
 	t := &http.Transport{
 		DialContext:     func(context.Context, string, string) (net.Conn, error) { return conn, nil },
-		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // as ELB: targets have certificates of any sort
+		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // like ELB, do not verify the target's certificate
 		Protocols:       new(http.Protocols), DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10,
 	}
 	h2 := g.Version == "HTTP2" || g.Version == "GRPC"
 	t.Protocols.SetHTTP1(!h2)
 	t.Protocols.SetHTTP2(h2)
 	t.Protocols.SetUnencryptedHTTP2(h2)
+
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.ToLower(g.Check.Protocol)+"://"+conn.RemoteAddr().String()+g.Check.Path, nil)
 	if err != nil {
 		return 0, err
@@ -200,19 +222,20 @@ func request(ctx context.Context, conn net.Conn, g *agentpb.Balancer_TargetGroup
 		r.Header.Set("Content-Type", "application/grpc")
 		r.Header.Set("TE", "trailers")
 	}
+
 	answer, err := t.RoundTrip(r)
 	if err != nil {
 		return 0, err
 	}
 	defer answer.Body.Close()
-	_, _ = io.CopyN(io.Discard, answer.Body, 64<<10) // trailers come after it
+	_, _ = io.CopyN(io.Discard, answer.Body, 64<<10) // gRPC's trailers follow the body
 	if g.Version == "GRPC" {
 		return strconv.Atoi(cmp.Or(answer.Header.Get("Grpc-Status"), answer.Trailer.Get("Grpc-Status")))
 	}
 	return answer.StatusCode, nil
 }
 
-// matches reports whether a code is among those of a text such as "200,300-399".
+// matches reports whether a status code is in a list such as "200,300-399".
 func matches(matcher string, code int) bool {
 	for part := range strings.SplitSeq(matcher, ",") {
 		from, to, _ := strings.Cut(strings.TrimSpace(part), "-")

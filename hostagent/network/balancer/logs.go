@@ -22,8 +22,8 @@ const (
 
 const (
 	logTime = "%[date,utime(%FT%TZ)]"
-	// A frontend has only one log format. With connection logs, a line therefore is one of these prefixes, the connection's
-	// entry, a tab, and the access log's entry if there is one.
+	// A frontend has only one log format, so with connection logs one line carries two entries. It consists of one of
+	// these prefixes, the connection log's entry, a tab, and the access log's entry if there is one.
 	firstRequest, laterRequest = "connection=1 ", "connection=- "
 )
 
@@ -35,6 +35,7 @@ func (w *writer) logs(l *agentpb.Balancer_Listener) {
 	if !access && !connections {
 		return
 	}
+
 	w.line("  log /%s len %d format raw local0", logSocket, maxLogLine)
 	format := ""
 	start := strings.ToLower(l.Protocol) + " " + logTime + " %ci:%cp %s "
@@ -44,6 +45,8 @@ func (w *writer) logs(l *agentpb.Balancer_Listener) {
 		w.line("  http-request capture req.fhdr(user-agent) len 256")
 		format = start + "%TR %Tr %Td %ST %U %B %{+Q,+E}r %{+Q,+E}[capture.req.hdr(0)]"
 	}
+
+	// Only the first request of a connection is marked, so that each connection is logged once.
 	if connections {
 		w.line("  http-request set-var(txn.first) int(1) if !{ var(sess.logged) -m found }\n  http-request set-var(sess.logged) int(1)")
 		format = logTime + ` %ci:%cp %fp %sslv %sslc %{+Q}[ssl_c_s_dn(,0,rfc2253),json] %{+Q}[fc_err_str]` + "\t" + format
@@ -68,11 +71,13 @@ func logEntries(line string) (out []logEntry) {
 	return out
 }
 
-// logHealthCheck records one check, if the load balancer has health check logs. It never waits.
+// logHealthCheck records one check, if the load balancer has health check logs. It drops the entry if the queue is
+// full.
 func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f *finding, began time.Time) {
 	if !n.logsChecks.Load() {
 		return
 	}
+
 	result := "FAIL"
 	if f.State == healthy {
 		result = "PASS"
@@ -85,11 +90,12 @@ func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f
 	}
 }
 
-// startLogs receives HAProxy's log and writes all logs. HAProxy drops the lines that are not read, and never waits.
+// startLogs starts the goroutines that receive HAProxy's log and write all of the node's logs. HAProxy never blocks on
+// its log socket: it drops the lines that are not read in time.
 func (n *node) startLogs(ctx context.Context) error {
 	var conn net.PacketConn
 	err := n.proxy.At(filepath.Join(jail, logSocket), func(path string) (err error) {
-		_ = os.Remove(path) // of the previous agent
+		_ = os.Remove(path) // left by the previous agent
 		if conn, err = net.ListenPacket("unixgram", path); err == nil {
 			context.AfterFunc(ctx, func() { conn.Close() })
 			err = os.Chmod(path, 0o666)
@@ -99,6 +105,7 @@ func (n *node) startLogs(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	n.entries = make(chan logEntry, 10_000)
 	closed := make(chan struct{})
 	n.running.Go(func() {
@@ -113,6 +120,7 @@ func (n *node) startLogs(ctx context.Context) error {
 			}
 		}
 	})
+
 	n.running.Go(func() {
 		defer n.flushLogs()
 		for {
@@ -127,6 +135,7 @@ func (n *node) startLogs(ctx context.Context) error {
 	return nil
 }
 
+// flushLogs writes the queued entries to their logs.
 func (n *node) flushLogs() {
 	batches := map[string][]string{}
 	for range len(n.entries) {

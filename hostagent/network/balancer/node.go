@@ -25,45 +25,49 @@ import (
 
 // Config connects a node with its host.
 type Config struct {
-	ID  string
+	ID  string // the node's ID
 	Dir string // for HAProxy's files
-	// Wanted returns the description as it is now: the same pointer until it changes.
+	// Wanted returns the load balancer's current specification. It returns the same pointer until the specification
+	// changes.
 	Wanted func() *agentpb.Balancer
 	// InNamespace calls a function in the node's network namespace.
 	InNamespace func(func() error) error
-	Spread      func(plan.Spread) error        // sets the kernel's rules for the targets
+	Spread      func(plan.Spread) error        // sets the kernel's forwarding rules for the targets
 	Forwarded   func() (plan.Forwarded, error) // reads the counters of those rules
-	Report      func(*agentpb.NodeStatus)
-	Measured    func(*agentpb.Measurement)
+	Report      func(*agentpb.NodeStatus)      // sends the node's status to the control plane
+	Measured    func(*agentpb.Measurement)     // sends metrics to the control plane
 	WriteLog    func(folder string, lines []string) error
 	Log         *slog.Logger
 }
 
 const (
-	// tick is how often a node looks at its description, and whether HAProxy lives.
+	// pollInterval is how often a node checks whether its specification has changed and whether HAProxy is running.
 	tick = 200 * time.Millisecond
-	// period is how often it compares HAProxy with the description without a reason, and reads its counters.
+	// resyncPeriod is how often a node compares HAProxy with the specification even if nothing changed, and reads the
+	// counters.
 	period = 10 * time.Second
 )
 
+// node is the agent's state for one running load balancer node.
 type node struct {
 	Config
 	proxy   haproxy
-	checks  map[string]*checker // by target
-	peers   map[string]*peer    // by host
-	changed atomic.Bool         // a finding of one of those
+	checks  map[string]*checker // by target ID
+	peers   map[string]*peer    // by host ID
+	changed atomic.Bool         // a checker or a peer has a new result
 	running sync.WaitGroup
 	traffic traffic
 
-	entries    chan logEntry
-	logsChecks atomic.Bool // health check logs are on
+	entries    chan logEntry // log entries that wait for flushLogs
+	logsChecks atomic.Bool   // health check logs are on
 
 	// baseline has HAProxy's statistics at baselineAt, when anomaly mitigation last ran.
 	baseline   map[string]stat
 	baselineAt time.Time
 }
 
-// Run keeps a node as it is described until ctx ends. HAProxy goes on after that: Sweep ends it.
+// Run keeps a node in line with its specification until ctx ends. HAProxy keeps running after that, until Sweep stops
+// it.
 func Run(ctx context.Context, cfg Config) error {
 	if err := os.MkdirAll(filepath.Join(cfg.Dir, jail), 0o711); err != nil {
 		return err
@@ -71,12 +75,14 @@ func Run(ctx context.Context, cfg Config) error {
 	if err := os.Chmod(cfg.Dir, 0o700); err != nil {
 		return err
 	}
+
 	n := &node{Config: cfg, proxy: haproxyIn(cfg.Dir), checks: map[string]*checker{}, peers: map[string]*peer{}}
 	n.traffic.grown = map[[2]string]float64{}
 	defer n.running.Wait()
 	if err := n.startLogs(ctx); err != nil {
 		return err
 	}
+
 	var applied *agentpb.Balancer
 	var looked time.Time
 	var failure error
@@ -91,35 +97,40 @@ func Run(ctx context.Context, cfg Config) error {
 				cfg.Log.Error("cannot apply the configuration of a load balancer node", "node", cfg.ID, "err", failure)
 				status.Failure = strings.ToValidUTF8(fmt.Sprintf("%.500s", failure.Error()), "?")
 			}
+
 			cfg.Report(status)
 			if !now.Equal(looked) && !looked.IsZero() {
 				n.measure(b, status.Targets, looked)
 			}
 			applied, looked = b, now
 		}
+
 		if !backoff.Sleep(ctx, tick) {
 			return nil
 		}
 	}
 }
 
-// apply makes HAProxy and the kernel match a description. It compares with what HAProxy says, so it needs no memory.
+// apply makes HAProxy and the kernel match a specification. It reads the current state from HAProxy, so a restarted
+// agent needs no saved state.
 func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) error {
 	if pid := n.proxy.PID(); pid != 0 && !n.inOwnNamespace(pid) {
-		// Somebody deleted the namespace, and there is a new one.
+		// The namespace was deleted and recreated, and HAProxy is still in the old namespace.
 		if err := n.proxy.Stop(0); err != nil {
 			return err
 		}
 	}
+
 	want := configure(b, health)
 	if !want.spread.Empty() {
 		if counted, err := n.Forwarded(); err == nil {
 			n.traffic.readKernel(counted, want.spread.TCP)
-		} else if ctx.Err() == nil { // the next reading has this traffic too
+		} else if ctx.Err() == nil { // the next reading will include this traffic
 			n.Log.Warn("cannot read the traffic counters of a load balancer node", "node", n.ID, "err", err)
 		}
 	}
-	spreadErr := n.Spread(want.spread) // before HAProxy connects to a new target
+
+	spreadErr := n.Spread(want.spread) // the rules must exist before HAProxy connects to a new target
 	var err error
 	if n.proxy.PID() == 0 {
 		n.traffic.restart()
@@ -135,13 +146,15 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 	return errors.Join(err, spreadErr)
 }
 
-// update changes targets by commands, and all else by a reload. If HAProxy refuses a new description, targets still follow their health.
+// update changes targets with runtime commands, and everything else with a reload. If HAProxy refuses a new
+// configuration, targets are still enabled and disabled according to their health.
 func (n *node) update(ctx context.Context, want configuration) error {
 	stats, err := n.proxy.stats()
 	if err != nil {
 		return err
 	}
 	n.traffic.read(stats)
+
 	var refused error
 	if n.proxy.version() != want.version {
 		if refused = n.proxy.reload(ctx, want); refused == nil {
@@ -150,6 +163,7 @@ func (n *node) update(ctx context.Context, want configuration) error {
 			return nil
 		}
 	}
+
 	todo := commands(want, stats)
 	if now := time.Now().Truncate(period); !now.Equal(n.baselineAt) {
 		todo = append(todo, mitigation(want, n.baseline, stats)...)
@@ -158,9 +172,10 @@ func (n *node) update(ctx context.Context, want configuration) error {
 	return errors.Join(refused, n.proxy.do(todo))
 }
 
+// inOwnNamespace reports whether a process runs in the node's network namespace. It returns true if that is unknown.
 func (n *node) inOwnNamespace(pid int) bool {
 	same := true
-	_ = n.InNamespace(func() error { // without a namespace there is nothing better to start
+	_ = n.InNamespace(func() error { // without the namespace, a new process could not start either
 		ours, _ := os.Readlink("/proc/thread-self/ns/net")
 		its, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", pid))
 		same = err != nil || ours == its
@@ -169,15 +184,16 @@ func (n *node) inOwnNamespace(pid int) bool {
 	return same
 }
 
-// commands returns what makes HAProxy's servers the wanted ones. Those that come are ready before others go.
+// serverCommands returns the runtime commands that turn HAProxy's servers into the wanted servers. New servers are
+// enabled before old servers are disabled.
 func commands(c configuration, stats map[string]stat) []string {
 	want := c.servers
 	var come, leave []string
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		s, have := want[name], stats[name]
 		if have == nil {
-			come = append(come, "add server "+name+" "+s.line) // in maintenance
-			if s.cookie {                                      // only this gives it one
+			come = append(come, "add server "+name+" "+s.line) // a new server starts in maintenance mode
+			if s.cookie {                                      // only this command gives the new server a cookie
 				come = append(come, "enable dynamic-cookie backend "+path.Dir(name))
 			}
 		}
@@ -193,6 +209,8 @@ func commands(c configuration, stats map[string]stat) []string {
 			leave = append(leave, "shutdown sessions server "+name)
 		}
 	}
+
+	// Delete the servers that are no longer targets.
 	for _, name := range slices.Sorted(maps.Keys(stats)) {
 		if _, wanted := want[name]; !wanted && stats[name].isServer() && slices.Contains(c.backends, path.Dir(name)) {
 			leave = append(leave, "set server "+name+" state maint", "shutdown sessions server "+name, "del server "+name)

@@ -13,16 +13,16 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// A peer is silent when it has answered before, and now misses so many knocks in a row.
+// A peer is unresponsive if it has answered before and then misses maxMissedProbes probes in a row.
 const knockEvery, knocksMissed = 300 * time.Millisecond, 4
 
-// peer is the host of another node.
+// peer is a host that runs another node of the same load balancer.
 type peer struct {
 	stop   context.CancelFunc
 	silent atomic.Bool
 }
 
-// watchPeers keeps knocking at the hosts of the other nodes, and returns those that are silent.
+// watchPeers keeps one probe running for each host of the other nodes, and returns the IDs of the unresponsive hosts.
 func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent []string) {
 	for id, p := range n.peers {
 		if hosts[id] == "" {
@@ -30,6 +30,7 @@ func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent 
 			delete(n.peers, id)
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(hosts)) {
 		if p := n.peers[id]; p == nil {
 			ctx, stop := context.WithCancel(ctx)
@@ -43,8 +44,9 @@ func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent 
 	return silent
 }
 
-// knock connects by TCP to the port of a host's tunnels, which are UDP. Its kernel refuses, and that is the sign of life: it comes
-// also while the agent there restarts. Behind a firewall that drops it no peer ever answers, and nodes move when the lease ends.
+// probePeer repeatedly opens a TCP connection to a host's tunnel port. The tunnels use UDP, so the host's kernel
+// refuses the connection. That refusal proves that the host is alive, even while its agent restarts. If a firewall
+// drops the probes, no peer ever answers, and a dead host's nodes move only when its lease expires.
 func (n *node) knock(ctx context.Context, p *peer, address string) {
 	for answered, missed := false, 0; ; {
 		next := time.Now().Add(knockEvery)
@@ -52,6 +54,7 @@ func (n *node) knock(ctx context.Context, p *peer, address string) {
 		if err == nil {
 			conn.Close()
 		}
+
 		missed++
 		if err == nil || errors.Is(err, syscall.ECONNREFUSED) {
 			answered, missed = true, 0
@@ -59,6 +62,7 @@ func (n *node) knock(ctx context.Context, p *peer, address string) {
 		if silent := answered && missed >= knocksMissed; p.silent.Swap(silent) != silent {
 			n.changed.Store(true)
 		}
+
 		if !backoff.Sleep(ctx, time.Until(next)) {
 			return
 		}

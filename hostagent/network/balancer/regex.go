@@ -9,15 +9,17 @@ import (
 )
 
 const (
-	// unrouted is true until a rule has chosen a target group.
+	// unrouted is an HAProxy condition that is true until a rule has chosen a target group.
 	unrouted = "!{ var(txn.group) -m found }"
-	// maxHeaderCopies limits how often a request can make a node run the expressions of one header condition.
+	// maxHeaderCopies limits how often a request may repeat a header that is matched by regular expressions. Each copy
+	// costs one more match.
 	maxHeaderCopies = 4
 	// scratchHeader holds a rewritten value until it is checked. Targets never receive it.
 	scratchHeader = "x-mica-rewrite"
 )
 
-// conditions writes the ACLs of route n, and returns the clause under which the route applies.
+// conditions writes the ACLs (HAProxy's named conditions) of route n, and returns the "if" clause under which the route
+// applies.
 func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 	when := "if " + unrouted
 	var regexes []*agentpb.Balancer_Condition
@@ -32,21 +34,25 @@ func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 		}
 		when += " " + acl
 	}
+
 	if regexes == nil && r.HostRewrite == nil && r.UrlRewrite == nil {
 		return when
 	}
+
 	acls := ""
 	for k, c := range regexes {
 		acl := fmt.Sprintf("regex%d.%d", n, k)
 		w.regexCondition(acl, c, when)
 		acls += " " + acl
 	}
+
 	// The variable keeps the result, so that expressions run only once and a rewrite cannot change the route.
 	w.line("  http-request set-var(txn.rule) int(%d) %s%s", n, when, acls)
 	return fmt.Sprintf("if %s { var(txn.rule) -m int %d }", unrouted, n)
 }
 
-// regexCondition defines an ACL. It also fails the requests for which the ACL would reach its step limit.
+// regexCondition defines an ACL that matches regular expressions. It also rejects the requests for which a match would
+// exceed the regular expression engine's step limit.
 func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when string) {
 	samples := []string{"path"}
 	switch c.Field {
@@ -60,9 +66,10 @@ func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when 
 			samples = append(samples, word(fmt.Sprintf(`req.fhdr("%s",%d)`, c.Header, i+1)))
 		}
 	}
+
 	for _, expression := range c.Regexes {
 		p, err := ruleregex.Condition(expression, c.Field != "path-pattern")
-		if err != nil { // servers refuse it
+		if err != nil { // the API has already rejected invalid expressions
 			w.line("  acl %s always_false", acl)
 			w.fail(http.StatusInternalServerError, when)
 			continue
@@ -74,17 +81,20 @@ func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when 
 	}
 }
 
+// fail writes a rule that answers with an error status under the given condition.
 func (w *writer) fail(status int, when string) {
 	w.line("  http-request return status %d %s", status, when)
 }
 
+// failAtLimit answers with status 500 if matching a sample exceeds the step limit. HAProxy reports that as a mismatch,
+// so the pattern p.Finishes detects it.
 func (w *writer) failAtLimit(sample string, p ruleregex.Pattern, when string) {
 	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s { %s -m found } !{ %[2]s -m reg %s }", when, sample, word(p.Finishes)))
 }
 
 // rewriteTarget is the part of a request that a transform changes.
 type rewriteTarget struct {
-	sample, action string
+	sample, action string // how HAProxy reads and sets the part
 	valid          string // an expression that the result must match
 	ignoreCase     bool
 }
@@ -94,23 +104,30 @@ var (
 	urlTarget  = rewriteTarget{"pathq", "set-pathq", `^/[^#]*$`, false}
 )
 
-// rewrite writes a transform. As with ELB, a request without a match is unchanged, and a failed rewrite gets status 500.
+// rewrite writes the rules that rewrite a request's host or URL. As with ELB, a request without a match is unchanged,
+// and a failed rewrite gets status 500.
 func (w *writer) rewrite(target rewriteTarget, transform *agentpb.Balancer_Rewrite, when string) {
 	if transform == nil {
 		return
 	}
 	r, err := ruleregex.NewRewrite(transform.Regex, transform.Replace, target.ignoreCase)
-	if err != nil { // servers refuse it
+	if err != nil { // the API has already rejected invalid expressions
 		w.fail(http.StatusInternalServerError, when)
 		return
 	}
+
+	// Copy the value to the scratch header if the expression matches.
 	const scratch = "req.fhdr(" + scratchHeader + ")"
 	w.line("  http-request del-header %s %s", scratchHeader, when)
 	w.failAtLimit(target.sample, r.Applies, when)
 	w.line("  http-request set-header %s %%[%s] %s { %[2]s -m reg %[4]s }", scratchHeader, target.sample, when, word(r.Applies.Match))
+
+	// Rewrite the copy.
 	when += " { req.fhdr_cnt(" + scratchHeader + ") gt 0 }"
 	w.failAtLimit(scratch, r.Groups, when)
 	w.line("  http-request replace-header %s %s %s %s", scratchHeader, word(r.Groups.Match), word(r.Replacement), when)
+
+	// Validate the result before it replaces the original.
 	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s !{ %s -m reg %s }", when, scratch, word(target.valid)))
 	w.line("  http-request %s %%[%s] %s", target.action, scratch, when)
 	w.line("  http-request del-header %s %s", scratchHeader, when)

@@ -12,11 +12,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// requests writes what an HTTP listener does. Routes come first, so that they see the headers as the client sent them.
+// httpRules writes the rules of an HTTP listener. Routes come first, so that they see the headers as the client sent
+// them.
 func (w *writer) requests(l *agentpb.Balancer_Listener) {
 	w.line("  mode http\n  timeout http-request 60s")
-	w.line("  option idle-close-on-response") // without it a reload cuts idle connections under the next request
+	w.line("  option idle-close-on-response") // otherwise a reload can close an idle connection just as a request arrives
 	w.logs(l)
+
 	for n, r := range l.Routes {
 		when := w.conditions(n, r)
 		if len(r.Forward) > 0 {
@@ -25,6 +27,7 @@ func (w *writer) requests(l *agentpb.Balancer_Listener) {
 		}
 		w.route(l, r, when)
 	}
+
 	w.headers(l)
 	w.responseHeaders(l)
 	if slices.ContainsFunc(l.Routes, func(r *agentpb.Balancer_Route) bool { return r.StickySeconds > 0 }) {
@@ -33,7 +36,7 @@ func (w *writer) requests(l *agentpb.Balancer_Listener) {
 	w.line("  use_backend %%[var(txn.group)]")
 }
 
-// match returns the test for one value of a condition.
+// matchClause returns the HAProxy ACL expression for one value of a condition.
 func match(c *agentpb.Balancer_Condition, value string) string {
 	switch c.Field {
 	case "host-header":
@@ -46,13 +49,14 @@ func match(c *agentpb.Balancer_Condition, value string) string {
 		return word(`req.fhdr("`+c.Header+`")`) + " -i " + pattern(value)
 	case "source-ip":
 		return "src " + word(value)
-	case "query-string": // url_param minds the case of keys, and ELB does not
+	case "query-string": // HAProxy's url_param compares keys case-sensitively, but ELB does not
 		return "query -i -m reg " + word("(^|&)"+expression(value, "[^&]")+"(&|$)")
 	}
 	return "always_false"
 }
 
-// pattern turns ELB's wildcards into what HAProxy compares fastest.
+// wildcardMatch converts a value with ELB's wildcards (* and ?) to HAProxy's fastest suitable match: exact, prefix or
+// regular expression.
 func pattern(value string) string {
 	switch at := strings.IndexAny(value, "*?"); {
 	case at < 0:
@@ -63,15 +67,18 @@ func pattern(value string) string {
 	return "-m reg " + word("^"+expression(value, ".")+"$")
 }
 
+// wildcardRegexp converts a value with wildcards to a regular expression, in which anyChar matches one character.
 func expression(value, anyChar string) string {
 	return strings.NewReplacer(`\*`, anyChar+"*", `\?`, anyChar).Replace(regexp.QuoteMeta(value))
 }
 
+// route writes a route's action: a redirect, a fixed response, or the choice of a target group by weight.
 func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, when string) {
 	total := int32(0)
 	for _, s := range r.Forward {
 		total += s.Weight
 	}
+
 	switch {
 	case r.Location != "":
 		fill := strings.NewReplacer("%", "%%", "#{protocol}", strings.ToLower(l.Protocol), "#{host}", "%[req.hdr(host),host_only]", "#{port}", fmt.Sprint(l.Port), "#{path}", "%[path,bytes(1)]", "#{query}", "%[query]")
@@ -92,7 +99,7 @@ func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, 
 				w.line("  http-request set-var(txn.group) str(%s) %s { req.cook(AWSALBTG) -m str %[1]s }", backend(s.Group), when)
 			}
 		}
-		for _, s := range r.Forward { // each takes its share of what those before it have left
+		for _, s := range r.Forward { // each group gets its weighted share of the requests that earlier groups did not take
 			if s.Weight > 0 {
 				w.line("  http-request set-var(txn.group) str(%s) %s { rand(%d) lt %d }", backend(s.Group), when, total, s.Weight)
 			}
@@ -101,7 +108,8 @@ func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, 
 	}
 }
 
-// headers tell targets about the client.
+// forwardingHeaders writes the rules for the request headers that describe the client to targets, such as
+// X-Forwarded-For.
 func (w *writer) headers(l *agentpb.Balancer_Listener) {
 	client := "%[src]"
 	if w.on("routing.http.xff_client_port.enabled") {
@@ -112,6 +120,7 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 			client = "%[var(txn.client)]"
 		}
 	}
+
 	switch w.Attributes["routing.http.xff_header_processing.mode"] {
 	case "preserve":
 	case "remove":
@@ -121,9 +130,12 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 		w.line(`  http-request add-header x-forwarded-for %s if !{ req.fhdr(x-forwarded-for) -m found }`, client)
 	}
 	w.line("  http-request set-header x-forwarded-proto %s\n  http-request set-header x-forwarded-port %d", strings.ToLower(l.Protocol), l.Port)
+
+	// A request that already has a trace ID gets a new Self field. Other requests get a new Root field.
 	const id, traced = "1-%[date,hex,bytes(8),lower]-%[rand,hex,bytes(8),lower]%[rand,hex,bytes(8),lower]%[rand,hex,bytes(8),lower]", "{ req.fhdr(x-amzn-trace-id) -m sub Root= }"
 	w.line(`  http-request set-header x-amzn-trace-id "Self=%s;%%[req.fhdr(x-amzn-trace-id),regsub('Self=[^;]*;?','',g)]" if %s`, id, traced)
 	w.line(`  http-request set-header x-amzn-trace-id "Root=%s" if !%s`, id, traced)
+
 	w.dropRenamedHeaders()
 	if w.on("routing.http.x_amzn_tls_version_and_cipher_suite.enabled") && l.Protocol == "HTTPS" {
 		w.line("  http-request set-header %s %%[ssl_fc_protocol]", requestHeader(l, "x-amzn-tls-version"))
@@ -137,7 +149,7 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 
 var responseHeader = regexp.MustCompile(`^routing\.http\.response\.([a-z_]+)\.header_value$`)
 
-// responseHeaders sets those that a listener's attributes name on all its answers, also on redirects and errors.
+// responseHeaders sets the headers from a listener's attributes on all responses, including redirects and errors.
 func (w *writer) responseHeaders(l *agentpb.Balancer_Listener) {
 	for _, key := range slices.Sorted(maps.Keys(l.Attributes)) {
 		if m := responseHeader.FindStringSubmatch(key); m != nil {
@@ -146,7 +158,8 @@ func (w *writer) responseHeaders(l *agentpb.Balancer_Listener) {
 	}
 }
 
-// clientCertificate passes a client's certificate on. Targets believe these headers, so no listener lets a client send its own.
+// clientCertificate passes the client's certificate to targets in headers. Targets trust these headers, so every
+// listener removes those that a client sent.
 func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
 	const name, pem = "x-amzn-mtls-clientcert", "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64]%%0A-----END%%20CERTIFICATE-----%%0A"
 	w.line("  http-request del-header x-amzn-mtls- -m beg")
@@ -164,7 +177,8 @@ func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
 	}
 }
 
-// requestHeader returns the name under which a listener sends one of its headers to targets, as a word of the configuration.
+// requestHeader returns the name under which a listener sends a header to targets, escaped for the configuration. A
+// listener's attributes can rename the header.
 func requestHeader(l *agentpb.Balancer_Listener, name string) string {
 	if renamed := l.Attributes["routing.http.request."+strings.ReplaceAll(name, "-", "_")+".header_name"]; renamed != "" {
 		return word(renamed)
@@ -172,7 +186,8 @@ func requestHeader(l *agentpb.Balancer_Listener, name string) string {
 	return name
 }
 
-// dropRenamedHeaders removes the headers that any listener has renamed. Targets trust them, and listeners can share targets.
+// dropRenamedHeaders removes a client's own copies of the headers that any listener has renamed. Targets trust these
+// headers, and listeners can share targets.
 func (w *writer) dropRenamedHeaders() {
 	for _, l := range w.Listeners {
 		for _, key := range slices.Sorted(maps.Keys(l.Attributes)) {

@@ -9,13 +9,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// counters are the columns of HAProxy's statistics that become metrics.
+// counters are the columns of HAProxy's statistics that become metrics: sessions, bytes in and out, and responses by
+// status class.
 var counters = []string{"stot", "bin", "bout", "hrsp_2xx", "hrsp_3xx", "hrsp_4xx", "hrsp_5xx"}
 
-// traffic adds up by how much the counters have grown since they were last reported.
+// traffic accumulates the increase of the counters since the last report.
 type traffic struct {
-	last map[string]stat // nil if a worker was found running: what it has counted so far is of unknown age
-	// grown is by column, and by "FRONTEND" for all listeners, a backend's name for its servers, or that with "/BACKEND" for itself.
+	// The previous reading; nil at first if HAProxy was already running, because its counts have an unknown age.
+	last map[string]stat
+	// increase is keyed by column and source. The source is "FRONTEND" for all listeners, a backend's name for the sum
+	// of its servers, or that name plus "/BACKEND" for the backend's own row.
 	grown map[[2]string]float64
 
 	forwarded *plan.Forwarded // the last reading of the kernel's counters, or nil
@@ -24,10 +27,12 @@ type traffic struct {
 // restart notes that a new worker counts from zero.
 func (t *traffic) restart() { t.last = map[string]stat{} }
 
+// read adds the increase of HAProxy's counters since the previous reading.
 func (t *traffic) read(stats map[string]stat) {
 	if t.last == nil {
 		t.last = stats
 	}
+
 	for name, s := range stats {
 		of := name
 		if s.isServer() {
@@ -42,11 +47,11 @@ func (t *traffic) read(stats map[string]stat) {
 	t.last = stats
 }
 
-// readKernel adds what the kernel has forwarded, under the names of HAProxy's counters.
+// readKernel adds the traffic that the kernel has forwarded, under the names of HAProxy's counters.
 func (t *traffic) readKernel(now plan.Forwarded, groups []plan.TCPGroup) {
 	last := cmp.Or(t.forwarded, &now)
 	growth := func(now, last uint64) float64 {
-		if now < last { // its rule was rewritten
+		if now < last { // the rule was replaced, which resets its counter
 			return float64(now)
 		}
 		return float64(now - last)
@@ -59,12 +64,14 @@ func (t *traffic) readKernel(now plan.Forwarded, groups []plan.TCPGroup) {
 	t.forwarded = &now
 }
 
-// measure reports the traffic of a period, under CloudWatch's names.
+// measure reports the traffic of one period, under CloudWatch's metric names: first for each target group, then for the
+// whole node.
 func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
 	defer clear(n.traffic.grown)
 	grown := func(column, of string) float64 { return n.traffic.grown[[2]string{column, of}] }
 	all := map[string]float64{"ProcessedBytes": grown("bin", "FRONTEND") + grown("bout", "FRONTEND")}
 	waited := 0.0
+
 	for _, g := range b.Groups {
 		name, states := backend(g.Arn), map[string]float64{}
 		for _, t := range g.Targets {
@@ -72,6 +79,7 @@ func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
 		}
 		values := map[string]float64{"HealthyHostCount": states[healthy], "UnHealthyHostCount": states[unhealthy] + states[unhealthyDraining]}
 		count := func(metric string, n float64) { values[metric], all[metric] = n, all[metric]+n }
+
 		requests := grown("stot", name+"/BACKEND")
 		if isHTTP(g.Protocol) {
 			count("RequestCount", requests)
@@ -86,8 +94,10 @@ func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
 		} else {
 			count("NewFlowCount", requests)
 		}
+
 		n.Measured(&agentpb.Measurement{Of: n.ID, TargetGroup: g.Arn, AtUnixMilli: began.UnixMilli(), Values: values})
 	}
+
 	if requests, http := all["RequestCount"]; http {
 		all["NewConnectionCount"] = grown("stot", "FRONTEND")
 		all["HTTPCode_ELB_5XX_Count"] = max(0, grown("hrsp_5xx", "FRONTEND")-all["HTTPCode_Target_5XX_Count"])
