@@ -19,13 +19,13 @@ import (
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
-// Names in BIRD's working directory.
+// File names in BIRD's working directory.
 const (
 	configFile = "bird.conf"
 	socketFile = "bird.ctl"
 )
 
-// answerLimit is how long BIRD may take to start or to answer a command.
+// commandTimeout is how long BIRD may take to start or to answer a command.
 const answerLimit = 10 * time.Second
 
 var (
@@ -41,14 +41,15 @@ func Installed() bool {
 	return err == nil
 }
 
-// bird is the BIRD that works in a directory. Its control socket is the only way to find it, so no other BIRD is ever touched.
+// bird controls Mica's instance of the BIRD routing daemon. It finds the process only by the control socket in its
+// directory, so it never touches another BIRD on the host.
 type bird struct{ child.Daemon }
 
 func birdOf(runDir string) bird {
 	return bird{child.Daemon{Description: "BGP speaker", Dir: filepath.Join(runDir, "bgp"), Socket: socketFile}}
 }
 
-// account returns the user that Debian's package made for BIRD, or root if there is none.
+// account returns the user that Debian's package created for BIRD, or root if that user does not exist.
 func account() (name string, gid int) {
 	if u, err := user.Lookup("bird"); err == nil {
 		if gid, err := strconv.Atoi(u.Gid); err == nil {
@@ -67,6 +68,7 @@ func (b bird) write(text string) error {
 	if err := os.MkdirAll(b.Dir, 0o700); err != nil {
 		return err
 	}
+
 	next := filepath.Join(b.Dir, configFile+".new")
 	err := errors.Join(os.Chown(b.Dir, 0, gid), os.Chmod(b.Dir, 0o750),
 		os.WriteFile(next, []byte(text), 0o600), os.Chown(next, 0, gid), os.Chmod(next, 0o640))
@@ -81,6 +83,7 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 	if !Installed() {
 		return ErrNotInstalled
 	}
+
 	name, gid := account()
 	c, err := b.Command(ctx, host, "bird", "-f", "-c", configFile, "-s", socketFile, "-u", name, "-g", strconv.Itoa(gid))
 	if err != nil {
@@ -107,7 +110,7 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 	}
 }
 
-// ask sends a command and returns the lines of the reply without their codes.
+// query sends a command to BIRD, and returns the lines of the reply without their status codes.
 func (b bird) ask(command string) ([]string, error) {
 	c, err := b.Dial(socketFile)
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ECONNREFUSED) {
@@ -116,6 +119,7 @@ func (b bird) ask(command string) ([]string, error) {
 		return nil, err
 	}
 	defer c.Close()
+
 	if err := c.SetDeadline(time.Now().Add(answerLimit)); err != nil {
 		return nil, err
 	}
@@ -123,6 +127,7 @@ func (b bird) ask(command string) ([]string, error) {
 	if _, err := readReply(r); err != nil { // the greeting
 		return nil, fmt.Errorf("BIRD does not answer: %w", err)
 	}
+
 	if _, err := fmt.Fprintln(c, command); err != nil {
 		return nil, fmt.Errorf("BIRD: %s: %w", command, err)
 	}
@@ -154,20 +159,20 @@ func readReply(r *bufio.Reader) (lines []string, err error) {
 	}
 }
 
-// Stop ends Mica's BIRD, if one runs, and removes its files. Its peers drop the host's routes.
+// Stop ends Mica's BIRD, if it is running, and removes its files. The routers then drop the host's routes.
 func Stop(runDir string) error {
 	b := birdOf(runDir)
-	if err := b.Stop(3 * time.Second); err != nil { // the time lets BIRD close its sessions
+	if err := b.Stop(3 * time.Second); err != nil { // the grace period lets BIRD close its sessions
 		return err
 	}
 	return os.RemoveAll(b.Dir)
 }
 
-// Session is the state of the session with one peer.
+// Session is the state of the BGP session with one peer.
 type Session struct {
-	Peer  string // its address
-	AS    uint32
-	State string // of RFC 4271, such as Active or Established
+	Peer  string // the peer's address
+	AS    uint32 // the peer's autonomous system number
+	State string // as in RFC 4271, such as Active or Established
 	Error string // why the last attempt or session failed; empty while the session is established
 }
 
@@ -186,12 +191,13 @@ func Sessions(runDir string) (out []Session, err error) {
 		if len(out) == 0 {
 			continue
 		}
+
 		s := &out[len(out)-1]
 		switch key {
 		case "Neighbor address":
 			s.Peer = value
 		case "Neighbor AS":
-			s.AS, _ = ParseAS(value) // BIRD repeats the setting
+			s.AS, _ = ParseAS(value) // it is valid, because it comes from Mica's own settings
 		case "Last error":
 			if s.State != Established {
 				s.Error = value

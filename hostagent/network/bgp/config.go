@@ -12,21 +12,22 @@ import (
 	"time"
 )
 
-// configuration is everything that BIRD's file says.
+// configuration holds the contents of BIRD's configuration file.
 type configuration struct {
 	Settings
 	routerID netip.Addr
-	secret   string
-	routes   map[netip.Prefix]uint32 // the MED of each
+	secret   string                  // the TCP MD5 password, or empty
+	routes   map[netip.Prefix]uint32 // the MED of each announced prefix; see medAt
 }
 
-// medAt is the multi-exit discriminator of a route that came to this host at a time. A later route has a lower MED, which
-// routers prefer. An address's new host therefore wins even if the old host's agent is dead and cannot withdraw it.
+// medAt returns the multi-exit discriminator (MED) of a route that came to this host at time t. A later route has a
+// lower MED, which routers prefer. An address's new host therefore wins even if the old host's agent is dead and cannot
+// withdraw the route.
 func medAt(t time.Time) uint32 {
 	return uint32(math.MaxUint32 - min(max(t.Unix(), 1), math.MaxUint32))
 }
 
-// setRoutes replaces the routes. Those that were announced before keep their MED.
+// setRoutes replaces the routes. Routes that were already announced keep their MED.
 func (c *configuration) setRoutes(routes []netip.Prefix, now time.Time) {
 	before := c.routes
 	c.routes = make(map[netip.Prefix]uint32, len(routes))
@@ -39,15 +40,19 @@ func (c *configuration) setRoutes(routes []netip.Prefix, now time.Time) {
 	}
 }
 
-// text is BIRD's file. It has no kernel protocol, so BIRD never reads or changes the host's routes.
+// text renders BIRD's configuration file. The file has no kernel protocol, so BIRD never reads or changes the host's
+// routes.
 func (c *configuration) text() string {
 	var b strings.Builder
 	b.WriteString("# Mica writes this file from its bgp-* settings and overwrites every change.\n")
 	fmt.Fprintf(&b, "router id %s;\n", c.routerID)
 	b.WriteString("log syslog name \"mica-bird\" { remote, warning, error, auth, fatal, bug };\n")
 	b.WriteString("protocol device {}\n")
+
 	// BIRD sends a MED to external peers only if the export filter has set it.
 	b.WriteString("filter announce { bgp_med = bgp_med; accept; }\n")
+
+	// The routes exist only to be announced, so they need no next hop and are declared "unreachable".
 	routes := slices.SortedFunc(maps.Keys(c.routes), netip.Prefix.Compare)
 	for _, family := range []string{"ipv4", "ipv6"} {
 		fmt.Fprintf(&b, "protocol static guests_%s {\n\t%[1]s;\n", family)
@@ -58,15 +63,18 @@ func (c *configuration) text() string {
 		}
 		b.WriteString("}\n")
 	}
+
 	for _, p := range c.Peers {
 		c.writePeer(&b, p)
 	}
 	return b.String()
 }
 
+// notInSymbols matches the characters that must be replaced in the name of a BIRD protocol.
 var notInSymbols = regexp.MustCompile(`[^A-Za-z0-9]`)
 
-// writePeer names the protocol for the peer's address, so that a change of the other peers leaves its session alone.
+// writePeer writes the session with one peer. The session is named after the peer's address, so that adding or removing
+// other peers does not restart it.
 func (c *configuration) writePeer(b *strings.Builder, p Peer) {
 	fmt.Fprintf(b, "protocol bgp peer_%s {\n", notInSymbols.ReplaceAllString(p.Address.String(), "_"))
 	fmt.Fprintf(b, "\tlocal port %d as %d;\n\tneighbor %s as %d;\n", c.Port, c.AS, p.Address.WithZone(""), p.AS)
@@ -78,7 +86,9 @@ func (c *configuration) writePeer(b *strings.Builder, p Peer) {
 	if c.secret != "" {
 		fmt.Fprintf(b, "\tpassword \"%s\";\n", c.secret)
 	}
-	// BIRD's own timers would keep a dead host's routes for four minutes, and wait up to five before a new attempt.
+
+	// BIRD's default timers would keep a dead host's routes for four minutes, and wait up to five minutes before
+	// reconnecting.
 	b.WriteString("\thold time 30;\n\tconnect delay time 1;\n\tconnect retry time 5;\n\terror wait time 1, 30;\n")
 	fmt.Fprintf(b, "\t%s { import none; export filter announce; next hop self; };\n}\n", familyOf(p.Address))
 }
@@ -90,22 +100,24 @@ func familyOf(a netip.Addr) string {
 	return "ipv6"
 }
 
-// The lines of the file that a restarted agent needs.
+// These patterns match the lines of the configuration file that a restarted agent reads back.
 var (
 	routerIDLine = regexp.MustCompile(`(?m)^router id (\S+);$`)
 	passwordLine = regexp.MustCompile(`(?m)^\tpassword "(.*)";$`)
 	routeLine    = regexp.MustCompile(`(?m)^\troute (\S+) unreachable \{ bgp_med = (\d+); \};$`)
 )
 
-// resume returns the configuration that an earlier agent wrote, with the present settings. The text may be empty.
+// recoverConfiguration reads the router ID, password and routes from the file that an earlier agent wrote, and combines
+// them with the current settings. The text may be empty.
 func resume(text string, s Settings) *configuration {
 	c := &configuration{Settings: s, routes: map[netip.Prefix]uint32{}}
 	if m := routerIDLine.FindStringSubmatch(text); m != nil {
-		c.routerID, _ = netip.ParseAddr(m[1]) // an invalid ID is chosen again
+		c.routerID, _ = netip.ParseAddr(m[1]) // an invalid ID is replaced later
 	}
 	if m := passwordLine.FindStringSubmatch(text); m != nil {
 		c.secret = m[1]
 	}
+
 	for _, m := range routeLine.FindAllStringSubmatch(text, -1) {
 		p, err := netip.ParsePrefix(m[1])
 		if med, medErr := strconv.ParseUint(m[2], 10, 32); err == nil && medErr == nil {

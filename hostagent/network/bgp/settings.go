@@ -1,5 +1,5 @@
-// Package bgp announces a host's public addresses to the owner's routers. It runs its own BIRD, which outlives the
-// agent. See DESIGN.md.
+// Package bgp announces a host's public addresses to the operator's routers. It runs its own instance of the BIRD
+// routing daemon, which outlives the agent. See DESIGN.md.
 package bgp
 
 import (
@@ -16,22 +16,22 @@ import (
 )
 
 // DefaultPort is where BIRD listens unless the operator chooses another port. BIRD cannot run without listening, and
-// BGP's own port may belong to the owner's routing daemon. Outgoing sessions always go to port 179.
+// BGP's standard port may belong to the operator's own routing daemon. Outgoing sessions always go to port 179.
 const DefaultPort = 1790
 
-// Settings are what the operator says about BGP on one host. Without peers, BIRD does not run.
+// Settings are the operator's BGP settings for one host. Without peers, BIRD does not run.
 type Settings struct {
-	AS    uint32
+	AS    uint32 // the host's autonomous system number
 	Peers []Peer
 	// PasswordFile has the TCP MD5 password (RFC 2385) of all sessions. Empty means none.
 	PasswordFile string
-	Port         uint16 // on which peers can open a session
-	Multihop     bool   // external peers need not be on one of the host's networks
+	Port         uint16 // where BIRD accepts sessions from peers
+	Multihop     bool   // external peers need not be on a directly connected network
 }
 
-// Peer is a router. It gets the routes of its address's family.
+// Peer is a router. It receives IPv4 routes if its address is IPv4, and IPv6 routes otherwise.
 type Peer struct {
-	Address netip.Addr // a link-local address has a zone
+	Address netip.Addr // a link-local address names its device, as in fe80::1%eth0
 	AS      uint32
 }
 
@@ -47,7 +47,7 @@ func (s Settings) HasIPv6() bool {
 
 // ParseAS reads an autonomous system number.
 func ParseAS(text string) (uint32, error) {
-	const transition = 23456 // stands for a four-byte number in old routers (RFC 6793)
+	const transition = 23456 // AS_TRANS, reserved as a placeholder for four-byte numbers (RFC 6793)
 	n, err := strconv.ParseUint(text, 10, 32)
 	if err != nil || n == 0 || n == transition || n == 1<<32-1 {
 		return 0, fmt.Errorf("%q is not an AS number; private numbers are 64512 to 65534 and 4200000000 to 4294967294", text)
@@ -55,10 +55,11 @@ func ParseAS(text string) (uint32, error) {
 	return uint32(n), nil
 }
 
-// deviceName is what a zone may be. The zone is written into BIRD's configuration.
+// deviceName matches a valid IPv6 zone, which is a network device's name. The zone is written unescaped into BIRD's
+// configuration.
 var deviceName = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,15}$`)
 
-// ParsePeers reads a list of ADDRESS=AS. A peer without a number is in the host's own AS.
+// ParsePeers parses a list of ADDRESS=AS. A peer without an AS number is in the host's own autonomous system.
 func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 	for _, text := range list {
 		address, as, external := strings.Cut(text, "=")
@@ -73,6 +74,7 @@ func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 		case slices.ContainsFunc(out, func(o Peer) bool { return o.Address == p.Address }):
 			return nil, fmt.Errorf("%s is listed twice", p.Address)
 		}
+
 		if external {
 			if p.AS, err = ParseAS(as); err != nil {
 				return nil, err
@@ -83,11 +85,11 @@ func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 	return out, nil
 }
 
-// passwordForm is what both Linux and a string in BIRD's configuration take: up to 80 printable characters other than
-// the quotation mark and the backslash.
+// passwordPattern matches the passwords that both Linux and BIRD's configuration accept: up to 80 printable characters
+// other than the quotation mark and the backslash.
 var passwordForm = lazy.Regexp(`^[ !#-\[\]-~]{1,80}$`)
 
-// password reads the password file. The result is empty if there is no such setting.
+// password reads the password file. It returns "" if no file is configured.
 func (s Settings) password() (string, error) {
 	if s.PasswordFile == "" {
 		return "", nil

@@ -20,28 +20,28 @@ import (
 type Config struct {
 	Settings
 	RunDir string
-	// Routes returns what to announce.
+	// Routes returns the prefixes to announce.
 	Routes func() ([]netip.Prefix, error)
-	// RouterID returns an IPv4 address that identifies this host. It is asked once in BIRD's life, because a new ID would
-	// restart all sessions.
+	// RouterID returns an IPv4 address that identifies this host. The first result is kept as long as BIRD's
+	// configuration file exists, because a new ID would restart all sessions.
 	RouterID func() netip.Addr
-	// InNamespace calls a function in the host's network namespace. Nil means this process's.
+	// InNamespace calls a function in the host's network namespace. If it is nil, the process's own namespace is used.
 	InNamespace func(func() error) error
 	// Changed is called when Status has changed.
 	Changed func()
 	Log     *slog.Logger
 }
 
-// Status is what the operator sees of BGP on a host.
+// Status is the state of BGP on a host, as shown to the operator.
 type Status struct {
 	Sessions []Session // each is Established or "Down"
 	Problem  string    // why BIRD does not run, or does not have the current configuration
 }
 
 const (
-	// tick is how often the sessions are read, which also notices a BIRD that has ended.
+	// pollInterval is how often the sessions are read. This also detects that BIRD has exited.
 	tick = time.Second
-	// resync is how often the routes are read without a hint.
+	// resyncInterval is how often the routes are read even if Hint was not called.
 	resync = 10 * time.Second
 )
 
@@ -53,7 +53,7 @@ type Speaker struct {
 
 	// Only Run uses these.
 	want   *configuration
-	loaded string // the text that BIRD is known to have
+	loaded string // the configuration text that BIRD is known to have loaded
 
 	mu     sync.Mutex
 	status Status
@@ -67,7 +67,7 @@ func New(cfg Config) *Speaker {
 	return &Speaker{cfg: cfg, bird: birdOf(cfg.RunDir), wake: make(chan struct{}, 1)}
 }
 
-// Hint says that the routes may have changed.
+// Hint tells Run that the routes may have changed.
 func (s *Speaker) Hint() {
 	select {
 	case s.wake <- struct{}{}:
@@ -75,22 +75,24 @@ func (s *Speaker) Hint() {
 	}
 }
 
-// Status returns the state of at most a second ago.
+// Status returns the last observed state, which is at most a second old.
 func (s *Speaker) Status() Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.status
 }
 
-// Run keeps BIRD configured until ctx ends, and BIRD keeps running after that. Without peers, Run stops a BIRD that
-// earlier settings started, and returns.
+// Run keeps BIRD configured until ctx ends. BIRD keeps running after that. If there are no peers, Run stops any BIRD
+// that was started under earlier settings, and returns.
 func (s *Speaker) Run(ctx context.Context) {
 	if len(s.cfg.Peers) == 0 {
 		s.report(nil, Stop(s.cfg.RunDir))
 		return
 	}
-	text, _ := os.ReadFile(filepath.Join(s.bird.Dir, configFile)) // the first start has no file
+
+	text, _ := os.ReadFile(filepath.Join(s.bird.Dir, configFile)) // the file does not exist at the first start
 	s.want = resume(string(text), s.cfg.Settings)
+
 	ticker := time.NewTicker(tick)
 	defer ticker.Stop()
 	var applied time.Time
@@ -99,6 +101,7 @@ func (s *Speaker) Run(ctx context.Context) {
 		if due || failure != nil || time.Since(applied) > resync {
 			failure, applied = s.apply(ctx), time.Now()
 		}
+
 		sessions, err := Sessions(s.cfg.RunDir)
 		if ctx.Err() != nil {
 			return
@@ -107,6 +110,7 @@ func (s *Speaker) Run(ctx context.Context) {
 			s.loaded, failure = "", cmp.Or(failure, err)
 		}
 		s.report(sessions, failure)
+
 		select {
 		case <-ctx.Done():
 			return
@@ -126,6 +130,7 @@ func (s *Speaker) apply(ctx context.Context) error {
 	} else if s.want.secret == "" {
 		return passwordErr
 	}
+
 	routes, err := s.cfg.Routes()
 	if err != nil {
 		return fmt.Errorf("cannot read the host's routes: %w", err)
@@ -134,6 +139,7 @@ func (s *Speaker) apply(ctx context.Context) error {
 	if !s.want.routerID.Is4() {
 		s.want.routerID = s.cfg.RouterID()
 	}
+
 	return errors.Join(passwordErr, s.load(ctx, s.want.text()))
 }
 
@@ -146,6 +152,7 @@ func (s *Speaker) load(ctx context.Context, text string) error {
 	if err := s.bird.write(text); err != nil {
 		return err
 	}
+
 	_, err := s.bird.ask("configure")
 	if errors.Is(err, ErrNotRunning) {
 		err = s.cfg.InNamespace(func() error { return s.bird.start(ctx, systemd.Host{}) })
@@ -162,10 +169,12 @@ func (s *Speaker) report(sessions []Session, failure error) {
 	if failure != nil {
 		now.Problem = failure.Error()
 	}
+
 	s.mu.Lock()
 	was := s.status
 	for i, session := range sessions {
-		// A failing session goes round its other states all the time, and each report is written to the servers' log.
+		// A failing session cycles through BGP's other states, and the control plane stores every changed report. All
+		// those states are therefore reported as "Down".
 		if session.State != Established {
 			sessions[i].State = "Down"
 			if at := slices.IndexFunc(was.Sessions, func(o Session) bool { return o.Peer == session.Peer }); at >= 0 {
@@ -175,6 +184,7 @@ func (s *Speaker) report(sessions []Session, failure error) {
 	}
 	s.status = now
 	s.mu.Unlock()
+
 	if now.Problem == was.Problem && slices.Equal(now.Sessions, was.Sessions) {
 		return
 	}
