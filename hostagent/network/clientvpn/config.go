@@ -19,12 +19,13 @@ import (
 const (
 	// maxClients bounds the memory of one server.
 	maxClients = 1024
-	// largestPool is the length of the largest block that OpenVPN gives addresses from.
+	// largestPool is the prefix length of the largest block from which OpenVPN can assign client addresses.
 	largestPool = 16
-	// timeoutGrace is how many seconds after the agent OpenVPN ends a session itself. Only the agent can tell a client not
-	// to reconnect.
+	// timeoutGrace is how many seconds OpenVPN's own session timeout lags behind the agent's. The agent must act first,
+	// because only it can tell a client not to reconnect.
 	timeoutGrace = 60
-	// bannerRunes fit into one of OpenVPN's lines of 256 bytes, even if each has four bytes that are all escaped.
+	// bannerRunes is the number of banner characters in one message. They fit OpenVPN's line limit of 256 bytes even if
+	// each has four bytes that are all escaped.
 	bannerRunes = 18
 )
 
@@ -34,7 +35,7 @@ type account struct{ user, group string }
 // files are the contents of a server's directory, by relative path.
 type files map[string][]byte
 
-// version identifies the contents.
+// version returns a digest of all names and contents.
 func (f files) version() string {
 	sum := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(f)) {
@@ -59,9 +60,11 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 	case len(v.ClientAuthorities) == 0:
 		return nil, errors.New("the client certificate in ACM has no CA certificate; import it again with its chain")
 	}
+
 	out := files{"server.crt": v.Certificate, "server.key": v.Key, "clients.crt": v.ClientAuthorities}
 	lines := []string{
 		"ignore-unknown-option disable-dco session-timeout", // OpenVPN 2.5 lacks them
+		// The agent creates and configures the tun device, and OpenVPN has no privileges to change it.
 		"dev " + plan.VPNDevice, "disable-dco", "ifconfig-noexec", "route-noexec", "persist-tun", "persist-key",
 		"local " + address.String(), fmt.Sprint("port ", v.Port),
 		"topology subnet", "server " + withMask(netip.PrefixFrom(clients.Masked().Addr(), max(clients.Bits(), largestPool))),
@@ -69,9 +72,10 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 		"cert server.crt", "key server.key", "ca clients.crt", "dh none", "tls-version-min 1.2",
 		"data-ciphers AES-256-GCM:AES-128-GCM:CHACHA20-POLY1305",
 		"user " + as.user, "group " + as.group, "chroot " + jail, "tmp-dir /", "script-security 0",
-		"daemon", "cd .", // without cd, a daemon changes to / before it enters its jail
+		"daemon", "cd .", // without cd, the daemon would change to / before it enters its chroot
 		"writepid " + pidFile, "log-append " + logFile, "verb 1", "management " + managementSocket + " unix",
 	}
+
 	if v.Protocol == "tcp" {
 		lines = append(lines, "proto tcp4-server", "tcp-nodelay")
 	} else {
@@ -84,6 +88,7 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 		out[jail+"/revoked.crl"] = v.Revocations
 		lines = append(lines, "crl-verify revoked.crl")
 	}
+
 	for _, option := range pushed {
 		lines = append(lines, `push "`+option+`"`)
 	}
@@ -91,13 +96,14 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 	return out, nil
 }
 
-// pushedOptions returns the routes, DNS servers and banner that clients are sent.
+// pushedOptions returns the options that the server sends to clients: routes, DNS servers and the banner.
 func pushedOptions(v *agentpb.ClientVPN, address netip.Addr) (out []string, err error) {
 	if !v.SplitTunnel || slices.Contains(v.Routes, "0.0.0.0/0") {
 		out = append(out, "redirect-gateway def1")
 	} else if out, err = splitRoutes(v.Routes, address); err != nil {
 		return nil, err
 	}
+
 	for _, text := range v.DnsServers {
 		server, err := netip.ParseAddr(text)
 		if err != nil || !server.Is4() {
@@ -105,7 +111,8 @@ func pushedOptions(v *agentpb.ClientVPN, address netip.Addr) (out []string, err 
 		}
 		out = append(out, "dhcp-option DNS "+server.String())
 	}
-	// These are the messages of OpenVPN's graphical clients, which decode the percent signs.
+
+	// OpenVPN's graphical clients display these "echo" messages, and decode the percent-encoding.
 	for part := range slices.Chunk([]rune(v.Banner), bannerRunes) {
 		out = append(out, "echo msg-n "+strings.ReplaceAll(url.QueryEscape(string(part)), "+", "%20"))
 	}
@@ -115,6 +122,8 @@ func pushedOptions(v *agentpb.ClientVPN, address netip.Addr) (out []string, err 
 	return out, nil
 }
 
+// splitRoutes returns the route options of a split tunnel, which carries only the given networks. address is the VPN
+// server's.
 func splitRoutes(routes []string, address netip.Addr) (out []string, err error) {
 	coversServer := false
 	for _, text := range routes {
@@ -125,7 +134,7 @@ func splitRoutes(routes []string, address netip.Addr) (out []string, err error) 
 		coversServer = coversServer || route.Contains(address)
 		out = append(out, "route "+withMask(route))
 	}
-	if coversServer { // the tunnel must not carry itself
+	if coversServer { // the tunnel's own packets must not be routed into the tunnel
 		out = append(out, "route remote_host 255.255.255.255 net_gateway")
 	}
 	return out, nil

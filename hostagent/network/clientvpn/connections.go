@@ -13,18 +13,18 @@ import (
 )
 
 const (
-	// endedShown is how long a connection is listed after its end, as on EC2.
+	// endedRetention is how long a connection is still listed after it ends, as on EC2.
 	endedShown = time.Hour
-	maxEnded   = 1000
+	maxEnded   = 1000 // the most ended connections that are listed
 )
 
 // history has a server's open and recently ended connections, oldest first. Its changes produce the connection log.
 type history struct {
-	node string // makes the connections' IDs unique
+	node string // the server's ID, which makes the connection IDs unique
 	all  []*agentpb.VPNConnection
 }
 
-// idOf returns an ID that a restarted agent derives again.
+// idOf returns a connection's ID. It is deterministic, so a restarted agent derives the same ID.
 func (h *history) idOf(c client) string {
 	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.node, c.number, " ", c.since)))[:len("cvpn-connection-")+17]
 }
@@ -36,6 +36,7 @@ func (h *history) update(arrived, connected []client, now time.Time) (began, end
 	for _, c := range h.all {
 		known[c.Id] = c
 	}
+
 	for n, c := range slices.Concat(arrived, connected) {
 		id := h.idOf(c)
 		x := known[id]
@@ -46,12 +47,15 @@ func (h *history) update(arrived, connected []client, now time.Time) (began, end
 		x.Device, x.UpdatedUnix, x.IngressBytes, x.EgressBytes = c.device, now.Unix(), c.in, c.out
 		open[id] = n >= len(arrived)
 	}
+
 	for _, c := range h.all {
 		if !open[c.Id] && c.EndedUnix == 0 {
 			c.EndedUnix, c.Terminating = now.Unix(), false
 			ended = append(ended, c)
 		}
 	}
+
+	// Forget ended connections that are too old or too many, oldest first.
 	excess := len(h.all) - len(connected) - maxEnded
 	h.all = slices.DeleteFunc(h.all, func(c *agentpb.VPNConnection) bool {
 		if c.EndedUnix == 0 {
@@ -63,7 +67,7 @@ func (h *history) update(arrived, connected []client, now time.Time) (began, end
 	return began, ended
 }
 
-// logEntry is an event of the connection log, with the keys of EC2's.
+// logEntry is an event of the connection log. It has the same keys as on EC2.
 type logEntry map[string]string
 
 func newEntry(v *agentpb.ClientVPN, kind, device string, now time.Time) logEntry {
@@ -74,6 +78,7 @@ func newEntry(v *agentpb.ClientVPN, kind, device string, now time.Time) logEntry
 	}
 }
 
+// withConnection adds a connection's fields to the entry, and returns the entry.
 func (e logEntry) of(c *agentpb.VPNConnection) logEntry {
 	e["connection-id"], e["common-name"], e["client-ip"] = c.Id, c.CommonName, c.ClientIp
 	e["connection-start-time"] = logTime(c.EstablishedUnix)
@@ -81,7 +86,7 @@ func (e logEntry) of(c *agentpb.VPNConnection) logEntry {
 }
 
 func (e logEntry) String() string {
-	text, _ := json.Marshal(e) // it has only strings
+	text, _ := json.Marshal(e) // a map of strings cannot fail
 	return string(text)
 }
 
@@ -94,11 +99,13 @@ func logLines(v *agentpb.ClientVPN, refused []refusal, began, ended []*agentpb.V
 		e["connection-attempt-status"], e["connection-attempt-failure-reason"] = "failed", r.reason
 		lines = append(lines, e.String())
 	}
+
 	for _, c := range began {
 		e := newEntry(v, "connection-attempt", c.Device, now).of(c)
 		e["connection-attempt-status"] = "successful"
 		lines = append(lines, e.String())
 	}
+
 	for _, c := range ended {
 		e := newEntry(v, "connection-reset", c.Device, now).of(c)
 		e["connection-end-time"], e["connection-duration-seconds"] = logTime(c.EndedUnix), strconv.FormatInt(c.EndedUnix-c.EstablishedUnix, 10)

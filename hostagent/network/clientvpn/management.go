@@ -20,10 +20,10 @@ const maxRefusals = 10
 type client struct {
 	number     int64 // OpenVPN's ID, which is unique in one process
 	commonName string
-	address    string // in the tunnel
-	device     string // address and port outside
-	since      int64
-	in, out    int64
+	address    string // its IP address inside the tunnel
+	device     string // its real address and port, outside the tunnel
+	since      int64  // when it connected, in Unix seconds
+	in, out    int64  // bytes received from it and sent to it
 }
 
 // refusal is an attempt to connect with a certificate that was not accepted.
@@ -34,22 +34,26 @@ type management struct {
 	conn  net.Conn
 	lines *bufio.Scanner
 
-	// Notifications arrive between the answers, and are collected until the next poll.
-	arriving *client
+	// OpenVPN sends notifications in between its responses. These fields collect them until the next poll.
+	arriving *client // the client whose multi-line notification is being read
 	arrived  []client
 	refused  []refusal
 }
 
+// dialManagement connects to the management socket in dir, and subscribes to OpenVPN's log.
 func dialManagement(dir string) (*management, error) {
 	d, err := os.Open(dir)
 	if err != nil {
 		return nil, err
 	}
 	defer d.Close()
-	conn, err := net.Dial("unix", fmt.Sprintf("/proc/self/fd/%d/%s", d.Fd(), managementSocket)) // a socket's path must be short
+
+	// A Unix socket's path is limited to 108 bytes.
+	conn, err := net.Dial("unix", fmt.Sprintf("/proc/self/fd/%d/%s", d.Fd(), managementSocket))
 	if err != nil {
 		return nil, err
 	}
+
 	m := &management{conn: conn, lines: bufio.NewScanner(conn)}
 	if _, err := m.ask("log on"); err != nil {
 		conn.Close()
@@ -58,14 +62,15 @@ func dialManagement(dir string) (*management, error) {
 	return m, nil
 }
 
-// ask sends a command and returns the lines of its answer. The answer to a failed command is its error line.
+// query sends a command and returns the lines of its response. The response to a failed command is its error line.
 func (m *management) ask(command string) (answer []string, err error) {
 	if err := m.conn.SetDeadline(time.Now().Add(5 * time.Second)); err != nil {
 		return nil, err
 	}
 	if _, err := io.WriteString(m.conn, command+"\n"); err != nil {
-		return nil, err
+		return nil, err // WRAP "send %q to openvpn", command
 	}
+
 	for len(answer) < 4*maxClients && m.lines.Scan() {
 		switch line := strings.ToValidUTF8(m.lines.Text(), "?"); {
 		case strings.HasPrefix(line, ">"):
@@ -81,14 +86,17 @@ func (m *management) ask(command string) (answer []string, err error) {
 
 var verifyError = regexp.MustCompile(`^>LOG:\d+,\w*,([\d.]+:\d+) VERIFY ERROR: depth=\d+, error=([^:]+):`)
 
-// notice records a notification. A client that is gone before the next poll is known only from its notification.
+// handleNotification records one line of a notification. A client that disconnects before the next poll is known only
+// from its notification.
 func (m *management) notice(line string) {
 	if match := verifyError.FindStringSubmatch(line); match != nil && len(m.refused) < maxRefusals {
 		m.refused = append(m.refused, refusal{device: match[1], reason: match[2]})
 	}
+
 	if id, ok := strings.CutPrefix(line, ">CLIENT:ESTABLISHED,"); ok {
 		m.arriving = &client{number: number(id)}
 	}
+
 	variable, ok := strings.CutPrefix(line, ">CLIENT:ENV,")
 	if !ok || m.arriving == nil {
 		return
@@ -113,7 +121,7 @@ func (m *management) notice(line string) {
 func (m *management) clients() (out []client, err error) {
 	lines, err := m.ask("status 3")
 	for _, line := range lines {
-		// OpenVPN replaces tabs and line ends in the names of certificates.
+		// Splitting at tabs is safe, because OpenVPN replaces tabs and newlines in certificate names.
 		if f := strings.Split(line, "\t"); f[0] == "CLIENT_LIST" && len(f) > 10 && f[3] != "" {
 			out = append(out, client{
 				commonName: f[1], device: f[2], address: f[3], in: number(f[5]), out: number(f[6]), since: number(f[8]), number: number(f[10]),
@@ -123,7 +131,8 @@ func (m *management) clients() (out []client, err error) {
 	return out, err
 }
 
-// disconnect tells a client to go, and ends its session a few seconds later. A client that is already gone is no error.
+// disconnect tells a client to disconnect, and ends its session a few seconds later. It succeeds if the client has
+// already left.
 func (m *management) disconnect(number int64, reconnect bool) error {
 	message := "HALT"
 	if reconnect {
@@ -133,7 +142,7 @@ func (m *management) disconnect(number int64, reconnect bool) error {
 	return err
 }
 
-// number returns zero for text that is not a number.
+// intOrZero parses a decimal number, and returns zero for other text.
 func number(text string) int64 {
 	n, _ := strconv.ParseInt(text, 10, 64)
 	return n

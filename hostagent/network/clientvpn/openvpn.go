@@ -16,20 +16,21 @@ import (
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
-// Names in a server's directory, which is OpenVPN's working directory.
+// File names in a server's directory, which is OpenVPN's working directory.
 const (
 	configFile       = "openvpn.conf"
 	pidFile          = child.PIDFile
 	logFile          = child.LogFile
-	versionFile      = "version" // of the files that the running process has read
+	versionFile      = "version" // holds the digest of the files that the running process has read
 	connectionsFile  = "connections"
 	managementSocket = "management.sock"
-	jail             = child.Jail // OpenVPN's root
+	jail             = child.Jail // OpenVPN's chroot
 )
 
 const (
 	maxLogBytes = 1 << 20
-	// sweepGrace is short because the host's network waits for Sweep. It is enough for OpenVPN to notify its clients.
+	// sweepGrace is how long OpenVPN may take to exit in Sweep. It is short because network changes wait for Sweep, but
+	// long enough for OpenVPN to notify its clients.
 	sweepGrace = 300 * time.Millisecond
 )
 
@@ -39,10 +40,10 @@ func Installed() bool {
 	return err == nil
 }
 
-// Dir returns the directory of the server behind an interface.
+// Dir returns the directory of the VPN server with the given network interface ID.
 func Dir(runDir, eni string) string { return filepath.Join(runDir, "vpns", eni) }
 
-// Sweep ends the servers that are not to be kept, and removes their files.
+// Sweep stops the servers for which keep returns false, and removes their files.
 func Sweep(runDir string, keep func(eni string) bool) error {
 	return child.Sweep(Dir(runDir, ""), sweepGrace, keep)
 }
@@ -60,7 +61,7 @@ func unprivileged() (account, error) {
 	return account{u.Username, g.Name}, nil
 }
 
-// openvpn is the process that works in a directory.
+// openvpn controls one OpenVPN process, identified by its working directory.
 type openvpn struct{ child.Daemon }
 
 func openvpnIn(dir string) openvpn {
@@ -74,11 +75,12 @@ func (o openvpn) write(f files) error {
 			return err
 		}
 	}
-	// The modes are set afterwards because of the umask.
+
+	// The modes are set with Chmod, because the umask can remove bits at creation.
 	err := errors.Join(os.MkdirAll(o.Path(jail), 0o755), os.Chmod(o.Path(jail), 0o755), os.Chmod(o.Dir, 0o700))
 	for name, content := range f {
 		err = errors.Join(err, os.WriteFile(o.Path(name), content, 0o600))
-		if filepath.Dir(name) == jail { // OpenVPN reads it again as nobody
+		if filepath.Dir(name) == jail { // OpenVPN rereads this file as the user nobody
 			err = errors.Join(err, os.Chmod(o.Path(name), 0o644))
 		}
 	}
@@ -102,7 +104,7 @@ func (o openvpn) start(ctx context.Context, host systemd.Host) (err error) {
 	return nil
 }
 
-// await waits until a new process accepts clients.
+// waitUntilReady waits until a new process accepts clients.
 func (o openvpn) await(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
 	defer cancel()
@@ -115,7 +117,7 @@ func (o openvpn) await(ctx context.Context) error {
 	return nil
 }
 
-// lastWords returns the end of the log.
+// logTail returns the last three lines of the log.
 func (o openvpn) lastWords() string {
 	lines := strings.Split(o.Read(logFile), "\n")
 	return strings.Join(lines[max(0, len(lines)-3):], "; ")

@@ -22,33 +22,33 @@ import (
 
 // Config connects a server with its host.
 type Config struct {
-	ID  string // of the target network's association
+	ID  string // the ID of the endpoint's association with a subnet
 	Dir string // for OpenVPN's files
-	// Wanted returns the current description: the same pointer until it changes.
+	// Wanted returns the endpoint's current specification. It returns the same pointer until the specification changes.
 	Wanted func() *agentpb.ClientVPN
 	// InNamespace calls a function in the server's network namespace.
 	InNamespace func(func() error) error
-	Report      func(*agentpb.NodeStatus)
+	Report      func(*agentpb.NodeStatus)  // sends the server's status to the control plane
 	Measured    func(*agentpb.Measurement) // receives the connection log
 	Log         *slog.Logger
 }
 
 const (
-	// tick is how often a server compares OpenVPN with its description and reads the connections.
+	// pollInterval is how often a server compares OpenVPN with its specification and reads the connections.
 	tick = 500 * time.Millisecond
-	// retry is the pause after OpenVPN failed to start.
+	// retryDelay is the pause after OpenVPN failed to start.
 	retry = 10 * time.Second
 	// restartGrace covers the two seconds for which OpenVPN notifies its clients before it exits.
 	restartGrace = 3 * time.Second
 )
 
-// Server keeps one OpenVPN process as it is described.
+// Server keeps one OpenVPN process running according to its specification.
 type Server struct {
 	cfg     Config
 	process openvpn
 
 	mu      sync.Mutex
-	manager *management // nil while there is no connection
+	manager *management // nil while not connected to OpenVPN
 	history history
 }
 
@@ -62,13 +62,14 @@ func New(cfg Config) *Server {
 	return s
 }
 
-// Run works until ctx ends. OpenVPN continues after that, until Sweep ends it.
+// Run supervises OpenVPN until ctx ends. OpenVPN keeps running after that, until Sweep stops it.
 func (s *Server) Run(ctx context.Context) error {
 	as, err := unprivileged()
 	if err != nil {
 		return err
 	}
 	defer s.hangUp()
+
 	var applied *agentpb.ClientVPN
 	var failed time.Time
 	for ; ctx.Err() == nil; backoff.Sleep(ctx, tick) {
@@ -76,6 +77,7 @@ func (s *Server) Run(ctx context.Context) error {
 		if v == nil {
 			continue
 		}
+
 		if v != applied || (!s.runs() && time.Since(failed) > retry) {
 			status := &agentpb.NodeStatus{Id: s.cfg.ID}
 			err := s.apply(ctx, v, as)
@@ -88,6 +90,7 @@ func (s *Server) Run(ctx context.Context) error {
 			s.cfg.Report(status)
 			applied = v
 		}
+
 		if _, err := s.Connections(nil); err != nil {
 			s.cfg.Log.Debug("cannot read the connections of a Client VPN server", "endpoint", v.Id, "err", err)
 		}
@@ -96,12 +99,14 @@ func (s *Server) Run(ctx context.Context) error {
 	return nil
 }
 
-// runs reports whether OpenVPN runs in the server's namespace. Somebody may have deleted the namespace that it started in.
+// isRunning reports whether OpenVPN is running in the server's current network namespace. The namespace that OpenVPN
+// started in may have been deleted and recreated.
 func (s *Server) runs() bool {
 	pid, same := s.process.PID(), true
 	if pid == 0 {
 		return false
 	}
+
 	_ = s.cfg.InNamespace(func() error { // without a namespace, a new process could not start either
 		ours, _ := os.Readlink("/proc/thread-self/ns/net")
 		its, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", pid))
@@ -111,18 +116,20 @@ func (s *Server) runs() bool {
 	return same
 }
 
-// apply restarts OpenVPN unless it runs with the wanted files. The old process also ends if the new description is invalid,
-// because it might accept a certificate that has been revoked.
+// apply restarts OpenVPN unless it is running with the wanted files. The old process is stopped even if the new
+// specification is invalid, because it might accept a certificate that has been revoked.
 func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) error {
 	want, err := configure(v, as)
 	if err == nil && s.runs() && s.process.Read(versionFile) == want.version() {
 		return nil
 	}
+
 	err = errors.Join(err, s.process.Stop(restartGrace))
 	s.hangUp()
 	if err != nil {
 		return err
 	}
+
 	if err := s.process.write(want); err != nil {
 		return err
 	}
@@ -132,15 +139,18 @@ func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) er
 	if err := s.process.await(ctx); err != nil {
 		return errors.Join(err, s.process.Stop(0))
 	}
+
 	return os.WriteFile(s.process.Path(versionFile), []byte(want.version()), 0o600)
 }
 
+// closeManagement closes the connection to OpenVPN's management interface.
 func (s *Server) hangUp() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.closeManager()
 }
 
+// closeManagementLocked is closeManagement for callers that hold mu.
 func (s *Server) closeManager() {
 	if s.manager != nil {
 		s.manager.conn.Close()
@@ -168,11 +178,13 @@ func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (
 	if s.process.PID() == 0 {
 		return s.record(v, nil, nil, nil, now)
 	}
+
 	if s.manager == nil {
 		if s.manager, err = dialManagement(s.cfg.Dir); err != nil {
 			return err
 		}
 	}
+
 	m := s.manager
 	clients, err := m.clients()
 	if err != nil {
@@ -181,6 +193,7 @@ func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (
 	arrived, refused := m.arrived, m.refused
 	m.arrived, m.refused = nil, nil
 	err = s.record(v, refused, arrived, clients, now)
+
 	numbers := map[string]int64{}
 	for _, c := range clients {
 		numbers[s.history.idOf(c)] = c.number
@@ -204,6 +217,7 @@ func (s *Server) record(v *agentpb.ClientVPN, refused []refusal, arrived, connec
 	if lines := logLines(v, refused, began, ended, now); v.LogConnections && len(lines) > 0 {
 		s.cfg.Measured(&agentpb.Measurement{Of: s.cfg.ID, AtUnixMilli: now.UnixMilli(), Lines: lines})
 	}
+
 	if len(began)+len(ended) == 0 {
 		return nil
 	}
