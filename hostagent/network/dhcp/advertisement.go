@@ -10,9 +10,9 @@ import (
 // Flags and option types of a router advertisement (RFC 4861 and RFC 4191).
 const (
 	flagManaged   = 0x80 // addresses come from DHCPv6
-	flagOther     = 0x40 // and so do DNS servers
+	flagOther     = 0x40 // other settings, such as DNS servers, also come from DHCPv6
 	preferenceLow = 0x18
-	flagOnLink    = 0x80 // of a prefix; without the flag "autonomous", guests make no addresses from it
+	flagOnLink    = 0x80 // for a prefix; the flag "autonomous" is not set, so guests do not derive their own addresses from it
 
 	optionSourceMAC = 1
 	optionPrefix    = 3
@@ -35,10 +35,11 @@ func advertisement(g guest6, routerMAC net.HardwareAddr) []byte {
 	if !g.primary && g.routed { // RFC 4191, section 2.2, requires the medium preference with a lifetime of zero
 		preference = preferenceLow
 	}
+
 	be := binary.BigEndian
 	b := []byte{routerAdvertisement, 0, 0, 0, guestHops, flagManaged | flagOther | preference}
 	b = be.AppendUint16(b, uint16(min(route, math.MaxUint16)))
-	b = append(b, make([]byte, 8)...) // guests keep their own timers for neighbours
+	b = append(b, make([]byte, 8)...) // zero timers: guests keep their defaults for neighbor discovery
 
 	// The second byte of an option is its length in units of 8 bytes.
 	b = append(append(b, optionSourceMAC, 1), routerMAC...)
@@ -49,20 +50,21 @@ func advertisement(g guest6, routerMAC net.HardwareAddr) []byte {
 	return be.AppendUint32(append(b, optionRoute, 1, 0, preference), route)
 }
 
-// advertiseAfter are the pauses between the unsolicited advertisements to one interface, from its last change on.
-// The last pause repeats. The first ones are short, because a guest may miss an advertisement while it boots or moves.
+// advertisementDelays are the pauses between the unsolicited advertisements to one interface, starting at its last
+// change. The last pause repeats. The first pauses are short, because a guest may miss an advertisement while it boots
+// or migrates.
 var advertiseAfter = []time.Duration{4 * time.Second, 16 * time.Second, 10 * time.Minute}
 
-// schedule decides when interfaces get unsolicited advertisements, by MAC.
+// schedule decides when each interface gets an unsolicited advertisement. Its keys are MAC addresses.
 type schedule map[string]scheduled
 
 type scheduled struct {
-	state string // what the interface had when the last change was noticed
-	sent  int    // since then
+	state string // the interface's fingerprint at its last change
+	sent  int    // advertisements since that change
 	next  time.Time
 }
 
-// due returns the interfaces that need an advertisement now, and forgets those that are not among all.
+// due returns the interfaces that need an advertisement now. It forgets the interfaces that are missing from all.
 func (s *schedule) due(all []guest6, now time.Time) (out []guest6) {
 	next := make(schedule, len(all))
 	for _, g := range all {
@@ -77,6 +79,7 @@ func (s *schedule) due(all []guest6, now time.Time) (out []guest6) {
 		}
 		next[string(g.mac)] = e
 	}
+
 	*s = next
 	return out
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// parseRequest reads a client's message. It refuses answers, relayed messages, other
-// media, and hardware addresses that are not the frame's sender.
+// parseRequest parses a client's DHCP message. It rejects replies, relayed messages, and messages whose client hardware
+// address is not the Ethernet address that sent the frame.
 func parseRequest(f frame) (*dhcpv4.DHCPv4, bool) {
 	m, err := dhcpv4.FromBytes(f.payload)
 	if err != nil || m.OpCode != dhcpv4.OpcodeBootRequest || !m.GatewayIPAddr.IsUnspecified() ||
@@ -21,7 +21,7 @@ func parseRequest(f frame) (*dhcpv4.DHCPv4, bool) {
 	return m, true
 }
 
-// answer decides what is said to a request (RFC 2131, table 4); nil is nothing.
+// answer returns the reply to a request (RFC 2131, table 4), or nil if the request gets no reply.
 func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 	mine := req.ServerIdentifier() == nil || req.ServerIdentifier().Equal(ip4(g.router()))
 	switch req.MessageType() {
@@ -34,7 +34,7 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 		}
 		switch {
 		case !mine:
-			return nil // it took another server's offer
+			return nil // the client accepted another server's offer
 		case want.Equal(ip4(g.ip)):
 			return reply(req, g, dhcpv4.MessageTypeAck)
 		default:
@@ -46,13 +46,13 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 		}
 		return reply(req, g, dhcpv4.MessageTypeAck)
 	default:
-		// RELEASE and DECLINE change nothing: the address is the interface's own.
+		// RELEASE and DECLINE change nothing, because the address is permanently assigned to the interface.
 		return nil
 	}
 }
 
-// reply makes an OFFER or ACK with all that the guest is to know. An INFORM's has
-// neither address nor lease.
+// reply builds an OFFER or ACK with all of the guest's settings. The reply to an INFORM has no address and no lease
+// time.
 func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 {
 	rep := skeleton(req, g, kind)
 	inform := req.MessageType() == dhcpv4.MessageTypeInform
@@ -66,11 +66,13 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 		rep.UpdateOption(dhcpv4.OptRenewTimeValue(renewTime))
 		rep.UpdateOption(dhcpv4.OptRebindingTimeValue(rebindTime))
 	}
+
 	rep.UpdateOption(dhcpv4.OptSubnetMask(net.CIDRMask(g.onLink().Bits(), 32)))
 	if !g.ipv6Only() {
 		rep.UpdateOption(dhcpv4.OptRouter(ip4(g.router())))
 	}
 	rep.UpdateOption(dhcpv4.OptBroadcastAddress(broadcast(g.onLink())))
+
 	var dns []net.IP
 	for _, a := range g.dns {
 		dns = append(dns, ip4(a))
@@ -81,6 +83,7 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 	if g.domain != "" {
 		rep.UpdateOption(dhcpv4.OptDomainName(g.domain))
 	}
+
 	if len(g.ntp) > 0 {
 		rep.UpdateOption(dhcpv4.OptNTPServers(g.ntp...))
 	}
@@ -90,6 +93,7 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 	if g.netbiosNode > 0 {
 		rep.UpdateOption(dhcpv4.Option{Code: dhcpv4.OptionNetBIOSOverTCPIPNodeType, Value: dhcpv4.OptionGeneric{Data: []byte{g.netbiosNode}}})
 	}
+
 	if g.host != "" {
 		rep.UpdateOption(dhcpv4.OptHostName(g.host))
 	}
@@ -97,14 +101,14 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 	return rep
 }
 
-// nak refuses an address that is not the interface's.
+// nak builds the refusal for an address that does not belong to the interface.
 func nak(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 	rep := skeleton(req, g, dhcpv4.MessageTypeNak)
 	rep.UpdateOption(dhcpv4.OptMessage("the address does not belong to this interface"))
 	return rep
 }
 
-// skeleton has what all answers share.
+// baseReply returns a reply with the fields that all message types share.
 func skeleton(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 {
 	zero := func() net.IP { return net.IPv4zero.To4() }
 	rep := &dhcpv4.DHCPv4{
@@ -113,6 +117,7 @@ func skeleton(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCP
 		ClientIPAddr: zero(), YourIPAddr: zero(), ServerIPAddr: zero(), GatewayIPAddr: zero(),
 		Options: dhcpv4.Options{},
 	}
+
 	rep.UpdateOption(dhcpv4.OptMessageType(kind))
 	rep.UpdateOption(dhcpv4.OptServerIdentifier(ip4(g.router())))
 	if id := req.Options.Get(dhcpv4.OptionClientIdentifier); len(id) > 0 { // RFC 6842
@@ -121,14 +126,14 @@ func skeleton(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCP
 	return rep
 }
 
-// isNewLease tells a first acknowledgement from a renewal, whose request carries the
-// address as the client's own.
+// isNewLease reports whether rep acknowledges a new lease rather than a renewal. In a renewal, the request already has
+// the client's address.
 func isNewLease(req, rep *dhcpv4.DHCPv4) bool {
 	return rep.MessageType() == dhcpv4.MessageTypeAck && req.MessageType() == dhcpv4.MessageTypeRequest &&
 		req.ClientIPAddr.IsUnspecified()
 }
 
-// replyFrame addresses an answer as RFC 2131, section 4.1 says.
+// replyFrame chooses between unicast and broadcast for a reply, as RFC 2131, section 4.1 specifies.
 func replyFrame(req, rep *dhcpv4.DHCPv4, g guest) frame {
 	everyone := net.HardwareAddr{0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	f := frame{src: g.router(), dst: netip.AddrFrom4([4]byte{255, 255, 255, 255}), dstMAC: everyone, payload: rep.ToBytes()}
@@ -142,13 +147,14 @@ func replyFrame(req, rep *dhcpv4.DHCPv4, g guest) frame {
 	return f
 }
 
-// resolvers are the DNS servers that the guest gets: those that the VPC's options name.
-// A server that sends no options has the VPC's own, at its base plus two.
+// resolvers returns the IPv4 DNS servers from the VPC's DHCP options. If the control plane sent no options, it returns
+// the VPC's own resolver.
 func resolvers(vpc *agentpb.VPC) []netip.Addr {
 	options := vpc.GetDhcp()
 	if options == nil {
 		return baseResolver(vpc)
 	}
+
 	var out []netip.Addr
 	for _, s := range options.GetDomainNameServers() {
 		if a, err := netip.ParseAddr(s); err == nil && a.Is4() {
@@ -160,7 +166,7 @@ func resolvers(vpc *agentpb.VPC) []netip.Addr {
 	return out
 }
 
-// addresses are the IPv4 addresses of a list.
+// ipv4Addresses parses a list and returns only its IPv4 addresses.
 func addresses(list []string) (out []net.IP) {
 	for _, s := range list {
 		if a, err := netip.ParseAddr(s); err == nil && a.Is4() {
@@ -170,6 +176,7 @@ func addresses(list []string) (out []net.IP) {
 	return out
 }
 
+// baseResolver returns the address of the VPC's own resolver: the base of its first CIDR block plus two, as on EC2.
 func baseResolver(vpc *agentpb.VPC) []netip.Addr {
 	if len(vpc.GetCidrs()) == 0 {
 		return nil
@@ -181,10 +188,10 @@ func baseResolver(vpc *agentpb.VPC) []netip.Addr {
 	return []netip.Addr{p.Masked().Addr().Next().Next()}
 }
 
-// hostLabel is the host name without its domain: the VPC's own name for the address,
-// or the instance's, which goes before if the instance is named by its id and the address
-// is its primary one. It has letters, digits and dashes alone, since guests' scripts
-// are known to trust it.
+// hostLabel returns a guest's host name without the domain. The VPC's DNS name for the address takes precedence over
+// the instance's host name, unless the instance is named after its ID and ip is its primary address. hostLabel returns
+// "" unless the name has only letters, digits and dashes, because DHCP client scripts in guests are known to use it
+// unchecked.
 func hostLabel(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
 	name := b.GetMetadata().GetHostname()
 	all := b.GetInterfaces()
@@ -194,6 +201,7 @@ func hostLabel(vpc *agentpb.VPC, ip netip.Addr, b *agentpb.Boot) string {
 			name = n.GetHost()
 		}
 	}
+
 	label, _, _ := strings.Cut(name, ".")
 	label = strings.ToLower(label)
 	if len(label) > 63 || strings.Trim(label, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" {

@@ -12,27 +12,30 @@ import (
 )
 
 const (
-	// maxAssociations bounds the identity associations of a request, each of which needs an answer. Clients send one or two.
+	// maxAssociations limits the identity associations in a request, each of which needs an answer. An identity
+	// association is DHCPv6's container for a set of addresses or prefixes. Clients send one or two.
 	maxAssociations = 4
 	// maxDUID is the length of the longest client identifier (RFC 8415, section 11.1).
 	maxDUID = 130
-	// solicitAgain is the longest pause, in seconds, of a client that got no address. The default is an hour, and the
-	// interface may get an address at any time.
+	// maxSolicitInterval is the longest time, in seconds, that a client without an address waits before it asks again.
+	// The default of an hour is too long, because the interface may get an address at any time.
 	solicitAgain = 60
 )
 
-// parseRequest6 reads a client's message to a server. It refuses relayed messages, and those that RFC 8415,
-// section 16 has a server discard.
+// parseRequest6 parses a client's DHCPv6 message. It rejects relayed messages, and the messages that a server must
+// discard according to RFC 8415, section 16.
 func parseRequest6(payload []byte, server dhcpv6.DUID) (*dhcpv6.Message, bool) {
 	m, err := dhcpv6.MessageFromBytes(payload)
 	if err != nil {
 		return nil, false
 	}
+
 	client, to := m.Options.ClientID(), m.Options.ServerID()
 	associations := len(m.Options.IANA()) + len(m.Options.IAPD())
 	if (to != nil && !server.Equal(to)) || (client != nil && len(client.ToBytes()) > maxDUID) || associations > maxAssociations {
 		return nil, false
 	}
+
 	switch m.MessageType {
 	case dhcpv6.MessageTypeSolicit, dhcpv6.MessageTypeConfirm, dhcpv6.MessageTypeRebind:
 		return m, client != nil && to == nil
@@ -51,8 +54,9 @@ func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message 
 	if client := req.Options.ClientID(); client != nil {
 		rep.AddOption(dhcpv6.OptClientID(client))
 	}
+
 	switch req.MessageType {
-	case dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline: // the addresses stay the interface's
+	case dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline: // the addresses stay assigned to the interface
 		rep.AddOption(status(iana.StatusSuccess, "done"))
 		return rep
 	case dhcpv6.MessageTypeConfirm:
@@ -68,6 +72,7 @@ func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message 
 		rep.MessageType = dhcpv6.MessageTypeAdvertise
 		rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionPreference, OptionData: []byte{255}})
 	}
+
 	addSettings(rep, g)
 	addAssociations(req, rep, g)
 	return rep
@@ -77,8 +82,8 @@ func status(code iana.StatusCode, text string) dhcpv6.Option {
 	return &dhcpv6.OptStatusCode{StatusCode: code, StatusMessage: text}
 }
 
-// confirm tells a client that has restarted whether it may keep its addresses. A guest that boots from the image of another
-// guest has that guest's lease, so an address of the right subnet is not enough.
+// confirm tells a client that has restarted whether it may keep its addresses. Checking only the subnet is not enough,
+// because a guest that boots from an image of another guest has that guest's lease.
 func confirm(req, rep *dhcpv6.Message, g guest6) *dhcpv6.Message {
 	var held []netip.Addr
 	for _, ia := range req.Options.IANA() {
@@ -104,8 +109,8 @@ func addressesIn(ia *dhcpv6.OptIANA) (out []netip.Addr) {
 	return out
 }
 
-// addSettings adds the options besides addresses. Some clients replace their whole resolver configuration with what
-// DHCPv6 gives them, so the search list goes with the servers, and is never sent without them.
+// addSettings adds all options other than addresses. Some clients replace their whole resolver configuration with the
+// DHCPv6 options, so the search list is sent only together with DNS servers.
 func addSettings(rep *dhcpv6.Message, g guest6) {
 	if len(g.dns) > 0 {
 		rep.AddOption(dhcpv6.OptDNS(g.dns...))
@@ -119,14 +124,16 @@ func addSettings(rep *dhcpv6.Message, g guest6) {
 	rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionSolMaxRT, OptionData: binary.BigEndian.AppendUint32(nil, solicitAgain)})
 }
 
-// addAssociations answers each identity association. The first one for addresses gets all addresses of the interface
-// that fit in a packet. As on EC2, prefixes are not delegated by DHCPv6: guests read them from the metadata service.
+// addAssociations answers each identity association in the request. The first association that asks for addresses gets
+// all of the interface's addresses that fit in a packet. As on EC2, DHCPv6 does not delegate prefixes: guests read them
+// from the metadata service.
 func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 	for _, asked := range req.Options.IAPD() {
 		ia := &dhcpv6.OptIAPD{IaId: asked.IaId}
 		ia.Options.Add(status(iana.StatusNoPrefixAvail, "prefixes are not delegated"))
 		rep.AddOption(ia)
 	}
+
 	var first *dhcpv6.OptIANA
 	for n, asked := range req.Options.IANA() {
 		ia := &dhcpv6.OptIANA{IaId: asked.IaId}
@@ -137,7 +144,8 @@ func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 		}
 		rep.AddOption(ia)
 	}
-	const addressLen = 28 // of an option
+
+	const addressLen = 28 // the size of one address option
 	room := (g.mtu - ip6Len - udpLen - len(rep.ToBytes())) / addressLen
 	add := func(ia *dhcpv6.OptIANA, o *dhcpv6.OptIAAddress) {
 		room--
@@ -150,13 +158,15 @@ func addAssociations(req, rep *dhcpv6.Message, g guest6) {
 			add(first, &dhcpv6.OptIAAddress{IPv6Addr: net.IP(a.AsSlice()), PreferredLifetime: leaseTime, ValidLifetime: leaseTime})
 		}
 	}
+
+	// In a renewal, also revoke the addresses that the interface no longer has.
 	if req.MessageType != dhcpv6.MessageTypeRenew && req.MessageType != dhcpv6.MessageTypeRebind {
 		return
 	}
 	answered := rep.Options.IANA()
 	for n, asked := range req.Options.IANA() {
 		for _, a := range addressesIn(asked) {
-			if !slices.Contains(g.addresses, a) { // lifetimes of zero take it away
+			if !slices.Contains(g.addresses, a) { // lifetimes of zero revoke the address
 				add(answered[n], &dhcpv6.OptIAAddress{IPv6Addr: net.IP(a.AsSlice())})
 			}
 		}

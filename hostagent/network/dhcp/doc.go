@@ -1,8 +1,8 @@
-// Package dhcp answers the DHCPv4 and DHCPv6 requests of a host's guests straight from their
-// assignments: a MAC has the addresses that its interface was given, so there are no
-// leases to keep, nothing to lose in a restart and nothing to run out of. It also sends the
-// router advertisements from which guests take their IPv6 routes.
+// Package dhcp answers the DHCPv4 and DHCPv6 requests of a host's guests. The control plane has already assigned each
+// interface its addresses, so the server only looks them up by MAC address. It stores no leases, loses nothing in a
+// restart and has no pool to exhaust. It also sends the router advertisements from which guests learn their IPv6
+// routes.
 //
-// A server listens on each subnet's bridge with a packet socket, so that it sees who
-// really sent a request and can answer a guest that has no address yet.
+// The server listens on each subnet's bridge with a packet socket, which reads and writes whole Ethernet frames. It can
+// therefore see the MAC address that really sent a request, and answer a guest that has no IP address yet.
 package dhcp

@@ -6,6 +6,7 @@ import (
 	"net/netip"
 )
 
+// Header lengths in bytes.
 const (
 	etherLen = 14
 	ipLen    = 20
@@ -14,18 +15,19 @@ const (
 
 // frame is a DHCP message on Ethernet.
 type frame struct {
-	srcMAC, dstMAC net.HardwareAddr // srcMAC of what we send is the device's own
+	srcMAC, dstMAC net.HardwareAddr // in a reply, srcMAC is the bridge's
 	src, dst       netip.Addr
 	payload        []byte
 }
 
-// parseFrame reads an Ethernet frame with UDP to the server's port. Checksums are not
-// looked at: those of a guest on the same host are often left to a card that does not
-// exist, and the message names its own MAC, which must be the frame's.
+// parseFrame parses an Ethernet frame that holds a UDP datagram for the DHCP server's port. It does not verify
+// checksums. Guests often leave them to the network card (checksum offload), and a virtual card never fills them in for
+// traffic within the host. parseRequest checks that the MAC in the message is the frame's.
 func parseFrame(b []byte) (frame, bool) {
 	if len(b) < etherLen+ipLen+udpLen || binary.BigEndian.Uint16(b[12:]) != 0x0800 {
 		return frame{}, false
 	}
+
 	f := frame{dstMAC: net.HardwareAddr(b[0:6:6]), srcMAC: net.HardwareAddr(b[6:12:12])}
 	ip := b[etherLen:]
 	head, total := int(ip[0]&15)*4, int(binary.BigEndian.Uint16(ip[2:]))
@@ -33,6 +35,7 @@ func parseFrame(b []byte) (frame, bool) {
 	if ip[0]>>4 != 4 || head < ipLen || total < head+udpLen || total > len(ip) || ip[9] != 17 || fragment {
 		return frame{}, false
 	}
+
 	f.src, f.dst = netip.AddrFrom4([4]byte(ip[12:16])), netip.AddrFrom4([4]byte(ip[16:20]))
 	udp := ip[head:total]
 	n := int(binary.BigEndian.Uint16(udp[4:]))
@@ -43,38 +46,40 @@ func parseFrame(b []byte) (frame, bool) {
 	return f, true
 }
 
-// bytes is the frame from the server to a client's port, with its checksums; the
-// sender's MAC is f.srcMAC.
+// bytes encodes the frame as a UDP datagram from the DHCP server's port to the client's port, including the checksums.
 func (f frame) bytes() []byte {
 	b := make([]byte, etherLen+ipLen+udpLen+len(f.payload))
 	copy(b[0:6], f.dstMAC)
 	copy(b[6:12], f.srcMAC)
 	binary.BigEndian.PutUint16(b[12:], 0x0800)
+
 	ip := b[etherLen:]
-	ip[0] = 0x45
-	ip[1] = 0x10 // low delay, as DHCP servers send
+	ip[0] = 0x45 // IPv4, with a header of five 32-bit words
+	ip[1] = 0x10 // type of service "low delay", as other DHCP servers send
 	binary.BigEndian.PutUint16(ip[2:], uint16(len(ip)))
-	ip[8], ip[9] = 64, 17
+	ip[8], ip[9] = 64, 17 // the TTL, and the protocol number of UDP
 	src, dst := f.src.As4(), f.dst.As4()
 	copy(ip[12:16], src[:])
 	copy(ip[16:20], dst[:])
 	binary.BigEndian.PutUint16(ip[10:], ^sum(0, ip[:ipLen]))
+
 	udp := ip[ipLen:]
 	binary.BigEndian.PutUint16(udp[0:], serverPort)
 	binary.BigEndian.PutUint16(udp[2:], clientPort)
 	binary.BigEndian.PutUint16(udp[4:], uint16(len(udp)))
 	copy(udp[udpLen:], f.payload)
+
+	// The UDP checksum also covers a pseudo-header with the addresses, the protocol and the length.
 	pseudo := sum(sum(0, ip[12:20]), []byte{0, 17, udp[4], udp[5]})
 	check := ^sum(pseudo, udp)
 	if check == 0 {
-		check = 0xffff // 0 says that there is none
+		check = 0xffff // zero would mean "no checksum"
 	}
 	binary.BigEndian.PutUint16(udp[6:], check)
 	return b
 }
 
-// sum is the one's complement sum of the Internet checksum (RFC 1071), going on from
-// an earlier one.
+// checksum adds b to the partial sum from, with the one's complement addition of the Internet checksum (RFC 1071).
 func sum(from uint16, b []byte) uint16 {
 	s := uint32(from)
 	for ; len(b) >= 2; b = b[2:] {

@@ -18,7 +18,8 @@ const (
 	// ICMPv6 types (RFC 4861, section 4).
 	routerSolicitation  = 133
 	routerAdvertisement = 134
-	// onLinkHops is the hop limit of neighbour discovery. It proves that no router forwarded the packet.
+	// onLinkHops is the hop limit of neighbor discovery packets. A router would decrement it, so it proves that the
+	// sender is on the same link.
 	onLinkHops = 255
 )
 
@@ -30,7 +31,8 @@ type frame6 struct {
 	body           []byte // the ICMPv6 message or the UDP datagram, with its header
 }
 
-// parseFrame6 reads an Ethernet frame. Checksums are not verified, for the reason that parseFrame gives.
+// parseFrame6 parses an Ethernet frame with an IPv6 packet. It does not verify checksums, because guests often leave
+// them to a network card that does not exist (checksum offload).
 func parseFrame6(b []byte) (frame6, bool) {
 	if len(b) < etherLen+ip6Len || binary.BigEndian.Uint16(b[12:]) != unix.ETH_P_IPV6 {
 		return frame6{}, false
@@ -40,6 +42,7 @@ func parseFrame6(b []byte) (frame6, bool) {
 	if ip[0]>>4 != 6 || end > len(ip) {
 		return frame6{}, false
 	}
+
 	return frame6{
 		dstMAC: net.HardwareAddr(b[0:6:6]), srcMAC: net.HardwareAddr(b[6:12:12]),
 		src: netip.AddrFrom16([16]byte(ip[8:24])), dst: netip.AddrFrom16([16]byte(ip[24:40])),
@@ -54,6 +57,8 @@ func (f frame6) solicitsRouter() bool {
 		f.body[0] != routerSolicitation || f.body[1] != 0 {
 		return false
 	}
+
+	// Each option has a type and a length in units of 8 bytes, which must not be zero.
 	for options := f.body[headerLen:]; len(options) > 0; options = options[8*int(options[1]):] {
 		if len(options) < 2 || options[1] == 0 || 8*int(options[1]) > len(options) {
 			return false
@@ -74,7 +79,7 @@ func (f frame6) dhcpPayload() ([]byte, bool) {
 	return f.body[udpLen:n], true
 }
 
-// toClient6 returns a datagram from the DHCPv6 server's port to the client's, without its checksum.
+// replyDatagram6 returns a UDP datagram from the DHCPv6 server's port to the client's port, without its checksum.
 func toClient6(payload []byte) []byte {
 	udp := make([]byte, udpLen, udpLen+len(payload))
 	binary.BigEndian.PutUint16(udp[0:], serverPort6)
@@ -89,6 +94,7 @@ func (f frame6) bytes() []byte {
 	copy(b[0:6], f.dstMAC)
 	copy(b[6:12], f.srcMAC)
 	binary.BigEndian.PutUint16(b[12:], unix.ETH_P_IPV6)
+
 	ip := b[etherLen:]
 	ip[0], ip[6], ip[7] = 0x60, f.protocol, f.hops
 	binary.BigEndian.PutUint16(ip[4:], uint16(len(f.body)))
@@ -96,28 +102,31 @@ func (f frame6) bytes() []byte {
 	copy(ip[24:40], f.dst.AsSlice())
 	body := ip[ip6Len:]
 	copy(body, f.body)
+
+	// The checksum also covers a pseudo-header with the addresses, the protocol and the length.
 	pseudo := sum(sum(0, ip[8:40]), []byte{0, f.protocol, ip[4], ip[5]})
 	check, at := ^sum(pseudo, body), 2
 	if f.protocol == unix.IPPROTO_UDP {
 		at = 6
 		if check == 0 {
-			check = 0xffff // 0 says that there is none
+			check = 0xffff // zero would mean "no checksum"
 		}
 	}
 	binary.BigEndian.PutUint16(body[at:], check)
 	return b
 }
 
-// filter6 passes only router solicitations and datagrams for the DHCPv6 server. All routed traffic of a subnet
-// passes its bridge, so the rest must not leave the kernel.
+// filter6 is a BPF program that passes only router solicitations and datagrams for the DHCPv6 server to the socket. All
+// routed traffic of a subnet crosses its bridge, so the kernel must filter out the rest instead of copying it to the
+// agent.
 var filter6 = []bpf.Instruction{
-	bpf.LoadAbsolute{Off: etherLen + 6, Size: 1}, // the next header
+	bpf.LoadAbsolute{Off: etherLen + 6, Size: 1}, // the IPv6 field "next header"
 	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_ICMPV6, SkipTrue: 2},
-	bpf.LoadAbsolute{Off: etherLen + ip6Len, Size: 1},
+	bpf.LoadAbsolute{Off: etherLen + ip6Len, Size: 1}, // the ICMPv6 type
 	bpf.JumpIf{Cond: bpf.JumpEqual, Val: routerSolicitation, SkipTrue: 3, SkipFalse: 4},
 	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_UDP, SkipTrue: 3},
-	bpf.LoadAbsolute{Off: etherLen + ip6Len + 2, Size: 2},
+	bpf.LoadAbsolute{Off: etherLen + ip6Len + 2, Size: 2}, // the UDP destination port
 	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: serverPort6, SkipTrue: 1},
-	bpf.RetConstant{Val: 2048},
-	bpf.RetConstant{Val: 0},
+	bpf.RetConstant{Val: 2048}, // accept up to 2048 bytes
+	bpf.RetConstant{Val: 0},    // drop
 }

@@ -11,28 +11,29 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guest6 is an interface, and what router advertisements and DHCPv6 tell it.
+// guest6 is a guest's interface, with the settings that it gets from router advertisements and DHCPv6.
 type guest6 struct {
 	boot      *agentpb.Boot
 	mac       net.HardwareAddr
 	subnet    netip.Prefix
 	addresses []netip.Addr
-	routed    bool // it has a source address for the default route
-	primary   bool
-	ipv6Only  bool
+	routed    bool // it has an IPv6 address or prefix, and therefore gets a default route
+	primary   bool // it is the guest's first interface
+	ipv6Only  bool // its subnet has no IPv4 block
 	mtu       int
 
-	// These are set by takeOptions.
+	// loadOptions sets these fields.
 	dns, ntp []net.IP
 	search   []string
 }
 
-// state differs whenever the guest should hear from its router at once.
+// fingerprint returns a string that changes whenever the guest needs a new router advertisement immediately, such as
+// after a start, a migration or an address change.
 func (g guest6) state() string {
 	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.routed, g.mtu)
 }
 
-// guestsOf returns the interfaces of a boot that are on a segment.
+// guestsOf returns a guest's interfaces that are attached to a subnet's bridge.
 func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 	for _, n := range b.GetInterfaces() {
 		if n.GetSubnetId() != seg.SubnetID || n.GetVpcId() != seg.VPCID || n.GetLan() != nil {
@@ -42,6 +43,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 		if err != nil {
 			continue
 		}
+
 		g := guest6{boot: b, mac: mac, subnet: seg.CIDR, primary: n.GetDeviceIndex() == 0, ipv6Only: n.IPv6Only(), mtu: s.mtu()}
 		for _, text := range n.GetIpv6Addresses() {
 			if a, err := netip.ParseAddr(text); err == nil && seg.CIDR.Contains(a) {
@@ -54,7 +56,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 	return out
 }
 
-// lookup6 finds the interface with a MAC on a segment.
+// lookup6 finds the interface with a MAC address on a subnet's bridge.
 func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 	for _, g := range s.guestsOf(s.cfg.Guests.BootByMAC(seg.VPCID, mac.String()), seg) {
 		if slices.Equal(g.mac, mac) {
@@ -66,9 +68,10 @@ func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 
 var domainName = lazy.Regexp(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
 
-// takeOptions reads the IPv6 servers of the VPC's DHCP options. AmazonProvidedDNS is left to DHCPv4, which every interface
-// has. dhclient would replace the IPv4 resolver with an IPv6 one, which containers without IPv6 could not reach.
-// The exception is a guest in an IPv6-only subnet, which may not run a DHCPv4 client.
+// loadOptions reads the IPv6 servers and the search domains from the VPC's DHCP options. AmazonProvidedDNS is normally
+// sent only by DHCPv4, which every interface has. Otherwise dhclient would replace the IPv4 resolver with the IPv6
+// resolver, which containers without IPv6 cannot reach. The exception is a guest in an IPv6-only subnet, which might
+// not run a DHCPv4 client.
 func (g *guest6) takeOptions(vpc *agentpb.VPC) {
 	options := vpc.GetDhcp()
 	for _, server := range options.GetDomainNameServers() {
@@ -80,7 +83,8 @@ func (g *guest6) takeOptions(vpc *agentpb.VPC) {
 	for _, server := range options.GetNtpServers() {
 		g.ntp = appendIPv6(g.ntp, server)
 	}
-	room := 255 // as in DHCPv4
+
+	room := 255 // bytes for the search list, the same limit as in DHCPv4
 	for name := range strings.FieldsSeq(options.GetDomainName()) {
 		name = strings.TrimSuffix(name, ".")
 		if room -= len(name) + 2; room >= 0 && domainName.MatchString(name) {

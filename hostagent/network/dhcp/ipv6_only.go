@@ -15,11 +15,13 @@ var (
 // providedDNS stands for the VPC's resolver in DHCP options.
 const providedDNS = "AmazonProvidedDNS"
 
-// ipv6Only reports whether the interface is in an IPv6-only subnet. Its lease then has no router (ADR 210).
+// ipv6Only reports whether the interface is in an IPv6-only subnet. Such an interface has only a link-local IPv4
+// address, and its lease has no router (ADR 210).
 func (g *guest) ipv6Only() bool { return g.ip.IsLinkLocalUnicast() }
 
-// onLink returns the addresses that the guest is to reach without a router. In an IPv6-only subnet, the primary interface
-// reaches the services this way. Other interfaces get only their own address, so that they do not take over that route.
+// onLink returns the addresses that the guest reaches without a router. In an IPv6-only subnet, the primary interface
+// gets 169.254.0.0/16, so that it reaches the metadata, DNS and time services. Other interfaces get only their own
+// address, so that they do not take over that route.
 func (g *guest) onLink() netip.Prefix {
 	switch {
 	case !g.ipv6Only():
@@ -30,7 +32,8 @@ func (g *guest) onLink() netip.Prefix {
 	return netip.PrefixFrom(g.ip, 32)
 }
 
-// dropUnreachableServers leaves an IPv6-only interface only link-local servers. base is the resolver's address in the VPC.
+// dropUnreachableServers keeps only the link-local servers, because an IPv6-only interface cannot reach other IPv4
+// addresses. base is the resolver's address in the VPC's block, which is replaced by its link-local address.
 func (g *guest) dropUnreachableServers(base []netip.Addr) {
 	usesResolver := slices.ContainsFunc(g.dns, func(a netip.Addr) bool { return a == linkLocalResolver || slices.Contains(base, a) })
 	g.dns, g.netbios = nil, nil

@@ -22,33 +22,33 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// StepAnswered is the step that Config.Step is called with when a boot's first address was
-// acknowledged. It is called at each acknowledgement of a new lease; renewals are not.
+// StepAnswered is the boot step that is passed to Config.Step whenever a new lease is acknowledged. Renewals are not
+// reported.
 const StepAnswered = "dhcp-answered"
 
 const (
 	serverPort = 67
 	clientPort = 68
 	defaultMTU = 1500
-	// leaseTime is how long a guest keeps its address while nobody answers here: when Mica
-	// is off, its guests run on. The address stays the interface's in any case.
+	// leaseTime is how long a guest keeps its address without reaching this server. It is long because guests keep
+	// running while Mica is stopped. The address stays assigned to the interface in any case.
 	leaseTime = 7 * 24 * time.Hour
-	// renewTime is when a guest asks again, and gets the options as they are then; from
-	// rebindTime on it asks any server. Both are those of EC2's leases of an hour. dhclient,
-	// systemd-networkd and NetworkManager obey; udhcpc renews after half the lease.
+	// renewTime is when a guest renews its lease and gets the current options. After rebindTime, it asks any server.
+	// Both values are those of EC2's one-hour leases. dhclient, systemd-networkd and NetworkManager obey them, but
+	// udhcpc renews after half the lease.
 	renewTime  = 30 * time.Minute
 	rebindTime = 52*time.Minute + 30*time.Second
-	// lookEvery is how long the socket may be silent before its bridge is looked at.
+	// bridgeCheckInterval is how long the socket may be idle before the server checks that its bridge still exists.
 	lookEvery = 5 * time.Second
-	// maxRate and maxBurst bound the requests of one interface that are answered.
+	// maxRate (per second) and maxBurst limit how many requests of one interface are answered.
 	maxRate  = 10
 	maxBurst = 30
-	// maxBuckets is when the buckets are begun again, as nothing tells of interfaces
-	// that are gone.
+	// maxBuckets is the number of rate limiters at which all are discarded. Nothing else removes the limiters of
+	// deleted interfaces.
 	maxBuckets = 10000
 )
 
-// Guests knows the interfaces of this host's boots.
+// Guests looks up the guests on this host. A boot is one run of an instance, from start to stop.
 type Guests interface {
 	// BootByMAC returns the boot that has an interface with the MAC (lower case, with
 	// colons) in the VPC, or nil.
@@ -62,21 +62,21 @@ type Config struct {
 	Guests Guests
 	// Boots returns all boots with an interface in the VPC. Only Serve6 needs it.
 	Boots func(vpcID string) []*agentpb.Boot
-	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
-	// made by fn stay there.
+	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
+	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Step is called with StepAnswered. May be nil.
+	// Step records that a guest has reached StepAnswered. It may be nil.
 	Step func(instanceID string, epoch int64, step string, at time.Time)
 	// Answered is called with the type of each answer sent (OFFER, ACK and NAK; ADVERTISE, REPLY and
 	// ROUTER-ADVERTISEMENT for IPv6), for metrics. May be nil.
 	Answered func(kind string)
-	MTU      int // of the guests' interfaces; 0 is 1500
+	MTU      int // the MTU of the guests' interfaces; 0 means 1500
 	// MaxMTU returns a limit for MTU that changes while the agent runs, or 0 for none. May be nil.
 	MaxMTU func() int
 	Log    *slog.Logger // nil is slog.Default()
 }
 
-// Server answers on any number of bridges.
+// Server answers DHCP requests on any number of subnet bridges.
 type Server struct {
 	cfg Config
 
@@ -111,15 +111,15 @@ func (s *Server) mtu() int {
 	return s.cfg.MTU
 }
 
-// Segment is one subnet's bridge.
+// Segment identifies a subnet's bridge, the virtual switch that connects the subnet's guests on this host.
 type Segment struct {
 	VPCID    string
 	SubnetID string
 	Device   string // the bridge's name inside the VPC's namespace
 }
 
-// Serve answers on a segment until ctx ends (then nil) or its socket fails. Another
-// Serve may follow at once.
+// Serve answers DHCPv4 requests on a segment until its socket fails or ctx ends. In the latter case it returns nil. It
+// can be called again as soon as it has returned.
 func (s *Server) Serve(ctx context.Context, seg Segment) error {
 	var conn *packet.Conn
 	var port *os.File
@@ -129,7 +129,7 @@ func (s *Server) Serve(ctx context.Context, seg Segment) error {
 			return err
 		}
 		if port, err = quietPort(seg.Device); err != nil {
-			return err
+			return err // WRAP "reserve UDP port %d", serverPort
 		}
 		conn, err = listen(ifc)
 		return err
@@ -140,6 +140,7 @@ func (s *Server) Serve(ctx context.Context, seg Segment) error {
 	if err != nil {
 		return fmt.Errorf("listen for DHCP on %s in %s: %w", seg.Device, seg.VPCID, err)
 	}
+
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	if err := s.loop(ctx, conn, ifc, seg); err != nil && ctx.Err() == nil {
@@ -168,8 +169,8 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 	return nil
 }
 
-// sameBridge fails if a segment's bridge is no longer the given one. A bridge that is down comes
-// up again with its frames; one that was removed does not, whatever has its name later.
+// checkBridge returns an error if a segment's bridge was deleted or recreated. A socket receives frames again when its
+// bridge comes back up, but never from a new bridge with the same name.
 func (s *Server) sameBridge(seg Segment, ifc *net.Interface) error {
 	return s.cfg.InNamespace(seg.VPCID, func() error {
 		now, err := net.InterfaceByName(seg.Device)
@@ -180,8 +181,7 @@ func (s *Server) sameBridge(seg Segment, ifc *net.Interface) error {
 	})
 }
 
-// receive answers one frame. What is no valid request is dropped without a word, as a
-// guest can send anything.
+// receive answers one frame. Invalid frames are dropped and not logged, because a guest can send anything.
 func (s *Server) receive(conn *packet.Conn, own net.HardwareAddr, seg Segment, b []byte) {
 	f, ok := parseFrame(b)
 	if !ok {
@@ -191,10 +191,12 @@ func (s *Server) receive(conn *packet.Conn, own net.HardwareAddr, seg Segment, b
 	if !ok {
 		return
 	}
+
 	g, ok := s.lookup(seg, f.srcMAC)
 	if !ok || !s.allow(seg, f.srcMAC) {
 		return
 	}
+
 	rep := answer(req, g)
 	if rep == nil {
 		return
@@ -205,14 +207,15 @@ func (s *Server) receive(conn *packet.Conn, own net.HardwareAddr, seg Segment, b
 		s.cfg.Log.Warn("cannot send a DHCP reply", "instance_id", g.boot.GetInstanceId(), "vpc_id", seg.VPCID, "err", err)
 		return
 	}
+
 	s.cfg.Answered(rep.MessageType().String())
 	if isNewLease(req, rep) {
 		s.cfg.Step(g.boot.GetInstanceId(), g.boot.GetEpoch(), StepAnswered, time.Now())
 	}
 }
 
-// allow takes a request from the interface's bucket, so that a guest that floods its
-// bridge does not cost the host more than reading.
+// allow applies the interface's rate limit, so that a guest that floods its bridge costs the host little more than
+// reading the frames.
 func (s *Server) allow(seg Segment, mac net.HardwareAddr) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -228,7 +231,7 @@ func (s *Server) allow(seg Segment, mac net.HardwareAddr) bool {
 	return b.Allow()
 }
 
-// lookup finds the interface with the MAC on the segment, and its answer.
+// lookup finds the interface with a MAC address on a segment, and returns its DHCP settings.
 func (s *Server) lookup(seg Segment, mac net.HardwareAddr) (guest, bool) {
 	boot := s.cfg.Guests.BootByMAC(seg.VPCID, mac.String())
 	vpc := s.cfg.Guests.VPC(seg.VPCID)
@@ -239,12 +242,13 @@ func (s *Server) lookup(seg Segment, mac net.HardwareAddr) (guest, bool) {
 	return g, g.fill(vpc, seg.SubnetID)
 }
 
-// Lease is what an interface on a segment gets when it asks, for people.
+// Lease describes the lease that an interface would get, for people to read.
 func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 	g, ok := s.lookup(seg, mac)
 	if !ok {
 		return "no answer: the interface is not on this segment"
 	}
+
 	ask, err := dhcpv4.NewDiscovery(mac)
 	if err != nil {
 		return err.Error()
@@ -253,6 +257,7 @@ func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 	if !g.ipv6Only() {
 		router = g.router().String()
 	}
+
 	out := fmt.Sprintf("%s/%d router %s mtu %d lease %v", rep.YourIPAddr, g.onLink().Bits(), router, g.mtu, rep.IPAddressLeaseTime(0))
 	for _, o := range []struct {
 		name  string
@@ -275,36 +280,39 @@ func joined(ips []net.IP) string {
 	return strings.Join(out, ",")
 }
 
-// listen opens a packet socket that gets IPv4 frames for UDP port 67 alone.
+// listen opens a packet socket on a bridge. A BPF filter in the kernel passes only IPv4 datagrams for UDP port 67, so
+// that the guests' other traffic is not copied to the agent.
 func listen(ifc *net.Interface) (*packet.Conn, error) {
 	filter, err := bpf.Assemble([]bpf.Instruction{
-		bpf.LoadAbsolute{Off: 12, Size: 2},
+		bpf.LoadAbsolute{Off: 12, Size: 2}, // the EtherType
 		bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.ETH_P_IP, SkipTrue: 8},
-		bpf.LoadAbsolute{Off: 23, Size: 1},
+		bpf.LoadAbsolute{Off: 23, Size: 1}, // the IP protocol
 		bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_UDP, SkipTrue: 6},
 		bpf.LoadAbsolute{Off: 20, Size: 2},
 		bpf.JumpIf{Cond: bpf.JumpBitsSet, Val: 0x3fff, SkipTrue: 4}, // a fragment
-		bpf.LoadMemShift{Off: 14},
-		bpf.LoadIndirect{Off: 16, Size: 2},
+		bpf.LoadMemShift{Off: 14},                                   // the length of the IP header
+		bpf.LoadIndirect{Off: 16, Size: 2},                          // the UDP destination port
 		bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: serverPort, SkipTrue: 1},
-		bpf.RetConstant{Val: 2048},
-		bpf.RetConstant{Val: 0},
+		bpf.RetConstant{Val: 2048}, // accept up to 2048 bytes
+		bpf.RetConstant{Val: 0},    // drop
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	return packet.Listen(ifc, packet.Raw, unix.ETH_P_IP, &packet.Config{Filter: filter})
 }
 
-// quietPort opens the UDP port on the device and reads nothing from it: requests come
-// by the packet socket, and with nobody on the port the kernel would answer a guest's
-// renewal with "port unreachable".
+// reserveServerPort binds UDP port 67 on a device, and discards everything that arrives there. Requests are read from
+// the packet socket. But if the port were closed, the kernel would also answer a guest's renewal with ICMP "port
+// unreachable".
 func quietPort(device string) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return nil, err
 	}
 	f := os.NewFile(uintptr(fd), "dhcp port on "+device)
+
 	drop := []unix.SockFilter{{Code: unix.BPF_RET | unix.BPF_K, K: 0}}
 	err = errors.Join(
 		unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEADDR, 1),
@@ -318,7 +326,7 @@ func quietPort(device string) (*os.File, error) {
 	return f, nil
 }
 
-// guest is an interface and what DHCP tells of it.
+// guest is a guest's interface, with the settings that it gets from DHCP.
 type guest struct {
 	boot   *agentpb.Boot
 	mac    net.HardwareAddr
@@ -326,19 +334,19 @@ type guest struct {
 	subnet netip.Prefix
 	dns    []netip.Addr
 	domain string
-	host   string
+	host   string // the host name, without the domain
 	mtu    int
 
-	primary      bool
+	primary      bool // it is the guest's first interface
 	ntp, netbios []net.IP
 	netbiosNode  byte
 }
 
-// router is the subnet's first address, as EC2's; it is the server's identity too.
+// router returns the subnet's base address plus one, as on EC2. It is also the DHCP server identifier.
 func (g *guest) router() netip.Addr { return g.subnet.Masked().Addr().Next() }
 
-// fill takes the interface's values from its assignment. False means that the MAC has
-// no business on this segment.
+// load fills in the interface's settings from its boot and VPC. It returns false if the interface does not belong to
+// the subnet.
 func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 	for _, n := range g.boot.GetInterfaces() {
 		if m, err := net.ParseMAC(n.GetMac()); err != nil || m.String() != g.mac.String() {
@@ -353,11 +361,13 @@ func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 			return false
 		}
 	}
+
 	for _, sn := range vpc.AllSubnets() {
 		if p, err := netip.ParsePrefix(sn.GetCidr()); err == nil && sn.GetId() == subnetID {
 			g.subnet = p.Masked()
 		}
 	}
+
 	g.domain = vpc.GetDomain()
 	if options := vpc.GetDhcp(); options != nil {
 		g.domain = options.GetDomainName()
@@ -366,6 +376,7 @@ func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 			g.netbiosNode = byte(t)
 		}
 	}
+
 	g.host = hostLabel(vpc, g.ip, g.boot)
 	g.dns = resolvers(vpc)
 	if g.ipv6Only() {

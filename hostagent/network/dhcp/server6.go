@@ -18,7 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// noticeEvery is how often a segment's interfaces are checked for changes that need an advertisement.
+// changeCheckInterval is how often a segment's interfaces are checked for changes that need a router advertisement.
 const noticeEvery = 2 * time.Second
 
 // Segment6 is the bridge of a subnet with an IPv6 block.
@@ -28,20 +28,22 @@ type Segment6 struct {
 	Router netip.Addr // link-local; it must be the same on all hosts, as guests keep their routes when they migrate
 }
 
-// link6 is the router's side of a segment.
+// router6 acts as the IPv6 router and DHCPv6 server of one segment.
 type link6 struct {
 	*Server
 	seg Segment6
-	mac net.HardwareAddr // the router's
+	mac net.HardwareAddr // the router's MAC address
 }
 
-// Serve6 sends router advertisements and answers DHCPv6 on a segment, until ctx ends (then it returns nil) or its
-// socket fails. Every frame goes to the MAC of one guest, because bridges do not flood.
+// Serve6 sends router advertisements and answers DHCPv6 on a segment, until its socket fails or ctx ends. In the latter
+// case it returns nil. Every frame is addressed to one guest's MAC, because Mica's bridges do not flood multicast
+// frames to all ports.
 func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 	filter, err := bpf.Assemble(filter6)
 	if err != nil {
 		return err
 	}
+
 	var conn *packet.Conn
 	var bridge *net.Interface
 	err = s.cfg.InNamespace(seg.VPCID, func() (err error) {
@@ -55,6 +57,7 @@ func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 	}
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+
 	err = link6{s, seg, bridge.HardwareAddr}.loop(conn, bridge)
 	if ctx.Err() == nil {
 		return fmt.Errorf("answer DHCPv6 on %s in %s: %w", seg.Device, seg.VPCID, err)
@@ -62,7 +65,7 @@ func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 	return nil
 }
 
-// loop runs until the socket fails or its bridge is gone.
+// loop answers requests and sends unsolicited advertisements, until the socket fails or its bridge is gone.
 func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
 	send := func(f frame6, kind string) {
 		if _, err := conn.WriteTo(f.bytes(), &packet.Addr{HardwareAddr: f.dstMAC}); err != nil {
@@ -71,6 +74,7 @@ func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
 		}
 		l.cfg.Answered(kind)
 	}
+
 	var unsolicited schedule
 	var notice, look time.Time
 	for buf := make([]byte, 2048); ; {
@@ -85,8 +89,9 @@ func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
 				send(l.advertise(g), kindAdvertisement)
 			}
 			notice = now.Add(noticeEvery)
-			_ = conn.SetReadDeadline(notice) // it fails only on a closed socket, and so does the read
+			_ = conn.SetReadDeadline(notice) // this fails only on a closed socket, which the read reports
 		}
+
 		switch n, _, err := conn.ReadFrom(buf); {
 		case err == nil:
 			if out, kind := l.respond(buf[:n]); kind != "" {
@@ -117,20 +122,24 @@ func (l link6) advertise(g guest6) frame6 {
 	}
 }
 
-// respond returns the answer to a guest's frame and its type, which is empty if there is no answer. Invalid frames are
-// not logged, as a guest can send anything. The sender's MAC decides who asks; a client's DUID plays no part.
+// respond returns the reply to a guest's frame and the reply's type, which is empty if there is no reply. Invalid
+// frames are not logged, because a guest can send anything. The client is identified by its MAC address, not by its
+// DHCPv6 identifier (DUID).
 func (l link6) respond(b []byte) (out frame6, kind string) {
 	f, ok := parseFrame6(b)
 	if !ok {
 		return out, ""
 	}
+
 	g, ok := l.lookup6(l.seg, f.srcMAC)
 	if !ok || !l.allow(l.seg.Segment, f.srcMAC) {
 		return out, ""
 	}
+
 	if f.solicitsRouter() {
 		return l.advertise(g), kindAdvertisement
 	}
+
 	payload, ok := f.dhcpPayload()
 	if !ok {
 		return out, ""
@@ -140,6 +149,7 @@ func (l link6) respond(b []byte) (out frame6, kind string) {
 	if !ok {
 		return out, ""
 	}
+
 	g.takeOptions(l.cfg.Guests.VPC(l.seg.VPCID))
 	rep := answer6(req, g, server)
 	if rep == nil {
@@ -149,13 +159,14 @@ func (l link6) respond(b []byte) (out frame6, kind string) {
 	return out, rep.MessageType.String()
 }
 
-// Lease6 describes what an interface on a segment gets by DHCPv6 and router advertisements, for people.
+// Lease6 describes what an interface would get from DHCPv6 and router advertisements, for people to read.
 func (s *Server) Lease6(seg Segment6, mac net.HardwareAddr) string {
 	g, ok := s.lookup6(seg, mac)
 	if !ok || len(g.addresses) == 0 {
 		return "no IPv6 address"
 	}
 	g.takeOptions(s.cfg.Guests.VPC(seg.VPCID))
+
 	var list []string
 	for _, a := range g.addresses {
 		list = append(list, a.String())
