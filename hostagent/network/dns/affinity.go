@@ -10,7 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// trackAffinity remembers the name of a load balancer node with zone affinity, or forgets it if by is negative.
+// trackAffinity records the name of a load balancer node with zone affinity, or removes it if by is negative. Zone
+// affinity sends clients to the node in their own Availability Zone.
 func (s *zoneSet) trackAffinity(n *agentpb.Name, by int) {
 	if n.GetAffinityPercent() == 0 {
 		return
@@ -26,11 +27,13 @@ func (s *zoneSet) trackAffinity(n *agentpb.Name, by int) {
 	}
 }
 
-// preferZone reduces an answer to the load balancer node in the client's zone, if the name has one with zone affinity.
+// preferZone reduces an answer to the load balancer node in the client's Availability Zone, if that node has zone
+// affinity.
 func (z *zones) preferZone(m *dns.Msg, client netip.Addr) {
 	if !m.Authoritative || len(m.Answer) < 2 {
 		return
 	}
+
 	z.mu.RLock()
 	defer z.mu.RUnlock()
 	for _, node := range z.now.affinity[dns.CanonicalName(m.Answer[0].Header().Name)] {

@@ -8,16 +8,16 @@ import (
 )
 
 const (
-	cacheSize = 2000 // answers a VPC
+	cacheSize = 2000 // answers per VPC
 	maxKeep   = time.Hour
-	maxNeg    = 5 * time.Minute
+	maxNeg    = 5 * time.Minute // for "no such name" and empty answers
 )
 
 type cacheKey struct {
 	name    string
 	kind    uint16
-	dnssec  bool
-	noCheck bool
+	dnssec  bool // the query asked for DNSSEC records
+	noCheck bool // the query turned off DNSSEC validation
 }
 
 type cached struct {
@@ -25,7 +25,7 @@ type cached struct {
 	at, till time.Time
 }
 
-// cache keeps answers of the host's resolvers, for one VPC.
+// cache stores the answers of the host's resolvers for one VPC.
 type cache struct {
 	now func() time.Time
 
@@ -35,7 +35,7 @@ type cache struct {
 
 func newCache() *cache { return &cache{now: time.Now, has: map[cacheKey]cached{}} }
 
-// get returns a kept answer, its TTLs less the time it was kept; or nil.
+// get returns a cached answer with its TTLs reduced by its age, or nil.
 func (c *cache) get(k cacheKey) *dns.Msg {
 	c.mu.Lock()
 	e, ok := c.has[k]
@@ -44,6 +44,7 @@ func (c *cache) get(k cacheKey) *dns.Msg {
 	if !ok || !now.Before(e.till) {
 		return nil
 	}
+
 	age := uint32(now.Sub(e.at) / time.Second)
 	m := e.msg.Copy()
 	for _, part := range [][]dns.RR{m.Answer, m.Ns, m.Extra} {
@@ -56,8 +57,8 @@ func (c *cache) get(k cacheKey) *dns.Msg {
 	return m
 }
 
-// put keeps an answer as long as its shortest TTL says; a negative one as its SOA
-// says (RFC 2308), and not at all without one.
+// put caches an answer for its shortest TTL. A negative answer is cached for the time in its SOA record (RFC 2308), and
+// is not cached if it has no SOA record.
 func (c *cache) put(k cacheKey, m *dns.Msg) {
 	keep := lifetime(m)
 	if keep <= 0 {
@@ -72,7 +73,7 @@ func (c *cache) put(k cacheKey, m *dns.Msg) {
 	c.has[k] = cached{m.Copy(), now, now.Add(keep)}
 }
 
-// evict makes room: all that is too old, else any one.
+// evict removes all expired entries. If the cache is still full, it removes an arbitrary entry.
 func (c *cache) evict(now time.Time) {
 	for k, e := range c.has {
 		if !now.Before(e.till) {
@@ -87,6 +88,7 @@ func (c *cache) evict(now time.Time) {
 	}
 }
 
+// lifetime returns how long an answer may be cached.
 func lifetime(m *dns.Msg) time.Duration {
 	if m.Truncated {
 		return 0
@@ -99,6 +101,7 @@ func lifetime(m *dns.Msg) time.Duration {
 		}
 		return 0
 	}
+
 	keep := maxKeep
 	for _, part := range [][]dns.RR{m.Answer, m.Ns} {
 		for _, rr := range part {

@@ -1,6 +1,5 @@
-// Package dns is the resolver that each VPC has at its base address plus two and at
-// 169.254.169.253. It answers for the VPC's private names, forward and reverse, from
-// the host's assignments, and for its hosted zones. It passes other names on to the host's own resolvers.
-// Nothing of one VPC is ever told to another: each has its own names and its own
-// cache.
+// Package dns is the resolver that each VPC has at its base address plus two and at 169.254.169.253. It answers forward
+// and reverse queries for the private names of the VPC's interfaces, and queries for the VPC's Route 53 hosted zones.
+// It forwards other queries to the host's resolvers. Each VPC has its own names and its own cache, so no information
+// leaks between VPCs.
 package dns

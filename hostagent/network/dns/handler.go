@@ -13,14 +13,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// udpSize is the largest answer over UDP: what passes any path unfragmented, as the
-// DNS community agreed on its flag day of 2020.
+// udpSize is the size limit of answers over UDP. DNS Flag Day 2020 recommends it, because it avoids fragmentation on
+// practically every path.
 const udpSize = 1232
 
-// handler answers one VPC's questions.
+// handler answers the DNS queries of one VPC.
 type handler struct {
 	zones    *zones
-	vpc      func() *agentpb.VPC // as it is now
+	vpc      func() *agentpb.VPC // returns the VPC's current state
 	names    news
 	records  Records // nil if the host has no hosted zones
 	cache    *cache
@@ -28,24 +28,27 @@ type handler struct {
 	limits   limits
 	rates    rates
 	answered func(rcode string, private bool)
-	boot     func(netip.Addr) *agentpb.Boot // may be nil
-	// interfaceAt is the interface that has an address, "" if none is known.
+	boot     func(netip.Addr) *agentpb.Boot // returns the guest with an address; may be nil
+	// interfaceAt returns the ID of the interface that has an address, or "" if it is unknown.
 	interfaceAt func(netip.Addr) string
 	ctx         context.Context //nolint:containedctx // dns.Handler has none; it is Serve's
 }
 
-// ServeDNS answers one question.
+// ServeDNS answers one query.
 func (h *handler) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	from := h.asker(sender(w.RemoteAddr()))
 	if !h.rates.allow(from, h.cache.now()) {
-		return // as EC2: what is too much is dropped
+		return // like EC2, drop queries above the rate limit
 	}
+
 	h.zones.set(h.vpc(), h.names)
 	m := h.answerStackGuest(r, sender(w.RemoteAddr()))
 	if m == nil {
 		m = h.answer(r, from)
 	}
 	h.preferZone(m, sender(w.RemoteAddr()))
+
+	// A UDP answer must fit the buffer size that the client advertised with EDNS, or 512 bytes without EDNS.
 	size := dns.MaxMsgSize
 	if _, ok := w.RemoteAddr().(*net.UDPAddr); ok {
 		size = dns.MinMsgSize
@@ -54,15 +57,18 @@ func (h *handler) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 		}
 	}
 	m.Truncate(size)
+
 	h.answered(dns.RcodeToString[m.Rcode], m.Authoritative)
-	_ = w.WriteMsg(m) // a guest that went away is no matter of ours
+	_ = w.WriteMsg(m) // the guest may have disconnected
 }
 
-// answer makes the answer to a message, with its EDNS part.
+// answer validates a query and builds its response. If the query uses EDNS (the extension mechanism of DNS), so does
+// the response.
 func (h *handler) answer(r *dns.Msg, asker string) *dns.Msg {
 	m := new(dns.Msg)
 	m.SetReply(r)
 	m.RecursionAvailable = true
+
 	opt := r.IsEdns0()
 	switch {
 	case r.Opcode != dns.OpcodeQuery:
@@ -77,6 +83,7 @@ func (h *handler) answer(r *dns.Msg, asker string) *dns.Msg {
 	default:
 		h.resolve(r, m, asker)
 	}
+
 	if opt != nil {
 		m.SetEdns0(udpSize, opt.Do())
 	}
@@ -89,9 +96,10 @@ func (h *handler) forward(r, m *dns.Msg, asker string) {
 	dnssec := r.IsEdns0() != nil && r.IsEdns0().Do()
 	key := cacheKey{dns.CanonicalName(q.Name), q.Qtype, dnssec, r.CheckingDisabled}
 	if !r.RecursionDesired {
-		m.Rcode = dns.RcodeRefused // what others asked before is not for reading
+		m.Rcode = dns.RcodeRefused // a non-recursive query could reveal what other guests have looked up
 		return
 	}
+
 	from := h.cache.get(key)
 	if from == nil {
 		if !h.limits.enter(asker) {
@@ -106,17 +114,18 @@ func (h *handler) forward(r, m *dns.Msg, asker string) {
 		}
 		h.cache.put(key, from)
 	}
+
 	m.Rcode, m.Answer, m.Ns = from.Rcode, from.Answer, from.Ns
 	m.AuthenticatedData, m.CheckingDisabled = from.AuthenticatedData, r.CheckingDisabled
 	for _, rr := range from.Extra {
-		if rr.Header().Rrtype != dns.TypeOPT { // it is each hop's own
+		if rr.Header().Rrtype != dns.TypeOPT { // the EDNS record applies to one hop and is not forwarded
 			m.Extra = append(m.Extra, rr)
 		}
 	}
 }
 
-// asker is whose limits a question counts for: the interface's, whichever of its addresses
-// it asks from. An address that no interface is known to have stands for itself.
+// clientID returns the key under which a query is counted for limits. That is the interface's ID, so all addresses of
+// an interface share one limit. An unknown address is its own key.
 func (h *handler) asker(a netip.Addr) string {
 	if id := h.interfaceAt(a); id != "" {
 		return id
@@ -124,25 +133,25 @@ func (h *handler) asker(a netip.Addr) string {
 	return a.String()
 }
 
-// sender is the address that a question came from.
+// sourceAddr returns the IP address that a query came from.
 func sender(a net.Addr) netip.Addr {
 	ap, _ := netip.ParseAddrPort(a.String())
 	return ap.Addr().Unmap()
 }
 
-// rates bound how often each interface asks.
+// rateLimiters limits the query rate of each interface.
 type rates struct {
 	mu   sync.Mutex
 	each map[string]*rate.Limiter
 }
 
-// allow takes a question from the asker's bucket.
+// allow reports whether a client is within its rate limit, and counts the query.
 func (r *rates) allow(asker string, now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	b := r.each[asker]
 	if b == nil {
-		if r.each == nil || len(r.each) >= maxBuckets { // nothing tells of interfaces that are gone
+		if r.each == nil || len(r.each) >= maxBuckets { // start over, because nothing removes the entries of deleted interfaces
 			r.each = map[string]*rate.Limiter{}
 		}
 		b = rate.NewLimiter(maxRate, maxRate)
@@ -151,14 +160,14 @@ func (r *rates) allow(asker string, now time.Time) bool {
 	return b.AllowN(now, 1)
 }
 
-// limits counts the questions that wait for the host's resolvers.
+// forwardLimiter limits the queries that are waiting for the host's resolvers.
 type limits struct {
 	mu   sync.Mutex
 	all  int
 	each map[string]int
 }
 
-// enter counts one more, unless there are too many.
+// acquire counts a new forwarded query. It returns false if the VPC or the client is at its limit.
 func (l *limits) enter(asker string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

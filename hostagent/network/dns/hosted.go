@@ -14,8 +14,8 @@ import (
 // Records returns the record sets of a name in a hosted zone. See zone.Zone.Node.
 type Records func(zoneID, name string) (sets []*agentpb.RecordSet, exists bool)
 
-// resolve answers from the VPC's own names and its hosted zones. It asks the host's resolvers for any other name, which may
-// be the end of a CNAME chain.
+// resolve answers from the VPC's own names and its hosted zones. It asks the host's resolvers for any other name,
+// including the name at the end of a CNAME chain.
 func (h *handler) resolve(r, m *dns.Msg, asker string) {
 	q, vpc := r.Question[0], h.zones.currentVPC()
 	outside := zone.Follow(q, m, func(name string) (zone.Result, bool) { return h.lookup(vpc, name, q.Qtype, asker) })
@@ -31,8 +31,9 @@ func (h *handler) resolve(r, m *dns.Msg, asker string) {
 	}
 }
 
-// lookup answers for one name. A private zone can replace one of the VPC's own names, but only with records of that very
-// name: a zone such as "internal" must not hide the instances.
+// lookup answers for one name, and returns false if the name must be resolved upstream. A private hosted zone overrides
+// one of the VPC's own names only if it has records for exactly that name. A zone such as "internal" must not hide the
+// instances' names.
 func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker string) (zone.Result, bool) {
 	name := dns.CanonicalName(asked)
 	own, isOwn := h.lookupOwn(vpc, asked, qtype)
@@ -40,6 +41,7 @@ func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker str
 	if !found || h.records == nil || isAPI(name) {
 		return own, isOwn
 	}
+
 	if isOwn {
 		sets, _ := h.records(hosted.Id, name)
 		replaces := hosted.Private && len(sets) > 0
@@ -48,9 +50,11 @@ func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker str
 			return own, true
 		}
 	}
+
 	if !hosted.Private && (strings.HasPrefix(name, zone.ChallengePrefix) || isCloudName(vpc, hosted, name)) {
-		return zone.Result{}, false // only the servers know it
+		return zone.Result{}, false // only the control plane's DNS server knows this name
 	}
+
 	node := func(name string) ([]*agentpb.RecordSet, bool) { return h.records(hosted.Id, name) }
 	upstream := func(name string, qtype uint16) *dns.Msg { return h.askUpstream(name, qtype, asker) }
 	result := zone.Zone{Name: hosted.Name, Node: node, Region: vpc.GetRegion(), Upstream: upstream}.Lookup(asked, qtype)
@@ -63,10 +67,12 @@ func (h *handler) lookupOwn(vpc *agentpb.VPC, asked string, qtype uint16) (zone.
 	if h.zones.answer(dns.Question{Name: asked, Qtype: qtype}, &m) {
 		return zone.Result{Rcode: m.Rcode, Answer: m.Answer, Ns: m.Ns}, true
 	}
+
 	standard, domain := standardName(vpc, dns.CanonicalName(asked))
 	if domain == "" || !h.zones.answer(dns.Question{Name: standard, Qtype: qtype}, &m) {
 		return zone.Result{}, false
 	}
+
 	for _, rr := range m.Answer {
 		rr.Header().Name = asked
 	}
@@ -76,8 +82,8 @@ func (h *handler) lookupOwn(vpc *agentpb.VPC, asked string, qtype uint16) (zone.
 	return zone.Result{Rcode: m.Rcode, Answer: m.Answer, Ns: m.Ns}, true
 }
 
-// standardName moves a canonical name from one of the operator's domains to amazonaws.com, where the VPC's names are. It
-// also returns that domain, or "" if the name is in none.
+// standardName translates a canonical name from one of the operator's custom domains to amazonaws.com, under which the
+// VPC's names are stored. It also returns the custom domain, or "" if the name is not in one.
 func standardName(vpc *agentpb.VPC, name string) (standard, domain string) {
 	standard = name
 	for _, d := range vpc.GetCloudDomains() {
@@ -88,20 +94,25 @@ func standardName(vpc *agentpb.VPC, name string) (standard, domain string) {
 	return standard, domain
 }
 
-// isCloudName reports whether the servers answer for a name themselves although a public zone contains it. They do if one of
-// the operator's domains is more specific than the zone, and for the names of load balancers.
+// isCloudName reports whether the control plane's DNS server answers for a name even though a public hosted zone
+// contains it. This applies to the names of load balancers, and to names in an operator's domain that is more specific
+// than the zone.
 func isCloudName(vpc *agentpb.VPC, public *agentpb.HostedZone, name string) bool {
 	standard, domain := standardName(vpc, name)
 	labels := dns.SplitDomainName(standard) // NAME.REGION.elb.amazonaws.com or NAME.elb.REGION.amazonaws.com
 	return domain != "" && (len(domain) > len(public.Name) || (len(labels) == 5 && slices.Contains(labels[1:3], "elb")))
 }
 
-// preferZone applies zone affinity to the addresses at the end of an answer, whichever name led to the load balancer.
+// preferZone keeps only the addresses of the load balancer node in the client's Availability Zone, if the load balancer
+// has zone affinity. It looks at the addresses at the end of the answer, so it also works after CNAME records.
 func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
 	first := slices.IndexFunc(m.Answer, func(rr dns.RR) bool { return rr.Header().Rrtype != dns.TypeCNAME })
 	if !m.Authoritative || first < 0 || len(m.Answer)-first < 2 {
 		return
 	}
+
+	// Affinity is recorded under the standard name, so rename the first record for the lookup and restore it
+	// afterwards.
 	addresses, owner := &dns.Msg{MsgHdr: m.MsgHdr, Answer: m.Answer[first:]}, m.Answer[first].Header().Name
 	addresses.Answer[0].Header().Name, _ = standardName(h.zones.currentVPC(), dns.CanonicalName(owner))
 	h.zones.preferZone(addresses, client)
@@ -109,7 +120,7 @@ func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
 	m.Answer = append(m.Answer[:first], addresses.Answer...)
 }
 
-// currentVPC returns the VPC that the names were last set from, or nil.
+// currentVPC returns the VPC that was last passed to update, or nil.
 func (z *zones) currentVPC() *agentpb.VPC {
 	z.mu.RLock()
 	defer z.mu.RUnlock()

@@ -15,8 +15,9 @@ import (
 // Address6 is the resolver's address in every VPC that has an IPv6 block.
 var Address6 = netip.MustParseAddr("fd00:ec2::253")
 
-// addIPv6Name adds the AAAA and PTR records of a name, or removes them if by is -1. As on EC2, a name that contains an IPv4
-// address has none: they belong to an instance's resource name, or to a load balancer's name.
+// addIPv6Name adds the AAAA and PTR records of a name, or removes them if by is -1. As on EC2, a name that contains an
+// IPv4 address (ip-10-0-0-5) has no such records. They belong to the name that is based on the instance ID, or to a
+// load balancer's name.
 func (s *zoneSet) addIPv6Name(n *agentpb.Name, by int) {
 	name := cmp.Or(n.GetIpv6Resource(), n.GetResource())
 	for _, text := range n.GetIpv6() {
@@ -43,12 +44,14 @@ func addressRecord(q dns.Question, ip netip.Addr) dns.RR {
 	return nil
 }
 
-// isReverse6 reports whether a canonical name is the reverse of an address in the VPC's IPv6 blocks.
+// isReverse6 reports whether a canonical name is the reverse lookup name (ip6.arpa) of an address in the VPC's IPv6
+// blocks.
 func (s *zoneSet) isReverse6(name string) bool {
 	rest, ok := strings.CutSuffix(name, ".ip6.arpa.")
 	if !ok {
 		return false
 	}
+
 	nibbles := strings.Split(rest, ".")
 	if slices.ContainsFunc(nibbles, func(n string) bool { return len(n) != 1 }) {
 		return false
@@ -58,6 +61,7 @@ func (s *zoneSet) isReverse6(name string) bool {
 	if err != nil || len(b) != 16 {
 		return false
 	}
+
 	return slices.ContainsFunc(s.vpc.GetIpv6Cidrs(), func(cidr string) bool {
 		p, err := netip.ParsePrefix(cidr)
 		return err == nil && p.Contains(netip.AddrFrom16([16]byte(b)))

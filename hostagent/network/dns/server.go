@@ -19,50 +19,52 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// LinkLocal is the resolver's address that is the same in every VPC.
+// LinkLocal is the resolver's link-local address, which is the same in every VPC.
 var LinkLocal = netip.MustParseAddr("169.254.169.253")
 
 const (
 	port = 53
-	// refreshEvery is how often a VPC is looked at: whether DNS is on, and where.
+	// refreshEvery is how often the server checks whether a VPC has DNS support and which addresses its resolver has.
 	refreshEvery = 2 * time.Second
-	// maxForwards bounds the questions of one VPC that wait for the host's resolvers,
-	// maxForwardsEach those of one interface, so that none can keep the others from asking.
+	// maxForwards limits the queries of one VPC that wait for the host's resolvers. maxForwardsPerClient limits those
+	// of one interface, so that one guest cannot block the others.
 	maxForwards     = 128
 	maxForwardsEach = 32
-	// maxRate is EC2's limit of packets a second and network interface to the resolver; a question
-	// counts as one.
+	// maxRate is EC2's limit for the resolver, in packets per second for each network interface. A query counts as one
+	// packet.
 	maxRate    = 1024
-	maxBuckets = 10000
+	maxBuckets = 10000 // the number of rate limiters at which all are discarded
 	// maxTCP bounds the open TCP connections of one VPC.
 	maxTCP = 256
 )
 
-// VPCs knows the VPCs of this host. The same pointer is given until the VPC changes.
+// VPCs looks up the VPCs on this host.
 type VPCs interface {
-	// VPC returns the VPC, or nil. It has the names of its interfaces, or Names tells them.
+	// VPC returns the VPC, or nil. It returns the same pointer until the VPC changes. The names of the VPC's interfaces
+	// are either in the result or come from Names.
 	VPC(vpcID string) *agentpb.VPC
-	// Names returns the names of the VPC's interfaces that came and went since it returned a number,
-	// and the next number, which is never 0. With all, what came is all that there is, as it is for 0.
+	// Names returns the interface names that were removed and added after the revision since, and the current revision,
+	// which is never 0. If all is true, the added names are the complete list. That is always the case if since is 0.
 	Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
-	// InterfaceAt returns the id of the interface on this host that has a private address
-	// in the VPC, be it a secondary one, or "".
+	// InterfaceAt returns the ID of the interface on this host that has a primary or secondary private address in the
+	// VPC, or "".
 	InterfaceAt(vpcID string, a netip.Addr) string
 }
 
 // Config is what a Server needs from its agent.
 type Config struct {
 	VPCs VPCs
-	// Boot returns the boot whose interface has an address in a VPC, or nil. May be nil.
+	// Boot returns the boot (one run of an instance) whose interface has an address in a VPC, or nil. The function may
+	// be nil.
 	Boot func(vpcID string, a netip.Addr) *agentpb.Boot
 	// Records has the contents of the VPCs' hosted zones. May be nil.
 	Records Records
-	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
-	// made by fn stay there.
+	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
+	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Resolvers are the host's, as address and port; empty is those of
-	// /etc/resolv.conf, which is read again when it changes. They are queried from the
-	// namespace of the calling process.
+	// Resolvers are the upstream DNS servers, as address and port. If the list is empty, they come from
+	// /etc/resolv.conf, which is reread when it changes. They are queried from the process's own network namespace, not
+	// the VPC's.
 	Resolvers []string
 	// ResolvConf is read instead of /etc/resolv.conf.
 	ResolvConf string
@@ -92,9 +94,8 @@ func New(cfg Config) *Server {
 	return &Server{cfg: cfg, upstream: newUpstream(cfg.Resolvers, cfg.ResolvConf)}
 }
 
-// Serve answers in the VPC's namespace until ctx ends (then nil) or a socket fails.
-// While the VPC has DNS support off it has no sockets. Another Serve may follow at
-// once.
+// Serve answers in the VPC's namespace until a socket fails or ctx ends. In the latter case it returns nil. It has no
+// sockets open while the VPC's DNS support is off. It can be called again as soon as it has returned.
 func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	h := &handler{
 		zones: &zones{}, vpc: func() *agentpb.VPC { return s.cfg.VPCs.VPC(vpcID) },
@@ -106,6 +107,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	if s.cfg.Boot != nil {
 		h.boot = func(a netip.Addr) *agentpb.Boot { return s.cfg.Boot(vpcID, a) }
 	}
+
 	ticker := time.NewTicker(refreshEvery)
 	defer ticker.Stop()
 	for {
@@ -116,6 +118,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 			}
 			continue
 		}
+
 		if err := s.session(ctx, vpc, h, ticker); err != nil && ctx.Err() == nil {
 			return fmt.Errorf("serve DNS in %s: %w", vpcID, err)
 		}
@@ -125,7 +128,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	}
 }
 
-// tick waits for the next tick, or returns false at ctx's end.
+// waitForTick waits for the next tick. It returns false if ctx ends first.
 func tick(ctx context.Context, t *time.Ticker) bool {
 	select {
 	case <-ctx.Done():
@@ -135,16 +138,17 @@ func tick(ctx context.Context, t *time.Ticker) bool {
 	}
 }
 
-// session has the sockets open for as long as DNS support is on and the addresses
-// stay the same.
+// serveUntilChanged answers queries until the VPC's DNS support is turned off or the resolver's addresses change.
 func (s *Server) session(ctx context.Context, vpc *agentpb.VPC, h *handler, ticker *time.Ticker) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
+
 	addrs := addresses(vpc)
 	servers, err := s.listen(vpc.GetId(), addrs, h)
 	if err != nil {
 		return err
 	}
+
 	var wg sync.WaitGroup
 	for _, srv := range servers {
 		wg.Go(func() {
@@ -155,6 +159,7 @@ func (s *Server) session(ctx context.Context, vpc *agentpb.VPC, h *handler, tick
 	}
 	defer wg.Wait()
 	defer closeAll(servers)
+
 	for tick(ctx, ticker) {
 		vpc = s.cfg.VPCs.VPC(vpc.GetId())
 		if !vpc.GetDnsSupport() || !slices.Equal(addresses(vpc), addrs) {
@@ -164,7 +169,8 @@ func (s *Server) session(ctx context.Context, vpc *agentpb.VPC, h *handler, tick
 	return context.Cause(ctx)
 }
 
-// addresses are the resolver's in the VPC, link-local first.
+// resolverAddresses returns the resolver's addresses in a VPC: the link-local address, the VPC's base address plus two,
+// and Address6 if the VPC has IPv6.
 func addresses(vpc *agentpb.VPC) []netip.Addr {
 	out := []netip.Addr{LinkLocal}
 	if len(vpc.GetCidrs()) > 0 {
@@ -193,6 +199,7 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 				return err
 			}
 			servers = append(servers, &dns.Server{PacketConn: pc, Handler: h, UDPSize: dns.MinMsgSize})
+
 			l, err := lc.Listen(context.Background(), "tcp", at)
 			if err != nil {
 				return err
@@ -203,6 +210,7 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 		}
 		return nil
 	})
+
 	if err != nil {
 		closeAll(servers)
 		return nil, err
@@ -210,8 +218,8 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 	return servers, nil
 }
 
-// socketOptions let a restarted agent take the port at once, whether or not the
-// address is on its link already.
+// socketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned to
+// a network device (IP_FREEBIND).
 func socketOptions(_, _ string, rc syscall.RawConn) error {
 	var err error
 	cerr := rc.Control(func(fd uintptr) {
@@ -225,8 +233,8 @@ func socketOptions(_, _ string, rc syscall.RawConn) error {
 	return err
 }
 
-// closeAll ends servers and their open connections. One that has not begun yet cannot
-// be shut down; it ends by its socket being closed.
+// closeAll stops servers and closes their connections. Shutdown has no effect on a server that has not started yet, so
+// the sockets are closed too.
 func closeAll(servers []*dns.Server) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
@@ -241,7 +249,7 @@ func closeAll(servers []*dns.Server) {
 	}
 }
 
-// boundedListener closes connections past maxTCP at once.
+// boundedListener immediately closes new connections while maxTCP connections are open.
 type boundedListener struct {
 	net.Listener
 	open *atomic.Int64
@@ -261,6 +269,7 @@ func (l *boundedListener) Accept() (net.Conn, error) {
 	}
 }
 
+// boundedConn is a connection that frees its slot in a boundedListener when it is closed.
 type boundedConn struct {
 	net.Conn
 	leave func()

@@ -8,13 +8,15 @@ import (
 	"github.com/micacloud/mica/internal/guest/stacksignal"
 )
 
-// answerStackGuest leads the instances of a CloudFormation stack to Mica's API when they ask for Amazon's name of that service.
-// It returns nil for other questions and guests, and if an interface endpoint or a hosted zone has the name.
+// answerStackGuest returns the address of Mica's API when an instance of a CloudFormation stack looks up AWS's host
+// name for CloudFormation. It returns nil for other queries and guests, and if an interface endpoint or a hosted zone
+// defines the name.
 func (h *handler) answerStackGuest(r *dns.Msg, from netip.Addr) *dns.Msg {
 	vpc := h.zones.currentVPC()
 	if len(r.Question) != 1 || h.boot == nil {
 		return nil
 	}
+
 	q, guest := r.Question[0], h.boot(from).GetMetadata()
 	if guest.GetTags()[stacksignal.StackTag] == "" || dns.CanonicalName(q.Name) != stacksignal.Host(guest.GetRegion())+"." {
 		return nil

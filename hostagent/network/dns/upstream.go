@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// askTimeout is how long one resolver is waited for, askTries how often all are
-	// asked: together less than the 5 s that a guest's own resolver waits.
+	// queryTimeout is the timeout for one resolver, and queryAttempts is how often each resolver is tried. Their
+	// product is below the 5 seconds that a guest's own resolver waits.
 	askTimeout = 2 * time.Second
 	askTries   = 2
 )
@@ -23,30 +23,32 @@ const systemResolvConf = "/etc/resolv.conf"
 
 var errNoResolver = errors.New("the host has no upstream DNS resolver")
 
-// upstream are the host's own resolvers. Its sockets are made by the calling
-// goroutine, so in the process's own namespace.
+// upstream queries the host's resolvers. The calling goroutine creates the sockets, so they are in the process's own
+// network namespace and not in a VPC's.
 type upstream struct {
-	fixed []string
+	fixed []string // resolvers from the settings; if empty, confPath is read
 	conf  string
 
 	mu      sync.Mutex
-	read    time.Time // conf's time of change when it was read
+	read    time.Time // the modification time of confPath when it was last read
 	servers []string
 }
 
 func newUpstream(fixed []string, conf string) *upstream { return &upstream{fixed: fixed, conf: conf} }
 
-// list is the resolvers as they are now.
+// list returns the current resolvers. It rereads resolv.conf if the file has changed.
 func (u *upstream) list() []string {
 	if len(u.fixed) > 0 {
 		return u.fixed
 	}
+
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	st, err := os.Stat(u.conf)
 	if err != nil {
 		return u.servers
 	}
+
 	if !st.ModTime().Equal(u.read) {
 		if c, err := dns.ClientConfigFromFile(u.conf); err == nil {
 			u.servers = nil
@@ -59,7 +61,7 @@ func (u *upstream) list() []string {
 	return u.servers
 }
 
-// ask asks the resolvers in turn, again over TCP where UDP's answer was cut.
+// query tries the resolvers in turn, and returns the first usable answer.
 func (u *upstream) ask(ctx context.Context, q dns.Question, dnssec, noCheck bool) (*dns.Msg, error) {
 	m := new(dns.Msg)
 	m.Id = dns.Id()
@@ -67,6 +69,7 @@ func (u *upstream) ask(ctx context.Context, q dns.Question, dnssec, noCheck bool
 	m.CheckingDisabled = noCheck
 	m.Question = []dns.Question{q}
 	m.SetEdns0(udpSize, dnssec)
+
 	err := errNoResolver
 	for range askTries {
 		for _, server := range u.list() {
@@ -85,14 +88,16 @@ func (u *upstream) ask(ctx context.Context, q dns.Question, dnssec, noCheck bool
 	return nil, err
 }
 
+// exchange sends a query to one resolver over UDP, and repeats it over TCP if the answer was truncated.
 func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) {
 	udp := &dns.Client{Timeout: askTimeout, UDPSize: udpSize}
 	a, _, err := udp.ExchangeContext(ctx, m, server)
-	if err == nil && a.Rcode == dns.RcodeFormatError { // it knows no EDNS
+	if err == nil && a.Rcode == dns.RcodeFormatError { // the resolver does not support EDNS
 		plain := m.Copy()
 		plain.Extra = nil
 		a, _, err = udp.ExchangeContext(ctx, plain, server)
 	}
+
 	if err == nil && !a.Truncated {
 		return a, nil
 	}
@@ -103,8 +108,8 @@ func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) 
 	return a, err
 }
 
-// usable reports whether a message answers the question; another resolver may know
-// what this one does not.
+// usable reports whether a is a definite answer to q: success or "no such name". After any other response, the next
+// resolver is tried.
 func usable(q, a *dns.Msg) bool {
 	return a.Response && len(a.Question) == 1 && a.Question[0].Qtype == q.Question[0].Qtype &&
 		strings.EqualFold(a.Question[0].Name, q.Question[0].Name) &&

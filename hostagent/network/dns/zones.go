@@ -12,51 +12,53 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// privateTTL is how long guests may keep private names, in seconds, as EC2's.
+// privateTTL is how long guests may cache private names, in seconds, as on EC2.
 const privateTTL = 60
 
 // API is the name by which guests find the cloud's API, in every VPC.
 const API = "api.mica.internal"
 
-// isAPI reports whether a canonical name is the API's, or that of a bucket below it.
+// isAPI reports whether a canonical name is the API's name or a subdomain of it, as used for S3 buckets.
 func isAPI(name string) bool { return name == API+"." || strings.HasSuffix(name, "."+API+".") }
 
-// metadata is the metadata service's address, and the API's.
+// metadataAddress is the address of both the metadata service and the API.
 var metadata = netip.MustParseAddr("169.254.169.254")
 
-// zones are one VPC's own names: the zone of its domain, the reverse zones of its
-// address ranges, and single names outside of both, such as the public ones that lead
-// to private addresses from within.
+// zones holds one VPC's own names: the zone of its domain, the reverse zones of its CIDR blocks, and individual names
+// outside both. An example of the latter is an instance's public name, which resolves to its private address inside the
+// VPC.
 type zones struct {
 	mu  sync.RWMutex
-	now *zoneSet // nil before the first set
+	now *zoneSet // nil before the first update
 }
 
+// zoneSet holds the records for one version of a VPC. Names are lower case and fully qualified.
 type zoneSet struct {
 	vpc     *agentpb.VPC
-	seen    uint64 // of the names of interfaces, what the agent told last
-	domain  string // fully qualified, lower case; empty if none
-	public  string // of public names, likewise
-	own     string // the domain that its instances get by DHCP, if that is another one
-	forward map[string][]record
+	seen    uint64              // the revision of the interface names that was last applied
+	domain  string              // the domain of private names; empty if there is none
+	public  string              // the domain of public names; empty if there is none
+	own     string              // the domain from the VPC's DHCP options, if it differs from domain
+	forward map[string][]record // host name -> addresses
 	reverse map[string][]string // in-addr.arpa or ip6.arpa name -> host names
-	above   map[string]int      // names within the domain that have no records, and how many below them do
-	ranges  []netip.Prefix
+	above   map[string]int      // for each parent name within the domain, the number of names below it that have records
+	ranges  []netip.Prefix      // the VPC's IPv4 blocks
 
 	affinity map[string][]*agentpb.Name // load balancer nodes with zone affinity, by name
 }
 
-// record is an address of a name, and how many names of interfaces say so.
+// record is one address of a name. It is reference-counted, because several interface names can produce the same
+// record.
 type record struct {
 	ip         netip.Addr
 	references int
 }
 
-// news is what the agent knows of the names of a VPC's interfaces since the last call: see VPCs.Names.
+// nameChanges returns the changes to the names of a VPC's interfaces after a revision. See VPCs.Names.
 type news func(since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
 
-// set takes the VPC, when it is another than before, and the names that came and went. One
-// more costs the same however many there are.
+// update brings the records up to date. It rebuilds them if the VPC has changed, and otherwise applies only the names
+// that were added or removed. The cost of one new name is therefore independent of the VPC's size.
 func (z *zones) set(vpc *agentpb.VPC, names news) {
 	z.mu.RLock()
 	s, seen := z.now, uint64(0)
@@ -64,18 +66,21 @@ func (z *zones) set(vpc *agentpb.VPC, names news) {
 		seen = s.seen
 	}
 	z.mu.RUnlock()
+
 	gone, come, now, all := names(seen)
 	if seen > 0 && now == seen {
 		return
 	}
+
 	z.mu.Lock()
 	defer z.mu.Unlock()
 	switch s := z.now; {
 	case seen == 0 || all:
 		z.now = newZones(vpc, now)
-	case s.vpc != vpc || s.seen != seen: // another question has brought news meanwhile
+	case s.vpc != vpc || s.seen != seen: // a concurrent query has already updated the records
 		return
 	}
+
 	z.now.seen = now
 	for _, n := range gone {
 		z.now.addName(n, -1)
@@ -85,9 +90,11 @@ func (z *zones) set(vpc *agentpb.VPC, names news) {
 	}
 }
 
+// newZoneSet builds the records of a VPC, at the revision now of its interface names.
 func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 	s := &zoneSet{vpc: vpc, seen: now, forward: map[string][]record{}, reverse: map[string][]string{}, above: map[string]int{}}
 	s.affinity = map[string][]*agentpb.Name{}
+
 	if d := vpc.GetDomain(); d != "" {
 		s.domain = dns.CanonicalName(d)
 	}
@@ -99,10 +106,12 @@ func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 			s.ranges = append(s.ranges, p.Masked())
 		}
 	}
+
 	own, _, _ := strings.Cut(vpc.GetDhcp().GetDomainName(), " ")
 	if own != "" && dns.CanonicalName(own) != s.domain {
 		s.own = dns.CanonicalName(own)
 	}
+
 	for _, n := range vpc.GetNames() {
 		s.addName(n, 1)
 	}
@@ -113,7 +122,7 @@ func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 	return s
 }
 
-// addName adds what leads to an interface's address, or with -1 takes it away.
+// addName adds the records of an interface's name, or removes them if by is -1.
 func (s *zoneSet) addName(n *agentpb.Name, by int) {
 	s.addIPv6Name(n, by)
 	ip, err := netip.ParseAddr(n.GetIp())
@@ -124,6 +133,7 @@ func (s *zoneSet) addName(n *agentpb.Name, by int) {
 	s.add(n.GetResource(), s.domain, ip, by)
 	s.add(n.GetPublicName(), "", ip, by)
 	s.trackAffinity(n, by)
+
 	if s.own != "" {
 		s.add(n.GetHost(), s.own, ip, by)
 		s.add(n.GetResource(), s.own, ip, by)
@@ -131,7 +141,7 @@ func (s *zoneSet) addName(n *agentpb.Name, by int) {
 	s.pointTo(full(n.GetHost(), s.domain), ip, by)
 }
 
-// pointTo adds the PTR record of an address, or removes it if by is -1. An empty host name adds nothing.
+// addPTR adds the PTR record of an address, or removes it if by is -1. An empty host name adds nothing.
 func (s *zoneSet) pointTo(host string, ip netip.Addr, by int) {
 	arpa, err := dns.ReverseAddr(ip.String())
 	if host == "" || err != nil {
@@ -147,7 +157,7 @@ func (s *zoneSet) pointTo(host string, ip netip.Addr, by int) {
 	}
 }
 
-// full is a name with its domain, if the label alone was given.
+// qualify returns the canonical form of a name. It appends the domain if the name is a single label.
 func full(name, domain string) string {
 	if name == "" {
 		return ""
@@ -159,22 +169,24 @@ func full(name, domain string) string {
 	return name
 }
 
-// add has a name lead to an address once more, or with -1 once less. No name adds nothing.
+// add adds a reference to the address record of a name, or removes a reference if by is -1. It ignores an empty name.
 func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
 	if name = full(name, domain); name == "" {
 		return
 	}
+
 	had := s.forward[name]
 	at := slices.IndexFunc(had, func(r record) bool { return r.ip == ip })
 	switch {
 	case at < 0 && by > 0:
 		s.forward[name] = append(had, record{ip, 1})
-	case at < 0: // it never did
+	case at < 0: // there is no record to remove
 	default:
 		if had[at].references += by; had[at].references <= 0 {
 			s.forward[name] = slices.Delete(had, at, at+1)
 		}
 	}
+
 	if now := len(s.forward[name]); (now == 0) != (len(had) == 0) {
 		s.under(name, by)
 	}
@@ -183,7 +195,7 @@ func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
 	}
 }
 
-// under counts a name for those between it and the domain.
+// countInParents adds by to the descendant count of every name between name and the domain.
 func (s *zoneSet) under(name string, by int) {
 	if s.domain == "" || !dns.IsSubDomain(s.domain, name) {
 		return
@@ -195,8 +207,8 @@ func (s *zoneSet) under(name string, by int) {
 	}
 }
 
-// publicAddress reads the address out of a public name of the region that is none of the
-// VPC's: it leads to the public address itself, as it does for everybody outside.
+// publicAddress extracts the address from one of the region's public names, such as ec2-203-0-113-5. A public name from
+// outside the VPC resolves to this address, as it does on the internet.
 func (s *zoneSet) publicAddress(name string) (netip.Addr, bool) {
 	if s.public == "" {
 		return netip.Addr{}, false
@@ -207,8 +219,7 @@ func (s *zoneSet) publicAddress(name string) (netip.Addr, bool) {
 	return ip, ok && is && err == nil && ip.Is4() && !strings.Contains(rest, ".")
 }
 
-// answer answers a question about a private name. False means that the name is none of
-// the VPC's.
+// answer answers a query for one of the VPC's own names. It returns false for any other name.
 func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	z.mu.RLock()
 	defer z.mu.RUnlock()
@@ -216,10 +227,12 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	if s == nil {
 		return false
 	}
+
 	name := dns.CanonicalName(q.Name)
 	if isAPI(name) {
 		name = API + "."
 	}
+
 	_, known := s.forward[name]
 	if public, ok := s.publicAddress(name); ok && !known {
 		if q.Qtype == dns.TypeA || q.Qtype == dns.TypeANY {
@@ -230,6 +243,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 		m.Authoritative = true
 		return true
 	}
+
 	switch {
 	case known, s.domain != "" && dns.IsSubDomain(s.domain, name):
 		s.answerForward(name, q, m)
@@ -238,11 +252,12 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	default:
 		return false
 	}
+
 	m.Authoritative = true
 	if len(m.Answer) == 0 {
 		zone := s.domain
 		if zone == "" || !dns.IsSubDomain(zone, name) {
-			_, zone, _ = strings.Cut(name, ".") // what it is in: of an address, the /24
+			_, zone, _ = strings.Cut(name, ".") // the parent name; for a reverse IPv4 name, that is its /24
 		}
 		m.Ns = []dns.RR{soa(zone)}
 	}
@@ -251,7 +266,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 
 func (s *zoneSet) answerForward(name string, q dns.Question, m *dns.Msg) {
 	records, ok := s.forward[name]
-	if !ok && name != s.domain && s.above[name] == 0 { // else it exists, as what others are in
+	if !ok && name != s.domain && s.above[name] == 0 { // a name without records still exists if it has descendants
 
 		m.Rcode = dns.RcodeNameError
 		return
@@ -270,7 +285,7 @@ func (s *zoneSet) answerReverse(name string, q dns.Question, m *dns.Msg) {
 		m.Rcode = dns.RcodeNameError
 	case q.Qtype == dns.TypePTR || q.Qtype == dns.TypeANY:
 		host := hosts[0]
-		for _, h := range hosts { // one in the domain goes before others
+		for _, h := range hosts { // prefer a name in the VPC's domain
 			if dns.IsSubDomain(s.domain, h) {
 				host = h
 			}
@@ -279,13 +294,14 @@ func (s *zoneSet) answerReverse(name string, q dns.Question, m *dns.Msg) {
 	}
 }
 
-// isReverse reports whether the name is the reverse of an address in the VPC.
+// isReverse reports whether a name is the reverse lookup name (in-addr.arpa) of an address in the VPC.
 func (s *zoneSet) isReverse(name string) bool {
 	rest, ok := strings.CutSuffix(name, ".in-addr.arpa.")
 	labels := strings.Split(rest, ".")
 	if !ok || len(labels) != 4 {
 		return false
 	}
+
 	ip, err := netip.ParseAddr(labels[3] + "." + labels[2] + "." + labels[1] + "." + labels[0])
 	if err != nil {
 		return false
@@ -302,8 +318,8 @@ func header(name string, kind uint16) dns.RR_Header {
 	return dns.RR_Header{Name: name, Rrtype: kind, Class: dns.ClassINET, Ttl: privateTTL}
 }
 
-// soa says how long "no such name" may be kept: shortly, since names come with
-// launches.
+// soa returns the SOA record for negative answers, which says how long they may be cached. The time is short, because a
+// launch can create the name at any moment.
 func soa(zone string) dns.RR {
 	return &dns.SOA{
 		Hdr: dns.RR_Header{Name: zone, Rrtype: dns.TypeSOA, Class: dns.ClassINET, Ttl: 5},
