@@ -8,24 +8,26 @@ import (
 	"strings"
 )
 
-// The bound of a log's files for one interface: the newest and so many before it.
+// Each interface's log is rotated at maxFileSize bytes, and maxRotatedFiles older files are kept.
 const (
 	maxFile = 16 << 20
 	oldOnes = 4
 )
 
-// Write adds lines to the file <folder>/<interface>.log below dir. A file that has grown
-// too large becomes .1, and the others one more; the oldest goes.
+// Write appends the lines to the file <folder>/<interface>.log below dir. A file that has grown too large is rotated:
+// it gets the suffix .1, older files get the next number, and the oldest file is deleted.
 func (f File) Write(dir string) error { return f.write(dir, maxFile) }
 
 func (f File) write(dir string, most int64) error {
 	if !filepath.IsLocal(f.Folder) || !filepath.IsLocal(f.Interface) {
 		return fmt.Errorf("flow log: %q is not inside the host's flow log directory", f.Folder)
 	}
+
 	path := filepath.Join(dir, f.Folder, f.Interface+".log")
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return fmt.Errorf("flow log: %w", err)
 	}
+
 	st, err := os.Stat(path)
 	if err == nil && st.Size() >= most {
 		for n := oldOnes; n > 0; n-- {
@@ -39,10 +41,12 @@ func (f File) write(dir string, most int64) error {
 		}
 		st = nil
 	}
+
 	text := strings.Join(f.Lines, "\n") + "\n"
 	if f.Header != "" && (err != nil || st == nil || st.Size() == 0) {
 		text = f.Header + "\n" + text
 	}
+
 	out, err := os.OpenFile(path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o640)
 	if err != nil {
 		return fmt.Errorf("flow log: %w", err)

@@ -9,20 +9,20 @@ import (
 	"time"
 )
 
-// DefaultFormat is EC2's (Amazon VPC user guide, "Flow log records", version 2).
+// DefaultFormat is EC2's default record format (Amazon VPC user guide, "Flow log records", version 2).
 const DefaultFormat = "${version} ${account-id} ${interface-id} ${srcaddr} ${dstaddr} ${srcport} ${dstport} ${protocol} ${packets} ${bytes} ${start} ${end} ${action} ${log-status}"
 
 // Interface is a network interface whose flows are logged.
 type Interface struct {
 	ID, Account, VPC, Subnet, Instance, Region, ZoneID string
 
-	Primary   netip.Addr
-	Addresses []netip.Addr   // all private and IPv6 ones
+	Primary   netip.Addr     // the primary private IPv4 address
+	Addresses []netip.Addr   // all private IPv4 addresses and IPv6 addresses
 	Prefixes  []netip.Prefix // delegated IPv6 prefixes, each a /80
-	VPCs      []netip.Prefix // of its VPC
+	VPCs      []netip.Prefix // the CIDR blocks of the interface's VPC
 }
 
-// Actions and states of records, as EC2's.
+// The values of the fields "action" and "log-status", as on EC2.
 const (
 	Accept   = "ACCEPT"
 	Reject   = "REJECT"
@@ -31,7 +31,7 @@ const (
 	skipData = "SKIPDATA"
 )
 
-// key is what records are gathered by.
+// recordKey identifies the packets that are aggregated into one record.
 type key struct {
 	Src, Dst netip.AddrPort
 	Protocol uint8
@@ -39,14 +39,14 @@ type key struct {
 	Egress   bool
 }
 
-// sum is what was gathered.
+// recordTotals is the aggregated traffic of one record.
 type sum struct {
 	Packets, Bytes uint64
 	Start, End     time.Time
-	Flags          uint8
+	Flags          uint8 // the TCP flags of all packets, ORed together
 }
 
-// since are the versions in which fields came, for those after the second.
+// fieldVersions is the format version that introduced each field. Fields that are not listed are from version 2.
 var since = map[string]int{
 	"vpc-id": 3, "subnet-id": 3, "instance-id": 3, "tcp-flags": 3, "type": 3, "pkt-srcaddr": 3, "pkt-dstaddr": 3,
 	"region": 4, "az-id": 4, "sublocation-type": 4, "sublocation-id": 4,
@@ -62,7 +62,8 @@ func fields(format string) []string {
 	return out
 }
 
-// line is a record. What Mica does not know is "-", as EC2 writes what does not apply.
+// formatRecord renders one record with the named fields. An unknown value is "-", which EC2 writes for fields that do
+// not apply.
 func line(names []string, i *Interface, k key, s sum, status string) string {
 	version := 2
 	for _, n := range names {
@@ -78,6 +79,7 @@ func line(names []string, i *Interface, k key, s sum, status string) string {
 	return strings.Join(out, " ")
 }
 
+// interfaceField returns a field that describes the interface, or "" for other fields.
 func ofInterface(name string, version int, i *Interface) string {
 	switch name {
 	case "version":
@@ -100,6 +102,7 @@ func ofInterface(name string, version int, i *Interface) string {
 	return ""
 }
 
+// windowField returns a record's time or status field, or "" for other fields.
 func ofWindow(name string, s sum, status string) string {
 	switch name {
 	case "start":
@@ -112,6 +115,7 @@ func ofWindow(name string, s sum, status string) string {
 	return ""
 }
 
+// flowField returns a field that describes the traffic, or "" for other fields.
 func ofFlow(name string, i *Interface, k key, s sum) string {
 	switch name {
 	case "srcaddr":
@@ -147,14 +151,15 @@ func ofFlow(name string, i *Interface, k key, s sum) string {
 	case "traffic-path":
 		return i.path(k)
 	case "tcp-flags":
-		if k.Action == Reject { // connection tracking does not keep those of what it accepted
+		if k.Action == Reject { // the kernel's connection tracking does not keep the flags of accepted packets
 			return strconv.Itoa(int(s.Flags & 0b10111)) // FIN, SYN, RST, and ACK for SYN-ACK
 		}
 	}
 	return ""
 }
 
-// shown is the address as records have it: for the interface's own IPv4 addresses, always the primary.
+// recordedAddress returns an address as the fields srcaddr and dstaddr show it. All of the interface's own IPv4
+// addresses appear as its primary address.
 func (i *Interface) shown(a netip.Addr) netip.Addr {
 	if a.Is4() && i.has(a) {
 		return i.Primary
@@ -171,7 +176,8 @@ func (i *Interface) has(a netip.Addr) bool {
 	return a == i.Primary
 }
 
-// path is where what leaves goes: 1 in the VPC, 8 by its internet gateway.
+// trafficPath returns the field "traffic-path" of outgoing traffic: 1 for a destination in the VPC, and 8 for the
+// internet gateway.
 func (i *Interface) path(k key) string {
 	if !k.Egress {
 		return ""
@@ -184,7 +190,7 @@ func (i *Interface) path(k key) string {
 	return "8"
 }
 
-// String is the key for people.
+// String formats the key for people to read.
 func (k key) String() string {
 	return fmt.Sprintf("%s %d %s -> %s", k.Action, k.Protocol, k.Src, k.Dst)
 }

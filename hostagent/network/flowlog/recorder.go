@@ -1,9 +1,9 @@
-// Package flowlog gathers what flows at interfaces into records in EC2's format, and writes
-// them to files of the host.
+// Package flowlog aggregates the traffic of network interfaces into records in the format of EC2's flow logs, and
+// writes them to files on the host.
 //
-// What is accepted is read from connection tracking's counters, again and again: what grew
-// since the last look is what flowed. What is rejected is reported packet by packet. Records are
-// gathered by interface, the two ends and the protocol over an interval, as EC2 does.
+// Accepted traffic is measured by polling the counters of the kernel's connection tracking: their increase is the
+// traffic since the last poll. Rejected traffic is reported packet by packet. As on EC2, a record covers one interface,
+// source, destination and protocol during one interval.
 package flowlog
 
 import (
@@ -16,58 +16,63 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// maxRecords bounds the records of one interface and interval. What is more is left out,
-// and the interval has a SKIPDATA line: a guest that scans the net costs no more memory.
+// maxRecords limits the records of one interface in one interval, so that a guest that scans the network cannot exhaust
+// memory. Further records are dropped, and the interval gets a SKIPDATA line.
 const maxRecords = 10000
 
 // Log is one flow log.
 type Log struct {
 	ID       string
-	Folder   string // below the host's flow log folder
-	Traffic  string // ACCEPT, REJECT or ALL
-	Format   string // EC2's; empty is DefaultFormat
-	Interval time.Duration
-	Header   bool   // files begin with the names of the fields
-	Token    string // set if the records also go to a bucket
+	Folder   string        // below the host's flow log folder
+	Traffic  string        // ACCEPT, REJECT or ALL
+	Format   string        // in EC2's syntax; empty means DefaultFormat
+	Interval time.Duration // how long traffic is aggregated
+	Header   bool          // files begin with the names of the fields
+	Token    string        // set if the records also go to a bucket
 
-	Interfaces []Interface // on this host
+	Interfaces []Interface // the logged interfaces on this host
 }
 
-// File is what is to be added to an interface's file of a log.
+// File holds the lines to append to one interface's file of a flow log.
 type File struct {
 	Log, Folder, Interface, Header, Token string
 	Lines                                 []string
 }
 
-// Recorder gathers the flows of one VPC. It is used by one goroutine.
+// Recorder aggregates the flows of one VPC. It is not safe for concurrent use.
 type Recorder struct {
 	logs     []Log
 	byAddr   map[netip.Addr][]at
 	byPrefix map[netip.Prefix][]at
 	windows  map[windowKey]*window
-	last     map[flowKey]counts
-	first    bool // the next look is the first: what there is already flowed before
+	last     map[flowKey]counts // each connection's counters at the last poll
+	first    bool               // the next poll is the first; its counts are from earlier traffic and are not logged
 }
 
+// loggedInterface is an interface in one of the logs.
 type at struct {
-	log int
+	log int // index into Recorder.logs
 	nic *Interface
 }
 
+// windowKey is a log's ID and an interface's ID.
 type windowKey struct{ log, nic string }
 
+// window holds the records of one interface and log during the current interval.
 type window struct {
 	began   time.Time
 	records map[key]*sum
-	skipped bool
+	skipped bool // some traffic is missing from the records
 }
 
+// flowKey identifies a tracked connection between the endpoints a and b.
 type flowKey struct {
 	id       uint32
 	protocol uint8
 	a, b     netip.AddrPort
 }
 
+// counts are a connection's counters in each direction.
 type counts struct{ ab, ba conntrack.Count }
 
 // NewRecorder returns a Recorder that logs nothing yet.
@@ -75,11 +80,13 @@ func NewRecorder() *Recorder {
 	return &Recorder{windows: map[windowKey]*window{}, last: map[flowKey]counts{}, first: true}
 }
 
-// Set makes these the logs. Windows of those that stay go on. It returns the last records of the interfaces that left.
+// Set replaces the logs. Interfaces that remain keep their current windows. Set returns the final records of the
+// interfaces that were removed.
 func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 	before := r.logs
 	r.logs, r.byAddr, r.byPrefix = logs, map[netip.Addr][]at{}, map[netip.Prefix][]at{}
 	keep := map[windowKey]bool{}
+
 	for l := range logs {
 		for n := range logs[l].Interfaces {
 			nic := &logs[l].Interfaces[n]
@@ -96,6 +103,7 @@ func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 			}
 		}
 	}
+
 	for _, log := range before {
 		for _, nic := range log.Interfaces {
 			k := windowKey{log.ID, nic.ID}
@@ -110,7 +118,7 @@ func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 	return last
 }
 
-// Look takes all connections that are tracked now.
+// Observe records the traffic since the last call, given all connections that the kernel tracks now.
 func (r *Recorder) Look(flows []conntrack.Flow, now time.Time) {
 	seen := map[flowKey]counts{}
 	for _, f := range flows {
@@ -123,7 +131,7 @@ func (r *Recorder) Look(flows []conntrack.Flow, now time.Time) {
 	r.last, r.first = seen, false
 }
 
-// Ended takes a connection's last counters.
+// Ended records the final counters of a connection that has closed.
 func (r *Recorder) Ended(f conntrack.Flow, now time.Time) {
 	k := flowKey{f.ID, f.Protocol, f.A, f.B}
 	if !r.first {
@@ -132,12 +140,13 @@ func (r *Recorder) Ended(f conntrack.Flow, now time.Time) {
 	delete(r.last, k)
 }
 
+// addGrowth records a connection's traffic in both directions since the counters had the values in before.
 func (r *Recorder) grew(f conntrack.Flow, before counts, now time.Time) {
 	r.add(key{Src: f.A, Dst: f.B, Protocol: f.Protocol, Action: Accept}, less(f.AB, before.ab), 0, now)
 	r.add(key{Src: f.B, Dst: f.A, Protocol: f.Protocol, Action: Accept}, less(f.BA, before.ba), 0, now)
 }
 
-// less is what a counter grew by; one that is smaller than before began again.
+// counterDelta returns the increase of a counter. A counter that is smaller than before has restarted from zero.
 func less(now, before conntrack.Count) conntrack.Count {
 	if now.Packets < before.Packets || now.Bytes < before.Bytes {
 		return now
@@ -145,23 +154,24 @@ func less(now, before conntrack.Count) conntrack.Count {
 	return conntrack.Count{Packets: now.Packets - before.Packets, Bytes: now.Bytes - before.Bytes}
 }
 
-// Rejected takes a packet that no rule let pass.
+// Rejected records a packet that the firewall dropped.
 func (r *Recorder) Rejected(p conntrack.Reject, now time.Time) {
 	r.add(key{Src: p.Src, Dst: p.Dst, Protocol: p.Protocol, Action: Reject}, conntrack.Count{Packets: 1, Bytes: uint64(p.Bytes)}, p.TCPFlags, now)
 }
 
-// Lost notes that something was not told: no interval that is open now is complete.
+// Lost records that events from the kernel were lost, which makes all current windows incomplete.
 func (r *Recorder) Lost() {
 	for _, w := range r.windows {
 		w.skipped = true
 	}
 }
 
-// add adds to the records of both ends.
+// add records traffic as egress of the source's interface and as ingress of the destination's interface.
 func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 	if c.Packets == 0 || k.isForServices() {
 		return
 	}
+
 	for _, egress := range []bool{true, false} {
 		k.Egress = egress
 		end := k.Dst.Addr()
@@ -172,6 +182,7 @@ func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 		if owners == nil && end.Is6() {
 			owners = r.byPrefix[netip.PrefixFrom(end, plan.DelegatedBits).Masked()]
 		}
+
 		for _, a := range owners {
 			if l := &r.logs[a.log]; (l.Traffic == "ALL" || l.Traffic == k.Action) && !k.isForResolver(a.nic) {
 				r.windows[windowKey{l.ID, a.nic.ID}].add(k, c, flags, now)
@@ -193,8 +204,8 @@ func (w *window) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 	s.Packets, s.Bytes, s.End, s.Flags = s.Packets+c.Packets, s.Bytes+c.Bytes, now, s.Flags|flags
 }
 
-// Roll ends the intervals that are over, all of them if the recorder is to end, and returns
-// their lines.
+// Flush closes the windows whose interval has ended, and returns their lines. With all set, it closes every window, for
+// a shutdown.
 func (r *Recorder) Roll(now time.Time, all bool) []File {
 	var out []File
 	for l := range r.logs {
@@ -221,12 +232,15 @@ func (w *window) file(log *Log, nic *Interface, now time.Time) File {
 	return f
 }
 
+// lines renders the window's records. It adds a SKIPDATA line if traffic is missing, or a NODATA line if there was no
+// traffic.
 func (w *window) lines(names []string, nic *Interface, now time.Time) []string {
 	var out []string
 	for k, s := range w.records {
 		out = append(out, line(names, nic, k, *s, statusOK))
 	}
 	slices.Sort(out)
+
 	whole := sum{Start: w.began, End: now}
 	switch {
 	case w.skipped:

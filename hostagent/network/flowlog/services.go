@@ -11,7 +11,7 @@ import (
 // The ports of DHCP's server and client.
 const dhcpServer, dhcpClient = 67, 68
 
-// isForServices reports whether a flow is one of DHCP, or has the address of the metadata, DNS or time service at one end.
+// isForServices reports whether a flow is DHCP traffic, or goes to or from the metadata, DNS or time service.
 func (k key) isForServices() bool {
 	isService := func(a netip.Addr) bool {
 		return a == plan.MetadataAddress || a == plan.DNSAddress || a == plan.TimeAddress || plan.Services6.Contains(a)
@@ -23,7 +23,8 @@ func (k key) isForServices() bool {
 	return isDHCP || isService(k.Src.Addr()) || isService(k.Dst.Addr())
 }
 
-// isForResolver reports whether one end of a flow is the resolver's address in the range of an interface's VPC.
+// isForResolver reports whether a flow goes to or from the DNS resolver's address within the CIDR block of an
+// interface's VPC.
 func (k key) isForResolver(nic *Interface) bool {
 	resolver := plan.DNSOf(plan.VPC{CIDRs: nic.VPCs})
 	return k.Src.Addr() == resolver || k.Dst.Addr() == resolver
