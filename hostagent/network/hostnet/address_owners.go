@@ -9,18 +9,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// holders are the guests as the kernel has them, for the metadata service: who calls is known
-// by the address, and the kernel binds that to a guest. One whose address was given to another
-// may use it until the kernel has heard of that. Meanwhile the address is nobody's.
+// addressOwners identifies the guest that is calling a service from its source address. That is safe because the
+// kernel's anti-spoofing rules bind each address to one guest. When an address is reassigned, the previous guest can
+// still use it until those rules are updated. During that time, the address has no owner.
 type holders struct {
 	guests
 
 	mu   sync.Mutex
-	vpcs map[string]*assigned.Index // that the kernel has in force, by VPC
+	vpcs map[string]*assigned.Index // by VPC ID: the assignments that the kernel currently enforces
 }
 
-// inForce says that the kernel has those of all planned VPCs for which applied holds as they
-// were assigned when the index was made.
+// markApplied records that the kernel now enforces the assignments in x, in each planned VPC for which applied returns
+// true. The other planned VPCs keep their previous index.
 func (h *holders) inForce(planned []plan.VPC, x *assigned.Index, applied func(vpcID string) bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -34,7 +34,8 @@ func (h *holders) inForce(planned []plan.VPC, x *assigned.Index, applied func(vp
 	h.vpcs = next
 }
 
-// Boot implements imds.Guests.
+// Boot returns the guest that has an address both in the current assignments and in the kernel, or nil. It implements
+// imds.Guests.
 func (h *holders) Boot(vpcID string, ip netip.Addr) *agentpb.Boot {
 	h.mu.Lock()
 	x := h.vpcs[vpcID]

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// arpLimit is how long a guest may take to answer an ARP request.
+// arpTimeout is how long a guest may take to answer an ARP request.
 const arpLimit = time.Second
 
 // Answers reports whether a guest answers an ARP request for an interface's primary address.
@@ -33,7 +33,8 @@ func (n *Network) Answers(ctx context.Context, i *agentpb.Interface) (answers bo
 	return answers, err
 }
 
-// askARP sends one request through a tap in the router's name, and waits for the reply until ctx ends.
+// sendARP sends one ARP request through a guest's tap device, with the subnet router's addresses as the sender. It
+// waits for the reply until ctx ends.
 func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool, error) {
 	guestMAC, errMAC := net.ParseMAC(i.Mac)
 	guestIP, errIP := netip.ParseAddr(i.PrivateIp)
@@ -41,6 +42,7 @@ func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool
 	if err := errors.Join(errMAC, errIP, errRouter); err != nil {
 		return false, err
 	}
+
 	socket, err := packetSocket(tap)
 	if err != nil {
 		return false, fmt.Errorf("open a packet socket on %s: %w", tap, err)
@@ -56,20 +58,21 @@ func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool
 	if _, err := socket.Write(frame); err != nil {
 		return false, fmt.Errorf("send an ARP request through %s: %w", tap, err)
 	}
+
 	want := slices.Concat[[]byte](header, []byte{reply}, guestMAC, guestIP.AsSlice())
 	for frame = make([]byte, macs+len(want)); ; {
 		switch size, err := socket.Read(frame); {
 		case errors.Is(err, os.ErrDeadlineExceeded):
 			return false, nil
 		case err != nil:
-			return false, err
+			return false, err // WRAP "wait for an ARP reply on %s", tap
 		case size == len(frame) && bytes.Equal(frame[macs:], want):
 			return true, nil
 		}
 	}
 }
 
-// router returns the addresses of a subnet's router, which are those of its bridge.
+// routerAddresses returns the MAC and IPv4 address of a subnet's router, which are those of the subnet's bridge.
 func router(bridge string) (net.HardwareAddr, net.IP, error) {
 	link, err := net.InterfaceByName(bridge)
 	if err != nil {
@@ -79,6 +82,7 @@ func router(bridge string) (net.HardwareAddr, net.IP, error) {
 	if err != nil {
 		return nil, nil, fmt.Errorf("bridge %s: %w", bridge, err)
 	}
+
 	for _, a := range addresses {
 		if subnet, ok := a.(*net.IPNet); ok && subnet.IP.To4() != nil {
 			return link.HardwareAddr, subnet.IP.To4(), nil
@@ -87,7 +91,8 @@ func router(bridge string) (net.HardwareAddr, net.IP, error) {
 	return nil, nil, fmt.Errorf("bridge %s has no IPv4 address", bridge)
 }
 
-// packetSocket opens a socket for all frames of a link. A socket for ARP only would receive nothing on a bridge's port.
+// packetSocket opens a raw socket that receives all frames of a network device. A socket for only ARP would receive
+// nothing on a bridge port, because the bridge takes frames before the kernel delivers them by protocol.
 func packetSocket(name string) (*os.File, error) {
 	link, err := net.InterfaceByName(name)
 	if err != nil {

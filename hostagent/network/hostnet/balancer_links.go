@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// forwarders converts the load balancer nodes that send packets with their clients' source addresses into a VPC.
 func (r *reader) forwarders(v *agentpb.VPC) (out []plan.Forwarder) {
 	for _, f := range v.Forwarders {
 		out = append(out, plan.Forwarder{ID: f.Id, SubnetID: f.SubnetId, PrivateIP: r.addr(f.Id, f.PrivateIp), Groups: f.Groups})
@@ -12,15 +13,17 @@ func (r *reader) forwarders(v *agentpb.VPC) (out []plan.Forwarder) {
 	return out
 }
 
-// serviceLink adds the link of a PrivateLink endpoint's node to its VPC. A node without a link accepts no connections.
+// addServiceLink adds the link between a PrivateLink endpoint's node and the service's load balancer node to the VPC.
+// An endpoint without a link accepts no connections.
 func (r *reader) serviceLink(v *plan.VPC, node *agentpb.NATGateway) {
 	if l, eni := node.GetServiceLink(), node.GetInterface().GetId(); l.GetNode() != "" {
 		v.ServiceLinks = append(v.ServiceLinks, plan.ServiceLink{Endpoint: eni, Node: l.Node, Address: r.addr(eni, l.Address), Filtered: l.Filtered})
 	}
 }
 
-// omitForwarders removes the forwarders if the kernel would refuse their rules, and with them the whole VPC. Such a host lacks
-// the feature client-address, so no node sends it packets with a client's address.
+// omitForwarders removes the forwarders (load balancer nodes that preserve client addresses) if this kernel does not
+// support their rules. Otherwise the kernel would reject the VPC's whole rule set. Such a host does not report the
+// feature client-address, so no node sends it packets with a client's address.
 func (p *planner) omitForwarders(vpcs []plan.VPC) {
 	for i := range vpcs {
 		if len(vpcs[i].Forwarders) > 0 && p.returnsReplies != nil && !p.returnsReplies() {

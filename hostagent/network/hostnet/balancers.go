@@ -12,13 +12,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// balance runs a load balancer's node until ctx ends.
+// serveBalancer runs a load balancer node until ctx ends.
 func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 	node := n.cfg.Set.Item("nat/" + eni).GetNat()
 	id := node.GetId()
 	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
-		return nil // it is started again in a moment
+		return nil // the node's namespace is not ready; the service is restarted shortly
 	}
+
 	defer n.cfg.ReportNode(eni, nil)
 	return balancer.Run(ctx, balancer.Config{
 		ID: id, Dir: balancer.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log,
@@ -29,7 +30,8 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 		Measured:    n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {
-			if now := n.cfg.Set.Item("nat/" + eni).GetNat(); now.GetBalancer() != nil { // the last lines come after the assignment ends
+			// Keep the old value for the last lines, which arrive after the node is unassigned.
+			if now := n.cfg.Set.Item("nat/" + eni).GetNat(); now.GetBalancer() != nil {
 				node = now
 			}
 			if token := node.GetBalancer().GetLogTokens()[strings.ReplaceAll(folder, "-", "_")]; token != "" {
@@ -40,7 +42,8 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 	})
 }
 
-// openToAll puts an interface into a group that allows everything. A network load balancer need not have security groups.
+// addAllowAllGroup puts an interface into a new security group that allows all traffic. It is for network load
+// balancers, which need not have security groups.
 func openToAll(v *plan.VPC, i *plan.Interface) {
 	all := []plan.Rule{{ID: "open", Protocol: plan.ProtocolAll, CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}}
 	if len(i.IPv6) > 0 {

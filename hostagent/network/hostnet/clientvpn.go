@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// clientVPN reads a VPN server for the plan. It returns nil for nil.
+// clientVPN converts a VPN server to its form in the network plan. It returns nil if v is nil.
 func (r *reader) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
 	if v == nil {
 		return nil
@@ -23,6 +23,7 @@ func (r *reader) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
 		}
 		return out
 	}
+
 	return &plan.ClientVPN{
 		Address: r.addr(v.Id, v.Address), TCP: v.Protocol == "tcp", Port: int(v.Port), Clients: r.prefix(v.Id, v.Clients),
 		Routes: prefixes(v.Routes), Authorized: prefixes(v.Authorized),
@@ -33,24 +34,27 @@ func (r *reader) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
 func (n *Network) serveVPN(ctx context.Context, vpc, eni string) error {
 	node := n.cfg.Set.Item("nat/" + eni).GetNat()
 	if works, _ := n.kernel.NATState(vpc, eni); !works || node.GetClientVpn() == nil {
-		return nil // the service is restarted shortly
+		return nil // the server's namespace is not ready; the service is restarted shortly
 	}
+
 	server := clientvpn.New(clientvpn.Config{
 		ID: node.Id, Dir: clientvpn.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log, Measured: n.cfg.Measured,
 		Wanted:      func() *agentpb.ClientVPN { return n.cfg.Set.Item("nat/" + eni).GetNat().GetClientVpn() },
 		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 	})
-	if pool := n.cfg.announced(); pool.IsValid() { // the address may have come from another host
+
+	if pool := n.cfg.announced(); pool.IsValid() { // the address may have moved here from another host
 		go announce(&agentpb.Boot{Interfaces: []*agentpb.Interface{{PublicIp: node.ClientVpn.Address}}}, pool)
 	}
+
 	n.vpns.Store(eni, server)
 	defer n.vpns.Delete(eni)
 	defer n.cfg.ReportNode(eni, nil)
 	return server.Run(ctx)
 }
 
-// sweepVPNs ends the VPN servers that are neither assigned nor among the wanted services.
+// sweepVPNs stops the VPN servers that are neither assigned to this host nor among the wanted services.
 func (n *Network) sweepVPNs(wanted map[string]func(context.Context) error) {
 	err := clientvpn.Sweep(n.cfg.RunDir, func(eni string) bool {
 		return n.cfg.Set.Item("nat/"+eni).GetNat().GetClientVpn() != nil || wanted["vpn/"+eni] != nil
@@ -60,7 +64,7 @@ func (n *Network) sweepVPNs(wanted map[string]func(context.Context) error) {
 	}
 }
 
-// VPNConnections ends some connections of a VPN server on this host, and lists all.
+// VPNConnections terminates the requested connections of a VPN server on this host, and lists all of its connections.
 func (n *Network) VPNConnections(in *agentpb.VPNConnections) (*agentpb.VPNConnectionList, error) {
 	server, ok := n.vpns.Load(in.InterfaceId)
 	if !ok {
@@ -69,12 +73,12 @@ func (n *Network) VPNConnections(in *agentpb.VPNConnections) (*agentpb.VPNConnec
 	return server.(*clientvpn.Server).Connections(in.Terminate)
 }
 
-// VPNConnections returns none: nothing listens.
+// VPNConnections returns an empty list, because a simulated host runs no VPN server.
 func (n *Simulated) VPNConnections(*agentpb.VPNConnections) (*agentpb.VPNConnectionList, error) {
 	return &agentpb.VPNConnectionList{}, nil
 }
 
-// addLoggedVPNs adds the interfaces of the VPN servers that a flow log is about.
+// addLoggedVPNs adds the interfaces of the VPN servers that a flow log covers.
 func addLoggedVPNs(byVPC map[string][]flowlog.Interface, set *assigned.Set, f *agentpb.FlowLog) {
 	for _, node := range set.NATs() {
 		v, n := node.GetClientVpn(), node.GetInterface()

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// newSpeaker prepares what announces the host's routes to guests by BGP.
+// newSpeaker creates the BGP speaker, which announces the routes to this host's guests.
 func newSpeaker(c *Config) *bgp.Speaker {
 	return bgp.New(bgp.Config{
 		Settings: c.BGP, RunDir: c.RunDir, RouterID: c.routerID, Changed: c.edgeChanged, Log: c.Log,
@@ -19,13 +19,15 @@ func newSpeaker(c *Config) *bgp.Speaker {
 	})
 }
 
+// edgeChanged makes the host report its status, because the result of Edge has changed.
 func (c *Config) edgeChanged() {
 	if c.StatusChanged != nil {
 		c.StatusChanged()
 	}
 }
 
-// routerID is the address by which an IPv4 peer knows this host. A host without one gets an ID in 10.0.0.0/8 from its own.
+// routerID returns the BGP router ID: the source address that this host uses to reach an IPv4 peer. Without such a
+// peer, it derives an ID in 10.0.0.0/8 from the host's ID.
 func (c *Config) routerID() netip.Addr {
 	for _, p := range c.BGP.Peers {
 		if source := kernel.SourceFor(p.Address); source.Is4() {
@@ -47,7 +49,7 @@ func (n *Network) Edge() *agentpb.EdgeStatus {
 	return out
 }
 
-// Edge describes a simulated host, which runs no BIRD.
+// Edge describes a simulated host, which runs no BGP daemon.
 func (n *Simulated) Edge() *agentpb.EdgeStatus {
 	out := &agentpb.EdgeStatus{}
 	if len(n.cfg.BGP.Peers) > 0 {

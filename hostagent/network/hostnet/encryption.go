@@ -17,14 +17,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// mostSilent bounds the hosts that an EncryptionStatus names.
+// maxSilentPeers limits how many unresponsive hosts an EncryptionStatus lists.
 const mostSilent = 32
 
 func assignedEncryption(set *assigned.Set) *agentpb.Encryption {
 	return set.Item("encryption/all").GetEncryption()
 }
 
-// encryptionInput converts the assignment, which may be nil.
+// encryptionInput converts the encryption settings from the control plane, which may be nil, to their form in the
+// network plan.
 func (c *Config) encryptionInput(e *agentpb.Encryption) plan.Encryption {
 	out := plan.Encryption{Underlay: c.Underlay, Port: c.WireGuardPort, Send: e.GetSend(), Accept: e.GetAccept(), Probe: e.GetProbe()}
 	for _, p := range e.GetPeers() {
@@ -32,6 +33,7 @@ func (c *Config) encryptionInput(e *agentpb.Encryption) plan.Encryption {
 		if err != nil || !underlay.Is4() || underlay == c.Underlay || p.HostId == c.HostID {
 			continue
 		}
+
 		peer := plan.EncryptedPeer{ID: p.HostId, Underlay: underlay, TunnelPort: int(p.TunnelPort), Keys: map[int64]plan.PeerKey{}}
 		for _, k := range p.Keys {
 			peer.Keys[k.Generation] = plan.PeerKey{Public: k.PublicKey, Port: int(k.Port)}
@@ -41,35 +43,38 @@ func (c *Config) encryptionInput(e *agentpb.Encryption) plan.Encryption {
 	return out
 }
 
-// encryption is the outcome of the last attempt to apply the assigned encryption.
+// encryptionState is the outcome of the last attempt to set up the WireGuard tunnels between hosts.
 type encryption struct {
-	recheck bool // a full check is due; only the goroutine that applies uses this
+	recheck bool // a full check is due; guarded by Network.applying
 
 	mu    sync.Mutex
-	tried *agentpb.Encryption
+	tried *agentpb.Encryption // the settings of the last attempt
 	err   error
-	step  int64 // the last one that is in force, with the host's filter
-	mtu   int   // of guests; 0 without encryption
+	step  int64 // the last rollout step that both the tunnels and the host's firewall have applied
+	mtu   int   // the guests' MTU; 0 without encryption
 }
 
-// applyEncryption applies the assigned encryption if it has changed, or if everything is being checked. It runs before
-// the plan is applied, so a new tunnel never sends in the clear.
+// applyEncryption applies the assigned encryption if it has changed, or during a full check. It runs before the network
+// plan is applied, so a new tunnel never sends unencrypted traffic.
 func (n *Network) applyEncryption(ctx context.Context, want *agentpb.Encryption) {
 	s := &n.encryption
 	if want == s.tried && !s.recheck { // only this goroutine writes tried
 		return
 	}
+
 	s.recheck = false
 	err := n.kernel.ApplyEncryption(ctx, n.cfg.encryptionInput(want))
 	if err != nil && ctx.Err() == nil {
 		n.cfg.Log.Error("cannot set up encrypted tunnels", "host_id", n.cfg.HostID, "err", err)
 	}
+
 	mtu := 0
 	if want.GetSend() != 0 {
 		if underlay, err := kernel.UnderlayMTU(n.cfg.Underlay); err == nil {
 			mtu = plan.EncryptedMTU(underlay)
 		}
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if want != s.tried {
@@ -78,7 +83,8 @@ func (n *Network) applyEncryption(ctx context.Context, want *agentpb.Encryption)
 	s.tried, s.err, s.mtu = want, err, mtu
 }
 
-// confirmEncryption is called when the host's filter admits what the applied encryption accepts.
+// confirmEncryption reports the current rollout step as complete. It is called once the host's firewall matches the
+// applied encryption settings.
 func (n *Network) confirmEncryption() {
 	s := &n.encryption
 	s.mu.Lock()
@@ -89,7 +95,8 @@ func (n *Network) confirmEncryption() {
 	}
 }
 
-// encryptedMTU is the largest guest MTU that crosses an encrypted tunnel in one piece, or 0 without encryption.
+// encryptedMTU is the largest guest MTU that crosses an encrypted tunnel without fragmentation, or 0 without
+// encryption.
 func (n *Network) encryptedMTU() int {
 	n.encryption.mu.Lock()
 	defer n.encryption.mu.Unlock()
@@ -102,6 +109,7 @@ func (n *Network) Encryption() *agentpb.EncryptionStatus {
 	if want == nil {
 		return nil
 	}
+
 	n.encryption.mu.Lock()
 	step, err := n.encryption.step, n.encryption.err
 	n.encryption.mu.Unlock()
@@ -114,6 +122,7 @@ func (n *Network) Encryption() *agentpb.EncryptionStatus {
 		k := state.Keys[generation]
 		out.Keys = append(out.Keys, &agentpb.TunnelKey{Generation: generation, PublicKey: k.Public, Port: int32(k.Port)})
 	}
+
 	if err != nil {
 		out.Problem = err.Error()
 	} else if readErr != nil {

@@ -11,22 +11,22 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// surroundings are what the network plan needs to know of the host beside Mica.
+// environment holds the facts about the host that the network plan needs and that do not come from the control plane.
 type surroundings struct {
 	looked   time.Time
-	uplinks  []string
-	address  netip.Addr
-	poolLink string       // the device to the network that the public pool is a range of
-	storage  []netip.Addr // who has the host's images and volumes
-	unlocked bool         // bridges hold no port to its MAC: rules do
-	mixed    bool         // filters cannot tell tunnels apart
+	uplinks  []string     // the network devices that lead out of the host
+	address  netip.Addr   // the host's own address on an uplink
+	poolLink string       // the device on the LAN that contains the public pool
+	storage  []netip.Addr // the file servers that hold the host's images, volumes and data
+	unlocked bool         // the kernel cannot lock a bridge port to a MAC address, so firewall rules check it
+	mixed    bool         // firewall rules cannot match a VXLAN packet's network ID (VNI)
 	outside6 plan.Outside6
 
-	carriedMTU int
-	throttled  []netip.Prefix
+	carriedMTU int            // the largest guest packet that reaches other hosts without fragmentation
+	throttled  []netip.Prefix // addresses that may open no new outside connections
 }
 
-// describe completes the plan's input with what is not assigned.
+// addTo adds the environment and the operator's settings to the plan's input.
 func (s surroundings) describe(input *plan.Host, c *Config) {
 	input.Underlay, input.MTU, input.GuestReach, input.TunnelPort = c.Underlay, max(c.MTU, c.LinkMTU), c.GuestReach, c.TunnelPort
 	input.Uplinks, input.Address, input.PoolLink = s.uplinks, s.address, s.poolLink
@@ -36,34 +36,38 @@ func (s surroundings) describe(input *plan.Host, c *Config) {
 	input.CarriedMTU, input.Throttled = s.carriedMTU, s.throttled
 }
 
-// lookAround is for each plan. The host's routes are as many as its public addresses, so they are not gone through at each launch: a VPN that comes or
-// goes is noticed when the kernel is compared with the plan as a whole.
+// refreshEnvironment rereads the host's environment, unless it was read recently. It is called for each plan, but the
+// host has a route for every public address, so reading them at each launch would be slow. A change, such as a VPN that
+// connects, is noticed by the next full check.
 func (n *Network) lookAround() error {
 	if time.Since(n.around.looked) <= resyncNetwork/2 {
 		return nil
 	}
+
 	uplinks, address, err := kernel.Uplinks()
 	if err != nil {
 		return err
 	}
 	s := surroundings{looked: time.Now(), uplinks: uplinks, address: address, poolLink: n.around.poolLink, storage: n.cfg.storage()}
+
 	if n.cfg.PoolOnLAN {
 		link, err := kernel.LinkOf(n.cfg.PublicPool)
 		if err == nil {
 			s.poolLink = link
-		} else if s.poolLink == "" && n.around.looked.IsZero() { // else it was there, and comes back
+		} else if s.poolLink == "" && n.around.looked.IsZero() { // warn only at startup; a device that disappears later is expected to return
 			n.cfg.Log.Warn("public addresses are not reachable from the LAN", "err", err)
 		}
 	}
+
 	s.outside6 = n.lookOutside6(uplinks)
-	locks, _ := kernel.LocksPorts() // what is not known is done by rules
+	locks, _ := kernel.LocksPorts() // if support is unknown, firewall rules do the check
 	s.unlocked, s.mixed = !locks, !kernel.ReadsVNI()
 	s.carriedMTU = n.carriedMTU()
 	n.around = s
 	return nil
 }
 
-// carriedMTU returns the size of the largest packet of a guest that reaches other hosts in one piece.
+// carriedMTU returns the size of the largest guest packet that reaches other hosts without fragmentation.
 func (n *Network) carriedMTU() int {
 	if !n.cfg.Underlay.IsValid() {
 		return plan.JumboMTU
@@ -79,15 +83,17 @@ func (n *Network) carriedMTU() int {
 	return mtu - plan.TunnelOverhead
 }
 
+// These patterns find IP addresses in a mount's source and options.
 var (
 	ipv4 = regexp.MustCompile(`\b[0-9]{1,3}(\.[0-9]{1,3}){3}\b`)
 	// A mount has an IPv6 address in brackets in its source, or as the value of an option such as addr.
 	ipv6 = regexp.MustCompile(`[\[=]([0-9a-fA-F]{0,4}(?::[0-9a-fA-F]{0,4}){2,7})`)
 )
 
-// storageServers are the machines that have a folder, if it is on theirs: what the mount names of
-// them. mounts is /proc/self/mountinfo.
+// storageServers returns the addresses of the file servers behind the mount that contains folder. It returns none for a
+// local file system. mounts is the content of /proc/self/mountinfo.
 func storageServers(mounts, folder string) (out []netip.Addr) {
+	// Find the longest mount point that contains the folder.
 	best, on := -1, ""
 	for line := range strings.Lines(mounts) {
 		place, what, _ := strings.Cut(line, " - ") // the type, the source, and options follow
@@ -95,10 +101,12 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 		if len(f) < 5 {
 			continue
 		}
-		if at := strings.TrimSuffix(f[4], "/"); len(at) >= best && strings.HasPrefix(folder+"/", at+"/") { // the last one is on top
+		// A later mount hides an earlier mount at the same path.
+		if at := strings.TrimSuffix(f[4], "/"); len(at) >= best && strings.HasPrefix(folder+"/", at+"/") {
 			best, on = len(at), what
 		}
 	}
+
 	found := ipv4.FindAllString(on, -1)
 	for _, m := range ipv6.FindAllStringSubmatch(on, -1) {
 		found = append(found, m[1])
@@ -111,14 +119,14 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 	return out
 }
 
-// storage are the servers of this host's images, volumes and data.
+// storage returns the addresses of the file servers that hold this host's images, volumes and data.
 func (c *Config) storage() (out []netip.Addr) {
 	mounts, err := os.ReadFile("/proc/self/mountinfo")
 	if err != nil {
 		return nil
 	}
 	for _, folder := range []string{c.DataDir, c.StorageDir} {
-		if folder != "" { // which is not looked at: its server may hang
+		if folder != "" { // never access the folder itself, because its server may hang
 			out = append(out, storageServers(string(mounts), folder)...)
 		}
 	}

@@ -15,11 +15,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// lookAtFlows is how often the counters of connections are read: records' times are no
-// more exact.
+// flowPollInterval is how often the kernel's connection counters are read. It is also the precision of the times in
+// flow log records.
 const lookAtFlows = 5 * time.Second
 
-// flowLogs are the flow logs of each VPC, with the interfaces here that they are about.
+// flowLogs returns the flow logs of each VPC, with the interfaces on this host that they cover.
 func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 	out := map[string][]flowlog.Log{}
 	set.Each("flowlog/", func(item *agentpb.Item) {
@@ -34,6 +34,7 @@ func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 			}
 		})
 		addLoggedVPNs(byVPC, set, f)
+
 		for vpc, nics := range byVPC {
 			out[vpc] = append(out[vpc], flowlog.Log{
 				ID: f.Id, Folder: f.Folder, Traffic: f.Traffic, Format: f.Format, Interval: time.Duration(f.IntervalS) * time.Second,
@@ -44,9 +45,11 @@ func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 	return out
 }
 
+// loggedInterface converts a guest's interface to the form that package flowlog needs.
 func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) flowlog.Interface {
 	m := b.GetMetadata()
 	i := flowlog.Interface{ID: n.Id, Account: m.GetAccount(), VPC: n.VpcId, Subnet: n.SubnetId, Instance: b.InstanceId, Region: m.GetRegion(), ZoneID: m.GetZoneId()}
+
 	add := func(s string) {
 		if a, err := netip.ParseAddr(s); err == nil {
 			i.Addresses = append(i.Addresses, a)
@@ -56,6 +59,7 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 	if len(i.Addresses) > 0 {
 		i.Primary = i.Addresses[0]
 	}
+
 	for _, s := range n.Secondary {
 		add(s.PrivateIp)
 	}
@@ -67,6 +71,7 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 			i.Prefixes = append(i.Prefixes, p)
 		}
 	}
+
 	for _, c := range slices.Concat(set.VPC(n.VpcId).GetCidrs(), set.VPC(n.VpcId).GetIpv6Cidrs()) {
 		if p, err := netip.ParsePrefix(c); err == nil {
 			i.VPCs = append(i.VPCs, p)
@@ -75,11 +80,13 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 	return i
 }
 
-// logFlows writes a VPC's flow logs until ctx ends. What was gathered by then is written
-// too: the agent that comes next begins with what flows then.
+// logFlows writes a VPC's flow logs until ctx ends. It then writes the unfinished records too, because the next agent
+// counts only the traffic after its own start.
 func (n *Network) logFlows(ctx context.Context, vpcID string) error {
-	var mu sync.Mutex // of r
+	var mu sync.Mutex // guards r
 	r := flowlog.NewRecorder()
+
+	// poll reads the counters and writes the finished records, or all records.
 	look := func(all bool) error {
 		flows, err := n.kernel.FlowTable(vpcID)
 		mu.Lock()
@@ -90,6 +97,7 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 		}
 		files = append(files, r.Roll(now, all)...)
 		mu.Unlock()
+
 		for _, f := range files {
 			if err := f.Write(filepath.Join(n.cfg.DataDir, "flow-logs")); err != nil {
 				n.cfg.Log.Error("flow log records were lost", "vpc_id", vpcID, "err", err)
@@ -105,9 +113,13 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 		}
 		return err
 	}
+
 	if err := look(false); err != nil {
 		return err
 	}
+
+	// Polling would miss rejected packets and the last traffic of closed connections, so the kernel reports those as
+	// events.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	locked := func(fn func()) { mu.Lock(); defer mu.Unlock(); fn() }
@@ -120,6 +132,7 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 			Lost:     func() { locked(r.Lost) },
 		})
 	}()
+
 	tick := time.NewTicker(lookAtFlows)
 	defer tick.Stop()
 	for ctx.Err() == nil {
@@ -131,7 +144,8 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 			}
 		}
 	}
+
 	err := <-watched
-	_ = look(true) // the namespace may be gone: what was gathered is written all the same
+	_ = look(true) // the namespace may be gone, but the collected records are still written
 	return err
 }

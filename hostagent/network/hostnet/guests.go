@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guests answers the services' questions from the assignments.
+// guests looks up guests and VPCs in the host's assignments, for the metadata, DHCP and DNS services.
 type guests struct{ set *assigned.Set }
 
 // Boot implements imds.Guests.
@@ -36,7 +36,7 @@ func (g guests) InterfaceAt(vpcID string, a netip.Addr) string {
 	return interfaces[vpcID+"/"+netip.PrefixFrom(a, plan.DelegatedBits).Masked().String()]
 }
 
-// names answers the resolver's.
+// dnsSource adapts guests for the DNS resolver, which reads interface names incrementally instead of with the VPC.
 type names struct{ guests }
 
 // VPC implements dns.VPCs.

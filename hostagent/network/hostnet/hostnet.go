@@ -1,5 +1,6 @@
-// Package hostnet keeps a host's network as its assignments say: the kernel's objects, and in each
-// VPC's namespace the services that guests use. Simulated stands in for it on a simulated host.
+// Package hostnet keeps a host's network in line with its assignments, the desired state that the control plane sends.
+// It maintains the kernel's namespaces, devices and firewall rules, and runs the services that guests use in each VPC's
+// network namespace. Simulated replaces Network on a simulated host.
 package hostnet
 
 import (
@@ -34,15 +35,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// resyncNetwork is how often the kernel is compared with the plan without a hint: what
-// somebody deleted by hand is back by then.
+// fullCheckInterval is how often the whole kernel state is compared with the plan, even if nothing has changed. This
+// restores anything that was deleted by hand.
 const resyncNetwork = 10 * time.Second
 
-// interfacesALook is by how many interfaces of its VPCs that takes as long once more.
+// interfacesPerInterval scales the time between full checks: it is one fullCheckInterval for each this many interfaces.
 const interfacesALook = 2000
 
-// Network is the real network of a host: it keeps the kernel as planned from the
-// assignments, and in each VPC's namespace the metadata, DHCP and DNS services.
+// Network is the network of a real host. It computes a plan from the assignments and applies it to the kernel. It also
+// runs the metadata, DHCP, DNS and time services in each VPC's network namespace.
 type Network struct {
 	cfg      Config
 	kernel   *kernel.Kernel
@@ -54,23 +55,23 @@ type Network struct {
 	api      *api.Server
 	speaker  *bgp.Speaker
 	wake     chan struct{}
-	applying sync.Mutex   // one Apply at a time; a second sees the newest assignments
-	around   surroundings // of who applies, as are the next three
+	applying sync.Mutex   // serializes apply; a waiting call then sees the newest assignments
+	around   surroundings // guarded by applying, as are plans and lans
 	plans    planner
 	lans     appliedLANs
-	next     time.Time // when all is looked at again; of Run
-	missed   prometheus.Counter
-	vpns     sync.Map // the running *clientvpn.Server of each interface
+	next     time.Time          // used only by Run
+	missed   prometheus.Counter // counts the changes that incremental updates missed
+	vpns     sync.Map           // the running *clientvpn.Server of each interface
 
-	outside6  atomic.Pointer[outside6] // nil before the first look
-	throttled atomic.Pointer[[]netip.Prefix]
+	outside6  atomic.Pointer[outside6]       // the host's IPv6 uplink; nil until it is first read
+	throttled atomic.Pointer[[]netip.Prefix] // addresses that may open no new outside connections
 
 	encryption encryption
 
 	mu       sync.Mutex
-	applied  uint64 // the assignments' revision that the kernel has
+	applied  uint64 // the revision of the assignments that the kernel has
 	services map[string]*service
-	ctx      context.Context // of Run; nil before
+	ctx      context.Context // Run's context; nil before Run
 }
 
 // New prepares the network of a real host. Nothing is changed before Run or Apply.
@@ -78,11 +79,13 @@ func New(cfg Config) (*Network, error) {
 	n := &Network{cfg: cfg, kernel: cfg.Kernel, wake: make(chan struct{}, 1), services: map[string]*service{}, holders: holders{guests: guests{cfg.Set}}}
 	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6, returnsReplies: kernel.ReturnsReplies}
 	n.speaker = newSpeaker(&n.cfg)
+
 	n.missed = metrics.Missed(cfg.Metrics)
 	counted := metrics.NewServices(cfg.Metrics)
 	n.api = api.New(api.Config{
 		Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Trust: cfg.Servers.Trust, Log: cfg.Log,
 	})
+
 	var err error
 	n.imds, err = imds.New(imds.Config{
 		Guests: &n.holders, InNamespace: n.kernel.InNamespace, Dir: filepath.Join(cfg.DataDir, "agent"), Step: cfg.Step, Answered: counted.IMDS, Log: cfg.Log,
@@ -91,6 +94,7 @@ func New(cfg Config) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	n.dhcp = dhcp.New(dhcp.Config{
 		Guests: guests{cfg.Set}, Boots: guests{cfg.Set}.Boots, InNamespace: n.kernel.InNamespace,
 		Step: cfg.Step, Answered: counted.DHCP, MTU: cfg.MTU, MaxMTU: n.encryptedMTU, Log: cfg.Log,
@@ -103,7 +107,7 @@ func New(cfg Config) (*Network, error) {
 	return n, nil
 }
 
-// Changed says that the assignments have changed.
+// Changed tells Run that the assignments have changed.
 func (n *Network) Changed() {
 	select {
 	case n.wake <- struct{}{}:
@@ -138,17 +142,18 @@ func (n *Network) Run(ctx context.Context) {
 	}
 }
 
-// pause is how long it is until the next look at the whole: longer with thousands of interfaces, as that costs by them.
+// fullCheckDelay returns the time until the next full check. It is longer with thousands of interfaces, because the
+// cost of a check grows with their number.
 func (n *Network) pause() time.Duration {
 	return resyncNetwork * time.Duration(max(1, n.cfg.Set.Interfaces()/interfacesALook))
 }
 
-// serveAtOnce serves in the namespaces that the agent before this one has left. Guests wait for
-// that, and the look at the whole kernel takes long on a host with many. Where something is
-// not as planned a service fails, and is started again.
+// resumeServices starts the services in the namespaces that the previous agent left behind. It does not wait for the
+// first full check, which is slow on a host with many guests. If a namespace does not match the plan, its services fail
+// and are restarted.
 func (n *Network) serveAtOnce() {
 	found := n.cfg.Set.Index()
-	input, _ := networkInput(n.cfg.Set, n.cfg.Prefix, n.cfg.PublicPool, n.cfg.Over) // apply tells of errors
+	input, _ := networkInput(n.cfg.Set, n.cfg.Prefix, n.cfg.PublicPool, n.cfg.Over) // apply logs the errors later
 	input.VPCs = slices.DeleteFunc(input.VPCs, func(v plan.VPC) bool {
 		return n.kernel.InNamespace(v.ID, func() error { return nil }) != nil
 	})
@@ -156,12 +161,12 @@ func (n *Network) serveAtOnce() {
 	n.serve(n.wanted(input))
 }
 
-// gather is how long changes gather before they are applied: those of many launches come
-// in a burst, and those of one would hold up the making of its own tap.
+// debounceDelay is how long changes are collected before they are applied. Many launches arrive in a burst, and
+// applying a single launch immediately would delay the creation of its own tap device.
 const gather = 20 * time.Millisecond
 
-// due waits until the kernel is to be compared with the plan again: as a whole, or, after a change,
-// where the plan differs from the last one.
+// waitForWork waits until the plan must be applied again. It returns true if a full check is due, and false if the
+// assignments have changed or ctx has ended.
 func (n *Network) due(ctx context.Context) (all bool) {
 	tick := time.NewTimer(time.Until(n.next))
 	defer tick.Stop()
@@ -173,32 +178,38 @@ func (n *Network) due(ctx context.Context) (all bool) {
 			return true
 		case <-n.wake:
 		}
+
 		if !backoff.Sleep(ctx, gather) {
 			return false
 		}
-		if !n.current() { // else a boot has done it meanwhile
+		if !n.current() { // a starting guest may have applied the change in the meantime
 			return false
 		}
 	}
 }
 
-// current says whether the kernel has what the assignments say now.
+// upToDate reports whether the kernel has the current revision of the assignments.
 func (n *Network) current() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.applied > 0 && n.applied == n.cfg.Set.Revision()
 }
 
-// apply makes the kernel what the assignments say now: what changed in them, and then, if all is to be looked at, the whole.
+// apply brings the kernel in line with the current assignments. It applies only the changes, if that is possible. If
+// all is true, it then also compares the whole kernel state with a full plan.
 func (n *Network) apply(ctx context.Context, all bool) error {
 	n.applying.Lock()
 	defer n.applying.Unlock()
+
 	if err := n.lookAround(); err != nil {
 		return err
 	}
 	n.around.throttled = n.throttledAddresses()
 	n.lans.valid = n.lans.valid && !all
 	n.encryption.recheck = n.encryption.recheck || all
+
+	// First try an incremental update, which plans only the changed part of the assignments. The kernel package refuses
+	// a change that needs a full plan.
 	amended := false
 	v := n.cfg.Set.Look(all)
 	s, err := n.plans.next(v, n.around)
@@ -212,10 +223,13 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 			s, err = n.plans.next(v, n.around)
 		}
 	}
+
+	// Planning failed, so the next attempt must start from a full plan.
 	if s.all == nil {
 		n.cfg.Set.Unshare()
 		return err
 	}
+
 	if amended {
 		n.judge(s.all.desired)
 	}
@@ -227,6 +241,8 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	})
 }
 
+// applyDelta applies the difference between two partial plans, and then ends the connections that are no longer
+// allowed.
 func (n *Network) amend(ctx context.Context, s step) error {
 	err := n.kernel.Amend(ctx, s.was.desired, s.is.desired)
 	if errors.Is(err, kernel.ErrWhole) {
@@ -235,7 +251,8 @@ func (n *Network) amend(ctx context.Context, s step) error {
 	return errors.Join(err, n.kernel.EndRevoked())
 }
 
-// judge compares what differences have made of the plan with one that is made of the whole. Applying that mends what they missed.
+// reportMissedChanges compares the incrementally updated plan with a new full plan. Any difference is a bug, so it is
+// counted and logged. Applying the full plan then repairs it.
 func (n *Network) judge(d plan.Desired) {
 	for _, what := range n.kernel.Missed(d) {
 		n.missed.Inc()
@@ -243,19 +260,22 @@ func (n *Network) judge(d plan.Desired) {
 	}
 }
 
-// enforce puts a plan of a view into force, with what is served in its VPCs.
+// enforce applies a plan by calling do. It stops the obsolete services before that, and starts the new services
+// afterwards.
 func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do func() error) error {
 	for _, err := range p.errs {
 		n.cfg.Log.Error("cannot parse an assignment", "host_id", n.cfg.HostID, "err", err)
 	}
+
 	wanted := n.wanted(p.input)
-	n.stopServices(wanted) // before what they listen on goes
+	n.stopServices(wanted) // before the devices that they listen on are removed
 	if err := balancer.Sweep(n.cfg.RunDir, func(eni string) bool {
 		return n.cfg.Set.Item("nat/"+eni).GetNat().GetBalancer() != nil || wanted["balancer/"+eni] != nil
 	}); err != nil {
 		n.cfg.Log.Warn("cannot stop a load balancer node", "err", err)
 	}
 	n.sweepVPNs(wanted)
+
 	failpoint.Hit("network.before")
 	n.applyEncryption(ctx, assignedEncryption(v.Current()))
 	err := errors.Join(n.applyLANs(ctx, p.lans), do())
@@ -264,12 +284,14 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	if errors.Is(err, kernel.ErrWhole) {
 		return err
 	}
+
 	n.holders.inForce(p.input.VPCs, v.Found, n.kernel.AppliedVPC)
-	n.serve(wanted) // also where one VPC failed: the others are in force
+	n.serve(wanted) // even if one VPC failed, because the others were applied
 	n.cfg.ReportNATs(NATStatuses(v.Current().NATs(), n.kernel.NATState))
 	if err != nil {
 		return err
 	}
+
 	n.confirmEncryption()
 	n.mu.Lock()
 	n.applied = v.Rev
@@ -277,8 +299,8 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	return nil
 }
 
-// Apply implements boot.Network: when it returns, a plan with the boot's interfaces is in
-// force and its VPC's services have been started.
+// Apply implements boot.Network. When it succeeds, the kernel has a plan with the guest's interfaces, and the services
+// of its VPCs have been started.
 func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 	for _, i := range b.Interfaces {
 		if n.cfg.Set.VPC(i.VpcId) == nil {
@@ -288,6 +310,7 @@ func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 	if n.current() {
 		return nil
 	}
+
 	err := n.apply(ctx, false)
 	for _, i := range b.Interfaces {
 		if !n.kernel.AppliedVPC(i.VpcId) {
@@ -297,7 +320,7 @@ func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 			return err
 		}
 	}
-	return nil // what failed, if anything, is another VPC
+	return nil // any error concerns another VPC
 }
 
 // Tap implements boot.Network.
@@ -334,7 +357,7 @@ func (n *Network) RemoveTap(ctx context.Context, nic boot.NIC) error {
 	return n.kernel.DeleteTap(ctx, nic.Tap)
 }
 
-// Objects lists what a boot has in the kernel, for people.
+// Objects lists the kernel objects of a guest's interfaces, for diagnostics.
 func (n *Network) Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error) {
 	var out []kernel.Object
 	for _, i := range b.Interfaces {
@@ -347,17 +370,17 @@ func (n *Network) Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object
 	return out, nil
 }
 
-// Probe sends one packet in an interface's place.
+// Probe sends one test packet as if it came from a guest's interface.
 func (n *Network) Probe(ctx context.Context, p probe.Packet) (probe.Result, error) {
 	return n.kernel.Probe(ctx, p)
 }
 
-// Watch looks out for a probe that is sent elsewhere.
+// Watch starts to watch an interface for a test packet that is sent from elsewhere.
 func (n *Network) Watch(ctx context.Context, w probe.Watch) (Watching, error) {
 	return n.kernel.Watch(ctx, w)
 }
 
-// Leases says what DHCP gives each of a boot's interfaces, for people.
+// Leases describes what DHCP gives each of a guest's interfaces, for people to read.
 func (n *Network) Leases(b *agentpb.Boot) []string {
 	var out []string
 	for _, i := range b.Interfaces {
@@ -365,12 +388,14 @@ func (n *Network) Leases(b *agentpb.Boot) []string {
 			out = append(out, n.describeLAN(i))
 			continue
 		}
+
 		mac, err := net.ParseMAC(i.Mac)
 		if err != nil {
 			continue
 		}
 		seg := dhcp.Segment{VPCID: i.VpcId, SubnetID: i.SubnetId, Device: plan.BridgeName(i.SubnetId)}
 		out = append(out, fmt.Sprintf("%s %s", i.Id, n.dhcp.Lease(seg, mac)))
+
 		for _, s := range n.cfg.Set.VPC(i.VpcId).AllSubnets() {
 			if block, err := netip.ParsePrefix(s.Ipv6Cidr); err == nil && s.Id == i.SubnetId {
 				seg6 := dhcp.Segment6{Segment: seg, CIDR: block, Router: plan.RouterLinkLocal}
@@ -381,21 +406,22 @@ func (n *Network) Leases(b *agentpb.Boot) []string {
 	return out
 }
 
-// connecting is how long a guest may take to answer a connection of an instance connect endpoint's.
+// dialTimeout is how long a guest may take to accept a connection from an Instance Connect endpoint.
 const connecting = 8 * time.Second
 
-// DialFrom connects to a guest from an instance connect endpoint that is here.
+// DialFrom connects to a guest from the network namespace of an Instance Connect endpoint on this host.
 func (n *Network) DialFrom(ctx context.Context, eni string, to netip.AddrPort) (c net.Conn, err error) {
 	err = n.kernel.AtEndpoint(eni, func() error {
 		d := net.Dialer{Timeout: connecting}
 		d.SetMultipathTCP(false)
-		c, err = d.DialContext(ctx, "tcp4", to.String()) // an address: no goroutine of the dialer's, which would be elsewhere
+		// With a literal address, the dialer starts no goroutine, which would run outside the namespace.
+		c, err = d.DialContext(ctx, "tcp4", to.String())
 		return err
 	})
 	return c, err
 }
 
-// Watching is a probe that is looked out for.
+// ProbeWatch is a running watch for a test packet. See Network.Watch.
 type Watching interface {
 	End(ctx context.Context, sourcePort int) (probe.WatchResult, error)
 	Close()

@@ -15,15 +15,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Input makes the network plan's input of what is assigned to a host, by key, as an
-// agent does that has ended none of it. What cannot be read is an error of its own.
+// Input builds the network plan's input from a host's assignments, keyed by item. It assumes that no guest has stopped
+// on the host. It returns one error for each value that cannot be parsed.
 func Input(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (plan.Host, []error) {
 	return networkInput(assigned.Of(items), prefix, pool, func(*agentpb.Boot) bool { return false })
 }
 
-// networkInput makes the network plan's input from the assignments. What cannot be read
-// is left out and said: one bad row must not take the network of the others away. A boot
-// that is over has no public address here any more: another host may have it by now.
+// networkInput builds the network plan's input from the assignments. Values that cannot be parsed are left out and
+// returned as errors, because one bad value must not take down the network of other guests. A boot that has ended loses
+// its public addresses here, because another host may have them by now.
 func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func(*agentpb.Boot) bool) (plan.Host, []error) {
 	in := reader{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
 	host := plan.Host{Prefix: prefix, PublicPool: pool}
@@ -31,6 +31,8 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 		host.Members = in.members(item.GetMembers())
 		host.ACLsAtSource = item.GetMembers().GetAclsAtSource()
 	})
+
+	// VPCs, and their interfaces on other hosts.
 	var order []string
 	set.Each("vpc/", func(item *agentpb.Item) {
 		v := in.vpc(item.GetVpc())
@@ -41,6 +43,8 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			v.Remotes = append(v.Remotes, in.remote(item.GetRemote()))
 		}
 	})
+
+	// Security groups, and the prefix lists that their rules refer to.
 	groups, members := map[string]*agentpb.Group{}, set.Members()
 	set.Each("group/", func(item *agentpb.Item) {
 		g := with(item.GetGroup(), members[item.GetGroup().GetId()])
@@ -53,6 +57,8 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 	for _, v := range in.vpcs {
 		in.named(v, groups)
 	}
+
+	// The interfaces of guests.
 	set.Each("boot/", func(item *agentpb.Item) {
 		if item.Kept && over(item.GetBoot()) {
 			return
@@ -73,6 +79,9 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			}
 		}
 	})
+
+	// The interfaces of managed services. The "nat/" items also cover load balancer nodes, endpoints, VPN servers and
+	// mount targets.
 	set.Each("nat/", func(item *agentpb.Item) {
 		n := item.GetNat().GetInterface()
 		if item.GetNat().GetDeleted() {
@@ -94,13 +103,14 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			v.Interfaces = append(v.Interfaces, i)
 		}
 	})
+
 	for _, id := range order {
 		host.VPCs = append(host.VPCs, *in.vpcs[id])
 	}
 	return host, in.errs
 }
 
-// reader parses and gathers what it cannot.
+// parser converts assignments to the plan's types, and collects the errors instead of stopping at the first.
 type reader struct {
 	vpcs  map[string]*plan.VPC
 	lists map[string]plan.PrefixList
@@ -138,6 +148,7 @@ func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 	for _, l := range v.Acls {
 		out.ACLs = append(out.ACLs, r.acl(l))
 	}
+
 	for _, p := range v.Peerings {
 		x := plan.Peering{ID: p.Id, VPC: p.VpcId}
 		for _, c := range slices.Concat(p.Cidrs, p.Ipv6Cidrs) {
@@ -150,7 +161,8 @@ func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 
 func (r *reader) subnet(s *agentpb.Subnet) plan.Subnet {
 	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl, Zone: s.Zone}
-	if s.PublicRoute && len(s.Routes) == 0 { // a server that knows no other routes
+
+	if s.PublicRoute && len(s.Routes) == 0 { // an older control plane sends only this flag and no routes
 		out.Routes = []plan.SubnetRoute{plan.ToInternet()}
 	}
 	for _, t := range s.Routes {
@@ -158,6 +170,7 @@ func (r *reader) subnet(s *agentpb.Subnet) plan.Subnet {
 			out.Routes = append(out.Routes, plan.SubnetRoute{To: to, Target: t.Target})
 		}
 	}
+
 	if s.Ipv6Cidr != "" {
 		out.CIDR6 = r.prefix(s.Id, s.Ipv6Cidr)
 	}
@@ -196,7 +209,7 @@ func (r *reader) list(l *agentpb.PrefixList) plan.PrefixList {
 	return out
 }
 
-// named adds to a VPC what rules of its groups name: prefix lists, and groups of peered VPCs.
+// addReferenced adds the prefix lists and the security groups of peered VPCs that the rules of a VPC's groups refer to.
 func (r *reader) named(v *plan.VPC, groups map[string]*agentpb.Group) {
 	lists, others := map[string]bool{}, map[string]bool{}
 	for _, g := range v.Groups {
@@ -204,6 +217,7 @@ func (r *reader) named(v *plan.VPC, groups map[string]*agentpb.Group) {
 			lists[rule.PrefixList], others[rule.Group] = true, true
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(lists)) {
 		if l, ok := r.lists[id]; ok {
 			v.PrefixLists = append(v.PrefixLists, l)
@@ -234,6 +248,7 @@ func (r *reader) iface(n *agentpb.Interface) plan.Interface {
 	return out
 }
 
+// remote converts an interface that is on another host.
 func (r *reader) remote(n *agentpb.Remote) plan.Remote {
 	mac, err := net.ParseMAC(n.Mac)
 	if err != nil {
@@ -253,6 +268,7 @@ func (r *reader) group(g *agentpb.Group) plan.Group {
 	for _, m := range slices.Concat(g.Members, g.Ipv6Members) {
 		r.addMember(&out, m)
 	}
+
 	for _, p := range slices.Concat(g.Rules, g.Ipv6Rules) {
 		rule := plan.Rule{ID: p.Id, Protocol: int(p.Protocol), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1, Group: p.Group, PrefixList: p.PrefixList}
 		if p.Cidr != "" {
@@ -273,7 +289,8 @@ func (r *reader) group(g *agentpb.Group) plan.Group {
 	return out
 }
 
-// with returns a group with further members. Those of both families are in its Members.
+// withMembers returns a group with additional members. If there are any, it returns a copy that has both the IPv4 and
+// the IPv6 members in Members.
 func with(g *agentpb.Group, members []string) *agentpb.Group {
 	if len(members) == 0 {
 		return g
@@ -285,8 +302,8 @@ func with(g *agentpb.Group, members []string) *agentpb.Group {
 	return out
 }
 
-// onAnotherHost reports whether the interface of a boot is on another host: the guest has not
-// come yet, or has gone.
+// onAnotherHost reports whether a guest's interface is on another host, because the guest has not yet migrated here or
+// has already left.
 func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, over func(*agentpb.Boot) bool) bool {
 	if b.From != nil {
 		return true

@@ -21,8 +21,8 @@ func (s Settings) CheckIPv6() error {
 	return kernel.SupportsIPv6()
 }
 
-// lacksIPv6 reports whether a VPC has an IPv6 block that this host cannot serve. Such a host still runs the VPC's IPv4.
-// A check that timed out proves nothing, and must not take IPv6 away from running guests.
+// lacksIPv6 reports whether a VPC has an IPv6 block although this host does not support IPv6. Such a host still serves
+// the VPC's IPv4 traffic. A check that timed out proves nothing, and must not take IPv6 away from running guests.
 func (p *planner) lacksIPv6(vpcs []plan.VPC) bool {
 	if p.checkIPv6 == nil || !slices.ContainsFunc(vpcs, func(v plan.VPC) bool { return len(v.CIDRs6) > 0 }) {
 		return false
@@ -31,7 +31,7 @@ func (p *planner) lacksIPv6(vpcs []plan.VPC) bool {
 	return err != nil && !errors.Is(err, context.DeadlineExceeded)
 }
 
-// prefixesOf returns the IPv6 prefixes that are delegated to a boot's interfaces in a VPC.
+// prefixesOf returns the IPv6 prefixes that are delegated to a guest's interfaces in a VPC.
 func prefixesOf(b *agentpb.Boot, vpc string) (out []netip.Prefix) {
 	for _, n := range b.Interfaces {
 		for _, text := range n.Ipv6Prefixes {

@@ -14,8 +14,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// lanInput returns the local network interfaces of the guests that are on this host, and the taps of all assigned ones.
-// A guest that has not arrived or has left gets no uplink, so its MAC address is never on two hosts.
+// lanInput returns the interfaces that connect this host's guests directly to a physical LAN. It leaves out guests that
+// have not yet migrated here or have already left, so a MAC address is never on two hosts. The returned tap devices
+// include those guests' taps.
 func lanInput(set *assigned.Set, prefix string, over func(*agentpb.Boot) bool) (interfaces []plan.LANInterface, taps []string, errs []error) {
 	set.Each("boot/", func(item *agentpb.Item) {
 		b := item.GetBoot()
@@ -27,6 +28,7 @@ func lanInput(set *assigned.Set, prefix string, over func(*agentpb.Boot) bool) (
 			if b.From != nil || over(b) {
 				continue
 			}
+
 			mac, err := net.ParseMAC(n.Mac)
 			if err != nil {
 				errs = append(errs, fmt.Errorf("%s: %w", n.Id, err))
@@ -40,13 +42,13 @@ func lanInput(set *assigned.Set, prefix string, over func(*agentpb.Boot) bool) (
 
 func toLAN(l *agentpb.LAN) plan.LAN { return plan.LAN{Device: l.Device, VLAN: int(l.Vlan)} }
 
-// appliedLANs remembers the last local network interfaces that were applied without an error.
+// appliedLANs remembers the LAN interfaces that were last applied.
 type appliedLANs struct {
-	valid      bool
+	valid      bool // false after an error, and when a full check is due
 	interfaces []plan.LANInterface
 }
 
-// applyLANs applies the local network interfaces, unless they have not changed since the last full check.
+// applyLANs applies the LAN interfaces. Between full checks, it skips a list that has not changed.
 func (n *Network) applyLANs(ctx context.Context, interfaces []plan.LANInterface) error {
 	if n.lans.valid && reflect.DeepEqual(n.lans.interfaces, interfaces) {
 		return nil
@@ -56,7 +58,8 @@ func (n *Network) applyLANs(ctx context.Context, interfaces []plan.LANInterface)
 	return err
 }
 
-// announceOnLAN tells the switches where an interface is now. It repeats that, because a new port can lose its first frames.
+// announceOnLAN tells the LAN's switches that an interface is now on this host. It repeats the announcement, because a
+// new bridge port can lose its first frames.
 func (n *Network) announceOnLAN(eni string) {
 	for _, pause := range announcements {
 		time.Sleep(pause)
@@ -64,7 +67,7 @@ func (n *Network) announceOnLAN(eni string) {
 	}
 }
 
-// describeLAN says how a local network interface is connected, for people.
+// describeLAN describes how a LAN interface is connected, for people to read.
 func (n *Network) describeLAN(i *agentpb.Interface) string {
 	connection := "not applied"
 	if p, planned := n.kernel.LANPort(i.Id); planned {
@@ -73,7 +76,7 @@ func (n *Network) describeLAN(i *agentpb.Interface) string {
 	return fmt.Sprintf("%s gets its address from the LAN %s (%s)", i.Id, i.Lan.Name, connection)
 }
 
-// LANs checks the devices of the assigned LANs.
+// LANs checks the host's network device for each assigned LAN, and returns the problems and warnings.
 func (n *Network) LANs() (out []*agentpb.LANStatus) {
 	var links plan.HostLinks
 	var linksErr error
@@ -81,6 +84,7 @@ func (n *Network) LANs() (out []*agentpb.LANStatus) {
 		if out == nil {
 			links, linksErr = kernel.HostLinks()
 		}
+
 		status, lan := &agentpb.LANStatus{Id: item.GetLan().GetId()}, toLAN(item.GetLan())
 		if linksErr != nil {
 			status.Problem = "cannot list the network devices: " + linksErr.Error()

@@ -13,13 +13,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Flows returns what takes a migrating guest's connections along.
+// Flows returns the means to move a migrating guest's tracked connections to another host. Security groups are
+// stateful, so the new host needs the kernel's connection tracking entries to keep those connections open.
 func (n *Network) Flows() migrate.Flows { return flows{n.kernel, n.cfg.announced()} }
 
-// flows carries the tracked connections of a guest's interfaces.
+// flows dumps and restores the tracked connections of a guest's interfaces.
 type flows struct {
 	kernel *kernel.Kernel
-	pool   netip.Prefix // of public addresses, where neighbours ask for them by ARP
+	pool   netip.Prefix // the public pool if it is on the host's LAN, and otherwise invalid
 }
 
 // Dump implements migrate.Flows.
@@ -41,6 +42,7 @@ func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error 
 	if len(text) > 0 {
 		errs = append(errs, json.Unmarshal(text, &in))
 	}
+
 	if f.pool.IsValid() {
 		go announce(b, f.pool)
 	}
@@ -50,7 +52,7 @@ func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error 
 	return errors.Join(errs...)
 }
 
-// addressesOf returns a boot's addresses, private, public and IPv6, by VPC.
+// addressesOf returns a guest's private, public and IPv6 addresses, by VPC.
 func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 	out := map[string][]netip.Addr{}
 	for _, n := range b.Interfaces {
@@ -67,12 +69,12 @@ func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 	return out
 }
 
-// announcements are when addresses that have moved here are announced on the uplink: a
-// router may not believe the first so soon after it heard from the other host.
+// announceDelays are the pauses before each announcement of an address that has moved here. A router may ignore the
+// first announcement if it has just heard from the previous host.
 var announcements = []time.Duration{0, 1200 * time.Millisecond, 2 * time.Second}
 
-// announce tells the neighbours on the network that the pool is a range of that a boot's public
-// addresses are here.
+// announce sends gratuitous ARP on the LAN that contains the pool, so that neighbors send a guest's public traffic to
+// this host.
 func announce(b *agentpb.Boot, pool netip.Prefix) {
 	var public []netip.Addr
 	for _, n := range b.Interfaces {
@@ -80,11 +82,12 @@ func announce(b *agentpb.Boot, pool netip.Prefix) {
 			public = append(public, a)
 		}
 	}
+
 	for _, pause := range announcements {
 		time.Sleep(pause)
 		link, err := kernel.LinkOf(pool)
 		if err != nil || len(public) == 0 || kernel.Announce(link, public) != nil {
-			return // it is a courtesy: the neighbours ask again by themselves
+			return // this is only an optimization: neighbors eventually repeat their ARP requests
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addMirrors gives the host's interfaces their mirror sessions.
+// addMirrors adds the traffic mirror sessions to the interfaces whose packets they copy.
 func addMirrors(host *plan.Host, set *assigned.Set) []error {
 	var r reader
 	set.Each("mirror/", func(item *agentpb.Item) {
@@ -31,7 +31,7 @@ func addMirrors(host *plan.Host, set *assigned.Set) []error {
 
 func (r *reader) mirrorSession(s *agentpb.Mirror_Session) plan.MirrorSession {
 	out := plan.MirrorSession{ID: s.Id, VNI: int(s.Vni), Target: r.addr(s.Id, s.Target), DNS: s.Dns}
-	out.TargetMAC, _ = net.ParseMAC(s.TargetMac) // without one, packets go through the router
+	out.TargetMAC, _ = net.ParseMAC(s.TargetMac) // without a MAC address, packets go through the router
 	for _, rule := range s.Rules {
 		x := plan.MirrorRule{
 			Egress: rule.Egress, Accept: rule.Accept, Protocol: int(rule.Protocol),
@@ -39,7 +39,7 @@ func (r *reader) mirrorSession(s *agentpb.Mirror_Session) plan.MirrorSession {
 			SourcePorts: mirrorPorts(rule.SourcePorts), DestinationPorts: mirrorPorts(rule.DestinationPorts),
 		}
 		if !x.Source.IsValid() || !x.Destination.IsValid() {
-			break // the later rules could accept what this one rejects
+			break // drop the remaining rules too, because they could accept what this rule rejects
 		}
 		out.Rules = append(out.Rules, x)
 	}
@@ -53,8 +53,8 @@ func mirrorPorts(p *agentpb.Mirror_Ports) *[2]uint16 {
 	return &[2]uint16{uint16(p.From), uint16(p.To)}
 }
 
-// allowMirrored puts an interface into a group that lets it send to its targets. As on EC2, the outbound rules of its own
-// groups do not stop mirrored traffic.
+// allowMirrored puts an interface into an extra security group that lets it send to its mirror targets. As on EC2, the
+// outbound rules of its own groups do not stop mirrored traffic.
 func allowMirrored(v *plan.VPC, i *plan.Interface) {
 	g := plan.Group{ID: "sg-" + strings.TrimPrefix(i.ID, "eni-")}
 	for _, s := range i.Mirrors {

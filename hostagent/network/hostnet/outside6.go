@@ -12,22 +12,22 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Outside6Settings are what the operator says about IPv6 to the outside.
+// Outside6Settings are the operator's settings for IPv6 traffic between guests and networks outside the cloud.
 type Outside6Settings struct {
 	Mode plan.Mode6
-	Pool netip.Prefix // from which VPCs get their blocks; may be invalid
+	Pool netip.Prefix // the range from which VPCs get their IPv6 blocks; the zero value if there is none
 	// PrivateLAN lets plan.Mode6LAN use a LAN that has only unique local addresses.
 	PrivateLAN bool
 }
 
-// outside6 is the host's present way to the outside for IPv6.
+// outside6 is the host's current IPv6 connectivity to networks outside the cloud.
 type outside6 struct {
-	way       plan.Outside6 // without what depends on guests
-	problem   error         // why nothing can leave
-	addresses []netip.Addr  // the host's own
+	way       plan.Outside6 // without the parts that addGuests6 fills in
+	problem   error         // why no IPv6 packet can leave the host
+	addresses []netip.Addr  // the host's own IPv6 addresses
 }
 
-// Way combines the settings with what a host has. The error says why no packet can leave.
+// Resolve combines the settings with the host's IPv6 uplink. The error says why no packet can leave the host.
 func (s Outside6Settings) Way(up kernel.Uplink6) (plan.Outside6, error) {
 	way := plan.Outside6{Mode: s.Mode, Pool: s.Pool, Uplinks: up.Devices}
 	switch {
@@ -42,8 +42,8 @@ func (s Outside6Settings) Way(up kernel.Uplink6) (plan.Outside6, error) {
 	return way, nil
 }
 
-// lookOutside6 reads the host's IPv6 addresses and routes. uplinks are those of IPv4. A failure does not stop IPv4, and
-// leaves the way as it was.
+// refreshOutside6 reads the host's IPv6 addresses and routes. uplinks are the IPv4 uplink devices. A failure does not
+// affect IPv4, and keeps the previous result.
 func (n *Network) lookOutside6(uplinks []string) plan.Outside6 {
 	was := n.outside6.Load()
 	var now outside6
@@ -58,6 +58,7 @@ func (n *Network) lookOutside6(uplinks []string) plan.Outside6 {
 	default:
 		now.problem = err
 	}
+
 	n.outside6.Store(&now)
 	if was != nil && was.way.LANPrefix != now.way.LANPrefix {
 		n.cfg.Log.Info("the LAN's IPv6 prefix has changed", "from", was.way.LANPrefix, "to", now.way.LANPrefix)
@@ -68,7 +69,7 @@ func (n *Network) lookOutside6(uplinks []string) plan.Outside6 {
 	return now.way
 }
 
-// report adds the way to a host's status.
+// report adds the IPv6 connectivity to a host's status.
 func (o *outside6) report(s *agentpb.EdgeStatus, settings Outside6Settings) {
 	s.Ipv6Mode = string(settings.Mode)
 	if o.way.LANPrefix.IsValid() {
@@ -85,7 +86,8 @@ func (o *outside6) report(s *agentpb.EdgeStatus, settings Outside6Settings) {
 // simulatedUplink6 is the LAN of all simulated hosts.
 var simulatedUplink6 = kernel.Uplink6{Devices: []string{"sim0"}, Prefix: netip.MustParsePrefix("2001:db8:0:1::/64"), PrefixLink: "sim0"}
 
-// addGuests6 completes the way to the outside with what the assignments say about this host's interfaces.
+// addGuests6 adds the details of this host's interfaces to o: the IDs from which their addresses on the LAN are formed,
+// and the interfaces whose guests have stopped.
 func addGuests6(o *plan.Outside6, set *assigned.Set, over func(*agentpb.Boot) bool) {
 	o.LANIDs, o.Withdrawn = map[netip.Addr]uint64{}, map[string]bool{}
 	add := func(n *agentpb.Interface) {
@@ -95,8 +97,10 @@ func addGuests6(o *plan.Outside6, set *assigned.Set, over func(*agentpb.Boot) bo
 			}
 		}
 	}
+
 	set.Each("nat/", func(item *agentpb.Item) { add(item.GetNat().GetInterface()) })
-	running := map[string]bool{} // a kept boot can have the same interface as a newer boot
+
+	running := map[string]bool{} // an interface can belong to both an old boot and a newer boot
 	set.Each("boot/", func(item *agentpb.Item) {
 		for _, n := range item.GetBoot().GetInterfaces() {
 			if len(n.Ipv6Addresses)+len(n.Ipv6Prefixes) > 0 {
@@ -105,6 +109,7 @@ func addGuests6(o *plan.Outside6, set *assigned.Set, over func(*agentpb.Boot) bo
 			}
 		}
 	})
+
 	for id, runs := range running {
 		if !runs {
 			o.Withdrawn[id] = true

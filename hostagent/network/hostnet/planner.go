@@ -9,34 +9,37 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// planner plans the network of views of the set.
+// planner computes network plans from snapshots of the host's assignments.
 type planner struct {
 	cfg  *Config
-	last situation
+	last situation // the state that the previous plan was based on
 	// checkIPv6 is Settings.CheckIPv6 on a real host, and otherwise nil.
 	checkIPv6 func() error
-	// returnsReplies is kernel.ReturnsReplies on a real host, and otherwise nil.
+	// supportsForwarders reports whether the kernel can return replies to a load balancer node that preserves client
+	// addresses. It is nil on a simulated host.
 	returnsReplies func() bool
 }
 
-// situation is what a plan is made of besides the set.
+// localState holds the inputs of a plan other than the assignments.
 type situation struct {
 	around surroundings
-	ended  map[string]bool // boots, by instance and epoch, whether they were over
+	ended  map[string]bool // whether each boot (one run of an instance) had ended, by instance ID and epoch
 }
 
-// planned is a plan, and what it was made of.
+// planResult is a network plan together with its input.
 type planned struct {
 	input   plan.Host
 	desired plan.Desired
 	lans    []plan.LANInterface
-	errs    []error // of rows that cannot be read, and were left out
+	errs    []error // values that could not be parsed and were left out
 }
 
-// step is what is to be done for a view: the difference between two plans of a share, or else a whole plan.
+// planUpdate holds the plans for one update. before and after cover only the changed part of the assignments, and full
+// covers all of them. Either the pair or full can be nil.
 type step struct{ was, is, all *planned }
 
-// next plans a view. Whoever does not put that into force has the next view be of the whole.
+// next computes the plans for a snapshot. A caller that does not apply them must request a full snapshot next, because
+// each partial snapshot builds on the previous snapshot.
 func (p *planner) next(v assigned.View, around surroundings) (out step, err error) {
 	now := situation{around, map[string]bool{}}
 	if v.Is != nil {
@@ -47,17 +50,21 @@ func (p *planner) next(v assigned.View, around surroundings) (out step, err erro
 			return out, err
 		}
 	}
+
 	if v.All != nil {
 		if out.all, err = p.plan(v.All, now); err != nil {
 			return out, err
 		}
 	}
+
 	p.last = now
 	return out, nil
 }
 
+// plan builds the plan for all or part of the assignments.
 func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	out := new(planned)
+	// Save in s whether each boot has ended, so that the next update can reproduce this plan as its "before" plan.
 	over := func(b *agentpb.Boot) bool {
 		key := fmt.Sprint(b.GetInstanceId(), " ", b.GetEpoch())
 		if _, known := s.ended[key]; !known {
@@ -65,6 +72,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 		}
 		return s.ended[key]
 	}
+
 	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, over)
 	lans, lanTaps, lanErrs := lanInput(set, p.cfg.Prefix, over)
 	out.lans, out.errs = lans, append(out.errs, lanErrs...)
@@ -73,6 +81,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	for i := range out.input.VPCs {
 		out.input.VPCs[i].LogFlows = len(logs[out.input.VPCs[i].ID]) > 0
 	}
+
 	out.input.NoIPv6 = p.lacksIPv6(out.input.VPCs)
 	p.omitForwarders(out.input.VPCs)
 	if p.cfg.NetworkRates {
@@ -81,15 +90,18 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	out.input.Admission = plan.Encryption{Accept: assignedEncryption(set).GetAccept()}.Admission()
 	s.around.describe(&out.input, p.cfg)
 	addGuests6(&out.input.Outside6, set, over)
+
 	var err error
 	if out.desired, err = plan.Build(out.input); err != nil {
 		return nil, err
 	}
+
 	out.desired.Host.KeepLinks = slices.Concat(out.desired.Host.KeepLinks, incomingTaps(set, p.cfg.Prefix), lanTaps)
 	return out, nil
 }
 
-// incomingTaps names the taps of guests that are migrating here: QEMU has them open before their interfaces are planned.
+// incomingTaps returns the tap devices of guests that are migrating here. They must not be deleted: QEMU has them open
+// before their interfaces appear in the plan.
 func incomingTaps(set *assigned.Set, prefix string) (taps []string) {
 	set.Each("boot/", func(i *agentpb.Item) {
 		if b := i.GetBoot(); b.From != nil {

@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// bound gives each interface of a boot the rate of its instance's type.
+// addRateLimits gives each guest interface the bandwidth limit of its instance type.
 func bound(host *plan.Host, set *assigned.Set) {
 	rates, of := map[string]plan.Rate{}, map[string]string{}
 	set.Each("boot/", func(item *agentpb.Item) {
@@ -16,6 +16,7 @@ func bound(host *plan.Host, set *assigned.Set) {
 			of[n.Id] = b.InstanceId
 		}
 	})
+
 	for v := range host.VPCs {
 		for i := range host.VPCs[v].Interfaces {
 			n := &host.VPCs[v].Interfaces[i]

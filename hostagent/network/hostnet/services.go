@@ -9,13 +9,14 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// service is one goroutine in a VPC: a server, or a subnet's DHCP.
+// service is a goroutine that runs one server for a VPC, such as its DNS resolver or a subnet's DHCP server.
 type service struct {
 	cancel context.CancelFunc
 	done   chan struct{}
 }
 
-// wanted returns the services of every planned VPC, by name.
+// wantedServices returns the run function of each service that the planned VPCs need, by a unique name. It also tells
+// the metadata service that the VPCs' guests may have changed.
 func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error {
 	out := map[string]func(context.Context) error{}
 	for _, v := range input.VPCs {
@@ -32,14 +33,16 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 		if v.LogFlows {
 			out["flow/"+v.ID] = func(ctx context.Context) error { return n.logFlows(ctx, v.ID) }
 		}
+
 		for _, s := range v.Subnets {
 			seg := dhcp.Segment{VPCID: v.ID, SubnetID: s.ID, Device: plan.BridgeName(s.ID)}
 			out["dhcp/"+s.ID] = func(ctx context.Context) error { return n.dhcp.Serve(ctx, seg) }
-			if s.CIDR6.IsValid() && !input.NoIPv6 { // another block is another service
+			if s.CIDR6.IsValid() && !input.NoIPv6 { // the name includes the block, so a new block restarts the service
 				seg6 := dhcp.Segment6{Segment: seg, CIDR: s.CIDR6, Router: plan.RouterLinkLocal}
 				out["dhcp6/"+s.ID+"/"+s.CIDR6.String()] = func(ctx context.Context) error { return n.dhcp.Serve6(ctx, seg6) }
 			}
 		}
+
 		for _, i := range v.Interfaces {
 			if i.ClientVPN != nil {
 				out["vpn/"+i.ID] = func(ctx context.Context) error { return n.serveVPN(ctx, v.ID, i.ID) }
@@ -51,12 +54,13 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 				out["balancer/"+i.ID] = func(ctx context.Context) error { return n.balance(ctx, v.ID, i.ID) }
 			}
 		}
+
 		n.imds.Changed(v.ID)
 	}
 	return out
 }
 
-// serve starts what is wanted and does not run yet.
+// startServices starts the wanted services that are not running yet.
 func (n *Network) serve(wanted map[string]func(context.Context) error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -68,12 +72,13 @@ func (n *Network) serve(wanted map[string]func(context.Context) error) {
 	}
 }
 
-// start runs a service until it is stopped, again after a pause if it fails.
-// The caller holds mu.
+// startService starts a service unless it is already running. Whenever the service returns, it is restarted after a
+// pause, until it is stopped. The caller holds mu.
 func (n *Network) start(key string, serve func(context.Context) error) {
 	if n.services[key] != nil {
 		return
 	}
+
 	ctx, cancel := context.WithCancel(n.ctx)
 	s := &service{cancel: cancel, done: make(chan struct{})}
 	n.services[key] = s
@@ -88,7 +93,7 @@ func (n *Network) start(key string, serve func(context.Context) error) {
 	}()
 }
 
-// stopServices ends those that are not to be kept, and waits for them.
+// stopServices stops the services that are not in keep, and waits for them to return.
 func (n *Network) stopServices(keep map[string]func(context.Context) error) {
 	n.mu.Lock()
 	var ended []*service
@@ -100,6 +105,7 @@ func (n *Network) stopServices(keep map[string]func(context.Context) error) {
 		}
 	}
 	n.mu.Unlock()
+
 	for _, s := range ended {
 		<-s.done
 	}

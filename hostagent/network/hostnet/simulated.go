@@ -15,13 +15,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Simulated serves simulated guests: their taps are names in a table, so that boots go
-// through the same steps as on a real host. As a kernel does, it keeps them when the agent
-// ends: on the host's disk.
+// Simulated is the network of a simulated host. Its tap devices are only records, so that simulated guests go through
+// the same boot steps as real guests. The records are on the host's simulated disk, so they survive an agent restart as
+// real devices do.
 type Simulated struct {
 	cfg   Config
 	wake  chan struct{}
-	nodes []string // interfaces of the load balancers' nodes that were reported
+	nodes []string // the interface IDs of the load balancer nodes and VPN servers that were last reported
 }
 
 // NewSimulated returns the network of a host with cfg.Disk.
@@ -39,7 +39,7 @@ func (n *Simulated) Apply(context.Context, *agentpb.Boot) error { return nil }
 // Tap implements boot.Network.
 func (n *Simulated) Tap(_ context.Context, nic boot.NIC) (boot.TapState, error) {
 	f, _ := n.cfg.Disk.Read(simdisk.Taps + nic.Tap)
-	state, _ := strconv.Atoi(string(f.Content)) // none is absent
+	state, _ := strconv.Atoi(string(f.Content)) // a missing file gives 0, which is TapAbsent
 	return boot.TapState(state), nil
 }
 
@@ -58,7 +58,7 @@ func (n *Simulated) RemoveTap(_ context.Context, nic boot.NIC) error {
 	return n.cfg.Disk.Remove(simdisk.Taps + nic.Tap)
 }
 
-// Changed says that the assignments have changed.
+// Changed tells Run that the assignments have changed.
 func (n *Simulated) Changed() {
 	select {
 	case n.wake <- struct{}{}:
@@ -66,7 +66,7 @@ func (n *Simulated) Changed() {
 	}
 }
 
-// Run says that NAT gateways are as they should be: nothing else here takes time.
+// Run reports NAT gateways, load balancer nodes and VPN servers as ready after each change, until ctx ends.
 func (n *Simulated) Run(ctx context.Context) {
 	for {
 		n.cfg.ReportNATs(NATStatuses(n.cfg.Set.NATs(), func(string, string) (bool, bool) { return true, true }))
@@ -79,33 +79,33 @@ func (n *Simulated) Run(ctx context.Context) {
 	}
 }
 
-// Leases returns none.
+// Leases returns nil, because a simulated host has no DHCP server.
 func (n *Simulated) Leases(*agentpb.Boot) []string { return nil }
 
 // Answers reports true: a simulated guest configures every interface that it is given.
 func (n *Simulated) Answers(context.Context, *agentpb.Interface) (bool, error) { return true, nil }
 
-// Objects returns none.
+// Objects returns nil, because a simulated host has no kernel objects.
 func (n *Simulated) Objects(context.Context, *agentpb.Boot) ([]kernel.Object, error) {
 	return nil, nil
 }
 
-// Probe fails: there are no packets.
+// Probe fails, because simulated guests have no network.
 func (n *Simulated) Probe(context.Context, probe.Packet) (probe.Result, error) {
 	return probe.Result{}, errors.New("cannot send a probe: this host's guests are simulated and have no network")
 }
 
-// DialFrom fails: nothing listens.
+// DialFrom fails, because simulated guests have no network.
 func (n *Simulated) DialFrom(context.Context, string, netip.AddrPort) (net.Conn, error) {
 	return nil, errors.New("cannot connect: this host's guests are simulated and have no network")
 }
 
-// Watch fails: there are no packets.
+// Watch fails, because simulated guests have no network.
 func (n *Simulated) Watch(context.Context, probe.Watch) (Watching, error) {
 	return nil, errors.New("cannot watch for a probe: this host's guests are simulated and have no network")
 }
 
-// reportNodes reports for simulated nodes, to which every target that runs is healthy.
+// reportNodes reports the status of simulated load balancer nodes and VPN servers. All of their targets are healthy.
 func (n *Simulated) reportNodes() {
 	var now []string
 	for _, node := range n.cfg.Set.NATs() {
@@ -121,6 +121,7 @@ func (n *Simulated) reportNodes() {
 		now = append(now, node.Interface.GetId())
 		n.cfg.ReportNode(node.Interface.GetId(), s)
 	}
+
 	for _, eni := range n.nodes {
 		if !slices.Contains(now, eni) {
 			n.cfg.ReportNode(eni, nil)

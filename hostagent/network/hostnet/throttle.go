@@ -10,17 +10,18 @@ import (
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 )
 
-// tableWatch decides when the host's table of tracked connections is read. Its size costs two small reads, but its
-// entries take most of a second if it is full.
+// tableWatch decides when to read the entries of the kernel's connection tracking table, which all guests share.
+// Reading the table's size is cheap, but reading the entries of a full table takes most of a second.
 type tableWatch struct {
-	count int // at the last reading of the entries
+	count int // the number of entries when they were last read
 	read  time.Time
 }
 
-// rereadTable is how long a reading lasts while the table does not grow.
+// tableRereadInterval is how often the entries of a crowded table are read if it does not grow.
 const rereadTable = 10 * time.Second
 
-// crowded reports whether an account can be over its share. Below half of the capacity, more entries are free than held.
+// crowded reports whether the table is so full that an account can exceed its limit. An account may hold as many
+// entries as are still free, so this requires a table that is at least half full.
 func crowded(count, capacity int) bool { return capacity > 0 && count >= capacity/2 }
 
 // due reports whether the entries of a crowded table must be read again.
@@ -28,7 +29,8 @@ func (w tableWatch) due(count, capacity int, now time.Time) bool {
 	return count-w.count >= capacity/16 || now.Sub(w.read) >= rereadTable
 }
 
-// tablePause returns the time until the next look at the size. Guests can open 100,000 connections in a second.
+// tablePause returns the time until the table's size is checked again. It is short, because guests can open 100,000
+// connections in a second.
 func tablePause(count, capacity int) time.Duration {
 	if count <= capacity/8 {
 		return time.Second
@@ -36,7 +38,7 @@ func tablePause(count, capacity int) time.Duration {
 	return 200 * time.Millisecond
 }
 
-// shareConnections keeps one account from filling the host's table, until ctx ends. See plan.Throttle.
+// limitConnections keeps any one account from filling the connection tracking table, until ctx ends. See plan.Throttle.
 func (n *Network) shareConnections(ctx context.Context) {
 	var watch tableWatch
 
@@ -44,7 +46,7 @@ func (n *Network) shareConnections(ctx context.Context) {
 		count, capacity, err := conntrack.Usage()
 
 		switch now := time.Now(); {
-		case err != nil: // the module is loaded with the first VPC
+		case err != nil: // the conntrack module is not loaded until the first VPC exists
 		case !crowded(count, capacity):
 			watch = tableWatch{}
 			n.throttle(ctx, nil)
@@ -63,7 +65,8 @@ func (n *Network) shareConnections(ctx context.Context) {
 	}
 }
 
-// throttle applies the addresses that may have no new connections, if they have changed.
+// throttle blocks new outside connections for the given addresses, and unblocks all others. It does nothing if the list
+// has not changed.
 func (n *Network) throttle(ctx context.Context, addresses []netip.Prefix) {
 	if slices.Equal(n.throttledAddresses(), addresses) {
 		return
