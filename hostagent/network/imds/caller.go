@@ -10,44 +10,45 @@ import (
 )
 
 const (
-	// defaultRate is EC2's limit of packets a second and interface to link-local
-	// services; a request counts as one.
+	// defaultRate is EC2's limit for link-local services, in packets per second for each interface. A request counts as
+	// one packet.
 	defaultRate = 1024
-	// maxConns bounds an interface's open connections, so that no guest can use up
-	// the agent's descriptors.
+	// maxConns limits an interface's open connections, so that no guest can use up the agent's file descriptors.
 	maxConns = 128
 )
 
-// vpc is the service in one VPC. It is the handler of its requests.
+// vpcServer is the metadata service in one VPC. It implements http.Handler.
 type vpc struct {
 	*Server
 	id          string
-	hint, hint6 chan struct{} // for the listeners of IPv4 and of IPv6
+	hint, hint6 chan struct{} // make the IPv4 and IPv6 listeners reread the hop limits
 
 	mu      sync.Mutex
 	callers map[netip.Addr]*caller
-	strays  int // connections of addresses that no boot holds
+	strays  int // open connections from addresses that belong to no guest
 }
 
-// caller is one interface of a guest.
+// caller holds the limits and cached data of one guest interface.
 type caller struct {
 	mu       sync.Mutex
 	boot     *agentpb.Boot
 	tree     *tree
-	tokens   float64 // left in the bucket
-	filled   time.Time
+	tokens   float64   // left in the rate limiter's token bucket
+	filled   time.Time // when the bucket was last refilled
 	conns    int
-	epoch    int64
-	reported map[string]bool // steps of this epoch
+	epoch    int64           // identifies the boot (one run of the instance)
+	reported map[string]bool // the boot steps that were already reported in this epoch
 
 	role    role
 	connect connect
 }
 
-// caller returns who holds the address and what it may read, or nil.
+// caller returns the state of the interface that has an address, and the metadata that it may read. It returns nil if
+// no guest has the address.
 func (v *vpc) caller(ip netip.Addr) (*caller, *tree) {
 	boot := v.cfg.Guests.Boot(v.id, ip)
 	ip = countedAs(boot, v.id, ip)
+
 	v.mu.Lock()
 	c := v.callers[ip]
 	if boot == nil {
@@ -59,6 +60,7 @@ func (v *vpc) caller(ip netip.Addr) (*caller, *tree) {
 		v.callers[ip] = c
 	}
 	v.mu.Unlock()
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.boot != boot {
@@ -70,11 +72,12 @@ func (v *vpc) caller(ip netip.Addr) (*caller, *tree) {
 	return c, c.tree
 }
 
-// allow takes one request from the interface's bucket.
+// allow applies the interface's rate limit to one request. A negative rate means no limit.
 func (c *caller) allow(rate int, now time.Time) bool {
 	if rate < 0 {
 		return true
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if d := now.Sub(c.filled); d > 0 {
@@ -88,7 +91,7 @@ func (c *caller) allow(rate int, now time.Time) bool {
 	return true
 }
 
-// step reports a step of the boot, once.
+// reportStep reports that a guest has reached a boot step. Each step is reported only once per boot.
 func (v *vpc) step(c *caller, name string) {
 	c.mu.Lock()
 	done := c.reported[name]
@@ -100,7 +103,7 @@ func (v *vpc) step(c *caller, name string) {
 	}
 }
 
-// prune forgets interfaces that are no more.
+// prune forgets the interfaces that no longer exist and have no open connections.
 func (v *vpc) prune() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -114,8 +117,7 @@ func (v *vpc) prune() {
 	}
 }
 
-// limitListener bounds the open connections of each interface: more are closed at
-// once.
+// limitListener immediately closes new connections from an interface that already has maxConns open.
 type limitListener struct {
 	net.Listener
 	vpc *vpc
@@ -136,11 +138,13 @@ func (l *limitListener) Accept() (net.Conn, error) {
 	}
 }
 
-// enter counts a connection of the address, and returns how to take it off again.
+// acquire counts a new connection from an address, and returns the function that releases it. It returns false if the
+// connection must be refused.
 func (v *vpc) enter(ip netip.Addr) (leave func(), ok bool) {
 	if !admits(v.cfg.Guests.Boot(v.id, ip), ip) {
 		return nil, false
 	}
+
 	c, _ := v.caller(ip)
 	if c == nil {
 		v.mu.Lock()
@@ -151,6 +155,7 @@ func (v *vpc) enter(ip netip.Addr) (leave func(), ok bool) {
 		v.strays++
 		return func() { v.mu.Lock(); v.strays--; v.mu.Unlock() }, true
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.conns >= maxConns {

@@ -12,19 +12,18 @@ import (
 // conn is an accepted connection.
 type conn struct {
 	*net.TCPConn
-	ip    netip.Addr
-	leave func()
+	ip    netip.Addr // the guest's address
+	leave func()     // frees the connection's slot in its interface's limit
 }
 
-// Close closes the connection and takes it off its interface's count.
+// Close closes the connection and frees its slot in the interface's limit.
 func (c *conn) Close() error {
 	c.leave()
 	return c.TCPConn.Close()
 }
 
-// limitHops sets the IP TTL of all the connection still has to send. It is never
-// lifted again: a token's answer may have to be retransmitted later, and must not get
-// further then.
+// limitHops sets the IP TTL of all further packets on the connection, which limits how many routers they can cross. The
+// TTL is never raised again, because TCP might retransmit a token later, and the token must not travel further then.
 func (c *conn) limitHops(ttl int) error {
 	rc, err := c.SyscallConn()
 	if err != nil {
@@ -46,6 +45,7 @@ func control(rc syscall.RawConn, fn func(fd int) error) error {
 // hopLimiter is the part of a connection that the handler uses.
 type hopLimiter interface{ limitHops(ttl int) error }
 
+// connKey is the context key of a request's connection.
 type connKey struct{}
 
 func connContext(ctx context.Context, c net.Conn) context.Context {

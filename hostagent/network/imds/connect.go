@@ -12,19 +12,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// connectFresh is for how long the signer of a guest's keys is given out without asking a server: a guest reads the keys, the
-// signer's certificate and that it is good in one go.
+// connectCacheTime is how long the signer's certificate and its OCSP response are served from the cache. A guest reads
+// both immediately after the keys that they verify.
 const connectFresh = 10 * time.Second
 
-// connect is what a guest was last told of the SSH keys that were sent to it.
+// connectCache is the control plane's last reply about the SSH keys that Instance Connect sent to a guest.
 type connect struct {
 	mu    sync.Mutex
 	have  *agentpb.ConnectKeysReply
 	asked time.Time
 }
 
-// connectPath returns what a path names below managed-ssh-keys. No listing has that: a guest's sshd knows where to look, and
-// cloud-init, which reads all that is listed, would ask a server at each start.
+// connectPath returns the part of a path below managed-ssh-keys. That directory is not listed. A guest's sshd knows the
+// path, and cloud-init reads every listed path, which would cause a control plane request at each boot.
 func connectPath(path string) (name string, ok bool) {
 	_, rest, _ := strings.Cut(path, "/")
 	if rest == "meta-data/managed-ssh-keys" {
@@ -33,7 +33,8 @@ func connectPath(path string) (name string, ok bool) {
 	return strings.CutPrefix(rest, "meta-data/managed-ssh-keys/")
 }
 
-// getConnectKeys answers what the package ec2-instance-connect asks for, in its format.
+// getConnectKeys serves SSH keys and their signer's certificate, in the format that the guest package
+// ec2-instance-connect expects.
 func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, instance, name string) {
 	kind, name, _ := strings.Cut(name, "/")
 	got, err := v.connectKeys(r.Context(), c, instance, kind == "active-keys")
@@ -42,6 +43,7 @@ func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, 
 		fail(w, http.StatusServiceUnavailable)
 		return
 	}
+
 	body := ""
 	switch {
 	case kind == "active-keys" && name != "":
@@ -57,6 +59,7 @@ func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, 
 	case kind == "" && got.GetChain() != "":
 		body = "active-keys/\nsigner-cert\nsigner-ocsp/"
 	}
+
 	if body == "" {
 		fail(w, http.StatusNotFound)
 		return
@@ -66,7 +69,8 @@ func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, 
 
 func names(m map[string]string) string { return strings.Join(slices.Sorted(maps.Keys(m)), "\n") }
 
-// connectKeys asks the server, one question of a guest at a time.
+// connectKeys fetches a guest's keys from the control plane, one request at a time. Unless fresh is set, it may return
+// a cached reply.
 func (v *vpc) connectKeys(ctx context.Context, c *caller, instance string, fresh bool) (*agentpb.ConnectKeysReply, error) {
 	c.connect.mu.Lock()
 	defer c.connect.mu.Unlock()
@@ -74,6 +78,7 @@ func (v *vpc) connectKeys(ctx context.Context, c *caller, instance string, fresh
 	if !fresh && c.connect.have != nil && now.Sub(c.connect.asked) < connectFresh {
 		return c.connect.have, nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, askingRole)
 	defer cancel()
 	got, err := v.cfg.ConnectKeys(ctx, instance)

@@ -11,13 +11,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// These paths are not EC2's, whose disks carry their own names.
+// These paths are Mica's extension, from which a guest learns the device names of its disks. On EC2, the disks report
+// their own names.
 const (
 	devicesAt   = "mica/devices"
 	installerAt = "mica/device-names.sh"
 )
 
-// installer sets up the links in a guest. deploy/guests/debian-guest has a copy, which the image builder runs.
+// installer is the script that sets up symbolic links with those device names in a guest. deploy/guests/debian-guest
+// has a copy, which the image builder runs.
 //
 //go:embed device-names.sh
 var installer []byte
@@ -30,8 +32,9 @@ func rootDevice(b *agentpb.Boot) string {
 
 func isCD(d *agentpb.Disk) bool { return strings.HasPrefix(d.GetDevice(), "/dev/sr") }
 
-// blockDevices adds block-device-mapping/. Only the servers know which volumes the instance had at its start, so they send the
-// entries as notices. For servers of an earlier release, the volumes that were never hot-plugged come closest.
+// addBlockDevices adds block-device-mapping/. Only the control plane knows which volumes the instance had when it
+// started, so it sends those entries in Metadata.Notices. An older control plane does not, and the volumes that were
+// not hot-plugged are then the best approximation.
 func (t *tree) blockDevices(m *agentpb.Metadata) {
 	const at = "block-device-mapping/"
 	t.set(at+"ami", rootDevice(t.boot))
@@ -49,13 +52,13 @@ func (t *tree) blockDevices(m *agentpb.Metadata) {
 	}
 }
 
-// namedDisk is a disk with its device name, without /dev/.
+// namedDisk is a disk's serial number and its device name without /dev/.
 type namedDisk struct{ serial, name string }
 
 // linkName matches the names that are safe to hand to a guest's udev.
 var linkName = lazy.Regexp(`^[a-z][a-z0-9]*$`)
 
-// namedDisks returns the disks of a boot that have a device name, root first.
+// namedDisks returns a guest's disks that have a device name, starting with the root disk.
 func namedDisks(b *agentpb.Boot) (out []namedDisk) {
 	add := func(id, device string) {
 		if name := strings.TrimPrefix(device, "/dev/"); id != "" && linkName.MatchString(name) {
@@ -70,6 +73,8 @@ func namedDisks(b *agentpb.Boot) (out []namedDisk) {
 			add(d.GetVolumeId(), d.GetDevice())
 		}
 	}
+
+	// Instance store disks.
 	for n, device := range b.GetStoreDevices() {
 		// A volume that was attached later under the same name takes precedence.
 		taken := slices.ContainsFunc(out, func(d namedDisk) bool { return "/dev/"+d.name == device || "/dev/"+alias(d.name) == device })
@@ -80,8 +85,8 @@ func namedDisks(b *agentpb.Boot) (out []namedDisk) {
 	return out
 }
 
-// deviceTable returns a line for each disk: its serial number, its device name, and that name's other spelling unless it belongs to
-// another disk.
+// deviceTable returns a line for each disk: its serial number, its device name, and the name's alias (xvdf for sdf)
+// unless another disk uses the alias.
 func deviceTable(b *agentpb.Boot) []byte {
 	disks := namedDisks(b)
 

@@ -18,7 +18,7 @@ const (
 	headerTTL   = "X-Aws-Ec2-Metadata-Token-Ttl-Seconds"
 )
 
-// Values that all answers share, so that none is made for each.
+// Header values that all responses share, to avoid allocations.
 var (
 	serverName = []string{"EC2ws"}
 	plainText  = []string{"text/plain"}
@@ -35,7 +35,7 @@ func (v *vpc) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	v.cfg.Answered(aw.status)
 }
 
-// answer notes an answer's status.
+// statusRecorder records the status code of a response, for metrics.
 type answer struct {
 	http.ResponseWriter
 	status int
@@ -50,18 +50,20 @@ func (a *answer) WriteHeader(status int) {
 // Unwrap lets http.ResponseController reach the connection.
 func (a *answer) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 
-// serve decides what a request gets.
+// serve identifies the calling guest, applies its limits and dispatches the request.
 func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 	c, t := v.caller(callerIP(r))
 	switch {
 	case c == nil, !c.allow(v.cfg.Rate, v.cfg.Now()):
-		// An address without a boot is one whose assignment has not come yet.
+		// An unknown address may belong to a guest that this host has not been told about yet. cloud-init retries after
+		// a 503, but gives up after a 404.
 		fail(w, http.StatusServiceUnavailable)
 	case r.URL.Path == guestexec.StreamPath:
 		v.acceptStream(w, r, t.boot.GetInstanceId())
 	case r.Method == http.MethodPut && strings.HasPrefix(r.URL.Path, stacksignal.Path) && v.cfg.Put != nil:
 		v.relaySignal(w, r, t.boot.GetInstanceId())
-	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !admits(t.boot, callerIP(r)): // the latter on a connection that was open before
+	// IPv6 access can be disabled while a connection is open.
+	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !admits(t.boot, callerIP(r)):
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:
 		v.put(w, r, c, t.boot)
@@ -72,8 +74,8 @@ func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// put answers requests for a token. A caller whose answer cannot be kept within its
-// hop limit gets none.
+// put issues an IMDSv2 session token. It first limits the response's IP TTL, so that the token is not routed beyond the
+// instance's hop limit, such as into a container. If that fails, it issues no token.
 func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agentpb.Boot) {
 	if hl, ok := r.Context().Value(connKey{}).(hopLimiter); ok {
 		if err := hl.limitHops(hopLimit(boot)); err != nil {
@@ -82,10 +84,13 @@ func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agent
 			return
 		}
 	}
+
+	// As on EC2, refuse requests that came through a proxy.
 	if len(r.Header.Values("X-Forwarded-For")) > 0 {
 		fail(w, http.StatusForbidden)
 		return
 	}
+
 	version, rest, _ := strings.Cut(cleanPath(r.URL.Path), "/")
 	switch {
 	case rest != "api/token" || !isVersion(version):
@@ -95,6 +100,7 @@ func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agent
 		fail(w, http.StatusForbidden)
 		return
 	}
+
 	ttl, ok := parseTTL(r.Header[headerTTL])
 	if !ok {
 		fail(w, http.StatusBadRequest)
@@ -105,18 +111,20 @@ func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agent
 	v.step(c, StepFirstToken)
 }
 
-// get answers reads. Whether a request is of version 1 or 2 is decided by the token's
-// header being there, so a bad token is refused even where none is needed.
+// get answers GET and HEAD requests. A request with the token header counts as IMDSv2, so an invalid token is refused
+// even if tokens are optional.
 func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 	path := cleanPath(r.URL.Path)
 	if path == "latest/api/token" {
 		notAllowed(w, "OPTIONS, PUT")
 		return
 	}
+
 	if path == installerAt { // it needs no token, because it is the same for every guest
 		send(w, r, plainText, installer)
 		return
 	}
+
 	if given := r.Header[headerToken]; len(given) > 0 {
 		left, ok := v.tokens.check(t.boot, given[0])
 		if !ok || len(given) > 1 {
@@ -128,6 +136,7 @@ func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 		fail(w, http.StatusUnauthorized)
 		return
 	}
+
 	if path == trustAt && v.cfg.Trust != nil {
 		v.getTrust(w, r, t.boot.GetInstanceId())
 		return
@@ -140,6 +149,7 @@ func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 		v.getConnectKeys(w, r, c, t.boot.GetInstanceId(), name)
 		return
 	}
+
 	body, kind, err := v.readSigned(r.Context(), callerIP(r), t, path)
 	switch {
 	case err != nil:
@@ -166,10 +176,10 @@ func callerIP(r *http.Request) netip.Addr {
 	return ap.Addr().Unmap()
 }
 
-// hopLimit is the boot's HttpPutResponseHopLimit, within EC2's 1..64.
+// hopLimit returns the instance's HttpPutResponseHopLimit, clamped to EC2's range of 1 to 64.
 func hopLimit(b *agentpb.Boot) int { return min(max(int(b.GetMetadata().GetHopLimit()), 1), 64) }
 
-// parseTTL reads the life that a token is asked for.
+// parseTTL parses the requested lifetime of a token, in seconds.
 func parseTTL(values []string) (int, bool) {
 	if len(values) != 1 || len(values[0]) == 0 || strings.Trim(values[0], "0123456789") != "" {
 		return 0, false
@@ -178,8 +188,7 @@ func parseTTL(values []string) (int, bool) {
 	return n, err == nil && n >= 1 && n <= maxTTL
 }
 
-// cleanPath drops the outer slashes and doubled ones: EC2 answers for a name with and
-// without a slash at its end.
+// cleanPath removes leading, trailing and repeated slashes. EC2 accepts a path with or without a trailing slash.
 func cleanPath(p string) string {
 	p = strings.Trim(p, "/")
 	for strings.Contains(p, "//") {
@@ -190,13 +199,13 @@ func cleanPath(p string) string {
 
 func isVersion(s string) bool { return slices.Contains(versions, s) }
 
-// send writes an answer of status 200; HEAD gets its headers alone.
+// send writes a response with status 200. A HEAD request gets only the headers.
 func send(w http.ResponseWriter, r *http.Request, kind []string, body []byte) {
 	h := w.Header()
 	h["Content-Type"] = kind
 	h["Content-Length"] = []string{strconv.Itoa(len(body))}
 	if r.Method != http.MethodHead {
-		_, _ = w.Write(body) // a guest that went away is no matter of ours
+		_, _ = w.Write(body) // the guest may have disconnected
 	}
 }
 
@@ -205,7 +214,7 @@ func notAllowed(w http.ResponseWriter, allow string) {
 	fail(w, http.StatusMethodNotAllowed)
 }
 
-// fail answers with the small page that EC2 sends.
+// fail sends an error status with the same small HTML page as EC2.
 func fail(w http.ResponseWriter, status int) {
 	title := strconv.Itoa(status) + " - " + http.StatusText(status)
 	w.Header()["Content-Type"] = html

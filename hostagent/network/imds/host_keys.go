@@ -15,7 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// hostKeys signs identity documents for servers of an earlier release, which send no signatures. It has a key for each region.
+// hostKeys signs instance identity documents if the control plane is too old to send signatures. It has a key for each
+// region.
 type hostKeys struct {
 	dir string
 	now func() time.Time
@@ -23,7 +24,7 @@ type hostKeys struct {
 	mu sync.Mutex // held while a key is read or created
 }
 
-// regionName keeps what comes from the control plane from naming other files.
+// regionName matches the region names that are safe to use in a file name.
 var regionName = lazy.Regexp(`^[a-z0-9-]{1,64}$`)
 
 func (h *hostKeys) sign(d identitydoc.Document) (*agentpb.Identity, error) {

@@ -14,12 +14,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// signingWait is how long a request waits for the servers to sign a new guest's document.
+// signingWait is how long a request waits for the control plane to sign a new guest's identity document.
 const signingWait = 5 * time.Second
 
 var errUnsigned = errors.New("the servers have not signed the instance identity document yet")
 
-// document returns a boot's identity document, for as long as the servers have sent none.
+// document builds a guest's identity document locally. It is used only if the control plane has sent none.
 func document(b *agentpb.Boot) identitydoc.Document {
 	m := b.GetMetadata()
 	d := identitydoc.Document{
@@ -38,7 +38,7 @@ func document(b *agentpb.Boot) identitydoc.Document {
 	return d
 }
 
-// dynamic adds the identity document and its signatures.
+// addIdentity adds the identity document and its signatures, below dynamic/instance-identity/.
 func (t *tree) dynamic(own *hostKeys) {
 	const at = "dynamic/instance-identity/"
 	sent := t.boot.GetMetadata().GetIdentity()
@@ -68,7 +68,8 @@ func (t *tree) dynamic(own *hostKeys) {
 	serve("rsa2048", (*agentpb.Identity).GetPkcs7)
 }
 
-// readSigned is tree.read. It waits for the assignment with the signatures, which follows a boot's first assignment.
+// readSigned is like tree.read, but waits up to signingWait for missing signatures. The control plane sends them
+// shortly after it assigns a new guest to the host.
 func (v *vpc) readSigned(ctx context.Context, from netip.Addr, t *tree, path string) (body []byte, kind []string, err error) {
 	body, kind, err = t.read(path)
 	if !errors.Is(err, errUnsigned) {
@@ -87,7 +88,7 @@ func (v *vpc) readSigned(ctx context.Context, from netip.Addr, t *tree, path str
 	return body, kind, err
 }
 
-// wrap64 is base64 in lines of 64, as inside PEM.
+// wrap64 encodes b as base64 in lines of 64 characters, as in PEM.
 func wrap64(b []byte) []byte {
 	s := base64.StdEncoding.EncodeToString(b)
 	var out bytes.Buffer

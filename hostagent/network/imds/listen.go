@@ -16,16 +16,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// openTTL is the IP TTL of answers that no hop limit concerns.
+// defaultIPTTL is the IP TTL of responses to which no hop limit applies.
 const openTTL = 64
 
-// giveUpAfter is how long sent bytes may stay unacknowledged. Connections inherit it.
+// unackedTimeout is how long sent bytes may stay unacknowledged. Connections inherit it from the listening socket.
 const giveUpAfter = 20 * time.Second
 
-// synackLimits returns the addresses whose connections may not even be accepted from
-// further than the hop limit: those of instances that require tokens. The others'
-// must be accepted from anywhere in the guest, because version 1 knows no hop limit
-// and the request is not known when the SYN is.
+// synackLimits returns the hop limit of each address whose instance requires tokens. The limit already applies to the
+// SYN-ACK, so a more distant client, such as a container, cannot connect at all. Other instances must be able to
+// connect from any distance, because IMDSv1 has no hop limit and the request is not yet known during the TCP handshake.
 func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr]int {
 	out := map[netip.Addr]int{}
 	for _, b := range boots {
@@ -44,27 +43,28 @@ func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr
 	return out
 }
 
-// group is a VPC's listening sockets: one for each TTL that its SYN-ACKs need, all on
-// one address (SO_REUSEPORT), with a program in the kernel that chooses by the
-// caller's address. A SYN-ACK takes its TTL from the listening socket.
+// listenerGroup holds a VPC's listening sockets. A SYN-ACK takes its TTL from the listening socket, so the group has
+// one socket for each TTL in use. They share one address (SO_REUSEPORT), and a BPF program in the kernel selects the
+// socket by the caller's address.
 type group struct {
 	at        netip.AddrPort
 	serve     func(net.Listener)
-	listeners []*net.TCPListener // in the kernel's order; never closed one by one, which would renumber them
-	index     map[int]int        // TTL -> place in listeners
-	limits    map[netip.Addr]int
+	listeners []*net.TCPListener // in the kernel's order; closing one socket would renumber the others
+	index     map[int]int        // TTL -> index in listeners
+	limits    map[netip.Addr]int // the TTLs that the current program applies
 }
 
 func newGroup(at netip.AddrPort, serve func(net.Listener)) *group {
 	return &group{at: at, serve: serve, index: map[int]int{}}
 }
 
-// apply makes the group such that SYN-ACKs to the addresses have these TTLs, and all
-// others openTTL. It runs inside the namespace.
+// apply makes SYN-ACKs to the given addresses use the given TTLs, and all others defaultIPTTL. It must run inside the
+// VPC's network namespace.
 func (g *group) apply(limits map[netip.Addr]int) error {
 	if g.limits != nil && maps.Equal(g.limits, limits) {
 		return nil
 	}
+
 	if err := g.need(openTTL); err != nil {
 		return err
 	}
@@ -73,32 +73,35 @@ func (g *group) apply(limits map[netip.Addr]int) error {
 			return err
 		}
 	}
+
 	if err := g.choose(limits); err != nil {
-		return err
+		return err // WRAP "attach the BPF program that selects a listener"
 	}
 	g.limits = maps.Clone(limits)
 	return nil
 }
 
-// need adds the listener of a TTL.
+// ensureListener opens the listening socket for a TTL, unless it exists.
 func (g *group) need(ttl int) error {
 	if _, ok := g.index[ttl]; ok {
 		return nil
 	}
+
 	level, name := hopOption(g.at.Addr())
 	lc := net.ListenConfig{Control: func(_, _ string, rc syscall.RawConn) error {
 		return control(rc, func(fd int) error {
 			return cmp.Or(
 				unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEADDR, 1),
 				unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_REUSEPORT, 1),
-				// The address may be put on its link after us, or again.
+				// The address may not be assigned to its network device yet, or may be removed and added again.
 				unix.SetsockoptInt(fd, unix.IPPROTO_IP, unix.IP_FREEBIND, 1),
-				// An answer that dies at its hop limit is not sent for ever.
+				// Stop retransmitting a response that is dropped at its hop limit.
 				unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(giveUpAfter.Milliseconds())),
 				unix.SetsockoptInt(fd, level, name, ttl))
 		})
 	}}
 	lc.SetMultipathTCP(false)
+
 	l, err := lc.Listen(context.Background(), "tcp", g.at.String())
 	if err != nil {
 		return err
@@ -109,7 +112,8 @@ func (g *group) need(ttl int) error {
 	return nil
 }
 
-// choose loads the program that picks a SYN's listener.
+// attachProgram loads the BPF program that selects the listener for each new connection. Attaching it to one socket
+// applies it to the whole group.
 func (g *group) choose(limits map[netip.Addr]int) error {
 	rc, err := g.listeners[0].SyscallConn()
 	if err != nil {
@@ -122,15 +126,15 @@ func (g *group) choose(limits map[netip.Addr]int) error {
 	})
 }
 
-// maxChosen is how many addresses fit a program: BPF_MAXINSNS is 4096, two each. The
-// SYN-ACKs of those past it are not limited; their tokens' answers still are.
+// maxProgramAddresses is how many IPv4 addresses fit in a BPF program, at two of its 4,096 instructions each. SYN-ACKs
+// to further addresses are not limited, but their token responses still are.
 const maxChosen = 2000
 
-// netOffset is SKF_NET_OFF: offsets count from the IP header.
+// netOffset is the kernel's SKF_NET_OFF. A BPF program adds it to an offset to read from the IP header.
 const netOffset = 0xfff00000
 
-// program is classic BPF: load the source address, compare it with each that is
-// limited, and return the place of its listener.
+// program returns a classic BPF program. It loads the packet's source address, compares it with each limited address,
+// and returns the index of the listener to use.
 func (g *group) program(limits map[netip.Addr]int) []unix.SockFilter {
 	if g.at.Addr().Is6() {
 		return g.program6(limits)

@@ -13,17 +13,17 @@ import (
 )
 
 const (
-	// roleFresh is how long a guest's credentials are given out without asking for new ones: a
-	// profile that gets another role shows by then. They last for hours, so guests go on while no
-	// server answers.
+	// roleCacheTime is how long a guest's credentials are served from the cache, so a new role in its instance profile
+	// takes effect within this time. The credentials are valid for hours, so guests keep working while the control
+	// plane is down.
 	roleFresh = 5 * time.Minute
-	// askingRole is how long a server may take to answer.
+	// controlPlaneTimeout is how long the control plane may take to answer.
 	askingRole = 10 * time.Second
 
 	rolesAt = "meta-data/iam/security-credentials"
 )
 
-// role is what a guest has by its instance profile.
+// roleCache holds the credentials of the IAM role in a guest's instance profile.
 type role struct {
 	mu    sync.Mutex
 	of    *agentpb.InstanceProfile
@@ -33,11 +33,13 @@ type role struct {
 
 var errNoRoles = errors.New("no source of role credentials is configured")
 
-// credentials returns what the caller has by its profile. One request asks the server, and others
-// wait for it. It is not given up with a client that waits only a second: the next try has it.
+// credentials returns the caller's role credentials. One request fetches them from the control plane, and concurrent
+// requests wait for it. The fetch continues if the client disconnects. Some clients time out after one second, and
+// their next attempt then finds the result.
 func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentials, error) {
 	c.role.mu.Lock()
 	defer c.role.mu.Unlock()
+
 	now, profile := v.cfg.Now(), boot.GetMetadata().GetProfile()
 	if c.role.of.GetId() != profile.GetId() || c.role.of.GetSinceUnix() != profile.GetSinceUnix() {
 		c.role.of, c.role.have = profile, nil
@@ -45,6 +47,7 @@ func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentia
 	if c.role.have != nil && now.Sub(c.role.asked) < roleFresh {
 		return c.role.have, nil
 	}
+
 	if v.cfg.Credentials == nil {
 		return nil, errNoRoles
 	}
@@ -55,6 +58,7 @@ func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentia
 		c.role.have, c.role.asked = got, now
 		return got, nil
 	}
+
 	if c.role.have.GetEndsUnix() > v.cfg.CloudNow().Unix() {
 		v.cfg.Log.Warn("cannot refresh a guest's role credentials; serving the cached credentials", "instance_id", boot.GetInstanceId(), "err", err)
 		return c.role.have, nil
@@ -62,7 +66,7 @@ func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentia
 	return nil, err
 }
 
-// rolePath returns what a path names below the credentials; nothing is their list.
+// rolePath returns the role name in a path below iam/security-credentials. The name is empty for the directory itself.
 func rolePath(path string) (name string, ok bool) {
 	_, rest, _ := strings.Cut(path, "/")
 	if rest == rolesAt {
@@ -87,7 +91,8 @@ func (v *vpc) getRole(w http.ResponseWriter, r *http.Request, c *caller, t *tree
 	}
 }
 
-// roleDocument has EC2's fields. Clients show the code and the message of a refusal.
+// roleDocument returns the credentials in EC2's JSON format. If the role could not be assumed, it returns an error code
+// and a message, which clients display.
 func roleDocument(c *agentpb.RoleCredentials, now time.Time) []byte {
 	type refused struct{ Code, Message, LastUpdated string }
 	type granted struct{ Code, LastUpdated, Type, AccessKeyId, SecretAccessKey, Token, Expiration string } //nolint:revive // EC2's spelling
@@ -98,13 +103,13 @@ func roleDocument(c *agentpb.RoleCredentials, now time.Time) []byte {
 	return indented(granted{"Success", timestamp(c.GetIssuedUnix()), "AWS-HMAC", c.GetAccessKey(), c.GetSecret(), c.GetToken(), timestamp(c.GetEndsUnix())})
 }
 
-// profileDocument is iam/info.
+// profileDocument returns the body of iam/info.
 func profileDocument(p *agentpb.InstanceProfile) []byte {
 	return indented(struct{ Code, LastUpdated, InstanceProfileArn, InstanceProfileId string }{"Success", timestamp(p.GetSinceUnix()), p.GetArn(), p.GetId()}) //nolint:revive // EC2's spelling
 }
 
 func indented(v any) []byte {
-	b, _ := json.MarshalIndent(v, "", "  ") // it is made of texts
+	b, _ := json.MarshalIndent(v, "", "  ") // a struct of strings cannot fail
 	return b
 }
 

@@ -17,18 +17,18 @@ import (
 // Address is where guests find the service.
 var Address = netip.MustParseAddrPort("169.254.169.254:80")
 
-// Names of the steps that Config.Step is called with, each once a boot.
+// The boot steps that are passed to Config.Step, each at most once per boot.
 const (
 	StepFirstToken = "first-token"
 	StepUserData   = "user-data-fetched"
 )
 
-// refreshEvery is how often a VPC's hop limits are looked at without a hint.
+// refreshEvery is how often a VPC's hop limits are reread even if Changed was not called.
 const refreshEvery = 5 * time.Second
 
-// Guests knows the boots of this host. Its answers are read only, and the same
-// pointer is given until the boot's assignment changes: what is built from a boot is
-// kept by it.
+// Guests looks up the boots on this host. A boot is one run of an instance, from start to stop. The results are
+// read-only. A boot's pointer must stay the same until the boot changes, because the server caches metadata by that
+// pointer.
 type Guests interface {
 	// Boot returns the boot whose interface holds the address in the VPC, or nil.
 	Boot(vpcID string, ip netip.Addr) *agentpb.Boot
@@ -39,29 +39,29 @@ type Guests interface {
 // Config is what a Server needs from its agent.
 type Config struct {
 	Guests Guests
-	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
-	// made by fn stay there.
+	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
+	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Dir keeps the host's own keys, which it uses if the servers send none.
+	// Dir stores the host's own token and signing keys, which are used if the control plane sends none.
 	Dir string
-	// Step is called with a boot's first token and first fetch of user data. May be nil.
+	// Step is called when a guest gets its first token and when it first fetches its user data. It may be nil.
 	Step func(instanceID string, epoch int64, step string, at time.Time)
-	// Credentials returns what the guest of an instance with a profile has by it. May be nil.
+	// Credentials returns the credentials of the role in an instance's profile. It may be nil.
 	Credentials func(ctx context.Context, instanceID string) (*agentpb.RoleCredentials, error)
-	// ConnectKeys returns the SSH keys that were sent to an instance's guest. May be nil.
+	// ConnectKeys returns the SSH keys that Instance Connect sent to an instance. It may be nil.
 	ConnectKeys func(ctx context.Context, instanceID string) (*agentpb.ConnectKeysReply, error)
-	// Put relays a signal for a wait condition handle to the API. It may be nil.
+	// Put relays a guest's signal for a CloudFormation wait condition handle to the API. It may be nil.
 	Put func(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error)
-	// Trust returns the certificates that clients of the API are to trust (PEM). May be nil.
+	// Trust returns the API's CA certificates in PEM. It may be nil.
 	Trust func(ctx context.Context) ([]byte, error)
-	// Rate is how many requests a second an interface may make, and how many at
-	// once: 0 is EC2's 1024, less than 0 no limit.
+	// Rate is the limit of requests per second for each interface, and also the burst size. 0 selects EC2's limit of
+	// 1024, and a negative value means no limit.
 	Rate int
 	// Answered is called with the status of each answer, for metrics. May be nil.
 	Answered func(status int)
 	// Now is the clock; nil is time.Now.
 	Now func() time.Time
-	// CloudNow is the servers' time, by which role credentials expire; nil is Now.
+	// CloudNow returns the control plane's time, which decides when role credentials expire. The default is Now.
 	CloudNow func() time.Time
 	Log      *slog.Logger // nil is slog.Default()
 }
@@ -74,10 +74,10 @@ type Server struct {
 	streams  guestexec.Streams
 
 	mu   sync.Mutex
-	vpcs map[string]*vpc // those that are being served, or were
+	vpcs map[string]*vpc // every VPC that is or was served, by ID
 }
 
-// New returns a Server; it makes the keys in cfg.Dir when they are not there.
+// New returns a Server. It creates the token key in cfg.Dir if the key does not exist.
 func New(cfg Config) (*Server, error) {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -97,6 +97,7 @@ func New(cfg Config) (*Server, error) {
 	if cfg.Answered == nil {
 		cfg.Answered = func(int) {}
 	}
+
 	t, err := openTokens(cfg.Dir, cfg.Now)
 	if err != nil {
 		return nil, err
@@ -104,19 +105,20 @@ func New(cfg Config) (*Server, error) {
 	return &Server{cfg: cfg, tokens: t, hostKeys: &hostKeys{dir: cfg.Dir, now: cfg.Now}, vpcs: map[string]*vpc{}}, nil
 }
 
-// Serve listens in the VPC's namespace until ctx ends (then nil) or listening fails.
-// One Serve a VPC at a time; when it has returned, the next can begin at once.
+// Serve listens in the VPC's namespace until listening fails or ctx ends. In the latter case it returns nil. Only one
+// Serve may run for a VPC at a time, and the next can start as soon as it has returned.
 func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	v := s.vpc(vpcID)
 	return v.listen(ctx, Address, v.hint)
 }
 
-// listen serves at one address. It looks at the hop limits again at each hint.
+// listen serves at one address. It rereads the hop limits at each signal on hint, and periodically.
 func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{}) error {
 	s, vpcID := v.Server, v.id
 	caller := ctx
 	ctx, cancel := context.WithCancelCause(caller)
 	defer cancel(nil)
+
 	srv := &http.Server{
 		Handler:        v,
 		ConnContext:    connContext,
@@ -126,6 +128,7 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 		MaxHeaderBytes: 8 << 10,
 		ErrorLog:       slog.NewLogLogger(s.cfg.Log.Handler(), slog.LevelDebug),
 	}
+
 	var wg sync.WaitGroup
 	group := newGroup(at, func(l net.Listener) {
 		wg.Go(func() {
@@ -135,8 +138,9 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 			}
 		})
 	})
-	// The listeners are closed, and their accepts gone, before Serve returns: so the
-	// next Serve's numbering of the listeners starts from none.
+
+	// Close all listeners and wait for their goroutines before returning. The kernel numbers the sockets that share an
+	// address, and the next Serve relies on that numbering starting at zero.
 	defer func() {
 		cancel(nil)
 		_ = srv.Close()
@@ -144,6 +148,7 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 		wg.Wait()
 		v.prune()
 	}()
+
 	timer := time.NewTicker(refreshEvery)
 	defer timer.Stop()
 	for {
@@ -152,6 +157,7 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 			return fmt.Errorf("listen for metadata requests in %s: %w", vpcID, err)
 		}
 		v.prune()
+
 		select {
 		case <-ctx.Done():
 			if caller.Err() != nil {
@@ -164,8 +170,8 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 	}
 }
 
-// Changed is a hint that boots of the VPC came, went or changed. Hop limits are
-// looked at again soon even without it.
+// Changed tells the server that guests in the VPC were added, removed or changed, so that it rereads their hop limits
+// immediately instead of within refreshEvery.
 func (s *Server) Changed(vpcID string) {
 	v := s.vpc(vpcID)
 	for _, hint := range []chan struct{}{v.hint, v.hint6} {
@@ -176,10 +182,11 @@ func (s *Server) Changed(vpcID string) {
 	}
 }
 
-// Handler answers requests as if they came in the VPC's namespace; callers are known
-// by http.Request.RemoteAddr.
+// Handler returns a handler that answers requests as if they arrived in the VPC's namespace. It identifies callers by
+// http.Request.RemoteAddr.
 func (s *Server) Handler(vpcID string) http.Handler { return s.vpc(vpcID) }
 
+// vpc returns the service of a VPC, and creates it on first use.
 func (s *Server) vpc(id string) *vpc {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,13 +9,15 @@ import (
 	"github.com/micacloud/mica/internal/guest/stacksignal"
 )
 
-// relayingSignal is longer than a server waits for an election.
+// signalTimeout limits the relay of one signal. It is longer than the time for which the control plane waits for a
+// leader election.
 const relayingSignal = 20 * time.Second
 
-// relaySignal passes a PUT to a wait condition handle on to the API. The URL is the credential and reveals no metadata, so
-// the instance's metadata options do not apply.
+// relaySignal forwards a guest's PUT request for a CloudFormation wait condition handle to the API. The URL itself is
+// the credential and the response reveals no metadata, so the instance's metadata options do not apply.
 func (v *vpc) relaySignal(w http.ResponseWriter, r *http.Request, instance string) {
-	body, err := io.ReadAll(io.LimitReader(r.Body, stacksignal.MaxBody+1)) // the server refuses the extra byte, with a message
+	// One extra byte lets the API reject an oversized body with its own message.
+	body, err := io.ReadAll(io.LimitReader(r.Body, stacksignal.MaxBody+1))
 	if err != nil {
 		fail(w, http.StatusBadRequest)
 		return
@@ -30,6 +32,7 @@ func (v *vpc) relaySignal(w http.ResponseWriter, r *http.Request, instance strin
 		fail(w, http.StatusServiceUnavailable)
 		return
 	}
+
 	w.Header().Set("Content-Type", "text/xml")
 	w.WriteHeader(status)
 	_, _ = w.Write(response)

@@ -14,7 +14,8 @@ func (s *Server) OpenStream(ctx context.Context, agent guestexec.Agent, instance
 	return s.streams.Open(ctx, agent, instance, script, Address, Address6)
 }
 
-// acceptStream reveals no metadata, so it also works for an instance whose metadata endpoint is disabled.
+// acceptStream accepts the connection from a script that OpenStream started. It reveals no metadata, so it also works
+// for an instance whose metadata endpoint is disabled.
 func (v *vpc) acceptStream(w http.ResponseWriter, r *http.Request, instance string) {
 	if !v.streams.Accept(w, r, instance) {
 		fail(w, http.StatusForbidden)

@@ -17,12 +17,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxTTL is the longest life of a token in seconds, as EC2's.
+// maxTTL is the longest lifetime of a token in seconds, as on EC2.
 const maxTTL = 21600
 
-// A token is 40 bytes, 56 characters of URL-safe base64 as EC2's are: version, nonce,
-// expiry and a truncated HMAC over these and the instance's id. Nothing is kept of it,
-// so it outlives the agent's restarts, and any number may be live.
+// A token has 40 bytes, or 56 characters of URL-safe base64, as on EC2. It consists of a version, a nonce, an expiry
+// time, and a truncated HMAC over these and the instance ID. Tokens are not stored, so they survive agent restarts and
+// their number is unlimited.
 const (
 	tokenVersion = 1
 	nonceEnd     = 8
@@ -30,13 +30,13 @@ const (
 	tokenLen     = 40
 )
 
-// tokens gives out and checks session tokens.
+// tokenIssuer issues and verifies IMDSv2 session tokens.
 type tokens struct {
-	key []byte // the host's own, for instances whose servers send no key
+	key []byte // the host's own key, used if the control plane sends no key for an instance
 	now func() time.Time
 }
 
-// openTokens reads the token key from dir, or makes one.
+// openTokens reads the host's token key from dir, and creates the key if it does not exist.
 func openTokens(dir string, now func() time.Time) (*tokens, error) {
 	path := filepath.Join(dir, "imds.key")
 	key, err := os.ReadFile(path)
@@ -48,6 +48,7 @@ func openTokens(dir string, now func() time.Time) (*tokens, error) {
 	if err != nil {
 		return nil, fmt.Errorf("metadata token key: %w", err)
 	}
+
 	if len(key) != sha256.Size {
 		return nil, fmt.Errorf("metadata token key %s has %d bytes, expected %d: delete the file, and guests will request new tokens",
 			path, len(key), sha256.Size)
@@ -55,7 +56,7 @@ func openTokens(dir string, now func() time.Time) (*tokens, error) {
 	return &tokens{key, now}, nil
 }
 
-// issue returns a token for the instance that lives ttl seconds.
+// issue returns a token for an instance that is valid for ttl seconds.
 func (t *tokens) issue(boot *agentpb.Boot, ttl int) string {
 	key := boot.GetMetadata().GetIdentity().GetTokenKey()
 	if len(key) == 0 {
@@ -69,7 +70,7 @@ func (t *tokens) issue(boot *agentpb.Boot, ttl int) string {
 	return base64.URLEncoding.EncodeToString(append(b, tokenMAC(key, b, boot.GetInstanceId())...))
 }
 
-// check returns how long the token is still good for the instance, in seconds.
+// check verifies a token for an instance, and returns its remaining lifetime in seconds.
 func (t *tokens) check(boot *agentpb.Boot, token string) (left int, ok bool) {
 	var buf [tokenLen + 2]byte // base64 may write up to two bytes more
 	if len(token) != base64.URLEncoding.EncodedLen(tokenLen) {
@@ -79,6 +80,7 @@ func (t *tokens) check(boot *agentpb.Boot, token string) (left int, ok bool) {
 	if err != nil || n != tokenLen || buf[0] != tokenVersion {
 		return 0, false
 	}
+
 	b := buf[:tokenLen]
 	signedWith := func(key []byte) bool {
 		return len(key) > 0 && hmac.Equal(b[expiryEnd:], tokenMAC(key, b[:expiryEnd], boot.GetInstanceId()))
@@ -103,7 +105,7 @@ func tokenMAC(key, head []byte, instanceID string) []byte {
 	return h.Sum(nil)[:tokenLen-expiryEnd]
 }
 
-// writeFile writes a secret so that after a crash it is there in full or not at all.
+// writeFile writes a secret atomically, so that a crash never leaves a partial file.
 func writeFile(path string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// versions are the trees that the service has, as EC2's. They all have the same
-// content; "latest" is last.
+// versions are the API versions that EC2 lists as the first element of a path. They all have the same content. "latest"
+// must be last.
 var versions = []string{
 	"1.0", "2007-01-19", "2007-03-01", "2007-08-29", "2007-10-10", "2007-12-15", "2008-02-01", "2008-09-01",
 	"2009-04-04", "2011-01-01", "2011-05-01", "2012-01-12", "2014-02-25", "2014-11-05", "2015-10-20", "2016-04-19",
@@ -23,17 +23,17 @@ var versions = []string{
 
 var versionList = []byte(strings.Join(versions, "\n"))
 
-// tree is all that one boot may read: a body for each path below a version. Listings
-// are made from the leaves, so that no listed name can be missing: cloud-init drops
-// all metadata when one is.
+// tree is the metadata that one guest can read, with a response body for each path below a version. Directory listings
+// are computed from the leaves, so that every listed name exists. cloud-init discards all metadata if a listed name is
+// missing.
 type tree struct {
 	boot     *agentpb.Boot
 	bodies   map[string][]byte
-	lazy     map[string]func() ([]byte, error) // bodies that take work
-	modified []string
+	lazy     map[string]func() ([]byte, error) // bodies that are computed on demand
+	modified []string                          // the value of the Last-Modified header
 }
 
-// newTree builds what the boot may read.
+// newTree builds a guest's metadata.
 func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 	m := boot.GetMetadata()
 	at := time.Unix(0, m.GetPendingUnixNano())
@@ -41,6 +41,7 @@ func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 		boot: boot, bodies: map[string][]byte{}, lazy: map[string]func() ([]byte, error){},
 		modified: []string{at.UTC().Format(http.TimeFormat)},
 	}
+
 	t.instance(m)
 	t.blockDevices(m)
 	t.network(m)
@@ -53,8 +54,7 @@ func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 	return t
 }
 
-// read returns the body and content type of a clean path; no type means that there is
-// no such path.
+// read returns the body and content type for a path from cleanPath. The content type is nil if the path does not exist.
 func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	if path == "" {
 		return versionList, plainText, nil
@@ -62,6 +62,7 @@ func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	if path == devicesAt {
 		return deviceTable(t.boot), plainText, nil
 	}
+
 	version, rest, _ := strings.Cut(path, "/")
 	if !isVersion(version) {
 		return nil, nil, nil
@@ -72,6 +73,7 @@ func (t *tree) read(path string) (body []byte, kind []string, err error) {
 		}
 		return nil, nil, nil
 	}
+
 	if f := t.lazy[rest]; f != nil {
 		body, err = f()
 		return body, plainText, err
@@ -82,15 +84,14 @@ func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	return nil, nil, nil
 }
 
-// set adds a leaf below meta-data; an empty value adds none, since its absence is
-// what EC2 shows then.
+// set adds a leaf below meta-data. It skips an empty value, because EC2 omits entries that do not apply.
 func (t *tree) set(path, value string) {
 	if value != "" {
 		t.bodies["meta-data/"+path] = []byte(value)
 	}
 }
 
-// instance adds what is said of the instance as a whole.
+// addInstance adds the entries that describe the instance as a whole.
 func (t *tree) instance(m *agentpb.Metadata) {
 	t.set("ami-id", m.GetAmiId())
 	t.set("ami-launch-index", strconv.Itoa(int(m.GetLaunchIndex())))
@@ -112,10 +113,10 @@ func (t *tree) instance(m *agentpb.Metadata) {
 	t.set("services/partition", m.GetPartition())
 }
 
-// network adds the interfaces. The first is the primary one.
+// addInterfaces adds the network interfaces. The first is the primary interface.
 func (t *tree) network(m *agentpb.Metadata) {
 	for i, n := range m.GetInterfaces() {
-		mac := strings.ToLower(n.GetMac()) // cloud-init compares with the NIC's own
+		mac := strings.ToLower(n.GetMac()) // cloud-init compares it with the lower-case address of the guest's device
 		hostname, public := n.GetHostname(), n.GetPublicHostname()
 		if i == 0 {
 			hostname, public = cmp.Or(m.GetHostname(), hostname), cmp.Or(m.GetPublicHostname(), public)
@@ -131,14 +132,16 @@ func (t *tree) network(m *agentpb.Metadata) {
 				t.set("public-hostname", public)
 			}
 		}
+
 		at := "network/interfaces/macs/" + mac + "/"
 		t.set(at+"device-number", strconv.Itoa(int(n.GetDeviceIndex())))
 		t.set(at+"interface-id", n.GetId())
 		t.set(at+"mac", mac)
 		t.set(at+"owner-id", cmp.Or(n.GetOwner(), m.GetAccount()))
 		if n.GetLocal() {
-			continue // cloud-init configures every listed interface by DHCP, and would add routes for the VPC's addresses
+			continue // a LAN interface: cloud-init configures it by DHCP, and would add routes for any VPC addresses listed here
 		}
+
 		t.set(at+"local-hostname", hostname)
 		t.set(at+"security-group-ids", strings.Join(n.GetGroupIds(), "\n"))
 		t.set(at+"security-groups", strings.Join(n.GetGroupNames(), "\n"))
@@ -159,8 +162,8 @@ func (t *tree) network(m *agentpb.Metadata) {
 	}
 }
 
-// addresses adds an interface's addresses, the primary one first. cloud-init puts the
-// others on the interface by itself: DHCP hands out the first alone.
+// addAddresses adds an interface's IPv4 addresses, starting with the primary address. DHCP provides only that address,
+// and cloud-init configures the others from this list.
 func (t *tree) addresses(at string, n *agentpb.InterfaceMeta) {
 	all := append([]*agentpb.AddressMeta{{PrivateIp: n.GetPrivateIp(), PublicIp: n.GetPublicIp()}}, n.GetSecondary()...)
 	var privates, publics []string
@@ -172,6 +175,7 @@ func (t *tree) addresses(at string, n *agentpb.InterfaceMeta) {
 			of[p] = append(of[p], a.GetPrivateIp())
 		}
 	}
+
 	t.set(at+"local-ipv4s", strings.Join(privates, "\n"))
 	t.set(at+"public-ipv4s", strings.Join(publics, "\n"))
 	for p, ips := range of {
@@ -179,7 +183,8 @@ func (t *tree) addresses(at string, n *agentpb.InterfaceMeta) {
 	}
 }
 
-// fixed adds what is the same for every instance here, unless a notice says otherwise.
+// addDefaults adds the entries that are the same for every instance. It then adds the control plane's extra entries
+// (notices), which can override them.
 func (t *tree) fixed(m *agentpb.Metadata) {
 	t.set("events/maintenance/history", "[]")
 	t.set("events/maintenance/scheduled", "[]")
@@ -193,18 +198,18 @@ func (t *tree) fixed(m *agentpb.Metadata) {
 	}
 }
 
-// profile adds what is said of the instance's role except its credentials, which getRole has.
+// addProfile adds iam/info. The role's credentials are not in the tree: getRole serves them.
 func (t *tree) profile(m *agentpb.Metadata) {
 	if p := m.GetProfile(); p != nil {
 		t.bodies["meta-data/iam/info"] = profileDocument(p)
 	}
 }
 
-// tagChars are what a tag's key may be made of to be in the metadata.
+// tagChars are the characters that a tag key may contain to appear in the metadata.
 const tagChars = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+-=.,_:@"
 
-// tags adds the instance's tags when it may read them. Keys that EC2 refuses on an
-// instance whose tags are in its metadata are left out.
+// addTags adds the instance's tags, if its metadata options allow that. It omits the keys that EC2 rejects when tags in
+// metadata are enabled.
 func (t *tree) tags(m *agentpb.Metadata) {
 	if m.GetInstanceTags() != "enabled" {
 		return
@@ -216,9 +221,9 @@ func (t *tree) tags(m *agentpb.Metadata) {
 	}
 }
 
-// aliases adds paths that no listing has, but that cloud-init makes of listed names: it
-// takes "N=name" for key N anywhere in the tree, tags included, and a key whose name
-// ends in a slash for a directory.
+// addAliases adds unlisted paths that cloud-init derives from listed names, and which must therefore exist. cloud-init
+// treats any name of the form "N=name" as SSH key number N, even among the tags. It also treats a key pair whose name
+// ends in a slash as a directory.
 func (t *tree) aliases(m *agentpb.Metadata) {
 	for k, v := range m.GetTags() {
 		head, _, ok := strings.Cut(k, "=")
@@ -227,6 +232,7 @@ func (t *tree) aliases(m *agentpb.Metadata) {
 			t.bodies["meta-data/tags/instance/"+strconv.Itoa(n)+"/openssh-key"] = []byte(v)
 		}
 	}
+
 	if key, ok := t.bodies["meta-data/public-keys/0/openssh-key"]; ok {
 		at := cleanPath("meta-data/public-keys/" + keyLine(m))
 		t.bodies[at] = []byte("openssh-key")
@@ -234,7 +240,8 @@ func (t *tree) aliases(m *agentpb.Metadata) {
 	}
 }
 
-// keyLine is the key's line in its listing. Control characters would make it several.
+// keyLine returns the SSH key's line in the public-keys listing. It replaces control characters, which could split the
+// line.
 func keyLine(m *agentpb.Metadata) string {
 	return "0=" + strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {
@@ -244,8 +251,8 @@ func keyLine(m *agentpb.Metadata) string {
 	}, m.GetKeyName())
 }
 
-// list adds a listing for each directory, a name a line; directories end in a slash,
-// except below a version, as EC2 has it.
+// addListings adds a listing for each directory, with one name per line. As on EC2, subdirectories end in a slash,
+// except directly below a version.
 func (t *tree) list() {
 	names := map[string]map[string]bool{}
 	add := func(dir, name string) {
@@ -254,6 +261,7 @@ func (t *tree) list() {
 		}
 		names[dir][name] = true
 	}
+	// leaf lists a path in its directory, and each of its parent directories in the next higher directory.
 	leaf := func(path string) {
 		for slash := ""; path != ""; slash = "/" {
 			dir, name := "", path
@@ -266,12 +274,14 @@ func (t *tree) list() {
 			path = dir
 		}
 	}
+
 	for p := range t.bodies {
 		leaf(p)
 	}
 	for p := range t.lazy {
 		leaf(p)
 	}
+
 	m := t.boot.GetMetadata()
 	if m.GetProfile() != nil {
 		leaf(rolesAt + "/")
@@ -279,6 +289,7 @@ func (t *tree) list() {
 	if len(m.GetUserData()) > 0 {
 		add("", "user-data")
 	}
+
 	for dir, set := range names {
 		sorted := make([]string, 0, len(set))
 		for n := range set {

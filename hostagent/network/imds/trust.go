@@ -5,10 +5,10 @@ import (
 	"net/http"
 )
 
-// trustAt is no path of EC2's, whose API has a certificate that everybody trusts.
+// caCertPath is Mica's extension. EC2 needs no such path, because its API has a publicly trusted certificate.
 const trustAt = "mica/ca.pem"
 
-// getTrust gives a guest what it needs to check the API's certificate.
+// getCACert serves the CA certificates with which a guest verifies the API's certificate.
 func (v *vpc) getTrust(w http.ResponseWriter, r *http.Request, instance string) {
 	ctx, cancel := context.WithTimeout(r.Context(), askingRole)
 	defer cancel()

@@ -1,6 +1,5 @@
-// Package imdsbench measures how many metadata requests a second a host answers,
-// against a plain net/http handler on the same path: the same namespace, bridge, veth
-// and clients.
+// Package imdsbench measures how many metadata requests per second a host answers. The baseline is a plain net/http
+// handler that uses the same network namespace, bridge, veth pair and clients.
 package imdsbench
 
 import (
@@ -27,18 +26,18 @@ import (
 const (
 	vpcID   = "vpc-0123456789abcdef0"
 	helloAt = "169.254.169.254:8080"
-	// guests is how many addresses ask: each has its own limit of requests a second,
-	// which stays on.
+	// guests is the number of source addresses. The rate limit stays on and applies to each address, so the benchmark
+	// needs many.
 	guests  = 64
 	clients = 16
 	rounds  = 4
 )
 
-// Result has the requests a second of both.
+// Result has the requests per second of the metadata service (Ours) and of the plain handler (Baseline).
 type Result struct{ Ours, Hello float64 }
 
-// Run measures for the given time in all, both by turns. It needs root and the ip
-// program, and removes what it made.
+// Run measures the two servers alternately, for the total duration d. It needs root and the ip program, and removes
+// everything that it creates.
 func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 	vpc, err := nstest.Open(fmt.Sprintf("mb-imds%d-v", os.Getpid()))
 	if err != nil {
@@ -50,6 +49,7 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 		return res, err
 	}
 	defer func() { err = errors.Join(err, guest.Close()) }()
+
 	boots, err := network(vpc, guest)
 	if err != nil {
 		return res, err
@@ -59,6 +59,7 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 		return res, err
 	}
 	defer os.RemoveAll(dir)
+
 	ctx, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	defer wg.Wait()
@@ -66,10 +67,12 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 	if err := serve(ctx, &wg, vpc, boots, dir); err != nil {
 		return res, err
 	}
+
 	token, err := token(ctx, guest)
 	if err != nil {
 		return res, err
 	}
+
 	for range rounds {
 		part := d / (2 * rounds)
 		for _, side := range []struct {
@@ -87,19 +90,19 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 	return res, nil
 }
 
-// boots is the agent's part: all addresses are one instance's, so that one token
-// serves, with a limit each.
+// boots implements imds.Guests. All addresses belong to one instance, so they share a token, but each has its own rate
+// limit.
 type boots map[netip.Addr]*agentpb.Boot
 
 // Boot returns the address's boot.
 func (b boots) Boot(_ string, ip netip.Addr) *agentpb.Boot { return b[ip] }
 
-// Boots returns none: nothing here has a hop limit.
+// Boots returns nil, so that the service applies no hop limit to new connections.
 func (b boots) Boots(string) []*agentpb.Boot { return nil }
 
 func address(i int) netip.Addr { return netip.AddrFrom4([4]byte{172, 31, 0, byte(16 + i)}) }
 
-// network puts a bridge in one namespace and a guest with many addresses on it.
+// setUpNetwork creates a bridge in the VPC's namespace, and connects the guest's namespace to it with many addresses.
 func network(vpc, guest *nstest.NS) (boots, error) {
 	err := errors.Join(
 		vpc.IP("link add br0 type bridge", "addr add 172.31.0.1/20 dev br0", "link set br0 up", "addr add 169.254.169.254/32 dev lo"),
@@ -108,6 +111,7 @@ func network(vpc, guest *nstest.NS) (boots, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b := boots{}
 	for i := range guests {
 		b[address(i)] = &agentpb.Boot{InstanceId: "i-0123456789abcdef0", Metadata: &agentpb.Metadata{
@@ -121,12 +125,13 @@ func network(vpc, guest *nstest.NS) (boots, error) {
 	return b, guest.IP("route add default via 172.31.0.1")
 }
 
-// serve starts both sides inside the VPC's namespace.
+// serve starts the metadata service and the baseline server inside the VPC's namespace.
 func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b boots, dir string) error {
 	s, err := imds.New(imds.Config{Guests: b, Dir: dir, InNamespace: func(_ string, fn func() error) error { return vpc.Do(fn) }})
 	if err != nil {
 		return err
 	}
+
 	var l net.Listener
 	err = vpc.Do(func() (err error) {
 		var lc net.ListenConfig
@@ -136,6 +141,7 @@ func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b boots, dir
 	})
 	if err != nil {
 		return err
+
 	}
 	hello := &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, "i-0123456789abcdef0")
@@ -146,7 +152,7 @@ func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b boots, dir
 	return nil
 }
 
-// token asks for a session token, until the service listens.
+// fetchToken requests a session token. It retries until the service is listening.
 func token(ctx context.Context, guest *nstest.NS) (string, error) {
 	t := &http.Transport{DialContext: guest.Dial(nil)}
 	defer t.CloseIdleConnections()
@@ -157,6 +163,7 @@ func token(ctx context.Context, guest *nstest.NS) (string, error) {
 			return "", err
 		}
 		req.Header.Set("X-aws-ec2-metadata-token-ttl-seconds", "21600")
+
 		r, err := t.RoundTrip(req)
 		if err == nil {
 			defer r.Body.Close()
@@ -171,14 +178,15 @@ func token(ctx context.Context, guest *nstest.NS) (string, error) {
 	return "", last
 }
 
-// load asks from all clients for a while and returns the answers a second. Each client
-// goes through its own share of the guest's addresses, with a kept connection each.
+// measure sends requests from all clients for the duration d, and returns the responses per second. Each client cycles
+// through its share of the guest's addresses, with one persistent connection per address.
 func load(ctx context.Context, guest *nstest.NS, addr, path, token string, d time.Duration) (float64, error) {
 	request := []byte("GET " + path + " HTTP/1.1\r\nHost: 169.254.169.254\r\nX-aws-ec2-metadata-token: " + token + "\r\n\r\n")
 	var count atomic.Int64
 	var wg sync.WaitGroup
 	errs := make(chan error, clients)
 	start := time.Now()
+
 	for c := range clients {
 		wg.Go(func() {
 			if err := client(ctx, guest, c, addr, request, start.Add(d), &count); err != nil {
@@ -205,6 +213,7 @@ func client(ctx context.Context, guest *nstest.NS, c int, addr string, request [
 		defer nc.Close()
 		conns = append(conns, kept{nc, bufio.NewReader(nc)})
 	}
+
 	for n := 0; time.Now().Before(end) && ctx.Err() == nil; n++ {
 		k := conns[n%len(conns)]
 		if _, err := k.Write(request); err != nil {
