@@ -18,7 +18,7 @@ const (
 	sendTimeout = time.Minute
 )
 
-// Send delivers a batch. The batch is deleted if it returns nil, and sent again later otherwise.
+// Send delivers a batch. The spool deletes the batch if Send returns nil, and otherwise sends it again later.
 type Send func(ctx context.Context, to Destination, began int64, lines []byte) error
 
 // Run sends batches until ctx ends. Destinations take turns, so one that fails or is far behind does not stop the others.
@@ -49,26 +49,30 @@ func (s *Spool) due() map[Destination]*batch {
 	return due
 }
 
+// send reads a batch's file and delivers the lines after its header.
 func (s *Spool) send(ctx context.Context, send Send, to Destination, b *batch) error {
 	text, err := os.ReadFile(s.path(b))
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
+
 	text = text[:bytes.LastIndexByte(text, '\n')+1] // a crash can leave a partial line
 	_, lines, _ := bytes.Cut(text, []byte{'\n'})
 	if len(lines) == 0 {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	return send(ctx, to, b.began, lines)
 }
 
+// finish deletes a batch that was delivered, or schedules a retry.
 func (s *Spool) finish(to Destination, b *batch, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch q := s.queues[to]; {
-	case q == nil || q.batches[0] != b: // Add has dropped it
+	case q == nil || q.batches[0] != b: // Add dropped the batch because the spool was full
 	case err == nil:
 		q.retry = time.Time{}
 		s.removeOldest(to)

@@ -1,7 +1,7 @@
 // Package logspool keeps log lines on a host's disk until a server has stored them in a bucket.
 //
 // Each batch is a file. Its name is the time at which it began, and its first line is its Destination in JSON. A batch
-// never grows once it may have been sent, so a server can recognize a repeated batch by that time.
+// is closed before it is first sent and never changes afterwards, so a server can recognize a duplicate by that time.
 package logspool
 
 import (
@@ -22,9 +22,10 @@ import (
 )
 
 const (
-	// maxSpool is the size of all batches. Above it, the destination with the most bytes loses its oldest batch.
+	// maxSpoolBytes limits the total size of all batches. Above it, the destination with the most bytes loses its
+	// oldest batch.
 	maxSpool = 1 << 30
-	// batchCost is added to each batch's size, which also bounds the number of files.
+	// batchOverhead is added to each batch's size, so that maxSpoolBytes also limits the number of files.
 	batchCost = 16 << 10
 )
 
@@ -40,8 +41,8 @@ type batch struct {
 // queue has a destination's batches, oldest first. It is never empty.
 type queue struct {
 	batches []*batch
-	size    int       // with batchCost
-	retry   time.Time // after a failure
+	size    int       // in bytes, including batchOverhead
+	retry   time.Time // the earliest time of the next attempt after a failure
 }
 
 // Spool is a directory of batches. It is safe for concurrent use.
@@ -52,17 +53,19 @@ type Spool struct {
 
 	mu     sync.Mutex
 	queues map[Destination]*queue
-	size   int // of all queues
-	newest int64
+	size   int   // of all queues
+	newest int64 // the start time of the newest batch, which keeps file names unique
 }
 
-// Open finds the batches of earlier agents. Failures are only logged, because logs must not stop an agent.
+// Open returns the spool in dir, with the batches that earlier agents left. Failures are only logged, because log
+// delivery must not stop an agent.
 func Open(dir string, log *slog.Logger) *Spool {
 	s := &Spool{dir: dir, log: log, limit: maxSpool, queues: map[Destination]*queue{}}
 	files, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		log.Error("cannot read the logs that wait for their buckets", "err", err)
 	}
+
 	for _, f := range files {
 		if began, err := strconv.ParseInt(f.Name(), 10, 64); err == nil {
 			b := &batch{began: began}
@@ -76,12 +79,14 @@ func Open(dir string, log *slog.Logger) *Spool {
 
 func (s *Spool) path(b *batch) string { return filepath.Join(s.dir, fmt.Sprintf("%019d", b.began)) }
 
+// loadBatch queues a batch file that an earlier agent wrote.
 func (s *Spool) adopt(b *batch) error {
 	f, err := os.Open(s.path(b))
 	if err != nil {
 		return err
 	}
 	defer f.Close()
+
 	var to Destination
 	info, err := f.Stat()
 	if err := errors.Join(err, json.NewDecoder(f).Decode(&to)); err != nil {
@@ -98,6 +103,7 @@ func (s *Spool) enqueue(to Destination, b *batch) {
 	s.count(q, b.size+batchCost)
 }
 
+// addSize adds to the sizes of a queue and of the whole spool.
 func (s *Spool) count(q *queue, size int) {
 	q.size += size
 	s.size += size
@@ -116,6 +122,7 @@ func (s *Spool) Add(to Destination, lines []string) {
 			s.log.Error("log lines for a bucket were lost", "source", to.Source, "err", err)
 		}
 	}
+
 	for s.size > s.limit {
 		largest := slices.MaxFunc(slices.Collect(maps.Keys(s.queues)), func(a, b Destination) int { return s.queues[a].size - s.queues[b].size })
 		s.log.Warn("too many log lines wait for their buckets; dropped the oldest batch", "source", largest.Source)
@@ -123,11 +130,13 @@ func (s *Spool) Add(to Destination, lines []string) {
 	}
 }
 
+// write appends text to a destination's open batch, or starts a new batch. The caller holds mu.
 func (s *Spool) write(to Destination, text []byte) error {
 	b := &batch{}
 	if q := s.queues[to]; q != nil {
 		b = q.batches[len(q.batches)-1]
 	}
+
 	if b.open = b.open && b.size+len(text) <= agentpb.MaxLogBatch; !b.open {
 		header, err := json.Marshal(to)
 		if err := errors.Join(err, os.MkdirAll(s.dir, 0o700)); err != nil {
@@ -136,6 +145,7 @@ func (s *Spool) write(to Destination, text []byte) error {
 		b, text = &batch{began: max(time.Now().UnixNano(), s.newest+1)}, slices.Concat(header, []byte{'\n'}, text)
 		s.enqueue(to, b)
 	}
+
 	f, err := os.OpenFile(s.path(b), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
