@@ -12,9 +12,9 @@ type packet struct {
 	Mode                                    byte // leap indicator, version and mode: 2, 3 and 3 bits
 	Stratum                                 byte
 	Poll, Precision                         int8
-	RootDelay, RootDispersion               uint32 // seconds, 16 bits of them after the point
+	RootDelay, RootDispersion               uint32 // in seconds, as fixed-point numbers with 16 fractional bits
 	ReferenceID                             [4]byte
-	Reference, Originate, Receive, Transmit uint64 // seconds since 1900, 32 bits after the point
+	Reference, Originate, Receive, Transmit uint64 // in seconds since 1900, with 32 fractional bits
 }
 
 const (
@@ -22,15 +22,15 @@ const (
 	modeClient = 3
 	modeServer = 4
 
-	stratumLocal   = 10 // by convention that of a clock whose source is not known
-	stratumUnknown = 0  // what a server without the time says
-	precision      = -20
+	stratumLocal   = 10  // the conventional stratum of a clock with an unknown source
+	stratumUnknown = 0   // sent by a server that is not synchronized
+	precision      = -20 // as a power of two in seconds: about a microsecond
 )
 
-// localClock is the reference of a clock that follows no server it could name.
+// localClock is the conventional reference ID of a server that uses its local clock and cannot name an upstream server.
 var localClock = [4]byte{127, 127, 1, 1}
 
-// Leap indicators.
+// Leap indicators, which announce a leap second.
 const (
 	leapNone    = 0
 	leapInsert  = 1
@@ -38,14 +38,14 @@ const (
 	leapUnknown = 3 // the clock is not synchronized
 )
 
-// Clock is what is known of the host's clock.
+// Clock is the synchronization state of the host's clock.
 type Clock struct {
 	Synchronized bool
-	MaxError     time.Duration // how far it may be off
+	MaxError     time.Duration // the kernel's upper bound for the clock's error
 	leap         byte
 }
 
-// HostClock asks the kernel what the host's NTP daemon has told it.
+// HostClock reads the clock's state from the kernel, where the host's NTP daemon maintains it.
 func HostClock() (Clock, error) {
 	var t unix.Timex
 	state, err := unix.Adjtimex(&t)
@@ -55,6 +55,7 @@ func HostClock() (Clock, error) {
 	return clockOf(state, t.Status, time.Duration(t.Maxerror)*time.Microsecond), nil
 }
 
+// clockOf interprets the results of adjtimex(2).
 func clockOf(state int, status int32, maxError time.Duration) Clock {
 	c := Clock{Synchronized: state != unix.TIME_ERROR && status&unix.STA_UNSYNC == 0, MaxError: maxError}
 	switch {
@@ -68,8 +69,8 @@ func clockOf(state int, status int32, maxError time.Duration) Clock {
 	return c
 }
 
-// answer returns the answer to a client's request that came at received, except the
-// transmit time, or false if it is none.
+// answer returns the reply to a request that arrived at the time received, without the transmit time. It returns false
+// if b is not a valid client request.
 func answer(b []byte, c Clock, received time.Time) (packet, bool) {
 	var req packet
 	if len(b) < packetLen {
@@ -82,6 +83,7 @@ func answer(b []byte, c Clock, received time.Time) (packet, bool) {
 	if req.Mode&7 != modeClient || version < 1 || version > 4 {
 		return req, false
 	}
+
 	rep := packet{
 		Mode: c.leap<<6 | version<<3 | modeServer, Stratum: stratumLocal, Poll: req.Poll, Precision: precision,
 		RootDispersion: uint32(min(c.MaxError.Seconds(), 1<<15) * (1 << 16)), ReferenceID: localClock,
@@ -93,7 +95,7 @@ func answer(b []byte, c Clock, received time.Time) (packet, bool) {
 	return rep, true
 }
 
-// bytes is the packet as it is sent at a moment.
+// bytes encodes the packet with sent as its transmit time.
 func (p packet) bytes(sent time.Time) []byte {
 	p.Transmit = timestamp(sent)
 	b, err := binary.Append(make([]byte, 0, packetLen), binary.BigEndian, p)
@@ -103,10 +105,10 @@ func (p packet) bytes(sent time.Time) []byte {
 	return b
 }
 
-// sinceEpoch is from 1900 to 1970, in seconds.
+// unixEpochOffset is the number of seconds from NTP's epoch (1900) to the Unix epoch (1970).
 const sinceEpoch = 2208988800
 
-// timestamp wraps around in 2036, as NTP's does.
+// timestamp converts a time to NTP's format, which wraps around in 2036.
 func timestamp(t time.Time) uint64 {
 	seconds := uint64(t.Unix() + sinceEpoch)
 	return seconds<<32 | uint64(t.Nanosecond())<<32/uint64(time.Second)

@@ -17,28 +17,28 @@ import (
 // Address is where guests find the service.
 var Address = netip.MustParseAddrPort("169.254.169.123:123")
 
-// Address6 is where guests find it over IPv6.
+// Address6 is where guests find the service over IPv6.
 var Address6 = netip.MustParseAddrPort("[fd00:ec2::123]:123")
 
 const (
-	// maxRate is EC2's limit of packets a second and network interface to link-local services.
+	// maxRate is EC2's limit for link-local services, in packets per second for each network interface.
 	maxRate    = 1024
-	maxBuckets = 10000
+	maxBuckets = 10000 // the number of rate limiters at which all are discarded
 )
 
 // Config is what a Server needs from its agent.
 type Config struct {
-	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
-	// made by fn stay there.
+	// InNamespace runs fn on a thread inside the VPC's network namespace. Sockets that fn creates stay in that
+	// namespace.
 	InNamespace func(vpcID string, fn func() error) error
-	// Clock says what is known of the host's clock; nil is HostClock.
+	// Clock returns the state of the host's clock. The default is HostClock.
 	Clock func() (Clock, error)
-	// Answered is called with whether the clock was synchronized at each answer, for metrics. May be nil.
+	// Answered is called for each reply, for metrics. It may be nil.
 	Answered func(synchronized bool)
 	Log      *slog.Logger // nil is slog.Default()
 }
 
-// Server tells the time in any number of VPCs.
+// Server answers NTP requests in any number of VPCs.
 type Server struct{ cfg Config }
 
 // New returns a Server.
@@ -55,8 +55,8 @@ func New(cfg Config) *Server {
 	return &Server{cfg: cfg}
 }
 
-// Serve answers in the VPC's namespace until ctx ends (then nil) or its socket fails.
-// Another Serve may follow at once.
+// Serve answers in the VPC's namespace until its socket fails or ctx ends. In the latter case it returns nil. It can be
+// called again as soon as it has returned.
 func (s *Server) Serve(ctx context.Context, vpcID string) error { return s.serve(ctx, vpcID, Address) }
 
 // Serve6 is like Serve, for Address6.
@@ -79,6 +79,7 @@ func (s *Server) serve(ctx context.Context, vpcID string, at netip.AddrPort) err
 	}
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+
 	err = s.loop(conn)
 	if ctx.Err() == nil {
 		return fmt.Errorf("answer NTP in %s: %w", vpcID, err)
@@ -86,8 +87,8 @@ func (s *Server) serve(ctx context.Context, vpcID string, at netip.AddrPort) err
 	return nil
 }
 
-// loop answers until the socket fails. What is no request is dropped without a word, as a
-// guest can send anything.
+// loop answers requests until the socket fails. Invalid packets are dropped and not logged, because a guest can send
+// anything.
 func (s *Server) loop(conn *net.UDPConn) error {
 	buf, oob := make([]byte, 1024), make([]byte, 128)
 	var rates buckets
@@ -100,6 +101,7 @@ func (s *Server) loop(conn *net.UDPConn) error {
 		if !rates.allow(from.Addr(), received) {
 			continue
 		}
+
 		clock, err := s.cfg.Clock()
 		if err != nil {
 			return fmt.Errorf("read the host's clock: %w", err)
@@ -108,16 +110,17 @@ func (s *Server) loop(conn *net.UDPConn) error {
 		if !ok {
 			continue
 		}
+
 		if _, err := conn.WriteToUDPAddrPort(rep.bytes(time.Now()), from); err != nil {
-			s.cfg.Log.Debug("cannot send an NTP reply", "to", from, "err", err) // the guest may just be gone
+			s.cfg.Log.Debug("cannot send an NTP reply", "to", from, "err", err) // the guest may have stopped
 			continue
 		}
 		s.cfg.Answered(clock.Synchronized)
 	}
 }
 
-// socketOptions let a restarted agent take the port at once, whether or not the address is
-// on its link already, and have the kernel note when a packet arrived.
+// socketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned to
+// a network device (IP_FREEBIND). It also makes the kernel record each packet's arrival time (SO_TIMESTAMPNS).
 func socketOptions(_, _ string, rc syscall.RawConn) error {
 	var err error
 	cerr := rc.Control(func(fd uintptr) {
@@ -133,7 +136,8 @@ func socketOptions(_, _ string, rc syscall.RawConn) error {
 	return err
 }
 
-// arrival is when a packet came, by the kernel: on a busy host that is long before it is read.
+// arrivalTime returns the kernel's timestamp from a packet's control messages. On a busy host, a packet arrives long
+// before it is read.
 func arrival(oob []byte) time.Time {
 	messages, err := unix.ParseSocketControlMessage(oob)
 	if err != nil {
@@ -147,13 +151,13 @@ func arrival(oob []byte) time.Time {
 	return time.Now()
 }
 
-// buckets bound how often each address asks. One goroutine has them.
+// rateLimiters limits the request rate of each address. It is not safe for concurrent use.
 type buckets map[netip.Addr]*rate.Limiter
 
 func (b *buckets) allow(from netip.Addr, now time.Time) bool {
 	l := (*b)[from]
 	if l == nil {
-		if *b == nil || len(*b) >= maxBuckets { // nothing tells of addresses that are gone
+		if *b == nil || len(*b) >= maxBuckets { // start over, because nothing removes the entries of unused addresses
 			*b = buckets{}
 		}
 		l = rate.NewLimiter(maxRate, maxRate)
