@@ -12,11 +12,13 @@ func (c *Config) addresses() []string {
 	if c.Kernel == nil {
 		return nil // simulated hosts share this machine's addresses
 	}
+
 	all, err := net.InterfaceAddrs()
 	if err != nil {
 		c.Log.Warn("cannot list this host's addresses", "err", err)
 		return nil
 	}
+
 	var out []string
 	for _, a := range all {
 		p, err := netip.ParsePrefix(a.String())
@@ -24,6 +26,7 @@ func (c *Config) addresses() []string {
 			out = append(out, p.Addr().String())
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }

@@ -1,6 +1,11 @@
-// Package agent is the part of Mica that runs on each host. It keeps a session with the control plane, stores the
-// host's assignments on disk, and runs the loops that make the host match them. It adopts the guests that are already
-// running, and keeps working while the control plane is unavailable.
+// Package agent is the part of Mica that runs on each host. It keeps a session with the control plane (the servers),
+// stores the host's assignments on disk, and runs the loops that make the host match them. It adopts the guests that
+// are already running, and keeps working while the control plane is unavailable.
+//
+// An assignment describes something that the servers want on this host, such as a volume, a VPC or a boot. A boot is
+// one run of an instance's virtual machine (its guest), from start to stop. The boots of an instance are numbered, and
+// the number is called the epoch. A loop reconciles one key at a time, on a timer or as soon as it gets a hint for that
+// key.
 package agent
 
 import (
@@ -47,26 +52,26 @@ import (
 // Agent manages the guests, volumes and network of one host.
 type Agent struct {
 	cfg      Config
-	removed  atomic.Bool // a server has said that this host was removed
+	removed  atomic.Bool // a server has reported that this host was removed from the cluster
 	set      *assigned.Set
-	exec     *boot.Executor
+	exec     *boot.Executor // performs the steps that start and stop guests
 	net      network
 	reports  *reports
-	replies  chan *agentpb.Reply
-	commands sync.WaitGroup
-	files    guestfiles.Reader
+	replies  chan *agentpb.Reply // replies to commands, waiting to be sent
+	commands sync.WaitGroup      // the goroutines that execute commands
+	files    guestfiles.Reader   // reads files from snapshots
 	boots    *loop.Loop[string]
 	volumes  *loop.Loop[string]
 	consoles *loop.Loop[string]
-	// restoring has an element for each volume that fetchRestored is fetching.
+	// restoreSlots is a semaphore that limits how many volumes fetchRestored fetches at the same time.
 	restoring chan struct{}
 	steps     *steps
 	refusals  refusals
 	reserve   reserve
 	lease     hostLease
-	beats     chan struct{} // asks for a heartbeat
+	beats     chan struct{} // requests an immediate heartbeat
 	clock     cloudClock
-	mover     *migrate.Mover
+	mover     *migrate.Mover // moves guests and volumes between hosts; nil if this host cannot
 	watches   watches
 	fetches   fetches
 	poolMoves poolMoves
@@ -78,7 +83,7 @@ type Agent struct {
 	offlineStarts offlineStarts
 
 	checks      *statuscheck.Monitor
-	credits     credits.Ledger
+	credits     credits.Ledger // the CPU credits of burstable instances
 	unbootable  unbootable
 	passwords   passwords
 	cdPrompts   cdPrompts
@@ -91,38 +96,38 @@ type Agent struct {
 	control     atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
 	created     time.Time
 	bulk        atomic.Pointer[bulkLink]
-	logs        *logspool.Spool // nil on a simulated host
+	logs        *logspool.Spool // buffers logs on disk until a server accepts them; nil on a simulated host
 	keys        dataKeys
 	measured    inbox // measurements from load balancer nodes
 
-	assigning  sync.Mutex // held while assignments are applied, or the storage is switched
-	endSession atomic.Pointer[context.CancelFunc]
+	assigning  sync.Mutex                         // held while an update is applied, or the host switches to or from Ceph
+	endSession atomic.Pointer[context.CancelFunc] // cancels the current session
 
-	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
+	screenshots sync.Mutex // allows one screenshot at a time, because a large screen takes 40 MB
 }
 
 // network is the part of the host's network that the agent uses, in addition to the methods that boots use.
 type network interface {
 	boot.Network
-	// Changed is called when the assignments of VPCs, groups or boots have changed.
+	// Changed is called when the assignments of VPCs, security groups or boots have changed.
 	Changed()
-	// Run keeps the network in line with the assignments until ctx ends.
+	// Run makes the host's network match the assignments until ctx ends.
 	Run(ctx context.Context)
-	// Objects lists an instance's objects in the host's network, for display.
+	// Objects lists the kernel's network objects that belong to an instance, for display.
 	Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
 	// Leases describes the DHCP lease of each of an instance's interfaces, for display.
 	Leases(b *agentpb.Boot) []string
-	// LANs checks the devices of the assigned LANs.
+	// LANs checks the host's network devices that connect guests to physical LANs.
 	LANs() []*agentpb.LANStatus
-	// Encryption reports the state of the tunnels' encryption, or nil.
+	// Encryption reports the encryption state of the tunnels between hosts, or nil.
 	Encryption() *agentpb.EncryptionStatus
 	// Edge describes the host's BGP sessions and its IPv6 uplink.
 	Edge() *agentpb.EdgeStatus
 	// Answers reports whether a guest answers at an interface's primary address.
 	Answers(ctx context.Context, i *agentpb.Interface) (bool, error)
-	// Probe sends one packet on behalf of an interface.
+	// Probe sends one test packet as if an interface's guest had sent it.
 	Probe(ctx context.Context, p probe.Packet) (probe.Result, error)
-	// Watch watches for a probe that another host sends.
+	// Watch starts waiting for a test packet that another host sends.
 	Watch(ctx context.Context, w probe.Watch) (hostnet.Watching, error)
 	// DialFrom connects to a guest from an Instance Connect endpoint on this host.
 	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
@@ -141,6 +146,7 @@ func New(cfg Config) (*Agent, error) {
 			return nil, err
 		}
 	}
+
 	if cfg.Resync == 0 {
 		cfg.Resync = 10 * time.Second
 	}
@@ -159,6 +165,7 @@ func New(cfg Config) (*Agent, error) {
 			return nil, err
 		}
 	}
+
 	a := &Agent{cfg: cfg, created: time.Now(), reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
 	if cfg.Images != nil {
 		a.reserve.path = filepath.Join(dir, "reserve")
@@ -167,17 +174,21 @@ func New(cfg Config) (*Agent, error) {
 		a.followCeph()
 	}
 	a.builds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
+
 	var err error
 	a.set, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.runs, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
 	if err != nil {
 		return nil, err
 	}
 	a.reports.keptGuests(a.keptGuests())
+
 	a.status.wake = make(chan struct{}, 1)
 	a.beats = make(chan struct{}, 1)
 	metrics.HypervisorUp(cfg.Metrics, a.status.hypervisorUp)
 	metrics.GuestMemory(cfg.Metrics, cfg.Hypervisor)
 	a.steps = &steps{agent: a, seen: map[string][]*agentpb.Step{}, logs: map[string]time.Time{}}
+
+	// Set up the network, and the executor that starts and stops guests.
 	var flows migrate.Flows
 	if cfg.Kernel == nil {
 		a.net = hostnet.NewSimulated(a.networkConfig())
@@ -189,6 +200,7 @@ func New(cfg Config) (*Agent, error) {
 		}
 		a.net, flows = n, n.Flows()
 	}
+
 	a.exec = &boot.Executor{
 		Hypervisor: cfg.Hypervisor, Volumes: a.volumePort(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
 		Accel: cfg.Accel, VNC: true, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Exclusive: cfg.APIOnly,
@@ -203,13 +215,15 @@ func New(cfg Config) (*Agent, error) {
 		}
 		a.exec.Guardian = guarding{cfg.Guardian, cfg.DomainName, a.mayMarkRunning}
 	}
+
 	a.exec.Devices, a.exec.Offline, a.offlineStarts.since = cfg.Devices, a.offline, time.Now()
 	a.exec.Fence = a.fence
 	a.exec.Hint = func(instance string) { a.boots.Hint(instance) }
+
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
 		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}, Bases: bases{a}}
 		if s, ok := m.(hypervisor.Socketed); ok { // simulated guests have no state to transfer
-			a.mover.Socket = s.MigrationSocket
+			a.mover.Socket = s.MigrationSocket // the socket through which QEMU transfers the guest's state
 		}
 		if cfg.Kernel != nil {
 			a.mover.Flows, a.mover.Keep = flows, filepath.Join(dir, "flows")
@@ -217,6 +231,8 @@ func New(cfg Config) (*Agent, error) {
 		a.mover.ExportCredits, a.mover.ImportCredits = a.credits.Export, a.importCredits
 		a.exec.Mover = a.mover
 	}
+
+	// Create the loops.
 	pauses := backoff.Between(200*time.Millisecond, 15*time.Second)
 	a.boots = &loop.Loop[string]{
 		Name: "boot", Do: a.boot, Keys: a.instances, Resync: cfg.Resync, Workers: 8, Timeout: 2 * time.Minute, Backoff: pauses, Log: cfg.Log,
@@ -224,6 +240,7 @@ func New(cfg Config) (*Agent, error) {
 	a.volumes = &loop.Loop[string]{
 		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
+
 	a.checks = a.newStatusChecks()
 	a.loadCredits()
 	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
@@ -234,9 +251,11 @@ func New(cfg Config) (*Agent, error) {
 	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
 		a.exec.Memories = memories{a, s}
 	}
+
 	a.consoles = &loop.Loop[string]{
 		Name: "console", Do: a.console, Keys: func() iter.Seq[string] { return func(func(string) bool) {} }, Resync: time.Hour, Workers: 1, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
+
 	return a, nil
 }
 
@@ -262,12 +281,14 @@ func (a *Agent) Run(ctx context.Context) {
 	if a.cfg.Disk != nil {
 		defer a.cfg.Disk.Close()
 	}
+
 	a.fetches.begin(ctx)
 	defer a.fetches.running.Wait()
+
 	wg.Go(func() { a.net.Run(ctx) })
 	wg.Go(func() { a.watchHost(ctx) })
 	wg.Go(func() { a.boots.Run(ctx) })
-	if !a.cfg.APIOnly { // thousands of simulated hosts may share one disk
+	if !a.cfg.APIOnly { // thousands of simulated hosts may share one disk, so they skip these periodic writes
 		wg.Go(func() { a.exec.SaveRunTimes(ctx) })
 	}
 	wg.Go(func() { a.volumes.Run(ctx) })
@@ -295,6 +316,9 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.shareCPUs(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
+
+	// Reconcile an instance as soon as the hypervisor reports an event for it. An event without an instance affects all
+	// of them.
 	for e := range a.cfg.Hypervisor.Events(ctx) {
 		if e.Instance == "" {
 			a.boots.HintAll()
@@ -302,12 +326,13 @@ func (a *Agent) Run(ctx context.Context) {
 			a.boots.Hint(e.Instance)
 		}
 	}
+
 	<-ctx.Done()
 	wg.Wait()
 	a.commands.Wait()
 }
 
-// wake sends hints to the loops that are affected by changed assignments.
+// hintLoops wakes the loops that are affected by the changed assignments with the given keys.
 func (a *Agent) wake(keys []string) {
 	network, guests := false, false
 	for _, key := range keys {
@@ -321,7 +346,8 @@ func (a *Agent) wake(keys []string) {
 			if a.hasCeph() {
 				a.cfg.Images.ForgetImage(id)
 			}
-			if v := a.set.Volume(id); v.GetRestored() && !v.Exists { // an equal status of its earlier file would hide the new one
+			// If the old file's status were kept, an identical status of the restored file would not be sent.
+			if v := a.set.Volume(id); v.GetRestored() && !v.Exists {
 				a.reports.forgetVolume(id)
 			}
 			a.volumes.Hint(id)
@@ -337,7 +363,7 @@ func (a *Agent) wake(keys []string) {
 			a.transfers.loop.Hint(key)
 		case "template":
 			a.templates.loop.Hint(id)
-		case "record", "replica": // the resolvers and the inbox read it from the set
+		case "record", "replica": // no loop is needed: DNS and the receiver of replicas read these assignments on demand
 		case "lan":
 			a.status.hint()
 		case "encryption":
@@ -349,6 +375,7 @@ func (a *Agent) wake(keys []string) {
 			network = true
 		}
 	}
+
 	if network {
 		a.net.Changed()
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-// featuresOfArch adjusts a host's features to the architecture of its guests.
+// featuresForArch adjusts a host's features to the architecture of its guests.
 func featuresOfArch(arch string, features []string) []string {
 	if cpuarch.Arch(arch) != cpuarch.ARM64 {
 		return features

@@ -17,16 +17,19 @@ import (
 
 // This file handles the commands that `mica backup` sends to hosts.
 
-// holdWrites pauses snapshots and their removal while the repository moves.
+// pauseSnapshots blocks the creation and deletion of snapshots until release is called. It is used while the snapshot
+// repository moves.
 func (s *snapshots) holdWrites() (release func()) {
 	s.moves.Lock()
 	return s.moves.Unlock
 }
 
+// useRepository switches this host to the backup repository, and copies its existing snapshots there.
 func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
+
 	used, err := s.place.Use(ctx, u, s.holdWrites)
 	if err != nil {
 		return nil, err
@@ -35,13 +38,17 @@ func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository)
 	return proto.Marshal(used)
 }
 
+// callRepository performs one operation on the repository that the command names, or by default on this host's
+// repository with the command's ID.
 func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
+
 	if c.PeerCopies {
 		c.Place = s.peerCopiesDir()
-		if err := hasRoomForOthers(c.Place); err != nil && c.GetPutBlob() != nil { // a state is small, and replaces an older one
+		// Only blobs are refused: a backup of the servers' state is small, and replaces an older backup.
+		if err := hasRoomForOthers(c.Place); err != nil && c.GetPutBlob() != nil {
 			return nil, err
 		}
 	} else if c.Place == "" {
@@ -53,6 +60,7 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 			c.Place = r.String()
 		}
 	}
+
 	result, err := snapshot.Caller{ImageFile: s.imageFile}.Call(ctx, c)
 	if err != nil {
 		return nil, err
@@ -71,6 +79,7 @@ func (s *snapshots) imageFile(ctx context.Context, digest string) (string, error
 	return image.Path, err
 }
 
+// moveRepository moves this host's snapshot repository to a new location, and returns the repository's ID.
 func (s *snapshots) moveRepository(ctx context.Context, place string) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -79,10 +88,12 @@ func (s *snapshots) moveRepository(ctx context.Context, place string) ([]byte, e
 	return []byte(id), err
 }
 
+// saveServerState stores an encrypted backup of the servers' state in the snapshot repository.
 func (s *snapshots) keepState(ctx context.Context, k *agentpb.KeepState) error {
 	if s.place == nil {
 		return errNoRepository
 	}
+
 	r, err := s.place.Repository(ctx)
 	if err != nil {
 		return err
@@ -95,11 +106,12 @@ func (s *snapshots) keepState(ctx context.Context, k *agentpb.KeepState) error {
 }
 
 // verify restores a snapshot to a scratch volume in the same way as to a real volume, and compares the result with the
-// repository. An encrypted snapshot is only read.
+// repository. An encrypted snapshot is only read, not restored.
 func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
+
 	r, err := s.place.Repository(ctx)
 	if err != nil {
 		return nil, err
@@ -112,10 +124,12 @@ func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]by
 	if err != nil {
 		return nil, err
 	}
+
 	if v.Encrypted {
 		n, err := snapshot.Read(ctx, disk)
 		return []byte(strconv.FormatInt(n, 10)), err
 	}
+
 	scratch := strings.Replace(v.Snapshot, ids.Snapshot, ids.Volume, 1) // unique, because IDs are random
 	if err := s.a.cfg.Images.DeleteVolume(scratch); err != nil {        // left by an interrupted verification
 		return nil, err
@@ -124,6 +138,7 @@ func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]by
 	if err := s.restore(ctx, &agentpb.Volume{Id: scratch, Snapshot: v.Snapshot, SnapshotKey: v.Key, SizeGib: int32(v.SizeGib)}, s.a.cfg.Images.Files()); err != nil {
 		return nil, err
 	}
+
 	file, err := s.a.cfg.Images.Volume(scratch)
 	if err != nil {
 		return nil, err

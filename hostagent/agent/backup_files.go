@@ -15,10 +15,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// filesCache is the size of the cache that the disks of one appliance share.
+// filesCacheSize is the size of the block cache, in bytes, that the disks of one libguestfs appliance share. The
+// appliance is a small helper VM that mounts a snapshot's file systems.
 const filesCache = 64 << 20
 
-// readFiles dials back to the server, and sends the response to a ReadFiles in the background.
+// readFiles reads files from a snapshot for a server. It opens a tunnel to the server, and sends the response through
+// it in the background.
 func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentpb.ReadFiles) error {
 	if a.snapshots.maker == nil {
 		return errNoRepository
@@ -46,11 +48,12 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 		if err := a.files.Read(request, a.filesHost(ctx), in, chunkWriter{stream}); err != nil {
 			last.Error = strings.ToValidUTF8(err.Error(), "?")
 		}
-		_ = stream.Send(last) // without it, the server reports an incomplete response
+		_ = stream.Send(last) // if this final chunk is lost, the server reports an incomplete response
 	})
 	return nil
 }
 
+// filesHost returns the configuration for reading files from the snapshots in this host's repository.
 func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
 	cache := repository.NewCache(filesCache)
 	return guestfiles.Host{
@@ -69,7 +72,7 @@ func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
 	}
 }
 
-// chunkWriter writes to a tunnel.
+// chunkWriter is an io.Writer that sends data through a tunnel to the server, in chunks of at most 64 KiB.
 type chunkWriter struct{ stream agentpb.Control_TunnelClient }
 
 func (w chunkWriter) Write(p []byte) (int, error) {

@@ -19,6 +19,7 @@ func (a *Agent) instances() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		known := map[string]bool{}
 		a.set.Each("boot/", func(i *agentpb.Item) { known[i.GetBoot().GetInstanceId()] = true })
+
 		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 		defer cancel()
 		here, err := a.exec.Instances(ctx)
@@ -27,6 +28,7 @@ func (a *Agent) instances() iter.Seq[string] {
 			a.cfg.Log.Warn("cannot list the resources on this host", "host_id", a.cfg.HostID, "err", err)
 			a.findProcesses(here)
 		}
+
 		for _, id := range here {
 			known[id] = true
 		}
@@ -38,12 +40,13 @@ func (a *Agent) instances() iter.Seq[string] {
 	}
 }
 
-// findProcesses keeps the run times of guests current without the hypervisor.
+// findProcesses looks for the QEMU processes of instances, and records that they still run. It is used while the
+// hypervisor (libvirt) does not answer.
 func (a *Agent) findProcesses(instances []string) {
 	if a.cfg.Processes == nil {
 		return
 	}
-	running, _ := a.cfg.Processes.Guests() // a guest that is missed is counted when the hypervisor is back
+	running, _ := a.cfg.Processes.Guests() // the error is ignored: a missed guest is seen again when the hypervisor is back
 	for _, id := range instances {
 		if len(running[a.cfg.DomainName(id)]) > 0 {
 			a.exec.SawProcess(id)
@@ -51,17 +54,19 @@ func (a *Agent) findProcesses(instances []string) {
 	}
 }
 
-// over reports whether a boot has ended on this host, whether or not the servers know that yet.
+// bootEnded reports whether a boot (one run of an instance) has ended on this host, even if the servers do not know
+// that yet.
 func (a *Agent) over(b *agentpb.Boot) bool {
 	return a.reports.phase(b.GetInstanceId(), b.GetEpoch()) >= boot.PhaseEnded
 }
 
-// reconcile performs the next step of a boot. On a simulated host it performs all remaining steps, with one write to
-// the simulated disk.
+// reconcile performs the next step of a boot. On an API-only simulated host it performs all remaining steps, and
+// batches their changes into one write to the simulated disk.
 func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (status *agentpb.BootStatus, again time.Duration, err error) {
 	if !a.cfg.APIOnly {
 		return a.exec.Reconcile(ctx, want, id)
 	}
+
 	write := a.cfg.Disk.Hold()
 	for again = boot.Again; again == boot.Again && err == nil && ctx.Err() == nil; {
 		status, again, err = a.exec.Reconcile(ctx, want, id)
@@ -69,17 +74,21 @@ func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (s
 	return status, again, errors.Join(err, write())
 }
 
-// boot reconciles one instance, and then advances the moves of its disks.
+// reconcileInstance starts, stops or updates an instance's guest as assigned, and then advances any moves of its disks
+// between storage pools. It returns the delay before the next call, or zero.
 func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 	if ids.Valid(ids.Template, id) {
-		return 0, nil // a template's guest has its own loop, and is not an orphan to remove
+		return 0, nil // the guest of a fast launch template is managed by the template loop, and must not be removed as an orphan
 	}
+
+	// An interrupted switch to a disk in another pool must be finished before any step can resume the guest.
 	if err := a.finishSwitch(ctx, id); err != nil && a.set.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
 		return 0, err
 	}
 	if a.snapshots.holdsGuest(a.set.Boot(id)) {
 		return 200 * time.Millisecond, nil
 	}
+
 	again, err := a.runSteps(ctx, id)
 	if err != nil {
 		return again, err
@@ -92,7 +101,8 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 	return again, err
 }
 
-// runSteps reconciles one instance until no step can be taken immediately, or until it should give up its worker.
+// runSteps reconciles one instance and reports its status, until no step can be taken immediately or until other
+// instances should get a turn.
 func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) {
 	for {
 		want := a.set.Boot(id)
@@ -100,10 +110,14 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			a.reports.boot(s)
 			return 0, nil
 		}
+
 		status, again, err := a.reconcile(ctx, want, id)
+		// Stopping or migrating a guest must work on a full disk, so free some reserved space and retry.
 		if leaves(want) && a.reserve.spend(err, true) {
 			continue
 		}
+
+		// The instance is neither assigned nor present, so drop everything that is remembered about it.
 		if status == nil && want == nil && err == nil {
 			a.reports.forget(id)
 			a.steps.forget(id)
@@ -113,7 +127,9 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			a.replugged.forget(id)
 			a.checks.Forget(id)
 		}
+
 		if status != nil {
+			// Add the facts that the executor does not know.
 			status.Steps = append(status.Steps, a.steps.of(id, status.Epoch)...)
 			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
@@ -121,13 +137,16 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 				status.Impaired = cmp.Or(a.stall(id), a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status), a.status.lostLAN(want))
 			}
 			status.StatusCheck = a.statusCheck(want, status)
+
 			was := a.reports.phase(id, status.Epoch)
 			a.reports.boot(status)
+
 			if want != nil && status.Epoch == want.Epoch && status.Phase == boot.PhaseRunning {
 				a.prepareRecovery(want)
 				a.tellVolumes(want)
 			}
-			// With Alone, the console gets no more output, so it is not watched.
+			// Start watching the console of a guest that has just started. An API-only guest prints nothing more, so it
+			// is not watched.
 			if was != boot.PhaseRunning && status.Phase == boot.PhaseRunning && !a.cfg.APIOnly {
 				a.consoles.Hint(id)
 			}
@@ -140,6 +159,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 				}
 			}
 		}
+
 		if err != nil || again != boot.Again {
 			return again, err
 		}
@@ -152,8 +172,9 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 	}
 }
 
-// takesTurns reports whether a boot has a new QEMU that has not run yet. Such a boot lets the boots that wait for a worker go
-// first, because a booting guest is busy and would slow down the starts of their QEMUs.
+// shouldYield reports whether a boot's QEMU has been started but its guest is still paused. Such a boot gives its
+// worker to the boots that are waiting, because a booting guest uses much CPU and would slow down the start of their
+// QEMU processes.
 func takesTurns(status *agentpb.BootStatus) bool {
 	started := func(s *agentpb.Step) bool { return s.Name == boot.StepStarted }
 	return status.GetPhase() == boot.PhasePreparing && slices.ContainsFunc(status.Steps, started)

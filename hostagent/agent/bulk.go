@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// bulkLink is a second connection to the session's server. It carries guests' API connections, logs and images, so that
-// heartbeats never wait behind their data.
+// bulkLink is a second gRPC connection to the session's server. It carries guests' API connections, logs and images, so
+// that heartbeats never wait behind that data.
 type bulkLink struct {
 	dial func() (*grpc.ClientConn, error)
 
@@ -32,17 +32,19 @@ func (b *bulkLink) close() {
 	}
 }
 
-// bulkClient returns a client on the current session's bulkLink.
+// bulkClient returns a client that uses the current session's bulkLink, and connects if necessary.
 func (a *Agent) bulkClient() (_ agentpb.ControlClient, err error) {
 	b := a.bulk.Load()
 	if b == nil {
 		return nil, errNoServer
 	}
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.closed {
 		return nil, errNoServer
 	}
+
 	if b.conn == nil {
 		if b.conn, err = b.dial(); err != nil {
 			return nil, err
@@ -54,12 +56,13 @@ func (a *Agent) bulkClient() (_ agentpb.ControlClient, err error) {
 	return agentpb.NewControlClient(b.conn), nil
 }
 
-// putLog delivers a batch from the spool.
+// putLog sends a batch of buffered log lines to the server.
 func (a *Agent) putLog(ctx context.Context, to logspool.Destination, began int64, lines []byte) error {
 	client, err := a.bulkClient()
 	if err != nil {
 		return err
 	}
+
 	_, err = client.PutLog(ctx, &agentpb.LogBatch{
 		HostId: a.cfg.HostID, Source: to.Source, Token: to.Token, Address: to.Address, BeganUnixNano: began, Lines: lines,
 	})

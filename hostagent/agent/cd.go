@@ -15,7 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// copyCD copies a CD from the host of a guest that migrates here. libvirt does not copy read-only disks.
+// copyCD copies a CD's file from the source host of an incoming migration. This is needed because libvirt does not
+// migrate read-only disks.
 func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	if have, err := a.cfg.Images.Arrived(want.Id); err != nil || have == want.CdFrom.Move {
 		return err
@@ -23,6 +24,7 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	if a.mover == nil {
 		return errors.New("this host does not accept volumes from other hosts")
 	}
+
 	copied := a.fetches.wait(ctx, "cd "+want.Id, func(ctx context.Context, _ string) error {
 		err := a.take(ctx, want, want.CdFrom)
 		if err == nil && a.set.Volume(want.Id) == nil { // the migration was abandoned in the meantime
@@ -36,8 +38,8 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	return copied.err
 }
 
-// readerOf returns the guest through which a volume is read for a snapshot. A CD is read as a file, without the guest: it cannot
-// change, and QEMU cannot put a bitmap into it.
+// readerOf returns the guest whose QEMU must read a volume for a snapshot: g, or no guest for a CD. A CD is read
+// directly from its file, because it cannot change, and QEMU cannot store a bitmap of changed blocks in it.
 func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
 	if s.a.set.Volume(volume).GetCd() {
 		return snapshot.Guest{}
@@ -45,24 +47,27 @@ func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
 	return g
 }
 
-// promptWatch is how long after its start a guest's console is read every second for a CD's prompt. Windows waits about
-// five seconds for a key.
+// cdPromptWindow is how long after a guest's start its console is checked every second for the prompt "Press any key to
+// boot from CD". Windows waits about five seconds for the key.
 const promptWatch = 3 * time.Minute
 
-// cdPrompts records the epoch of each instance in which a CD's prompt was answered.
+// cdPrompts maps each instance to the epoch (boot number) in which its CD prompt was last answered.
 type cdPrompts struct{ answered sync.Map }
 
-// answerCDPrompt presses a key if a UEFI guest's CD asks for one, and reports whether to look again soon. It answers once in each
-// boot, so that an installer that reboots continues from the disk. With a BIOS, Windows asks only if the disk can boot.
+// answerCDPrompt presses Enter if a UEFI guest's CD asks for a key, and reports whether to check again soon. It answers
+// only once per boot, so that an installer that reboots continues from the disk. BIOS guests need no answer, because
+// there Windows prompts only if the disk is already bootable.
 func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool) {
 	keyboard, can := a.cfg.Hypervisor.(hypervisor.Keyboard)
 	hasCD := slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return a.set.Volume(d.VolumeId).GetCd() })
 	if !can || !hasCD || !slices.Contains(b.Firmware, firmware.UEFI) {
 		return false
 	}
+
 	if epoch, _ := a.cdPrompts.answered.Load(b.InstanceId); epoch == b.Epoch {
 		return false
 	}
+
 	out, at, err := a.consoleOutput(b.InstanceId)
 	if err == nil && at.UnixNano() >= b.AcceptedUnixNano && console.AsksForKey(out) {
 		if err := keyboard.PressEnter(ctx, b.InstanceId, b.Epoch); err != nil {
@@ -72,5 +77,6 @@ func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool)
 		a.cdPrompts.answered.Store(b.InstanceId, b.Epoch)
 		return false
 	}
+
 	return a.clock.now().Sub(time.Unix(0, b.AcceptedUnixNano)) < promptWatch
 }

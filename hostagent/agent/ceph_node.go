@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// inManagedCeph reports whether this host's volumes are in the Ceph that Mica has set up.
+// inManagedCeph reports whether this host stores its volumes in a Ceph cluster that Mica has set up.
 func (a *Agent) inManagedCeph() bool { return a.cfg.Ceph != nil && a.cfg.Ceph.Storage() != "" }
 
 // storage returns the name of this host's shared storage, or "".
@@ -24,7 +24,8 @@ func (a *Agent) storage() string {
 	return a.cfg.Storage
 }
 
-// followCeph points the image store at the storage that the node has recorded.
+// syncStorageBackend switches the image store to Ceph or back to local files, to match the setting that this host's
+// Ceph node has saved.
 func (a *Agent) followCeph() {
 	if a.inManagedCeph() {
 		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storage(), User: a.cfg.Ceph.VolumeUser(), Config: cephnode.Config}
@@ -34,7 +35,7 @@ func (a *Agent) followCeph() {
 	}
 }
 
-// cephRequest answers a CephRequest.
+// cephRequest runs a step of setting up or managing Ceph on this host. The request and the reply are JSON.
 func (a *Agent) cephRequest(ctx context.Context, c *agentpb.CephRequest) ([]byte, error) {
 	var r ceph.Request
 	if err := json.Unmarshal(c.Json, &r); err != nil {
@@ -42,6 +43,7 @@ func (a *Agent) cephRequest(ctx context.Context, c *agentpb.CephRequest) ([]byte
 	} else if a.cfg.Ceph == nil {
 		return nil, errors.New("a simulated host has no disks")
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, r.Limit)
 	defer cancel()
 
@@ -58,7 +60,8 @@ func (a *Agent) cephRequest(ctx context.Context, c *agentpb.CephRequest) ([]byte
 	return json.Marshal(out)
 }
 
-// devicesWith returns the host devices that would give a guest a disk.
+// devicesWith returns the IDs of all host devices whose passthrough would give a guest access to a disk: the disk, its
+// aliases and its parent devices.
 func (a *Agent) devicesWith(disk string) ([]string, error) {
 	all, err := a.cfg.Devices.List()
 	for _, d := range all {
@@ -69,10 +72,12 @@ func (a *Agent) devicesWith(disk string) ([]string, error) {
 	return nil, err
 }
 
-// switchStorage implements cephnode.Switch. It ends the session, because a host names its storage when it connects.
+// switchStorage implements cephnode.Switch. If the host has no volumes, it calls commit and changes the storage
+// backend. It then ends the session, because a host tells the server about its storage only when it connects.
 func (a *Agent) switchStorage(commit func() error) (err error) {
 	a.assigning.Lock()
 	defer a.assigning.Unlock()
+
 	a.set.Each("template/", func(*agentpb.Item) {
 		err = errors.New("fast launch does not work with Ceph; disable it for all images")
 	})
@@ -91,6 +96,7 @@ func (a *Agent) switchStorage(commit func() error) (err error) {
 	if err := commit(); err != nil {
 		return err
 	}
+
 	a.followCeph()
 	a.status.hint()
 	(*a.endSession.Load())()

@@ -18,13 +18,15 @@ import (
 
 const (
 	cephSpaceEvery = 30 * time.Second
-	// markLife covers weekly snapshots. Until its mark expires, the pool keeps the data that a guest has overwritten.
+	// markLifetime is how long the mark of a volume's last snapshot is kept in Ceph. A mark is the base for the next
+	// incremental snapshot, and eight days allow for weekly snapshots. While a mark exists, Ceph retains the data that
+	// the guest has overwritten.
 	markLife = 8 * 24 * time.Hour
 )
 
 // cephVolumes is what the agent remembers about its volumes in Ceph.
 type cephVolumes struct {
-	recorded sync.Map // by volume: the result of opener when its clients were recorded
+	recorded sync.Map // by volume: the value of usageKey when the volume's Ceph clients were last recorded
 	expired  sync.Map // by volume: when its old marks were last removed
 	space    atomic.Pointer[cephSpace]
 }
@@ -33,7 +35,8 @@ type cephSpace struct{ sizeMiB, freeMiB int64 }
 
 func (a *Agent) hasCeph() bool { return a.cfg.Images != nil && a.cfg.Images.HasCeph() }
 
-// fence implements boot.Executor.Fence.
+// fence implements boot.Executor.Fence. It cuts off the Ceph clients of a volume's previous host, so that two guests
+// never write to the volume. leased checks that this host still has the right to do so.
 func (a *Agent) fence(ctx context.Context, volume string, leased func() error) error {
 	if !a.hasCeph() {
 		return nil
@@ -46,7 +49,8 @@ func (a *Agent) fence(ctx context.Context, volume string, leased func() error) e
 	})
 }
 
-// opener identifies the use of a volume by a running guest, or returns "".
+// usageKey returns a string that changes whenever a guest opens a volume anew. It returns "" if no running guest has
+// the volume open.
 func (a *Agent) opener(volume string) string {
 	b := a.set.Boot(a.set.Volume(volume).GetInstanceId())
 	if b == nil || a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
@@ -63,11 +67,13 @@ func (a *Agent) opener(volume string) string {
 	return ""
 }
 
-// prepareRecovery stores what another host needs if this host is lost with a running guest: its Ceph clients, and its TPM's state.
+// prepareRecovery saves what another host needs to restart a guest if this host fails: the Ceph clients to cut off, and
+// the state of the guest's virtual TPM.
 func (a *Agent) prepareRecovery(b *agentpb.Boot) {
 	if a.cfg.Images == nil || a.storage() == "" {
 		return
 	}
+
 	for _, id := range assigned.VolumesOf(b) {
 		if was, _ := a.rbd.recorded.Load(id); a.hasCeph() && was != a.opener(id) {
 			a.volumes.Hint(id)
@@ -85,11 +91,13 @@ func (a *Agent) prepareRecovery(b *agentpb.Boot) {
 	}
 }
 
-// tendImage keeps the record of an RBD image's clients current, and removes its old marks. The volume loop repeats what fails.
+// maintainCephImage updates the record of the clients that have a volume's Ceph (RBD) image open, and removes expired
+// snapshot marks. Errors are not returned, because the volume loop calls it again.
 func (a *Agent) tendImage(ctx context.Context, id string) {
 	if !a.hasCeph() {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
 	defer cancel()
 	if err := a.recordClients(ctx, id); err != nil {
@@ -102,6 +110,7 @@ func (a *Agent) tendImage(ctx context.Context, id string) {
 		a.rbd.expired.Delete(id)
 		return
 	}
+
 	last, ok := a.rbd.expired.Load(id)
 	if (ok && time.Since(last.(time.Time)) < 24*time.Hour) || !want.Exists || want.Incoming || want.Deleted || a.snapshots.wanted(id) {
 		return
@@ -111,6 +120,8 @@ func (a *Agent) tendImage(ctx context.Context, id string) {
 	}
 }
 
+// recordClients records a volume's Ceph clients when a guest has opened it, and deletes the record when no guest has it
+// open any more.
 func (a *Agent) recordClients(ctx context.Context, id string) error {
 	was, recorded := a.rbd.recorded.Load(id)
 	if now := a.opener(id); now != "" && now != was {
@@ -128,16 +139,19 @@ func (a *Agent) recordClients(ctx context.Context, id string) error {
 	return a.cfg.Images.ForgetClients(ctx, id)
 }
 
-// watchCephSpace measures the pool until ctx ends. It has its own goroutine, because Ceph does not answer without a quorum.
+// watchCephSpace measures the size and free space of the Ceph pool until ctx ends. It has its own goroutine, because
+// calls to Ceph hang while Ceph has no quorum.
 func (a *Agent) watchCephSpace(ctx context.Context) {
 	for a.cfg.Images != nil {
 		limited, cancel := context.WithTimeout(ctx, time.Minute)
 		size, free, err := a.cfg.Images.CephSpace(limited)
 		cancel()
+
 		if err != nil && ctx.Err() == nil {
 			a.cfg.Log.Warn("placement uses the last known free space", "err", err)
 		} else if size > 0 {
-			// Ceph's estimate of the size varies, and each change of it would be written to the Raft log.
+			// Ignore changes in size below 2%. Ceph's estimate fluctuates, and the servers write each change to their
+			// Raft log.
 			now := &cephSpace{max(size>>20, 1), free >> 20}
 			if old := a.rbd.space.Load(); old != nil && now.freeMiB <= old.sizeMiB && max(old.sizeMiB-now.sizeMiB, now.sizeMiB-old.sizeMiB) < old.sizeMiB/50 {
 				now.sizeMiB = old.sizeMiB
@@ -145,6 +159,7 @@ func (a *Agent) watchCephSpace(ctx context.Context) {
 			a.rbd.space.Store(now)
 			a.status.hint()
 		}
+
 		if !backoff.Sleep(ctx, cephSpaceEvery) {
 			return
 		}

@@ -2,11 +2,11 @@ package agent
 
 import "github.com/micacloud/mica/proto/agentpb"
 
-// gathered reassembles an update that arrives in parts.
+// updateAssembler reassembles an update of the assignments that arrives in several messages.
 type gathered struct{ update *agentpb.Update }
 
-// add adds a part, and returns the update when it is complete, or else nil. An incomplete update is dropped when its
-// session ends, because the next session starts with a complete set.
+// add adds one part. It returns the whole update after the last part, and nil before. It is safe to drop an incomplete
+// update when its session ends, because the next session starts with all assignments.
 func (g *gathered) add(u *agentpb.Update) *agentpb.Update {
 	if g.update == nil {
 		g.update = u
@@ -14,6 +14,7 @@ func (g *gathered) add(u *agentpb.Update) *agentpb.Update {
 		g.update.Put = append(g.update.Put, u.Put...)
 		g.update.Del = append(g.update.Del, u.Del...)
 	}
+
 	if u.More {
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// vpnConnections answers the command VPNConnections.
+// vpnConnections ends the Client VPN connections that the command names, and replies with the list of connections.
 func (a *Agent) vpnConnections(in *agentpb.VPNConnections) ([]byte, error) {
 	list, err := a.net.VPNConnections(in)
 	if err != nil {

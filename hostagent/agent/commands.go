@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// command executes a server's request that is not part of the assignments, and sends the reply.
+// runCommand executes a one-time request from a server, such as a screenshot, and queues the reply.
 func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.Command) {
 	reply := &agentpb.Reply{Id: c.Id, AtUnixNano: time.Now().UnixNano()}
 	var err error
@@ -97,6 +97,7 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 	default:
 		reply.Error = "unknown command: this agent is older than the server"
 	}
+
 	if err != nil {
 		reply.Error, reply.Code = err.Error(), codeOf(err)
 	}
@@ -111,7 +112,7 @@ func (a *Agent) consoleReply(instance string) ([]byte, int64, error) {
 	return out, at.UnixNano(), err
 }
 
-// openConsole connects a tunnel to the guest's serial port.
+// openConsole opens a tunnel between the server and a guest's serial port.
 func (a *Agent) openConsole(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenConsole) error {
 	guest, err := console.Attach(ctx, a.exec.ConsoleSocket(c.InstanceId), a.exec.ConsoleLog(c.InstanceId))
 	if err != nil {
@@ -129,6 +130,7 @@ func (a *Agent) dialScreen(ctx context.Context, instance string) (net.Conn, erro
 	if !ok {
 		return nil, errNoScreen
 	}
+
 	d, err := h.Describe(ctx, instance)
 	if err != nil {
 		return nil, err
@@ -136,6 +138,7 @@ func (a *Agent) dialScreen(ctx context.Context, instance string) (net.Conn, erro
 	if d.Screen == "" {
 		return nil, errNoScreen
 	}
+
 	guest, err := (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "unix", d.Screen)
 	if err != nil {
 		return nil, fmt.Errorf("guest display: %w", err)
@@ -143,7 +146,7 @@ func (a *Agent) dialScreen(ctx context.Context, instance string) (net.Conn, erro
 	return guest, nil
 }
 
-// openScreen connects a tunnel to the guest's screen.
+// openScreen opens a tunnel between the server and a guest's VNC display.
 func (a *Agent) openScreen(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenScreen) error {
 	guest, err := a.dialScreen(ctx, c.InstanceId)
 	if err != nil {
@@ -152,20 +155,24 @@ func (a *Agent) openScreen(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	return join(ctx, conn, c.Tunnel, guest)
 }
 
+// screenshot returns a JPEG picture of a guest's display.
 func (a *Agent) screenshot(ctx context.Context, instance string) ([]byte, error) {
 	a.screenshots.Lock()
 	defer a.screenshots.Unlock()
+
 	guest, err := a.dialScreen(ctx, instance)
 	if err != nil {
 		return nil, err
 	}
 	defer guest.Close()
+
 	if err := guest.SetDeadline(time.Now().Add(5 * time.Second)); err != nil {
 		return nil, err
 	}
 	return console.Screenshot(guest)
 }
 
+// diagnose runs the checks of `mica doctor`, and returns their results as JSON.
 func (a *Agent) diagnose(ctx context.Context) ([]byte, error) {
 	if a.cfg.Diagnose == nil {
 		return nil, errors.New("a simulated host has nothing to check")
@@ -173,7 +180,8 @@ func (a *Agent) diagnose(ctx context.Context) ([]byte, error) {
 	return json.Marshal(a.cfg.Diagnose(ctx))
 }
 
-// openTunnel connects to an address in a VPC from an Instance Connect endpoint, and dials back to the server.
+// openTunnel connects from an Instance Connect endpoint to an address in its VPC, and opens a tunnel between that
+// connection and the server.
 func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenTunnel) error {
 	to, err := netip.ParseAddr(c.Address)
 	if err != nil {
@@ -186,18 +194,20 @@ func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	return join(ctx, conn, c.Tunnel, guest)
 }
 
-// join dials back to the server, and copies data between the named tunnel and a connection to a guest. It closes that
-// connection when the tunnel ends.
+// bridgeTunnel opens the named tunnel, a gRPC stream to the server, and copies data in both directions between it and a
+// connection to a guest. It returns once the copying has started, and closes guest when the tunnel ends.
 func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.ReadWriteCloser) error {
 	stream, err := agentpb.NewControlClient(conn).Tunnel(ctx)
 	if err != nil {
 		guest.Close()
 		return err
 	}
+
 	if err := stream.Send(&agentpb.Chunk{Tunnel: tunnel}); err != nil {
 		guest.Close()
 		return err
 	}
+
 	go func() { // from the guest
 		buf := make([]byte, 32<<10)
 		for {
@@ -212,6 +222,7 @@ func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.Re
 		}
 		_ = stream.CloseSend()
 	}()
+
 	go func() { // to the guest
 		defer guest.Close()
 		for {
@@ -224,12 +235,13 @@ func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.Re
 			}
 		}
 	}()
+
 	return nil
 }
 
 var _ io.Closer = (*console.Session)(nil)
 
-// OnHost describes an instance's resources on its host, for `mica explain`.
+// InstanceDetails describes an instance's resources on its host, for `mica explain`.
 type OnHost struct {
 	Host     string                 `json:"host"`
 	Dir      string                 `json:"dir"`
@@ -241,15 +253,19 @@ type OnHost struct {
 	Problems []string               `json:"problems,omitempty"`
 }
 
+// explain returns an instance's InstanceDetails as JSON. Errors are listed in Problems, so that the rest is still
+// shown.
 func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
 	defer cancel()
+
 	out := OnHost{Host: a.cfg.Name, Dir: a.exec.Dir(instance)}
 	note := func(err error) {
 		if err != nil {
 			out.Problems = append(out.Problems, err.Error())
 		}
 	}
+
 	var err error
 	out.Guest, err = a.cfg.Hypervisor.Observe(ctx, instance)
 	note(err)
@@ -257,6 +273,7 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 		out.Domain, err = h.Describe(ctx, instance)
 		note(err)
 	}
+
 	want := a.set.Boot(instance)
 	served := want
 	if served == nil {
@@ -267,16 +284,18 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 		out.Network, err = a.net.Objects(ctx, served)
 		note(err)
 	}
+
 	steps, err := a.exec.Plan(ctx, want, instance)
 	note(err)
 	note(a.fetches.problem(a.set.Volume(want.GetRootVolume()).GetImageDigest()))
 	for _, s := range steps {
 		out.Steps = append(out.Steps, s.String())
 	}
+
 	return json.Marshal(out)
 }
 
-// codeOf returns the code by which a server recognizes an error, or "".
+// errorCode returns the code by which a server recognizes an error, or "".
 func codeOf(err error) string {
 	switch {
 	case errors.Is(err, repository.ErrFull):

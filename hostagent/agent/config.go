@@ -36,30 +36,33 @@ type Config struct {
 	MemoryMiB int64
 	// Topology describes the host's NUMA nodes. Its dedicated cores and huge pages are included in VCPUs and MemoryMiB.
 	Topology topology.Host
-	// HostRun returns an ID of the host's current run, which ends with a reboot or a power cut. If it is nil,
-	// boot.HostRun is used.
+	// HostRun returns an ID that changes whenever the host machine reboots or loses power. If it is nil, boot.HostRun
+	// is used.
 	HostRun func() string
 
+	// DataDir holds the persistent files, and RunDir the sockets. Prefix begins the names of the network objects that
+	// the agent creates.
 	DataDir, RunDir, Prefix string
-	// Keys seals guests' user data in the agent's files. If it is nil, user data is stored unencrypted.
+	// Keys encrypts guests' user data and other secrets in the agent's files. If it is nil, they are stored
+	// unencrypted.
 	Keys assigned.Keys
 	hostnet.Settings
 
-	// Resync is how often all boots are reconciled without a hint. Zero means 10 seconds.
+	// Resync is how often all instances are reconciled even if nothing has changed. Zero means 10 seconds.
 	Resync time.Duration
 
 	HypervisorName string // libvirt or sim
 	Hypervisor     hypervisor.Hypervisor
 	Accel          hypervisor.Accel
-	// CPU names the host's processor if guests see it unchanged. Such guests can migrate only to hosts with the same
-	// processor.
+	// CPU names the host's processor if it is passed through to guests unchanged. Such guests can migrate only to hosts
+	// with the same processor.
 	CPU string
 
 	// Devices lists the hardware that can be passed through to guests. If it is nil, the host reports no devices.
 	Devices hostdev.Source
 
-	// APIOnly means that the host is simulated only so that users can try the API. Such a host receives no interfaces of
-	// other hosts, and reports only the state that a boot reaches, not each step.
+	// APIOnly means that the host is simulated only so that users can try the API. Such a host is not told about the
+	// network interfaces on other hosts, and reports only the final state of a start or stop, not each step.
 	APIOnly bool
 
 	// Images and Kernel are nil on a simulated host, which has no real disks and no network. A simulated host stores
@@ -67,14 +70,14 @@ type Config struct {
 	Images *imagestore.Store
 	Kernel *kernel.Kernel
 	Disk   *simdisk.Disk
-	// Taps holds the simulated network of a host that has Images but no Kernel.
+	// Taps stores the simulated tap devices (guests' virtual network ports) of a host that has Images but no Kernel.
 	Taps *simdisk.Disk
 
 	// Repository is where snapshots are kept: a folder's path, or a bucket's URL.
 	Repository string
 
-	// Blocks serves snapshots to guests whose volumes are still loading. If it is nil, a snapshot is copied in full
-	// before a guest uses the volume.
+	// Blocks serves a snapshot's blocks to a guest whose volume is still being filled from that snapshot. If it is nil,
+	// a snapshot is copied in full before a guest uses the volume.
 	Blocks BlockServer
 	// FileServers serves EFS file systems. It is nil on a simulated host.
 	FileServers FileServers
@@ -89,10 +92,11 @@ type Config struct {
 
 	// Storage names the shared storage that Images is on. It is empty for local storage.
 	Storage string
-	// Ceph is this host's part of the Ceph that Mica sets up, which can replace Storage: use Agent.storage. It may be nil.
+	// Ceph runs this host's share of a Ceph cluster that Mica manages. It may be nil. It can override Storage, so read
+	// the storage's name with Agent.storage.
 	Ceph *cephnode.Node
-	// Guardian is the folder through which the agent communicates with this host's guardian. It is empty if the host
-	// has no guardian.
+	// Guardian is the folder through which the agent communicates with the guardian, a separate process that kills
+	// guests when the host's lease from the servers expires. It is empty if the host has no guardian.
 	Guardian guardian.Folder
 	// DomainName returns the libvirt domain name by which the guardian finds an instance's process. It must be set if
 	// Guardian is set.
@@ -105,16 +109,17 @@ type Config struct {
 	Servers func() []string
 	// Dial opens a connection to the server at an address.
 	Dial func(server string) (*grpc.ClientConn, error)
-	// Found is called with the list of servers and of removed members. It may be nil.
+	// OnServers is called when a server sends the list of servers and of removed members. It may be nil.
 	Found func(*agentpb.Servers)
-	// Removed returns advice for the operator if a server's error means that this host was removed from the cluster,
+	// RemovalAdvice returns advice for the operator if a server's error means that this host was removed from the cluster,
 	// and "" for other errors. If it is nil, no error is treated as a removal.
 	Removed func(error) string
 	// FetchImage downloads an image that is not on this host. It is nil if there is no other source of images.
 	FetchImage func(ctx context.Context, digest string) (io.ReadCloser, error)
 	// OpenUpload reads a file that a server received from the web console.
 	OpenUpload func(ctx context.Context, id string) (io.ReadCloser, error)
-	// Scratch is where a simulated host examines uploads and imports with a checksum. If it is nil, the host accepts them unread.
+	// Scratch is a temporary store in which a simulated host validates uploads, and imports that have a checksum. If it
+	// is nil, the host accepts them without reading them.
 	Scratch *imagestore.Store
 	// Peers connects to other hosts' agents, and Migration is the address at which those agents reach this agent. If
 	// Peers is nil, no guest migrates to or from this host.
@@ -122,7 +127,7 @@ type Config struct {
 	Migration string
 	// Diagnose returns the results of the checks of `mica doctor` on this host. It is nil on a simulated host.
 	Diagnose func(context.Context) []doctor.Check
-	// Upkeep runs the tasks of maintenance and upgrades. It may be nil.
+	// Upkeep runs host maintenance and upgrade tasks. It may be nil.
 	Upkeep *upkeep.Machine
 	// Drives reads the health of the host's drives. It is nil on a simulated host.
 	Drives func(context.Context) []smart.Drive

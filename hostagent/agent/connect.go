@@ -20,18 +20,18 @@ import (
 )
 
 const (
-	// nextAfter is how long the agent waits for a server's reply before it also contacts another server.
+	// nextServerDelay is how long the agent waits for a server's reply before it also contacts another server.
 	nextAfter = 250 * time.Millisecond
-	// answerLimit is the timeout for a server's first reply, including the time to connect and to wait for an election.
+	// firstReplyTimeout is the timeout for a server's first reply, including the time to connect and to wait for an election.
 	answerLimit = 6 * time.Second
 )
 
-// whenRemoved is the longest time that a removed host waits before it tries to connect again.
+// removedRetryDelay is the longest time that a removed host waits before it tries to connect again.
 const whenRemoved = 2 * time.Minute
 
-// link is a session that a server has welcomed.
+// link is the connection and the gRPC stream of a session that a server has accepted with a welcome message.
 type link struct {
-	storage string // as the host has named it
+	storage string // the name of the shared storage that this host sent in its Hello
 	server  string
 	conn    *grpc.ClientConn
 	stream  agentpb.Control_SessionClient
@@ -45,7 +45,8 @@ func (l *link) close() {
 	_ = l.conn.Close()
 }
 
-// find contacts the servers, except those in but, until one welcomes this host. It returns nil if ctx ends first.
+// connect contacts the servers, other than those in except, until one of them accepts this host. It returns nil if ctx
+// ends first.
 func (a *Agent) find(ctx context.Context, but ...string) *link {
 	for from := time.Now(); ctx.Err() == nil; {
 		l, err := a.seek(ctx, but)
@@ -53,6 +54,7 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 			a.removed.Store(false)
 			return l
 		}
+
 		if ctx.Err() != nil {
 			return nil
 		}
@@ -62,8 +64,8 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 	return nil
 }
 
-// refused logs why no server accepts this host, and returns how long to wait. A removal is permanent, so it is logged
-// only once.
+// connectFailed logs why no server has accepted this host, and returns how long to wait before the next attempt. The
+// host's removal from the cluster is permanent, so it is logged only once.
 func (a *Agent) refused(err error, away time.Duration) time.Duration {
 	if a.cfg.Removed != nil {
 		if advice := a.cfg.Removed(err); advice != "" {
@@ -74,40 +76,45 @@ func (a *Agent) refused(err error, away time.Duration) time.Duration {
 			return whenRemoved/2 + rand.N(whenRemoved/2)
 		}
 	}
+
 	pause := pauseAfter(away)
 	a.cfg.Log.Warn("cannot connect to any server; guests keep running, except those that the guardian fences", "host_id", a.cfg.HostID, "err", err, "retry", pause)
 	return pause
 }
 
-// pauseAfter returns the retry delay after the servers have been unreachable for the duration away. The delay is a
+// retryDelay returns how long to wait after the servers have been unreachable for the duration downtime. The delay is a
 // small fraction of that duration, and has jitter so that hosts do not all retry at once.
 func pauseAfter(away time.Duration) time.Duration {
 	p := min(max(away/8, 100*time.Millisecond), 5*time.Second)
 	return p/2 + rand.N(p/2)
 }
 
-// told is a server's first reply: a welcome, the leader's address, or an error.
+// helloResult is a server's first reply: an open session, the leader's address, or an error.
 type told struct {
 	server, leader string
 	link           *link
 	err            error
 }
 
-// seek opens a session with the leader. It contacts one server, adds another whenever nextAfter passes without a reply,
-// and follows redirects immediately. The first welcome wins. A server sends a welcome only after it has confirmed that
-// it is the leader.
+// findLeader makes one attempt to open a session with the leader of the servers. It contacts one server, adds another
+// whenever nextServerDelay passes without a reply, and follows redirects immediately. The first welcome wins. A server
+// sends a welcome only after it has confirmed that it is the leader.
 func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	rest := []string{""}
 	if a.cfg.Servers != nil {
 		rest = slices.Clone(a.cfg.Servers())
 		rand.Shuffle(len(rest), func(i, j int) { rest[i], rest[j] = rest[j], rest[i] })
 	}
+
 	answers, asked, open := make(chan told), map[string]bool{}, 0
 	for _, server := range but {
 		asked[server] = true
 	}
+
+	// ask contacts a server in the background. It returns false if the server was already contacted.
 	ask := func(server string) bool {
 		if asked[server] {
 			return false
@@ -126,6 +133,7 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 		}()
 		return true
 	}
+
 	next := func() {
 		for len(rest) > 0 {
 			server := rest[0]
@@ -135,6 +143,7 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 			}
 		}
 	}
+
 	failed := errors.New("no other server is known")
 	for next(); open > 0; {
 		select {
@@ -164,12 +173,15 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 		t.err = err
 		return t
 	}
-	// The session outlives the search.
+
+	// The session must outlive ctx, which ends with the search. Until the server replies, both ctx and the timeout can
+	// still cancel it.
 	own, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	l := &link{server: server, conn: conn, cancel: cancel}
 	abandoned, late := context.AfterFunc(ctx, cancel), time.AfterFunc(answerLimit, cancel)
 	first, err := a.greet(own, l)
 	inTime := late.Stop()
+
 	if err == nil && first.GetWelcome() != nil {
 		err = a.setAsideObsolete(ctx, first.GetWelcome().SetAside)
 	}
@@ -178,12 +190,14 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 			err = fmt.Errorf("this host refuses to follow the server: %w", err)
 		}
 	}
+
 	if abandoned() && inTime && err == nil && first.GetWelcome() != nil {
 		a.clock.set(first.GetWelcome().ClockUnixNano)
 		l.beat = time.Duration(first.GetWelcome().HeartbeatMs) * time.Millisecond
 		t.link = l
 		return t
 	}
+
 	l.close()
 	switch to := first.GetRedirect(); {
 	case to != nil:
@@ -203,11 +217,12 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 	return t
 }
 
-// greet opens the stream and returns the server's first message.
+// sendHello opens the session's stream, sends the Hello that describes this host, and returns the server's answer.
 func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err error) {
 	if l.stream, err = agentpb.NewControlClient(l.conn).Session(ctx); err != nil {
 		return nil, err
 	}
+
 	c := &a.cfg
 	l.storage = a.storage()
 	hello := &agentpb.Hello{
@@ -215,6 +230,8 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: l.storage, Underlay: c.underlay(), Migration: c.migration(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.APIOnly, Transfers: true, History: a.set.History(), Rejoined: a.toldToFollow(),
+		// The servers give a host only the work that its features allow. A simulated host, which has no Kernel or no
+		// Images, claims the features that it can simulate.
 		Features: append([]string{"guest-agent", "guest-peripherals", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
@@ -222,6 +239,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	hello.Features = append(hello.Features, "buckets", "encrypted-tunnels", "guest-exec", "traffic-mirroring")
 	hello.Features = append(hello.Features, "cpu-model", "hosted-zones", "kept-hardware", "load", "peer-storage", "replication")
 	hello.Features = append(hello.Features, "amazon-firmware", "routers", "status-checks")
+
 	if c.Kernel == nil || kernel.ReturnsReplies() {
 		hello.Features = append(hello.Features, "client-address")
 	}
@@ -255,15 +273,18 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Guardian != "" {
 		hello.Features = append(hello.Features, "guard-release")
 	}
+
 	hello.ClockUnixNano = time.Now().UnixNano()
 	hello.Features = featuresOfArch(c.Arch, hello.Features)
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err
 	}
+
 	if first, err = l.stream.Recv(); !first.GetSendInventory() {
 		return first, err
 	}
 
+	// A server that was restored from an older state first asks what this host has.
 	inventory, err := a.inventory()
 	if err == nil {
 		err = l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Inventory{Inventory: inventory}})

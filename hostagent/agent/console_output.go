@@ -20,7 +20,7 @@ func (a *Agent) consoleOutput(instance string) ([]byte, time.Time, error) {
 	return f.Content[max(0, len(f.Content)-console.MaxTail):], f.Changed, nil
 }
 
-// lastSaid returns the time of an instance's last console output, or zero if there was none.
+// lastOutputTime returns the time of an instance's last console output, or zero if there was none.
 func (a *Agent) lastSaid(instance string) time.Time {
 	if a.cfg.Disk != nil {
 		f, _ := a.cfg.Disk.Read(simdisk.Consoles + instance)

@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	// shareTimeout is how long the hypervisor may take to change one guest's share.
+	// shareTimeout is how long the hypervisor may take to change one guest's CPU weight and limit.
 	shareTimeout = 2 * time.Second
-	// liftTimeout is how long an agent that stops may take to lift all limits.
+	// liftTimeout is how long an exiting agent may take to remove the CPU limits of all guests.
 	liftTimeout = 10 * time.Second
 )
 
-// appliedShare is the CPU share that this process has last given to a guest.
+// appliedShare is the CPU weight and limit that this process last set for a guest, and the error of that call.
 type appliedShare struct {
 	epoch int64
 	share hypervisor.CPUShare
@@ -30,7 +30,8 @@ func (a *Agent) creditsFile() string {
 	return filepath.Join(a.cfg.DataDir, "agent", "cpu-credits.json")
 }
 
-// loadCredits reads the balances of the previous agent process. Without them, guests begin as after a start.
+// loadCredits reads the CPU credit balances that the previous agent process saved. If that fails, each guest gets the
+// balance of a newly started instance.
 func (a *Agent) loadCredits() {
 	if err := a.credits.Load(a.creditsFile()); err != nil {
 		a.cfg.Log.Warn("cannot read the guests' CPU credits; counting begins again", "err", err)
@@ -43,7 +44,7 @@ func (a *Agent) saveCredits() {
 	}
 }
 
-// importCredits takes the balance of a guest that migrates to this host.
+// importCredits stores the CPU credit balance of a guest that migrates to this host.
 func (a *Agent) importCredits(instance string, epoch int64, data []byte) {
 	if err := a.credits.Import(instance, epoch, data); err != nil {
 		a.cfg.Log.Warn("migrating a guest without its CPU credits", "instance_id", instance, "err", err)
@@ -51,8 +52,9 @@ func (a *Agent) importCredits(instance string, epoch int64, data []byte) {
 	a.saveCredits()
 }
 
-// shareCPUs counts CPU credits, and keeps the weights and limits of running guests current, until ctx ends. That includes
-// the guests that an earlier release has started.
+// shareCPUs counts the CPU credits of burstable instances, and updates the CPU weights and limits of all running
+// guests, until ctx ends. A burstable guest that has spent its credits is throttled. Guests that an older release
+// started are included.
 func (a *Agent) shareCPUs(ctx context.Context) {
 	sharer, ok := a.cfg.Hypervisor.(hypervisor.CPUSharer)
 	if !ok {
@@ -67,7 +69,7 @@ func (a *Agent) shareCPUs(ctx context.Context) {
 	}
 	a.saveCredits()
 
-	// Without an agent, a limited guest would never get its speed back.
+	// Remove all limits before exiting. Without an agent, a throttled guest would stay throttled forever.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), liftTimeout)
 	defer cancel()
 	for instance, last := range applied {
@@ -81,6 +83,7 @@ func (a *Agent) shareCPUs(ctx context.Context) {
 	}
 }
 
+// guestsOnSharedCPUs returns the running or stopping guests that are not pinned to dedicated cores.
 func (a *Agent) guestsOnSharedCPUs() (boots []*agentpb.Boot) {
 	var assigned []*agentpb.Boot
 	a.set.Each("boot/", func(i *agentpb.Item) { assigned = append(assigned, i.GetBoot()) })
@@ -94,6 +97,7 @@ func (a *Agent) guestsOnSharedCPUs() (boots []*agentpb.Boot) {
 	return boots
 }
 
+// countCredits charges burstable guests for the CPU time that they have used, and saves the balances.
 func (a *Agent) countCredits(boots []*agentpb.Boot) {
 	counters, at := a.load.latest()
 	for _, b := range boots {
@@ -106,12 +110,14 @@ func (a *Agent) countCredits(boots []*agentpb.Boot) {
 	a.saveCredits()
 }
 
-// applyShares changes the shares that differ from those in was, and returns the shares of all these guests.
+// applyShares sets each guest's CPU weight and limit if they differ from those in previous, and returns the new values
+// for all of these guests.
 func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, boots []*agentpb.Boot, was map[string]appliedShare) map[string]appliedShare {
 	now := map[string]appliedShare{}
 	for _, b := range boots {
 		next := appliedShare{epoch: b.Epoch, share: hypervisor.CPUShare{VCPUs: int(b.Vcpus), Burstable: b.Burstable}}
-		if b.Want == agentpb.Boot_WANT_RUNNING { // a shutdown has a deadline
+		// A guest that is shutting down is not throttled, because the shutdown has a deadline.
+		if b.Want == agentpb.Boot_WANT_RUNNING {
 			next.share.Limit = a.credits.Limit(b)
 		}
 
@@ -129,7 +135,7 @@ func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, bo
 	return now
 }
 
-// latest returns the guests' counters at the last reading, and its time.
+// latest returns the guests' CPU counters from the last reading, and the time of that reading.
 func (h *loadHistory) latest() (map[string]hypervisor.GuestCounters, time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -8,22 +8,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// watchProcessor reads the CPU models that the hypervisor can run, until ctx ends. They change with the hypervisor's
-// packages, the kernel and the microcode. The reading takes many calls, so it must not delay the rest of the host's status.
+// watchProcessor periodically reads the CPU models that the hypervisor can offer to guests, until ctx ends. They change
+// with the hypervisor's packages, the kernel and the microcode. A reading takes many calls, so it has its own goroutine
+// and does not delay the host's status.
 func (a *Agent) watchProcessor(ctx context.Context) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.CPUModeler)
 	if !ok {
 		return
 	}
+
 	var host hypervisor.Host
 	if c, ok := a.cfg.Hypervisor.(hypervisor.Configured); ok {
 		host = c.Host()
 	}
+
 	for failures := 0; ; {
 		p, err := h.Processor(ctx, a.cfg.Accel)
 		pause := machinesEvery
 		switch {
-		case ctx.Err() != nil, err == nil && len(p.Features) == 0: // the architecture has no CPU models
+		case ctx.Err() != nil, err == nil && len(p.Features) == 0: // the agent is stopping, or the architecture has no CPU models
 			return
 		case err != nil:
 			a.cfg.Log.Warn("cannot report this host's CPU models; will retry", "host_id", a.cfg.HostID, "err", err)
@@ -35,6 +38,7 @@ func (a *Agent) watchProcessor(ctx context.Context) {
 			})
 			a.status.hint()
 		}
+
 		if !backoff.Sleep(ctx, pause) {
 			return
 		}

@@ -8,22 +8,29 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Each report is a write to the replicated log, so small amounts wait.
+// The servers write each report to their replicated log. A report is therefore sent only after reportMetersAt bytes of
+// traffic, or after reportMetersEvery if there was less.
 const (
 	readMetersEvery   = 30 * time.Second
 	reportMetersEvery = 5 * time.Minute
 	reportMetersAt    = 8 << 20 // bytes
 )
 
-// reportDataTransfer sends the meters' totals to the leader until ctx ends.
+// reportDataTransfer sends the byte counters (meters) of this host's VPCs to the leader until ctx ends. The servers
+// compute data transfer charges from them.
 func (a *Agent) reportDataTransfer(ctx context.Context) {
 	reported, last := uint64(0), time.Now()
 	for a.cfg.Kernel != nil && backoff.Sleep(ctx, readMetersEvery) {
 		all, retired, err := a.cfg.Kernel.Transfers()
-		if err != nil { // the ledger would forget a meter that is missing for long, and then charge it again
+		// Send no partial report: the servers forget a meter that is missing for long, and would then charge its bytes
+		// again.
+		if err != nil {
 			a.cfg.Log.Warn("cannot read the data transfer of VPCs; will retry", "err", err)
 			continue
 		}
+
+		// The first readings, up to the count in retired, are the final values of deleted VPC namespaces. They are
+		// reported at once, and left out of the total.
 		report, total := &agentpb.MeterReport{HostId: a.cfg.HostID}, uint64(0)
 		for n, t := range all {
 			report.Readings = append(report.Readings, &agentpb.MeterReport_Reading{VpcId: t.VPC, Generation: t.Generation, Bytes: t.Bytes})
@@ -38,6 +45,7 @@ func (a *Agent) reportDataTransfer(ctx context.Context) {
 		if conn == nil || !due {
 			continue
 		}
+
 		limited, cancel := context.WithTimeout(ctx, readMetersEvery)
 		_, err = agentpb.NewControlClient(conn).Meter(limited, report)
 		cancel()
@@ -45,6 +53,7 @@ func (a *Agent) reportDataTransfer(ctx context.Context) {
 			a.cfg.Log.Debug("cannot report data transfer; will retry", "host_id", a.cfg.HostID, "err", err)
 			continue
 		}
+
 		a.cfg.Kernel.ForgetRetired(retired)
 		reported, last = total, time.Now()
 	}

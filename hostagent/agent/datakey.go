@@ -42,8 +42,9 @@ func (k *dataKeys) put(id string, key []byte) {
 // errKeyGone means that a volume or snapshot can never be read again, because its KMS key was deleted.
 var errKeyGone = errors.New("its KMS key was deleted")
 
-// dataKey asks the servers for the key of a volume or a snapshot. They refuse while its KMS key is unusable. A cached
-// key is used only if no server answers, or for a kept guest that the servers do not know.
+// dataKey asks the servers for the encryption key of a volume or a snapshot. They refuse while its KMS key is unusable.
+// A cached key is used only if no server answers, or for a guest that still runs here although the servers do not know
+// it.
 func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 	err := errNoServer
 	if conn := a.control.Load(); conn != nil {
@@ -53,6 +54,7 @@ func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 			return got.Key, nil
 		}
 	}
+
 	switch code := status.Code(err); code {
 	case codes.FailedPrecondition, codes.NotFound:
 		a.keys.put(id, nil)
@@ -68,6 +70,8 @@ func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 		a.keys.put(id, nil)
 		return nil, fmt.Errorf("data key of %s: %w", id, err)
 	}
+
+	// No server has answered.
 	if key := a.keys.get(id); key != nil {
 		return key, nil
 	}
@@ -83,8 +87,8 @@ func (a *Agent) passphrase(ctx context.Context, want *agentpb.Volume) (hyperviso
 	return hypervisor.Passphrase(key), err
 }
 
-// lineKey returns the key that seals a snapshot's blocks. said is the key from the assignment. If it is empty, the key
-// is requested from the servers.
+// snapshotKey returns the key that encrypts a snapshot's blocks. That is assignedKey, the key from the assignment,
+// unless it is empty. In that case the key is requested from the servers.
 func (a *Agent) lineKey(ctx context.Context, snapshot string, said []byte) ([]byte, error) {
 	if len(said) > 0 {
 		return said, nil

@@ -9,7 +9,8 @@ import (
 
 const drivesEvery = time.Hour
 
-// watchDrives reads the drives' health until ctx ends. It has its own goroutine, because a broken drive answers slowly.
+// watchDrives reads the SMART health of the host's drives until ctx ends. It has its own goroutine, because a broken
+// drive answers slowly.
 func (a *Agent) watchDrives(ctx context.Context) {
 	for a.cfg.Drives != nil {
 		var all []*agentpb.Drive

@@ -11,22 +11,22 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 )
 
-// fetchPatience is how long an image's download may keep failing before its boots fail on this host. Another host may
-// have the image, or may be able to download it.
+// fetchRetryLimit is how long an image's download may keep failing before the launches that need it fail on this host.
+// Another host may have the image, or may be able to download it.
 const fetchPatience = 2 * time.Minute
 
-// nowherePatience is like fetchPatience, for an image that all servers report as missing. A server may have only just
-// started.
+// notFoundRetryLimit is like fetchRetryLimit, for an image that all servers report as missing. It is not zero, because
+// a server may have only just started.
 const nowherePatience = 10 * time.Second
 
-// fetches tracks the images and volumes that are being copied to this host. All callers that wait for one item share
-// one fetch, which has no time limit and may outlast a boot's step.
+// fetches runs long copies, such as the download of an image, in the background. All callers that wait for the same key
+// share one fetch. A fetch has no time limit, and continues when its callers stop waiting.
 type fetches struct {
 	ctx     context.Context // the agent's context
 	running sync.WaitGroup
 
 	mu  sync.Mutex
-	all map[string]*fetch // by digest, or by volume and move
+	all map[string]*fetch // by key, such as an image's digest, or a volume's ID and move number
 }
 
 // fetch is the latest attempt to fetch an item.
@@ -38,12 +38,14 @@ type fetch struct {
 
 func (f *fetches) begin(ctx context.Context) { f.ctx, f.all = ctx, map[string]*fetch{} }
 
-// image waits until an image is on this host. It returns boot.ErrNotYet if ctx ends first.
+// waitOrFail is like wait, but returns an error: boot.ErrNotYet if ctx ends first, and a permanent boot.Failure if the
+// fetch has kept failing for too long.
 func (f *fetches) image(ctx context.Context, digest string, get func(context.Context, string) error) error {
 	now := f.wait(ctx, digest, get)
 	if now == nil {
 		return boot.ErrNotYet
 	}
+
 	if errors.Is(now.err, fs.ErrNotExist) && time.Since(now.since) >= nowherePatience {
 		const code = "Client.InvalidSnapshot.NotFound"
 		return &boot.Failure{Code: code, Message: "the image file was not found on this host or on any server: " +
@@ -55,7 +57,8 @@ func (f *fetches) image(ctx context.Context, digest string, get func(context.Con
 	return now.err
 }
 
-// wait starts or joins a fetch, and returns the finished attempt. It returns nil if ctx ends first.
+// wait starts get in the background unless a fetch with the same key is running, and returns the attempt when it has
+// finished. It returns nil if ctx ends first.
 func (f *fetches) wait(ctx context.Context, digest string, get func(context.Context, string) error) *fetch {
 	f.mu.Lock()
 	now := f.all[digest]
@@ -68,6 +71,7 @@ func (f *fetches) wait(ctx context.Context, digest string, get func(context.Cont
 		f.running.Go(func() { f.run(next, digest, get) })
 	}
 	f.mu.Unlock()
+
 	select {
 	case <-now.done:
 	case <-ctx.Done():
@@ -76,7 +80,7 @@ func (f *fetches) wait(ctx context.Context, digest string, get func(context.Cont
 	return now
 }
 
-// problem returns the error of the latest attempt to fetch an image, if that attempt failed.
+// lastError returns the error of the latest attempt to fetch an image, if that attempt failed.
 func (f *fetches) problem(digest string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -95,6 +99,7 @@ func (f *fetch) over() bool {
 	}
 }
 
+// run performs one attempt. A failed attempt stays in the map, so that the next attempt knows when the failures began.
 func (f *fetches) run(now *fetch, digest string, get func(context.Context, string) error) {
 	err := get(f.ctx, digest)
 	f.mu.Lock()

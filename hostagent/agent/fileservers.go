@@ -31,21 +31,22 @@ type FileServers interface {
 	Stop(volume string) error
 }
 
-// fileSystems keeps the servers of this host's file systems as they are assigned. Its keys are volumes.
+// fileSystems starts, updates and stops the NFS servers of the EFS file systems that are assigned to this host. Each
+// file system is stored in a volume, whose ID is the key of the loop.
 type fileSystems struct {
 	a      *Agent
 	loop   *loop.Loop[string]
-	states sync.Map // *fileState
+	states sync.Map // *fileServerState by volume
 }
 
-// fileState is what this process remembers about a volume's server.
+// fileServerState is what this process remembers about a volume's NFS server.
 type fileState struct {
-	ticket     int64
-	expires    time.Duration // of the ticket, on the clock of guardian.Now
+	ticket     int64         // a random number that the control plane must echo; see mayStart
+	expires    time.Duration // when the ticket expires, on the clock of guardian.Now
 	problem    string
-	guarded    bool
-	guardRound int64 // of the Guard that guarded follows
-	tidy       bool  // no backup of an earlier agent is under way
+	guarded    bool  // the guardian process kills the NFS server if the host's lease expires
+	guardRound int64 // the round number of the last Guard assignment that was applied
+	tidy       bool  // any backup job that an earlier agent process left running has been ended
 
 	usedBytes int64
 	measured  time.Time
@@ -68,7 +69,7 @@ func (f *fileSystems) keys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// changed is called for each volume whose assignment has changed.
+// assignmentChanged wakes the loop if a volume has or had an NFS server.
 func (f *fileSystems) changed(volume string) {
 	if _, known := f.states.Load(volume); known || f.a.set.Volume(volume).GetFileServer() != nil {
 		f.loop.Hint(volume)
@@ -87,6 +88,7 @@ func (a *Agent) holder(volume string) (string, error) {
 	return a.exec.Holder(volume)
 }
 
+// reconcile makes a volume's NFS server match its assignment, and reports its status.
 func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) {
 	stored, _ := f.states.LoadOrStore(id, new(fileState))
 	state, want := stored.(*fileState), f.a.set.Volume(id)
@@ -106,9 +108,12 @@ func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) 
 	} else if have.Serving || have.Problem != "" { // a problem stays visible during the next attempt
 		state.problem = have.Problem
 	}
-	if have.Serving && time.Since(state.measured) >= time.Minute { // the servers store each change
+
+	// Update the usage only once a minute, because the control plane stores each change.
+	if have.Serving && time.Since(state.measured) >= time.Minute {
 		state.usedBytes, state.measured = have.UsedBytes, time.Now()
 	}
+
 	f.a.reports.fileServer(id, &agentpb.FileServerStatus{
 		Volume: id, FileSystem: want.FileServer.FileSystem, Serving: have.Serving, Problem: state.problem, Guarded: state.guarded,
 		GuardRound: state.guardRound, Ticket: state.ticket, UsedBytes: state.usedBytes,
@@ -116,7 +121,7 @@ func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) 
 	return time.Second, err
 }
 
-// release stops a volume's server, and confirms that to the servers. assigned may be nil.
+// release stops a volume's NFS server, and confirms that to the control plane. assigned may be nil.
 func (f *fileSystems) release(id string, assigned *agentpb.FileServer) (err error) {
 	if f.a.cfg.FileServers != nil {
 		err = f.a.cfg.FileServers.Stop(id)
@@ -139,12 +144,13 @@ func (f *fileSystems) release(id string, assigned *agentpb.FileServer) (err erro
 	return nil
 }
 
-// serve gives a volume's server its current Spec, and starts the server if necessary.
+// serve starts a volume's NFS server, or sends the current configuration to a server that already runs.
 func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fileState) (have fileserver.Status, err error) {
 	servers := f.a.cfg.FileServers
 	if err := f.guard(want, state); err != nil {
 		return have, err
 	}
+
 	if !servers.Runs(want.Id) {
 		return have, f.start(ctx, want, state)
 	}
@@ -152,7 +158,9 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 	if have, err = servers.Serve(want.Id, f.specOf(want)); err != nil {
 		return have, err
 	}
-	// The volume grows while it is closed. A server without a size has given up its disk, or has never got it.
+
+	// Stop the server, so that the next call restarts it, in two cases. A size of zero means that it has lost its disk
+	// or never opened it. A size that is too small means that the volume must grow, which requires it to be closed.
 	if have.SizeGiB == 0 || (have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.wanted(want.Id)) {
 		if have.Problem != "" {
 			err = errors.New(have.Problem)
@@ -173,6 +181,7 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 	spec := fileserver.Spec{
 		Export: fileserver.Export{Name: s.FileSystem, ReadOnly: s.ReadOnly, SquashRoot: s.SquashRoot}, Format: !want.Exists && want.Snapshot == "",
 	}
+
 	for _, node := range f.a.set.NATs() {
 		if s.Open && node.FileSystem == s.FileSystem && !node.Deleted {
 			spec.Namespaces = append(spec.Namespaces, plan.NATName(f.a.cfg.Prefix, node.Interface.GetId()))
@@ -181,11 +190,12 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 	return spec
 }
 
-// domain returns the name under which the guardian finds a volume's server.
+// domain returns the name under which the guardian finds the process of a volume's NFS server.
 func (f *fileSystems) domain(volume string) string { return f.a.cfg.Prefix + "-" + volume }
 
-// guard marks or unmarks a volume's server for the guardian. A mark stays until the servers release it, because they may
-// count on it. Servers of earlier releases send no Guard.
+// updateGuard marks or unmarks a volume's NFS server for the guardian, the process that kills marked servers when the
+// host's lease expires. A mark stays until the control plane releases it, because failover may rely on it. Older
+// control planes send no Guard.
 func (f *fileSystems) guard(want *agentpb.Volume, state *fileState) error {
 	folder, s := f.a.cfg.Guardian, want.FileServer
 	if folder == "" {
@@ -207,8 +217,10 @@ func (f *fileSystems) guard(want *agentpb.Volume, state *fileState) error {
 	return nil
 }
 
-// mayStart returns nil if no other host can be serving a file system. A saved assignment does not prove that, and neither does a new
-// lease. The proof is a ticket that the servers return within the lease in which it was issued.
+// mayStart returns nil if no other host can be serving a file system. Neither a saved assignment nor a new lease proves
+// that, because the file system may have failed over while this host was disconnected. The host therefore reports a
+// random ticket, and waits until the control plane echoes it in the assignment. The echo must arrive before the lease
+// in which the ticket was created expires.
 func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileState) error {
 	expires := guardian.Now() + time.Minute
 	switch {
@@ -230,20 +242,24 @@ func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileState) error {
 	return nil
 }
 
+// start starts a volume's NFS server, cuts off the volume's previous host, and then gives the server its disk.
 func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fileState) (err error) {
 	a, servers := f.a, f.a.cfg.FileServers
 	if !servers.Installed() {
 		return errors.New("its host lacks NFS-Ganesha: run `apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` there")
 	}
+
 	if err := f.mayStart(want.FileServer, state); err != nil {
 		return err
 	}
+
 	if !a.snapshots.preempt(want.Id) {
 		return boot.ErrNotYet
 	}
 	defer a.snapshots.free(want.Id, 0)
 
-	// The process starts first. If the ticket is still valid then, the guardian kills the process before another host takes over.
+	// Start the process first, and then check the ticket again. If it is still valid, the guardian is sure to kill the
+	// process before another host takes over.
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, servers.Stop(want.Id))
@@ -262,6 +278,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 	if err != nil {
 		return err
 	}
+
 	disk, err := localVolumes{a}.Volume(ctx, want.Id)
 	if err != nil {
 		return err

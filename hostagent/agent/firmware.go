@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// firmware returns the firmware features that this host offers to guests, other than a BIOS.
+// firmwareFeatures returns the firmware features that this host offers to guests, in addition to a BIOS.
 func (a *Agent) firmware() []string {
 	if a.cfg.Images == nil { // simulated guests boot with any firmware
 		return []string{firmware.SecureBoot, firmware.TPM, firmware.UEFI, firmware.Variables}
@@ -24,16 +24,19 @@ func (a *Agent) firmware() []string {
 	return a.builds.Kinds()
 }
 
-// UEFI implements boot.Volumes.
+// UEFI implements boot.Volumes. It returns the files that a UEFI guest needs: the shared firmware code, the guest's own
+// variable store (boot entries and Secure Boot keys), and its TPM state. It returns nil for a BIOS guest.
 func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UEFI, error) {
 	if !slices.Contains(b.GetFirmware(), firmware.UEFI) {
 		return nil, nil
 	}
+
 	volume, builds := b.GetRootVolume(), v.a.builds.Builds(slices.Contains(b.GetFirmware(), firmware.SecureBoot))
 	if len(builds) == 0 {
 		debian, fedora := v.a.builds.Arch.FirmwarePackages()
 		return nil, noFirmware(fmt.Sprintf("UEFI firmware is not installed: install the %s package (%s on Fedora)", debian, fedora))
 	}
+
 	path, size, err := v.a.cfg.Images.Variables(volume)
 	if errors.Is(err, imagestore.ErrNotFound) {
 		path, size, err = v.variables(ctx, b, builds)
@@ -44,7 +47,9 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	if err != nil {
 		return nil, err
 	}
-	// The variable store may have been created on another host, or with another version of the package.
+
+	// Choose a firmware build that uses a variable store of this size. The store may have been created on another host,
+	// or with another version of the firmware package.
 	at := slices.IndexFunc(builds, func(f firmware.Build) bool { return f.Size == size })
 	if at < 0 {
 		return nil, noFirmware(fmt.Sprintf("%s has %d bytes, and no installed UEFI firmware uses a variable store of that size", path, size))
@@ -54,6 +59,7 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 			return nil, noFirmware("its UEFI variables contain Secure Boot keys, but no installed UEFI firmware supports Secure Boot")
 		}
 	}
+
 	out := &hypervisor.UEFI{Code: builds[at].Code, Variables: path, SMM: builds[at].SMM}
 	if slices.Contains(b.GetFirmware(), firmware.TPM) {
 		if err := v.a.inheritTPM(v.a.set.Volume(volume)); err != nil {
@@ -64,15 +70,16 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	return out, err
 }
 
-// variables creates a guest's initial UEFI variable store from the variables in its snapshot, the image's variables, or
-// the firmware's defaults. Only the defaults get new CAs: a TPM measures db and KEK, so a change to a guest's own variables
-// would lock its encrypted disks.
+// createVariables creates a guest's initial UEFI variable store from the variables in its snapshot, the image's
+// variables, or the firmware's defaults. Microsoft's newer CAs are added only to the defaults. A TPM measures the
+// Secure Boot key lists (db and KEK), so changing a guest's existing variables would lock its encrypted disks.
 func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
 	if found, err := v.a.snapshots.takeVariables(ctx, v.a.set.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
 	} else if found {
 		return v.a.cfg.Images.Variables(b.GetRootVolume())
 	}
+
 	template, size := builds[0].Variables, builds[0].Size
 	if slices.Contains(b.GetFirmware(), firmware.Variables) {
 		all, err := uefivars.UnpackAnySize(b.GetUefiData())
@@ -92,11 +99,12 @@ func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []f
 		}
 		defer os.Remove(template)
 	}
+
 	path, err = v.a.cfg.Images.CreateVariables(ctx, b.GetRootVolume(), template)
 	return path, size, err
 }
 
-// begin writes a temporary copy of a firmware's variable store that contains the given variables instead.
+// writeTempVariables writes a temporary copy of the variable store template, with its variables replaced by all.
 func begin(template string, all []uefivars.Variable) (path string, err error) {
 	flash, err := os.ReadFile(template)
 	if err == nil {
@@ -105,6 +113,7 @@ func begin(template string, all []uefivars.Variable) (path string, err error) {
 	if err != nil {
 		return "", err
 	}
+
 	f, err := os.CreateTemp("", "mica-uefi-")
 	if err != nil {
 		return "", err
@@ -113,7 +122,7 @@ func begin(template string, all []uefivars.Variable) (path string, err error) {
 	return f.Name(), errors.Join(err, f.Close())
 }
 
-// hasPlatformKey reports whether a guest's variables have Secure Boot enforced.
+// hasPlatformKey reports whether a variable store contains a platform key, which turns Secure Boot on.
 func hasPlatformKey(path string) bool {
 	flash, err := os.ReadFile(path)
 	if err != nil {
@@ -135,6 +144,7 @@ func (a *Agent) readVariables(instance string) ([]byte, error) {
 	return a.variablesBeside(volume)
 }
 
+// variablesOfVolume returns the UEFI variables that are stored with a root volume, in EC2's format.
 func (a *Agent) variablesBeside(volume string) ([]byte, error) {
 	if a.cfg.Images == nil {
 		b, err := os.ReadFile(filepath.Join(a.volumeDir(), volume+simVariables))
@@ -146,6 +156,7 @@ func (a *Agent) variablesBeside(volume string) ([]byte, error) {
 		}
 		return uefivars.Pack(nil)
 	}
+
 	path, _, err := a.cfg.Images.Variables(volume)
 	if errors.Is(err, imagestore.ErrNotFound) {
 		return nil, errNoVariables
@@ -153,6 +164,7 @@ func (a *Agent) variablesBeside(volume string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	flash, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
@@ -160,7 +172,7 @@ func (a *Agent) variablesBeside(volume string) ([]byte, error) {
 	return packVariables(flash)
 }
 
-// packVariables converts a variable store to EC2's form.
+// packVariables converts a variable store from the firmware's flash format to EC2's format.
 func packVariables(flash []byte) ([]byte, error) {
 	all, err := uefivars.ReadFlash(flash)
 	if err != nil {
@@ -169,6 +181,7 @@ func packVariables(flash []byte) ([]byte, error) {
 	return uefivars.Pack(all)
 }
 
+// firmwareFailure returns the permanent error for a guest whose firmware cannot be set up.
 func noFirmware(why string) error {
 	return &boot.Failure{Code: "Server.InternalError", Message: "the guest cannot be started on this host: " + why}
 }
@@ -188,5 +201,5 @@ func (v simVolumes) UEFI(_ context.Context, b *agentpb.Boot) (*hypervisor.UEFI, 
 	return &hypervisor.UEFI{Variables: path}, os.WriteFile(path, b.GetUefiData(), 0o600)
 }
 
-// simVariables is the file name suffix of a simulated volume's UEFI variables.
+// simVariablesSuffix is the file name suffix of a simulated volume's UEFI variables.
 const simVariables = ".vars"

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// firmwareOf returns the UEFI variables and the TPM state that belong to a volume now, for its snapshot.
+// firmwareOf returns a volume's current UEFI variables and TPM state, by file name, to be stored in its snapshot.
 func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][]byte, error) {
 	var flash []byte
 	want := s.a.set.Volume(volume)
@@ -39,12 +39,13 @@ func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][
 	return files, err
 }
 
-// variablesForImage returns the UEFI variables of a snapshot's volume in EC2's form, if an image waits for them. inherited
-// is the variable store that counts if the volume has none yet, or nil.
+// variablesForImage returns the UEFI variables of a snapshot's volume in EC2's format, if the snapshot is for an image
+// that needs them. inherited is the variable store to use if the volume has none yet, and may be nil.
 func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]byte, error) {
 	if !want.ReportVariables {
 		return nil, nil
 	}
+
 	data, err := a.variablesBeside(want.VolumeId)
 	if errors.Is(err, errNoVariables) { // no guest has booted from the volume
 		if inherited == nil {
@@ -58,7 +59,7 @@ func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]b
 	return data, nil
 }
 
-// takeVariables stores a volume's inheritedVariables, and reports whether it has any.
+// restoreVariables writes a volume's inheritedVariables to its variable store, and reports whether there were any.
 func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (found bool, err error) {
 	flash, err := s.inheritedVariables(ctx, want)
 	if flash == nil {
@@ -67,8 +68,9 @@ func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (fo
 	return true, s.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
 }
 
-// keepVariables stores the inheritedVariables of a volume that got its file before it became a root volume. Its snapshot may be
-// deleted before the first boot.
+// ensureVariables stores a volume's inheritedVariables unless it already has a variable store. This covers a volume
+// whose file was created before it became a root volume. It cannot wait for the first boot, because the snapshot may be
+// deleted by then.
 func (s *snapshots) keepVariables(ctx context.Context, want *agentpb.Volume) error {
 	if _, _, err := s.a.cfg.Images.Variables(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
@@ -80,8 +82,8 @@ func (s *snapshots) keepVariables(ctx context.Context, want *agentpb.Volume) err
 	return err
 }
 
-// inheritedVariables returns the UEFI variables in the snapshot of a root volume that has replaced another, because the system
-// on it may need its boot entry. It returns nil if there are none that fit the guest's firmware.
+// inheritedVariables returns the UEFI variables from the snapshot of a replacement root volume. The operating system on
+// that volume may need the boot entry in them. It returns nil if there are no variables that fit the guest's firmware.
 func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume) ([]byte, error) {
 	if !want.GetSnapshotVariables() || want.Incoming || s.place == nil {
 		return nil, nil
@@ -99,7 +101,7 @@ func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume
 	flash := files[imagestore.FileVariables]
 	all, err := uefivars.ReadFlash(flash)
 	fits := err == nil && slices.ContainsFunc(s.a.builds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
-	if !fits || (secure && !uefivars.HasPlatformKey(all)) { // Secure Boot stays on
+	if !fits || (secure && !uefivars.HasPlatformKey(all)) { // variables without a platform key would turn Secure Boot off
 		return nil, nil
 	}
 	return flash, nil

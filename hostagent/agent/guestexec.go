@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// guestAgent returns a client for qemu-guest-agent, the program inside a guest that runs commands for the host.
 func (a *Agent) guestAgent(ctx context.Context, c *agentpb.GuestExec) (guestexec.Agent, error) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.GuestAgents)
 	if !ok {
@@ -20,7 +21,8 @@ func (a *Agent) guestAgent(ctx context.Context, c *agentpb.GuestExec) (guestexec
 	return h.GuestAgent(ctx, c.GetInstanceId(), c.GetEpoch())
 }
 
-// guestExec runs a script in a guest. The host keeps no record of it: the server's scripts are safe to repeat.
+// guestExec runs a script in a guest and returns its output. Without a script, it returns the guest agent's version.
+// The host keeps no record of the run, because the server's scripts are safe to repeat.
 func (a *Agent) guestExec(ctx context.Context, c *agentpb.GuestExec) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, guestexec.Timeout)
 	defer cancel()
@@ -28,15 +30,17 @@ func (a *Agent) guestExec(ctx context.Context, c *agentpb.GuestExec) ([]byte, er
 	if err != nil {
 		return nil, err
 	}
+
 	if len(c.Script) == 0 {
 		version, err := guest.Version(ctx)
 		return []byte(version), err
 	}
+
 	defer failpoint.Hit("guestexec.ran")
 	return guest.Run(ctx, string(c.Script))
 }
 
-// openGuestStream joins a tunnel to a script in a guest.
+// openGuestStream starts a script in a guest, and opens a tunnel between the script and the server.
 func (a *Agent) openGuestStream(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenGuestStream) error {
 	guest, err := a.guestAgent(ctx, c.Exec)
 	if err != nil {

@@ -17,13 +17,13 @@ import (
 )
 
 const (
-	lookEvery     = 10 * time.Second
-	machinesEvery = 10 * time.Minute
-	// folderNeeds is the free space that the data folder needs for a boot to start. The boot's assignment, record and
+	lookEvery     = 10 * time.Second // how often the host's status is checked
+	machinesEvery = 10 * time.Minute // how often the hypervisor's machine types and CPU models are read
+	// minFreeMiB is the free space that the data folder needs for a guest to start. The guest's assignment, record and
 	// console log are written there.
-	folderNeeds = 64 // MiB
-	// hypervisorPatience is how long the hypervisor may be unavailable before the host reports itself as unready, so
-	// that boots go to other hosts. A restart of libvirtd takes seconds.
+	folderNeeds = 64
+	// hypervisorGrace is how long the hypervisor may be unavailable before the host reports itself as unready, so that
+	// new guests go to other hosts. It is long enough for a restart of libvirtd, which takes seconds.
 	hypervisorPatience = 30 * time.Second
 )
 
@@ -53,7 +53,7 @@ func (s *hostStatus) hint() {
 	}
 }
 
-// hypervisor records the result of a call to the hypervisor.
+// recordHypervisorCall records whether the hypervisor was available during a call that returned err.
 func (s *hostStatus) hypervisor(err error, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -66,6 +66,7 @@ func (s *hostStatus) hypervisor(err error, now time.Time) {
 	s.why = err
 }
 
+// hypervisorUp returns 1 if the hypervisor answered the last call, and otherwise 0.
 func (s *hostStatus) hypervisorUp() float64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -75,7 +76,7 @@ func (s *hostStatus) hypervisorUp() float64 {
 	return 0
 }
 
-// unready returns the hypervisor's error if it has been unavailable for hypervisorPatience, or else "".
+// unreadyReason returns the hypervisor's error if it has been unavailable for hypervisorGrace, and otherwise "".
 func (s *hostStatus) unready(now time.Time) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -100,6 +101,7 @@ func (a *Agent) watchHost(ctx context.Context) {
 	}
 }
 
+// collectHostStatus builds the host's current status report.
 func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
@@ -115,9 +117,11 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	if gauge, ok := a.cfg.Hypervisor.(hypervisor.MemoryGauge); ok {
 		s.MemoryPressure = a.status.pressure.observe(gauge.ReadMemory(), time.Now())
 	}
+
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
 	}
+
 	if _, free, err := space(a.cfg.DataDir); err == nil && free < folderNeeds {
 		s.Unready = fmt.Sprintf("the disk is full: %s has %d MiB left", a.cfg.DataDir, free)
 	} else if err == nil {
@@ -126,7 +130,8 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	if a.inManagedCeph() && s.Unready == "" {
 		s.Unready = a.cfg.Ceph.Problem()
 	}
-	// The folder's free space says nothing about a Ceph pool.
+
+	// With Ceph, report the pool's free space, because volumes are not stored in the local folder.
 	if !a.cfg.Images.HasCeph() {
 		a.addStorage(s)
 	} else if pool := a.rbd.space.Load(); pool != nil {
@@ -135,8 +140,8 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	return s
 }
 
-// machines returns the hypervisor's machine types, or nil if it does not report them. They change when its packages are
-// upgraded.
+// machineTypes returns the hypervisor's machine types, which are the versions of virtual hardware that QEMU can
+// emulate. It returns nil if the hypervisor does not report them. They change when its packages are upgraded.
 func (a *Agent) machines(ctx context.Context) []string {
 	m, ok := a.cfg.Hypervisor.(hypervisor.Machiner)
 	if !ok {
@@ -150,17 +155,17 @@ func (a *Agent) machines(ctx context.Context) []string {
 	return a.status.machines
 }
 
-// space returns the size and the free space of a folder's file system, in MiB.
+// diskSpace returns the size and the free space of a folder's file system, in MiB.
 func space(dir string) (size, free int64, err error) {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(dir, &fs); err != nil {
-		return 0, 0, err
+		return 0, 0, err // WRAP "read the free space of %s", dir
 	}
 	return int64(fs.Blocks) * fs.Bsize >> 20, int64(fs.Bavail) * fs.Bsize >> 20, nil
 }
 
-// matters reports whether a change of the status is worth reporting. Free space changes constantly, and each report is
-// written to the Raft log.
+// worthReporting reports whether the host's status has changed enough to be sent. Free space changes constantly, and
+// the servers write each report to their Raft log, so changes of up to 10% or 64 MiB are ignored.
 func matters(old, now *agentpb.HostStatus) bool {
 	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Guardian != now.Guardian || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
 		return true
@@ -177,6 +182,7 @@ func matters(old, now *agentpb.HostStatus) bool {
 	if !slices.EqualFunc(old.PoolRepositories, now.PoolRepositories, func(a, b *agentpb.PoolRepository) bool { return proto.Equal(a, b) }) {
 		return true
 	}
+
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }
 	samePool := func(p, q *agentpb.Pool) bool {
 		return samePoolState(p, q) && !far(p.FreeMib, q.FreeMib) && !far(p.GrowthMib, q.GrowthMib)

@@ -11,30 +11,35 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// replugged checks that a guest uses the interface that replaced one whose tap was deleted. To the guest the replacement is a
-// new device, and most images do not configure it until they reboot.
+// replugChecker checks that a guest's network works again after one of its taps (the host's end of a virtual NIC) was
+// deleted and replaced. The guest sees the replacement as a new device, and most images do not configure it until they
+// reboot.
 //
-// The loss is in the boot's timeline, so nothing here is saved: a restarted agent checks again.
+// Nothing here is saved. The deletion is recorded in the boot's list of steps, so a restarted agent checks again.
 type replugged struct {
-	recovered sync.Map // by instance: the time of the latest loss after which the guest answered
+	recovered sync.Map // by instance: the time of the last tap deletion from which the guest has recovered
 }
 
-// forget drops what is known of an instance.
+// forget drops the result for an instance.
 func (r *replugged) forget(instance string) { r.recovered.Delete(instance) }
 
-// impaired says which interface of a running guest has not worked since a tap was deleted. It is empty if there is none.
+// impairment returns a message that names the interface of a running guest that has not worked since a tap was deleted.
+// It returns "" if all interfaces work.
 func (r *replugged) impaired(ctx context.Context, net network, want *agentpb.Boot, status *agentpb.BootStatus) string {
 	at := slices.IndexFunc(status.Steps, func(s *agentpb.Step) bool { return s.Name == boot.StepLost })
 	if at < 0 || want.GetEpoch() != status.Epoch {
 		return ""
 	}
+
 	loss := status.Steps[at]
 	if when, _ := r.recovered.Load(status.InstanceId); when == loss.AtUnixNano {
 		return ""
 	}
+
 	for _, i := range want.Interfaces {
-		// The timeline names only the latest loss. The primary interface may have been lost just before it.
-		// The address of an interface on a LAN is not known, so that interface cannot be checked.
+		// Check the interface that was lost, and also the primary interface. The steps name only the latest loss, and
+		// the primary interface may have been lost just before it. An interface on a LAN cannot be checked, because its
+		// address is unknown.
 		if i.Detach != agentpb.Interface_NO || i.Lan != nil || (i.DeviceIndex != 0 && !strings.HasPrefix(loss.Detail, i.Id+":")) {
 			continue
 		}
@@ -45,6 +50,7 @@ func (r *replugged) impaired(ctx context.Context, net network, want *agentpb.Boo
 				"configured the new device; reboot the instance, or configure the device from the serial console", i.Id)
 		}
 	}
+
 	r.recovered.Store(status.InstanceId, loss.AtUnixNano)
 	return ""
 }

@@ -11,17 +11,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// inventory lists this host's volumes and boots for a server that was restored from an older state.
+// inventory lists this host's volumes and the last boot (run) of each instance. A server that was restored from an
+// older state asks for it, to learn what has happened since.
 func (a *Agent) inventory() (*agentpb.Inventory, error) {
 	boots, err := a.exec.LastBoots()
 	if err != nil {
 		return nil, err
 	}
+
+	// Merge the assignments into the records on disk. An incoming migration (From is set) only raises the last epoch.
 	a.set.Each("boot/", func(i *agentpb.Item) {
 		want := proto.CloneOf(i.GetBoot())
 		if want.Metadata != nil {
 			want.Metadata.UserData, want.Metadata.Tags = nil, nil
 		}
+
 		last := boots[want.InstanceId]
 		if last == nil || (last.Epoch < want.Epoch && want.From == nil) {
 			last = &agentpb.LastBoot{InstanceId: want.InstanceId, LastEpoch: last.GetLastEpoch()}
@@ -44,7 +48,8 @@ func (a *Agent) inventory() (*agentpb.Inventory, error) {
 	return out, nil
 }
 
-// withProgress corrects an assignment that no server has updated since the volume finished loading. The volume may be nil.
+// withLoadingState returns a volume's assignment, corrected if the volume has finished loading from its snapshot and no
+// server has updated the assignment since. v may be nil.
 func (a *Agent) withProgress(v *agentpb.Volume) *agentpb.Volume {
 	if !v.GetLoading() || !a.reports.loaded(v.Id) {
 		return v
@@ -54,12 +59,13 @@ func (a *Agent) withProgress(v *agentpb.Volume) *agentpb.Volume {
 	return v
 }
 
-// setAsideObsolete renames the files that volumes had before they were restored. They may be newer than the backup, and the
-// next move of the volume to this host would overwrite them.
+// setAsideObsolete renames this host's old files of volumes that are restored from a backup. The files may be newer
+// than the backup, and the next move of the volume to this host would overwrite them.
 func (a *Agent) setAsideObsolete(ctx context.Context, volumes []string) error {
-	if a.cfg.Images == nil || a.storage() != "" { // on shared storage, the file is the restored one
+	if a.cfg.Images == nil || a.storage() != "" { // on shared storage, the existing file is already the restored volume
 		return nil
 	}
+
 	for _, id := range volumes {
 		found, err := a.setVolumeAside(ctx, id)
 		if err != nil {

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// checkLANs checks the devices of the assigned LANs. If a LAN has failed or is back, it has the guests on LANs reported again.
+// checkLANs checks the host's network devices that connect guests to physical LANs. When a LAN fails or recovers, it
+// wakes the loop for all guests on LANs, so that their status is reported again.
 func (a *Agent) checkLANs() []*agentpb.LANStatus {
 	statuses := a.net.LANs()
 	var failed []string
@@ -17,9 +18,11 @@ func (a *Agent) checkLANs() []*agentpb.LANStatus {
 		}
 	}
 	slices.Sort(failed)
+
 	if old := a.status.failedLANs.Swap(&failed); old != nil && slices.Equal(*old, failed) {
 		return statuses
 	}
+
 	a.set.Each("boot/", func(item *agentpb.Item) {
 		if b := item.GetBoot(); slices.ContainsFunc(b.GetInterfaces(), func(i *agentpb.Interface) bool { return i.Lan != nil }) {
 			a.boots.Hint(b.InstanceId)
@@ -28,8 +31,9 @@ func (a *Agent) checkLANs() []*agentpb.LANStatus {
 	return statuses
 }
 
-// lostLAN says which interface of a guest is on a LAN whose device has failed, or returns "". The instance's owner reads
-// this, so it does not name the host's devices. An interface that the operator has disconnected is not a failure.
+// lostLAN returns a message that names a guest's interface whose LAN device has failed, or "". The instance's owner
+// reads the message, so it does not name the host's devices. An interface that the operator has disconnected is not a
+// failure.
 func (s *hostStatus) lostLAN(want *agentpb.Boot) string {
 	failed := s.failedLANs.Load()
 	for _, i := range want.GetInterfaces() {

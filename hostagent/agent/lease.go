@@ -9,7 +9,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guarding implements boot.Guardian with the folder that the guardian watches.
+// guardianAdapter implements boot.Guardian with the folder that the guardian watches. The guardian is a separate
+// process. It kills the guests that are marked in that folder when the host's lease expires, so that the servers can
+// safely restart them on another host.
 type guarding struct {
 	guardian.Folder
 	domain         func(instance string) string
@@ -30,19 +32,21 @@ func (g guarding) Ended(instance string, epoch int64) bool {
 	return err == nil && e.Epoch == epoch
 }
 
-// hostLease tracks when the heartbeats that request the host's lease were sent.
+// hostLease tracks the heartbeats that request the host's lease. The lease is the servers' promise not to restart this
+// host's guests elsewhere before it expires. Each answer to a heartbeat extends it.
 type hostLease struct {
 	ttl      atomic.Int64 // the length of the last lease, as a time.Duration
-	stopping atomic.Bool  // the agent is about to exit, and has asked for the release of its guests
+	stopping atomic.Bool  // the agent is about to exit, and has asked the servers to let its guests outlive the lease
 
 	mu   sync.Mutex
-	last uint64
-	sent map[uint64]time.Duration // by heartbeat number, on the clock of guardian.Now
+	last uint64                   // the number of the last heartbeat
+	sent map[uint64]time.Duration // the send time of each unanswered heartbeat by its number, on the clock of guardian.Now
 	// answered is called when a lease arrives. It is nil if nothing is waiting for a lease.
 	answered func()
 }
 
-// heartbeat builds the next heartbeat. It requests a lease if this host has shared storage, or a guardian that runs.
+// heartbeat builds the next heartbeat. A heartbeat with a number requests a lease. Only a host with a guardian requests
+// a lease, and with local disks only while the guardian is running.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	beat := &agentpb.Heartbeat{Stopping: a.lease.stopping.Load(), ClockUnixNano: time.Now().UnixNano()}
 	if a.cfg.Guardian == "" || (a.storage() == "" && !a.guardianRuns()) {
@@ -53,12 +57,13 @@ func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.last++
-	l.sent[l.last] = guardian.Now() // before it is sent: the lease counts from here
+	l.sent[l.last] = guardian.Now() // the lease counts from before the send, so it expires here no later than on the server
 	beat.Number = l.last
 	return beat
 }
 
-// guardianRuns reports whether a host with local disks has a guardian. It allows for a restart of the guardian.
+// guardianRuns reports whether this host has local disks and a running guardian. The guardian may be absent for a
+// minute, which allows for its restart.
 func (a *Agent) guardianRuns() bool {
 	return a.cfg.Guardian != "" && a.storage() == "" && a.cfg.Guardian.Alive(time.Minute)
 }
@@ -70,7 +75,7 @@ func (l *hostLease) reset() {
 	l.sent = map[uint64]time.Duration{}
 }
 
-// silence returns how long the oldest unanswered heartbeat has been waiting, or zero if all were answered.
+// longestUnanswered returns how long the oldest unanswered heartbeat has been waiting, or zero if all were answered.
 func (l *hostLease) silence() (longest time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -81,30 +86,31 @@ func (l *hostLease) silence() (longest time.Duration) {
 	return longest
 }
 
-// whenAnswered calls fn once the next answer comes.
+// whenAnswered arranges for fn to be called once, when a server next answers a heartbeat.
 func (l *hostLease) whenAnswered(fn func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.answered = fn
 }
 
-// leased extends the host's lease when a server has answered a heartbeat.
+// extendLease extends the host's lease when a server has answered a heartbeat.
 func (a *Agent) leased(in *agentpb.Lease) {
 	a.lease.mu.Lock()
 	sent, ok := a.lease.sent[in.Number]
 	for n := range a.lease.sent {
-		if n <= in.Number { // only the newest is answered
+		if n <= in.Number { // the server answers only the newest heartbeat, which covers the earlier ones
 			delete(a.lease.sent, n)
 		}
 	}
 	answered := a.lease.answered
 	a.lease.answered = nil
 	a.lease.mu.Unlock()
+
 	if answered != nil {
 		answered()
 	}
 	if !ok {
-		return // it belongs to a previous session
+		return // the heartbeat was sent in a previous session
 	}
 
 	ttl := time.Duration(in.TtlMs) * time.Millisecond

@@ -20,13 +20,13 @@ import (
 
 const (
 	sampleEvery = 10 * time.Second
-	maxSamples  = 361 // an hour, the longest period of rebalancing
-	// guestAverage is the time constant of the moving averages of guests.
+	maxSamples  = 361 // one hour, the longest period that the servers ask for when they rebalance guests
+	// guestAverageWindow is the time constant of the exponential moving average of each guest's load.
 	guestAverage = 2 * time.Minute
 )
 
-// loadHistory is the host's recent load. The host keeps it, and not the servers, so that it costs no entries in their log
-// and a new leader knows all of it.
+// loadHistory is the host's recent CPU and memory load. It is kept on the host, so that it adds no entries to the
+// servers' Raft log, and a newly elected leader can read all of it.
 type loadHistory struct {
 	mu      sync.Mutex
 	last    hypervisor.LoadCounters
@@ -41,23 +41,26 @@ type loadSample struct {
 	cpu, memory float32 // percent
 }
 
-// guestLoad is a guest's load, measured in CPUs.
+// guestLoad is how many CPUs a guest keeps busy on average, and how many of its threads wait for a CPU.
 type guestLoad struct{ busy, waiting float64 }
 
 // add records a reading. An error discards the history, because samples must not have gaps.
 func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	last, length, first := h.last, now.Sub(h.at), h.at.IsZero()
 	h.last, h.at, h.err = c, now, err
 	if err != nil {
 		h.at, h.samples, h.guests = time.Time{}, nil, nil
 		return
 	}
+
 	busy, idle := max(c.Busy-last.Busy, 0), max(c.Idle-last.Idle, 0) // iowait can decrease
 	if first || length <= 0 || busy+idle == 0 {
 		return
 	}
+
 	if len(h.samples) == maxSamples {
 		h.samples = slices.Delete(h.samples, 0, 1)
 	}
@@ -65,11 +68,13 @@ func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
 		length: length, cpu: float32(percent(float64(busy) / float64(busy+idle))),
 		memory: float32(percent(1 - float64(c.AvailableKiB)/float64(c.MemoryKiB))),
 	})
+
+	// Update each guest's moving average.
 	weight := 1 - math.Exp(-float64(length)/float64(guestAverage))
 	guests := make(map[string]guestLoad, len(c.Guests))
 	for id, g := range c.Guests {
 		was, known := last.Guests[id]
-		if !known || g.Busy < was.Busy { // a new process
+		if !known || g.Busy < was.Busy { // the guest's process is new, so there is no earlier reading
 			continue
 		}
 		load := guestLoad{float64(g.Busy-was.Busy) / float64(length), float64(max(g.Waiting-was.Waiting, 0)) / float64(length)}
@@ -88,11 +93,13 @@ func (h *loadHistory) report(period time.Duration) (*agentpb.HostLoad, error) {
 	if h.err != nil {
 		return nil, fmt.Errorf("cannot measure the host's load: %w", h.err)
 	}
+
 	out := &agentpb.HostLoad{Cpus: int32(h.last.CPUs), MemoryMib: h.last.MemoryKiB >> 10}
 	from := len(h.samples)
 	for covered := time.Duration(0); from > 0 && covered < period; covered += h.samples[from].length {
 		from--
 	}
+
 	for _, s := range h.samples[from:] {
 		out.Samples = append(out.Samples, &agentpb.HostLoad_Sample{
 			LengthMs: (s.length + time.Millisecond - 1).Milliseconds(), CpuPercent: float64(s.cpu), MemoryPercent: float64(s.memory),
@@ -115,6 +122,7 @@ func (a *Agent) sampleLoad(ctx context.Context) {
 		a.load.add(hypervisor.LoadCounters{}, errors.ErrUnsupported, time.Now())
 		return
 	}
+
 	tick := time.NewTicker(sampleEvery)
 	defer tick.Stop()
 	for {
@@ -136,11 +144,11 @@ func (a *Agent) readLoad(c *agentpb.ReadLoad) ([]byte, error) {
 	return proto.Marshal(load)
 }
 
-// simulatedLoad is the prefix of the user data of a busy simulated guest: "#mica-sim-load cpu=90 memory=50" uses 90% of
-// its vCPUs and 50% of its memory. Other simulated guests use nothing.
+// simulatedLoadPrefix begins the user data of a simulated guest that pretends to be busy: "#mica-sim-load cpu=90
+// memory=50" uses 90% of its vCPUs and 50% of its memory. Other simulated guests use nothing.
 const simulatedLoad = "#mica-sim-load"
 
-// simulatedGauge is the load of a simulated host: the sum of its running guests.
+// simulatedGauge computes the load of a simulated host as the sum of its running guests' loads.
 type simulatedGauge struct {
 	a    *Agent
 	at   time.Time
@@ -155,6 +163,7 @@ func (s *simulatedGauge) ReadLoad() (hypervisor.LoadCounters, error) {
 			boots = append(boots, i.GetBoot())
 		}
 	})
+
 	cfg, length, busy := &s.a.cfg, time.Since(s.at), time.Duration(0)
 	out := hypervisor.LoadCounters{CPUs: cfg.VCPUs, MemoryKiB: max(cfg.MemoryMiB<<10, 1), Guests: map[string]hypervisor.GuestCounters{}}
 	out.AvailableKiB = out.MemoryKiB
@@ -168,6 +177,7 @@ func (s *simulatedGauge) ReadLoad() (hypervisor.LoadCounters, error) {
 		out.Guests[b.InstanceId] = hypervisor.GuestCounters{Busy: s.last.Guests[b.InstanceId].Busy + used, ResidentKiB: resident}
 		busy, out.AvailableKiB = busy+used, max(out.AvailableKiB-resident, 0)
 	}
+
 	all := length * time.Duration(cfg.VCPUs)
 	out.Busy, out.Idle = s.last.Busy+min(busy, all), s.last.Idle+max(all-busy, 0)
 	s.last, s.at = out, s.at.Add(length)

@@ -15,7 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// memories stores guests' saved memory as files in this host's image store, encrypted like their root volumes.
+// memoryStore saves the RAM of guests, for hibernation and fast launch, as files in this host's image store. The files
+// are encrypted like the guests' root volumes.
 type memories struct {
 	a     *Agent
 	saver hypervisor.Saver
@@ -27,12 +28,14 @@ func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
 	if err != nil {
 		return err
 	}
+
 	for !m.a.snapshots.take(b.InstanceId) {
 		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return boot.ErrNotYet
 		}
 	}
 	defer m.a.snapshots.free(b.InstanceId, 0)
+
 	return m.a.cfg.Images.SaveMemory(imagestore.Memory{Volume: b.RootVolume, Name: b.Memory, Passphrase: string(passphrase)}, func(w io.Writer) error {
 		defer failpoint.Hit("memory.written")
 		return m.saver.Save(ctx, b.InstanceId, b.Epoch, w)
@@ -62,12 +65,13 @@ func (m memories) Forget(b *agentpb.Boot) error {
 	return nil
 }
 
-// Woke implements boot.Memories. It sets the guest's clock, which stood still while the guest was saved. A guest that
-// resumes from a template fetches the time itself.
+// Woke implements boot.Memories. It sets the clock of a resumed guest, which stood still while the guest was saved. A
+// guest that resumes from a fast launch template fetches the time itself.
 func (m memories) Woke(b *agentpb.Boot) {
 	if ids.Valid(ids.Template, b.Memory) {
 		return
 	}
+
 	m.a.fetches.running.Go(func() {
 		ctx := m.a.fetches.ctx
 		var err error

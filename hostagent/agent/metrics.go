@@ -21,16 +21,17 @@ import (
 )
 
 const (
-	// measureEvery is the interval for CPU usage. The other counters cost QEMU more, and are read once a minute.
+	// measureEvery is how often CPU usage is measured. The other counters are more expensive for QEMU, and are read
+	// once a minute.
 	measureEvery = 10 * time.Second
 	// maxUnsent is how many measurements are buffered while no server is available: one hour's worth for 200 guests.
 	maxUnsent = 100_000
-	maxSent   = 5000 // in one message
-	// The same limits in bytes, for the lines of consoles and flow logs.
+	maxSent   = 5000 // the most measurements in one message
+	// These limits are like maxUnsent and maxSent, in bytes. They matter for console output and flow logs.
 	maxUnsentBytes, maxSentBytes = 64 << 20, 2 << 20
 )
 
-// meter turns counters into measurements.
+// meter turns cumulative counters into CloudWatch measurements, and buffers them until they are sent.
 type meter struct {
 	last   map[[2]string]reading // by resource and counter name
 	unsent []*agentpb.Measurement
@@ -44,15 +45,15 @@ type reading struct {
 	at    time.Time
 }
 
-// grown returns how much a counter has grown since it was last read, and the time since that reading. known is false
-// for a counter that is new or was reset.
+// delta returns how much a resource's counter has grown since it was last read, and the time since that reading. known
+// is false for a counter that is new or was reset.
 func (m *meter) grown(of, name string, value uint64) (by float64, in time.Duration, known bool) {
 	last, known := m.last[[2]string{of, name}]
 	m.last[[2]string{of, name}] = reading{value, time.Now()}
 	return float64(value - last.value), time.Since(last.at), known && value >= last.value
 }
 
-// count adds the growth of counters to values.
+// addDeltas adds the growth of each of a resource's counters to the entry with the same name in values.
 func (m *meter) count(values map[string]float64, of string, counters map[string]uint64) {
 	for name, value := range counters {
 		if by, _, known := m.grown(of, name, value); known {
@@ -61,15 +62,16 @@ func (m *meter) count(values map[string]float64, of string, counters map[string]
 	}
 }
 
-// share sets a value to the growth of a time counter, as a percentage of the time available to a guest's vCPUs.
+// setPercent sets values[name] to the growth of a time counter, as a percentage of the time available to a guest's
+// vCPUs.
 func (m *meter) share(values map[string]float64, b *agentpb.Boot, name string, spent time.Duration) {
 	if by, in, known := m.grown(b.InstanceId, name, uint64(spent)); known {
 		values[name] = percent(by / float64(in) / float64(b.Vcpus))
 	}
 }
 
-// percent converts a fraction to a percentage with two decimals. More digits would be noise, which takes the most
-// storage.
+// percent converts a fraction to a percentage with two decimals. More digits would be noise, and noise compresses badly
+// in storage.
 func percent(share float64) float64 { return math.Round(min(max(share, 0), 1)*10000) / 100 }
 
 func (m *meter) add(of string, at time.Time, values map[string]float64) {
@@ -78,7 +80,7 @@ func (m *meter) add(of string, at time.Time, values map[string]float64) {
 	}
 }
 
-// inbox holds measurements of other goroutines until they are sent.
+// measurementQueue holds the measurements from other goroutines until they are sent.
 type inbox struct {
 	mu  sync.Mutex
 	all []*agentpb.Measurement
@@ -97,12 +99,14 @@ func (b *inbox) take() (all []*agentpb.Measurement) {
 	return all
 }
 
-// measure samples guests until ctx ends. A measurement's timestamp is the start of its period.
+// measure measures the guests and the host, and sends the results to the servers, until ctx ends. A measurement's
+// timestamp is the start of its period.
 func (a *Agent) measure(ctx context.Context) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.Meter)
 	if !ok || a.cfg.Kernel == nil || !a.cfg.GuestMetrics {
 		return
 	}
+
 	m := &meter{last: map[[2]string]reading{}, began: time.Now()}
 	hostMeasured := false
 	for minute := time.Now().Truncate(time.Minute); ; {
@@ -110,6 +114,7 @@ func (a *Agent) measure(ctx context.Context) {
 		if !backoff.Sleep(ctx, time.Until(began.Add(measureEvery))) {
 			return
 		}
+
 		next := began.Add(measureEvery).Truncate(time.Minute)
 		var boots []*agentpb.Boot
 		a.set.Each("boot/", func(i *agentpb.Item) { boots = append(boots, i.GetBoot()) })
@@ -128,12 +133,14 @@ func (a *Agent) measure(ctx context.Context) {
 			}
 			cancel()
 		}
-		if len(boots) > 0 { // a cloud without guests does not start its metrics engine
+
+		if len(boots) > 0 { // skip a host without guests, so that an empty cloud need not start its metrics engine
 			values := m.hostValues(os.DirFS("/"))
 			if hostMeasured { // the first reading after a pause covers the whole pause
 				m.add(a.cfg.HostID, began, values)
 			}
 		}
+
 		minute, hostMeasured = next, len(boots) > 0
 		a.readConsoles(m, boots)
 		maps.DeleteFunc(m.last, func(_ [2]string, r reading) bool { return time.Since(r.at) > 3*time.Minute })
@@ -150,6 +157,7 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 		if !b.LogConsole {
 			continue
 		}
+
 		path, f := a.exec.ConsoleLog(b.InstanceId), was[b.InstanceId]
 		if f == nil {
 			f = new(console.Follower)
@@ -157,6 +165,7 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 				f.SkipTo(path) // the previous agent process has sent the earlier lines
 			}
 		}
+
 		m.consoles[b.InstanceId] = f
 		if lines, _ := f.Lines(path); len(lines) > 0 { // a guest that has not started has no file
 			m.unsent = append(m.unsent, &agentpb.Measurement{Of: b.InstanceId, AtUnixMilli: time.Now().UnixMilli(), Lines: lines})
@@ -164,8 +173,8 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 	}
 }
 
-// fitting returns how many measurements of a sequence fit within a count and a size in bytes. The first measurement
-// always fits.
+// countFitting returns how many measurements from the start of a sequence fit within a count and a size in bytes. The
+// first measurement always fits.
 func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) {
 	for _, m := range all {
 		if bytes -= proto.Size(m); n == most || (n > 0 && bytes < 0) {
@@ -176,7 +185,8 @@ func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) 
 	return n
 }
 
-// measureMinute reads a guest's counters. If the minute is not over, it only records their values as a baseline.
+// measureMinute reads a guest's network, memory and disk counters. If emit is false, it only records their values as a
+// baseline.
 func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter, b *agentpb.Boot, minute time.Time, over bool) {
 	values := map[string]float64{}
 	for _, i := range b.Interfaces {
@@ -184,6 +194,7 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 			m.count(values, i.Id, map[string]uint64{"NetworkIn": t.BytesIn, "NetworkOut": t.BytesOut, "NetworkPacketsIn": t.PacketsIn, "NetworkPacketsOut": t.PacketsOut})
 		}
 	}
+
 	u, _ := h.Usage(ctx, b.InstanceId) // unknown values are left out
 	if u.Steal > 0 {
 		m.share(values, b, "CPUSteal", u.Steal)
@@ -191,6 +202,7 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 	if u.MemoryKiB > 0 && u.UsableKiB > 0 {
 		values["MemoryUtilization"] = percent(1 - float64(u.UsableKiB)/float64(u.MemoryKiB))
 	}
+
 	counters := func(prefix string, d hypervisor.DiskUsage) map[string]uint64 {
 		return map[string]uint64{prefix + "ReadOps": d.Reads, prefix + "ReadBytes": d.ReadBytes, prefix + "WriteOps": d.Writes, prefix + "WriteBytes": d.WriteBytes}
 	}
@@ -205,20 +217,22 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 			}
 		}
 	}
-	for serial, d := range u.Disks { // the instance store
+	for serial, d := range u.Disks { // the remaining disks are instance store disks
 		m.count(values, b.InstanceId+serial, counters("Disk", d))
 	}
+
 	if over {
 		maps.Copy(values, a.credits.Metrics(b))
 		m.add(b.InstanceId, minute, values)
 	}
 }
 
-// sendMeasurements sends the buffered measurements, and keeps those that no server accepts for the next attempt.
-// Servers of older releases accept none.
+// sendMeasurements sends the buffered measurements. It keeps those that it cannot send for the next attempt, and drops
+// the oldest if the buffer is full. Older servers accept no measurements.
 func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
 	ctx, cancel := context.WithTimeout(ctx, measureEvery/2)
 	defer cancel()
+
 	m.unsent = m.unsent[len(m.unsent)-fitting(slices.Backward(m.unsent), maxUnsent, maxUnsentBytes):]
 	for conn := a.control.Load(); conn != nil && len(m.unsent) > 0; {
 		n := fitting(slices.All(m.unsent), maxSent, maxSentBytes)

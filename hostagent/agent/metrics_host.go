@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// hostValues measures the machine itself. root is its file system. A value that cannot be read is left out, and so is a
-// counter on its first reading.
+// hostValues measures the host's CPU, memory, disks and network cards from /proc and /sys below root. It leaves out
+// values that cannot be read, and counters that are read for the first time.
 func (m *meter) hostValues(root fs.FS) map[string]float64 {
 	values := map[string]float64{}
 	// The first line of /proc/stat has the ticks of user, nice, system, idle, iowait, irq, softirq and steal.
@@ -19,26 +19,31 @@ func (m *meter) hostValues(root fs.FS) map[string]float64 {
 			values["CPUUtilization"] = percent(busy / (busy + idle))
 		}
 	}
+
 	total, available := numbersAfter(root, "proc/meminfo", "MemTotal:"), numbersAfter(root, "proc/meminfo", "MemAvailable:")
 	if len(total) > 0 && len(available) > 0 && total[0] > 0 {
 		values["MemoryUtilization"] = percent(1 - float64(available[0])/float64(total[0]))
 	}
+
 	for _, disk := range physicalDevices(root, "sys/block") {
 		const sector = 512 // the unit of this file, whatever the disk's sector size is
 		if stat := numbersAfter(root, disk+"/stat", ""); len(stat) >= 7 {
 			m.count(values, disk, map[string]uint64{"DiskReadBytes": stat[2] * sector, "DiskWriteBytes": stat[6] * sector})
 		}
 	}
+
 	for _, link := range physicalDevices(root, "sys/class/net") {
 		in, out := numbersAfter(root, link+"/statistics/rx_bytes", ""), numbersAfter(root, link+"/statistics/tx_bytes", "")
 		if len(in) > 0 && len(out) > 0 {
 			m.count(values, link, map[string]uint64{"NetworkIn": in[0], "NetworkOut": out[0]})
 		}
 	}
+
 	return values
 }
 
-// physicalDevices omits bridges, taps, RAID and LVM devices, which would count the same bytes again.
+// physicalDevices returns the sysfs folders of a class's hardware devices. It omits virtual devices (bridges, taps,
+// RAID and LVM), which would count the same bytes again.
 func physicalDevices(root fs.FS, class string) []string {
 	found, _ := fs.Glob(root, class+"/*/device") // the pattern is valid
 	for n := range found {

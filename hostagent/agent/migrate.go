@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// takeGuests accepts incoming migrations and other requests from other hosts' agents until ctx ends.
+// servePeers accepts incoming migrations and other requests from other hosts' agents until ctx ends.
 func (a *Agent) takeGuests(ctx context.Context) {
 	if a.mover == nil || a.cfg.Migration == "" {
 		return

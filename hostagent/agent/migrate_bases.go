@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// bases implements migrate.Bases.
+// migrationBases implements migrate.Bases. A base is a snapshot of a volume that the destination host already has as a
+// replica. A migration then needs to send only the blocks that changed since that snapshot.
 type bases struct{ a *Agent }
 
 // Base implements migrate.Bases.
@@ -21,25 +22,30 @@ func (b bases) Bitmap(volume, snapshot string) string {
 	return b.a.snapshots.maker.ReplicaBitmap(volume, snapshot)
 }
 
-// usesBases reports whether this host can be either end of a migration that sends only the changes since a replica.
+// supportsBases reports whether this host can be the source or destination of a migration that sends only the changes
+// since a replicated snapshot.
 func (a *Agent) usesBases(ctx context.Context) bool {
 	h, is := a.cfg.Hypervisor.(hypervisor.ChangeSender)
 	return is && a.loading.can() && a.cfg.VolumesAtOnce && h.SendsChanges(ctx)
 }
 
-// arrivesOnBase reports whether an incoming volume's file is to overlay its snapshot, so that it needs only the changes since then.
+// arrivesOnBase reports whether a migrating volume's new file is created as an overlay of a snapshot on this host, so
+// that only the changes since that snapshot are transferred.
 func arrivesOnBase(want *agentpb.Volume) bool { return want.Incoming && want.Loading }
 
-// beginsAsSnapshot reports whether a volume's file is created from its snapshot. Other incoming volumes are copied with their guests.
+// beginsAsSnapshot reports whether a volume's file is created from its snapshot. That is false for a volume that is
+// copied in full with its migrating guest.
 func beginsAsSnapshot(want *agentpb.Volume) bool {
 	return want.Snapshot != "" && (!want.Incoming || arrivesOnBase(want))
 }
 
-// redirectKept prepares an incomplete file for its renaming. Such a file names its export, and the old name may soon serve other data.
+// redirectBeforeRename prepares a file that is still loading from its snapshot for being renamed to want.Id. Such a
+// file stores the URL from which it reads missing blocks. The URL contains the old volume ID, which may soon serve
+// other data.
 func (a *Agent) redirectKept(ctx context.Context, want *agentpb.Volume) error {
 	have, err := a.cfg.Images.Volume(want.Renames)
 	if err != nil || have.Source == "" || want.Deleted || !a.loading.can() {
-		return nil //nolint:nilerr // the renaming reports a file that cannot be read
+		return nil //nolint:nilerr // the rename that follows reports a file that cannot be read
 	}
 
 	passphrase, err := a.passphrase(ctx, want)

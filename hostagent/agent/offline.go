@@ -11,19 +11,20 @@ import (
 )
 
 const (
-	// serverPatience is how long a restarted host waits for a server before it starts its guests by itself.
+	// offlineStartDelay is how long a restarted host waits for a server before it starts its guests by itself.
 	serverPatience = 30 * time.Second
-	// offlineRound is the time between two rounds of such starts. A round starts one guest per CPU.
+	// offlineBatchInterval is the time between two batches of guests that are started without a server. A batch has one
+	// guest per CPU.
 	offlineRound = 15 * time.Second
 )
 
 // offlineStarts is the state of starting guests without a server.
 type offlineStarts struct {
 	since   time.Time   // when the agent started
-	waiting atomic.Bool // a boot waits for a server
+	waiting atomic.Bool // a guest's start is waiting for a server
 }
 
-// offline tells the executor what to do about a guest that the host's restart has ended.
+// offlinePolicy decides whether and when a guest that was ended by the host's reboot may start again without a server.
 func (a *Agent) offline(b *agentpb.Boot) boot.Offline {
 	if !a.selfContained(b) {
 		return boot.Offline{}
@@ -43,15 +44,16 @@ func (a *Agent) offline(b *agentpb.Boot) boot.Offline {
 	return boot.Offline{Allowed: true, Wait: delay - time.Since(a.offlineStarts.since)}
 }
 
-// serverAnswered ends the wait of the guests that would otherwise start without a server.
+// serverAnswered wakes the loop for the guests that were waiting to start without a server, now that a server has
+// answered.
 func (a *Agent) serverAnswered() {
 	if a.offlineStarts.waiting.Swap(false) {
 		a.set.Each("boot/", func(i *agentpb.Item) { a.boots.Hint(i.GetBoot().GetInstanceId()) })
 	}
 }
 
-// selfContained reports whether a boot's guest can run only on this host, and the host has everything that the guest
-// needs.
+// selfContained reports whether a guest can start without a server: no other host can be running it, and this host has
+// everything that it needs.
 func (a *Agent) selfContained(b *agentpb.Boot) bool {
 	if a.cfg.Images == nil || a.storage() != "" || b.Want != agentpb.Boot_WANT_RUNNING || b.From != nil || b.To != nil || b.Memory != "" || b.Replicated {
 		return false
@@ -73,6 +75,8 @@ func startsBefore(a, b *agentpb.Boot) bool {
 	return a.InstanceId < b.InstanceId
 }
 
+// isRouter reports whether a guest forwards traffic for others, which requires an interface without the
+// source/destination check.
 func routes(b *agentpb.Boot) bool {
 	return slices.ContainsFunc(b.Interfaces, func(n *agentpb.Interface) bool { return !n.SourceDestCheck })
 }

@@ -12,12 +12,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A host keeps copies of other hosts' snapshots in its own repository. Copies of a server's buckets, images and state are in a
-// separate repository, which does not move when backups are turned on.
+// Peer copies are copies of another machine's data that this host stores for safety. Copies of other hosts' snapshots
+// are in this host's snapshot repository. Copies of a server's buckets, images and state are in a separate repository,
+// which stays in place when backups are turned on.
 
 func (s *snapshots) peerCopiesDir() string { return filepath.Join(s.a.cfg.DataDir, "peer-copies") }
 
-// peerCopies returns the ID of the repository for the servers' data, and creates it if necessary. It returns "" if that fails.
+// peerCopiesID returns the ID of the repository for the servers' data, and creates the repository if necessary. It
+// returns "" if that fails.
 func (s *snapshots) peerCopies(ctx context.Context) string {
 	if s.maker == nil {
 		return ""
@@ -30,7 +32,7 @@ func (s *snapshots) peerCopies(ctx context.Context) string {
 	return r.ID
 }
 
-// hold copies, checks and deletes snapshots of a line that has a peer copy.
+// syncPeerCopy copies, checks and deletes the snapshots of a peer copy, as the command asks.
 func (s *snapshots) hold(ctx context.Context, in *agentpb.HoldSnapshots) ([]byte, error) {
 	own, err := s.own(ctx, in.Repository)
 	if err != nil {
@@ -53,9 +55,12 @@ func (s *snapshots) hold(ctx context.Context, in *agentpb.HoldSnapshots) ([]byte
 	return proto.Marshal(out)
 }
 
+// reserveForGuestsMiB is the free space that other machines' data may not use. On a small disk the reserve is 5% of the
+// size instead.
 const reserveForGuestsMiB = 4096
 
-// hasRoomForOthers fails if other machines' data would take the space that this host's own guests need.
+// checkRoomForOthers returns an error if storing more data of other machines would use the space that is reserved for
+// this host's guests.
 func hasRoomForOthers(place string) error {
 	if room, known := roomForOthers(place); known && room == 0 {
 		_, free, _ := space(place)
@@ -64,7 +69,8 @@ func hasRoomForOthers(place string) error {
 	return nil
 }
 
-// roomForOthers returns how many more bytes other machines may store in a place. That is unknown for a bucket.
+// roomForOthers returns how many more bytes other machines may store at a repository's location. known is false for a
+// bucket.
 func roomForOthers(place string) (bytes int64, known bool) {
 	size, free, err := space(place)
 	if !filepath.IsAbs(place) || err != nil {

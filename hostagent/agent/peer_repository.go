@@ -9,10 +9,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Hosts read each other's repositories. A volume is fetched from another host in full before a guest gets it, so a running guest
-// never depends on another host.
+// Hosts can read each other's snapshot repositories. A snapshot on another host is copied in full before a guest gets
+// the volume, so a running guest never depends on another host.
 
-// own returns this host's snapshot repository or that of one of its pools, if it has that ID.
+// localRepository returns the repository with the given ID: this host's snapshot repository, or the repository of one
+// of its storage pools.
 func (s *snapshots) own(ctx context.Context, id string) (*repository.Repository, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -24,7 +25,7 @@ func (s *snapshots) own(ctx context.Context, id string) (*repository.Repository,
 	return r, err
 }
 
-// shared returns the blobs of the repository that other hosts may read.
+// sharedBlobs returns the view of a local repository that other hosts may read.
 func (s *snapshots) shared(ctx context.Context, id string) (repository.Blobs, error) {
 	r, err := s.own(ctx, id)
 	if err != nil {
@@ -33,6 +34,7 @@ func (s *snapshots) shared(ctx context.Context, id string) (repository.Blobs, er
 	return r.Shared(), nil
 }
 
+// openPeer opens another host's repository. The returned function closes the connection.
 func (s *snapshots) openPeer(ctx context.Context, at *agentpb.PeerRepository) (*repository.Repository, func(), error) {
 	if s.a.mover == nil {
 		return nil, nil, errors.New("this host cannot connect to other hosts")
@@ -40,7 +42,8 @@ func (s *snapshots) openPeer(ctx context.Context, at *agentpb.PeerRepository) (*
 	return s.a.mover.OpenRepository(ctx, at)
 }
 
-// readLine calls read with the line that has a volume's snapshot, on this host or on another.
+// readLine opens the line that contains a volume's source snapshot, on this host or on another, and passes it to read.
+// A line is a chain of incremental snapshots that share blocks and an encryption key.
 func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read func(*repository.Line) error) error {
 	key, err := s.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
 	if err != nil {
@@ -65,7 +68,7 @@ func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read fun
 	return read(line)
 }
 
-// copyFromPeer takes over snapshots of a host that is retiring.
+// copyFromPeer copies snapshots into a local repository from a host that is being retired.
 func (s *snapshots) copyFromPeer(ctx context.Context, c *agentpb.CopySnapshots) error {
 	s.moves.RLock()
 	defer s.moves.RUnlock()
@@ -82,7 +85,7 @@ func (s *snapshots) copyFromPeer(ctx context.Context, c *agentpb.CopySnapshots) 
 	return from.CopyFolders(ctx, to, c.Folders)
 }
 
-// removeMoved deletes snapshots that now belong to another repository.
+// removeMoved deletes the local copies of snapshots that have moved to another repository.
 func (s *snapshots) removeMoved(ctx context.Context, c *agentpb.RemoveSnapshots) error {
 	r, err := s.own(ctx, c.Repository)
 	for _, folder := range c.Folders {

@@ -12,25 +12,27 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A disk moves to another pool when its assignment asks for that. The volume loop copies a disk that no guest has, and the boot
-// loop has a guest copy its own disk (pool_move_live.go). A move that is interrupted starts again from the beginning.
+// A storage pool is a directory for volumes, usually on its own drive. A volume moves to another pool of its host when
+// its assignment has a PoolMove. This file copies volumes that no guest has open. For an open volume, QEMU makes the
+// copy (pool_move_live.go). An interrupted move starts again from the beginning.
 
-// maxMoveAttempts limits how often a move starts again. QEMU does not say whether a snapshot or a write error has ended a copy.
+// maxMoveAttempts limits how often a move is restarted. A limit is needed because QEMU does not say whether a copy
+// ended because of a snapshot, which is harmless, or a write error.
 const maxMoveAttempts = 10
 
 var errMoveInterrupted = fmt.Errorf("the copy was interrupted %d times, by snapshots, starts of the guest or write errors", maxMoveAttempts)
 
-// poolMoves has the progress of the moves that this process has worked on.
+// poolMoves tracks the progress of the moves that this process has worked on.
 type poolMoves struct {
 	mu  sync.Mutex
 	all map[string]poolMove // by volume
 }
 
 type poolMove struct {
-	number   int64
+	number   int64 // distinguishes this move from earlier moves of the volume
 	percent  int
 	attempts int
-	failure  error // it is final
+	failure  error // the move has failed and is not retried
 	arrived  bool
 }
 
@@ -42,6 +44,7 @@ func (m *poolMoves) update(want *agentpb.Volume, change func(*poolMove)) poolMov
 	if number := want.GetPoolMove().GetNumber(); now.number != number {
 		now = poolMove{number: number}
 	}
+
 	if now.number == 0 {
 		delete(m.all, want.Id)
 		return now
@@ -53,7 +56,7 @@ func (m *poolMoves) update(want *agentpb.Volume, change func(*poolMove)) poolMov
 
 func (m *poolMoves) of(want *agentpb.Volume) poolMove { return m.update(want, func(*poolMove) {}) }
 
-// destination returns the pool to which a volume's disk still has to move, or "".
+// targetPool returns the pool to which a volume still has to move, or "".
 func (a *Agent) destination(want *agentpb.Volume) string {
 	to := want.GetPoolMove().GetTo()
 	if to == "" || to == a.cfg.Images.PoolOf(want.Id) || want.Deleted || want.Incoming || want.From != nil || a.poolMoves.of(want).failure != nil {
@@ -62,14 +65,14 @@ func (a *Agent) destination(want *agentpb.Volume) string {
 	return to
 }
 
-// noteMove records a change in a move's progress, and reports it.
+// updateMove applies a change to a move's progress, and reports the volume's status if anything has changed.
 func (a *Agent) noteMove(want *agentpb.Volume, change func(*poolMove)) {
 	if before := a.poolMoves.of(want); a.poolMoves.update(want, change) != before {
 		a.tellVolume(want, a.stall(want.InstanceId))
 	}
 }
 
-// beginAttempt counts an attempt, and reports whether it may be made.
+// beginAttempt counts an attempt to move a volume, and reports whether the move may still go ahead.
 func (a *Agent) beginAttempt(want *agentpb.Volume) bool {
 	a.noteMove(want, func(m *poolMove) {
 		if m.attempts, m.percent = m.attempts+1, 0; m.attempts > maxMoveAttempts {
@@ -84,7 +87,8 @@ func (a *Agent) failMove(want *agentpb.Volume, err error) {
 	a.noteMove(want, func(m *poolMove) { m.failure = err })
 }
 
-// settleMove deletes what a move has left of a disk that does not move any more, and reports an arrival.
+// cleanUpMove deletes the leftover copies of a volume whose move has finished, failed or been canceled, and reports to
+// the servers whether it has arrived.
 func (a *Agent) settleMove(want *agentpb.Volume) (err error) {
 	if a.cfg.Images.HasSpares(want.Id) {
 		err = a.cfg.Images.DropSpares(want.Id)
@@ -94,25 +98,28 @@ func (a *Agent) settleMove(want *agentpb.Volume) (err error) {
 	return err
 }
 
-// addPool adds a volume's pool and the progress of its move to its status.
+// addPoolStatus adds a volume's pool and the progress of its move to its status.
 func (a *Agent) addPool(s *agentpb.VolumeStatus, want *agentpb.Volume) {
 	s.Pool = a.cfg.Images.PoolOf(want.Id)
 	if m := a.poolMoves.of(want); m.number != 0 {
-		s.PoolMove = &agentpb.PoolMoveStatus{Number: m.number, Percent: int32(m.percent / 5 * 5), Arrived: m.arrived} // the servers store each change
+		// The percentage is rounded, because the servers store each change.
+		s.PoolMove = &agentpb.PoolMoveStatus{Number: m.number, Percent: int32(m.percent / 5 * 5), Arrived: m.arrived}
 		if m.failure != nil {
 			s.PoolMove.Failure = m.failure.Error()
 		}
 	}
 }
 
-// moveUnused advances the move of a disk that no guest has.
+// moveUnused advances the move of a volume that no guest has open.
 func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	if a.cfg.Images == nil || (want.PoolMove == nil && !a.cfg.Images.HasSpares(want.Id)) {
 		return 0, nil
 	}
-	if guest, err := a.holder(want.Id); err != nil || guest != "" { // until it ends or lets go, the boot loop has the move
+	// While a guest has the volume open, moveDisks handles the move.
+	if guest, err := a.holder(want.Id); err != nil || guest != "" {
 		return 2 * time.Second, err
 	}
+
 	if a.destination(want) == "" {
 		return 0, a.settleMove(want)
 	}
@@ -120,7 +127,7 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 		return 2 * time.Second, nil
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, time.Millisecond) // the copy itself goes on
+	ctx, cancel := context.WithTimeout(ctx, time.Millisecond) // only the wait times out; the copy continues in the background
 	defer cancel()
 	a.fetches.wait(ctx, "pool "+want.Id, func(ctx context.Context, _ string) error {
 		a.copyUnused(ctx, want)
@@ -129,6 +136,8 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 	return time.Second, nil
 }
 
+// copyUnused copies a volume to its target pool. It gives up when a guest or a snapshot needs the volume, or the
+// assignment changes.
 func (a *Agent) copyUnused(ctx context.Context, want *agentpb.Volume) {
 	proceed := func(percent int) error {
 		guest, err := a.holder(want.Id)
@@ -140,6 +149,7 @@ func (a *Agent) copyUnused(ctx context.Context, want *agentpb.Volume) {
 		a.noteMove(now, func(m *poolMove) { m.percent = percent })
 		return nil
 	}
+
 	if proceed(0) != nil || !a.beginAttempt(want) {
 		return
 	}

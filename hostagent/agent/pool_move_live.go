@@ -18,12 +18,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A guest never runs while it has another file than the one that the store names. Otherwise a power cut would lose the writes
-// that it has flushed since. The guest is therefore paused from before QEMU switches to a copy until the store has recorded that.
-// All of this runs in the instance's boot loop, so no other step can resume the guest in between.
+// To move a running guest's disk to another storage pool, QEMU mirrors the disk to a new file and then switches to that
+// file. The guest is paused from before the switch until the image store has recorded the new file. Otherwise, after a
+// power cut the store could name the old file, and the guest's latest writes would be lost. All of this runs in the
+// loop that reconciles the instance, so no other step can resume the guest in between.
 
-// switchLink exists in a boot's folder during a switch. It is a symbolic link, which needs no space on a full disk. Its target has
-// the epoch, the volume, and whether the guest was running.
+// switchLink is the name of a marker that exists in the instance's folder during a switch. It is a symbolic link,
+// because that can be created on a full disk. The link's target is text: the boot's epoch, the volume's ID, and whether
+// the guest was running.
 const switchLink = "switching"
 
 // moveDisks advances the moves of a running guest's disks, one disk at a time.
@@ -32,6 +34,7 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 	if !can || a.cfg.Images == nil || b == nil || a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
 		return 0, nil
 	}
+
 	for _, id := range assigned.VolumesOf(b) {
 		want := a.set.Volume(id)
 		if want == nil || (want.PoolMove == nil && !a.cfg.Images.HasSpares(id)) {
@@ -46,6 +49,8 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 	return again, err
 }
 
+// moveDisk takes the next step in moving one disk, and returns when to call it again. It starts a new copy only if
+// mayStart is true.
 func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, mayStart bool) (time.Duration, error) {
 	const poll = 500 * time.Millisecond
 	serial, to := boot.Serial(want.Id), a.destination(want)
@@ -53,11 +58,12 @@ func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *a
 	if err != nil || now.Path == "" {
 		return 0, err
 	}
+
 	target, targetPool := a.cfg.Images.MoveTarget(want.Id)
 	leaving := leaves(b) || slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO })
 
 	switch {
-	case now.Path == target: // finishSwitch was to record that, but its link is gone
+	case now.Path == target: // QEMU has switched to the copy, but the marker was lost before finishSwitch recorded that
 		return poll, a.cfg.Images.FinishMove(want.Id)
 	case now.Target != "" && (now.Target != target || targetPool != to):
 		return poll, copier.CancelCopy(ctx, b.InstanceId, b.Epoch, serial)
@@ -75,6 +81,8 @@ func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *a
 	return poll, nil
 }
 
+// startCopy creates a file in the target pool, and tells QEMU to mirror the disk to it. It returns hypervisor.ErrBusy
+// while the disk has to grow, or any disk of the guest is loading or has a pending snapshot.
 func (a *Agent) startCopy(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, to string) error {
 	images := a.cfg.Images
 	have, err := images.Volume(want.Id)
@@ -83,6 +91,7 @@ func (a *Agent) startCopy(ctx context.Context, copier hypervisor.DiskCopier, b *
 	if (err == nil && have.VirtualSize < int64(want.SizeGib)<<30) || slices.ContainsFunc(all, loads) || slices.ContainsFunc(all, a.snapshots.wanted) {
 		return hypervisor.ErrBusy
 	}
+
 	spec, err := a.unlocked(ctx, want)
 	if err != nil || !a.beginAttempt(want) {
 		return err
@@ -109,25 +118,27 @@ func (a *Agent) startCopy(ctx context.Context, copier hypervisor.DiskCopier, b *
 	return err
 }
 
-// isGone reports whether an error says that a boot's guest has ended.
+// isGone reports whether an error means that the guest has ended.
 func isGone(err error) bool {
 	return errors.Is(err, hypervisor.ErrNoGuest) || errors.Is(err, hypervisor.ErrEpoch) || errors.Is(err, hypervisor.ErrState)
 }
 
-// switchDisk gives a guest the copy of its disk.
+// switchDisk makes QEMU switch a guest's disk to the finished copy.
 func (a *Agent) switchDisk(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, now hypervisor.DiskCopy) error {
 	volume := want.Id
 	if old, err := os.Open(now.Path); err == nil {
-		defer old.Close() // freeing a large file takes long, and should not happen during the pause
+		defer old.Close() // keep the old file open until after the pause, because freeing a large file is slow
 	}
+
 	f, err := os.Open(now.Target)
 	if err == nil {
-		err = errors.Join(f.Sync(), f.Close()) // now, so that the pause is short
+		err = errors.Join(f.Sync(), f.Close()) // flush the copy now, so that the pause is short
 	}
 	if err != nil {
 		a.failMove(want, err)
 		return nil
 	}
+
 	guests, err := a.cfg.Hypervisor.Observe(ctx, b.InstanceId)
 	if err != nil || len(guests) == 0 {
 		return err
@@ -137,24 +148,28 @@ func (a *Agent) switchDisk(ctx context.Context, copier hypervisor.DiskCopier, b 
 	if err := os.Symlink(fmt.Sprint(b.Epoch, " ", volume, " ", guests[0].State == hypervisor.Running), filepath.Join(dir, switchLink)); err != nil {
 		return err
 	}
+
 	failpoint.Hit("pool.before.switch")
 	err = copier.SwitchToCopy(ctx, b.InstanceId, b.Epoch, boot.Serial(volume))
 	failpoint.Hit("pool.after.switch")
 	return errors.Join(err, a.finishSwitch(ctx, b.InstanceId))
 }
 
-// finishSwitch records which file a guest has after a switch, which may have failed or been made by an earlier agent, and then
-// resumes the guest. Until it has succeeded, nothing else may resume the guest.
+// finishSwitch completes a switch whose marker exists: it records which file QEMU now uses, and resumes the guest. The
+// switch may have failed, or may have been started by an earlier agent process. Nothing else may resume the guest until
+// finishSwitch has succeeded.
 func (a *Agent) finishSwitch(ctx context.Context, instance string) error {
 	copier, can := a.cfg.Hypervisor.(hypervisor.DiskCopier)
 	if !can || a.cfg.Images == nil {
 		return nil
 	}
+
 	link := filepath.Join(a.exec.Dir(instance), switchLink)
 	text, err := os.Readlink(link)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
+
 	var epoch int64
 	var volume string
 	var ran bool
@@ -162,17 +177,19 @@ func (a *Agent) finishSwitch(ctx context.Context, instance string) error {
 		return fmt.Errorf("read %s: %w", link, err)
 	}
 
-	// If the guest has ended, it has written nothing since the switch, and the old file is still right.
+	// If the guest has ended, it has written nothing since the switch, so the old file is still valid.
 	now, err := copier.DiskCopy(ctx, instance, epoch, boot.Serial(volume))
 	if target, _ := a.cfg.Images.MoveTarget(volume); err == nil && target != "" && now.Path == target {
 		err = a.cfg.Images.FinishMove(volume)
 		failpoint.Hit("pool.after.finish")
 	}
+
 	if err == nil && ran {
 		err = a.cfg.Hypervisor.Signal(ctx, instance, epoch, hypervisor.Resume)
 	}
 	if err != nil && !isGone(err) {
 		return fmt.Errorf("switch %s to its new pool: %w", volume, err)
 	}
+
 	return os.Remove(link)
 }

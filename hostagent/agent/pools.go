@@ -17,10 +17,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The host is the only writer of its pools, and reports them. A server with an older state therefore cannot forget a pool.
+// A storage pool is a directory for volumes, usually on its own drive. The host stores the list of its pools, and
+// reports it to the servers. A server with an older state therefore cannot make the host forget a pool.
 
-// poolsFor returns the pools in which a volume's new disk may be. It is empty for the default pool. The scheduler follows the same
-// rule, in model.PoolsFor.
+// poolsFor returns the pools in which a new volume may be created: the pool that it names, or else those for its volume
+// type. An empty result means the default pool. The scheduler follows the same rule, in model.PoolsFor.
 func poolsFor(all []imagestore.Pool, want *agentpb.Volume) (found []imagestore.Pool) {
 	if want.GetPool() == imagestore.DefaultPool {
 		return nil
@@ -36,13 +37,15 @@ func poolsFor(all []imagestore.Pool, want *agentpb.Volume) (found []imagestore.P
 	return found
 }
 
-// choosePool returns the pool for a volume's new disk. If the volume's pools are offline, it fails instead of filling the default pool.
+// choosePool returns the suitable pool with the most room for a new volume. If all suitable pools are offline, it fails
+// instead of filling the default pool.
 func (a *Agent) choosePool(volume string) (string, error) {
 	all, err := a.cfg.Images.Pools()
 	pools := poolsFor(all, a.set.Volume(volume))
 	if err != nil || len(pools) == 0 {
 		return imagestore.DefaultPool, err
 	}
+
 	best := pools[0]
 	if len(pools) > 1 {
 		growth := a.growth(all)
@@ -58,7 +61,8 @@ func (a *Agent) choosePool(volume string) (string, error) {
 	return best.Name, best.Err
 }
 
-// growth returns how much this host's volumes can still grow, in MiB, by pool.
+// growth returns how much more space this host's volumes can take, in MiB, by pool. A volume's file is sparse, and
+// grows as the guest writes.
 func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
 	var volumes []*agentpb.Volume
 	a.set.Each("volume/", func(i *agentpb.Item) { volumes = append(volumes, i.GetVolume()) })
@@ -78,12 +82,13 @@ func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
 	return mib
 }
 
-// addStorage adds the space of all pools to the host's status.
+// addStorageStatus adds the space of all pools to the host's status.
 func (a *Agent) addStorage(s *agentpb.HostStatus) {
 	pools, err := a.cfg.Images.Pools()
 	if err != nil {
 		s.Unready = "cannot read the host's pools: " + err.Error()
 	}
+
 	growth := a.growth(pools)
 	if size, free, err := space(a.cfg.Images.Dir()); err == nil {
 		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, growth[imagestore.DefaultPool]
@@ -103,7 +108,7 @@ func (a *Agent) addStorage(s *agentpb.HostStatus) {
 		s.Pools = append(s.Pools, status)
 	}
 
-	// Volumes are missing while their pool is offline.
+	// Check all volumes again if a pool has changed, because a volume counts as missing while its pool is offline.
 	had := a.status.pools
 	a.status.pools = s.Pools
 	if !slices.EqualFunc(had, s.Pools, samePoolState) {
@@ -116,17 +121,18 @@ func isReadOnly(dir string) bool {
 	return errors.Is(syscall.Access(dir, writable), syscall.EROFS)
 }
 
-// samePoolState compares pools apart from their free space.
+// samePoolState reports whether two pools are equal, ignoring their free space.
 func samePoolState(p, q *agentpb.Pool) bool {
 	return p.Name == q.Name && p.Path == q.Path && p.Problem == q.Problem && p.DiskMib == q.DiskMib && slices.Equal(p.Types, q.Types)
 }
 
-// changePool answers a ChangePool.
+// changePool adds, changes or removes a pool, and replies with the pool's new state.
 func (a *Agent) changePool(ctx context.Context, c *agentpb.ChangePool) ([]byte, error) {
 	images := a.cfg.Images
 	if images == nil {
 		return nil, errors.New("a simulated host has no disks")
 	}
+
 	if c.Path != "" {
 		if err := a.checkQEMUAccess(ctx, c.Path); err != nil {
 			return nil, err
@@ -168,7 +174,7 @@ func (a *Agent) changePool(ctx context.Context, c *agentpb.ChangePool) ([]byte, 
 	return proto.Marshal(changed)
 }
 
-// checkUnused fails if a guest has a volume of a pool.
+// checkUnused returns an error if a guest has any of a pool's volumes open.
 func (a *Agent) checkUnused(pool string) error {
 	volumes, err := a.cfg.Images.PoolVolumes(pool)
 	for _, id := range volumes {
@@ -179,17 +185,20 @@ func (a *Agent) checkUnused(pool string) error {
 	return err
 }
 
-// checkQEMUAccess fails if QEMU's user cannot reach a directory. It accepts a directory with an ACL.
+// checkQEMUAccess returns an error if the unprivileged user that runs QEMU cannot enter a directory or one of its
+// parents. A directory with an ACL is assumed to be accessible.
 func (a *Agent) checkQEMUAccess(ctx context.Context, path string) error {
 	h, ok := a.cfg.Hypervisor.(hypervisor.Grouped)
 	path, err := filepath.EvalSymlinks(path)
-	if !ok || err != nil || !filepath.IsAbs(path) { // the store says what is wrong with the path
+	if !ok || err != nil || !filepath.IsAbs(path) { // the image store reports an invalid path later
 		return nil
 	}
+
 	group, err := h.Group(ctx)
 	if err != nil || group == 0 {
 		return err
 	}
+
 	for dir := path; dir != "/"; dir = filepath.Dir(dir) {
 		info, err := os.Stat(dir)
 		if err != nil {

@@ -15,15 +15,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// probeTimeout limits a probe, which blocks all other changes to the network while it runs.
+// probeTimeout limits how long a probe (a test packet) may take, because it blocks all other changes to the network.
 const probeTimeout = 10 * time.Second
 
-// probe sends one packet on behalf of an interface, and replies with what the kernel did with the packet.
+// probe sends one test packet as if an interface's guest had sent it, and replies with what the kernel did with the
+// packet.
 func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	p, err := probeOf(in)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	r, err := a.net.Probe(ctx, p)
@@ -33,8 +35,8 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	return proto.Marshal(probeResult(r))
 }
 
-// probeOf parses and validates a probe command. The command comes from a server, but the packet is sent as a guest's
-// packet.
+// parseProbe parses and validates a probe command. It is validated although it comes from a server, because the packet
+// enters the network as a guest's packet.
 func probeOf(in *agentpb.Probe) (p probe.Packet, err error) {
 	p = probe.Packet{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), SourcePort: int(in.SourcePort), Port: int(in.Port), Others: in.Others}
 	if p.Source, err = probeAddress(in.Source); err != nil {
@@ -77,7 +79,7 @@ func probeResult(r probe.Result) *agentpb.ProbeResult {
 	return out
 }
 
-// end formats a packet's source or destination for display. It returns "" for an invalid address, and omits the port
+// formatEndpoint formats a packet's source or destination for display. It returns "" for an invalid address, and omits the port
 // for ICMP, which has no ports.
 func end(a netip.AddrPort) string {
 	switch {

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// reachServer returns the reason why this host cannot connect to a server's next address, or nil.
+// checkServerAddress tests whether this host can connect to the address to which a server is about to move. It returns
+// the error's text, or nil.
 func reachServer(ctx context.Context, address string) (problem []byte) {
 	if address == "" {
 		return nil

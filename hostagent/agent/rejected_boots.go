@@ -10,15 +10,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// refusals are the boots that this host could not accept, because it could not save their assignments. The host has no
-// resources for them, and reports them as permanently failed.
+// rejectedBoots holds the boots (instance starts) that this host rejected because it could not save their assignments.
+// The host has created nothing for them, and reports them as permanently failed.
 type refusals struct {
 	mu   sync.Mutex
 	seen map[string]*agentpb.BootStatus // by instance
 }
 
-// refuse reports the new boots of an update as failed, so that a waiting user learns the reason now and not when the
-// launch times out.
+// rejectBoots reports the new boots of an update as failed, so that a waiting user learns the reason now and not when
+// the launch times out.
 func (a *Agent) refuse(u *agentpb.Update, why error) {
 	for _, item := range u.Put {
 		b := item.GetBoot()
@@ -28,10 +28,12 @@ func (a *Agent) refuse(u *agentpb.Update, why error) {
 		if have := a.set.Boot(b.InstanceId); (have != nil && have.Epoch >= b.Epoch) || a.set.KeptBoot(b.InstanceId) != nil {
 			continue // accepted earlier: its assignment is on disk
 		}
+
 		a.refusals.mu.Lock()
 		if a.refusals.seen == nil {
 			a.refusals.seen = map[string]*agentpb.BootStatus{}
 		}
+
 		code := "Server.InternalError"
 		if errors.Is(why, syscall.ENOSPC) || errors.Is(why, syscall.EDQUOT) {
 			code = "Server.InsufficientVolumeCapacity"
@@ -42,11 +44,12 @@ func (a *Agent) refuse(u *agentpb.Update, why error) {
 		}
 		a.refusals.seen[b.InstanceId] = s
 		a.refusals.mu.Unlock()
+
 		a.reports.boot(s)
 	}
 }
 
-// of returns the report of a boot that was refused, or nil.
+// statusOf returns the failure status of a boot that was rejected, or nil.
 func (r *refusals) of(b *agentpb.Boot) *agentpb.BootStatus {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -9,18 +9,22 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// releasePatience is how long an agent that stops waits for the release of its guests. It allows for an election.
+// releaseTimeout is how long an exiting agent waits for the servers to release its guests. It is long enough for a
+// leader election.
 const releasePatience = 10 * time.Second
 
-// ReleaseGuests asks the servers to stop counting on this host's guardian, so that guests and file servers outlive the
-// agent's lease. Call it before you end Run on purpose. It returns when the marks are removed, or logs that fencing stays.
+// ReleaseGuests lets guests and file servers keep running after the agent exits. Normally the guardian, a separate
+// process, kills those that are marked when the host's lease expires, and the servers restart them elsewhere.
+// ReleaseGuests asks the servers to give that up, and waits until the marks are removed. It logs a warning if they
+// remain. Call it before a planned stop of Run.
 func (a *Agent) ReleaseGuests(ctx context.Context) {
 	marks := a.marks()
 	if len(marks) == 0 {
 		return
 	}
 
-	// The guests end with the machine, and other hosts can then recover them.
+	// If the machine is shutting down, the guests end anyway. Keep the marks, so that other hosts can restart the
+	// guests.
 	if a.exec.HostIsGoingDown(ctx) {
 		return
 	}
@@ -31,7 +35,8 @@ func (a *Agent) ReleaseGuests(ctx context.Context) {
 
 		ctx, cancel := context.WithTimeout(ctx, releasePatience)
 		defer cancel()
-		_ = backoff.Between(20*time.Millisecond, 200*time.Millisecond).Poll(ctx, func() (bool, error) { // the marks show the result
+		// The error is ignored, because the marks are checked below.
+		_ = backoff.Between(20*time.Millisecond, 200*time.Millisecond).Poll(ctx, func() (bool, error) {
 			return !slices.ContainsFunc(a.marks(), a.canBeReleased), nil
 		})
 	}
@@ -45,7 +50,7 @@ func (a *Agent) ReleaseGuests(ctx context.Context) {
 		"host_id", a.cfg.HostID, "guests", len(marks))
 }
 
-// marks returns the guests and file servers that the guardian would end.
+// guardianMarks returns the guests and file servers that the guardian kills if the lease expires.
 func (a *Agent) marks() []guardian.Mark {
 	if a.cfg.Guardian == "" {
 		return nil
@@ -58,18 +63,20 @@ func (a *Agent) marks() []guardian.Mark {
 	return marks
 }
 
-// canBeReleased is false if the servers are of an earlier release, or no longer assign what is marked.
+// canBeReleased reports whether the servers can release a mark. They cannot if they run an older release, or no longer
+// assign the marked guest or file server.
 func (a *Agent) canBeReleased(m guardian.Mark) bool {
 	return a.set.Boot(m.Instance).GetGuard() != nil || a.set.Volume(m.Instance).GetFileServer().GetGuard() != nil
 }
 
-// mayMarkRunning reports whether a guest or a file server that already runs can be marked without being ended at once.
+// mayMarkRunning reports whether a running guest or file server can be marked for the guardian now. More than half of
+// the lease must be left, so that the guardian does not kill it right away.
 func (a *Agent) mayMarkRunning() bool {
 	left := a.cfg.Guardian.Until() - guardian.Now()
 	return !a.lease.stopping.Load() && a.cfg.Guardian.May() == nil && left > time.Duration(a.lease.ttl.Load())/2
 }
 
-// beatNow sends a heartbeat without waiting for its time.
+// beatNow requests an immediate heartbeat.
 func (a *Agent) beatNow() {
 	select {
 	case a.beats <- struct{}{}:

@@ -17,18 +17,18 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// replicas is what a host knows about the replicas that it sends and receives. A replica is a snapshot that its volume's host
-// writes into another host's repository.
+// replicas holds the state of the replicas that this host sends and receives. A replica is a snapshot that is written
+// into another host's repository, so that the volume can fail over to that host.
 type replicas struct {
-	// inherited has the replicas that were assigned before this process started. Their moment may be over, although no server has
-	// heard that they had begun.
+	// assignedAtStart contains the replicas that were assigned before this process started. The previous process may
+	// have begun them without telling a server, so their point in time may be lost.
 	inherited map[string]bool
-	sending   sync.Map // the instances whose guests are being read
-	// receiving is held for reading during each write of another host. A collection waits for those writes.
+	sending   sync.Map // the instances whose disks are being read for a replica
+	// receiving is read-locked during each write by another host. Garbage collection locks it to wait for those writes.
 	receiving longlock.RWMutex
 
-	loop      *loop.Loop[string] // sends them; the loop of the snapshots passes their keys on
-	bandwidth *rate.Limiter
+	loop      *loop.Loop[string] // sends replicas; the snapshot loop forwards their keys to it
+	bandwidth *rate.Limiter      // shared by all replicas that this host sends
 	pools     poolRepositories
 }
 
@@ -43,7 +43,8 @@ func (s *snapshots) setUpReplicas() {
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) { s.replicas.inherited[i.GetSnapshot().Id] = i.GetSnapshot().Replica })
 }
 
-// holdsGuest reports whether a boot must wait for the end of its guest's replica, which the servers have canceled.
+// delaysBoot reports whether a guest's migration or hibernation must wait, because a replica of its disks is still
+// being sent. The servers have canceled that replica, so it ends soon.
 func (s *snapshots) holdsGuest(b *agentpb.Boot) bool {
 	if b.GetTo() == nil && !b.GetHibernate() {
 		return false
@@ -52,12 +53,14 @@ func (s *snapshots) holdsGuest(b *agentpb.Boot) bool {
 	return sending
 }
 
-// inbox returns the blobs through which another host writes the replicas that are assigned to come from it.
+// inbox returns the store through which another host writes replicas into the local repository with the given ID. It
+// accepts only the replicas that the assignments expect from that host.
 func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blobs, error) {
 	r, err := s.own(ctx, id)
 	if err != nil {
 		return nil, err
 	}
+
 	admit := func(folder string, write func() error) error {
 		s.replicas.receiving.RLock()
 		defer s.replicas.receiving.RUnlock()
@@ -69,13 +72,15 @@ func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blob
 	return r.Inbox(admit, func() (int64, bool) { return roomForOthers(r.String()) }), nil
 }
 
-// awaitAdmittedWrites returns when the writes to canceled replicas have ended.
+// awaitReplicaWrites waits until the writes that other hosts have begun are finished, including writes to canceled
+// replicas.
 func (s *snapshots) awaitAdmittedWrites() {
 	s.replicas.receiving.Lock()
 	defer s.replicas.receiving.Unlock()
 }
 
-// takeOverDisk gives a volume the disk that another volume had on this host before a failover.
+// takeOverDisk renames the file that the volume want.Renames left on this host when it failed over, so that it becomes
+// the file of want. done is false while the file is still in use.
 func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bool, err error) {
 	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.wanted(want.Renames) {
 		return false, err
@@ -83,9 +88,11 @@ func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bo
 	if a.cfg.Images == nil {
 		return true, nil
 	}
+
 	if err := a.redirectKept(ctx, want); err != nil {
 		return false, err
 	}
+
 	err = a.cfg.Images.Rename(want.Renames, want.Id)
 	if errors.Is(err, imagestore.ErrNotFound) && !errors.Is(err, imagestore.ErrPoolOffline) {
 		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: whyMissing(want.Id, err)})
@@ -94,7 +101,8 @@ func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bo
 	return err == nil, errors.Join(err, a.snapshots.forgetVolume(want.Renames))
 }
 
-// awaitsTakeOver reports whether this host's file of a volume is from before a failover, or may still be taken for such a file.
+// awaitsTakeOver reports whether another volume is assigned to take over the file with this volume's name. Such a file
+// is from before a failover, and must not be used or deleted as this volume's file.
 func (a *Agent) awaitsTakeOver(volume string) (awaits bool) {
 	a.set.Each("volume/", func(i *agentpb.Item) { awaits = awaits || i.GetVolume().Renames == volume })
 	return awaits

@@ -28,23 +28,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// heldPrefix begins the name of an empty file that marks a held disk. Other files without an assignment are never deleted.
+// heldPrefix begins the name of the empty marker file of a held disk. The marker allows the disk to be deleted once it
+// has no assignment. Other files without an assignment are never deleted.
 const heldPrefix = "held-"
 
-// conversionPause is the time between two attempts to convert a disk into a pool that is too full.
+// conversionRetryDelay is the time between two attempts to convert a held disk when the target pool is too full.
 const conversionPause = time.Minute
 
-// heldDisks keeps the files of volumes that have moved to the host with their replica, and converts them into the next replica. A file
-// is renamed at the moment at which it would have been deleted or overwritten, so no guest has it then.
+// heldDisks manages held disks. When a replicated volume moves to the host that has its replica, this host keeps
+// (holds) the old file and converts it into the new replica, which saves sending all the data back. The file is renamed
+// when it would otherwise be deleted or overwritten, so no guest has it open.
 type heldDisks struct {
 	a    *Agent
-	loop *loop.Loop[string] // by the ID under which a file is held
+	loop *loop.Loop[string] // its keys are the IDs to which the files were renamed
 
-	// informed says that a server has confirmed the assignments since this process started.
+	// confirmed is true once a server has sent the assignments to this process. No file is deleted before that.
 	informed atomic.Bool
-	// renaming orders the setting aside of a file and its volume's return.
+	// renaming keeps a file from being renamed to a held disk while its volume is returning to this host.
 	renaming longlock.Mutex
-	// converting maps the files that are being read to their snapshots.
+	// converting maps each file that is being converted to the ID of its new snapshot.
 	converting sync.Map
 }
 
@@ -84,7 +86,8 @@ func (h *heldDisks) keys() iter.Seq[string] {
 	return slices.Values(files)
 }
 
-// exists reports whether this host has a file. It fails if that is unknown because the file's pool is offline.
+// exists reports whether this host has a volume file with the given ID. It returns an error if that is unknown because
+// the file's pool is offline.
 func (h *heldDisks) exists(file string) (bool, error) {
 	_, err := h.a.cfg.Images.Volume(file)
 	if errors.Is(err, imagestore.ErrNotFound) && !errors.Is(err, imagestore.ErrPoolOffline) {
@@ -93,7 +96,8 @@ func (h *heldDisks) exists(file string) (bool, error) {
 	return err == nil, err
 }
 
-// setAside renames a volume's file, with its UEFI variables and TPM state, if it is to be held and has not been renamed yet.
+// holdIfAssigned renames a volume's file to a held disk, together with its UEFI variables and TPM state. It does
+// nothing unless an assignment asks for that and the file has not been renamed yet.
 func (h *heldDisks) setAside(volume string) error {
 	h.renaming.Lock()
 	defer h.renaming.Unlock()
@@ -118,7 +122,7 @@ func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 	if err != nil {
 		return err
 	}
-	if !found { // a file that arrives later has other content
+	if !found { // fail now, because a file that arrives later would have different content
 		h.fail(want)
 		return nil
 	}
@@ -138,6 +142,7 @@ func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 	return h.a.snapshots.forgetVolume(volume)
 }
 
+// writeMarker creates a held disk's marker file, and makes it durable.
 func (h *heldDisks) mark(file string) error {
 	if err := os.WriteFile(h.marker(file), nil, 0o600); err != nil {
 		return err
@@ -150,8 +155,9 @@ func (h *heldDisks) fail(want *agentpb.HeldDisk) {
 	h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Snapshot.Id, State: agentpb.SnapshotStatus_FAILED, Message: errNoVolume.Error()})
 }
 
-// prepareReturn reports whether a volume can take over the file that it renames. If that is a held disk, any file with the volume's own
-// name is from an unfinished move back to this host, and is deleted. If the disk was never set aside, that file is the disk itself.
+// prepareReturn prepares for a volume that returns to this host, and reports whether it can now take over the file
+// want.Renames. If that held disk exists, any file with the volume's own name is left from an unfinished move back, and
+// is deleted. If the held disk was never renamed, the file with the volume's name is the disk itself.
 func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) {
 	if h.a.cfg.Images == nil {
 		return true, nil
@@ -176,7 +182,8 @@ func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) 
 	switch {
 	case err != nil:
 		return false, err
-	case !held && named && h.hasVariables(want.Renames): // a crash came before the disk followed its UEFI variables
+	// A crash interrupted the rename after the UEFI variables and before the disk.
+	case !held && named && h.hasVariables(want.Renames):
 		err = h.a.cfg.Images.Rename(want.Id, want.Renames)
 	case held && named:
 		if guest, err := h.a.holder(want.Id); err != nil || guest != "" {
@@ -192,7 +199,7 @@ func (h *heldDisks) hasVariables(file string) bool {
 	return err == nil
 }
 
-// writes reports whether a conversion still writes into the folder of one of some snapshots.
+// writesAny reports whether a conversion is still writing any of the given snapshots.
 func (h *heldDisks) writes(snapshots []string) (is bool) {
 	for _, id := range h.converting.Range {
 		is = is || slices.Contains(snapshots, id.(string))
@@ -200,13 +207,14 @@ func (h *heldDisks) writes(snapshots []string) (is bool) {
 	return is
 }
 
-// do converts a held disk, or deletes one that the servers no longer need.
+// reconcile converts a held disk into a snapshot, or deletes it if the servers no longer need it.
 func (h *heldDisks) do(ctx context.Context, file string) (time.Duration, error) {
 	all := h.assigned()
 	n := slices.IndexFunc(all, func(want *agentpb.HeldDisk) bool { return want.File.Id == file })
 	if n < 0 {
 		return h.release(file)
 	}
+
 	want := all[n]
 	id := want.Snapshot.Id
 	if h.a.reports.snapshotState(id) != agentpb.SnapshotStatus_PENDING {
@@ -228,7 +236,8 @@ func (h *heldDisks) do(ctx context.Context, file string) (time.Duration, error) 
 		return time.Second, nil
 	}
 
-	// The snapshot must not fail, because the file protects its volume for as long as the snapshot is pending.
+	// Report the problem but leave the snapshot pending. The file is kept only while the snapshot is pending, and until
+	// then it serves as the volume's replica.
 	problem := h.a.cfg.Name + " has the old disk, but cannot convert it into a replica: "
 	if errors.Is(err, repository.ErrFull) {
 		problem += "its pool is too full; free space there, or choose another peer or pool with `mica replication set`"
@@ -239,7 +248,8 @@ func (h *heldDisks) do(ctx context.Context, file string) (time.Duration, error) 
 	return 0, err
 }
 
-// release deletes a file that is no longer held, unless its volume is returning to it.
+// release deletes a held disk that has no assignment any more, unless its volume is returning and will take the file
+// over.
 func (h *heldDisks) release(file string) (time.Duration, error) {
 	if !h.informed.Load() || h.a.awaitsTakeOver(file) {
 		return 2 * time.Second, nil
@@ -252,17 +262,17 @@ func (h *heldDisks) release(file string) (time.Duration, error) {
 	}
 
 	h.a.reports.forgetSnapshots(h.a.snapshots.assigned)
-	h.a.status.hint() // it has freed space
+	h.a.status.hint() // report the freed space
 	return 0, nil
 }
 
-// converted is the size of a snapshot that was created from a held disk.
+// convertedSize is the size of a snapshot that was created from a held disk.
 type converted struct {
-	bytes   int64 // that it has added to the repository
+	bytes   int64 // added to the repository
 	dataMiB int64 // before compression
 }
 
-// convert writes a held disk into its repository. After an interruption, it begins again.
+// convert writes a held disk into its repository as a snapshot. After an interruption, it starts from the beginning.
 func (h *heldDisks) convert(ctx context.Context, want *agentpb.HeldDisk) (size converted, err error) {
 	j, err := h.job(ctx, want)
 	if err != nil {
@@ -272,7 +282,7 @@ func (h *heldDisks) convert(ctx context.Context, want *agentpb.HeldDisk) (size c
 	j.Begun = func() {}
 	j.Wanted = func() bool { return h.a.set.Item("held/"+j.Id) != nil }
 	j.Measured = func(bytes int64) { size.dataMiB = (bytes + 1<<20 - 1) >> 20 }
-	j.Progress = func(percent int) { // the servers store each change
+	j.Progress = func(percent int) { // rounded, because the servers store each change
 		h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: j.Id, Progress: int32(percent / 10 * 10)})
 	}
 	j.Done = func(stored int64, failure error) { size.bytes, err = stored, failure }
@@ -281,11 +291,12 @@ func (h *heldDisks) convert(ctx context.Context, want *agentpb.HeldDisk) (size c
 	return size, err
 }
 
-// job collects the file, the keys and the repository for a conversion.
+// newJob collects the file, the keys and the repository for a conversion.
 func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.Job, error) {
 	if err := h.awaitFile(want); err != nil {
 		return nil, err
 	}
+
 	spec, err := h.a.unlocked(ctx, want.File)
 	if err != nil {
 		return nil, err
@@ -299,7 +310,8 @@ func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.
 	}
 
 	j := &snapshot.Job{Snapshot: proto.CloneOf(want.Snapshot), Location: have.Location, Passphrase: hypervisor.Passphrase(spec.Passphrase)}
-	j.VolumeId = spec.ID // the volume itself may be here again, with its own record of changed blocks
+	// Use the held disk's ID, because the volume itself may be back on this host with its own record of changed blocks.
+	j.VolumeId = spec.ID
 	if j.LineKey, err = h.a.lineKey(ctx, j.Id, j.Key); err != nil {
 		return nil, err
 	}
@@ -310,7 +322,8 @@ func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.
 		return nil, err
 	}
 
-	// The blocks of an interrupted attempt must not count against the room for this one.
+	// Unless the snapshot is already complete, remove the blocks of an interrupted attempt, so that they do not reduce
+	// the space for this attempt.
 	line, err := j.Repository.Line(j.LineKey)
 	if err != nil {
 		return nil, err
@@ -327,7 +340,8 @@ func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.
 	return j, nil
 }
 
-// awaitFile returns boot.ErrNotYet while a held disk still has its volume's name, and errNoVolume if it has neither name.
+// checkRenamed returns nil if a held disk's file has its new name. It returns boot.ErrNotYet while the file still has
+// its volume's name, and errNoVolume if neither file exists.
 func (h *heldDisks) awaitFile(want *agentpb.HeldDisk) error {
 	h.renaming.Lock()
 	defer h.renaming.Unlock()

@@ -16,7 +16,8 @@ import (
 // replicaFolder is the name of the repository in a pool's directory.
 const replicaFolder = "replicas"
 
-// poolRepositories are the repositories in which this host receives replicas. Each pool has its own.
+// poolRepositories caches the repositories in which this host receives replicas of other hosts' volumes. Each storage
+// pool has its own repository.
 type poolRepositories struct {
 	mu     sync.Mutex
 	looked bool
@@ -28,20 +29,23 @@ type poolRepository struct {
 	open *repository.Repository // nil if it cannot be opened now
 }
 
-// openPoolRepositories looks at the repository of each pool, and creates those that do not exist.
+// openPoolRepositories opens the repository of each storage pool, creates those that do not exist, and caches the
+// result.
 func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
-	if s.maker == nil || s.a.storage() != "" { // other hosts may have the same directory
+	if s.maker == nil || s.a.storage() != "" { // on shared storage, other hosts may use the same directory
 		return nil
 	}
+
 	known := &s.replicas.pools
 	known.mu.Lock()
 	before := known.all
 	known.mu.Unlock()
 
 	pools, err := s.a.cfg.Images.Pools()
-	if err != nil { // the servers must not take the pools for removed
+	if err != nil { // return the last result, so that the servers do not conclude that the pools were removed
 		return before
 	}
+
 	var all []poolRepository
 	for _, p := range slices.Insert(pools, 0, imagestore.Pool{Name: imagestore.DefaultPool, Dir: s.a.cfg.Images.Dir()}) {
 		all = append(all, poolRepository{p.Name, s.openPoolRepository(ctx, p, before)})
@@ -53,6 +57,8 @@ func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
 	return all
 }
 
+// openPoolRepository returns a pool's repository, or nil if it cannot be opened. It reuses a repository from before if
+// that is still reachable.
 func (s *snapshots) openPoolRepository(ctx context.Context, p imagestore.Pool, before []poolRepository) *repository.Repository {
 	if p.Err != nil {
 		return nil
@@ -84,11 +90,13 @@ func (s *snapshots) reportPoolRepositories(ctx context.Context) (out []*agentpb.
 	return out
 }
 
-// inPool returns the pool repository with an ID, or nil. offline names a pool that may have it, or is empty.
+// findInPools returns the pool repository with the given ID. If there is none, r is nil, and offline names an
+// unavailable pool that may contain it, or is empty.
 func (s *snapshots) inPool(ctx context.Context, id string) (r *repository.Repository, offline string) {
 	if id == "" {
 		return nil, ""
 	}
+
 	known := &s.replicas.pools
 	known.mu.Lock()
 	all, looked := known.all, known.looked
@@ -108,8 +116,9 @@ func (s *snapshots) inPool(ctx context.Context, id string) (r *repository.Reposi
 	return nil, offline
 }
 
-// holding returns the pool repository with an ID, or else the host's snapshot repository. The ID may be empty. It may also be that
-// of the snapshot repository before a move, which the servers have not recorded yet.
+// repositoryFor returns the pool repository with the given ID, or else the host's snapshot repository. The latter's ID
+// need not match: id may be empty, or may be the repository's ID from before a move that the servers have not recorded
+// yet.
 func (s *snapshots) holding(ctx context.Context, id string) (*repository.Repository, error) {
 	r, offline := s.inPool(ctx, id)
 	if r != nil {
@@ -123,7 +132,8 @@ func (s *snapshots) holding(ctx context.Context, id string) (*repository.Reposit
 	return r, err
 }
 
-// removePool forgets a pool without volumes, and deletes its repository. The servers have checked that no replica needs it.
+// removePool removes a pool that has no volumes, and deletes its repository of replicas. The servers have checked that
+// no replica needs it.
 func (a *Agent) removePool(name string) error {
 	pools, err := a.cfg.Images.Pools()
 	if err != nil {
@@ -140,6 +150,6 @@ func (a *Agent) removePool(name string) error {
 	if err := os.RemoveAll(filepath.Join(pools[n].Dir, replicaFolder)); err != nil {
 		return err
 	}
-	_ = os.Remove(pools[n].Dir) // it stays if it has other files
+	_ = os.Remove(pools[n].Dir) // fails, as intended, if the directory contains other files
 	return nil
 }

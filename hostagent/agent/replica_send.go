@@ -29,8 +29,8 @@ func (s *snapshots) replicaKeys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// sendReplica is a step of the loop for replicas. They have their own workers, because a copy can take days, and a guest's start
-// may wait for another snapshot.
+// sendReplica creates one replica, which is a snapshot for failover to another host. Replicas have their own loop and
+// workers, because a copy can take days, and must not delay an ordinary snapshot that a guest's start is waiting for.
 func (s *snapshots) sendReplica(ctx context.Context, key string) (time.Duration, error) {
 	want := s.a.set.Item(key).GetSnapshot()
 	if want == nil || s.a.reports.snapshotState(want.Id) != agentpb.SnapshotStatus_PENDING {
@@ -43,15 +43,17 @@ func (s *snapshots) sendReplica(ctx context.Context, key string) (time.Duration,
 	return s.make(ctx, want)
 }
 
-// isStarting reports whether an instance is about to get a guest on this host, or has one that does not run yet. That includes a
-// guest that has arrived from another host and is still paused. Beginning a backup job would delay it.
+// isStarting reports whether an instance is assigned to run on this host but does not run yet. That includes a guest
+// that has migrated here and is still paused. A replica must not begin then, because QEMU's backup job would delay the
+// start.
 func (s *snapshots) isStarting(instance string) bool {
 	b := s.a.set.Boot(instance)
 	return b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
 }
 
-// prepareReplica completes the job of a replica. It connects before the moment is fixed, so that the guest is not held for a peer that
-// is away. Call done after the job.
+// prepareReplica adds the bandwidth limit, the status reports and the destination to a replica's job. It connects to
+// the other host before the snapshot begins, so that the guest is not delayed by an unreachable host. Call done after
+// the job.
 func (s *snapshots) prepareReplica(ctx context.Context, j *snapshot.Job) (done func(), err error) {
 	j.Written = j.Written || s.replicas.inherited[j.Id]
 	j.Pace = func(ctx context.Context, bytes int) error { return s.pace(ctx, j.Id, bytes) }
@@ -63,17 +65,20 @@ func (s *snapshots) prepareReplica(ctx context.Context, j *snapshot.Job) (done f
 	if s.a.mover == nil {
 		return nil, errors.New("this host cannot connect to other hosts")
 	}
+
 	inbox, err := s.a.mover.OpenInbox(ctx, j.To, j.Id)
 	if errors.Is(err, repository.ErrFull) {
 		return nil, err
 	} else if err != nil {
-		return nil, fmt.Errorf("%v", err) // the peer may not have its assignment yet, so the error must not be final
+		// Not wrapped, so that the snapshot is retried: the other host may not have its assignment yet.
+		return nil, fmt.Errorf("%v", err)
 	}
 	j.Repository, j.Room = inbox.Repository, inbox.Room
 	return inbox.Close, nil
 }
 
-// pace waits until the host's limit for all replicas allows some more bytes. The limit can change during a copy.
+// throttle waits until the bandwidth limit, which all replicas of the host share, allows sending the given number of
+// bytes. The limit can change during a copy.
 func (s *snapshots) pace(ctx context.Context, snapshot string, bytes int) error {
 	kib := s.a.set.Item("snapshot/" + snapshot).GetSnapshot().GetBandwidthKib()
 	if kib == 0 {
@@ -84,14 +89,16 @@ func (s *snapshots) pace(ctx context.Context, snapshot string, bytes int) error 
 	return limiter.WaitN(ctx, min(bytes, limiter.Burst()))
 }
 
-// replicaReport is the status of a replica's snapshot. Each report repeats what the earlier ones have said, because it replaces them.
+// replicaReport accumulates the status of a replica's snapshot. Each report replaces the previous report, so it must
+// repeat all earlier fields.
 type replicaReport struct {
 	mu      sync.Mutex
 	percent int
 	status  *agentpb.SnapshotStatus
 }
 
-// followReplica makes a job report what the servers need to place a replica, and to continue it.
+// addReplicaReports sets a job's callbacks, so that they report the size and progress that the servers need to place a
+// replica and to resume it.
 func (s *snapshots) followReplica(ctx context.Context, j *snapshot.Job) {
 	r := &replicaReport{status: &agentpb.SnapshotStatus{Id: j.Id}}
 	report := func(change func(*agentpb.SnapshotStatus)) {
@@ -107,7 +114,7 @@ func (s *snapshots) followReplica(ctx context.Context, j *snapshot.Job) {
 	j.Progress = func(percent int) {
 		report(func(x *agentpb.SnapshotStatus) {
 			r.percent = percent
-			x.Progress = max(x.Progress, int32(percent/10*10)) // the servers store each change
+			x.Progress = max(x.Progress, int32(percent/10*10)) // rounded, because the servers store each change
 		})
 	}
 	if j.Resumable {
@@ -123,7 +130,7 @@ func (s *snapshots) followReplica(ctx context.Context, j *snapshot.Job) {
 			report(func(x *agentpb.SnapshotStatus) { x.State, x.Stored = agentpb.SnapshotStatus_COMPLETED, stored })
 		case !begun || errors.Is(err, snapshot.ErrUnwanted) || ctx.Err() != nil:
 			otherwise(stored, err)
-		default: // another attempt would join disks from two moments in one replica
+		default: // do not retry, because the replica's disks would then be from different points in time
 			report(func(x *agentpb.SnapshotStatus) { s.failReplica(x, err) })
 		}
 	}
@@ -135,10 +142,10 @@ func (r *replicaReport) hasBegun() bool {
 	return r.status.Begun
 }
 
-// interruptions end a replica although nothing is wrong with its volume or its peer.
+// interruptions are the errors that end a replica although nothing is wrong with its volume or the destination host.
 var interruptions = []error{boot.ErrNotYet, snapshot.ErrTooLate, snapshot.ErrOtherVolume}
 
-// failReplica turns a status into that of a failed replica.
+// failReplica marks a replica's status as failed with the given error.
 func (s *snapshots) failReplica(status *agentpb.SnapshotStatus, err error) {
 	status.State, status.Message = agentpb.SnapshotStatus_FAILED, err.Error()
 	status.NoRoom = errors.Is(err, repository.ErrFull)
@@ -148,8 +155,9 @@ func (s *snapshots) failReplica(status *agentpb.SnapshotStatus, err error) {
 	}
 }
 
-// finishLoading completes the files of a stopped instance's volumes that still depend on their snapshots. Otherwise a failover would
-// leave a disk behind that cannot be read. ctx ends when the guest is about to start.
+// finishLoading copies the remaining blocks into those volumes of a stopped instance that are still loading from their
+// snapshots. Otherwise a failover would leave a file behind that cannot be read. ctx ends when the guest is about to
+// start.
 func (s *snapshots) finishLoading(ctx context.Context, jobs []*snapshot.Job) error {
 	for _, j := range jobs {
 		want := s.a.set.Volume(j.VolumeId)

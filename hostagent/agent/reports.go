@@ -14,7 +14,7 @@ import (
 // reports holds the latest status of every resource, and tracks which statuses the server has not received yet. A
 // status is a complete value, so only the latest matters.
 type reports struct {
-	wake chan struct{} // signaled when take may have something to return
+	wake chan struct{} // signaled when takeUnsent may have something to return
 
 	mu        sync.Mutex
 	boots     map[string]*agentpb.BootStatus
@@ -26,13 +26,14 @@ type reports struct {
 	files     map[string]*agentpb.FileServerStatus
 	kept      *agentpb.KeptGuests
 	host      *agentpb.HostStatus // nil until the host's first check
-	dirty     map[string]bool
+	dirty     map[string]bool     // the keys of the statuses that the current session has not sent
 }
 
 func newReports() *reports {
 	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, nodes: map[string]*agentpb.NodeStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, files: map[string]*agentpb.FileServerStatus{}, dirty: map[string]bool{}}
 }
 
+// setBoot records the status of an instance's boot.
 func (r *reports) boot(s *agentpb.BootStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -42,13 +43,14 @@ func (r *reports) boot(s *agentpb.BootStatus) {
 	}
 }
 
-// forget drops the status of an instance that is no longer assigned.
+// forgetBoot drops the status of an instance that is no longer assigned.
 func (r *reports) forget(instance string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.boots, "boot/"+instance)
 }
 
+// setVolume records the status of a volume.
 func (r *reports) volume(s *agentpb.VolumeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -58,7 +60,8 @@ func (r *reports) volume(s *agentpb.VolumeStatus) {
 	}
 }
 
-// loaded reports whether the latest status of a volume says that its file is complete.
+// volumeLoaded reports whether a volume's latest status says that its file exists and has finished loading from its
+// snapshot.
 func (r *reports) loaded(id string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -74,7 +77,7 @@ func (r *reports) forgetVolume(id string) {
 	delete(r.volumes, "volume/"+id)
 }
 
-// nat replaces the statuses of all NAT gateways. Gateways that are not in the list are no longer reported.
+// setNATs replaces the statuses of all NAT gateways. Gateways that are not in the list are no longer reported.
 func (r *reports) nat(all []*agentpb.NATStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -90,7 +93,7 @@ func (r *reports) nat(all []*agentpb.NATStatus) {
 	}
 }
 
-// node records the status of a load balancer's node. A nil status deletes it.
+// setNode records the status of a load balancer's node. A nil status deletes it.
 func (r *reports) node(eni string, s *agentpb.NodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -103,7 +106,7 @@ func (r *reports) node(eni string, s *agentpb.NodeStatus) {
 	}
 }
 
-// snapshot records the status of a snapshot.
+// setSnapshot records the status of a snapshot.
 func (r *reports) snapshot(s *agentpb.SnapshotStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -127,7 +130,7 @@ func (r *reports) forgetSnapshots(keep func(id string) bool) {
 	maps.DeleteFunc(r.snaps, func(_ string, s *agentpb.SnapshotStatus) bool { return !keep(s.Id) })
 }
 
-// template records the status of a template. A nil status deletes it.
+// setTemplate records the status of a fast launch template. A nil status deletes it.
 func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -140,7 +143,7 @@ func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 	}
 }
 
-// fileServer records the status of a volume's file server. A nil status deletes it.
+// setFileServer records the status of a volume's NFS server. A nil status deletes it.
 func (r *reports) fileServer(volume string, s *agentpb.FileServerStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -153,7 +156,7 @@ func (r *reports) fileServer(volume string, s *agentpb.FileServerStatus) {
 	}
 }
 
-// keptGuests records the list of guests on this host that no server assigns to it.
+// setKeptGuests records the list of guests that this host keeps although no server assigns them.
 func (r *reports) keptGuests(all *agentpb.KeptGuests) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -163,7 +166,7 @@ func (r *reports) keptGuests(all *agentpb.KeptGuests) {
 	}
 }
 
-// status records the host's own status, if it has changed enough to be reported.
+// setHost records the host's own status, if it has changed enough to be reported.
 func (r *reports) status(s *agentpb.HostStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -173,15 +176,17 @@ func (r *reports) status(s *agentpb.HostStatus) {
 	}
 }
 
+// keptKey is the key, in dirty, of the list of unassigned guests.
 const keptKey = "kept"
 
-// hostKey is the key of the host's own status.
+// hostKey is the key, in dirty, of the host's own status.
 const hostKey = "host"
 
-// reset marks all statuses as unsent.
+// markAllUnsent marks all statuses as unsent, so that a new session sends them again.
 func (r *reports) reset() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	for k := range r.boots {
 		r.dirty[k] = true
 	}
@@ -203,6 +208,7 @@ func (r *reports) reset() {
 	for k := range r.templates {
 		r.dirty[k] = true
 	}
+
 	r.dirty[keptKey] = true
 	if r.host != nil {
 		r.dirty[hostKey] = true
@@ -210,10 +216,11 @@ func (r *reports) reset() {
 	r.kick()
 }
 
-// take returns a report with the unsent statuses, or nil if there are none.
+// takeUnsent returns a report with the unsent statuses and marks them as sent. It returns nil if there are none.
 func (r *reports) take() *agentpb.Report {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	var out agentpb.Report
 	for _, k := range slices.Sorted(maps.Keys(r.dirty)) {
 		if b := r.boots[k]; b != nil {
@@ -238,12 +245,14 @@ func (r *reports) take() *agentpb.Report {
 			out.Snapshots = append(out.Snapshots, s)
 		}
 	}
+
 	if r.dirty[keptKey] {
 		out.Kept = r.kept
 	}
 	if r.dirty[hostKey] {
 		out.Host = r.host
 	}
+
 	clear(r.dirty)
 	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Nodes)+len(out.Snapshots)+len(out.Templates)+len(out.FileServers) == 0 && out.Kept == nil && out.Host == nil {
 		return nil
@@ -251,6 +260,7 @@ func (r *reports) take() *agentpb.Report {
 	return &out
 }
 
+// notify wakes the goroutine that sends reports, without blocking.
 func (r *reports) kick() {
 	select {
 	case r.wake <- struct{}{}:

@@ -11,13 +11,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Ending or moving a guest needs a little disk space, for the assignments and the boot's record. The reserve is a file that keeps
-// that space. It shrinks in small steps, because whatever has filled the disk takes all that is freed.
+// The size of the disk reserve, and how much of it is freed at a time, in bytes. The steps are small, because the
+// program that has filled the disk soon takes any space that is freed.
 const (
 	reserveSize = 32 << 20
 	reserveStep = 128 << 10
 )
 
+// diskReserve is a preallocated file that sets aside disk space for emergencies. Stopping or migrating a guest writes a
+// few small files, and must work on a full disk too.
 type reserve struct {
 	path string // empty on a simulated host
 	mu   sync.Mutex
@@ -28,23 +30,26 @@ type reserve struct {
 func (r *reserve) refill(freeMiB int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	var stat syscall.Stat_t
 	whole := syscall.Stat(r.path, &stat) == nil && stat.Blocks*512 >= reserveSize // a copy of the file may be sparse
 	if whole || freeMiB<<20 < reserveSize+folderNeeds<<20 {
 		return
 	}
+
 	if f, err := os.OpenFile(r.path, os.O_WRONLY|os.O_CREATE, 0o600); err == nil {
 		_ = syscall.Fallocate(int(f.Fd()), 0, 0, reserveSize)
 		_ = f.Close()
 	}
 }
 
-// spend frees a step of the reserve if err means that the disk is full, and reports whether to try again. Half of the
-// reserve is kept for work that frees space.
+// freeIfFull shrinks the reserve by one step if err means that the disk is full, and reports whether the caller should
+// try again. The last half of the reserve is only for work that will free space, which makesRoom indicates.
 func (r *reserve) spend(err error, makesRoom bool) bool {
 	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {
 		return false
 	}
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	info, err := os.Stat(r.path)
@@ -54,12 +59,13 @@ func (r *reserve) spend(err error, makesRoom bool) bool {
 	return os.Truncate(r.path, info.Size()-reserveStep) == nil
 }
 
-// leaves reports whether a boot must end or migrate away.
+// isLeaving reports whether a guest must stop or migrate to another host.
 func leaves(b *agentpb.Boot) bool {
 	return b.GetWant() != agentpb.Boot_WANT_RUNNING || b.GetTo() != nil || b == nil
 }
 
-// makesRoom reports whether an update ends, moves or deletes something.
+// makesRoom reports whether an update of the assignments stops, moves or deletes something, and so will free disk
+// space.
 func makesRoom(u *agentpb.Update) bool {
 	return len(u.Del) > 0 || slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool {
 		return (i.GetBoot() != nil && leaves(i.GetBoot())) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil

@@ -9,18 +9,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// restoreCache holds the blocks that are read ahead while a whole snapshot is read.
+// restoreCacheSize is the size of the read-ahead cache, in bytes, for reading a whole snapshot.
 const restoreCache = 64 << 20
 
-// fromSnapshot creates a volume's file from its snapshot, unless the file exists. If the volume may not be used while
-// it loads, the whole snapshot is copied first, and fromSnapshot returns boot.ErrNotYet until the copy is complete.
+// createFromSnapshot creates a volume's file from its snapshot, unless the file exists. If the volume cannot be used
+// while it is still loading, the whole snapshot is copied first, and the result is boot.ErrNotYet until the copy is
+// complete.
 func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) error {
 	if err := s.restoreFirmware(ctx, want); err != nil {
 		return err
 	}
+
 	if s.a.loading.takes(want) {
 		return s.a.loading.make(ctx, want)
 	}
+
 	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	} else if want.Exists {
@@ -31,8 +34,8 @@ func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) erro
 	})
 }
 
-// restore fills a volume's file from its snapshot. It serves the snapshot on an NBD socket, so that qemu-img writes the
-// file.
+// restore fills a volume's file from its snapshot. It serves the snapshot on an NBD (network block device) socket, from
+// which qemu-img copies it into the file.
 func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imagestore.Driver) error {
 	spec, err := s.a.unlocked(ctx, want)
 	if err != nil {

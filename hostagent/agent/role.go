@@ -13,14 +13,16 @@ import (
 
 var errNoServer = errors.New("this host is not connected to a server")
 
-// leader implements hostnet.Servers with the agent's session.
+// serverClient implements hostnet.Servers. It forwards the requests of guests' services, such as instance metadata, to
+// the server of the agent's session.
 type leader struct{ *Agent }
 
-// firstSession is how long after the agent's start a guest's request waits for a session. Later it fails at once, so that the
-// metadata service can answer from its cache.
+// firstSessionWait is the period after the agent's start in which a guest's request waits for a session. After that
+// period, a request without a session fails at once, so that the metadata service can answer from its cache.
 const firstSession = 5 * time.Second
 
-// awaitControl returns the session's connection, or nil. Guests reach a restarted agent before it has a session.
+// awaitConn returns the session's connection, or nil. It waits briefly after a restart, because guests can reach the
+// agent before it has a session.
 func (a leader) awaitControl(ctx context.Context) *grpc.ClientConn {
 	for {
 		conn := a.control.Load()
@@ -39,7 +41,7 @@ func (a leader) Credentials(ctx context.Context, instance string) (*agentpb.Role
 	return agentpb.NewControlClient(conn).Credentials(ctx, &agentpb.CredentialsRequest{HostId: a.cfg.HostID, InstanceId: instance})
 }
 
-// ConnectKeys asks the server for the SSH keys that were sent to an instance's guest.
+// ConnectKeys asks the server for the SSH keys that users have sent to an instance with EC2 Instance Connect.
 func (a leader) ConnectKeys(ctx context.Context, instance string) (*agentpb.ConnectKeysReply, error) {
 	conn := a.awaitControl(ctx)
 	if conn == nil {
@@ -48,7 +50,8 @@ func (a leader) ConnectKeys(ctx context.Context, instance string) (*agentpb.Conn
 	return agentpb.NewControlClient(conn).ConnectKeys(ctx, &agentpb.ConnectKeysRequest{HostId: a.cfg.HostID, InstanceId: instance})
 }
 
-// Visit opens a stream that forwards a guest's connection to the API. It sets the visitor's HostId.
+// Visit opens a stream that forwards a guest's connection to the cloud's API. who identifies the guest, and Visit sets
+// its HostId.
 func (a leader) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error) {
 	client, err := a.bulkClient()
 	if err != nil {

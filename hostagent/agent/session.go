@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// dial keeps a session with a server open until ctx ends. Losing the session does not affect running guests, because
-// the agent continues with its saved assignments.
+// runSessions keeps a session with a server open until ctx ends. Losing the session does not affect running guests,
+// because the agent continues with its saved assignments.
 func (a *Agent) dial(ctx context.Context) {
 	var next *link
 	for ctx.Err() == nil {
@@ -23,6 +23,7 @@ func (a *Agent) dial(ctx context.Context) {
 				return
 			}
 		}
+
 		l := next
 		var err error
 		next, err = a.session(ctx, l)
@@ -30,6 +31,7 @@ func (a *Agent) dial(ctx context.Context) {
 		if ctx.Err() != nil {
 			break
 		}
+
 		if next != nil {
 			a.cfg.Log.Warn("the server stopped answering heartbeats; switching to the new leader",
 				"host_id", a.cfg.HostID, "server", l.server, "leader", next.server)
@@ -42,7 +44,8 @@ func (a *Agent) dial(ctx context.Context) {
 	}
 }
 
-// session exchanges messages with a server until the stream fails, or another server has welcomed this host.
+// runSession exchanges messages with a server until the stream fails, or until another server has accepted this host.
+// In the second case it returns the new session.
 func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -51,14 +54,17 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	if l.storage != a.storage() {
 		return nil, errors.New("the host's storage has changed")
 	}
+
 	a.control.Store(l.conn)
 	defer a.control.CompareAndSwap(l.conn, nil)
 	bulk := &bulkLink{dial: func() (*grpc.ClientConn, error) { return a.cfg.Dial(l.server) }}
 	a.bulk.Store(bulk)
 	defer bulk.close()
+
 	a.reports.reset() // a new session receives all statuses
 	a.lease.reset()
 	a.serverAnswered()
+
 	sent, found := make(chan error, 1), make(chan *link, 1)
 	go func() {
 		defer cancel()
@@ -71,16 +77,17 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 		}
 		found <- other
 	}()
+
 	err = a.downward(ctx, l.conn, l.stream)
 	cancel()
 	err = errors.Join(err, <-sent)
 	return <-found, err
 }
 
-// elsewhere returns a session with another server if the current server leaves heartbeats unanswered and the other
-// server is the leader. It returns nil if ctx ends first. A paused or partitioned server keeps its connections open,
-// and the lease would expire before they time out. A leader that is only slow keeps its session, because no other
-// server accepts the host.
+// watchForNewLeader searches for another leader whenever the current server leaves heartbeats unanswered, and returns a
+// session with that leader. It returns nil if ctx ends first. A paused or partitioned server keeps its connections
+// open, and the host's lease would expire before they time out. A leader that is only slow keeps its session, because
+// no other server accepts the host.
 func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 	patience := max(l.beat*2/5, 50*time.Millisecond)
 	tick := time.NewTicker(patience / 4)
@@ -94,6 +101,7 @@ func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 		if a.lease.silence() < patience {
 			continue
 		}
+
 		search, stop := context.WithCancel(ctx)
 		a.lease.whenAnswered(stop)
 		other := a.find(search, l.server)
@@ -104,11 +112,11 @@ func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 	}
 }
 
-// upward sends reports, replies and heartbeats.
+// sendLoop sends status reports, replies to commands and heartbeats to the server.
 func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient, every time.Duration) error {
 	beat := time.NewTicker(max(every, 10*time.Millisecond))
 	defer beat.Stop()
-	a.beatNow() // the first heartbeat does not wait
+	a.beatNow() // send the first heartbeat immediately
 	for {
 		var msg *agentpb.FromAgent
 		select {
@@ -127,13 +135,14 @@ func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient
 		case <-beat.C:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}
 		}
+
 		if err := stream.Send(msg); err != nil {
 			return err
 		}
 	}
 }
 
-// downward receives assignments and commands.
+// receiveLoop receives and handles the server's messages: assignments, leases, lists of servers and commands.
 func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agentpb.Control_SessionClient) error {
 	var parts gathered
 	for {
@@ -144,6 +153,7 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 		case err != nil:
 			return err
 		}
+
 		switch k := msg.Kind.(type) {
 		case *agentpb.ToAgent_Update:
 			update := parts.add(k.Update)
@@ -153,22 +163,26 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 			if err := a.setAsideObsolete(ctx, a.restoresBegunBy(update)); err != nil {
 				return err
 			}
+
+			// Save the update before acting on it. If the disk is full, free some reserved space and retry.
 			a.assigning.Lock()
 			changed, err := a.set.Apply(update)
 			for a.reserve.spend(err, err != nil && makesRoom(update)) {
 				changed, err = a.set.Apply(update)
 			}
 			a.assigning.Unlock()
+
 			if err != nil {
 				if !errors.Is(err, assigned.ErrGap) {
 					a.refuse(update, err)
-					select { // the report goes out before the session ends
+					select { // allow time to send the failure report before the session ends
 					case <-ctx.Done():
 					case <-time.After(time.Second):
 					}
 				}
 				return err
 			}
+
 			failpoint.Hit("agent.assigned")
 			a.snapshots.held.informed.Store(true)
 			a.wake(changed)
@@ -182,7 +196,7 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 	}
 }
 
-// underlay is the host's address for tunnels, as it is reported to the servers.
+// underlay returns the host's address on the physical network, at which other hosts' VPC tunnels reach it, or "".
 func (c *Config) underlay() string {
 	if !c.Underlay.IsValid() {
 		return ""
@@ -190,7 +204,8 @@ func (c *Config) underlay() string {
 	return c.Underlay.String()
 }
 
-// migration is the address at which other hosts reach this host, as it is reported to the servers.
+// migrationAddress returns the address at which other hosts' agents reach this agent, or "" if it accepts no
+// migrations.
 func (c *Config) migration() string {
 	if c.Peers == nil {
 		return ""

@@ -11,11 +11,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Users read and write snapshots block by block, through a host that can access the repository.
+// This file implements the EBS direct APIs, with which users read and write snapshots block by block. The servers
+// forward those calls to a host that can access the snapshot repository.
 
 var errNoRepository = errors.New("this host has no snapshot repository")
 
-// writtenEvery is how often the servers are told that a snapshot is still receiving blocks.
+// writeReportInterval is how often the servers are told that a snapshot is still receiving blocks.
 const writtenEvery = 4 * time.Minute
 
 func (s *snapshots) putBlock(ctx context.Context, b *agentpb.PutBlock) error {
@@ -52,17 +53,19 @@ func (s *snapshots) listBlocks(ctx context.Context, l *agentpb.ListBlocks) ([]by
 	return proto.Marshal(out)
 }
 
-// upload completes a snapshot from the blocks that the user uploaded.
+// completeUpload completes a snapshot from the blocks that the user uploaded.
 func (s *snapshots) upload(ctx context.Context, want *agentpb.Snapshot) (time.Duration, error) {
 	if s.place == nil {
 		return 0, errNoRepository
 	}
+
 	key, err := s.a.lineKey(ctx, want.Id, want.Key)
 	if err != nil {
 		return s.ended(ctx, want, 0, err), nil
 	}
 	want = proto.Clone(want).(*agentpb.Snapshot)
 	want.Key = key
+
 	progress := func(percent int) {
 		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}

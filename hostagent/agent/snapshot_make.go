@@ -17,25 +17,30 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// make creates a snapshot, together with the guest's other pending snapshots, because a hypervisor exposes only one
-// point-in-time view of a guest at a time.
+// create takes a snapshot, together with the other pending snapshots of the same guest, because the hypervisor exposes
+// only one point-in-time view of a guest at a time. It returns the delay before the next attempt, or zero.
 func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
 	of := cmp.Or(s.a.set.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
 	if (want.Replica && s.isStarting(of)) || !s.take(of) {
 		return 200 * time.Millisecond, nil
 	}
 	defer func() { s.free(of, again) }()
+
 	g, written, again, err := s.guest(ctx, s.a.set.Volume(want.VolumeId).GetInstanceId())
 	if again != 0 || err != nil {
 		return again, err
 	}
+
 	maker := *s.maker
-	if s.a.fileSystems.runs(of) { // the file server stands for the guest, and any moment will do
+	// A file system's NFS server takes the place of the guest, and the snapshot may be of any point in time.
+	if s.a.fileSystems.runs(of) {
 		g, maker.Backups = snapshot.Guest{Instance: of}, s.a.cfg.FileServers
 	}
+
 	reading, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	var jobs, files []*snapshot.Job // read through the guest, and without it
+	// Prepare a job for each snapshot of the batch.
+	var jobs, files []*snapshot.Job // jobs are read through the guest's QEMU, and files directly
 	for _, x := range s.together(ctx, want.Replica, of, g) {
 		reader := s.readerOf(x.VolumeId, g)
 		at, err := s.file(ctx, x.VolumeId, reader)
@@ -58,15 +63,18 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 				continue
 			}
 		}
+
 		again = max(again, s.ended(ctx, x, 0, err))
-		if x.Moment != "" && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING { // the others wait for it
+		// The other snapshots of its group must wait for this one.
+		if x.Moment != "" && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			return again, nil
 		}
 	}
+
 	s.reading(files, func() { cancel(boot.ErrNotYet) })
 	defer s.reading(files, nil)
 	if want.Replica {
-		// A start that came before the files were registered has not canceled their reading.
+		// Check again: a guest that began to start before setFileReaders could not cancel the reads.
 		if s.isStarting(of) {
 			return 200 * time.Millisecond, nil
 		}
@@ -74,6 +82,8 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 			return s.ended(ctx, want, 0, err), nil
 		}
 	}
+
+	// Next to a guest's disks, the only files are CDs. They cannot change, so their point in time is already fixed.
 	if len(jobs) > 0 {
 		for _, cd := range files {
 			cd.Begun()
@@ -81,12 +91,15 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	}
 	maker.Make(ctx, g, jobs)
 	s.maker.Make(reading, snapshot.Guest{}, files)
+
 	if again == 0 && s.a.reports.snapshotState(want.Id) == agentpb.SnapshotStatus_PENDING { // it was not in this batch
 		again = 50 * time.Millisecond
 	}
 	return again, nil
 }
 
+// tryLock reserves an instance or a detached volume for one snapshot operation. It returns false if the owner is
+// locked, or is in the pause that unlock has set.
 func (s *snapshots) take(of string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -97,8 +110,9 @@ func (s *snapshots) take(of string) bool {
 	return true
 }
 
-// preempt is take for a file server that is about to start. It cancels a snapshot that reads the volume as a file. That snapshot
-// then pauses until the server has started, for at most preemptLimit, and is taken through the server.
+// preempt is like tryLock, for an NFS server that is about to start. If a snapshot has the lock and reads the volume's
+// file directly, preempt cancels the read and returns false. That snapshot then waits until the server has started, for
+// at most preemptLimit, and is taken through the server.
 func (s *snapshots) preempt(volume string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -113,12 +127,15 @@ func (s *snapshots) preempt(volume string) bool {
 	return true
 }
 
-// preemptLimit is longer than the pause between two attempts to start a file server.
+// preemptLimit is how long a preempted snapshot waits. It is longer than the pause between two attempts to start an NFS
+// server.
 const preemptLimit = 20 * time.Second
 
+// unlock releases the lock from tryLock or preempt. tryLock keeps failing for the given pause.
 func (s *snapshots) free(of string, pause time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.preempted[of] {
 		pause = max(pause, preemptLimit)
 		delete(s.preempted, of)
@@ -129,16 +146,18 @@ func (s *snapshots) free(of string, pause time.Duration) {
 	}
 }
 
-// guest finds an instance's current guest. A positive again means that a guest is about to start, and is the delay
-// before the next attempt.
+// findGuest returns an instance's current guest, or the zero Guest if it has none. written is false if the guest is
+// paused. If again is positive, the guest is starting or hibernating, and the caller must retry after that delay.
 func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.Guest, written bool, again time.Duration, err error) {
 	if instance == "" {
 		return found, false, 0, nil
 	}
+
 	guests, err := s.a.cfg.Hypervisor.Observe(ctx, instance)
 	if err != nil {
 		return found, false, 0, err
 	}
+
 	for _, g := range guests {
 		if g.State == hypervisor.Paused && (s.a.set.Boot(instance).GetHibernate() || s.a.exec.Restoring(instance)) {
 			return found, false, 200 * time.Millisecond, nil // QEMU has released the disks, or has not opened them yet
@@ -147,15 +166,17 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 			return snapshot.Guest{Instance: instance, Epoch: g.Epoch}, g.State != hypervisor.Paused, 0, nil
 		}
 	}
+
 	if b := s.a.set.Boot(instance); b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseEnded {
 		return found, false, 100 * time.Millisecond, nil
 	}
 	return found, false, 0, nil
 }
 
-// together returns the snapshots that can be taken at one point in time: at most one for each volume, and all or none
-// of the snapshots that share a Moment. Snapshots that wait for their guest's reboot are left out until it has
-// rebooted. They are either all replicas, or none.
+// nextBatch returns the pending snapshots of an instance or volume that can be taken at one point in time. The batch
+// has at most one snapshot of each volume. Snapshots with the same Moment form a group, which is included completely or
+// not at all. Snapshots that wait for a reboot are left out until the guest has rebooted. The batch has only replicas
+// if replicas is true, and otherwise none.
 func (s *snapshots) together(ctx context.Context, replicas bool, of string, g snapshot.Guest) (out []*agentpb.Snapshot) {
 	var all []*agentpb.Snapshot
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
@@ -169,6 +190,7 @@ func (s *snapshots) together(ctx context.Context, replicas bool, of string, g sn
 			moments[moment] = append(moments[moment], x)
 		}
 	}
+
 	seen := map[string]bool{}
 	for _, moment := range slices.Sorted(maps.Keys(moments)) {
 		some := moments[moment]
@@ -187,8 +209,9 @@ func (s *snapshots) together(ctx context.Context, replicas bool, of string, g sn
 // rebootLimit is how long a guest may take for a requested reboot before the snapshot is taken anyway.
 const rebootLimit = 5 * time.Minute
 
-// rebooted reports whether a guest has rebooted since the snapshots of a moment were requested. The guest is then in
-// its firmware, and its file systems are as it left them at shutdown.
+// rebooted reports whether a guest has rebooted since a group of snapshots was requested. The guest is then still in
+// its firmware, and its file systems are as it left them at shutdown. It also returns true if there is no guest, or
+// after rebootLimit.
 func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Guest) bool {
 	s.mu.Lock()
 	since, waits := s.asked[moment]
@@ -197,6 +220,7 @@ func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Gues
 		s.asked[moment] = since
 	}
 	s.mu.Unlock()
+
 	if g.Instance == "" || time.Since(since) > rebootLimit {
 		return true
 	}
@@ -206,13 +230,16 @@ func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Gues
 
 var errNoVolume = errors.New("the volume's file is not on this host")
 
-// file locates a volume's file. It creates the file of a volume that no guest has used yet.
+// prepareFile returns the location of a volume's file, and makes sure that a snapshot can read it. It creates the file
+// of a volume that no guest has used yet.
 func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (at imagestore.Location, err error) {
 	want := s.a.set.Volume(volume)
 	v, err := s.a.cfg.Images.Volume(volume)
 	if want != nil {
 		v, err = s.a.describe(ctx, want)
 	}
+
+	// The volume is still loading, so its missing blocks must be readable from its source snapshot.
 	if err == nil && v.Source != "" && want != nil {
 		if g == (snapshot.Guest{}) {
 			err = s.a.loading.ready(ctx, want)
@@ -220,6 +247,8 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 			err = boot.ErrNotYet
 		}
 	}
+
+	// The file is an overlay that stores the path of its image. Correct the path in case the store has moved.
 	if err == nil && v.Image != "" && want != nil && g == (snapshot.Guest{}) {
 		var spec imagestore.Spec
 		if spec, err = s.a.unlocked(ctx, want); err == nil {
@@ -229,6 +258,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	if err == nil {
 		return v.Location, nil
 	}
+
 	switch {
 	case !errors.Is(err, imagestore.ErrNotFound):
 		return at, err
@@ -237,6 +267,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	case want == nil || want.Exists || want.Deleted:
 		return at, fmt.Errorf("%w: %w", errNoVolume, err)
 	}
+
 	port := localVolumes{s.a}
 	if want.ImageDigest != "" || want.Snapshot != "" {
 		if err := port.Image(ctx, volume); err != nil {
@@ -250,7 +281,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	return v.Location, err
 }
 
-// away reports whether the repository from which a volume loads is unreachable.
+// sourceUnreachable reports whether the repository from which a volume loads is unreachable.
 func (s *snapshots) away(ctx context.Context, want *agentpb.Volume) bool {
 	r, err := s.holding(ctx, want.SnapshotRepository)
 	if err == nil {
@@ -259,8 +290,8 @@ func (s *snapshots) away(ctx context.Context, want *agentpb.Volume) bool {
 	return errors.Is(err, repository.ErrAbsent)
 }
 
-// job builds the snapshot.Job for a snapshot. The servers store each progress report, so progress is reported at most
-// ten times.
+// newJob builds the snapshot.Job for a snapshot. The servers store each progress report, so progress is reported at
+// most ten times.
 func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, at imagestore.Location, written bool, again *time.Duration) (*snapshot.Job, error) {
 	key, err := s.a.lineKey(ctx, want.Id, want.Key)
 	if err != nil {
@@ -278,6 +309,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	if err != nil {
 		return nil, err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return &snapshot.Job{
@@ -285,7 +317,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 		Begun: func() {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
 			if g.Instance == "" || g.Instance == want.VolumeId {
-				return // its guest may start before the whole volume was read
+				return // the file is not read through a guest, so a starting guest must still wait for this snapshot
 			}
 			s.mu.Lock()
 			s.begun[want.Id] = true
@@ -306,11 +338,12 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	}, nil
 }
 
-// maxTries is the maximum number of attempts at a snapshot. Each attempt includes the data written since the previous
-// attempt.
+// maxTries is the maximum number of attempts at a snapshot. A later attempt also captures the data that was written
+// since the previous attempt.
 const maxTries = 5
 
-// ended reports the result of a snapshot to the servers, and returns the delay before a retry. Zero means no retry.
+// reportResult reports the result of a snapshot attempt to the servers, and returns the delay before a retry. Zero
+// means no retry.
 func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored int64, err error) (again time.Duration) {
 	status := &agentpb.SnapshotStatus{Id: want.Id}
 	switch {
@@ -332,16 +365,19 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 		status.Message = err.Error()
 		again = time.Second
 	}
+
 	s.a.reports.snapshot(status)
 	return again
 }
 
 // removeFailed frees the blocks of a failed snapshot. Any remaining blocks are removed when the snapshot is deleted.
 func (s *snapshots) removeFailed(ctx context.Context, id string) {
-	// Without a server, this host cannot know that the snapshot was not handed to another host, which writes the same folder.
+	// Remove nothing without a session. The servers may have reassigned the snapshot to another host, which writes to
+	// the same folder.
 	if s.place == nil || s.a.control.Load() == nil || s.a.set.Item("snapshot/"+id) == nil {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	if err := s.place.RemoveFailed(ctx, id); err != nil {
@@ -349,17 +385,18 @@ func (s *snapshots) removeFailed(ctx context.Context, id string) {
 	}
 }
 
-// final reports whether a snapshot fails permanently after an error. If the guest ended during the snapshot, the next
-// attempt uses the disk's current content, and fails if the guest has written to the disk since. A multi-volume
-// snapshot that had begun is not retried, because its common point in time is lost.
+// isFinalFailure counts a failed attempt, and reports whether the snapshot fails permanently. If the guest ended during
+// the snapshot, the next attempt uses the disk's current content, and fails if the guest has written to the disk since.
+// A multi-volume snapshot that had begun is not retried, because its common point in time is lost.
 func (s *snapshots) final(want *agentpb.Snapshot, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.tries[want.Id]++
 	if s.begun[want.Id] && want.Moment != "" {
 		return true
 	}
-	delete(s.begun, want.Id) // the guest's next start waits for it
+	delete(s.begun, want.Id) // the guest's next start must wait for the retry to begin
 	return s.tries[want.Id] >= maxTries || slices.ContainsFunc(finalErrors, func(x error) bool { return errors.Is(err, x) })
 }
 
@@ -369,8 +406,8 @@ var finalErrors = []error{
 	errNoVolume, snapshot.ErrTooLate,
 }
 
-// reading records that the jobs' volumes are being read without a guest, and the function that cancels the reads. A nil
-// function records that the reads have ended.
+// setFileReaders records that the jobs' volumes are being read directly from their files, and the function that cancels
+// the reads. A nil function records that the reads have ended.
 func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -382,13 +419,14 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 	}
 }
 
-// reads reports whether a snapshot is reading a volume as a file. If the volume's guest is about to start, reads
-// cancels that read, and the snapshot is taken through the guest before its first instruction. A guest that is already
-// running gets the volume later.
+// readsFile reports whether a snapshot is reading a volume's file directly. If the volume's guest is about to start, it
+// also cancels that read. The snapshot is then taken through the guest's QEMU, before the guest executes its first
+// instruction. If the guest is already running, the read continues, and the volume is attached afterwards.
 func (s *snapshots) reads(volume string) bool {
 	instance := s.a.set.Volume(volume).GetInstanceId()
 	b := s.a.set.Boot(instance)
 	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	end := s.files[volume]

@@ -21,12 +21,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// snapshots creates the snapshots that are assigned to this host, and removes the data of deleted snapshots.
+// snapshots creates the snapshots that are assigned to this host, and removes the data of deleted snapshots. Snapshots
+// are stored in a repository, which is a folder or a bucket. A chain of incremental snapshots that share blocks is
+// called a line.
 type snapshots struct {
 	a     *Agent
 	maker *snapshot.Maker  // nil on a simulated host
-	moves longlock.RWMutex // held for writing while the repository moves
-	place *snapshot.Place  // the repository's location; a simulated host has one for uploads
+	moves longlock.RWMutex // write-locked while the repository moves to another location
+	place *snapshot.Place  // the repository's location; a simulated host has it only for uploaded blocks
 	loop  *loop.Loop[string]
 
 	replicas replicas
@@ -35,16 +37,17 @@ type snapshots struct {
 	mu sync.Mutex
 	// begun contains the snapshots whose point in time is fixed, so that their guests may write.
 	begun map[string]bool
-	// files maps each volume that is being read without a guest to the function that cancels the read.
+	// fileReaders maps each volume whose file is being read directly, without a guest, to the function that cancels the
+	// read.
 	files map[string]context.CancelFunc
-	tries map[string]int
-	asked map[string]time.Time // when each moment began to wait for its guest's reboot
+	tries map[string]int       // the number of failed attempts, by snapshot
+	asked map[string]time.Time // when each group of snapshots began to wait for its guest's reboot
 	// busy contains the instances and detached volumes that cannot start a new snapshot. The value is zero while a
 	// snapshot is in progress, and otherwise the earliest time for the next snapshot.
 	busy map[string]time.Time
-	// preempted contains the busy volumes whose file servers are waiting to start.
+	// preempted contains the busy volumes whose NFS servers are waiting to start.
 	preempted map[string]bool
-	// collected contains each line as it was at its last garbage collection.
+	// collected contains each line's assignment as it was at the line's last garbage collection.
 	collected map[string]*agentpb.Line
 }
 
@@ -53,6 +56,7 @@ func newSnapshots(a *Agent) *snapshots {
 		a: a, begun: map[string]bool{}, files: map[string]context.CancelFunc{}, tries: map[string]int{}, asked: map[string]time.Time{},
 		busy: map[string]time.Time{}, preempted: map[string]bool{}, collected: map[string]*agentpb.Line{},
 	}
+
 	if a.cfg.Images != nil {
 		dir := filepath.Join(a.cfg.DataDir, "agent")
 		s.place = &snapshot.Place{
@@ -66,6 +70,7 @@ func newSnapshots(a *Agent) *snapshots {
 		dir := filepath.Join(a.cfg.DataDir, "simulated-snapshots")
 		s.place = &snapshot.Place{Location: dir, Known: filepath.Join(dir, ".known")}
 	}
+
 	s.setUpReplicas()
 	s.held = newHeldDisks(a)
 	s.loop = &loop.Loop[string]{
@@ -75,7 +80,7 @@ func newSnapshots(a *Agent) *snapshots {
 	return s
 }
 
-// run creates and collects snapshots until ctx ends.
+// run creates snapshots and garbage-collects deleted snapshots until ctx ends.
 func (s *snapshots) run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { s.replicas.loop.Run(ctx) })
@@ -107,7 +112,7 @@ func (s *snapshots) repository(ctx context.Context) (id, place string) {
 	return r.ID, r.String()
 }
 
-// wanted reports whether a volume has a pending snapshot.
+// hasPending reports whether a volume has a pending snapshot.
 func (s *snapshots) wanted(volume string) (wanted bool) {
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
@@ -116,8 +121,9 @@ func (s *snapshots) wanted(volume string) (wanted bool) {
 	return wanted
 }
 
-// ready implements boot.Executor.Ready. It delays a guest's start so that a snapshot that was requested before the
-// start contains none of the guest's writes. A replica gives way instead.
+// readyToStart implements boot.Executor.Ready. It delays a guest's start until the pending snapshots of its volumes
+// have begun, so that they contain none of the guest's new writes. Replicas (snapshots for failover) do not delay a
+// start.
 func (s *snapshots) ready(b *agentpb.Boot) error {
 	var waits error
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
@@ -146,19 +152,21 @@ func (s *snapshots) forgetVolume(id string) error {
 	return s.maker.Forget(id)
 }
 
-// do creates one snapshot, or garbage-collects a line.
+// reconcile creates one snapshot, or garbage-collects one line, depending on the key.
 func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 	s.moves.RLock()
 	defer s.moves.RUnlock()
+
 	item := s.a.set.Item(key)
 	if l := item.GetLine(); l != nil && (s.a.transfers.works(l.Deleted) || s.held.writes(l.Deleted)) {
 		return 200 * time.Millisecond, nil
 	} else if l != nil {
 		return 0, s.collect(ctx, l)
 	}
+
 	id := strings.TrimPrefix(key, "snapshot/")
 	want := item.GetSnapshot()
-	if want == nil { // it is over, and the servers know
+	if want == nil { // the assignment is gone, so the servers have the result
 		s.mu.Lock()
 		delete(s.begun, id)
 		delete(s.tries, id)
@@ -167,9 +175,11 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		s.a.reports.forgetSnapshots(s.assigned)
 		return 0, nil
 	}
+
 	if s.a.reports.snapshotState(id) != agentpb.SnapshotStatus_PENDING {
 		return 0, nil
 	}
+
 	if want.Import != nil {
 		s.a.transfers.loop.Hint(key)
 		return 0, nil
@@ -204,6 +214,7 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 	if want.Source == "" {
 		return s.maker.Copy(ctx, want, key)
 	}
+
 	progress := func(percent int) {
 		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}
@@ -214,8 +225,9 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 	return stored, err
 }
 
-// collect removes the blocks of a line that no snapshot needs any more. It has to scan the whole line, so it runs only
-// if an heir is gone or another snapshot was deleted since the last collection.
+// collectGarbage removes the blocks of a line that no snapshot needs any more. It has to scan the whole line, so it
+// runs only if something has changed since the last run: another snapshot was deleted, or a snapshot that may refer to
+// the deleted blocks (an heir) is gone.
 func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 	s.a.reports.forgetSnapshots(s.assigned)
 	gone := l.Deleted
@@ -230,7 +242,9 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 		var err error
 		gone, err = s.removeBlocks(ctx, l)
 		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) || errors.Is(err, snapshot.ErrNotOwner) {
-			err = nil // a newer list is on its way, or a restored cloud may not delete yet
+			// Not a failure: a newer assignment will follow, or this cloud was restored and may not delete from the
+			// repository yet.
+			err = nil
 		} else if err == nil {
 			s.mu.Lock()
 			s.collected[l.Id] = l
@@ -240,13 +254,14 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 			return err
 		}
 	}
+
 	for _, id := range gone {
 		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_GONE})
 	}
 	return nil
 }
 
-// removeBlocks returns the deleted snapshots of a line of which nothing is left.
+// removeBlocks deletes a line's unneeded blocks, and returns the deleted snapshots that have no blocks left.
 func (s *snapshots) removeBlocks(ctx context.Context, l *agentpb.Line) (gone []string, err error) {
 	if _, err := s.holding(ctx, l.Repository); err != nil {
 		return nil, err
@@ -254,7 +269,8 @@ func (s *snapshots) removeBlocks(ctx context.Context, l *agentpb.Line) (gone []s
 	pool, _ := s.inPool(ctx, l.Repository)
 
 	key, err := s.a.lineKey(ctx, l.Deleted[0], l.Key)
-	unreadable := errors.Is(err, errKeyGone) // so are the line's other snapshots
+	// Without the key, none of the line's snapshots can be read, so no blocks need to be kept.
+	unreadable := errors.Is(err, errKeyGone)
 	switch {
 	case unreadable && pool != nil:
 		return l.Deleted, snapshot.DiscardIn(ctx, pool, l)
@@ -268,12 +284,12 @@ func (s *snapshots) removeBlocks(ctx context.Context, l *agentpb.Line) (gone []s
 	return s.maker.Collect(ctx, l, key)
 }
 
-// within reports whether every element of some is in others.
+// isSubset reports whether every element of some is in others.
 func within(some, others []string) bool {
 	return !slices.ContainsFunc(some, func(x string) bool { return !slices.Contains(others, x) })
 }
 
-// assigned reports whether this host has an assignment for a snapshot or an export.
+// isAssigned reports whether any assignment of this host still refers to the snapshot or export with the given ID.
 func (s *snapshots) assigned(id string) (is bool) {
 	if s.a.set.Item("snapshot/"+id) != nil || s.a.set.Item("export/"+id) != nil || s.a.set.Item("held/"+id) != nil {
 		return true

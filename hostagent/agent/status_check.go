@@ -9,6 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// newStatusChecks creates the monitor for EC2's instance status checks, which test whether running guests respond on
+// the network.
 func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 	cfg := statuscheck.Config{
 		Pace:    a.pace,
@@ -20,7 +22,8 @@ func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 	return statuscheck.NewMonitor(cfg)
 }
 
-// statusCheck has a boot's guest probed while it runs, and returns the result. It returns nil for any other boot.
+// statusCheck makes sure that a running guest is monitored, and returns its latest instance status check. It returns
+// nil if the guest does not run.
 func (a *Agent) statusCheck(want *agentpb.Boot, status *agentpb.BootStatus) *agentpb.StatusCheck {
 	if status.Phase != boot.PhaseRunning {
 		a.checks.Forget(status.InstanceId)
@@ -39,8 +42,9 @@ func (a *Agent) statusCheck(want *agentpb.Boot, status *agentpb.BootStatus) *age
 	})
 }
 
-// lastBoot returns when a guest last started or rebooted on this host, or zero. A guest that continues from a migration
-// or from saved memory has not started: it already has its addresses, and on a LAN it may have no reason to send anything.
+// lastBoot returns when a guest's operating system last started or rebooted on this host, or zero. Resuming after a
+// migration or from saved memory does not count. Such a guest already has its addresses, and on a LAN it may have no
+// reason to send anything.
 func lastBoot(status *agentpb.BootStatus) time.Time {
 	continues := slices.ContainsFunc(status.Steps, func(s *agentpb.Step) bool {
 		return s.Name == boot.StepArrived || s.Name == boot.StepRestored
@@ -59,12 +63,13 @@ func lastBoot(status *agentpb.BootStatus) time.Time {
 	return time.Unix(0, latest)
 }
 
-// pace returns the share of the time in which a guest can run. A guest is not to blame for the rest.
+// runnableFraction returns the fraction of time, from 0 to 1, in which the host lets a guest run. Status checks do not
+// count the remaining time against an unresponsive guest.
 func (a *Agent) pace(b *agentpb.Boot) float64 {
 	switch {
-	case b.To != nil: // a migration slows down a guest that changes its memory too fast
+	case b.To != nil: // a live migration throttles a guest that changes its memory too fast
 		return 0
-	case a.status.hypervisorUp() == 0: // a pause or a reboot would go unnoticed
+	case a.status.hypervisorUp() == 0: // without the hypervisor, a pause or a reboot would go unnoticed
 		return 0
 	case a.exec.Paused(b.InstanceId), a.reports.memoryPressure():
 		return 0
@@ -77,8 +82,8 @@ func (a *Agent) pace(b *agentpb.Boot) float64 {
 	return served
 }
 
-// served returns the share of the CPU time that a guest has recently received, of the time that it wanted. Wanting less
-// than one CPU counts as wanting one, because the waits of an idle guest are no sign of starvation.
+// receivedFraction returns the CPU time that a guest has recently received, as a fraction of the time that it wanted. A
+// demand below one CPU is rounded up to one, because an idle guest's short waits are no sign of starvation.
 func (h *loadHistory) served(instance string) float64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()

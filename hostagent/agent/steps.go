@@ -13,30 +13,32 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// stepCloudInit is the step at which the guest's console showed that cloud-init has finished.
+// stepCloudInit is the name of the event that is recorded when a guest's console shows that cloud-init has finished.
 const stepCloudInit = "cloud-init-finished"
 
-// steps records the events of a boot's timeline that the guest itself triggers: a DHCP lease, a metadata token, a read
-// of its user data, and the end of cloud-init.
+// guestSteps records the events during a boot that the guest itself triggers: a DHCP lease, a metadata token, a read of
+// its user data, and the end of cloud-init. They are added to the steps in the boot's status.
 type steps struct {
 	agent *Agent
 	mu    sync.Mutex
 	seen  map[string][]*agentpb.Step // by instance and epoch
-	logs  map[string]time.Time       // when consoles were last written to, by instance
+	logs  map[string]time.Time       // each console log's modification time at the last check, by instance
 }
 
 func stepKey(instance string, epoch int64) string { return fmt.Sprintf("%s/%d", instance, epoch) }
 
-// mark adds a step, unless the boot has it.
+// record adds a step to a boot, unless the boot already has a step with that name.
 func (s *steps) mark(instance string, epoch int64, name string, at time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	key := stepKey(instance, epoch)
 	for _, st := range s.seen[key] {
 		if st.Name == name {
 			return
 		}
 	}
+
 	s.seen[key] = append(s.seen[key], &agentpb.Step{Name: name, AtUnixNano: at.UnixNano()})
 	s.agent.boots.Hint(instance)
 }
@@ -55,12 +57,13 @@ func (s *steps) forget(instance string) {
 	maps.DeleteFunc(s.seen, func(key string, _ []*agentpb.Step) bool { return strings.HasPrefix(key, instance+"/") })
 }
 
-// more reports whether a console's log was written to since the last time that this was called.
+// consoleChanged reports whether an instance's console log was written to since the previous call.
 func (s *steps) more(instance string) bool {
 	changed := s.agent.lastSaid(instance)
 	if changed.IsZero() {
 		return false
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.logs[instance].Equal(changed) {
@@ -79,21 +82,24 @@ func (s *steps) has(instance string, epoch int64, name string) bool {
 	return false
 }
 
-// finished is cloud-init's last line: "Cloud-init v. 22.4.2 finished at Sat, 21 Nov 2026
-// 01:22:21 +0000. Datasource DataSourceEc2Local.  Up 120.21 seconds".
+// cloudInitFinished matches cloud-init's last line: "Cloud-init v. 22.4.2 finished at Sat, 21 Nov 2026 01:22:21 +0000.
+// Datasource DataSourceEc2Local.  Up 120.21 seconds".
 var finished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4})\.`)
 
-// console checks a running guest's console for cloud-init's last line, and for a firmware message that it found nothing
-// to boot. The checks become less frequent as the guest runs longer, because many guests never print either.
+// checkConsole checks a running guest's console for cloud-init's last line, a CD's prompt for a key, and a firmware
+// message that there is nothing to boot. It returns the delay before the next check. The delay grows as the guest runs
+// longer, because many guests print none of these.
 func (a *Agent) console(ctx context.Context, instance string) (time.Duration, error) {
 	b := a.set.Boot(instance)
 	if b == nil || a.reports.phase(instance, b.Epoch) != boot.PhaseRunning {
 		return 0, nil
 	}
+
 	if !a.steps.has(instance, b.Epoch, stepCloudInit) {
 		a.lookForCloudInit(b)
 	}
 	prompt := a.answerCDPrompt(ctx, b)
+
 	if a.lookAtFirmware(b) {
 		return 2 * time.Second, nil
 	}
@@ -109,10 +115,12 @@ func (a *Agent) lookForCloudInit(b *agentpb.Boot) {
 	if !a.steps.more(b.InstanceId) {
 		return
 	}
+
 	out, last, err := a.consoleOutput(b.InstanceId)
 	if err != nil || last.UnixNano() < b.AcceptedUnixNano {
 		return
 	}
+
 	all := finished.FindAllSubmatch(out, -1)
 	if len(all) == 0 {
 		return

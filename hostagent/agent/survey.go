@@ -16,13 +16,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The limits of a survey's lists from the kernel's log.
+// A survey returns at most maxSurveyLines lines of each kind from the kernel's log, each cut to maxSurveyLineLength.
 const (
 	maxSurveyLines = 10
 	maxSurveyLine  = 500
 )
 
-// survey answers a self-test.
+// survey reports the host's hardware models, software versions and recent problems in the kernel's log, for Mica's
+// self-test.
 func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) {
 	if a.cfg.Diagnose == nil {
 		return nil, errors.New("a simulated host has no kernel")
@@ -36,7 +37,8 @@ func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) 
 	if h, ok := a.cfg.Hypervisor.(interface {
 		Versions(context.Context) (string, error)
 	}); ok {
-		out.Hypervisor, _ = h.Versions(ctx) // the checks say what is wrong with libvirt
+		// The error is ignored, because the checks of `mica doctor` report problems with libvirt.
+		out.Hypervisor, _ = h.Versions(ctx)
 	}
 
 	events, err := kernellog.ReadContext(ctx, time.Now().Add(-time.Duration(in.PeriodMs)*time.Millisecond))
@@ -47,7 +49,9 @@ func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) 
 	return proto.Marshal(out)
 }
 
-// sortEvents returns the denials that can concern some instances, and the faults of disks and network cards.
+// classifyEvents divides kernel log events into two lists: the access denials of a security module (AppArmor or
+// SELinux), and the faults of disks and network cards. It omits denials that belong to guests other than the given
+// instances.
 func sortEvents(events []kernellog.Event, instances []string) (denials, faults []string) {
 	for _, e := range events {
 		line := guestexec.Printable(e.Line, maxSurveyLine)

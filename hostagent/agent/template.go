@@ -30,20 +30,21 @@ const (
 )
 
 const (
-	templateLimit = 10 * time.Minute // for a template's guest to boot
-	templatePause = time.Hour        // before a failed template is booted again
+	templateLimit = 10 * time.Minute // how long a template's guest may take to boot
+	templatePause = time.Hour        // the delay before a failed template is booted again
 )
 
 var errNoAgent = errors.New("the image lacks the fast launch agent (mica-fast-launch.service); images built by `mica image build debian` include it")
 
-// templates boots and saves the guests from which fast launches resume, one at a time. A template is a volume that
-// belongs to no instance, with a file of saved memory. Its folder, which contains the console log, is created first and
-// removed last.
+// templates prepares the templates for fast launch, one at a time. It boots a guest from an image and saves it, so that
+// new instances can resume from that state instead of booting. A template consists of a volume that belongs to no
+// instance, and a file of saved memory. Its folder, which contains the console log, is created first and removed last,
+// so that leftovers can be found.
 type templates struct {
 	a      *Agent
 	dir    string
 	loop   *loop.Loop[string]
-	failed map[string]time.Time // used only by the loop's single worker
+	failed map[string]time.Time // when each template last failed; used only by the loop's single worker
 }
 
 func newTemplates(a *Agent) *templates {
@@ -65,14 +66,14 @@ func (t *templates) keys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// volume returns the ID of a template's disk. Hosts that share storage each have their own disk, because their
-// processors may differ.
+// volumeID returns the ID of a template's disk. It depends on the host, because hosts that share storage may have
+// different processors and each needs its own template.
 func (t *templates) volume(id string) string {
 	return ids.Volume + "-" + fmt.Sprintf("%x", sha256.Sum256([]byte(t.a.cfg.HostID+id)))[:17]
 }
 
-// ready reports whether a template is saved, and has the virtual hardware that the guest of b would get on this host
-// now.
+// ready reports whether a template is saved, and was saved with the same virtual hardware that the guest b would get on
+// this host now. Saved memory cannot be resumed on different hardware.
 func (t *templates) ready(id string, b *agentpb.Boot) bool {
 	has, _ := t.a.cfg.Images.HasMemory(t.volume(id), id)
 	key, _ := os.ReadFile(t.keyFile(id))
@@ -81,6 +82,7 @@ func (t *templates) ready(id string, b *agentpb.Boot) bool {
 
 func (t *templates) keyFile(id string) string { return filepath.Join(t.dir, id, "hardware") }
 
+// hardwareKey returns a fingerprint of the virtual hardware that the guest b would get on this host.
 func (t *templates) key(b *agentpb.Boot) string {
 	return boot.HardwareKey(t.a.cfg.Hypervisor, t.a.cfg.Accel, b.GetHardware())
 }
@@ -97,6 +99,7 @@ func (t *templates) clone(want *agentpb.Volume) {
 	}
 }
 
+// reconcile creates or removes a template to match its assignment, and reports its status.
 func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 	want, status := t.a.set.Item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
 	switch {
@@ -118,6 +121,7 @@ func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 			t.failed[id], status.Failure = time.Now(), failure.Error()
 		}
 	}
+
 	if err := t.endGuest(ctx, id); err != nil {
 		return 0, err
 	}
@@ -125,14 +129,15 @@ func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 	return 0, nil
 }
 
-// make boots and saves a template. failure is a problem with the image, and is shown to its user. err is a problem with
-// this host.
+// create boots and saves a template. failure is a problem with the image, and is shown to its user. err is a problem
+// with this host.
 func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, err error) {
 	id, cfg, port := want.Id, &t.a.cfg, localVolumes{t.a}
 	b, root := proto.CloneOf(want.Guest), proto.CloneOf(want.Root)
 	root.Id = t.volume(id)
 	b.InstanceId, b.Epoch, b.RootVolume, b.Memory = id, 1, root.Id, id
-	if err := t.remove(ctx, id); err != nil { // left by a process that died
+
+	if err := t.remove(ctx, id); err != nil { // an earlier agent process may have left an incomplete template
 		return nil, err
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Join(t.dir, id), 0o711), port.origin(ctx, root)); err != nil {
@@ -141,6 +146,7 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	if err := os.WriteFile(t.keyFile(id), []byte(t.key(b)), 0o600); err != nil {
 		return nil, err
 	}
+
 	disk, err := port.disk(ctx, root)
 	if err != nil {
 		return nil, err
@@ -154,12 +160,16 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	if spec.UEFI, err = port.UEFI(ctx, b); err != nil {
 		return nil, err
 	}
+
+	// A guest is always created paused, so it has to be resumed.
 	if err := cfg.Hypervisor.Start(ctx, boot.WithHardware(spec, b.Hardware)); err != nil {
 		return nil, err
 	}
 	if err := cfg.Hypervisor.Signal(ctx, id, 1, hypervisor.Resume); err != nil {
 		return nil, err
 	}
+
+	// Wait until the guest prints that it is ready to be saved.
 	for began := time.Now(); ; {
 		said, _ := os.ReadFile(spec.ConsoleLog)
 		if ready, failure := booted(said, time.Since(began)); ready {
@@ -176,7 +186,7 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	}
 }
 
-// booted determines from a template's console output whether its guest is ready to be saved, or will never be ready.
+// checkTemplateConsole determines from a template's console output whether its guest is ready to be saved, or will never be ready.
 func booted(said []byte, after time.Duration) (ready bool, failure error) {
 	has := func(words string) bool { return bytes.Contains(said, []byte(words)) }
 	switch {
@@ -191,6 +201,7 @@ func booted(said []byte, after time.Duration) (ready bool, failure error) {
 	return false, nil
 }
 
+// endGuest kills a template's guest, if it has one, and removes it from the hypervisor.
 func (t *templates) endGuest(ctx context.Context, id string) error {
 	for _, s := range []hypervisor.Signal{hypervisor.Destroy, hypervisor.Forget} {
 		if err := t.a.cfg.Hypervisor.Signal(ctx, id, 1, s); err != nil && !errors.Is(err, hypervisor.ErrNoGuest) {

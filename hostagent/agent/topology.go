@@ -6,8 +6,8 @@ import (
 )
 
 // addTopology adds the host's NUMA nodes to a Hello, and subtracts the dedicated cores and huge pages from its shared
-// capacity. The host subtracts them itself, so that a server of the previous release does not give the same CPUs and
-// memory to other guests.
+// capacity. The host does the subtraction because older servers do not know about them, and would give the same CPUs
+// and memory to other guests.
 func addTopology(hello *agentpb.Hello, host topology.Host) {
 	hello.CoresProblem = host.Problem()
 	hello.MemoryMib = max(hello.MemoryMib-int64(host.HugeMiB()), 0)
@@ -15,6 +15,7 @@ func addTopology(hello *agentpb.Hello, host topology.Host) {
 		hello.Vcpus = int32(len(host.Shared(nil)))
 		hello.Features = append(hello.Features, "dedicated-cores")
 	}
+
 	for _, n := range host.Nodes {
 		node := &agentpb.NUMANode{Id: int32(n.ID), Cpus: n.CPUs().String()}
 		for _, core := range host.DedicatedCores(n) {

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// readTPM returns the current state of the TPM that is stored with a volume, or nil.
+// readTPM returns the current state of the virtual TPM that is stored with a root volume, or nil. The state contains
+// the guest's secrets, such as disk encryption keys.
 func (a *Agent) readTPM(volume string) ([]byte, error) {
 	want := a.set.Volume(volume)
 	tpms, ok := a.cfg.Hypervisor.(hypervisor.TPMReader)
@@ -30,7 +31,9 @@ func (a *Agent) readTPM(volume string) ([]byte, error) {
 	return tpms.TPMState(instance, path)
 }
 
-// tpmForDetach answers ReadTPM. If the volume's own file is missing too, the lack of a TPM's state proves nothing.
+// tpmForDetach returns the TPM state of a root volume that is being detached, so that the servers can keep it. If there
+// is no state, it checks that the volume's file exists. Otherwise unavailable storage would look like a guest without
+// TPM state.
 func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error) {
 	state, err := a.readTPM(volume)
 	if want := a.set.Volume(volume); err == nil && state == nil && want.GetExists() && a.cfg.Images != nil {
@@ -39,8 +42,8 @@ func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error)
 	return state, err
 }
 
-// inheritTPM gives a root volume its instance's TPM state. It uses the state that the servers have kept. Otherwise, if
-// the volume has no TPM state yet, it uses the state of the volume that this volume replaces.
+// inheritTPM gives a root volume its instance's TPM state. It prefers the state that the servers sent in the
+// assignment. Otherwise, if the volume has no TPM state yet, it copies the state from the root volume that it replaces.
 func (a *Agent) inheritTPM(want *agentpb.Volume) error {
 	if want.GetIncoming() || (want.GetReplaces() == "" && len(want.GetTpm()) == 0) {
 		return nil

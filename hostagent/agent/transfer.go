@@ -50,7 +50,7 @@ func (t *transfers) keys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// works reports whether a transfer is still writing any of the given snapshots.
+// writesAny reports whether a transfer is still writing any of the given snapshots.
 func (t *transfers) works(snapshots []string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -66,22 +66,25 @@ func (t *transfers) set(id string, busy bool) {
 	}
 }
 
-// do imports or exports one disk.
+// reconcile imports or exports one disk, and reports the result.
 func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 	item := t.a.set.Item(key)
 	if item == nil {
 		t.a.reports.forgetSnapshots(t.a.snapshots.assigned)
 		return 0, nil
 	}
+
 	_, id, _ := strings.Cut(key, "/")
 	if t.a.reports.snapshotState(id) != agentpb.SnapshotStatus_PENDING {
 		return 0, nil
 	}
+
 	t.set(id, true)
 	defer t.set(id, false)
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	go t.whileWanted(ctx, key, end)
+
 	status := &agentpb.SnapshotStatus{Id: id}
 	var err error
 	if x := item.GetExport(); x != nil {
@@ -89,8 +92,9 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 	} else {
 		err = t.bring(ctx, item.GetSnapshot(), status)
 	}
+
 	switch {
-	case context.Cause(ctx) != nil: // it was canceled, or the agent is stopping and will redo it
+	case context.Cause(ctx) != nil: // the transfer was canceled, or the agent is stopping and will repeat it after its restart
 		return 0, nil
 	case errors.Is(err, boot.ErrNotYet):
 		return time.Second, nil
@@ -107,6 +111,7 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 	return 0, nil
 }
 
+// cancelWhenUnassigned calls end as soon as the assignment with the given key is gone.
 func (t *transfers) whileWanted(ctx context.Context, key string, end context.CancelCauseFunc) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
@@ -120,7 +125,7 @@ func (t *transfers) whileWanted(ctx context.Context, key string, end context.Can
 	end(snapshot.ErrUnwanted)
 }
 
-// explain formats an error with EC2's prefix ClientError or ServerError, according to its cause.
+// transferErrorMessage formats an error with EC2's prefix ClientError or ServerError, according to its cause.
 func explain(err error) string {
 	var refused *imagestore.RefusedError
 	switch {
@@ -145,28 +150,31 @@ func (t *transfers) reportProgress(of *agentpb.SnapshotStatus, stage string, per
 	})
 }
 
-// bring imports a disk image file as a snapshot, and records the disk's properties in status.
+// importDisk imports a disk image file as a snapshot, and records the disk's properties in status.
 func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *agentpb.SnapshotStatus) error {
 	maker, images := t.a.snapshots.maker, t.a.cfg.Images
 	if maker == nil || images == nil {
 		return t.simulateImport(ctx, want.Import, status)
 	}
+
 	key, err := t.a.lineKey(ctx, want.Id, want.Key)
 	if err != nil {
 		return err
 	}
 	if done, err := maker.Made(ctx, want.Id, key); err != nil {
 		return err
-	} else if done != nil { // already complete, but the servers were not told
+	} else if done != nil { // the snapshot is already complete, but the servers have not received the result
 		status.SizeGib, status.Stored = done.Size>>30, done.Stored
 		return t.describeAgain(ctx, want.Import, status)
 	}
+
 	path, size, drop, err := t.disk(ctx, want.Import, status)
 	if err != nil {
 		return err
 	}
 	defer drop()
 	status.SizeGib = (size + 1<<30 - 1) >> 30
+
 	t.a.snapshots.moves.RLock()
 	defer t.a.snapshots.moves.RUnlock()
 	t.reportProgress(status, "converting", 50)
@@ -174,8 +182,8 @@ func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *a
 	return err
 }
 
-// disk returns the qcow2 file of a disk to import, and the disk's virtual size. The caller must call drop when it no
-// longer needs the file.
+// fetchDisk returns the qcow2 file of a disk to import, and the disk's virtual size. The caller must call drop when it
+// no longer needs the file.
 func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) (path string, size int64, drop func(), err error) {
 	if from.Digest != "" {
 		path, err = t.image(ctx, from.Digest)
@@ -185,6 +193,7 @@ func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agen
 		info, err := t.a.cfg.Images.Get(from.Digest)
 		return path, info.VirtualSize, func() {}, err
 	}
+
 	disk, err := t.examineDisk(ctx, t.a.cfg.Images, from, status)
 	if err != nil {
 		return "", 0, nil, err
@@ -192,7 +201,7 @@ func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agen
 	return disk.Path, disk.VirtualSize, disk.Close, nil
 }
 
-// image returns the file of an image that the servers have.
+// imageFile returns the path of an image, and downloads the image from the servers if this host lacks it.
 func (t *transfers) image(ctx context.Context, digest string) (string, error) {
 	info, err := t.a.cfg.Images.Get(digest)
 	if errors.Is(err, imagestore.ErrNotFound) && t.a.cfg.FetchImage != nil {
@@ -204,11 +213,11 @@ func (t *transfers) image(ctx context.Context, digest string) (string, error) {
 	return info.Path, err
 }
 
-// counted is a reader that stops when its context ends, reports its progress, and records its read error.
+// progressReader is a reader that stops when its context ends, reports its progress, and records its read error.
 type counted struct {
 	ctx context.Context
 	r   io.Reader
-	n   int64
+	n   int64 // the number of bytes read so far
 	at  func(n int64)
 	err error
 }

@@ -14,7 +14,8 @@ import (
 )
 
 var (
-	// errInterrupted means that a server or its store went away. The transfer starts again after interruptedPause.
+	// errInterrupted means that a server or its object store became unavailable. The transfer starts again after
+	// interruptedPause.
 	errInterrupted = errors.New("the transfer was interrupted")
 	// errBucket means that the bucket, its policies or its quota do not allow the transfer.
 	errBucket = errors.New("the bucket refused the request")
@@ -22,7 +23,8 @@ var (
 
 const interruptedPause = 15 * time.Second
 
-// bucketError translates an error of ReadObject or WriteObject.
+// bucketError converts a gRPC error from ReadObject or WriteObject to errInterrupted or errBucket, where one of them
+// applies.
 func bucketError(err error) error {
 	switch s := status.Convert(err); {
 	case errors.Is(err, errNoServer), s.Code() == codes.Unavailable, s.Code() == codes.Canceled:
@@ -33,16 +35,19 @@ func bucketError(err error) error {
 	return err
 }
 
-// readFromServer opens the S3 object of an import. The stream ends with ctx.
+// readFromServer opens the S3 object that an import reads, as a stream from the server, and returns its size. The
+// stream ends with ctx.
 func (t *transfers) readFromServer(ctx context.Context, snapshot string) (io.ReadCloser, int64, error) {
 	client, err := t.a.bulkClient()
 	if err != nil {
 		return nil, 0, bucketError(err)
 	}
+
 	stream, err := client.ReadObject(ctx, &agentpb.ObjectData{HostId: t.a.cfg.HostID, Task: snapshot})
 	if err != nil {
 		return nil, 0, bucketError(err)
 	}
+
 	recv := func() (*agentpb.ObjectData, error) {
 		next, err := stream.Recv()
 		return next, bucketError(err)
@@ -54,7 +59,7 @@ func (t *transfers) readFromServer(ctx context.Context, snapshot string) (io.Rea
 	return io.NopCloser(&agentpb.ObjectReader{Recv: recv, Missing: first.Size}), first.Size, nil
 }
 
-// writeToServer stores the S3 object of an export.
+// writeToServer uploads an export's file to the server, which stores it as an S3 object.
 func (t *transfers) writeToServer(ctx context.Context, task string, file io.Reader, size int64) error {
 	client, err := t.a.bulkClient()
 	if err != nil {
@@ -64,8 +69,9 @@ func (t *transfers) writeToServer(ctx context.Context, task string, file io.Read
 	if err != nil {
 		return bucketError(err)
 	}
+
 	err = agentpb.SendObject(stream.Send, &agentpb.ObjectData{HostId: t.a.cfg.HostID, Task: task, Size: size}, file)
-	if err == nil || errors.Is(err, io.EOF) { // the server has ended the stream, and its reply says why
+	if err == nil || errors.Is(err, io.EOF) { // io.EOF means that the server has ended the stream, and its reply has the reason
 		_, err = stream.CloseAndRecv()
 	}
 	return bucketError(err)

@@ -12,28 +12,32 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// export writes a disk into a bucket.
+// export converts a snapshot or an image to the requested disk format, and writes it into a bucket.
 func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *agentpb.SnapshotStatus) error {
 	if t.a.snapshots.maker == nil || t.a.cfg.Images == nil {
 		return nil // a simulated host has no disks
 	}
+
 	t.reportProgress(status, "converting", 0)
 	file, err := t.converted(ctx, want, status)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = file.Close() }()
+
 	status.Bytes = file.Size
 	from := &counted{ctx: ctx, r: file, at: func(n int64) { t.reportProgress(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
 	if want.ToServer {
 		return t.writeToServer(ctx, want.Id, from, file.Size)
 	}
+
 	to, err := repository.ObjectsAt(want.Place)
 	if err != nil {
 		return err
 	}
 	err = to.WriteObject(ctx, want.Object, from, file.Size)
-	if context.Cause(ctx) != nil && t.a.set.Item("export/"+want.Id) == nil { // it was cancelled
+	// The export was canceled, so remove what was written.
+	if context.Cause(ctx) != nil && t.a.set.Item("export/"+want.Id) == nil {
 		return to.DeleteObject(context.WithoutCancel(ctx), want.Object)
 	}
 	if err != nil {
@@ -42,7 +46,7 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	return nil
 }
 
-// converted creates the file to export, in the requested format.
+// convert creates the file to export, in the requested format.
 func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status *agentpb.SnapshotStatus) (*imagestore.Exported, error) {
 	images, format := t.a.cfg.Images, imagestore.Format(want.Format)
 	if want.Digest != "" {
@@ -52,6 +56,7 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 		}
 		return images.Export(ctx, path, imagestore.FormatQcow2, format)
 	}
+
 	key, err := t.a.lineKey(ctx, want.Snapshot, want.Key)
 	if err != nil {
 		return nil, err
@@ -68,6 +73,7 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 	if err != nil {
 		return nil, err
 	}
+
 	shown := &watched{Disk: disk, at: func(off int64) { t.reportProgress(status, "converting", int(off*49/max(disk.Size(), 1))) }}
 	url, stop, err := t.show(ctx, want.Snapshot, shown)
 	if err != nil {
@@ -77,7 +83,7 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 	return images.Export(ctx, url, imagestore.FormatRaw, format)
 }
 
-// show serves a disk over NBD for qemu-img to read, until stop is called.
+// serveNBD serves a disk as a network block device (NBD) on a Unix socket, for qemu-img to read, until stop is called.
 func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (url string, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-export-")
 	if err != nil {
@@ -89,6 +95,7 @@ func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (ur
 		_ = os.RemoveAll(dir)
 		return "", nil, err
 	}
+
 	serving, end := context.WithCancel(ctx)
 	server, ended := &blocks.Server{Log: t.a.cfg.Log, Open: func(context.Context, string) (blocks.Disk, error) { return disk, nil }}, make(chan error, 1)
 	go func() { ended <- server.Run(serving, l) }()
@@ -99,7 +106,7 @@ func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (ur
 	}, nil
 }
 
-// watched is a disk that reports the offset of each read.
+// progressDisk is a disk that reports the offset of each read.
 type watched struct {
 	*repository.Disk
 	at func(off int64)

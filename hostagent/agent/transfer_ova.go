@@ -9,21 +9,23 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// An OVA's disks become one snapshot each. The servers learn how many there are from the root disk's import, and then assign
-// the others. Each of those imports can read the whole archive again, so the files in between are only a cache.
+// An OVA is an archive of a virtual machine, and each of its disks becomes one snapshot. The servers learn the number
+// of disks from the import of the root disk, and then assign an import for each other disk. The disks that were
+// unpacked with the root disk are cached for those imports. If the cache is lost, an import reads the whole archive
+// again.
 
-// spareDisks are the unpacked disks of OVAs that wait for their own imports.
+// ovaDiskCache holds the unpacked disks of OVAs until their own imports take them.
 type spareDisks struct {
 	mu    sync.Mutex
 	files map[spareKey]*imagestore.Disk
 }
 
 type spareKey struct {
-	root string // the snapshot of the root disk
-	disk int32  // from 1
+	root string // the ID of the root disk's snapshot
+	disk int32  // the disk's position in the OVA; the root disk is 0
 }
 
-// put takes over the disks after an OVA's root.
+// put caches the disks that follow an OVA's root disk, and becomes responsible for closing them.
 func (s *spareDisks) put(root string, disks []*imagestore.Disk) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -39,7 +41,7 @@ func (s *spareDisks) put(root string, disks []*imagestore.Disk) {
 	}
 }
 
-// take hands a disk to the caller, who closes it. It returns nil if the disk is not here.
+// take removes a disk from the cache and returns it, or returns nil. The caller must close the disk.
 func (s *spareDisks) take(key spareKey) *imagestore.Disk {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -48,18 +50,20 @@ func (s *spareDisks) take(key spareKey) *imagestore.Disk {
 	return d
 }
 
-// dropSpareDisks deletes the disks that no assigned import can need.
+// pruneOVACache deletes the cached disks that no assigned import can need.
 func (t *transfers) dropSpareDisks() {
 	t.spare.mu.Lock()
 	defer t.spare.mu.Unlock()
 	if len(t.spare.files) == 0 {
 		return
 	}
+
 	wanted := map[spareKey]bool{}
 	t.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		s := i.GetSnapshot()
 		wanted[spareKey{root: s.GetId()}], wanted[spareKey{s.GetImport().GetRoot(), s.GetImport().GetDisk()}] = true, true
 	})
+
 	for key, d := range t.spare.files {
 		if !wanted[key] && !wanted[spareKey{root: key.root}] {
 			d.Close()
@@ -68,17 +72,20 @@ func (t *transfers) dropSpareDisks() {
 	}
 }
 
-// examineDisk is like examine, for one disk of the file. The caller closes the disk.
+// examineDisk returns the validated disk that an import asks for, from the cache or by reading the import's file. It
+// caches the other disks of an OVA. The caller must close the disk.
 func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
 	key := spareKey{from.Root, from.Disk}
 	if d := t.spare.take(key); d != nil {
 		status.Bytes = d.FileSize
 		return d, nil
 	}
+
 	root, err := t.examine(ctx, images, from, status)
 	if err != nil {
 		return nil, err
 	}
+
 	data := root.Data
 	root.Data = nil
 	if from.Disk == 0 {
@@ -90,6 +97,7 @@ func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, f
 		}
 		return root, nil
 	}
+
 	root.Close()
 	t.spare.put(from.Root, data)
 	d := t.spare.take(key)

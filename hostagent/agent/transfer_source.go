@@ -16,11 +16,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// checksumListLimit is how long a site may take to send its list of checksums.
+// checksumListTimeout is how long a web site may take to send its list of checksums.
 const checksumListLimit = time.Minute
 
-// simulateImport is the import of a simulated host, which keeps no disk. It reads the file only if the user expects it to be
-// verified, so that scripts with invented URLs still work in a simulated cloud.
+// simulateImport performs an import on a simulated host, which keeps no disk. It reads the file only if it was uploaded
+// or has a checksum to verify, so that scripts with invented URLs still work in a simulated cloud.
 func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) error {
 	status.SizeGib, status.Iso = 1, from.Format == string(imagestore.FormatISO)
 	if t.a.cfg.Scratch == nil || cmp.Or(from.Checksum, from.ChecksumList, from.Upload) == "" {
@@ -35,18 +35,20 @@ func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, st
 	return nil
 }
 
-// examine reads the file of an import into a store, and validates it. The caller closes the disk.
+// examine downloads an import's file into an image store, and validates it. The caller must close the disk.
 func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
 	t.reportProgress(status, "pending", 0)
 	digest, err := t.checksum(ctx, from)
 	if err != nil {
 		return nil, err
 	}
+
 	file, length, err := t.source(ctx, status.Id, from, digest != "")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = file.Close() }()
+
 	status.Bytes = max(length, 0)
 	read := &counted{ctx: ctx, r: file, at: func(n int64) {
 		if length > 0 {
@@ -56,6 +58,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	if digest != "" {
 		read.r = digest.Verify(file)
 	}
+
 	disk, err := images.Examine(ctx, read, imagestore.Options{
 		Format: imagestore.Format(from.Format), Size: max(length, 0), Bootable: from.Bootable, AllDisks: from.AllDisks || from.Disk > 0,
 	})
@@ -67,6 +70,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	case err != nil:
 		return nil, err
 	}
+
 	status.Bytes, status.BootMode, status.Checksum, status.Iso = read.n, disk.BootMode, string(digest), disk.ISO
 	return disk, nil
 }
@@ -76,6 +80,7 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 	if from.Checksum != "" || from.ChecksumList == "" {
 		return download.Digest(from.Checksum), nil
 	}
+
 	getter, err := t.getter(from)
 	if err != nil {
 		return "", err
@@ -84,6 +89,7 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 	if err != nil {
 		return "", fmt.Errorf("%w: downloading its checksums failed: %w", errSource, err)
 	}
+
 	digest, err := catalog.Source{URL: from.Url, Checksums: from.ChecksumList}.Digest(list)
 	if err != nil {
 		return "", fmt.Errorf("%w: %w", errSource, err)
@@ -91,8 +97,8 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 	return digest, nil
 }
 
-// source opens the file that contains a disk. Its length is -1 if unknown. A file that is verified may come from a
-// mirror without TLS.
+// openSource opens the file to import, and returns its length, or -1 if that is unknown. If the file is verified by a
+// checksum, it may come from a mirror without TLS.
 func (t *transfers) source(ctx context.Context, id string, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
 	switch {
 	case from.Upload != "" && t.a.cfg.OpenUpload == nil:
@@ -108,6 +114,7 @@ func (t *transfers) source(ctx context.Context, id string, from *agentpb.Import,
 	case from.Url == "":
 		return openObject(ctx, from)
 	}
+
 	getter, err := t.getter(from)
 	if err != nil {
 		return nil, 0, err
@@ -135,7 +142,8 @@ func openObject(ctx context.Context, from *agentpb.Import) (file io.ReadCloser, 
 	return file, length, err
 }
 
-// getter returns a Getter that reaches only the internet and the networks that the operator allows for imports.
+// downloader returns an HTTP client that can reach only the internet and the private networks that the operator allows
+// for imports.
 func (t *transfers) getter(from *agentpb.Import) (*download.Getter, error) {
 	var reach []netip.Prefix
 	for _, s := range from.Reach {

@@ -5,8 +5,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// runs reports whether a boot has run on this host and has not ended. Such a boot is kept if no server assigns it. An
-// unassigned boot that has not run yet is abandoned, and one that has ended is cleaned up.
+// isRunning reports whether a boot (one run of an instance) has started on this host and has not ended. If the servers
+// stop assigning such a boot, its guest is kept running, because they may only have lost their state. An unassigned
+// boot that has not started yet is abandoned, and an ended boot is cleaned up.
 func (a *Agent) runs(b *agentpb.Boot) bool {
 	if p := a.reports.phase(b.InstanceId, b.Epoch); p >= boot.PhaseEnded || b.From != nil {
 		return false
@@ -14,12 +15,13 @@ func (a *Agent) runs(b *agentpb.Boot) bool {
 	return a.exec.Runs(b.InstanceId, b.Epoch)
 }
 
-// keptGuests returns the guests on this host that no server assigns to it.
+// keptGuests lists the guests that this host keeps although no server assigns them, with their volumes.
 func (a *Agent) keptGuests() *agentpb.KeptGuests {
 	out := new(agentpb.KeptGuests)
 	if !a.set.KeepsSome() {
 		return out
 	}
+
 	a.set.Each("boot/", func(i *agentpb.Item) {
 		b := i.GetBoot()
 		if i.Kept {
@@ -35,7 +37,8 @@ func (a *Agent) keptGuests() *agentpb.KeptGuests {
 	return out
 }
 
-// endKept ends a kept guest. The loops do the rest, and forget it when nothing is left.
+// endKept marks an unassigned (kept) guest for destruction. The loops then destroy it, and forget it once its resources
+// are released.
 func (a *Agent) endKept(c *agentpb.EndKept) error {
 	b := a.set.KeptBoot(c.InstanceId)
 	if err := a.set.End(c.InstanceId, c.DeleteVolume); err != nil {
@@ -45,8 +48,9 @@ func (a *Agent) endKept(c *agentpb.EndKept) error {
 	return nil
 }
 
-// lookAfterKept reports the current status of a kept guest, and forgets a guest that was told to end and has been
-// released. A guest that ended by itself is kept, because its volume is on this host and it can still be adopted.
+// updateKept reports the current status of an unassigned (kept) guest, or forgets the guest if it was marked for
+// destruction and its resources are released. A guest that shut down by itself stays listed, because its volume is on
+// this host and the servers can still adopt it.
 func (a *Agent) lookAfterKept(want *agentpb.Boot, s *agentpb.BootStatus) error {
 	// If the root volume is being deleted, the guest is forgotten after that deletion.
 	if want != nil && s.Phase >= boot.PhaseReleased && !a.set.Volume(want.RootVolume).GetDeleted() {
@@ -56,6 +60,7 @@ func (a *Agent) lookAfterKept(want *agentpb.Boot, s *agentpb.BootStatus) error {
 	return nil
 }
 
+// forgetKept removes an unassigned guest from the saved assignments.
 func (a *Agent) forgetKept(instance string) error {
 	if err := a.set.Dismiss(instance); err != nil {
 		return err
@@ -65,8 +70,8 @@ func (a *Agent) forgetKept(instance string) error {
 	return nil
 }
 
-// keptGuestNeeds reports whether a kept guest has the volume with the given ID, or a volume that was created from the
-// snapshot with that ID.
+// keptGuestNeeds reports whether an unassigned (kept) guest has the volume with the given ID, or a volume that was
+// created from the snapshot with that ID.
 func (a *Agent) keptGuestNeeds(id string) (needs bool) {
 	a.set.Each("volume/", func(i *agentpb.Item) {
 		needs = needs || (i.Kept && (i.GetVolume().Id == id || i.GetVolume().Snapshot == id))

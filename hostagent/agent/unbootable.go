@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// unbootable tracks the running guests whose firmware has found nothing to boot. The information comes from their
-// console logs, so it is not saved.
+// unbootableGuests tracks the running guests whose firmware has found nothing to boot. The information is not saved,
+// because it can be read again from their console logs.
 type unbootable struct {
 	mu   sync.Mutex
 	seen map[string]seenConsole // by instance
@@ -25,7 +25,7 @@ type seenConsole struct {
 	why     string
 }
 
-// of returns the reason that a guest's firmware could not boot, or "".
+// reason returns why a guest's firmware could not boot, or "".
 func (u *unbootable) of(instance string, epoch int64) string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -35,21 +35,22 @@ func (u *unbootable) of(instance string, epoch int64) string {
 	return ""
 }
 
-// forget drops what is known of an instance.
+// forget drops the result for an instance.
 func (u *unbootable) forget(instance string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	delete(u.seen, instance)
 }
 
-// lookAtFirmware reads a running guest's console if it has changed since the last check, and reports whether the
+// checkUnbootable reads a running guest's console if it has changed since the last check, and reports whether the
 // guest's firmware has found nothing to boot.
 func (a *Agent) lookAtFirmware(b *agentpb.Boot) bool {
 	u, now := &a.unbootable, seenConsole{epoch: b.Epoch}
 	u.mu.Lock()
 	was := u.seen[b.InstanceId]
 	u.mu.Unlock()
-	// The log also contains earlier boots.
+
+	// Ignore a log that has not changed since this boot began, because it contains only earlier boots.
 	if said := a.lastSaid(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano {
 		if now.changed = said; was.epoch == now.epoch && was.changed.Equal(now.changed) {
 			return was.why != ""
@@ -59,18 +60,21 @@ func (a *Agent) lookAtFirmware(b *agentpb.Boot) bool {
 			now.why = nothingToStart(b, said)
 		}
 	}
+
 	u.mu.Lock()
 	if u.seen == nil {
 		u.seen = map[string]seenConsole{}
 	}
 	u.seen[b.InstanceId] = now
 	u.mu.Unlock()
+
 	if now.why != was.why {
 		a.boots.Hint(b.InstanceId)
 	}
 	return now.why != ""
 }
 
+// unbootableMessage builds the message for the instance's owner from the firmware's console output.
 func nothingToStart(b *agentpb.Boot, said string) string {
 	by := "a BIOS"
 	if slices.Contains(b.Firmware, firmware.UEFI) {

@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// BlockServer serves snapshots to guests. See blockserver.Client.
+// BlockServer serves the blocks of snapshots to QEMU over NBD (network block device) sockets. See blockserver.Client.
 type BlockServer interface {
 	Serve(ctx context.Context, d blockserver.Disk) (problem string, err error)
 	Drop(ctx context.Context, disk string) error
@@ -27,9 +27,9 @@ type BlockServer interface {
 	URL(disk string) string
 }
 
-// loading manages the volumes that are used while they are still loading from their snapshots. A guest reads the blocks
-// that the volume's file lacks from the block server, and the guest's QEMU copies them into the file. The file itself
-// records whether it is incomplete.
+// volumeLoader lets guests use volumes that are still loading from their snapshots. Such a volume's file is a qcow2
+// overlay. QEMU reads the blocks that the file lacks from the block server, and also copies them into the file in the
+// background. While the file is incomplete, its VolumeInfo.Source holds the block server's URL.
 type loading struct {
 	a    *Agent
 	loop *loop.Loop[string]
@@ -38,7 +38,7 @@ type loading struct {
 	seen map[string]loaded
 }
 
-// loaded is a volume's loading progress.
+// loadProgress is a volume's loading progress.
 type loaded struct {
 	percent int
 	problem string // an error in reading from the repository
@@ -53,13 +53,14 @@ func newLoading(a *Agent) *loading {
 	return l
 }
 
-// can reports whether this host supports using volumes while they load.
+// supported reports whether this host supports using volumes while they load.
 func (l *loading) can() bool {
 	_, is := l.a.cfg.Hypervisor.(hypervisor.Loader)
 	return is && l.a.cfg.Blocks != nil && l.a.cfg.Images != nil
 }
 
-// takes reports whether a volume that is created from a snapshot is used, or will be used, while it is still loading.
+// loadsLazily reports whether a volume that is created from a snapshot is used, or will be used, while it is still
+// loading.
 func (l *loading) takes(want *agentpb.Volume) bool {
 	if arrivesOnBase(want) {
 		return l.can()
@@ -67,7 +68,8 @@ func (l *loading) takes(want *agentpb.Volume) bool {
 	if !l.can() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id)) {
 		return l.can()
 	}
-	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may not know, as after a restore of their state
+	// The file may be incomplete although the servers do not know that, for example after a restore of their state.
+	have, err := l.a.cfg.Images.Volume(want.Id)
 	return err == nil && have.Source != ""
 }
 
@@ -84,13 +86,14 @@ func (l *loading) keys() iter.Seq[string] {
 	}
 }
 
-// make creates a volume's file as an empty overlay of its snapshot, or prepares an existing file that is still
+// createOverlay creates a volume's file as an empty overlay of its snapshot, or prepares an existing file that is still
 // incomplete.
 func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
 	switch {
-	case err == nil && (have.Source == "" || have.Loose) && want.Incoming: // the changes would be applied to other content
+	// A migration sends only changes, which must not be applied to this old content.
+	case err == nil && (have.Source == "" || have.Loose) && want.Incoming:
 		return &boot.Failure{Code: "Server.InternalError", Message: "this host still has an old file of volume " + want.Id}
 	case err == nil && have.Source == "":
 		return nil
@@ -101,12 +104,14 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	case want.Exists && !want.Incoming:
 		return noFile(want.Id, err)
 	}
+
 	if err := l.readable(ctx, want); err != nil {
 		return err
 	}
 	if err := l.serve(ctx, want); err != nil {
 		return err
 	}
+
 	passphrase, err := l.a.passphrase(ctx, want)
 	url := l.a.cfg.Blocks.URL(want.Id)
 	if err == nil && passphrase != "" {
@@ -120,8 +125,8 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	return err
 }
 
-// ready has the missing blocks of a volume's file served to the next process that opens the file. No guest may have the
-// file open, because QEMU's lock would refuse the change.
+// prepareOpen makes sure that the next process that opens an incomplete file can read its missing blocks. No guest may
+// have the file open, because QEMU's file lock would prevent changing it.
 func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
@@ -131,9 +136,13 @@ func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
 	case have.Loose && !want.Loading: // an older agent told the servers that loading is complete
 		return images.Settle(want.Id)
 	}
+
+	// Loose means that QEMU has copied all blocks and removed the source from the file, but the blocks may not be
+	// durable yet. Rejoin restores the source.
 	if err := l.serve(ctx, want); err != nil || !have.Loose {
 		return err
 	}
+
 	passphrase, err := l.a.passphrase(ctx, want)
 	if err == nil && passphrase != "" {
 		return images.Encrypted(string(passphrase)).Rejoin(ctx, want.Id)
@@ -143,7 +152,7 @@ func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
 	return err
 }
 
-// readable opens a snapshot, so that any problem with it is reported before a guest starts.
+// checkSnapshot opens a volume's snapshot, so that any problem with it is reported before a guest starts.
 func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
 	return l.a.snapshots.unusable(want, l.a.snapshots.readLine(ctx, want, func(line *repository.Line) error {
 		_, err := line.Manifest(ctx, want.Snapshot)
@@ -151,7 +160,8 @@ func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
 	}))
 }
 
-// serve has the block server serve a volume's snapshot, to its guest and to the programs of this host.
+// serve tells the block server to serve a volume's snapshot, on one socket for the guest's QEMU and on another for the
+// host's tools.
 func (l *loading) serve(ctx context.Context, want *agentpb.Volume) error {
 	r, err := l.a.snapshots.holding(ctx, want.SnapshotRepository)
 	if err != nil {
@@ -161,6 +171,7 @@ func (l *loading) serve(ctx context.Context, want *agentpb.Volume) error {
 	if err != nil {
 		return err
 	}
+
 	d := blockserver.Disk{Name: want.Id, Sockets: []string{l.a.cfg.Blocks.Socket(want.Id)}, Location: r.String(), Repository: r.ID, Snapshot: want.Snapshot, Key: key}
 	if want.InstanceId != "" {
 		socket, err := l.a.cfg.Hypervisor.(hypervisor.Loader).DiskSocket(ctx, want.InstanceId, want.Id)
@@ -169,6 +180,7 @@ func (l *loading) serve(ctx context.Context, want *agentpb.Volume) error {
 		}
 		d.Sockets, d.Open = append(d.Sockets, socket), []string{socket}
 	}
+
 	problem, err := l.a.cfg.Blocks.Serve(ctx, d)
 	if err != nil {
 		problem = err.Error()
@@ -185,7 +197,7 @@ func (l *loading) note(volume string, change func(*loaded)) {
 	l.seen[volume] = s
 }
 
-// backing returns the backing disk that a guest needs for a volume whose file is incomplete, or nil if the file is
+// backing returns the backing disk from which QEMU reads the blocks that a volume's file lacks, or nil if the file is
 // complete.
 func (l *loading) backing(ctx context.Context, want *agentpb.Volume) (*hypervisor.Disk, error) {
 	have, err := l.a.cfg.Images.Volume(want.Id)
@@ -210,7 +222,7 @@ func (l *loading) addProgress(s *agentpb.VolumeStatus, have imagestore.VolumeInf
 	}
 }
 
-// do advances the loading of one volume.
+// reconcile advances the loading of one volume.
 func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 	want := l.a.set.Volume(id)
 	have, err := l.a.cfg.Images.Volume(id)
@@ -219,12 +231,12 @@ func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 	} else if err != nil {
 		return 0, err
 	}
-	if l.a.awaitsTakeOver(id) { // the file is not this volume's
+	if l.a.awaitsTakeOver(id) { // the file is from before a failover, and another volume will take it over
 		return time.Second, nil
 	}
 
 	err = l.serve(ctx, want)
-	if want.Incoming { // the rest is loaded when the guest runs here
+	if want.Incoming { // the guest is still migrating here, and loading continues once it runs
 		return time.Second, err
 	}
 	if err == nil && (want.To != "" || want.Fetch || want.Cd) {
@@ -232,12 +244,14 @@ func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 	} else if err == nil {
 		err = l.pull(ctx, want)
 	}
+
 	if want.To == "" {
 		l.a.tellVolume(want, "")
 	}
 	return time.Second, err
 }
 
+// stopServing forgets a volume that is complete or gone, and tells the block server to stop serving it.
 func (l *loading) over(ctx context.Context, id string) error {
 	l.mu.Lock()
 	delete(l.seen, id)
@@ -245,8 +259,8 @@ func (l *loading) over(ctx context.Context, id string) error {
 	return l.a.cfg.Blocks.Drop(ctx, id)
 }
 
-// pull has the QEMU of a volume's running guest copy the missing blocks. Without a running guest, loading waits for the
-// next guest.
+// loadThroughGuest tells the QEMU of a volume's running guest to copy the missing blocks. Without a running guest,
+// loading waits for the next start.
 func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 	b := l.a.set.Boot(want.InstanceId)
 	if b == nil || b.Want != agentpb.Boot_WANT_RUNNING || l.a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning ||
@@ -254,6 +268,7 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 		(b.RootVolume != want.Id && !l.a.exec.Has(b.InstanceId, want.Id)) {
 		return nil
 	}
+
 	if err := l.a.cfg.Images.KeepSource(want.Id); err != nil {
 		return err
 	}
@@ -262,18 +277,20 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 		return err
 	}
 	l.note(want.Id, func(s *loaded) { s.percent = max(s.percent, percent) })
-	if whole { // before the servers release the snapshot
+	if whole { // make the data durable before the servers allow the snapshot to be deleted
 		return l.a.cfg.Images.Settle(want.Id)
 	}
 	return nil
 }
 
-// complete copies the missing blocks of a volume that no guest uses: a volume that moves to another host, a restored
-// volume, or a CD.
+// loadWithoutGuest copies, in the background, the missing blocks of a volume that no guest uses: a volume that moves to
+// another host, a restored volume, or a CD.
 func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
-	if guest, err := l.a.exec.Holder(want.Id); err != nil || (guest != "" && !want.Cd) { // a CD is inserted only afterwards
+	// A guest does not open a CD until it is complete.
+	if guest, err := l.a.exec.Holder(want.Id); err != nil || (guest != "" && !want.Cd) {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	done := l.a.fetches.wait(ctx, "complete "+want.Id, func(ctx context.Context, _ string) error { return l.copyRest(ctx, want) })
@@ -283,9 +300,10 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 	return done.err
 }
 
-// copyRest does the work of complete, and returns when it has ended.
+// copyRest copies all missing blocks into a volume's file, and returns when it has finished.
 func (l *loading) copyRest(ctx context.Context, want *agentpb.Volume) error {
-	if err := l.a.snapshots.keepVariables(ctx, want); err != nil { // before the servers release the snapshot
+	// Copy the UEFI variables before the servers allow the snapshot to be deleted.
+	if err := l.a.snapshots.keepVariables(ctx, want); err != nil {
 		return err
 	}
 	passphrase, err := l.a.passphrase(ctx, want)
@@ -299,9 +317,9 @@ func (l *loading) copyRest(ctx context.Context, want *agentpb.Volume) error {
 	return l.a.cfg.Images.Complete(ctx, want.Id)
 }
 
-// noFile returns the error for a missing file of a volume that guests have written to. Such a file is not created
-// again.
-func noFile(volume string, cause error) error { // an empty file would look like a guest that lost all its data
+// missingFileFailure returns the error for a volume that guests have written to, but whose file is missing. The file is
+// not created again, because an empty file would look as if the guest had lost all its data.
+func noFile(volume string, cause error) error {
 	return &boot.Failure{Code: "Server.InternalError", Message: whyMissing(volume, cause)}
 }
 
@@ -313,7 +331,8 @@ func whyMissing(volume string, cause error) string {
 		"or run `mica host restore` if the storage is gone", volume)
 }
 
-// unusable converts an error in reading a volume's source snapshot to a boot failure, if the error is permanent.
+// asBootFailure converts a permanent error in reading a volume's source snapshot to a boot.Failure. It returns other
+// errors unchanged.
 func (s *snapshots) unusable(want *agentpb.Volume, err error) error {
 	var damaged *repository.DamagedError
 	switch {

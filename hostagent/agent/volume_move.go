@@ -14,19 +14,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A volume that is attached on another host is copied there in full, in four steps that are driven by assignments.
-// First, the source host allows the copy (Volume.to). Second, the destination host copies the file (Volume.from), and
-// reports when the copy is on disk. Third, the servers assign the volume to the destination host. Only then is the old
-// file deleted. A host or server that crashes repeats its step.
+// When a volume is attached to an instance on another host, its file is copied there in full. Assignments drive four
+// steps. First, the source host allows the copy (Volume.To). Second, the destination host copies the file
+// (Volume.From), and reports when the copy is on disk. Third, the servers assign the volume to the destination host.
+// Fourth, the source host deletes its file. A host or server that crashes repeats its step.
 
-// bring copies a volume's file to this host in the background, without a time limit.
+// receiveVolume copies a volume's file to this host in the background, without a time limit, and reports its arrival.
 func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	from := want.From
 	if a.cfg.Images == nil { // a simulated volume has no content
 		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, SizeGib: want.SizeGib, Arrived: from.Move})
 		return 0, nil
 	}
-	if err := a.snapshots.held.setAside(want.Id); err != nil { // the copy would replace the file of its last stay
+
+	// An old file of this volume may be needed as a replica, and the copy would overwrite it.
+	if err := a.snapshots.held.setAside(want.Id); err != nil {
 		return 0, err
 	}
 	have, err := a.cfg.Images.Arrived(want.Id)
@@ -37,20 +39,24 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 		a.tellVolume(want, "")
 		return 0, nil
 	}
+
 	if a.mover == nil {
 		return 0, errors.New("this host does not accept volumes from other hosts")
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Second) // the copy sends a hint when it ends
+
+	// Stop waiting after a second; the copy continues, and wakes the loop when it succeeds.
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	copied := a.fetches.wait(ctx, fmt.Sprintf("%s/%d", want.Id, from.Move), func(ctx context.Context, _ string) error {
 		err := a.takeAll(ctx, want)
-		if err == nil { // a hint after a failure would defeat the backoff
+		if err == nil { // waking the loop after a failure would defeat its backoff
 			a.volumes.Hint(want.Id)
 			return nil
 		}
 		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Impaired: "cannot copy the volume to its new host: " + err.Error()})
 		return err
 	})
+
 	switch {
 	case copied == nil:
 		return 15 * time.Second, nil
@@ -61,8 +67,8 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	return 0, nil
 }
 
-// takeAll copies a volume's image, then its companion files, and then the volume itself. The volume is last, so its
-// arrival means that everything has been copied.
+// copyVolumeFiles copies a volume's image, then its companion files (UEFI variables and TPM state, for example), and
+// then the volume itself. The volume is last, so its arrival means that everything has been copied.
 func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 	if want.ImageDigest != "" {
 		if err := (localVolumes{a}).Image(ctx, want.Id); err != nil {
@@ -77,7 +83,7 @@ func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 		if from.Files {
 			err = a.mover.TakeCompanion(ctx, from.Host, from.Address, want.Id, name, receive)
 		} else {
-			err = receive(nil) // removes a file left from an earlier stay on this host
+			err = receive(nil) // removes any file left from when the volume was last on this host
 		}
 		if err != nil {
 			return err
@@ -86,7 +92,8 @@ func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 	return a.take(ctx, want, from)
 }
 
-// take copies a volume's file from another host. The image that it overlays must be here.
+// copyVolumeFile copies a volume's file from another host. If the file is an overlay of an image, this host must
+// already have the image.
 func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.VolumeFrom) error {
 	receive := a.cfg.Images.Receive
 	if want.Encrypted {
@@ -96,6 +103,7 @@ func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.Vo
 		}
 		receive = a.cfg.Images.Encrypted(string(passphrase)).Receive
 	}
+
 	failpoint.Hit("volume.before.take")
 	err := a.mover.Take(ctx, from.Host, from.Address, want.Id, from.Move, func(in io.Reader) error {
 		return receive(ctx, want.Id, want.ImageDigest, from.Move, in)
@@ -104,7 +112,8 @@ func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.Vo
 	return err
 }
 
-// volumeFiles implements migrate.Files.
+// volumeFiles implements migrate.Files. It lets another host read a volume's files only if the assignment names that
+// host.
 type volumeFiles struct{ a *Agent }
 
 // Open implements migrate.Files.
@@ -113,13 +122,15 @@ func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
 	switch {
 	case v.a.cfg.Images == nil || want == nil || want.Deleted:
 		return nil, errors.New("the volume is not on this host")
-	case want.Cd && want.CdTo == host: // its guest cannot write to it
+	case want.Cd && want.CdTo == host: // a CD may be copied while it is in use, because it is read-only
 	case want.To != host:
 		return nil, fmt.Errorf("the volume is not being moved to host %s", host)
 	}
+
 	if guest, err := v.a.holder(volume); err != nil || (guest != "" && want.CdTo != host) {
 		return nil, errors.Join(err, fmt.Errorf("the volume is in use by %s", guest))
 	}
+
 	have, err := v.a.cfg.Images.Volume(volume)
 	if err == nil && have.Source != "" {
 		v.a.loading.loop.Hint(volume)
@@ -128,6 +139,7 @@ func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if companion == "" {
 		return os.Open(have.Path)
 	}

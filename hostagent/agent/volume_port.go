@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// volumePort returns the implementation of boot.Volumes for this host.
+// bootVolumes returns the implementation of boot.Volumes for this host.
 func (a *Agent) volumePort() boot.Volumes {
 	if a.cfg.Images == nil {
 		return simVolumes{a, a.volumeDir()}
@@ -31,19 +31,21 @@ type localVolumes struct{ a *Agent }
 func (v localVolumes) Image(ctx context.Context, volume string) error {
 	want := v.a.set.Volume(volume)
 	if want == nil {
-		return boot.ErrNotYet // its assignment comes with the boot's or right after it
+		return boot.ErrNotYet // the volume's assignment arrives with the boot's assignment, or right after it
 	}
+
 	if v.a.awaitsTakeOver(volume) {
 		return boot.ErrNotYet
 	}
 	if want.Exists && want.From == nil && want.Snapshot == "" && v.a.cfg.Images.InCeph(volume) {
-		return nil // its image is in the pool
+		return nil // the volume's image is already in the Ceph pool
 	}
 	v.a.templates.clone(want)
 	return v.origin(ctx, want)
 }
 
-// origin fetches the image or the snapshot from which a volume is created.
+// fetchSource fetches the image or the snapshot from which a volume is created. It first gives QEMU's group read access
+// to the images.
 func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 	if h, ok := v.a.cfg.Hypervisor.(hypervisor.Grouped); ok {
 		gid, err := h.Group(ctx)
@@ -54,15 +56,17 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 			return fmt.Errorf("give QEMU read access to images: %w", err)
 		}
 	}
+
 	if want.Snapshot != "" && (want.From != nil || want.To != "") {
 		return boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
 	if beginsAsSnapshot(want) {
 		return v.a.snapshots.fromSnapshot(ctx, want)
 	}
-	if want.ImageDigest == "" { // it starts empty, or is copied with its migrating guest
+	if want.ImageDigest == "" { // the volume starts empty, or is copied with its migrating guest
 		return nil
 	}
+
 	_, err := v.a.cfg.Images.Get(want.ImageDigest)
 	if errors.Is(err, imagestore.ErrNotFound) && v.a.cfg.FetchImage != nil {
 		return v.a.fetches.image(ctx, want.ImageDigest, v.fetch)
@@ -74,6 +78,7 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 	return err
 }
 
+// downloadImage downloads an image from the servers into the image store, and verifies its digest.
 func (v localVolumes) fetch(ctx context.Context, digest string) error {
 	body, err := v.a.cfg.FetchImage(ctx, digest)
 	if err != nil {
@@ -87,16 +92,18 @@ func (v localVolumes) fetch(ctx context.Context, digest string) error {
 	return err
 }
 
-// Volume implements boot.Volumes.
+// Volume implements boot.Volumes. It creates the volume's file if necessary, and returns boot.ErrNotYet while the file
+// is being moved, restored or read by a snapshot.
 func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
 	want := v.a.set.Volume(volume)
 	switch {
 	case want == nil:
-		return none, boot.ErrNotYet // its assignment comes with the boot's or right after it
+		return none, boot.ErrNotYet // the volume's assignment arrives with the boot's assignment, or right after it
 	case want.Deleted:
 		return none, &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("volume %s no longer exists", volume)}
 	}
+
 	if want.From != nil || want.To != "" || want.Renames != "" || v.a.awaitsTakeOver(volume) {
 		return none, boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
@@ -108,9 +115,11 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 			return none, err
 		}
 	}
+
 	if v.a.snapshots.reads(volume) || v.a.completes(want) {
 		return none, boot.ErrNotYet
 	}
+
 	disk, err := v.disk(ctx, want)
 	if err == nil {
 		v.a.status.hint()
@@ -119,27 +128,31 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	return disk, err
 }
 
-// disk creates a volume unless it exists, and returns the description that a guest needs to open it.
+// ensureDisk creates a volume unless it exists, grows it to its assigned size, and returns the description that QEMU
+// needs to open it.
 func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
 	spec, err := v.a.unlocked(ctx, want)
 	if err != nil {
 		return none, err
 	}
-	// A boot fetches only its root's image. A volume that is in Ceph already needs none.
+
+	// A starting guest has fetched only the image of its root volume, so fetch the images of other volumes here. A
+	// volume that already exists in Ceph needs no image.
 	needsImage := want.ImageDigest != "" && (!want.Exists || !v.a.cfg.Images.InCeph(want.Id))
 	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && needsImage {
 		if err := v.origin(ctx, want); err != nil {
 			return none, err
 		}
 	}
+
 	driver := v.a.cfg.Images.Driver(want.Id)
 	switch {
 	case want.CdFrom != nil:
 		err = v.a.copyCD(ctx, want)
 	case beginsAsSnapshot(want):
 		err = v.a.snapshots.fromSnapshot(ctx, want)
-	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
+	case v.a.cfg.Images.InCeph(want.Id): // run in the background, because the image may have to be copied into Ceph first
 		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
 	default:
 		err = driver.Create(ctx, spec)
@@ -150,6 +163,7 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	if err != nil {
 		return none, err
 	}
+
 	if err := driver.Grow(ctx, spec); err != nil {
 		return none, err
 	}
@@ -157,6 +171,8 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	if err != nil {
 		return none, err
 	}
+
+	// Tell QEMU how to reach the disk, and where to read the blocks that an overlay file lacks.
 	disk := hypervisor.Disk{Path: have.Path, Format: string(have.Format()), Passphrase: hypervisor.Passphrase(spec.Passphrase)}
 	switch {
 	case have.Ceph != nil:
@@ -177,7 +193,7 @@ func specOf(want *agentpb.Volume) imagestore.Spec {
 	return imagestore.Spec{ID: want.GetId(), SizeGiB: int(want.GetSizeGib()), Image: want.GetImageDigest(), Snapshot: want.GetSnapshot(), Encrypted: want.GetEncrypted()}
 }
 
-// unlocked is like specOf, but adds the volume's passphrase, which it requests from the servers.
+// specWithPassphrase is like specOf, but adds the volume's passphrase, which it requests from the servers.
 func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.Spec, error) {
 	spec := specOf(want)
 	passphrase, err := a.passphrase(ctx, want)
@@ -185,9 +201,9 @@ func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.
 	return spec, err
 }
 
-// describe returns the storage driver's information about a volume, or imagestore.ErrNotFound.
+// describeVolume returns the storage driver's information about a volume, or imagestore.ErrNotFound.
 func (a *Agent) describe(ctx context.Context, want *agentpb.Volume) (imagestore.VolumeInfo, error) {
-	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // a Ceph that is down does not answer
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // calls to Ceph hang while it is down
 	defer cancel()
 	return a.cfg.Images.Driver(want.GetId()).Describe(ctx, specOf(want))
 }
@@ -198,12 +214,14 @@ func (v localVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(v
 // Shape implements boot.Volumes.
 func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
 
+// shape returns a volume's assigned size and I/O limits.
 func (a *Agent) shape(volume string) hypervisor.Shape {
 	v := a.set.Volume(volume)
 	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
 }
 
-// tellVolume reports the current status of a volume whose file is on this host.
+// reportVolume reports the current status of a volume whose file is on this host. impaired describes a problem, or is
+// empty.
 func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 	s := &agentpb.VolumeStatus{Id: want.GetId(), State: agentpb.VolumeStatus_CREATED, SizeGib: want.GetSizeGib(), Impaired: impaired}
 	if a.cfg.Images != nil {
@@ -221,10 +239,10 @@ func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 	a.reports.volume(s)
 }
 
-// stalled is the impairment that is reported for the volumes of a guest that is paused by a disk I/O error.
+// stalledMessage is reported for a guest that QEMU has paused after a disk I/O error, and for its volumes.
 const stalled = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
 
-// stall says why an instance's guest is paused, or returns "".
+// stallReason returns stalledMessage if an instance's guest is paused by a disk I/O error, and otherwise "".
 func (a *Agent) stall(instance string) string {
 	if a.exec.Stalled(instance) {
 		return stalled
@@ -232,7 +250,7 @@ func (a *Agent) stall(instance string) string {
 	return ""
 }
 
-// tellVolumes reports the volumes of a boot that runs here.
+// reportVolumes reports the status of the volumes of a guest that runs on this host.
 func (a *Agent) tellVolumes(b *agentpb.Boot) {
 	impaired := a.stall(b.InstanceId)
 	for _, id := range assigned.VolumesOf(b) {
@@ -245,15 +263,16 @@ func (a *Agent) tellVolumes(b *agentpb.Boot) {
 // Drop implements boot.Volumes.
 func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.drop(volume) }
 
-// Abandon implements boot.Volumes. On shared storage the file is kept, because the next host uses it and may already
-// have opened it.
+// Abandon implements boot.Volumes. It deletes a new volume's file that no guest has written to. On shared storage the
+// file is kept, because the next host uses it and may already have opened it.
 func (v localVolumes) Abandon(volume string) error {
 	want := v.a.set.Volume(volume)
 	if want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
 		return nil
 	}
+
 	if b := v.a.set.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
-		return v.a.deleteVolume(volume) // a template's copy
+		return v.a.deleteVolume(volume) // the file is only a copy of a fast launch template
 	}
 	gone, err := v.a.cfg.Images.DeleteEmpty(volume)
 	if err == nil && !gone {
@@ -262,7 +281,7 @@ func (v localVolumes) Abandon(volume string) error {
 	return err
 }
 
-// drop removes this host's file of a volume that belongs to another host.
+// dropCopy removes this host's file of a volume that belongs to another host.
 func (a *Agent) drop(volume string) error {
 	if have := a.set.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
 		return nil
@@ -270,7 +289,7 @@ func (a *Agent) drop(volume string) error {
 	return a.deleteVolume(volume)
 }
 
-// simVolumes serves simulated guests: a volume is an empty file.
+// simVolumes implements boot.Volumes for simulated guests. A volume is an empty file.
 type simVolumes struct {
 	a   *Agent
 	dir string

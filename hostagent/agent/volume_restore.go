@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// restoresBegunBy returns the volumes that an update newly asks this host to restore. Any file that the host has of them is
-// stale, for example that of a failed migration, and must not be taken for the restored volume.
+// restoresBegunBy returns the volumes that an update newly asks this host to restore from a snapshot. Any existing file
+// of such a volume is stale, for example left by a failed migration, and must not be mistaken for the restored volume.
 func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 	for _, item := range update.Put {
 		v := item.GetVolume()
@@ -30,8 +30,9 @@ func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 	return volumes
 }
 
-// restoreFirmware gives a volume that is being restored, or that has replaced a root volume, the files that its snapshot carries.
-// They are written before the volume's disk exists, so they never replace what a guest has written.
+// restoreFirmware copies the UEFI variables and TPM state from a snapshot to a volume that is being restored. A
+// replacement root volume gets only the variables. They are written before the volume's disk exists, so they never
+// overwrite what a guest has written.
 func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) error {
 	if (!want.Restored && !want.SnapshotVariables) || want.Exists {
 		return nil
@@ -54,7 +55,7 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	return s.unusable(want, err)
 }
 
-// filesOf returns the files that the snapshot of a volume carries.
+// filesOf returns the extra files, such as UEFI variables, that are stored in a volume's source snapshot.
 func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
 	err = s.readLine(ctx, want, func(line *repository.Line) error {
 		files, err = line.Files(ctx, want.Snapshot)
@@ -63,8 +64,8 @@ func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files ma
 	return files, err
 }
 
-// completes reports whether the rest of a restored volume or a CD is being fetched, because its guest ended while it
-// was loading. No guest can use the volume in the meantime.
+// mustFinishLoading reports whether a restored volume or a CD has an incomplete file, for example because its guest
+// ended while it was loading. No guest can use the volume until the rest has been fetched.
 func (a *Agent) completes(want *agentpb.Volume) bool {
 	if !want.Fetch && !want.Cd {
 		return false
@@ -73,21 +74,22 @@ func (a *Agent) completes(want *agentpb.Volume) bool {
 	return err == nil && have.Source != ""
 }
 
-// restoresAtOnce is how many volumes without a guest a host fetches at the same time.
+// restoresAtOnce is how many restored volumes a host fetches at the same time, not counting those that guests load.
 const restoresAtOnce = 2
 
-// fetchRestored fetches all of a restored volume that has no guest, and reports the progress.
+// fetchRestored copies all data of a restored volume that has no guest, in the background, and reports the result.
 func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	if a.completes(want) {
 		a.loading.loop.Hint(want.Id)
 		return 0, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Millisecond) // the fetch itself goes on
+
+	ctx, cancel := context.WithTimeout(ctx, time.Millisecond) // only the wait times out; the fetch continues in the background
 	defer cancel()
 	a.fetches.wait(ctx, "restore "+want.Id, func(ctx context.Context, _ string) error {
 		a.restoring <- struct{}{}
 		defer func() { <-a.restoring }()
-		if !a.set.Volume(want.Id).GetFetch() { // it was deleted or has moved while it waited
+		if !a.set.Volume(want.Id).GetFetch() { // the volume was deleted or moved during the wait for a slot
 			return nil
 		}
 		_, err := localVolumes{a}.disk(ctx, want)
@@ -103,8 +105,9 @@ func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.D
 	return 15 * time.Second, nil
 }
 
-// setAside renames what this host's storage still holds of volumes that are about to be restored. It also discards the
-// records of the former cloud's boots, whose epochs may be later than those of the restored state.
+// prepareRestore prepares this host for the restore of a cloud from a backup. It renames the existing files of the
+// volumes that will be restored, and replies with their IDs. It also discards the records of the old cloud's ended
+// boots, whose epochs (boot numbers) may be higher than those in the restored state.
 func (a *Agent) setAside(ctx context.Context, c *agentpb.SetAside) ([]byte, error) {
 	if a.cfg.Images == nil {
 		return nil, errNoRepository
@@ -129,6 +132,7 @@ func (a *Agent) setAside(ctx context.Context, c *agentpb.SetAside) ([]byte, erro
 	return []byte(strings.Join(found, " ")), nil
 }
 
+// setVolumeAside renames a volume's file out of the way, and reports whether there was a file.
 func (a *Agent) setVolumeAside(ctx context.Context, id string) (found bool, err error) {
 	found, err = a.cfg.Images.SetAside(ctx, id, time.Now())
 	return found, errors.Join(err, a.snapshots.forgetVolume(id))

@@ -31,8 +31,9 @@ func (a *Agent) volumeKeys() iter.Seq[string] {
 	}
 }
 
-// volume deletes a volume whose assignment says so, and grows a volume that no guest uses. Files without an assignment
-// are kept, because only an explicit instruction destroys data. A volume is created by the boot that needs it.
+// reconcileVolume makes a volume's file match its assignment: it deletes, receives, restores, grows or moves the file.
+// Files without an assignment are kept, because only an explicit instruction destroys data. An ordinary new volume is
+// created by the guest's start, not here.
 func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	a.tendImage(ctx, id)
 	want := a.set.Volume(id)
@@ -40,6 +41,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		a.reports.forgetVolume(id)
 		return 0, nil
 	}
+
 	if want.Renames != "" {
 		if ready, err := a.snapshots.held.prepareReturn(want); !ready {
 			return 200 * time.Millisecond, err
@@ -50,6 +52,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 			a.tellVolume(want, "")
 		}
 	}
+
 	switch {
 	case (want.Deleted || want.From != nil || want.Fetch) && a.awaitsTakeOver(id):
 		return 2 * time.Second, nil
@@ -67,6 +70,8 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		}
 		return a.moveUnused(ctx, want)
 	}
+
+	// The volume is to be deleted. Wait until nothing uses it.
 	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
 	}
@@ -74,8 +79,9 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		return 2 * time.Second, err
 	}
 	if a.snapshots.wanted(id) {
-		return time.Second, nil // its data is not in the repository yet
+		return time.Second, nil // a pending snapshot still needs the data
 	}
+
 	failpoint.Hit("volume.before")
 	if err := a.destroyVolume(ctx, id); err != nil {
 		return 0, fmt.Errorf("volume %s: %w", id, err)
@@ -84,13 +90,15 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		return 0, err
 	}
 	failpoint.Hit("volume.after")
+
 	if a.exec.Root(want.InstanceId) == id {
 		if err := a.noteDiskDeleted(want.InstanceId); err != nil {
 			a.reserve.spend(err, true)
 			return 0, err
 		}
 	}
-	a.status.hint() // it may have freed space
+
+	a.status.hint() // report the freed space
 	a.reports.volume(&agentpb.VolumeStatus{Id: id, State: agentpb.VolumeStatus_DELETED})
 	if b := a.set.KeptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
 		return 0, a.forgetKept(want.InstanceId)
@@ -98,7 +106,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	return 0, nil
 }
 
-// lacksFile reports whether a volume was written, and its file is not here.
+// lacksFile reports whether a volume has been used before, but its file is missing from this host.
 func (a *Agent) lacksFile(ctx context.Context, want *agentpb.Volume) bool {
 	if !want.Exists {
 		return false
@@ -107,11 +115,12 @@ func (a *Agent) lacksFile(ctx context.Context, want *agentpb.Volume) bool {
 	return errors.Is(err, imagestore.ErrNotFound)
 }
 
-// inspect reports a volume whose file is missing or has returned, and grows a file that is too small.
+// checkFile reports to the servers when a volume's file goes missing or reappears, and grows a file that is too small.
 func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 	if a.cfg.Images == nil || want.Incoming {
 		return nil
 	}
+
 	have, err := a.describe(ctx, want)
 	switch {
 	case errors.Is(err, imagestore.ErrNotFound):
@@ -129,11 +138,13 @@ func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 	return a.snapshots.keepVariables(ctx, want)
 }
 
-// grow enlarges a volume's file to its assigned size. If a guest has the volume, the hypervisor resizes it instead.
+// grow enlarges a volume's file to its assigned size. It does nothing while a guest has the volume open, because QEMU
+// then resizes it.
 func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	if guest, err := a.holder(want.Id); err != nil || guest != "" {
 		return err
 	}
+
 	spec, err := a.unlocked(ctx, want)
 	if err == nil {
 		err = a.cfg.Images.Driver(want.Id).Grow(ctx, spec)
@@ -145,25 +156,27 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	return nil
 }
 
-// has reports whether a volume is assigned to a boot.
+// usesVolume reports whether a volume is assigned to a boot.
 func has(b *agentpb.Boot, volume string) bool { return slices.Contains(assigned.VolumesOf(b), volume) }
 
-// diskDeletedFile is a marker next to the record of a boot whose root volume was deleted. It tells a state that was
-// restored from an older backup that the instance was terminated.
+// diskDeletedFile is a marker file in an instance's folder, written when its root volume is deleted. From it, a server
+// that was restored from an older backup learns that the instance was terminated.
 const diskDeletedFile = "disk-deleted"
 
-// noteDiskDeleted writes the marker diskDeletedFile. The marker is needed only while the boot's record exists, so the
-// record's folder is not created.
+// noteDiskDeleted writes the marker diskDeletedFile. It does nothing if the instance's folder is gone, because the
+// marker is needed only together with the boot's record in that folder.
 func (a *Agent) noteDiskDeleted(instance string) error {
 	if instance == "" {
 		return nil
 	}
+
 	if a.cfg.Disk != nil {
 		if _, ok := a.cfg.Disk.Read(simdisk.Boots + instance); !ok {
 			return nil
 		}
 		return a.cfg.Disk.Write(simdisk.Deleted+instance, nil)
 	}
+
 	err := os.WriteFile(filepath.Join(a.exec.Dir(instance), diskDeletedFile), nil, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -180,37 +193,41 @@ func (a *Agent) diskDeleted(instance string) bool {
 	return err == nil
 }
 
-// destroyVolume deletes a volume wherever it is stored. Only an instruction from the servers may do that, because a
-// volume in Ceph is shared and is not this host's copy.
+// destroyVolume deletes a volume wherever it is stored, including Ceph. Call it only when the servers have asked for
+// the deletion, because a volume in Ceph is shared by all hosts.
 func (a *Agent) destroyVolume(ctx context.Context, id string) error {
-	// An order without a label is for a leftover copy of a volume that another host has. A restored state may remember such a copy
-	// from before Ceph.
+	// An assignment without a label asks only for the deletion of a leftover local copy, and must not delete the volume
+	// in Ceph. Servers that were restored from a backup may remember such a copy from before the switch to Ceph.
 	if a.inManagedCeph() && a.set.Volume(id).GetLabel() == nil {
 		return nil
 	}
+
 	if a.cfg.Images != nil && a.cfg.Images.InCeph(id) {
 		return a.cfg.Images.Driver(id).Delete(ctx, id)
 	}
 	return a.deleteVolume(id)
 }
 
-// deleteVolume removes a volume's file, or sets it aside if it is to become a replica. A missing file is not an error.
+// deleteVolumeFile removes this host's file of a volume, or renames it if it is to become a replica. A missing file is
+// not an error.
 func (a *Agent) deleteVolume(id string) error {
 	if a.cfg.Images == nil {
 		if err := a.cfg.Disk.Remove(simdisk.Volumes + id); err != nil {
 			return err
 		}
-		for _, name := range []string{id + simVariables, id} { // an earlier version's volumes were files
+		for _, name := range []string{id + simVariables, id} { // older releases stored simulated volumes as real files
 			if err := os.Remove(filepath.Join(a.volumeDir(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
 		}
 		return nil
 	}
+
 	if err := a.snapshots.held.setAside(id); err != nil {
 		return err
 	}
-	if want := a.set.Volume(id); want.GetRenames() != "" && !want.Deleted { // it has just returned to this file
+	// The volume has just returned to this host and taken over this file.
+	if want := a.set.Volume(id); want.GetRenames() != "" && !want.Deleted {
 		return nil
 	}
 

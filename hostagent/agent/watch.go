@@ -16,19 +16,20 @@ import (
 )
 
 const (
-	watchFor      = 30 * time.Second // how long a watch lasts if it is not ended
+	watchFor      = 30 * time.Second // how long a watch lasts if the server does not end it
 	watchTimeout  = 10 * time.Second // the timeout for starting or ending a watch
 	mostWatches   = 16
 	mostAddresses = 16 // the most sources, and the most destinations, of a watch
 )
 
-// watches holds a host's active watches, by the names that the server gave them.
+// watches holds a host's active watches, by the names that the server gave them. A watch observes what happens on this
+// host to a test packet (a probe) that another host sends.
 type watches struct {
 	mu  sync.Mutex
 	has map[string]*heldWatch
 }
 
-// heldWatch holds a watch until take removes it. Watching is nil while the watch is being created.
+// activeWatch is an entry in watches. Watching is nil while the watch is being created.
 type heldWatch struct {
 	hostnet.Watching
 	kept []func() bool // functions that cancel the watch's expiry
@@ -44,6 +45,7 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 	if err != nil {
 		return err
 	}
+
 	short, cancel := context.WithTimeout(ctx, watchTimeout)
 	defer cancel()
 	made, err := net.Watch(short, of)
@@ -53,6 +55,7 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 		delete(w.has, in.Name)
 		return err
 	}
+
 	forget := func() {
 		if made := w.take(in.Name); made != nil {
 			made.Close()
@@ -63,16 +66,18 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 	return nil
 }
 
-// reserve reserves a watch's name before the watch is created, so that the limit mostWatches is never exceeded.
+// reserve reserves a watch's name before the watch is created, so that the limit maxWatches is never exceeded.
 func (w *watches) reserve(name string) (*heldWatch, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	if w.has[name] != nil {
 		return nil, fmt.Errorf("watch %q already exists", name)
 	}
 	if len(w.has) >= mostWatches {
 		return nil, fmt.Errorf("this host is already watching for %d probes: try again in a minute", mostWatches)
 	}
+
 	if w.has == nil {
 		w.has = map[string]*heldWatch{}
 	}
@@ -85,10 +90,12 @@ func (w *watches) reserve(name string) (*heldWatch, error) {
 func (w *watches) take(name string) hostnet.Watching {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	held := w.has[name]
 	if held == nil || held.Watching == nil {
 		return nil
 	}
+
 	delete(w.has, name)
 	for _, stop := range held.kept {
 		stop()
@@ -102,6 +109,7 @@ func (w *watches) end(ctx context.Context, in *agentpb.EndWatch) ([]byte, error)
 	if made == nil {
 		return nil, fmt.Errorf("watch %q not found: it was stopped, or expired after %v", in.Name, watchFor)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, watchTimeout)
 	defer cancel()
 	r, err := made.End(ctx, int(in.SourcePort))
@@ -111,13 +119,14 @@ func (w *watches) end(ctx context.Context, in *agentpb.EndWatch) ([]byte, error)
 	return proto.Marshal(watchResult(r))
 }
 
-// watchOf parses and validates a watch command.
+// parseWatch parses and validates a watch command.
 func watchOf(in *agentpb.Watch) (w probe.Watch, err error) {
 	w = probe.Watch{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), Port: int(in.Port)}
 	if len(in.Destinations) == 0 || max(len(in.Destinations), len(in.Sources)) > mostAddresses {
 		return w, fmt.Errorf("a watch requires 1 to %d destinations and at most %d sources, but got %d and %d",
 			mostAddresses, mostAddresses, len(in.Destinations), len(in.Sources))
 	}
+
 	for _, f := range []struct {
 		text []string
 		to   *[]netip.Addr

@@ -7,17 +7,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// File is where the agent of a data directory keeps its set.
+// File returns the path of the file in which the agent with the given data directory saves its assignments.
 func File(dataDir string) string { return filepath.Join(dataDir, "agent", "assignments") }
 
-// Saved returns the last assignments of the host of a data directory, by key.
+// Saved reads the assignments that the agent with the given data directory last saved, by key.
 func Saved(dataDir string) (map[string]*agentpb.Item, error) {
 	a, err := Open(Options{Path: File(dataDir)})
 	return a.All(), err
 }
 
-// Kept returns the instances on the host of a data directory that no server assigns to it, as
-// its agent last saved them.
+// Kept reads the saved assignments in a data directory, and returns the instances that the host keeps although no
+// server assigns them.
 func Kept(dataDir string) ([]string, error) {
 	all, err := Saved(dataDir)
 	if err != nil {

@@ -7,14 +7,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A server whose log was lost has a good certificate and an empty cloud. Hosts tell it by what
-// it knows: the cluster's id, and how far its state has come.
+// A server that has lost its Raft log still has a valid certificate, but its cloud is empty. Hosts detect such a server
+// by its History: the cluster's ID and the version of its state.
 
-// errForgot says that a server knows less than this host has received before.
+// errStaleServer means that a server's state is older than what this host has already received.
 var errForgot = errors.New("the server's state is older than this host's, or the server belongs to another cluster")
 
-// Knows returns nil if who has that history knows at least what this host last received. A
-// server that does not say is believed: it is older.
+// CheckHistory returns nil if a server with the history h belongs to this host's cluster, and has a state at least as
+// new as this host last received. Older servers send no history, and are accepted.
 func (a *Set) Knows(h *agentpb.History) error {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -30,14 +30,14 @@ func (a *Set) Knows(h *agentpb.History) error {
 	return nil
 }
 
-// History returns the version of the state that the newest update came from, or nil.
+// History returns the cluster ID and the state version of the latest update, or nil.
 func (a *Set) History() *agentpb.History {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.history
 }
 
-// ForgetHistory has the next server be believed, whatever it knows.
+// ForgetHistory erases the saved history, so that CheckHistory accepts the next server whatever its state.
 func (a *Set) ForgetHistory() error {
 	a.writing.Lock()
 	defer a.writing.Unlock()

@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Index finds boots by what a guest is known by on the wire. It is made when somebody asks, once a
-// set.
+// Index returns the index that finds guests by their IP and MAC addresses. It is built on first use, and cached until
+// the assignments of guests change.
 func (a *Set) Index() *Index {
 	a.mu.RLock()
 	found := a.found
@@ -16,6 +16,7 @@ func (a *Set) Index() *Index {
 	if found != nil {
 		return found
 	}
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.found == nil {
@@ -24,12 +25,12 @@ func (a *Set) Index() *Index {
 	return a.found
 }
 
-// Index has boots by VPC and address, by VPC and MAC, and by VPC, and the ids of interfaces by
-// VPC and address or delegated prefix.
+// Index finds the guest that sent a packet. Addresses are unique only within a VPC, so the keys have the form "VPC
+// ID/address".
 type Index struct {
-	ByAddress, ByMAC map[string]*agentpb.Boot
-	ByVPC            map[string][]*agentpb.Boot
-	Interfaces       map[string]string
+	ByAddress, ByMAC map[string]*agentpb.Boot   // by IP address, and by MAC address
+	ByVPC            map[string][]*agentpb.Boot // by VPC ID only
+	Interfaces       map[string]string          // interface IDs, by IP address or delegated IPv6 prefix
 }
 
 func newIndex(items map[string]*agentpb.Item) *Index {
@@ -42,9 +43,10 @@ func newIndex(items map[string]*agentpb.Item) *Index {
 				x.ByAddress[n.VpcId+"/"+a.PrivateIp] = b
 			}
 		}
+
 		for _, n := range b.GetInterfaces() {
 			if n.Lan != nil {
-				continue // it is not in the VPC
+				continue // an interface on a physical LAN is not in the VPC's network
 			}
 			x.ByAddress[n.VpcId+"/"+n.PrivateIp] = b
 			x.ByMAC[n.VpcId+"/"+n.Mac] = b

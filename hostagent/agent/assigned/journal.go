@@ -15,25 +15,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// journal has the updates since the whole set was written, so that a small one writes little. It is
-// a file beside the set's: the checksum of that, then each update with its length and checksum.
-// One that belongs to another set says nothing.
+// journal stores the updates since the whole set of assignments was last written, so that a small update needs only a
+// small write. Its file is next to the set's file. It begins with the checksum of the set's file, followed by each
+// update with its length and checksum. A journal that begins with a different checksum belongs to an older set, and is
+// ignored.
 type journal struct {
 	path string
-	base [sha256.Size]byte
-	file *os.File // nil: not open
-	size int64    // 0: there is none yet
-	most int64    // before the whole set is written again
+	base [sha256.Size]byte // the checksum of the set's file
+	file *os.File          // nil if the file is not open
+	size int64             // 0 if the journal is empty
+	most int64             // above this size, the whole set is written again
 }
 
 const (
-	recordHead  = 4 + sha256.Size
-	leastOfMost = 1 << 20
+	recordHead  = 4 + sha256.Size // an update's length and checksum
+	leastOfMost = 1 << 20         // the journal may always grow to this size, even if the set is smaller
 )
 
 func journalOf(set string) string { return set + ".updates" }
 
-// begin forgets the updates: the whole set was written, with that checksum and size.
+// reset deletes the journal after the whole set has been written with the given checksum and size.
 func (j *journal) begin(set string, base [sha256.Size]byte, size int) error {
 	j.close()
 	*j = journal{path: journalOf(set), base: base, most: max(int64(size), leastOfMost)}
@@ -45,14 +46,16 @@ func (j *journal) begin(set string, base [sha256.Size]byte, size int) error {
 
 func (j *journal) close() {
 	if j.file != nil {
-		_ = j.file.Close() // all in it was synced, or need not be
+		_ = j.file.Close() // the data is already synced, or the host is simulated and needs no sync
 		j.file = nil
 	}
 }
 
-// load returns the updates since a set was written. What a power cut has cut off was never acted on.
+// load returns the updates since the set was written. It ignores an incomplete last record. A power cut can leave such
+// a record, and the agent never acted on it.
 func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*agentpb.Update, err error) {
 	*j = journal{path: journalOf(set), base: base, most: max(int64(size), leastOfMost)}
+
 	b, err := os.ReadFile(j.path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -60,9 +63,11 @@ func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*age
 	if err != nil {
 		return nil, err
 	}
+
 	if len(b) < sha256.Size || [sha256.Size]byte(b) != base {
 		return nil, nil
 	}
+
 	at := sha256.Size
 	for len(b)-at >= recordHead {
 		n, from := int(binary.BigEndian.Uint32(b[at:])), at+recordHead
@@ -75,22 +80,24 @@ func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*age
 			}
 			return nil, fmt.Errorf("%s is damaged: move it and %s away, and the servers will resend the assignments", j.path, set)
 		}
+
 		u := new(agentpb.Update)
 		if err := proto.Unmarshal(b[from:from+n], u); err != nil {
 			return nil, fmt.Errorf("%s: %w", j.path, err)
 		}
 		out, at = append(out, u), from+n
 	}
+
 	j.size = int64(at)
 	return out, nil
 }
 
-// add writes an update. It returns false, and has written nothing, when the whole set is to be
-// written again.
+// add appends an update. It returns false and writes nothing if the caller must write the whole set instead.
 func (j *journal) add(u *agentpb.Update, sync bool) (bool, error) {
 	if j.path == "" || j.size > j.most {
 		return false, nil
 	}
+
 	b := make([]byte, recordHead, recordHead+256)
 	b, err := proto.MarshalOptions{}.MarshalAppend(b, u)
 	if err != nil {
@@ -99,8 +106,9 @@ func (j *journal) add(u *agentpb.Update, sync bool) (bool, error) {
 	binary.BigEndian.PutUint32(b, uint32(len(b)-recordHead))
 	sum := sha256.Sum256(b[recordHead:])
 	copy(b[4:], sum[:])
+
 	if err := j.write(b, sync); err != nil {
-		if j.file != nil { // what is there of it must not be followed by another
+		if j.file != nil { // remove a partial record, so that no later record follows it
 			err = errors.Join(err, j.file.Truncate(j.size))
 		}
 		j.close()
@@ -109,6 +117,7 @@ func (j *journal) add(u *agentpb.Update, sync bool) (bool, error) {
 	return true, nil
 }
 
+// write appends bytes to the file, and creates the file if necessary.
 func (j *journal) write(b []byte, sync bool) error {
 	made := false
 	if j.file == nil {
@@ -120,23 +129,28 @@ func (j *journal) write(b []byte, sync bool) error {
 		if j.size == 0 {
 			b, made = append(j.base[:], b...), true
 		}
+		// Cut off an incomplete last record, or the contents of an outdated journal.
 		if err := f.Truncate(j.size); err != nil {
 			return err
 		}
 	}
+
 	if _, err := j.file.WriteAt(b, j.size); err != nil {
 		return err
 	}
+
 	if sync {
 		if err := j.file.Sync(); err != nil {
 			return err
 		}
 		if made {
+			// A new file survives a power cut only if its directory is synced too.
 			if err := atomicfile.SyncDir(filepath.Dir(j.path)); err != nil {
 				return err
 			}
 		}
 	}
+
 	j.size += int64(len(b))
 	return nil
 }

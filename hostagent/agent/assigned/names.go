@@ -6,16 +6,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// renamed are the last changes of interfaces that were sent one by one, so that DNS needs not go through
-// all names for one more. They are numbered: first is the number before the oldest.
+// nameLog lists the most recent changes to network interfaces, so that DNS can update its names without reading all
+// interfaces. The changes are numbered consecutively.
 type renamed struct {
-	first uint64
+	first uint64 // the number of the last change before the oldest entry in log
 	log   []struct{ was, is *agentpb.Neighbour }
 }
 
 const mostRenamed = 4096
 
-// changed notes a change; forget says that all may be others.
+// record logs the change of an interface from was to is. Either may be nil.
 func (r *renamed) changed(was, is *agentpb.Item) {
 	if was.GetNeighbour() == nil && is.GetNeighbour() == nil {
 		return
@@ -27,12 +27,16 @@ func (r *renamed) changed(was, is *agentpb.Item) {
 	r.log = append(r.log, struct{ was, is *agentpb.Neighbour }{was.GetNeighbour(), is.GetNeighbour()})
 }
 
+// invalidate empties the log, so that every reader has to fetch all names again.
 func (r *renamed) forget() { r.first, r.log = r.first+uint64(len(r.log))+1, nil }
 
-// Names implements dns.VPCs' Names: what of interfaces' names is to be found in a VPC.
+// Names implements dns.VPCs. It returns the DNS names of interfaces that were removed from and added to a VPC after the
+// change numbered since, and the number to pass next time. If the log does not reach back that far, all is true and
+// added contains every name.
 func (a *Set) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
+
 	v := a.items["vpc/"+vpcID].GetVpc()
 	now = a.renamed.first + uint64(len(a.renamed.log))
 	if since < a.renamed.first || since == 0 || since > now {
@@ -42,14 +46,15 @@ func (a *Set) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now
 		a.read.Add(int64(len(a.nics)))
 		return nil, come, now, true
 	}
+
 	for _, c := range a.renamed.log[since-a.renamed.first:] {
 		gone, come = append(gone, namesIn(v, c.was)...), append(come, namesIn(v, c.is)...)
 	}
 	return gone, come, now, false
 }
 
-// namesIn are the names of an interface that lead to it from within a VPC: all in its own, and public ones in VPCs that are
-// peered with that and let them.
+// namesIn returns the DNS names of an interface that resolve inside the VPC v. In the interface's own VPC, all its
+// names resolve. In a peered VPC, only its public names resolve, and only if the peering allows that.
 func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	switch {
 	case n == nil || !v.GetFlat() || !v.GetDnsSupport():
@@ -57,6 +62,7 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	case n.VpcId == v.Id:
 		return n.Names
 	}
+
 	for _, p := range v.Peerings {
 		if p.VpcId != n.VpcId || !p.Names {
 			continue
@@ -66,7 +72,7 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 				continue
 			}
 			public := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
-			if name.Ipv6Resource == name.PublicName { // of a dual-stack load balancer
+			if name.Ipv6Resource == name.PublicName { // a dual-stack load balancer has the same name for IPv4 and IPv6
 				public.Ipv6Resource, public.Ipv6 = name.Ipv6Resource, name.Ipv6
 			}
 			out = append(out, public)
@@ -76,7 +82,7 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	return out
 }
 
-// WithNames returns a VPC with the names of its interfaces on this host, for DHCP.
+// WithNames returns a VPC with the DNS names of its interfaces on this host added, for DHCP.
 func (a *Set) WithNames(id string) *agentpb.VPC {
 	v := a.VPC(id)
 	if !v.GetFlat() {

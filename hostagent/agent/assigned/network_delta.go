@@ -8,19 +8,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A change of the network concerns a few interfaces, and a VPC may have thousands. So the set notes
-// which differ from those that the network was last made of, and where each is in others' way: a
-// share of the set, from before and after the change, is enough to plan it.
+// A change to the network usually affects a few interfaces, but a VPC may have thousands. The set therefore tracks
+// which interfaces have changed since the network was last configured, and which other interfaces are related to them.
+// That subset, before and after the change, is enough to plan the change.
 
-// shares is what the set keeps for that. There is none until the network is looked at.
+// deltaTracker records the changes since the last call of NextView. It does not exist before the first call.
 type shares struct {
-	items map[string]*agentpb.Item   // that the network was last made of, except interfaces
-	since map[string]*agentpb.Item   // interfaces' items that differ from then, as they were; nil for new ones
-	at    map[string][]string        // keys by what only one interface can have: see claims
-	near  map[string]map[string]bool // keys by what an interface may be the only one of: see company
+	items map[string]*agentpb.Item   // all items except interfaces, as they were in the last view
+	since map[string]*agentpb.Item   // the changed interfaces, with their items from the last view; nil for a new interface
+	at    map[string][]string        // the keys of interfaces, by IP or MAC address; see addressesOf
+	near  map[string]map[string]bool // the keys of interfaces, by category; see categoriesOf
 }
 
-// claims are the addresses and the MAC that an item of an interface stands for.
+// addressesOf returns the IP and MAC addresses in an interface's item, each prefixed with the VPC's ID.
 func claims(item *agentpb.Item) (out []string) {
 	if r := item.GetRemote(); r != nil {
 		out = append(out, r.VpcId+"/"+r.PrivateIp, r.VpcId+"/"+r.Mac)
@@ -36,7 +36,7 @@ func claims(item *agentpb.Item) (out []string) {
 	return out
 }
 
-// claimsOf are those of an interface of this host.
+// localAddressesOf is like addressesOf, for an interface on this host.
 func claimsOf(n *agentpb.Interface) []string {
 	out := []string{n.VpcId + "/" + n.PrivateIp, n.VpcId + "/" + n.Mac}
 	for _, a := range n.Secondary {
@@ -48,8 +48,9 @@ func claimsOf(n *agentpb.Interface) []string {
 	return out
 }
 
-// company are what an interface elsewhere may be the only one of: in its VPC, on its host, among the routers of its
-// subnet, and among the NAT gateways of its VPC. The rules depend on whether each of these has any interface.
+// categoriesOf returns the categories to which an interface on another host belongs: its VPC, its host, and possibly
+// the routers of its subnet and the NAT gateways of its VPC. The host's network rules depend on whether each category
+// is empty.
 func company(item *agentpb.Item) []string {
 	r := item.GetRemote()
 	if r == nil {
@@ -70,6 +71,7 @@ func routersOf(subnet string) string { return "routers of " + subnet }
 
 func natGatewaysOf(vpc string) string { return "NAT gateways of " + vpc }
 
+// add adds an interface to the indexes.
 func (s *shares) enter(key string, item *agentpb.Item) {
 	for _, c := range claims(item) {
 		s.at[c] = append(s.at[c], key)
@@ -82,6 +84,7 @@ func (s *shares) enter(key string, item *agentpb.Item) {
 	}
 }
 
+// remove removes an interface from the indexes.
 func (s *shares) leave(key string, item *agentpb.Item) {
 	for _, c := range claims(item) {
 		var left []string
@@ -103,7 +106,7 @@ func (s *shares) leave(key string, item *agentpb.Item) {
 	}
 }
 
-// changed notes that an interface's item is another one now, nil for none.
+// record notes that an interface's item has changed from was to is. Either may be nil.
 func (s *shares) changed(key string, was, is *agentpb.Item) {
 	if s == nil {
 		return
@@ -115,15 +118,17 @@ func (s *shares) changed(key string, was, is *agentpb.Item) {
 	s.enter(key, is)
 }
 
-// View is what the network is to be made of: a share of the set from before and after the changes since the last
-// view, nil where only the whole tells them, and the whole, nil if it was not asked for.
+// View is a snapshot of the assignments from which the host's network is configured.
 type View struct {
+	// Before and After contain only the interfaces that are affected by the changes since the last view, and all other
+	// kinds of network items. They are nil if an incremental update is not possible. All contains every interface, and
+	// is nil unless it was requested or After is nil.
 	Was, Is, All *Set
-	Rev          uint64
-	Found        *Index // of this host's boots
+	Rev          uint64 // the set's Revision
+	Found        *Index // the index of this host's guests
 }
 
-// Current is what there is of the set as it is now.
+// Current returns the current assignments: All if the view has it, and otherwise After.
 func (v View) Current() *Set {
 	if v.All != nil {
 		return v.All
@@ -131,14 +136,16 @@ func (v View) Current() *Set {
 	return v.Is
 }
 
-// Look returns the next view. Shares follow on the one before, so whoever did not make the network of that calls
-// Unshare. The whole comes unasked where there is no share.
+// NextView returns a view with the changes since the previous view. A caller that has not applied a view must call
+// ResetDelta. The view includes all interfaces if whole is true, or if an incremental update is impossible or too
+// large.
 func (a *Set) Look(whole bool) View {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.found == nil {
 		a.found = newIndex(a.items)
 	}
+
 	v := View{Rev: a.rev, Found: a.found}
 	if s := a.shares; s != nil && (len(s.since) < 1000 || len(s.since) < len(a.nics)/4) {
 		v.Was, v.Is = a.share(s)
@@ -147,6 +154,7 @@ func (a *Set) Look(whole bool) View {
 		v.All = &Set{items: a.items, nics: maps.Clone(a.nics)}
 		a.read.Add(int64(len(a.nics)))
 	}
+
 	if a.shares == nil {
 		a.shares = &shares{at: map[string][]string{}, near: map[string]map[string]bool{}}
 		for key, item := range a.nics {
@@ -154,21 +162,23 @@ func (a *Set) Look(whole bool) View {
 		}
 	}
 	a.shares.items, a.shares.since = a.items, map[string]*agentpb.Item{}
+
 	return v
 }
 
-// Unshare has the next view be of the whole.
+// ResetDelta makes the next view a complete view instead of an incremental one.
 func (a *Set) Unshare() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.shares = nil
 }
 
-// share is what the changes concern, as it was and as it is. The caller holds mu.
+// delta returns the interfaces that are affected by the changes, before and after them. The caller holds mu.
 func (a *Set) share(s *shares) (was, is *Set) {
 	was, is = &Set{items: s.items, nics: map[string]*agentpb.Item{}}, &Set{items: a.items, nics: map[string]*agentpb.Item{}}
 	keys := a.concerned(s)
 	a.read.Add(int64(len(keys)))
+
 	for key := range keys {
 		now := a.nics[key]
 		old, changed := s.since[key]
@@ -185,10 +195,13 @@ func (a *Set) share(s *shares) (was, is *Set) {
 	return was, is
 }
 
-// concerned are the interfaces that changed, those of this host and those that its routes lead to, and whoever claims
-// the same as one of them; and one more of each VPC, and of each host among them, so that neither seems to come or go.
+// affected returns the keys of the interfaces that an incremental update must consider. Those are the changed
+// interfaces, this host's interfaces, the targets of routes, and any interface that shares an address with one of them.
+// It adds one unchanged interface of each category (see categoriesOf), so that a category does not wrongly appear to
+// become empty or non-empty.
 func (a *Set) concerned(s *shares) map[string]bool {
-	keys, near, next := map[string]bool{}, map[string]bool{}, []string(nil) // near: false until one is there that has not changed
+	// Covered is true for the categories that have an unchanged interface in keys.
+	keys, near, next := map[string]bool{}, map[string]bool{}, []string(nil)
 	take := func(key string) {
 		if !keys[key] {
 			keys[key], next = true, append(next, key)
@@ -201,6 +214,8 @@ func (a *Set) concerned(s *shares) map[string]bool {
 			}
 		}
 	}
+
+	// Start with the changed interfaces, the local interfaces and the targets of routes.
 	for key := range s.since {
 		take(key)
 	}
@@ -226,6 +241,8 @@ func (a *Set) concerned(s *shares) map[string]bool {
 			}
 		}
 	}
+
+	// Add related interfaces until there are no more.
 	for len(next) > 0 {
 		for len(next) > 0 {
 			key := next[len(next)-1]
@@ -238,6 +255,7 @@ func (a *Set) concerned(s *shares) map[string]bool {
 				}
 			}
 		}
+
 		for c, there := range near {
 			if there {
 				continue

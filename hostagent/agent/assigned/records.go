@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/zone"
 )
 
-// records are the record sets of hosted zones. There may be many thousands, so they are changed in place.
+// records holds the DNS record sets of hosted zones. There may be many thousands, so the map is changed in place
+// instead of being copied.
 type records struct {
 	items map[string]*agentpb.Item
 	index zone.Index
@@ -34,7 +35,8 @@ func (a *Set) Records(zoneID, name string) (sets []*agentpb.RecordSet, exists bo
 	return a.records.index.Node(zoneID, name)
 }
 
-// needRecords adds the keys of the record sets that the kept ones among some VPCs answer from.
+// needRecords adds to need the keys of the DNS record sets that must be retained. Those are the records in the hosted
+// zones of the given VPCs that the servers no longer assign.
 func needRecords(need, vpcs map[string]bool, next, had map[string]*agentpb.Item) {
 	zones := map[string]bool{}
 	for id := range vpcs {
@@ -44,11 +46,13 @@ func needRecords(need, vpcs map[string]bool, next, had map[string]*agentpb.Item)
 			}
 		}
 	}
-	for _, item := range next { // the servers know best what is in a zone that they still send
+
+	for _, item := range next { // if the servers still send a zone, their records replace the old records
 		if !item.Kept {
 			delete(zones, item.GetRecordSet().GetZone())
 		}
 	}
+
 	for key, item := range had {
 		if zones[item.GetRecordSet().GetZone()] {
 			need[key] = true

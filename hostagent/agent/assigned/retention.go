@@ -9,12 +9,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A server that names a guest no more may have forgotten it. So what runs is kept, with all
-// that it needs, as it was last assigned: only an explicit word ends a guest or takes
-// anything from it.
+// A server that stops assigning a guest may only have lost its state. A running guest is therefore kept, with
+// everything that it needs, as it was last assigned. Such items have the flag Kept. Only an explicit instruction ends a
+// guest or removes anything from it.
 
-// keep adds to the next set what the present one has of guests that are here and not named
-// any more.
+// keepRunning copies to next the running guests of previous that the servers no longer assign, and the items that they
+// need.
 func (a *Set) keep(next, had map[string]*agentpb.Item) {
 	for key, old := range had {
 		if b := old.GetBoot(); b != nil && next[key] == nil && (old.Kept || (a.opts.Runs != nil && a.opts.Runs(b))) {
@@ -24,8 +24,8 @@ func (a *Set) keep(next, had map[string]*agentpb.Item) {
 	provide(next, had)
 }
 
-// provide adds what kept guests need to the next set, and drops what was kept and is needed
-// no longer.
+// keepDependencies copies to next the items of previous that kept guests need, and drops the kept items that are no
+// longer needed.
 func provide(next, had map[string]*agentpb.Item) {
 	need, vpcs := map[string]bool{}, map[string]bool{}
 	for _, item := range next {
@@ -38,18 +38,22 @@ func provide(next, had map[string]*agentpb.Item) {
 			})
 		}
 	}
+
 	for key, item := range had {
-		// Of a VPC that is still served here the servers know best what is in it.
+		// Keep a VPC's interfaces and NAT gateways only if the servers no longer send the VPC. Otherwise their list is
+		// authoritative.
 		if vpc := item.GetRemote().GetVpcId() + item.GetNeighbour().GetVpcId() + item.GetNat().GetInterface().GetVpcId(); vpcs[vpc] && (next["vpc/"+vpc] == nil || next["vpc/"+vpc].Kept) {
 			need[key] = true
 		}
 	}
 	needRecords(need, vpcs, next, had)
+
 	for key := range need {
 		if next[key] == nil && had[key] != nil {
 			next[key] = kept(had[key])
 		}
 	}
+
 	for key, item := range next {
 		if item.Kept && item.GetBoot() == nil && !need[key] {
 			delete(next, key)
@@ -57,7 +61,7 @@ func provide(next, had map[string]*agentpb.Item) {
 	}
 }
 
-// kept marks an item, once.
+// markKept returns a copy of an item with the flag Kept, or the item itself if it already has the flag.
 func kept(item *agentpb.Item) *agentpb.Item {
 	if item.Kept {
 		return item
@@ -67,7 +71,8 @@ func kept(item *agentpb.Item) *agentpb.Item {
 	return out
 }
 
-// needs gathers the keys of what a boot needs, and its VPCs.
+// addDependencies adds to need the keys of a guest's volumes, VPCs, security groups and prefix lists. It adds the IDs
+// of its VPCs and their peers to vpcs.
 func needs(b *agentpb.Boot, need, vpcs map[string]bool, item func(key string) *agentpb.Item) {
 	for _, v := range VolumesOf(b) {
 		need["volume/"+v] = true
@@ -87,7 +92,8 @@ func needs(b *agentpb.Boot, need, vpcs map[string]bool, item func(key string) *a
 	}
 }
 
-// KeptBoot returns a guest that no server assigns to this host any more, nil if it is none.
+// KeptBoot returns the last assignment of a guest that this host keeps although no server assigns it. It returns nil
+// for any other instance.
 func (a *Set) KeptBoot(instance string) *agentpb.Boot {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -97,14 +103,15 @@ func (a *Set) KeptBoot(instance string) *agentpb.Boot {
 	return nil
 }
 
-// End has a kept guest destroyed, and its volume deleted if that is wanted. Like any other
-// word it is on disk before it is acted on.
+// EndKept marks a kept guest for destruction, and optionally its root volume for deletion. Like an update from the
+// servers, the change is saved before the agent acts on it.
 func (a *Set) End(instance string, deleteVolume bool) error {
 	return a.edit(func(next, _ map[string]*agentpb.Item) error {
 		item := next["boot/"+instance]
 		if !item.GetKept() {
 			return fmt.Errorf("%s is not one of this host's unknown guests", instance)
 		}
+
 		item = proto.CloneOf(item)
 		item.GetBoot().Want = agentpb.Boot_WANT_DESTROYED
 		next[item.Key] = item
@@ -117,7 +124,7 @@ func (a *Set) End(instance string, deleteVolume bool) error {
 	})
 }
 
-// Dismiss forgets a kept guest of which nothing is left.
+// ForgetKept removes a kept guest whose resources have been released, and the items that only this guest needed.
 func (a *Set) Dismiss(instance string) error {
 	return a.edit(func(next, had map[string]*agentpb.Item) error {
 		if next["boot/"+instance].GetKept() {
@@ -128,15 +135,16 @@ func (a *Set) Dismiss(instance string) error {
 	})
 }
 
-// KeepsSome reports whether anything is kept.
+// HasKept reports whether the set has any item that the servers no longer assign.
 func (a *Set) KeepsSome() bool {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.keeps
 }
 
-// Members are the addresses and delegated prefixes by group that are not in the groups' items: those of neighbours, and of
-// kept guests, which the servers do not count.
+// Members returns, by security group, the addresses and delegated prefixes of members that the group's own item does
+// not list. Those are the interfaces that the servers send individually, and the interfaces of kept guests, which the
+// servers do not know.
 func (a *Set) Members() map[string][]string {
 	out := map[string][]string{}
 	a.Each("nic/", func(i *agentpb.Item) {
@@ -145,6 +153,7 @@ func (a *Set) Members() map[string][]string {
 			out[g] = append(append(append(out[g], n.Addresses...), n.Ipv6Addresses...), n.Ipv6Prefixes...)
 		}
 	})
+
 	a.Each("boot/", func(i *agentpb.Item) {
 		if !i.Kept {
 			return
@@ -161,7 +170,7 @@ func (a *Set) Members() map[string][]string {
 	return out
 }
 
-// VolumesOf returns the ids of a boot's volumes, the root's first.
+// VolumesOf returns the IDs of a guest's volumes, with the root volume first.
 func VolumesOf(b *agentpb.Boot) []string {
 	out := []string{b.GetRootVolume()}
 	for _, d := range b.GetDisks() {

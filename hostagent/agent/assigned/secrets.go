@@ -9,21 +9,23 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Keys seal what is secret in the agent's files; package seal's Keyring does.
+// Keys encrypts and decrypts the secrets in the agent's files. seal.Keyring implements it.
 type Keys interface {
 	Seal(secret []byte, place string) ([]byte, error)
 	Open(sealed []byte, place string) ([]byte, error)
 }
 
-// sealedMark begins user data that is sealed, on disk. An earlier program that comes back takes it for the guest's own
-// until the servers have sent it again, which they do as soon as it is connected.
+// sealedPrefix begins each encrypted secret on disk. After a downgrade, an older agent mistakes encrypted user data for
+// the guest's real user data. That lasts only until it connects, and the servers resend the assignments.
 var sealedMark = []byte("\x00mica sealed\x00")
 
-// onDisk returns items as they are saved: what is secret in them is sealed, once there is a key.
+// sealSecrets returns the items as they are saved on disk: with their secrets encrypted, if a key is available. It does
+// not change the originals.
 func (a *Set) onDisk(items []*agentpb.Item) []*agentpb.Item {
 	if a.opts.Keys == nil {
 		return items
 	}
+
 	out := make([]*agentpb.Item, len(items))
 	for i, item := range items {
 		out[i] = item
@@ -40,18 +42,21 @@ func (a *Set) onDisk(items []*agentpb.Item) []*agentpb.Item {
 	return out
 }
 
-// secretsIn returns the places of an item's user data, private keys and signatures.
+// secretsIn returns pointers to an item's secret fields: user data, private keys and signatures.
 func secretsIn(item *agentpb.Item) (out []*[]byte) {
 	if m := item.GetBoot().GetMetadata(); len(m.GetUserData()) > 0 {
 		out = append(out, &m.UserData)
 	}
+
 	if id := item.GetBoot().GetMetadata().GetIdentity(); id != nil {
-		for _, secret := range []*[]byte{&id.TokenKey, &id.Signature, &id.Pkcs7} { // verifiers accept a signature as a credential
+		// A signature of the instance identity document can be used as a credential.
+		for _, secret := range []*[]byte{&id.TokenKey, &id.Signature, &id.Pkcs7} {
 			if len(*secret) > 0 {
 				out = append(out, secret)
 			}
 		}
 	}
+
 	if v := item.GetNat().GetClientVpn(); len(v.GetKey()) > 0 {
 		out = append(out, &v.Key)
 	}
@@ -63,7 +68,7 @@ func secretsIn(item *agentpb.Item) (out []*[]byte) {
 	return out
 }
 
-// fromDisk opens what onDisk has sealed.
+// unsealSecrets decrypts, in place, the secrets that sealSecrets has encrypted.
 func (a *Set) fromDisk(item *agentpb.Item) (err error) {
 	for _, secret := range secretsIn(item) {
 		if sealed, ok := bytes.CutPrefix(*secret, sealedMark); ok && a.opts.Keys != nil {

@@ -1,6 +1,6 @@
-// Package assigned keeps what the servers have assigned to a host: boots, volumes, VPCs, groups and
-// the rest, by key. The set is on disk before anything acts on it, and takes an update at a
-// cost that does not depend on how much else it holds.
+// Package assigned stores what the servers have assigned to a host: boots (runs of instances), volumes, VPCs, security
+// groups and more. Each item has a key, such as "boot/ID" or "volume/ID". An update is saved to disk before anything
+// acts on it, and its cost does not grow with the number of network interfaces in the set.
 package assigned
 
 import (
@@ -23,76 +23,81 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// ErrGap says that an update was missed: only a new session's complete one helps.
+// ErrGap means that an update was missed. The agent must start a new session, which begins with a complete update.
 var ErrGap = errors.New("gap in the sequence of assignments")
 
-// Options say where and how a set is kept.
+// Options configures where and how a set is stored.
 type Options struct {
 	Path string
-	Keys Keys // nil: user data is saved as it is
-	// Runs reports whether a boot runs on this host; nil: none does.
+	Keys Keys // encrypts secrets on disk; if it is nil, they are saved unencrypted
+	// Runs reports whether a boot's guest is running on this host. Such a guest is kept if the servers stop assigning
+	// it. If Runs is nil, no guest counts as running.
 	Runs func(*agentpb.Boot) bool
-	// Volatile says that the set need not outlive a power cut: the host is simulated.
+	// Volatile skips fsync. It is for simulated hosts, whose set need not survive a power cut.
 	Volatile bool
-	// InPlace says that nobody goes on with a set that was replaced, as there is no network to make of it.
+	// InPlace lets updates change the map of items instead of copying it. That is safe only on a host without a real
+	// network, because the network code keeps using earlier maps.
 	InPlace bool
 }
 
-// Set is the host's assignments, as last sent by the servers. It is on disk before
-// anything acts on it, so that a restarted agent goes on without them.
+// Set is the host's assignments, as last sent by the servers. It is saved to disk before anything acts on it, so that a
+// restarted agent can continue without a server.
 type Set struct {
 	opts Options
 
-	writing sync.Mutex // one change at a time
+	writing sync.Mutex // serializes changes
 	journal journal
 	mu      sync.RWMutex
-	seq     uint64
-	rev     uint64
-	items   map[string]*agentpb.Item // replaced, never changed, but with inPlace
-	// nics are the items of interfaces, of which there may be thousands: they are changed in place.
+	seq     uint64                   // the sequence number of the session's last update
+	rev     uint64                   // see Revision
+	items   map[string]*agentpb.Item // copy-on-write, unless Options.InPlace is set
+	// nics holds the items of network interfaces. There may be thousands, so this map is changed in place.
 	nics    map[string]*agentpb.Item
-	flat    bool // the servers send interfaces one by one
-	keeps   bool // something is kept
+	flat    bool // the servers send each interface as its own item, instead of inside its VPC
+	keeps   bool // some item is kept although the servers no longer assign it
 	renamed renamed
 	records records
-	// history is what the servers knew when they sent the newest update, nil if none said so.
+	// history is the cluster ID and state version of the latest update, or nil if no server has sent them.
 	history *agentpb.History
-	found   *Index // nil: nobody has asked since a boot was another
+	found   *Index // built on demand; nil after a boot has changed
 	shares  *shares
-	read    atomic.Int64 // items of interfaces that were gone through so far
+	read    atomic.Int64 // how many interface items have been read so far; see Cost
 }
 
-// isNIC says of which items there may be thousands: neighbours, and where they are.
+// isNIC reports whether a key belongs to a network interface: "nic/" for its addresses, names and groups, or "remote/"
+// for its location on another host.
 func isNIC(key string) bool {
 	return strings.HasPrefix(key, "nic/") || strings.HasPrefix(key, "remote/")
 }
 
-// Open reads the saved set; without a file it is empty. A damaged file is an error: acting on half a
-// set could end guests that should run.
+// Open reads the saved set, which is empty if the file does not exist. A damaged file is an error, because acting on a
+// partial set could end guests that should run.
 func Open(opts Options) (*Set, error) {
 	a := &Set{opts: opts}
 	return a, a.load()
 }
 
-// Of returns a set of these items, by key, that is in memory only and takes no updates.
+// Of returns a read-only set of the given items, by key. It exists only in memory.
 func Of(items map[string]*agentpb.Item) *Set {
 	a := new(Set)
 	a.hold(items)
 	return a
 }
 
-// Cost returns how many interfaces' items were read so far, and the bytes of updates that were appended
-// since the whole set was written. Neither is to grow with the size of a VPC.
+// Cost returns how many interface items have been read so far, and the size of the journal in bytes. Tests use it to
+// check that the cost of an update does not grow with the size of a VPC.
 func (a *Set) Cost() (read, appended int64) {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	return a.read.Load(), a.journal.size
 }
 
+// load reads the set's file, which is a SHA-256 checksum followed by one complete update, and replays the journal.
 func (a *Set) load() error {
 	all := map[string]*agentpb.Item{}
 	a.rev = 1
 	defer func() { a.hold(all) }()
+
 	b, err := os.ReadFile(a.opts.Path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -100,6 +105,7 @@ func (a *Set) load() error {
 	if err != nil {
 		return err
 	}
+
 	if len(b) < sha256.Size || sha256.Sum256(b[sha256.Size:]) != [sha256.Size]byte(b) {
 		return fmt.Errorf("%s is damaged: move it away, and the servers will resend its contents", a.opts.Path)
 	}
@@ -107,10 +113,12 @@ func (a *Set) load() error {
 	if err := proto.Unmarshal(b[sha256.Size:], &whole); err != nil {
 		return fmt.Errorf("%s: %w", a.opts.Path, err)
 	}
+
 	later, err := a.journal.load(a.opts.Path, [sha256.Size]byte(b), len(b))
 	if err != nil {
 		return err
 	}
+
 	for _, u := range append([]*agentpb.Update{&whole}, later...) {
 		for _, item := range u.Put {
 			if err := a.fromDisk(item); err != nil {
@@ -126,10 +134,11 @@ func (a *Set) load() error {
 	return nil
 }
 
-// hold makes items the set; the caller holds mu, or is alone.
+// replaceAll replaces the set's contents in memory. The caller holds mu, or is the only user of the set.
 func (a *Set) hold(all map[string]*agentpb.Item) {
 	a.items, a.nics, a.flat, a.keeps = map[string]*agentpb.Item{}, map[string]*agentpb.Item{}, false, false
 	a.records = records{}
+
 	for key, item := range all {
 		switch {
 		case isRecord(key):
@@ -141,6 +150,7 @@ func (a *Set) hold(all map[string]*agentpb.Item) {
 		}
 		a.flat, a.keeps = a.flat || item.GetVpc().GetFlat(), a.keeps || item.Kept
 	}
+
 	a.found, a.shares = nil, nil
 	a.renamed.forget()
 }
@@ -155,34 +165,37 @@ func (a *Set) All() map[string]*agentpb.Item {
 	return out
 }
 
-// Close lets go of files. What comes after it opens them again.
+// Close closes the journal's file. A later update opens it again.
 func (a *Set) Close() {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	a.journal.close()
 }
 
-// Item returns what is under a key, nil if there is nothing.
+// Item returns the item with the given key, or nil.
 func (a *Set) Item(key string) *agentpb.Item {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return cmp.Or(a.items[key], a.nics[key], a.records.items[key])
 }
 
-// Apply takes an update and returns the keys that differ now. The new set is on disk
-// when it returns.
+// Apply applies an update from the servers, and returns the keys of the items that have changed. The update is on disk
+// when Apply returns.
 func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
 	a.writing.Lock()
 	defer a.writing.Unlock()
+
 	a.mu.RLock()
 	if !u.Complete && u.Seq != a.seq+1 {
 		defer a.mu.RUnlock()
 		return nil, fmt.Errorf("%w: %d after %d", ErrGap, u.Seq, a.seq)
 	}
 	a.mu.RUnlock()
+
 	if changed, ok, err := a.advance(u); ok || err != nil {
 		return changed, err
 	}
+
 	had := a.All()
 	next := map[string]*agentpb.Item{}
 	if !u.Complete {
@@ -194,13 +207,14 @@ func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
 	for _, key := range u.Del {
 		delete(next, key)
 	}
+
 	a.keep(next, had)
 	return a.install(next, u.Seq, u.History)
 }
 
-// advance takes an update without a look at the rest of the set: that costs what is in it, however
-// much there is besides. ok is false, and nothing was done, where more is to be looked at: after a
-// complete one, where a guest is kept, and while servers send whole VPCs.
+// applyIncremental applies an update by appending it to the journal, without reading the rest of the set. If ok is
+// false, nothing has changed and the caller must rebuild the whole set. That is the case for a complete update, when a
+// guest is or must be kept, when the servers send interfaces inside their VPCs, and when the journal is full.
 func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) {
 	if u.Complete || !a.flat || a.keeps {
 		return nil, false, nil
@@ -210,6 +224,7 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 			return nil, false, nil
 		}
 	}
+
 	h := u.History
 	if h.GetCluster() == "" {
 		h = a.history
@@ -217,19 +232,21 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 	if ok, err = a.journal.add(&agentpb.Update{Put: a.onDisk(u.Put), Del: u.Del, History: h}, !a.opts.Volatile); !ok {
 		return nil, false, err
 	}
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	next, copied, boots := a.items, a.opts.InPlace, false
 	set := func(key string, item *agentpb.Item) {
 		had := cmp.Or(next[key], a.nics[key], a.records.items[key])
 		if (had == nil && item == nil) || (item != nil && proto.Equal(had, item)) {
-			return // the same pointer as long as nothing changes
+			return // an unchanged item keeps its pointer
 		}
 		changed = append(changed, key)
 		if isRecord(key) {
 			a.records.set(key, item)
 			return
 		}
+
 		in := a.nics
 		if isNIC(key) {
 			a.shares.changed(key, had, item)
@@ -246,12 +263,14 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 			in[key] = item
 		}
 	}
+
 	for _, item := range u.Put {
 		set(item.Key, item)
 	}
 	for _, key := range u.Del {
 		set(key, nil)
 	}
+
 	a.items, a.seq, a.history = next, u.Seq, h
 	if boots {
 		a.found = nil
@@ -261,7 +280,7 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 	return changed, true, nil
 }
 
-// edit changes the set by a word that did not come as an update.
+// edit makes a local change to the set, one that did not come from the servers, and saves it.
 func (a *Set) edit(fn func(next, had map[string]*agentpb.Item) error) error {
 	a.writing.Lock()
 	defer a.writing.Unlock()
@@ -274,20 +293,21 @@ func (a *Set) edit(fn func(next, had map[string]*agentpb.Item) error) error {
 	return err
 }
 
-// install makes the next set the present one, and returns the keys that differ. Without a
-// history the last one stays.
+// install saves next as the whole set, makes it current, and returns the keys that have changed. If h is empty, the
+// previous history is kept.
 func (a *Set) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.History) ([]string, error) {
-	if h.GetCluster() == "" { // of a server that does not say, or that has nothing yet
+	if h.GetCluster() == "" { // the server is an older release, or has no state yet
 		h = a.history
 	}
 	if err := a.save(next, h); err != nil {
 		return nil, err
 	}
+
 	had := a.All()
 	changed := map[string]bool{}
 	for k, v := range next {
 		if proto.Equal(v, had[k]) {
-			next[k] = had[k] // the same pointer as long as nothing changed: others keep what they made of it
+			next[k] = had[k] // an unchanged item keeps its pointer, because callers cache derived data by pointer
 		} else {
 			changed[k] = true
 		}
@@ -297,6 +317,7 @@ func (a *Set) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.Hist
 			changed[k] = true
 		}
 	}
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.hold(next)
@@ -305,6 +326,7 @@ func (a *Set) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.Hist
 	return slices.Sorted(maps.Keys(changed)), nil
 }
 
+// save writes the whole set to its file, and empties the journal.
 func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	u := &agentpb.Update{History: h}
 	for _, k := range slices.Sorted(maps.Keys(items)) {
@@ -315,6 +337,7 @@ func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	if err != nil {
 		return err
 	}
+
 	sum := sha256.Sum256(b)
 	if err := os.MkdirAll(filepath.Dir(a.opts.Path), 0o700); err != nil {
 		return err
@@ -329,8 +352,8 @@ func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	return a.journal.begin(a.opts.Path, sum, len(b))
 }
 
-// Boot returns what is wanted of an instance here, nil for nothing. Of a kept guest nothing is
-// wanted but an end that was asked for.
+// Boot returns an instance's assignment on this host, or nil. For a kept guest, which the servers no longer assign, it
+// returns nil unless the guest was marked for destruction.
 func (a *Set) Boot(instance string) *agentpb.Boot {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -341,9 +364,10 @@ func (a *Set) Boot(instance string) *agentpb.Boot {
 	return item.GetBoot()
 }
 
-// Each calls fn for every item under a prefix, in the order of keys.
+// Each calls fn for every item whose key has the given prefix, in the order of the keys.
 func (a *Set) Each(prefix string, fn func(*agentpb.Item)) {
 	var found []*agentpb.Item
+
 	a.mu.RLock()
 	in := a.items
 	if isNIC(prefix) {
@@ -355,9 +379,11 @@ func (a *Set) Each(prefix string, fn func(*agentpb.Item)) {
 		}
 	}
 	a.mu.RUnlock()
+
 	if isNIC(prefix) {
 		a.read.Add(int64(len(found)))
 	}
+
 	slices.SortFunc(found, func(x, y *agentpb.Item) int { return cmp.Compare(x.Key, y.Key) })
 	for _, item := range found {
 		fn(item)
@@ -371,14 +397,14 @@ func (a *Set) VPC(id string) *agentpb.VPC {
 	return a.items["vpc/"+id].GetVpc()
 }
 
-// Interfaces counts the items of those that are sent one by one.
+// InterfaceCount returns the number of items that describe network interfaces.
 func (a *Set) Interfaces() int {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return len(a.nics)
 }
 
-// Revision numbers the sets that this process has had.
+// Revision returns a number that increases with every change to the set. It starts again when the process restarts.
 func (a *Set) Revision() uint64 {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -392,7 +418,7 @@ func (a *Set) Volume(id string) *agentpb.Volume {
 	return a.items["volume/"+id].GetVolume()
 }
 
-// NATs are the assigned NAT gateways, those that are to go included.
+// NATs returns the assigned NAT gateways, including those that are marked as deleted.
 func (a *Set) NATs() (out []*agentpb.NATGateway) {
 	a.Each("nat/", func(i *agentpb.Item) { out = append(out, i.GetNat()) })
 	return out

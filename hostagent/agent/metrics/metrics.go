@@ -1,5 +1,5 @@
-// Package metrics has the agent's Prometheus metrics of what it answers to guests.
-// The services call plain functions; only this package knows Prometheus.
+// Package metrics defines the agent's Prometheus metrics. Other packages call its plain functions, so that they need
+// not import Prometheus.
 package metrics
 
 import (
@@ -8,8 +8,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Services counts the answers of the guests' services. Its methods are made to be the
-// Answered functions of their configurations.
+// Services counts the responses that the host's metadata, DHCP, DNS and time services send to guests. Its methods are
+// used as the Answered callbacks in the configurations of those services.
 type Services struct {
 	imds *prometheus.CounterVec
 	dhcp *prometheus.CounterVec
@@ -32,23 +32,23 @@ func NewServices(reg prometheus.Registerer) *Services {
 	}
 }
 
-// IMDS counts an answer of the metadata service.
+// IMDS counts a response of the instance metadata service.
 func (s *Services) IMDS(status int) { s.imds.WithLabelValues(strconv.Itoa(status)).Inc() }
 
-// DHCP counts a message to a guest.
+// DHCP counts a DHCP message that was sent to a guest.
 func (s *Services) DHCP(kind string) { s.dhcp.WithLabelValues(kind).Inc() }
 
-// DNS counts an answer of a resolver.
+// DNS counts a response of a VPC's DNS resolver.
 func (s *Services) DNS(rcode string, private bool) {
 	s.dns.WithLabelValues(rcode, strconv.FormatBool(private)).Inc()
 }
 
-// NTP counts an answer of the time service.
+// NTP counts a response of the time service.
 func (s *Services) NTP(synchronized bool) {
 	s.ntp.WithLabelValues(strconv.FormatBool(synchronized)).Inc()
 }
 
-// HypervisorUp registers the gauge of whether libvirt answers.
+// HypervisorUp registers the gauge that shows whether libvirt responds.
 func HypervisorUp(reg prometheus.Registerer, up func() float64) {
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "mica_agent_hypervisor_up", Help: "1 if libvirt responded to the " +
 		"most recent call."}, up))

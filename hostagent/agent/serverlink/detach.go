@@ -7,13 +7,13 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// Detach returns the membership of a host that ran beside a server, and now has to reach other servers by itself. It returns nil
-// if dir has no certificate.
+// Detach creates the Link of a host that ran in the same process as a server, and must now reach the other servers at
+// the given addresses. It returns nil if dir has no certificate.
 func Detach(dir string, addresses []string, log *slog.Logger) (*Link, error) {
 	if u, err := Open(dir, log); err != nil {
 		return nil, err
 	} else if u != nil {
-		u.Seed(addresses) // the saved list can be from an earlier removal
+		u.Seed(addresses) // the saved addresses may be outdated, from an earlier removal of this machine's server
 		return u, nil
 	}
 	if m, err := pki.OpenMember(dir); m == nil || err != nil {
@@ -27,7 +27,7 @@ func Detach(dir string, addresses []string, log *slog.Logger) (*Link, error) {
 	return Open(dir, log)
 }
 
-// Attach is the reverse of Detach. The host keeps its certificate.
+// Attach undoes Detach by deleting the saved list of servers. The host keeps its certificate.
 func Attach(dir string) error {
 	return os.RemoveAll((&Link{dir: dir}).file())
 }

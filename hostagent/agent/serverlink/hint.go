@@ -8,24 +8,25 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// hintFile has the address of a server that has moved without this host's knowledge.
+// hintFile contains an address that the operator has supplied for a server that moved while this host was disconnected.
 const hintFile = "server-hint"
 
-// Hint makes the host whose membership is in dir try another address too, until a server has listed that address. It may be
-// called while the host's agent runs. The server there must still prove its identity.
+// Hint adds an address to the servers that a host tries, until a server includes that address in its list. dir is the
+// folder of the host's Link. Hint may be called while the host's agent runs. The server at that address must still
+// prove its identity.
 func Hint(dir, address string) error {
 	return atomicfile.Write(filepath.Join(dir, hintFile), []byte(address), 0o600)
 }
 
-// Hinted returns the address from Hint, or "" once a server has listed it.
+// Hinted returns the address that was passed to Hint. It returns "" if there is none, or once a server has listed it.
 func Hinted(dir string) string {
-	address, _ := os.ReadFile(filepath.Join(dir, hintFile)) // usually there is none
+	address, _ := os.ReadFile(filepath.Join(dir, hintFile)) // the file usually does not exist
 	return string(address)
 }
 
-// dropHint removes a hint that the saved list has made unnecessary. The caller holds u.mu.
+// dropHint removes the hint file if the saved list of servers contains its address. The caller holds u.mu.
 func (u *Link) dropHint() {
 	if slices.Contains(u.cluster.Addresses, Hinted(u.dir)) {
-		_ = os.Remove(filepath.Join(u.dir, hintFile)) // it does no harm
+		_ = os.Remove(filepath.Join(u.dir, hintFile)) // a leftover hint does no harm
 	}
 }

@@ -16,24 +16,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// ErrRemoved says that somebody who was removed from the cluster calls, or answers.
+// ErrRemoved means that the other end of a connection is a member that was removed from the cluster.
 var ErrRemoved = errors.New("was removed from the cluster")
 
-// forgetFile says that the operator wants this host to listen to whoever has the authority's word.
+// forgetFile is a marker file. It makes this host accept any server that has a certificate from the cluster's CA.
 const forgetFile = "forget-members"
 
-// Forget has the host whose membership is in dir listen to a server that it knows by another key,
-// or as removed. It may be called while the host's agent runs.
+// Forget makes a host discard the server keys and the removed members that it remembers, so that it accepts a server
+// that it would otherwise reject. dir is the folder of the host's Link. Forget may be called while the host's agent
+// runs.
 func Forget(dir string) error { return atomicfile.Write(filepath.Join(dir, forgetFile), nil, 0o600) }
 
-// Accept refuses the certificates of members that this host knows to be removed, and of servers
-// that it knows by another key. Servers that it has not heard of may have come while it was away.
+// Accept rejects the certificate of a member that this host knows to be removed, and of a known server that presents an
+// unexpected key. It accepts unknown servers, because they may have joined while this host was disconnected.
 func (u *Link) Accept(who pki.Identity) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if os.Remove(filepath.Join(u.dir, forgetFile)) == nil {
-		u.cluster.Keys, u.cluster.Removed = nil, nil // until a server says who they are now
+		u.cluster.Keys, u.cluster.Removed = nil, nil // the next list from a server fills them in again
 	}
+
 	if slices.Contains(u.cluster.Removed, who.ID) {
 		return fmt.Errorf("%v %w", who, ErrRemoved)
 	}
@@ -44,11 +46,13 @@ func (u *Link) Accept(who pki.Identity) error {
 	return nil
 }
 
-// Found keeps who the servers are now, and who was removed.
+// UpdateServers saves the current servers and the removed members, as a server has sent them, and follows a rotation of
+// the cluster's CA.
 func (u *Link) Found(in *agentpb.Servers) {
 	if len(in.Servers) == 0 {
 		return
 	}
+
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	now := u.cluster
@@ -59,12 +63,15 @@ func (u *Link) Found(in *agentpb.Servers) {
 			now.Keys[s.Id] = s.Keys
 		}
 	}
-	if len(in.Removed) > 0 { // a server that only says who leads does not name them
+	if len(in.Removed) > 0 { // a redirect to the leader does not list the removed members
 		now.Removed = in.Removed
 	}
+
+	// When a CA rotation ends, remember the old CA for KnowsCA.
 	if n := len(in.Authorities); n == 1 && in.Authorities[0] != u.member.Digest() && u.member.Adopted(in.Authorities[0]) {
 		now.Former = append(slices.Clone(now.Former), u.member.Digest())
 	}
+
 	if !reflect.DeepEqual(now, u.cluster) {
 		u.cluster = now
 		if err := u.save(); err != nil {
@@ -72,11 +79,13 @@ func (u *Link) Found(in *agentpb.Servers) {
 			return
 		}
 	}
+
 	u.dropHint()
 	u.follow(in.Authorities)
 }
 
-// follow has this host trust the authorities that the cluster does.
+// followCAs makes this host trust the same CAs as the cluster. With one CA, the host drops any other. With several, a
+// rotation is in progress, and the host needs a certificate from the last CA.
 func (u *Link) follow(authorities []string) {
 	switch len(authorities) {
 	case 0:
@@ -87,12 +96,13 @@ func (u *Link) follow(authorities []string) {
 	default:
 		select {
 		case u.next <- authorities[len(authorities)-1]:
-		default: // it has not looked at the last one yet, which is this one as a rule
+		default: // the channel is full, usually with the same CA
 		}
 	}
 }
 
-// adopt gets a certificate by the next authority whenever there is one, and says so.
+// adoptNewCAs runs until ctx ends. Whenever the cluster has a new CA, it gets a certificate from that CA and confirms
+// that to the servers.
 func (u *Link) adopt(ctx context.Context) {
 	var next, said string
 	for {
@@ -128,7 +138,7 @@ func (u *Link) adoptOnce(ctx context.Context, next string) error {
 	return u.ask(ctx, u.client, join.PathAdopted, struct{}{}, &struct{}{})
 }
 
-// Knows reports whether a token's authority is this cluster's, or was.
+// KnowsCA reports whether a digest, as found in a join token, identifies a current or former CA of this cluster.
 func (u *Link) Knows(authority string) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()

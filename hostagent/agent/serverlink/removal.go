@@ -13,11 +13,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// probing bounds how long WasRemoved waits for a server.
+// removalCheckTimeout limits how long WasRemoved waits for the servers.
 const probing = time.Second
 
-// Removed returns what the operator can do if an error of a server says that this host was
-// removed from the cluster, and nothing for other errors.
+// RemovalAdvice returns advice for the operator if a server's error means that this host was removed from the cluster.
+// It returns "" for other errors.
 func (u *Link) Removed(err error) string {
 	if !u.saysRemoved(err) {
 		return ""
@@ -27,20 +27,22 @@ func (u *Link) Removed(err error) string {
 		u.Servers()[0])
 }
 
-// saysRemoved looks for the answer of a server that still listens, or for the refusal of the
-// certificate, which means the same unless the certificate has ended and can be renewed.
+// meansRemoved reports whether an error means that this host was removed. A server says so either with an error code,
+// or by rejecting the host's certificate. The rejection of an expired certificate counts only if a server has also
+// refused to renew it.
 func (u *Link) saysRemoved(err error) bool {
 	for _, e := range flat(err) {
 		if status.Code(e) == codes.PermissionDenied && agentpb.HasCode(e, agentpb.CodeHostRemoved) {
 			return true
 		}
 	}
+
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	return pki.Refused(err) && (u.out || !u.member.Ended())
 }
 
-// flat returns the errors that were joined.
+// flattenErrors returns the individual errors inside an error from errors.Join, recursively.
 func flat(err error) (out []error) {
 	if all, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, e := range all.Unwrap() {
@@ -51,13 +53,14 @@ func flat(err error) (out []error) {
 	return []error{err}
 }
 
-// WasRemoved asks the servers whether they refuse this host. One that says so is enough: the
-// others may not have heard of it. Servers that do not answer say nothing.
+// WasRemoved asks all servers whether they reject this host's certificate. One rejection is enough, because the other
+// servers may not know about the removal yet. Servers that do not answer are ignored.
 func (u *Link) WasRemoved(ctx context.Context) bool {
 	client := u.client
 	if u.member.Ended() {
 		client = u.late
 	}
+
 	answers := make(chan bool)
 	servers := u.Servers()
 	ctx, cancel := context.WithTimeout(ctx, probing)
@@ -74,6 +77,7 @@ func (u *Link) WasRemoved(ctx context.Context) bool {
 			answers <- err != nil && pki.Refused(err)
 		}()
 	}
+
 	out := false
 	for range servers {
 		out = <-answers || out

@@ -1,5 +1,5 @@
-// Package serverlink connects a host to the servers: it joins with a token, keeps the
-// host's certificate fresh, and knows where the servers are.
+// Package serverlink connects a host to the servers. It joins the cluster with a token, renews the host's certificate,
+// and remembers the servers' addresses.
 package serverlink
 
 import (
@@ -33,42 +33,43 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Link is a host's membership, kept in a folder.
+// Link is a host's membership in a cluster: its certificate and the list of servers. Both are stored in a folder.
 type Link struct {
 	dir    string
 	member *pki.Member
 	log    *slog.Logger
 	client *http.Client
-	late   *http.Client // for a certificate that has ended: servers renew it, and do nothing else
+	late   *http.Client // used when the certificate has expired; the servers then allow only its renewal
 
 	mu      sync.Mutex
 	cluster clusterInfo
-	turn    int
-	// out says that a server refused to renew this host's certificate, as it is no member.
+	turn    int // the position in the round robin of nextServer
+	// renewalRefused is true if a server refused to renew this host's certificate because the host is not a member.
 	out bool
 
-	next chan string // the authority that is to sign this host's certificate
+	next chan string // receives the digest of a new CA from which this host must get a certificate
 }
 
-// clusterInfo is what the host knows of the cluster.
+// clusterInfo is what the host knows about the cluster. It is saved in cluster.json.
 type clusterInfo struct {
-	Addresses []string // of servers, in the order of their ids
+	Addresses []string // the servers' addresses, in the order of their IDs
 	Settings  json.RawMessage
-	Keys      map[string][]string `json:",omitempty"` // of servers, by id
-	Removed   []string            `json:",omitempty"` // ids of servers and hosts
-	Former    []string            `json:",omitempty"` // authorities that the cluster had
+	Keys      map[string][]string `json:",omitempty"` // the expected keys of each server, by its ID
+	Removed   []string            `json:",omitempty"` // the IDs of removed servers and hosts
+	Former    []string            `json:",omitempty"` // the digests of the cluster's former CAs
 }
 
-// Open returns the membership in dir, nil if the host did not join yet.
+// Open reads the Link that is stored in dir. It returns nil if the host has not joined a cluster yet.
 func Open(dir string, log *slog.Logger) (*Link, error) {
 	m, err := pki.OpenMember(dir)
 	if err != nil || m == nil {
 		return nil, err
 	}
+
 	u := &Link{dir: dir, member: m, log: log, next: make(chan string, 1)}
 	b, err := os.ReadFile(u.file())
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil // the certificate came last time, the rest did not: join again
+		return nil, nil // there is a certificate but no list of servers, so the host must join again
 	}
 	if err == nil {
 		err = json.Unmarshal(b, &u.cluster)
@@ -76,10 +77,13 @@ func Open(dir string, log *slog.Logger) (*Link, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", u.file(), err)
 	}
+
 	u.client, u.late = u.clientFor(join.ProtoHTTP), u.clientFor(pki.ProtoRenew)
 	return u, nil
 }
 
+// clientFor returns an HTTP client that authenticates with the host's certificate, and asks for the given TLS
+// application protocol.
 func (u *Link) clientFor(proto string) *http.Client {
 	return &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: &http.Transport{
 		DialTLSContext: func(ctx context.Context, _, address string) (net.Conn, error) {
@@ -88,7 +92,7 @@ func (u *Link) clientFor(proto string) *http.Client {
 	}}
 }
 
-// Join makes the host a member by a token, and keeps that in dir.
+// Join joins the cluster with a token, and stores the host's certificate and the list of servers in dir.
 func Join(ctx context.Context, dir string, addresses []string, token pki.Token, r join.Request, log *slog.Logger) (*Link, error) {
 	u := &Link{dir: dir}
 	r.Role = pki.RoleHost
@@ -98,20 +102,24 @@ func Join(ctx context.Context, dir string, addresses []string, token pki.Token, 
 		if err != nil {
 			return nil, nil, err
 		}
+
 		block, _ := pem.Decode(answer.Authority)
 		if block == nil {
 			return nil, nil, errors.New("the server sent no CA certificate")
 		}
+
 		u.cluster = clusterInfo{Addresses: slices.Clone(addresses), Settings: answer.Settings}
 		for _, s := range answer.Servers {
 			u.cluster.Addresses = append(u.cluster.Addresses, s.Address)
 		}
-		// Before the certificate: with that alone the host would not know where to go.
+		// Save the addresses before the certificate is saved. With only a certificate, the host could not find the
+		// servers.
 		return answer.Certificate, block.Bytes, u.save()
 	})
 	if err != nil {
 		return nil, fmt.Errorf("join: %w", err)
 	}
+
 	return Open(dir, log)
 }
 
@@ -125,16 +133,16 @@ func (u *Link) save() error {
 	return atomicfile.Write(u.file(), b, 0o600)
 }
 
-// ID is the host's.
+// ID returns the host's ID.
 func (u *Link) ID() string { return u.member.Identity().ID }
 
-// Member is the host's certificate.
+// Member returns the host's certificate and key.
 func (u *Link) Member() *pki.Member { return u.member }
 
-// Digest is that of the cluster's authority.
+// Digest returns the digest of the cluster's CA certificate.
 func (u *Link) Digest() string { return u.member.Digest() }
 
-// Seed adds addresses of servers, for when all those that were known are gone.
+// AddServers adds server addresses in memory. It is needed when none of the saved addresses works any more.
 func (u *Link) Seed(addresses []string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -145,10 +153,10 @@ func (u *Link) Seed(addresses []string) {
 	}
 }
 
-// Settings are the cloud's, as they were when the host joined.
+// Settings returns the cloud's settings as they were when the host joined.
 func (u *Link) Settings() json.RawMessage { return u.cluster.Settings }
 
-// nextServer returns one server after the other.
+// nextServer returns the servers' addresses in round-robin order, one per call.
 func (u *Link) nextServer() string {
 	all := u.Servers()
 	u.mu.Lock()
@@ -157,9 +165,10 @@ func (u *Link) nextServer() string {
 	return all[u.turn%len(all)]
 }
 
-// Source is this machine's address on the way to a server. Nothing is sent to learn it.
+// SourceAddress returns the local address that this machine uses to reach a server. Connecting a UDP socket only looks
+// up the route, so no packet is sent.
 func (u *Link) Source() (_ netip.Addr, err error) {
-	for range u.Servers() { // a server's old or next address may have no route
+	for range u.Servers() { // try each server, because an old or future address may have no route
 		var c net.Conn
 		if c, err = net.Dial("udp", u.nextServer()); err == nil {
 			return c.LocalAddr().(*net.UDPAddr).AddrPort().Addr().Unmap(), c.Close()
@@ -173,7 +182,7 @@ func dialTLS(ctx context.Context, host *pki.Member, address, proto string, accep
 	return d.DialContext(ctx, "tcp", address)
 }
 
-// maxMessage bounds what a server may send at once.
+// maxMessage is the largest gRPC message that is sent or received, in bytes.
 const maxMessage = 64 << 20
 
 // Servers returns the addresses of the servers that are known.
@@ -192,22 +201,23 @@ func (u *Link) Dial(server string) (*grpc.ClientConn, error) {
 	return DialAs(u.member, server, u.Accept)
 }
 
-// DialAs opens a connection to a server's port as a host. accept may refuse the server.
+// DialAs opens a gRPC connection to a server with a host's certificate. accept checks the server's identity, and may
+// reject it.
 func DialAs(host *pki.Member, server string, accept func(pki.Identity) error) (*grpc.ClientConn, error) {
 	return grpc.NewClient("passthrough:///"+server,
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			return dialTLS(ctx, host, address, join.ProtoGRPC, accept)
 		}),
-		grpc.WithTransportCredentials(insecure.NewCredentials()), // the dialer did TLS
-		// A server that has stopped answering is noticed well before the lease runs out.
+		grpc.WithTransportCredentials(insecure.NewCredentials()), // the dialer above already provides TLS
+		// Keepalives detect a server that has stopped answering well before the host's lease expires.
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second}),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 3 * time.Second}),
 		grpc.WithStaticStreamWindowSize(agentpb.StreamWindow), grpc.WithStaticConnWindowSize(agentpb.ConnectionWindow),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxMessage), grpc.MaxCallSendMsgSize(maxMessage)))
 }
 
-// Get asks servers for a path, until one has it. It is fs.ErrNotExist if all answer that they
-// do not.
+// Get requests an HTTP path from each server in turn, until one of them returns it. The error is fs.ErrNotExist if all
+// servers answer 404.
 func (u *Link) Get(ctx context.Context, path string) (io.ReadCloser, error) {
 	u.mu.Lock()
 	addresses := slices.Clone(u.cluster.Addresses)
@@ -215,6 +225,7 @@ func (u *Link) Get(ctx context.Context, path string) (io.ReadCloser, error) {
 	if len(addresses) == 0 {
 		return nil, errors.New("no server is known")
 	}
+
 	nowhere, failed := true, error(nil)
 	for _, address := range addresses {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+path, nil)
@@ -232,13 +243,14 @@ func (u *Link) Get(ctx context.Context, path string) (io.ReadCloser, error) {
 		}
 		failed = errors.Join(failed, err)
 	}
+
 	if nowhere {
 		return nil, fmt.Errorf("%s: %w on any server", path, fs.ErrNotExist)
 	}
 	return nil, failed
 }
 
-// Run keeps the certificate fresh, and follows the cluster to another authority, until ctx ends.
+// Run renews the host's certificate, and switches to a new CA when the cluster rotates its CA, until ctx ends.
 func (u *Link) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { u.adopt(ctx) })
@@ -249,7 +261,7 @@ func (u *Link) Run(ctx context.Context) {
 	wg.Wait()
 }
 
-// renew asks one server after the other for the next certificate.
+// renew asks the servers for a new certificate.
 func (u *Link) renew(ctx context.Context, request join.Renewal) (join.Renewal, error) {
 	client := u.client
 	if u.member.Ended() {
@@ -259,7 +271,7 @@ func (u *Link) renew(ctx context.Context, request join.Renewal) (join.Renewal, e
 	return out, u.ask(ctx, client, join.PathRenew, request, &out)
 }
 
-// ask posts to one server after the other until one answers.
+// post sends a POST request to each server in turn, until one of them succeeds.
 func (u *Link) ask(ctx context.Context, client *http.Client, path string, in, out any) error {
 	var failed error
 	for range u.Servers() {
@@ -270,6 +282,7 @@ func (u *Link) ask(ctx context.Context, client *http.Client, path string, in, ou
 		if err == nil {
 			return nil
 		}
+
 		if no, is := errors.AsType[*join.Refusal](err); pki.Refused(err) || (is && no.Status == http.StatusForbidden) {
 			u.mu.Lock()
 			u.out = true
