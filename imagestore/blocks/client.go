@@ -12,27 +12,29 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// Client reads a disk that QEMU serves, and is a repository.Source. Its methods may be called from
-// many goroutines, and one request is on its way at a time.
+// Client reads and writes a disk that QEMU exports over NBD. It implements repository.Source. Its methods are safe for
+// concurrent use, but it sends only one request at a time.
 type Client struct {
 	mu     sync.Mutex
 	c      net.Conn
 	r      *bufio.Reader
 	size   int64
-	zeros  uint32 // the number of base:allocation
-	bitmap uint32 // of the dirty bitmap
-	all    bool   // there is no bitmap: all may have changed
-	handle uint64
-	done   func() bool
+	zeros  uint32      // ID of the metadata context base:allocation, which reports ranges of zeros
+	bitmap uint32      // ID of the dirty bitmap's metadata context
+	all    bool        // no dirty bitmap was requested, so every range counts as changed
+	handle uint64      // ID of the latest request
+	done   func() bool // stops the context passed to Dial from closing the connection
 }
 
-// Dial opens an export of the NBD server at a unix socket. A bitmap is a dirty bitmap's name: what it
-// does not have did not change. When ctx ends the connection does, and pending requests fail.
+// Dial opens an export (a named disk) of the NBD server at a Unix socket. bitmap names a QEMU dirty bitmap, which
+// records the ranges that the guest has written. If bitmap is empty, the whole disk counts as changed. When ctx ends,
+// the connection closes and pending requests fail.
 func Dial(ctx context.Context, socket, export, bitmap string) (*Client, error) {
 	c, err := (&net.Dialer{}).DialContext(ctx, "unix", socket)
 	if err != nil {
 		return nil, err
 	}
+
 	n := &Client{c: c, r: bufio.NewReaderSize(c, 1<<16), done: context.AfterFunc(ctx, func() { _ = c.Close() })}
 	if err := n.negotiate(export, bitmap); err != nil {
 		n.done()
@@ -42,6 +44,8 @@ func Dial(ctx context.Context, socket, export, bitmap string) (*Client, error) {
 	return n, nil
 }
 
+// negotiate performs the NBD handshake. It enables structured replies, selects the metadata contexts (the kinds of
+// status that the server reports for a range), and opens the export.
 func (n *Client) negotiate(export, bitmap string) error {
 	var h [18]byte
 	if _, err := io.ReadFull(n.r, h[:]); err != nil {
@@ -50,12 +54,15 @@ func (n *Client) negotiate(export, bitmap string) error {
 	if string(h[:16]) != "NBDMAGICIHAVEOPT" {
 		return errors.New("not an NBD server")
 	}
+
+	// Send the client flags FIXED_NEWSTYLE and NO_ZEROES.
 	if _, err := n.c.Write([]byte{0, 0, 0, 3}); err != nil {
 		return err
 	}
 	if _, err := n.option(optStructured, nil); err != nil {
 		return err
 	}
+
 	contexts := []string{allocation}
 	if n.all = bitmap == ""; !n.all {
 		contexts = append(contexts, "qemu:dirty-bitmap:"+bitmap)
@@ -71,6 +78,7 @@ func (n *Client) negotiate(export, bitmap string) error {
 	if len(replies) != len(contexts) {
 		return fmt.Errorf("requested metadata contexts %q, but the server supports %d of them", contexts, len(replies))
 	}
+
 	for _, r := range replies {
 		if len(r) < 4 {
 			return errReply
@@ -81,6 +89,7 @@ func (n *Client) negotiate(export, bitmap string) error {
 			n.bitmap = be.Uint32(r)
 		}
 	}
+
 	replies, err = n.option(optGo, append(appendText(nil, export), 0, 0))
 	for _, r := range replies {
 		if len(r) >= 10 && be.Uint16(r) == infoExport {
@@ -92,14 +101,17 @@ func (n *Client) negotiate(export, bitmap string) error {
 
 var errReply = errors.New("invalid NBD reply")
 
+// appendText appends a string with its 32-bit length in front.
 func appendText(b []byte, s string) []byte { return append(be.AppendUint32(b, uint32(len(s))), s...) }
 
+// option sends a handshake option, and returns the payloads of the server's replies up to its acknowledgement.
 func (n *Client) option(opt uint32, data []byte) (replies [][]byte, err error) {
 	b := be.AppendUint64(nil, magicOption)
 	b = be.AppendUint32(be.AppendUint32(b, opt), uint32(len(data)))
 	if _, err := n.c.Write(append(b, data...)); err != nil {
 		return nil, err
 	}
+
 	for {
 		var h [20]byte
 		if _, err := io.ReadFull(n.r, h[:]); err != nil {
@@ -109,6 +121,7 @@ func (n *Client) option(opt uint32, data []byte) (replies [][]byte, err error) {
 		if be.Uint64(h[:]) != magicReply || length > 1<<20 {
 			return nil, errReply
 		}
+
 		d := make([]byte, length)
 		if _, err := io.ReadFull(n.r, d); err != nil {
 			return nil, err
@@ -123,7 +136,7 @@ func (n *Client) option(opt uint32, data []byte) (replies [][]byte, err error) {
 	}
 }
 
-// Size is the disk's, in bytes.
+// Size returns the size of the disk in bytes.
 func (n *Client) Size() int64 { return n.size }
 
 // Close ends the connection.
@@ -147,7 +160,8 @@ func (n *Client) request(typ uint16, off int64, length uint32) error {
 	return err
 }
 
-// replies calls f for each chunk of the reply, which reads it.
+// readReply reads the reply to the latest request. It calls f for each chunk that is not an error, and f must consume
+// the chunk's payload.
 func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 	var bad error
 	for {
@@ -155,6 +169,7 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 		if _, err := io.ReadFull(n.r, h[:16]); err != nil {
 			return err
 		}
+
 		switch be.Uint32(h[:]) {
 		case magicSimple:
 			if e := be.Uint32(h[4:]); e != 0 {
@@ -165,6 +180,7 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 		default:
 			return errReply
 		}
+
 		if _, err := io.ReadFull(n.r, h[16:]); err != nil {
 			return err
 		}
@@ -172,7 +188,8 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 		if length > 64<<20 {
 			return errReply
 		}
-		if typ>>15 == 1 {
+
+		if typ>>15 == 1 { // the top bit marks an error chunk
 			d := make([]byte, max(length, 4))
 			if _, err := io.ReadFull(n.r, d[:length]); err != nil {
 				return err
@@ -181,7 +198,8 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 		} else if err := f(typ, length); err != nil {
 			return err
 		}
-		if be.Uint16(h[4:])&1 != 0 {
+
+		if be.Uint16(h[4:])&1 != 0 { // the flag DONE marks the last chunk
 			return bad
 		}
 	}
@@ -194,7 +212,7 @@ func (n *Client) ReadAt(p []byte, off int64) (int, error) {
 	for done := 0; done < len(p); {
 		part := p[done:min(done+maxRead, len(p))]
 		if err := n.read(part, off+int64(done)); err != nil {
-			_ = n.c.Close() // what is left of the answer would be taken for the next
+			_ = n.c.Close() // the unread rest of this reply would be mistaken for the next reply
 			return done, err
 		}
 		done += len(part)
@@ -215,6 +233,7 @@ func (n *Client) read(p []byte, off int64) error {
 		if _, err := io.ReadFull(n.r, h[:head]); err != nil || head == 0 {
 			return err
 		}
+
 		at, size := int64(be.Uint64(h[:]))-off, int64(length)-8
 		if typ == chunkHole {
 			size = int64(be.Uint32(h[8:]))
@@ -222,6 +241,7 @@ func (n *Client) read(p []byte, off int64) error {
 		if at < 0 || size < 0 || at+size > int64(len(p)) {
 			return errReply
 		}
+
 		if typ == chunkHole {
 			clear(p[at : at+size])
 			return nil
@@ -231,7 +251,7 @@ func (n *Client) read(p []byte, off int64) error {
 	})
 }
 
-// flagged is a piece of the disk with the flags that a context has for it.
+// statusRun is a run of bytes that have the same status flags in one metadata context.
 type flagged struct {
 	len   int64
 	flags uint32
@@ -241,11 +261,13 @@ type flagged struct {
 func (n *Client) Changes(ctx context.Context, off, length int64) ([]repository.Extent, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	var out []repository.Extent
 	for end := min(off+length, n.size); off < end; {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
+
 		found, err := n.status(off, min(end-off, 1<<30))
 		if err != nil {
 			_ = n.c.Close()
@@ -255,6 +277,8 @@ func (n *Client) Changes(ctx context.Context, off, length int64) ([]repository.E
 		if n.all {
 			dirty = []flagged{{end - off, 1}}
 		}
+
+		// The two lists have different boundaries, so advance through both by the shorter run.
 		begun := off
 		for len(zeros) > 0 && len(dirty) > 0 && off < end {
 			step := min(zeros[0].len, dirty[0].len, end-off)
@@ -271,6 +295,7 @@ func (n *Client) Changes(ctx context.Context, off, length int64) ([]repository.E
 	return out, nil
 }
 
+// consumeRun removes n bytes from the first run, and drops that run when it is empty.
 func skip(f []flagged, n int64) []flagged {
 	if f[0].len -= n; f[0].len <= 0 {
 		return f[1:]
@@ -278,6 +303,7 @@ func skip(f []flagged, n int64) []flagged {
 	return f
 }
 
+// appendExtent appends e, or merges it into the last extent if the two are adjacent and of the same kind.
 func extend(all []repository.Extent, e repository.Extent) []repository.Extent {
 	if l := len(all) - 1; l >= 0 && all[l].Zero == e.Zero && all[l].Off+all[l].Len == e.Off {
 		all[l].Len += e.Len
@@ -286,12 +312,14 @@ func extend(all []repository.Extent, e repository.Extent) []repository.Extent {
 	return append(all, e)
 }
 
-// status returns the flags of a part of the disk, by the contexts' numbers. They may end before it does.
+// status returns the status flags of a range of the disk, by metadata context ID. The server may describe only the
+// beginning of the range.
 func (n *Client) status(off, length int64) (map[uint32][]flagged, error) {
 	out := map[uint32][]flagged{}
 	if err := n.request(cmdStatus, off, uint32(length)); err != nil {
 		return nil, err
 	}
+
 	return out, n.replies(func(typ uint16, length uint32) error {
 		b := make([]byte, length)
 		if _, err := io.ReadFull(n.r, b); err != nil || typ != chunkStatus {
@@ -300,6 +328,7 @@ func (n *Client) status(off, length int64) (map[uint32][]flagged, error) {
 		if len(b) < 4 {
 			return errReply
 		}
+
 		id := be.Uint32(b)
 		for b = b[4:]; len(b) >= 8; b = b[8:] {
 			if be.Uint32(b) == 0 {

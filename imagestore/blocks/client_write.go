@@ -17,7 +17,7 @@ func (e serverError) Error() string {
 // Unwrap returns the number as a syscall.Errno.
 func (e serverError) Unwrap() error { return syscall.Errno(e) }
 
-// Put writes at most 32 MiB.
+// Put writes p to the disk at an offset. p must not exceed 32 MiB.
 func (n *Client) Put(p []byte, off int64) error { return n.change(cmdWrite, off, uint32(len(p)), p) }
 
 // Zero makes a range read as zeros, and lets the server free its space.
@@ -31,9 +31,10 @@ func (n *Client) Zero(off, length int64) error {
 	return nil
 }
 
-// Flush makes all completed writes durable. QEMU includes those of its other connections.
+// Flush makes all completed writes durable. QEMU also flushes the writes that arrived on other connections.
 func (n *Client) Flush() error { return n.change(cmdFlush, 0, 0, nil) }
 
+// change sends a command that modifies the disk, and waits for its reply.
 func (n *Client) change(command uint16, off int64, length uint32, data []byte) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -11,18 +11,21 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// restoreAhead bounds the blocks that a restore reads ahead.
+// restoreAhead is the size in bytes of a restore's read-ahead cache.
 const restoreAhead = 80 << 20
 
-// Restore serves a snapshot at a private socket while fill runs. Fill has one of QEMU's programs read the URL once,
-// from start to end. If the snapshot cannot be read, the error has the repository's reason, which NBD does not carry.
+// Restore serves a snapshot on a private socket while fill runs. fill must run a QEMU tool that reads the URL once,
+// from start to end. If the snapshot cannot be read, the result includes the repository's error, because NBD transmits
+// only an error number.
 func Restore(ctx context.Context, log *slog.Logger, line *repository.Line, snapshot string, fill func(url string) error) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
+
 	from, err := line.Disk(ctx, snapshot, repository.NewReadOnceCache(restoreAhead))
 	if err != nil {
 		return err
 	}
+
 	dir, err := os.MkdirTemp("", "mica-snapshot-")
 	if err != nil {
 		return err
@@ -33,20 +36,23 @@ func Restore(ctx context.Context, log *slog.Logger, line *repository.Line, snaps
 	if err != nil {
 		return err
 	}
+
 	disk := &recordingDisk{Disk: from}
 	server := &Server{Log: log, Open: func(context.Context, string) (Disk, error) { return disk, nil }}
 	ended := make(chan error, 1)
 	go func() { ended <- server.Run(ctx, l) }()
+
 	err = fill("nbd+unix:///" + snapshot + "?socket=" + socket)
 	if cause := disk.firstFailure(); err != nil && cause != nil {
 		err = fmt.Errorf("%w: %w", cause, err)
 	}
+
 	stop()
 	<-ended
 	return err
 }
 
-// recordingDisk remembers why a read first failed.
+// recordingDisk is a Disk that remembers the error of its first failed read.
 type recordingDisk struct {
 	Disk
 	mu      sync.Mutex

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// Disk is what a server serves.
+// Disk is a read-only disk that a Server can export.
 type Disk interface {
 	io.ReaderAt
 	Size() int64
@@ -25,12 +25,13 @@ type Disk interface {
 type Server struct {
 	Open func(ctx context.Context, name string) (Disk, error)
 	Log  *slog.Logger
-	// Opaque says that clients are not told where a disk is zero. A guest's QEMU that brings a disk over must not ask: when
-	// that question fails, as the server has died, QEMU takes the read for done and gives the guest what was in memory.
+	// HideZeros stops the server from telling clients which ranges are zeros. Set it for a QEMU that copies a running
+	// guest's disk from this server. If that QEMU's status query fails because the server has died, QEMU treats the
+	// guest's read as complete and returns whatever was in its buffer.
 	Opaque bool
 }
 
-// Listen makes the server's socket, in place of one that an earlier process left there.
+// Listen creates the server's Unix socket, and replaces a socket that an earlier process left at the path.
 func Listen(path string) (net.Listener, error) {
 	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
@@ -43,6 +44,7 @@ func (s *Server) Run(ctx context.Context, l net.Listener) error {
 	var all sync.WaitGroup
 	defer all.Wait()
 	defer context.AfterFunc(ctx, func() { _ = l.Close() })()
+
 	for {
 		c, err := l.Accept()
 		if ctx.Err() != nil {
@@ -50,6 +52,7 @@ func (s *Server) Run(ctx context.Context, l net.Listener) error {
 		} else if err != nil {
 			return err
 		}
+
 		all.Go(func() {
 			defer context.AfterFunc(ctx, func() { _ = c.Close() })()
 			defer func() { _ = c.Close() }()
@@ -60,18 +63,20 @@ func (s *Server) Run(ctx context.Context, l net.Listener) error {
 	}
 }
 
+// conn is the connection of one client.
 type conn struct {
 	net.Conn
 	r          *bufio.Reader
 	log        *slog.Logger
-	structured bool
-	meta       bool // it has asked for base:allocation
+	structured bool // the client has negotiated structured replies, which can describe holes
+	meta       bool // the client has selected base:allocation, so it may ask which ranges are zeros
 
 	mu sync.Mutex // held while a reply is written
 }
 
 var errClient = errors.New("the client does not speak NBD")
 
+// serve performs the handshake with a client, and then answers its commands until it disconnects.
 func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 	c := &conn{Conn: raw, r: bufio.NewReader(raw), log: s.Log}
 	if _, err := c.Write([]byte("NBDMAGICIHAVEOPT\x00\x03")); err != nil {
@@ -81,6 +86,7 @@ func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 	if _, err := io.ReadFull(c.r, flags[:]); err != nil {
 		return err
 	}
+
 	for {
 		var h [16]byte
 		if _, err := io.ReadFull(c.r, h[:]); err != nil {
@@ -90,10 +96,12 @@ func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 		if be.Uint64(h[:]) != magicOption || n > 1<<16 {
 			return errClient
 		}
+
 		data := make([]byte, n)
 		if _, err := io.ReadFull(c.r, data); err != nil {
 			return err
 		}
+
 		disk, err := s.option(ctx, c, opt, data, flags[3]&2 != 0)
 		if err != nil || opt == optAbort {
 			return err
@@ -104,7 +112,7 @@ func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 	}
 }
 
-// option answers one, and returns the disk that it begins to serve, if it does.
+// option answers one handshake option. If the option ends the handshake, it returns the disk to serve.
 func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, noZeroes bool) (Disk, error) {
 	switch opt {
 	case optAbort:
@@ -130,6 +138,7 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 			c.reply(opt, errInvalid, nil)
 			return nil, nil
 		}
+
 		name := string(data[4 : 4+be.Uint32(data)])
 		d, err := s.Open(ctx, name)
 		if err != nil {
@@ -137,6 +146,7 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 			c.reply(opt, errUnknown, []byte(err.Error()))
 			return nil, nil
 		}
+
 		c.reply(opt, repInfo, be.AppendUint16(be.AppendUint64(be.AppendUint16(nil, infoExport), uint64(d.Size())), exportFlags))
 		c.reply(opt, repInfo, be.AppendUint32(be.AppendUint32(be.AppendUint32(be.AppendUint16(nil, infoBlockSize), 1), 64<<10), maxRead))
 		c.reply(opt, repAck, nil)
@@ -149,26 +159,30 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 	return nil, nil
 }
 
-// exportFlags: there are flags, read-only, flushes do nothing, several connections see the same, caching.
+// exportFlags are NBD's transmission flags HAS_FLAGS, READ_ONLY, SEND_FLUSH, CAN_MULTI_CONN and SEND_CACHE.
 const exportFlags = 1 | 2 | 4 | 0x100 | 0x400
 
 func (c *conn) reply(opt, typ uint32, data []byte) {
 	b := be.AppendUint64(nil, magicReply)
 	b = be.AppendUint32(be.AppendUint32(be.AppendUint32(b, opt), typ), uint32(len(data)))
-	_, _ = c.Write(append(b, data...)) // the next read fails too
+	_, _ = c.Write(append(b, data...)) // if the connection is broken, the next read reports it
 }
 
+// replyContexts answers a request to list or select metadata contexts. The server supports only base:allocation, and
+// only if offered is true.
 func (c *conn) contexts(opt uint32, data []byte, has bool) {
 	queries, ok := parseContexts(data)
 	if !ok {
 		c.reply(opt, errInvalid, nil)
 		return
 	}
+
 	c.meta = false
 	found := len(queries) == 0 && opt == optListMeta
 	for _, q := range queries {
 		found = found || q == allocation || (q == "base:" && opt == optListMeta)
 	}
+
 	if found && has {
 		c.reply(opt, repMeta, append(be.AppendUint32(nil, 1), allocation...))
 		c.meta = opt == optSetMeta
@@ -176,6 +190,7 @@ func (c *conn) contexts(opt uint32, data []byte, has bool) {
 	c.reply(opt, repAck, nil)
 }
 
+// parseContexts returns the context names in such a request, and skips the export name in front of them.
 func parseContexts(b []byte) (out []string, ok bool) {
 	text := func() (string, bool) {
 		if len(b) < 4 || int64(len(b))-4 < int64(be.Uint32(b)) {
@@ -185,11 +200,13 @@ func parseContexts(b []byte) (out []string, ok bool) {
 		b = b[4+be.Uint32(b):]
 		return s, true
 	}
+
 	if _, ok := text(); !ok || len(b) < 4 {
 		return nil, false
 	}
 	n := be.Uint32(b)
 	b = b[4:]
+
 	for range n {
 		q, ok := text()
 		if !ok {
@@ -200,10 +217,12 @@ func parseContexts(b []byte) (out []string, ok bool) {
 	return out, true
 }
 
+// transmit answers commands, up to eight at once, until the client disconnects.
 func (c *conn) transmit(d Disk) error {
 	slots := make(chan struct{}, 8)
 	var wg sync.WaitGroup
 	defer wg.Wait()
+
 	for {
 		var h [28]byte
 		if _, err := io.ReadFull(c.r, h[:]); err != nil {
@@ -212,10 +231,12 @@ func (c *conn) transmit(d Disk) error {
 		if be.Uint32(h[:]) != magicRequest {
 			return errClient
 		}
+
 		flags, typ, handle, off, n := be.Uint16(h[4:]), be.Uint16(h[6:]), be.Uint64(h[8:]), int64(be.Uint64(h[16:])), be.Uint32(h[24:])
 		if typ == cmdDisc {
 			return nil
 		}
+
 		slots <- struct{}{}
 		wg.Go(func() {
 			defer func() { <-slots }()
@@ -240,7 +261,7 @@ func (c *conn) answer(d Disk, flags, typ uint16, handle uint64, off int64, n uin
 		c.status(d, handle, off, n, most)
 	case typ == cmdStatus:
 		c.fail(handle, einval)
-	default: // it is read-only
+	default: // the export is read-only
 		c.fail(handle, eperm)
 	}
 }
@@ -249,7 +270,7 @@ func (c *conn) answer(d Disk, flags, typ uint16, handle uint64, off int64, n uin
 var replyBuffers = sync.Pool{New: func() any { return new([]byte) }}
 
 func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
-	if c.structured { // who brings over all of a disk reads what is zero, too
+	if c.structured { // a client that copies a whole disk also reads its zeros; send them as a hole
 		if e, err := d.Extents(off, int64(n)); err == nil && len(e) == 1 && e[0].Zero && e[0].Len == int64(n) {
 			b := make([]byte, 32)
 			chunk(b, chunkHole, handle, 12)
@@ -259,6 +280,7 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 			return
 		}
 	}
+
 	head := 16
 	if c.structured {
 		head = 28
@@ -267,11 +289,13 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	defer replyBuffers.Put(buf)
 	*buf = slices.Grow((*buf)[:0], head+int(n))
 	b := (*buf)[:head+int(n)]
+
 	if k, err := d.ReadAt(b[head:], off); k < int(n) {
 		c.log.Error("a guest cannot read a snapshot", "at", off, "err", err)
 		c.fail(handle, eio)
 		return
 	}
+
 	if c.structured {
 		chunk(b, chunkData, handle, 8+n)
 		be.PutUint64(b[20:], uint64(off))
@@ -281,9 +305,11 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	c.send(b)
 }
 
-// mostExtents are sent at once: QEMU takes an answer of at most 1,000 bytes. For the rest it asks again.
+// maxExtents limits the extents in one status reply, because QEMU accepts at most 1,000 bytes. QEMU then asks again for
+// the rest.
 const mostExtents = 100
 
+// status replies with the ranges that hold data and the ranges that are zeros.
 func (c *conn) status(d Disk, handle uint64, off int64, n uint32, most int) {
 	all, err := d.Extents(off, int64(n))
 	if err != nil || len(all) == 0 {
@@ -291,6 +317,7 @@ func (c *conn) status(d Disk, handle uint64, off int64, n uint32, most int) {
 		c.fail(handle, eio)
 		return
 	}
+
 	all = all[:min(len(all), most)]
 	b := make([]byte, 24, 24+8*len(all))
 	be.PutUint32(b[20:], 1)
@@ -305,6 +332,7 @@ func (c *conn) status(d Disk, handle uint64, off int64, n uint32, most int) {
 	c.send(b)
 }
 
+// putSimpleReply writes the header of an unstructured reply with the error number e into b, and returns b.
 func simple(b []byte, e uint32, handle uint64) []byte {
 	be.PutUint32(b, magicSimple)
 	be.PutUint32(b[4:], e)
@@ -312,7 +340,7 @@ func simple(b []byte, e uint32, handle uint64) []byte {
 	return b
 }
 
-// chunk writes the head of a reply's only chunk.
+// putChunkHeader writes the header of a structured reply that has a single chunk with n bytes of payload.
 func chunk(b []byte, typ uint16, handle uint64, n uint32) {
 	be.PutUint32(b, magicChunk)
 	be.PutUint16(b[4:], 1)
@@ -321,6 +349,7 @@ func chunk(b []byte, typ uint16, handle uint64, n uint32) {
 	be.PutUint32(b[16:], n)
 }
 
+// fail replies to a command with the error number e.
 func (c *conn) fail(handle uint64, e uint32) {
 	if !c.structured {
 		c.send(simple(make([]byte, 16), e, handle))
