@@ -6,20 +6,22 @@ import (
 	"slices"
 )
 
-// How a guest starts from a disk, in EC2's words.
+// Boot modes: the firmware that a guest needs in order to boot from a disk. The values are EC2's.
 const (
 	BootBIOS = "legacy-bios"
 	BootUEFI = "uefi"
-	// BootEither is found only for an ISO.
+	// BootEither means that both kinds of firmware work. It is detected only for an ISO.
 	BootEither = "uefi-preferred"
 )
 
-// bootMode says how guests start from a disk that begins so: BootUEFI if it has an EFI system
-// partition and nothing for a BIOS, else BootBIOS.
+// bootMode detects the boot mode from the first bytes of a disk. It returns BootUEFI if the disk has an EFI system
+// partition and nothing that a BIOS could boot, and BootBIOS otherwise.
 func bootMode(start []byte) string {
 	if len(start) < 512 || string(start[510:512]) != "\x55\xaa" {
 		return BootBIOS
 	}
+
+	// The first 440 bytes of the master boot record (MBR) hold the code that a BIOS runs.
 	code := start[:440]
 	blank := len(bytes.Trim(code, "\x00")) == 0
 	if entries, ok := gpt(start); ok {
@@ -28,29 +30,33 @@ func bootMode(start []byte) string {
 		}
 		return BootBIOS
 	}
+
+	// Without a GPT, read the MBR's four partition entries. The type 0xef is an EFI system partition, and the flag 0x80
+	// marks the active partition.
 	efi, active := false, false
 	for at := 446; at < 510; at += 16 {
 		system := start[at+4] == 0xef
 		efi = efi || system
 		active = active || (!system && start[at] == 0x80)
 	}
-	// Programs that make partitions write code that starts the active one: without such a one
-	// only a boot loader's own is of use.
+
+	// Partitioning tools write generic boot code, which only starts the active partition. Without an active partition,
+	// a BIOS can boot the disk only if the code belongs to a boot loader.
 	if efi && (blank || (!active && !bytes.Contains(code, []byte("GRUB")))) {
 		return BootUEFI
 	}
 	return BootBIOS
 }
 
-// gptEntry is a partition.
+// gptEntry is a partition in a GUID partition table (GPT).
 type gptEntry struct {
 	kind       string
-	name       string // only an ASCII name is exact
+	name       string // decoded correctly only if it is ASCII
 	flags      uint64
 	start, end uint64 // in bytes
 }
 
-// Types of partitions, from the UEFI specification and the boot loaders' manuals.
+// Partition type GUIDs, from the UEFI specification and the boot loaders' manuals.
 const (
 	efiSystem    = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
 	biosBoot     = "21686148-6449-6e6f-744e-656564454649" // GRUB's
@@ -60,24 +66,27 @@ const (
 
 func (e gptEntry) efi() bool { return e.kind == efiSystem }
 
-// bios reports whether code in the first sector would go on with the partition.
+// isBIOSBootable reports whether boot code in the MBR can continue booting from this partition.
 func (e gptEntry) bios() bool {
 	const legacyBootable = 1 << 2
 	return e.kind == biosBoot || e.kind == freebsdBoot || e.flags&legacyBootable != 0
 }
 
-// gpt returns the partitions of a GUID partition table, as far as the beginning has them.
+// parseGPT returns the GPT entries that lie within start, the first bytes of a disk. It returns false if the disk has
+// no GPT. The GPT header is in the second sector, so both common sector sizes are tried.
 func gpt(start []byte) ([]gptEntry, bool) {
 	for _, sector := range []uint64{512, 4096} {
 		if uint64(len(start)) < sector+92 || string(start[sector:sector+8]) != "EFI PART" {
 			continue
 		}
+
 		h := start[sector:]
 		at := binary.LittleEndian.Uint64(h[72:])
 		n, size := binary.LittleEndian.Uint32(h[80:]), uint64(binary.LittleEndian.Uint32(h[84:]))
 		if at > uint64(len(start))/sector || size < 128 || size > 4096 {
 			return nil, true
 		}
+
 		var out []gptEntry
 		for i := range min(uint64(n), 1024) {
 			from := at*sector + i*size

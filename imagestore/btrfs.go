@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The attributes that chattr calls c and C, from linux/fs.h.
+// The file attributes "compressed" and "no copy-on-write" (c and C in chattr), from linux/fs.h.
 const (
 	compressedFlag    = 0x00000004
 	noCopyOnWriteFlag = 0x00800000

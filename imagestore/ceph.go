@@ -20,21 +20,23 @@ import (
 	"github.com/micacloud/mica/internal/base/longlock"
 )
 
-// Ceph names a pool of RBD images, and how to reach it.
+// Ceph identifies a pool in a Ceph cluster, and says how to connect to it. Each volume is an image of RBD, Ceph's block
+// device layer.
 type Ceph struct {
 	Pool   string
-	Prefix string // of the names of images: storages that share a pool do not meet
+	Prefix string // begins every image name, so that several stores can share a pool
 	User   string // without "client."
-	Config string // path of ceph.conf, which says where the monitors and the user's keyring are
+	Config string // path of ceph.conf, which lists Ceph's monitors and the user's keyring
 }
 
-// cephMark is the file of a store that says which pool its volumes are in.
+// cephPoolFile is the file in the store's directory that records which Ceph pool holds the volumes.
 const cephMark = "ceph-pool"
 
 var cephName = regexp.MustCompile(`^\w[\w.-]*$`)
 
-// UseCeph has new volumes made in a pool; none if its name is empty. It refuses any other pool than the store has had:
-// a host would take the volumes there for lost. Call it before the store is used.
+// UseCeph makes the store create new volumes in a Ceph pool. An empty pool name means that Ceph is not used. Once a
+// store has used a pool, UseCeph refuses every other setting, because the volumes in that pool would appear to be lost.
+// Call it before the store is used.
 func (s *Store) UseCeph(c Ceph) error {
 	mark, want := filepath.Join(s.Dir(), cephMark), c.Pool+"/"+c.Prefix
 	had, err := os.ReadFile(mark)
@@ -50,9 +52,11 @@ func (s *Store) UseCeph(c Ceph) error {
 		return errors.New("the Ceph pool, Ceph user and storage names can only contain letters, digits and _ . " +
 			"-, and the path of ceph.conf must be absolute and contain no colon")
 	}
-	if _, err := c.Key(context.Background()); err != nil { // the cluster itself may be down now
+
+	if _, err := c.Key(context.Background()); err != nil { // check only the local key, because the cluster may be down
 		return err
 	}
+
 	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")})
 	if had != nil {
 		return nil
@@ -60,16 +64,18 @@ func (s *Store) UseCeph(c Ceph) error {
 	return atomicfile.Write(mark, []byte(want+"\n"), 0o644)
 }
 
-// HasCeph reports whether new volumes are made in Ceph.
+// HasCeph reports whether new volumes are created in Ceph.
 func (s *Store) HasCeph() bool { return s.ceph.Load() != nil }
 
-// Key reads the user's secret from its keyring. A guest's QEMU may not read that file, and gets it from libvirt.
+// Key reads the Ceph user's secret from its keyring. A guest's QEMU has no permission to read the keyring, so it gets
+// the secret from libvirt.
 func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
 	name := "client." + c.User
 	keyrings, err := output(ctx, "ceph-conf", "--conf", c.Config, "--name", name, "--show-config-value", "keyring")
 	if err != nil {
 		return nil, fmt.Errorf("read %s (on Debian, this requires ceph-common and qemu-block-extra): %w", c.Config, err)
 	}
+
 	for path := range strings.SplitSeq(string(keyrings), ",") {
 		if key, err := output(ctx, "ceph-authtool", "--print-key", "--name", name, path); err == nil {
 			return base64.StdEncoding.DecodeString(string(key))
@@ -79,7 +85,8 @@ func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
 		name, keyrings, name, c.Pool)
 }
 
-// output runs a program and returns what it printed.
+// runCommand runs a program and returns its standard output. If the program fails, the error includes the end of its
+// standard error.
 func output(ctx context.Context, name string, args ...string) ([]byte, error) {
 	out, err := exec.CommandContext(ctx, name, args...).Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
@@ -91,23 +98,25 @@ func output(ctx context.Context, name string, args ...string) ([]byte, error) {
 	return bytes.TrimSpace(out), err
 }
 
-// cephDriver keeps each volume in an RBD image: see DESIGN.md.
+// cephDriver is the Driver that stores each volume in an RBD image. See DESIGN.md.
 type cephDriver struct {
 	Ceph
 	s     *Store
 	host  string          // the ID of this host
-	dir   string          // see SwitchToCeph
-	bases *longlock.Keyed // keeps a host from building one base twice at the same time
-	known sync.Map        // VolumeInfo by id: asking Ceph takes a process, and agents ask often
+	dir   string          // directory in CephFS for the volumes' other files; set only by SwitchToCeph
+	bases *longlock.Keyed // prevents this host from building the same base image twice at once
+	known sync.Map        // VolumeInfo by volume ID; each query to Ceph starts a process, and the agent queries often
 }
 
-// rbd runs Ceph's program of that name, whose exit status is an errno.
+// rbd runs Ceph's rbd command, and translates its exit status, which is an errno. Clone format 2 can clone a snapshot
+// without protecting it first.
 func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
 	out, err := output(ctx, "rbd", append([]string{"--conf", c.Config, "--id", c.User, "--rbd-default-clone-format=2"}, args...)...)
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		switch syscall.Errno(exit.ExitCode()) {
 		case syscall.ENOENT:
-			if said := string(exit.Stderr); !strings.Contains(said, "opening pool") && !strings.Contains(said, "connect") { // else nothing is known of the image
+			// A missing pool or cluster does not prove that the image is missing.
+			if said := string(exit.Stderr); !strings.Contains(said, "opening pool") && !strings.Contains(said, "connect") {
 				err = fmt.Errorf("%w: %w", ErrNotFound, err)
 			}
 		case syscall.EEXIST:
@@ -117,7 +126,7 @@ func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
 	return out, err
 }
 
-// ensure runs rbd, for which one error says that there was nothing to do.
+// rbdIgnoring runs rbd and ignores the given error, which means that the work was already done.
 func (c *cephDriver) ensure(ctx context.Context, done error, args ...string) error {
 	if _, err := c.rbd(ctx, args...); !errors.Is(err, done) {
 		return err
@@ -127,9 +136,10 @@ func (c *cephDriver) ensure(ctx context.Context, done error, args ...string) err
 
 func (c *cephDriver) image(name string) string { return c.Pool + "/" + c.Prefix + "-" + name }
 
-// unfinished is the name under which this host fills an image.
+// tempImageName returns the name that an image has while this host is still filling it.
 func (c *cephDriver) unfinished(image string) string { return image + tempPrefix + c.host + "-new" }
 
+// rbdInfo is the output of "rbd info".
 type rbdInfo struct {
 	Size       int64
 	ObjectSize int64 `json:"object_size"`
@@ -141,7 +151,7 @@ func (c *cephDriver) info(ctx context.Context, image string) (i rbdInfo, err err
 	return i, err
 }
 
-// Describe implements Driver. A volume that was as large as wanted is not asked for again.
+// Describe implements Driver. It returns the cached description if the volume already had the requested size.
 func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 	if have, ok := c.known.Load(v.ID); ok && have.(VolumeInfo).VirtualSize >= int64(v.SizeGiB)<<30 {
 		return have.(VolumeInfo), nil
@@ -163,7 +173,7 @@ func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 	return have, nil
 }
 
-// ForgetImage drops what this host knows of a volume's image in Ceph. Another host may have deleted or replaced it.
+// ForgetImage drops the cached description of a volume's RBD image, which another host may have deleted or replaced.
 func (s *Store) ForgetImage(volume string) {
 	if c := s.ceph.Load(); c != nil {
 		c.known.Delete(volume)
@@ -179,7 +189,8 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 	if _, err := c.Describe(ctx, v); !errors.Is(err, ErrNotFound) {
 		return err
 	}
-	var from []string // for qemu-img convert
+
+	var from []string // the source arguments of qemu-img convert; nil for an empty volume
 	if v.URL != "" {
 		from = []string{"-f", "raw", v.URL}
 	} else if v.Image != "" {
@@ -192,6 +203,7 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 		}
 		from = []string{"-f", "qcow2", image.Path}
 	}
+
 	size := fmt.Sprintf("%dG", v.SizeGiB)
 	return c.build(ctx, c.image(v.ID), func(image string) (err error) {
 		switch {
@@ -205,26 +217,30 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 	})
 }
 
-// build makes an image under a name of this host's and then renames it, unless another host was faster.
+// build fills an image under this host's temporary name, and then renames it. If another host has created the image
+// meanwhile, that image is kept.
 func (c *cephDriver) build(ctx context.Context, image string, fill func(image string) error) error {
 	tmp := c.unfinished(image)
 	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp); err != nil {
 		return err
 	}
+
 	err := fill(tmp)
-	if err == nil { // of two renames at once both may say that they succeeded, and one image keeps its old name
+	if err == nil { // two concurrent renames can both report success although one image keeps its temporary name
 		if err := c.ensure(ctx, fs.ErrExist, "rename", tmp, image); err != nil {
-			return err // it may have both names now
+			return err // the image may have both names now, so removing the temporary name is not safe
 		}
 	}
 	return errors.Join(err, c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp))
 }
 
-// filename names an image that qemu-img is to make.
+// qemuFilename returns an image's name in the form that qemu-img needs to create it.
 func (c *cephDriver) filename(image string) string {
 	return "rbd:" + image + ":id=" + c.User + ":conf=" + c.Config
 }
 
+// createEncrypted creates an RBD image that holds an encrypted qcow2 disk. Unless from is nil, it copies that source
+// into the disk.
 func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase string, from []string) error {
 	e := c.s.Encrypted(passphrase)
 	if err := FormatLUKS(func() error {
@@ -235,15 +251,17 @@ func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase stri
 	}); err != nil {
 		return err
 	}
-	// QEMU enlarges the image for each write past its end, which is slow.
+	// Give the RBD image its full size now. Otherwise QEMU enlarges it for each write past its end, which is slow.
 	if _, err := c.rbd(ctx, "resize", "--no-progress", "--size", size, image); err != nil || from == nil {
 		return err
 	}
+
 	object, opts := Location{Path: image, Ceph: &c.Ceph}.EncryptedOpts()
 	return e.qemuImg(ctx, append(append([]string{"convert", "-t", "writeback", "--object", object, "-n", "--target-is-zero", "--target-image-opts"}, from...), opts)...)
 }
 
-// clone makes an image that shares its blocks with a base. The first clone copies the base into Ceph.
+// clone creates a copy-on-write clone of a base image. If the base does not exist yet, clone first copies it into Ceph
+// from the source in from.
 func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base string, from []string) error {
 	defer c.bases.Lock(base)()
 	_, err := c.rbd(ctx, "clone", base+"@base", image)
@@ -261,6 +279,7 @@ func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base 
 			_, err = c.rbd(ctx, "clone", base+"@base", image)
 		}
 	}
+
 	if err != nil {
 		return err
 	}
@@ -278,7 +297,8 @@ func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
 	return c.s.resize(ctx, have.Location, v.Passphrase, v.SizeGiB)
 }
 
-// Delete implements Driver. Ceph refuses an image that somebody has open, and for 30 seconds one whose QEMU was killed.
+// Delete implements Driver. Ceph refuses to delete an image that a client has open, and keeps refusing for 30 seconds
+// after that client was killed.
 func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	unlock := c.s.lockVolume(id)
 	c.known.Delete(id)
@@ -287,22 +307,26 @@ func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
+
 	c.s.sweepShared()
 	return c.s.DeleteVolume(id)
 }
 
-// remove deletes an image, and its base with the last clone. If another host clones the base meanwhile, Ceph keeps it.
+// remove deletes an image, and also its base image if this was the last clone. If another host clones the base
+// meanwhile, Ceph keeps the base.
 func (c *cephDriver) remove(ctx context.Context, image string) error {
 	have, err := c.info(ctx, image)
-	if err != nil && !errors.Is(err, ErrNotFound) { // one that is half removed is not found either
+	if err != nil && !errors.Is(err, ErrNotFound) { // a partly removed image also reports ErrNotFound, so continue
 		return err
 	}
+
 	if err := (&Marks{c, image}).KeepOnly(ctx, ""); err != nil {
 		return err
 	}
 	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", image); err != nil || have.Parent.Image == "" {
 		return err
 	}
+
 	base := c.Pool + "/" + have.Parent.Image
 	defer c.bases.Lock(base)()
 	if clones, err := c.rbd(ctx, "children", base); err != nil || len(clones) > 0 {

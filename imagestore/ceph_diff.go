@@ -10,17 +10,18 @@ import (
 	"time"
 )
 
-// A mark is an RBD snapshot that serves only to find changes. "mica-snap-ID" is no later than the moment of that snapshot, and
-// all other names with the prefix are temporary. See DESIGN.md.
+// markPrefix begins the name of a mark: an RBD snapshot that is used only to find changed blocks. The mark
+// "mica-snap-ID" was taken no later than the point in time that the EBS snapshot snap-ID captures. All other marks are
+// temporary. See DESIGN.md.
 const markPrefix = "mica-"
 
-// Marks finds the changes of one raw volume in Ceph.
+// Marks finds the changed blocks of a raw volume in Ceph by comparing RBD snapshots, called marks.
 type Marks struct {
 	c     *cephDriver
 	image string
 }
 
-// Marks returns nil unless the volume is a raw RBD image.
+// Marks returns the volume's marks, or nil if the volume is not a raw RBD image.
 func (l Location) Marks() *Marks {
 	if l.Ceph == nil || !l.Raw {
 		return nil
@@ -28,10 +29,10 @@ func (l Location) Marks() *Marks {
 	return &Marks{&cephDriver{Ceph: *l.Ceph}, l.Path}
 }
 
-// Add creates a temporary mark. It gives up soon, because it delays the snapshot's moment.
+// Add creates a temporary mark. Its timeout is short, because the EBS snapshot cannot be taken until Add returns.
 func (m *Marks) Add(ctx context.Context) (name string, err error) { return m.add(ctx, 12*time.Second) }
 
-// add needs a limit, because rbd would wait for as long as the pool is full.
+// add creates a temporary mark. It needs a timeout, because rbd waits for as long as the pool is full.
 func (m *Marks) add(ctx context.Context, limit time.Duration) (name string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -42,18 +43,19 @@ func (m *Marks) add(ctx context.Context, limit time.Duration) (name string, err 
 	return name, nil
 }
 
-// Assign gives a snapshot the temporary mark that was added before its moment.
+// Assign renames a temporary mark after an EBS snapshot. The mark must have been added before that snapshot was taken.
 func (m *Marks) Assign(ctx context.Context, name, snapshot string) error {
 	_, err := m.c.rbd(ctx, "snap", "rename", m.image+"@"+name, m.image+"@"+markPrefix+snapshot)
 	return err
 }
 
-// KeepOnly removes all marks but that of one snapshot, which may be empty.
+// KeepOnly removes all marks except the mark of the given snapshot. If snapshot is empty, it removes all marks.
 func (m *Marks) KeepOnly(ctx context.Context, snapshot string) error {
 	return m.remove(ctx, func(name string, _ time.Time) bool { return name != markPrefix+snapshot })
 }
 
-// Expire removes the marks from before a time, and all temporary marks. No snapshot may be in progress.
+// Expire removes the marks created before a time, and all temporary marks. Do not call it while a snapshot is in
+// progress.
 func (m *Marks) Expire(ctx context.Context, before time.Time) error {
 	return m.remove(ctx, func(name string, created time.Time) bool {
 		return created.Before(before) || strings.HasPrefix(name, markPrefix+"tmp-")
@@ -66,6 +68,7 @@ func (m *Marks) remove(ctx context.Context, unwanted func(name string, created t
 	if errors.Is(err, ErrNotFound) {
 		return nil
 	}
+
 	for _, s := range all {
 		created, _ := time.ParseInLocation(time.ANSIC, s.Timestamp, time.Local) // a mark without a time counts as old
 		if strings.HasPrefix(s.Name, markPrefix) && unwanted(s.Name, created) {
@@ -75,22 +78,25 @@ func (m *Marks) remove(ctx context.Context, unwanted func(name string, created t
 	return err
 }
 
-// DiffUnit is the number of bytes that a Unit describes. It is RBD's default size of objects.
+// DiffUnit is the number of bytes that a Unit describes. It is the default size of the objects into which RBD splits an
+// image.
 const DiffUnit = 4 << 20
 
-// Unit is what Ceph knows about a part of a volume.
+// Unit is the state of one DiffUnit of a volume.
 type Unit byte
 
-// The kinds of units.
+// The states of a unit.
 const (
-	Hole      Unit = iota // it is not allocated now
-	Changed               // it has to be read
-	Unchanged             // it has had the same data since the moment of the parent snapshot
+	Hole      Unit = iota // not allocated now
+	Changed               // must be read
+	Unchanged             // has the same data as when the parent snapshot was taken
 )
 
-// Diff describes each unit of the volume. Nothing is Unchanged if the parent snapshot has no mark. Diff leaves a temporary mark.
+// Diff returns the state of each unit of the volume. If the parent snapshot has no mark, no unit is Unchanged. Diff
+// leaves a temporary mark behind.
 func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
-	// This also flushes the guest's cache. It waits longer than Add, because a busy Ceph would otherwise have to read the whole volume.
+	// Creating a mark also flushes the guest's RBD cache. The timeout is longer than Add's, because a failure forces a
+	// busy Ceph to read the whole volume.
 	name, err := m.add(ctx, time.Minute)
 	if err != nil {
 		return nil, err
@@ -102,7 +108,8 @@ func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
 
 	var allocated, changed []struct{ Offset, Length int64 }
 	diff, kind := []string{"diff", "--whole-object", m.image + "@" + name}, Changed
-	// An object that was written and discarded between two marks is in no diff. A smaller object could hide in an Unchanged unit.
+	// No diff reports an object that was written and then discarded between two marks. Such an object, if smaller than
+	// a unit, could be missed inside an Unchanged unit, so the comparison requires objects of at least that size.
 	if _, missing := m.c.info(ctx, m.image+"@"+markPrefix+parent); missing == nil && now.ObjectSize >= DiffUnit {
 		kind, err = Unchanged, m.c.query(ctx, &changed, slices.Concat(diff, []string{"--from-snap", markPrefix + parent})...)
 	}
@@ -120,8 +127,9 @@ func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
 	return units, nil
 }
 
-// AddOverwritten marks the units as Changed that the scratch file of a guest's backup has. A Hole may have had data at the backup's
-// moment, and that data is then in the file. Call it after Diff, and after QEMU has flushed the file.
+// AddOverwritten marks as Changed every unit that has data in the scratch file of a QEMU backup. QEMU saves old data in
+// that file before the guest overwrites or discards it, so a unit that is a Hole now may have had data when the backup
+// began. Call it after Diff, and after QEMU has flushed the file.
 func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
 	var extents []struct {
 		Start, Length int64
@@ -132,6 +140,7 @@ func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
 	if err == nil {
 		err = json.Unmarshal(out, &extents)
 	}
+
 	for _, e := range extents {
 		if e.Data {
 			setUnits(units, e.Start, e.Length, Changed)

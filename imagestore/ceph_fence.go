@@ -14,17 +14,20 @@ import (
 )
 
 const (
-	// clientsKey and a host's ID are the key of the image's metadata in which that host records the addresses of the clients.
+	// clientsKeyPrefix, followed by a host's ID, is the key in an image's metadata under which that host records the
+	// addresses of the image's Ceph clients.
 	clientsKey = "mica.clients."
-	// blockSeconds is one year. An entry names one process, so it does not hinder a host that returns.
+	// blocklistSeconds is how long Ceph rejects a fenced client: one year. A blocklist entry names a single process, so
+	// it does not affect a host that comes back.
 	blockSeconds = "31536000"
 )
 
-// Fence makes sure that no earlier user of a volume can write to it again. Call it before this host opens the volume, except for
-// an incoming live migration, and do not open the volume if it fails. It does nothing for a file.
+// Fence adds a volume's earlier Ceph clients to Ceph's blocklist, so that they can never write to the volume again.
+// Call it before this host opens the volume, except for an incoming live migration, and do not open the volume if it
+// fails. It does nothing for a volume that is a file.
 //
-// A host that has lost the volume meanwhile must not block its successor. Fence therefore calls owned after it has listed the
-// clients, and stops if that fails. owned may be nil.
+// A host that no longer owns the volume must not block the new owner. Fence therefore calls owned after it has listed
+// the clients, and stops if owned returns an error. owned may be nil.
 func (s *Store) Fence(ctx context.Context, volume string, owned func() error) error {
 	c, ok := s.Driver(volume).(*cephDriver)
 	if !ok {
@@ -43,15 +46,17 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 		return nil
 	}
 
-	// The watch of a client that is cut off expires after 30 seconds. Its lock and its record stay.
+	// Ceph stops listing a disconnected client as a watcher after 30 seconds. The client's lock and its host's entry in
+	// the metadata remain, so read those too.
 	var locks []struct{ ID, Locker, Address string }
 	var metadata map[string]string
 	if err := errors.Join(err, c.query(ctx, &locks, "lock", "ls", image), c.query(ctx, &metadata, "image-meta", "list", image)); err != nil {
 		return err
 	}
+
 	var cleanup [][]string
 	for _, l := range locks {
-		// By default, rbd would replace the entry with one that expires after an hour.
+		// By default, breaking a lock would replace the blocklist entry with an entry that expires after an hour.
 		cleanup = append(cleanup, []string{"--rbd-blocklist-on-break-lock=false", "lock", "rm", image, l.ID, l.Locker})
 		clients = append(clients, l.Address)
 	}
@@ -70,6 +75,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 			return err
 		}
 	}
+
 	slices.Sort(clients)
 	for _, address := range slices.Compact(clients) {
 		if _, err := c.ceph(ctx, "osd", "blocklist", "add", address, blockSeconds); err != nil {
@@ -77,6 +83,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 		}
 	}
 	failpoint.Hit("volume.blocklisted")
+
 	if err := c.s.detachVariables(volume); err != nil {
 		return err
 	}
@@ -88,7 +95,8 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 	return nil
 }
 
-// detachVariables replaces the file of a volume's UEFI variables with a copy, which an old QEMU does not have open.
+// detachVariables replaces a volume's file of UEFI variables with a copy. A fenced QEMU that still has the old file
+// open can then no longer change the variables.
 func (s *Store) detachVariables(volume string) error {
 	path := s.beside(volume, variablesExtension)
 	flash, err := os.ReadFile(path)
@@ -100,8 +108,8 @@ func (s *Store) detachVariables(volume string) error {
 	return s.replaceSparse(path, flash)
 }
 
-// RecordClients notes who has a volume open, so that Fence also finds a client that holds no lock because it has not written.
-// Call it after this host has opened the volume.
+// RecordClients stores the addresses of a volume's current clients in the image's metadata. Fence can then find a
+// client that has not written yet, and so holds no lock. Call it after this host has opened the volume.
 func (s *Store) RecordClients(ctx context.Context, volume string) error {
 	c, ok := s.Driver(volume).(*cephDriver)
 	if !ok {
@@ -117,7 +125,8 @@ func (s *Store) RecordClients(ctx context.Context, volume string) error {
 	return err
 }
 
-// ForgetClients undoes RecordClients after this host has closed the volume. That only keeps the blocklist short.
+// ForgetClients undoes RecordClients after this host has closed the volume. Its only purpose is to keep the blocklist
+// short.
 func (s *Store) ForgetClients(ctx context.Context, volume string) error {
 	c, ok := s.Driver(volume).(*cephDriver)
 	if !ok {
@@ -126,6 +135,7 @@ func (s *Store) ForgetClients(ctx context.Context, volume string) error {
 	return c.ensure(ctx, ErrNotFound, "image-meta", "remove", c.image(volume), clientsKey+c.host)
 }
 
+// watchers returns the addresses of the Ceph clients that have an image open.
 func (c *cephDriver) watchers(ctx context.Context, image string) (addresses []string, err error) {
 	var status struct{ Watchers []struct{ Address string } }
 	err = c.query(ctx, &status, "status", image)
@@ -135,7 +145,7 @@ func (c *cephDriver) watchers(ctx context.Context, image string) (addresses []st
 	return addresses, err
 }
 
-// query decodes the output of rbd, which is empty for some empty lists.
+// query runs rbd and decodes its JSON output. For some empty lists, rbd prints nothing.
 func (c *cephDriver) query(ctx context.Context, into any, args ...string) error {
 	out, err := c.rbd(ctx, append(args, "--format=json")...)
 	if err != nil || len(out) == 0 {

@@ -11,20 +11,21 @@ import (
 	"github.com/micacloud/mica/internal/base/longlock"
 )
 
-// SwitchToCeph stores all volumes in a pool from now on, and the files that belong to them in a shared directory. Images stay on
-// the host, so it can start while Ceph is down. The host must have no volumes.
+// SwitchToCeph stores all volumes in a Ceph pool from now on. Their other files, such as UEFI variables, go to a
+// directory that all hosts share. Machine images stay on the host, so that the host can start while Ceph is down. The
+// host must have no volumes.
 func (s *Store) SwitchToCeph(c Ceph, host, sharedDir string) {
 	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: host, dir: sharedDir})
 }
 
-// SwitchCephUser has volumes opened as another Ceph user from now on. Open volumes keep their user.
+// SwitchCephUser sets the Ceph user for volumes that are opened from now on. Open volumes keep their user.
 func (s *Store) SwitchCephUser(user string) {
 	old := s.ceph.Load()
 	if old == nil || old.User == user {
 		return
 	}
 
-	// The new driver knows no volumes yet, because each description has the user in it.
+	// The new driver starts with an empty cache, because each cached description names the old user.
 	next := &cephDriver{Ceph: old.Ceph, s: s, bases: old.bases, host: old.host, dir: old.dir}
 	next.User = user
 	s.ceph.CompareAndSwap(old, next)
@@ -41,7 +42,8 @@ func (s *Store) sharedDir() string {
 	return ""
 }
 
-// checkMounted keeps a missing mount from looking like a volume without UEFI variables, TPM state or saved memory.
+// checkMounted fails if the shared directory is not available. Otherwise volumes would appear to have no UEFI
+// variables, TPM state or saved memory.
 func (s *Store) checkMounted() error {
 	if dir := s.sharedDir(); dir != "" {
 		if _, err := os.Stat(dir); err != nil {
@@ -51,19 +53,20 @@ func (s *Store) checkMounted() error {
 	return nil
 }
 
-// sweepShared removes the unfinished files that any host has left in the shared directory.
+// removeStaleSharedFiles removes temporary files older than a day from the shared directory, whichever host left them.
 func (s *Store) sweepShared() {
 	if dir := s.sharedDir(); dir != "" {
 		left, _ := filepath.Glob(filepath.Join(dir, tempPrefix+"*"))
 		for _, path := range left {
 			if info, err := os.Stat(path); err == nil && time.Since(info.ModTime()) > 24*time.Hour {
-				_ = os.Remove(path) // the next sweep tries again
+				_ = os.Remove(path) // the next call tries again
 			}
 		}
 	}
 }
 
-// receive copies the file of a volume from another host into the pool, in place of the image of an earlier attempt.
+// receive copies a volume file that another host has sent into the pool. It replaces the RBD image of any earlier
+// attempt.
 func (c *cephDriver) receive(ctx context.Context, id string, f File, size uint64) error {
 	c.known.Delete(id)
 	if err := errors.Join(remove(c.s.beside(id, moveExtension)), c.remove(ctx, c.image(id))); err != nil {

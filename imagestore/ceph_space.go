@@ -6,13 +6,14 @@ import (
 	"fmt"
 )
 
-// CephSpace returns the size and the free space of the store's pool, in bytes of volumes' data. The size is 0 if the store has no
-// pool, or if Ceph has no statistics yet.
+// CephSpace returns the size and the free space of the store's Ceph pool, in usable bytes (not counting replicas). The
+// size is 0 if the store has no pool, or if Ceph has no statistics yet.
 func (s *Store) CephSpace(ctx context.Context) (size, free int64, err error) {
 	c := s.ceph.Load()
 	if c == nil {
 		return 0, 0, nil
 	}
+
 	var df struct {
 		Pools []struct {
 			Name  string

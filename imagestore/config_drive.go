@@ -9,8 +9,9 @@ import (
 	"slices"
 )
 
-// FreeBSD's cloud images cannot read EC2's metadata. They read a NoCloud volume at the first boot, and have an empty
-// partition for it. An import fills that partition with a script that gets the instance's SSH key from the metadata service.
+// FreeBSD's cloud images cannot read EC2's metadata service. At first boot they read a NoCloud volume instead (a small
+// file system with cloud-init settings), and they have an empty partition for it. An import fills that partition with a
+// script that gets the instance's SSH key from the metadata service.
 
 //go:embed config_drive.yaml
 var configDriveUserData string
@@ -20,7 +21,8 @@ const maxConfigDriveDisk = 32 << 30
 
 func (e gptEntry) configDrive() bool { return e.kind == freebsdSlice && e.name == "config-drive" }
 
-// fillConfigDrive replaces a disk's file with one whose config drive is filled, if the disk has an empty one.
+// fillConfigDrive fills the disk's config-drive partition, if that partition exists and is empty. It edits a raw copy
+// of the disk, and converts the copy back to qcow2.
 func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
 	entries, _ := gpt(d.start)
 	at := slices.IndexFunc(entries, gptEntry.configDrive)
@@ -40,10 +42,12 @@ func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
 		return err
 	}
 	defer raw.Close()
+
 	old := make([]byte, len(volume))
 	if _, err := raw.ReadAt(old, int64(drive.start)); err != nil || len(bytes.Trim(old, "\x00")) > 0 {
 		return err
 	}
+
 	writable, err := os.OpenFile(raw.Name(), os.O_WRONLY, 0)
 	if err != nil {
 		return err
@@ -62,6 +66,7 @@ func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
 		converted.discard()
 		return err
 	}
+
 	d.Close()
 	*d = *filled
 	return nil
@@ -78,6 +83,7 @@ func noCloudVolume() []byte {
 		return slices.Concat([]byte{byte(33 + len(name)), 0}, both32(sector), both32(size),
 			[]byte{70, 1, 1, 0, 0, 0, 0, flags, 0, 0}, both16(1), []byte{byte(len(name))}, []byte(name))
 	}
+
 	out := make([]byte, sectors*cdSector)
 	put := func(sector, offset int, parts ...[]byte) { copy(out[sector*cdSector+offset:], slices.Concat(parts...)) }
 

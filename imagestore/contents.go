@@ -11,12 +11,11 @@ import (
 	"strings"
 )
 
-// contentSize is how much of a disk is looked at: all marks below lie in it.
+// probeSize is how many bytes at the start of a disk are inspected. All signatures below lie within it.
 const contentSize = 256 << 10
 
-// marks are what a disk has that a guest can boot from: code or a partition table at its
-// start, or a file system on the whole of it. Sources: the formats' own descriptions, as
-// file(1) and blkid(8) have them too.
+// diskSignatures identify a disk that a guest may be able to boot: it has boot code, a partition table, or a file
+// system that fills the disk. The values come from each format's documentation; file(1) and blkid(8) also use them.
 var marks = []signature{
 	{"boot code or a partition table", 510, "\x55\xaa"},
 	{"GPT", 512, "EFI PART"},
@@ -38,8 +37,8 @@ var marks = []signature{
 	{"LUKS", 0, "LUKS\xba\xbe"},
 }
 
-// checkContents refuses a disk, of which start is the beginning, that nothing boots from:
-// a saved error page, say. It also refuses an ISO, unless it is a hybrid ISO, which boots as a disk.
+// checkContents inspects the first bytes of a disk, and refuses content that cannot boot, such as a saved error page.
+// It also refuses an ISO, unless it is a hybrid ISO, which boots as a disk.
 func (o Options) checkContents(start []byte) error {
 	if hasMark(start, opticalMarks) && !hasMark(start, marks) {
 		return refuse("contents", "the disk holds a CD or DVD, which cannot boot as a disk; import the .iso file itself, without a format")
@@ -63,9 +62,9 @@ func hasMark(start []byte, signatures []signature) bool {
 	return false
 }
 
-// describe says for people what a file begins with.
+// describeContent describes the first bytes of a file for an error message.
 func describe(start []byte) string {
-	start = bytes.TrimRight(start, "\x00") // a disk is whole sectors, a file need not be
+	start = bytes.TrimRight(start, "\x00") // conversion pads a file with zeros to whole sectors
 	if len(start) == 0 {
 		return "starts with only zeros"
 	}
@@ -87,14 +86,15 @@ func rawStart(r io.ReaderAt) ([]byte, error) {
 	return b[:n], nil
 }
 
-// qcow2Start reads what a guest would read at the beginning of a sound qcow2 image.
+// readQcow2Start returns the first bytes of the virtual disk in a qcow2 file that has passed validation.
 func (s *Store) qcow2Start(ctx context.Context, f *os.File) ([]byte, error) {
 	out, err := os.CreateTemp(s.imageDir(), s.temp)
 	if err != nil {
 		return nil, full(s.imageDir(), err)
 	}
 	defer discard(out)
-	if err := f.Chmod(0o444); err != nil { // for nobody
+
+	if err := f.Chmod(0o444); err != nil { // qemu-img may run as the user nobody
 		return nil, err
 	}
 	if os.Geteuid() == 0 {
@@ -102,6 +102,7 @@ func (s *Store) qcow2Start(ctx context.Context, f *os.File) ([]byte, error) {
 			return nil, err
 		}
 	}
+
 	b := checkBudget
 	b.fileSize = 2 * contentSize
 	said, err := s.qemuImg(ctx, b, []*os.File{f, out},

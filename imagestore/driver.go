@@ -10,32 +10,34 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// Driver keeps the data of volumes: in files of the store, or in Ceph. Every method may be called again after a crash.
-// driver_test.go holds both to the same behaviour.
+// Driver stores the data of volumes, either in files or in Ceph. Every method can be repeated after a crash.
+// driver_test.go runs the same tests on both implementations.
 type Driver interface {
-	// Create makes a volume, which appears whole or not at all. One that is there stays as it is.
+	// Create creates a volume atomically. An existing volume is not changed.
 	Create(ctx context.Context, v Spec) error
-	// Describe returns a volume, or ErrNotFound. It needs no passphrase, and a guest may have the volume.
+	// Describe returns a volume's description, or ErrNotFound. It needs no passphrase, and works while a guest uses the
+	// volume.
 	Describe(ctx context.Context, v Spec) (VolumeInfo, error)
-	// Grow makes a volume that no guest has at least SizeGiB large.
+	// Grow enlarges a volume to at least SizeGiB. No guest may be using the volume.
 	Grow(ctx context.Context, v Spec) error
-	// Delete removes a volume and the files that belong to it. That there is none is no error.
+	// Delete removes a volume and the files that belong to it. A missing volume is not an error.
 	Delete(ctx context.Context, id string) error
 }
 
-// Spec is what a volume is to be. It begins as an image, as a snapshot, or empty.
+// Spec specifies a volume. The volume starts as a copy of an image or a snapshot, or empty.
 type Spec struct {
 	ID       string
 	SizeGiB  int
 	Image    string // digest of an image in the store
-	Snapshot string // id of a snapshot, which qemu-img reads as a raw disk at URL during Create
-	URL      string
+	Snapshot string // ID of the snapshot to copy
+	URL      string // where qemu-img reads that snapshot, as a raw disk, during Create
 
 	Encrypted  bool
 	Passphrase string
 }
 
-// Driver returns the one that has a volume, or is to make it. Volumes from before a store had Ceph stay files.
+// Driver returns the driver that stores a volume, or that would create it. Volumes created before the store used Ceph
+// remain files.
 func (s *Store) Driver(id string) Driver {
 	if c := s.ceph.Load(); c != nil && s.InCeph(id) {
 		return c
@@ -43,7 +45,7 @@ func (s *Store) Driver(id string) Driver {
 	return s.Files()
 }
 
-// InCeph reports whether a volume is in Ceph, or is to be made there.
+// InCeph reports whether a volume is in Ceph, or would be created there.
 func (s *Store) InCeph(id string) bool {
 	if s.sharedDir() != "" {
 		return ids.Valid(ids.Volume, id)
@@ -56,7 +58,7 @@ func (s *Store) InCeph(id string) bool {
 	return errors.Is(err, fs.ErrNotExist)
 }
 
-// Files returns the driver of the store's own qcow2 files.
+// Files returns the driver that stores volumes as qcow2 files.
 func (s *Store) Files() Driver { return fileDriver{s} }
 
 type fileDriver struct{ s *Store }
@@ -97,12 +99,12 @@ func (f fileDriver) Delete(_ context.Context, id string) error { return f.s.Dele
 
 // Location says where QEMU finds a volume.
 type Location struct {
-	Path string // of a qcow2 file, absolute; with Ceph, POOL/IMAGE
+	Path string // absolute path of a qcow2 file, or POOL/IMAGE in Ceph
 	Ceph *Ceph  // nil for a file
-	Raw  bool   // it is no qcow2, and has no place for bitmaps of what changed
+	Raw  bool   // raw rather than qcow2, so it cannot store QEMU's bitmaps of changed blocks
 }
 
-// Format is QEMU's name of what the volume is stored as.
+// Format returns the volume's disk format.
 func (l Location) Format() Format {
 	if l.Raw {
 		return FormatRaw
@@ -110,7 +112,7 @@ func (l Location) Format() Format {
 	return FormatQcow2
 }
 
-// Opts describes the volume to QEMU's programs, for their --image-opts.
+// Opts returns the value of --image-opts with which QEMU's tools open the volume.
 func (l Location) Opts() string {
 	escape := strings.NewReplacer(",", ",,").Replace
 	opts := "driver=" + string(l.Format())
@@ -121,7 +123,8 @@ func (l Location) Opts() string {
 	return opts + ",file.driver=rbd,file.pool=" + pool + ",file.image=" + image + ",file.user=" + l.Ceph.User + ",file.conf=" + escape(l.Ceph.Config)
 }
 
-// EncryptedOpts is Opts for an encrypted volume, with the --object that reads Pipe's passphrase.
+// EncryptedOpts is Opts for an encrypted volume. It also returns the value of --object, which reads the passphrase that
+// PipePassphrase supplies.
 func (l Location) EncryptedOpts() (object, image string) {
 	return secret, l.Opts() + ",encrypt.key-secret=volume"
 }

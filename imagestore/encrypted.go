@@ -10,29 +10,31 @@ import (
 	"strings"
 )
 
-// Encrypted makes and changes volumes whose files are encrypted: LUKS within qcow2, by a passphrase of 256 random bits.
-// What an image has that a volume rests on stays as it is: it is no secret of the volume's.
+// Encrypted creates and modifies encrypted volumes. It uses qcow2's built-in LUKS encryption, with a passphrase of 256
+// random bits. Only the volume's own data is encrypted; its backing image is not.
 type Encrypted struct {
 	*Store
 	passphrase string
 }
 
-// Encrypted returns the store for volumes that have a passphrase.
+// Encrypted returns a view of the store for volumes that are encrypted with the passphrase.
 func (s *Store) Encrypted(passphrase string) *Encrypted { return &Encrypted{s, passphrase} }
 
-// secret names the passphrase to QEMU's programs. They read it from a pipe: it is in no file and no argument.
+// secretObject is the QEMU object that holds the passphrase. QEMU's tools read the passphrase from a pipe, so it never
+// appears in a file or on a command line.
 const secret = "secret,id=volume,file=/proc/self/fd/3"
 
-// luksOptions are those of a new volume. The passphrase is random: to make it slow to guess would only make each start slow.
+// luksOptions are the encryption options of a new volume. Key derivation takes only 10 ms: a random passphrase cannot
+// be guessed, so a slower derivation would only delay each start.
 const luksOptions = "encrypt.format=luks,encrypt.key-secret=volume,encrypt.iter-time=10"
 
-// Pipe gives a program a passphrase as its file descriptor 3.
+// PipePassphrase passes a passphrase to a command on file descriptor 3. Call done after the command has ended.
 func Pipe(c *exec.Cmd, passphrase string) (done func(), err error) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
-	_, err = io.WriteString(w, passphrase) // far less than a pipe holds
+	_, err = io.WriteString(w, passphrase) // does not block, because the passphrase fits in the pipe's buffer
 	if err = errors.Join(err, w.Close()); err != nil {
 		_ = r.Close()
 		return nil, err
@@ -41,11 +43,13 @@ func Pipe(c *exec.Cmd, passphrase string) (done func(), err error) {
 	return func() { _ = r.Close() }, nil
 }
 
-// Opts describes an encrypted file to QEMU's programs, with Pipe's passphrase.
+// EncryptedFileOpts returns the values of --object and --image-opts with which QEMU's tools open an encrypted file.
+// PipePassphrase must supply the passphrase.
 func Opts(path string) (object, image string) {
 	return Location{Path: path}.EncryptedOpts()
 }
 
+// qemuImg runs qemu-img with the passphrase on file descriptor 3.
 func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	c := exec.CommandContext(ctx, e.qemu, args...)
 	done, err := Pipe(c, e.passphrase)
@@ -53,6 +57,7 @@ func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 		return err
 	}
 	defer done()
+
 	out, err := c.CombinedOutput()
 	switch {
 	case err == nil:
@@ -65,8 +70,8 @@ func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	return fmt.Errorf("qemu-img %s: %w: %s", args[0], err, brief(string(out)))
 }
 
-// FormatLUKS runs create, which writes a LUKS header. QEMU first times the hash, and gives up if a fast processor
-// is done within one tick of the kernel's accounting. That is chance, so it is tried again.
+// FormatLUKS runs create, which writes a LUKS header, and retries one spurious failure. QEMU first benchmarks the key
+// derivation, and fails if a fast processor finishes within one tick of the kernel's CPU accounting.
 func FormatLUKS(create func() error) error {
 	for try := 1; ; try++ {
 		if err := create(); err == nil || try == 20 || !strings.Contains(err.Error(), "Unable to get accurate CPU usage") {
@@ -75,36 +80,39 @@ func FormatLUKS(create func() error) error {
 	}
 }
 
-// Create makes a volume over an image, or an empty one without a digest. One that is there already stays.
+// Create creates an encrypted overlay of an image, or an empty volume if imageDigest is empty. An existing volume is
+// not changed.
 func (e *Encrypted) Create(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
 	return e.make(ctx, id, imageDigest, sizeGiB, func(File) error { return nil })
 }
 
-// Fill makes a volume as CreateFilled does.
+// Fill is Store.CreateFilled for an encrypted volume.
 func (e *Encrypted) Fill(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := e.make(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Fill(ctx, f, url, sizeGiB) })
 	return err
 }
 
-// CreateBacked makes a volume as the store's CreateBacked does. What comes to its file is encrypted there.
+// CreateBacked is Store.CreateBacked for an encrypted volume. Data is encrypted as it is copied into the volume's file.
 func (e *Encrypted) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := e.make(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Rebase(ctx, f, url, FormatRaw) })
 	return err
 }
 
-// Rejoin is the store's Rejoin.
+// ReattachSource is Store.ReattachSource for an encrypted volume.
 func (e *Encrypted) Rejoin(ctx context.Context, id string) error {
 	return e.rejoin(ctx, id, e.passphrase)
 }
 
-// Complete is the store's Complete.
+// Complete is Store.Complete for an encrypted volume.
 func (e *Encrypted) Complete(ctx context.Context, id string) error {
 	return e.complete(ctx, id, e.passphrase)
 }
 
+// createEncrypted creates an encrypted volume, and calls fill before the file gets its final name.
 func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB int, fill func(File) error) (string, error) {
 	e.shared.RLock()
 	defer e.shared.RUnlock()
+
 	var image Info
 	if imageDigest != "" {
 		var err error
@@ -115,6 +123,7 @@ func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB in
 	if size := int64(sizeGiB) << 30; size <= 0 || size < image.VirtualSize {
 		return "", fmt.Errorf("volume %s: %w: %d GiB", id, ErrTooSmall, sizeGiB)
 	}
+
 	return e.create(id, imageDigest, func(d *newDisk) error {
 		file := File{d.Name(), e.passphrase}
 		if err := e.tools.Encrypt(ctx, file, image.Path, sizeGiB); err != nil {
@@ -124,7 +133,7 @@ func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB in
 	})
 }
 
-// Grow makes a volume that no guest has open at least sizeGiB large.
+// Grow enlarges a volume to at least sizeGiB. No guest may be using the volume.
 func (e *Encrypted) Grow(ctx context.Context, id string, sizeGiB int) error {
 	defer e.lockVolume(id)()
 	have, err := e.readVolume(id)
@@ -134,7 +143,7 @@ func (e *Encrypted) Grow(ctx context.Context, id string, sizeGiB int) error {
 	return e.tools.Resize(ctx, File{have.Path, e.passphrase}, sizeGiB)
 }
 
-// Receive is the store's Receive.
+// Receive is Store.Receive for an encrypted volume.
 func (e *Encrypted) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
 	return e.arrive(ctx, volume, image, move, in, e.passphrase)
 }

@@ -13,31 +13,32 @@ var (
 	ErrInUse = errors.New("in use")
 	// ErrLocked says that another process has the store open.
 	ErrLocked = errors.New("the image store is open in another process")
-	// ErrDigest says that the bytes read are not those that the digest names.
+	// ErrDigest says that the data does not match its expected digest.
 	ErrDigest = errors.New("digest mismatch")
-	// ErrNoSpace says that the file system is full; nothing is left behind.
+	// ErrNoSpace says that the file system is full. The failed operation leaves no files behind.
 	ErrNoSpace = errors.New("no space left")
 	// ErrTooSmall says that a volume would be smaller than its image.
 	ErrTooSmall = errors.New("the volume is smaller than its image")
-	// ErrConflict says that the volume exists and is of another image.
+	// ErrConflict says that the volume already exists with a different backing image.
 	ErrConflict = errors.New("the volume already exists with a different image")
 )
 
-// A RefusedError says why an image may not be imported. No program but this one has
-// looked at the image then, unless Rule is "qemu-img check".
+// A RefusedError says why an image may not be imported.
 type RefusedError struct {
-	Rule   string // which check, in a few stable words: "backing file", "truncated", ...
+	Rule   string // a short, stable name of the failed check, such as "backing file" or "truncated"
 	Reason string
 }
 
 // Error implements error.
 func (e *RefusedError) Error() string { return "image refused (" + e.Rule + "): " + e.Reason }
 
+// refuse returns a RefusedError.
 func refuse(rule, format string, args ...any) error {
 	return &RefusedError{Rule: rule, Reason: fmt.Sprintf(format, args...)}
 }
 
-// full turns a full file system's error into ErrNoSpace, and says where.
+// wrapNoSpace converts a disk-full or quota error into an ErrNoSpace that names the directory. It returns other errors
+// unchanged.
 func full(dir string, err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
 		return fmt.Errorf("%w in %s: free up space, or choose another data directory (%v)", ErrNoSpace, dir, err)

@@ -7,7 +7,7 @@ import (
 	"os/exec"
 )
 
-// exports are qemu-img's arguments for the formats that disks are exported in.
+// exportArgs are the arguments of qemu-img convert for each export format.
 var exports = map[Format][]string{
 	FormatQcow2: {"-c", "-O", "qcow2"},
 	FormatRaw:   {"-O", "raw"},
@@ -15,7 +15,7 @@ var exports = map[Format][]string{
 	FormatVHD:   {"-O", "vpc", "-o", "subformat=dynamic,force_size"},
 }
 
-// Exported is a disk's file in some format. It is there until Close.
+// Exported is the temporary file with an exported disk. It exists until Close.
 type Exported struct {
 	*os.File
 	Size int64
@@ -27,8 +27,8 @@ func (e *Exported) Close() error {
 	return nil
 }
 
-// Export writes a disk in a format: qcow2, raw, vmdk, vhd or ova. The disk is one that qemu-img reads at a URL or a path, as what
-// from says.
+// Export converts a disk to qcow2, raw, vmdk, vhd or ova. disk is a path or a URL that qemu-img can read, and from is
+// its current format.
 func (s *Store) Export(ctx context.Context, disk string, from, format Format) (*Exported, error) {
 	if format == FormatOVA {
 		return s.exportOVA(ctx, disk, from)
@@ -37,6 +37,7 @@ func (s *Store) Export(ctx context.Context, disk string, from, format Format) (*
 	if args == nil {
 		return nil, refuse("format", "unsupported export format %q", format)
 	}
+
 	out, err := os.CreateTemp(s.imageDir(), s.temp)
 	if err != nil {
 		return nil, full(s.imageDir(), err)
@@ -46,7 +47,8 @@ func (s *Store) Export(ctx context.Context, disk string, from, format Format) (*
 		discard(out)
 		return nil, fmt.Errorf("export as %s: %w", format, err)
 	}
-	// qemu-img may have made the file again.
+
+	// Open the file again, because qemu-img may have replaced it.
 	file, err := os.Open(out.Name())
 	if err != nil {
 		discard(out)

@@ -10,16 +10,16 @@ import (
 	"strings"
 )
 
-// What the names of files end in that belong to volumes: the UEFI variables of the guest that
-// starts from it, and the state of its TPM. The former are raw: the guest writes them, and nobody
-// looks into them.
+// Extensions of the files that hold a guest's UEFI variables and the state of its TPM (Trusted Platform Module). Both
+// files belong to the guest's root volume. The variables are a raw image of flash memory, which the guest writes and
+// the store does not parse.
 const (
 	variablesExtension = ".vars"
 	tpmExtension       = ".tpm"
 )
 
-// Variables returns the path and the size of the file with the UEFI variables that belong to a
-// volume, or ErrNotFound. The file goes with the volume.
+// Variables returns the path and size of a volume's file of UEFI variables, or ErrNotFound. The file is moved and
+// deleted with the volume.
 func (s *Store) Variables(volume string) (path string, size int64, err error) {
 	path, err = s.volumePath(volume)
 	if err != nil {
@@ -36,8 +36,8 @@ func (s *Store) Variables(volume string) (path string, size int64, err error) {
 	return path, stat.Size(), nil
 }
 
-// CreateVariables gives a volume that is there UEFI variables, which begin as those in the file
-// template, and returns their path. It is idempotent: what is there already stays as it is.
+// CreateVariables creates the UEFI variables of an existing volume from a template file, and returns their path.
+// Existing variables are not changed.
 func (s *Store) CreateVariables(ctx context.Context, volume, template string) (string, error) {
 	flash, err := os.ReadFile(template)
 	if err != nil {
@@ -46,20 +46,23 @@ func (s *Store) CreateVariables(ctx context.Context, volume, template string) (s
 	return s.AddVariables(ctx, volume, flash)
 }
 
-// AddVariables is CreateVariables with the content of a variable store.
+// AddVariables is like CreateVariables, but takes the content instead of a template's path.
 func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (string, error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
 		return "", err
 	}
+
 	defer s.lockVolume(volume)()
 	if _, err := s.readVolume(volume); err != nil && !s.InCeph(volume) {
 		return "", err
 	}
+
 	path = beside(path, variablesExtension)
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return path, err
 	}
+
 	crashpoint("create")
 	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
 	if err != nil {
@@ -70,21 +73,22 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 	if err := writeSparse(tmp, &contextReader{ctx, bytes.NewReader(flash)}); err != nil {
 		return "", full(s.volumeDir(), err)
 	}
+
 	err = commitNew(tmp, path, 0o600)
-	if errors.Is(err, fs.ErrExist) { // of a host that shares the folder, and was faster
+	if errors.Is(err, fs.ErrExist) { // another host that shares the directory created the file first
 		err = nil
 	}
 	return path, err
 }
 
-// TPM returns the path of the file for the state of the TPM that belongs to a volume. Whoever runs
-// the guest writes it; it goes with the volume.
+// TPM returns the path of a volume's TPM state file. The caller writes the file, which is moved and deleted with the
+// volume.
 func (s *Store) TPM(volume string) (string, error) {
 	path, err := s.volumePath(volume)
 	return beside(path, tpmExtension), err
 }
 
-// removeVolume removes a volume's file, after what belongs to it.
+// removeVolume removes a volume's other files first, and then its disk.
 func (s *Store) removeVolume(id string) error {
 	path := s.beside(id, extension)
 	if _, err := s.follow(id, path); errors.Is(err, ErrPoolOffline) {
@@ -98,10 +102,11 @@ func (s *Store) removeVolume(id string) error {
 	return errors.Join(s.dropSpares(id), s.removeDisk(id, path))
 }
 
-// beside returns the path of a file that belongs to a volume.
+// sidecarPath returns the path of a file that belongs to a volume: the path of the volume's disk with another
+// extension.
 func beside(volume, of string) string { return strings.TrimSuffix(volume, extension) + of }
 
-// removeBeside removes such a file durably. Where there is none it costs no fsync.
+// removeSidecar durably removes the file at sidecarPath. It skips the fsync if the file does not exist.
 func removeBeside(volume, of string) error {
 	if _, err := os.Lstat(beside(volume, of)); errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -6,20 +6,20 @@ import (
 	"math/bits"
 )
 
-// foreignFormat is a format of other hypervisors, which an import turns into qcow2.
+// foreignFormat is a disk format other than qcow2. An import converts it to qcow2.
 type foreignFormat struct {
-	// check reads the file's header before any other program does, and returns the virtual
-	// size in bytes. It refuses whatever makes QEMU open another file.
+	// check validates the file's header before any other program reads it, and returns the virtual size in bytes. It
+	// refuses anything that would make QEMU open another file.
 	check func(f io.ReaderAt, size int64) (virtual uint64, err error)
-	// driver is QEMU's block driver, as JSON of its options.
+	// driver holds the JSON options that select QEMU's block driver for the format.
 	driver string
 }
 
-// foreign are the formats that are converted.
+// foreignFormats lists the formats that an import converts.
 var foreign = map[Format]foreignFormat{
 	FormatRaw:  {checkRaw, `"driver":"raw"`},
 	FormatVMDK: {checkVMDK, `"driver":"vmdk"`},
-	// By default QEMU computes the size of some from cylinders, and loses the disk's end.
+	// By default QEMU computes the size of some VHDs from their cylinder count, which cuts off the end of the disk.
 	FormatVHD:  {checkVHD, `"driver":"vpc","force_size_calc":"current_size"`},
 	FormatVHDX: {checkVHDX, `"driver":"vhdx"`},
 	FormatVDI:  {checkVDI, `"driver":"vdi"`},
@@ -27,7 +27,7 @@ var foreign = map[Format]foreignFormat{
 
 func checkRaw(_ io.ReaderAt, size int64) (uint64, error) { return uint64(size), nil }
 
-// checkForeign judges a disk that is to be converted.
+// checkForeign validates the header and the size of a disk before it is converted.
 func checkForeign(f io.ReaderAt, size int64, format Format, maxVirtual int64) error {
 	virtual, err := foreign[format].check(f, size)
 	switch {
@@ -57,7 +57,7 @@ func readHeader(f io.ReaderAt, at uint64, length int, format Format) ([]byte, er
 	return nil, err
 }
 
-// checkInside refuses a table that is not in the file.
+// checkInFile refuses a table that extends past the end of the file.
 func checkInside(what string, offset, length uint64, size int64) error {
 	if offset > uint64(size) || length > uint64(size)-offset {
 		return refuse("truncated", "the %s (offset %d, %d bytes) lies outside the file of %d bytes: download or copy it again",
@@ -68,7 +68,7 @@ func checkInside(what string, offset, length uint64, size int64) error {
 
 func powerOfTwo(n uint64) bool { return bits.OnesCount64(n) == 1 }
 
-// blocks is how many blocks of a size a disk has.
+// blockCount returns how many blocks a disk of the given size needs, rounded up.
 func blocks(virtual, block uint64) uint64 {
 	n := virtual / block
 	if virtual%block != 0 {
@@ -77,7 +77,7 @@ func blocks(virtual, block uint64) uint64 {
 	return n
 }
 
-// needsOthers refuses a disk that is only what differs from another one.
+// refuseDifferencing returns the error for a differencing disk, which stores only its changes to a parent disk.
 func needsOthers(format Format) error {
 	return refuse("backing file",
 		"this %s file is a differencing disk that depends on a parent; merge the two with qemu-img convert on the source machine", format)

@@ -8,19 +8,22 @@ import (
 	"slices"
 )
 
-// Names and limits of the qcow2 format, from QEMU's docs/interop/qcow2.txt and, for
-// the maxima, block/qcow2.h.
+// Constants and limits of the qcow2 format, from QEMU's docs/interop/qcow2.txt and, for the maxima, block/qcow2.h.
+//
+// A qcow2 file is divided into clusters. Two levels of tables, L1 and L2, map offsets of the virtual disk to clusters.
+// Reference counts (refcounts) record which clusters are in use.
 const (
 	qcow2Magic     = "QFI\xfb"
 	headerV2Length = 72
 	headerV3Length = 104
-	headerMax      = 4096 // bytes of fixed header that we accept; QEMU writes 104 or 112
+	headerMax      = 4096 // largest accepted header, in bytes; QEMU writes 104 or 112
 
 	minClusterBits = 9
 	maxClusterBits = 21
 	maxL1Bytes     = 32 << 20
 	maxRefcount    = 8 << 20 // bytes of refcount table
 
+	// Incompatible feature bits. A reader must not open a file that has a bit it does not know.
 	incompatDirty       = 1 << 0
 	incompatCorrupt     = 1 << 1
 	incompatDataFile    = 1 << 2
@@ -28,8 +31,9 @@ const (
 	incompatExtendedL2  = 1 << 4
 	incompatKnown       = incompatDirty | incompatCorrupt | incompatDataFile | incompatCompression | incompatExtendedL2
 
-	autoclearRawData = 1 << 1
+	autoclearRawData = 1 << 1 // feature bit: the external data file is a valid raw image
 
+	// Types of header extensions.
 	extEnd           = 0x00000000
 	extBackingFormat = 0xe2792aca
 	extFeatureNames  = 0x6803f857
@@ -38,23 +42,23 @@ const (
 	extDataFile      = 0x44415441
 )
 
-// header is the part of a qcow2 header that decides whether and how we use a file.
+// header holds the fields of a qcow2 header that determine whether and how a file can be used.
 type header struct {
 	version         uint32
 	backingFile     string
 	backingFormat   string
-	clusterBits     uint32
+	clusterBits     uint32 // log2 of the cluster size
 	size            uint64 // virtual size in bytes
-	crypt           uint32
+	crypt           uint32 // 0 if the file is not encrypted
 	l1Size          uint32 // entries
 	l1Offset        uint64
 	refcountOffset  uint64
-	refcountTables  uint32 // clusters
-	snapshots       uint32
-	incompatible    uint64
-	autoclear       uint64
-	refcountOrder   uint32
-	length          uint32
+	refcountTables  uint32 // size of the refcount table, in clusters
+	snapshots       uint32 // number of internal snapshots
+	incompatible    uint64 // incompatible feature bits
+	autoclear       uint64 // feature bits that a writer clears if it does not know them
+	refcountOrder   uint32 // log2 of a refcount's width in bits
+	length          uint32 // of the header in bytes, without extensions
 	compressionType byte
 	extensions      []uint32 // types, in the file's order
 }
@@ -80,14 +84,15 @@ func ceilShift(n uint64, bits uint32) uint64 {
 	return q
 }
 
-// parseHeader reads a qcow2 header and its extensions. It checks only what reading
-// on needs, that every length is bounded; checkImport and checkOwn judge the values.
+// parseHeader reads a qcow2 header and its extensions. It checks only what parsing needs, mainly that every length is
+// bounded. checkImport validates the values.
 func parseHeader(r io.ReaderAt) (*header, error) {
 	var fixed [headerMax]byte
 	n, err := r.ReadAt(fixed[:], 0)
 	if err != nil && err != io.EOF {
 		return nil, fmt.Errorf("reading the qcow2 header: %w", err)
 	}
+
 	b := fixed[:n]
 	if len(b) < headerV2Length {
 		return nil, refuse("truncated", "the file ends inside the qcow2 header (%d bytes)", len(b))
@@ -95,6 +100,7 @@ func parseHeader(r io.ReaderAt) (*header, error) {
 	if string(b[:4]) != qcow2Magic {
 		return nil, refuse("not qcow2", "the file does not start with the qcow2 magic number")
 	}
+
 	be := binary.BigEndian
 	h := &header{
 		version: be.Uint32(b[4:]), clusterBits: be.Uint32(b[20:]), size: be.Uint64(b[24:]), crypt: be.Uint32(b[32:]),
@@ -102,6 +108,7 @@ func parseHeader(r io.ReaderAt) (*header, error) {
 		refcountTables: be.Uint32(b[56:]), snapshots: be.Uint32(b[60:]), refcountOrder: 4, length: headerV2Length,
 	}
 	backingOffset, backingLength := be.Uint64(b[8:]), be.Uint32(b[16:])
+
 	switch h.version {
 	case 2:
 	case 3:
@@ -111,17 +118,20 @@ func parseHeader(r io.ReaderAt) (*header, error) {
 	default:
 		return nil, refuse("version", "qcow2 version %d is not supported; convert the image to version 2 or 3 with qemu-img convert", h.version)
 	}
+
 	if h.clusterBits < minClusterBits || h.clusterBits > maxClusterBits {
 		return nil, refuse("cluster size", "cluster_bits is %d, expected %d to %d", h.clusterBits, minClusterBits, maxClusterBits)
 	}
 	if int64(h.length) > h.clusterSize() {
 		return nil, refuse("header length", "the header (%d bytes) does not fit in a cluster", h.length)
 	}
+
 	if backingOffset != 0 || backingLength != 0 {
 		if h.backingFile, err = readBacking(r, backingOffset, backingLength, h.clusterSize()); err != nil {
 			return nil, err
 		}
 	}
+
 	end := h.clusterSize()
 	if backingOffset != 0 {
 		end = int64(backingOffset) // the name follows the extensions; readBacking bounded it
@@ -133,6 +143,7 @@ func (h *header) parseV3(b []byte) error {
 	if len(b) < headerV3Length {
 		return refuse("truncated", "the file ends inside the qcow2 header (%d bytes)", len(b))
 	}
+
 	be := binary.BigEndian
 	h.incompatible, h.autoclear = be.Uint64(b[72:]), be.Uint64(b[88:])
 	h.refcountOrder, h.length = be.Uint32(b[96:]), be.Uint32(b[100:])
@@ -148,8 +159,8 @@ func (h *header) parseV3(b []byte) error {
 	return nil
 }
 
-// readBacking returns the backing file's name. The format puts it in the first
-// cluster, in at most 1023 bytes; anything else is a broken or a hostile header.
+// readBacking returns the name of the backing file. The format requires the name to be in the first cluster and at most
+// 1023 bytes long.
 func readBacking(r io.ReaderAt, offset uint64, length uint32, cluster int64) (string, error) {
 	if offset < headerV2Length || offset > uint64(cluster) || length == 0 || length > 1023 || int64(offset)+int64(length) > cluster {
 		return "", refuse("backing file", "the header refers to a backing file (offset %d, length %d)", offset, length)
@@ -170,6 +181,7 @@ func (h *header) parseExtensions(r io.ReaderAt, end int64) error {
 			}
 			return fmt.Errorf("reading the qcow2 header: %w", err)
 		}
+
 		kind, length := binary.BigEndian.Uint32(head[:]), int64(binary.BigEndian.Uint32(head[4:]))
 		if kind == extEnd {
 			return nil
@@ -177,6 +189,7 @@ func (h *header) parseExtensions(r io.ReaderAt, end int64) error {
 		if length > end-at-8 {
 			return refuse("header extension", "extension %#08x is longer than the header's cluster", kind)
 		}
+
 		if kind == extBackingFormat {
 			name := make([]byte, min(length, 64))
 			if _, err := r.ReadAt(name, at+8); err != nil {
@@ -184,21 +197,21 @@ func (h *header) parseExtensions(r io.ReaderAt, end int64) error {
 			}
 			h.backingFormat = string(name)
 		}
+
 		h.extensions = append(h.extensions, kind)
-		at += 8 + (length+7)&^7
+		at += 8 + (length+7)&^7 // extensions are padded to a multiple of 8 bytes
 	}
 	return nil
 }
 
-// limits bounds what an import may ask of this host.
+// limits holds the bounds against which an imported header is checked.
 type limits struct {
-	fileSize   int64 // of the file being judged, as it is
+	fileSize   int64 // actual size of the file
 	maxVirtual int64
 }
 
-// checkImport says why an image from outside may not be used, or nil. It accepts what
-// it knows and refuses the rest, so that a feature that QEMU grows later is refused
-// until someone has thought about it.
+// checkImport returns an error if an imported image must not be used. It accepts only known features, so a feature that
+// QEMU adds later is refused until it has been reviewed.
 func (h *header) checkImport(lim limits) error {
 	checks := []func(limits) error{h.checkReferences, h.checkFeatures, h.checkSize, h.checkTables}
 	for _, check := range checks {
@@ -242,6 +255,7 @@ func (h *header) checkFeatures(limits) error {
 	case h.incompatible&incompatExtendedL2 != 0 && h.clusterBits < 14:
 		return refuse("cluster size", "extended L2 entries need clusters of 16 KiB or more")
 	}
+
 	for _, kind := range h.extensions {
 		if kind == extBitmaps {
 			return refuse("bitmaps", "the image contains dirty bitmaps; flatten it with qemu-img convert")
@@ -265,8 +279,8 @@ func (h *header) checkSize(lim limits) error {
 	return nil
 }
 
-// checkTables demands that the L1 and refcount tables lie aligned and wholly inside
-// the file, apart from each other and from the header.
+// checkTables requires the L1 and refcount tables to be aligned, to lie inside the file, and to overlap neither each
+// other nor the header.
 func (h *header) checkTables(lim limits) error {
 	needed := l1Needed(h.size, h.clusterBits, h.incompatible&incompatExtendedL2 != 0)
 	l1Bytes := uint64(h.l1Size) * 8
@@ -279,6 +293,7 @@ func (h *header) checkTables(lim limits) error {
 	case h.refcountTables == 0 || refBytes > maxRefcount:
 		return refuse("refcount table", "the refcount table has %d clusters", h.refcountTables)
 	}
+
 	if err := h.checkTable("L1 table", h.l1Offset, l1Bytes, lim.fileSize); err != nil {
 		return err
 	}
@@ -312,6 +327,7 @@ func (h *header) marshal() ([]byte, error) {
 	if l1Entries*8 > maxL1Bytes {
 		return nil, fmt.Errorf("a volume of %d bytes needs a larger L1 table than qcow2 allows", h.size)
 	}
+
 	b := make([]byte, h.emptyFile())
 	be := binary.BigEndian
 	copy(b, qcow2Magic)
@@ -324,6 +340,7 @@ func (h *header) marshal() ([]byte, error) {
 	be.PutUint32(b[56:], 1)
 	be.PutUint32(b[96:], 4) // refcounts of 16 bits
 	be.PutUint32(b[100:], headerV3Length)
+
 	if h.backingFile != "" {
 		ext := h.extension()
 		if len(h.backingFile) > 1023 || headerV3Length+len(ext)+len(h.backingFile) > int(cluster) {
@@ -335,22 +352,24 @@ func (h *header) marshal() ([]byte, error) {
 		be.PutUint64(b[8:], uint64(at))
 		be.PutUint32(b[16:], uint32(len(h.backingFile)))
 	}
-	be.PutUint64(b[cluster:], uint64(2*cluster)) // the one refcount block
+
+	be.PutUint64(b[cluster:], uint64(2*cluster)) // the refcount table's only entry points to the refcount block
+	// Mark the clusters of the header, the refcount table, the refcount block and the L1 table as used.
 	for i := range 3 + l1Clusters {
 		be.PutUint16(b[2*cluster+2*i:], 1)
 	}
 	return b, nil
 }
 
-// l1Clusters is how many clusters the L1 table of an overlay takes that marshal makes.
+// l1Clusters returns the number of clusters in the L1 table that marshal writes.
 func (h *header) l1Clusters() int64 {
 	return max(1, int64(ceilShift(l1Needed(h.size, h.clusterBits, false)*8, h.clusterBits)))
 }
 
-// emptyFile is how many bytes such an overlay has until something is written to it.
+// emptyFileSize returns the size of the file that marshal builds, before anything is written to the disk.
 func (h *header) emptyFile() int64 { return (3 + h.l1Clusters()) * int64(h.clusterSize()) }
 
-// extension is the backing format's header extension and the end mark.
+// backingFormatExtension encodes the header extension that names the backing file's format, followed by the end marker.
 func (h *header) extension() []byte {
 	var b bytes.Buffer
 	_ = binary.Write(&b, binary.BigEndian, []uint32{extBackingFormat, uint32(len(h.backingFormat))})
@@ -359,7 +378,7 @@ func (h *header) extension() []byte {
 	return b.Bytes()
 }
 
-// untouched reports whether a file of ours has no data: its L1 table is empty.
+// isUnwritten reports whether the file holds no data, which means that its L1 table is all zeros.
 func (h *header) untouched(r io.ReaderAt) (bool, error) {
 	if uint64(h.l1Size)*8 > maxL1Bytes {
 		return false, refuse("L1 table", "the L1 table has %d entries, more than QEMU supports", h.l1Size)

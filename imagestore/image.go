@@ -15,14 +15,14 @@ import (
 
 // Info describes a stored image.
 type Info struct {
-	Digest      string     // sha256 of the stored file, in lower-case hexadecimal: the image's name
-	Source      string     // sha256 of the bytes imported; Import alone fills it in. It differs from Digest for a raw image
+	Digest      string     // SHA-256 of the stored file in lower-case hexadecimal; the image's name
+	Source      string     // SHA-256 of the imported bytes, before unpacking or conversion; set only by Import
 	Path        string     // absolute; a qcow2 without a backing file
-	VirtualSize int64      // bytes that a guest sees
-	FileSize    int64      // bytes of the file
-	Appliance   *Appliance // of an OVA with a descriptor; Import alone fills it in
-	BootMode    string     // BootBIOS, BootUEFI or BootEither; Import alone fills it in, for an ISO or a bootable image
-	ISO         bool       // it is a CD or DVD, and not a disk; filled in like BootMode
+	VirtualSize int64      // size in bytes of the disk that a guest sees
+	FileSize    int64      // size in bytes of the file
+	Appliance   *Appliance // the settings in an OVA's descriptor; set only by Import
+	BootMode    string     // BootBIOS, BootUEFI or BootEither; set only by Import, for an ISO or a bootable image
+	ISO         bool       // the image is a CD or DVD rather than a disk; set only by Import
 }
 
 // Get describes the image with the digest, or returns ErrNotFound.
@@ -30,6 +30,7 @@ func (s *Store) Get(digest string) (Info, error) {
 	if !validDigest(digest) {
 		return Info{}, fmt.Errorf("image %q: %w (a digest is 64 hexadecimal digits)", digest, ErrNotFound)
 	}
+
 	path := s.imagePath(digest)
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -39,6 +40,7 @@ func (s *Store) Get(digest string) (Info, error) {
 		return Info{}, err
 	}
 	defer f.Close()
+
 	h, err := parseHeader(f)
 	if err != nil {
 		return Info{}, fmt.Errorf("stored image %s: %w", digest, err)
@@ -56,6 +58,7 @@ func (s *Store) List() ([]Info, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var all []Info
 	for _, e := range entries {
 		digest, ok := strings.CutSuffix(e.Name(), extension)
@@ -74,12 +77,12 @@ func (s *Store) List() ([]Info, error) {
 	return all, nil
 }
 
-// Delete removes the image. While volumes refer to it that is ErrInUse; that there
-// is no such image is no error.
+// Delete removes an image. It returns ErrInUse while volumes refer to the image. A missing image is not an error.
 func (s *Store) Delete(digest string) error {
 	if !validDigest(digest) {
 		return fmt.Errorf("image %q: %w (a digest is 64 hexadecimal digits)", digest, ErrNotFound)
 	}
+
 	s.shared.Lock()
 	defer s.shared.Unlock()
 	users, err := s.volumesOf(digest)
@@ -92,17 +95,19 @@ func (s *Store) Delete(digest string) error {
 	return remove(s.imagePath(digest))
 }
 
-// Verify reads the whole image and returns ErrDigest when it is no longer what it was.
+// Verify reads the whole image, and returns ErrDigest if the content no longer matches the digest.
 func (s *Store) Verify(ctx context.Context, digest string) error {
 	info, err := s.Get(digest)
 	if err != nil {
 		return err
 	}
+
 	f, err := os.Open(info.Path)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
+
 	hash := sha256.New()
 	if _, err := io.Copy(hash, &contextReader{ctx, f}); err != nil {
 		return err
@@ -129,7 +134,7 @@ func validDigest(d string) bool {
 	return true
 }
 
-// contextReader ends a long read when its context does.
+// contextReader is a reader that fails once its context ends, so that a long copy can be canceled.
 type contextReader struct {
 	ctx context.Context
 	r   io.Reader

@@ -16,22 +16,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The limits of an import that names none.
+// The default limits of an import.
 const (
 	DefaultMaxFile    = 256 << 30 // bytes
 	DefaultMaxVirtual = 16 << 40  // bytes, the largest volume that EC2 has
 )
 
-// Options says what is expected of an image.
+// Options holds the requirements and limits of an import.
 type Options struct {
-	SHA256     string // hexadecimal digest that the source bytes must have; "" takes any
-	Format     Format // that the disk must have; "" takes any of Formats
-	MaxFile    int64  // bytes of source that are read at most, and of what is packed in it; 0 is DefaultMaxFile
-	MaxVirtual int64  // bytes of virtual disk at most; 0 is DefaultMaxVirtual
-	Size       int64  // bytes of source that are to come, if known: without room for them nothing is read
-	Bootable   bool   // refuse a disk without a partition table, boot code and a file system
+	SHA256     string // required digest of the source, in hexadecimal; "" accepts any
+	Format     Format // required disk format; "" accepts any of Formats
+	MaxFile    int64  // limit in bytes for the source, and for its unpacked content; 0 means DefaultMaxFile
+	MaxVirtual int64  // limit in bytes for the virtual disk; 0 means DefaultMaxVirtual
+	Size       int64  // expected size of the source, if known; the import fails at once if less space is free
+	Bootable   bool   // refuse a disk that has no partition table, boot code or file system
 	AllDisks   bool   // accept an OVA with several disks; without it, an OVA must have one disk file
-	Blank      bool   // with Bootable: take a disk of zeros all the same, for guests that are only simulated
+	Blank      bool   // with Bootable, still accept a disk of zeros; for simulated guests
 }
 
 // ImportFile imports the image in a file, or the machine in a folder with an OVF descriptor.
@@ -49,10 +49,11 @@ func (s *Store) ImportFile(ctx context.Context, path string, opt Options) (Info,
 	return s.Import(ctx, src, opt)
 }
 
-// Import copies an image from src into the store, after checking that it is harmless
-// and sound. A packed one is unpacked, and one that is not qcow2 is converted. Importing what is there already
-// changes nothing and returns the same Info. When it fails nothing is left behind;
-// *RefusedError, ErrDigest and ErrNoSpace tell the failures apart that have a remedy.
+// Import validates an image from src and copies it into the store. It unpacks archives and compressed files, and
+// converts other formats to qcow2. Importing an existing image changes nothing and returns the same Info.
+//
+// A failed import leaves no files behind. *RefusedError, ErrDigest and ErrNoSpace identify the failures that a user can
+// fix.
 func (s *Store) Import(ctx context.Context, src io.Reader, opt Options) (Info, error) {
 	disk, err := s.Examine(ctx, src, opt)
 	if err != nil {
@@ -62,7 +63,8 @@ func (s *Store) Import(ctx context.Context, src io.Reader, opt Options) (Info, e
 	return disk.keep()
 }
 
-// Examine is Import for a disk that is not to be an image of the store: its file is there until Close.
+// Examine validates and converts a disk as Import does, but does not add it to the store. The disk's temporary file
+// exists until Close.
 func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk, error) {
 	want := strings.ToLower(opt.SHA256)
 	if want != "" && !validDigest(want) {
@@ -77,6 +79,7 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 	if opt.MaxVirtual == 0 {
 		opt.MaxVirtual = DefaultMaxVirtual
 	}
+
 	if err := s.room(opt.Size); err != nil {
 		return nil, err
 	}
@@ -89,6 +92,7 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 	if want != "" && source.digest != want {
 		return nil, fmt.Errorf("%w: the source has %s, expected %s; download it again", ErrDigest, source.digest, want)
 	}
+
 	digest := source.digest
 	archive, err := s.unpack(ctx, source, opt)
 	if err != nil {
@@ -96,21 +100,23 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 	}
 	if archive != nil {
 		defer archive.discard()
-		source.discard() // what comes needs the room
+		source.discard() // free the space for the next steps
 		source, archive.root = archive.root, nil
 	}
+
 	disk, err := s.accept(ctx, source, opt)
 	if err != nil {
 		return nil, err
 	}
 	if disk.file == source {
-		source = nil // it is the caller's now
+		source = nil // the returned Disk owns the file now
 	}
 	if err := disk.fillConfigDrive(ctx, opt); err != nil {
 		disk.Close()
 		return nil, err
 	}
 	disk.Source = digest
+
 	if archive != nil {
 		if err := s.acceptAppliance(ctx, disk, archive, opt); err != nil {
 			disk.Close()
@@ -120,14 +126,14 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 	return disk, nil
 }
 
-// Disk is one that was found harmless and sound, in a qcow2 file of its own. Its Digest is that of the file.
+// Disk is a validated disk in a temporary qcow2 file. Its Digest is the digest of that file.
 type Disk struct {
 	Info
 	Data  []*Disk // the other disks of an OVA; Close closes them too
 	store *Store
 	file  *received
-	start []byte // what a guest reads at the beginning, if the disk had to be bootable
-	there *Info  // the image of the store that has the same digest, if there is one
+	start []byte // the first bytes of the virtual disk; set only with Options.Bootable
+	there *Info  // the stored image with the same digest, or nil
 }
 
 // Close removes the disk's file, unless it has become an image.
@@ -144,7 +150,7 @@ func (d *Disk) Raw(ctx context.Context) (*Exported, error) {
 	return d.store.Export(ctx, d.Path, FormatQcow2, FormatRaw)
 }
 
-// keep makes an image of the disk.
+// saveAsImage adds the disk to the store as an image, together with the other disks of its OVA.
 func (d *Disk) keep() (Info, error) {
 	info := d.there
 	if info == nil {
@@ -163,7 +169,7 @@ func (d *Disk) keep() (Info, error) {
 	return out, d.keepData()
 }
 
-// room returns ErrNoSpace when the store's file system has less than size bytes free.
+// checkFreeSpace returns ErrNoSpace if the store's file system has less than size bytes free.
 func (s *Store) room(size int64) error {
 	free, err := s.free()
 	if err == nil && size > free {
@@ -172,7 +178,7 @@ func (s *Store) room(size int64) error {
 	return err
 }
 
-// free is how many bytes the store's file system has left.
+// freeBytes returns the free space of the store's file system.
 func (s *Store) free() (int64, error) {
 	var fs unix.Statfs_t
 	if err := unix.Statfs(s.imageDir(), &fs); err != nil {
@@ -181,12 +187,13 @@ func (s *Store) free() (int64, error) {
 	return int64(fs.Bavail) * fs.Bsize, nil
 }
 
-// accept judges a disk, and converts it where it is no qcow2. The file that it returns is the one that it was called with, or
-// another one; the caller discards both.
+// validateDisk validates a disk, and converts it to qcow2 if necessary. The result holds either the given file or a
+// converted copy; the caller must discard both.
 func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk, error) {
 	if disk.size == 0 {
 		return nil, refuse("size", "the file is empty")
 	}
+
 	format, err := formatOf(disk, disk.size)
 	if err != nil {
 		return nil, err
@@ -198,15 +205,17 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 	if opt.Format != "" && opt.Format != format && !iso {
 		return nil, refuse("format", "expected a %s image, but the file is %s; omit the format to detect it automatically", opt.Format, format)
 	}
+
 	if format == FormatQcow2 {
 		return s.acceptQcow2(ctx, disk, opt)
 	}
 	if err := checkForeign(disk, disk.size, format, opt.MaxVirtual); err != nil {
 		return nil, err
 	}
+
 	mode := ""
 	var start []byte
-	if iso { // it need not boot: it can hold drivers
+	if iso { // an ISO need not be bootable, because it may hold only drivers
 		opt.Bootable, mode = false, isoBootMode(disk)
 	}
 	if format == FormatRaw && opt.Bootable {
@@ -216,8 +225,9 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 		if err := opt.checkContents(start); err != nil {
 			return nil, err
 		}
-		opt.Bootable, mode = false, bootMode(start) // it is no other disk as qcow2
+		opt.Bootable, mode = false, bootMode(start) // conversion does not change the content, so do not check it again
 	}
+
 	converted, err := s.convert(ctx, disk.File, format)
 	if err != nil {
 		return nil, err
@@ -234,7 +244,8 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 	return out, nil
 }
 
-// acceptQcow2 judges a qcow2 file. Our own parser comes first: qemu-img only sees files that refer to nothing else.
+// validateQcow2 validates a qcow2 file. This package parses the header first, so that qemu-img never opens a file that
+// refers to other files.
 func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*Disk, error) {
 	h, err := parseHeader(disk)
 	if err != nil {
@@ -244,6 +255,7 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 		return nil, err
 	}
 	out := &Disk{Info: Info{Digest: disk.digest, Path: disk.Name(), VirtualSize: int64(h.size), FileSize: disk.size}, store: s, file: disk}
+
 	existing, missing := s.Get(disk.digest)
 	if missing != nil {
 		crashpoint("check")
@@ -253,6 +265,7 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 	} else {
 		out.there = &existing
 	}
+
 	if opt.Bootable {
 		start, err := s.qcow2Start(ctx, disk.File)
 		if err != nil {
@@ -266,13 +279,13 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 	return out, nil
 }
 
-// discard removes a temporary file, unless commit gave it its name.
+// discard closes and removes a temporary file. A file that commit has given its final name is not affected.
 func discard(f *os.File) {
 	f.Close()
 	os.Remove(f.Name())
 }
 
-// received is a temporary file of ours, whole.
+// tempFile is a completely written temporary file.
 type received struct {
 	*os.File
 	size   int64
@@ -285,15 +298,14 @@ func (r *received) discard() {
 	}
 }
 
-// errEndsEarly says that a source ended before its end.
+// errTruncated says that a source ended unexpectedly.
 var errEndsEarly = errors.New("the data is truncated")
 
-// stride is after how many bytes a copy looks whether the disk still has as much room
-// again: guests write to it too, and stand still when it is full.
+// spaceCheckBytes is how many bytes a copy writes between checks of the free space, and how much space each check
+// requires. Guests write to the same file system, and are paused when it is full.
 const stride = 256 << 20
 
-// receive copies src to a temporary file, leaving holes where it is zero. The caller
-// discards the file.
+// copyToTemp copies src to a temporary file, and leaves holes for blocks of zeros. The caller must discard the file.
 func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *received, err error) {
 	f, err := os.CreateTemp(s.imageDir(), s.temp)
 	if err != nil {
@@ -304,6 +316,7 @@ func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *rec
 			discard(f)
 		}
 	}()
+
 	crashpoint("copy")
 	hash, size, written := sha256.New(), int64(0), int64(0)
 	buf, zero := make([]byte, 64<<10), make([]byte, 64<<10)
@@ -313,6 +326,7 @@ func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *rec
 		if size += int64(n); size > limit {
 			return nil, refuse("size", "the file exceeds the limit of %d bytes", limit)
 		}
+
 		hash.Write(buf[:n])
 		if !bytes.Equal(buf[:n], zero[:n]) {
 			if _, err := f.WriteAt(buf[:n], size-int64(n)); err != nil {
@@ -334,8 +348,8 @@ func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *rec
 	return &received{f, size, hex.EncodeToString(hash.Sum(nil))}, full(s.imageDir(), f.Truncate(size))
 }
 
-// readBlock fills b, or returns io.EOF with what is left. Unlike io.ReadFull it tells the
-// end from a source that broke.
+// readBlock fills b, or returns the remaining bytes with io.EOF. Unlike io.ReadFull, it distinguishes a normal end from
+// a truncated source.
 func readBlock(r io.Reader, b []byte) (n int, err error) {
 	for n < len(b) && err == nil {
 		var more int

@@ -5,10 +5,11 @@ import (
 	"io"
 )
 
-// opticalMarks identify the image of a CD or DVD. A hybrid ISO has boot code and a partition table too.
+// opticalSignatures identify the image of a CD or DVD. A hybrid ISO also has boot code and a partition table.
 var opticalMarks = []signature{{"ISO 9660", 32769, "CD001"}, {"UDF", 32769, "BEA01"}}
 
-// isISO reports whether a file of a format is to be a CD. A hybrid ISO is a disk only if the caller expects a raw disk.
+// isISO reports whether a file should be imported as a CD. A hybrid ISO, which can also boot as a disk, counts as a CD
+// unless the caller expects a raw disk.
 func isISO(file io.ReaderAt, format, expected Format) (bool, error) {
 	if format != FormatRaw || (expected != "" && expected != FormatISO) {
 		return false, nil
@@ -29,7 +30,8 @@ const (
 	platformBIOS, platformUEFI                                       = 0x00, 0xef
 )
 
-// isoBootMode returns the firmware that a CD's boot catalog has entries for. A CD that does not boot gets BootBIOS.
+// isoBootMode returns the boot mode that a CD's boot catalog supports. It returns BootBIOS for a CD that is not
+// bootable.
 func isoBootMode(file io.ReaderAt) string {
 	sector := make([]byte, cdSector)
 	if _, err := file.ReadAt(sector, bootRecord); err != nil || string(sector[:len(bootRecordID)]) != bootRecordID {
@@ -39,6 +41,7 @@ func isoBootMode(file io.ReaderAt) string {
 	if _, err := file.ReadAt(sector, catalog); err != nil || sector[0] != validationEntry {
 		return BootBIOS
 	}
+
 	boots, platform := map[byte]bool{}, byte(platformBIOS)
 	for at := 0; at < len(sector); at += catalogEntry {
 		switch sector[at] {
@@ -48,6 +51,7 @@ func isoBootMode(file io.ReaderAt) string {
 			boots[platform] = true
 		}
 	}
+
 	switch {
 	case boots[platformUEFI] && boots[platformBIOS]:
 		return BootEither

@@ -11,19 +11,20 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// memoryExtension ends the name of the file with the saved memory of the guest that has a volume as its root. The file
-// begins with a line that names the memory. The rest is an S2 stream, for its checksums, inside age's encryption if the
-// volume is encrypted. It is not compressed: QEMU leaves out empty pages, and a fast launch waits for the rest.
+// memoryExtension is the extension of the file that holds a guest's saved memory, next to its root volume. The first
+// line of the file is Memory.Name. The rest is an S2 stream, used only for its checksums, and is encrypted with age if
+// the volume is encrypted. Compression is off, because QEMU already omits empty pages and a launch would have to wait
+// for decompression.
 const memoryExtension = ".memory"
 
-// Memory is a guest's saved memory. It is good only as long as nothing writes to the guest's disks.
+// Memory identifies a guest's saved memory. The memory is valid only until something writes to the guest's disks.
 type Memory struct {
-	Volume     string // the guest's root
-	Name       string // tells it from memory that was saved at another time
-	Passphrase string // the volume's; empty if it is not encrypted
+	Volume     string // ID of the guest's root volume
+	Name       string // distinguishes this memory from memory saved at another time
+	Passphrase string // the volume's passphrase; empty if the volume is not encrypted
 }
 
-// SaveMemory stores what write writes. Memory that was saved before is removed first.
+// SaveMemory calls write and stores its output as the volume's saved memory. It first removes any earlier saved memory.
 func (s *Store) SaveMemory(m Memory, write func(io.Writer) error) error {
 	path, err := s.volumePath(m.Volume)
 	if err != nil {
@@ -32,6 +33,7 @@ func (s *Store) SaveMemory(m Memory, write func(io.Writer) error) error {
 	if err := s.ForgetMemory(m.Volume); err != nil {
 		return err
 	}
+
 	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
 	if err != nil {
 		return full(s.volumeDir(), err)
@@ -47,6 +49,7 @@ func (m Memory) write(to io.Writer, write func(io.Writer) error) error {
 	if _, err := io.WriteString(to, m.Name+"\n"); err != nil {
 		return err
 	}
+
 	framed := func(to io.Writer) error {
 		w := s2.NewWriter(to, s2.WriterUncompressed(), s2.WriterConcurrency(1))
 		if err := write(w); err != nil {
@@ -57,11 +60,12 @@ func (m Memory) write(to io.Writer, write func(io.Writer) error) error {
 	if m.Passphrase == "" {
 		return framed(to)
 	}
+
 	key, err := age.NewScryptRecipient(m.Passphrase)
 	if err != nil {
 		return err
 	}
-	key.SetWorkFactor(1) // the passphrase is random
+	key.SetWorkFactor(1) // a random passphrase needs no slow key derivation
 	sealed, err := age.Encrypt(to, key)
 	if err != nil {
 		return err
@@ -72,7 +76,7 @@ func (m Memory) write(to io.Writer, write func(io.Writer) error) error {
 	return sealed.Close()
 }
 
-// HasMemory reports whether memory of that name is saved beside a volume.
+// HasMemory reports whether a volume has saved memory with that name.
 func (s *Store) HasMemory(volume, name string) (bool, error) {
 	err := s.ReadMemory(Memory{Volume: volume, Name: name}, func(io.Reader) error { return nil })
 	if errors.Is(err, ErrNotFound) {
@@ -81,12 +85,14 @@ func (s *Store) HasMemory(volume, name string) (bool, error) {
 	return err == nil, err
 }
 
-// ReadMemory calls read with what was saved, or returns ErrNotFound. Damage is an error of the reader.
+// ReadMemory calls read with the saved memory, or returns ErrNotFound. If the data is damaged, the reader returns an
+// error.
 func (s *Store) ReadMemory(m Memory, read func(io.Reader) error) error {
 	path, err := s.volumePath(m.Volume)
 	if err != nil {
 		return err
 	}
+
 	missing := fmt.Errorf("memory %s of volume %s: %w", m.Name, m.Volume, ErrNotFound)
 	f, err := os.Open(beside(path, memoryExtension))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -95,12 +101,14 @@ func (s *Store) ReadMemory(m Memory, read func(io.Reader) error) error {
 		return err
 	}
 	defer f.Close()
+
 	name, err := io.ReadAll(io.LimitReader(f, int64(len(m.Name))+1))
 	if err != nil {
 		return err
 	} else if string(name) != m.Name+"\n" {
 		return missing
 	}
+
 	var in io.Reader = f
 	if m.Passphrase != "" {
 		key, err := age.NewScryptIdentity(m.Passphrase)
@@ -114,7 +122,7 @@ func (s *Store) ReadMemory(m Memory, read func(io.Reader) error) error {
 	return read(s2.NewReader(in))
 }
 
-// ForgetMemory removes what is saved beside a volume, durably.
+// ForgetMemory durably removes a volume's saved memory.
 func (s *Store) ForgetMemory(volume string) error {
 	path, err := s.volumePath(volume)
 	if err != nil {
@@ -123,8 +131,9 @@ func (s *Store) ForgetMemory(volume string) error {
 	return removeBeside(path, memoryExtension)
 }
 
-// Clone makes a volume as a copy of one that no guest has, with the memory that is saved beside that. A volume that is
-// there stays as it is. The memory comes last, so that it is never beside another disk than its own.
+// Clone creates the volume id as a copy of the volume from, including its saved memory. No guest may be using the
+// source. An existing volume is not changed. The memory is linked last, so that it never exists without its matching
+// disk.
 func (s *Store) Clone(from, id string) error {
 	source, err := s.readVolume(from)
 	if err != nil {
@@ -133,6 +142,7 @@ func (s *Store) Clone(from, id string) error {
 	if _, err := s.volumePath(id); err != nil {
 		return err
 	}
+
 	defer s.lockVolume(id)()
 	if _, err := s.readVolume(id); !errors.Is(err, ErrNotFound) {
 		return err
@@ -148,7 +158,8 @@ func (s *Store) Clone(from, id string) error {
 		return err
 	}
 	defer discard(d.File)
-	if _, err := io.Copy(d.File, in); err != nil { // copy_file_range: XFS and Btrfs share the blocks
+	// Uses copy_file_range, with which XFS and Btrfs share the blocks instead of copying them.
+	if _, err := io.Copy(d.File, in); err != nil {
 		return full(d.dir, err)
 	}
 	if err := d.commit(); err != nil {

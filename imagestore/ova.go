@@ -11,7 +11,8 @@ import (
 	"strings"
 )
 
-// FormatOVA is an appliance, for exports: a tar file with an OVF descriptor and a VMDK.
+// FormatOVA is the export format for a virtual appliance: a tar file with an OVF descriptor (the machine's settings in
+// XML) and a VMDK disk.
 const FormatOVA Format = "ova"
 
 func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Exported, error) {
@@ -20,11 +21,13 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 		return nil, err
 	}
 	defer vmdk.Close()
+
 	var sectors [8]byte // the capacity in a VMDK's header
 	if _, err := vmdk.ReadAt(sectors[:], 12); err != nil {
 		return nil, err
 	}
 	descriptor := fmt.Sprintf(ovf, vmdk.Size, 512*binary.LittleEndian.Uint64(sectors[:]))
+
 	out, err := os.CreateTemp(s.imageDir(), s.temp)
 	if err != nil {
 		return nil, full(s.imageDir(), err)
@@ -37,6 +40,7 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 		}
 		return err
 	}
+
 	err = errors.Join(add("image.ovf", int64(len(descriptor)), strings.NewReader(descriptor)), add("disk.vmdk", vmdk.Size, vmdk), archive.Close())
 	size, endErr := out.Seek(0, io.SeekEnd)
 	_, startErr := out.Seek(0, io.SeekStart)
@@ -50,7 +54,8 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 // exportedByMica lets an import recognize the descriptor below.
 const exportedByMica = "An image exported by Mica"
 
-// ovf describes a machine with 2 processors, 2 GiB, a network card and the disk: an image says nothing of its instances' size.
+// ovfTemplate describes a machine with 2 processors, 2 GiB of memory, a network card and the disk. The sizes are fixed,
+// because an image does not specify an instance size.
 const ovf = `<?xml version="1.0" encoding="UTF-8"?>
 <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1"
     xmlns:rasd="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/CIM_ResourceAllocationSettingData">

@@ -8,11 +8,12 @@ import (
 	"strconv"
 )
 
-// chunkName matches a part of a large file in an OVA. DSP0243 appends a number with nine digits to the file's name.
+// chunkName matches a chunk: a part of a large file that was split in an OVA. The OVF standard (DSP0243) appends a
+// nine-digit number to the file's name.
 var chunkName = regexp.MustCompile(`^(.+)\.(\d{9})$`)
 
-// keepChunk stores a member if it is a chunk. A file is compressed before it is split, and a zip file can have its chunks
-// in any order, so nothing is read from them until the archive has ended.
+// keepChunk saves an archive member to a temporary file if it is a chunk. Chunks are not decoded until the archive has
+// ended, because a file is compressed before it is split, and a zip file can list its chunks in any order.
 func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error) {
 	m := chunkName.FindStringSubmatch(name)
 	if m == nil || u.describes(name) || isAppleDouble(name) {
@@ -41,7 +42,7 @@ func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error
 	return true, nil
 }
 
-// joinChunks treats each file that came in chunks as a member of the archive.
+// joinChunks concatenates the chunks of each split file, and processes the result as a member of the archive.
 func (u *unpacker) joinChunks() error {
 	for _, file := range slices.Sorted(maps.Keys(u.chunks)) {
 		count := int64(len(u.chunks[file]))
@@ -58,7 +59,7 @@ func (u *unpacker) joinChunks() error {
 			parts = append(parts, io.NewSectionReader(chunk, 0, chunk.size))
 		}
 
-		// Only compression is undone, so that joining cannot find further chunks.
+		// A joined file may be compressed, but must not be an archive, which could contain further chunks.
 		u.joining = true
 		if err := u.open(io.MultiReader(parts...), file, 1); err != nil {
 			return err

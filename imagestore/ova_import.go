@@ -9,16 +9,16 @@ import (
 	"strings"
 )
 
-// MaxDisks is the number of disks that an imported OVA can have. A guest has at most as many volumes.
+// MaxDisks is the maximum number of disks in an imported OVA. It equals the maximum number of volumes of a guest.
 const MaxDisks = 16
 
 // archiveDisk is a disk that was unpacked into a temporary file.
 type archiveDisk struct {
-	name string // in its archive
+	name string // the file's name in the archive
 	*received
 }
 
-// unpacked is the content of a packed file. The caller discards all files.
+// unpacked holds the disks of an archive or a compressed file. The caller must discard all files.
 type unpacked struct {
 	root      *received
 	data      []*received // only with Options.AllDisks
@@ -38,7 +38,7 @@ func isDescriptor(name string) bool {
 	return strings.HasSuffix(strings.ToLower(name), ".ovf") && !isAppleDouble(name)
 }
 
-// describe reads a member if it is an OVF descriptor.
+// readDescriptor parses an archive member if it is an OVF descriptor, and ignores other members.
 func (u *unpacker) describe(in io.Reader, name string) {
 	switch {
 	case !isDescriptor(name):
@@ -54,7 +54,7 @@ func unusableDescriptor(reason error) error {
 		"unpack the archive if there is one, and import the disk's file", reason)
 }
 
-// described returns the disk whose file is a member, or nil.
+// describedDiskOf returns the descriptor's disk whose file is the named archive member, or nil.
 func (u *unpacker) described(name string) *describedDisk {
 	if u.ovf != nil {
 		if at := slices.IndexFunc(u.ovf.disks, func(d describedDisk) bool { return d.is(name) }); at >= 0 {
@@ -71,7 +71,7 @@ func (u *unpacker) hasRoot() bool {
 	return u.ovf != nil && len(u.ovf.disks) > 0 && u.ovf.disks[0].file != ""
 }
 
-// room returns how many more bytes of disks can be unpacked. All disks together have the limit of one file.
+// remainingBytes returns how many more bytes may be unpacked. Options.MaxFile limits all disks together.
 func (u *unpacker) room() int64 {
 	limit := u.opt.MaxFile
 	for _, d := range u.disks {
@@ -88,6 +88,7 @@ func (u *unpacker) add(in io.Reader, name string) error {
 	case len(u.disks) == MaxDisks:
 		return tooManyDisks()
 	}
+
 	disk, err := u.s.receive(u.ctx, in, u.room())
 	if err != nil {
 		return u.broken(err, name)
@@ -105,7 +106,8 @@ func tooManyDisks() error {
 	return refuse("contents", "the archive has more than %d disks, which is the limit of an instance", MaxDisks)
 }
 
-// arrange takes the disks from the unpacker, in the descriptor's order. It leaves the disks that the machine does not have.
+// takeDisks removes the machine's disks from the unpacker and returns them in the descriptor's order. Disks that the
+// machine does not use stay in the unpacker.
 func (u *unpacker) arrange() (_ *unpacked, err error) {
 	out := &unpacked{}
 	switch {
@@ -119,10 +121,12 @@ func (u *unpacker) arrange() (_ *unpacked, err error) {
 		out.appliance = &u.ovf.Appliance
 	}
 
-	if len(u.disks) == 1 && (!u.hasRoot() || len(u.ovf.disks) == 1 || !u.opt.AllDisks) { // whatever its name is
+	// A single disk is the root, whatever its name.
+	if len(u.disks) == 1 && (!u.hasRoot() || len(u.ovf.disks) == 1 || !u.opt.AllDisks) {
 		out.root, u.disks = u.disks[0].received, nil
 		return out, nil
 	}
+
 	if len(u.ovf.disks) > MaxDisks {
 		return nil, tooManyDisks()
 	}
@@ -138,7 +142,7 @@ func (u *unpacker) arrange() (_ *unpacked, err error) {
 	return out, nil
 }
 
-// take returns the file of a disk. An empty disk gets a sparse raw file.
+// take removes a disk's file from the unpacker and returns it. For an empty disk, it creates a sparse raw file.
 func (u *unpacker) take(d describedDisk) (*received, error) {
 	if d.file != "" {
 		at := slices.IndexFunc(u.disks, func(a archiveDisk) bool { return d.is(a.name) })
@@ -149,6 +153,7 @@ func (u *unpacker) take(d describedDisk) (*received, error) {
 		u.disks = slices.Delete(u.disks, at, at+1)
 		return file, nil
 	}
+
 	if d.capacity > u.opt.MaxVirtual {
 		return nil, refuse("size", "an empty disk in the OVF descriptor exceeds the limit of %d GiB", u.opt.MaxVirtual>>30)
 	}
@@ -164,13 +169,14 @@ func (u *unpacker) take(d describedDisk) (*received, error) {
 	return file, nil
 }
 
-// acceptAppliance adds an OVA's other disks and its description to its root disk. Each disk is checked like the root,
+// validateAppliance adds an OVA's other disks and its settings to its root disk. Each disk is validated like the root,
 // but need not be bootable.
 func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked, opt Options) error {
 	root.Appliance = from.appliance
 	if from.appliance == nil {
 		return nil
 	}
+
 	root.BootMode = cmp.Or(from.appliance.BootMode, root.BootMode)
 	for n, file := range from.data {
 		disk, err := s.accept(ctx, file, Options{MaxFile: opt.MaxFile, MaxVirtual: opt.MaxVirtual})
@@ -178,7 +184,7 @@ func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked,
 			return err
 		}
 		if disk.file != file {
-			file.discard() // the next disk needs the room
+			file.discard() // free the space for the next disk
 		}
 		from.data[n] = nil
 		root.Data, root.Appliance.Data = append(root.Data, disk), append(root.Appliance.Data, disk.Info)
@@ -186,7 +192,7 @@ func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked,
 	return nil
 }
 
-// keepData makes images of an OVA's other disks.
+// saveDataDisks adds an OVA's other disks to the store as images.
 func (d *Disk) keepData() (err error) {
 	for n, disk := range d.Data {
 		if d.Appliance.Data[n], err = disk.keep(); err != nil {

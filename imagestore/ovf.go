@@ -38,9 +38,9 @@ type descriptor struct {
 // describedDisk is a file in the archive, or an empty disk with a capacity.
 type describedDisk struct {
 	file       string // as the descriptor names it, relative to its own folder
-	chunks     int64  // how many chunks the file has; 0 if it is whole, or the number is unknown
-	capacity   int64  // of a file, 0 if it is unknown
-	controller string // the instance ID of its item
+	chunks     int64  // number of chunks that the file is split into; 0 if it is not split or the number is unknown
+	capacity   int64  // in bytes; for a disk with a file, 0 if unknown
+	controller string // InstanceID of the hardware item for the disk's controller
 }
 
 // The types below name elements without their namespaces, which differ between OVF 1 and 2.
@@ -112,7 +112,8 @@ type ovfHardware struct {
 }
 
 type ovfItem struct {
-	Options                                      string `xml:"configuration,attr"` // that have the item; empty is all
+	// The deployment options that include the item; empty means all.
+	Options                                      string `xml:"configuration,attr"`
 	InstanceID, Parent, Address, AddressOnParent string
 	ResourceType, ResourceSubType, HostResource  string
 	VirtualQuantity, AllocationUnits, Connection string
@@ -131,7 +132,8 @@ type ovfKind struct {
 	Type string `xml:"type,attr"`
 }
 
-// parseDescriptor reads a descriptor with exactly one machine, as it is in its default deployment option.
+// parseDescriptor reads a descriptor, which must have exactly one machine. If it offers several deployment options
+// (variants of the machine), the default is used.
 func parseDescriptor(r io.Reader) (*descriptor, error) {
 	var e ovfEnvelope
 	if err := decodeOVF(r, &e); err != nil {
@@ -166,7 +168,8 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 	return d, nil
 }
 
-// all returns the machines of a collection, which also have its properties.
+// allSystems returns the machines of a collection and its nested collections. A single machine inherits the
+// collection's properties.
 func (c *ovfCollection) all() []ovfSystem {
 	out := slices.Clone(c.Systems)
 	for _, inner := range c.Collections {
@@ -192,7 +195,8 @@ func (e *ovfEnvelope) defaultOption() string {
 	return ""
 }
 
-// choose reduces a machine to one hardware section, with the items and the properties of a deployment option.
+// applyOption keeps only the machine's first hardware section, and only the items and property values of the given
+// deployment option.
 func (s *ovfSystem) choose(option string) {
 	applies := func(options string) bool {
 		return options == "" || option == "" || slices.Contains(strings.Fields(options), option)
@@ -237,8 +241,8 @@ func (s *ovfSystem) item(id string) ovfItem {
 	return ovfItem{}
 }
 
-// windowsIDs are the values of CIM_OperatingSystem.OSType from Windows 2000 to Windows 7. Descriptors of later versions
-// name the system.
+// windowsIDs are the values of CIM_OperatingSystem.OSType for Windows 2000 to Windows 7. Descriptors identify later
+// versions by name.
 var windowsIDs = strings.Fields("58 67 69 70 71 72 73 74 76 77 103 105")
 
 func (s *ovfSystem) appliance() Appliance {
@@ -247,12 +251,14 @@ func (s *ovfSystem) appliance() Appliance {
 	for _, c := range slices.Concat(h.ExtraConfig, h.Config) {
 		settings[strings.ToLower(c.Key)] = strings.ToLower(c.Value)
 	}
+
 	var a Appliance
 	if name := strings.ToLower(cmp.Or(s.OS.VMware, s.OS.VirtualBox)); name != "" { // such as windows9_64Guest, winXPProGuest or Windows11_64
 		a.Windows = strings.HasPrefix(name, "win")
 	} else {
 		a.Windows = slices.Contains(windowsIDs, s.OS.ID) || strings.Contains(strings.ToLower(s.OS.Description), "windows")
 	}
+
 	switch firmware := cmp.Or(settings["firmware"], strings.ToLower(s.Machine.Firmware.Type)); {
 	case firmware == "bios":
 		a.BootMode = BootBIOS
@@ -267,7 +273,8 @@ func (s *ovfSystem) appliance() Appliance {
 // secureBootKeys are VMware's names for Secure Boot, in lower case.
 var secureBootKeys = []string{"bootoptions.efisecurebootenabled", "uefi.secureboot.enabled"}
 
-// checkBooleans refuses an unknown word in the booleans that an import uses, because isTrue would take it for false.
+// checkBooleans refuses invalid values in the boolean settings that an import uses, because isTrue would read them as
+// false.
 func (e *ovfEnvelope) checkBooleans(s *ovfSystem) error {
 	var all []ovfSetting
 	for _, o := range e.Options {
@@ -292,7 +299,7 @@ func (e *ovfEnvelope) checkBooleans(s *ovfSystem) error {
 	return nil
 }
 
-// isTrue reads a boolean of XML Schema, or of VMware's settings.
+// isTrue parses a boolean as XML Schema or VMware's settings spell it.
 func isTrue(text string) bool {
 	text = strings.TrimSpace(text)
 	on, _ := userdoc.ParseBool(text)

@@ -11,14 +11,14 @@ import (
 	"strings"
 )
 
-// resourceDisk is CIM's ResourceType of a hard disk.
+// resourceDisk is the ResourceType of a hard disk in CIM, the hardware model that OVF uses.
 const resourceDisk = "17"
 
-// disks returns the machine's disks: first those in its boot order, then the others by controller and port. Kinds of
-// controllers keep the order in which their disks are listed.
+// disks returns the machine's disks: first those in its boot order, then the others by controller type, controller and
+// port. Controller types are ordered by their first disk in the descriptor.
 func (s *ovfSystem) disks() ([]ovfItem, error) {
 	listed := slices.DeleteFunc(slices.Clone(s.Hardware[0].Items), func(i ovfItem) bool { return strings.TrimSpace(i.ResourceType) != resourceDisk })
-	if len(listed) > 4*MaxDisks { // an import reports fewer, and this limits the work until then
+	if len(listed) > 4*MaxDisks { // only bounds the work here; the import enforces MaxDisks later
 		return nil, fmt.Errorf("its machine has more than %d disks", MaxDisks)
 	}
 
@@ -41,7 +41,8 @@ func (s *ovfSystem) disks() ([]ovfItem, error) {
 	return listed, nil
 }
 
-// resolve returns the disks of a machine's hardware items, the root first, and the root's item.
+// resolve finds the disk that each hardware item refers to. It returns the disks with the root disk first, and the root
+// disk's item.
 func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks []describedDisk, root ovfItem, err error) {
 	// Some exporters list a disk without connecting it to an item, or write no item for it.
 	spare := slices.DeleteFunc(slices.Clone(e.Disks), func(d ovfDisk) bool {
@@ -80,7 +81,7 @@ func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks [
 		if disk.file != "" && slices.ContainsFunc(disks, func(other describedDisk) bool { return other.file == disk.file }) {
 			return nil, root, fmt.Errorf("two of its disks have the same file %.80q", disk.file)
 		}
-		if disk.file != "" { // vCenter uses one empty disk as the pattern for several
+		if disk.file != "" { // vCenter lets several items refer to one empty disk as a template, so only a file counts as seen
 			seen = append(seen, id)
 		}
 
@@ -150,7 +151,8 @@ func (d ovfDisk) bytes(properties []ovfSetting) (int64, bool) {
 	return n << shift, n <= math.MaxInt64>>shift
 }
 
-// paths returns the spellings of the disk's file. An href is a URL, but VirtualBox does not escape it.
+// paths returns the possible spellings of the disk's file name. An href should be URL-escaped, but VirtualBox does not
+// escape it.
 func (d describedDisk) paths() []string {
 	if d.file == "" {
 		return nil
@@ -161,7 +163,7 @@ func (d describedDisk) paths() []string {
 	return []string{d.file}
 }
 
-// is reports whether a member of the archive, named without its folder, is the disk's file.
+// hasFile reports whether an archive member, given by its base name, is the disk's file.
 func (d describedDisk) is(member string) bool {
 	return slices.ContainsFunc(d.paths(), func(p string) bool { return path.Base(p) == member })
 }

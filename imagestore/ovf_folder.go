@@ -40,7 +40,8 @@ func allocated(stat fs.FileInfo) int64 {
 	return stat.Size()
 }
 
-// openFolder packs a descriptor and its disks. The descriptor is untrusted, so no name or link can lead out of the folder.
+// openFolder returns a tar stream of a descriptor and its disks. The descriptor is untrusted, so os.Root prevents its
+// names and any symbolic links from leading outside the folder.
 func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -52,7 +53,7 @@ func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
 		return nil, 0, err
 	}
 	for _, name := range members {
-		if stat, err := root.Stat(name); err == nil { // packing reports the error
+		if stat, err := root.Stat(name); err == nil { // pack reports a failure later
 			size += allocated(stat)
 		}
 	}

@@ -67,7 +67,7 @@ func (d *descriptor) machine() *machine.Machine {
 		item.addTo(m)
 	}
 
-	// VirtualBox has the addresses only in its own section, without colons.
+	// VirtualBox records MAC addresses only in its own section, without colons.
 	n := 0
 	for _, a := range s.Machine.Adapters {
 		if mac, err := hex.DecodeString(a.MAC); isTrue(a.Enabled) && n < len(m.Interfaces) && err == nil {
@@ -94,13 +94,13 @@ func (s *ovfSystem) bus(d describedDisk) string {
 	}
 }
 
-// addTo applies an item by its CIM ResourceType.
+// addTo adds a hardware item to the machine, according to its ResourceType.
 func (i ovfItem) addTo(m *machine.Machine) {
 	quantity := strings.TrimSpace(i.VirtualQuantity)
 	switch strings.TrimSpace(i.ResourceType) {
-	case "3":
-		m.CPUs, _ = strconv.Atoi(quantity) // no instance type has 0
-	case "4":
+	case "3": // processors
+		m.CPUs, _ = strconv.Atoi(quantity) // an invalid count becomes 0, which matches no instance type
+	case "4": // memory
 		words := map[string]string{"": "byte*2^20", "megabytes": "byte*2^20", "mb": "byte*2^20", "gigabytes": "byte*2^30"}
 		units := strings.ToLower(strings.TrimSpace(i.AllocationUnits))
 		if size, ok := (ovfDisk{Capacity: quantity, Units: cmp.Or(words[units], units)}).bytes(nil); ok {
@@ -108,13 +108,13 @@ func (i ovfItem) addTo(m *machine.Machine) {
 		} else {
 			m.Lose("The memory size %q is not understood. Choose a size with --type.", quantity+" "+units)
 		}
-	case "10":
+	case "10": // network adapter
 		m.Interfaces = append(m.Interfaces, machine.Interface{MAC: i.Address, Model: strings.ToLower(i.ResourceSubType), Bridge: i.Connection})
-	case "14", "15", "16":
+	case "14", "15", "16": // floppy, CD and DVD drives
 		if i.HostResource != "" {
 			m.Lose("The CD or floppy disk %s is not copied.", resourceID(i))
 		}
-	case "35":
+	case "35": // sound card
 		m.Lose("The sound card is removed.")
 	}
 }

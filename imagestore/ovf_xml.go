@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// decodeOVF reads a descriptor of any version into the types of OVF 1. encoding/xml expands no entities and opens nothing.
+// decodeOVF reads a descriptor of any version into the types of OVF 1. It is safe for untrusted input, because
+// encoding/xml neither expands custom entities nor opens other files.
 func decodeOVF(r io.Reader, into *ovfEnvelope) error {
 	file, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
 	if err != nil {
@@ -27,10 +28,11 @@ func decodeOVF(r io.Reader, into *ovfEnvelope) error {
 	return userdoc.CheckXMLEnd(in)
 }
 
-// modernNames renames the elements of OVF 0.9, which has <Section xsi:type="ovf:DiskSection_Type"> for <DiskSection>.
+// legacyNameMapper translates the element names of OVF 0.9 to those of OVF 1. For example, <Section
+// xsi:type="ovf:DiskSection_Type"> becomes <DiskSection>.
 type modernNames struct {
 	in   *xml.Decoder
-	open []xml.Name
+	open []xml.Name // translated names of the elements that are still open
 }
 
 func (m *modernNames) Token() (xml.Token, error) {

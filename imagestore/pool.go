@@ -15,11 +15,11 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// DefaultPool is the name of the store's own directory.
+// DefaultPool is the pool name for disks in the store's own directory.
 const DefaultPool = "default"
 
-// poolPrefix begins the name of a pool's directory. The rest is random, and only SetPool creates such a directory. A mount point
-// without its disk, or with another disk, therefore never looks like the pool.
+// poolPrefix begins the name of a pool's directory. The rest is random, and only AddPool creates such a directory. A
+// mount point whose disk is missing or different is therefore never mistaken for the pool.
 const poolPrefix = "mica-pool-"
 
 const (
@@ -35,11 +35,11 @@ var (
 	errNoPool      = errors.New("does not exist on this host")
 )
 
-// Pool is a further directory for the disks of volumes.
+// Pool is an additional directory for the disks of volumes, usually on another physical disk.
 type Pool struct {
 	Name  string
 	Dir   string   // absolute
-	Types []string // the volume types that it gets
+	Types []string // the EBS volume types that are created in this pool
 	Err   error    // ErrPoolOffline with its cause, or nil
 }
 
@@ -48,7 +48,7 @@ func (s *Store) poolsDir() string { return filepath.Join(s.dir, "pools") }
 // poolDir returns the directory of a pool's disks. With ErrPoolOffline, it returns where that directory should be.
 func (s *Store) poolDir(name string) (string, error) {
 	link := filepath.Join(s.poolsDir(), name)
-	if name == DefaultPool { // for disks that have moved back; see pool_move.go
+	if name == DefaultPool { // holds disks that have moved back to the default pool; see pool_move.go
 		return link, nil
 	}
 	dir, err := os.Readlink(link)
@@ -72,6 +72,7 @@ func (s *Store) Pools() (all []Pool, err error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
+
 	for _, e := range entries {
 		if e.Type() != fs.ModeSymlink || !poolName.MatchString(e.Name()) {
 			continue
@@ -91,6 +92,7 @@ func (s *Store) Pools() (all []Pool, err error) {
 func (s *Store) AddPool(name, path string, types []string) error {
 	s.poolChange.Lock()
 	defer s.poolChange.Unlock()
+
 	path = filepath.Clean(path)
 	all, err := s.Pools()
 	switch {
@@ -119,10 +121,12 @@ func (s *Store) AddPool(name, path string, types []string) error {
 	return s.setLink(filepath.Join(s.poolsDir(), name), dir)
 }
 
+// createPoolDir creates a pool directory in path. If path is itself the directory of an earlier pool, it returns path.
 func createPoolDir(path string, others []Pool) (string, error) {
 	if info, err := os.Stat(path); err != nil || !info.IsDir() || !filepath.IsAbs(path) {
 		return "", fmt.Errorf("%s is not the absolute path of a directory on this host; mount the disk first", path)
 	}
+
 	found := []string{path}
 	if !strings.HasPrefix(filepath.Base(path), poolPrefix) {
 		entries, err := os.ReadDir(path)
@@ -156,7 +160,7 @@ func createPoolDir(path string, others []Pool) (string, error) {
 	return path, nil
 }
 
-// linkDisks makes the disks in a pool's directory volumes of the store, unless it has other disks with their IDs.
+// linkDisks registers each disk in a pool's directory as a volume, unless the store already has a volume with that ID.
 func (s *Store) linkDisks(name, dir string) error {
 	disks, err := volumesIn(dir)
 	for _, id := range disks {
@@ -186,7 +190,7 @@ func (s *Store) PoolVolumes(name string) ([]string, error) {
 	return slices.DeleteFunc(all, func(id string) bool { return s.PoolOf(id) != name && linkedPool(s.beside(id, nextExtension)) != name }), err
 }
 
-// SetPoolTypes changes the volume types that a pool gets.
+// SetPoolTypes sets the volume types that are created in a pool.
 func (s *Store) SetPoolTypes(name string, types []string) error {
 	s.poolChange.Lock()
 	defer s.poolChange.Unlock()
@@ -212,14 +216,17 @@ func (s *Store) addedPool(name string) (Pool, error) {
 	return Pool{Name: name, Dir: dir, Err: err}, nil
 }
 
-// RelocatePool records that a pool's directory is now in path. No guest may have one of its volumes.
+// RelocatePool records that a pool's directory has been moved or copied to path. No guest may be using the pool's
+// volumes.
 func (s *Store) RelocatePool(name, path string) error {
 	s.poolChange.Lock()
 	defer s.poolChange.Unlock()
+
 	p, err := s.addedPool(name)
 	if err != nil {
 		return err
 	}
+
 	dir := filepath.Clean(path)
 	if filepath.Base(dir) != filepath.Base(p.Dir) {
 		dir = filepath.Join(dir, filepath.Base(p.Dir))
@@ -247,11 +254,12 @@ func (s *Store) RelocatePool(name, path string) error {
 	return s.setLink(filepath.Join(s.poolsDir(), name), dir)
 }
 
-// RemovePool forgets a pool that has no volumes, and deletes its directory if that is empty. With lost, it forgets a pool that is
-// offline. Its volumes are then missing.
+// RemovePool removes a pool that has no volumes, and deletes its directory if it is empty. With lost, it removes an
+// offline pool even if it has volumes, which are then missing.
 func (s *Store) RemovePool(name string, lost bool) error {
 	s.poolChange.Lock()
 	defer s.poolChange.Unlock()
+
 	p, err := s.addedPool(name)
 	if err != nil {
 		return err
@@ -267,7 +275,8 @@ func (s *Store) RemovePool(name string, lost bool) error {
 			name, len(volumes), volumes[0])
 	}
 
-	// A file that is being created keeps the directory. Its commit then fails, because the pool is unknown.
+	// If a disk is being created in the pool, its temporary file prevents the removal of the directory. Committing that
+	// disk then fails, because the pool is unknown.
 	link := filepath.Join(s.poolsDir(), name)
 	if err := errors.Join(remove(link), remove(link+typesExtension)); err != nil {
 		return err

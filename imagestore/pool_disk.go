@@ -10,14 +10,14 @@ import (
 	"time"
 )
 
-// A volume's entry in the directory "volumes" is either its disk, or a link to its disk in a pool. All other files of the volume
-// are beside that entry.
+// A volume's entry is the file volumes/ID.qcow2. It is either the disk itself, or a symbolic link to the disk in a
+// pool. The volume's other files are always in the same directory as the entry.
 
 const linkPrefix = "../pools/"
 
 func linkTo(pool, id string) string { return linkPrefix + pool + "/" + id + extension }
 
-// linkedPool returns the pool into which a link points. It returns "" for any other file, or if there is none.
+// linkedPool returns the pool into which a link points. It returns "" if the file is not such a link or does not exist.
 func linkedPool(link string) string {
 	target, _ := os.Readlink(link)
 	if rest, ok := strings.CutPrefix(target, linkPrefix); ok {
@@ -31,7 +31,8 @@ func (s *Store) PoolOf(id string) string {
 	return cmp.Or(linkedPool(s.beside(id, extension)), DefaultPool)
 }
 
-// follow returns the path of the disk that a volume's entry, or another link to a disk, stands for.
+// resolveDisk returns the path of the disk that a link points to. If the file is not a link into a pool, it returns the
+// file's own path.
 func (s *Store) follow(id, link string) (string, error) {
 	pool := linkedPool(link)
 	if pool == "" {
@@ -49,10 +50,10 @@ type newDisk struct {
 	*os.File
 	s             *Store
 	id, pool, dir string
-	link          string // commit points it at the disk; empty if the disk is the entry itself
+	link          string // the link that commit points at the disk; empty if the disk is the volume's entry itself
 }
 
-// createDisk begins the disk of a volume that has none, or that gets a new one. The caller must discard its file.
+// createDisk creates the temporary file for a volume's new disk in the chosen pool. The caller must discard the file.
 func (s *Store) createDisk(id string) (*newDisk, error) {
 	entry := s.beside(id, extension)
 	if _, err := s.follow(id, entry); errors.Is(err, ErrPoolOffline) { // the volume may have data there
@@ -90,12 +91,12 @@ func (s *Store) beginDisk(d *newDisk) (_ *newDisk, err error) {
 	return d, nil
 }
 
-// commit gives the finished disk its name. The caller has locked the volume. The error is fs.ErrExist if a host that shares the
-// store was faster.
+// commit gives the finished disk its final name. The caller must hold the volume's lock. The error is fs.ErrExist if
+// another host that shares the store created the disk first.
 func (d *newDisk) commit() error {
 	path := filepath.Join(d.dir, d.id+extension)
 	if d.link == "" {
-		if linkedPool(path) != "" { // its disk does not exist
+		if linkedPool(path) != "" { // a stale link, whose disk does not exist
 			if err := remove(path); err != nil {
 				return err
 			}
@@ -106,17 +107,20 @@ func (d *newDisk) commit() error {
 	if dir, err := d.s.poolDir(d.pool); err != nil || dir != d.dir {
 		return cmp.Or(err, errors.New("the pool's directory has moved"))
 	}
-	// A disk without a link is from before a restore, or from an earlier host. It may have the only copy of some writes.
+
+	// A disk already at this path has no link, so it dates from before a restore or from an earlier host. Rename it
+	// instead of deleting it, because it may have the only copy of some writes.
 	if err := os.Rename(path, path+asideSuffix(time.Now())); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := d.s.setLink(d.link, linkTo(d.pool, d.id)); err != nil { // first, so that no crash leaves a disk without a link
+	// Create the link first, so that a crash never leaves a disk without a link.
+	if err := d.s.setLink(d.link, linkTo(d.pool, d.id)); err != nil {
 		return err
 	}
 	return commitNew(d.File, path, 0o600)
 }
 
-// removeDisk removes a volume's entry, or another link to a disk, after that disk. It fails while the disk's pool is offline.
+// removeDisk removes a disk, and then the link that points to it. It fails while the disk's pool is offline.
 func (s *Store) removeDisk(id, link string) error {
 	path, err := s.follow(id, link)
 	if err == nil && path != link {

@@ -14,9 +14,12 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// A disk moves to another pool in three steps. The link vol-ID.next names the copy while it is filled. Renaming that link to the
-// volume's entry makes the copy the volume. The link vol-ID.old names the former disk until it is deleted. QEMU must know a copy
-// by its final path, so a disk that moves to the default pool gets a place in pools/default, and a link like any other.
+// A disk moves to another pool in three steps. First, the link vol-ID.next points to the copy while it is filled.
+// Second, that link is renamed to vol-ID.qcow2, which makes the copy the volume's disk. Third, the former disk, to
+// which the link vol-ID.old points, is deleted.
+//
+// QEMU must open the copy under its final path. A disk that moves to the default pool is therefore stored in
+// pools/default, and gets a link like any other.
 const (
 	nextExtension = ".next"
 	oldExtension  = ".old"
@@ -25,10 +28,11 @@ const (
 // moveMargin is the free space that a move must leave in its destination, for the guests that run there.
 const moveMargin = 256 << 20
 
-// ErrChanged says that a disk was written while it was copied without its guest.
+// ErrChanged says that a disk was modified while Move was copying it.
 var ErrChanged = errors.New("the volume was used while it was copied")
 
-// BeginMove creates an empty disk in a pool, into which the volume's guest can copy its data. It returns the disk's path.
+// BeginMove creates an empty disk in a pool, into which the QEMU of a running guest can copy the volume. It returns the
+// disk's path.
 func (s *Store) BeginMove(ctx context.Context, v Spec, pool string) (string, error) {
 	defer s.lockVolume(v.ID)()
 	have, d, err := s.prepareMove(v.ID, pool)
@@ -52,7 +56,8 @@ func (s *Store) BeginMove(ctx context.Context, v Spec, pool string) (string, err
 	return filepath.Join(d.dir, v.ID+extension), d.commit()
 }
 
-// prepareMove checks a move and begins its copy. The caller has locked the volume.
+// prepareMove checks that a move is possible, and creates the temporary file for the copy. The caller must hold the
+// volume's lock.
 func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err error) {
 	if have, err = s.readVolume(id); err != nil {
 		return have, nil, err
@@ -78,21 +83,22 @@ func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err e
 	return have, d, err
 }
 
-// MoveTarget returns the copy that BeginMove has created. Its path is empty if there is none.
+// MoveTarget returns the path and the pool of the copy that BeginMove created. The path is empty if there is no copy.
 func (s *Store) MoveTarget(id string) (path, pool string) {
 	link := s.beside(id, nextExtension)
 	if pool = linkedPool(link); pool != "" {
-		path, _ = s.follow(id, link) // a guest can have a disk whose pool has gone offline
+		path, _ = s.follow(id, link) // QEMU can have the disk open even though its pool has gone offline
 	}
 	return path, pool
 }
 
-// HasSpares reports whether a move has left a disk that is not the volume's.
+// HasMoveLeftovers reports whether a move has left an unfinished copy or a former disk.
 func (s *Store) HasSpares(id string) bool {
 	return linkedPool(s.beside(id, nextExtension)) != "" || linkedPool(s.beside(id, oldExtension)) != ""
 }
 
-// FinishMove makes the copy the volume's disk. The copy must be complete and durable. DropSpares then deletes the former disk.
+// FinishMove makes the copy the volume's disk. The copy must be complete and durable. DeleteMoveLeftovers then deletes
+// the former disk.
 func (s *Store) FinishMove(id string) error {
 	defer s.lockVolume(id)()
 	return s.finishMove(id)
@@ -113,7 +119,7 @@ func (s *Store) finishMove(id string) error {
 	return atomicfile.SyncDir(s.volumeDir())
 }
 
-// DropSpares deletes an unfinished copy of a volume, and its former disk. No guest may have them open.
+// DeleteMoveLeftovers deletes a volume's unfinished copy and its former disk. No guest may have them open.
 func (s *Store) DropSpares(id string) error {
 	defer s.lockVolume(id)()
 	return s.dropSpares(id)
@@ -123,7 +129,7 @@ func (s *Store) dropSpares(id string) (err error) {
 	for _, link := range []string{s.beside(id, nextExtension), s.beside(id, oldExtension)} {
 		switch linkedPool(link) {
 		case "":
-		case linkedPool(s.beside(id, extension)):
+		case linkedPool(s.beside(id, extension)): // the link points to the volume's current disk, so remove only the link
 			err = errors.Join(err, remove(link))
 		default:
 			err = errors.Join(err, s.removeDisk(id, link))
@@ -132,8 +138,8 @@ func (s *Store) dropSpares(id string) (err error) {
 	return err
 }
 
-// Move copies the disk of a volume that no guest has to another pool. An error from proceed ends the move. Move calls it
-// repeatedly, the first and the last time while the volume is locked.
+// Move moves a volume's disk to another pool. No guest may be using the volume. Move calls proceed repeatedly with its
+// progress, and stops if proceed returns an error. The volume is locked during the first and the last call.
 func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
 	unlock := s.lockVolume(id)
 	if err := proceed(0); err != nil {
@@ -157,7 +163,7 @@ func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
 		err = copyData(d.File, from, before.Size(), proceed)
 	}
 	if err == nil {
-		err = d.Sync() // before the lock, because it can take long
+		err = d.Sync() // sync before taking the lock, because it can take a long time
 	}
 	if err != nil {
 		return full(d.dir, err)

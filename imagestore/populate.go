@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// CreateFilled makes a volume of a raw disk that qemu-img reads at a URL, such as one of NBD, and that
-// is no larger than the volume. It needs nothing of it later. A volume that is there stays.
+// CreateFilled creates a volume by copying the whole raw disk at a URL that qemu-img can read, such as an NBD URL. The
+// disk must not be larger than the volume. An existing volume is not changed.
 func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := s.create(id, "", func(d *newDisk) error {
 		if err := s.tools.Fill(ctx, File{Path: d.Name()}, url, sizeGiB); err != nil {
@@ -22,19 +22,22 @@ func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) e
 	return err
 }
 
-// CreateBacked makes a volume that has what a server of NBD on this host has, and needs that server until Complete, or QEMU's
-// own pull, has brought all of it to the volume's file. It takes no time. A volume that is there stays.
+// CreateBacked creates a volume whose backing file is a local NBD server, called its source. No data is copied, so it
+// returns at once. The volume needs the server until Complete, or QEMU's block pull job, has copied all data into the
+// volume's file. An existing volume is not changed.
 func (s *Store) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
 	_, err := s.create(id, "", func(d *newDisk) error { return d.writeOverlay(url, FormatRaw, int64(sizeGiB)<<30) })
 	return err
 }
 
-// sourceExtension is what the name of the file ends in that says where the rest of a volume is. It is there from before
-// something can take that from the volume's header until all is durable. QEMU writes the header first and what it knows of
-// where the data is later: a volume whose QEMU was killed in between would have zeros in the place of data.
+// sourceExtension is the extension of the file that records a volume's source URL until all copied data is durable.
+// When a copy ends, QEMU removes the backing file from the qcow2 header first, and writes its cached cluster tables
+// later. If QEMU were killed in between, the volume would read zeros instead of data, and its header would no longer
+// name the source.
 const sourceExtension = ".source"
 
-// KeepSource has a volume's source remembered until Settle. Call it before QEMU brings the rest over.
+// KeepSource records a volume's source URL in a file until SyncAndForgetSource. Call it before QEMU starts copying from
+// the source.
 func (s *Store) KeepSource(id string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
@@ -47,7 +50,8 @@ func (s *Store) KeepSource(id string) error {
 	return atomicfile.Write(s.beside(id, sourceExtension), []byte(have.Source), 0o600)
 }
 
-// Settle makes durable what was brought to a volume's file, and forgets its source. QEMU has written down all that it knows.
+// SyncAndForgetSource makes the copied data durable, and then removes the record of the volume's source. QEMU must have
+// flushed its cached tables first.
 func (s *Store) Settle(id string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
@@ -57,6 +61,7 @@ func (s *Store) Settle(id string) error {
 	if have.Source != "" && !have.Loose {
 		return fmt.Errorf("volume %s: some of its data has not been copied from %s yet", id, have.Source)
 	}
+
 	f, err := os.Open(have.Path)
 	if err != nil {
 		return err
@@ -70,7 +75,8 @@ func (s *Store) Settle(id string) error {
 
 func forgetSource(path string) error { return removeBeside(path, sourceExtension) }
 
-// Rejoin gives a Loose volume its source again. What is in its file stays. No guest may have it.
+// ReattachSource writes the source back into the header of a volume whose SourceDetached is set. Data that was already
+// copied is kept. No guest may be using the volume.
 func (s *Store) Rejoin(ctx context.Context, id string) error { return s.rejoin(ctx, id, "") }
 
 func (s *Store) rejoin(ctx context.Context, id, passphrase string) error {
@@ -85,8 +91,8 @@ func (s *Store) rejoin(ctx context.Context, id, passphrase string) error {
 	return nil
 }
 
-// Redirect makes an incomplete volume read the rest of its data from another URL. No guest may have it. The passphrase is empty unless
-// the volume is encrypted.
+// Redirect makes an incomplete volume read the rest of its data from another URL. No guest may be using the volume. The
+// passphrase is empty unless the volume is encrypted.
 func (s *Store) Redirect(ctx context.Context, id, url, passphrase string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
@@ -94,15 +100,15 @@ func (s *Store) Redirect(ctx context.Context, id, url, passphrase string) error 
 		return err
 	}
 
-	// This also rejoins a Loose volume, so the header is all that says where the rest is.
+	// This also reattaches a detached source. The header then names the source, so the separate record can be removed.
 	if err := s.tools.Rebase(ctx, File{have.Path, passphrase}, url, FormatRaw); err != nil {
 		return fmt.Errorf("connect volume %s to the source of its remaining data: %w", id, err)
 	}
 	return forgetSource(s.beside(id, extension))
 }
 
-// Complete brings what a volume still lacks to its file, which then needs no server. No guest may have it. Ending ctx
-// leaves the rest for the next time.
+// Complete copies the remaining data from a volume's source, after which the volume no longer needs the server. No
+// guest may be using the volume. If ctx ends, the next call copies the rest.
 func (s *Store) Complete(ctx context.Context, id string) error { return s.complete(ctx, id, "") }
 
 func (s *Store) complete(ctx context.Context, id, passphrase string) error {
@@ -110,6 +116,7 @@ func (s *Store) complete(ctx context.Context, id, passphrase string) error {
 	if err != nil || have.Source == "" {
 		return err
 	}
+
 	if err = errors.Join(s.KeepSource(id), s.rejoin(ctx, id, passphrase)); err == nil {
 		err = s.tools.Flatten(ctx, File{have.Path, passphrase})
 	}

@@ -15,29 +15,30 @@ import (
 	"time"
 )
 
-// nobody is the user that qemu-img runs as when we are root: it reads hostile files.
+// nobody is the ID of the unprivileged user that qemu-img runs as when this process is root, because qemu-img reads
+// untrusted files.
 const nobody = 65534
 
-// A budget bounds one run of qemu-img.
+// runLimits are the resource limits of one run of qemu-img.
 type budget struct {
-	wall     time.Duration
+	wall     time.Duration // elapsed time
 	cpu      time.Duration
-	fileSize int64 // bytes that it may write to a file
+	fileSize int64 // largest file that it may write, in bytes
 }
 
-// checkBudget allows for a refcount check of the largest images. It reads only.
+// checkLimits are enough to check the reference counts of the largest images. They allow no writes.
 var checkBudget = budget{wall: 10 * time.Minute, cpu: 5 * time.Minute}
 
-// memoryBudget is the address space that qemu-img may have. Its tables for 16 TiB of
-// clusters take 512 MiB.
+// memoryLimit limits the address space of qemu-img. Its tables for a 16 TiB disk take 512 MiB.
 const memoryBudget = 2 << 30
 
-// checkQcow2 has qemu-img read all tables of an image whose header is known to be
-// harmless. Leaked clusters waste space and harm nobody; everything else is refused.
+// checkQcow2 runs qemu-img check on an image whose header has been validated. It accepts leaked clusters (exit status
+// 3), which only waste space, and refuses every other defect.
 func (s *Store) checkQcow2(ctx context.Context, f *os.File) error {
-	if err := f.Chmod(0o444); err != nil { // for nobody
+	if err := f.Chmod(0o444); err != nil { // qemu-img may run as the user nobody
 		return err
 	}
+
 	out, err := s.qemuImg(ctx, checkBudget, []*os.File{f}, "check", "-q", "-f", "qcow2", "/proc/self/fd/3")
 	exit, isExit := errors.AsType[*exec.ExitError](err)
 	switch {
@@ -49,7 +50,8 @@ func (s *Store) checkQcow2(ctx context.Context, f *os.File) error {
 	return err
 }
 
-// convert makes a qcow2 file of a disk whose header was checked. The caller discards it.
+// convert converts a disk whose header has been validated into a temporary qcow2 file. The caller must discard the
+// file.
 func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *received, err error) {
 	crashpoint("create converted")
 	out, err := os.CreateTemp(s.imageDir(), s.temp)
@@ -61,10 +63,12 @@ func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *r
 			discard(out)
 		}
 	}()
+
 	crashpoint("convert")
 	if err := s.convertTo(ctx, disk, out, format); err != nil {
 		return nil, full(s.imageDir(), err)
 	}
+
 	hash := sha256.New()
 	size, err := io.Copy(hash, &contextReader{ctx, io.NewSectionReader(out, 0, 1<<62)})
 	if err != nil {
@@ -73,10 +77,10 @@ func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *r
 	return &received{out, size, hex.EncodeToString(hash.Sum(nil))}, nil
 }
 
-// convertTo runs the conversion. Both drivers are named, so that nothing is guessed, and
-// no parent is opened whatever the file says.
+// convertTo runs qemu-img convert. It names both formats, so that qemu-img does not probe the file, and sets "backing"
+// to null, so that qemu-img opens no parent disk.
 func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format) error {
-	if err := src.Chmod(0o444); err != nil { // for nobody
+	if err := src.Chmod(0o444); err != nil { // qemu-img may run as the user nobody
 		return err
 	}
 	root := os.Geteuid() == 0
@@ -85,6 +89,7 @@ func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format)
 			return err
 		}
 	}
+
 	free, err := s.free()
 	if err != nil {
 		return err
@@ -98,9 +103,11 @@ func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format)
 	if err == nil {
 		return nil
 	}
+
 	exit, isExit := errors.AsType[*exec.ExitError](err)
 	switch {
-	case strings.Contains(out, "No space left on device"), strings.Contains(out, "File too large"): // ENOSPC and, by the budget, EFBIG
+	// ENOSPC, or EFBIG from the file size limit.
+	case strings.Contains(out, "No space left on device"), strings.Contains(out, "File too large"):
 		return fmt.Errorf("qemu-img convert: %w", syscall.ENOSPC)
 	case isExit && exit.ExitCode() > 0 && format != FormatRaw:
 		return refuse("qemu-img convert", "the %s file is damaged, or was not closed properly on the source machine: %s", format, brief(out))
@@ -108,11 +115,12 @@ func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format)
 	return fmt.Errorf("qemu-img convert: %w: %s", err, brief(out))
 }
 
-// qemuImg runs qemu-img on open files (descriptors 3 and up), with little memory and
-// time, and as root also as nobody and without a network. It returns what it said.
+// qemuImg runs qemu-img under resource limits, and returns its output. The files are passed as descriptors 3 and up. If
+// this process is root, qemu-img runs as nobody in new network and IPC namespaces, so it has no network access.
 func (s *Store) qemuImg(ctx context.Context, b budget, files []*os.File, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, b.wall, fmt.Errorf("qemu-img timed out after %v", b.wall))
 	defer cancel()
+
 	limit := []string{
 		fmt.Sprintf("--as=%d", int64(memoryBudget)), fmt.Sprintf("--cpu=%d", int64(b.cpu.Seconds())), "--core=0",
 		fmt.Sprintf("--fsize=%d", b.fileSize), "--", s.qemu,
@@ -124,12 +132,14 @@ func (s *Store) qemuImg(ctx context.Context, b budget, files []*os.File, args ..
 	cmd.WaitDelay = time.Second
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
+
 	if os.Geteuid() == 0 {
 		cmd.SysProcAttr = &syscall.SysProcAttr{
 			Credential: &syscall.Credential{Uid: nobody, Gid: nobody},
 			Cloneflags: syscall.CLONE_NEWNET | syscall.CLONE_NEWIPC,
 		}
 	}
+
 	err := cmd.Run()
 	if ctx.Err() != nil {
 		err = context.Cause(ctx)
@@ -140,7 +150,7 @@ func (s *Store) qemuImg(ctx context.Context, b budget, files []*os.File, args ..
 	return out.String(), err
 }
 
-// brief is the end of a program's output, short enough for an error message.
+// outputTail returns the end of a program's output, shortened for an error message.
 func brief(out string) string {
 	out = strings.Join(strings.Fields(out), " ")
 	if len(out) > 300 {

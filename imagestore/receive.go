@@ -13,12 +13,12 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// moveExtension is what the name of the file ends in that has the number of the move by which a
-// volume came from another host.
+// moveExtension is the extension of the file that holds a move number, which identifies the transfer that brought the
+// volume from another host.
 const moveExtension = ".move"
 
-// Arrived returns the number of the move by which a volume's file came to this host, 0 if it did
-// not come by one.
+// ReceivedMove returns the number of the move that brought a volume to this host, or 0 if the volume was not moved
+// here.
 func (s *Store) Arrived(volume string) (int64, error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
@@ -27,6 +27,7 @@ func (s *Store) Arrived(volume string) (int64, error) {
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) && !s.HasCeph() {
 		return 0, nil
 	}
+
 	b, err := os.ReadFile(beside(path, moveExtension))
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
@@ -37,10 +38,10 @@ func (s *Store) Arrived(volume string) (int64, error) {
 	return strconv.ParseInt(strings.TrimSpace(string(b)), 10, 64)
 }
 
-// Receive makes a volume's file of what another host sends, in place of one that is here: that is
-// of an older move. image is the digest of the image that it overlays, empty for none. Nothing is
-// changed before all is there and durable. The number of the move is written last: without it, the
-// file is sent again. The caller first replaces the volume's Companions.
+// Receive stores a volume file that another host sends, and replaces any copy from an earlier move. image is the digest
+// of the volume's backing image, or empty. The existing copy is not touched until the whole file has arrived. The move
+// number is written last; if it is missing, the file is sent again. The caller must first replace the volume's
+// Companions.
 func (s *Store) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
 	return s.arrive(ctx, volume, image, move, in, "")
 }
@@ -54,12 +55,14 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 	if err != nil {
 		return err
 	}
+
 	tmp := d.File
 	defer discard(tmp)
 	crashpoint("write")
 	if _, err := io.Copy(tmp, &contextReader{ctx, in}); err != nil {
 		return full(d.dir, err)
 	}
+
 	h, err := parseHeader(tmp)
 	if err != nil {
 		return fmt.Errorf("volume %s: %w", volume, err)
@@ -67,7 +70,8 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 	if (h.backingFile == "") != (image == "") {
 		return fmt.Errorf("volume %s: %w: the received file has the backing file %q", volume, ErrConflict, h.backingFile)
 	}
-	if image != "" { // it has the other host's path
+
+	if image != "" { // the header still has the image's path on the sending host
 		s.shared.RLock()
 		defer s.shared.RUnlock()
 		base, err := s.Get(image)
@@ -78,6 +82,7 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 			return fmt.Errorf("volume %s: %w", volume, err)
 		}
 	}
+
 	number := []byte(strconv.FormatInt(move, 10) + "\n")
 	if c, ok := s.Driver(volume).(*cephDriver); ok {
 		if err := c.receive(ctx, volume, File{tmp.Name(), passphrase}, h.size); err != nil {

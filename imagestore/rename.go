@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// Rename makes a volume's disk, UEFI variables and TPM state those of a new volume, and deletes its other files. It can be repeated
-// after a crash. No guest may have either volume, and nothing else may use the old one until Rename has succeeded.
+// Rename gives a volume's disk, UEFI variables and TPM state to the new volume ID to, and deletes its other files. It
+// can be repeated after a crash. No guest may be using either volume, and nothing else may use the old volume until
+// Rename has succeeded.
 func (s *Store) Rename(from, to string) error {
 	if _, err := s.volumePath(from); err != nil {
 		return err
@@ -31,6 +32,7 @@ func (s *Store) renameDisk(from, to string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, e := range []string{variablesExtension, tpmExtension} {
 		crashpoint("rename")
 		if err := os.Rename(s.beside(from, e), s.beside(to, e)); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -46,6 +48,7 @@ func (s *Store) renameDisk(from, to string) error {
 	if err != nil {
 		return err
 	}
+
 	crashpoint("rename")
 	if err := os.Rename(have.Path, filepath.Join(filepath.Dir(have.Path), to+extension)); err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// qcow2Info is what qemu-img tells of a volume, without its passphrase.
+// qcow2Info is the output of qemu-img info, which needs no passphrase.
 type qcow2Info struct {
 	Size   int64 `json:"virtual-size"`
 	Format struct {
@@ -27,17 +27,20 @@ func (s *Store) inspect(ctx context.Context, l Location) (info qcow2Info, err er
 	return info, err
 }
 
-// resize enlarges a volume that no guest has. A QEMU that was killed leaves its bitmaps marked as in use. They tell nothing
-// any more, and QEMU resizes no volume that has one: they go first.
+// resize enlarges a volume that no guest is using. A killed QEMU leaves its dirty bitmaps (records of changed blocks)
+// marked as in use. Such bitmaps are invalid, and QEMU refuses to resize a volume that has one, so resize removes them
+// first.
 func (s *Store) resize(ctx context.Context, l Location, passphrase string, sizeGiB int) error {
 	volume := []string{"--image-opts", l.Opts()}
 	if passphrase != "" {
 		object, opts := l.EncryptedOpts()
 		volume = []string{"--object", object, "--image-opts", opts}
 	}
+
 	run := func(command, flag, argument string) error {
 		return s.Encrypted(passphrase).qemuImg(ctx, slices.Concat([]string{command, flag}, volume, []string{argument})...)
 	}
+
 	if !l.Raw {
 		info, err := s.inspect(ctx, l)
 		if err != nil {
@@ -52,5 +55,6 @@ func (s *Store) resize(ctx context.Context, l Location, passphrase string, sizeG
 			}
 		}
 	}
+
 	return run("resize", "-q", fmt.Sprintf("%dG", sizeGiB))
 }

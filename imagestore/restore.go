@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// The names under which snapshots carry the files that belong to a volume.
+// The names under which a snapshot stores a volume's UEFI variables and TPM state.
 const (
 	FileVariables = "uefi-variables"
 	FileTPM       = "tpm"
@@ -38,24 +38,26 @@ func asideSuffix(now time.Time) string {
 	return ".before-restore-" + now.UTC().Format("20060102T150405Z")
 }
 
-// SetAside renames whatever the storage holds of a volume, and reports whether there was a disk. A restore calls it
-// because storage can survive the loss of the servers: the old disk may be newer than the backup, so it is neither used
-// nor deleted. The new names end in .before-restore-TIME.
+// SetAside renames all stored files of a volume, and reports whether it had a disk. The new names end in
+// .before-restore-TIME. A restore from a backup calls it because a host's storage can survive the loss of the servers.
+// The old disk may be newer than the backup, so it is neither used nor deleted.
 func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (found bool, err error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
 		return false, err
 	}
+
 	defer s.lockVolume(volume)()
 	suffix, renamed := asideSuffix(now), false
-	_ = s.dropSpares(volume) // the volume's loop tries again
+	_ = s.dropSpares(volume) // the agent tries again when it reconciles the volume
 	if disk, err := s.follow(volume, path); err == nil && disk != path {
-		// If this fails, or if the pool is offline, the disk is set aside when its name is needed.
+		// If this fails, or if the pool is offline, newDisk.commit renames the disk when it needs the name.
 		found = os.Rename(disk, disk+suffix) == nil
 		if err := errors.Join(atomicfile.SyncDir(filepath.Dir(disk)), remove(path)); err != nil {
 			return false, err
 		}
 	}
+
 	for _, e := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension, extension} {
 		err := os.Rename(beside(path, e), beside(path, e)+suffix)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -68,6 +70,7 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 			return false, err
 		}
 	}
+
 	c := s.ceph.Load()
 	if c == nil {
 		return found, nil

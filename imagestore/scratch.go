@@ -8,10 +8,11 @@ import (
 	"slices"
 )
 
-// Scratch returns the path for a file of what a guest overwrites of a volume while that is read as it
-// was. It has a temporary name: a file that is left is swept when the store is opened.
+// Scratch returns the path of a volume's scratch file. During a backup, QEMU saves old data there before the guest
+// overwrites it, so that the backup sees a single point in time. The name is temporary, so a leftover file is removed
+// when the store is opened.
 func (s *Store) Scratch(volume string) string {
-	disk, _ := s.follow(volume, s.beside(volume, extension)) // the volume cannot be read either
+	disk, _ := s.follow(volume, s.beside(volume, extension)) // if this fails, the backup cannot read the volume either
 	if s.sharedDir() != "" {
 		disk = filepath.Join(s.ownVolumeDir(), volume)
 	}
@@ -20,7 +21,7 @@ func (s *Store) Scratch(volume string) string {
 
 // CreateScratch creates an empty qcow2 file of a size in bytes. With a passphrase, it is encrypted like a volume.
 func CreateScratch(ctx context.Context, path string, size int64, passphrase string) error {
-	if err := os.WriteFile(path, nil, 0o600); err != nil { // qemu-img would let everybody read it
+	if err := os.WriteFile(path, nil, 0o600); err != nil { // qemu-img would create the file readable by all users
 		return err
 	}
 

@@ -20,20 +20,20 @@ const (
 	FormatISO   Format = "iso" // a raw file with the content of a CD or DVD
 )
 
-// Formats are the names of those that can be imported.
+// Formats lists the formats that can be imported.
 var Formats = []Format{FormatQcow2, FormatRaw, FormatVMDK, FormatVHD, FormatVHDX, FormatVDI, FormatISO}
 
-// A signature tells a format by bytes at an offset; a negative offset counts from the end.
+// A signature identifies a format by the bytes at an offset. A negative offset counts from the end of the file.
 type signature struct {
 	name   string
 	offset int64
 	magic  string
 }
 
-// signatures are those of the formats that QEMU would recognise if it were left to
-// guess (block/*.c, the *_probe functions), and of how files are packed.
+// signatures identify the disk formats that QEMU can detect (the *_probe functions in its block/*.c), and common
+// archive and compression formats.
 var signatures = []signature{
-	{string(FormatQcow2), 0, qcow2Magic}, // and the older qcow, which has another version
+	{string(FormatQcow2), 0, qcow2Magic}, // also matches the older qcow format, which has another version number
 	{"qed", 0, "QED\x00"},
 	{string(FormatVMDK), 0, "KDMV"},
 	{"vmdk of an ESX host's datastore", 0, "COWD"},
@@ -54,14 +54,14 @@ var signatures = []signature{
 	{packedZstd, 0, "\x28\xb5\x2f\xfd"},
 	{packedBzip2, 0, "BZh"},
 	{packedZip, 0, "PK\x03\x04"},
-	{packedZip, 0, "PK\x05\x06"}, // an empty one
+	{packedZip, 0, "PK\x05\x06"}, // an empty zip file
 	{packedTar, 257, "ustar"},
 	{"7z", 0, "7z\xbc\xaf\x27\x1c"},
 	{"rar", 0, "Rar!\x1a\x07"},
 	{"lz4", 0, "\x04\x22\x4d\x18"},
 }
 
-// sniff names the format whose signature the file carries, or "".
+// sniff returns the name of the first signature that the file matches, or "".
 func sniff(r io.ReaderAt, size int64) (string, error) {
 	buf := make([]byte, 64)
 	for _, s := range signatures {
@@ -83,9 +83,8 @@ func sniff(r io.ReaderAt, size int64) (string, error) {
 	return "", nil
 }
 
-// formatOf returns the format of a disk by what it holds, whatever it is called. Raw is what
-// is left: a disk that carries another program's signature is never taken for raw, since a
-// guess would then let its author choose what QEMU opens.
+// formatOf detects a disk's format from its content, not its file name. A file is raw only if it matches no signature.
+// Otherwise a later format probe by QEMU could let the file's author choose which files QEMU opens.
 func formatOf(r io.ReaderAt, size int64) (Format, error) {
 	name, err := sniff(r, size)
 	switch {

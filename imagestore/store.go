@@ -23,35 +23,33 @@ const (
 	tempPrefix = ".tmp-"
 )
 
-// A Store keeps the images and volumes under one data directory. Its methods may be
-// called from many goroutines; one process at a time has it open.
+// A Store holds the images and volumes under one data directory. Its methods are safe for concurrent use. Only one
+// process can have it open at a time.
 type Store struct {
 	ceph   atomic.Pointer[cephDriver] // nil: all volumes are files
 	dir    string
-	temp   string // what our unfinished files' names begin with
+	temp   string // prefix of this host's temporary file names
 	qemu   string // the qemu-img program
 	tools  Tools
 	lock   *filelock.Lock
-	shared sync.RWMutex // held for writing while an image is deleted, so that no volume of it is born meanwhile
+	shared sync.RWMutex // write-locked while an image is deleted, so that no overlay of it is created meanwhile
 
-	choose     func(volume string) (pool string, err error)
-	poolChange sync.Mutex
+	choose     func(volume string) (pool string, err error) // see ChoosePools
+	poolChange sync.Mutex                                   // held while a pool is added, changed or removed
 
 	// locks allows one writer for each volume. Volumes must not share a lock, because a restore holds one until it is complete.
 	locks longlock.Keyed
 }
 
-// Open opens the store under dir (images in dir/images, volumes in dir/volumes),
-// making the folders when missing and sweeping what an earlier process left half
-// done. ErrLocked means that another process has it open.
+// Open opens the store in dir, with images in dir/images and volumes in dir/volumes. It creates missing directories,
+// and removes the temporary files of an earlier process. ErrLocked means that another process has the store open.
 func Open(dir string) (*Store, error) {
 	return openAs(dir, tempPrefix, "imagestore.lock")
 }
 
-// OpenShared is Open for a folder that several hosts have, on a file system that they
-// share. Each opens it under its own name, and sweeps only what it left half done itself.
-// Who may write a volume is not decided here: one host has it at a time. An image must
-// not be deleted while another host may begin a volume of it.
+// OpenShared is Open for a directory that several hosts share. Each host has its own lock file, and removes only its
+// own temporary files. The caller must ensure that only one host uses a volume at a time, and that no image is deleted
+// while another host may create a volume from it.
 func OpenShared(dir, host string) (*Store, error) {
 	return openAs(dir, tempPrefix+host+"-", "imagestore-"+host+".lock")
 }
@@ -61,18 +59,22 @@ func openAs(dir, temp, lock string) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &Store{dir: dir, temp: temp, qemu: "qemu-img"}
 	s.tools, s.choose = qemuTools{s}, func(string) (string, error) { return DefaultPool, nil }
-	// Whoever runs QEMU must pass through these folders, and need not list them. Nobody else
-	// has anything to do with images: see AdmitReaders.
+
+	// QEMU's user must be able to traverse these directories, but need not list them. Other users get no access to
+	// images; see AllowImageGroup.
 	for d, mode := range map[string]fs.FileMode{dir: 0o711, s.imageDir(): 0o710, s.volumeDir(): 0o711} {
 		if err := makeDir(d, mode); err != nil {
 			return nil, err
 		}
 	}
+
 	if s.lock, err = lockFile(filepath.Join(dir, lock)); err != nil {
 		return nil, err
 	}
+
 	for _, d := range []string{s.imageDir(), s.volumeDir()} {
 		if err := sweep(d, temp); err != nil {
 			s.Close()
@@ -86,18 +88,18 @@ func openAs(dir, temp, lock string) (*Store, error) {
 	return s, nil
 }
 
-// Close lets another process open the store. Files stay as they are.
+// Close releases the store's lock, so that another process can open it.
 func (s *Store) Close() error { return s.lock.Close() }
 
-// Dir returns the folder that images and volumes are under.
+// Dir returns the store's directory.
 func (s *Store) Dir() string { return s.dir }
 
 func (s *Store) imageDir() string     { return filepath.Join(s.dir, "images") }
 func (s *Store) ownVolumeDir() string { return filepath.Join(s.dir, "volumes") }
 func (s *Store) volumeDir() string    { return cmp.Or(s.sharedDir(), s.ownVolumeDir()) }
 
-// makeDir makes one of the store's folders, with the mode that it needs whatever the
-// umask. A folder that was there keeps its mode except the right to pass.
+// makeDir creates a directory with at least the given permissions, regardless of the umask. An existing directory gains
+// the permissions that it lacks.
 func makeDir(dir string, mode fs.FileMode) error {
 	if err := os.MkdirAll(dir, mode); err != nil {
 		return err
@@ -112,7 +114,7 @@ func makeDir(dir string, mode fs.FileMode) error {
 	return nil
 }
 
-// makeDurableDir creates a folder two levels below the store's.
+// makeDurableDir creates a directory two levels below the store's directory, and syncs its parents.
 func makeDurableDir(dir string) error {
 	parent := filepath.Dir(dir)
 	return errors.Join(makeDir(parent, 0o711), makeDir(dir, 0o711), atomicfile.SyncDir(parent), atomicfile.SyncDir(filepath.Dir(parent)))
@@ -126,12 +128,14 @@ func lockFile(path string) (*filelock.Lock, error) {
 	return lock, err
 }
 
-// sweep removes our temporary names. Nobody else can be writing them: the lock is ours.
+// removeTempFiles removes the files in dir whose names have the prefix temp. The store's lock guarantees that no
+// process is writing them.
 func sweep(dir, temp string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return err
 	}
+
 	removed := false
 	for _, e := range entries {
 		if strings.HasPrefix(e.Name(), temp) {
@@ -147,24 +151,24 @@ func sweep(dir, temp string) error {
 	return nil
 }
 
-// crashpoint is called before each step that changes the disk. Tests end the process
-// in it, to see that a restart mends what any step leaves behind.
+// crashpoint is called before each step that changes the disk. Tests replace it to end the process there, and check
+// that a restart recovers.
 var crashpoint = func(step string) {}
 
-// commit gives the finished temporary file its name: from here on it is whole,
-// whatever crashes. The file is closed.
+// commit syncs and closes a finished temporary file, and renames it to path. A file with its final name is therefore
+// complete even after a crash.
 func commit(f *os.File, path string, mode fs.FileMode) error {
 	return commitAs(os.Rename, f, path, mode)
 }
 
-// commitNew is commit where no file of the name may be lost: one that is there is
-// fs.ErrExist, and stays.
+// commitNew is like commit, but returns fs.ErrExist instead of replacing an existing file.
 func commitNew(f *os.File, path string, mode fs.FileMode) error {
 	return commitAs(nameNew, f, path, mode)
 }
 
-// nameNew names a file that has a temporary name, as the caller removes. A link is the one
-// way that NFS has too; what has no links can rename so.
+// linkNoReplace gives a temporary file its final name, unless that name exists. The caller removes the temporary name.
+// It uses a hard link, the only method that also works on NFS, and falls back to RENAME_NOREPLACE on file systems
+// without hard links.
 func nameNew(old, path string) error {
 	err := os.Link(old, path)
 	if errors.Is(err, unix.EPERM) || errors.Is(err, errors.ErrUnsupported) {
@@ -178,6 +182,7 @@ func commitAs(name func(old, path string) error, f *os.File, path string, mode f
 	if err := f.Chmod(mode); err != nil {
 		return err
 	}
+
 	crashpoint("fsync")
 	if err := f.Sync(); err != nil {
 		return full(dir, err)
@@ -185,6 +190,7 @@ func commitAs(name func(old, path string) error, f *os.File, path string, mode f
 	if err := f.Close(); err != nil {
 		return full(dir, err)
 	}
+
 	crashpoint("rename")
 	if err := name(f.Name(), path); err != nil {
 		return full(dir, err)
@@ -193,7 +199,7 @@ func commitAs(name func(old, path string) error, f *os.File, path string, mode f
 	return atomicfile.SyncDir(dir)
 }
 
-// remove unlinks a file and makes that durable. That there is none is fine.
+// remove durably deletes a file. A missing file is not an error.
 func remove(path string) error {
 	crashpoint("unlink")
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -12,7 +12,7 @@ import (
 // Tools reads and changes the contents of qcow2 files. The store decides which files exist, and makes them durable.
 // The real implementation runs qemu-img. Clusters in simulated time use internal/test/simqemu.
 type Tools interface {
-	// Check reads all tables of an image whose header is known to be harmless.
+	// Check verifies all tables of an image whose header has been validated.
 	Check(ctx context.Context, image *os.File) error
 	// Encrypt turns an empty file into an encrypted volume that overlays an image. The image's path may be empty.
 	Encrypt(ctx context.Context, f File, image string, sizeGiB int) error
@@ -20,7 +20,7 @@ type Tools interface {
 	Fill(ctx context.Context, f File, url string, sizeGiB int) error
 	// Rebase changes the name of a volume's backing file, and copies nothing.
 	Rebase(ctx context.Context, f File, backing string, format Format) error
-	// Flatten copies what a volume lacks from its backing file, and then removes that from the header.
+	// Flatten copies the missing data from a volume's backing file, and then removes the backing file from the header.
 	Flatten(ctx context.Context, f File) error
 	// Resize enlarges a volume.
 	Resize(ctx context.Context, f File, sizeGiB int) error
@@ -32,7 +32,7 @@ type File struct{ Path, Passphrase string }
 // UseTools replaces qemu-img. Call it before any other method.
 func (s *Store) UseTools(t Tools) { s.tools = t }
 
-// EmptyQcow2 returns a qcow2 file without data. Backing may be empty.
+// EmptyQcow2 returns the bytes of a qcow2 file without data. backing names its backing file, and may be empty.
 func EmptyQcow2(size int64, backing string, format Format) ([]byte, error) {
 	h := &header{clusterBits: volumeClusterBits, size: uint64(size), backingFile: backing}
 	if backing != "" {
@@ -66,15 +66,16 @@ func (q qemuTools) Fill(ctx context.Context, f File, url string, sizeGiB int) er
 		return q.run(ctx, f, "convert", "--object", object, "-f", "raw", "-n", "--target-is-zero", "--target-image-opts", url, image)
 	}
 
-	// -W and -m keep several direct writes in flight.
+	// -W allows out-of-order writes, and -m sets how many are in flight.
 	if err := q.run(ctx, f, "convert", "-W", "-m", "16", "-t", fillCache(f.Path), "-f", "raw", "-O", "qcow2", url, f.Path); err != nil {
 		return err
 	}
 	return q.run(ctx, f, "resize", "-q", "-f", "qcow2", f.Path, fmt.Sprintf("%dG", sizeGiB))
 }
 
-// fillCache returns the cache mode with which qemu-img fills a file. Direct writes need less processor time, leave
-// the guests' page cache alone, and do not pile up for the final fsync. Some file systems refuse them.
+// fillCache returns the cache mode with which qemu-img fills a file. It prefers "none" (O_DIRECT): direct writes use
+// less processor time, do not evict guests' data from the page cache, and do not pile up for the final fsync. If the
+// file system refuses O_DIRECT, it returns "unsafe", which never flushes; the store syncs the file afterwards.
 func fillCache(path string) string {
 	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_DIRECT, 0)
 	if err != nil {
@@ -99,7 +100,7 @@ func (q qemuTools) Resize(ctx context.Context, f File, sizeGiB int) error {
 	return q.s.resize(ctx, Location{Path: f.Path}, f.Passphrase, sizeGiB)
 }
 
-// arguments names the file to qemu-img.
+// arguments returns the arguments with which qemu-img opens the file.
 func (f File) arguments() []string {
 	if f.Passphrase == "" {
 		return []string{"-f", "qcow2", f.Path}

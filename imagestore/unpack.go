@@ -20,7 +20,7 @@ import (
 	"github.com/therootcompany/xz"
 )
 
-// How files are packed, as sniff names it.
+// The archive and compression formats, named as in signatures.
 const (
 	packedGzip  = "gzip"
 	packedXZ    = "xz"
@@ -30,27 +30,28 @@ const (
 	packedTar   = "tar"
 )
 
-// What unpacking may take. A file that needs more is refused.
+// Limits on unpacking. A file that exceeds them is refused.
 const (
-	maxLayers  = 4         // such as .vmdk.gz in an OVA in .gz
-	maxMembers = 1000      // of an archive; one with more is a system's files, and no disk
-	maxWindow  = 256 << 20 // bytes that an xz or zstd stream has its decoder remember; xz -9 takes 64 MiB, zstd --ultra -22 128
+	maxLayers  = 4    // nested archives and compression, such as a .vmdk.gz in an OVA in a .gz
+	maxMembers = 1000 // files in an archive; an archive with more is a file system tree rather than a disk
+	// Bytes of history that an xz or zstd decoder may keep; xz -9 needs 64 MiB, zstd --ultra -22 needs 128 MiB.
+	maxWindow  = 256 << 20
 	unpackTime = time.Hour
 )
 
-// An unpacker finds the disk in a packed file.
+// An unpacker extracts the disks from an archive or a compressed file.
 type unpacker struct {
 	s     *Store
 	ctx   context.Context
 	opt   Options
 	disks []archiveDisk
-	seen  []string // the archive's other members
-	all   int      // how many members were looked at
+	seen  []string // names of the members that are not disks
+	all   int      // number of members read so far
 
-	ovf    *descriptor // of an OVA
-	ovfErr error       // why its descriptor cannot be used
+	ovf    *descriptor // the OVA's descriptor, or nil
+	ovfErr error       // why the descriptor cannot be used
 
-	chunks  map[string]map[int]*received // by the name of their file, and their number
+	chunks  map[string]map[int]*received // parts of split files, by file name and chunk number
 	joining bool                         // the archive has ended, and its chunks are being read
 }
 
@@ -60,9 +61,11 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked
 	if err != nil || packing(start) == "" {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeoutCause(ctx, unpackTime,
 		refuse("time", "unpacking took more than %v: unpack it first, and import the disk", unpackTime))
 	defer cancel()
+
 	u := &unpacker{s: s, ctx: ctx, opt: opt, chunks: map[string]map[int]*received{}}
 	defer func() {
 		for _, d := range u.disks {
@@ -72,7 +75,8 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked
 			u.discardChunks(file)
 		}
 	}()
-	if packing(start) == packedZip { // its directory is at the end
+
+	if packing(start) == packedZip { // zip needs random access, because its directory is at the end
 		err = u.zip(f, f.size)
 	} else {
 		err = u.open(io.NewSectionReader(f, 0, f.size), "", 0)
@@ -89,7 +93,7 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked
 	return u.arrange()
 }
 
-// packing names how a file that begins so is packed, or "".
+// detectPacking returns the archive or compression format of a file from its first bytes, or "".
 func packing(start []byte) string {
 	for _, s := range signatures {
 		switch s.name {
@@ -102,13 +106,15 @@ func packing(start []byte) string {
 	return ""
 }
 
-// open looks at a stream, which is name in an archive, or "" if it is in none.
+// unpackStream removes layers of compression and archiving from a stream recursively. name is the stream's name in its
+// archive, or "" outside an archive. layer is the number of layers already removed.
 func (u *unpacker) open(r io.Reader, name string, layer int) error {
 	in := bufio.NewReaderSize(&contextReader{u.ctx, r}, contentSize)
 	start, err := in.Peek(contentSize)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return u.broken(err, name)
 	}
+
 	packed := packing(start)
 	switch {
 	case packed == "":
@@ -122,6 +128,7 @@ func (u *unpacker) open(r io.Reader, name string, layer int) error {
 	case packed == packedZip:
 		return refuse("packed", "a zip file inside another archive or compressed file is not supported: unpack the outer file first")
 	}
+
 	out, done, err := decompress(packed, in)
 	if err != nil {
 		return u.broken(err, name)
@@ -130,7 +137,7 @@ func (u *unpacker) open(r io.Reader, name string, layer int) error {
 	return u.open(out, name, layer+1)
 }
 
-// decompress returns what is in a compressed stream. done frees what the decoder has.
+// decompress returns a reader of the decompressed stream. done releases the decoder's resources.
 func decompress(packed string, in io.Reader) (out io.Reader, done func(), err error) {
 	done = func() {}
 	switch packed {
@@ -159,7 +166,7 @@ func (u *unpacker) tar(r *tar.Reader, layer int) error {
 		case err != nil:
 			return u.broken(err, "")
 		case h.Typeflag != tar.TypeReg && h.Typeflag != tar.TypeGNUSparse:
-			continue // links and devices name other things
+			continue // skip directories, links and devices, which have no content
 		}
 		if err := u.member(r, h.Name, layer+1); err != nil {
 			return err
@@ -179,6 +186,7 @@ func (u *unpacker) zip(f io.ReaderAt, size int64) error {
 		if m.Flags&1 != 0 {
 			return refuse("encryption", "%q in this zip file is encrypted: unpack it first", path.Base(m.Name))
 		}
+
 		in, err := m.Open()
 		if err != nil {
 			return u.broken(err, m.Name)
@@ -192,7 +200,7 @@ func (u *unpacker) zip(f io.ReaderAt, size int64) error {
 	return nil
 }
 
-// member looks at one file of an archive.
+// unpackMember processes one file of an archive.
 func (u *unpacker) member(r io.Reader, name string, layer int) error {
 	u.all++
 	if u.all > maxMembers {
@@ -204,15 +212,17 @@ func (u *unpacker) member(r io.Reader, name string, layer int) error {
 	return u.open(r, path.Base(name), layer)
 }
 
-// found takes what in has for the disk, if it is one.
+// handleContent processes a fully unpacked stream. It saves a disk, parses a descriptor, and skips other archive
+// members.
 func (u *unpacker) found(in io.Reader, start []byte, name string) error {
-	if u.hasRoot() && !u.describes(name) && hasMark(start, opticalMarks) { // a CD of the machine
+	if u.hasRoot() && !u.describes(name) && hasMark(start, opticalMarks) { // a CD that was attached to the exported machine
 		u.seen = append(u.seen, name)
 		return nil
 	}
+
 	if !isDisk(start) && !u.describes(name) {
 		u.describe(in, name)
-		if name == "" && u.opt.Bootable { // so that gigabytes of nothing are not unpacked first
+		if name == "" && u.opt.Bootable { // fail early, before unpacking gigabytes that are not a disk
 			if err := u.opt.checkContents(start); err != nil {
 				return err
 			}
@@ -225,9 +235,9 @@ func (u *unpacker) found(in io.Reader, start []byte, name string) error {
 	return u.add(in, name)
 }
 
-// isDisk says whether a file that begins so is a disk of some format.
+// isDisk reports whether the first bytes of a file look like a disk in any format.
 func isDisk(start []byte) bool {
-	const kernel = 0x202 // Linux' own mark, in a file that has a boot sector's too
+	const kernel = 0x202 // offset of the Linux kernel's signature; a kernel also has a boot sector's signature, but is not a disk
 	if len(start) > kernel+4 && string(start[kernel:kernel+4]) == "HdrS" {
 		return false
 	}
@@ -239,7 +249,7 @@ func isDisk(start []byte) bool {
 	return hasMark(start, marks) || hasMark(start, opticalMarks)
 }
 
-// broken says what is wrong with a packed file that cannot be read to its end.
+// explainError converts an error from reading a packed file into an error that tells the user what to do.
 func (u *unpacker) broken(err error, name string) error {
 	if cause := context.Cause(u.ctx); cause != nil {
 		return cause
@@ -247,7 +257,7 @@ func (u *unpacker) broken(err error, name string) error {
 	if _, ok := errors.AsType[*RefusedError](err); ok || errors.Is(err, ErrNoSpace) {
 		return err
 	}
-	if _, ok := errors.AsType[*fs.PathError](err); ok { // of our own files
+	if _, ok := errors.AsType[*fs.PathError](err); ok { // an error from the store's own files, not from the content
 		return err
 	}
 	if errors.Is(err, xz.ErrMemlimit) || errors.Is(err, zstd.ErrWindowSizeExceeded) || errors.Is(err, zstd.ErrDecoderSizeExceeded) {
@@ -263,7 +273,7 @@ func (u *unpacker) broken(err error, name string) error {
 	return refuse("truncated", "the compressed file%s is damaged or truncated: download or copy it again (%v)", name, err)
 }
 
-// others names some of what an archive has.
+// skippedNames lists the first few skipped members for an error message.
 func (u *unpacker) others() string {
 	if len(u.seen) == 0 {
 		return "no files"

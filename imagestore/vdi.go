@@ -5,7 +5,7 @@ import (
 	"io"
 )
 
-// Of VirtualBox's VDI 1.1, as QEMU's block/vdi.c describes it. All numbers are little-endian.
+// Constants of VirtualBox's VDI 1.1 format, from QEMU's block/vdi.c. All numbers in the file are little-endian.
 const (
 	vdiVersion = 1<<16 | 1
 	vdiDynamic = 1
@@ -13,12 +13,13 @@ const (
 	vdiBlock   = 1 << 20
 )
 
-// checkVDI judges a VDI.
+// checkVDI validates the header of a VDI file, and returns the virtual size.
 func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 	b, err := readHeader(f, 0, sector, FormatVDI)
 	if err != nil {
 		return 0, err
 	}
+
 	le := binary.LittleEndian
 	version, kind := le.Uint32(b[68:]), le.Uint32(b[76:])
 	table, data := uint64(le.Uint32(b[340:])), uint64(le.Uint32(b[344:]))
@@ -26,7 +27,7 @@ func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 	switch {
 	case version != vdiVersion:
 		return 0, refuse("version", "VDI version %d.%d is not supported, expected 1.1", version>>16, version&0xffff)
-	case anyNonzero(b[424:456]): // links to a parent
+	case anyNonzero(b[424:456]): // the UUIDs that link to a parent disk
 		return 0, needsOthers(FormatVDI)
 	case kind != vdiDynamic && kind != vdiStatic:
 		return 0, refuse("backing file", "VDI type %d is not a standalone disk; clone it with VBoxManage clonemedium on the source machine", kind)
@@ -37,6 +38,7 @@ func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 	case count < blocks(virtual, vdiBlock):
 		return 0, refuse("tables", "the VDI's block table has %d entries, but its size requires %d", count, blocks(virtual, vdiBlock))
 	}
+
 	if err := checkInside("VDI's table of blocks", table, count*4, size); err != nil {
 		return 0, err
 	}

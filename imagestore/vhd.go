@@ -5,7 +5,8 @@ import (
 	"io"
 )
 
-// Of Microsoft's "Virtual Hard Disk Image Format Specification" 1.0. All numbers are big-endian.
+// Constants from Microsoft's "Virtual Hard Disk Image Format Specification" 1.0. All numbers in the file are
+// big-endian.
 const (
 	vhdMagic        = "conectix"
 	vhdDynamicMagic = "cxsparse"
@@ -16,14 +17,16 @@ const (
 	vhdHeader       = 1024
 )
 
-// checkVHD judges a fixed VHD, which is a raw disk with a footer, or a dynamic one.
+// checkVHD validates a VHD file, and returns the virtual size. A fixed VHD is a raw disk with a footer, and a dynamic
+// VHD allocates blocks on demand.
 func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	b, err := readHeader(f, 0, vhdFooter, FormatVHD)
 	if err != nil {
 		return 0, err
 	}
+
 	be := binary.BigEndian
-	dynamic := string(b[:8]) == vhdMagic // which has the footer's copy in front
+	dynamic := string(b[:8]) == vhdMagic // a dynamic VHD begins with a copy of its footer
 	if !dynamic {
 		if b, err = readHeader(f, uint64(size-vhdFooter), vhdFooter, FormatVHD); err != nil {
 			return 0, err
@@ -32,6 +35,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 			return 0, refuse("version", "this VHD has the short footer of Virtual PC before 2004; convert it to qcow2 with qemu-img convert")
 		}
 	}
+
 	virtual, kind := be.Uint64(b[48:]), be.Uint32(b[60:])
 	switch {
 	case kind == vhdDifferencing:
@@ -43,6 +47,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	case virtual%sector != 0:
 		return 0, refuse("size", "the VHD's size, %d bytes, is not a whole number of sectors", virtual)
 	}
+
 	if !dynamic {
 		return virtual, checkInside("VHD's disk", 0, virtual, size-vhdFooter)
 	}
@@ -54,6 +59,7 @@ func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
 	if err != nil {
 		return err
 	}
+
 	be := binary.BigEndian
 	table, entries, block := be.Uint64(b[16:]), uint64(be.Uint32(b[28:])), uint64(be.Uint32(b[32:]))
 	switch {
@@ -62,7 +68,7 @@ func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
 	case be.Uint32(b[36:]) != vhdChecksum(b, 36):
 		return refuse("corrupt", "the checksum of the VHD's dynamic disk header is wrong: download or copy it again")
 	case anyNonzero(b[40:56]) || anyNonzero(b[64:64+512]) || anyNonzero(b[576:576+8*24]):
-		return needsOthers(FormatVHD) // a parent's id, name and places
+		return needsOthers(FormatVHD) // the parent's ID, name or locators are set
 	case !powerOfTwo(block) || block < sector || block > 256<<20:
 		return refuse("cluster size", "the VHD has an unsupported block size of %d bytes", block)
 	case entries < blocks(virtual, block):
@@ -71,7 +77,8 @@ func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
 	return checkInside("VHD's table of blocks", table, entries*4, size)
 }
 
-// vhdChecksum is the complement of the sum of all bytes but the checksum's own.
+// vhdChecksum returns the complement of the sum of all bytes, except the four bytes of the checksum field at
+// checksumAt.
 func vhdChecksum(b []byte, own int) uint32 {
 	var sum uint32
 	for i, c := range b {

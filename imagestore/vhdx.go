@@ -6,9 +6,10 @@ import (
 	"io"
 )
 
-// Of Microsoft's [MS-VHDX]. All numbers are little-endian; ids are GUIDs as they are in the file.
+// Constants from Microsoft's [MS-VHDX] specification. All numbers in the file are little-endian. Regions and metadata
+// items are identified by GUIDs.
 const (
-	vhdxRegions      = 192 << 10 // a copy follows 64 KiB later
+	vhdxRegions      = 192 << 10 // offset of the region table; a copy follows 64 KiB later
 	vhdxTable        = 64 << 10
 	vhdxMaxEntries   = 2047
 	vhdxHasParent    = 1 << 1
@@ -25,10 +26,11 @@ const (
 	vhdxRegionHeader = 16
 )
 
+// vhdxItem is the position of a region or a metadata item, in bytes.
 type vhdxItem struct{ offset, length uint64 }
 
-// checkVHDX judges a VHDX. Of the two region tables QEMU takes the first that is whole, so
-// both must say the same.
+// checkVHDX validates a VHDX file, and returns the virtual size. The file has two copies of its region table. They must
+// agree, so that QEMU uses the regions that were checked whichever copy it reads.
 func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	regions, err := vhdxRegionTable(f, size, vhdxRegions)
 	if err != nil {
@@ -42,6 +44,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	if meta != copied[vhdxMetadata] || table != copied[vhdxBlocks] || meta.length == 0 || table.length == 0 {
 		return 0, refuse("corrupt", "the region tables of this VHDX are incomplete or inconsistent: download or copy it again")
 	}
+
 	items, err := vhdxItems(f, meta)
 	if err != nil {
 		return 0, err
@@ -49,6 +52,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	if _, has := items[vhdxParent]; has {
 		return 0, needsOthers(FormatVHDX)
 	}
+
 	read := func(id string, length int) (b []byte, err error) {
 		if items[id].length < uint64(length) {
 			return nil, refuse("corrupt", "the VHDX lacks metadata (%s)", id)
@@ -67,6 +71,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	le := binary.LittleEndian
 	block := uint64(le.Uint32(parameters))
 	switch {
@@ -81,7 +86,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	return le.Uint64(virtual), nil
 }
 
-// vhdxRegionTable returns where the regions are, by id.
+// vhdxRegionTable returns the position of each region, by GUID.
 func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem, error) {
 	b, err := readHeader(f, at, vhdxTable, FormatVHDX)
 	if err != nil {
@@ -92,6 +97,7 @@ func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem,
 	if string(b[:4]) != vhdxRegionMagic || count > vhdxMaxEntries {
 		return nil, refuse("corrupt", "a region table of this VHDX is damaged: download or copy it again")
 	}
+
 	out := map[string]vhdxItem{}
 	for i := range int(count) {
 		e := b[vhdxRegionHeader+i*vhdxEntry:]
@@ -107,7 +113,7 @@ func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem,
 	return out, nil
 }
 
-// vhdxItems returns where the metadata's items are in their region, by id.
+// vhdxItems returns the position of each metadata item within the metadata region, by GUID.
 func vhdxItems(f io.ReaderAt, region vhdxItem) (map[string]vhdxItem, error) {
 	b, err := readHeader(f, region.offset, vhdxTable, FormatVHDX)
 	if err != nil {
@@ -118,6 +124,7 @@ func vhdxItems(f io.ReaderAt, region vhdxItem) (map[string]vhdxItem, error) {
 	if string(b[:8]) != vhdxMetaMagic || count > vhdxMaxEntries {
 		return nil, refuse("corrupt", "the metadata of this VHDX is damaged: download or copy it again")
 	}
+
 	out := map[string]vhdxItem{}
 	for i := range int(count) {
 		e := b[vhdxEntry+i*vhdxEntry:]
@@ -133,7 +140,7 @@ func vhdxItems(f io.ReaderAt, region vhdxItem) (map[string]vhdxItem, error) {
 	return out, nil
 }
 
-// guid writes an id as people do.
+// guid formats a binary GUID in its usual text form.
 func guid(b []byte) string {
 	le := binary.LittleEndian
 	return fmt.Sprintf("%08x-%04x-%04x-%x-%x", le.Uint32(b), le.Uint16(b[4:]), le.Uint16(b[6:]), b[8:10], b[10:16])

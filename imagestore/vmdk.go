@@ -8,13 +8,14 @@ import (
 	"strings"
 )
 
-// Names and limits of VMDK, from VMware's "Virtual Disk Format 5.0" and, for what QEMU
-// makes of a file, its block/vmdk.c.
+// Constants and limits of VMDK, from VMware's "Virtual Disk Format 5.0" and QEMU's block/vmdk.c. VMDK allocates space
+// in grains, which it finds through a grain directory and grain tables. A text descriptor in the file lists the disk's
+// data files and its parent.
 const (
 	sector          = 512
 	vmdkMagic       = "KDMV"
 	vmdkAtEnd       = ^uint64(0)  // the grain directory's offset is in a second header, at the end
-	vmdkDescription = 20 * sector // bytes that QEMU reads of the description
+	vmdkDescription = 20 * sector // bytes of the descriptor that QEMU reads
 	maxVMDKText     = 1 << 20
 	maxVMDKTables   = 8 << 20 // entries of a grain directory; 16 TiB in grains of 64 KiB take 2^19
 )
@@ -32,10 +33,10 @@ func parseVMDKHeader(b []byte) vmdkHeader {
 	}
 }
 
-// checkVMDK judges a VMDK that is one sparse file. A subtle point: QEMU follows a header
-// without a capacity to a description that names other files, takes a header at the end of
-// a stream-optimized file for the true one, and looks for a parent's name in the second
-// sector, wherever the header says that the description is.
+// checkVMDK validates a VMDK that consists of one sparse file, and returns the virtual size. It must allow for three
+// behaviours of QEMU. If the header has no capacity, QEMU opens the files that the descriptor names. In a
+// stream-optimized file, QEMU uses the header at the end. And QEMU looks for a parent's name from the second sector on,
+// wherever the header puts the descriptor.
 func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 	b, err := readHeader(f, 0, sector, FormatVMDK)
 	if err != nil {
@@ -48,6 +49,7 @@ func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 	if first.textAt == 0 || first.textSize == 0 {
 		return 0, refuse("backing file", "this vmdk is one part of a multi-file disk; merge the parts with qemu-img convert on the source machine")
 	}
+
 	last := first
 	if first.dirAt == vmdkAtEnd {
 		end := int64(blocks(uint64(size), sector)) * sector
@@ -65,6 +67,7 @@ func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 			return 0, refuse("corrupt", "the two headers of this vmdk do not match")
 		}
 	}
+
 	directory := blocks(last.capacity, last.grain*uint64(last.tableEntries)) * 4
 	if last.dirAt > uint64(size)/sector {
 		return 0, refuse("truncated", "the vmdk's grain directory lies outside the file: download or copy it again")
@@ -98,18 +101,19 @@ var (
 	vmdkParent = regexp.MustCompile(`(?im)^[ \t]*parentCID[ \t]*=[ \t]*"?([0-9a-f]+)`)
 )
 
-// checkText refuses a description with a parent, or with more files than this one.
+// checkDescriptor refuses a descriptor that names a parent or additional files.
 func (h vmdkHeader) checkText(f io.ReaderAt, size int64) error {
 	text := make([]byte, h.textSize*sector)
 	n, err := f.ReadAt(text, int64(h.textAt)*sector)
 	if err != nil && err != io.EOF {
 		return err
 	}
-	text = bytes.ReplaceAll(text[:n], []byte{0}, []byte{'\n'}) // its end is padded
-	seen := make([]byte, vmdkDescription)                      // by QEMU
+	text = bytes.ReplaceAll(text[:n], []byte{0}, []byte{'\n'}) // the descriptor is padded with zeros
+	seen := make([]byte, vmdkDescription)                      // the range in which QEMU looks for a parent
 	if n, err = f.ReadAt(seen, sector); err != nil && err != io.EOF {
 		return err
 	}
+
 	hint := []byte("parentfilenamehint")
 	if bytes.Contains(bytes.ToLower(text), hint) || bytes.Contains(bytes.ToLower(seen[:n]), hint) {
 		return needsOthers(FormatVMDK)
@@ -119,6 +123,7 @@ func (h vmdkHeader) checkText(f io.ReaderAt, size int64) error {
 			return needsOthers(FormatVMDK)
 		}
 	}
+
 	extents := vmdkExtent.FindAllSubmatch(text, -1)
 	if len(extents) != 1 || !strings.EqualFold(string(extents[0][1]), "sparse") {
 		return refuse("external data file",

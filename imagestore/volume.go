@@ -21,20 +21,20 @@ const volumeClusterBits = 16
 type VolumeInfo struct {
 	ID string // vol-...
 	Location
-	Image       string // digest of the image that it overlays; empty: none
-	Source      string // URL of the server that has what the file may still lack; empty: it has all
-	Loose       bool   // the file does not say so: all of it was brought over, and may not be durable yet
-	VirtualSize int64  // bytes that a guest sees
-	Allocated   int64  // bytes that it takes on disk
+	Image       string // digest of the backing image, or empty
+	Source      string // URL of the NBD server with the data that the file may still lack; empty if the file is complete
+	Loose       bool   // the header no longer names Source: all data was copied, but may not be durable yet
+	VirtualSize int64  // size in bytes of the disk that a guest sees
+	Allocated   int64  // bytes used on the host's file system
 
-	strayImage bool // its header has another path of the image, because the store's directory has moved
+	strayImage bool // the header has an outdated path of the image, because the store's directory has moved
 }
 
-// CreateRoot makes the root volume id (vol-...) as an overlay of the image, sizeGiB
-// large (0: as large as the image), and returns its path. It is idempotent: a volume
-// that is there already is left as it is, and that it is of another image is
-// ErrConflict. ErrNotFound says that the image is not here, ErrTooSmall that the
-// image is larger than sizeGiB.
+// CreateRoot creates the root volume id (vol-...) as a copy-on-write overlay of an image, and returns its path. A
+// sizeGiB of 0 means the size of the image. An existing volume is not changed.
+//
+// It returns ErrConflict if the existing volume has another image, ErrNotFound if the image is not in the store, and
+// ErrTooSmall if the image is larger than sizeGiB.
 func (s *Store) CreateRoot(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
 	s.shared.RLock()
 	defer s.shared.RUnlock()
@@ -42,6 +42,7 @@ func (s *Store) CreateRoot(ctx context.Context, id, imageDigest string, sizeGiB 
 	if err != nil {
 		return "", err
 	}
+
 	size := int64(sizeGiB) << 30
 	if sizeGiB == 0 {
 		size = image.VirtualSize
@@ -52,8 +53,7 @@ func (s *Store) CreateRoot(ctx context.Context, id, imageDigest string, sizeGiB 
 	return s.createVolume(ctx, id, image, size)
 }
 
-// CreateEmpty makes a volume that rests on no image and has nothing in it. Like CreateRoot it
-// leaves one that is there already as it is.
+// CreateEmpty creates an empty volume without a backing image. An existing volume is not changed.
 func (s *Store) CreateEmpty(ctx context.Context, id string, sizeGiB int) (string, error) {
 	if sizeGiB <= 0 {
 		return "", fmt.Errorf("volume %s: %w: %d GiB", id, ErrTooSmall, sizeGiB)
@@ -61,7 +61,7 @@ func (s *Store) CreateEmpty(ctx context.Context, id string, sizeGiB int) (string
 	return s.createVolume(ctx, id, Info{}, int64(sizeGiB)<<30)
 }
 
-// createVolume makes a volume over an image, or over none.
+// createVolume creates an overlay of an image, or an empty volume if image is the zero value.
 func (s *Store) createVolume(ctx context.Context, id string, image Info, size int64) (string, error) {
 	if err := ctx.Err(); err != nil {
 		return "", context.Cause(ctx)
@@ -69,7 +69,8 @@ func (s *Store) createVolume(ctx context.Context, id string, image Info, size in
 	return s.create(id, image.Digest, func(d *newDisk) error { return d.writeOverlay(image.Path, FormatQcow2, size) })
 }
 
-// create writes the disk of a volume that has none, and returns its path. An existing volume must overlay the same image.
+// create calls write to fill the disk of a new volume, and returns the disk's path. If the volume exists, create only
+// checks that it has the same backing image.
 func (s *Store) create(id, imageDigest string, write func(*newDisk) error) (string, error) {
 	if _, err := s.volumePath(id); err != nil {
 		return "", err
@@ -87,13 +88,15 @@ func (s *Store) create(id, imageDigest string, write func(*newDisk) error) (stri
 	if err := write(d); err != nil {
 		return "", err
 	}
-	if err := d.commit(); err != nil && !errors.Is(err, fs.ErrExist) { // a host that shares the folder may have been faster
+	// Another host that shares the directory may have created the volume first.
+	if err := d.commit(); err != nil && !errors.Is(err, fs.ErrExist) {
 		return "", err
 	}
 	return s.overlays(id, imageDigest)
 }
 
-// overlays returns the path of a volume that exists and is of the image, or else ErrNotFound or ErrConflict.
+// existingPath returns the path of a volume. It returns ErrNotFound if the volume does not exist, and ErrConflict if it
+// has another backing image.
 func (s *Store) overlays(id, imageDigest string) (string, error) {
 	existing, err := s.readVolume(id)
 	if err == nil && existing.Image != imageDigest {
@@ -102,8 +105,8 @@ func (s *Store) overlays(id, imageDigest string) (string, error) {
 	return existing.Path, err
 }
 
-// writeOverlay writes an empty disk. Writing the header ourselves takes a tenth of
-// starting qemu-img for it, and the path is stored as it is given: absolute.
+// writeOverlay writes an empty qcow2 disk. Writing the header directly takes a tenth of the time of running qemu-img.
+// backing is stored as given, so a path must be absolute.
 func (d *newDisk) writeOverlay(backing string, format Format, size int64) error {
 	content, err := EmptyQcow2(size, backing, format)
 	if err != nil {
@@ -123,6 +126,7 @@ func (s *Store) Volumes() ([]VolumeInfo, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var all []VolumeInfo
 	for _, id := range found {
 		info, err := s.readVolume(id)
@@ -137,14 +141,14 @@ func (s *Store) Volumes() ([]VolumeInfo, error) {
 	return all, nil
 }
 
-// Grow makes a volume that no guest has open at least sizeGiB large. QEMU's lock keeps it from
-// one that has.
+// Grow enlarges a volume to at least sizeGiB. No guest may be using the volume; QEMU's file lock enforces that.
 func (s *Store) Grow(ctx context.Context, id string, sizeGiB int) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
 	if err != nil || have.VirtualSize >= int64(sizeGiB)<<30 {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	crashpoint("grow")
@@ -154,7 +158,7 @@ func (s *Store) Grow(ctx context.Context, id string, sizeGiB int) error {
 	return nil
 }
 
-// Relink corrects the path of a volume's image after the store's directory has moved. No guest may have the volume.
+// Relink corrects the path of a volume's image after the store's directory has moved. No guest may be using the volume.
 func (s *Store) Relink(ctx context.Context, v Spec) error {
 	defer s.lockVolume(v.ID)()
 	have, err := s.readVolume(v.ID)
@@ -164,8 +168,8 @@ func (s *Store) Relink(ctx context.Context, v Spec) error {
 	return s.tools.Rebase(ctx, File{have.Path, v.Passphrase}, s.imagePath(have.Image), FormatQcow2)
 }
 
-// DeleteVolume removes the volume and what is on it. That there is none is no error.
-// The caller knows that no guest uses it.
+// DeleteVolume removes a volume and its data. A missing volume is not an error. The caller must ensure that no guest
+// uses the volume.
 func (s *Store) DeleteVolume(id string) error {
 	if _, err := s.volumePath(id); err != nil {
 		return err
@@ -174,17 +178,18 @@ func (s *Store) DeleteVolume(id string) error {
 	return s.removeVolume(id)
 }
 
-// DeleteEmpty removes the volume if nothing was ever written to it, and reports whether it
-// is gone. The caller knows that no guest uses it.
+// DeleteEmpty removes a volume if nothing was ever written to it, and reports whether the volume no longer exists. The
+// caller must ensure that no guest uses the volume.
 func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 	path, err := s.volumePath(id)
 	if err != nil {
 		return false, err
 	}
+
 	defer s.lockVolume(id)()
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) && linkedPool(path) != "" {
-		return true, s.removeVolume(id) // which fails if the pool is offline
+		return true, s.removeVolume(id) // fails if the pool is offline
 	} else if errors.Is(err, fs.ErrNotExist) {
 		return true, nil
 	}
@@ -192,10 +197,14 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 		return false, err
 	}
 	defer f.Close()
+
 	h, err := parseHeader(f)
 	if err != nil {
 		return false, fmt.Errorf("volume %s: %w", id, err)
 	}
+
+	// An unencrypted file grows at its first write. An encrypted file also holds a LUKS header, so check its L1 table
+	// instead of its size.
 	if h.crypt != 0 {
 		if untouched, err := h.untouched(f); err != nil || !untouched {
 			return false, err
@@ -213,7 +222,7 @@ func (s *Store) volumePath(id string) (string, error) {
 	return s.beside(id, extension), s.checkMounted()
 }
 
-// beside returns the path of a volume's entry, or of a file that belongs to it.
+// volumeFile returns the path of the volume's file with the given extension.
 func (s *Store) beside(id, extension string) string {
 	return filepath.Join(s.volumeDir(), id+extension)
 }
@@ -228,6 +237,7 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	} else if err != nil {
 		return VolumeInfo{}, err
 	}
+
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return VolumeInfo{}, fmt.Errorf("volume %s: %w", id, ErrNotFound)
@@ -236,6 +246,7 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 		return VolumeInfo{}, err
 	}
 	defer f.Close()
+
 	h, err := parseHeader(f)
 	if err != nil {
 		return VolumeInfo{}, fmt.Errorf("volume %s: %w", id, err)
@@ -244,8 +255,10 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	if err != nil {
 		return VolumeInfo{}, err
 	}
+
 	info := VolumeInfo{ID: id, Location: Location{Path: path}, VirtualSize: int64(h.size), Allocated: stat.Sys().(*syscall.Stat_t).Blocks * 512}
-	// The guest writes inside the virtual disk, never the header: what it names is what we wrote.
+	// The header can be trusted: a guest writes only inside the virtual disk, so it cannot change the name of the
+	// backing file.
 	if strings.HasPrefix(h.backingFile, "nbd+unix:") {
 		info.Source = h.backingFile
 	} else if digest := strings.TrimSuffix(filepath.Base(h.backingFile), extension); validDigest(digest) {
@@ -270,6 +283,7 @@ func (s *Store) volumesOf(digest string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var users []string
 	for _, p := range pools {
 		if p.Err != nil {
@@ -280,6 +294,7 @@ func (s *Store) volumesOf(digest string) ([]string, error) {
 			}
 		}
 	}
+
 	for _, v := range volumes {
 		if v.Image == digest {
 			users = append(users, v.ID)
@@ -288,8 +303,7 @@ func (s *Store) volumesOf(digest string) ([]string, error) {
 	return users, nil
 }
 
-// lockVolume waits until no other goroutine works on the volume, and returns how to
-// let the next one.
+// lockVolume waits until no other goroutine is working on the volume, and returns the function that releases the lock.
 func (s *Store) lockVolume(id string) (unlock func()) {
 	return s.locks.Lock(id)
 }
