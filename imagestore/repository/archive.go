@@ -10,7 +10,8 @@ import (
 	"strings"
 )
 
-// archivePrefix begins the folders with the backups of S3 buckets. The servers seal their blobs.
+// archivePrefix begins the name of a folder that holds the backups of an S3 bucket. Mica's servers encrypt these blobs
+// before they are stored.
 const archivePrefix = "bucket-"
 
 func validArchive(folder string) error {
@@ -20,7 +21,8 @@ func validArchive(folder string) error {
 	return nil
 }
 
-// archivePath also accepts the names of unfinished writes, so that they can be deleted.
+// archivePath validates and returns the path of a blob in a bucket's folder. It also accepts the names of unfinished
+// writes, so that they can be deleted.
 func archivePath(folder, name string) (string, error) {
 	return folder + "/" + name, cmp.Or(validArchive(folder), valid(strings.TrimPrefix(name, temporary)))
 }
@@ -37,12 +39,14 @@ func (r *Repository) PutArchiveBlob(ctx context.Context, folder, name string, se
 	return r.blobs.Sync(ctx)
 }
 
-// ArchiveBlob reads a blob, bypassing the page cache. It tells damage from an outage in the same way as decrypt.
+// ArchiveBlob reads a blob, bypassing the page cache. It reports a DamagedError only if the read fails twice while the
+// repository is reachable.
 func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]byte, error) {
 	at, err := archivePath(folder, name)
 	if err != nil {
 		return nil, err
 	}
+
 	var cause error
 	for range 2 {
 		sealed, err := readBlob(ctx, r.blobs, at, nil, true)
@@ -71,6 +75,7 @@ func (r *Repository) ArchiveBlobs(ctx context.Context, folder string) (names []s
 	if err := validArchive(folder); err != nil {
 		return nil, err
 	}
+
 	for at, err := range r.blobs.List(ctx, folder) {
 		if err != nil {
 			return nil, err
@@ -79,7 +84,7 @@ func (r *Repository) ArchiveBlobs(ctx context.Context, folder string) (names []s
 			names = append(names, path.Base(at))
 		}
 	}
-	return names, r.reach(ctx) // a folder that was unmounted meanwhile only looked empty
+	return names, r.reach(ctx) // an unmounted folder would also have looked empty
 }
 
 // DeleteArchiveBlobs deletes blobs from a bucket's folder. The folder disappears with its last blob.
@@ -87,6 +92,7 @@ func (r *Repository) DeleteArchiveBlobs(ctx context.Context, folder string, name
 	if err := validArchive(folder); err != nil {
 		return err
 	}
+
 	paths := make([]string, len(names))
 	for i, name := range names {
 		if paths[i], err = archivePath(folder, name); err != nil {

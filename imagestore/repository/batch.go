@@ -11,29 +11,31 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// batch writes the changed blocks of a piece. A few workers read and seal blocks, and hand each to a request of
-// its own, so that the latency of the store does not keep the processors idle.
+// batch writes the changed blocks of one piece (a range of the disk, normally 16 GiB). A few workers read, compress and
+// encrypt the blocks. Each block is then stored by a separate goroutine, so that the store's latency does not leave the
+// processors idle.
 type batch struct {
 	*writer
-	p     int64
-	x     *piece
-	todo  []byte
-	known map[int64]hash
-	me    uint16
+	p     int64          // number of the piece
+	x     *piece         // the piece's block map, which the batch updates
+	todo  []byte         // for each block: blockUnchanged, becomesZero or hasData
+	known map[int64]hash // hashes of the parent snapshot's blocks, by block number
+	me    uint16         // the number that stands for the new snapshot in the block map
 
-	leftovers map[int64][]leftover
+	leftovers map[int64][]leftover // reusable blocks of interrupted snapshots, by block number
 
 	mu     sync.Mutex
-	next   int64 // the first block that no worker has taken
-	done   int64 // the highest offset that was reported as progress
-	hashes []byte
+	next   int64  // the first block that no worker has taken
+	done   int64  // the highest offset that was reported as progress
+	hashes []byte // encoded hashes of the newly stored blocks
 }
 
 func (b *batch) run(ctx context.Context) error {
 	workers := writers
-	if b.sent != nil { // the workers read from the repository
+	if b.sent != nil { // the blocks were uploaded earlier, so the workers wait for reads from the repository
 		workers = b.window.most
 	}
+
 	g, ctx := errgroup.WithContext(ctx)
 	var interrupted sync.Once
 	var cause error
@@ -41,19 +43,20 @@ func (b *batch) run(ctx context.Context) error {
 		g.Go(func() error {
 			err := b.work(ctx, g)
 			if ctx.Err() != nil && errors.Is(err, context.Cause(ctx)) && !errors.Is(err, ErrAbsent) {
-				interrupted.Do(func() { cause = err }) // a request's error says more, if there is one
+				interrupted.Do(func() { cause = err }) // prefer the error of a failed request, which is more specific
 				return nil
 			}
 			return err
 		})
 	}
+
 	if err := g.Wait(); err != nil {
 		return err
 	}
 	return cause
 }
 
-// take returns the next block that has to be read.
+// nextBlock returns the next block that has to be read. On the way, it records the blocks that became zeros.
 func (b *batch) take() (i int64, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -76,6 +79,7 @@ func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 	if b.m.Block > BlockSize {
 		plain = make([]byte, b.m.Block)
 	}
+
 	for ctx.Err() == nil {
 		i, ok := b.take()
 		if !ok {
@@ -88,7 +92,7 @@ func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 	return context.Cause(ctx)
 }
 
-// block reads a block, and starts the request that stores it if it is new.
+// writeBlock reads block i of the piece. If the block is new, it starts the request that stores it.
 func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, plain []byte) error {
 	off := (b.p*b.m.Span + i) * b.m.Block
 	if b.sent != nil && !b.sent.needsContent() {
@@ -106,6 +110,7 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 		}
 		return fmt.Errorf("read the disk at %d: %w", off, err)
 	}
+
 	name, end := blockName(b.Snapshot, b.p, i), off+int64(len(plain))
 	h, isNew := b.assign(i, plain)
 	switch {
@@ -144,7 +149,8 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 	return nil
 }
 
-// assign records the owner of a block, and reports whether that is this snapshot.
+// assignOwner records which snapshot's folder holds a block, and reports whether the block is new and belongs to this
+// snapshot.
 func (b *batch) assign(i int64, plain []byte) (h hash, isNew bool) {
 	if isZero(plain) {
 		b.x.owner[i] = 0
@@ -168,7 +174,7 @@ func (b *batch) assign(i int64, plain []byte) (h hash, isNew bool) {
 	return h, true
 }
 
-// report tells the caller of progress. Requests end in any order, but the progress never goes back.
+// report passes the progress to the caller. Requests finish in any order, but the reported offset never decreases.
 func (b *batch) report(end int64) {
 	if b.Progress == nil {
 		return

@@ -22,15 +22,16 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// bucketRequests is the most requests that bulk work keeps in flight. At 50 ms each they move 2.5 GiB of blocks a second.
+// bucketRequests is the maximum number of bulk requests in flight. At 50 ms each, they transfer 2.5 GiB of blocks a
+// second.
 const bucketRequests = 256
 
-// Bucket is a place in an S3-compatible store. It retries failed requests: see retry.go.
+// Bucket stores blobs under a prefix in an S3-compatible bucket. It retries failed requests; see retry.go.
 type Bucket struct {
 	client    *minio.Client // makes one attempt for each call
 	objects   *minio.Client // for large objects, whose parts only the client can retry
 	host      string
-	options   minio.Options // of client
+	options   minio.Options // the options that client was created with
 	transport *transport
 	timing    timing
 	answered  atomic.Bool // the store has accepted a request, so its address and the keys were right
@@ -38,17 +39,18 @@ type Bucket struct {
 	bucket string
 	prefix string // empty, or ending in /
 	url    string
-	purges bool // deletes also remove old versions, which the owner may be keeping on purpose
+	purges bool // a delete also removes old versions; optional, because the bucket's owner may want to keep them
 }
 
-// NewBucket opens a bucket by a URL such as s3://bucket/prefix?endpoint=https://s3.example.org&region=eu-1.
-// Without an endpoint it is AWS's own. Keys come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,
-// or from the file of shared credentials.
+// NewBucket opens a bucket by a URL such as s3://bucket/prefix?endpoint=https://s3.example.org&region=eu-1. The default
+// endpoint is AWS. Credentials come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or from AWS's shared credentials
+// file.
 func NewBucket(location string) (*Bucket, error) {
 	u, err := url.Parse(location)
 	if err != nil || u.Scheme != "s3" || u.Host == "" {
 		return nil, fmt.Errorf("invalid bucket URL %q: expected s3://BUCKET/PREFIX?endpoint=https://HOST&region=REGION", location)
 	}
+
 	q := u.Query()
 	for k := range q {
 		if k != "endpoint" && k != "region" && k != "versions" {
@@ -61,6 +63,7 @@ func NewBucket(location string) (*Bucket, error) {
 	if u.User != nil {
 		return nil, errors.New("a bucket URL must not contain credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
 	}
+
 	endpoint := q.Get("endpoint")
 	if endpoint == "" {
 		endpoint = "https://s3.amazonaws.com"
@@ -69,6 +72,7 @@ func NewBucket(location string) (*Bucket, error) {
 	if err != nil || (e.Scheme != "http" && e.Scheme != "https") || e.Host == "" || strings.Trim(e.Path, "/") != "" {
 		return nil, fmt.Errorf("%q: the endpoint must be a URL such as https://s3.example.org", endpoint)
 	}
+
 	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location, purges: q.Get("versions") == "delete"}
 	if b.prefix != "" {
 		b.prefix += "/"
@@ -88,6 +92,7 @@ func (b *Bucket) makeClients(secure bool, region string) error {
 	if secure { // a backup opens hundreds of connections, and sends large bodies on each
 		t.TLSClientConfig.ClientSessionCache, t.TLSClientConfig.DynamicRecordSizingDisabled = tls.NewLRUClientSessionCache(0), true
 	}
+
 	b.transport = &transport{RoundTripper: t}
 	b.options = minio.Options{
 		Secure: secure, Region: region, MaxRetries: 1, Transport: b.transport,
@@ -96,18 +101,19 @@ func (b *Bucket) makeClients(secure bool, region string) error {
 	if b.client, err = minio.New(b.host, &b.options); err != nil {
 		return err
 	}
+
 	retrying := b.options
 	retrying.MaxRetries = 4
 	b.objects, err = minio.New(b.host, &retrying)
 	return err
 }
 
-// String is the bucket's URL, which has no keys.
+// String returns the bucket's URL, which contains no credentials.
 func (b *Bucket) String() string { return b.url }
 
 func (b *Bucket) requests() int { return bucketRequests }
 
-// Put writes an object. There is none until all of it is there.
+// Put writes an object atomically.
 func (b *Bucket) Put(ctx context.Context, name string, p []byte) error {
 	return b.put(ctx, name, p, minio.PutObjectOptions{DisableMultipart: true})
 }
@@ -117,6 +123,7 @@ func (b *Bucket) Create(ctx context.Context, name string, p []byte) error {
 	if _, err := b.Get(ctx, name); !errors.Is(err, ErrNotFound) {
 		return err
 	}
+
 	o := minio.PutObjectOptions{DisableMultipart: true}
 	o.SetMatchETagExcept("*")
 	err := b.put(ctx, name, p, o)
@@ -202,6 +209,7 @@ func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize in
 				yield("", err)
 				return
 			}
+
 			for _, folder := range page.CommonPrefixes {
 				page.Contents = append(page.Contents, minio.ObjectInfo{Key: folder.Prefix})
 			}
@@ -214,7 +222,8 @@ func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize in
 	}
 }
 
-// pager returns a client whose requests end with ctx. The only call that lists a single page takes no context.
+// pager returns a client whose requests are canceled with ctx. It is needed because minio's call for listing a single
+// page takes no context.
 func (b *Bucket) pager(ctx context.Context) (_ *minio.Core, err error) {
 	o := b.options
 	o.Transport = boundTransport{ctx, b.transport}
@@ -235,6 +244,7 @@ func (b *Bucket) Folders(ctx context.Context) ([]string, error) {
 			folders = append(folders, name)
 		}
 	}
+
 	// Stores that keep real folders, such as SeaweedFS, still list a folder whose objects are gone.
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(bucketRequests)
@@ -249,11 +259,12 @@ func (b *Bucket) Folders(ctx context.Context) ([]string, error) {
 			return nil
 		})
 	}
+
 	if err := g.Wait(); err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(folders, func(name string) bool { return name == "" }), nil
 }
 
-// Sync does nothing: an object that was answered for lasts.
+// Sync does nothing, because an object is durable once the store has acknowledged it.
 func (b *Bucket) Sync(context.Context) error { return nil }

@@ -50,7 +50,9 @@ func (b *Bucket) deleteVersions(ctx context.Context, objects []objectVersion) er
 	for _, o := range objects {
 		left[o] = true
 	}
-	// The attempts are few because a store that lacks the call may hang up instead of saying so.
+
+	// Make only three attempts, because a store without DeleteObjects may close the connection instead of returning an
+	// error.
 	attempts := 0
 	err := b.retry(ctx, func(ctx context.Context) error {
 		err := b.requestDeletes(ctx, left)
@@ -63,6 +65,7 @@ func (b *Bucket) deleteVersions(ctx context.Context, objects []objectVersion) er
 	if ctx.Err() != nil {
 		return b.interrupted(ctx, err)
 	}
+
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(bucketRequests / deleteBatches)
 	for o := range left {
@@ -81,6 +84,7 @@ func (b *Bucket) requestDeletes(ctx context.Context, left map[objectVersion]bool
 	if err != nil {
 		return err
 	}
+
 	for r := range results {
 		if r.Err != nil {
 			err = r.Err
@@ -98,11 +102,11 @@ func (b *Bucket) tidy(ctx context.Context, folder string) error {
 	return b.purge(ctx, b.prefix+folder+"/")
 }
 
-// purge frees the space of deleted objects in a versioned bucket, where a delete only hides an object behind a
+// purge frees the space of deleted objects in a versioned bucket, where a delete only hides an object behind a delete
 // marker. The target is a key, or a prefix that ends in a slash.
 //
-// A store that refuses, by its policy or an object lock, keeps the versions, and that is not an error. The markers
-// go only after all old versions: without its marker an old version would be current again.
+// It is not an error if the store's policy or an object lock keeps the versions. The markers are deleted only after all
+// old versions, because an old version would become current again without its marker.
 func (b *Bucket) purge(ctx context.Context, target string) error {
 	if !b.purges || !b.transport.versioned.Load() {
 		return nil
@@ -137,6 +141,7 @@ func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(mi
 		if err := b.deleteVersions(ctx, batch); err != nil || len(batch) < deleteBatch {
 			return err
 		}
+
 		// The last key may have more versions, so the next listing includes it.
 		first = batch[0]
 		for _, o := range batch {

@@ -9,7 +9,7 @@ import (
 // pageSize is the alignment that O_DIRECT needs of addresses and lengths.
 const pageSize = 4096
 
-// buffer holds a block, plain or sealed. Sealing adds at most a page.
+// buffer holds a block, either plain or sealed (compressed and encrypted). Sealing adds at most a page.
 type buffer [BlockSize + pageSize]byte
 
 // buffers are reused because the garbage collector would otherwise run for every few blocks.
@@ -19,8 +19,8 @@ func newBuffer() *buffer { return buffers.Get().(*buffer) }
 
 func (b *buffer) free() { buffers.Put(b) }
 
-// hugeBuffers lie in huge pages, if the kernel has them. A direct write from such a buffer is one segment for the disk instead of
-// 129, which has doubled the speed of a virtual disk.
+// hugeBuffers are allocated in huge pages, if the kernel has them. Such a buffer is physically contiguous, so a direct
+// write sends the disk one memory segment instead of 129. That doubles the speed of a virtual disk.
 var hugeBuffers = sync.OnceValue(func() (all []lentBuffer) {
 	const size = 8 << 20
 	memory, err := unix.Mmap(-1, 0, size, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_PRIVATE|unix.MAP_ANONYMOUS)
@@ -53,6 +53,7 @@ func newDirectBuffer() (b *buffer, free func()) {
 	return b, b.free
 }
 
-// alignedBytes returns n bytes for O_DIRECT. Go's allocator gives objects above 32 KiB pages of their own, as it
-// does a buffer. If that changed, direct reads would fail with EINVAL and Folder would evict the file instead.
+// alignedBytes returns n page-aligned bytes for O_DIRECT. It relies on Go's allocator, which aligns objects larger than
+// 32 KiB to a page. If that changed, direct reads would fail with EINVAL, and Folder would fall back to evicting the
+// file from the page cache.
 func alignedBytes(n int) []byte { return make([]byte, n, max(n, 64<<10)) }

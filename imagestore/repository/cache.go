@@ -7,20 +7,21 @@ import (
 	"time"
 )
 
-// Cache keeps the blocks and the pieces of manifests that were read last. Disks can share a cache. Its size also
-// limits how far they read ahead.
+// Cache holds the most recently used blocks and manifest pieces. Several disks can share a cache. Its size also limits
+// how far they read ahead.
 type Cache struct {
 	max      int64
 	readOnce bool
 
 	mu      sync.Mutex
 	entries map[string]*list.Element
-	recent  list.List // the last used in front
+	recent  list.List // the most recently used entry first
 	bytes   int64
 	readers map[*Disk]time.Time // the disks that read ahead, and when each last did
 }
 
-// NewCache returns a cache of so many bytes. The block that was read last is kept in any case.
+// NewCache returns a cache with the given size in bytes. The most recently read block is kept even if it exceeds that
+// size.
 func NewCache(bytes int64) *Cache {
 	return &Cache{max: bytes, entries: map[string]*list.Element{}, readers: map[*Disk]time.Time{}}
 }
@@ -56,8 +57,8 @@ type cached struct {
 	// Cache.mu guards these.
 	bytes   int64 // counted in Cache.bytes
 	users   int
-	served  int // bytes of the block that were read
-	dropped bool
+	served  int  // bytes of the block that were read
+	dropped bool // removed from the cache, but possibly still in use
 }
 
 // get returns an entry, and loads it if necessary. Failures are not kept. The caller must release the entry.
@@ -73,6 +74,7 @@ func (c *Cache) get(name string, load func() (content, error)) *cached {
 	x := e.Value.(*cached)
 	x.users++
 	c.mu.Unlock()
+
 	x.once.Do(func() {
 		loaded, err := load()
 		c.mu.Lock()
@@ -91,7 +93,7 @@ func (c *Cache) get(name string, load func() (content, error)) *cached {
 	return x
 }
 
-// release ends the use of an entry, of whose block the caller has read so many bytes.
+// release ends the use of an entry. served is the number of bytes that the caller read from the entry's block.
 func (c *Cache) release(x *cached, served int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -119,7 +121,7 @@ func (c *Cache) drop(x *cached) {
 // readerIdle is the time after which a disk that has stopped reading ahead loses its share of the cache.
 const readerIdle = 10 * time.Second
 
-// share returns how many bytes a disk may read ahead without evicting blocks that nobody has read yet.
+// readAheadBudget returns how many bytes a disk may read ahead without evicting blocks that have not been read yet.
 func (c *Cache) share(d *Disk) int64 {
 	if c.readOnce {
 		return c.max * 7 / 8
@@ -128,6 +130,7 @@ func (c *Cache) share(d *Disk) int64 {
 	defer c.mu.Unlock()
 	c.readers[d] = time.Now()
 	maps.DeleteFunc(c.readers, func(_ *Disk, last time.Time) bool { return time.Since(last) > readerIdle })
-	// Blocks that were just read are newer than those that were read ahead, and take as much room.
+	// Use less than half of the cache. Blocks that were just read need as much space as the read-ahead blocks, and are
+	// evicted later.
 	return c.max * 3 / 8 / int64(len(c.readers))
 }

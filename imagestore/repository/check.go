@@ -8,23 +8,23 @@ import (
 	"sync/atomic"
 )
 
-// Check says how much of a snapshot to read back.
+// CheckOptions says how much of a snapshot to read back.
 type Check struct {
 	Snapshot string
-	// Base is a snapshot of the same line that was checked earlier. Blocks that it shares with Snapshot must exist, but
-	// are not read again. A base that cannot be read is ignored.
+	// Base is a snapshot of the same lineage that was checked earlier. Blocks that it shares with Snapshot must exist,
+	// but are not read again. A base that cannot be read is ignored.
 	Base string
-	// Quick reads no blocks. It only checks that they exist.
+	// Quick only checks that the blocks exist, without reading them.
 	Quick bool
 	// Spare is another repository with the same snapshot, or nil. Its blobs replace those that are damaged or missing.
 	Spare *Repository
 }
 
-// Checked is the result of a check that found no damage.
+// CheckResult is the result of a check that found no damage.
 type Checked struct {
 	Read     int64 // stored bytes of the blocks and files that were read
 	Skipped  int64 // blocks that exist and were not read
-	Repaired bool  // from Check.Spare
+	Repaired bool  // some blobs were replaced from CheckOptions.Spare
 }
 
 // Check reads a snapshot back: its manifest, its files and its blocks. A part that is missing or altered is a
@@ -39,6 +39,7 @@ func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 		return Checked{}, err
 	}
 	k.m = m
+
 	var files []string
 	for _, name := range m.Files {
 		files = append(files, fileName(c.Snapshot, name))
@@ -46,6 +47,7 @@ func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 	if err := each(ctx, k.window, files, k.authenticate); err != nil {
 		return Checked{}, err
 	}
+
 	if c.Base != "" && !c.Quick {
 		k.base, _ = l.Manifest(ctx, c.Base) // without it every block is read
 	}
@@ -57,12 +59,14 @@ func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 			return Checked{}, err
 		}
 	}
+
 	if k.repaired.Load() {
 		err = l.blobs.Sync(ctx)
 	}
 	return Checked{Read: k.read.Load(), Skipped: k.skipped, Repaired: k.repaired.Load()}, err
 }
 
+// checker holds the state of one call of Check.
 type checker struct {
 	*Line
 	what    Check
@@ -71,19 +75,23 @@ type checker struct {
 	skipped int64
 }
 
+// checkPiece verifies the blocks of piece p. It only looks up a block in a listing if the check is quick, or if the
+// base has the same block.
 func (k *checker) checkPiece(ctx context.Context, p int64) error {
 	x, err := k.piece(ctx, k.what.Snapshot, k.m, p)
 	if err != nil {
 		return err
 	}
+
 	known := &piece{}
 	if k.base != nil && p < k.base.pieces() {
 		if b, err := k.piece(ctx, k.what.Base, k.base, p); err == nil {
 			known = b
 		}
 	}
+
 	var read []string
-	listed := map[string][]string{} // by owner
+	listed := map[string][]string{} // blocks that only have to exist, by the snapshot whose folder holds them
 	for i, o := range x.owner {
 		if o == 0 {
 			continue
@@ -96,13 +104,14 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 			read = append(read, name)
 		}
 	}
+
 	var mu sync.Mutex
 	err = each(ctx, k.window, slices.Collect(maps.Keys(listed)), func(ctx context.Context, owner string) error {
 		absent, err := k.unlisted(ctx, blockFolder(owner, p), listed[owner])
 		mu.Lock()
 		defer mu.Unlock()
 		k.skipped += int64(len(listed[owner]) - len(absent))
-		read = append(read, absent...) // reading tells a missing block from a repository that was unmounted
+		read = append(read, absent...) // a read distinguishes a missing block from an unmounted repository
 		return err
 	})
 	if err != nil {
@@ -111,7 +120,7 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 	return each(ctx, k.window, read, k.authenticate)
 }
 
-// unlisted returns the names that a folder's listing lacks.
+// unlisted returns those of the names that are missing from a folder's listing.
 func (k *checker) unlisted(ctx context.Context, folder string, names []string) (absent []string, err error) {
 	have := map[string]bool{}
 	for name, err := range k.blobs.List(ctx, folder) {
@@ -122,6 +131,7 @@ func (k *checker) unlisted(ctx context.Context, folder string, names []string) (
 		}
 		have[name] = true
 	}
+
 	for _, name := range names {
 		if !have[name] {
 			absent = append(absent, name)
@@ -130,7 +140,8 @@ func (k *checker) unlisted(ctx context.Context, folder string, names []string) (
 	return absent, nil
 }
 
-// authenticate reads a blob and proves that it is as it was written. That needs no decompression.
+// authenticate reads a blob and verifies its authentication tag, which proves that the blob is unchanged. It does not
+// decompress the blob.
 func (k *checker) authenticate(ctx context.Context, name string) error {
 	buf := newBuffer()
 	defer buf.free()

@@ -9,13 +9,15 @@ import (
 	"sync"
 )
 
-// ErrStale says that an heir is not there: the list of heirs is older than what was collected since.
+// ErrStale says that a snapshot passed to Collect as an heir no longer exists, so the caller's list is out of date.
 var ErrStale = errors.New("a dependent snapshot no longer exists: the list of dependents is out of date")
 
-// Collect deletes of a snapshot what none of heirs refers to, and reports whether nothing is left.
-// No new snapshot may have it as its parent. Heirs are all snapshots of the line that may refer to
-// its blocks: those that are not deleted, and deleted ones while another that is being made has
-// them as its parent. Snapshots that are made meanwhile refer to nothing that their parents do not.
+// Collect deletes the data of a snapshot that no heir refers to, and reports whether the snapshot's whole folder was
+// removed. No new snapshot may use it as its parent.
+//
+// heirs lists all snapshots of the lineage that may refer to its blocks: the live snapshots, and deleted snapshots that
+// are the parent of a snapshot in progress. A snapshot created meanwhile is safe, because it inherits only blocks that
+// its parent refers to.
 func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (gone bool, err error) {
 	if err := valid(snapshot); err != nil {
 		return false, err
@@ -23,6 +25,7 @@ func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (go
 	if err := l.reach(ctx); err != nil {
 		return false, err
 	}
+
 	refer, err := l.referrers(ctx, snapshot, heirs)
 	if err != nil {
 		return false, err
@@ -30,6 +33,9 @@ func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (go
 	if len(refer) == 0 {
 		return true, l.Remove(ctx, snapshot)
 	}
+
+	// Some blocks are still needed. Delete the manifest first, so that the folder stops being a snapshot, and then the
+	// unused blocks.
 	if err := l.blobs.Delete(ctx, snapshot+"/manifest"); err != nil {
 		return false, err
 	}
@@ -46,7 +52,9 @@ func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (go
 			return false, err
 		}
 	}
-	// The hashes stay, because the heirs' next snapshots compare with them.
+
+	// Delete the manifest's pieces and the attached files. The hashes stay, because later snapshots compare their
+	// blocks with them.
 	for _, folder := range []string{"/p", "/f"} {
 		if err := l.deleteFolder(ctx, snapshot+folder, nil); err != nil {
 			return false, err

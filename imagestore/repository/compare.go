@@ -2,21 +2,21 @@ package repository
 
 import "context"
 
-// Side is one of two snapshots that are compared, with its line. Without a name it is an empty disk.
+// Side is one of the two snapshots to compare. If Snapshot is empty, it stands for an empty disk.
 type Side struct {
 	*Line
 	Snapshot string
 }
 
-// Difference is a block of two snapshots that is not known to be the same. It says which of them have it: the others
-// have zeros there.
+// Difference is a block that may differ between two snapshots. First and Second say whether each snapshot has data in
+// the block; false means zeros.
 type Difference struct {
 	Index         int64
 	First, Second bool
 }
 
-// Compare returns the blocks in which two snapshots differ, from one on, in their order, and no more than limit. Next
-// is where to go on; at the end it is -1. It reads manifests alone.
+// Compare returns up to limit blocks in which two snapshots differ, in ascending order and starting at the block from.
+// next is the block at which to continue, or -1 at the end. Compare reads only manifests.
 func Compare(ctx context.Context, first, second Side, from int64, limit int) (out []Difference, next int64, err error) {
 	a, err := first.open(ctx)
 	if err != nil {
@@ -26,6 +26,7 @@ func Compare(ctx context.Context, first, second Side, from int64, limit int) (ou
 	if err != nil {
 		return nil, 0, err
 	}
+
 	for i := max(from, 0); i < max(a.blocks(), b.blocks()); i++ {
 		if len(out) == limit {
 			return out, i, nil
@@ -45,12 +46,12 @@ func Compare(ctx context.Context, first, second Side, from int64, limit int) (ou
 	return out, -1, nil
 }
 
-// side reads a snapshot's manifest piece by piece.
+// sideReader reads a snapshot's manifest piece by piece.
 type side struct {
 	Side
 	m  *Manifest // nil: an empty disk
 	p  *piece
-	at int64 // of p
+	at int64 // the number of the loaded piece
 }
 
 func (s Side) open(ctx context.Context) (*side, error) {
@@ -68,7 +69,7 @@ func (s *side) blocks() int64 {
 	return s.m.blocks()
 }
 
-// owner returns the snapshot in whose folder a block is; empty: it is zeros.
+// owner returns the snapshot whose folder holds block i, or "" if the block is all zeros.
 func (s *side) owner(ctx context.Context, i int64) (string, error) {
 	if i >= s.blocks() {
 		return "", nil

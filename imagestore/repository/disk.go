@@ -8,14 +8,14 @@ import (
 
 // Disk reads a snapshot. It reads ahead of sequential reads.
 type Disk struct {
-	ctx      context.Context // of all reads, as io.ReaderAt takes none
+	ctx      context.Context // used for all reads, because io.ReaderAt takes no context
 	line     *Line
 	cache    *Cache
 	snapshot string
 	m        *Manifest
 
 	mu      sync.Mutex
-	streams []*stream // the last used in front
+	streams []*stream // runs of sequential reads, the most recently used first
 }
 
 // Disk opens a snapshot, which can be read until ctx ends. Each part that is read is authenticated, and a damaged
@@ -28,7 +28,7 @@ func (l *Line) Disk(ctx context.Context, snapshot string, cache *Cache) (*Disk, 
 	return &Disk{ctx: ctx, line: l, cache: cache, snapshot: snapshot, m: m}, nil
 }
 
-// Size is the disk's, in bytes.
+// Size returns the size of the disk in bytes.
 func (d *Disk) Size() int64 { return d.m.Size }
 
 func (d *Disk) piece(p int64) (*piece, error) {
@@ -40,7 +40,8 @@ func (d *Disk) piece(p int64) (*piece, error) {
 	return e.piece, e.err
 }
 
-// block returns the cache's entry for block i of the disk, which has data and belongs to the piece x.
+// block returns the cache entry for block i of the disk. The block must have data, and x must be the manifest piece
+// that covers it.
 func (d *Disk) block(x *piece, i int64) *cached {
 	name := blockName(x.owners[x.owner[i%d.m.Span]-1], i/d.m.Span, i%d.m.Span)
 	return d.cache.get(name, func() (c content, err error) {
@@ -63,13 +64,14 @@ func (d *Disk) readBlock(p []byte, i, offset int64) error {
 		clear(p)
 		return nil
 	}
+
 	d.noteRead(i)
 	e := d.block(x, i)
 	defer d.cache.release(e, len(p))
 	if e.err != nil {
 		return e.err
 	}
-	// A block that was the last of a smaller disk is shorter.
+	// The stored block is short if it was the last block before the disk was enlarged. Fill the rest with zeros.
 	clear(p[copy(p, e.block[min(offset, int64(len(e.block))):]):])
 	return nil
 }
@@ -91,7 +93,7 @@ func (d *Disk) ReadAt(p []byte, off int64) (n int, err error) {
 	return n, nil
 }
 
-// Extents returns a part of the disk as pieces that have data, and others that are zeros.
+// Extents splits a range of the disk into extents that have data and extents that are zeros.
 func (d *Disk) Extents(off, length int64) ([]Extent, error) {
 	var out []Extent
 	bs, span := d.m.Block, d.m.Span*d.m.Block

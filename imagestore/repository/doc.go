@@ -1,6 +1,6 @@
-// Package repository keeps snapshots of disks outside of the disks: in a folder, or in a bucket of
-// an S3-compatible store. A snapshot is a folder of immutable blocks, and a manifest that says for
-// each block of the disk whose folder has it. DESIGN.md has the layout and what follows from it.
+// Package repository stores disk snapshots in a folder, or in a bucket of an S3-compatible store. A snapshot is a
+// folder of immutable blocks and a manifest. For each block of the disk, the manifest names the snapshot whose folder
+// holds it, so a snapshot shares unchanged blocks with its parent. DESIGN.md describes the layout and its consequences.
 package repository
 
 import (
@@ -11,23 +11,23 @@ import (
 	"iter"
 )
 
-// BlockSize is that of the blocks of a disk: what EBS's direct APIs speak of, too. A snapshot's
-// manifest says its own.
+// BlockSize is the size of the blocks of new snapshots. It equals the block size of EBS's direct APIs. Each manifest
+// records the block size of its snapshot.
 const BlockSize = 512 << 10
 
-// MaxSize is the largest disk that a snapshot can be made of: 64 TiB.
+// MaxSize is the size of the largest disk that can have a snapshot: 64 TiB.
 const MaxSize = 64 << 40
 
 var (
 	// ErrNotFound says that a snapshot, or a part of one, is not in the repository.
 	ErrNotFound = errors.New("not in the repository")
-	// ErrFull says that the repository takes nothing more.
+	// ErrFull says that the repository has no space left.
 	ErrFull = errors.New("the repository is full")
-	// ErrAbsent says that the repository is not where it is said to be, or is out of reach.
+	// ErrAbsent says that the repository is not at its location, or cannot be reached.
 	ErrAbsent = errors.New("the repository was not found")
 )
 
-// DamagedError names a part of a snapshot that is not as it was written, or is gone. It is never served.
+// DamagedError names a part of a snapshot that is corrupt or missing. Corrupt data is never returned to a reader.
 type DamagedError struct {
 	Name string // of the file or the object
 	Err  error
@@ -38,40 +38,40 @@ func (e *DamagedError) Error() string {
 	return fmt.Sprintf("%s in the repository is damaged: %v", e.Name, e.Err)
 }
 
-// Unwrap returns what is wrong with it.
+// Unwrap returns the cause of the damage.
 func (e *DamagedError) Unwrap() error { return e.Err }
 
-// Blobs is what a store for a repository does. A name is slash-separated, and written once, by one
-// writer. Errors are ErrNotFound, ErrFull and ErrAbsent where they are that.
+// Blobs is the storage behind a repository. A blob is a file or an object with a slash-separated name, and is written
+// once, by one writer. Methods return ErrNotFound, ErrFull and ErrAbsent where those apply.
 //
-// Methods are called in parallel. Put does not keep its slice, and the slice that Get returns is the caller's.
+// Methods are called concurrently. Put does not retain its slice, and the caller owns the slice that Get returns.
 type Blobs interface {
 	Put(ctx context.Context, name string, b []byte) error
-	// Create is Put where there may be several writers: the first one's stays, and there is no error.
+	// Create is Put for a name that may have several writers. If the blob exists, Create keeps it and returns nil.
 	Create(ctx context.Context, name string, b []byte) error
 	Get(ctx context.Context, name string) ([]byte, error)
-	// Delete removes a blob. That there is none is no error.
+	// Delete removes a blob. A missing blob is not an error.
 	Delete(ctx context.Context, name string) error
-	// List yields the names below a folder, all of them, in no order.
+	// List yields the names of all blobs below a folder, recursively and in no particular order.
 	List(ctx context.Context, folder string) iter.Seq2[string, error]
-	// Folders returns the names of the folders at the top.
+	// Folders returns the names of the top-level folders.
 	Folders(ctx context.Context) ([]string, error)
-	// Sync makes what was put last.
+	// Sync makes all completed writes durable.
 	Sync(ctx context.Context) error
-	// String is the place, for people.
+	// String returns the location for use in messages.
 	String() string
 }
 
-// Extent is a piece of a disk that differs from the disk's last snapshot.
+// Extent is a byte range of a disk.
 type Extent struct {
 	Off, Len int64
 	Zero     bool // it reads as zeros
 }
 
-// Source is a disk as it was at one moment.
+// Source is a point-in-time view of a disk, from which a snapshot is written.
 type Source interface {
 	io.ReaderAt
-	// Changes returns what may differ from the parent snapshot in a part of the disk, in order.
-	// Without a parent it is all that isn't zero.
+	// Changes returns the extents within a range that may differ from the parent snapshot, in ascending order. Without
+	// a parent, they cover everything that is not zeros.
 	Changes(ctx context.Context, off, length int64) ([]Extent, error)
 }

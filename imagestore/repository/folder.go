@@ -16,9 +16,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// tempPrefix begins the name of a file that is still being written.
 const temporary = ".tmp-"
 
-// Folder is a place in a file system, such as one that is mounted from another machine.
+// Folder stores blobs as files in a directory, which may be on a network file system.
 type Folder string
 
 // String is the folder's path.
@@ -26,17 +27,17 @@ func (f Folder) String() string { return string(f) }
 
 func (f Folder) path(name string) string { return filepath.Join(string(f), filepath.FromSlash(name)) }
 
-// Put writes a blob under another name first, so that no half of one has its name.
+// Put writes a blob under a temporary name and then renames it, so that readers never see a partial blob.
 func (f Folder) Put(_ context.Context, name string, b []byte) error {
 	return f.write("", name, b, os.Rename)
 }
 
-// putBeside is Put that fails with ErrAbsent unless the folder has the required file.
+// putBeside is like Put, but fails with ErrAbsent unless the file named required exists in the folder.
 func (f Folder) putBeside(required, name string, b []byte) error {
 	return f.write(required, name, b, os.Rename)
 }
 
-// Create writes a blob unless there is one.
+// Create writes a blob unless it already exists.
 func (f Folder) Create(_ context.Context, name string, b []byte) error {
 	return f.write("", name, b, func(from, to string) error {
 		if err := os.Link(from, to); err != nil && !errors.Is(err, fs.ErrExist) {
@@ -54,6 +55,7 @@ func (f Folder) write(required, name string, b []byte, rename func(from, to stri
 	} else if err != nil {
 		return f.failed(err)
 	}
+
 	t, err := os.CreateTemp(dir, temporary)
 	if errors.Is(err, fs.ErrNotExist) {
 		if err = os.MkdirAll(dir, 0o700); err == nil {
@@ -63,6 +65,7 @@ func (f Folder) write(required, name string, b []byte, rename func(from, to stri
 	if err != nil {
 		return f.failed(err)
 	}
+
 	if err = errors.Join(writeOut(t, b), t.Close()); err == nil {
 		err = rename(t.Name(), path)
 	}
@@ -72,12 +75,14 @@ func (f Folder) write(required, name string, b []byte, rename func(from, to stri
 	return f.failed(err)
 }
 
-// writeOut fills a new file, and starts writing it to the disk without waiting for Sync. A blob of the size of an uncompressed
-// block bypasses the page cache if it can. That saves a copy, and leaves the host's memory to its guests.
+// writeOut fills a new file, and starts writing it to the disk without waiting for Sync. A blob with the size of an
+// uncompressed block bypasses the page cache if possible. That saves a copy, and leaves the host's memory to its
+// guests.
 func writeOut(file *os.File, b []byte) error {
 	if len(b) == len(buffer{}) {
 		if _, err := unix.FcntlInt(file.Fd(), unix.F_SETFL, unix.O_DIRECT); err == nil {
-			if _, err := file.WriteAt(b, 0); !errors.Is(err, syscall.EINVAL) { // the file system wants another alignment
+			// EINVAL means that the file system needs another alignment.
+			if _, err := file.WriteAt(b, 0); !errors.Is(err, syscall.EINVAL) {
 				return err
 			}
 			if _, err := unix.FcntlInt(file.Fd(), unix.F_SETFL, 0); err != nil {
@@ -118,11 +123,14 @@ func readFile(path string, flag int, buf []byte, evict bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if evict {
-		// Only clean pages are dropped. A file system that supports neither call has no other way to ask.
+		// FADV_DONTNEED drops only clean pages, so sync first. Errors are ignored, because there is no other way to
+		// evict a file.
 		_ = unix.Fdatasync(int(file.Fd()))
 		_ = unix.Fadvise(int(file.Fd()), 0, 0, unix.FADV_DONTNEED)
 	}
+
 	size := int(info.Size())
 	pages := (size/pageSize + 1) * pageSize
 	if pages > cap(buf) {
@@ -140,14 +148,14 @@ func (f Folder) isEmpty(name string) bool {
 	return err == nil && info.Size() == 0
 }
 
-// Delete removes a blob, and its folder with the last one.
+// Delete removes a blob, and any parent directories that become empty.
 func (f Folder) Delete(_ context.Context, name string) error {
 	path := f.path(name)
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return f.failed(err)
 	}
 	for dir := filepath.Dir(path); dir != filepath.Clean(string(f)) && len(dir) > len(string(f)); dir = filepath.Dir(dir) {
-		if os.Remove(dir) != nil { // others are in it
+		if os.Remove(dir) != nil { // the directory is not empty
 			break
 		}
 	}
@@ -165,13 +173,14 @@ func (f Folder) tidy(_ context.Context, folder string) error {
 		}
 		return err
 	})
+
 	for _, dir := range slices.Backward(dirs) {
 		_ = syscall.Rmdir(dir) // fails if the directory still has files
 	}
 	return f.failed(err)
 }
 
-// List yields the blobs in a folder, unfinished ones too: they are there to be deleted.
+// List yields the blobs in a folder. It includes unfinished blobs, so that they can be deleted.
 func (f Folder) List(ctx context.Context, folder string) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
 		err := filepath.WalkDir(f.path(folder), func(path string, d fs.DirEntry, err error) error {
@@ -212,7 +221,7 @@ func (f Folder) Folders(context.Context) ([]string, error) {
 	return out, nil
 }
 
-// Sync is one syncfs for all blocks of a snapshot, in place of an fsync for each.
+// Sync calls syncfs once for all blocks of a snapshot, instead of fsync for each block.
 func (f Folder) Sync(context.Context) error {
 	d, err := os.Open(string(f))
 	if err != nil {
@@ -225,7 +234,7 @@ func (f Folder) Sync(context.Context) error {
 	return nil
 }
 
-// failed says which of the repository's own errors it is.
+// translateError maps a file system error to ErrFull, ErrAbsent or ErrNotFound where one applies.
 func (f Folder) failed(err error) error {
 	switch {
 	case err == nil:

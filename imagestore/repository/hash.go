@@ -12,7 +12,7 @@ import (
 	"sync"
 )
 
-// A hash identifies the content of a block for New.Compare. Restores do not use hashes.
+// A hash identifies the content of a block for WriteOptions.Compare. Restores do not use hashes.
 type hash struct {
 	sum    [16]byte
 	legacy bool // HMAC-SHA256, which older releases wrote
@@ -21,12 +21,14 @@ type hash struct {
 // A stored record is a block's number in its piece, and its hash.
 const (
 	hashRecord = 2 + 16
-	// gmacFlag marks the number unless the hash is legacy. It is above all real numbers, so older releases skip the record.
+	// gmacFlag is set in a record's block number unless the hash is legacy. The result is higher than any real block
+	// number, so older releases skip the record.
 	gmacFlag = 1 << 15
 )
 
-// A hasher computes GMAC with a fixed nonce, which is much faster than SHA-256. Nobody can make two blocks collide as long as both
-// the key and the hashes are secret. So hashes must only be stored in sealed blobs, and never be shown.
+// A hasher computes GMAC (the authentication tag of AES-GCM) with a fixed nonce, which is much faster than SHA-256.
+// Nobody can make two blocks collide as long as both the key and the hashes are secret. Hashes must therefore be stored
+// only in encrypted blobs, and never be shown.
 type hasher struct {
 	gmac      cipher.AEAD
 	legacyKey []byte
@@ -56,7 +58,8 @@ func appendHash(records []byte, block int64, h hash) []byte {
 	return append(binary.LittleEndian.AppendUint16(records, uint16(block)|gmacFlag), h.sum[:]...)
 }
 
-// hashes returns the hashes of a piece's blocks. Blocks whose hash is lost are stored again.
+// hashes returns the hashes of a piece's blocks, by block number. A block whose hash is lost is left out, and so is
+// stored again.
 func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash, error) {
 	var mu sync.Mutex
 	out := map[int64]hash{}

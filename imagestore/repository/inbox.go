@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Inbox is Shared for a host that writes snapshots into this repository. admit decides about each write to a snapshot's folder, and
-// makes it by calling write. room returns how many more bytes other hosts may store, or false if there is no known limit.
+// Inbox returns a view like Shared that also lets another host write snapshots into this repository. admit is called
+// for each change to a snapshot's folder, and allows the change by calling write. room returns how many more bytes
+// other hosts may store, or false if there is no known limit.
 func (r *Repository) Inbox(admit func(folder string, write func() error) error, room func() (int64, bool)) Blobs {
 	return inbox{r.Shared(), r, admit, room}
 }

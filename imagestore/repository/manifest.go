@@ -8,20 +8,22 @@ import (
 	"fmt"
 )
 
-// spanBlocks is of how many blocks a piece of a manifest tells: 16 GiB of a disk. Owners have 16 bits.
+// blocksPerPiece is the number of blocks that one piece of a manifest covers: 16 GiB of a disk. It is small enough for
+// a piece to number its owners with 16 bits.
 const spanBlocks = 1 << 15
 
-// Manifest is the head of a snapshot. That it is there makes the snapshot one.
+// Manifest describes a snapshot. It is written last, so a snapshot is complete exactly when its manifest exists. The
+// map of the snapshot's blocks is stored separately, in pieces.
 type Manifest struct {
 	Version int
-	Block   int64    // bytes of a block
-	Span    int64    // blocks of a piece
+	Block   int64    // bytes per block
+	Span    int64    // blocks per piece
 	Size    int64    // of the disk, in bytes
-	Owners  []string // the snapshots whose blocks it has, itself included
-	Pieces  []byte   // a bit for each piece that is there; others are zeros only
-	Stored  int64    // bytes that it put into the repository
-	Data    int64    `json:",omitempty"` // bytes of its blocks that are not zero; older releases leave it out
-	Files   []string `json:",omitempty"` // names of the files that it carries
+	Owners  []string // the snapshots whose folders hold its blocks, which may include itself
+	Pieces  []byte   // one bit per piece, set if the piece is stored; the other pieces are all zeros
+	Stored  int64    // bytes that this snapshot added to the repository
+	Data    int64    `json:",omitempty"` // bytes in the blocks that are not zeros; older releases omit it
+	Files   []string `json:",omitempty"` // names of the small files stored with the snapshot
 }
 
 func (m *Manifest) blocks() int64 { return (m.Size + m.Block - 1) / m.Block }
@@ -40,13 +42,13 @@ func (m *Manifest) check() error {
 	return nil
 }
 
-// piece says for some blocks whose folder has each: 0 for zeros, else an index into owners, from 1.
+// piece is the block map for one range of a disk. A block's owner is the snapshot whose folder holds the block.
 type piece struct {
-	owners []string
-	owner  []uint16
+	owners []string // names of the owners
+	owner  []uint16 // for each block, its owner's position in owners counted from 1, or 0 for a block of zeros
 }
 
-// number returns an owner's.
+// ownerNumber returns an owner's position in owners, counted from 1. It adds the owner if necessary.
 func (p *piece) number(owner string) uint16 {
 	for i, o := range p.owners {
 		if o == owner {
@@ -57,7 +59,7 @@ func (p *piece) number(owner string) uint16 {
 	return uint16(len(p.owners))
 }
 
-// used counts the blocks that are not zero.
+// countDataBlocks counts the blocks that are not zeros.
 func (p *piece) used() (blocks int64) {
 	for _, o := range p.owner {
 		if o != 0 {
@@ -67,13 +69,15 @@ func (p *piece) used() (blocks int64) {
 	return blocks
 }
 
-// tidy takes away owners that have no block any more, and reports whether any is left.
+// dropUnusedOwners removes the owners that no longer have a block, and renumbers the rest. It reports whether any owner
+// remains.
 func (p *piece) tidy() bool {
 	to := make([]uint16, len(p.owners)+1)
 	for _, o := range p.owner {
 		to[o] = 1
 	}
 	to[0] = 0
+
 	var left []string
 	for i, o := range p.owners {
 		if to[i+1] != 0 {
@@ -81,6 +85,7 @@ func (p *piece) tidy() bool {
 			to[i+1] = uint16(len(left))
 		}
 	}
+
 	for i, o := range p.owner {
 		p.owner[i] = to[o]
 	}
@@ -105,6 +110,7 @@ func decodePiece(b []byte) (*piece, error) {
 	if len(b) < 2 {
 		return nil, errPiece
 	}
+
 	p, n := &piece{}, int(binary.LittleEndian.Uint16(b))
 	b = b[2:]
 	for range n {
@@ -114,6 +120,7 @@ func decodePiece(b []byte) (*piece, error) {
 		end := 1 + int(b[0])
 		p.owners, b = append(p.owners, string(b[1:end])), b[end:]
 	}
+
 	p.owner = make([]uint16, len(b)/2)
 	for i := range p.owner {
 		if p.owner[i] = binary.LittleEndian.Uint16(b[2*i:]); int(p.owner[i]) > n {
@@ -128,21 +135,23 @@ func blockFolder(owner string, p int64) string  { return fmt.Sprintf("%s/b/%04x"
 func pieceName(snapshot string, p int64) string { return fmt.Sprintf("%s/p/%04x", snapshot, p) }
 func hashName(owner string, p int64) string     { return fmt.Sprintf("%s/h/%04x", owner, p) }
 
-// Manifest reads the head of a snapshot.
+// Manifest reads a snapshot's manifest.
 func (l *Line) Manifest(ctx context.Context, snapshot string) (*Manifest, error) {
 	return l.manifest(ctx, snapshot, false)
 }
 
-// manifest reads the head of a snapshot. If it is required, a missing manifest is damage.
+// manifest reads a snapshot's manifest. If required is true, a missing manifest is a DamagedError.
 func (l *Line) manifest(ctx context.Context, snapshot string, required bool) (*Manifest, error) {
 	if err := valid(snapshot); err != nil {
 		return nil, err
 	}
+
 	name := snapshot + "/manifest"
 	b, _, err := l.unseal(ctx, name, nil, required)
 	if err != nil {
 		return nil, err
 	}
+
 	m := &Manifest{}
 	if err = json.Unmarshal(b, m); err == nil {
 		err = m.check()
@@ -153,12 +162,14 @@ func (l *Line) manifest(ctx context.Context, snapshot string, required bool) (*M
 	return m, nil
 }
 
-// piece reads a piece of a manifest, with as many blocks as there are.
+// piece reads piece p of a snapshot's block map. For a piece that is not stored, it returns a map in which every block
+// is zeros.
 func (l *Line) piece(ctx context.Context, snapshot string, m *Manifest, p int64) (*piece, error) {
 	n := min(m.Span, m.blocks()-p*m.Span)
 	if !m.has(p) {
 		return &piece{owner: make([]uint16, max(n, 0))}, nil
 	}
+
 	name := pieceName(snapshot, p)
 	b, err := l.part(ctx, name)
 	if err != nil {

@@ -12,15 +12,16 @@ import (
 	"strings"
 )
 
-// MirrorTo copies the given folders and the saved states to another repository, and then removes every other folder
-// there except those in keep. The folders must be finished: a snapshot that is begun again reuses the names of its
-// blocks, and the copy would keep the blocks of the first attempt.
+// MirrorTo copies the given folders and the servers' saved states to another repository, and then removes every other
+// folder there except those in keep. The folders must be finished: a restarted snapshot reuses the names of its blocks,
+// and the copy would keep the blocks of the first attempt.
 func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep []string) error {
-	for _, some := range [][]string{folders, {states}} { // a state is useless without its snapshots
+	for _, some := range [][]string{folders, {states}} { // copy the states last, because a state is useless without its snapshots
 		if err := r.CopySome(ctx, to, some); err != nil {
 			return err
 		}
 	}
+
 	wanted := map[string]bool{states: true}
 	for _, f := range slices.Concat(folders, keep) {
 		wanted[f] = true
@@ -29,6 +30,7 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 	if err != nil {
 		return err
 	}
+
 	for _, f := range have {
 		if wanted[f] || !isOurs(f) {
 			continue
@@ -40,7 +42,7 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 	return nil
 }
 
-// CopySome is CopyTo for some finished folders.
+// CopySome is like CopyTo, but copies only the given folders, which must be finished.
 func (r *Repository) CopySome(ctx context.Context, to *Repository, folders []string) error {
 	part := *r
 	part.blobs = someFolders{r.blobs, folders}
@@ -112,7 +114,8 @@ func (s shared) List(ctx context.Context, folder string) iter.Seq2[string, error
 	return s.Blobs.List(ctx, folder)
 }
 
-// isOurs tells the folders of snapshots, images and buckets from others, such as lost+found.
+// isBackupFolder reports whether a folder holds a snapshot, an image or a bucket's backup, unlike lost+found for
+// example.
 func isOurs(folder string) bool {
 	return strings.HasPrefix(folder, "snap-") || strings.HasPrefix(folder, "image-") || strings.HasPrefix(folder, archivePrefix)
 }
@@ -128,6 +131,7 @@ func (r *Repository) Discard(ctx context.Context, damaged *DamagedError) error {
 	return r.blobs.Delete(ctx, damaged.Name)
 }
 
+// someFolders is a view of Blobs that lists only the given folders.
 type someFolders struct {
 	Blobs
 	folders []string

@@ -10,9 +10,9 @@ import (
 	"sync"
 )
 
-// CopyTo copies the blobs that another repository lacks, without unsealing them. A later call copies what was
-// added since. All blocks are durable before the first manifest is written, so a snapshot that has a manifest in
-// the copy is complete, even if its blocks are in other snapshots' folders.
+// CopyTo copies the blobs that another repository lacks, without decrypting them. A later call copies the blobs added
+// since. All blocks are durable before the first manifest is written, so a snapshot that has a manifest in the copy is
+// complete, even if its blocks are in other snapshots' folders.
 func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
 	if err := reachBoth(ctx, r, to); err != nil {
 		return err
@@ -21,11 +21,14 @@ func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
 	if err != nil {
 		return err
 	}
-	// A snapshot that is completed after this may get blocks that the listings below miss. It waits for the next call.
+
+	// Note first which snapshots are complete. A snapshot that is completed later may have blocks that the listings
+	// below miss, so its manifest is left for the next call.
 	complete, err := r.completeSnapshots(ctx, folders)
 	if err != nil {
 		return err
 	}
+
 	var manifests []string
 	for _, folder := range folders {
 		names, err := r.missingIn(ctx, to, folder)
@@ -42,6 +45,7 @@ func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
 			return err
 		}
 	}
+
 	if err := r.syncCopy(ctx, to); err != nil || len(manifests) == 0 {
 		return err
 	}
@@ -96,11 +100,12 @@ func (r *Repository) missingIn(ctx context.Context, to *Repository, folder strin
 		f, isFolder := to.blobs.(interface{ isEmpty(name string) bool })
 		have[name] = !isFolder || !f.isEmpty(name)
 	}
+
 	for name, err := range r.blobs.List(ctx, folder) {
 		if err != nil {
 			return nil, err
 		}
-		if !fs.ValidPath(name) || !strings.HasPrefix(name, folder+"/") { // another host may have sent the listing
+		if !fs.ValidPath(name) || !strings.HasPrefix(name, folder+"/") { // the listing may come from another host, so validate it
 			return nil, fmt.Errorf("%s lists %q, which is not in the folder %s", r, name, folder)
 		}
 		if !have[name] && !strings.Contains(name, "/"+temporary) {
@@ -119,7 +124,7 @@ func (r *Repository) copyBlobs(ctx context.Context, to *Repository, names []stri
 	return each(ctx, w, names, func(ctx context.Context, name string) error {
 		b, err := r.blobs.Get(ctx, name)
 		if errors.Is(err, ErrNotFound) {
-			if err = r.reach(ctx); err == nil { // it was not just unmounted
+			if err = r.reach(ctx); err == nil { // the repository is still mounted, so try once more
 				b, err = r.blobs.Get(ctx, name)
 			}
 		}

@@ -15,18 +15,18 @@ import (
 	"github.com/minio/minio-go/v7"
 )
 
-// Objects are the files of a place that accounts read and write by names of their own, which may be large. A name that
-// leads out of the place is ErrNotFound.
+// Objects stores files in a bucket or a folder under names that users choose, for imports and exports. The files may be
+// large. A name that leads outside the location returns ErrNotFound.
 type Objects interface {
 	// OpenObject returns an object and its size.
 	OpenObject(ctx context.Context, name string) (io.ReadCloser, int64, error)
-	// WriteObject makes an object of size bytes. There is none until all of it is there.
+	// WriteObject atomically creates an object of size bytes.
 	WriteObject(ctx context.Context, name string, r io.Reader, size int64) error
-	// DeleteObject removes an object. That there is none is no error.
+	// DeleteObject removes an object. A missing object is not an error.
 	DeleteObject(ctx context.Context, name string) error
 }
 
-// ObjectsAt returns the objects of a place: a bucket's URL, or a folder's absolute path.
+// ObjectsAt returns the objects at a location, which is a bucket's URL or a folder's absolute path.
 func ObjectsAt(location string) (Objects, error) {
 	at, err := At(location)
 	if err != nil {
@@ -52,7 +52,8 @@ func (b *Bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, in
 // WriteObject implements Objects.
 func (b *Bucket) WriteObject(ctx context.Context, name string, r io.Reader, size int64) error {
 	_, err := b.objects.PutObject(ctx, b.bucket, b.prefix+name, r, size, minio.PutObjectOptions{})
-	if err != nil && ctx.Err() != nil { // the client could not tell the store that the parts are of no use
+	// After cancellation the client could not abort its multipart upload, so delete the parts here.
+	if err != nil && ctx.Err() != nil {
 		late, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 		defer cancel()
 		err = errors.Join(err, b.objects.RemoveIncompleteUpload(late, b.bucket, b.prefix+name))
@@ -65,7 +66,8 @@ func (b *Bucket) DeleteObject(ctx context.Context, name string) error {
 	return b.deleteOne(ctx, objectVersion{key: b.prefix + name})
 }
 
-// within opens the folder so that no name and no link leads out of it.
+// openRoot opens the folder as an os.Root, so that no name or symbolic link can lead outside it. It also returns the
+// name as a local path.
 func (f Folder) within(name string) (*os.Root, string, error) {
 	name = filepath.FromSlash(strings.TrimPrefix(name, "/"))
 	if !filepath.IsLocal(name) {
@@ -85,6 +87,7 @@ func (f Folder) OpenObject(_ context.Context, name string) (io.ReadCloser, int64
 		return nil, 0, err
 	}
 	defer func() { _ = root.Close() }()
+
 	stat, err := root.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) || (err == nil && !stat.Mode().IsRegular()) {
 		return nil, 0, fmt.Errorf("%s: %w", name, ErrNotFound)
@@ -108,6 +111,7 @@ func (f Folder) WriteObject(_ context.Context, name string, r io.Reader, size in
 	if err := root.MkdirAll(path.Dir(filepath.ToSlash(name)), 0o755); err != nil {
 		return err
 	}
+
 	part := name + ".part"
 	out, err := root.OpenFile(part, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o644)
 	if err != nil {
@@ -117,6 +121,7 @@ func (f Folder) WriteObject(_ context.Context, name string, r io.Reader, size in
 	if err == nil && n != size {
 		err = io.ErrUnexpectedEOF
 	}
+
 	if err = errors.Join(err, out.Sync(), out.Close()); err == nil {
 		err = root.Rename(part, name)
 	}

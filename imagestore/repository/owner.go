@@ -7,7 +7,8 @@ import (
 	"fmt"
 )
 
-// ownerFile names the cloud that keeps its backups in the repository. Only that cloud deletes anything.
+// ownerFile names the cloud (the Mica installation) that keeps its backups in the repository. Only that cloud deletes
+// anything.
 const ownerFile = "mica-owner.json"
 
 // ErrForeign says that another cloud owns the repository.
@@ -47,8 +48,8 @@ func (r *Repository) OwnedBy(ctx context.Context, clouds ...string) error {
 	return fmt.Errorf("%w at %s", ErrForeign, r)
 }
 
-// SetOwner makes a cloud the owner, provided that the owner is still previous. Of two clouds that claim a repository
-// without an owner at the same time, one gets ErrForeign.
+// SetOwner makes a cloud the owner, provided that the current owner is previous or that there is none. If two clouds
+// claim a repository without an owner at the same time, one of them gets ErrForeign.
 func (r *Repository) SetOwner(ctx context.Context, cloud, previous string) error {
 	b, err := json.Marshal(ownership{cloud})
 	if err != nil {
@@ -57,6 +58,7 @@ func (r *Repository) SetOwner(ctx context.Context, cloud, previous string) error
 	if err := r.blobs.Create(ctx, ownerFile, b); err != nil {
 		return err
 	}
+
 	owner, err := r.Owner(ctx)
 	if err == nil && owner != cloud && (owner == previous || owner == "") {
 		err = r.blobs.Put(ctx, ownerFile, b)

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// defaultRequests is the most requests in flight to a store that names no other number, such as a folder.
+	// defaultRequests is the maximum number of requests in flight to a store that sets no limit, such as a folder.
 	defaultRequests = 16
 	fewestRequests  = 4
 	initialRequests = 64
@@ -33,10 +33,10 @@ func requestsOf(b Blobs) int {
 //
 // The holder of a slot must not wait for another slot.
 type window struct {
-	most int
+	most int // upper bound for limit
 
 	mu      sync.Mutex
-	limit   int
+	limit   int // number of slots
 	used    int
 	waiters []chan struct{}
 }
@@ -56,17 +56,21 @@ func (w *window) acquire(ctx context.Context) (release func(), err error) {
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
+
 	granted := make(chan struct{})
 	w.mu.Lock()
 	w.waiters = append(w.waiters, granted)
 	w.grant()
 	w.mu.Unlock()
+
 	select {
 	case <-granted:
 		began := time.Now()
 		return func() { w.release(time.Since(began)) }, nil
 	case <-ctx.Done():
 	}
+
+	// The context has ended. Leave the queue, or return the slot if it was granted meanwhile.
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if i := slices.Index(w.waiters, granted); i >= 0 {
@@ -98,13 +102,14 @@ func (w *window) grant() {
 	}
 }
 
-// each calls do for all items in parallel, each call in a slot of the window. The first error ends the rest.
+// forEachParallel calls do for all items in parallel, each call in a slot of the window. The first error cancels the
+// other calls.
 func each[T any](ctx context.Context, w *window, items []T, do func(context.Context, T) error) error {
 	g, running := errgroup.WithContext(ctx)
 	for _, item := range items {
 		release, err := w.acquire(running)
 		if err != nil {
-			return cmp.Or(g.Wait(), err) // a request's error says more than the context's
+			return cmp.Or(g.Wait(), err) // a request's error is more specific than the context's
 		}
 		g.Go(func() error {
 			defer release()

@@ -3,9 +3,10 @@ package repository
 import "slices"
 
 const (
-	// mostStreams is how many places of a disk are followed. A guest's own reads then do not disturb QEMU's copy.
+	// maxStreams is how many runs of sequential reads are tracked for a disk. With several, a guest's own reads do not
+	// disturb the read-ahead for QEMU's background copy.
 	mostStreams = 8
-	// reorderBlocks is by how many blocks the parallel requests of one sequential reader may overtake each other.
+	// reorderBlocks is how far out of order, in blocks, the parallel requests of one sequential reader may arrive.
 	reorderBlocks = 32
 )
 
@@ -15,7 +16,7 @@ type stream struct {
 	next    int64   // the first block that was neither read nor read ahead
 	pending []int64 // blocks that were read ahead and not yet read
 	depth   int     // how many pending blocks there should be
-	filling bool    // a goroutine runs fill
+	filling bool    // a goroutine is running fill
 }
 
 // continuesAt reports whether a read of block i belongs to the stream.
@@ -23,8 +24,8 @@ func (s *stream) continuesAt(i int64) bool {
 	return i == s.last || i == s.next || slices.Contains(s.pending, i)
 }
 
-// noteRead is told of each read of a block with data. It reads ahead of sequential reads, and further the longer
-// they go on. Random reads cause no extra requests.
+// noteRead records a read of a block that has data. It reads ahead of sequential reads, and the distance grows as they
+// continue. Random reads cause no extra requests.
 func (d *Disk) noteRead(i int64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -35,9 +36,11 @@ func (d *Disk) noteRead(i int64) {
 		d.streams = slices.Delete(d.streams, at, at+1)
 	}
 	d.streams = slices.Insert(d.streams[:min(len(d.streams), mostStreams-1)], 0, s)
+
 	if i == s.last && !d.cache.readOnce {
 		return
 	}
+
 	s.last, s.next = i, max(s.next, i+1)
 	s.pending = slices.DeleteFunc(s.pending, func(p int64) bool { return p == i || p < i-reorderBlocks })
 	s.depth = min(s.depth+4, d.line.window.most, int(d.cache.share(d)/d.m.Block))
@@ -47,7 +50,8 @@ func (d *Disk) noteRead(i int64) {
 	}
 }
 
-// fill starts reads until the stream has enough pending blocks. Errors are left to the read that needs the block.
+// fill starts reads until the stream has enough pending blocks. It stops silently on an error; the read that needs the
+// block reports it.
 func (d *Disk) fill(s *stream) {
 	for {
 		d.mu.Lock()
@@ -67,7 +71,8 @@ func (d *Disk) fill(s *stream) {
 	}
 }
 
-// readAhead starts to load the first block with data at or after from, or skips the rest of a piece without any.
+// readAhead starts to load the first block with data at or after from. If the rest of that manifest piece has no data,
+// it advances the stream to the next piece.
 func (d *Disk) readAhead(s *stream, from int64) error {
 	p := from / d.m.Span
 	skip := -1
@@ -85,15 +90,18 @@ func (d *Disk) readAhead(s *stream, from int64) error {
 		s.next = max(s.next, (p+1)*d.m.Span)
 		return nil
 	}
-	// The block enters the cache only when it has a slot, so a guest's read never waits behind the window's queue.
+
+	// Get a request slot before the block enters the cache. A guest that reads the block then never waits in the queue
+	// for slots.
 	release, err := d.line.window.acquire(d.ctx)
 	if err != nil {
 		return err
 	}
+
 	i := from + int64(skip)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if i < s.next { // the reader was faster
+	if i < s.next { // the reader has already passed this block
 		release()
 		return nil
 	}

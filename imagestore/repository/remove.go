@@ -10,7 +10,8 @@ import (
 // deleteBatches is how many batches of names are deleted at once.
 const deleteBatches = 4
 
-// Remove deletes all of a snapshot's folder, which nothing may refer to. It writes nothing, so it works on a full disk.
+// Remove deletes a snapshot's whole folder. No other snapshot may refer to its blocks. Remove writes nothing, so it
+// works on a full disk.
 func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 	if err := valid(snapshot); err != nil {
 		return err
@@ -18,7 +19,8 @@ func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 	if err := r.reach(ctx); err != nil {
 		return err
 	}
-	// The manifest first: without it there is no snapshot.
+
+	// Delete the manifest first, so that a partly deleted folder is never taken for a snapshot.
 	if err := r.blobs.Delete(ctx, snapshot+"/manifest"); err != nil {
 		return err
 	}
@@ -28,7 +30,7 @@ func (r *Repository) Remove(ctx context.Context, snapshot string) error {
 	if err := r.tidy(ctx, snapshot); err != nil {
 		return err
 	}
-	return r.reach(ctx) // a folder that was unmounted meanwhile only looked empty
+	return r.reach(ctx) // an unmounted folder would also have looked empty
 }
 
 // deleteFolder deletes the blobs in a folder, except those to keep. It deletes while it lists.
@@ -41,6 +43,7 @@ func (r *Repository) deleteFolder(ctx context.Context, folder string, keep map[s
 		batch = nil
 		g.Go(func() error { return r.deleteNames(ctx, names) })
 	}
+
 	for name, err := range r.blobs.List(ctx, folder) {
 		if err != nil {
 			return cmp.Or(g.Wait(), err)

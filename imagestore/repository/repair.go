@@ -5,14 +5,16 @@ import (
 	"errors"
 )
 
-// Guarded returns a view of the repository that calls admit before each write, and fails with its error.
+// Guarded returns a view of the repository that calls admit before each write. If admit returns an error, the write
+// fails with that error.
 func (r *Repository) Guarded(admit func() error) *Repository {
 	guarded := *r
 	guarded.admit = admit
 	return &guarded
 }
 
-// repair replaces a damaged blob with that of the spare repository, and reads it back. It returns the damage if both are bad.
+// repair replaces a damaged blob with the copy in the spare repository, and reads it back. If both copies are damaged,
+// it returns damage, the original error.
 func (l *Line) repair(ctx context.Context, name string, buf []byte, damage error) ([]byte, error) {
 	other := Line{Repository: l.spare, aead: l.aead}
 	compressed, err := other.decrypt(ctx, name, nil, true)
@@ -33,7 +35,7 @@ func (l *Line) repair(ctx context.Context, name string, buf []byte, damage error
 		return nil, err
 	}
 
-	if _, err := l.decryptOnce(ctx, name, buf); err != nil { // only this disk is at fault, so the error must not be a DamagedError
+	if _, err := l.decryptOnce(ctx, name, buf); err != nil { // the spare copy is intact, so the error must not be a DamagedError
 		return nil, errors.New("a repaired blob cannot be read back: " + err.Error())
 	}
 	l.repaired.Store(true)

@@ -19,24 +19,25 @@ import (
 	"github.com/micacloud/mica/internal/ceph"
 )
 
-// marker is the repository's own file. A folder without it is none, or another is mounted there.
+// markerFile holds the repository's ID. A folder without this file is not a repository, or is not mounted.
 const marker = "mica-repository.json"
 
+// formatVersion is the newest storage format that this code can read, and the format that it writes.
 const format = 1
 
-// Repository is a place that has snapshots.
+// Repository is a folder or a bucket that stores snapshots.
 type Repository struct {
-	ID     string // random; where two hosts find the same one they reach the same repository
+	ID     string // random; two hosts that read the same ID are using the same repository
 	blobs  Blobs
 	window *window
 	enc    *zstd.Encoder
 	dec    *zstd.Decoder
 	admit  func() error // see Guarded; may be nil
 
-	block, span int64 // of new lines: bytes of a block, blocks of a piece of a manifest
+	block, span int64 // bytes per block and blocks per manifest piece, for snapshots without a parent
 }
 
-// At returns the place that a location names: a bucket's URL, or a folder's absolute path.
+// At returns the storage at a location, which is a bucket's URL or a folder's absolute path.
 func At(location string) (Blobs, error) {
 	if strings.Contains(location, "://") {
 		return NewBucket(location)
@@ -50,11 +51,11 @@ func At(location string) (Blobs, error) {
 	return Folder(filepath.Clean(location)), nil
 }
 
-// Open opens a repository. Known is its id if it was open before: then none is begun in its
-// place, as an empty folder is what remains where nothing is mounted.
+// Open opens a repository, and creates it if necessary. known is the repository's ID if it was opened before. In that
+// case Open never creates a repository, because an empty folder may be a mount point with nothing mounted.
 func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	id, err := identify(ctx, blobs)
-	_, isFolder := blobs.(Folder) // which is created if it does not exist
+	_, isFolder := blobs.(Folder) // a missing folder is created, but a missing bucket is not
 	if errors.Is(err, ErrNotFound) || (known == "" && isFolder && errors.Is(err, ErrAbsent)) {
 		if known != "" {
 			return nil, fmt.Errorf("%w: %s is empty, but should contain %s; is it mounted?", ErrAbsent, blobs, known)
@@ -67,8 +68,9 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	if known != "" && id != known {
 		return nil, fmt.Errorf("%w: %s contains %s, expected %s", ErrAbsent, blobs, id, known)
 	}
-	// Neither fails with options that are constant. Leaving literals uncoded stores about a tenth more, and saves
-	// processor time that a host's guests need, in backups and in restores.
+
+	// These constructors cannot fail with constant options. Turning off entropy coding stores about a tenth more, but
+	// saves processor time that the host's guests need, in both backups and restores.
 	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(writers), zstd.WithLowerEncoderMem(true),
 		zstd.WithNoEntropyCompression(true), zstd.WithEncoderCRC(false))
 	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20),
@@ -76,7 +78,7 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: spanBlocks}, nil
 }
 
-// Existing opens a repository that is there, and begins none.
+// OpenExisting opens an existing repository, and never creates one.
 func Existing(ctx context.Context, blobs Blobs) (*Repository, error) {
 	id, err := identify(ctx, blobs)
 	if err != nil {
@@ -85,12 +87,14 @@ func Existing(ctx context.Context, blobs Blobs) (*Repository, error) {
 	return Open(ctx, blobs, id)
 }
 
+// initialize writes the marker file of a new repository, and returns the ID that it then holds.
 func begin(ctx context.Context, blobs Blobs) (string, error) {
 	if f, ok := blobs.(Folder); ok {
 		if err := os.Mkdir(string(f), 0o700); err != nil && !errors.Is(err, os.ErrExist) {
-			return "", f.failed(err) // its parents are not made: they are where something is mounted
+			return "", f.failed(err) // parent directories are not created, because a missing parent suggests a missing mount
 		}
 	}
+
 	b := make([]byte, 8)
 	_, _ = rand.Read(b)
 	m, err := json.Marshal(map[string]any{"format": format, "id": "repo-" + hex.EncodeToString(b)})
@@ -106,11 +110,13 @@ func begin(ctx context.Context, blobs Blobs) (string, error) {
 	return identify(ctx, blobs)
 }
 
+// readID reads the repository's ID from its marker file.
 func identify(ctx context.Context, blobs Blobs) (string, error) {
 	b, err := readBlob(ctx, blobs, marker, nil, true) // a cached marker would hide a dead disk
 	if err != nil {
 		return "", err
 	}
+
 	var m struct {
 		Format int
 		ID     string
@@ -124,10 +130,10 @@ func identify(ctx context.Context, blobs Blobs) (string, error) {
 	return m.ID, nil
 }
 
-// Reach fails unless the repository is where it was. It is a probe, and retries a bucket only briefly.
+// Reach checks that the repository is reachable and still has the same ID. It retries a bucket only briefly.
 func (r *Repository) Reach(ctx context.Context) error { return r.reach(WithShortRetries(ctx)) }
 
-// reach is Reach as a step of longer work: it waits for a bucket as long as any other request does.
+// reach is Reach as a step of a longer operation: it retries a bucket as long as any other request does.
 func (r *Repository) reach(ctx context.Context) error {
 	switch id, err := identify(ctx, r.blobs); {
 	case errors.Is(err, ErrNotFound):
@@ -140,25 +146,25 @@ func (r *Repository) reach(ctx context.Context) error {
 	return nil
 }
 
-// String is the place, for people.
+// String returns the location for use in messages.
 func (r *Repository) String() string { return r.blobs.String() }
 
-// Snapshots returns the names of all snapshots' folders, those of writers that died too.
+// Snapshots returns the names of all top-level folders, including those of snapshots that were never finished.
 func (r *Repository) Snapshots(ctx context.Context) ([]string, error) { return r.blobs.Folders(ctx) }
 
-// Line is a line of snapshots, each the parent of the next: they share blocks, and the key that
-// these are sealed with.
+// Lineage gives access to a chain of snapshots, each the parent of the next. They share blocks, and the key that
+// encrypts those blocks.
 type Line struct {
 	*Repository
 	aead   cipher.AEAD
 	hasher hasher
 
 	uncached bool        // reads bypass the page cache
-	spare    *Repository // see Check.Spare
+	spare    *Repository // see CheckOptions.Spare
 	repaired *atomic.Bool
 }
 
-// Line returns the line that has a key, of 32 bytes.
+// Lineage returns the lineage whose blobs are encrypted with a 32-byte key.
 func (r *Repository) Line(key []byte) (*Line, error) {
 	aead, err := newGCM(key)
 	if err != nil {
@@ -179,6 +185,7 @@ func newGCM(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCM(c)
 }
 
+// checkName rejects a name that is not safe as a single path element.
 func valid(snapshot string) error {
 	if snapshot == "" || len(snapshot) > 100 || strings.ContainsAny(snapshot, "/\\\x00") || snapshot[0] == '.' {
 		return fmt.Errorf("invalid snapshot name %q", snapshot)

@@ -11,10 +11,12 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// A write that ends early leaves a folder without a manifest. Its checkpoints list the hashes of the blocks that had reached the
-// disk. A later snapshot reads the whole change again at its own moment, and refers to such a block if the hash is equal.
+// An interrupted write leaves a folder without a manifest. Its checkpoints list the hashes of the blocks that were
+// durable. A later snapshot still reads all changed blocks of the disk, but refers to a block in that folder instead of
+// storing it again if the hashes match.
 
-// Checkpoints begin often, so that a short attempt makes progress too. They become rarer, because each syncs a file system.
+// Checkpoints are frequent at first, so that even a short attempt makes progress. They then become rarer, because each
+// syncs a file system.
 const (
 	firstCheckpointAfter = 2 * time.Second
 	longestCheckpointGap = 30 * time.Second
@@ -22,10 +24,10 @@ const (
 
 func checkpointFolder(owner string, p int64) string { return fmt.Sprintf("%s/c/%04x", owner, p) }
 
-// arrivals collects the blocks that the store has accepted since the last checkpoint.
+// acceptedBlocks collects the blocks that the store has accepted since the last checkpoint.
 type arrivals struct {
 	mu      sync.Mutex
-	records map[int64][]byte // by piece, as in a file of hashes
+	records map[int64][]byte // encoded block hashes, by piece number
 	bytes   int64
 }
 
@@ -70,7 +72,7 @@ func (w *writer) withCheckpoints(ctx context.Context, write func(context.Context
 	return err
 }
 
-// writeCheckpoints returns when writing ends. It first finishes the checkpoint that it has begun.
+// writeCheckpoints writes checkpoints until the context writing ends. A checkpoint in progress is finished first.
 func (w *writer) writeCheckpoints(ctx, writing context.Context) error {
 	began, durable := time.Now(), int64(0)
 	for number := 0; ; number++ {
@@ -83,7 +85,8 @@ func (w *writer) writeCheckpoints(ctx, writing context.Context) error {
 			continue
 		}
 
-		// The checkpoint itself needs no sync. If it is lost or torn, its blocks are sent again.
+		// Sync the blocks before listing them in a checkpoint. The checkpoint itself needs no sync: if it is lost or
+		// torn, its blocks are sent again.
 		if err := w.blobs.Sync(ctx); err != nil {
 			return err
 		}
@@ -99,7 +102,7 @@ func (w *writer) writeCheckpoints(ctx, writing context.Context) error {
 	}
 }
 
-// checkpointed returns the records in all intact checkpoints of a snapshot's piece.
+// checkpointRecords returns the hash records in all intact checkpoints of a snapshot's piece.
 func (l *Line) checkpointed(ctx context.Context, snapshot string, p int64) (records []byte, err error) {
 	for name, err := range l.blobs.List(ctx, checkpointFolder(snapshot, p)) {
 		if err != nil {
@@ -120,7 +123,7 @@ type leftover struct {
 	hash  hash
 }
 
-// leftovers returns the blocks of a piece that the snapshots in New.Reuses have, by their number.
+// leftovers returns the reusable blocks of a piece from the snapshots in WriteOptions.Reuses, by block number.
 func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, error) {
 	found := map[int64][]leftover{}
 	for _, owner := range w.Reuses {
@@ -152,7 +155,7 @@ func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, 
 func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]byte, error) {
 	_, err := w.Manifest(ctx, owner)
 	switch {
-	case err == nil: // it is complete, but another volume of its replica is not
+	case err == nil: // this snapshot is complete; the attempt was interrupted at another volume of the same replica
 		return w.hashRecords(ctx, owner, p)
 	case errors.Is(err, ErrNotFound), is[*DamagedError](err):
 		return w.checkpointed(ctx, owner, p)
@@ -160,8 +163,9 @@ func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]b
 	return nil, err
 }
 
-// Measure returns how many bytes of data a snapshot without a parent would have, and how many of them no snapshot in n.Reuses
-// has at that offset. Both are before compression. It reads no data, and writes nothing.
+// Measure estimates the size of a snapshot without a parent. data is its size in bytes, and missing is the part for
+// which no snapshot in n.Reuses has a block at the same offset. Both are sizes before compression. Measure reads no
+// disk data, and writes nothing.
 func (l *Line) Measure(ctx context.Context, n New, disk Source) (data, missing int64, err error) {
 	m := &Manifest{Block: l.block, Span: l.span, Size: n.Size}
 	w := &writer{Line: l, New: n, disk: disk, m: m}

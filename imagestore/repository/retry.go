@@ -19,10 +19,10 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// timing says how requests to a bucket are retried.
+// retryTiming says how requests to a bucket are retried.
 type timing struct {
 	patience      time.Duration // how long a request is retried
-	shortPatience time.Duration // the same before the store's first answer, and under WithShortRetries
+	shortPatience time.Duration // used instead before the store's first response, and under WithShortRetries
 	firstPause    time.Duration // doubles with each attempt
 	longestPause  time.Duration
 	stall         time.Duration // an attempt is abandoned when no byte moves for this long; doubles each time
@@ -42,8 +42,8 @@ func WithShortRetries(ctx context.Context) context.Context {
 	return context.WithValue(ctx, shortRetriesKey{}, true)
 }
 
-// retry repeats an idempotent request until it succeeds, fails permanently, or runs out of time. The result is one
-// of the package's errors, and always names what the store or the network last did.
+// retry repeats an idempotent request until it succeeds, fails permanently, or runs out of time. It translates the
+// error to this package's errors where possible, and includes the last failure of the store or the network.
 func (b *Bucket) retry(ctx context.Context, request func(context.Context) error) error {
 	began, stall := time.Now(), b.timing.stall
 	var last error
@@ -56,11 +56,13 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 		if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
 			break
 		}
-		// If the URL names no region, a refusal can teach the client the right one.
+
+		// If the URL names no region, an error response can tell the client the right region, so retry once.
 		learned := last == nil && b.options.Region == "" && response(err).Region != ""
 		if !learned && !b.temporary(err) {
 			return b.failed(err)
 		}
+
 		last = err
 		left := b.patience(ctx) - time.Since(began)
 		if left <= 0 {
@@ -83,8 +85,8 @@ func (b *Bucket) patience(ctx context.Context) time.Duration {
 	return b.timing.patience
 }
 
-// interrupted is the error of a request whose context ended. A request without a failure of its own reports the
-// latest failure of the bucket, because any one of many parallel requests may be the first to return.
+// interrupted returns the error for a request whose context ended. If the request itself had not failed, it reports the
+// bucket's latest failure, because any of many parallel requests may be the first to return.
 func (b *Bucket) interrupted(ctx context.Context, last error) error {
 	last = cmp.Or(last, b.transport.lastFailure())
 	switch {
@@ -96,13 +98,13 @@ func (b *Bucket) interrupted(ctx context.Context, last error) error {
 	return context.Cause(ctx)
 }
 
-// response returns the store's answer in an error, or the zero value.
+// s3Error returns the S3 error response in err, or the zero value.
 func response(err error) minio.ErrorResponse {
 	r, _ := errors.AsType[minio.ErrorResponse](err)
 	return r
 }
 
-// temporaryCodes ask for a retry whatever their HTTP status is.
+// temporaryCodes are the S3 error codes that are retried regardless of their HTTP status.
 var temporaryCodes = []string{
 	"SlowDown", "Throttling", "ThrottlingException", "RequestLimitExceeded", "RequestThrottled", "RequestTimeout",
 	"IncompleteBody", "InternalError", "OperationAborted", "ConditionalRequestConflict",
@@ -142,7 +144,7 @@ func isFull(r minio.ErrorResponse) bool {
 		slices.Contains([]string{"XMinioStorageFull", "QuotaExceeded", "XMinioAdminBucketQuotaExceeded"}, r.Code)
 }
 
-// failed translates an error of the S3 client.
+// translateError maps an error of the S3 client to ErrNotFound, ErrAbsent or ErrFull where one applies.
 func (b *Bucket) failed(err error) error {
 	switch r := response(err); {
 	case err == nil:

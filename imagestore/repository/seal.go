@@ -9,14 +9,14 @@ import (
 	"syscall"
 )
 
-// seal compresses and encrypts a blob, in buf if it fits. The name is authenticated too, so that no blob can stand
-// in for another.
+// seal compresses and encrypts a blob, in buf if it fits. The name is authenticated too, so that one blob cannot be
+// substituted for another.
 func (l *Line) seal(name string, plain, buf []byte) []byte {
 	return l.encrypt(name, l.enc.EncodeAll(plain, l.nonce(buf)))
 }
 
-// sealUncompressed is seal with a zstd frame of raw blocks (RFC 8878, 3.1.1), which every release can read. A skippable
-// frame (3.1.2) pads the blob to whole pages, so that a folder can write it past the page cache.
+// sealUncompressed is like seal, but writes a zstd frame of uncompressed blocks (RFC 8878, 3.1.1), which every release
+// can read. A skippable frame (3.1.2) pads the blob to whole pages, so that a folder can write it with O_DIRECT.
 func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
 	const header = "\x28\xb5\x2f\xfd\xa0" // the magic number; a single segment, whose size follows in four bytes
 	b := binary.LittleEndian.AppendUint32(append(l.nonce(buf), header...), uint32(len(plain)))
@@ -36,14 +36,14 @@ func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
 	return l.encrypt(name, append(b, zeros[:padding]...))
 }
 
-// nonce begins a blob in buf.
+// nonce writes a random nonce at the start of buf, and returns it. Every sealed blob begins with its nonce.
 func (l *Line) nonce(buf []byte) []byte {
 	b := append(buf[:0], make([]byte, l.aead.NonceSize())...)
 	_, _ = rand.Read(b)
 	return b
 }
 
-// encrypt encrypts, in place, what follows a blob's nonce.
+// encrypt encrypts in place the bytes of b that follow the nonce.
 func (l *Line) encrypt(name string, b []byte) []byte {
 	n := l.aead.NonceSize()
 	return l.aead.Seal(b[:n], b[:n], b[n:], []byte(name))
@@ -62,8 +62,8 @@ func (l *Line) putSealed(ctx context.Context, name string, b []byte) error {
 	return nil
 }
 
-// putBlob is Put that never writes into the bare mount point of a folder that was unmounted. Files there would fill
-// the host's own disk, and be hidden from Remove when the folder is back.
+// putBlob stores a blob, but never writes into the mount point of a folder that was unmounted. Files there would fill
+// the host's own disk, and would be hidden from Remove once the folder is mounted again.
 func (r *Repository) putBlob(ctx context.Context, name string, b []byte) error {
 	if r.admit != nil {
 		if err := r.admit(); err != nil {
@@ -78,8 +78,8 @@ func (r *Repository) putBlob(ctx context.Context, name string, b []byte) error {
 	return r.blobs.Put(ctx, name, b)
 }
 
-// readBlob is Get with two options that a store may ignore. It reads into buf, which is nil or a buffer, if the
-// blob fits. With uncached it bypasses this machine's caches.
+// readBlob is Blobs.Get with two options that a store may ignore. It reads into buf, which may be nil, if the blob
+// fits. With uncached, it bypasses this machine's caches.
 func readBlob(ctx context.Context, from Blobs, name string, buf []byte, uncached bool) ([]byte, error) {
 	if r, ok := from.(interface {
 		read(ctx context.Context, name string, buf []byte, uncached bool) ([]byte, error)
@@ -95,6 +95,7 @@ func (l *Line) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
+
 	n := l.aead.NonceSize()
 	if len(b) < n+l.aead.Overhead() {
 		return nil, &DamagedError{name, errors.New("it is truncated")}
@@ -106,9 +107,9 @@ func (l *Line) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte
 	return z, nil
 }
 
-// decrypt is decryptOnce that tells damage from an outage. A blob is damaged only if it fails twice and the
-// repository is reachable after each failure, so a mount that comes and goes is not mistaken for damage. A missing
-// blob is damage if it is required, and ErrNotFound otherwise.
+// decrypt is like decryptOnce, but distinguishes damage from an outage. A blob is damaged only if it fails twice and
+// the repository is reachable after each failure, so an intermittent mount is not mistaken for damage. A missing blob
+// is damage if it is required, and ErrNotFound otherwise.
 func (l *Line) decrypt(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
 	var damage error
 	for range 2 {
@@ -127,14 +128,15 @@ func (l *Line) decrypt(ctx context.Context, name string, buf []byte, required bo
 			return nil, err
 		}
 	}
+
 	if l.spare != nil {
 		return l.repair(ctx, name, buf, damage)
 	}
 	return nil, damage
 }
 
-// unreadable returns the cause of err if it can concern a single file: a bad sector, a failed checksum of the file
-// system, or a corrupt directory.
+// fileDamageErrno returns the errno in err if it can mean that a single file is damaged: a bad sector, a failed file
+// system checksum, or a corrupt directory. Otherwise it returns nil.
 func unreadable(err error) error {
 	for _, errno := range []syscall.Errno{syscall.EIO, syscall.EBADMSG, syscall.EUCLEAN, syscall.EISDIR, syscall.ENOTDIR} {
 		if errors.Is(err, errno) {
@@ -144,7 +146,7 @@ func unreadable(err error) error {
 	return nil
 }
 
-// unseal reads a blob and appends its content to dst. It also returns the stored size.
+// unseal reads, decrypts and decompresses a blob, and appends its content to dst. It also returns the stored size.
 func (l *Line) unseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
 	buf := newBuffer()
 	defer buf.free()
@@ -162,7 +164,7 @@ func (l *Line) sealedSize(compressed []byte) int {
 	return l.aead.NonceSize() + len(compressed) + l.aead.Overhead()
 }
 
-// part returns the content of a blob that a manifest refers to.
+// readRequired returns the content of a blob that must exist. A missing blob is a DamagedError.
 func (l *Line) part(ctx context.Context, name string) ([]byte, error) {
 	b, _, err := l.unseal(ctx, name, nil, true)
 	return b, err

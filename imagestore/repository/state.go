@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// states is the folder of the servers' saved states.
+// statesFolder holds the saved states, which are backups of the database of Mica's servers.
 const states = "mica-state"
 
-// PutState seals a state with the line's key, saves it, and deletes all but the newest keep states. Servers whose
-// schema is older than 7 ask for it.
+// PutState encrypts a state with the lineage's key, saves it, and deletes all but the newest keep states. Only servers
+// with a schema version below 7 request it.
 func (l *Line) PutState(ctx context.Context, name string, b []byte, keep int) error {
 	if err := valid(name); err != nil {
 		return err
@@ -21,6 +21,7 @@ func (l *Line) PutState(ctx context.Context, name string, b []byte, keep int) er
 	if err := l.blobs.Sync(ctx); err != nil {
 		return err
 	}
+
 	all, err := l.States(ctx)
 	if err != nil {
 		return err
@@ -47,7 +48,7 @@ func (r *Repository) States(ctx context.Context) (out []string, err error) {
 	return out, nil
 }
 
-// PutSealedState durably saves a state that the servers have sealed.
+// PutSealedState durably saves a state that the servers have already encrypted.
 func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []byte) error {
 	if err := valid(name); err != nil {
 		return err

@@ -19,11 +19,12 @@ func withStallLimit(ctx context.Context, limit time.Duration) context.Context {
 	return context.WithValue(ctx, stallLimitKey{}, limit)
 }
 
-// transport carries a bucket's requests. It ends those that stall, and notes what the S3 client does not pass on.
+// transport sends a bucket's HTTP requests. It cancels requests that stall, and records facts about responses that the
+// S3 client does not expose.
 type transport struct {
 	http.RoundTripper
 	versioned atomic.Bool           // an answer showed that the bucket keeps versions
-	failure   atomic.Pointer[error] // of the latest request, or nil
+	failure   atomic.Pointer[error] // why the latest request failed, or nil
 }
 
 func (t *transport) lastFailure() error {
@@ -39,11 +40,13 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if !ok {
 		return t.RoundTripper.RoundTrip(req)
 	}
+
 	w := newWatchdog(req.Context(), limit)
 	watched := req.WithContext(w.ctx)
 	if req.Body != nil && req.Body != http.NoBody {
 		watched.Body = &watchedBody{ReadCloser: req.Body, dog: w}
 	}
+
 	resp, err := t.RoundTripper.RoundTrip(watched)
 	if err != nil {
 		err = w.explain(err)
@@ -53,6 +56,7 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 		}
 		return nil, err
 	}
+
 	t.note(resp)
 	w.timer.Reset(limit)
 	resp.Body = &watchedBody{ReadCloser: resp.Body, dog: w, last: true}
@@ -91,7 +95,7 @@ func (w *watchdog) stop() {
 	w.cancel(nil)
 }
 
-// explain replaces the error of a request that the watchdog canceled.
+// explain returns the stall error if the watchdog canceled the request, and err otherwise.
 func (w *watchdog) explain(err error) error {
 	if cause := context.Cause(w.ctx); errors.Is(cause, errStalled) {
 		return cause

@@ -16,24 +16,25 @@ import (
 	"syscall"
 )
 
-// Upload is a snapshot whose blocks were put one by one, in any order.
+// Upload describes a snapshot whose blocks were uploaded individually, in any order.
 type Upload struct {
 	Snapshot, Parent string
 	Size             int64 // of the disk
-	Blocks           int64 // how many were put
-	// Checksum is the SHA-256 of the SHA-256s of all blocks that were put, in their order; nil: it is not known.
+	Blocks           int64 // number of uploaded blocks
+	// Checksum is the SHA-256 of the concatenated SHA-256 digests of all uploaded blocks, in block order. It is nil if
+	// unknown.
 	Checksum []byte
 	// Temporary means that no snapshot will be compared with this one, so its blocks need no hashes.
 	Temporary bool
-	// Own means that the calling process has put every block into a folder with PutTemporaryBlock. No power failure can have
-	// torn a block since then, so Finish only counts the blocks and syncs them.
+	// SameProcess means that the calling process has written every block to a folder with PutTemporaryBlock. No power
+	// failure can have torn a block since then, so Finish only counts the blocks and syncs them.
 	Own bool
 }
 
-// ErrIncomplete says that not all that was put has arrived.
+// ErrIncomplete says that the stored blocks do not match the upload's size, block count or checksum.
 var ErrIncomplete = errors.New("the received data does not match the upload")
 
-// PutBlock stores a block of a snapshot that Finish is to make. One that was put before is replaced.
+// PutBlock stores one block of a snapshot that Finish will complete. It replaces an earlier block with the same index.
 func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
 	name, err := l.uploadedName(snapshot, index, b)
 	if err != nil {
@@ -47,15 +48,15 @@ func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []b
 	return nil
 }
 
-// PutTemporaryBlock is PutBlock for a snapshot that is read once and then deleted. A folder gets the block uncompressed,
-// because a disk is faster than the compressor.
+// PutTemporaryBlock is PutBlock for a snapshot that is read once and then deleted. In a folder the block is stored
+// uncompressed, because a disk is faster than the compressor.
 func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
 	folder, local := l.blobs.(Folder)
 	if !local {
 		return l.PutBlock(ctx, snapshot, index, b)
 	}
 
-	// The folder often shares its disk with volumes, whose guests would pause.
+	// Keep 1 GiB free. The folder often shares its disk with volumes, whose guests pause when the disk is full.
 	var fs syscall.Statfs_t
 	if syscall.Statfs(string(folder), &fs) == nil && fs.Blocks > 0 && fs.Bavail*uint64(fs.Bsize) < 1<<30 {
 		return fmt.Errorf("%w: %s has less than 1 GiB of free space", ErrFull, folder)
@@ -70,7 +71,7 @@ func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int
 	return l.putSealed(ctx, name, l.sealUncompressed(name, b, buf[:]))
 }
 
-// uploadedName checks a block that is put, and returns the name of its blob.
+// uploadedName validates an uploaded block, and returns the name of its blob.
 func (l *Line) uploadedName(snapshot string, index int64, b []byte) (string, error) {
 	if index < 0 || index*l.block >= MaxSize || int64(len(b)) != l.block {
 		return "", fmt.Errorf("invalid snapshot block: %d bytes at index %d", len(b), index)
@@ -78,14 +79,17 @@ func (l *Line) uploadedName(snapshot string, index int64, b []byte) (string, err
 	return blockName(snapshot, index/l.span, index%l.span), valid(snapshot)
 }
 
-// Finish makes a snapshot of the blocks that were put, over those of its parent. It reads them all again, unless they are Own.
+// Finish completes a snapshot from the uploaded blocks, and takes all other blocks from its parent. It reads the
+// uploaded blocks again, unless SameProcess is set.
 func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) (*Manifest, error) {
 	disk := &upload{ctx: ctx, Line: l, Upload: u, all: sha256.New()}
 	m, err := l.Write(ctx, New{Snapshot: u.Snapshot, Parent: u.Parent, Size: u.Size, Compare: u.Parent != "", Progress: progress, sent: disk}, disk)
 	if err != nil {
 		return nil, err
 	}
-	// The parent has these too. They stay until the manifest is there, as all of it may have to be done again.
+
+	// Delete the uploaded blocks that are zeros or equal to the parent's. They had to stay until the manifest existed,
+	// because an interrupted Finish reads them again.
 	for names := range slices.Chunk(disk.spared, deleteBatch) {
 		if err := l.deleteNames(ctx, names); err != nil {
 			return nil, err
@@ -97,17 +101,18 @@ func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) 
 // Sync makes everything that was written durable.
 func (l *Line) Sync(ctx context.Context) error { return l.blobs.Sync(ctx) }
 
-// upload is the disk of an Upload. Its blocks are read piece by piece, within a piece in any order.
+// uploadSource presents the blocks of an Upload as a Source. The manifest's pieces are read in order, and the blocks
+// within a piece in any order.
 type upload struct {
-	ctx context.Context // of ReadAt
+	ctx context.Context // used by ReadAt
 	*Line
 	Upload
-	all stdhash.Hash // takes the digests of the pieces before this one
+	all stdhash.Hash // running checksum of the blocks in earlier pieces
 
 	mu     sync.Mutex
-	here   map[int64]arrived // of this piece
-	count  int64
-	spared []string
+	here   map[int64]arrived // the blocks of the current piece that have been read
+	count  int64             // number of blocks verified so far
+	spared []string          // names of uploaded blobs that the snapshot does not need
 }
 
 type arrived struct {
@@ -115,7 +120,7 @@ type arrived struct {
 	stored int
 }
 
-// Changes returns the blocks that were put into a piece.
+// Changes returns the uploaded blocks of a piece.
 func (u *upload) Changes(ctx context.Context, off, length int64) (out []Extent, err error) {
 	u.turn()
 	p := off / u.block / u.span
@@ -123,7 +128,7 @@ func (u *upload) Changes(ctx context.Context, off, length int64) (out []Extent, 
 		if err != nil {
 			return nil, err
 		}
-		if strings.HasPrefix(path.Base(name), ".") { // half of one, whose writer died
+		if strings.HasPrefix(path.Base(name), ".") { // the temporary file of an interrupted write
 			continue
 		}
 		i, err := strconv.ParseInt(path.Base(name), 16, 64)
@@ -158,7 +163,8 @@ func (u *upload) ReadAt(b []byte, off int64) (int, error) {
 // needsContent reports whether Finish must decompress and hash the blocks.
 func (u *upload) needsContent() bool { return !u.Temporary || u.Checksum != nil || u.Parent != "" }
 
-// authenticate checks that a block is whole, which it may not be after a power failure, and returns its stored size.
+// authenticate checks that a block is intact, because a power failure may have torn it. It returns the block's stored
+// size.
 func (u *upload) authenticate(i int64, buf []byte) (int, error) {
 	size := int(u.block) + pageSize
 	if !u.Own {
@@ -175,7 +181,7 @@ func (u *upload) authenticate(i int64, buf []byte) (int, error) {
 	return size, nil
 }
 
-// turn goes on to the next piece.
+// finishPiece adds the current piece's blocks to the checksum and the count, and prepares for the next piece.
 func (u *upload) turn() {
 	for _, i := range slices.Sorted(maps.Keys(u.here)) {
 		d := u.here[i].digest
@@ -185,7 +191,7 @@ func (u *upload) turn() {
 	u.here = map[int64]arrived{}
 }
 
-// check compares what arrived with what was sent.
+// check compares the count and the checksum of the stored blocks with those that the uploader declared.
 func (u *upload) check() error {
 	u.turn()
 	if u.count != u.Blocks {
@@ -207,7 +213,7 @@ func (u *upload) stored(i int64) int {
 	return u.here[i].stored
 }
 
-// spare notes a block that the snapshot does not need.
+// markUnneeded records a blob that Finish should delete.
 func (u *upload) spare(name string) {
 	if u == nil {
 		return

@@ -13,13 +13,13 @@ import (
 // writers is how many blocks of a snapshot are read and compressed at once.
 const writers = 4
 
-// New says what a snapshot is made of.
+// WriteOptions describes a snapshot to write.
 type New struct {
-	Snapshot string // its folder, which nobody else uses: an attempt that failed has its own
-	Parent   string // the snapshot that its changes are against; empty for none
-	Size     int64  // of the disk; at least the parent's
-	// Compare leaves out blocks that the parent has: for changes that are only guessed, such as all of
-	// the disk when nobody wrote down what changed.
+	Snapshot string // name of the snapshot's folder; each attempt must use a new name
+	Parent   string // the snapshot that the changes are relative to; empty for none
+	Size     int64  // size of the disk; at least the parent's size
+	// Compare skips blocks whose hash matches the parent's block. Use it when the disk's changes were not tracked, so
+	// that Source.Changes reports too much.
 	Compare bool
 	// Progress is called for each block that was read, with the offset that the snapshot has reached. The calls come from several
 	// goroutines, one at a time. It may be nil.
@@ -27,18 +27,20 @@ type New struct {
 	// Files are small files that belong to the disk, by name.
 	Files map[string][]byte
 
-	// Reuses lists interrupted snapshots of the line. The snapshot refers to their blocks where they are equal to its own.
+	// Reuses lists interrupted snapshots of the lineage. The new snapshot refers to their blocks where the content is
+	// equal.
 	Reuses []string
-	// Checkpoint, unless it is nil, makes the snapshot usable in a later one's Reuses. It is called with the bytes that are durable.
+	// Checkpoint, if set, enables checkpoints, which let a later snapshot list this one in Reuses. It is called after
+	// each checkpoint with the number of durable bytes.
 	Checkpoint func(stored int64)
 	// Pace is called before each block is stored, and may delay it. It may be nil.
 	Pace func(ctx context.Context, bytes int) error
 
-	sent *upload // the disk, if its blocks are in the snapshot's folder already
+	sent *upload // set if the blocks have already been uploaded to the snapshot's folder
 }
 
-// Write makes a snapshot. Until its manifest is there, which comes last, it is none: what is left of
-// a Write that ended early is for Remove, or for New.Reuses.
+// Write creates a snapshot. The snapshot exists only once its manifest has been written, which is the last step. Delete
+// the folder of an interrupted Write with Remove, or reuse it with WriteOptions.Reuses.
 func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error) {
 	if err := valid(n.Snapshot); err != nil {
 		return nil, err
@@ -50,6 +52,7 @@ func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error)
 	if err := l.reach(ctx); err != nil {
 		return nil, err
 	}
+
 	w := &writer{Line: l, New: n, disk: disk, m: m}
 	if n.Parent != "" {
 		p, err := l.Manifest(ctx, n.Parent)
@@ -95,6 +98,7 @@ func (w *writer) writePieces(ctx context.Context) error {
 	return nil
 }
 
+// writer holds the state of one call of Write.
 type writer struct {
 	*Line
 	New
@@ -106,12 +110,14 @@ type writer struct {
 	arrived arrivals
 }
 
+// finish stores the snapshot's files, makes all blocks durable, and only then writes the manifest.
 func (w *writer) finish(ctx context.Context) error {
 	if w.sent != nil {
 		if err := w.sent.check(); err != nil {
 			return err
 		}
 	}
+
 	var err error
 	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.New.Files); err != nil {
 		return err
@@ -120,10 +126,11 @@ func (w *writer) finish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	if err := w.blobs.Sync(ctx); err != nil {
 		return err
 	}
-	if err := w.reach(ctx); err != nil { // what was written went to another place meanwhile
+	if err := w.reach(ctx); err != nil { // if the folder was unmounted meanwhile, the blocks went elsewhere
 		return err
 	}
 	if _, err := w.put(ctx, w.Snapshot+"/manifest", b); err != nil {
@@ -132,14 +139,14 @@ func (w *writer) finish(ctx context.Context) error {
 	return w.blobs.Sync(ctx)
 }
 
-// What becomes of a block.
+// How a block has changed since the parent snapshot.
 const (
 	asBefore = iota
 	becomesZero
 	hasData
 )
 
-// todo marks the blocks of a piece by what changed. A block that is zero in part is read.
+// classifyBlocks returns how each block of piece p has changed. A block that was only partly zeroed counts as hasData.
 func (w *writer) todo(ctx context.Context, p, blocks int64) ([]byte, error) {
 	out, bs := make([]byte, blocks), w.m.Block
 	from := p * w.m.Span * bs
@@ -148,6 +155,7 @@ func (w *writer) todo(ctx context.Context, p, blocks int64) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list the disk's changed blocks: %w", err)
 	}
+
 	for _, e := range changed {
 		first, end := max(e.Off, from), min(e.Off+e.Len, to)
 		for i := (first - from) / bs; from+i*bs < end; i++ {
@@ -162,6 +170,8 @@ func (w *writer) todo(ctx context.Context, p, blocks int64) ([]byte, error) {
 	return out, nil
 }
 
+// piece stores the changed blocks of piece p and their hashes. It returns the piece's block map, which starts as a copy
+// of the parent's.
 func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 	blocks := min(w.m.Span, w.m.blocks()-p*w.m.Span)
 	x := &piece{owner: make([]uint16, blocks)}
@@ -173,6 +183,7 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 		x.owners = before.owners
 		copy(x.owner, before.owner)
 	}
+
 	todo, err := w.todo(ctx, p, blocks)
 	if err != nil {
 		return nil, err
@@ -183,6 +194,7 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 			return nil, err
 		}
 	}
+
 	if !slices.ContainsFunc(todo, func(b byte) bool { return b != asBefore }) {
 		return x, nil
 	}
@@ -193,6 +205,7 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 	if err := b.run(ctx); err != nil {
 		return nil, err
 	}
+
 	if len(b.hashes) > 0 {
 		_, err = w.put(ctx, hashName(w.Snapshot, p), b.hashes)
 	}
