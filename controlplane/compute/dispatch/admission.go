@@ -15,7 +15,7 @@ import (
 // leaderWait is how long an agent waits for a leader to be elected before it is told that there is no leader.
 const leaderWait = 2 * time.Second
 
-// prove checks that a caller is the host that it claims to be.
+// authenticateHost checks that a caller is the host that it claims to be.
 func (s *Server) prove(ctx context.Context, host string) error {
 	if s.HostOf == nil {
 		return nil
@@ -26,19 +26,21 @@ func (s *Server) prove(ctx context.Context, host string) error {
 	return nil
 }
 
-// admit registers a host, or returns a redirect to another server. A successful registration proves that this server is
-// the leader, even if it had nothing to write.
+// registerOrRedirect registers a host, or returns a redirect to another server. A successful registration proves that
+// this server is the leader, even if it had nothing to write.
 func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
 	for {
 		if elsewhere := s.redirect(ctx); elsewhere != nil {
 			return elsewhere, nil
 		}
+
+		// Register the host, but give up if this server loses the leadership meanwhile.
 		own, cancel := context.WithCancel(ctx)
 		moved := make(chan struct{})
 		go func() {
 			defer close(moved)
 			select {
-			case <-s.displaced(own): // a write can block for a long time if the other servers are gone
+			case <-s.displaced(own): // a write can block for a long time without a quorum
 				cancel()
 			case <-own.Done():
 			}
@@ -46,6 +48,8 @@ func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redi
 		err := s.register(own, hello)
 		cancel()
 		<-moved
+
+		// After a change of leader, try again, which usually redirects the host.
 		if err == nil || s.Leader == nil || ctx.Err() != nil || (!errors.Is(err, store.ErrNotLeader) && !errors.Is(err, store.ErrUnknownOutcome)) {
 			return nil, err
 		}
@@ -53,17 +57,20 @@ func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redi
 }
 
 // redirect returns a redirect to the leader, or nil if this server is the leader. Only the leader serves agents,
-// because leases are in its memory and only the leader can write the hosts' reports.
+// because only the leader tracks their leases and can write their reports. If no leader is elected within leaderWait,
+// the redirect has no address.
 func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	if s.Leader == nil {
 		return nil
 	}
+
 	limit := time.After(leaderWait)
 	for {
 		here, leader, changed := s.Leader()
 		if here {
 			return nil
 		}
+
 		to := &agentpb.Redirect{Address: leader, Servers: s.servers(s.DB.Stale()).Servers}
 		if leader != "" {
 			return to
@@ -78,12 +85,13 @@ func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	}
 }
 
-// displaced returns a channel that is closed when this server stops serving agents.
+// leadershipLost returns a channel that is closed when this server stops serving agents.
 func (s *Server) displaced(ctx context.Context) <-chan struct{} {
 	over := make(chan struct{})
 	if s.Leader == nil {
 		return over
 	}
+
 	go func() {
 		for {
 			here, _, changed := s.Leader()

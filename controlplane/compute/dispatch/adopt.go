@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Adoption converts a host's information about a stray guest to rows. A guest that has ended is adopted as a stopped
-// instance.
+// Adoption rebuilds the rows of a stray, which is a guest that a host has but the state does not know. It uses the last
+// assignment that the host received for the guest. A guest that has ended is adopted as a stopped instance.
 func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) { return adoption(stray) }
 
 func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
@@ -22,8 +22,10 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	if len(b.GetInterfaces()) == 0 || m.GetAccount() == "" || g.Volume == nil {
 		return nil, fmt.Errorf("%s: the host did not report enough information to adopt the guest", stray.Instance)
 	}
+
 	began := time.Unix(0, b.AcceptedUnixNano).UTC()
-	launched := time.Unix(0, cmp.Or(m.PendingUnixNano, b.AcceptedUnixNano)).UTC() // the guest has read it in its identity document
+	// Must match the identity document that the guest has read.
+	launched := time.Unix(0, cmp.Or(m.PendingUnixNano, b.AcceptedUnixNano)).UTC()
 	out := &lifecycle.Adoption{
 		Instance: model.Instance{
 			ID: b.InstanceId, Owned: stray.Owned, Zone: m.Zone, ReservationID: m.ReservationId, LaunchIndex: int(m.LaunchIndex), ImageID: m.AmiId,
@@ -48,6 +50,7 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 			Instance: b.InstanceId, Device: b.RootDevice, DeleteOnTermination: true, State: model.VolumeInUse,
 		},
 	}
+
 	if g.Volume.Label != nil {
 		out.Volume = attachedAs(stray, g.Volume, &agentpb.Disk{Device: b.RootDevice})
 	}
@@ -56,6 +59,7 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 			out.Disks = append(out.Disks, attachedAs(stray, g.Disks[at], d))
 		}
 	}
+
 	hardware := fromHardware(b.Hardware)
 	out.Boot.Hardware = hardware
 	out.Instance.Tags = withHardwareTags(out.Instance.Tags, hardware.Peripherals)
@@ -64,14 +68,18 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	if hardware.Peripherals.Compatible {
 		out.Instance.ImageHardware = model.HardwareCompatible
 	}
-	// The next start compares the topology with the type's, and clears Custom if they are equal.
+
+	// The topology may or may not be the instance type's default. The next start checks that, and clears Custom if it
+	// is.
 	out.Instance.CPU = model.CPUOptions{
 		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,
 	}
 	out.Boot.Devices = fromBootDevices(b.Devices)
+
 	if !stray.Holds() {
 		out.Instance.Desired, out.Boot.Phase, out.Boot.Cause = model.WantStopped, model.PhaseEnded, model.EndAsked
 	}
+
 	for _, n := range b.Interfaces {
 		out.Interfaces = append(out.Interfaces, fromInterface(stray, n))
 		out.Instance.Interfaces = append(out.Instance.Interfaces, n.Id)
@@ -79,7 +87,8 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	return out, nil
 }
 
-// attachedAs returns the row of a stray's volume. If the state knows the volume, its label says that it is detached.
+// attachedVolumeRow returns the row of a volume that is attached to a stray guest. If the volume's label does not name
+// the guest's instance, the attachment is taken from the guest's disk d.
 func attachedAs(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.Volume {
 	v := fromLabelled(stray.Host, in)
 	if v.Instance != stray.Instance {
@@ -89,7 +98,7 @@ func attachedAs(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.V
 	return v
 }
 
-// addr parses an IP address. It returns the zero Addr if the text is invalid.
+// parseAddr parses an IP address. It returns the zero Addr if the text is invalid.
 func addr(text string) netip.Addr {
 	a, _ := netip.ParseAddr(text)
 	return a

@@ -13,11 +13,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// assigner builds assignment items from rows.
+// assigner builds assignment items, the messages that tell a host what to run, from the rows of the state.
 type assigner struct {
 	r    store.Reader
-	host string // the host that receives the items; empty for shared items
-	// items contains the host's own items, and needs contains the names of the shared items that it needs.
+	host string // the host that receives the items; empty for items that many hosts share
+	// items contains the items that only this host receives, by key. needs contains the names of the shared items that
+	// the host also requires, such as "vpc vpc-123".
 	items map[string]*agentpb.Item
 	needs map[string]bool
 }
@@ -27,8 +28,8 @@ func (a *assigner) put(key string, item *agentpb.Item) {
 	a.items[key] = item
 }
 
-// because adds the items that the host receives because of a row, and reports whether the row exists and concerns this
-// host.
+// addSource adds the items that the host receives because of a row, and reports whether the row exists and concerns
+// this host.
 func (a *assigner) because(of source) bool {
 	switch of.kind {
 	case ofBoots:
@@ -55,6 +56,7 @@ func (a *assigner) because(of source) bool {
 		return a.line(of.id)
 	case ofHost:
 		h := store.Hosts.Get(a.r, a.host)
+		// Underlay is the host's address for the tunnels between hosts.
 		if h != nil && h.Underlay.IsValid() {
 			a.needs[machines] = true
 			if slices.Contains(h.Features, model.FeatureEncryptedTunnels) {
@@ -74,8 +76,9 @@ func (a *assigner) because(of source) bool {
 	return true
 }
 
-// boots adds the newest boot of an instance on this host, unless that boot is released. The host finished older boots
-// before it started the newest boot, and no longer reports on them.
+// addBoots adds the newest boot of an instance on this host, unless that boot is released, which means that the host
+// has finished with it. The host finishes older boots before it starts a newer boot, so they are left out too. addBoots
+// reports whether the instance has any boot on this host.
 func (a *assigner) boots(instance string) (there bool) {
 	var released int64
 	for b := range store.BootsByInstance.All(a.r, instance) {
@@ -83,15 +86,19 @@ func (a *assigner) boots(instance string) (there bool) {
 			released = max(released, b.Epoch)
 		}
 	}
+
 	for b := range store.BootsByInstance.All(a.r, instance) {
 		if b.Host != a.host {
 			continue
 		}
+
 		there = true
 		i := store.Instances.Get(a.r, instance)
+		// A boot that waits in a queue is not sent until its turn comes.
 		if b.Epoch <= released || i == nil || (b.Waits() && b.Epoch == i.Epoch && i.Effective() == model.WantRunning) {
 			continue
 		}
+
 		a.boot(b, i)
 		a.flowLogs(i)
 		a.mirrors(i)
@@ -105,8 +112,8 @@ func (a *assigner) boots(instance string) (there bool) {
 	return there
 }
 
-// shared builds an item that many hosts receive. It also returns the names of the other shared items that those hosts
-// need, and the VPCs whose interfaces must be merged into the item.
+// buildShared builds an item that many hosts receive. It also returns the names of the other shared items that those
+// hosts need, and the VPCs whose interfaces must be merged into the item.
 func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
@@ -127,6 +134,8 @@ func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) 
 	return a.members(), nil, nil
 }
 
+// addVolume adds a volume that this host must provide. incoming means that the volume belongs to a guest that is
+// migrating to this host.
 func (a *assigner) volume(v *model.Volume, incoming bool) {
 	if incoming {
 		v = v.OnBase()
@@ -139,43 +148,55 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 		Label: toLabel(v), Tpm: lifecycle.InheritedTPM(a.r, v), Pool: v.PreferredPool(), PoolMove: toPoolMove(v.PoolMove),
 		Renames: v.Renames, FileServer: a.fileServer(v),
 	}
+
 	if from := store.Hosts.Get(a.r, v.From); from != nil {
 		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves, Files: slices.Contains(from.Features, model.FeaturePeerStorage)}
 	}
 	if len(v.Ancestors) > 0 {
 		out.Replaces = v.Ancestors[0]
 	}
+
 	a.origin(v, out)
 	a.cd(v, out)
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
-// origin sets the snapshot from which a volume is created.
+// setOrigin describes in out the snapshot from which a volume is created, if there is one.
 func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 	if v.ImageDigest != "" || v.Source() == "" {
 		return
+
 	}
-	out.Snapshot, out.Loading = v.Source(), v.Loading // even without a key: an empty volume would be worse than none
+	// Name the snapshot even if its row and key are gone. The host would otherwise create an empty volume.
+	out.Snapshot, out.Loading = v.Source(), v.Loading
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
+
 	if s := store.Snapshots.Get(a.r, v.Source()); s != nil {
 		out.SnapshotKey = plainKey(s)
-		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume) // a deleted snapshot has no account
-		own = own && s.ID == v.SnapshotID                                       // the variables have migrated with the guest
-		out.SnapshotVariables = v.Attachment != "" && own && a.uefiRootOf(v)    // a root from a launch has no attachment
+
+		// A snapshot can contain UEFI variables, such as the boot order. They apply only to a root volume that was
+		// attached later (a root from a launch has no Attachment), and only if the snapshot is from the same account or
+		// from an ancestor of the volume (a deleted snapshot has no account). They do not apply if the snapshot is only
+		// the base of a migration, because the guest's variables have migrated with the guest.
+		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume)
+		own = own && s.ID == v.SnapshotID
+		out.SnapshotVariables = v.Attachment != "" && own && a.uefiRootOf(v)
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
 		out.SnapshotAt, out.SnapshotRepository = a.peerWith(v, s), replicaRepository(s)
 	}
 }
 
-// peerWith returns the host from which this host reads a volume's snapshot, or nil if it reads its own repository.
+// snapshotPeerForVolume returns the host from which this host reads a volume's snapshot. It returns nil if this host
+// reads its own snapshot repository, or no longer needs the snapshot.
 func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRepository {
-	if !v.Loading && v.Made { // a root volume reads its UEFI variables until its first guest runs
+	if !v.Loading && v.Made { // a root volume needs the snapshot's UEFI variables until its first guest runs
 		return nil
 	}
 	return a.servedFrom(s)
 }
 
-// servedFrom returns the host that serves a snapshot, or nil if this host has it.
+// snapshotPeer returns another host that can serve a snapshot to this host. It returns nil if this host can read the
+// snapshot directly, or if no host can serve it.
 func (a *assigner) servedFrom(s *model.Snapshot) *agentpb.PeerRepository {
 	if h := store.Hosts.Get(a.r, a.host); h == nil || h.MountsSnapshot(s) {
 		return nil
@@ -186,8 +207,8 @@ func (a *assigner) servedFrom(s *model.Snapshot) *agentpb.PeerRepository {
 	return nil
 }
 
-// elsewhere adds a volume that belongs to another host, but of which this host has a file. The file is either the
-// source of a copy, or must be deleted.
+// addForeignVolume adds a volume that belongs to another host, but still has a file on this host. This host must either
+// copy the file to that host, or delete the file.
 func (a *assigner) elsewhere(v *model.Volume) {
 	out := &agentpb.Volume{Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Exists: true, Encrypted: v.KMSKey != ""}
 	if v.From == a.host {
@@ -197,15 +218,15 @@ func (a *assigner) elsewhere(v *model.Volume) {
 		}
 	} else {
 		out.Deleted = true
-		if v.Restore == model.RestoreClearing || v.State == model.VolumeDeleting { // no host keeps this content
-			out.Label = toLabel(v) // without a label, a host leaves the image in Ceph alone
+		if v.Restore == model.RestoreClearing || v.State == model.VolumeDeleting { // the content is being discarded on all hosts
+			out.Label = toLabel(v) // a host deletes an image in shared Ceph storage only if it gets the label
 		}
 	}
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
-// want returns the action that the host must take for a boot. A boot of an older epoch is destroyed, and a boot that
-// has ended never runs again.
+// desiredBootState returns the state to which the host must bring a boot's guest. A boot that a newer boot has replaced
+// is destroyed, and a boot that has ended never runs again.
 func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 	if b.Incoming() {
 		return agentpb.Boot_WANT_RUNNING
@@ -213,6 +234,7 @@ func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 	if b.Epoch != i.Epoch {
 		return agentpb.Boot_WANT_DESTROYED
 	}
+
 	switch w := lifecycle.WantOf(r, i, b); {
 	case w == lifecycle.Destroy:
 		return agentpb.Boot_WANT_DESTROYED
@@ -222,11 +244,13 @@ func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 	return agentpb.Boot_WANT_RUNNING
 }
 
+// addBoot adds the item that describes a guest to its host: its size, hardware, disks, interfaces and metadata.
 func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 	key := "boot/" + i.ID
 	if other := a.items[key]; other != nil && other.GetBoot().Epoch > b.Epoch {
 		return // the agent ends the guests of older epochs before it starts the newer boot
 	}
+
 	out := &agentpb.Boot{
 		InstanceId: i.ID, Epoch: b.Epoch, Want: want(a.r, b, i), RebootCount: i.RebootCount,
 		Vcpus: int32(b.GuestVCPUs()), MemoryMib: int64(b.MemoryMiB), MaxInterfaces: int32(b.Network.Interfaces),
@@ -246,6 +270,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 			out.UefiData = image.UefiData
 		}
 	}
+
 	a.move(b, i, out)
 	out.Disks = a.disks(b, i)
 	out.Devices = toBootDevices(b.Devices)
@@ -262,11 +287,14 @@ func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk)
 	if len(volumes) == 0 {
 		return nil
 	}
+
 	moves := lifecycle.IncomingMigration(a.r, i.ID) != nil
 	for _, v := range volumes {
+		// Skip a disk that is still being attached during a migration, and a disk whose volume is not on this host yet.
 		if (moves && v.Arriving) || (v.Host != b.Host && !b.Incoming()) {
 			continue
 		}
+
 		d := &agentpb.Disk{VolumeId: v.ID, Device: v.Device, Attachment: v.Attachment, Hotplugged: v.Hotplugged}
 		if !moves {
 			d.Detach = detaches[v.Leaving]
@@ -276,6 +304,7 @@ func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk)
 	return out
 }
 
+// interfaces returns an instance's network interfaces, ordered by device index.
 func (a *assigner) interfaces(i *model.Instance) []*model.Interface {
 	var out []*model.Interface
 	for _, id := range i.Interfaces {
@@ -287,6 +316,7 @@ func (a *assigner) interfaces(i *model.Instance) []*model.Interface {
 	return out
 }
 
+// addrString formats an address. It returns "" for the zero Addr.
 func text(a netip.Addr) string {
 	if !a.IsValid() {
 		return ""

@@ -8,23 +8,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// sets is a cache that keeps the assignments of this server's hosts up to date with the state. It consists of cells,
-// such as the items that a host receives because of one instance, an interface as the rest of its VPC sees it, or a
-// group that many hosts receive. The store reports which rows a commit wrote, and each cell records which rows it read.
-// The cost of a commit therefore depends only on the cells that it affects, not on the size of the state.
+// assignmentCache keeps the assignments of this server's hosts up to date with the state. Like a spreadsheet, it
+// consists of cells. A cell is, for example, the items that a host receives because of one instance, or a security
+// group that many hosts receive.
+//
+// Each cell records which rows it read, and the store reports which rows a commit wrote. A commit therefore recomputes
+// only the cells that it affects, and its cost does not depend on the size of the state.
 type sets struct {
 	mu      sync.Mutex
-	feed    *store.Follower // nil if the sets are computed for one fixed view
-	view    store.View
-	readers map[store.Mark]readers
-	stale   []cell
-	hosts   map[string]*hostSet
-	shared  map[string]*shared
-	vpcs    map[string]*vpcSet
-	zones   map[string]*zoneSet
-	// unsettled contains the hosts whose set of shared items may have changed.
+	feed    *store.Follower        // delivers the commits; nil if the cache is computed for one fixed view
+	view    store.View             // the version of the state that the cells reflect
+	readers map[store.Mark]readers // the cells that have read each row or index key
+	stale   []cell                 // the cells that must be recomputed
+	hosts   map[string]*hostSet    // by host ID
+	shared  map[string]*shared     // by name; see sharedItemKey
+	vpcs    map[string]*vpcSet     // by VPC ID
+	zones   map[string]*zoneSet    // by the ID of the Route 53 hosted zone
+	// needsChanged contains the hosts whose list of required shared items may have changed.
 	unsettled map[*hostSet]struct{}
-	lost      bool // changes were missed, so all hosts must start over
+	lost      bool // changes were missed, so all hosts need a new complete update
 }
 
 func newSets(v store.View) *sets {
@@ -44,6 +46,7 @@ func FlatAssignments(v store.View, host string) map[string]*agentpb.Item {
 	return assignments(v, host, flat)
 }
 
+// computeAssignments computes a host's assignments from scratch, in a temporary cache.
 func assignments(v store.View, host string, as form) map[string]*agentpb.Item {
 	s := newSets(v)
 	out, _, _ := s.all(s.enter(host, as))
@@ -52,25 +55,28 @@ func assignments(v store.View, host string, as form) map[string]*agentpb.Item {
 
 // cell is a value that is computed from rows, and is recomputed when a row that it read is written.
 type cell interface {
+	// dependencies returns the record of what the cell has read.
 	seen() *notes
+	// recompute computes the cell's value from the cache's current view.
 	make(s *sets)
 }
 
-// notes records the rows and index keys that a cell has read.
+// readSet records the rows and index keys that a cell has read.
 type notes struct {
-	marks []store.Mark
-	stale bool
+	marks []store.Mark // sorted
+	stale bool         // the cell must be recomputed
 }
 
 func (n *notes) seen() *notes { return n }
 
-// readers are the cells that have read one row or index key. There are usually few, but all interfaces of a VPC read
-// the VPC's row.
+// cellSet contains the cells that have read one row or index key. There are usually few, so it starts as a slice. It
+// becomes a map for a row with many readers, such as a VPC's row, which all its interfaces read.
 type readers struct {
 	few  []cell
 	many map[cell]struct{}
 }
 
+// maxCellsInSlice is the size above which a cellSet becomes a map.
 const fewReaders = 16
 
 func (r readers) with(c cell) readers {
@@ -97,14 +103,16 @@ func (r readers) without(c cell) readers {
 	return r
 }
 
-// look runs fn on the latest state, and records what the cell reads. host is empty for a cell that belongs to no host.
+// trackReads runs fn on the cache's view of the state, and records the rows that fn reads as the dependencies of c.
+// host is empty for a cell that belongs to no host.
 func (s *sets) look(c cell, host string, fn func(a *assigner)) {
 	var read store.Notes
 	fn(&assigner{r: s.view.Noting(&read), host: host, items: map[string]*agentpb.Item{}, needs: map[string]bool{}})
 	s.relate(c, read.Marks())
 }
 
-// relate replaces the record of what a cell has read.
+// setDependencies replaces the record of what a cell has read, and marks the cell as up to date. now must be sorted.
+// With nil, no write affects the cell any more.
 func (s *sets) relate(c cell, now []store.Mark) {
 	n := c.seen()
 	before := n.marks
@@ -112,6 +120,7 @@ func (s *sets) relate(c cell, now []store.Mark) {
 	if slices.Equal(before, now) {
 		return
 	}
+
 	n.marks = slices.Clone(now)
 	for _, m := range before {
 		if _, still := slices.BinarySearch(now, m); still {
@@ -123,6 +132,7 @@ func (s *sets) relate(c cell, now []store.Mark) {
 			delete(s.readers, m)
 		}
 	}
+
 	for _, m := range now {
 		if _, had := slices.BinarySearch(before, m); !had {
 			s.readers[m] = s.readers[m].with(c)
@@ -130,7 +140,7 @@ func (s *sets) relate(c cell, now []store.Mark) {
 	}
 }
 
-// soil marks a cell as stale, so that it is recomputed.
+// markDirty queues a cell for recomputation.
 func (s *sets) soil(c cell) {
 	if n := c.seen(); !n.stale {
 		n.stale = true
@@ -138,27 +148,30 @@ func (s *sets) soil(c cell) {
 	}
 }
 
-// run follows the state until stop is closed.
+// run updates the cache after commits until stop is closed.
 func (s *sets) run(db store.DB, stop <-chan struct{}) {
 	for range store.Commits(db, stop) {
 		s.turn()
 	}
 }
 
-// turn advances to the latest state, and wakes the sessions of the affected hosts.
+// advance updates the cache to the latest state, and wakes the sessions of the affected hosts.
 func (s *sets) turn() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	schema := s.view.Schema()
 	wrote, known := s.feed.Next()
 	s.view, s.lost = s.feed.View(), s.lost || !known
 	all := s.lost || s.view.Schema() != schema
+
 	for _, x := range wrote {
 		if matters(x) {
 			s.touch(x)
 		}
 	}
 	s.renew()
+
 	if all {
 		for _, h := range s.hosts {
 			h.hint()
@@ -166,7 +179,7 @@ func (s *sets) turn() {
 	}
 }
 
-// touch marks all cells that a write may change.
+// invalidate marks as dirty all cells that a write may change. It creates the cells of new rows.
 func (s *sets) touch(x store.Write) {
 	for host, of := range sources(x) {
 		if h := s.hosts[host]; h != nil {
@@ -179,6 +192,7 @@ func (s *sets) touch(x store.Write) {
 		}
 	}
 	s.touchRecords(x)
+
 	for m := range x.Marks {
 		r := s.readers[m]
 		for _, c := range r.few {
@@ -190,18 +204,20 @@ func (s *sets) touch(x store.Write) {
 	}
 }
 
-// renew recomputes stale cells until none is left.
+// recomputeDirty recomputes dirty cells until none is left. It also updates the hosts' shared items, whenever those
+// cells need other shared items than before.
 func (s *sets) renew() {
 	for len(s.stale)+len(s.unsettled) > 0 {
 		if last := len(s.stale) - 1; last >= 0 {
 			c := s.stale[last]
 			s.stale[last] = nil
 			s.stale = s.stale[:last]
-			if c.seen().stale { // otherwise it was dropped or already recomputed
+			if c.seen().stale { // otherwise the cell was dropped or is already recomputed
 				c.make(s)
 			}
 			continue
 		}
+
 		for h := range s.unsettled {
 			delete(s.unsettled, h)
 			h.settle(s)
@@ -209,17 +225,20 @@ func (s *sets) renew() {
 	}
 }
 
-// following holds the sets of this server's hosts while at least one host is connected.
+// runningCache is an assignmentCache whose goroutines keep it up to date. It exists while at least one host is
+// connected.
 type following struct {
 	*sets
-	users int
+	users int // the sessions that use the cache
 	stop  chan struct{}
 }
 
-// follow returns the sets of this server's hosts. The caller must call done when it no longer uses them.
+// acquireCache returns the cache of this server's assignments, and starts a new cache if there is no valid one. The
+// caller must call done when it no longer uses the cache.
 func (s *Server) follow() (all *sets, done func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	f := s.follows
 	if f == nil || f.isLost() {
 		feed := s.DB.Follow()
@@ -231,6 +250,7 @@ func (s *Server) follow() (all *sets, done func()) {
 		go f.run(s.DB, f.stop)
 		go f.judge(s.Log, func() { s.differences.Add(1) }, f.stop)
 	}
+
 	f.users++
 	return f.sets, func() {
 		s.mu.Lock()

@@ -16,16 +16,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// balancer describes a node's load balancer. It returns nil if the row is not an active load balancer node.
+// balancer returns the configuration of a load balancer node, which is the proxy that a host runs for a load balancer
+// in one zone. It returns nil if the row is not an active load balancer node.
 func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balancer {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
 	if b == nil || !works(node) {
 		return nil
 	}
+
 	out := &agentpb.Balancer{Arn: b.ID, Attributes: b.AllAttributes(), DualStack: b.DualStack, Peers: map[string]string{}}
 	if lifecycle.MisreadsBalancer(a.r, store.Hosts.Get(a.r, a.host), b.ID) {
-		return out // without listeners, until the node has moved
+		return out // the host is too old for this configuration, so it gets no listeners
 	}
+
 	out.LogTokens = map[string]string{}
 	for name, g := range b.LogGrants {
 		out.LogTokens[name] = g.Token
@@ -39,6 +42,7 @@ func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balan
 			out.PrivateIp = text(node.PrivateIP)
 		}
 	}
+
 	for _, n := range lifecycle.Nodes(a.r, b.ID) {
 		if h := store.Hosts.Get(a.r, n.Host); h != nil && h.ID != a.host && h.Underlay.IsValid() {
 			out.Peers[h.ID] = netip.AddrPortFrom(h.Underlay, uint16(cmp.Or(h.TunnelPort, vxlanPort))).String()
@@ -47,6 +51,7 @@ func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balan
 	return out
 }
 
+// vxlanPort is the standard UDP port of VXLAN, the protocol of the tunnels between hosts.
 const vxlanPort = 4789
 
 func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
@@ -58,18 +63,23 @@ func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
 	if p := balancing.TLSPolicies[l.Policy]; p != nil {
 		out.TlsVersions, out.Ciphers = p.Protocols, p.Ciphers
 	}
+
 	for _, id := range l.Certificates {
+		// Skip a certificate whose private key this server cannot decrypt.
 		if c := store.Certificates.Get(a.r, id); c != nil && !store.Closed(c.Key) {
 			out.Certificates = append(out.Certificates, []byte(c.Leaf+c.Chain+c.Key))
 		}
 	}
+
 	for _, rule := range slices.SortedFunc(store.ListenerRulesByListener.All(a.r, l.ID), func(x, y *model.ListenerRule) int { return x.Priority - y.Priority }) {
 		out.Routes = append(out.Routes, toRoute(rule))
 	}
+	// The listener's default actions come last.
 	out.Routes = append(out.Routes, toRoute(&model.ListenerRule{Actions: l.Actions}))
 	return out
 }
 
+// toRoute converts a listener rule to the form that hosts use.
 func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 	out := new(agentpb.Balancer_Route)
 	for _, t := range rule.Transforms {
@@ -80,6 +90,7 @@ func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 			out.UrlRewrite = rewrite
 		}
 	}
+
 	for _, c := range rule.Conditions {
 		x := &agentpb.Balancer_Condition{Field: c.Field, Header: c.Header, Values: slices.Clone(c.Values), Regexes: c.Regexes}
 		for _, q := range c.Query {
@@ -87,6 +98,7 @@ func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 		}
 		out.Conditions = append(out.Conditions, x)
 	}
+
 	for _, a := range rule.Actions {
 		for _, g := range a.Groups {
 			out.Forward = append(out.Forward, &agentpb.Balancer_Share{Group: g.Group, Weight: int32(g.Weight)})
@@ -99,16 +111,18 @@ func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 	return out
 }
 
+// targetGroup describes a target group to the node of load balancer b in a zone.
 func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone string) *agentpb.Balancer_TargetGroup {
 	out := &agentpb.Balancer_TargetGroup{Arn: g.ID, Protocol: g.Protocol, Version: g.Version, Attributes: g.AllAttributes()}
 	out.KeepsClient = g.ClientAddress == model.ClientAddressKept
 	if c := g.Check; !c.Off {
-		port, _ := strconv.Atoi(c.Port) // traffic-port is zero
+		port, _ := strconv.Atoi(c.Port) // the value "traffic-port" becomes 0
 		out.Check = &agentpb.Balancer_Check{
 			Protocol: c.Protocol, Port: int32(port), Path: c.Path, Matcher: c.Matcher,
 			IntervalMs: int64(c.Interval) * 1000, TimeoutMs: int64(c.Timeout) * 1000, Healthy: int32(c.Healthy), Unhealthy: int32(c.Unhealthy),
 		}
 	}
+
 	everywhere := balancing.CrossZone(b, g)
 	for t := range store.TargetsByGroup.All(a.r, g.ID) {
 		if address, in := balancing.AddressOf(a.r, g, t); address != "" {
@@ -130,7 +144,8 @@ func nodeReport(n *agentpb.NodeStatus) balancing.NodeReport {
 	return out
 }
 
-// balancerMetrics returns the namespace and dimensions of a load balancer's traffic, or of a target group's part of it.
+// balancerMetrics returns the CloudWatch namespace and dimensions for a load balancer's traffic. If group is not empty,
+// they are for the traffic to that target group.
 func balancerMetrics(balancer, group string) []model.Metric {
 	namespace, b, g := "AWS/ApplicationELB", balancing.Dimension(balancer), balancing.Dimension(group)
 	if strings.HasPrefix(b, "net/") {

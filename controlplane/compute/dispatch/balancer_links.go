@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// forwarders returns the load balancer nodes of a VPC that send with their clients' addresses. Every host of the VPC gets
-// them, so a target can migrate to any host.
+// forwarders returns the load balancer nodes of a VPC that forward packets with the client's source address. Every host
+// of the VPC receives this list, so a target can migrate to any host.
 func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
 	for b := range store.LoadBalancersByVPC.All(a.r, vpc) {
 		if !balancing.Forwards(a.r, b) {
@@ -26,7 +26,8 @@ func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
 	return out
 }
 
-// serviceLink describes the link of a PrivateLink endpoint's node. It is empty unless the endpoint is accepted.
+// serviceLink describes the connection from a PrivateLink endpoint's node to the service's load balancer. It is empty
+// unless the service's owner has accepted the endpoint.
 func (a *assigner) serviceLink(n *model.NetworkNode) *agentpb.ServiceLink {
 	e, node := store.VPCEndpoints.Get(a.r, n.Endpoint), lifecycle.ServiceNode(a.r, n)
 	b := store.LoadBalancers.Get(a.r, n.ServiceBalancer)

@@ -9,19 +9,23 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// affinityPercent is the share of DNS queries that stay in their zone, by the value of dns_record.client_routing_policy.
+// affinityPercent is the percentage of DNS queries that are answered with a node in the client's availability zone, for
+// each value of the attribute dns_record.client_routing_policy.
 var affinityPercent = map[string]int32{"availability_zone_affinity": 100, "partial_availability_zone_affinity": 85}
 
-// balancerNames returns the load balancer's name for the interface of a node, unless DNS failover has removed the node.
+// balancerNames returns the DNS entry that maps a load balancer's name to the interface of one of its nodes. It returns
+// nil if DNS failover has removed the node.
 func (a *assigner) balancerNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
 	if b == nil || !slices.ContainsFunc(balancing.NodesInDNS(a.r, b), func(o *model.NetworkNode) bool { return o.ID == node.ID }) {
 		return nil
 	}
+
 	name := &agentpb.Name{Ip: n.PrivateIP.String(), PublicName: b.DNSName()}
 	if len(n.IPv6) > 0 {
 		name.Ipv6Resource, name.Ipv6 = name.PublicName, []string{n.IPv6[0].IP.String()}
 	}
+
 	if name.AffinityPercent = affinityPercent[b.Settings["dns_record.client_routing_policy"]]; name.AffinityPercent > 0 {
 		for s := range store.SubnetsByVPC.All(a.r, b.VPC) {
 			if s.Zone == n.Zone {

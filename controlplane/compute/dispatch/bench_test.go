@@ -14,9 +14,9 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// BenchmarkCommit is the processor time that a change takes of the leader: the update of the store,
-// and finding and making what its hosts are sent for it. There is an instance a host, and ten to
-// a VPC: more hosts are more that it does not concern. docs/development/benchmarks.md has the figures.
+// BenchmarkCommit measures the leader's CPU time for one change: updating the store, and computing the updates for the
+// affected hosts. Each host has one instance, and each VPC has ten, so additional hosts are hosts that the change does
+// not affect. internal/test/bench/DESIGN.md has the figures.
 func BenchmarkCommit(b *testing.B) {
 	for _, hosts := range []int{10, 1000, 10_000} {
 		f := newBenchFleet(b, hosts)

@@ -16,7 +16,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Buckets reads and writes S3 objects for resources that have a grant. It checks the grant, and the Server checks the host.
+// Buckets reads and writes S3 objects on behalf of flow logs, load balancers, imports and exports. Each such resource
+// has a grant, which records its permission to use a bucket. Buckets checks the grant, and the Server checks the
+// calling host.
 type Buckets interface {
 	PutFlowLog(ctx context.Context, f *model.FlowLog, batch *agentpb.LogBatch) error
 	PutBalancerLog(ctx context.Context, b *model.LoadBalancer, name string, batch *agentpb.LogBatch) error
@@ -26,8 +28,8 @@ type Buckets interface {
 
 var errNotYourTask = status.Error(codes.PermissionDenied, "the task is not assigned to this host")
 
-// admitToBuckets authorizes a host to use the buckets. It also confirms that the state is current, because an old state
-// could lack a log, or a new denial in a policy.
+// authorizeBucketAccess checks that a host may use the buckets. It also confirms that this server is still the leader,
+// because an outdated state could lack a new log, or a new denial in a bucket policy.
 func (s *Server) admitToBuckets(ctx context.Context, host string) error {
 	if err := s.prove(ctx, host); err != nil {
 		return err
@@ -46,7 +48,8 @@ func (s *Server) admitToBuckets(ctx context.Context, host string) error {
 	return nil
 }
 
-// bucketStatus returns Unavailable if the host should try again, and FailedPrecondition with a message for the user otherwise.
+// bucketStatus converts an error to a gRPC status. The code is Unavailable if the host should try again, and otherwise
+// FailedPrecondition with a message for the user.
 func bucketStatus(err error) error {
 	if _, isStatus := status.FromError(err); isStatus {
 		return err
@@ -57,8 +60,9 @@ func bucketStatus(err error) error {
 	return status.Error(codes.Unavailable, err.Error())
 }
 
-// PutLog implements agentpb.ControlServer. A host's last lines arrive after its guest or node has left, so the host
-// proves its permission with the token from its assignment.
+// PutLog implements agentpb.ControlServer. It stores lines of a flow log or a load balancer's log in a bucket. The last
+// lines can arrive after the guest or the load balancer has left the host, so the host proves its permission with the
+// token from its assignment.
 func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Stored, error) {
 	if err := s.admitToBuckets(ctx, in.HostId); err != nil {
 		return nil, err
@@ -66,6 +70,7 @@ func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Sto
 	if len(in.Lines) > agentpb.MaxLogBatch {
 		return nil, status.Error(codes.InvalidArgument, "the batch is too large")
 	}
+
 	matches := func(g model.BucketGrant) bool {
 		return g.Is() && subtle.ConstantTimeCompare([]byte(g.Token), []byte(in.Token)) == 1
 	}
@@ -80,18 +85,21 @@ func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Sto
 			}
 		}
 	}
+
 	return nil, status.Error(codes.NotFound, "no log has this token")
 }
 
-// ReadObject implements agentpb.ControlServer.
+// ReadObject implements agentpb.ControlServer. It sends a disk image from a bucket to the host that imports it.
 func (s *Server) ReadObject(in *agentpb.ObjectData, stream agentpb.Control_ReadObjectServer) error {
 	if err := s.admitToBuckets(stream.Context(), in.HostId); err != nil {
 		return err
 	}
+
 	snapshot := store.Snapshots.Get(s.DB.Stale(), in.Task)
 	if snapshot == nil || snapshot.Host != in.HostId || snapshot.State != model.SnapshotPending || !snapshot.Import.Grant.Is() {
 		return errNotYourTask
 	}
+
 	file, size, err := s.Buckets.ReadImport(stream.Context(), snapshot)
 	if err != nil {
 		return bucketStatus(err)
@@ -100,7 +108,7 @@ func (s *Server) ReadObject(in *agentpb.ObjectData, stream agentpb.Control_ReadO
 	return bucketStatus(agentpb.SendObject(stream.Send, &agentpb.ObjectData{Size: size}, file))
 }
 
-// WriteObject implements agentpb.ControlServer.
+// WriteObject implements agentpb.ControlServer. It stores in a bucket the disk image that a host exports.
 func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 	first, err := stream.Recv()
 	if err != nil {
@@ -109,6 +117,7 @@ func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 	if err := s.admitToBuckets(stream.Context(), first.HostId); err != nil {
 		return err
 	}
+
 	t := s.exportOf(first)
 	if t == nil {
 		return errNotYourTask
@@ -116,9 +125,10 @@ func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 	if first.Size < 0 {
 		return status.Error(codes.InvalidArgument, "the size is negative")
 	}
+
 	file := &agentpb.ObjectReader{Missing: first.Size, Recv: func() (*agentpb.ObjectData, error) {
 		next, err := stream.Recv()
-		if s.exportOf(first) == nil { // a canceled task leaves no object
+		if s.exportOf(first) == nil { // fail the upload if the task was canceled, so that no object remains
 			return nil, errNotYourTask
 		}
 		return next, err
@@ -129,6 +139,7 @@ func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 	return stream.SendAndClose(&agentpb.Stored{})
 }
 
+// exportTask returns the export task that a message names, or nil unless that task is active on the sending host.
 func (s *Server) exportOf(in *agentpb.ObjectData) *model.ImageTask {
 	if t := store.ImageTasks.Get(s.DB.Stale(), in.Task); t != nil && t.Exports() && t.Host == in.HostId && t.Grant.Is() {
 		return t

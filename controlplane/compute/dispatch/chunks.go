@@ -6,8 +6,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxPart is the size above which an update is sent in parts. Both ends refuse a message above maxMessage, and the
-// assignments of a host with many guests can exceed that limit.
+// maxPartBytes is the size above which an update is sent in parts. The server and the agent refuse a message above
+// maxMessageBytes, and the assignments of a host with many guests can exceed that limit.
 const maxPart = 2 << 20
 
 // sendUpdate sends an update. It splits a large update into parts if the host accepts parts.
@@ -15,9 +15,11 @@ func sendUpdate(stream agentpb.Control_SessionServer, u *agentpb.Update, parts b
 	if !parts {
 		return stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Update{Update: u}})
 	}
+
 	put, del := u.Put, u.Del
 	u.Put, u.Del = nil, nil // the remaining fields are sent with each part
 	defer func(all []*agentpb.Item) { u.Put, u.Del = all, del }(put)
+
 	for more := true; more; {
 		part := proto.CloneOf(u)
 		n, size := 0, 0
@@ -25,6 +27,7 @@ func sendUpdate(stream agentpb.Control_SessionServer, u *agentpb.Update, parts b
 			size += proto.Size(put[n])
 			n++
 		}
+
 		part.Put, put = put[:n], put[n:]
 		if more = len(put) > 0; !more {
 			part.Del = del

@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// clientVPN describes the server of a target network, and marks the flow logs of its interface as needed. It returns
-// nil for other rows of lifecycle.BoxTables, for a target network that is being removed, and for a suspended account.
+// clientVPN returns the configuration of the VPN server that a host runs for a Client VPN target network (an associated
+// subnet). It also marks the flow logs of the server's interface as needed. It returns nil for other kinds of nodes,
+// for a target network that is being removed, and for a suspended account.
 func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agentpb.ClientVPN {
 	if node.ClientVPN == "" || !works(node) {
 		return nil
@@ -19,6 +20,7 @@ func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agent
 	if e == nil || store.Accounts.Get(a.r, e.Account).Locked() {
 		return nil
 	}
+
 	a.flowLogsOf(n)
 	out := &agentpb.ClientVPN{
 		Id: e.ID, Address: e.Address.String(), Protocol: e.Protocol, Port: int32(e.Port), Clients: e.Clients.String(),
@@ -29,13 +31,15 @@ func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agent
 		SessionSeconds:    int32(e.SessionHours * 3600), DisconnectOnTimeout: e.DisconnectOnTimeout,
 		LogConnections: e.LogGroup != "", Account: e.Account, Region: e.Region, ZoneId: model.ZoneID(n.Zone),
 	}
+
+	// Leave out a certificate whose private key this server cannot decrypt.
 	if c := store.Certificates.Get(a.r, e.ServerCertificate); c != nil && !store.Closed(c.Key) {
 		out.Certificate, out.Key = []byte(c.Leaf+c.Chain), []byte(c.Key)
 	}
 	return out
 }
 
-// vpnNodeOf returns the target network whose connection log or flow log lines a measurement contains, or nil.
+// vpnNodeOf returns the Client VPN target network to which a measurement's log lines belong, or nil.
 func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NetworkNode {
 	if m.FlowLog != "" {
 		return store.ClientVPNNodesByInterface.First(r, m.Of)
@@ -43,14 +47,16 @@ func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NetworkNode {
 	return store.ClientVPNNodes.Get(r, m.Of)
 }
 
-// keepVPNLines writes a target network's lines, if the state has its server on the host. A flow log's lines come with
-// their group and stream.
+// writeVPNLogLines writes the log lines of a Client VPN server, if the state confirms that the server runs on the
+// sending host. group and stream are the destination of flow log lines. Connection log lines go to the endpoint's log
+// group.
 func (s *Server) keepVPNLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement, group, stream string) error {
 	node := vpnNodeOf(v, m)
 	e := store.ClientVPNEndpoints.Get(v, node.ClientVPN)
 	if e == nil || node.Host != host || s.Lines == nil {
 		return nil
 	}
+
 	if m.FlowLog == "" {
 		group, stream = e.LogGroup, e.LogStream
 	}

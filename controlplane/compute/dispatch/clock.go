@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/clock"
 )
 
-// hearClock passes a host's wall clock to the cloud's clock. An agent of an earlier release reports none, and an agent
-// without a certificate runs on this machine.
+// observeHostClock passes a host's wall clock time to the cluster's clock, which compares the machines' times. It
+// ignores an old agent, which reports no time, and an agent without a certificate, which runs on this machine.
 func (s *Server) hearClock(ctx context.Context, name string, unixNano int64) {
 	remote := true
 	if s.HostOf != nil {
@@ -20,7 +20,8 @@ func (s *Server) hearClock(ctx context.Context, name string, unixNano int64) {
 	}
 }
 
-// noteClock records how far the host's wall clock is ahead of the cloud's time.
+// recordClockOffset records how far the host's wall clock is ahead of now, the cluster's time. A small offset counts as
+// zero.
 func (s *session) noteClock(unixNano int64, now time.Time) {
 	ahead := time.Unix(0, unixNano).Sub(now)
 	if unixNano == 0 || ahead.Abs() <= clock.Tolerance {
@@ -29,7 +30,7 @@ func (s *session) noteClock(unixNano int64, now time.Time) {
 	s.ahead.Store(int64(ahead))
 }
 
-// cloudTime converts a time from the host's wall clock. The zero time stays zero.
+// toClusterTime converts a time from the host's wall clock to the cluster's clock. The zero time stays zero.
 func (s *session) cloudTime(t time.Time) time.Time {
 	if t.IsZero() {
 		return t

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Programs returns the versions of the connected agents, by host.
+// AgentVersions returns the versions of the connected agents, by host ID.
 func (s *Server) Programs() map[string]string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -35,7 +35,8 @@ func (s *Server) Connected(host string) bool {
 	return s.sessions[host] != nil
 }
 
-// Command sends a host a request that is not part of the state, and waits for the reply.
+// Command sends a one-time request to a host, and waits for the reply. Unlike an assignment, a command is not stored in
+// the state, so it fails with ErrNoHost if the host is not connected.
 func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error) {
 	s.mu.Lock()
 	ses := s.sessions[host]
@@ -43,6 +44,7 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 	if ses == nil {
 		return nil, fmt.Errorf("%s: %w", host, ErrNoHost)
 	}
+
 	reply := make(chan *agentpb.Reply, 1)
 	ses.mu.Lock()
 	ses.last++
@@ -54,6 +56,7 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 		delete(ses.waiting, c.Id)
 		ses.mu.Unlock()
 	}()
+
 	select {
 	case ses.out <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Command{Command: c}}:
 	case <-ses.gone:
@@ -61,6 +64,7 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	select {
 	case r := <-reply:
 		if r.Error != "" {
@@ -74,6 +78,7 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 	}
 }
 
+// deliverReply passes a host's reply to the call of Command that waits for it.
 func (s *session) answer(r *agentpb.Reply) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -93,7 +98,7 @@ func (s *Server) Console(ctx context.Context, host, instance string, latest bool
 	return r.Data, time.Unix(0, r.AtUnixNano).UTC(), nil
 }
 
-// Variables returns the UEFI variables of an instance's guest, in EC2's format.
+// UEFIVariables returns the UEFI variables of an instance's guest, in EC2's format.
 func (s *Server) Variables(ctx context.Context, host, instance string) ([]byte, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_ReadVariables{ReadVariables: &agentpb.ReadVariables{InstanceId: instance}}})
 	if err != nil {
@@ -108,8 +113,8 @@ func (s *Server) Screenshot(ctx context.Context, host, instance string) ([]byte,
 	return r.GetData(), err
 }
 
-// Explain returns a host's details about an instance as JSON: the domain XML, links and rules, and the commands that
-// show them.
+// Explain returns a host's details about an instance as JSON: libvirt's XML definition of the guest, its network
+// devices and firewall rules, and the commands that show them.
 func (s *Server) Explain(ctx context.Context, host, instance string) ([]byte, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Explain{Explain: &agentpb.ExplainBoot{InstanceId: instance}}})
 	if err != nil {
@@ -131,13 +136,14 @@ func (s *Server) Probe(ctx context.Context, host string, p *agentpb.Probe) (*age
 	return out, nil
 }
 
-// BeginWatch has a host start watching for a probe. After it returns, that host cannot miss any packet of the probe.
+// BeginWatch has a host start watching for the test packet that Probe will send. After BeginWatch returns, the host
+// cannot miss that packet.
 func (s *Server) BeginWatch(ctx context.Context, host string, w *agentpb.Watch) error {
 	_, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Watch{Watch: w}})
 	return err
 }
 
-// EndWatch ends a watch, and returns what happened to the probe on that host.
+// EndWatch ends the watch that BeginWatch started, and returns what happened to the test packet on that host.
 func (s *Server) EndWatch(ctx context.Context, host string, w *agentpb.EndWatch) (*agentpb.WatchResult, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_EndWatch{EndWatch: w}})
 	if err != nil {
@@ -154,40 +160,42 @@ func (s *Server) EndWatch(ctx context.Context, host string, w *agentpb.EndWatch)
 // and Write sends data to the guest.
 type Tunnel struct {
 	stream agentpb.Control_TunnelServer
-	rest   []byte
+	rest   []byte // received data that Read has not returned yet
 	done   chan struct{}
 	once   sync.Once
 }
 
-// OpenConsole asks the host to dial back with the guest's serial port.
+// OpenConsole returns a connection to a guest's serial port.
 func (s *Server) OpenConsole(ctx context.Context, host, instance string) (io.ReadWriteCloser, error) {
 	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenConsole{OpenConsole: &agentpb.OpenConsole{InstanceId: instance, Tunnel: tunnel}}}
 	})
 }
 
-// OpenScreen asks the host to dial back with the guest's screen.
+// OpenScreen returns a connection to a guest's screen.
 func (s *Server) OpenScreen(ctx context.Context, host, instance string) (io.ReadWriteCloser, error) {
 	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenScreen{OpenScreen: &agentpb.OpenScreen{InstanceId: instance, Tunnel: tunnel}}}
 	})
 }
 
-// OpenTunnel asks the host of an instance connect endpoint to connect to an address of its VPC, and to dial back.
+// OpenTunnel returns a connection to an address in a VPC. The host connects from eni, the interface of an EC2 Instance
+// Connect Endpoint.
 func (s *Server) OpenTunnel(ctx context.Context, host, eni string, to netip.AddrPort) (io.ReadWriteCloser, error) {
 	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenTunnel{OpenTunnel: &agentpb.OpenTunnel{Tunnel: tunnel, InterfaceId: eni, Address: to.Addr().String(), Port: int32(to.Port())}}}
 	})
 }
 
-// OpenGuestStream asks the host to start a script in a guest, and to dial back with the script's descriptor 3.
+// OpenGuestStream starts a script in a guest, and returns a connection to the script's file descriptor 3.
 func (s *Server) OpenGuestStream(ctx context.Context, host string, script *agentpb.GuestExec) (io.ReadWriteCloser, error) {
 	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenGuestStream{OpenGuestStream: &agentpb.OpenGuestStream{Exec: script, Tunnel: tunnel}}}
 	})
 }
 
-// open sends the command that ask builds for a new tunnel name, and waits for the host to dial back with that name.
+// requestTunnel asks a host to open a tunnel to this server, and waits for it. The host makes the connection, so it
+// needs no open port. newCommand builds the request, given the random name that identifies the tunnel.
 func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) *agentpb.Command) (io.ReadWriteCloser, error) {
 	name, ch := rand.Text(), make(chan *Tunnel, 1)
 	s.mu.Lock()
@@ -202,6 +210,7 @@ func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) 
 		delete(s.tunnels, name)
 		s.mu.Unlock()
 	}()
+
 	if _, err := s.Command(ctx, host, ask(name)); err != nil {
 		return nil, err
 	}
@@ -213,19 +222,22 @@ func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) 
 	}
 }
 
-// Tunnel implements agentpb.ControlServer.
+// Tunnel implements agentpb.ControlServer. It accepts a tunnel that this server has requested from a host, and blocks
+// until the tunnel is closed.
 func (s *Server) Tunnel(stream agentpb.Control_TunnelServer) error {
 	first, err := stream.Recv()
 	if err != nil {
 		return err
 	}
+
 	s.mu.Lock()
-	ch := s.tunnels[first.Tunnel] // the name is unguessable, and only one host was told it
+	ch := s.tunnels[first.Tunnel] // the random name is the credential: only one host knows it
 	delete(s.tunnels, first.Tunnel)
 	s.mu.Unlock()
 	if ch == nil {
 		return status.Error(codes.NotFound, "this tunnel was not requested")
 	}
+
 	t := &Tunnel{stream: stream, done: make(chan struct{})}
 	ch <- t
 	select {
@@ -250,6 +262,7 @@ func (t *Tunnel) Read(p []byte) (int, error) {
 		}
 		t.rest = c.Data
 	}
+
 	n := copy(p, t.rest)
 	t.rest = t.rest[n:]
 	return n, nil

@@ -13,11 +13,11 @@ import (
 // rarely enough to add no noticeable load.
 const (
 	judgeEach  = time.Hour // how often each host is checked, if the checks are fast
-	judgeShare = 200       // the checks use at most 1/judgeShare of the time
+	judgeShare = 200       // the checks use at most 1/checkTimeDivisor of the time
 )
 
-// judge compares the hosts' sets with full computations until stop is closed. A difference is a bug. It is counted and
-// logged, and all hosts start over.
+// checkConsistency compares the hosts' cached assignments with full computations until stop is closed. A difference is
+// a bug. It is logged, found is called, and all hosts must reconnect for a complete update.
 func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
 	last, pause := "", time.Minute
 	for {
@@ -26,11 +26,13 @@ func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
 			return
 		case <-time.After(pause):
 		}
+
 		h, all := s.after(last)
 		if h == nil {
 			continue
 		}
 		last = h.id
+
 		began := time.Now()
 		if differs := s.compare(h); len(differs) > 0 {
 			found()
@@ -38,11 +40,12 @@ func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
 				"host_id", h.id, "differs", differs[:min(len(differs), 10)], "of", len(differs))
 			s.lose()
 		}
+
 		pause = max(judgeEach/time.Duration(all), judgeShare*time.Since(began))
 	}
 }
 
-// after returns the host to check after the host last, and the number of hosts.
+// nextHostToCheck returns the host that follows the ID last in a round-robin order, and the number of hosts.
 func (s *sets) after(last string) (*hostSet, int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -50,6 +53,7 @@ func (s *sets) after(last string) (*hostSet, int) {
 	if len(ids) == 0 {
 		return nil, 0
 	}
+
 	i, has := slices.BinarySearch(ids, last)
 	if has {
 		i++
@@ -57,12 +61,13 @@ func (s *sets) after(last string) (*hostSet, int) {
 	return s.hosts[ids[i%len(ids)]], len(ids)
 }
 
-// compare returns the keys whose cached items for a host differ from a full computation.
+// differingKeys returns the keys whose cached items for a host differ from a full computation.
 func (s *sets) compare(h *hostSet) (differs []string) {
 	have, view, here := s.all(h)
 	if !here {
 		return nil
 	}
+
 	want := assignments(view, h.id, h.form)
 	for key, item := range want {
 		if !proto.Equal(have[key], item) {
@@ -74,11 +79,12 @@ func (s *sets) compare(h *hostSet) (differs []string) {
 			differs = append(differs, key)
 		}
 	}
+
 	slices.Sort(differs)
 	return differs
 }
 
-// lose makes all hosts start over with a complete update.
+// invalidateAll marks the cache as invalid, so that all hosts reconnect and receive a complete update.
 func (s *sets) lose() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

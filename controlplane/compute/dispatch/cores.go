@@ -10,10 +10,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// minHugePageKiB leaves out the 64 KiB pages of arm64, which gain little.
+// minHugePageKiB is the smallest size of huge pages that is used for guests. It excludes the 64 KiB pages of arm64,
+// which improve performance only slightly.
 const minHugePageKiB = 2048
 
-// topologyOf reads the NUMA nodes of a Hello. A host whose nodes make no sense gets no dedicated guests.
+// topologyOf returns the NUMA nodes that a host reports. A NUMA node is a group of CPU cores with its local memory. If
+// the report is invalid, topologyOf returns only a problem, so the host gets no guests with dedicated cores.
 func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
 	var seen cpuset.Set
 	for at, n := range h.Nodes {
@@ -21,6 +23,7 @@ func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
 		if err != nil || n.Id < 0 || (at > 0 && n.Id <= h.Nodes[at-1].Id) {
 			return nil, fmt.Sprintf("the host reported an invalid NUMA node %d", n.Id)
 		}
+
 		node := model.NUMANode{ID: int(n.Id), CPUs: cpus.String()}
 		for _, list := range n.Cores {
 			core, err := cpuset.Parse(list)
@@ -29,16 +32,19 @@ func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
 			}
 			node.Cores, seen = append(node.Cores, core.String()), seen.Union(core)
 		}
+
 		for _, p := range n.HugePages {
 			if p.SizeKib >= minHugePageKiB && p.Count > 0 {
 				node.HugePages = append(node.HugePages, model.HugePages{SizeKiB: int(p.SizeKib), Count: int(p.Count)})
 			}
 		}
+
 		nodes = append(nodes, node)
 	}
 	return nodes, strings.ToValidUTF8(h.CoresProblem[:min(len(h.CoresProblem), 1024)], "")
 }
 
+// toPinning converts the mapping of a guest's vCPUs to host CPUs. It returns nil for a guest without dedicated cores.
 func toPinning(p model.Pinning) *agentpb.Pinning {
 	if !p.IsSet() {
 		return nil
@@ -59,7 +65,7 @@ func convertCPUs[To, From int | int32](cpus []From) (out []To) {
 	return out
 }
 
-// cpuClassOf returns the class of an adopted guest.
+// cpuClassOf derives from a guest's assignment whether its CPUs are dedicated, burstable or shared.
 func cpuClassOf(b *agentpb.Boot) model.CPUClass {
 	switch {
 	case b.Pinning != nil:

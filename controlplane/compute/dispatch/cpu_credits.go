@@ -6,7 +6,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// cpuCredits returns the terms on which a guest earns and spends credits, or nil if its type is not burstable.
+// cpuCredits returns the rates and the mode in which a guest earns and spends CPU credits, or nil if its instance type
+// is not burstable.
 func (a *assigner) cpuCredits(b *model.Boot, i *model.Instance) *agentpb.CPUCredits {
 	if i.CreditSpec == "" {
 		return nil

@@ -26,12 +26,14 @@ func fromProcessor(p *agentpb.Processor) model.Processor {
 	}
 }
 
+// cpuNamePattern matches a valid name of a CPU vendor, model or feature.
 var cpuName = lazy.Regexp(`^[A-Za-z0-9_.-]{1,64}$`)
 
-// maxCPUNames is far more than the models or features that libvirt knows.
+// maxCPUNames limits a host's list of CPU models or features. libvirt knows far fewer.
 const maxCPUNames = 1024
 
-// cpuNames drops the names that libvirt cannot have sent, because they reach other hosts and the operator's terminal.
+// sanitizeCPUNames drops malformed names from a host's report, because the names are passed on to other hosts and shown
+// in the operator's terminal.
 func cpuNames(names ...string) model.Words {
 	names = slices.Clone(names[:min(len(names), maxCPUNames)])
 	return model.WordsOf(slices.DeleteFunc(names, func(name string) bool { return !cpuName.MatchString(name) }))

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Meter implements agentpb.ControlServer.
+// Meter implements agentpb.ControlServer. It records for billing how many bytes each VPC has transferred on a host.
 func (s *Server) Meter(ctx context.Context, in *agentpb.MeterReport) (*agentpb.MeasureReply, error) {
 	if err := s.prove(ctx, in.GetHostId()); err != nil {
 		return nil, err
@@ -19,6 +19,7 @@ func (s *Server) Meter(ctx context.Context, in *agentpb.MeterReport) (*agentpb.M
 	if s.ChargeTransfer == nil {
 		return nil, status.Error(codes.Unimplemented, "this server has no ledger")
 	}
+
 	readings := make([]model.MeterReading, len(in.Readings))
 	for n, r := range in.Readings {
 		readings[n] = model.MeterReading{VPC: r.VpcId, Generation: r.Generation, Bytes: r.Bytes}

@@ -29,8 +29,8 @@ func plainKey(s *model.Snapshot) []byte {
 	return s.Key
 }
 
-// Key implements agentpb.ControlServer. A host gets only the keys of the volumes and snapshots that it uses according
-// to the state, not according to its own claim, and only while the KMS key is usable.
+// Key implements agentpb.ControlServer. It returns the key that decrypts a volume or a snapshot. A host gets a key only
+// if the state shows that the host uses that volume or snapshot, and only while the KMS key is usable.
 func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.DataKey, error) {
 	if err := s.prove(ctx, in.HostId); err != nil {
 		return nil, err
@@ -38,11 +38,13 @@ func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.Data
 	if s.Keys == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not provide data keys")
 	}
+
 	if s.Confirm != nil {
-		if err := s.Confirm(ctx); err != nil { // a deposed leader may not know that a key was disabled
+		if err := s.Confirm(ctx); err != nil { // a former leader may not know that the KMS key was disabled
 			return nil, status.Error(codes.Unavailable, err.Error())
 		}
 	}
+
 	key, err := dataKey(s.DB.Stale(), s.Keys, in.HostId, in.Id)
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
 		return nil, status.Error(codes.FailedPrecondition, e.Message)
@@ -58,10 +60,12 @@ func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.Data
 
 var errNoKeyForYou = status.Error(codes.PermissionDenied, "this host is not authorized to use the requested data key")
 
+// dataKey returns the passphrase of a volume or the key of a snapshot, if the host is authorized to have it.
 func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) {
 	if removed(r, host) {
 		return nil, errNoKeyForYou
 	}
+
 	if ids.Valid(ids.Volume, id) {
 		v := store.Volumes.Get(r, id)
 		if v == nil {
@@ -70,6 +74,7 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 		if v == nil || v.KMSKey == "" || (!slices.Contains(v.Hosts(), host) && !comes(r, v, host)) {
 			return nil, errNoKeyForYou
 		}
+
 		key, err := envelope.DataKey(r, keys, v.DataKey)
 		if err != nil {
 			return nil, err
@@ -77,10 +82,12 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 		phrase, err := envelope.Passphrase(key, v.PassphraseID())
 		return []byte(phrase), err
 	}
+
 	s := store.Snapshots.Get(r, id)
 	if s == nil || !uses(r, s, host) {
 		return nil, errNoKeyForYou
 	}
+
 	switch {
 	case s.KMSKey == "":
 		return s.Key, nil
@@ -90,7 +97,8 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 	return envelope.DataKey(r, keys, s.Key)
 }
 
-// heldAs describes the keys of a disk that a host holds under an ID. It returns nil if the host holds no such disk.
+// heldDiskVolume returns a temporary row with the keys of a held disk, or nil if the host has no held disk with that
+// ID. A held disk is a volume's old file, which the host keeps until it has converted the file into a snapshot.
 func heldAs(r store.View, host, id string) *model.Volume {
 	for s := range store.SnapshotsByBusy.All(r, host) {
 		if s.IsHeld() && s.Held.File == id {
@@ -100,7 +108,8 @@ func heldAs(r store.View, host, id string) *model.Volume {
 	return nil
 }
 
-// comes reports whether a volume's instance has an unreleased boot on a host, as it does while migrating to that host.
+// hasBootOnHost reports whether a volume's instance has a boot on a host that the host has not finished with. That is
+// true, for example, while the instance migrates to that host.
 func comes(r store.View, v *model.Volume, host string) bool {
 	for b := range store.BootsByInstance.All(r, v.Instance) {
 		if b.Host == host && b.Phase < model.PhaseReleased {
@@ -110,8 +119,9 @@ func comes(r store.View, v *model.Volume, host string) bool {
 	return false
 }
 
-// uses reports whether a host needs a snapshot's key. It does if it creates, copies or deletes the snapshot, works on
-// another snapshot of the same line, or has a volume that was created from the snapshot.
+// needsSnapshotKey reports whether a host needs a snapshot's key. It does if it creates, copies or deletes the
+// snapshot, works on another snapshot that shares its blocks (the same Line), or has a volume that was created from the
+// snapshot.
 func uses(r store.View, s *model.Snapshot, host string) bool {
 	if s.Busy() && s.Host == host {
 		return true
@@ -127,6 +137,7 @@ func uses(r store.View, s *model.Snapshot, host string) bool {
 		}
 	}
 
+	// A migrating volume can be rebuilt from this snapshot on the destination host.
 	v := store.Volumes.Get(r, s.Volume)
 	return v != nil && v.Base == s.ID && comes(r, v, host)
 }

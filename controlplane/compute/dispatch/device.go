@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// reportDevices writes the devices in a host's status, which may be nil. Until all servers know the table, the session
-// remembers the status. Only the goroutine that receives from the host calls it.
+// reportDevices records the devices, such as GPUs, that a host can pass through to guests. status may be nil. During an
+// upgrade, the session keeps the status until all servers support the table of devices. Only the goroutine that
+// receives from the host may call reportDevices.
 func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentpb.HostStatus) error {
 	if status != nil {
 		ses.devices = status
@@ -19,6 +20,7 @@ func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentp
 	if ses.devices == nil || !s.DB.Stale().Knows(schema.Devices) {
 		return nil
 	}
+
 	var found []model.FoundDevice
 	for _, d := range ses.devices.Devices {
 		found = append(found, model.FoundDevice{
@@ -28,12 +30,14 @@ func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentp
 		})
 	}
 	ses.devices = nil
+
 	if len(found) == 0 && store.HostDevices.Get(s.DB.Stale(), ses.host) == nil {
 		return nil
 	}
+
 	return s.DB.Update(ctx, store.Meta{Action: "ReportDevices", Actor: ses.host}, func(tx *store.Tx) error {
 		if !s.current(ses) {
-			return nil // the newer session's report counts
+			return nil // do not overwrite the report of a newer session
 		}
 		return lifecycle.ReportDevices(tx, ses.host, found)
 	})

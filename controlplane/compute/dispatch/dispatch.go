@@ -1,5 +1,9 @@
-// Package dispatch serves the agents. It sends each host its assignments, and writes the hosts' reports to the state.
-// It makes no decisions: package lifecycle decides how a report changes an instance.
+// Package dispatch serves the agents that run on the hosts. It sends each host its assignments, which are the guests,
+// volumes and networks that the host must provide, and writes the hosts' reports to the state. It makes no decisions:
+// package lifecycle decides how a report changes an instance.
+//
+// The state is the cluster's replicated database. A boot is one run of an instance on a host, and its epoch numbers the
+// instance's boots. Assignments consist of items, which are messages with keys such as "boot/i-123".
 package dispatch
 
 import (
@@ -37,8 +41,8 @@ type Server struct {
 	Log   *slog.Logger
 	Name  string        // this server's name
 	Lease time.Duration // a host that sends nothing for this long is marked as down
-	// Confirm returns nil if this server was the leader at some time after the call began. It must not rely on replies
-	// to leadership checks that were sent before the call. If Confirm is nil, hosts get no leases.
+	// ConfirmLeadership returns nil if this server was the leader at some time after the call began. It must not rely
+	// on replies to leadership checks that were sent before the call. If it is nil, hosts get no leases.
 	Confirm func(context.Context) error
 	// Leader reports whether this server serves agents and, if it does not, the leader's address if that is known.
 	// changed is closed when the result may have changed. If Leader is nil, this server always serves agents.
@@ -47,78 +51,81 @@ type Server struct {
 	// machine, and the host ID that it claims is trusted.
 	HostOf func(ctx context.Context) (host string, proven bool)
 
-	// Role issues the credentials for an instance's instance profile. If it is nil, the server provides no roles.
+	// IssueRoleCredentials issues the credentials for an instance's instance profile. If it is nil, the server provides
+	// no roles.
 	Role func(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error)
-	// SentKeys returns the SSH keys that were sent to an instance with Instance Connect. If it is nil, the server
-	// provides no such keys.
+	// InstanceConnectKeys returns the SSH keys that were sent to an instance with Instance Connect. If it is nil, the
+	// server provides no such keys.
 	SentKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
 	// SnapshotQuota limits imports. If it is nil, there is no limit.
 	SnapshotQuota lifecycle.SnapshotQuota
-	// Keys seals the data keys of encrypted volumes. If it is nil, the server provides no data keys.
+	// Keys encrypts and decrypts the data keys of encrypted volumes. If it is nil, the server provides no data keys.
 	Keys *seal.Keyring
 	// Metrics stores the hosts' measurements. If it is nil, they are not stored.
 	Metrics metric.Store
-	// Operator is the account that owns the metrics of the hosts themselves.
+	// OperatorAccount is the account that owns the metrics of the hosts themselves.
 	Operator string
-	// ChargeTransfer enters a host's data transfer in the ledger. It may be nil.
+	// ChargeTransfer records the network traffic that a host has metered in the billing ledger. It may be nil.
 	ChargeTransfer func(tx *store.Tx, host string, readings []model.MeterReading) error
-	// Lines appends events to a stream of a log group. If it is nil, the hosts' lines for log groups are dropped.
+	// AppendLogEvents appends events to a stream of a CloudWatch Logs group. If it is nil, the log lines that hosts
+	// send for such groups are dropped.
 	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
-	// Buckets serves hosts' logs, imports and exports. It is nil if the server stores no objects.
+	// Buckets stores the hosts' logs and exported images in S3 buckets, and reads imported disks from them. It is nil
+	// if the server stores no objects.
 	Buckets Buckets
 
-	// Visitors accepts guests' connections to the API, and Authorities returns the CA certificates (PEM) that the
-	// guests' clients must trust. If Visitors is nil, guests cannot reach the API.
+	// GuestListener accepts guests' connections to the API, and Authorities returns the CA certificates (PEM) that the
+	// guests' clients must trust. If GuestListener is nil, guests cannot reach the API.
 	Visitors    *Visitors
 	Authorities func() []byte
 
 	roll        roll
-	cloud       atomic.Pointer[string] // the cluster ID that history has computed, or nil
-	differences atomic.Int64
+	cloud       atomic.Pointer[string] // cached by the method history; nil until an account exists
+	differences atomic.Int64           // see Differences
 
 	mu       sync.Mutex
-	follows  *following
-	sessions map[string]*session // by host
-	seen     map[string]time.Time
-	tunnels  map[string]chan *Tunnel
-	watching time.Time // when Watch started; zero while it is not running
-	asked    map[*session]uint64
-	asking   bool
+	follows  *following              // nil while no host is connected
+	sessions map[string]*session     // by host
+	seen     map[string]time.Time    // when each host last sent a message
+	tunnels  map[string]chan *Tunnel // requested tunnels that hosts have not opened yet, by name
+	watching time.Time               // when LeaseLoop started; zero while it is not running
+	asked    map[*session]uint64     // the number of the heartbeat that each session's next lease answers
+	asking   bool                    // whether grantLeases is running
 }
 
 // Differences returns how often the consistency check found that a host's assignments differed from the state. A value
 // other than zero indicates a bug.
 func (s *Server) Differences() int64 { return s.differences.Load() }
 
-// session is one connected host.
+// session is the server's side of one agent's connection.
 type session struct {
-	host    string
-	name    string                // the host's
-	program string                // the agent's version
-	out     chan *agentpb.ToAgent // commands and leases; the sender writes updates directly
-	gone    <-chan struct{}
-	// parts means that the host accepts large updates in parts.
+	host    string // the host's ID
+	name    string // the host's name
+	program string
+	out     chan *agentpb.ToAgent // commands and leases; Server.send writes updates to the stream directly
+	gone    <-chan struct{}       // closed when the session ends
+	// acceptsParts is true if the host can reassemble a large update from several messages.
 	parts bool
 	// form is the form in which the host receives the interfaces of VPCs.
 	form form
 	// replaced is closed when the host has a newer session.
 	replaced chan struct{}
-	// flush makes the sender send its pending changes before the next command.
+	// flush makes Server.send send its pending changes before the next command.
 	flush chan struct{}
-	// guards wakes keepGuards. stopping means that the agent is about to exit.
+	// guardCheck wakes maintainGuards. stopping means that the agent is about to exit.
 	guards   chan struct{}
 	stopping atomic.Bool
-	// ahead is the time.Duration by which the host's wall clock is ahead of the cloud's time.
+	// clockOffset is the time.Duration by which the host's wall clock is ahead of the cluster's clock.
 	ahead atomic.Int64
 
 	mu      sync.Mutex
 	last    uint64
-	waiting map[uint64]chan *agentpb.Reply
-	// sent records when this server first saw each boot committed, for the boot's timeline. An entry is kept until the
-	// host reports that the boot runs or has ended.
+	waiting map[uint64]chan *agentpb.Reply // the commands that await a reply, by ID
+	// committedAt records when this server first saw each boot committed, by boot ID, for the boot's timeline. An entry
+	// is kept until the host reports that the boot runs or has ended.
 	sent map[string]time.Time
-	// kept is the host's latest report of the guests that the state does not know. keptWritten is set once that report
-	// has been written.
+	// strays is the host's latest list of the guests that it has but the state does not know. straysWritten is set once
+	// that list has been written to the state.
 	kept        *agentpb.KeptGuests
 	keptWritten bool
 	devices     *agentpb.HostStatus // a status whose devices are not written yet; see reportDevices
@@ -139,7 +146,8 @@ var errRemoved = &agentpb.Error{
 // ErrNoHost means that a host is not connected.
 var ErrNoHost = errors.New("the host is not connected")
 
-// Session implements agentpb.ControlServer.
+// Session implements agentpb.ControlServer. It serves one agent's connection: it registers and welcomes the host, and
+// then sends assignments and receives reports until the connection ends or this server stops being the leader.
 func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	first, err := stream.Recv()
 	if err != nil {
@@ -149,10 +157,12 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	if hello == nil || !ids.Valid(ids.Host, hello.HostId) {
 		return status.Error(codes.InvalidArgument, "the first message must be a Hello with a host ID")
 	}
+
 	if err := s.prove(stream.Context(), hello.HostId); err != nil {
 		return err
 	}
-	s.hearClock(stream.Context(), hello.Name, hello.ClockUnixNano) // a server that is about to lead may be waiting for it
+
+	s.hearClock(stream.Context(), hello.Name, hello.ClockUnixNano) // a newly elected leader may be waiting to compare clocks
 	if elsewhere, err := s.admit(stream.Context(), hello); errors.Is(err, errRemoved) {
 		return errRemoved.Denial()
 	} else if err != nil {
@@ -160,12 +170,14 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	} else if elsewhere != nil {
 		return stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Redirect{Redirect: elsewhere}})
 	}
+
 	welcome := &agentpb.Welcome{ServerId: s.Name, HeartbeatMs: s.Lease.Milliseconds() / 4}
 	if s.needsInventory(hello) {
 		if welcome.SetAside, err = s.takeInventory(stream, hello); err != nil {
 			return status.Errorf(codes.Unavailable, "take the host's inventory: %v", err)
 		}
 	}
+
 	ctx, cancel := context.WithCancel(stream.Context())
 	defer cancel()
 	ses := newSession(hello.HostId, ctx.Done())
@@ -174,13 +186,16 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	ses.parts, ses.form = hello.Parts, formOf(hello)
 	s.enter(ses)
 	defer s.leave(ses)
+
 	welcome.History, welcome.ClockUnixNano = s.history(s.DB.Stale()), s.DB.Stale().Now().UnixNano()
 	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Welcome{Welcome: welcome}}); err != nil {
 		return err
 	}
+
 	if slices.Contains(hello.Features, model.FeatureGuardRelease) {
 		go s.keepGuards(ctx, ses)
 	}
+
 	sent := make(chan error, 1)
 	go func() {
 		defer cancel()
@@ -188,11 +203,12 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	}()
 	received := make(chan error, 1)
 	go func() { received <- s.receive(ctx, stream, ses) }()
+
 	select {
 	case err = <-received:
 		cancel()
 		return errors.Join(err, <-sent)
-	case err = <-sent: // tell the host now, instead of at its next report
+	case err = <-sent: // sending failed: end the session now, so that the host notices at once
 		return err
 	case <-s.displaced(ctx):
 		return status.Error(codes.Unavailable, "this server is not the leader")
@@ -201,7 +217,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	}
 }
 
-// removed reports whether the operator has removed a host with `mica host remove` or `mica cluster remove`.
+// isHostRemoved reports whether the operator has removed a host with `mica host remove` or `mica cluster remove`.
 func removed(r store.Reader, host string) bool {
 	m := store.Memberships.Get(r, host)
 	return store.RemovedHosts.Get(r, host) != nil || (m != nil && !m.Removed.IsZero())
@@ -217,9 +233,11 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 			return fmt.Errorf("the name %s is already used by host %s; start this agent with a unique --host-name, "+
 				"or run `mica host remove %[1]s --lost` if this machine replaces that host", h.Name, other.ID)
 		}
+
 		if err := lifecycle.NoteStorage(tx, h.HostId, h.Storage); err != nil {
 			return err
 		}
+
 		row := model.Host{ID: h.HostId, Registered: tx.Now()}
 		old := store.Hosts.Get(tx, h.HostId)
 		if old != nil {
@@ -236,6 +254,8 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		if tx.Knows(schema.DedicatedCores) {
 			row.Nodes, row.CoresProblem = topologyOf(h)
 		}
+
+		// Values that were fixed in the host's membership limit what the host may claim about itself.
 		var fixed model.Claims
 		if m := store.Memberships.Get(tx, h.HostId); m != nil {
 			fixed = m.Fixed
@@ -243,23 +263,26 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		lifecycle.Claim(&row, fixed, model.Claims{Zone: h.Zone, Storage: h.Storage, VCPUs: int(h.Vcpus), MemoryMiB: int(h.MemoryMib)}, tx.Now())
 		row.Underlay, _ = netip.ParseAddr(h.Underlay)
 		row.TunnelPort, row.Addresses = int(h.TunnelPort), addresses(h.Addresses)
+
 		if err := noteRestores(tx, &row); err != nil {
 			return err
 		}
 		if old != nil && reflect.DeepEqual(row, *old) {
-			return nil // unchanged, as when the host has just come from another leader
+			return nil // unchanged, for example because the host has only reconnected to a new leader
 		}
 		return store.Hosts.Put(tx, &row)
 	})
 }
 
+// addSession makes a session the host's current session, and ends the host's previous session.
 func (s *Server) enter(ses *session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.sessions == nil {
 		s.sessions, s.seen, s.tunnels = map[string]*session{}, map[string]time.Time{}, map[string]chan *Tunnel{}
 	}
-	if old := s.sessions[ses.host]; old != nil { // the old connection may be dead without showing it
+
+	if old := s.sessions[ses.host]; old != nil { // a broken connection can still look open
 		close(old.replaced)
 	}
 	s.sessions[ses.host] = ses
@@ -267,13 +290,14 @@ func (s *Server) enter(ses *session) {
 	s.Log.Info("host connected", "host_id", ses.host)
 }
 
-// current reports whether the host has no newer session.
+// isCurrentSession reports whether the host has no newer session.
 func (s *Server) current(ses *session) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sessions[ses.host] == ses
 }
 
+// removeSession forgets a session that has ended.
 func (s *Server) leave(ses *session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -289,11 +313,14 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 	inForce := s.DB.Stale().Schema()
 	all, done := s.follow()
 	defer done()
-	if !s.DB.Stale().Knows(schema.HostJournal) { // the host may still be rolled back to the previous release
+	// Until all servers are upgraded, the host may be rolled back to a release that cannot read individual interfaces.
+	if !s.DB.Stale().Knows(schema.HostJournal) {
 		ses.form = whole
 	}
+
 	host := all.enter(ses.host, ses.form)
 	defer all.leave(host)
+
 	var gathered <-chan time.Time // fires when the changes caused by other hosts have waited long enough
 	var last time.Time            // when the last update was sent
 	for {
@@ -303,6 +330,7 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 		if removed(s.DB.Stale(), ses.host) {
 			return errRemoved.Denial()
 		}
+
 		update, from, err := all.next(host)
 		if err != nil {
 			return status.Error(codes.Unavailable, err.Error())
@@ -316,12 +344,15 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 			last = time.Now()
 			ses.checkGuards()
 		}
+
 		if now := s.servers(s.DB.Stale()); len(now.Servers) > 0 && now != known && !proto.Equal(now, known) {
 			known = now
 			if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Servers{Servers: now}}); err != nil {
 				return err
 			}
 		}
+
+		// Forward commands and leases until there is a reason to compute the next update.
 		for looks := false; !looks; {
 			select {
 			case <-host.wake:
@@ -345,10 +376,11 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 	}
 }
 
-// gather is the minimum delay between an update and the next one, if the next contains only changes caused by other
-// hosts. Many launches in a VPC thus reach each of its hosts as one update.
+// batchDelay is the minimum delay between an update and the next update, if the next update contains only changes
+// caused by other hosts. Many launches in a VPC thus reach each of its hosts as one update.
 const gather = 50 * time.Millisecond
 
+// receive handles the host's reports, replies and heartbeats until the stream ends.
 func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServer, ses *session) error {
 	for {
 		msg, err := stream.Recv()
@@ -358,6 +390,7 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 		case err != nil:
 			return err
 		}
+
 		s.mu.Lock()
 		s.seen[ses.host] = time.Now()
 		s.mu.Unlock()
@@ -389,7 +422,8 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 	}
 }
 
-// note records when this server first saw each boot that is new to the host as committed.
+// recordCommitTimes records now as the commit time of each running boot in an update, unless the boot already has a
+// commit time. It ignores a complete update, whose boots may be old.
 func (s *session) note(u *agentpb.Update, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -402,7 +436,7 @@ func (s *session) note(u *agentpb.Update, now time.Time) {
 	}
 }
 
-// committed returns when a boot was first seen as committed. It forgets the time once the boot runs or has ended.
+// commitTime returns when a boot was first seen as committed. It forgets the time once the boot runs or has ended.
 func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -414,14 +448,14 @@ func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 	return at, ok
 }
 
-// LeaseLoop returns the leader's loop that marks hosts as down when their leases expire, and as up when they are renewed.
-// Every host that is up gets a full lease from the start of the term.
+// LeaseLoop returns the leader's loop that marks a host as down when the host has been silent for the duration Lease,
+// and as up when it sends messages again. When this server becomes the leader, every host that is up gets a full lease.
 func (s *Server) LeaseLoop() reconcile.Loop {
 	var begun time.Time
 	pause := max(s.Lease/10, 10*time.Millisecond)
 
 	l := reconcile.Every("host leases", pause, pause, func(ctx context.Context) (err error) {
-		if time.Since(begun) < pause { // the first round comes after a pause too
+		if time.Since(begun) < pause { // delay the first check as well
 			return nil
 		}
 		for h := range store.Hosts.List(s.DB.Stale()) {
@@ -429,9 +463,10 @@ func (s *Server) LeaseLoop() reconcile.Loop {
 			last := s.seen[h.ID]
 			s.mu.Unlock()
 
-			if last.Before(begun) && !h.Up { // a new leader knows nothing that would revive it
+			if last.Before(begun) && !h.Up { // the host was already down, and has not contacted this leader
 				continue
 			}
+
 			if last.Before(begun) {
 				last = begun
 			}
@@ -445,6 +480,7 @@ func (s *Server) LeaseLoop() reconcile.Loop {
 	return l
 }
 
+// setHostUp records in the state whether a host is up.
 func (s *Server) mark(ctx context.Context, host string, up bool) error {
 	return s.DB.Update(ctx, store.Meta{Action: "HostLease", Actor: s.Name}, func(tx *store.Tx) error {
 		h := store.Hosts.Get(tx, host)

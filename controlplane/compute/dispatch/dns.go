@@ -12,24 +12,28 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// names returns the DNS names of an interface in its VPC's resolver, with one entry for each private address.
+// dnsNames returns the DNS names of an interface in its VPC's resolver, with one entry for each private address.
 func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	if n.IPv6Only() {
 		return a.ipv6OnlyNames(n)
 	}
+
 	var out []*agentpb.Name
 	for _, ip := range n.PrivateIPs() {
 		out = append(out, &agentpb.Name{Host: model.PrivateHostname(ip), Ip: ip.String()})
 	}
+
 	if n.DeviceIndex == 0 && a.byResource(n) {
 		out[0].Resource = n.Instance
 	}
 	a.addAAAA(out[0], n)
 	if v := store.VPCs.Get(a.r, n.VPC); v != nil {
-		for i, public := range publicNames(v, n) { // in amazonaws.com; resolvers also answer in VPC.cloud_domains
+		for i, public := range publicNames(v, n) { // names in amazonaws.com; resolvers also accept the VPC's cloud_domains
 			out[i].PublicName = public
 		}
 	}
+
+	// The interface of a VPC endpoint, mount target or load balancer also has the service's names.
 	if n.Kind != "" {
 		node := lifecycle.NodeOf(a.r, n.ID)
 		if node != nil && node.Endpoint != "" && node.State == model.NATAvailable {
@@ -45,8 +49,8 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	return out
 }
 
-// namesFrom returns the VPCs whose names a VPC's resolver knows: the VPC itself, and the peered VPCs that allow it to
-// resolve their public names to private addresses.
+// resolvableVPCs returns the VPCs whose names a VPC's DNS resolver knows. The first is the VPC itself. The others are
+// the peered VPCs that allow it to resolve their public names to private addresses.
 func (a *assigner) namesFrom(vpc string) []string {
 	out := []string{vpc}
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
@@ -57,7 +61,8 @@ func (a *assigner) namesFrom(vpc string) []string {
 	return out
 }
 
-// byResource reports whether the resource name of a primary interface's instance has an A record.
+// hasResourceNameRecord reports whether the instance of a primary interface has an A record under its instance ID,
+// which EC2 calls the resource name.
 func (a *assigner) byResource(n *model.Interface) bool {
 	i := store.Instances.Get(a.r, n.Instance)
 	switch {
@@ -88,7 +93,7 @@ func publicNames(v *model.VPC, n *model.Interface) []string {
 	return out
 }
 
-// provided is EC2's name for the VPC's own resolver.
+// amazonProvidedDNS is EC2's name for the VPC's own resolver.
 const provided = "AmazonProvidedDNS"
 
 // dhcpOptions returns the options that the VPC's DHCP server sends besides addresses. If the option set's row does not
@@ -97,11 +102,13 @@ func (a *assigner) dhcpOptions(v *model.VPC) *agentpb.DHCPOptions {
 	if v.DHCPOptions == "default" { // EC2's word for no options at all
 		return &agentpb.DHCPOptions{}
 	}
+
 	row := store.DHCPOptions.Get(a.r, v.DHCPOptions)
 	if row == nil {
 		return &agentpb.DHCPOptions{DomainName: model.PrivateDomain(v.Region), DomainNameServers: []string{provided}}
 	}
-	// Several domains are one value with spaces between them, or several values.
+
+	// The domain names may be separate values, or one value with spaces.
 	out := &agentpb.DHCPOptions{
 		DomainName:         strings.Join(row.Values["domain-name"], " "),
 		DomainNameServers:  slices.Clone(row.Values["domain-name-servers"]),

@@ -9,10 +9,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxEdgeItems bounds each list of a host's EdgeStatus.
+// maxEdgeItems limits the length of each list in a host's EdgeStatus.
 const maxEdgeItems = 64
 
-// fromEdge converts a host's report. The operator's terminal shows its texts, and a BGP peer chooses some of them.
+// fromEdge converts a host's report about its connection to the outside network: its BGP sessions and its IPv6
+// addresses. It shortens the texts and replaces unprintable characters, because a BGP peer supplies some texts and the
+// operator's terminal shows them.
 func fromEdge(e *agentpb.EdgeStatus) model.HostEdge {
 	text := func(s string) string {
 		return strings.Map(func(r rune) rune {
@@ -22,12 +24,14 @@ func fromEdge(e *agentpb.EdgeStatus) model.HostEdge {
 			return r
 		}, fmt.Sprintf("%.400s", s))
 	}
+
 	out := model.HostEdge{BGPProblem: text(e.GetBgpProblem()), IPv6: model.HostIPv6{Mode: text(e.GetIpv6Mode()), Problem: text(e.GetIpv6Problem())}}
 	for _, s := range e.GetBgp() {
 		if len(out.BGP) < maxEdgeItems {
 			out.BGP = append(out.BGP, model.BGPSession{Peer: text(s.Peer), AS: int64(s.As), State: text(s.State), Error: text(s.Error)})
 		}
 	}
+
 	if p, err := netip.ParsePrefix(e.GetIpv6LanPrefix()); err == nil && p.Addr().Is6() && p.Bits() == 64 {
 		out.IPv6.LANPrefix = p.Masked()
 	}

@@ -9,30 +9,37 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// tunnelKeys is the name of the item with the encryption of tunnels and all hosts' public keys.
+// tunnelKeysName is the name of the shared item with the encryption settings of the tunnels between hosts, and all
+// hosts' public keys.
 const tunnelKeys = "encryption all"
 
-// encryption returns nil in a cluster that has never encrypted.
+// encryptionItem builds the item with the tunnels' encryption settings and the hosts' public keys. It returns nil if
+// encryption was never enabled in the cluster.
 func (a *assigner) encryption() *agentpb.Item {
 	s := store.TunnelEncryption.Get(a.r, model.TunnelEncryptionID)
 	if s == nil {
 		return nil
 	}
+
 	out := &agentpb.Encryption{Step: s.Step, Send: s.Send, Accept: s.Accept}
 	item := &agentpb.Item{Key: keyOf(tunnelKeys), Value: &agentpb.Item_Encryption{Encryption: out}}
 	if s.Next != s.Send {
 		out.Probe = s.Next
 	}
+
+	// Encryption is off and is not being turned on, so no keys are needed.
 	if s.Send == 0 && len(s.Accept) < 2 {
 		return item
 	}
-	// A reinstalled machine joins as a new host with the address of its old one.
+
+	// A reinstalled machine joins as a new host with the same address. For each address, use only the newest host.
 	owner := map[netip.Addr]*model.Host{}
 	for h := range store.Hosts.List(a.r) {
 		if other := owner[h.Underlay]; h.Underlay.IsValid() && (other == nil || h.Registered.After(other.Registered)) {
 			owner[h.Underlay] = h
 		}
 	}
+
 	for h := range store.Hosts.List(a.r) {
 		if o := owner[h.Underlay]; o == nil || o.ID != h.ID {
 			continue
@@ -46,7 +53,8 @@ func (a *assigner) encryption() *agentpb.Item {
 	return item
 }
 
-// fromEncryptionStatus drops keys that other hosts could not use, and bounds the lists.
+// fromEncryptionStatus converts a host's report about the encryption of its tunnels. It drops invalid keys, and limits
+// the length of the lists.
 func fromEncryptionStatus(s *agentpb.EncryptionStatus) model.HostEncryption {
 	const mostKeys, mostSilent, keySize = 2, 32, 32
 	out := model.HostEncryption{Step: s.GetStep(), Waiting: int(s.GetWaiting()), Problem: s.GetProblem(), Userspace: s.GetUserspace()}

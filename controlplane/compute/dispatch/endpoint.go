@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// endpointNames returns the DNS names that resolve to the interface of an endpoint's node.
+// endpointNames returns the DNS names of a VPC endpoint that resolve to one of its interfaces.
 func (a *assigner) endpointNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	e := store.VPCEndpoints.Get(a.r, node.Endpoint)
 	if e == nil {
@@ -20,14 +20,15 @@ func (a *assigner) endpointNames(node *model.NetworkNode, n *model.Interface) []
 	}
 	ip := n.PrivateIP.String()
 	out := []*agentpb.Name{{Ip: ip, PublicName: e.DNSName("")}, {Ip: ip, PublicName: e.DNSName(n.Zone)}}
-	if e.PrivateDNS { // not as PublicName, which peered VPCs can resolve too
+	if e.PrivateDNS { // use Resource, because peered VPCs could also resolve a PublicName
 		out = append(out, &agentpb.Name{Ip: ip, Resource: model.EndpointServiceNamed(e.Service).PrivateDNSName(e.Region)})
 	}
 	return out
 }
 
-// endpointClient returns the address of a client that connected to an endpoint's node. The client can be on any host, so
-// the server can check only that the node runs on the host that reports the connection.
+// endpointClient returns the address of a client that connected to the API through a VPC endpoint. The client can be on
+// any host, so the server can check only that the endpoint's node (its proxy in one zone) runs on the host that reports
+// the connection.
 func endpointClient(r store.Reader, in *agentpb.Visitor, from netip.AddrPort) (guestAddress, error) {
 	n := store.EndpointNodes.Get(r, in.GetEndpointNode())
 	if n == nil || n.Host != in.GetHostId() || !works(n) || n.ServiceBalancer != "" || !from.Addr().Is4() {

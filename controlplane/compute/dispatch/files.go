@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// ReadFiles asks a host to dial back with a listing or a file from snapshots.
+// ReadFiles has a host read a directory listing or a file from the file system inside snapshots, and returns the data
+// as a stream.
 func (s *Server) ReadFiles(ctx context.Context, host string, in *agentpb.ReadFiles) (io.ReadCloser, error) {
 	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_ReadFiles{ReadFiles: &agentpb.ReadFiles{

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// fileServer describes the server of a volume on this host. It returns nil unless the volume is a file system's.
+// fileServer describes the NFS server that this host runs for the volume of an EFS file system. It returns nil for
+// other volumes.
 func (a *assigner) fileServer(v *model.Volume) *agentpb.FileServer {
 	f := lifecycle.FileSystemOf(a.r, v)
 	if f == nil {
@@ -33,6 +34,8 @@ func mountTargetNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Na
 	return []*agentpb.Name{{Ip: ip, Resource: name}, {Ip: ip, Resource: n.Zone + "." + name}}
 }
 
+// reportFileServer records the status of a file system's server. The host's claim that a lost lease would stop the
+// server (Guarded) counts only if it answers the latest instruction about that.
 func reportFileServer(tx *store.Tx, host string, s *agentpb.FileServerStatus) error {
 	counts, err := lifecycle.ReportFileGuard(tx, host, s.Volume, s.GuardRound)
 	if err != nil {

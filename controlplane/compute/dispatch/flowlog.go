@@ -6,14 +6,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// flowLogs marks as needed the flow logs that cover an instance's interfaces: those of the interfaces, their subnets
-// and their VPCs.
+// needFlowLogs makes the host receive the flow logs that cover an instance's interfaces.
 func (a *assigner) flowLogs(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
 		a.flowLogsOf(n)
 	}
 }
 
+// needInterfaceFlowLogs makes the host receive the flow logs of an interface, its subnet and its VPC.
 func (a *assigner) flowLogsOf(n *model.Interface) {
 	for _, resource := range []string{n.ID, n.Subnet, n.VPC} {
 		for f := range store.FlowLogsByResource.All(a.r, resource) {
@@ -22,6 +22,7 @@ func (a *assigner) flowLogsOf(n *model.Interface) {
 	}
 }
 
+// flowLogItem builds the item with a flow log's settings. It returns nil if the flow log does not exist.
 func (a *assigner) flowLog(id string) *agentpb.Item {
 	f := store.FlowLogs.Get(a.r, id)
 	if f == nil {

@@ -16,10 +16,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// serverStop is how long a server may take to exit. It is systemd's TimeoutStopSec.
+// A host's guardian is a process that ends the host's guarded guests when the host loses contact with the leader, so
+// that they can safely restart on another host. Releasing a guest exempts it from that, for example during a planned
+// restart of the agent. A host marks the guests that its guardian must end. See ADR 241.
+
+// serverStopTimeout is how long a server may take to exit. It is systemd's TimeoutStopSec.
 const serverStop = time.Minute
 
-// guard returns the Guard of a boot or a file server as this host receives it.
+// guard returns the message that tells this host whether a guest or a file server is released from the guardian. It
+// returns nil if the host does not support releases.
 func (a *assigner) guard(g model.Guard) *agentpb.Guard {
 	if !lifecycle.FollowsGuards(a.r, store.Hosts.Get(a.r, a.host)) {
 		return nil
@@ -27,7 +32,7 @@ func (a *assigner) guard(g model.Guard) *agentpb.Guard {
 	return &agentpb.Guard{Round: g.Round, Released: g.Released}
 }
 
-// checkGuards makes keepGuards look again.
+// checkGuards wakes maintainGuards.
 func (s *session) checkGuards() {
 	select {
 	case s.guards <- struct{}{}:
@@ -35,8 +40,8 @@ func (s *session) checkGuards() {
 	}
 }
 
-// keepGuards releases a host's guests and guards them again, until the session ends. It looks after each update and
-// each heartbeat, so a failure is retried with the next heartbeat.
+// maintainGuards records in the state which of a host's guests are released from its guardian, until the session ends.
+// It runs after each update and each heartbeat, so a failure is retried with the next heartbeat.
 func (s *Server) keepGuards(ctx context.Context, ses *session) {
 	for {
 		select {
@@ -59,8 +64,9 @@ func (s *Server) keepGuards(ctx context.Context, ses *session) {
 	}
 }
 
-// ReleaseAll releases the guests and file servers of all connected hosts, before a server stops whose exit ends the
-// quorum. It returns when the hosts have removed their marks. The error names the hosts whose guardians may still end guests.
+// ReleaseAll releases the guests and file servers of all connected hosts from their guardians. Call it before stopping
+// a server without which the cluster has no quorum, because the guardians would then end them. It returns when the
+// hosts have confirmed the release. The error names the hosts whose guardians may still end guests.
 func (s *Server) ReleaseAll(ctx context.Context) error {
 	s.mu.Lock()
 	hosts := slices.Sorted(maps.Keys(s.sessions))
@@ -80,7 +86,7 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 		}
 	}
 
-	// An agent of an earlier release never confirms, so it is not waited for.
+	// Wait for the hosts to confirm, except for old agents, which never do.
 	_ = backoff.Between(20*time.Millisecond, 200*time.Millisecond).Poll(ctx, func() (bool, error) {
 		v := s.DB.Stale()
 		return !slices.ContainsFunc(withMarks(v, hosts), func(h *model.Host) bool { return lifecycle.FollowsGuards(v, h) }), nil
@@ -96,7 +102,7 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 	return nil
 }
 
-// withMarks returns those of some hosts that have marked guests or file servers.
+// hostsWithMarkedGuests returns the hosts in a list whose guardians would still end a guest or a file server.
 func withMarks(v store.View, hosts []string) (out []*model.Host) {
 	for _, id := range hosts {
 		if h := store.Hosts.Get(v, id); h != nil && lifecycle.GuardedOn(v, h).Marked > 0 {
@@ -106,10 +112,11 @@ func withMarks(v store.View, hosts []string) (out []*model.Host) {
 	return out
 }
 
-// restoresOf returns how often the state was restored or recovered.
+// restoreCount returns how many times the state was restored from a backup or recovered after a loss of quorum.
 func restoresOf(v store.View) int64 { return v.Version().Epoch / store.Generation }
 
-// noteRestores records in a registering host's row that the host follows this state.
+// noteRestores updates the restore count in the row of a registering host. A restored state does not know which guests
+// were released after the backup, so it stops relying on the host's guardian until the host reports again.
 func noteRestores(tx *store.Tx, h *model.Host) error {
 	if !tx.Knows(schema.GuardRelease) || h.Restores == restoresOf(tx.View) {
 		return nil
@@ -122,8 +129,8 @@ func noteRestores(tx *store.Tx, h *model.Host) error {
 	return lifecycle.DoubtGuards(tx, h)
 }
 
-// mayHaveForgottenRelease reports whether the state was restored after a host last connected. The host's guests may have
-// been released after the backup.
+// mayHaveForgottenRelease reports whether the state was restored after a host last connected. The host's guests may
+// then have been released from the guardian after the backup, and may still run although the host is silent.
 func mayHaveForgottenRelease(v store.View, host string) bool {
 	h := store.Hosts.Get(v, host)
 	return lifecycle.FollowsGuards(v, h) && h.Restores != restoresOf(v)

@@ -16,14 +16,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Visitors is a net.Listener for guests' connections to the API, which the guests' hosts forward.
+// GuestListener is a net.Listener for guests' connections to the API. Each guest's host forwards the connection over
+// gRPC.
 type Visitors struct {
 	conns  chan net.Conn
 	closed context.Context
 	close  context.CancelFunc
 }
 
-// NewVisitors returns a listener without connections.
+// NewGuestListener returns a listener without connections.
 func NewVisitors() *Visitors {
 	v := &Visitors{conns: make(chan net.Conn)}
 	v.closed, v.close = context.WithCancel(context.Background())
@@ -46,14 +47,14 @@ func (v *Visitors) Close() error { v.close(); return nil }
 // Addr implements net.Listener.
 func (v *Visitors) Addr() net.Addr { return guestAddress("guests") }
 
-// guestAddress is a guest's address and port. Its zone is the guest's VPC, because VPCs may use the same addresses. If
-// the guest connected to an interface endpoint, the zone is VPC+ENDPOINT.
+// guestAddress is a guest's address and port, in the form IP%VPC:PORT. It includes the VPC, because different VPCs may
+// use the same addresses. If the guest connected through a VPC endpoint, the form is IP%VPC+ENDPOINT:PORT.
 type guestAddress string
 
 func (guestAddress) Network() string  { return "guest" }
 func (a guestAddress) String() string { return string(a) }
 
-// visit is one connection.
+// guestConn is one connection from a guest to the API.
 type visit struct {
 	net.Conn
 	from guestAddress
@@ -64,13 +65,14 @@ func (v visit) RemoteAddr() net.Addr { return v.from }
 
 var errNoGuest = status.Error(codes.PermissionDenied, "no guest with that address is running on this host")
 
-// Visit implements agentpb.ControlServer.
+// Visit implements agentpb.ControlServer. It relays one connection from a guest to the API server.
 func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	ctx := stream.Context()
 	first, err := stream.Recv()
 	if err != nil {
 		return err
 	}
+
 	if s.Visitors == nil {
 		return status.Error(codes.Unimplemented, "this server does not accept connections from guests")
 	}
@@ -78,6 +80,7 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	if err != nil {
 		return err
 	}
+
 	ours, theirs := net.Pipe()
 	defer ours.Close()
 	select {
@@ -87,7 +90,10 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	go func() { // a guest that has finished sending still waits for the response
+
+	// Copy the guest's data to the API server. EOF leaves the pipe open, because the guest still waits for the
+	// response.
+	go func() {
 		for {
 			c, err := stream.Recv()
 			if err == nil {
@@ -102,6 +108,8 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 		}
 	}()
 	defer context.AfterFunc(ctx, func() { _ = ours.Close() })()
+
+	// Copy the API server's data to the guest.
 	buf := make([]byte, 16<<10)
 	for {
 		n, err := ours.Read(buf)
@@ -116,7 +124,8 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	}
 }
 
-// guestOf returns the address of a guest that connects to the API, after checking the host's claim against the state.
+// verifyGuest returns the address of a guest that connects to the API, after checking in the state that the calling
+// host runs a guest with that address.
 func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress, error) {
 	if err := s.prove(ctx, in.GetHostId()); err != nil {
 		return "", err
@@ -125,10 +134,12 @@ func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress
 	if err != nil {
 		return "", errNoGuest
 	}
+
 	v := s.DB.Stale()
 	if in.GetEndpointNode() != "" {
 		return endpointClient(v, in, at)
 	}
+
 	i := store.Instances.Get(v, in.GetInstanceId())
 	if i == nil || !runsOn(lifecycle.Boot(v, i), in.GetHostId()) {
 		return "", errNoGuest
@@ -143,7 +154,8 @@ func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress
 	return "", errNoGuest
 }
 
-// Trust implements agentpb.ControlServer.
+// Trust implements agentpb.ControlServer. It returns the CA certificates that guests need to verify the API's
+// certificate.
 func (s *Server) Trust(context.Context, *agentpb.TrustRequest) (*agentpb.TrustReply, error) {
 	if s.Visitors == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not accept connections from guests")

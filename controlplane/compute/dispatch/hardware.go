@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// nestedVirtualization maps the setting that lets a guest run its own virtual machines to its value in the protocol.
 var nesting = map[string]agentpb.Hardware_Nested{
 	model.NestedEnabled:  agentpb.Hardware_ENABLED,
 	model.NestedDisabled: agentpb.Hardware_DISABLED,

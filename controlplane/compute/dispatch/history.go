@@ -10,21 +10,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// history returns the identity and the version of the state. The cluster ID is derived from the ID and creation time of
-// the first account, because every cloud starts with an account, backups contain it, and it never changes. A state
-// without accounts has no cluster ID, so a host that knows another cluster does not follow it.
+// history returns the cluster ID and the version of the state, with which a host detects a server that belongs to
+// another cluster or has lost data.
+//
+// The cluster ID is derived from the ID and creation time of the first account, because every cluster starts with an
+// account, backups contain it, and it never changes. A state without accounts has no cluster ID, so a host that already
+// belongs to a cluster rejects that state.
 func (s *Server) history(v store.View) *agentpb.History {
 	out := &agentpb.History{Epoch: v.Version().Epoch, Rev: v.Version().Rev}
 	if known := s.cloud.Load(); known != nil {
 		out.Cluster = *known
 		return out
 	}
+
 	var first *model.Account
 	for a := range store.Accounts.List(v) {
 		if first == nil || a.Created.Before(first.Created) {
 			first = a
 		}
 	}
+
 	if first != nil {
 		sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", first.ID, first.Created.UnixNano()))
 		out.Cluster = hex.EncodeToString(sum[:8])

@@ -12,33 +12,33 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// hostSet contains one host's assignments, and tracks which of them its session has sent.
+// hostAssignments contains one host's assignments, and tracks which items its session has sent.
 type hostSet struct {
 	id    string
-	wake  chan struct{} // signaled when there may be something to send
-	parts map[source]*part
-	own   map[string]*agentpb.Item // the items of the parts, by key
-	needs map[string]int           // shared items by name, and how many parts need them
-	has   map[string]*shared       // shared items by key, including their dependencies
+	wake  chan struct{}            // signaled when there may be something to send
+	parts map[source]*part         // one cell for each row that concerns the host
+	own   map[string]*agentpb.Item // the items of those cells, by key
+	needs map[string]int           // how many of those cells need each shared item, by name
+	has   map[string]*shared       // the host's shared items and their dependencies, by key
 	hears map[*stream]struct{}     // the streams to which the host subscribes
 	form  form                     // the form in which the host receives interfaces
-	soon  chan struct{}            // like wake, for other hosts' changes, which can be batched
-	ended bool
-	late  bool // the host is too far behind, and must start over
+	soon  chan struct{}            // like wake, for changes caused by other hosts, which can be batched
+	ended bool                     // the host was removed from the cache
+	late  bool                     // the host has missed changes, and needs a new complete update
 
-	changed map[string]struct{} // keys whose items may have to be sent again
-	gone    map[string]struct{} // keys of the stream items that the host must drop
-	sent    map[string]*agentpb.Item
-	seq     uint64
+	changed map[string]struct{}      // keys whose items may have to be sent again
+	gone    map[string]struct{}      // keys of the items from cancelled subscriptions, which the host must drop
+	sent    map[string]*agentpb.Item // the last item sent under each key, except the items of streams
+	seq     uint64                   // the number of the last update; 0 before the first update
 }
 
-// form is the form in which a host receives the interfaces of its VPCs.
+// interfaceForm is the form in which a host learns about the network interfaces of its VPCs.
 type form byte
 
 const (
-	whole form = iota // merged into their VPCs and groups
+	whole form = iota // merged into the items of their VPCs and security groups
 	flat              // as individual items
-	alone             // not at all
+	alone             // not at all, because the host's guests are simulated and have no network
 )
 
 func formOf(h *agentpb.Hello) form {
@@ -51,18 +51,23 @@ func formOf(h *agentpb.Hello) form {
 	return whole
 }
 
-// enter creates the set of a host. It ends any earlier set of the same host.
+// addHost computes a host's assignments, and keeps them up to date from now on. It replaces any earlier entry of that
+// host.
 func (s *sets) enter(host string, as form) *hostSet {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if old := s.hosts[host]; old != nil {
 		old.end(s)
 	}
+
 	h := &hostSet{
 		id: host, form: as, wake: make(chan struct{}, 1), soon: make(chan struct{}, 1), parts: map[source]*part{}, own: map[string]*agentpb.Item{}, needs: map[string]int{}, has: map[string]*shared{},
 		hears: map[*stream]struct{}{}, changed: map[string]struct{}{}, gone: map[string]struct{}{}, sent: map[string]*agentpb.Item{},
 	}
 	s.hosts[host] = h
+
+	// Create a cell for each existing row that concerns the host.
 	s.soil(h.part(source{ofHost, host}))
 	for b := range store.BootsByHost.All(s.view, host) {
 		s.soil(h.part(source{ofBoots, b.Instance}))
@@ -85,24 +90,28 @@ func (s *sets) enter(host string, as form) *hostSet {
 	for x := range store.ImageTasksByBusy.All(s.view, host) {
 		s.soil(h.part(source{ofExport, x.ID}))
 	}
+
 	s.renew()
 	return h
 }
 
-// leave ends the set of a host.
+// removeHost stops updating a host's assignments.
 func (s *sets) leave(h *hostSet) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	h.end(s)
 }
 
+// remove removes the host, its cells and its subscriptions from the cache.
 func (h *hostSet) end(s *sets) {
 	if h.ended {
 		return
 	}
+
 	h.ended = true
 	delete(s.hosts, h.id)
 	delete(s.unsettled, h)
+
 	for _, p := range h.parts {
 		s.relate(p, nil)
 	}
@@ -114,7 +123,7 @@ func (h *hostSet) end(s *sets) {
 	}
 }
 
-// hint wakes the host's session.
+// notify wakes the host's session.
 func (h *hostSet) hint() {
 	select {
 	case h.wake <- struct{}{}:
@@ -122,7 +131,7 @@ func (h *hostSet) hint() {
 	}
 }
 
-// hintLater wakes the host's session once the session has sent nothing for the duration gather.
+// notifyLater wakes the host's session once batchDelay has passed since its last update.
 func (h *hostSet) hintLater() {
 	select {
 	case h.soon <- struct{}{}:
@@ -130,22 +139,22 @@ func (h *hostSet) hintLater() {
 	}
 }
 
-// differs records that the item with a key may have changed.
+// markChanged records that the item with a key may have changed, and wakes the host's session.
 func (h *hostSet) differs(key string) {
 	h.changed[key] = struct{}{}
 	h.hint()
 }
 
-// part is a cell with the items that a host receives because of one row.
+// sourceCell is a cache cell with the items that a host receives because of one row, such as an instance or a volume.
 type part struct {
 	notes
 	host  *hostSet
 	of    source
 	items []*agentpb.Item
-	needs []string
+	needs []string // the names of the shared items that these items require
 }
 
-// part returns the host's part for a row. A new part is empty until it is computed.
+// cellFor returns the host's cell for a row. A new cell is empty until it is computed.
 func (h *hostSet) part(of source) *part {
 	p := h.parts[of]
 	if p == nil {
@@ -155,11 +164,13 @@ func (h *hostSet) part(of source) *part {
 	return p
 }
 
-// make implements cell.
+// recompute implements cell.
 func (p *part) make(s *sets) {
 	h, there := p.host, false
 	var a *assigner
 	s.look(p, h.id, func(x *assigner) { a, there = x, x.because(p.of) })
+
+	// An unchanged item keeps its pointer, so that it is not sent again.
 	before := p.items
 	p.items = nil
 	for key, item := range a.items {
@@ -173,25 +184,28 @@ func (p *part) make(s *sets) {
 			h.differs(key)
 		}
 	}
+
 	for _, had := range before {
-		if a.items[had.Key] == nil && h.own[had.Key] == had { // otherwise another part has set it since
+		if a.items[had.Key] == nil && h.own[had.Key] == had { // otherwise another cell has taken over the key
 			delete(h.own, had.Key)
 			h.differs(had.Key)
 		}
 	}
+
 	needed := p.needs
 	p.needs = slices.Sorted(maps.Keys(a.needs))
 	if !slices.Equal(needed, p.needs) {
 		h.need(s, p.needs, 1)
 		h.need(s, needed, -1)
 	}
+
 	if !there {
 		s.relate(p, nil)
 		delete(h.parts, p.of)
 	}
 }
 
-// need adjusts the number of the host's parts that need each of the named shared items.
+// addNeeds adds delta to the host's reference count of each named shared item.
 func (h *hostSet) need(s *sets, names []string, more int) {
 	for _, name := range names {
 		had := h.needs[name]
@@ -204,8 +218,11 @@ func (h *hostSet) need(s *sets, names []string, more int) {
 	}
 }
 
-// settle gives the host the shared items that its parts need, and the dependencies of those items.
+// updateSharedItems gives the host the shared items that its cells need, and the dependencies of those items. It
+// removes the host's other shared items.
 func (h *hostSet) settle(s *sets) {
+	// A security group has two names with one key. A direct need ("rules ID") takes precedence over a dependency
+	// ("members ID").
 	want := map[string]string{} // names by key
 	for name := range h.needs {
 		want[keyOf(name)] = name
@@ -217,6 +234,7 @@ func (h *hostSet) settle(s *sets) {
 			}
 		}
 	}
+
 	var left []*shared
 	for key, x := range h.has {
 		if want[key] != x.name {
@@ -225,6 +243,7 @@ func (h *hostSet) settle(s *sets) {
 			h.differs(key)
 		}
 	}
+
 	for key, name := range want {
 		if h.has[key] == nil {
 			x := s.get(name)
@@ -233,14 +252,15 @@ func (h *hostSet) settle(s *sets) {
 			h.differs(key)
 		}
 	}
+
 	h.listen(s)
 	for _, x := range left {
 		x.leave(s, h)
 	}
 }
 
-// listen subscribes the host to the streams of its VPCs: record sets, interfaces and, if other hosts can reach this
-// host, the interfaces' locations.
+// updateSubscriptions subscribes the host to the item streams of its VPCs, and cancels its other subscriptions. The
+// streams carry DNS records, interfaces and, if the host has tunnels to other hosts, the location of each interface.
 func (h *hostSet) listen(s *sets) {
 	want := map[*stream]bool{}
 	for _, x := range h.has {
@@ -256,6 +276,7 @@ func (h *hostSet) listen(s *sets) {
 			want[&v.remotes] = true
 		}
 	}
+
 	for x := range h.hears {
 		if !want[x] {
 			x.leave(h)
@@ -280,17 +301,19 @@ func (h *hostSet) item(s *sets, key string) *agentpb.Item {
 	return nil
 }
 
-// all returns all items that are assigned to a host, by key, and the state from which they were computed. It returns
-// false if the host's set has ended.
+// allItems returns all items that are assigned to a host, by key, and the state from which they were computed. It
+// returns false if the host was removed from the cache.
 func (s *sets) all(h *hostSet) (map[string]*agentpb.Item, store.View, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	out := maps.Clone(h.own)
 	for key, x := range h.has {
 		if item := x.item(s, h); item != nil {
 			out[key] = item
 		}
 	}
+
 	for x := range h.hears {
 		for key, p := range x.now {
 			if p.visible(h.id) {
@@ -301,17 +324,19 @@ func (s *sets) all(h *hostSet) (map[string]*agentpb.Item, store.View, bool) {
 	return out, s.view, !h.ended
 }
 
-// errBehind means that a host must start over with a complete update.
+// errMissedChanges means that a host must reconnect to receive a complete update.
 var errBehind = errors.New("this session has missed changes; reconnect to resynchronize")
 
-// next returns the update from the items last sent to a host to its current assignments, or nil if nothing has changed.
-// It also returns the state from which the update was computed.
+// nextUpdate returns the differences between the items last sent to a host and its current assignments, or nil if
+// nothing has changed. It also returns the state from which the update was computed.
 func (s *sets) next(h *hostSet) (*agentpb.Update, store.View, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.lost || h.late || h.ended {
 		return nil, s.view, errBehind
 	}
+
 	put, del := map[string]*agentpb.Item{}, h.gone
 	h.gone = map[string]struct{}{}
 	for key := range h.changed {
@@ -327,21 +352,24 @@ func (s *sets) next(h *hostSet) (*agentpb.Update, store.View, error) {
 		}
 	}
 	clear(h.changed)
+
 	for x := range h.hears {
 		x.addUnsent(h, put, del)
 	}
 	if h.seq > 0 && len(put)+len(del) == 0 {
 		return nil, s.view, nil
 	}
+
 	u := &agentpb.Update{Complete: h.seq == 0}
 	for _, key := range slices.Sorted(maps.Keys(put)) {
 		u.Put = append(u.Put, put[key])
 	}
 	for _, key := range slices.Sorted(maps.Keys(del)) {
-		if put[key] == nil { // it may only have moved
+		if put[key] == nil { // an item that has only moved to another stream is not deleted
 			u.Del = append(u.Del, key)
 		}
 	}
+
 	h.seq++
 	u.Seq = h.seq
 	return u, s.view, nil

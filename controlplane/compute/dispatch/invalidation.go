@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// This file determines what a write affects besides the cells that have read the row: the cells that must be created,
-// and all sessions.
+// A write invalidates the cache's cells that have read the written row. A cell that does not exist yet has read
+// nothing, so this file lists the writes that create cells. It also filters out writes that cannot affect any host.
 
 // source identifies a row that causes a host to receive items.
 type source struct {
@@ -19,20 +19,22 @@ type source struct {
 	id   string
 }
 
+// sourceKind says which kind of row a source is.
 type sourceKind byte
 
 const (
 	ofHost     sourceKind = iota // the host's own row
 	ofBoots                      // an instance's boots on the host
-	ofVolume                     //
-	ofNAT                        // a network node
-	ofStray                      //
+	ofVolume                     // a volume with a file on the host
+	ofNAT                        // a NAT gateway, load balancer node or other network service that the host runs
+	ofStray                      // a guest that the host has but the state does not know
 	ofSnapshot                   // a snapshot that the host must create
 	ofExport                     // an image that the host must export to a bucket
-	ofLine                       // a line of snapshots, some of which the host must delete
+	ofLine                       // a chain of snapshots that share blocks, some of which the host must delete
 )
 
-// sources yields each host that receives items because of a written row, before or after the write, with the source.
+// sourcesOf yields the hosts that a written row concerns, before or after the write. Each host comes with the source
+// that identifies the row.
 func sources(x store.Write) iter.Seq2[string, source] {
 	return func(yield func(string, source) bool) {
 		_ = each(store.Boots, x, func(b *model.Boot) bool { return yield(b.Host, source{ofBoots, b.Instance}) }) &&
@@ -67,18 +69,18 @@ func interfacesOf(x store.Write) iter.Seq2[string, string] {
 	}
 }
 
-// each calls fn with the old and the new version of a write's row, if the write was to table t. It stops when fn
+// eachVersion calls fn with the old and the new version of a write's row, if the write was to table t. It stops when fn
 // returns false.
 func each[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
 	was, is, ok := t.In(x)
 	return !ok || ((was == nil || fn(was)) && (is == nil || fn(is)))
 }
 
-// everybody is the cell for the data that every session sends besides its host's set: the cluster's current and removed
-// members.
+// membershipCell is a cache cell without a value. It wakes all sessions when the cluster's servers, removed members or
+// CA certificates change, because every session sends those to its host besides the assignments.
 type everybody struct{ notes }
 
-// make implements cell.
+// recompute implements cell.
 func (e *everybody) make(s *sets) {
 	s.look(e, "", func(a *assigner) { members(a.r) })
 	for _, h := range s.hosts {
@@ -86,8 +88,8 @@ func (e *everybody) make(s *sets) {
 	}
 }
 
-// matters reports whether a write can change the assignments. Many cells read the rows of hosts and networks, and those
-// rows often change only in reported fields or in tags.
+// affectsAssignments reports whether a write can change any host's assignments. Many cells read the rows of hosts and
+// networks. Those rows often change only in fields that no assignment uses, such as free space or tags.
 func matters(x store.Write) bool {
 	if was, is, ok := store.Hosts.In(x); ok {
 		return !alike(was, is, func(h *model.Host) {
@@ -95,7 +97,7 @@ func matters(x store.Write) bool {
 			h.DiskMiB, h.FreeMiB, h.GrowthMiB, h.Unready, h.Machines, h.CPU = 0, 0, 0, "", nil, ""
 			h.MemoryPressure = ""
 			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
-			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // the AAAA records of aliases follow the mode and the LAN's prefix
+			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // DNS alias records depend on the IPv6 mode and the LAN's prefix
 			h.Edge.IPv6.Problem = ""
 			h.Machine, h.Failing, h.RepositoryPlace, h.LastRepository, h.PeerCopies = "", model.Failing{}, "", "", ""
 			h.Maintenance = h.Registered
@@ -105,7 +107,7 @@ func matters(x store.Write) bool {
 	if was, is, ok := store.VPCs.In(x); ok {
 		return !alike(was, is, func(v *model.VPC) { v.Tags = nil })
 	}
-	if was, is, ok := store.HostedZones.In(x); ok { // the serial changes with each record set
+	if was, is, ok := store.HostedZones.In(x); ok { // the zone's serial number changes with every record
 		return !alike(was, is, func(z *model.HostedZone) { z.Serial, z.Comment, z.Tags, z.Authorized = 0, "", nil, nil })
 	}
 	if was, is, ok := store.Subnets.In(x); ok {
@@ -117,7 +119,7 @@ func matters(x store.Write) bool {
 	return true
 }
 
-// alike reports whether two rows are equal, ignoring the fields that strip clears.
+// equalIgnoring reports whether two rows are equal, ignoring the fields that strip clears.
 func alike[R any](was, is *R, strip func(*R)) bool {
 	if was == nil || is == nil {
 		return was == is

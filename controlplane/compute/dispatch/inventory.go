@@ -16,22 +16,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// justJoined is how long a new host may still bring the volumes that it had before it was removed.
+// rejoinWindow is how long after its registration a host that was removed and has rejoined is asked for the volumes
+// that it still has.
 const justJoined = 10 * time.Minute
 
-// needsInventory reports whether a host may have something that the state does not know.
+// needsInventory reports whether a host may have guests or volumes that the state does not know. That happens after the
+// state is restored from a backup, and when a removed host rejoins.
 func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 	v := s.DB.Stale()
 	was, h := hello.History, store.Hosts.Get(v, hello.HostId)
 	if was == nil || h == nil || was.Cluster != s.history(v).Cluster || !v.Knows(schema.Copies) {
 		return false
 	}
+
 	restores := v.Version().Epoch / store.Generation
 	return was.Epoch/store.Generation < restores || (hello.Rejoined && (restores > 0 || v.Now().Sub(h.Registered) < justJoined))
 }
 
-// takeInventory asks a host what it has, and records that before the host gets any assignments. It returns the volumes whose
-// files there are obsolete.
+// takeInventory asks a host for its guests and volumes, and records them before the host gets any assignments. It
+// returns the volumes whose files on that host are obsolete, because the volumes were restored on another host.
 func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agentpb.Hello) (obsolete []string, err error) {
 	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_SendInventory{SendInventory: true}}); err != nil {
 		return nil, err
@@ -45,18 +48,22 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 		return nil, errors.New("the host did not send its inventory")
 	}
 
+	// listed is true for each volume that the host has, unless the volume is being deleted or is still arriving.
 	ctx, host, listed := stream.Context(), hello.HostId, map[string]bool{}
 	for _, v := range in.Volumes {
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
 	}
+
 	regained := matchLostDisks(s.DB.Stale(), in, listed)
 	renamed := matchKeptDisks(s.DB.Stale(), host, in, listed)
+
 	for _, v := range in.Volumes {
-		dated := v.Label != nil || hello.Rejoined // an earlier release assigned it without a label
+		dated := v.Label != nil || hello.Rejoined // old releases sent no label, so the file's age is unknown
 		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && dated && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
 			obsolete = append(obsolete, v.Id)
 		}
 	}
+
 	err = s.updateInventory(ctx, host, func(tx *store.Tx) error {
 		if err := endRenaming(tx, renamed); err != nil {
 			return err
@@ -69,11 +76,13 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	if err != nil {
 		return nil, err
 	}
+
 	for _, found := range s.groups(host, in, listed) {
 		if err := s.takeFound(ctx, host, found); err != nil {
 			return nil, err
 		}
 	}
+
 	if len(obsolete) > 0 {
 		s.Log.Warn("a host has files of volumes that were restored elsewhere, and renames them to *.before-restore-*", "host_id", host, "volumes", obsolete)
 	}
@@ -85,24 +94,28 @@ func (s *Server) updateInventory(ctx context.Context, host string, fn func(*stor
 	return s.DB.Update(ctx, store.Meta{Action: "TakeInventory", Actor: host}, fn)
 }
 
-// takeFound records one group. A guest that cannot be adopted, for example because its subnet is unknown, becomes a stray.
+// recordFound records one instance with its volumes, or one detached volume. If the guest cannot be adopted, for
+// example because its subnet is unknown, recordFound records the rest without the guest.
 func (s *Server) takeFound(ctx context.Context, host string, found lifecycle.Found) error {
 	take := func(tx *store.Tx) error { return lifecycle.TakeFound(tx, host, found) }
 	err := s.updateInventory(ctx, host, take)
 	if err == nil || found.Guest == nil || ctx.Err() != nil || errors.Is(err, store.ErrNotLeader) || errors.Is(err, store.ErrUnknownOutcome) {
 		return err
 	}
+
 	s.Log.Warn("cannot adopt a guest", "host_id", host, "instance_id", found.Instance, "err", err)
 	found.Guest = nil
 	return s.updateInventory(ctx, host, take)
 }
 
-// groups splits an inventory into one entry for each instance with its volumes, and one for each detached volume.
+// groupInventory splits an inventory into one entry for each instance with its volumes, and one entry for each detached
+// volume.
 func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bool) (out []lifecycle.Found) {
 	groups, volumes := map[string]lifecycle.Found{}, map[string]*agentpb.Volume{}
 	for _, v := range in.Volumes {
 		volumes[v.Id] = v
 	}
+
 	for _, b := range in.Boots {
 		found := lifecycle.Found{
 			Instance: b.InstanceId, Epoch: b.Epoch, LastEpoch: b.LastEpoch, Cause: model.EndCause(b.Cause), DiskDeleted: b.DiskDeleted,
@@ -113,6 +126,7 @@ func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bo
 		}
 		groups[b.InstanceId] = found
 	}
+
 	for _, v := range in.Volumes {
 		if !listed[v.Id] || v.Label == nil || !ids.Valid(ids.Volume, v.Id) {
 			continue
@@ -125,13 +139,15 @@ func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bo
 		})
 		groups[key] = found
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
 		out = append(out, groups[key])
 	}
 	return out
 }
 
-// guestOf returns the rows of an assigned boot, or nil if the assignment is incomplete.
+// adoptionOf rebuilds a guest's rows from the assignment that its host has saved. It returns nil if the assignment is
+// incomplete.
 func guestOf(host string, b *agentpb.Boot, volumes map[string]*agentpb.Volume) *lifecycle.Adoption {
 	g := &agentpb.KeptGuest{Boot: b, Volume: volumes[b.RootVolume], Phase: int32(model.PhaseRunning)}
 	for _, d := range b.Disks {
@@ -139,10 +155,11 @@ func guestOf(host string, b *agentpb.Boot, volumes map[string]*agentpb.Volume) *
 			g.Disks = append(g.Disks, v)
 		}
 	}
+
 	stray, err := toStray(host, g)
 	if err != nil {
 		return nil
 	}
-	rows, _ := adoption(stray) // nil with an error
+	rows, _ := adoption(stray) // rows is nil if there is an error
 	return rows
 }

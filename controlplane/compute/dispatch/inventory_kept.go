@@ -8,11 +8,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// matchKeptDisks compares a host's inventory with the old disks that failovers have left there, and that the state still wants
-// renamed. If the host has such a disk under its old name, listed gets the kept volume instead.
+// When a volume fails over to another host, its old file stays behind. The state records that file as a new volume,
+// called a kept volume, and has the old host rename the file. Until then, the kept volume's Renames is the original ID.
+
+// matchKeptDisks compares a host's inventory with the kept volumes whose files the state still wants renamed. If the
+// host has such a file under the original ID, matchKeptDisks replaces that ID in listed with the kept volume's ID.
 //
-// It returns the kept volumes whose renaming is already done. The volume may have returned to that host since the restored state was
-// saved, and repeating the renaming would then destroy its new file.
+// It returns the kept volumes whose files are already renamed, which a state from a backup may not know. The original
+// volume may have returned to the host since then, and a second renaming would destroy its new file.
 func matchKeptDisks(r store.Reader, host string, in *agentpb.Inventory, listed map[string]bool) (renamed []string) {
 	find := func(id string) *agentpb.Volume {
 		if n := slices.IndexFunc(in.Volumes, func(v *agentpb.Volume) bool { return v.Id == id }); n >= 0 {
@@ -38,10 +41,10 @@ func matchKeptDisks(r store.Reader, host string, in *agentpb.Inventory, listed m
 	return renamed
 }
 
-// matchLostDisks returns the kept volumes that were lost when their host was removed, and whose disks a host that has rejoined still
-// has under their old names. listed gets each kept volume instead of that name.
+// matchLostDisks returns the kept volumes that were lost when their host was removed, and whose files a rejoining host
+// still has under the original IDs. It replaces each such ID in listed with the kept volume's ID.
 func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]bool) (regained []string) {
-	lost := map[string][]*model.Volume{} // by the old name
+	lost := map[string][]*model.Volume{} // by the original volume's ID
 	for v := range store.Volumes.List(r) {
 		if v.Renames != "" && v.Host == "" && v.State == model.VolumeError {
 			lost[v.Renames] = append(lost[v.Renames], v)
@@ -49,11 +52,12 @@ func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]boo
 	}
 
 	for _, file := range in.Volumes {
-		if !listed[file.Id] || file.Loading { // the rest of an incomplete file may be deleted by now
+		if !listed[file.Id] || file.Loading { // an incomplete file is useless, because its snapshot may be deleted by now
 			continue
 		}
 
-		// A volume can fail over several times. The first failover after a file was filled has left that file behind.
+		// A volume can fail over several times. This file belongs to the first failover after the file received its
+		// content.
 		later := slices.DeleteFunc(lost[file.Id], func(v *model.Volume) bool { return !v.Created.After(fromNanos(file.Label.GetFilled())) })
 		if len(later) == 0 {
 			continue
@@ -65,7 +69,7 @@ func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]boo
 	return regained
 }
 
-// regainKeptDisks makes some lost kept volumes available on a host, which then renames their files.
+// regainKeptDisks marks lost kept volumes as available on a host, which then renames their files.
 func regainKeptDisks(tx *store.Tx, host string, ids []string) error {
 	for _, id := range ids {
 		kept := store.Volumes.Get(tx, id)
@@ -81,7 +85,7 @@ func regainKeptDisks(tx *store.Tx, host string, ids []string) error {
 	return nil
 }
 
-// endRenaming records that some kept volumes have their own files.
+// markRenamed records that the files of some kept volumes have been renamed.
 func endRenaming(tx *store.Tx, ids []string) error {
 	for _, id := range ids {
 		kept := store.Volumes.Get(tx, id)

@@ -10,10 +10,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// icmpv6 is the protocol's number.
+// icmpv6 is the IP protocol number of ICMPv6.
 const icmpv6 = 58
 
-// egressOnly is the target of routes to an egress-only internet gateway.
+// egressOnlyTarget is the target of routes to an egress-only internet gateway.
 const egressOnly = "eigw"
 
 func texts[T fmt.Stringer](all []T) (out []string) {
@@ -31,7 +31,8 @@ func ipv6Block(s *model.Subnet) string {
 	return s.IPv6.CIDR.String()
 }
 
-// guestBlock returns the block that contains the PrivateIP of a subnet's interfaces.
+// guestBlock returns the IPv4 range that contains the private addresses of a subnet's interfaces. In an IPv6-only
+// subnet, those addresses are link-local.
 func guestBlock(s *model.Subnet) netip.Prefix {
 	if s.IPv6Only() {
 		return model.LinkLocalGuests
@@ -39,7 +40,7 @@ func guestBlock(s *model.Subnet) netip.Prefix {
 	return s.CIDR
 }
 
-// ipv6OnlyNames is like names, for an interface of an IPv6-only subnet. Its link-local address has no name.
+// ipv6OnlyNames returns the DNS names of an interface in an IPv6-only subnet. Its link-local IPv4 address has no name.
 func (a *assigner) ipv6OnlyNames(n *model.Interface) []*agentpb.Name {
 	name := new(agentpb.Name)
 	a.addAAAA(name, n)
@@ -56,8 +57,10 @@ func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agen
 	return a.routes(s, gateways, true)
 }
 
-// ipv6Target is like target, for an IPv6 route of a subnet. IPv6 has no public addresses to leave out, so VPC Block
-// Public Access turns the routes to gateways into blackholes. NAT gateways and gateway endpoints carry no IPv6.
+// ipv6RouteTarget returns the target of a subnet's IPv6 route as hosts identify it. "blackhole" drops the packets.
+//
+// For IPv4, VPC Block Public Access removes the public addresses. IPv6 has no separate public addresses, so its routes
+// to gateways become blackholes instead. NAT gateways and gateway endpoints do not support IPv6.
 func (a *assigner) ipv6Target(s *model.Subnet, id string, gateways map[string]bool) string {
 	mode := func() model.BlockMode { return store.BlockModeOf(a.r, s.Owned, s.VPC, s.ID) }
 	switch {
@@ -71,8 +74,8 @@ func (a *assigner) ipv6Target(s *model.Subnet, id string, gateways map[string]bo
 	return "blackhole"
 }
 
-// addAAAA makes the resource name of a primary interface's instance resolve to the first IPv6 address, if the instance
-// has EnableResourceNameDnsAAAARecord.
+// addAAAA makes an instance's resource name (the DNS name with its ID) resolve to the first IPv6 address of its primary
+// interface, if the instance has EnableResourceNameDnsAAAARecord.
 func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
 	if n.DeviceIndex != 0 || len(n.IPv6) == 0 {
 		return
@@ -86,8 +89,8 @@ func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
 	}
 }
 
-// peeredName returns the part of a name that a peered VPC can resolve: the public name. Only a load balancer's public
-// name has AAAA answers.
+// peeredName returns the part of a DNS entry that a peered VPC can resolve, which is the public name. Only a load
+// balancer's public name has IPv6 addresses.
 func peeredName(name *agentpb.Name) *agentpb.Name {
 	out := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
 	if name.Ipv6Resource == name.PublicName {
@@ -96,7 +99,8 @@ func peeredName(name *agentpb.Name) *agentpb.Name {
 	return out
 }
 
-// fromIPv6 reads back the IPv6 addresses and prefixes that toInterface sent.
+// fromIPv6 returns the IPv6 addresses and prefixes of an interface in an assignment. It reverses that part of
+// toInterface.
 func fromIPv6(n *agentpb.Interface) (addresses []model.IPv6Address, prefixes []netip.Prefix) {
 	for k, s := range n.Ipv6Addresses {
 		a := model.IPv6Address{IP: addr(s)}

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// toLabel leaves out what changes while a volume is used, so that labels cause few updates.
+// toLabel returns a volume's label: the fields that a host saves so that a server can rebuild the volume's row after
+// losing it. The label leaves out fields that change often, so that it causes few updates.
 func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 	return &agentpb.VolumeLabel{
 		Account: v.Account, Region: v.Region, Zone: v.Zone, Type: v.Type, Iops: int32(v.IOPS), ThroughputMib: int32(v.ThroughputMiB),
@@ -20,7 +21,7 @@ func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 	}
 }
 
-// fromLabelled returns the row of a volume that a host has with a label.
+// volumeFromLabel rebuilds a volume's row from the assignment and the label that a host has saved.
 func fromLabelled(host string, in *agentpb.Volume) model.Volume {
 	l := in.Label
 	v := model.Volume{

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// lans adds the LANs for which a host has a device, so that the host checks them.
+// addLANs adds the physical networks (LANs) for which a host has a network device, so that the host checks and reports
+// whether guests can join them.
 func (a *assigner) lans(h *model.Host) {
 	for l := range store.LANs.List(a.r) {
 		if device := l.DeviceOn(h); device != "" {
@@ -16,8 +17,9 @@ func (a *assigner) lans(h *model.Host) {
 	}
 }
 
-// lanOf returns the LAN of a local network interface as this host reaches it. It names no device unless the LAN is granted
-// to the interface's account, so a revocation disconnects running guests.
+// lanOf returns the physical network (LAN) to which an interface is attached, with this host's network device for it.
+// The device is empty unless the interface's account may use the LAN, so revoking that permission disconnects running
+// guests.
 func (a *assigner) lanOf(n *model.Interface) *agentpb.LAN {
 	l, h := store.LANs.Get(a.r, n.LAN), store.Hosts.Get(a.r, a.host)
 	switch {

@@ -7,27 +7,32 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Fencing. A host runs recoverable guests only while it has a lease. The host counts the lease from when it sent the
-// heartbeat that the lease answers. The leader counts from when it received that heartbeat, which is later, and waits
-// an additional Margin. The leader grants a lease only after it has confirmed that it was still the leader after the
-// heartbeat arrived. Any later leader therefore starts counting after that point, and gives every host a full lease.
+// Leases provide fencing: they ensure that a guest has stopped on an unreachable host before it restarts on another
+// host. A host runs such recoverable guests only while it has a lease, which the leader renews in reply to each
+// heartbeat.
+//
+// The host counts the lease from when it sent the heartbeat. The leader counts from when it received the heartbeat,
+// which is later, and waits an additional Margin. The leader grants a lease only after it has confirmed that it was
+// still the leader after the heartbeat arrived. Any later leader therefore starts counting after that point, and gives
+// every host a full lease.
 
 // Margin returns how long this server waits after a host's lease has expired before it considers the host's guests
-// ended. The margin allows for a slower clock on the host, and gives the host's guardian time to end the guests.
+// ended. The margin allows for a slower clock on the host, and gives the host time to end the guests.
 func (s *Server) Margin() time.Duration { return max(s.Lease/2, time.Second) }
 
-// confirmLimit is the timeout of a leadership check. The host asks for a lease again with its next heartbeat.
+// confirmTimeout is the timeout of a leadership check. The host asks for a lease again with its next heartbeat.
 const confirmLimit = 5 * time.Second
 
-// askPause is the delay before a failed leadership check is repeated.
+// confirmRetryDelay is the delay before a failed leadership check is repeated.
 const askPause = 20 * time.Millisecond
 
-// askLease answers a heartbeat with a lease as soon as leadership is confirmed. All waiting sessions share one
+// requestLease answers a heartbeat with a lease as soon as leadership is confirmed. All waiting sessions share one
 // leadership check.
 func (s *Server) askLease(ses *session, number uint64) {
 	if s.Confirm == nil {
 		return
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.asked == nil {
@@ -40,7 +45,7 @@ func (s *Server) askLease(ses *session, number uint64) {
 	}
 }
 
-// giveLeases confirms leadership and grants leases until no session is waiting.
+// grantLeases confirms leadership and grants leases until no session is waiting.
 func (s *Server) giveLeases() {
 	for {
 		s.mu.Lock()
@@ -50,6 +55,7 @@ func (s *Server) giveLeases() {
 		if len(waiting) == 0 {
 			return
 		}
+
 		ctx, cancel := context.WithTimeout(context.Background(), confirmLimit)
 		err := s.Confirm(ctx)
 		cancel()
@@ -57,6 +63,7 @@ func (s *Server) giveLeases() {
 			s.askAgain(waiting)
 			continue
 		}
+
 		for ses, number := range waiting {
 			select {
 			case ses.out <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Lease{Lease: &agentpb.Lease{Number: number, TtlMs: s.Lease.Milliseconds()}}}:
@@ -67,8 +74,8 @@ func (s *Server) giveLeases() {
 	}
 }
 
-// askAgain requeues the sessions whose leadership check failed, for example because the servers were busy. It does
-// nothing if this server is no longer the leader, because the new leader grants the next lease.
+// requeueLeaseRequests requeues the sessions whose leadership check failed, for example because the servers were busy.
+// It does nothing if this server is no longer the leader, because the new leader grants the next lease.
 func (s *Server) askAgain(waiting map[*session]uint64) {
 	if s.Leader == nil {
 		return
@@ -76,6 +83,7 @@ func (s *Server) askAgain(waiting map[*session]uint64) {
 	if here, _, _ := s.Leader(); !here {
 		return
 	}
+
 	time.Sleep(askPause)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -92,6 +100,7 @@ func (s *Server) askAgain(waiting map[*session]uint64) {
 	}
 }
 
+// startLeaseTracking records that this server has begun to track leases as the leader, and returns the current time.
 func (s *Server) watch() time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -105,8 +114,8 @@ func (s *Server) unwatch() {
 	s.watching = time.Time{}
 }
 
-// Fenced reports whether a host's guarded guests have certainly ended. That is true if the host has sent nothing for
-// its lease plus the margin, and Watch has been running on this server for that whole time.
+// Fenced reports whether a host has certainly ended the guests that need a lease. That is true if the host has sent
+// nothing for its lease plus the margin, and LeaseLoop has been running on this server for that whole time.
 func (s *Server) Fenced(host string) bool {
 	if mayHaveForgottenRelease(s.DB.Stale(), host) {
 		return false
@@ -117,6 +126,7 @@ func (s *Server) Fenced(host string) bool {
 	if s.watching.IsZero() {
 		return false
 	}
+
 	since := s.watching
 	if last := s.seen[host]; last.After(since) {
 		since = last

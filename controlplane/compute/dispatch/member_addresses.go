@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addresses parses the addresses that a host reports, and drops those that are invalid.
+// parseAddrs parses the addresses that a host reports, and drops those that are invalid.
 func addresses(all []string) []netip.Addr {
 	var out []netip.Addr
 	for _, s := range all {
@@ -21,7 +21,8 @@ func addresses(all []string) []netip.Addr {
 	return out
 }
 
-// members builds the item with the addresses of all hosts and servers. It returns nil for a single machine.
+// machineAddressesItem builds the item with the addresses of all hosts and servers, which hosts block guests from
+// reaching. It returns nil if the state has fewer than two hosts and servers in total.
 func (a *assigner) members() *agentpb.Item {
 	known := map[netip.Addr]bool{}
 	n := 0
@@ -34,6 +35,7 @@ func (a *assigner) members() *agentpb.Item {
 			known[ip] = true
 		}
 	}
+
 	for s := range store.Servers.List(a.r) {
 		n++
 		for _, address := range []string{s.Address, s.NextAddress} {
@@ -45,13 +47,17 @@ func (a *assigner) members() *agentpb.Item {
 			known[ip] = true
 		}
 	}
-	if api := store.APIAddresses.Get(a.r, model.APIAddressID); api != nil { // it leads to all ports of its holder
+
+	// This floating address also reaches the server that holds it.
+	if api := store.APIAddresses.Get(a.r, model.APIAddressID); api != nil {
 		known[api.IP] = true
 	}
+
 	delete(known, netip.Addr{})
 	if n < 2 || len(known) == 0 {
 		return nil
 	}
+
 	out := &agentpb.Members{AclsAtSource: aclsAtSource}
 	for ip := range known {
 		out.Addresses = append(out.Addresses, ip.String())

@@ -8,11 +8,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// roll caches the list of cluster members that all hosts receive. The list is rebuilt when one of its tables has
-// changed.
+// serverListCache caches the list of servers that all hosts receive. The list is rebuilt when one of the tables that it
+// is built from has changed.
 type roll struct {
 	sync.Mutex
-	of    store.View
+	of    store.View // the state for which list is valid
 	known *agentpb.Servers
 }
 
@@ -27,6 +27,7 @@ func (s *Server) servers(v store.View) *agentpb.Servers {
 	return s.roll.known
 }
 
+// buildServerList returns the cluster's servers, its removed members and the IDs of its CAs.
 func members(v store.Reader) *agentpb.Servers {
 	out := &agentpb.Servers{}
 	for s := range store.Servers.List(v) {
@@ -36,21 +37,25 @@ func members(v store.Reader) *agentpb.Servers {
 		}
 		out.Servers = append(out.Servers, known)
 	}
-	for _, known := range out.Servers { // agents of all releases try each entry
+
+	// A server whose address is changing gets a second entry, because agents of all releases try each entry.
+	for _, known := range out.Servers {
 		if next := store.Servers.Get(v, known.Id).NextAddress; next != "" {
 			out.Servers = append(out.Servers, &agentpb.Server{Id: known.Id, Address: next, Keys: known.Keys})
 		}
 	}
+
 	for _, role := range []pki.Role{pki.RoleHost, pki.RoleServer} {
 		for m := range store.MembershipsByRemoved.All(v, string(role)) {
 			out.Removed = append(out.Removed, m.ID)
 		}
 	}
 	for h := range store.RemovedHosts.List(v) {
-		if store.Memberships.Get(v, h.ID) == nil { // it ran together with a server of an older release
+		if store.Memberships.Get(v, h.ID) == nil { // a host that ran inside an older server has no membership row
 			out.Removed = append(out.Removed, h.ID)
 		}
 	}
+
 	for a := range store.Authorities.List(v) {
 		if a.Dropped.IsZero() {
 			out.Authorities = append(out.Authorities, a.Old)

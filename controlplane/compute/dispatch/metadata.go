@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// metadata returns what a guest reads about itself. A migration creates a new boot, so only events may depend on b.
+// metadata returns what a guest reads from the instance metadata service. A live migration creates a new boot and must
+// not change these values, so only the scheduled events may depend on b.
 func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata {
 	m := &agentpb.Metadata{
 		Account: i.Account, Region: i.Region, Zone: i.Zone, ZoneId: model.ZoneID(i.Zone), Partition: "aws", Domain: "amazonaws.com",
@@ -22,12 +23,14 @@ func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata 
 		PendingUnixNano: i.LaunchTime.UnixNano(), Notices: a.blockDevices(i), Identity: guestidentity.Of(a.r, i),
 	}
 	maps.Copy(m.Notices, a.notices(b, i))
+
 	if i.Metadata.HTTPIPv6 == "enabled" {
 		m.HttpProtocolIpv6 = i.Metadata.HTTPIPv6
 	}
 	if p := i.Profile; p.ID != "" {
 		m.Profile = &agentpb.InstanceProfile{Arn: p.ARN, Id: p.Profile, SinceUnix: p.Since.Unix()}
 	}
+
 	for n, e := range a.interfaces(i) {
 		meta := a.interfaceMeta(e)
 		m.Interfaces = append(m.Interfaces, meta)
@@ -39,8 +42,8 @@ func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata 
 	return m
 }
 
-// blockDevices returns the entries of block-device-mapping/ by path. As on EC2, they leave out the volumes that were attached after the
-// latest start, and the names of data volumes have no /dev/.
+// blockDevices returns the metadata entries below block-device-mapping/, by path. As on EC2, they leave out the volumes
+// that were attached after the latest start, and the device names of data volumes have no /dev/ prefix.
 func (a *assigner) blockDevices(i *model.Instance) map[string]string {
 	const at = "block-device-mapping/"
 	out := map[string]string{at + "root": i.RootDevice}
@@ -61,6 +64,7 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account, Local: e.LAN != "",
 		Ipv6Addresses: texts(e.IPv6Addrs()), Ipv6Prefixes: texts(e.IPv6Prefixes),
 	}
+
 	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
 		meta.SubnetCidr, meta.SubnetIpv6Cidr = guestBlock(s).String(), ipv6Block(s)
 	}
@@ -70,10 +74,12 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 		}
 		meta.PublicHostname, meta.VpcIpv6Cidrs = store.CloudDomain(a.r).Shown(publicNames(v, e)[0]), texts(v.IPv6CIDRs())
 	}
+
 	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
 	if e.IPv6Only() {
 		meta.Hostname = e.Instance + "." + model.PrivateDomain(e.Region)
 	}
+
 	for _, s := range e.Secondary {
 		meta.Secondary = append(meta.Secondary, &agentpb.AddressMeta{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
 	}

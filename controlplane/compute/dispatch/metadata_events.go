@@ -17,18 +17,21 @@ func (a *assigner) notices(b *model.Boot, i *model.Instance) map[string]string {
 	if member == nil && i.Spot.Request == "" && b.ScheduledStop.IsZero() {
 		return nil
 	}
+
 	out := map[string]string{}
 	if !b.ScheduledStop.IsZero() {
 		out["events/maintenance/scheduled"] = fmt.Sprintf(`[{"NotBefore":%q,"Code":%q,"Description":%q,"EventId":%q,"State":"active"}]`,
 			b.ScheduledStop.UTC().Format("2 Jan 2006 15:04:05 GMT"), model.StopEventCode, model.StopEventDescription, b.StopEventID())
 	}
+
 	if member != nil {
 		g := new(model.ScalingGroup)
-		if member.State.Warmed() { // other members then need no recomputation when the group changes
+		if member.State.Warmed() { // read the group only if needed, so that its changes invalidate fewer assignments
 			g = store.ScalingGroups.Get(a.r, member.Group)
 		}
 		out["autoscaling/target-lifecycle-state"] = member.Heading(g)
 	}
+
 	if i.Spot.Request != "" {
 		out["instance-life-cycle"] = "spot"
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Measure implements agentpb.ControlServer.
+// Measure implements agentpb.ControlServer. It stores the metrics and log lines that a host has collected.
 func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentpb.MeasureReply, error) {
 	if err := s.prove(ctx, in.GetHostId()); err != nil {
 		return nil, err
@@ -25,6 +25,7 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 	if s.Metrics == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not store metrics")
 	}
+
 	var out []metric.Series
 	v := s.DB.Stale()
 	for _, m := range in.Measurements {
@@ -32,16 +33,19 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 		if age := time.Since(at); age > metric.MaxAge || age < -metric.MaxAhead {
 			continue
 		}
+
 		if len(m.Lines) > 0 {
-			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // no retry: it would duplicate the earlier lines
+			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // a retry would duplicate the lines already written
 				s.Log.Warn("dropped log events for a log group", "host_id", in.HostId, "of", m.Of, "err", err)
 			}
 			continue
 		}
+
 		owner, metrics := measured(v, in.HostId, m)
 		if h := store.Hosts.Get(v, in.HostId); h != nil && m.Of == h.ID {
 			owner, metrics = model.Owned{Account: s.Operator, Region: h.Region}, []model.Metric{metric.Named("Mica/Hosts", "", "HostId", h.ID)}
 		}
+
 		for name, value := range m.Values {
 			if math.IsNaN(value) || math.IsInf(value, 0) || strings.ContainsFunc(name, unicode.IsControl) {
 				continue
@@ -55,8 +59,8 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
 }
 
-// keepLines writes the console or flow log lines that a host sent for a guest, if the state has that guest on that
-// host.
+// writeLogLines writes the console or flow log lines that a host sent for a guest to their log group. It drops the
+// lines unless the state shows that guest on that host.
 func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
 	i, group, stream := store.Instances.Get(v, m.Of), model.ConsoleGroup, m.Of
 	if m.FlowLog != "" {
@@ -66,9 +70,11 @@ func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *ag
 		}
 		i, group, stream = store.Instances.Get(v, n.Instance), f.LogGroup, n.ID+"-"+strings.ToLower(f.Traffic)
 	}
+
 	if vpnNodeOf(v, m) != nil {
 		return s.keepVPNLines(ctx, v, host, m, group, stream)
 	}
+
 	if i == nil || s.Lines == nil {
 		return nil
 	}
@@ -86,22 +92,24 @@ func logEvents(m *agentpb.Measurement) []model.LogEvent {
 	return lines
 }
 
-// measured returns the namespaces and dimensions under which a measurement is stored. It returns none if the state does
-// not have the measured resource on that host.
+// metricsFor returns the owner of a measurement, and the CloudWatch namespaces and dimensions under which it is stored.
+// It returns no metrics unless the state shows the measured resource on that host.
 func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
 	if i := store.Instances.Get(v, m.Of); i != nil {
 		if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
 			return owner, nil
 		}
+
 		metrics = append(metrics, metric.Named("AWS/EC2", "", "InstanceId", i.ID))
 		if in := store.ScalingInstances.Get(v, i.ID); in != nil && in.State == model.MemberInService {
-			// A booting guest is busy, so it counts for the group only after its warmup.
+			// A booting guest is busy, so it counts for its Auto Scaling group only after the warmup.
 			if g := store.ScalingGroups.Get(v, in.Group); m.AtUnixMilli >= in.Since.UnixMilli()+1000*g.Warmup {
 				metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", g.Name))
 			}
 		}
 		return i.Owned, metrics
 	}
+
 	if volume := store.Volumes.Get(v, m.Of); volume != nil && volume.Host == host {
 		return volume.Owned, []model.Metric{metric.Named("AWS/EBS", "", "VolumeId", volume.ID)}
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// mirrors adds the mirror sessions of an instance's interfaces.
+// addMirrors adds the Traffic Mirroring sessions of an instance's interfaces. A session copies an interface's packets
+// to another interface.
 func (a *assigner) mirrors(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
 		sessions := slices.SortedFunc(store.MirrorSessionsByInterface.All(a.r, n.ID), func(a, b *model.MirrorSession) int { return cmp.Compare(a.Number, b.Number) })
@@ -20,6 +21,7 @@ func (a *assigner) mirrors(i *model.Instance) {
 		if h := store.Hosts.Get(a.r, a.host); h == nil || !slices.Contains(h.Features, model.FeatureMirroring) {
 			return
 		}
+
 		out := &agentpb.Mirror{InterfaceId: n.ID}
 		for _, s := range sessions {
 			out.Sessions = append(out.Sessions, a.mirrorSession(n, s))
@@ -39,6 +41,7 @@ func (a *assigner) mirrorSession(source *model.Interface, s *model.MirrorSession
 	if f := store.MirrorFilters.Get(a.r, s.Filter); f != nil {
 		out.Dns = f.DNS
 	}
+
 	ports := func(p *model.MirrorPorts) *agentpb.Mirror_Ports {
 		if p == nil {
 			return nil

@@ -9,14 +9,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// move adds a migration's source or destination to a boot's assignment. The source host learns of the migration when
-// the destination is ready, or as soon as the migration is cancelled.
+// addMigration adds the other end of a live migration to a boot's assignment. On the destination host, it sets From and
+// adds the guest's volumes. On the source host, it sets To once the destination is ready or the migration is cancelled.
 func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
-	// The host may first hear of a migration after it has failed. Without From, it would tell a restored server that this was the
-	// instance's latest boot, and that server would end the guest on the source host.
+	// Set From even if the migration has failed, because this may be the host's first assignment of the boot. Without
+	// From, the host would tell a server restored from a backup that this is the instance's latest boot, and that
+	// server would end the guest on the source host.
 	if b.Migrating() {
 		out.From = &agentpb.From{Host: b.Move.From, Epoch: b.Move.Epoch, Shared: a.sameStorage(b.Move.From, b.Host)}
 	}
+
 	if b.Incoming() {
 		for v := range store.VolumesByInstance.All(a.r, i.ID) {
 			// Skip volumes that are already assigned to this host, or that do not migrate with the guest.
@@ -26,6 +28,7 @@ func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
 		}
 		return
 	}
+
 	to := lifecycle.IncomingMigration(a.r, i.ID)
 	if b.Epoch != i.Epoch || to == nil || to.Move.Epoch != b.Epoch || (!to.Move.Ready && to.Move.Cancel == "") {
 		return

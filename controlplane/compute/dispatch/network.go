@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// detachModes maps the ways to detach an interface or a volume to their values in the protocol.
 var detaches = map[model.Leaving]agentpb.Interface_Detach{
 	model.LeaveAsked: agentpb.Interface_ASKED, model.LeaveForced: agentpb.Interface_FORCED,
 }
@@ -22,6 +23,7 @@ func toInterface(n *model.Interface) *agentpb.Interface {
 		Groups: n.Groups, SourceDestCheck: n.SourceDestCheck, DeviceIndex: int32(n.DeviceIndex),
 		Attachment: n.AttachmentID, Detach: detaches[n.Leaving],
 	}
+
 	out.Ipv6Addresses, out.Ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
 	for _, a := range n.IPv6 {
 		out.Ipv6LanIds = append(out.Ipv6LanIds, a.LANID())
@@ -35,43 +37,50 @@ func toInterface(n *model.Interface) *agentpb.Interface {
 	return out
 }
 
-// works reports whether a NAT gateway has a host and should be running there.
+// nodeShouldRun reports whether a network node, such as a NAT gateway, has a host and should be running there.
 func works(g *model.NetworkNode) bool {
 	return g.Host != "" && (g.State == model.NATPending || g.State == model.NATAvailable)
 }
 
-// nat adds a network node that this host must run or remove.
+// addNetworkNode adds a network node that this host must run or remove, and reports whether the node is on this host. A
+// network node is a service with an interface in a VPC, such as a NAT gateway, a load balancer or a VPC endpoint. All
+// kinds use the message NATGateway.
 func (a *assigner) nat(id string) (there bool) {
 	g, endpoint := lifecycle.NodeTable(id).Get(a.r, id), lifecycle.NodeTable(id) != store.NATGateways
 	if g == nil || g.Host != a.host {
 		return false
 	}
+
 	n := store.Interfaces.Get(a.r, g.Interface)
 	deleted := g.State == model.NATDeleting
 	if n == nil || (!works(g) && !deleted) {
 		return true
 	}
+
 	if !deleted {
 		a.needs["vpc "+g.VPC] = true
-		for _, group := range n.Groups { // a NAT gateway has none
+		for _, group := range n.Groups { // a NAT gateway has no security groups
 			a.needs["rules "+group] = true
 		}
 	}
+
 	i := a.assignedInterface(n)
+	// Only a NAT gateway may send and receive packets for addresses other than its own.
 	i.SourceDestCheck = endpoint
 	a.put("nat/"+n.ID, &agentpb.Item{Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{
 		Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancer(g, n.Zone), VpcEndpoint: g.Endpoint,
 		ClientVpn: a.clientVPN(g, n), FileSystem: g.FileSystem,
 	}}})
+
 	box := a.items["nat/"+n.ID].GetNat()
-	if g.ServiceBalancer != "" { // it does not serve the API
+	if g.ServiceBalancer != "" { // a PrivateLink endpoint leads to a load balancer, not to the API
 		box.VpcEndpoint, box.ServiceLink = "", a.serviceLink(g)
 	}
 	return true
 }
 
-// peers returns the shared names of the VPCs that are peered with a VPC. A packet crosses into the peer VPC on the host
-// that sends it, so that host needs the peer VPC too.
+// peerVPCNames returns the names of the shared items for a VPC's peers. A packet crosses into the peer VPC on the host
+// that sends it, so that host needs the peer VPC's item too.
 func (a *assigner) peers(vpc string) (out []string) {
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if p.State == model.PeeringActive {
@@ -99,7 +108,7 @@ func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 	return out
 }
 
-// tableOf is the route table that serves a subnet: its own, or the VPC's main one.
+// routeTableOf returns a subnet's route table. Without an explicit association, that is the VPC's main route table.
 func (a *assigner) tableOf(s *model.Subnet) *model.RouteTable {
 	var table *model.RouteTable
 	for t := range store.RouteTablesByVPC.All(a.r, s.VPC) {
@@ -120,15 +129,18 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 	if table == nil {
 		return nil
 	}
+
 	var out, listed []*agentpb.Route
 	for _, r := range table.Routes {
 		if r.Target == "local" || (r.PrefixList == "" && r.IPv6Only() != ipv6) {
 			continue
 		}
+
 		target := a.target(r.Target, gateways)
 		if ipv6 {
 			target = a.ipv6Target(s, r.Target, gateways)
 		}
+
 		if r.PrefixList == "" {
 			out = append(out, &agentpb.Route{Destination: cmp.Or(r.Destination, r.IPv6Destination).String(), Target: target})
 			continue
@@ -142,11 +154,12 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 	return append(out, listed...)
 }
 
-// internet is the target of routes to the VPC's internet gateway.
+// internetTarget is the target of routes to the VPC's internet gateway.
 const internet = "igw"
 
-// target returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a NAT
-// gateway, or the ID itself. A target that no longer exists is a blackhole.
+// routeTarget returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a
+// NAT gateway, or the ID of an interface or a peering. Any other target, such as a deleted gateway, becomes
+// "blackhole", which drops the packets.
 func (a *assigner) target(id string, gateways map[string]bool) string {
 	switch {
 	case gateways[id]:
@@ -174,6 +187,7 @@ func (a *assigner) acls(vpc string, dualStack bool) (out []*agentpb.ACL, aclOf f
 		}
 		out = append(out, toACL(l, dualStack))
 	}
+
 	slices.SortFunc(out, func(x, y *agentpb.ACL) int { return cmp.Compare(x.Id, y.Id) })
 	return out, func(subnet string) string { return cmp.Or(of[subnet], fallback) }
 }
@@ -185,9 +199,12 @@ func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 			Egress: e.Egress, Allow: e.Allow, Cidr: cmp.Or(e.CIDR, e.IPv6CIDR).String(), Protocol: protocolNumber(e.Protocol),
 			FromPort: int32(e.FromPort), ToPort: int32(e.ToPort),
 		}
+
+		// ICMP (protocol 1) has no ports, so the port fields carry its type and code.
 		if p.Protocol == 1 || p.Protocol == icmpv6 {
 			p.FromPort, p.ToPort = int32(e.ICMPType), int32(e.ICMPCode)
 		}
+
 		switch {
 		case !e.IPv6Only() && e.CIDR.Addr().Is4():
 			out.Entries = append(out.Entries, p)
@@ -198,7 +215,7 @@ func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 	return out
 }
 
-// list builds the item for a prefix list. The item is empty if the list is deleted or is owned by AWS.
+// prefixListItem builds the item for a prefix list. The item is empty if the list is deleted or is owned by AWS.
 func (a *assigner) list(id string) *agentpb.Item {
 	out := &agentpb.PrefixList{Id: id}
 	if l := store.PrefixLists.Get(a.r, id); l != nil {
@@ -213,7 +230,8 @@ func (a *assigner) list(id string) *agentpb.Item {
 	return &agentpb.Item{Key: "list/" + id, Value: &agentpb.Item_PrefixList{PrefixList: out}}
 }
 
-// fromInterface reads back what toInterface sent, for a guest that the servers have forgotten.
+// fromInterface rebuilds an interface's row from a host's saved assignment, for a guest that the state does not know.
+// It reverses toInterface.
 func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
 	out := model.Interface{
 		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: addr(n.PrivateIp), PublicIP: addr(n.PublicIp), Groups: n.Groups,

@@ -29,11 +29,13 @@ func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
 	}
 }
 
-// cd marks a volume that is in a CD drive. While its guest migrates to a host with other storage, that host copies the file.
+// setCD marks a volume that is in a guest's CD drive. If the guest is migrating to a host with other storage, setCD
+// also has the destination copy the CD's file from the source.
 func (a *assigner) cd(v *model.Volume, out *agentpb.Volume) {
 	if out.Cd = v.IsCD(); !out.Cd || v.Arriving {
 		return
 	}
+
 	to := lifecycle.IncomingMigration(a.r, v.Instance)
 	if to == nil || a.sameStorage(to.Move.From, to.Host) {
 		return
@@ -41,18 +43,20 @@ func (a *assigner) cd(v *model.Volume, out *agentpb.Volume) {
 	if !out.Incoming {
 		out.CdTo = to.Host
 	} else if from := store.Hosts.Get(a.r, to.Move.From); from != nil {
-		// The number tells this copy from a file of an earlier migration. The volume's own moves are positive.
+		// Move distinguishes this copy from a file of an earlier migration. It is negative, because positive numbers
+		// count the volume's ordinary moves.
 		out.CdFrom = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: -to.Created.UnixNano()}
 	}
 }
 
-// uefiRootOf reports whether a volume is the root of an instance that boots by UEFI.
+// isUEFIRoot reports whether a volume is the root volume of an instance that boots with UEFI.
 func (a *assigner) uefiRootOf(v *model.Volume) bool {
 	i := store.Instances.Get(a.r, v.Instance)
 	return i != nil && i.RootVolume == v.ID && slices.Contains(i.Firmware, model.FirmwareUEFI)
 }
 
-// reportsVariables reports whether a snapshot is the root of a new image that is to have its instance's UEFI variables.
+// needsUEFIVariables reports whether the host must report the guest's UEFI variables with a snapshot. It must if the
+// snapshot is of the root volume and CreateImage is creating an image from it.
 func (a *assigner) reportsVariables(s *model.Snapshot) bool {
 	if s.Moment == "" {
 		return false
@@ -61,8 +65,9 @@ func (a *assigner) reportsVariables(s *model.Snapshot) bool {
 	return v != nil && a.uefiRootOf(v) && lifecycle.ImageAwaiting(a.r, s) != nil
 }
 
-// withHardwareTags returns an adopted instance's tags with those that give it the same peripherals at its next start. A host
-// knows an instance's tags only if the metadata service shows them.
+// withHardwareTags adds to an adopted instance's tags the tags that select the guest's current virtual hardware, so
+// that the next start uses the same hardware. The original tags may be lost, because a host knows an instance's tags
+// only if the metadata service shows them.
 func withHardwareTags(tags model.Tags, p model.Peripherals) model.Tags {
 	if !p.NeedKeptHardware() && !p.AmazonFirmware {
 		return tags

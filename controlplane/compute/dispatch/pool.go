@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// toPoolMove converts a volume's move between two storage pools of its host. It returns nil if no move is running.
 func toPoolMove(m model.PoolMove) *agentpb.PoolMove {
 	if !m.Running {
 		return nil
@@ -33,7 +34,8 @@ func fromPoolRepositories(in []*agentpb.PoolRepository) (out []model.PoolReposit
 	return out
 }
 
-// replicaRepository returns the repository of a replica's snapshot, which may be in a pool. It returns "" for other snapshots.
+// replicaRepository returns the ID of the repository that stores a snapshot created by volume replication. That
+// repository may be in any of the host's storage pools. It returns "" for other snapshots.
 func replicaRepository(s *model.Snapshot) string {
 	if s.Replica == "" {
 		return ""

@@ -10,20 +10,20 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// reachLimit is longer than the time for which a host tries to connect.
+// contactTimeout limits ContactHosts. It is longer than a host's own timeout for connecting to an address.
 const reachLimit = 10 * time.Second
 
 // HostContact is a host's response to ContactHosts.
 type HostContact struct {
 	Name string
-	// Answered says that the host has the current list of servers.
+	// Answered is true if the host has confirmed the current list of servers.
 	Answered bool
-	// Problem says why it cannot connect to the address.
+	// Problem says why the host cannot connect to the address.
 	Problem string `json:",omitempty"`
 }
 
-// ContactHosts sends the list of servers to all hosts, and waits for their replies. If address is set, each host also tries to
-// connect to it. It must be called on the leader.
+// ContactHosts sends the list of servers to all hosts, and waits for their replies. If address is set, each host also
+// tries to connect to it. It must be called on the leader.
 func (s *Server) ContactHosts(ctx context.Context, address string) []HostContact {
 	ctx, cancel := context.WithTimeout(ctx, reachLimit)
 	defer cancel()
@@ -42,6 +42,7 @@ func (s *Server) ContactHosts(ctx context.Context, address string) []HostContact
 	return all
 }
 
+// contactHost does the work of ContactHosts for one host.
 func (s *Server) contact(ctx context.Context, host, address string) (answered bool, problem string) {
 	s.mu.Lock()
 	ses := s.sessions[host]
@@ -50,8 +51,8 @@ func (s *Server) contact(ctx context.Context, host, address string) (answered bo
 		return false, ""
 	}
 
-	// A host saves the list before it reads the next message, so any reply confirms the list. That includes the refusal of an
-	// agent that does not know the command.
+	// Send the list of servers before the command. A host saves the list before it reads the next message, so any reply
+	// confirms the list, even an error from an old agent that does not know the command.
 	select {
 	case ses.flush <- struct{}{}:
 	case <-ses.gone:

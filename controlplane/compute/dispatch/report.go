@@ -14,7 +14,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// statusesAtOnce bounds how long one host's report keeps the leader from other updates.
+// maxStatusesPerUpdate limits the size of a transaction, so that one host's report does not delay other updates for
+// long.
 const statusesAtOnce = 32
 
 // report writes a host's report. Several statuses share one store update, so that a host with many guests does not wait
@@ -34,9 +35,11 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 		if len(some) > 1 && s.DB.Update(ctx, meta, together) == nil {
 			continue
 		}
+
 		for _, write := range some {
 			switch err := s.DB.Update(ctx, meta, write); {
-			case errors.Is(err, lifecycle.ErrUnknownBoot): // it is listed as a kept guest, or its end is already known
+			// The host also reports it as an unknown guest, or its end is already recorded.
+			case errors.Is(err, lifecycle.ErrUnknownBoot):
 			case errors.Is(err, lifecycle.ErrVolumeMoves):
 				s.Log.Debug("ignored a report for a volume that moves between hosts", "host_id", ses.host, "err", err)
 			case errors.Is(err, lifecycle.ErrOldEpoch), errors.Is(err, lifecycle.ErrWrongHost):
@@ -46,10 +49,12 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 			}
 		}
 	}
+
 	return errors.Join(s.strays(ctx, ses, r.Kept), s.reportDevices(ctx, ses, r.Host))
 }
 
-// writesOf returns a write for each status of a report. Statuses are absolute, so a write may be done twice.
+// reportWrites returns a write for each status in a report. A status is a complete value and not a difference, so
+// repeating a write is harmless.
 func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx) error) {
 	host := ses.host
 	for _, b := range r.Boots {
@@ -59,6 +64,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		}
 		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportBoot(tx, host, st) })
 	}
+
 	for _, v := range r.Volumes {
 		out = append(out, func(tx *store.Tx) error {
 			return lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{
@@ -67,9 +73,11 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 			})
 		})
 	}
+
 	for _, f := range r.FileServers {
 		out = append(out, func(tx *store.Tx) error { return reportFileServer(tx, host, f) })
 	}
+
 	for _, n := range r.Nats {
 		out = append(out, func(tx *store.Tx) error {
 			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
@@ -82,18 +90,21 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		}
 		out = append(out, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) })
 	}
+
 	for _, t := range r.Templates {
 		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportTemplate(tx, t.Id, t.Failure) })
 	}
+
 	for _, x := range r.Snapshots {
 		st := fromSnapshotStatus(x)
 		st.Written = ses.cloudTime(st.Written)
 		out = append(out, func(tx *store.Tx) error { return s.reportSnapshot(tx, host, st) })
 	}
+
 	if h := r.Host; h != nil {
 		out = append(out, func(tx *store.Tx) error {
 			if !s.current(ses) {
-				return nil // the newer session's report counts, and a status does not show its age
+				return nil // a status has no timestamp, so it could overwrite that of a newer session
 			}
 			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
 				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
@@ -121,6 +132,7 @@ func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
 		Probe:        fromStatusCheck(b.StatusCheck),
 		Ran:          time.Duration(b.RanNs),
 	}
+
 	for _, t := range b.Attachments {
 		out.Attachments = append(out.Attachments, lifecycle.AttachmentReport{ID: t.Id, Gone: t.State == agentpb.AttachmentStatus_DETACHED})
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Credentials implements agentpb.ControlServer. A host gets credentials only for the guests that are assigned to it
-// according to the state, not according to its own claim.
+// Credentials implements agentpb.ControlServer. It returns temporary credentials for an instance's IAM role. A host
+// gets them only if the state shows that the instance runs on that host.
 func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest) (*agentpb.RoleCredentials, error) {
 	if err := s.prove(ctx, in.HostId); err != nil {
 		return nil, err
@@ -21,6 +21,7 @@ func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest
 	if s.Role == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not provide role credentials")
 	}
+
 	var out *agentpb.RoleCredentials
 	err := s.DB.Update(ctx, store.Meta{Action: "GuestCredentials", Actor: in.HostId}, func(tx *store.Tx) (err error) {
 		i := store.Instances.Get(tx, in.InstanceId)
@@ -33,8 +34,8 @@ func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest
 	return out, err
 }
 
-// ConnectKeys implements agentpb.ControlServer. As with Credentials, a host gets only the keys of the guests that are
-// assigned to it.
+// ConnectKeys implements agentpb.ControlServer. It returns the SSH keys that EC2 Instance Connect has sent to an
+// instance. A host gets them only if the state shows that the instance runs on that host.
 func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest) (*agentpb.ConnectKeysReply, error) {
 	if err := s.prove(ctx, in.HostId); err != nil {
 		return nil, err
@@ -42,6 +43,7 @@ func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest
 	if s.SentKeys == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not provide Instance Connect keys")
 	}
+
 	v, err := s.DB.Read(ctx)
 	if err != nil {
 		return nil, err
@@ -55,7 +57,7 @@ func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest
 
 var errNotYours = status.Error(codes.PermissionDenied, "the instance is not running on this host or has no instance profile")
 
-// runsOn reports whether a host has a boot whose guest may run.
+// runsOn reports whether a boot is on a host, and the host has not finished with it. b may be nil.
 func runsOn(b *model.Boot, host string) bool {
 	return b != nil && b.Host == host && b.Phase != model.PhaseReleased
 }

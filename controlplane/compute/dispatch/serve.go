@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxMessage is the maximum size of a gRPC message. The complete assignments of a host with many guests can be a single
-// message.
+// maxMessageBytes is the maximum size of a gRPC message. The complete assignments of a host with many guests can be a
+// single message.
 const maxMessage = 64 << 20
 
 // NewServer creates the gRPC server for agents. It sends keepalive pings to silent agents, and allows agents to ping

@@ -9,30 +9,30 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// shared is an item that many hosts receive, such as a VPC, or a security group with its rules or with only its
-// members. It is computed once for all those hosts.
+// sharedItem is a cache cell for an item that many hosts receive, such as a VPC or a security group. It is computed
+// once for all those hosts.
 type shared struct {
 	notes
-	name  string        // kind and ID: see keyOf
-	core  *agentpb.Item // the item without interfaces; nil if the resource does not exist
-	needs []string      // the other shared items that this item's hosts need
-	hosts map[*hostSet]struct{}
+	name  string                // the kind and the ID, such as "vpc vpc-123"
+	core  *agentpb.Item         // the item without interfaces; nil if the resource does not exist
+	needs []string              // the other shared items that this item's hosts need
+	hosts map[*hostSet]struct{} // the hosts that receive the item
 
 	// flat is the item for hosts that receive interfaces as individual items.
 	flat *agentpb.Item
-	// whole is the item for the other hosts, with the interfaces merged in. It is nil if it must be rebuilt. in lists
+	// merged is the item for hosts that need the interfaces merged in. It is nil if it must be rebuilt. vpcIDs lists
 	// the VPCs whose interfaces are merged in.
 	in    []string
 	whole *agentpb.Item
-	last  *agentpb.Item // the previous value of whole
+	last  *agentpb.Item // the previous value of merged, which is reused if nothing has changed
 }
 
-// machines is the name of the shared item with the addresses of the cluster's machines. A host needs it if other hosts
-// can reach that host.
+// machineAddressesName is the name of the shared item with the addresses of the cluster's hosts and servers. A host
+// needs that item if it has an address for tunnels to other hosts.
 const machines = "machines all"
 
-// keyOf returns the key of a shared item. A security group has two names, "rules ID" and "members ID", with the same
-// key.
+// sharedItemKey converts the name of a shared item to the key under which hosts receive it. A security group has two
+// names with the same key: "rules ID" includes the group's rules, and "members ID" only its members.
 func keyOf(name string) string {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
@@ -44,7 +44,7 @@ func keyOf(name string) string {
 	return kind + "/" + id
 }
 
-// get returns a shared item.
+// getShared returns the shared item with a name, and computes it if it is not cached.
 func (s *sets) get(name string) *shared {
 	x := s.shared[name]
 	if x == nil {
@@ -55,7 +55,7 @@ func (s *sets) get(name string) *shared {
 	return x
 }
 
-// leave removes the item from a host. An item that no host uses is dropped.
+// removeHost records that a host no longer receives the item. An item without hosts is dropped from the cache.
 func (x *shared) leave(s *sets, h *hostSet) {
 	delete(x.hosts, h)
 	if len(x.hosts) == 0 {
@@ -66,21 +66,24 @@ func (x *shared) leave(s *sets, h *hostSet) {
 	}
 }
 
-// make implements cell.
+// recompute implements cell.
 func (x *shared) make(s *sets) {
 	var core *agentpb.Item
 	var needs, in []string
 	s.look(x, "", func(a *assigner) { core, needs, in = a.shared(x.name) })
+
 	if !proto.Equal(x.core, core) {
 		x.core, x.flat = core, flatten(core)
 		x.differs()
 	}
+
 	if !slices.Equal(x.needs, needs) {
 		x.needs = needs
 		for h := range x.hosts {
 			s.unsettled[h] = struct{}{}
 		}
 	}
+
 	if !slices.Equal(x.in, in) {
 		x.use(s, in)
 		x.differs()
@@ -90,13 +93,14 @@ func (x *shared) make(s *sets) {
 	}
 }
 
-// use sets the VPCs whose interfaces contribute to the item.
+// setVPCs sets the VPCs whose interfaces are merged into the item. A VPC that no item uses is dropped from the cache.
 func (x *shared) use(s *sets, in []string) {
 	before := x.in
 	x.in = in
 	for _, id := range in {
 		s.vpc(id).users[x] = struct{}{}
 	}
+
 	for _, id := range before {
 		if slices.Contains(in, id) {
 			continue
@@ -109,6 +113,7 @@ func (x *shared) use(s *sets, in []string) {
 	}
 }
 
+// markChanged tells all the item's hosts that the item may have changed.
 func (x *shared) differs() {
 	x.whole = nil
 	for h := range x.hosts {
@@ -116,7 +121,8 @@ func (x *shared) differs() {
 	}
 }
 
-// joins records that an interface that is merged into the item has changed.
+// markInterfacesChanged records that one of the item's interfaces has changed. That affects only the hosts that receive
+// the interfaces merged into the item.
 func (x *shared) joins() {
 	x.whole = nil
 	for h := range x.hosts {
@@ -155,7 +161,8 @@ func (x *shared) item(s *sets, h *hostSet) *agentpb.Item {
 	return x.whole
 }
 
-// join adds to a VPC the names of its interfaces, and to a group its members' addresses.
+// mergeInterfaces returns a copy of the item with its interfaces merged in. A VPC gets their DNS names, and a security
+// group gets its members' addresses.
 func (x *shared) join(s *sets) *agentpb.Item {
 	out := proto.CloneOf(x.core)
 	if g := out.GetGroup(); g != nil {
@@ -169,17 +176,20 @@ func (x *shared) join(s *sets) *agentpb.Item {
 		slices.Sort(g.Ipv6Members)
 		return out
 	}
+
 	v := out.GetVpc()
 	if !v.DnsSupport {
 		return out
 	}
+
 	for i, id := range x.in {
 		for n := range s.vpcs[id].sorted() {
 			for _, name := range n.names {
 				switch {
+				// The first VPC is the item's own. The others are its peers.
 				case i == 0:
 					v.Names = append(v.Names, name)
-				case name.PublicName != "": // of a peered VPC
+				case name.PublicName != "": // only the public names of a peered VPC are visible
 					v.Names = append(v.Names, peeredName(name))
 				}
 			}

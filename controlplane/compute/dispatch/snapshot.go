@@ -10,13 +10,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// snapshot adds a snapshot that the host must create, or must receive as a replica.
+// addSnapshot adds a snapshot that this host must create, or must receive from another host as a replica. It reports
+// whether there is such work.
 func (a *assigner) snapshot(id string) (there bool) {
 	s := store.Snapshots.Get(a.r, id)
 	if s != nil && s.State == model.SnapshotPending && s.Peer == a.host {
 		a.put("replica/"+id, &agentpb.Item{Value: &agentpb.Item_IncomingReplica{IncomingReplica: &agentpb.IncomingReplica{Host: s.Host}}})
 		return true
 	}
+
 	if s == nil || s.Host != a.host || s.State != model.SnapshotPending || s.Open() {
 		return false
 	}
@@ -24,9 +26,11 @@ func (a *assigner) snapshot(id string) (there bool) {
 		a.heldDisk(s)
 		return true
 	}
+
 	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
 	out.ReportVariables, out.Replica = a.reportsVariables(s), s.Replica != ""
 	out.Resumable, out.Reuses, out.BandwidthKib = s.Transfer.Resumable, s.Transfer.Reuses, int64(s.Transfer.BandwidthKiB)
+
 	if s.Peer != "" {
 		out.To = &agentpb.PeerRepository{Host: s.Peer, Id: s.Repository}
 		if peer := store.Hosts.Get(a.r, s.Peer); peer != nil {
@@ -36,6 +40,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 	if source := store.Snapshots.Get(a.r, s.Source); source != nil {
 		out.SourceAt = a.servedFrom(source)
 	}
+
 	if s.Copied {
 		out.VolumeId = ""
 	}
@@ -49,11 +54,13 @@ func (a *assigner) snapshot(id string) (there bool) {
 	if u := s.Upload; u.Sent {
 		out.VolumeId, out.Upload = "", &agentpb.Upload{SizeGib: int64(s.SizeGiB), Blocks: u.Blocks, Checksum: u.Checksum, Temporary: u.Temporary}
 	}
+
 	a.put("snapshot/"+id, &agentpb.Item{Value: &agentpb.Item_Snapshot{Snapshot: out}})
 	return true
 }
 
-// heldDisk adds a disk that the host must keep, and convert into a replica's snapshot.
+// addHeldDisk adds the old file of a volume that has moved to another host. This host must keep the file, and convert
+// it into a snapshot that serves as the volume's replica.
 func (a *assigner) heldDisk(s *model.Snapshot) {
 	out := &agentpb.HeldDisk{
 		Snapshot:   &agentpb.Snapshot{Id: s.ID, VolumeId: s.Volume, Parent: s.Parent, Key: plainKey(s), Replica: true},
@@ -63,7 +70,7 @@ func (a *assigner) heldDisk(s *model.Snapshot) {
 	a.put("held/"+s.ID, &agentpb.Item{Value: &agentpb.Item_HeldDisk{HeldDisk: out}})
 }
 
-// export adds an image that the host must export to a bucket.
+// addExport adds an image that the host must export to a bucket.
 func (a *assigner) export(id string) (there bool) {
 	t := store.ImageTasks.Get(a.r, id)
 	if t == nil || !t.Exports() || t.Host != a.host {
@@ -78,15 +85,17 @@ func (a *assigner) export(id string) (there bool) {
 	return true
 }
 
-// line adds the snapshots of a line that the host must delete. A deleted snapshot that is still needed (see
-// lifecycle.Followed) is kept complete until then, so it counts as an heir of the snapshots before it.
+// addSnapshotLine adds the snapshots that this host must delete from a line, which is a chain of snapshots that share
+// blocks. The item also lists the heirs: the snapshots whose blocks must be kept. A deleted snapshot counts as an heir
+// while a pending snapshot or a volume still reads from it.
 func (a *assigner) line(id string) (there bool) {
 	out := &agentpb.Line{Id: id}
 	for s := range store.SnapshotsByLine.All(a.r, id) {
 		wasCompleted := s.State == model.SnapshotError && s.Replica != "" && !s.Completed.IsZero() // see lifecycle.InterruptReplica
 		switch {
 		case s.State == model.SnapshotCompleted, (s.State == model.SnapshotDeleted || wasCompleted) && lifecycle.Followed(a.r, s):
-			if s.Damage != model.DamageNotCopied { // without a manifest, it would hold up every collection
+			// A snapshot that was not copied has no list of blocks, and would block every cleanup.
+			if s.Damage != model.DamageNotCopied {
 				out.Heirs = append(out.Heirs, s.ID)
 			}
 		case s.State == model.SnapshotDeleted && s.Host == a.host:
@@ -95,6 +104,7 @@ func (a *assigner) line(id string) (there bool) {
 		}
 		there = there || (s.State == model.SnapshotDeleted && s.Host == a.host)
 	}
+
 	if len(out.Deleted) > 0 {
 		a.put("line/"+id, &agentpb.Item{Value: &agentpb.Item_Line{Line: out}})
 	}
@@ -114,7 +124,7 @@ func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
 	}
 }
 
-// minute converts a Unix time that a host reports. Zero becomes the zero Time.
+// fromUnixSeconds converts a Unix time that a host reports. Zero becomes the zero Time.
 func minute(unix int64) time.Time {
 	if unix == 0 {
 		return time.Time{}

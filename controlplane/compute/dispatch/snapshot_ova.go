@@ -7,6 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// fromAppliance converts a host's description of an imported OVA, which is an archive with a virtual machine's disks
+// and settings.
 func fromAppliance(a *agentpb.Appliance) model.Appliance {
 	return model.Appliance{
 		Disks: int(a.GetDisks()), Windows: a.GetWindows(), SecureBoot: a.GetSecureBoot(), TPM: a.GetTpm(), Virtio: a.GetVirtio(), Source: a.GetSource(),

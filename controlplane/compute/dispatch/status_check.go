@@ -29,5 +29,5 @@ func fromStatusCheck(check *agentpb.StatusCheck) lifecycle.ProbeResult {
 		return lifecycle.ProbeNeverAnswered
 	}
 
-	return lifecycle.ProbePending // also for a result of a later release
+	return lifecycle.ProbePending // also for an unknown result from a newer agent
 }

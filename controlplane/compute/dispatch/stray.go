@@ -16,8 +16,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// strays stores the guests that a host has and the state does not know. Until all servers know the table, the host's
-// session keeps them in memory.
+// reportStrays records a host's strays: the guests that the host has but the state does not know, for example after a
+// restore from a backup. kept is the host's new list, or nil to retry the previous list. During an upgrade, the session
+// keeps the list until all servers support the table of strays.
 func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGuests) error {
 	ses.mu.Lock()
 	if kept != nil {
@@ -26,9 +27,11 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 	kept = ses.kept
 	written := ses.keptWritten
 	ses.mu.Unlock()
+
 	if written || kept == nil || !s.DB.Stale().Knows(schema.Strays) {
 		return nil
 	}
+
 	there := map[string]bool{}
 	meta := store.Meta{Action: "ReportStray", Actor: ses.host}
 	for _, g := range kept.Guests {
@@ -39,16 +42,21 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 		if b := store.Boots.Get(s.DB.Stale(), model.BootID(row.Instance, row.Epoch)); b != nil && b.Host == ses.host && b.Phase < model.PhaseReleased {
 			continue // it is assigned, but the host has not received the assignment yet
 		}
+
+		// A stray must not run if its instance was terminated, started again or restored elsewhere.
 		root, label := store.Volumes.Get(s.DB.Stale(), g.Boot.RootVolume), g.Volume.GetLabel()
 		if lifecycle.Superseded(s.DB.Stale(), row) || (label != nil && lifecycle.Obsolete(root, ses.host, fromNanos(label.Filled))) {
 			go s.endSuperseded(ctx, row)
 			continue
 		}
+
 		there[row.ID] = true
 		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.KeepStray(tx, row) }); err != nil {
 			return err
 		}
 	}
+
+	// Forget the strays that the host no longer has.
 	for old := range store.StraysByHost.All(s.DB.Stale(), ses.host) {
 		if there[old.ID] {
 			continue
@@ -57,14 +65,15 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 			return err
 		}
 	}
+
 	ses.mu.Lock()
 	defer ses.mu.Unlock()
 	ses.keptWritten = ses.kept == kept
 	return nil
 }
 
-// endSuperseded ends the guest of a boot that the state has superseded. It keeps the volume, which belongs to the later
-// boot.
+// endSuperseded ends a stray whose instance was terminated or has a later boot. It keeps the volume, which the later
+// boot may use.
 func (s *Server) endSuperseded(ctx context.Context, row *model.Stray) {
 	if err := s.EndStray(ctx, row.Host, row.Instance, false); err != nil && ctx.Err() == nil {
 		s.Log.Warn("cannot stop a guest whose instance is terminated or on another host", "host_id", row.Host, "instance_id", row.Instance, "err", err)
@@ -83,10 +92,12 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	if b.GetInstanceId() == "" {
 		return nil, errors.New("the host reported a guest without an instance ID")
 	}
+
 	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(&agentpb.KeptGuest{Boot: b, Volume: g.Volume, Disks: g.Disks})
 	if err != nil {
 		return nil, err
 	}
+
 	out := &model.Stray{
 		ID: model.StrayID(host, b.InstanceId), Host: host, Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(g.Phase),
 		Owned: model.Owned{Account: b.GetMetadata().GetAccount(), Region: b.GetMetadata().GetRegion()},
@@ -95,6 +106,7 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	for _, d := range b.Devices {
 		out.Devices = append(out.Devices, d.Id)
 	}
+
 	vpcs, groups := map[string]bool{}, map[string]bool{}
 	for _, n := range b.Interfaces {
 		vpcs[n.VpcId] = true
@@ -111,11 +123,13 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 			}
 		}
 	}
+
 	out.VPCs, out.Groups = slices.Sorted(maps.Keys(vpcs)), slices.Sorted(maps.Keys(groups))
 	return out, nil
 }
 
-// guest returns the last assignment that a stray's host received for the stray. It is empty if it cannot be decoded.
+// savedAssignment returns the last assignment that a stray's host received for the stray. The result is empty if the
+// assignment cannot be decoded.
 func guest(s *model.Stray) *agentpb.KeptGuest {
 	out := new(agentpb.KeptGuest)
 	if err := proto.Unmarshal(s.Assignment, out); err != nil {
@@ -124,13 +138,15 @@ func guest(s *model.Stray) *agentpb.KeptGuest {
 	return out
 }
 
-// stray marks the VPCs and security groups of a stray guest as needed, if they exist in the state. The guest's rules
-// thus follow changes to its groups, and it can reach the rest of its VPC.
+// needStrayNetworks makes the host receive a stray's VPCs and security groups, if they exist in the state. The guest's
+// firewall thus follows changes to its groups, and the guest can reach the rest of its VPC. needStrayNetworks reports
+// whether the stray is on this host.
 func (a *assigner) stray(id string) (there bool) {
 	s := store.Strays.Get(a.r, id)
 	if s == nil || s.Host != a.host {
 		return false
 	}
+
 	for _, id := range s.VPCs {
 		if store.VPCs.Get(a.r, id) != nil {
 			a.needs["vpc "+id] = true
@@ -144,7 +160,8 @@ func (a *assigner) stray(id string) (there bool) {
 	return true
 }
 
-// strayNIC is like nic, for an interface that has no row and may belong to a stray guest.
+// describeStrayInterface returns what other hosts need to know about an interface of a stray, and whether a stray has
+// that interface in the VPC.
 func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 	for s := range store.Strays.List(a.r) {
 		if !slices.Contains(s.VPCs, vpc) {
@@ -154,10 +171,12 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 			if n.Id != id || n.VpcId != vpc {
 				continue
 			}
+
 			there = true
 			if n.Lan != nil {
 				continue
 			}
+
 			r := &agentpb.Remote{Id: n.Id, VpcId: n.VpcId, SubnetId: n.SubnetId, Mac: n.Mac, PrivateIp: n.PrivateIp}
 			out.groups, out.addresses = n.Groups, []string{n.PrivateIp}
 			r.Ipv6Addresses, r.Ipv6Prefixes = n.Ipv6Addresses, n.Ipv6Prefixes
@@ -166,6 +185,7 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 				r.Secondary = append(r.Secondary, second.PrivateIp)
 				out.addresses = append(out.addresses, second.PrivateIp)
 			}
+
 			if host := store.Hosts.Get(a.r, s.Host); s.Holds() && host != nil && host.Underlay.IsValid() {
 				r.Host, r.Port = host.Underlay.String(), int32(host.TunnelPort)
 				out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.Id, Value: &agentpb.Item_Remote{Remote: r}}}

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// templates adds the templates of the region's fast launches whose guests a host could run.
+// addTemplates adds a template for each image with fast launch that this host could run. The host boots a template once
+// and saves its memory, so that later launches resume from that memory instead of booting.
 func (a *assigner) templates(h *model.Host) {
 	for f := range store.FastLaunchesByRegion.All(a.r, h.Region) {
 		image := store.Images.Get(a.r, f.Image)
@@ -29,7 +30,9 @@ func (a *assigner) templates(h *model.Host) {
 			Guest: &agentpb.Boot{Vcpus: int32(f.VCPUs), MemoryMib: int64(f.MemoryMiB), MaxInterfaces: int32(f.Interfaces), Firmware: f.Firmware, UefiData: image.UefiData},
 			Root:  &agentpb.Volume{ImageDigest: image.Digest, SizeGib: int32(f.RootGiB)},
 		}
-		if a.r.Knows(schema.GuestHardware) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that resume from it
+
+		// Saved memory works only on the same virtual hardware, so choose the hardware as a launch does.
+		if a.r.Knows(schema.GuestHardware) && slices.Contains(h.Features, model.FeatureHardware) {
 			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
 			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
 			t.Guest.Hardware.CpuModel = toCPUModel(lifecycle.CPUModelFor(h, "", level))
@@ -37,6 +40,7 @@ func (a *assigner) templates(h *model.Host) {
 		if t.Guest.Hardware != nil && a.r.Knows(schema.Peripherals) && slices.Contains(h.Features, model.FeaturePeripherals) {
 			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())
 		}
+
 		a.origin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
 		a.put("template/"+f.ID, &agentpb.Item{Value: &agentpb.Item_Template{Template: t}})
 	}

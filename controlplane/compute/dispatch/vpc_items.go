@@ -12,11 +12,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// vpcItem builds the item for a VPC with its subnets, routes and network ACLs, but without its interfaces. It returns
+// nil if the VPC does not exist.
 func (a *assigner) vpc(id string) *agentpb.Item {
 	v := store.VPCs.Get(a.r, id)
 	if v == nil {
 		return nil
 	}
+
 	out := &agentpb.VPC{Id: v.ID, Account: v.Account, DnsSupport: v.DNSSupport, Domain: model.PrivateDomain(v.Region), Peerings: a.peerings(id)}
 	for _, c := range v.CIDRs() {
 		out.Cidrs = append(out.Cidrs, c.String())
@@ -24,10 +27,12 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 	acls, aclOf := a.acls(id, v.DualStack())
 	out.Acls, out.Ipv6Cidrs = acls, texts(v.IPv6CIDRs())
 	out.Forwarders = a.forwarders(id)
+
 	gateways := map[string]bool{}
 	for g := range store.InternetGatewaysByVPC.All(a.r, id) {
 		gateways[g.ID], out.InternetGateway = true, true
 	}
+
 	for s := range store.SubnetsByVPC.All(a.r, id) {
 		subnet := &agentpb.Subnet{
 			Id: s.ID, Cidr: guestBlock(s).String(), Zone: s.Zone, Vni: int32(s.VNI), Acl: aclOf(s.ID),
@@ -41,28 +46,32 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 		subnet.PublicRoute = slices.ContainsFunc(subnet.Routes, func(r *agentpb.Route) bool { return r.Target == internet })
 		out.Subnets = append(out.Subnets, subnet)
 	}
+
 	out.Dhcp, out.PublicDomain = a.dhcpOptions(v), model.PublicDomain(v.Region)
 	return &agentpb.Item{Key: "vpc/" + id, Value: &agentpb.Item_Vpc{Vpc: out}}
 }
 
-// nic returns the facts that other hosts need about an interface, and whether the interface is in the VPC.
+// describeInterface returns what other hosts need to know about an interface, and whether the interface is in the VPC.
 func (a *assigner) nic(vpc, id string) (out facts, there bool) {
 	n := store.Interfaces.Get(a.r, id)
 	if n == nil {
 		return a.strayNIC(vpc, id)
 	}
 	if n.VPC != vpc {
-		_, there = a.strayNIC(vpc, id) // the stray's interface applies once the row is deleted
+		_, there = a.strayNIC(vpc, id) // keep watching for an unknown guest that has this interface in this VPC
 		return out, there
 	}
 	if n.LAN != "" {
-		return out, true // the VPC cannot reach it
+		return out, true // it is on a physical LAN, which the VPC cannot reach
 	}
+
 	out.names, out.groups = a.names(n), n.Groups
 	out.ipv6, out.ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
 	for _, ip := range n.PrivateIPs() {
 		out.addresses = append(out.addresses, ip.String())
 	}
+
+	// Other hosts send the interface's packets through a tunnel to the underlay (physical network) address of its host.
 	if host := a.whereIs(n); host != nil && host.Underlay.IsValid() {
 		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
 		r.Ipv6Addresses, r.Ipv6Prefixes = out.ipv6, out.ipv6Prefixes
@@ -83,7 +92,8 @@ func (a *assigner) isNATGateway(n *model.Interface) bool {
 	return node != nil && lifecycle.NodeTable(node.ID) == store.NATGateways
 }
 
-// whereIs returns the host that runs the interface's instance or NAT gateway, or nil.
+// hostOfInterface returns the host that runs the interface's instance or network service, such as a NAT gateway. It
+// returns nil if there is none.
 func (a *assigner) whereIs(n *model.Interface) *model.Host {
 	if n.Instance == "" {
 		if g := lifecycle.NodeOf(a.r, n.ID); g != nil {
@@ -91,6 +101,7 @@ func (a *assigner) whereIs(n *model.Interface) *model.Host {
 		}
 		return nil
 	}
+
 	i := store.Instances.Get(a.r, n.Instance)
 	if i == nil {
 		return nil
@@ -103,13 +114,14 @@ func (a *assigner) whereIs(n *model.Interface) *model.Host {
 	return nil
 }
 
-// group builds a security group without its members. A host with an interface in the group receives its rules, and the
-// members of the groups that those rules refer to.
+// groupItem builds a security group without its members. If rules is set, the item includes the group's rules, and
+// needs names the groups and prefix lists that those rules refer to. vpcIDs contains the group's VPC.
 func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in []string) {
 	g := store.SecurityGroups.Get(a.r, id)
 	if g == nil {
 		return nil, nil, nil
 	}
+
 	out, named := &agentpb.Group{Id: id, VpcId: g.VPC}, map[string]bool{}
 	if rules {
 		for rule := range store.SecurityRulesByGroup.All(a.r, id) {
@@ -129,6 +141,7 @@ func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in [
 			}
 		}
 	}
+
 	return &agentpb.Item{Key: "group/" + id, Value: &agentpb.Item_Group{Group: out}}, slices.Sorted(maps.Keys(named)), []string{g.VPC}
 }
 
@@ -140,6 +153,7 @@ func toRule(r *model.SecurityRule) *agentpb.Rule {
 	return out
 }
 
+// protocolNumber converts EC2's name of an IP protocol to its number. -1 means all protocols.
 func protocolNumber(name string) int32 {
 	switch name {
 	case "-1", "all":
@@ -155,7 +169,7 @@ func protocolNumber(name string) int32 {
 	}
 	n, err := strconv.Atoi(name)
 	if err != nil {
-		return 255 // reserved: a rule we cannot read must not allow anything else
+		return 255 // reserved and unused, so that an unreadable rule allows no traffic
 	}
 	return int32(n)
 }

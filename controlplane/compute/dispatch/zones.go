@@ -9,19 +9,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A VPC needs the shared name "zone ID" for each of its hosted zones. That name has no item: it makes the VPC's hosts listen
-// to the zone's stream of record sets. A host listens only if it also needs answersZones, which it does if it has the feature.
+// These are names of shared items that have no content, and only control which DNS records a host receives. A VPC
+// depends on "zone ID" for each of its Route 53 hosted zones, which subscribes the VPC's hosts to the zone's records. A
+// host is subscribed only if it also depends on zonesSupportedName, which means that its agent supports hosted zones.
 const (
 	zonePrefix   = "zone "
 	answersZones = zonePrefix + "feature"
 )
 
-// addZones lists a VPC's hosted zones in its item, and returns their shared names.
+// addZones lists a VPC's hosted zones in its item, and returns the names of their shared items.
 func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 	out := item.GetVpc()
 	if !out.GetDnsSupport() {
 		return nil
 	}
+
 	out.CloudDomains = store.CloudDomain(a.r).All()
 	vpc := store.VPCs.Get(a.r, out.Id)
 	for _, z := range nameserver.ZonesOf(a.r, vpc) {
@@ -32,19 +34,21 @@ func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 	return needs
 }
 
-// zoneSet has a hosted zone's record sets while some host listens to them. Each set is a cell, so a change costs the same
-// in a zone of any size.
+// zoneRecords caches a hosted zone's record sets while a host subscribes to them. Each record set is a separate cell,
+// so a change costs the same in a zone of any size.
 type zoneSet struct {
 	records map[string]*recordCell // by the rows' IDs
 	stream  stream
 }
 
-// zoneStream returns the stream that a host listens to because of a shared name, or nil.
+// zoneStream returns the stream of record sets for the shared item "zone ID", and loads the zone if it is not cached.
+// It returns nil for any other name, and for a host that does not receive records.
 func (s *sets) zoneStream(h *hostSet, name string) *stream {
 	id, ok := strings.CutPrefix(name, zonePrefix)
 	if !ok || name == answersZones || h.needs[answersZones] == 0 || h.form == alone {
 		return nil
 	}
+
 	z := s.zones[id]
 	if z == nil {
 		z = &zoneSet{records: map[string]*recordCell{}, stream: newStream()}
@@ -57,7 +61,7 @@ func (s *sets) zoneStream(h *hostSet, name string) *stream {
 	return &z.stream
 }
 
-// forgetZone drops the record sets of a shared name that no host needs any more.
+// forgetZone drops a zone's record sets from the cache, given the name of its shared item. It ignores other names.
 func (s *sets) forgetZone(name string) {
 	id, ok := strings.CutPrefix(name, zonePrefix)
 	if z := s.zones[id]; ok && z != nil {
@@ -68,31 +72,32 @@ func (s *sets) forgetZone(name string) {
 	}
 }
 
-// touchRecords creates the cell of a new record set.
+// invalidateRecord marks the cell of a written record set as dirty, and creates the cell if the record set is new.
 func (s *sets) touchRecords(x store.Write) {
 	if _, row, _ := store.RecordSets.In(x); row != nil && s.zones[row.Zone] != nil {
 		s.soil(s.zones[row.Zone].record(row))
 	}
 }
 
-// recordCell is a record set as hosts know it.
+// recordCell is a cache cell for one DNS record set.
 type recordCell struct {
 	notes
 	zone    *zoneSet
-	id, key string
+	id, key string // the row's ID, and the item's key
 }
 
 func (z *zoneSet) record(row *model.RecordSet) *recordCell {
 	c := z.records[row.ID]
 	if c == nil {
-		// A name can contain slashes, but it ends with the only dot that is followed by a slash and a type in capitals.
+		// The key is unique although a DNS name can contain slashes: only the name's final dot is followed by a slash
+		// and a record type in capitals.
 		c = &recordCell{zone: z, id: row.ID, key: strings.Join([]string{"record", row.Zone, row.Name, row.Type, row.SetIdentifier}, "/")}
 		z.records[row.ID] = c
 	}
 	return c
 }
 
-// make implements cell.
+// recompute implements cell.
 func (c *recordCell) make(s *sets) {
 	var item *agentpb.Item
 	s.look(c, "", func(a *assigner) {
@@ -100,6 +105,7 @@ func (c *recordCell) make(s *sets) {
 			item = &agentpb.Item{Key: c.key, Value: &agentpb.Item_RecordSet{RecordSet: nameserver.Resolve(a.r, row)}}
 		}
 	})
+
 	if item == nil {
 		s.relate(c, nil)
 		delete(c.zone.records, c.id)
