@@ -8,42 +8,46 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Cores asks for dedicated cores for each boot, and for its memory as huge pages of the same NUMA node. Such a boot takes
-// nothing of the host's shared capacity. The zero value asks for shared capacity.
+// Cores requests dedicated CPU cores for each boot, with memory in huge pages from the same NUMA node. Huge pages are
+// large memory pages that the host has set aside, and they speed up address translation. Such a boot uses none of the
+// host's shared capacity. The zero value requests shared capacity.
 type Cores struct {
-	Count, Threads int // the guest's cores, and the threads of each
+	Count, Threads int // the number of cores, and of hardware threads in each core
 }
 
-// Node is what one NUMA node of a host has left for dedicated guests.
+// Node contains the free resources for dedicated guests in one NUMA node. A NUMA node is a group of a host's cores with
+// the memory that is closest to them.
 type Node struct {
 	ID    int
-	Cores [][]int // the CPUs of each free core
+	Cores [][]int // the CPU numbers (hardware threads) of each free core
 	Pools []Pool  // largest page size first
 	// Devices counts the free devices that the request may take, by class.
 	Devices map[string]int
 }
 
-// AnyNode is the ID of a Node without cores. It has the devices whose node is unknown, which a guest of any node can take.
+// AnyNode is the ID of a placeholder Node without cores. It has the devices whose NUMA node is unknown, which a guest
+// on any node can use.
 const AnyNode = -1
 
-// Pool is the free part of a node's huge pages of one size.
+// HugePagePool is the free memory in a node's huge pages of one size.
 type Pool struct{ PageKiB, FreeMiB int }
 
-// Pinning is what one boot gets of a node.
+// Pinning lists the host CPUs and the huge page size that one boot gets in a NUMA node.
 type Pinning struct {
 	Node    int
 	VCPUs   []int // the host CPU of each vCPU
-	Idle    []int // the other threads of those cores
+	Idle    []int // the other threads of those cores, which stay unused
 	PageKiB int
 }
 
-// NodeSource is a Hosts that leaves Host.Nodes nil, so that other requests do not pay for it.
+// NodeSource is an optional interface for a Hosts that leaves Host.Nodes nil. The nodes are then computed only for
+// requests with dedicated cores.
 type NodeSource interface {
-	// Nodes returns what a host has left for a request. It is nil if the host has set no cores aside.
+	// Nodes returns a host's free resources for a request. It returns nil if the host has no dedicated cores.
 	Nodes(host string, r *Request) []Node
 }
 
-// Why a host cannot take a dedicated guest, from the least progress to the most.
+// These are the reasons that a host cannot take a guest with dedicated cores, in the order in which they are checked.
 const (
 	noDedicated   = "without dedicated cores"
 	noCores       = "without enough free dedicated cores in one NUMA node"
@@ -53,8 +57,8 @@ const (
 
 var nodeReasons = []string{noDedicated, noCores, noHugePages, noNodeDevices}
 
-// NoNode says what the best host lacked for a refused request with Cores, or returns "". The text has no figures, so it
-// can be shown to the account.
+// NoNode returns what the closest match lacked when a request for dedicated cores was refused, or "". The text reveals
+// no numbers about the hosts, so it can be shown to the account's users.
 func (e Explanation) NoNode() string {
 	for _, why := range slices.Backward(nodeReasons) {
 		if e.Rejected[why] > 0 && e.Fit == 0 && (why != noDedicated || e.refusedFor(why)) {
@@ -64,15 +68,16 @@ func (e Explanation) NoNode() string {
 	return ""
 }
 
-// dedicate turns a request with Cores into one that needs no shared capacity.
+// prepareDedicatedCores changes a request with Cores so that it needs no shared vCPUs or memory. Its memory comes from
+// huge pages instead.
 func (p *placer) dedicate() {
 	if p.r.Cores.Count > 0 {
 		p.hugeMiB, p.r.VCPUs, p.r.MemoryMiB = p.r.MemoryMiB, 0, 0
-		p.r.Slots = nil // a reservation from before the type became dedicated keeps only shared capacity
+		p.r.Slots = nil // a reservation holds only shared capacity, which this request cannot use
 	}
 }
 
-// lacksNodes reports whether a request needs dedicated cores and a host has set none aside. It loads Host.Nodes.
+// lacksNodes reports whether the request needs dedicated cores and the host has none at all. It loads Host.Nodes.
 func (p *placer) lacksNodes(h *Host) bool {
 	if p.r.Cores.Count == 0 {
 		return false
@@ -83,7 +88,8 @@ func (p *placer) lacksNodes(h *Host) bool {
 	return h.Nodes == nil
 }
 
-// shortOfCores is short for a request with Cores.
+// missingDedicatedCapacity returns the reason that a host has too little capacity for one more boot with dedicated
+// cores, or "" if it has enough.
 func (p *placer) shortOfCores(h *Host) string {
 	if pin, why := choose(h.Nodes, p.r.Cores, p.hugeMiB, p.r.Devices); pin == nil {
 		return why
@@ -94,13 +100,16 @@ func (p *placer) shortOfCores(h *Host) string {
 	return ""
 }
 
-// pin takes the cores, huge pages and devices of one boot from a host that has them. It returns nil for a request without Cores.
+// allocateCores subtracts the cores, huge pages and devices of one boot from a host, which must have enough of them. It
+// returns nil for a request without Cores.
 func (p *placer) pin(h *Host) *Pinning {
 	if p.r.Cores.Count == 0 {
 		return nil
 	}
+
 	pin, _ := choose(h.Nodes, p.r.Cores, p.hugeMiB, p.r.Devices)
 	h.Nodes = Without(h.Nodes, *pin, p.hugeMiB)
+
 	for _, need := range p.r.Devices {
 		missing := need.Count
 		for _, id := range []int{pin.Node, AnyNode} {
@@ -133,13 +142,13 @@ func (p *placer) compareCores(a, b *Host) int {
 	return cmp.Compare(free(b), free(a))
 }
 
-// Pin returns the place for one guest among a host's nodes, or nil.
+// Pin chooses the cores and huge pages for one guest from a host's nodes. It returns nil if the guest does not fit.
 func Pin(nodes []Node, c Cores, memoryMiB int) *Pinning {
 	pin, _ := choose(nodes, c, memoryMiB, nil)
 	return pin
 }
 
-// Fits returns how many guests of a size a host's nodes can take.
+// CountFitting returns how many guests of a size fit in a host's nodes.
 func Fits(nodes []Node, c Cores, memoryMiB int) (guests int) {
 	for pin := Pin(nodes, c, memoryMiB); pin != nil; pin = Pin(nodes, c, memoryMiB) {
 		nodes, guests = Without(nodes, *pin, memoryMiB), guests+1
@@ -147,8 +156,8 @@ func Fits(nodes []Node, c Cores, memoryMiB int) (guests int) {
 	return guests
 }
 
-// choose takes the suitable node with the fewest free cores, which keeps the others for larger guests. Without one, it says
-// what the best node lacks.
+// chooseNode pins a guest to the suitable node with the fewest free cores, which keeps the other nodes for larger
+// guests. If no node is suitable, it returns nil and what the closest match lacks.
 func choose(nodes []Node, c Cores, memoryMiB int, devices []model.DeviceNeed) (best *Pinning, why string) {
 	why, fewest := noCores, 0
 	for _, n := range nodes {
@@ -156,6 +165,7 @@ func choose(nodes []Node, c Cores, memoryMiB int, devices []model.DeviceNeed) (b
 		if pin != nil && slices.ContainsFunc(devices, func(d model.DeviceNeed) bool { return devicesFor(nodes, n.ID, d.Class) < d.Count }) {
 			pin, lacking = nil, noNodeDevices
 		}
+
 		switch {
 		case pin == nil && slices.Index(nodeReasons, lacking) > slices.Index(nodeReasons, why):
 			why = lacking
@@ -176,9 +186,11 @@ func devicesFor(nodes []Node, id int, class string) (free int) {
 	return free
 }
 
-// pin gives each core of a guest its own core of the node, so that the guest's sibling threads are the host's. Where the
-// node's cores have too few threads, a core of the guest takes several.
+// pin maps each core of a guest to a separate core of the node, so that threads that share a core in the guest also
+// share a core on the host. If the node's cores have too few threads, one core of the guest uses several. If the guest
+// does not fit, pin returns nil and the reason.
 func (n Node) pin(c Cores, memoryMiB int) (*Pinning, string) {
+	// Prefer the cores that leave the fewest threads idle.
 	waste := func(core []int) int {
 		if len(core) < c.Threads {
 			return 1 << 30
@@ -186,6 +198,7 @@ func (n Node) pin(c Cores, memoryMiB int) (*Pinning, string) {
 		return len(core) - c.Threads
 	}
 	free := slices.SortedStableFunc(slices.Values(n.Cores), func(a, b []int) int { return cmp.Compare(waste(a), waste(b)) })
+
 	pin := &Pinning{Node: n.ID}
 	for range c.Count {
 		var threads []int
@@ -197,6 +210,8 @@ func (n Node) pin(c Cores, memoryMiB int) (*Pinning, string) {
 		}
 		pin.VCPUs, pin.Idle = append(pin.VCPUs, threads[:c.Threads]...), append(pin.Idle, threads[c.Threads:]...)
 	}
+
+	// The guest's memory must be a whole number of pages.
 	for _, pool := range n.Pools {
 		if pool.FreeMiB >= memoryMiB && memoryMiB<<10%pool.PageKiB == 0 {
 			pin.PageKiB = pool.PageKiB
@@ -206,8 +221,8 @@ func (n Node) pin(c Cores, memoryMiB int) (*Pinning, string) {
 	return nil, noHugePages
 }
 
-// Without returns a copy of a host's nodes without what a guest holds. A core is taken if any of its threads is, on
-// whichever node it is now: the host's topology may have changed since the guest was placed.
+// Without returns a copy of a host's nodes without the cores and huge pages that a guest uses. It removes every core of
+// which the guest has a thread, in any node, because the host's topology may have changed since the guest was placed.
 func Without(nodes []Node, pin Pinning, memoryMiB int) []Node {
 	held := func(cpu int) bool { return slices.Contains(pin.VCPUs, cpu) || slices.Contains(pin.Idle, cpu) }
 	nodes = slices.Clone(nodes)

@@ -26,7 +26,8 @@ func (p *placer) lacksDevices(h *Host) bool {
 	return false
 }
 
-// locksMemory reports whether the devices that a boot gets on a host keep its memory resident.
+// locksMemory reports whether the devices that a boot gets on a host require its memory to be locked in RAM. A PCI
+// device that is passed through accesses guest memory directly (DMA), so that memory cannot be swapped out.
 func (p *placer) locksMemory(h *Host) bool {
 	for _, need := range p.r.Devices {
 		for _, d := range h.Devices {
@@ -38,9 +39,9 @@ func (p *placer) locksMemory(h *Host) bool {
 	return false
 }
 
-// lockedShort reports whether a host lacks memory for one more boot because locked memory cannot be overcommitted.
-// Locked memory counts at the overcommit ratio, which leaves that ratio of the remaining memory to the other guests.
-// counted is set for a boot in a reservation's slot, whose memory is in UsedMemoryMiB already.
+// lacksMemoryForLocking reports whether a host lacks memory for one more boot because locked memory cannot be
+// overcommitted. Locked memory is multiplied by the overcommit ratio, so only the rest of the host's memory is
+// overcommitted. counted is set for a boot in a reserved slot, whose memory is already in UsedMemoryMiB.
 func (p *placer) lockedShort(h *Host, counted bool) bool {
 	locked, used := h.LockedMiB, h.UsedMemoryMiB
 	if p.locksMemory(h) {
@@ -51,12 +52,13 @@ func (p *placer) lockedShort(h *Host, counted bool) bool {
 	if !counted {
 		used += p.r.MemoryMiB
 	}
+
 	over := max(cmp.Or(h.MemoryPercent, p.MemoryPercent, DefaultMemoryPercent)-100, 0)
 	return used+locked*over/100 > p.MemoryMiB(h)
 }
 
-// reuses reports whether a host has a free device for the request that only the request's account can take. Such hosts
-// come first, so that an account does not leave its data in more devices than it needs.
+// hasAccountDevice reports whether a host has a suitable free device that only the request's account may use. Such
+// hosts are preferred, so that an account does not leave its data in more devices than it needs.
 func (p *placer) reuses(h *Host) bool {
 	if len(p.r.Devices) == 0 || p.r.Account == "" {
 		return false
@@ -66,8 +68,8 @@ func (p *placer) reuses(h *Host) bool {
 	})
 }
 
-// choices returns how many untouched hosts from an index are compared for each boot. The device indexes round their
-// figures, so their first eight hosts are only a sample of equals, and comparing that many would gain little.
+// candidateCount returns how many unused hosts from an index are compared for each boot. The indexes for devices use
+// rounded values, so their first hosts are nearly equal, and comparing many would gain little.
 func (p *placer) choices() int {
 	if len(p.r.Devices) > 0 {
 		return 2
@@ -75,11 +77,13 @@ func (p *placer) choices() int {
 	return ahead
 }
 
-// fromPools is Hosts.Ordered, restricted to the hosts with a free device of the request's first class.
+// queryIndex is like Hosts.Ordered. If the request needs devices, it yields only hosts with a free device of the first
+// class, starting with the hosts that have a device reserved for the account.
 func (p *placer) fromPools(x Index) (iter.Seq[Host], bool) {
 	if len(p.r.Devices) == 0 {
 		return p.Ordered(x)
 	}
+
 	need := p.r.Devices[0]
 	return func(yield func(Host) bool) {
 		if p.r.Account != "" {
@@ -91,6 +95,7 @@ func (p *placer) fromPools(x Index) (iter.Seq[Host], bool) {
 				}
 			}
 		}
+
 		x.Pool = model.DevicePool{Class: need.Class, Granted: need.Granted}
 		open, _ := p.Ordered(x)
 		for h := range open {

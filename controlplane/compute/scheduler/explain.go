@@ -5,19 +5,19 @@ import (
 	"strings"
 )
 
-// Explanation says how the decision came about.
+// Explanation summarizes why a request was placed or refused.
 type Explanation struct {
-	Hosts    int            // how many were looked at
-	Fit      int            // how many had room for one at least, in any allowed zone
-	Rejected map[string]int // hosts by why they had not
-	Some     bool           // there are more hosts, which were not looked at
-	Named    bool           // only those that the request names were looked at
-	Room     int            // how many boots the best zone had room for, at most Max
-	Wanted   int            // Min
+	Hosts    int            // the number of hosts that were examined
+	Fit      int            // the number of hosts with capacity for at least one boot, in any allowed zone
+	Rejected map[string]int // the number of unsuitable hosts, by reason
+	Some     bool           // other hosts may exist that were not examined
+	Named    bool           // only the hosts that the request names were examined
+	Room     int            // how many boots fit in the best zone, at most Request.Max
+	Wanted   int            // Request.Min
 	Strategy Strategy
 }
 
-// Reasons for which a host is passed over, in the order in which they are reported.
+// These are the reasons for rejecting a host. Each follows a number of hosts in a message, as in "3 down".
 const (
 	noUp           = "down"
 	noClosed       = "cordoned or draining"
@@ -48,9 +48,10 @@ const (
 	noDisk         = "with insufficient disk space"
 )
 
+// reasonOrder is the order in which the reasons are reported.
 var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noCPULevel, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noKeptHardware, noIPv6, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noPressure, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
 
-// reject counts a host that is passed over.
+// reject counts a host that was rejected for a reason.
 func (e *Explanation) reject(why string) {
 	if e.Rejected == nil {
 		e.Rejected = map[string]int{}
@@ -58,13 +59,14 @@ func (e *Explanation) reject(why string) {
 	e.Rejected[why]++
 }
 
-// TooFewCPUs reports whether every suitable host has fewer CPUs than the request has vCPUs, so that free capacity would not help.
+// TooFewCPUs reports whether every suitable host has fewer CPUs than the request has vCPUs, so that free capacity would
+// not help.
 func (e Explanation) TooFewCPUs() bool {
 	return !e.Some && e.Fit == 0 && e.Rejected[noCPUs] > 0 && e.Rejected[noPressure]+e.Rejected[noMemory]+e.Rejected[noVCPUs]+e.Rejected[noDisk] == 0
 }
 
-// String tells the decision in one sentence, such as "3 of 8 hosts have capacity: 3 down,
-// 2 with insufficient memory".
+// String describes the decision in one sentence, such as "3 of 8 hosts have capacity: 3 down, 2 with insufficient
+// memory".
 func (e Explanation) String() string {
 	var b strings.Builder
 	looked := ""
@@ -73,6 +75,7 @@ func (e Explanation) String() string {
 	} else if e.Named {
 		looked = " suitable"
 	}
+
 	switch {
 	case e.Hosts == 0 && e.Named:
 		return "no suitable host"
@@ -83,6 +86,7 @@ func (e Explanation) String() string {
 	default:
 		fmt.Fprintf(&b, "%d of %d%s hosts have capacity", e.Fit, e.Hosts, looked)
 	}
+
 	sep := ": "
 	for _, r := range reasonOrder {
 		if n := e.Rejected[r]; n > 0 {
@@ -90,6 +94,7 @@ func (e Explanation) String() string {
 			sep = ", "
 		}
 	}
+
 	if e.Fit > 0 && e.Room < e.Wanted {
 		fmt.Fprintf(&b, "; capacity for only %d of %d instances in one zone", e.Room, e.Wanted)
 	}

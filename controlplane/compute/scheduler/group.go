@@ -5,16 +5,15 @@ import (
 	"slices"
 )
 
-// GroupStrategy is what a placement group does.
+// GroupStrategy is the rule by which an EC2 placement group keeps its instances together or apart.
 type GroupStrategy int
 
-// The strategies of placement groups. Racks are as the operator names them: a host
-// without one is a rack of its own to Spread and Partition, which must not be wrong about
-// what fails together, and in one with all such hosts of its zone to Cluster.
+// These are the strategies of placement groups. The operator assigns hosts to racks. For SpreadRack and Partition, each
+// host without a rack counts as a separate rack. For Cluster, all such hosts in a zone count as one rack.
 const (
-	Cluster    GroupStrategy = iota // one zone and rack
-	SpreadRack                      // no two in one rack, at most MaxSpread a zone
-	SpreadHost                      // no two on one host
+	Cluster    GroupStrategy = iota // all boots are in one rack of one zone
+	SpreadRack                      // each boot is in a different rack, with at most MaxSpread in a zone
+	SpreadHost                      // each boot is on a different host
 	Partition                       // no rack has boots of two partitions
 )
 
@@ -24,19 +23,19 @@ const MaxSpread = 7
 // Group is the placement group that a request's boots belong to.
 type Group struct {
 	Strategy   GroupStrategy
-	Partitions int // how many there are
-	Partition  int // the one that is wanted, from 1; 0 is any
+	Partitions int // the number of partitions
+	Partition  int // the requested partition, from 1; 0 allows all
 	Members    []Member
 }
 
-// Member is a host with boots of the group.
+// Member is a host that already has boots of the group.
 type Member struct {
 	Host, Rack, Zone string
 	Partition        int
 	Boots            int
 }
 
-// domain is what fails together, or is close together: a rack.
+// faultDomain is the unit that a placement group keeps together or apart: a rack or a single host.
 type domain struct{ zone, rack, host string }
 
 func domainOf(s GroupStrategy, zone, rack, host string) domain {
@@ -49,12 +48,12 @@ func domainOf(s GroupStrategy, zone, rack, host string) domain {
 	return domain{zone, "", host}
 }
 
-// members is what a group has where, the boots being placed included.
+// groupUsage records where a placement group's boots are, including the boots that are being placed.
 type members struct {
 	*Group
-	domains    map[domain]int         // the partition of each, 0 without partitions
-	zones      map[string]int         // boots
-	partitions map[string]map[int]int // boots by zone and partition
+	domains    map[domain]int         // the domains in use, each with its partition or 0
+	zones      map[string]int         // the number of boots by zone
+	partitions map[string]map[int]int // the number of boots by zone and partition
 }
 
 func (g *Group) members() *members {
@@ -74,7 +73,7 @@ func (m *members) add(x Member) {
 	m.partitions[x.Zone][x.Partition] += x.Boots
 }
 
-// clone returns a copy for trying a zone.
+// clone returns a deep copy, which an attempt to place boots in a zone can change.
 func (m *members) clone() *members {
 	c := &members{Group: m.Group, domains: map[domain]int{}, zones: map[string]int{}, partitions: map[string]map[int]int{}}
 	for k, v := range m.domains {
@@ -92,8 +91,8 @@ func (m *members) clone() *members {
 	return c
 }
 
-// takes reports whether the group may have one more boot on a host, in a partition if
-// it has partitions.
+// allows reports whether the group's strategy allows one more boot on a host. partition matters only for the strategy
+// Partition.
 func (m *members) takes(h *Host, partition int) bool {
 	d := domainOf(m.Strategy, h.Zone, h.Rack, h.ID)
 	have, used := m.domains[d]
@@ -108,7 +107,8 @@ func (m *members) takes(h *Host, partition int) bool {
 	return !used || have == partition
 }
 
-// may reports whether a host is in question at all, whatever the partition.
+// allowsAnyPartition reports whether the group allows one more boot on a host, in any partition that the request
+// permits.
 func (m *members) may(h *Host) bool {
 	if m.Strategy != Partition {
 		return m.takes(h, 0)
@@ -117,8 +117,8 @@ func (m *members) may(h *Host) bool {
 	return !used || m.Partition == 0 || have == m.Partition
 }
 
-// order returns the partitions that the next boot may be in, those with fewest boots in
-// the zone first.
+// partitionOrder returns the partitions that the next boot may join, starting with the partition that has the fewest
+// boots in the zone. It returns only 0 if the group has no partitions.
 func (m *members) order(zone string) []int {
 	if m.Strategy != Partition {
 		return []int{0}
@@ -126,6 +126,7 @@ func (m *members) order(zone string) []int {
 	if m.Partition != 0 {
 		return []int{m.Partition}
 	}
+
 	all := make([]int, m.Partitions)
 	for i := range all {
 		all[i] = i + 1

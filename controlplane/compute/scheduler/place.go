@@ -9,24 +9,27 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// The bounds of a search through an index: DESIGN.md explains why a refusal is still exact.
+// These constants limit the work of a search. DESIGN.md explains why Place still refuses a request only if it does not
+// fit.
 const (
-	ahead    = 8    // untouched hosts in hand before one is chosen
-	enough   = 2048 // hosts looked at, after which as many boots as are placed will do
-	samples  = 1000 // hosts looked at to explain a refusal
+	ahead    = 8    // unused hosts from an index that are compared for each boot
+	enough   = 2048 // hosts examined before the search stops, if Request.Min boots are placed
+	samples  = 1000 // hosts examined to explain a refusal
 	maxRacks = 16   // racks tried for a cluster placement group
 )
 
-// Place decides where the boots of a request go: as many as Max, or as there is room
-// for in the zone that has most; none if that is less than Min. Among zones with room
-// enough it is the one whose emptiest host is the emptiest, so that work spreads over
-// zones. The same view and request always give the same answer.
+// Place chooses hosts in one zone for the boots of a request. It places r.Max boots if it can, and otherwise as many as
+// fit in the zone with the most capacity. It places none if that is fewer than r.Min.
+//
+// Among the zones with enough capacity, it prefers zones with reserved slots, and then the zone with the least loaded
+// host, so that instances spread over the zones. The same view and request always give the same result.
 func Place(v View, r Request) (Placement, Explanation) {
 	p := &placer{Hosts: v.Hosts, Policy: v.Policy, r: &r, e: Explanation{Wanted: r.Min, Strategy: cmp.Or(v.Policy.Strategy, Spread)}}
 	p.dedicate()
 	if r.Group != nil {
 		p.group = r.Group.members()
 	}
+
 	best := Placement{}
 	for _, z := range p.zones() {
 		assigned := p.fill(z)
@@ -37,11 +40,13 @@ func Place(v View, r Request) (Placement, Explanation) {
 			break
 		}
 	}
+
 	p.e.Room = len(best.Assignments)
 	if p.e.Room < r.Min || p.e.Room == 0 {
 		p.survey()
 		return Placement{}, p.e
 	}
+
 	said := p.e.String()
 	for i := range best.Assignments {
 		best.Assignments[i].Why += said
@@ -49,27 +54,27 @@ func Place(v View, r Request) (Placement, Explanation) {
 	return best, p.e
 }
 
-// placer is the work on one request.
+// placer holds the state of one call of Place.
 type placer struct {
 	Hosts
 	Policy
 	r       *Request
-	group   *members
-	hugeMiB int  // the memory of each boot of a request with Cores
-	indexed bool // hosts come by an index, which is not exact
+	group   *members // nil without a placement group
+	hugeMiB int      // the memory of each boot of a request with Cores
+	indexed bool     // the hosts come from an index, which may be slightly out of date
 	e       Explanation
 }
 
-// zone is one that boots may go to.
+// zone is an availability zone in which the boots may be placed.
 type zone struct {
 	name  string
-	slots int
-	hosts iter.Seq[Host] // those to be taken first coming first; every one is still to be checked
-	head  *Host          // the emptiest
+	slots int            // how many of the boots fit in capacity reservations
+	hosts iter.Seq[Host] // best first; each host must still be checked
+	head  *Host          // nil if the zone has no such host
 }
 
-// zones returns the zones to try, the best first: those with reserved room, then those
-// with the emptiest host.
+// candidateZones returns the zones to try, best first. It orders them by their reserved slots, and then by their least
+// loaded host.
 func (p *placer) zones() []*zone {
 	var out []*zone
 	if !p.fromIndex() {
@@ -79,6 +84,8 @@ func (p *placer) zones() []*zone {
 			out = append(out, &zone{name: name, hosts: p.ordered(name, p.e.Strategy)})
 		}
 	}
+
+	// Count each zone's reserved slots. A zone whose other capacity is full can still have slots.
 	for _, s := range p.r.Slots {
 		h, ok := p.Get(s.Host)
 		if !ok || p.misplaced(&h) != "" {
@@ -91,19 +98,21 @@ func (p *placer) zones() []*zone {
 		}
 		out[i].slots = min(p.r.Max, out[i].slots+s.Count)
 	}
+
 	if len(out) > 1 && p.indexed {
 		for _, z := range out {
 			p.findHead(z)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b *zone) int {
 		return cmp.Or(cmp.Compare(b.slots, a.slots), p.emptier(a.head, b.head), cmp.Compare(a.name, b.name))
 	})
 	return out
 }
 
-// fromIndex reports whether there is an index for the request. Dedicated cores have none: the index leaves out hosts
-// without shared capacity, which may still have free cores.
+// useIndex reports whether the request's hosts can be looked up in an index, and records that in p.indexed. A request
+// for dedicated cores cannot use the index, which leaves out hosts that have free cores but no shared capacity.
 func (p *placer) fromIndex() bool {
 	if p.r.Hosts == nil && len(p.r.Zones) > 0 && p.r.Cores.Count == 0 {
 		_, p.indexed = p.Ordered(Index{Zone: p.r.Zones[0], Arch: p.r.Arch, Strategy: Spread})
@@ -111,14 +120,17 @@ func (p *placer) fromIndex() bool {
 	return p.indexed
 }
 
-// ordered yields the hosts of a zone through the index.
+// hostsFromIndex yields the hosts of a zone from the index, best first.
 func (p *placer) ordered(zone string, s Strategy) iter.Seq[Host] {
 	x := Index{Zone: zone, Arch: p.r.Arch, Strategy: s, MemoryMiB: p.r.MemoryMiB}
 	if p.r.Tenancy == Shared {
 		hosts, _ := p.fromPools(x)
 		return hosts
 	}
-	// What has an owner, then hosts with nothing on them: the emptiest are first.
+
+	// The other tenancies need a host without other accounts' boots. Dedicated tenancy first tries the hosts that the
+	// account already uses. Empty hosts follow. Spread lists them first, so the search ends at the first host that is
+	// not empty.
 	own := x
 	own.Owner = p.r.Account
 	x.Strategy = Spread
@@ -131,9 +143,10 @@ func (p *placer) ordered(zone string, s Strategy) iter.Seq[Host] {
 				}
 			}
 		}
+
 		hosts, _ := p.fromPools(x)
 		for h := range hosts {
-			if !h.empty() && p.reuses(&h) { // emptier hosts can follow, from the next pool
+			if !h.empty() && p.reuses(&h) { // hosts with the account's own devices come first, so empty hosts may follow
 				continue
 			}
 			if !h.empty() || !yield(h) {
@@ -143,6 +156,7 @@ func (p *placer) ordered(zone string, s Strategy) iter.Seq[Host] {
 	}
 }
 
+// findLeastLoaded sets z.leastLoaded from the index.
 func (p *placer) findHead(z *zone) {
 	hosts, _ := p.fromPools(Index{Zone: z.name, Arch: p.r.Arch, Strategy: Spread})
 	for h := range hosts {
@@ -151,11 +165,13 @@ func (p *placer) findHead(z *zone) {
 	}
 }
 
-// fromAll goes through every host, and counts those that will not do by the reason.
+// scanAllHosts examines every allowed host without an index, and returns the zones that have a suitable host. It counts
+// the unsuitable hosts by reason.
 func (p *placer) fromAll() []*zone {
 	type found struct{ best, head Host }
 	zones := map[string]*found{}
 	p.e.Named = p.r.Hosts != nil
+
 	for h := range p.source() {
 		p.e.Hosts++
 		if why := p.unfit(&h); why != "" {
@@ -163,6 +179,7 @@ func (p *placer) fromAll() []*zone {
 			continue
 		}
 		p.e.Fit++
+
 		f := zones[h.Zone]
 		if f == nil {
 			zones[h.Zone] = &found{h, h}
@@ -175,6 +192,7 @@ func (p *placer) fromAll() []*zone {
 			f.head = h
 		}
 	}
+
 	var out []*zone
 	for _, name := range slices.Sorted(maps.Keys(zones)) {
 		f := zones[name]
@@ -183,12 +201,14 @@ func (p *placer) fromAll() []*zone {
 	return out
 }
 
-// sorted yields the hosts of a zone in their order, the first of which is known: mostly nobody asks for more.
+// sortedHosts yields the suitable hosts of a zone, best first, given the best host. It finds and sorts the other hosts
+// only on demand, because most requests need only one host.
 func (p *placer) sorted(first *Host) iter.Seq[Host] {
 	return func(yield func(Host) bool) {
 		if !yield(*first) {
 			return
 		}
+
 		var rest []Host
 		for h := range p.source() {
 			if h.Zone == first.Zone && h.ID != first.ID && p.unfit(&h) == "" {
@@ -204,7 +224,7 @@ func (p *placer) sorted(first *Host) iter.Seq[Host] {
 	}
 }
 
-// source yields the hosts that are in question.
+// allowedHosts yields the hosts that the request names, or all hosts if it names none.
 func (p *placer) source() iter.Seq[Host] {
 	if p.r.Hosts == nil {
 		return p.All()
@@ -218,11 +238,13 @@ func (p *placer) source() iter.Seq[Host] {
 	}
 }
 
-// survey explains a refusal that an index gave.
+// explainRefusal examines a sample of all hosts to find out why a request was refused. That is needed after a search of
+// an index, which leaves out most unsuitable hosts.
 func (p *placer) survey() {
 	if !p.indexed {
 		return
 	}
+
 	room := p.e.Room
 	p.e = Explanation{Wanted: p.r.Min, Strategy: p.e.Strategy, Room: room}
 	for h := range p.All() {
@@ -239,8 +261,8 @@ func (p *placer) survey() {
 	}
 }
 
-// misplaced says why no boot of the request may be on a host, whatever room it has;
-// empty if it may.
+// whyIneligible returns the reason that a host cannot run the request's boots regardless of its free capacity, or "" if
+// there is none.
 func (p *placer) misplaced(h *Host) string {
 	switch {
 	case p.r.Hosts != nil && !slices.Contains(p.r.Hosts, h.ID):
@@ -293,11 +315,12 @@ func (p *placer) misplaced(h *Host) string {
 	return ""
 }
 
-// unfit says why a host cannot take one boot of the request, empty if it can.
+// whyUnfit returns the reason that a host cannot take one more boot of the request, or "" if it can.
 func (p *placer) unfit(h *Host) string {
 	if why := p.misplaced(h); why != "" {
 		return why
 	}
+
 	switch t := p.r.Tenancy; {
 	case t == OnHost && h.Allocated != p.r.Account, t != OnHost && h.Allocated != "":
 		return noAllocated
@@ -309,13 +332,13 @@ func (p *placer) unfit(h *Host) string {
 	return p.short(h)
 }
 
-// short says what a host has too little of, empty if it has enough.
+// missingCapacity returns the reason that a host has too little capacity for one more boot, or "" if it has enough.
 func (p *placer) short(h *Host) string {
 	switch {
 	case p.r.Cores.Count > 0:
 		return p.shortOfCores(h)
-	// A guest cannot have more processors than its host: the ratio is for many guests,
-	// not for one wide one. One more would only wait for the others.
+	// Overcommit lets many guests share the CPUs, but one guest may not have more vCPUs than its host has CPUs, because
+	// its vCPUs would only wait for each other. Two vCPUs are always allowed.
 	case p.r.VCPUs > max(h.VCPUs, 2):
 		return noCPUs
 	case p.MemoryMiB(h)-h.UsedMemoryMiB < p.r.MemoryMiB:
@@ -336,7 +359,7 @@ func (p *placer) load(h *Host) int {
 
 func (p *placer) left(h *Host) int { return p.MemoryMiB(h) - h.UsedMemoryMiB }
 
-// emptier compares hosts as Spread does. No host comes after any.
+// compareLoad is negative if a is less loaded than b, which is the order of Spread. A nil host sorts last.
 func (p *placer) emptier(a, b *Host) int {
 	if a == nil || b == nil {
 		return cmp.Compare(boolInt(a == nil), boolInt(b == nil))
@@ -351,8 +374,8 @@ func boolInt(b bool) int {
 	return 0
 }
 
-// better is negative if a is to be taken before b. A dedicated boot fills its account's
-// hosts first: each further one is lost to everybody else.
+// compareHosts is negative if a is a better choice than b. A dedicated-tenancy boot prefers the hosts that its account
+// already uses, because each additional host becomes unavailable to all other accounts.
 func (p *placer) better(a, b *Host) int {
 	if p.r.Tenancy == Dedicated && (a.Owner == "") != (b.Owner == "") {
 		return cmp.Compare(boolInt(a.Owner == ""), boolInt(b.Owner == ""))

@@ -7,28 +7,31 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Volume is a volume that each boot of a request brings to its host.
+// Volume describes a volume for which each boot of a request needs space on its host.
 type Volume struct {
 	Type string
-	Pool string // that it prefers; may be empty
+	Pool string // the preferred storage pool; may be empty
 	MiB  int
 }
 
+// maxDiskReserveMiB is the most free space that PoolMiB holds back in a storage pool.
 const reserveMiB = 4096
 
-// PoolMiB is by how much all volumes of a pool may grow, new ones included. A twentieth of the disk, but not more than
-// reserveMiB, is kept for what runs.
+// PoolMiB returns how much all volumes in a storage pool may grow in total, including new volumes. It holds back 5% of
+// the disk, but at most maxDiskReserveMiB, for the guests that are already running.
 func (p Policy) PoolMiB(pool model.StoragePool) int {
 	free := pool.FreeMiB - min(pool.DiskMiB/20, reserveMiB)
 	return max(free, 0) * cmp.Or(p.DiskPercent, DefaultDiskPercent) / 100
 }
 
-// HasRoom reports whether a pool can take more. A pool of unknown size can.
+// HasRoom reports whether a storage pool works and has room for mib more MiB of volumes. A pool of unknown size has no
+// limit.
 func (p Policy) HasRoom(pool model.StoragePool, mib int) bool {
 	return pool.Problem == "" && (pool.DiskMiB == 0 || pool.GrowthMiB+mib <= p.PoolMiB(pool))
 }
 
-// ChoosePool returns the index of the pool that gets a volume, or false if none of the volume's pools has room.
+// ChoosePool returns the index of the suitable storage pool with the most uncommitted space for a volume, or false if
+// no suitable pool has room.
 func (p Policy) ChoosePool(pools []model.StoragePool, v Volume) (int, bool) {
 	found := slices.DeleteFunc(model.PoolsFor(pools, v.Type, v.Pool), func(n int) bool { return !p.HasRoom(pools[n], v.MiB) })
 	if len(found) == 0 {
@@ -44,12 +47,13 @@ func (h *Host) defaultPool() model.StoragePool {
 	return model.StoragePool{Name: model.DefaultPool, DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB}
 }
 
-// HasDiskRoom reports whether any pool of a host can take more.
+// HasDiskRoom reports whether any storage pool of a host has room for more volumes.
 func (p Policy) HasDiskRoom(h *Host) bool {
 	return p.HasRoom(h.defaultPool(), 1) || slices.ContainsFunc(h.Pools, func(pool model.StoragePool) bool { return p.HasRoom(pool, 1) })
 }
 
-// afterBoot returns a host's pools as one more boot leaves them, and whether they have room for it. It does not change h.
+// poolsAfterBoot returns the Host.GrowthMiB and Host.Pools that a host would have with one more boot, and whether that
+// boot's disks fit. It does not change h.
 func (p *placer) afterBoot(h *Host) (growthMiB int, others []model.StoragePool, ok bool) {
 	need := p.r.DiskMiB
 	if len(h.Pools) == 0 { // this is the usual case, and it allocates nothing
@@ -70,7 +74,7 @@ func (p *placer) afterBoot(h *Host) (growthMiB int, others []model.StoragePool, 
 	return pools[0].GrowthMiB, pools[1:], ok
 }
 
-// fullDisk reports whether a host has no room for the disks of one more boot.
+// lacksDiskSpace reports whether a host has no room for the disks of one more boot.
 func (p *placer) fullDisk(h *Host) bool {
 	_, _, ok := p.afterBoot(h)
 	return !ok

@@ -2,16 +2,18 @@ package scheduler
 
 import "github.com/micacloud/mica/controlplane/state/model"
 
-// Processor is what a guest's saved memory depends on: a guest cannot continue on other hardware than it has detected.
-// An empty field matches every host.
+// Processor describes the CPU that a guest with saved memory needs. The guest's kernel has detected the CPU's features
+// at boot, so it cannot resume on a different CPU. An empty field matches every host.
 type Processor struct {
-	Accel string // kvm, tcg or sim
-	Model string // as Host.CPU
-	// Common is set instead of Model for a guest that has a CPU model and not its host's own processor.
+	Accel string // kvm (hardware virtualization), tcg (QEMU's emulation) or sim (no real guests)
+	Model string // the required Host.CPU
+	// Common is set instead of Model if the guest sees a named CPU model that several kinds of hosts can provide, and
+	// not its host's own processor.
 	Common model.CPUModel
 }
 
-// matches reports whether a host has the processor. A host that has not reported its model checks the model itself.
+// matches reports whether a host can provide the processor. A host that has not reported its model matches, because its
+// agent checks the model before it resumes the guest.
 func (p Processor) matches(h *Host) bool {
 	if p.Common.Name != "" && (h.Processor == nil || h.Processor.Lacks(p.Common) != "") {
 		return false
@@ -23,7 +25,8 @@ func (p Processor) matches(h *Host) bool {
 // they are full.
 func (e Explanation) NoProcessor() bool { return e.refusedFor(noProcessor) }
 
-// below reports whether a host's processor is known to be below an x86-64 level.
+// belowCPULevel reports whether a host's processor is known to be older than an x86-64 microarchitecture level, such as
+// 3 for x86-64-v3.
 func (h *Host) below(level int) bool {
 	return level > 1 && h.Processor != nil && h.Processor.Features.X86Level() < level
 }

@@ -1,6 +1,7 @@
-// Package scheduler decides which hosts take new boots. Place is a pure function of
-// what the hosts have left and what is asked for; it never gives a host more than
-// it has, and it explains itself in words that a user can act on.
+// Package scheduler chooses the hosts for new boots. A boot is one run of an instance on a host.
+//
+// Place is a pure function of the hosts' free capacity and the request. It never exceeds a host's capacity, and it
+// explains its decision in words that a user can act on.
 package scheduler
 
 import (
@@ -11,95 +12,95 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Host is what the scheduler knows of one host.
+// Host contains the properties and the capacity of one host.
 type Host struct {
 	ID     string
 	Zone   string
-	Rack   string // as the operator says; empty is not known
+	Rack   string // set by the operator; empty if unknown
 	Arch   string
-	Accel  string // kvm, tcg or sim
-	CPU    string // the model that guests see under KVM; empty is not known
+	Accel  string // kvm (hardware virtualization), tcg (QEMU's emulation) or sim (no real guests)
+	CPU    string // the processor model that guests see under KVM; empty if unknown
 	Up     bool
 	Closed bool // cordoned or draining
 	Trust  Trust
-	// Unready says that the host itself knows why no boot can begin there.
+	// Unready is true if the host has reported a problem that prevents it from starting guests.
 	Unready bool
-	// MemoryPressure says that the host is short of memory now, whatever its boots have reserved.
+	// MemoryPressure is true if the host is short of memory now, regardless of how much its boots have reserved.
 	MemoryPressure bool
-	// Processor says which CPU models the host can run; nil is none.
+	// Processor lists the CPU models that the host can give to guests. It is nil if there are none.
 	Processor *model.Processor
-	// Firmware is what guests can have there beside a BIOS.
+	// Firmware lists the firmware options that the host supports besides BIOS, such as UEFI.
 	Firmware []string
-	// Features are what else guests can have there that hosts of older releases lack.
+	// Features lists the optional features that the host's agent supports. Older releases support fewer.
 	Features []string
-	// LANs are the IDs of the LANs that guests can join there.
+	// LANs are the IDs of the physical networks that guests on this host can join.
 	LANs []string
-	// Disks is how many disks a guest can have there, its root included; 0 is the root alone.
+	// MaxDisks is how many disks a guest can have, including its root disk. 0 allows only the root disk.
 	Disks int
 
 	VCPUs, MemoryMiB int // physical
-	// VCPURatio and MemoryPercent are the host's own overcommit; 0 is the policy's.
+	// VCPURatio and MemoryPercent override the Policy's overcommit limits for this host, unless they are 0.
 	VCPURatio, MemoryPercent int
 
-	// Nodes is what it has left for dedicated guests. If it is nil, Place asks Hosts when a request needs it.
+	// Nodes contains the free resources for guests with dedicated cores, by NUMA node. If it is nil, Place loads it
+	// from a NodeSource when a request needs it.
 	Nodes []Node
 
-	// Of the storage of its volumes: its size (0 is not known, and no bound), what is free, and
-	// by how much the volumes can still grow.
+	// These fields describe the default storage pool: its size, its free space, and how much its volumes can still
+	// grow. A size of 0 is unknown, and sets no limit.
 	DiskMiB, FreeMiB, GrowthMiB int
-	// Pools are the others besides that default pool. The slice must not be changed.
+	// Pools contains the host's other storage pools. The slice must not be changed.
 	Pools []model.StoragePool
 
-	// What boots and reserved capacity hold of it already.
+	// These fields count the capacity that boots and capacity reservations already use.
 	UsedVCPUs     int
 	UsedMemoryMiB int
 	Boots         int
-	Reserved      int // how many boots it is to keep room for
+	Reserved      int // the number of unused slots of capacity reservations
 
-	Devices   []model.FreeDevices // it must not be changed
-	LockedMiB int                 // the part of UsedMemoryMiB that devices keep resident
-	placed    int                 // boots of the current request, which have taken some of Devices
+	Devices   []model.FreeDevices // free passthrough devices, such as GPUs; must not be changed
+	LockedMiB int                 // the part of UsedMemoryMiB that is locked in RAM for passthrough devices
+	placed    int                 // the current request's boots on this host, whose devices are still in Devices
 
-	Owner     string // the one account whose dedicated boots may be here; empty if there are none
-	Allocated string // the account that has it as a Dedicated Host; empty is none
+	Owner     string // the account whose dedicated-tenancy boots run here; empty if there are none
+	Allocated string // the account that has allocated this Dedicated Host; empty for other hosts
 }
 
-// Trust says how many boots may be placed on a host.
+// LaunchHealth says whether launches have recently failed on a host, which limits the boots that it gets.
 type Trust int
 
-// How far hosts are trusted.
+// The values of LaunchHealth.
 const (
-	Trusted Trust = iota
-	Failing       // none: boots fail there
-	OnTrial       // one, to see whether they still do
+	Trusted Trust = iota // no limit
+	Failing              // launches fail repeatedly, so the host gets no boots
+	OnTrial              // the host gets one boot, to test whether launches work again
 )
 
-// empty reports whether nothing is on the host, nor will be.
+// empty reports whether the host has no boots or reservations, and is not allocated as a Dedicated Host.
 func (h *Host) empty() bool { return h.Boots == 0 && h.Reserved == 0 && h.Allocated == "" }
 
-// Hosts is where Place finds hosts. Its answers may not change while Place runs.
+// Hosts provides the hosts from which Place chooses. Its results must not change while Place runs.
 type Hosts interface {
-	// Get returns the host of an id.
+	// Get returns the host with an ID.
 	Get(id string) (Host, bool)
-	// All yields every host, in the order of ids.
+	// All yields every host, ordered by ID.
 	All() iter.Seq[Host]
-	// Ordered yields the hosts of an index, those to be taken first coming first, and
-	// ok. Hosts that certainly cannot be taken may be missing. Without an index ok is
-	// false, and Place goes through All.
+	// Ordered yields the hosts that match x, best first. It may leave out hosts that are certainly unsuitable. If the
+	// implementation has no index, ok is false, and Place uses All instead.
 	Ordered(x Index) (hosts iter.Seq[Host], ok bool)
 }
 
-// Index names hosts that may be taken alike, and their order.
+// IndexQuery selects hosts from an index, and sets their order.
 type Index struct {
 	Zone, Arch string
-	Owner      string   // of dedicated boots; empty: hosts that are open to all
-	Strategy   Strategy // Spread: least Load first; Pack: least memory left first
-	MemoryMiB  int      // hosts with less left are not wanted
-	// Pool, unless it is zero, leaves out the hosts that have no free device in it.
+	Owner      string   // the account of dedicated-tenancy boots; empty selects hosts that any account can use
+	Strategy   Strategy // Spread: lowest Load first; Pack: least free memory first
+	MemoryMiB  int      // the minimum free memory
+	// Pool, unless it is zero, selects only the hosts with a free device in that pool.
 	Pool model.DevicePool
 }
 
-// List is Hosts without an index, in the order of ids.
+// List implements Hosts without an index. It must be ordered by ID.
 type List []Host
 
 // Get implements Hosts.
@@ -114,60 +115,60 @@ func (l List) Get(id string) (Host, bool) {
 // All implements Hosts.
 func (l List) All() iter.Seq[Host] { return slices.Values(l) }
 
-// Ordered implements Hosts: there is no index.
+// Ordered implements Hosts. It returns false, because a List has no index.
 func (List) Ordered(Index) (iter.Seq[Host], bool) { return nil, false }
 
-// View is the state that a decision rests on.
+// View contains the hosts and the policy on which a placement is based.
 type View struct {
 	Hosts  Hosts
 	Policy Policy
 }
 
-// Strategy says which of several hosts with room is taken.
+// Strategy says how to choose among several hosts with enough capacity.
 type Strategy string
 
-// The strategies. Spread takes the emptiest host, so that a host's death hurts few;
-// Pack the one with least memory left, so that large instances still find room.
+// Spread chooses the least loaded host, so that the failure of a host affects few guests. Pack chooses the host with
+// the least free memory, so that other hosts keep room for large instances.
 const (
 	Spread Strategy = "spread"
 	Pack   Strategy = "pack"
 )
 
-// What is given out of a host if the operator says nothing: most guests' processors
-// idle, their memory does not.
+// These are the default overcommit limits. CPUs are overcommitted, because most guests are idle most of the time.
+// Memory is not overcommitted, because an idle guest still occupies its memory.
 const (
 	DefaultVCPURatio     = 16
 	DefaultMemoryPercent = 100
-	// DefaultDiskPercent is high because a volume takes what its guest has written since it
-	// was made of its image, which is mostly a small part of its size.
+	// DefaultDiskPercent is high because volumes are thin provisioned. A volume occupies only the blocks that its guest
+	// has written, which are usually a small part of its size.
 	DefaultDiskPercent = 1000
 )
 
-// Policy is the operator's.
+// Policy contains the operator's settings for placement and overcommit.
 type Policy struct {
-	Strategy      Strategy // empty is Spread
-	VCPURatio     int      // vCPUs for each processor; 0 is DefaultVCPURatio
+	Strategy      Strategy // empty means Spread
+	VCPURatio     int      // vCPUs for each host CPU; 0 means DefaultVCPURatio
 	VCPUPercent   int      // VCPURatio in percent, for ratios such as 2.5; it takes precedence unless it is 0
-	MemoryPercent int      // of the memory; 0 is DefaultMemoryPercent
-	DiskPercent   int      // of what is free on the disk, to volumes as they may grow; 0 is DefaultDiskPercent
+	MemoryPercent int      // guests' total memory in percent of the host's; 0 means DefaultMemoryPercent
+	DiskPercent   int      // volumes' possible growth in percent of the free space; 0 means DefaultDiskPercent
 	SpotReserve   int      // percent of each zone that Spot instances leave free
 }
 
-// VCPUs is how many vCPUs a host gives out.
+// VCPUs returns how many vCPUs a host's guests may have in total.
 func (p Policy) VCPUs(h *Host) int {
 	return h.VCPUs * cmp.Or(100*h.VCPURatio, p.VCPUPercent, 100*p.VCPURatio, 100*DefaultVCPURatio) / 100
 }
 
-// MemoryMiB is how much memory a host gives out.
+// MemoryMiB returns how much memory a host's guests may have in total.
 func (p Policy) MemoryMiB(h *Host) int {
 	return h.MemoryMiB * cmp.Or(h.MemoryPercent, p.MemoryPercent, DefaultMemoryPercent) / 100
 }
 
-// full is the Load of a host that has nothing left.
+// fullLoad is the Load of a host without free capacity.
 const full = 1_000_000
 
-// Load is how full a host is, from 0 (nothing is on it) to a million, rounded up: of
-// memory or vCPUs, whichever is scarcer.
+// Load returns the used fraction of a host's vCPUs or of its memory, whichever is greater. The result is in millionths,
+// rounded up, so it is 0 only if nothing is used.
 func Load(usedVCPUs, vcpus, usedMiB, mib int) int {
 	of := func(used, all int) int {
 		switch {
@@ -181,68 +182,69 @@ func Load(usedVCPUs, vcpus, usedMiB, mib int) int {
 	return max(of(usedVCPUs, vcpus), of(usedMiB, mib))
 }
 
-// Tenancy says with whom boots may share a host.
+// Tenancy says which other boots may share a host with a request's boots.
 type Tenancy int
 
 // The tenancies.
 const (
-	Shared    Tenancy = iota
-	Dedicated         // with dedicated boots of the same account
-	OnHost            // on a Dedicated Host that the account has: Request.Hosts
-	Whole             // with nothing: a host of its own, to become a Dedicated Host
+	Shared    Tenancy = iota // any account's boots of shared tenancy
+	Dedicated                // only the same account's dedicated boots
+	OnHost                   // the boots run on one of the account's Dedicated Hosts, listed in Request.Hosts
+	Whole                    // none: the request allocates an empty host as a Dedicated Host
 )
 
 // Request asks for between Min and Max boots of one size, all in one zone.
 type Request struct {
 	Account   string
-	Zones     []string // where it may go; empty is any
-	Hosts     []string // the only hosts that will do, such as the root volume's; nil is any
-	Avoid     []string // hosts that will not do, as they failed the boot before
+	Zones     []string // the allowed zones; empty allows all
+	Hosts     []string // the allowed hosts, such as the host of the root volume; nil allows all
+	Avoid     []string // excluded hosts, on which the launch has already failed
 	Arch      string
-	Accel     string   // that the host must have; empty is any
-	Firmware  []string // the same
-	LANs      []string // the same
-	Features  []string // the same
-	Disks     int      // that each boot has besides its root
+	Accel     string   // the required Host.Accel; empty allows all
+	Firmware  []string // the required firmware options
+	LANs      []string // the physical networks that the host must be connected to
+	Features  []string // the required features of the host's agent
+	Disks     int      // the number of disks of each boot, besides its root disk
 	VCPUs     int
 	MemoryMiB int
-	DiskMiB   int // that each boot needs in the default pool, besides its Volumes
+	DiskMiB   int // the space that each boot needs in the default pool, besides its Volumes
 	Volumes   []Volume
 	Min, Max  int
 	Cores     Cores
 	Tenancy   Tenancy
-	Group     *Group
-	// Devices are what each boot needs. Hosts are found by the first class, so put the rarest first.
+	Group     *Group // the placement group, or nil
+	// Devices lists the passthrough devices that each boot needs. Hosts are looked up by the first entry, so put the
+	// rarest class first.
 	Devices []model.DeviceNeed
-	// Slots are capacity reservations' that the boots may take, in the order in which
-	// they are to be taken. SlotsOnly leaves all other room alone.
+	// Slots lists the capacity reservations that the boots may use, in order of preference. If SlotsOnly is set, the
+	// boots may use no other capacity.
 	Slots     []Slot
 	SlotsOnly bool
-	// CPULevel is the lowest x86-64 level that the host's processor may have. 0 is any.
+	// CPULevel is the minimum x86-64 microarchitecture level of the host's processor, such as 3 for x86-64-v3. 0 allows
+	// all.
 	CPULevel int
-	// Processor is set for a guest that continues from saved memory.
+	// Processor is set for a guest that resumes from saved memory, and so needs the same kind of processor as before.
 	Processor Processor
 }
 
-// Slot is room on a host that a capacity reservation keeps for a number of boots of the
-// request's size.
+// Slot is the capacity that a capacity reservation holds on one host, for Count boots of the request's size.
 type Slot struct {
 	Reservation string
 	Host        string
 	Count       int
 }
 
-// Assignment is where one boot goes.
+// Assignment is the host and the resources that were chosen for one boot.
 type Assignment struct {
 	Host        string
-	Partition   int      // of the placement group, from 1; 0 is none
-	Reservation string   // whose slot it takes; empty is none
+	Partition   int      // the placement group's partition, from 1; 0 if there are no partitions
+	Reservation string   // the capacity reservation that the boot uses, or empty
 	Pinning     *Pinning // nil unless the request has Cores
-	Why         string
+	Why         string   // explains the choice to the operator
 }
 
-// Placement is where boots go, all in one zone. It has no spots if fewer than the
-// request's Min have room.
+// Placement is the result of Place. All its boots are in one zone. It has no assignments if there is capacity for fewer
+// than Request.Min boots.
 type Placement struct {
 	Zone        string
 	Assignments []Assignment

@@ -7,14 +7,16 @@ import (
 	"slices"
 )
 
-// fill places boots in a zone: as many as Max, or as there is room for.
+// placeInZone places as many boots in a zone as fit, up to Request.Max.
 func (p *placer) fill(z *zone) []Assignment {
 	if p.group == nil || p.group.Strategy != Cluster || len(p.group.domains) > 0 {
 		return p.try(z, nil)
 	}
+
+	// A new cluster placement group must fit in one rack, so look for the rack that takes the most boots.
 	var best []Assignment
 	tried := map[string]bool{}
-	for range maxRacks { // the rack with room for most
+	for range maxRacks {
 		assignments := p.try(z, tried)
 		if len(assignments) > len(best) {
 			best = assignments
@@ -28,24 +30,25 @@ func (p *placer) fill(z *zone) []Assignment {
 	return best
 }
 
-// filling is the work on one zone.
+// zoneAttempt holds the state of one attempt to place a request's boots in a zone.
 type filling struct {
 	*placer
 	zone        string
-	group       *members
-	slots       []Slot
-	hand        []*inHand        // a heap, the best first
-	held        map[string]*Host // by id, as the boots placed so far leave them
-	next        func() (Host, bool)
-	fresh       int // of hand, those without a boot of this request
-	seen        int
+	group       *members            // a copy that includes this attempt's boots
+	slots       []Slot              // a copy, with the slots that are still unused
+	hand        []*inHand           // a heap, with the best host first
+	held        map[string]*Host    // by ID; their usage includes this attempt's boots
+	next        func() (Host, bool) // returns the zone's next host
+	fresh       int                 // the number of candidates without a boot of this request
+	seen        int                 // the number of hosts that nextHost has returned
 	assignments []Assignment
-	avoid       map[string]bool // racks
+	avoid       map[string]bool // the racks that earlier attempts have tried
 }
 
+// candidate is a host that may get the next boot.
 type inHand struct {
 	*Host
-	used bool
+	used bool // the host already has a boot of this request
 }
 
 // Len, Less, Swap, Push and Pop implement heap.Interface.
@@ -61,21 +64,25 @@ func (f *filling) Pop() any {
 	return last
 }
 
+// attempt places boots in a zone one at a time, outside the racks in avoid. It uses reserved slots before other
+// capacity.
 func (p *placer) try(z *zone, avoid map[string]bool) []Assignment {
 	f := &filling{placer: p, zone: z.name, slots: slices.Clone(p.r.Slots), held: map[string]*Host{}, avoid: avoid}
 	if p.group != nil {
 		f.group = p.group.clone()
 	}
+
 	next, stop := iter.Pull(z.hosts)
 	defer stop()
 	f.next = next
+
 	for len(f.assignments) < p.r.Max && (f.reserved() || (!p.r.SlotsOnly && f.room())) {
 		continue
 	}
 	return f.assignments
 }
 
-// reserved places the next boot in a slot, if one will do.
+// placeInSlot places the next boot in a slot of a capacity reservation, and reports whether a slot was suitable.
 func (f *filling) reserved() bool {
 	for i := range f.slots {
 		s := &f.slots[i]
@@ -87,6 +94,7 @@ func (f *filling) reserved() bool {
 			s.Count = 0
 			continue
 		}
+
 		for _, partition := range f.partitions() {
 			if f.group == nil || f.group.takes(h, partition) {
 				s.Count--
@@ -98,7 +106,7 @@ func (f *filling) reserved() bool {
 	return false
 }
 
-// host returns a host as the boots placed so far leave it.
+// host returns a host whose usage includes the boots placed so far.
 func (f *filling) host(id string) (*Host, bool) {
 	if h := f.held[id]; h != nil {
 		return h, true
@@ -110,6 +118,8 @@ func (f *filling) host(id string) (*Host, bool) {
 	return &h, ok
 }
 
+// partitions returns the placement group's partitions for the next boot, best first. It returns only 0 if there are no
+// partitions.
 func (f *filling) partitions() []int {
 	if f.group == nil {
 		return []int{0}
@@ -117,19 +127,21 @@ func (f *filling) partitions() []int {
 	return f.group.order(f.zone)
 }
 
-// room places the next boot on the best host with room, if there is one.
+// placeOnBestHost places the next boot on the best host with free capacity, and reports whether there was such a host.
 func (f *filling) room() bool {
+	// Hosts that the placement group rules out are set aside, and return to the heap for the next boot.
 	var aside []*inHand
 	defer func() {
 		for _, h := range aside {
 			heap.Push(f, h)
 		}
 	}()
+
 	order := f.partitions()
 	for {
 		f.pull(len(aside))
 		if len(f.hand) == 0 {
-			// Hosts that the first choice of partition could not take may do for another.
+			// No host suits the preferred partition, so try the other partitions on the hosts that were set aside.
 			i, partition := f.other(aside, order)
 			if i < 0 {
 				return false
@@ -139,9 +151,10 @@ func (f *filling) room() bool {
 			f.take(h, partition)
 			return true
 		}
+
 		h := heap.Pop(f).(*inHand)
 		switch {
-		case f.unfit(h.Host) != "": // no longer: it has boots of this request
+		case f.unfit(h.Host) != "": // this request's earlier boots have made the host unsuitable
 			if !h.used {
 				f.fresh--
 			}
@@ -154,8 +167,8 @@ func (f *filling) room() bool {
 	}
 }
 
-// other finds the first of hosts that takes a boot in a partition, by the order of
-// those.
+// findOtherPartition tries the partitions in order, except the first. It returns the first partition that one of the
+// hosts can take, with that host's index. The index is -1 if there is none.
 func (f *filling) other(hosts []*inHand, order []int) (index, partition int) {
 	for _, partition := range order[1:] {
 		if i := slices.IndexFunc(hosts, func(h *inHand) bool { return f.group.takes(h.Host, partition) }); i >= 0 {
@@ -165,17 +178,19 @@ func (f *filling) other(hosts []*inHand, order []int) (index, partition int) {
 	return -1, 0
 }
 
-// pull takes hosts in hand until there are enough to choose from. aside is how many of
-// the fresh ones are not in the heap now.
+// addCandidates adds hosts to the heap until it has enough unused hosts to choose from. aside is the number of
+// candidates that the caller has temporarily removed from the heap.
 func (f *filling) pull(aside int) {
-	wanted := 1 // of hosts in their order
+	wanted := 1 // without an index, the hosts arrive in exact order, so one is enough
 	if f.indexed {
 		wanted = f.choices()
 	}
+
 	for f.fresh-aside < wanted {
 		if f.indexed && f.seen >= enough && len(f.assignments) >= f.r.Min {
 			return
 		}
+
 		found, ok := f.next()
 		if !ok {
 			return
@@ -184,11 +199,13 @@ func (f *filling) pull(aside int) {
 		if f.avoid[found.Rack] {
 			continue
 		}
+
 		h := &found
 		known := f.held[h.ID]
 		if known != nil {
 			h = known
 		}
+
 		why := f.unfit(h)
 		if f.indexed {
 			f.e.Hosts, f.e.Some = f.e.Hosts+1, true
@@ -198,9 +215,12 @@ func (f *filling) pull(aside int) {
 				f.e.Fit++
 			}
 		}
+
 		if why == "" {
 			f.held[h.ID] = h
-			used := known != nil && !f.indexed // it may be out of order by now: another is to be in hand beside it
+			// A host with boots in reserved slots may no longer be the best, so another candidate is needed for
+			// comparison.
+			used := known != nil && !f.indexed
 			if !used {
 				f.fresh++
 			}
@@ -209,32 +229,37 @@ func (f *filling) pull(aside int) {
 	}
 }
 
-// take puts the next boot on a host of the hand, which is not in the heap.
+// placeOn places the next boot on a candidate that was removed from the heap, and returns the candidate to the heap.
 func (f *filling) take(h *inHand, partition int) {
 	why := fmt.Sprintf("%s: %d of %d MiB and %d of %d vCPUs were in use; ", f.e.Strategy, h.UsedMemoryMiB, f.MemoryMiB(h.Host), h.UsedVCPUs, f.VCPUs(h.Host))
 	if !h.used {
 		h.used = true
 		f.fresh--
 	}
+
 	pin := f.pin(h.Host)
 	if pin != nil {
 		why = fmt.Sprintf("%s: dedicated CPUs %v of NUMA node %d; ", f.e.Strategy, pin.VCPUs, pin.Node)
 	}
+
 	f.put(h.Host, Assignment{Host: h.ID, Partition: partition, Pinning: pin, Why: why}, true)
 	heap.Push(f, h)
 }
 
-// put notes a boot. takesRoom is false for one in a slot, which is counted already.
+// recordAssignment adds a boot to the result and to its host's usage. takesRoom is false for a boot in a reserved slot,
+// whose vCPUs and memory are already counted.
 func (f *filling) put(h *Host, s Assignment, takesRoom bool) {
 	f.assignments = append(f.assignments, s)
+
 	h.Boots++
 	h.placed++
 	if f.locksMemory(h) {
 		h.LockedMiB += f.r.MemoryMiB
 	}
 	if h.Trust == OnTrial {
-		h.Trust = Failing // until it is known how this one goes
+		h.Trust = Failing // no more boots until the result of this trial is known
 	}
+
 	h.GrowthMiB, h.Pools, _ = f.afterBoot(h)
 	if takesRoom {
 		h.UsedVCPUs += f.r.VCPUs
@@ -242,6 +267,7 @@ func (f *filling) put(h *Host, s Assignment, takesRoom bool) {
 	} else {
 		h.Reserved--
 	}
+
 	if f.r.Tenancy == Dedicated {
 		h.Owner = f.r.Account
 	}
