@@ -1,5 +1,6 @@
-// Package control has the leader's loops for instances, hosts and networks. They do what is due because time passes. The
-// effects of a request or of a host's report are written in its own transaction instead.
+// Package control contains the leader's background loops for instances, hosts and networks. They do the work that
+// becomes due as time passes, such as timeouts, retries and recovery. The immediate effects of an API request or a
+// host's report are written in the transaction of that request or report instead.
 package control
 
 import (
@@ -20,23 +21,25 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Control has the loops that keep instances, hosts and networks in order.
+// Control provides the background loops for instances, hosts and networks.
 type Control struct {
 	DB  store.DB
 	Log *slog.Logger
-	// Ensure makes what every account is to have; it is run at the start and now and then.
+	// EnsureAccounts creates the default resources that every account must have. It runs at startup, and then
+	// periodically.
 	Ensure func(tx *store.Tx) error
-	// Fenced reports whether the marked guests of a host have ended for certain, as it has
-	// not been heard for its lease and more; nil is never.
+	// Fenced reports whether a host has been silent for so long that it has certainly ended its recoverable guests. If
+	// Fenced is nil, no host is considered fenced.
 	Fenced func(host string) bool
-	// Placement is the operator's policy for the hosts.
+	// Placement is the operator's policy for choosing hosts.
 	Placement scheduler.Policy
 }
 
-// retryAfter is how long an instance waits for its turn or for capacity.
+// retryAfter is the delay before a loop checks again on work that is waiting, for example for free capacity.
 const retryAfter = time.Second
 
-// Loops returns the loops. Those over instances and boots scan rarely and rely on hints, because there may be a million.
+// Loops returns the loops. There may be a million instances, so the loops for instances and migrations scan all rows
+// only rarely. Their Hint functions tell them which keys a write affects.
 func (c *Control) Loops() []reconcile.Loop {
 	soon := backoff.Between(100*time.Millisecond, 5*time.Second)
 	return []reconcile.Loop{
@@ -68,9 +71,11 @@ func (c *Control) Loops() []reconcile.Loop {
 	}
 }
 
+// reconcileNetworkNode does the work that is due for a NAT gateway, a load balancer node or a similar service in a VPC.
 var reconcileNAT = when("TendNATGateway", lifecycle.NATDue, func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcileNAT(tx, id) })
 
-// when makes a loop's Do of one update that is due at a time; zero is never.
+// whenDue builds a loop's Do function. That function waits until the time that due returns, and then runs do in a
+// transaction. The zero time means that there is nothing to do.
 func when(action string, due func(r store.Reader, id string, now time.Time) time.Time, do func(tx *store.Tx, id string, now time.Time) error) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
 	return func(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 		at := due(db.Stale(), id, now)
@@ -80,15 +85,17 @@ func when(action string, due func(r store.Reader, id string, now time.Time) time
 		if wait := at.Sub(now); wait > 0 {
 			return min(wait, time.Hour), nil
 		}
+
 		return 0, db.Update(ctx, store.Meta{Action: action, Actor: "control"}, func(tx *store.Tx) error { return do(tx, id, now) })
 	}
 }
 
-// always is for what is due at a time that does not depend on the present one.
+// ignoreNow adapts a function that does not need the current time, so that it can be passed to whenDue.
 func always(due func(store.Reader, string) time.Time) func(store.Reader, string, time.Time) time.Time {
 	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
 }
 
+// hintInstance passes to hint the instances that a write affects, including the instances of a deleted host.
 func hintInstance(v store.View, w store.Write, hint func(string)) {
 	if _, i, _ := store.Instances.In(w); i != nil {
 		hint(i.ID)
@@ -115,7 +122,7 @@ func hintMigration(_ store.View, w store.Write, hint func(string)) {
 	}
 }
 
-// instances yields the instances that time changes.
+// instancesWithWork yields the instances that have a deadline or are queued to start.
 func (c *Control) instances(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		now := v.Now()
@@ -129,25 +136,27 @@ func (c *Control) instances(v store.View) iter.Seq[string] {
 	}
 }
 
-// waits reports whether an instance is to be started again when it is its turn.
+// isQueued reports whether an instance should run, but is waiting in a queue for its turn or for capacity.
 func waits(v store.View, i *model.Instance) bool {
 	b := lifecycle.Boot(v, i)
 	return b != nil && b.Waits() && b.Phase < model.PhaseEnded && i.Effective() == model.WantRunning
 }
 
-// instance settles one instance, if it is due.
+// reconcileInstance advances an instance's lifecycle, if a step is due. It returns the delay until the next check.
 func (c *Control) instance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	due := lifecycle.DueAt(v, id, now)
 	if i := store.Instances.Get(v, id); i != nil && waits(v, i) && (due.IsZero() || due.Sub(now) > retryAfter) {
-		return retryAfter, nil // it waits for other instances, and their progress does not change its row
+		return retryAfter, nil // poll, because the instances ahead in the queue do not change this row
 	}
+
 	if due.IsZero() {
 		return 0, nil
 	}
 	if wait := due.Sub(now); wait > 0 {
 		return min(wait, time.Hour), nil
 	}
+
 	again := false
 	err := db.Update(ctx, store.Meta{Action: "Settle", Actor: "control"}, func(tx *store.Tx) (err error) {
 		if err := lifecycle.PlaceAnew(tx, id, c.Placement); err != nil {
@@ -156,29 +165,33 @@ func (c *Control) instance(ctx context.Context, db store.DB, id string, now time
 		again, err = lifecycle.SettleAt(tx, id, now)
 		return err
 	})
+
 	if err == nil && again {
 		return time.Millisecond, nil
 	}
-	return retryAfter, err // what could not be done, for want of room, is tried again
+	return retryAfter, err // check again, because a step may have lacked capacity
 }
 
-// forgetAtOnce bounds how many client tokens one update forgets.
+// tokenBatchSize limits how many client tokens one transaction deletes.
 const forgetAtOnce = 1000
 
-// forgetTokens deletes the client tokens that are older than a day. There is one for nearly each launch of that day, so
-// they are searched outside the update, where they hold nobody up.
+// deleteExpiredTokens deletes the client tokens that are older than a day. A client token makes an API request
+// idempotent. Nearly every launch has a token, so the search runs outside the transaction, where it does not block
+// other writes.
 func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 	const life = 24 * time.Hour
 	var old []string
 	for t := range store.ClientTokens.List(db.Stale()) {
 		if now.Sub(t.At) > life {
-			old = append(old, strings.Clone(t.ID)) // without the rest of its row
+			old = append(old, strings.Clone(t.ID)) // copy the ID, so that the rest of the row can be freed
 		}
 	}
+
 	for some := range slices.Chunk(old, forgetAtOnce) {
 		err := db.Update(ctx, store.Meta{Action: "ForgetClientTokens", Actor: "control"}, func(tx *store.Tx) error {
 			for _, id := range some {
-				if t := store.ClientTokens.Get(tx, id); t != nil && tx.Now().Sub(t.At) > life { // else it was used again
+				// Otherwise the token was reused meanwhile.
+				if t := store.ClientTokens.Get(tx, id); t != nil && tx.Now().Sub(t.At) > life {
 					if err := store.ClientTokens.Delete(tx, id); err != nil {
 						return err
 					}
@@ -193,6 +206,7 @@ func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (ti
 	return 0, nil
 }
 
+// maintainAccounts deletes expired Dedicated Hosts and finished tasks, and runs EnsureAccounts.
 func (c *Control) ensure(ctx context.Context, db store.DB, _ string, _ time.Time) (time.Duration, error) {
 	return 0, db.Update(ctx, store.Meta{Action: "EnsureAccounts", Actor: "control"}, func(tx *store.Tx) error {
 		if err := errors.Join(lifecycle.ForgetReleased(tx), lifecycle.ForgetTasks(tx)); err != nil {
@@ -202,15 +216,16 @@ func (c *Control) ensure(ctx context.Context, db store.DB, _ string, _ time.Time
 	})
 }
 
-// RootAccount makes the operator's own account and its access key, from the
-// configuration. A changed secret takes effect; other keys stay. A key that was ended, or that another
-// takes the place of, stays as it is.
+// EnsureRootAccount creates the operator's account and its access key from the server's configuration. It updates the
+// key if the secret has changed, and keeps the account's other keys. It does not change a key that was deleted or is
+// being replaced.
 func RootAccount(tx *store.Tx, account, key, secret string) error {
 	if store.Accounts.Get(tx, account) == nil {
 		if err := store.Accounts.Put(tx, &model.Account{ID: account, Name: "root", Created: tx.Now()}); err != nil {
 			return err
 		}
 	}
+
 	row := model.AccessKey{ID: key, Secret: secret, Account: account, User: "root", Created: tx.Now()}
 	if old := store.AccessKeys.Get(tx, key); old != nil {
 		if (old.Secret == secret && old.Account == account) || old.Ended || !old.Until.IsZero() {

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// fileSystem places, moves, recovers or removes a file system, if that is due.
+// reconcileFileSystem places, moves, recovers or removes an EFS file system, if such a step is due.
 func (c *Control) fileSystem(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	if lifecycle.FileSystemStep(db.Stale(), id, now, c.Placement, c.serverEnded(db.Stale(), id)) == nil {
 		return 0, nil
@@ -21,7 +21,8 @@ func (c *Control) fileSystem(ctx context.Context, db store.DB, id string, now ti
 	})
 }
 
-// serverEnded returns a function that reports whether a host's lease has ended its server of a file system.
+// fileServerFenced returns a function that reports whether a host has been silent for so long that it has certainly
+// stopped its server for a file system.
 func (c *Control) serverEnded(r store.Reader, id string) func(host string) bool {
 	return func(host string) bool { return c.fenced(host) && !lifecycle.MayServeUnguarded(r, id, host) }
 }

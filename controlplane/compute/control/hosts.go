@@ -10,11 +10,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// indexBatch is how many hosts one update brings up to date in the index.
+// indexBatchSize limits how many hosts one transaction updates in the scheduler's index.
 const indexBatch = 500
 
-// index brings the scheduler's index of hosts up to date with what they are, and lets those
-// on which launches failed be tried again when it is time.
+// reconcileHosts updates the scheduler's index of free capacity from the hosts' rows. It also allows a trial launch on
+// each host whose backoff after failed launches has expired.
 func (c *Control) index(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	var stale []string
@@ -23,16 +23,19 @@ func (c *Control) index(ctx context.Context, db store.DB, _ string, now time.Tim
 			stale = append(stale, h.ID)
 		}
 	}
-	for u := range store.HostUsage.List(v) { // of hosts that are gone
+	for u := range store.HostUsage.List(v) { // find the index entries of deleted hosts
 		if store.Hosts.Get(v, u.ID) == nil && u.Room != (model.Room{}) {
 			stale = append(stale, u.ID)
 		}
 	}
+
+	// Each host's row records the QEMU machine type (the virtual chipset's version) for its new guests.
 	if !lifecycle.MachinesChosen(v) {
 		if err := db.Update(ctx, store.Meta{Action: "ChooseMachines", Actor: "control"}, lifecycle.ChooseMachines); err != nil {
 			return 0, err
 		}
 	}
+
 	for len(stale) > 0 {
 		batch := stale[:min(indexBatch, len(stale))]
 		stale = stale[len(batch):]

@@ -11,18 +11,22 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// migrations yields the boots that guests move to.
+// incomingBoots yields the IDs of the boots that are the destinations of live migrations. A boot is one run of an
+// instance on a host.
 func migrations(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.Boots, store.BootsByWaiting.All(v, "incoming"), nil)
 }
 
-// migration asks for one to be cancelled that is not to be, or takes too long.
+// reconcileMigration cancels a live migration that is no longer wanted or has timed out.
 func (c *Control) migration(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	b := store.Boots.Get(v, id)
 	if b == nil || !b.Incoming() {
 		return 0, nil
 	}
+
+	// Only the source host can confirm a cancellation. If that host is down at the timeout, end the migration without
+	// it.
 	if lifecycle.IsStranded(v, b, now) {
 		return 0, db.Update(ctx, store.Meta{Action: "EndMigration", Actor: "control"}, func(tx *store.Tx) error {
 			if b := store.Boots.Get(tx, id); b != nil && lifecycle.IsStranded(tx, b, tx.Now()) {
@@ -39,6 +43,7 @@ func (c *Control) migration(ctx context.Context, db store.DB, id string, now tim
 		}
 		return due.Sub(now), nil
 	}
+
 	return retryAfter, db.Update(ctx, store.Meta{Action: "CancelMigration", Actor: "control"}, func(tx *store.Tx) error {
 		b := store.Boots.Get(tx, id)
 		if b == nil {
@@ -51,12 +56,12 @@ func (c *Control) migration(ctx context.Context, db store.DB, id string, now tim
 	})
 }
 
-// draining yields the hosts that are to be emptied.
+// drainingHosts yields the hosts whose guests must be moved to other hosts.
 func draining(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.Hosts, store.Hosts.List(v), func(h *model.Host) bool { return lifecycle.Leaving(v, h) })
 }
 
-// evacuate goes on with the emptying of a host.
+// evacuate takes the next step in moving the guests off a host.
 func (c *Control) evacuate(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 	v := db.Stale()
 	if h := store.Hosts.Get(v, id); h == nil || !lifecycle.Leaving(v, h) {
@@ -64,7 +69,7 @@ func (c *Control) evacuate(ctx context.Context, db store.DB, id string, _ time.T
 	}
 	return 0, db.Update(ctx, store.Meta{Action: "EvacuateHost", Actor: "control"}, func(tx *store.Tx) error {
 		if h := store.Hosts.Get(tx, id); h == nil || !lifecycle.Leaving(tx, h) {
-			return nil // it was uncordoned
+			return nil // the drain was cancelled meanwhile
 		}
 		_, err := lifecycle.Evacuate(tx, id, c.Placement)
 		return err

@@ -12,7 +12,8 @@ import (
 
 func (c *Control) fenced(host string) bool { return c.Fenced != nil && c.Fenced(host) }
 
-// lost yields the instances that their hosts have lost.
+// lostInstances yields the instances whose guests have certainly been ended because their hosts lost contact with the
+// cluster.
 func (c *Control) lost(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		each := func(boots iter.Seq[*model.Boot]) bool {
@@ -24,10 +25,14 @@ func (c *Control) lost(v store.View) iter.Seq[string] {
 			}
 			return true
 		}
+
 		if !each(store.BootsByWaiting.All(v, "fenced")) {
 			return
 		}
-		for h := range store.Hosts.List(v) { // only a guardian makes it safe to start a guest elsewhere
+
+		// Restarting a guest elsewhere is safe only if its old host has a guardian, a process that ends guests when the
+		// host loses contact.
+		for h := range store.Hosts.List(v) {
 			if (h.Storage != "" || h.Guardian) && c.fenced(h.ID) && !each(store.BootsByHost.All(v, h.ID)) {
 				return
 			}
@@ -35,7 +40,7 @@ func (c *Control) lost(v store.View) iter.Seq[string] {
 	}
 }
 
-// recover starts a lost instance elsewhere.
+// recoverInstance restarts an instance whose guest was ended because its host lost contact with the cluster.
 func (c *Control) recover(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 	v := db.Stale()
 	if i := store.Instances.Get(v, id); i == nil || !lifecycle.Lost(v, i, c.fenced) {

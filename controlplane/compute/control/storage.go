@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// uploads yields the snapshots that clients write block by block.
+// openUploads yields the unfinished snapshots that clients are uploading block by block.
 func uploads(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.Snapshots, store.SnapshotsByOpen.All(v, "open"), nil)
 }
