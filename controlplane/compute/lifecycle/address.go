@@ -20,10 +20,12 @@ func AssignPublicAddress(tx *store.Tx, pool netip.Prefix, eni string) error {
 	if i == nil || !i.AutoPublicIP || i.PublicIP.IsValid() {
 		return nil
 	}
+
 	a, err := PickPublicAddress(tx, pool)
 	if err != nil {
 		return err
 	}
+
 	next := *i
 	next.PublicIP = a
 	return store.Interfaces.Put(tx, &next)
@@ -42,10 +44,12 @@ func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 	if !pool.IsValid() || !pool.Addr().Is4() {
 		return netip.Addr{}, fmt.Errorf("%w: no pool is configured", ErrNoPublicAddress)
 	}
+
 	n := uint32(1) << (32 - pool.Bits())
 	if n <= poolFirst+poolLast {
 		return netip.Addr{}, fmt.Errorf("%w: the pool %s is too small", ErrNoPublicAddress, pool)
 	}
+
 	usable := n - poolFirst - poolLast
 	start := rand.Uint32N(usable)
 	for k := range usable {
@@ -56,7 +60,7 @@ func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 	return netip.Addr{}, fmt.Errorf("%w in %s", ErrNoPublicAddress, pool)
 }
 
-// CanHavePublic reports whether an address is in the pool's assignable range and is unused.
+// IsPublicAddressAssignable reports whether an address is in the pool's assignable range and is unused.
 func CanHavePublic(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
 	if !pool.IsValid() || !a.Is4() || !pool.Contains(a) {
 		return false
@@ -66,7 +70,7 @@ func CanHavePublic(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
 }
 
 // publicFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or stray guest
-// has it.
+// has it. A stray guest runs on a host although the cluster state does not assign it there.
 func publicFree(tx *store.Tx, a netip.Addr) bool {
 	return !store.ClientVPNEndpointsByPublic.Has(tx, a.String()) &&
 		store.StraysByPublic.First(tx, a.String()) == nil && store.InterfacesByPublic.First(tx, a.String()) == nil && store.ElasticIPsByPublic.First(tx, a.String()) == nil
@@ -83,7 +87,7 @@ func ReleasePublicAddress(tx *store.Tx, eni string) error {
 	return store.Interfaces.Put(tx, &next)
 }
 
-// nth returns the address at offset n in a prefix.
+// addressAt returns the address at offset n in a prefix.
 func nth(p netip.Prefix, n uint32) netip.Addr {
 	b := p.Masked().Addr().As4()
 	v := uint32(b[0])<<24 | uint32(b[1])<<16 | uint32(b[2])<<8 | uint32(b[3])
@@ -101,6 +105,7 @@ func dropInterfaces(tx *store.Tx, i *model.Instance) error {
 			}
 			continue
 		}
+
 		if err := ReleasePublicAddress(tx, eni.ID); err != nil {
 			return err
 		}

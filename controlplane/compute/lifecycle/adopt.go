@@ -12,6 +12,10 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
+// A stray guest runs on a host although the cluster state does not assign it there, usually because the state was
+// restored from an older backup. Adoption creates the missing rows, so that the guest becomes an ordinary instance. A
+// boot is one run of an instance's guest, and its epoch is its sequence number.
+
 // Adoption contains the rows for a stray guest, built from its host's information about the guest.
 type Adoption struct {
 	Instance   model.Instance
@@ -23,8 +27,8 @@ type Adoption struct {
 
 func (a *Adoption) volumes() []model.Volume { return append([]model.Volume{a.Volume}, a.Disks...) }
 
-// unknownEpochs is how many epochs an instance skips if the state did not know it. Failed migrations may have used them, and a
-// host never runs an epoch twice.
+// skippedEpochs is how many epochs an adopted instance skips if the cluster state had no row for it. Failed migrations
+// may have used those epochs, and a host never runs an epoch twice.
 const unknownEpochs = 100
 
 // Adopt turns a stray guest into an instance, without stopping the guest. Rows that the state already has for the
@@ -33,17 +37,19 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 	if store.Accounts.Get(tx, a.Instance.Account) == nil {
 		return nil, notAdopted(s, "its account %s does not exist", a.Instance.Account)
 	}
+
 	i := &a.Instance
 	if old := store.Instances.Get(tx, i.ID); old != nil {
 		if old.Desired == model.WantTerminated || old.Epoch > s.Epoch {
 			return nil, notAdopted(s, "the instance has since been terminated or started again; end the guest instead")
 		}
+
 		next := *old
 		next.Epoch, next.Interfaces, next.Type, next.RebootCount = i.Epoch, i.Interfaces, cmp.Or(i.Type, old.Type), max(old.RebootCount, i.RebootCount)
 		next.Memory, next.Saved, next.ForceStop, next.CDDrives = "", model.SavedGuest{}, false, old.CDDrives || i.CDDrives
 		next.CPUClass = i.CPUClass
 		if i.CPUClass == model.CPUDedicated {
-			next.CPU = i.CPU // a restart needs as many cores
+			next.CPU = i.CPU // a restart needs the same number of dedicated cores
 		}
 		next.Desired, next.DesiredAt, next.Reason, next.Transition = i.Desired, tx.Now(), model.Reason{}, ""
 		if i.LaunchTime.After(old.LaunchTime) { // it was started after the backup
@@ -57,6 +63,7 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		i.LastEpoch = i.Epoch + unknownEpochs
 	}
 	i.DesiredAt = tx.Now()
+
 	if err := ForgetStray(tx, s.ID); err != nil { // the instance takes over its capacity and addresses
 		return nil, err
 	}
@@ -67,11 +74,13 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		}
 		notes = append(notes, more...)
 	}
+
 	if i.ReservationID != "" && store.Reservations.Get(tx, i.ReservationID) == nil {
 		if err := store.Reservations.Put(tx, &model.Reservation{ID: i.ReservationID, Owned: i.Owned, Created: i.Created}); err != nil {
 			return nil, err
 		}
 	}
+
 	b := a.Boot
 	b.LastChange = tx.Now()
 	i.Devices = needsOf(tx, &b)
@@ -84,6 +93,7 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 	if err := errorsOf(store.Boots.Put(tx, &b), store.Instances.Put(tx, i)); err != nil {
 		return nil, err
 	}
+
 	for _, v := range a.volumes() {
 		if err := adoptVolume(tx, s, &v); err != nil {
 			return nil, err
@@ -96,8 +106,8 @@ func notAdopted(s *model.Stray, format string, args ...any) error {
 	return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s cannot be adopted: "+format, append([]any{s.Instance}, args...)...)
 }
 
-// retireBoots ends the boots of an instance up to the adopted guest's epoch. A restored server may have given that epoch to
-// another host before it heard of the guest. The hosts are asked to end any guests that remain.
+// retireBoots ends the boots of an instance up to the adopted guest's epoch. After a restore, the servers may have
+// assigned that epoch to another host before the guest was reported. The hosts are asked to end any guests that remain.
 func retireBoots(tx *store.Tx, instance string, adopted int64) error {
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, instance)) {
 		if b.Epoch > adopted || b.Phase >= model.PhaseEnded {
@@ -112,13 +122,14 @@ func retireBoots(tx *store.Tx, instance string, adopted int64) error {
 	return nil
 }
 
-// adoptInterface creates or takes over the row of an interface. Its private addresses must be free. The interface loses
-// a public address that another resource now uses.
+// adoptInterface creates or updates the row of a stray guest's network interface. Its private addresses must be free.
+// The interface loses a public address that another resource now uses.
 func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []string, err error) {
 	subnet := store.Subnets.Get(tx, n.Subnet)
 	if subnet == nil {
 		return nil, notAdopted(s, "its subnet %s does not exist; restore a backup that contains the subnet, or end the guest", n.Subnet)
 	}
+
 	n.Zone, n.Created, n.Attached = subnet.Zone, tx.Now(), tx.Now()
 	if old := store.Interfaces.Get(tx, n.ID); old != nil {
 		if old.Instance != "" && old.Instance != s.Instance {
@@ -126,6 +137,7 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		}
 		n.Description, n.Tags, n.Created, n.DeleteOnTermination = old.Description, old.Tags, old.Created, old.DeleteOnTermination
 	}
+
 	for sibling := range store.SubnetsByVPC.All(tx, subnet.VPC) { // IPv6-only subnets share their link-local addresses
 		for _, a := range n.GuestIPs() {
 			if other := store.InterfacesByAddress.First(tx, store.Key(sibling.ID, a.String())); other != nil && other.ID != n.ID {
@@ -133,6 +145,7 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 			}
 		}
 	}
+
 	known := n.Groups[:0:0]
 	for _, g := range n.Groups {
 		if store.SecurityGroups.Get(tx, g) != nil {
@@ -147,6 +160,7 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		}
 	}
 	n.Groups = known
+
 	notes = append(notes, adoptIPv6(tx, subnet, n)...)
 	return append(notes, adoptPublic(tx, n)...), store.Interfaces.Put(tx, n)
 }
@@ -170,6 +184,7 @@ func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 			n.AutoPublicIP = true
 		}
 	}
+
 	keep(n.PrivateIP, &n.PublicIP)
 	for k := range n.Secondary {
 		keep(n.Secondary[k].IP, &n.Secondary[k].Public)
@@ -177,11 +192,13 @@ func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 	return notes
 }
 
+// adoptVolume creates or updates the row of a stray guest's volume, and attaches the volume to the instance.
 func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
 	v.Instance = s.Instance
-	if v.Attached.IsZero() { // the labels have no attachment time
+	if v.Attached.IsZero() { // the host did not report an attachment time
 		v.Created, v.Attached = cmp.Or(v.Created, tx.Now()), tx.Now()
 	}
+
 	row := store.Volumes.Get(tx, v.ID)
 	switch {
 	case cannotLoad(tx, v):
@@ -195,6 +212,7 @@ func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
 	default:
 		row = withFile(tx, row, s.Host, v)
 	}
+
 	if err := errorsOf(store.Volumes.Put(tx, row), attachFound(tx, v)); err != nil {
 		return err
 	}

@@ -15,7 +15,8 @@ type AttachmentReport struct {
 	Gone bool
 }
 
-// inGuest reports whether an instance's current boot has not ended, so that a guest may be using its interfaces.
+// hasLiveBoot reports whether an instance's current boot has not ended, so that a guest may be using its interfaces and
+// volumes. A boot is one run of the instance's guest on a host.
 func inGuest(r store.Reader, instance string) bool {
 	i := store.Instances.Get(r, instance)
 	if i == nil {
@@ -35,6 +36,7 @@ func Detach(tx *store.Tx, eni string, force bool) error {
 	case !inGuest(tx, i.Instance):
 		return detached(tx, eni)
 	}
+
 	next := *i
 	next.Leaving = model.LeaveAsked
 	if force {
@@ -43,12 +45,13 @@ func Detach(tx *store.Tx, eni string, force bool) error {
 	return store.Interfaces.Put(tx, &next)
 }
 
-// detached ends an interface's attachment. It is called when the guest can no longer send packets through the
-// interface.
+// completeInterfaceDetach ends an interface's attachment. It is called when the guest can no longer send packets
+// through the interface.
 func detached(tx *store.Tx, eni string) error {
 	if err := ReleasePublicAddress(tx, eni); err != nil {
 		return err
 	}
+
 	row := store.Interfaces.Get(tx, eni)
 	if i := store.Instances.Get(tx, row.Instance); i != nil {
 		changed := *i
@@ -60,7 +63,7 @@ func detached(tx *store.Tx, eni string) error {
 	return store.Interfaces.Put(tx, free(row))
 }
 
-// free returns a copy of an interface without its attachment.
+// withoutAttachment returns a copy of an interface without its attachment.
 func free(i *model.Interface) *model.Interface {
 	next := *i
 	next.Instance, next.AttachmentID, next.DeviceIndex, next.DeleteOnTermination = "", "", 0, false
@@ -81,6 +84,7 @@ func reportAttachments(tx *store.Tx, instance string, said []AttachmentReport) e
 			}
 			break
 		}
+
 		if !ids.Valid(ids.VolumeAttach, s.ID) {
 			continue
 		}
@@ -96,6 +100,7 @@ func reportAttachments(tx *store.Tx, instance string, said []AttachmentReport) e
 	return nil
 }
 
+// reportAttachment applies a host's report that an interface was plugged into the guest or, if gone is set, unplugged.
 func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 	switch {
 	case gone && i.Leaving != model.LeaveNot:
@@ -108,9 +113,9 @@ func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 	return nil
 }
 
-// guestGone completes the pending attachments and detachments of an instance whose guest has ended. The next guest has
-// the attached devices from its start. If again is set, the next guest is about to start, so attachments stay pending
-// until its host reports them.
+// finishPendingAttachments completes the pending attachments and detachments of an instance whose guest has ended. The
+// next guest has the attached devices from its start. If restarting is set, the next guest is about to start, so
+// attachments stay pending until its host reports them.
 func guestGone(tx *store.Tx, instance string, again bool) error {
 	for i := range store.InterfacesByInstance.All(tx, instance) {
 		var err error
@@ -124,6 +129,7 @@ func guestGone(tx *store.Tx, instance string, again bool) error {
 			return err
 		}
 	}
+
 	for _, v := range volumesOf(tx, instance) {
 		var err error
 		switch {

@@ -8,16 +8,17 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// rescuedStays is how long a rescued node stays on its new host. A dead host's lease has expired by then, so the node
-// does not return to that host.
+// rescueCooldown is how long a load balancer's nodes are not rebalanced after RescueNodes has moved one of them. By
+// then a dead host is marked as down, so the node does not return to that host.
 const rescuedStays = 5 * time.Minute
 
-// Nodes returns the nodes of a load balancer, except those that are being deleted.
+// BalancerNodes returns the nodes of a load balancer, except those that are being deleted. A node is the part of a load
+// balancer that serves one subnet, and runs on one host.
 func Nodes(r store.Reader, balancer string) []*model.NetworkNode {
 	return slices.DeleteFunc(slices.Collect(store.BalancerNodesByBalancer.All(r, balancer)), func(n *model.NetworkNode) bool { return !natWorks(n) })
 }
 
-// nodeHost returns the host for a load balancer's node, or "" if no host can run it. Any host of the region is
+// balancerNodeHost returns the host for a load balancer's node, or "" if no host can run it. Any host of the region is
 // acceptable, because a small cloud has fewer hosts than zones. A move ends the node's connections, so a node leaves a
 // working host only if another node of the load balancer is on the same host.
 func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Time) string {
@@ -25,6 +26,7 @@ func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Ti
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureBalancer) &&
 			!slices.Contains(silent, h.ID) && !MisreadsBalancer(r, h, n.Balancer)
 	}
+
 	siblings, settling := map[string]int{}, false
 	for _, o := range Nodes(r, n.Balancer) {
 		settling = settling || now.Sub(o.Rescued) < rescuedStays
@@ -35,12 +37,15 @@ func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Ti
 	if can(store.Hosts.Get(r, n.Host)) && (siblings[n.Host] == 0 || settling) {
 		return n.Host
 	}
+
 	subnet, yes := store.Subnets.Get(r, n.Subnet), map[bool]int{true: 1}
 	best, least := "", []int(nil)
 	for h := range store.Hosts.List(r) {
 		if !can(h) || subnet == nil {
 			continue
 		}
+		// The costs are compared in order. Avoid a cordoned host, a host with another node of this load balancer, a
+		// move, and another zone. Then prefer the host with the fewest nodes.
 		cost := []int{yes[h.Cordoned && h.ID != n.Host], siblings[h.ID], yes[h.ID != n.Host], yes[h.Zone != subnet.Zone], store.BalancerNodesByHost.Count(r, h.ID)}
 		if best == "" || slices.Compare(cost, least) < 0 {
 			best, least = h.ID, cost
@@ -49,8 +54,8 @@ func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Ti
 	return best
 }
 
-// RescueNodes moves a load balancer's nodes away from unresponsive hosts, long before the hosts' leases expire. A node
-// is stateless, so the move is harmless if such a host is still alive.
+// RescueNodes moves a load balancer's nodes away from unresponsive hosts, long before those hosts are marked as down. A
+// node is stateless, so the move is harmless if such a host is still alive.
 func RescueNodes(tx *store.Tx, balancer string, silent []string) error {
 	for _, n := range Nodes(tx, balancer) {
 		if !slices.Contains(silent, n.Host) {

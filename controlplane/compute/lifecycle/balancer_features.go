@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// MisreadsBalancer reports whether a host is too old for a load balancer. Such a host would ignore regular expressions and
-// transforms, and would let clients forge a renamed header. A host without IPv6 cannot run a dual-stack load balancer.
+// LacksBalancerFeatures reports whether a host's release is too old to run a load balancer correctly. An old host would
+// ignore regular expressions and transforms in rules, and would let clients forge a renamed header. A host without IPv6
+// cannot run a dual-stack load balancer.
 func MisreadsBalancer(r store.Reader, h *model.Host, balancer string) bool {
 	if b := store.LoadBalancers.Get(r, balancer); h != nil && b != nil && b.DualStack && !slices.Contains(h.Features, model.FeatureIPv6) {
 		return true
@@ -17,6 +18,7 @@ func MisreadsBalancer(r store.Reader, h *model.Host, balancer string) bool {
 	if h != nil && lacksNetworkFeatures(r, h, balancer) {
 		return true
 	}
+
 	if h == nil || slices.Contains(h.Features, model.FeatureBalancerRewrites) {
 		return false
 	}

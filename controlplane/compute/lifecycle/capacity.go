@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// few is the largest number of hosts in a region for which the scheduler examines every host. Up to this number, a scan
-// is as fast as the index, and the explanation can name every host.
+// maxHostsToScan is the largest number of hosts in a region for which the scheduler examines every host. Up to this
+// number, a scan is as fast as the index, and the scheduler can explain its decision for every host.
 const few = 64
 
 // View returns the scheduler's input: the hosts of a region and their remaining capacity.
@@ -20,11 +20,11 @@ func View(r store.Reader, region string, policy scheduler.Policy) scheduler.View
 	return scheduler.View{Hosts: &hosts{r: r, region: region, many: many}, Policy: policy}
 }
 
-// hosts implements scheduler.Hosts on top of the store.
+// storeHosts implements scheduler.Hosts on top of the store.
 type hosts struct {
 	r      store.Reader
 	region string
-	many   bool
+	many   bool // the region has more than maxHostsToScan hosts
 }
 
 func (s *hosts) rows() iter.Seq[*model.Host] {
@@ -52,11 +52,13 @@ func (s *hosts) All() iter.Seq[scheduler.Host] {
 	}
 }
 
-// Ordered implements scheduler.Hosts.
+// Ordered implements scheduler.Hosts. It yields the hosts in the order of a store index, or returns false if the region
+// is small enough to scan.
 func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 	if !s.many {
 		return nil, false
 	}
+
 	index, byDevices, from := store.HostUsageBySpread, store.HostUsageBySpreadDevices, 0
 	if x.Strategy == scheduler.Pack {
 		index, byDevices, from = store.HostUsageByPack, store.HostUsageByPackDevices, x.MemoryMiB
@@ -65,6 +67,7 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 	if x.Pool.Class != "" {
 		index, pool, from = byDevices, store.PoolKey(x.Pool), store.CoarseMiB(from)
 	}
+
 	prefix, start := pool+store.Key(s.region, x.Zone, x.Arch, x.Owner, ""), pool+store.RoomKey(s.region, x.Zone, x.Arch, x.Owner, from)
 	return func(yield func(scheduler.Host) bool) {
 		for u := range index.Range(s.r, prefix, start) {
@@ -97,6 +100,7 @@ func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	}
 }
 
+// usage returns the resources in use on a host. They are zero if the host has no usage row.
 func usage(r store.Reader, host string) model.HostUsage {
 	if u := store.HostUsage.Get(r, host); u != nil {
 		return *u
@@ -104,13 +108,14 @@ func usage(r store.Reader, host string) model.HostUsage {
 	return model.HostUsage{ID: host}
 }
 
-// Size is the host capacity that a boot reserves, and the boot's network limits.
+// Size is the host capacity that a boot reserves, and the boot's network limits. A boot is one run of an instance's
+// guest on a host.
 type Size struct {
 	VCPUs, MemoryMiB int
 	Network          model.NetworkSize
 }
 
-// change writes a host's usage, and updates the fields that position the host in the scheduler's index.
+// putUsage writes a host's usage, and updates the fields that position the host in the scheduler's index.
 func change(tx *store.Tx, u model.HostUsage) error {
 	if u.Dedicated == 0 {
 		u.Owner = ""
@@ -141,11 +146,14 @@ func Index(tx *store.Tx, policy scheduler.Policy, id string) error {
 	return change(tx, u)
 }
 
+// indexEntryOf computes a host's entry in the scheduler's index: its location, its capacity, and whether it accepts
+// guests.
 func roomOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) model.Room {
 	row := store.Hosts.Get(r, u.ID)
 	if row == nil {
 		return model.Room{}
 	}
+
 	h := toHost(row, u)
 	out := model.Room{
 		Region: row.Region, Zone: row.Zone, Arch: row.Arch,
@@ -166,15 +174,15 @@ func Allocate(tx *store.Tx, host, id, account string) error {
 	u := usage(tx, host)
 	u.Allocation, u.AllocatedTo = id, account
 	if id != "" {
-		u.Room.Open = false // effective immediately; the control loop reopens it after a release
+		u.Room.Open = false // close the host immediately; after a release, the control loop reopens it
 	}
 	return change(tx, u)
 }
 
-// ReleasedShown is how long a released Dedicated Host stays visible.
+// ReleasedHostVisibleFor is how long a released Dedicated Host stays visible.
 const ReleasedShown = time.Hour
 
-// ForgetReleased deletes the Dedicated Hosts that were released at least ReleasedShown ago.
+// ForgetReleased deletes the Dedicated Hosts that were released at least ReleasedHostVisibleFor ago.
 func ForgetReleased(tx *store.Tx) error {
 	for d := range store.DedicatedHosts.List(tx) {
 		if !d.Released.IsZero() && tx.Now().Sub(d.Released) >= ReleasedShown {
@@ -186,14 +194,15 @@ func ForgetReleased(tx *store.Tx) error {
 	return nil
 }
 
-// hold reserves the resources of a boot: capacity on its host or a slot of its capacity reservation, its devices, and
-// its position in the placement group.
+// reserveResources reserves the resources of a boot: capacity on its host or a slot of its capacity reservation, its
+// devices, and its position in the placement group.
 func hold(tx *store.Tx, b *model.Boot) error {
 	if b.Reservation != "" {
 		if err := takeSlot(tx, b.Reservation, b.Host); err != nil {
 			return err
 		}
 	}
+
 	u := usage(tx, b.Host)
 	u.Boots++
 	vcpus, memory := b.Shared()
@@ -203,6 +212,7 @@ func hold(tx *store.Tx, b *model.Boot) error {
 		u.Dedicated++
 		u.Owner = b.Account
 	}
+
 	if err := holdDevices(tx, b, &u); err != nil {
 		return err
 	}
@@ -212,19 +222,20 @@ func hold(tx *store.Tx, b *model.Boot) error {
 	return joinGroup(tx, b, 1)
 }
 
-// releaseUsage releases the resources that hold reserved for a boot, except its devices.
+// releaseUsage releases the resources that reserveResources reserved for a boot, except its devices.
 func releaseUsage(tx *store.Tx, b *model.Boot) error {
 	u := usage(tx, b.Host)
 	u.Boots--
 	vcpus, memory := b.Shared()
 	u.VCPUs -= vcpus
 	u.MemoryMiB -= memory
-	if b.LocksMemory() { // the devices stay held until the host reports: see freeDevices
+	if b.LocksMemory() { // device passthrough locks the guest's memory; freeDevices frees the devices later
 		u.LockedMiB -= memory
 	}
 	if b.Dedicated {
 		u.Dedicated--
 	}
+
 	if u.Boots <= 0 && store.Hosts.Get(tx, b.Host) == nil {
 		if err := store.HostUsage.Delete(tx, b.Host); err != nil {
 			return err
@@ -232,13 +243,14 @@ func releaseUsage(tx *store.Tx, b *model.Boot) error {
 	} else if err := change(tx, u); err != nil {
 		return err
 	}
+
 	if err := joinGroup(tx, b, -1); err != nil || b.Reservation == "" {
 		return err
 	}
 	return giveSlot(tx, b.Reservation, b.Host)
 }
 
-// joinGroup adds n to the number of boots that a boot's placement group has on the boot's host.
+// addGroupBoots adds n to the number of boots that a boot's placement group has on the boot's host.
 func joinGroup(tx *store.Tx, b *model.Boot, n int) error {
 	if b.Group == "" {
 		return nil

@@ -7,20 +7,21 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// importsIntoCeph reports whether a host copies a volume from other storage into its pool. Saved memory describes its disks as
-// files, so a hibernated instance stays where it is.
+// importsIntoCeph reports whether a host can copy a volume from other storage into its Ceph pool. The volumes of a
+// hibernated instance cannot be imported, because its saved memory refers to its disks as files.
 func importsIntoCeph(r store.Reader, v *model.Volume, h *model.Host) bool {
 	i := store.Instances.Get(r, v.Instance)
 	return fencesInCeph(h) && (i == nil || !i.Hibernated())
 }
 
-// fencesInCeph reports whether a host keeps its volumes in Ceph, and blocks their earlier clients.
+// usesManagedCeph reports whether a host keeps its volumes in the Ceph cluster that Mica manages. Before such a host
+// uses a volume, it has Ceph block the volume's previous client, so that two guests cannot write to it.
 func fencesInCeph(h *model.Host) bool {
 	return slices.Contains(h.Features, model.FeatureCeph) && slices.Contains(h.Features, model.FeatureManagedCeph)
 }
 
-// handOverCeph gives a lost host's volumes to another host with the same Ceph, and stops the instances that were not recovered. The
-// lost host then counts as a host with local disks and no volumes.
+// handOverCeph reassigns a lost host's volumes to another host of the same Ceph cluster, and stops the instances that
+// were not recovered. The lost host is then treated as a host with local disks and no volumes.
 func handOverCeph(tx *store.Tx, id string) error {
 	if h := store.Hosts.Get(tx, id); h != nil && !h.Up {
 		return leaveCeph(tx, h)
@@ -28,8 +29,9 @@ func handOverCeph(tx *store.Tx, id string) error {
 	return nil
 }
 
-// NoteStorage is called before a host registers with a storage name. A member of Ceph that was reinstalled has none at first. Its volumes
-// are intact, and must not count as missing.
+// HandleStorageChange must be called before a host registers with the name of its storage. A Ceph member that was
+// reinstalled reports no storage at first. Its volumes are intact in Ceph, so they are reassigned instead of being
+// marked as missing.
 func NoteStorage(tx *store.Tx, id, storage string) error {
 	if h := store.Hosts.Get(tx, id); h != nil && h.CephMiB > 0 && h.Storage != "" && storage == "" {
 		return leaveCeph(tx, h)
@@ -37,6 +39,8 @@ func NoteStorage(tx *store.Tx, id, storage string) error {
 	return nil
 }
 
+// leaveCeph ends a host's guests, reassigns its volumes to another host of the same Ceph cluster, and clears its
+// storage name. It changes nothing if the host has volumes and no other host can take them.
 func leaveCeph(tx *store.Tx, h *model.Host) error {
 	id, heir := h.ID, ""
 	for other := range store.HostsByZone.All(tx, store.Key(h.Region, h.Zone)) {
@@ -53,6 +57,7 @@ func leaveCeph(tx *store.Tx, h *model.Host) error {
 			return err
 		}
 	}
+
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, id)) {
 		next := *v
 		if v.Host == id && v.From == "" {
@@ -62,16 +67,20 @@ func leaveCeph(tx *store.Tx, h *model.Host) error {
 			}
 		}
 	}
+
 	next := *store.Hosts.Get(tx, id)
 	next.Storage = ""
 	return store.Hosts.Put(tx, &next)
 }
 
+// endOnLostHost ends an instance's current boot in place of its lost host, which can no longer report the end. The
+// instance is stopped.
 func endOnLostHost(tx *store.Tx, b *model.Boot) error {
 	i := store.Instances.Get(tx, b.Instance)
 	if i == nil || i.Epoch != b.Epoch {
 		return nil
 	}
+
 	why := model.ReasonFor("Server.HostLost", "host "+b.Host+" was lost; the instance's volumes are intact")
 	if i.Effective() == model.WantRunning {
 		if err := stopFor(tx, i, model.WantStopped, why); err != nil {
@@ -81,7 +90,8 @@ func endOnLostHost(tx *store.Tx, b *model.Boot) error {
 	return ReportBoot(tx, b.Host, BootReport{Instance: i.ID, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndCrashed, Reason: why})
 }
 
-// forgetCeph drops the layout of Ceph with its last host. Members that have survived keep a copy, which the operator can adopt.
+// forgetCeph deletes the Ceph cluster's layout once no member host is left. Machines that have survived keep a copy of
+// the layout, which the operator can adopt.
 func forgetCeph(tx *store.Tx) error {
 	if store.Ceph.Get(tx, model.CephID) == nil || slices.ContainsFunc(slices.Collect(store.Hosts.List(tx)), func(h *model.Host) bool { return h.CephMiB > 0 }) {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// VPNNodes returns the target networks of a Client VPN endpoint, except those that are being removed. The first is the
-// oldest, and runs the server.
+// VPNNodes returns the target networks (subnet associations) of a Client VPN endpoint, except those that are being
+// removed. They are sorted by age, and the oldest runs the VPN server.
 func VPNNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 	all := slices.Collect(store.ClientVPNNodesByEndpoint.All(r, endpoint))
 	all = slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !natWorks(n) })
@@ -27,19 +27,22 @@ func VPNServer(r store.Reader, endpoint string) *model.NetworkNode {
 	return nil
 }
 
-// vpnHost returns the host for a target network. It is "" if the target network stands by, or no host can run the server.
-// Any host of the region is acceptable. A move disconnects the clients, so a server never leaves a working host.
+// vpnHost returns the host for a target network. It returns "" if another target network runs the VPN server, or if no
+// host can run it. Any host of the region is acceptable. A move disconnects the clients, so a server never leaves a
+// working host.
 func vpnHost(r store.Reader, n *model.NetworkNode) string {
 	subnet := store.Subnets.Get(r, n.Subnet)
 	if server := VPNServer(r, n.ClientVPN); server == nil || server.ID != n.ID || subnet == nil {
 		return ""
 	}
+
 	suitable := func(h *model.Host) bool {
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureClientVPN)
 	}
 	if suitable(store.Hosts.Get(r, n.Host)) {
 		return n.Host
 	}
+
 	penalty := map[bool]int{true: 1}
 	best, least := "", []int(nil)
 	for h := range store.Hosts.List(r) {
@@ -65,12 +68,14 @@ func ReconcileVPN(tx *store.Tx, endpoint string) error {
 	return nil
 }
 
-// ReportVPN records that a host runs a server, or why it does not. The report of a former host changes nothing.
+// ReportVPN records that a host runs a VPN server, or why the server has failed. A report from a host that no longer
+// has the server is ignored.
 func ReportVPN(tx *store.Tx, host, id, failure string) error {
 	n := store.ClientVPNNodes.Get(tx, id)
 	if n == nil || n.Host != host || !natWorks(n) {
 		return nil
 	}
+
 	next := *n
 	next.Failure.Message = failure
 	if failure == "" {

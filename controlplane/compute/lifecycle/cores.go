@@ -10,9 +10,12 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
-// Dedicated cores and huge pages have no stored counters. The free amounts are derived from the host's nodes and from
-// its boots and stray guests. They therefore cannot drift, and stay correct when the host registers with a different
-// setting.
+// A dedicated guest has physical CPU cores to itself, and each of its vCPUs is pinned to one hardware thread. Its
+// memory consists of huge pages, which make address translation cheaper. Both come from one NUMA node, which is a group
+// of cores together with the memory and devices closest to them.
+//
+// Dedicated cores and huge pages have no stored counters. The free amounts are the host's NUMA nodes minus what its
+// guests hold. They therefore cannot drift, and stay correct when the host registers with a different setting.
 
 // CoresOf returns the dedicated cores that an instance's next boot needs. It is zero for other instances.
 func CoresOf(i *model.Instance) scheduler.Cores {
@@ -39,6 +42,7 @@ func AllNodes(h *model.Host) (nodes []scheduler.Node) {
 	if !slices.Contains(h.Features, model.FeatureDedicatedCores) {
 		return nil
 	}
+
 	for _, n := range h.Nodes {
 		node := scheduler.Node{ID: n.ID}
 		for _, list := range n.Cores {
@@ -73,7 +77,8 @@ type DedicatedGuest struct {
 	model.Pinning
 }
 
-// DedicatedGuests returns the dedicated guests of a host, including stray guests and guests that are migrating to it.
+// DedicatedGuests returns the dedicated guests of a host. It includes guests that are migrating to the host, and stray
+// guests, which run there although the cluster state does not assign them to it.
 func DedicatedGuests(r store.Reader, host string) (guests []DedicatedGuest) {
 	for b := range store.BootsByHost.All(r, host) {
 		if b.Phase < model.PhaseEnded && b.Pinning.IsSet() {
@@ -88,16 +93,19 @@ func DedicatedGuests(r store.Reader, host string) (guests []DedicatedGuest) {
 	return guests
 }
 
-// Nodes implements scheduler.NodeSource.
+// Nodes implements scheduler.NodeSource. It returns the free resources of each NUMA node of a host, including the free
+// devices that the request can use.
 func (s *hosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
 	h := store.Hosts.Get(s.r, id)
 	if h == nil {
 		return nil
 	}
+
 	nodes := FreeNodes(s.r, h)
 	if nodes == nil || len(r.Devices) == 0 {
 		return nodes
 	}
+
 	nodes = append(nodes, scheduler.Node{ID: scheduler.AnyNode})
 	free, nodeOf := slices.Collect(freeDevicesOf(s.r, id)), deviceNodes(s.r, id)
 	for at, n := range nodes {
@@ -112,7 +120,8 @@ func (s *hosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
 	return nodes
 }
 
-// deviceNodes returns the NUMA nodes of a host's devices by name. It is scheduler.AnyNode where the host does not know.
+// deviceNodes maps the names of a host's devices to their NUMA nodes. A device whose node is unknown has
+// scheduler.AnyNode.
 func deviceNodes(r store.Reader, host string) map[string]int {
 	nodes := map[string]int{}
 	for _, f := range FoundOn(r, host) {
@@ -121,8 +130,8 @@ func deviceNodes(r store.Reader, host string) map[string]int {
 	return nodes
 }
 
-// nearDevices returns the devices that a boot may take, in the order in which the scheduler counted them. A dedicated guest
-// takes those of its node, and then those without a node.
+// nearDevices returns the free devices that a boot may take, in order of preference. As in the scheduler, a dedicated
+// guest takes the devices of its NUMA node first, and then devices whose node is unknown.
 func nearDevices(r store.Reader, b *model.Boot, free []*model.Device) []*model.Device {
 	if !b.Pinning.IsSet() {
 		return free
@@ -132,7 +141,7 @@ func nearDevices(r store.Reader, b *model.Boot, free []*model.Device) []*model.D
 	return firstThose(slices.DeleteFunc(free, func(d *model.Device) bool { return !local(d) && nodeOf[d.Name] != scheduler.AnyNode }), local)
 }
 
-// firstThose returns a copy of a list with the matching devices first, and otherwise in the same order.
+// matchingFirst returns a copy of a list with the matching devices first, and otherwise in the same order.
 func firstThose(all []*model.Device, match func(*model.Device) bool) []*model.Device {
 	matching := slices.DeleteFunc(slices.Clone(all), func(d *model.Device) bool { return !match(d) })
 	return append(matching, slices.DeleteFunc(slices.Clone(all), match)...)
@@ -145,16 +154,17 @@ func pinningOf(a scheduler.Assignment) model.Pinning {
 	return model.Pinning(*a.Pinning)
 }
 
-// pinAgain returns the cores for the restart of a boot that has just ended. They are chosen again, because the host may
-// have come back with another setting or topology. If it has none to give, the boot keeps the old cores: the host refuses
-// them if they are no longer dedicated, and the next attempt chooses again.
+// pinningForRestart returns the cores for the restart of a guest that has just ended. They are chosen again, because
+// the host may have come back with another setting or CPU topology. If no cores are free, it returns the old cores. The
+// host refuses them if they are no longer dedicated, and the next attempt chooses again.
 func pinAgain(r store.Reader, i *model.Instance, old *model.Boot) model.Pinning {
 	h := store.Hosts.Get(r, old.Host)
 	if h == nil || !old.Pinning.IsSet() {
 		return old.Pinning
 	}
+
 	nodes := FreeNodes(r, h)
-	if len(old.Devices) > 0 { // the restart keeps the devices, and so their node
+	if len(old.Devices) > 0 { // the guest keeps its devices, so it must stay on their NUMA node
 		nodes = slices.DeleteFunc(nodes, func(n scheduler.Node) bool { return n.ID != old.Pinning.Node })
 	}
 	if pin := scheduler.Pin(nodes, CoresOf(i), old.MemoryMiB); pin != nil {

@@ -7,32 +7,37 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// CPUModelOn returns the CPU model of a guest that boots on a host now. nested is as in model.CPUOptions.
+// CPUModelOn returns the CPU model for a guest that starts on a host now. A CPU model is a named set of processor
+// features that QEMU shows the guest, so that the guest can migrate between different processors. The zero value gives
+// the guest the host's own processor. nested is the setting for nested virtualization, as in model.CPUOptions.
 func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 	m := h.CPUModel
 	if m.Name == "" || !h.HasCPUModels() {
 		return model.CPUModel{}
 	}
+
 	if nested == model.NestedEnabled || (nested == "" && h.Processor.NestedByDefault) {
 		m.Features = model.WordsOf(slices.Concat(m.Features.List(), h.CPUModelNested.List()))
 	}
-	if h.Processor.Lacks(m) != "" { // the host has changed, and the zone's model is not chosen again yet
+	if h.Processor.Lacks(m) != "" { // the processor has changed, and the zone's model is out of date
 		return model.CPUModel{}
 	}
 	return m
 }
 
-// maxModelMiB is the most memory of a guest with a CPU model. A named model has 40 address bits, or 1 TiB, and the
-// devices need some of that range.
+// maxMiBWithCPUModel is the most memory that a guest with a named CPU model can have. Such a model has 40 physical
+// address bits, or 1 TiB, and memory-mapped devices need part of that range.
 const maxModelMiB = 896 << 10
 
-// needsOwnProcessor reports whether a guest needs all address bits of its host. That is true of a very large guest, and
-// of a guest with a host device, such as a GPU, which cannot migrate anyway.
+// needsHostCPU reports whether a guest needs the host's own processor with all its address bits, instead of a named CPU
+// model. That is true of a very large guest, and of a guest with a host device, such as a GPU, which cannot migrate
+// anyway.
 func needsOwnProcessor(i *model.Instance, memoryMiB int) bool {
 	return len(i.Devices) > 0 || memoryMiB > maxModelMiB
 }
 
-// unfitCPU says why a host cannot provide the processor of a guest that runs on another host, or returns "".
+// whyCPUIncompatible says why a running guest's processor prevents a migration from source to h, or returns "". A guest
+// reads the CPU's features when it boots, and would crash if one of them disappeared.
 func unfitCPU(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	m := b.Hardware.CPUModel
 	switch {
@@ -46,6 +51,8 @@ func unfitCPU(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 		}
 		return ""
 	}
+
+	// The guest has no named model, so it sees the source's own processor. The destination needs the same processor.
 	advice := ""
 	common := CPUModelFor(was, b.Hardware.Nested, Requirements(i).CPULevel)
 	if common.Name != "" && b.MemoryMiB <= maxModelMiB && h.HasCPUModels() && h.Processor.Lacks(common) == "" {
@@ -54,6 +61,7 @@ func unfitCPU(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	if was.CPU != "" && h.CPU != "" && was.CPU != h.CPU {
 		return fmt.Sprintf("its processor is %s, but the guest was started on %s%s", h.CPU, was.CPU, advice)
 	}
+
 	if !was.HasCPUModels() || !h.HasCPUModels() {
 		return ""
 	}

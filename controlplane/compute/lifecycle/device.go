@@ -9,14 +9,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// This file gives devices to boots and takes them back. DESIGN.md has the rules.
+// This file assigns host devices, such as GPUs, USB devices and disks, to guests for passthrough. A device has at most
+// one holder, which is a boot: one run of an instance's guest. DESIGN.md has the rules.
 
-// DevicesOf yields the inventory of a host, sorted by name.
+// DevicesOf yields the devices that the operator has added to a host's inventory, sorted by name.
 func DevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
 	return store.Devices.Prefix(r, model.DeviceID(host, ""))
 }
 
-// StrayWith returns the stray guest that has a device, or nil.
+// StrayWith returns the stray guest that uses a device, or nil. A stray guest runs on a host although the cluster state
+// does not assign it there.
 func StrayWith(r store.Reader, d *model.Device) *model.Stray {
 	for s := range store.StraysByHost.All(r, d.Host) {
 		if s.Holds() && slices.Contains(s.Devices, d.Name) {
@@ -49,6 +51,7 @@ func countDevices(r store.Reader, host string) (counts []model.FreeDevices) {
 	return counts
 }
 
+// poolIndex returns the index of the count that includes a device, or -1.
 func poolIndex(counts []model.FreeDevices, d *model.Device) int {
 	return slices.IndexFunc(counts, func(f model.FreeDevices) bool { return f.DevicePool == d.Pool() })
 }
@@ -63,18 +66,21 @@ func recountDevices(tx *store.Tx, host string) error {
 	return change(tx, u)
 }
 
-// pickDevices chooses the devices of a new boot. It prefers devices that the account has used before.
+// pickDevices chooses the devices of a new boot. It prefers devices that the account used last, because they need no
+// wiping.
 func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if len(i.Devices) == 0 {
 		return nil
 	}
+
 	used := func(d *model.Device) bool { return d.Pool().Account != "" }
 	free, preferred := freeDevicesOf(tx, b.Host), func(*model.Device) bool { return true }
-	if b.Pinning.IsSet() { // its NUMA node matters more
+	if b.Pinning.IsSet() { // for a guest with dedicated cores, the NUMA node matters more
 		free = slices.Values(nearDevices(tx, b, firstThose(slices.Collect(free), used)))
 	} else if slices.ContainsFunc(usage(tx, b.Host).Devices, func(f model.FreeDevices) bool { return f.Account == i.Account }) {
-		preferred = used // otherwise the search would read all of the host's devices in vain
+		preferred = used // set only if such a device is free, so that the search can stop early
 	}
+
 	for _, need := range i.Devices {
 		var first, others []model.DeviceRef
 		for d := range free {
@@ -87,7 +93,8 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 				break
 			}
 		}
-		if len(first)+len(others) < need.Count { // the scheduler counted them in this transaction
+
+		if len(first)+len(others) < need.Count { // not expected: the scheduler counted the devices in this transaction
 			return fmt.Errorf("boot %s: host %s has too few free devices of the class %s", b.ID, b.Host, need.Class)
 		}
 		b.Devices = append(b.Devices, append(first, others...)[:need.Count]...)
@@ -104,10 +111,11 @@ func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 	if b.LocksMemory() {
 		u.LockedMiB += memory
 	}
+
 	u.Devices = slices.Clone(u.Devices)
 	for _, ref := range b.Devices {
 		d := store.Devices.Get(tx, model.DeviceID(b.Host, ref.Name))
-		if d == nil { // an adopted guest can have a device that the inventory lacks
+		if d == nil { // a guest that was found running may use an unlisted device
 			continue
 		}
 		if n := poolIndex(u.Devices, d); d.Idle() && n >= 0 {
@@ -123,7 +131,7 @@ func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 	return nil
 }
 
-// heldBy returns a copy of a device that belongs to a boot.
+// heldBy returns a copy of a device's row with a boot as its holder.
 func heldBy(d *model.Device, b *model.Boot) *model.Device {
 	next := *d
 	next.Holder, next.UsedBy = holderOf(b), b.Account
@@ -137,8 +145,8 @@ func holderOf(b *model.Boot) model.DeviceHolder {
 	return model.DeviceHolder{Instance: b.Instance, Epoch: b.Epoch}
 }
 
-// holdsDevices reports whether the inventory still lists a boot as a holder. Such a boot is not deleted, so that its host
-// is told to end it, and confirms the end.
+// holdsDevices reports whether a boot is still the holder of any device. Such a boot's row is not deleted, so that its
+// host is told to end the guest, and can confirm the end.
 func holdsDevices(r store.Reader, b *model.Boot) bool {
 	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
 		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
@@ -146,7 +154,7 @@ func holdsDevices(r store.Reader, b *model.Boot) bool {
 	})
 }
 
-// awaitsDevices reports whether any boot of an instance still holds devices.
+// instanceHoldsDevices reports whether any boot of an instance still holds devices.
 func awaitsDevices(r store.Reader, instance string) bool {
 	for b := range store.BootsByInstance.All(r, instance) {
 		if holdsDevices(r, b) {
@@ -156,8 +164,8 @@ func awaitsDevices(r store.Reader, instance string) bool {
 	return false
 }
 
-// lostDevices reports whether another guest has one of a boot's devices. That happens only in a state that was restored
-// from a backup. The boot is then not restarted.
+// devicesTakenByOther reports whether another guest has one of a boot's devices. That happens only after the cluster
+// state was restored from a backup. The boot is then not restarted.
 func lostDevices(r store.Reader, b *model.Boot) bool {
 	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
 		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
@@ -178,8 +186,9 @@ func inheritDevices(tx *store.Tx, old, b *model.Boot) error {
 	return nil
 }
 
-// confirmsEnd reports whether a host's report proves that the guest of a holder is gone. A host ends an instance's older
-// guest before it runs or releases a newer one, and then says nothing more about the older guest.
+// confirmsEnd reports whether a host's report proves that the guest which holds a device is gone. A report that a later
+// guest of the same instance runs or was released is also proof. A host ends the older guest first, and then no longer
+// reports on it.
 func confirmsEnd(st BootReport, h model.DeviceHolder) bool {
 	switch {
 	case h.Instance != st.Instance || h.Epoch > st.Epoch:
@@ -203,17 +212,20 @@ func freeDevices(tx *store.Tx, host string, st BootReport) error {
 			return err
 		}
 	}
+
 	if !freed {
 		return nil
 	}
 	return recountDevices(tx, host)
 }
 
-// strayDevices withholds the devices of a stray guest, or offers them again. Call it after writing or deleting the row.
+// updateStrayDevices marks the devices of a stray guest as used by its account, and recounts the host's free devices.
+// Call it after writing or deleting the stray guest's row.
 func strayDevices(tx *store.Tx, s *model.Stray) error {
 	if len(s.Devices) == 0 {
 		return nil
 	}
+
 	for _, name := range s.Devices {
 		d := store.Devices.Get(tx, model.DeviceID(s.Host, name))
 		if d == nil || d.UsedBy == s.Account || (!s.Holds() && d.UsedBy != "") {
@@ -228,16 +240,19 @@ func strayDevices(tx *store.Tx, s *model.Stray) error {
 	return recountDevices(tx, s.Host)
 }
 
-// DeviceKeeper returns the instance that a granted device belongs to, or "". An instance keeps the device while it is
-// stopped, until it is terminated or its tag no longer names the device.
+// DeviceOwner returns the instance that a device belongs to, or "". It is meant for a device that the operator has
+// granted to one account. An instance keeps such a device while it is stopped, until it is terminated or its tag no
+// longer names the device.
 func DeviceKeeper(r store.Reader, d *model.Device) string {
 	if d.Holder.Instance != "" {
 		return d.Holder.Instance
 	}
+
 	i := store.Instances.Get(r, d.Keeper)
 	if i == nil || i.Effective() == model.WantTerminated {
 		return ""
 	}
+
 	recovering := i.Effective() == model.WantRunning && slices.Contains(i.Devices, model.DeviceNeed{Class: d.Class, Count: 1, Granted: true})
 	if recovering || slices.Contains(model.DevicesInTag(i.Tags), d.Class) {
 		return i.ID
@@ -245,9 +260,9 @@ func DeviceKeeper(r store.Reader, d *model.Device) string {
 	return ""
 }
 
-// needsOf derives an instance's device requirements from the devices of an adopted boot. A device that the inventory
-// lacks gets a class that cannot exist, so that the guest is not recovered without the device. The next start by the
-// user reads the instance type and the tag again.
+// deviceNeedsOf derives an instance's device requirements from the devices of a guest that was found running. A device
+// that is not in the inventory gets a class that cannot exist, so that the instance is not restarted elsewhere without
+// the device. The next start by the user derives the requirements from the instance type and the tag again.
 func needsOf(r store.Reader, b *model.Boot) (needs []model.DeviceNeed) {
 	for _, ref := range b.Devices {
 		need := model.DeviceNeed{Class: "(unknown)"}

@@ -13,12 +13,13 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// This file maintains the device inventory: the devices that hosts report, and the devices that the operator adds.
+// This file maintains the inventory of devices for passthrough, which gives a guest direct access to a host's hardware.
+// A host reports all devices that it finds. Guests get only the devices that the operator has added to the inventory.
 
-// maxFoundDevices bounds a host's report.
+// maxFoundDevices is the most devices that are stored from one host's report.
 const maxFoundDevices = 4096
 
-// FoundOn returns the devices that a host last reported.
+// ReportedDevices returns the devices that a host last reported.
 func FoundOn(r store.Reader, host string) []model.FoundDevice {
 	if row := store.HostDevices.Get(r, host); row != nil {
 		return row.Found
@@ -26,8 +27,9 @@ func FoundOn(r store.Reader, host string) []model.FoundDevice {
 	return nil
 }
 
-// ReportDevices records the devices that a host finds. It takes devices of the inventory out of service if they are
-// missing, refused or different, and puts them back when they have returned.
+// ReportDevices records the devices that a host has found. A device in the inventory is taken out of service if it is
+// missing, if the host refuses to pass it through, or if different hardware has its name. It returns to service when
+// the problem is gone.
 func ReportDevices(tx *store.Tx, host string, found []model.FoundDevice) error {
 	found = found[:min(len(found), maxFoundDevices)]
 	if was := FoundOn(tx, host); store.Hosts.Get(tx, host) == nil || len(was)+len(found) == 0 || reflect.DeepEqual(was, found) {
@@ -39,7 +41,8 @@ func ReportDevices(tx *store.Tx, host string, found []model.FoundDevice) error {
 	return reviewDevices(tx, host)
 }
 
-// reviewDevices compares a host's inventory with its report.
+// updateDeviceFaults sets or clears the Fault of each device in a host's inventory, according to the host's last
+// report.
 func reviewDevices(tx *store.Tx, host string) error {
 	found := FoundOn(tx, host)
 	for d := range DevicesOf(tx, host) {
@@ -72,7 +75,8 @@ func faultOf(r store.Reader, d *model.Device, found []model.FoundDevice) string 
 	return ""
 }
 
-// offeredParent returns the name of a device in the inventory that a found device depends on, or "".
+// parentInInventory returns the name of a device in the inventory through which f is connected, such as its USB
+// controller, or "".
 func offeredParent(r store.Reader, host string, f *model.FoundDevice) string {
 	for _, name := range f.Parents {
 		if store.Devices.Get(r, model.DeviceID(host, name)) != nil {
@@ -87,8 +91,8 @@ type DeviceOffer struct {
 	Kind   string // empty matches any
 	Name   string // the device's name or one of its aliases
 	Class  string
-	Grant  string // an account's ID
-	NoWipe bool
+	Grant  string // the ID of the only account that may use the device, if any
+	NoWipe bool   // another account may get the device without a wipe
 }
 
 // AddDevice adds a device that a host has found to the inventory. Repeating a request changes nothing.
@@ -101,6 +105,7 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 	case !slices.Contains(h.Features, model.FeatureHostDevices):
 		return nil, apierr.New("Unsupported", "host %s runs a release without device passthrough; upgrade its agent", h.Name)
 	}
+
 	f, err := findFound(tx, h, o.Kind, o.Name)
 	if err != nil {
 		return nil, err
@@ -109,6 +114,7 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 		ID: model.DeviceID(h.ID, f.Name), Host: h.ID, DeviceRef: f.DeviceRef, Description: clip(f.Description),
 		Class: o.Class, Grant: o.Grant, NoWipe: o.NoWipe, Added: tx.Now(),
 	}
+
 	if old := store.Devices.Get(tx, d.ID); old != nil {
 		if old.DeviceRef == d.DeviceRef && old.Class == d.Class && old.Grant == d.Grant && old.NoWipe == d.NoWipe {
 			return old, nil
@@ -119,7 +125,8 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 	if why := refusal(tx, d, f); why != "" {
 		return nil, apierr.New("InvalidParameterValue", "cannot add %s of host %s: %s", f.Name, h.Name, why)
 	}
-	for _, b := range live(tx, h.ID) { // an adopted guest
+
+	for _, b := range live(tx, h.ID) { // a guest that was found running may already use the device
 		if slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool { return ref.Name == d.Name }) {
 			d = heldBy(d, b)
 		}
@@ -130,7 +137,7 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 	return d, errorsOf(store.Devices.Put(tx, d), recountDevices(tx, h.ID))
 }
 
-// refusal says why a found device cannot join the inventory as d, or returns "".
+// whyCannotAddDevice says why the reported device f cannot be added to the inventory as d, or returns "".
 func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 	switch parent := offeredParent(r, d.Host, f); {
 	case f.Refusal != "":
@@ -142,12 +149,14 @@ func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 	case d.Grant != "" && store.DevicesByGrant.Has(r, store.Key(d.Grant, d.Class)):
 		return fmt.Sprintf("account %s already has a device named %s; each granted device needs its own class", d.Grant, d.Class)
 	}
+
 	for _, child := range FoundOn(r, d.Host) {
 		if slices.Contains(child.Parents, d.Name) && store.Devices.Get(r, model.DeviceID(d.Host, child.Name)) != nil {
 			return fmt.Sprintf("%s is connected through it and is already in the inventory; a guest with this device would take it away", child.Name)
 		}
 	}
-	switch other := store.DevicesByClass.First(r, d.Class); { // all devices of a class passed these checks
+
+	switch other := store.DevicesByClass.First(r, d.Class); { // a class is uniform, so one device represents it
 	case other == nil, other.Grant != "" && d.Grant != "":
 	case other.Grant != "" || d.Grant != "":
 		return fmt.Sprintf("the class %s cannot have both granted devices and devices for instance types; choose another class", d.Class)
@@ -157,7 +166,7 @@ func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 	return ""
 }
 
-// findFound returns the one reported device with a name or, failing that, an alias.
+// findReportedDevice returns the reported device with the given name or, failing that, the only device with that alias.
 func findFound(r store.Reader, h *model.Host, kind, name string) (*model.FoundDevice, error) {
 	found := FoundOn(r, h.ID)
 	var matches []*model.FoundDevice
@@ -173,6 +182,7 @@ func findFound(r store.Reader, h *model.Host, kind, name string) (*model.FoundDe
 			matches, names = append(matches, f), append(names, f.Name)
 		}
 	}
+
 	switch len(matches) {
 	case 1:
 		return matches[0], nil
@@ -185,11 +195,13 @@ func findFound(r store.Reader, h *model.Host, kind, name string) (*model.FoundDe
 		name, len(names), h.Name, strings.Join(names, ", "))
 }
 
-// FindDevice returns the device of a host's inventory that has a name or an alias, or is the host's only device of a class.
+// FindDevice returns a device of a host's inventory. name is the device's name, one of its aliases, or its class if the
+// host has only one device of that class.
 func FindDevice(r store.Reader, h *model.Host, name string) (*model.Device, error) {
 	if d := store.Devices.Get(r, model.DeviceID(h.ID, name)); d != nil {
 		return d, nil
 	}
+
 	ofClass := slices.DeleteFunc(slices.Collect(DevicesOf(r, h.ID)), func(d *model.Device) bool { return d.Class != name })
 	if len(ofClass) == 1 {
 		return ofClass[0], nil
@@ -197,6 +209,7 @@ func FindDevice(r store.Reader, h *model.Host, name string) (*model.Device, erro
 		return nil, apierr.New("InvalidParameterValue", "host %s has %d devices of the class %s; specify one, such as %s",
 			h.Name, len(ofClass), name, ofClass[0].Name)
 	}
+
 	f, err := findFound(r, h, "", name)
 	if err != nil {
 		return nil, err
@@ -207,7 +220,7 @@ func FindDevice(r store.Reader, h *model.Host, name string) (*model.Device, erro
 	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidDevice.NotFound", "%s of host %s is not in the inventory", f.Name, h.Name)
 }
 
-// checkUnused refuses an operation on a device that a guest may have.
+// checkUnused returns an error if a guest may be using a device.
 func checkUnused(r store.Reader, d *model.Device) error {
 	guest := d.Holder.Instance
 	if s := StrayWith(r, d); s != nil {
@@ -228,8 +241,8 @@ func RemoveDevice(tx *store.Tx, d *model.Device) error {
 	return errorsOf(store.Devices.Delete(tx, d.ID), reviewDevices(tx, d.Host))
 }
 
-// EnableDevice offers a device to new boots, or stops offering it. A guest that has the device keeps it. With wiped, the
-// operator confirms that the device contains nothing from its last account.
+// EnableDevice makes a device available or unavailable to new guests. A guest that has the device keeps it. If wiped is
+// set, the operator confirms that the device contains no data of the account that last used it.
 func EnableDevice(tx *store.Tx, d *model.Device, enabled, wiped bool) error {
 	next := *d
 	next.Disabled = !enabled

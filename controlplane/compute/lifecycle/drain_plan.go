@@ -6,26 +6,29 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A Departure says what a drain does with an instance.
+// A Departure says what happens to an instance when its host is drained.
 type Departure struct {
 	Instance string `json:"instance"`
 	Name     string `json:"name,omitempty"`
 	Account  string `json:"account"`
 
-	// To is the name of the host to which it migrates. Otherwise it stops, and Why is the reason.
+	// To is the name of the host to which the instance migrates. If To is empty, the instance stops, and Why is the
+	// reason.
 	To  string `json:"to,omitempty"`
 	Why string `json:"why,omitempty"`
-	// Erases says that the stop erases an instance store.
+	// Erases means that stopping the instance erases its instance store.
 	Erases bool `json:"erases,omitempty"`
-	// Unprotected says that the instance is recoverable now, but not after the migration until a new replica is complete.
+	// Unprotected means that the instance has a usable replica now, but has none after the migration until a new
+	// replica is complete.
 	Unprotected bool `json:"unprotected,omitempty"`
 }
 
 // Stops reports whether the instance cannot migrate.
 func (d Departure) Stops() bool { return d.To == "" }
 
-// RehearseDrain makes Evacuate's decisions for all instances of a host, as if each migration succeeded at once. The transaction
-// must be discarded. It may first rehearse further hosts, which then have the guests that came to them.
+// RehearseDrain is a dry run of Evacuate for all instances of a host. It assumes that each migration succeeds at once.
+// The caller must discard the transaction. Before that, it may rehearse the drain of further hosts, which then include
+// the guests that migrated to them.
 func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departure, error) {
 	plan := []Departure{}
 	for _, b := range live(tx, id) {
@@ -50,6 +53,7 @@ func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departur
 		if err != nil {
 			return nil, err
 		}
+
 		d.Erases = d.Stops() && i.Store.Disks > 0
 		d.Unprotected = wasProtected && RecoveryPoint(tx, i) == nil
 		plan = append(plan, d)

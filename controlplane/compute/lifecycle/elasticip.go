@@ -24,6 +24,7 @@ func AssociateAddress(tx *store.Tx, elastic, eni string, private netip.Addr) (st
 			}
 		}
 	}
+
 	e := *store.ElasticIPs.Get(tx, elastic)
 	e.Association, e.Interface, e.PrivateIP = ids.New(ids.AddressAssoc), eni, private
 	if err := setPublic(tx, eni, private, e.PublicIP); err != nil {
@@ -52,8 +53,8 @@ func loose(e *model.ElasticIP) *model.ElasticIP {
 	return &next
 }
 
-// LooseElasticIPs clears the associations in the rows of an interface's Elastic IPs. If of is not nil, it clears only
-// the associations with those private addresses. The caller must update or delete the interface's row.
+// ClearElasticIPAssociations clears the associations in the rows of an interface's Elastic IPs. If only is not nil, it
+// clears just the associations with those private addresses. The caller must update or delete the interface's row.
 func LooseElasticIPs(tx *store.Tx, eni string, of []netip.Addr) error {
 	for e := range store.ElasticIPsByInterface.All(tx, eni) {
 		if of != nil && !slices.Contains(of, e.PrivateIP) {
@@ -72,11 +73,13 @@ func setPublic(tx *store.Tx, eni string, private, public netip.Addr) error {
 	if old == nil {
 		return fmt.Errorf("interface %s does not exist", eni)
 	}
+
 	next := *old
 	if private == old.PrivateIP {
 		next.PublicIP = public
 		return store.Interfaces.Put(tx, &next)
 	}
+
 	k := slices.IndexFunc(old.Secondary, func(s model.PrivateAddress) bool { return s.IP == private })
 	if k < 0 {
 		return fmt.Errorf("interface %s does not have the address %s", eni, private)

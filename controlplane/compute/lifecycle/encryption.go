@@ -12,12 +12,14 @@ import (
 // guests of other hosts.
 const CannotEncrypt = "tunnels between hosts are encrypted, and this host has no key; see `mica encryption status`"
 
-// HasTunnelKey reports whether a host has reported its key of a generation.
+// HasTunnelKey reports whether a host has reported a tunnel key of the given generation. Each key rotation starts a new
+// generation.
 func HasTunnelKey(e model.HostEncryption, generation int64) bool {
 	return slices.ContainsFunc(e.Keys, func(k model.TunnelKey) bool { return k.Generation == generation })
 }
 
-// reportEncryption writes a host's report into its row.
+// reportEncryption copies a host's reported tunnel keys into its row. A host without the key generation that is in use
+// is marked as not ready.
 func reportEncryption(tx *store.Tx, h *model.Host, e model.HostEncryption) {
 	s := store.TunnelEncryption.Get(tx, model.TunnelEncryptionID)
 	if s == nil {

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// EndpointNodes returns the nodes of an interface endpoint, except those that are being deleted.
+// EndpointNodes returns the nodes of an interface VPC endpoint, except those that are being deleted. A node serves the
+// endpoint in one subnet, and runs on one host.
 func EndpointNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 	all := slices.Collect(store.EndpointNodesByEndpoint.All(r, endpoint))
 	return slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !natWorks(n) })
@@ -19,12 +20,14 @@ func endpointHost(r store.Reader, n *model.NetworkNode) string {
 	if n.ServiceBalancer != "" {
 		return serviceHost(r, n)
 	}
+
 	suitable := func(h *model.Host) bool {
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureVPCEndpoints)
 	}
 	if suitable(store.Hosts.Get(r, n.Host)) {
 		return n.Host
 	}
+
 	subnet, penalty := store.Subnets.Get(r, n.Subnet), map[bool]int{true: 1}
 	best, least := "", []int(nil)
 	for h := range store.Hosts.List(r) {
@@ -59,6 +62,7 @@ func removeEndpointNode(tx *store.Tx, n *model.NetworkNode) error {
 	return errorsOf(store.Interfaces.Delete(tx, n.Interface), store.EndpointNodes.Delete(tx, n.ID), removeEndedEndpoint(tx, n.Endpoint))
 }
 
+// removeEndedEndpoint deletes the row of an endpoint that is being deleted, once its last node is gone.
 func removeEndedEndpoint(tx *store.Tx, id string) error {
 	if e := store.VPCEndpoints.Get(tx, id); e == nil || !e.Deleting || store.EndpointNodesByEndpoint.Has(tx, id) {
 		return nil

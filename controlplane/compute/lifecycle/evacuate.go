@@ -18,7 +18,7 @@ const (
 	leavingTries  = 2
 )
 
-// byDrain is the requester recorded for migrations that a drain starts.
+// drainRequester is the requester recorded for migrations that a drain starts.
 const byDrain = "drain"
 
 // Evacuated is the result of one call to Evacuate.
@@ -26,11 +26,11 @@ type Evacuated struct {
 	Moving  []string          // instances whose migration was started
 	Waiting []string          // instances that wait for other migrations, a pending operation or a host
 	Stopped map[string]string // instances that were stopped because they cannot migrate, with the reasons
-	Stuck   map[string]string // like Stopped, on a host whose maintenance decides when they stop
+	Stuck   map[string]string // instances that cannot migrate, but keep running until the maintenance job stops them
 }
 
 // Evacuate cordons a host and migrates its instances to other hosts, a few at a time. An instance that cannot migrate
-// is stopped, as by Drain. Call Evacuate repeatedly until the host is empty: see Leaving.
+// is stopped, as by Drain. Call Evacuate repeatedly for as long as NeedsEvacuation is true.
 func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, err error) {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -43,6 +43,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			return out, err
 		}
 	}
+
 	out.Stopped, out.Stuck = map[string]string{}, map[string]string{}
 	leaving := 0
 	for _, b := range live(tx, id) {
@@ -55,16 +56,18 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			leaving++
 		}
 	}
+
 	for _, b := range live(tx, id) {
 		i := store.Instances.Get(tx, b.Instance)
 		switch {
 		case i == nil || i.Epoch != b.Epoch || i.Effective() != model.WantRunning || IncomingMigration(tx, i.ID) != nil:
 			continue
-		// A guest that is starting migrates once it runs.
+		// A guest that is starting, or whose volumes are changing, migrates later.
 		case leaving >= leavingAtOnce || b.Phase < model.PhaseRunning || changesDisks(tx, i.ID) || loadsVolume(tx, i.ID) != nil || ReplacingRoot(tx, i.ID) != nil:
 			out.Waiting = append(out.Waiting, i.ID)
 			continue
 		}
+
 		why, final, err := leave(tx, i, b, policy)
 		if err != nil {
 			return out, err
@@ -74,6 +77,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			out.Moving = append(out.Moving, i.ID)
 			continue
 		}
+
 		if !final && away(tx, h) {
 			out.Waiting = append(out.Waiting, i.ID)
 			continue
@@ -90,9 +94,9 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 	return out, nil
 }
 
-// away reports whether a guest that cannot migrate from a host now may be able to migrate soon. Hosts disconnect
-// briefly whenever the leader changes, and migrating guests hold capacity on both hosts. Neither is a reason to stop a
-// guest.
+// mayMigrateSoon reports whether a guest that cannot migrate from a host now may be able to migrate soon. Hosts
+// disconnect briefly whenever the leader changes, and migrating guests hold capacity on both hosts. Neither is a reason
+// to stop a guest.
 func away(r store.Reader, from *model.Host) bool {
 	for h := range store.HostsByZone.All(r, store.Key(from.Region, from.Zone)) {
 		if !h.Up && (h.ID == from.ID || !h.Cordoned) {
@@ -107,8 +111,9 @@ func away(r store.Reader, from *model.Host) bool {
 	return false
 }
 
-// leave starts the migration of an instance. If the instance cannot migrate, leave returns the reason and whether it is
-// final. A lack of capacity and a host that is down are not final.
+// startDrainMigration starts the migration of an instance away from a draining host. If the instance cannot migrate, it
+// returns the reason and whether that reason is permanent. A lack of capacity and a host that is down are not
+// permanent.
 func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
 	failed, last, since := 0, "", hostOf(tx, i).Maintenance // failures before this maintenance do not count
 	for b := range store.BootsByInstance.All(tx, i.ID) {
@@ -120,6 +125,7 @@ func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy schedule
 	if failed >= leavingTries {
 		return last, true, nil
 	}
+
 	if err = tied(tx, i, current); err == nil {
 		_, err = migrate(tx, current, "", byDrain, policy)
 	}
@@ -129,8 +135,8 @@ func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy schedule
 	return "", false, err
 }
 
-// hadOutage reports whether a migration's source or destination has been down since the migration began. Its failure then says
-// nothing about the guest.
+// hadOutage reports whether a migration's source or destination host has been down since the migration began. Such a
+// failure does not count as one of the guest's attempts.
 func hadOutage(r store.Reader, migration *model.Boot) bool {
 	for _, id := range []string{migration.Move.From, migration.Host} {
 		h := store.Hosts.Get(r, id)
@@ -151,7 +157,7 @@ func hostOf(r store.Reader, i *model.Instance) model.Host {
 	return model.Host{}
 }
 
-// Leaving reports whether Evacuate has work to do on a host.
+// NeedsEvacuation reports whether Evacuate has work to do on a host.
 func Leaving(r store.Reader, h *model.Host) bool {
 	return h.Draining && slices.ContainsFunc(live(r, h.ID), func(b *model.Boot) bool {
 		i := store.Instances.Get(r, b.Instance)
@@ -159,7 +165,8 @@ func Leaving(r store.Reader, h *model.Host) bool {
 	})
 }
 
-// retired returns the state reason for an instance that is stopped because its host is draining and it cannot migrate.
+// drainStopReason returns the state reason for an instance that is stopped because its host is draining and it cannot
+// migrate.
 func retired(why string) model.Reason {
 	out := Retired
 	out.Message += ", and the instance cannot be migrated: " + strings.TrimPrefix(why, out.Code+": ")

@@ -10,23 +10,29 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// FailoverRequest says what a failover takes from a host that is down. By default, it takes the replicated instances and file
-// systems, except for hibernated instances.
+// A failover restarts the instances and file systems of a failed host on other hosts. With local disks, it restores
+// them from their newest copies, which are replicas, backups or other snapshots. Writes made after the copy stay on the
+// failed host.
+
+// FailoverRequest selects the instances and file systems to fail over from a host that is down. The default is all that
+// are replicated, except for hibernated instances.
 type FailoverRequest struct {
-	// Only limits it to the instances and file systems with these IDs, which need not be replicated.
+	// Only limits the failover to the instances and file systems with these IDs, which need not be replicated.
 	Only []string
-	// All takes everything that has a copy.
+	// All selects every instance and file system that has a copy.
 	All bool
-	// Ended reports whether a guest or a file server has certainly ended.
+	// HasStopped reports whether a guest or a file server has certainly stopped. guarded means that the host's
+	// guardian, a watchdog process, kills it when the host loses contact with the cluster.
 	Ended  func(guarded bool) bool
 	Policy scheduler.Policy
 }
 
-// FailoverResult names every instance and file system that a failover has looked at.
+// FailoverResult lists every instance and file system that a failover has considered.
 type FailoverResult struct {
-	// Returned has what has returned to a copy. An instance comes before its volumes.
+	// Returned lists the resources that were failed over. An instance comes before its volumes.
 	Returned []copies.Item
-	// Left has what stays on the host, with the reason. Saved is set if a request that names the item would take it.
+	// Left lists the resources that stay on the host, each with the reason. An item's Saved is set if it has a copy, so
+	// that an explicit request could fail it over.
 	Left []copies.Item
 }
 
@@ -38,14 +44,15 @@ type failover struct {
 	host *model.Host
 }
 
-// The reasons for which a failover leaves something that has a copy.
+// The reasons why a failover skips an instance or a file system that has a copy.
 const (
 	notReplicated = "it is not replicated"
 	isHibernated  = "it is hibernated, and would lose its saved memory"
 )
 
-// FailOverHost returns the instances and file systems of a host that is down to their newest copies, and starts the instances that
-// were running. The host keeps its disks, so a failover destroys nothing. Previews and `mica status` rehearse this function.
+// FailOverHost restores the instances and file systems of a host that is down from their newest copies, and starts the
+// instances that were running. The failed host keeps its disks, so a failover destroys nothing. Previews and `mica
+// status` call this function in a transaction that they discard.
 func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverResult, error) {
 	o := &failover{FailoverRequest: request, tx: tx, host: store.Hosts.Get(tx, host)}
 	if o.host.Up {
@@ -110,10 +117,11 @@ func ResidentsOf(r store.Reader, host string) (instances []*model.Instance, file
 
 func (o *failover) includes(id string) bool { return len(o.Only) == 0 || slices.Contains(o.Only, id) }
 
-// wants reports whether the operator has asked for something that a failover leaves by default.
+// explicitlyRequested reports whether the operator has asked for a resource by its ID or with All. That overrides the
+// default selection.
 func (o *failover) wants(id string) bool { return o.All || slices.Contains(o.Only, id) }
 
-// leave records that an item stays on the host. Its copy may be nil.
+// leaveOnHost records that a resource is not failed over, and why. c is its newest copy, and may be nil.
 func (o *failover) leave(item copies.Item, c *copies.Copy, why string) {
 	item.Left = why
 	if c != nil {
@@ -122,7 +130,7 @@ func (o *failover) leave(item copies.Item, c *copies.Copy, why string) {
 	o.Left = append(o.Left, item)
 }
 
-// instance fails an instance over, or leaves it with a reason.
+// failOverInstance fails an instance over, or records why the instance stays on the host.
 func (o *failover) instance(i *model.Instance) error {
 	item := copies.InstanceItem(i)
 	c, why := instanceCopy(o.tx, i, o.host)
@@ -146,7 +154,8 @@ func (o *failover) instance(i *model.Instance) error {
 	return err
 }
 
-// survivesHost returns a test for the snapshots that another host can read now, without the help of a host.
+// survivesHost returns a function that reports whether a snapshot is intact, and readable by a host that is up other
+// than the given host.
 func survivesHost(r store.Reader, host string) func(*model.Snapshot) bool {
 	readable := map[string]bool{}
 	for repository := range copies.Repositories(r, host) {

@@ -9,17 +9,20 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// FailoverDelay is how long a host must be down before its instances fail over by themselves. A host that only restarts should
-// keep its instances, because it has their last writes.
+// FailoverDelay is how long a host must be down before its instances fail over automatically. A host that is only
+// rebooting should keep its instances, because its disks have writes that the replicas lack.
 const FailoverDelay = 5 * time.Minute
 
-// failsOverByItself reports whether the guardian must fence an instance's guests on a host with local disks.
+// failsOverAutomatically reports whether an instance on local disks restarts from its replica, without an operator's
+// command, if its host fails. That needs the host's guardian, a watchdog process that kills the guest when the host
+// loses contact, so that the guest never runs twice.
 func failsOverByItself(r store.Reader, i *model.Instance, h *model.Host) bool {
 	return h.Guardian && ReplicaInterval(r, i) > 0 && ReplicationSettings(r).Automatic
 }
 
-// isFreshEnough reports whether an instance or a file system may return to a copy without a command. The copy may be nil. It must
-// be a replica or newer than one, because nobody expects a return to last week's backup.
+// isFreshEnough reports whether a copy of an instance or a file system is recent enough for an automatic failover. The
+// copy must be at least as new as the latest intact replica, because nobody expects an automatic rollback to last
+// week's backup. c may be nil.
 func isFreshEnough(r store.Reader, id string, c *copies.Copy) bool {
 	if c == nil {
 		return false
@@ -32,8 +35,8 @@ func isFreshEnough(r store.Reader, id string, c *copies.Copy) bool {
 	return false
 }
 
-// failOverLost is the automatic failover of an instance whose guest has certainly ended. It does nothing unless the instance can
-// start, because its host may still return with the last writes.
+// failOverLost performs the automatic failover of an instance whose guest has certainly ended. The failover is undone
+// unless the instance can start on another host, because its own host may still return with newer data.
 func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy scheduler.Policy) error {
 	if tx.Now().Sub(was.UpChanged) < FailoverDelay || !Recoverable(tx, i, Boot(tx, i)) {
 		return nil
@@ -51,8 +54,8 @@ func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy sched
 	return tx.RollBack(before)
 }
 
-// RecoversByItself reports whether an instance is set up to start elsewhere without a command if its boot's host dies now. Only
-// RehearseLoss also knows whether another host has room.
+// RecoversAutomatically reports whether an instance is set up to restart on another host, without an operator's
+// command, if its host fails now. It does not check that another host has capacity. RehearseLoss does.
 func RecoversByItself(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if b == nil || !b.Guarded || b.Phase >= model.PhaseEnded || !Recoverable(r, i, b) {
 		return false

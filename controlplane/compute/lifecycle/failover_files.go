@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// FileSystemRecovers reports whether a file system is served elsewhere without a command if its host dies now.
+// FileSystemRecovers reports whether another host would automatically take over a file system if its host failed now.
 func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
 	x := ReplicatedOf(r, f.ID)
 	switch {
@@ -38,7 +38,7 @@ func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
 	})
 }
 
-// files fails a file system over, or leaves it with a reason.
+// failOverFileSystem fails a file system over, or records why the file system stays on the host.
 func (o *failover) files(f *model.FileSystem) error {
 	item := copies.ItemOf(store.Volumes.Get(o.tx, f.Volume))
 	c := filesCopy(o.tx, f)
@@ -59,7 +59,8 @@ func (o *failover) files(f *model.FileSystem) error {
 	return err
 }
 
-// failOverFiles returns a file system to a copy. The old disk has the last writes, and becomes another file system.
+// failOverFiles restores a file system from a copy. The disk on the failed host has newer writes, so it is kept as a
+// separate file system.
 func failOverFiles(tx *store.Tx, f *model.FileSystem, c *copies.Copy) (copies.Item, error) {
 	v := store.Volumes.Get(tx, f.Volume)
 	s := c.Of(v)

@@ -13,10 +13,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// losesMemory is the note for a hibernated instance that returns to a copy.
+// losesMemory is the note for a hibernated instance that is restored from a copy of its disks.
 const losesMemory = "it loses the memory that it saved when it hibernated"
 
-// instanceCopy returns the newest copy from which an instance of a host could continue elsewhere. If there is none, it says why.
+// instanceCopy returns the newest copy of an instance's disks from which the instance could start on another host. If
+// there is no such copy, it returns the reason.
 func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copies.Copy, why string) {
 	if b := Boot(r, i); b != nil && b.Host != host.ID && b.Phase < model.PhaseEnded {
 		return nil, "it is starting on another host, which has not received its disks"
@@ -47,9 +48,10 @@ func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copie
 	return c, ""
 }
 
-// whyNotKept says why a failover could not keep a volume's old disk, or returns "".
+// whyCannotKeepDisk says why a failover could not keep a volume's old disk as a separate volume, or returns "".
 func whyNotKept(r store.Reader, v *model.Volume) string {
-	// An incomplete file finds its snapshot by the volume's ID, and an older agent does not change that when it renames the file.
+	// Keeping the disk renames its file. A file that is still loading finds its snapshot by the volume's ID, and an
+	// older agent does not update that link in a rename.
 	if v.Loading && (v.Restore != "" || !copies.Written(r, v) || !usesBases(store.Hosts.Get(r, v.Host))) {
 		return "its volume " + v.ID + " is still loading from a snapshot"
 	}
@@ -59,12 +61,14 @@ func whyNotKept(r store.Reader, v *model.Volume) string {
 	return ""
 }
 
-// awaitsRename reports whether the file with a volume's name on its host is still the disk from before a failover.
+// awaitsRename reports whether a volume's host still has to rename the volume's old file after a failover. Until then,
+// the file with the volume's name contains the disk from before the failover.
 func awaitsRename(r store.Reader, v *model.Volume) bool {
 	return !v.Filled.IsZero() && KeptFrom(r, v.Host, v.ID) != nil
 }
 
-// KeptFrom returns the kept volume that is still to get a host's file of another volume, or nil.
+// VolumeAwaitingRename returns the volume that will own a host's file of the given volume once the host has renamed
+// that file, or nil. See keptDisk.
 func KeptFrom(r store.Reader, host, volume string) *model.Volume {
 	for kept := range store.VolumesByHost.All(r, host) {
 		if kept.Renames == volume {
@@ -74,8 +78,8 @@ func KeptFrom(r store.Reader, host, volume string) *model.Volume {
 	return nil
 }
 
-// failOver ends an instance's boot, replaces its disks with those of a copy, and starts it if it should be running. It returns
-// the instance and its volumes.
+// failOver ends an instance's current run, replaces its disks with the snapshots of a copy, and starts the instance if
+// it should be running. It returns one item for the instance, followed by one for each restored volume.
 func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.Policy) ([]copies.Item, error) {
 	host := HomeOf(tx, i).ID
 	item := copies.InstanceItem(i)
@@ -127,7 +131,8 @@ func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.
 	return items, err
 }
 
-// endWorkOn ends what a failed host was doing for an instance.
+// endWorkOn ends a failed host's work for an instance: a replica in progress, a root volume replacement, and the guest
+// itself.
 func endWorkOn(tx *store.Tx, i *model.Instance, host string) error {
 	if err := cancelReplica(tx, i.ID); err != nil {
 		return err
@@ -140,8 +145,9 @@ func endWorkOn(tx *store.Tx, i *model.Instance, host string) error {
 	return endFenced(tx, i.ID, fmt.Sprintf("host %s failed", host))
 }
 
-// rootEndedByFailover ends a root volume replacement. The instance keeps the root volume that it has now. The old volume is not
-// deleted even if the user asked for that, because no guest has run with the new one.
+// rootEndedByFailover ends a root volume replacement that a failover has interrupted. The instance keeps the root
+// volume that it has now. The old volume is not deleted even if the user asked for that, because no guest has run with
+// the new volume.
 func rootEndedByFailover(tx *store.Tx, i *model.Instance, task *model.RootTask) error {
 	if i.RootVolume != task.New {
 		return endRootTask(tx, task, model.RootTaskFailed)
@@ -151,8 +157,8 @@ func rootEndedByFailover(tx *store.Tx, i *model.Instance, task *model.RootTask) 
 	return endRootTask(tx, &keeping, model.RootTaskSucceeded)
 }
 
-// leaveVolume detaches a volume that the copy lacks, so that the instance can run without the failed host. It returns a note
-// for the owner, unless the volume has no file on that host.
+// detachUncopiedVolume detaches a volume that has no snapshot in the copy, so that the instance can run without the
+// failed host. It returns a note for the owner. A volume that has no file on that host stays attached.
 func leaveVolume(tx *store.Tx, v *model.Volume, host string) (notes []string, err error) {
 	switch {
 	case v.IsCD():
@@ -164,8 +170,8 @@ func leaveVolume(tx *store.Tx, v *model.Volume, host string) (notes []string, er
 	return []string{note}, volumeDetached(tx, v)
 }
 
-// replaceDisk gives a volume the content of a snapshot, and keeps its old disk as another volume. It returns a note for each
-// snapshot that fails because of that.
+// replaceDisk restores a volume from a snapshot, and keeps its old disk as another volume. The volume's pending
+// snapshots fail, and it returns a note about each.
 func replaceDisk(tx *store.Tx, v *model.Volume, s *model.Snapshot) (notes []string, err error) {
 	failed, err := failPendingSnapshots(tx, v)
 	if err != nil {
@@ -179,14 +185,15 @@ func replaceDisk(tx *store.Tx, v *model.Volume, s *model.Snapshot) (notes []stri
 		return nil, err
 	}
 	step := model.RestoreLoading
-	if len(v.Leftovers) > 0 { // an old copy must not be mistaken for the restored volume
+	if len(v.Leftovers) > 0 { // other hosts must first delete their outdated files of the volume
 		step = model.RestoreClearing
 	}
 	return notes, reviveVolume(tx, v, s, step, v.Leftovers)
 }
 
-// failPendingSnapshots fails the snapshots of a volume that wait for its host, and returns their IDs. That host may be away for
-// days, and a pending snapshot would hold up the volume's replicas and backups on its next host.
+// failPendingSnapshots marks as failed the snapshots of a volume that its failed host was creating, and returns their
+// IDs. That host may be down for days, and a pending snapshot would block the volume's replicas and backups on its next
+// host.
 func failPendingSnapshots(tx *store.Tx, v *model.Volume) (failed []string, err error) {
 	for _, s := range slices.Collect(store.SnapshotsByVolume.All(tx, v.ID)) {
 		if s.State != model.SnapshotPending || s.Host != v.Host || s.Copied {
@@ -212,7 +219,8 @@ func KeptName(r store.Reader, v *model.Volume, when string) string {
 	return fmt.Sprintf("%.200s %s %s", owner, v.Device, when) // a tag has at most 256 characters
 }
 
-// keptDisk returns a detached volume for the disk that a volume leaves on a failed host. That disk has the last writes.
+// keptDisk returns the row of a new, detached volume for the disk that v leaves on a failed host. That disk has the
+// writes that the copy lacks. Renames tells the host to rename the file when it returns.
 func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 	kept := &model.Volume{
 		ID: ids.New(ids.Volume), Owned: v.Owned, Zone: v.Zone, Host: v.Host, Pool: v.Pool, State: model.VolumeAvailable, Made: true,
@@ -220,6 +228,7 @@ func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 		KMSKey: v.KMSKey, DataKey: v.DataKey, Created: tx.Now(), Detached: tx.Now(), Renames: v.ID,
 		Tags: model.Tags{"Name": KeptName(tx, v, "before the failover"), model.TagKeptFrom: v.ID},
 	}
+
 	if InheritedTPM(tx, v) != nil {
 		kept.Tags[model.TagKeptUnused] = "true"
 	}

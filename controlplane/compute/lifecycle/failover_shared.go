@@ -9,8 +9,10 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// onSharedStorage recovers the guests and file servers of a host with shared storage. The leader does that by itself unless they
-// were released from the guardian, for example because Mica was stopped on purpose. They need no copy, and lose no writes.
+// recoverOnSharedStorage restarts the guests and file servers of a failed host on hosts that share its storage. They
+// need no copy, and lose no writes. The leader normally does this automatically. It cannot if the host's guardian (the
+// watchdog that kills guests when the host loses contact) was turned off for them, for example because Mica was stopped
+// on purpose.
 func (o *failover) onSharedStorage() error {
 	instances, fileSystems := ResidentsOf(o.tx, o.host.ID)
 	for _, f := range fileSystems {
@@ -35,11 +37,13 @@ func (o *failover) onSharedStorage() error {
 
 func (o *failover) isFailedHost(host string) bool { return host == o.host.ID }
 
+// mayStillRun returns the error for a guest or file server that is not known to have stopped.
 func (o *failover) mayStillRun(what string) error {
 	return apierr.New("IncorrectState", "%s may still run on %s, and would then run twice; "+
 		"turn that machine off, and repeat the command with --host-is-off", what, o.host.Name)
 }
 
+// recoverSharedFileSystem moves a file system's server to another host with the same storage, or records why it cannot.
 func (o *failover) sharedFiles(f *model.FileSystem) error {
 	if !o.Ended(!MayServeUnguarded(o.tx, f.ID, o.host.ID)) {
 		return o.mayStillRun("the server of " + f.ID)
@@ -57,6 +61,7 @@ func (o *failover) sharedFiles(f *model.FileSystem) error {
 	return step(o.tx)
 }
 
+// recoverSharedInstance restarts an instance on another host with the same storage, or records why it cannot.
 func (o *failover) sharedInstance(i *model.Instance) error {
 	item, b := copies.InstanceItem(i), Boot(o.tx, i)
 	switch {

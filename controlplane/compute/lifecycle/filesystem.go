@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// CreateFileSystem stores a file system and its new volume, which has a size and may have a key and a zone.
+// CreateFileSystem stores an EFS file system and the new volume that holds its data. The caller must have set the
+// volume's size, and may have set its encryption key and zone.
 func CreateFileSystem(tx *store.Tx, f *model.FileSystem, v model.Volume, policy scheduler.Policy) error {
 	f.ID, f.Volume, f.Created = ids.New(ids.FileSystem), ids.New(ids.Volume), tx.Now()
 	v.ID, v.FileSystem, v.Owned, v.Tags, v.Type = f.Volume, f.ID, f.Owned, f.Tags, model.VolumeTypeEFS
@@ -25,7 +26,8 @@ func CreateFileSystem(tx *store.Tx, f *model.FileSystem, v model.Volume, policy 
 	return errorsOf(err, store.FileSystems.Put(tx, f))
 }
 
-// canServe reports whether a host has the programs that a volume needs.
+// canServeFileSystem reports whether a host has the NFS server that a file system's volume needs. It is true for all
+// other volumes.
 func canServe(h *model.Host, v *model.Volume) bool {
 	return v.FileSystem == "" || slices.Contains(h.Features, model.FeatureFileSystems)
 }
@@ -56,7 +58,7 @@ func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (be
 	return best, nil
 }
 
-// RetagFileSystem stores a file system with new tags, and grows it to a size.
+// RetagFileSystem stores a file system with new tags, and grows its volume to sizeGiB. The volume never shrinks.
 func RetagFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy scheduler.Policy) error {
 	v := store.Volumes.Get(tx, f.Volume)
 	if v == nil {
@@ -73,7 +75,8 @@ func RetagFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy sche
 	return errorsOf(putVolume(tx, v, &next), store.FileSystems.Put(tx, f))
 }
 
-// DeleteFileSystem has the hosts delete a file system's data.
+// DeleteFileSystem tells the hosts to delete a file system's data. The row stays, marked as Deleting, until they have
+// done so.
 func DeleteFileSystem(tx *store.Tx, f *model.FileSystem) error {
 	if v := store.Volumes.Get(tx, f.Volume); v != nil {
 		if err := deleteVolume(tx, v); err != nil {
@@ -89,7 +92,7 @@ func DeleteFileSystem(tx *store.Tx, f *model.FileSystem) error {
 	return store.FileSystems.Put(tx, &next)
 }
 
-// FileSystemOf returns the file system whose data is a volume, or nil.
+// FileSystemOf returns the file system whose data is stored in a volume, or nil.
 func FileSystemOf(r store.Reader, v *model.Volume) *model.FileSystem {
 	if v.FileSystem == "" {
 		return nil
@@ -100,8 +103,8 @@ func FileSystemOf(r store.Reader, v *model.Volume) *model.FileSystem {
 	return nil
 }
 
-// FileSystemState returns a file system's LifeCycleState, and why its clients are not served. As in EFS, a failure that passes by
-// itself does not change the state.
+// FileSystemState returns a file system's LifeCycleState, and the problem that keeps it from serving clients, if any.
+// As in EFS, a temporary failure does not change the state.
 func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string) {
 	v := store.Volumes.Get(r, f.Volume)
 	switch {
@@ -132,12 +135,14 @@ func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string
 	return "available", problem
 }
 
-// ServesFiles reports whether the host of a file system's volume should run the server.
+// ServesFiles reports whether the host of a file system's volume should run the NFS server. The server is off while the
+// volume is being moved, restored or renamed.
 func ServesFiles(f *model.FileSystem, v *model.Volume) bool {
 	return v.State == model.VolumeAvailable && f.MoveTo == "" && v.From == "" && v.Restore == "" && v.Renames == "" && !v.PoolMove.Running
 }
 
-// ReportFileServer applies a host's report about the server of a volume. stopped is the Move for which the server has stopped.
+// ReportFileServer applies a host's report about the NFS server of a volume. If the host has stopped the server for a
+// move to another host, stopped is the number of that move (FileSystem.Move).
 func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped int64) error {
 	v := store.Volumes.Get(tx, volume)
 	if v == nil || v.Host != s.Host || FileSystemOf(tx, v) == nil {
@@ -166,7 +171,8 @@ func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped i
 	return errorsOf(err, store.FileSystems.Put(tx, &next))
 }
 
-// mountTargetHost returns the host that has a mount target's data. That host may still serve while its agent is down.
+// mountTargetHost returns the host for a mount target, which is the host with the file system's data. It does so even
+// if that host is marked as down, because the NFS server may still run without the host's agent.
 func mountTargetHost(r store.Reader, n *model.NetworkNode) string {
 	if f := store.FileSystems.Get(r, n.FileSystem); f != nil {
 		if v := store.Volumes.Get(r, f.Volume); v != nil {

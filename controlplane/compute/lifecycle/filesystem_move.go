@@ -10,7 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// FileSystemStep returns the change that is due for a file system, or nil. It must be called in the transaction that applies it.
+// FileSystemStep returns a function that applies the next pending change to a file system, such as a move or a
+// failover, or nil. Call both in the same transaction. fenced reports whether a host has certainly stopped serving.
 func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.Policy, fenced func(host string) bool) func(*store.Tx) error {
 	f := store.FileSystems.Get(r, id)
 	if f == nil {
@@ -24,13 +25,13 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 	}
 
 	switch h := store.Hosts.Get(r, v.Host); {
-	case h == nil: // unless it is being restored, its host was lost before it was formatted
+	case h == nil: // the volume is being restored, or its host was lost before formatting it
 		if to, _ := firstFileHost(r, v, policy); to != nil && v.Restore == "" {
 			return func(tx *store.Tx) error { return bringVolume(tx, v, to.ID) }
 		}
 
 	case v.From != "":
-		if !h.Up { // clients wait during a copy, so the source serves them again
+		if !h.Up { // the destination is down: abandon the copy, so that the source serves clients again
 			back := *v
 			back.Host, back.From, back.Fault, back.Leftovers = v.From, "", "", append(slices.Clone(v.Leftovers), v.Host)
 			return func(tx *store.Tx) error { return store.Volumes.Put(tx, &back) }
@@ -57,8 +58,9 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 	return nil
 }
 
-// DrainsTo returns the host to which a drain moves a file system's volume, or "". Without such a host, the server keeps running.
-// A host that lacks NFS-Ganesha counts as draining.
+// DrainsTo returns the host to which a file system's volume should move because its host is draining, or "". If no host
+// can take the volume, the server keeps running where it is. A host that lacks the NFS server, NFS-Ganesha, is treated
+// as draining.
 func DrainsTo(r store.Reader, v *model.Volume) string {
 	h := store.Hosts.Get(r, v.Host)
 	if h == nil || (!h.Draining && canServe(h, v)) {
@@ -67,7 +69,8 @@ func DrainsTo(r store.Reader, v *model.Volume) string {
 	return cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))
 }
 
-// fileDestination returns another host that can take a file system's volume, or "". suits may be nil.
+// fileDestination returns another host that can take a file system's volume, or "". If suits is not nil, the host must
+// also satisfy it.
 func fileDestination(r store.Reader, v *model.Volume, suits func(*model.Host) bool) string {
 	hosts, err := destinationsFor(r, []*model.Volume{v}, "", func(h *model.Host) bool { return h.ID != v.Host && (suits == nil || suits(h)) })
 	if err != nil {
@@ -76,23 +79,28 @@ func fileDestination(r store.Reader, v *model.Volume, suits func(*model.Host) bo
 	return hosts[0]
 }
 
-// canHold reports whether a host can serve a volume's file system, if it has one, and has room for the files.
+// canHoldFileSystem reports whether a host can serve the file system in a volume, and has space for its files. It is
+// true for a volume without a file system.
 func canHold(r store.Reader, h *model.Host, v *model.Volume) bool {
 	f := FileSystemOf(r, v)
 	return f == nil || (canServe(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(freeFor(h, v))<<20 > f.Server.UsedBytes))
 }
 
-// moveFileSystem has the server stop, so that the volume can then go to a host. An empty host cancels the move.
+// moveFileSystem asks a file system's host to stop the NFS server, so that the volume can then move to the host to. If
+// to is empty, the move is cancelled.
 func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 	next := *f
 	next.MoveTo = to
-	if f.MoveTo == "" { // a restored state has forgotten later numbers
+	// The move's number is based on the time, so that it is not reused after the cluster state was restored from a
+	// backup.
+	if f.MoveTo == "" {
 		next.Move = max(f.Move+1, tx.Now().UnixMilli())
 	}
 	return store.FileSystems.Put(tx, &next)
 }
 
-// GuardsFiles reports whether a host's guardian must fence a file system's server.
+// GuardsFiles reports whether a host's guardian, a watchdog process, must kill a file system's NFS server when the host
+// loses contact with the cluster. Only then can another host safely take over.
 func GuardsFiles(r store.Reader, f *model.FileSystem, h *model.Host) bool {
 	return h.Storage != "" || (h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic)
 }

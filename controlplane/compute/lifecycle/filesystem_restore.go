@@ -19,12 +19,14 @@ func putAsFileSystem(tx *store.Tx, v *model.Volume, id string, tags model.Tags) 
 	return errorsOf(store.Volumes.Put(tx, &next), store.FileSystems.Put(tx, f))
 }
 
-// asideTags returns the tags of a file system that keeps other data of an original.
+// keptFileSystemTags returns the tags of a file system that preserves the data which the file system original had
+// before a restore or a failover. when is appended to the name.
 func asideTags(original, when string) model.Tags {
 	return model.Tags{"Name": original + " " + when, model.TagKeptFrom: original, model.TagReplicate: "off"}
 }
 
-// adoptFileSystem gives a file system to a volume that a host has, and that a restored state does not know.
+// adoptFileSystem creates or updates the file system row for a volume that a host has reported. The cluster state may
+// lack that row after it was restored from a backup.
 func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
 	if v.FileSystem == "" || FileSystemOf(tx, v) != nil {
 		return nil
@@ -34,7 +36,8 @@ func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
 		return putAsFileSystem(tx, v, v.FileSystem, v.Tags)
 	}
 
-	// A restore in place has given the file system another volume. It keeps the later one.
+	// The file system has two volumes, because it was restored in place. It keeps the newer volume, and the older
+	// volume becomes a separate file system.
 	earlier, next := store.Volumes.Get(tx, f.Volume), *f
 	if earlier != nil && earlier.Created.After(v.Created) {
 		earlier = v
@@ -47,7 +50,8 @@ func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
 	return putAsFileSystem(tx, earlier, ids.New(ids.FileSystem), asideTags(f.ID, "before the restore"))
 }
 
-// restoredFiles returns a new volume that a host of a zone will fill from a file system's snapshot.
+// newRestoredFileVolume returns the row of a new volume, which a host in the zone will fill from a file system's
+// snapshot.
 func restoredFiles(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume, error) {
 	v := &model.Volume{
 		ID: ids.New(ids.Volume), FileSystem: s.FileSystem, Owned: s.Owned, Zone: zone, Type: model.VolumeTypeEFS, SizeGiB: s.SizeGiB,
@@ -62,7 +66,7 @@ func restoredFiles(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume,
 	return v, nil
 }
 
-// RestoreFileSystem creates a file system from the snapshot of another, and returns its ID.
+// RestoreFileSystem creates a new file system from a file system's snapshot, and returns its ID.
 func RestoreFileSystem(tx *store.Tx, s *model.Snapshot, zone string, tags model.Tags) (string, error) {
 	v, err := restoredFiles(tx, s, zone)
 	if err != nil {
@@ -72,15 +76,15 @@ func RestoreFileSystem(tx *store.Tx, s *model.Snapshot, zone string, tags model.
 	return id, putAsFileSystem(tx, v, id, tags)
 }
 
-// RevertFileSystem gives a file system the content of its snapshot. Unless it is discarded, the replaced content becomes the new
-// file system kept.
+// RevertFileSystem replaces a file system's content with one of its snapshots. Unless discard is set, the replaced
+// content becomes a new file system, whose ID is returned as kept.
 func RevertFileSystem(tx *store.Tx, s *model.Snapshot, discard bool) (kept string, err error) {
 	f := store.FileSystems.Get(tx, s.FileSystem)
 	if f == nil || f.Deleting || store.Volumes.Get(tx, f.Volume) == nil {
 		return "", apierr.New("IncorrectState", "The file system %s was deleted. Restore a copy instead, without --in-place.", s.FileSystem)
 	}
 	old := store.Volumes.Get(tx, f.Volume)
-	if h := store.Hosts.Get(tx, old.Holder()); h != nil && !h.Up { // it may still serve its own guests
+	if h := store.Hosts.Get(tx, old.Holder()); h != nil && !h.Up { // the host may still serve the old content to its own guests
 		return "", apierr.New("IncorrectState", "The file system %s is on host %s, which is down. Restore a copy, or remove the host with --lost.",
 			f.ID, h.Name)
 	}
@@ -98,6 +102,7 @@ func RevertFileSystem(tx *store.Tx, s *model.Snapshot, discard bool) (kept strin
 		kept = ids.New(ids.FileSystem)
 		err = putAsFileSystem(tx, old, kept, asideTags(f.ID, "before the restore"))
 	}
+
 	next := *f
 	next.Volume, next.MoveTo, next.Server = v.ID, "", model.FileServer{}
 	return kept, errorsOf(err, cancelReplica(tx, f.ID), store.Volumes.Put(tx, v), store.FileSystems.Put(tx, &next))

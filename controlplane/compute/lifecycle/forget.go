@@ -5,7 +5,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// HostWithRemains returns a host that has not yet confirmed that nothing of an instance's guest is left, or "".
+// HostAwaitingCleanup returns a host that has not yet confirmed that it has removed an instance's guest and freed its
+// devices, or "".
 func HostWithRemains(r store.Reader, i *model.Instance) string {
 	for b := range store.BootsByInstance.All(r, i.ID) {
 		unreleased := (b.Epoch == i.Epoch || b.Migrating()) && b.Phase < model.PhaseReleased && store.Hosts.Get(r, b.Host) != nil
@@ -16,17 +17,19 @@ func HostWithRemains(r store.Reader, i *model.Instance) string {
 	return ""
 }
 
-// ForgetInstance deletes the rows of a terminated instance without waiting for TerminatedShown. HostWithRemains must have
-// returned "".
+// ForgetInstance deletes the rows of a terminated instance now, instead of keeping it visible for TerminatedVisibleFor.
+// HostAwaitingCleanup must have returned "".
 func ForgetInstance(tx *store.Tx, id string) error {
 	_, err := SettleAt(tx, id, tx.Now().Add(TerminatedShown))
 	return err
 }
 
-// deletedAccount replaces the ID of a deleted account in Device.UsedBy, so that the device still waits to be wiped.
+// deletedAccount replaces the ID of a deleted account in Device.UsedBy, so that the device must still be wiped before
+// another account gets it.
 const deletedAccount = "(deleted)"
 
-// ForgetDeviceAccount removes a deleted account from a device's row. A device that was granted to the account is removed.
+// ForgetDeviceAccount removes a deleted account from a device's row. A device that was granted to the account is
+// removed.
 func ForgetDeviceAccount(tx *store.Tx, d *model.Device, account string) error {
 	if d.Grant == account {
 		return RemoveDevice(tx, d)

@@ -9,31 +9,40 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// The state may count on a guardian only while the host has the guest marked. A release therefore clears Guarded before the
-// host hears of it, and Guarded is set only by a report that follows the mark. See ADR 241.
+// A host's guardian is a watchdog process. When the host loses contact with the cluster and its lease expires, the
+// guardian kills the guests and file servers that the host has marked. The cluster can then restart them on another
+// host without running them twice. A release tells the host to remove a mark, for example before a planned shutdown of
+// Mica.
+//
+// The cluster may rely on the guardian only while the mark exists. A release therefore clears Guarded before the host
+// learns of it, and Guarded is set only after the host has reported the mark. Each change has a round number, which the
+// host's reports repeat, so that outdated reports are ignored. See ADR 241.
 
-// FollowsGuards reports whether a host marks and unmarks running guests as their Guard says.
+// SupportsGuardRelease reports whether a host can mark and unmark guests while they run, as their model.Guard requests.
 func FollowsGuards(r store.Reader, h *model.Host) bool {
 	return h != nil && r.Knows(schema.GuardRelease) && slices.Contains(h.Features, model.FeatureGuardRelease)
 }
 
-// Exit says that a process is about to exit on purpose, so that a host will get no lease. The zero value is no exit.
+// Exit describes the planned exit of a process, after which a host's lease will not be renewed. The zero value means
+// that no exit is planned.
 type Exit struct {
+	// Agent means that the host's agent is about to exit.
 	Agent bool
-	// Server is how long a server whose exit ends the quorum may still take.
+	// Server is set if a server is about to exit and the cluster will then lose its quorum. It is the longest time
+	// until that exit.
 	Server time.Duration
 }
 
-// subject is a guest or a file server, as far as its guardian is concerned.
+// guardTarget is a guest or a file server that a guardian may have to kill.
 type subject struct {
 	guard       model.Guard
-	guarded     bool // the state counts on the guardian
-	recoverable bool
+	guarded     bool // the cluster relies on the guardian to kill it
+	recoverable bool // it would be restarted on another host if its host failed
 	// put stores a new Guard. It also clears Guarded if the round has changed.
 	put func(*store.Tx, model.Guard) error
 }
 
-// subjectsOn returns the guests and file servers that a host may be running.
+// guardTargetsOn returns the guests and file servers that a host may be running.
 func subjectsOn(r store.Reader, h *model.Host) (all []subject) {
 	for b := range store.BootsByHost.All(r, h.ID) {
 		i := store.Instances.Get(r, b.Instance)
@@ -69,7 +78,8 @@ func servedBy(r store.Reader, host string) (all []*model.FileSystem) {
 	return all
 }
 
-// nextGuard returns the Guard that a subject should have now.
+// nextGuard returns the Guard that the target should have now. The target is released if it is not recoverable, or
+// during a planned exit.
 func (s subject) nextGuard(exit Exit, now time.Time) model.Guard {
 	g := s.guard
 	mayBeMarked := s.guarded || s.recoverable || g.Round != 0
@@ -87,7 +97,8 @@ func (s subject) nextGuard(exit Exit, now time.Time) model.Guard {
 	return g
 }
 
-// nextRound is based on the time, because a restored state has forgotten later rounds.
+// nextRound returns the next round number. It is based on the time, so that no number is reused after the cluster state
+// was restored from a backup.
 func nextRound(g model.Guard, now time.Time) int64 { return max(g.Round+1, now.UnixMilli()) }
 
 // GuardsAreDue reports whether UpdateGuards would change anything.
@@ -101,8 +112,9 @@ func GuardsAreDue(r store.Reader, host string, exit Exit) bool {
 	return slices.ContainsFunc(subjectsOn(r, h), func(s subject) bool { return s.nextGuard(exit, now) != s.guard })
 }
 
-// UpdateGuards releases a host's guests and file servers that need no guardian now, and ends the release of the others.
-// Call it only for a host that is connected. The guardian of a silent host has ended its guests, and a release would forget that.
+// UpdateGuards releases the guests and file servers of a host that need no guardian now, and has the host mark the
+// others again. Call it only for a host that is connected. The guardian of a disconnected host may already have killed
+// its guests, and a release would prevent their recovery.
 func UpdateGuards(tx *store.Tx, host string, exit Exit) error {
 	h := store.Hosts.Get(tx, host)
 	if !FollowsGuards(tx, h) {
@@ -119,8 +131,8 @@ func UpdateGuards(tx *store.Tx, host string, exit Exit) error {
 	return nil
 }
 
-// DoubtGuards stops counting on a host's guardian until the host reports its marks again. A restored state needs that,
-// because it does not know of later releases.
+// RequireGuardConfirmation stops relying on a host's guardian until the host reports its marks again. Call it after
+// restoring the cluster state from a backup, which does not contain later releases.
 func DoubtGuards(tx *store.Tx, h *model.Host) error {
 	for _, s := range subjectsOn(tx, h) {
 		if !s.guarded && s.guard.Round == 0 {
@@ -133,18 +145,18 @@ func DoubtGuards(tx *store.Tx, h *model.Host) error {
 	return nil
 }
 
-// Guarded counts the guests and file servers on a host by what their guardian will do.
+// GuardCounts counts the guests and file servers on a host by what their guardian will do.
 type Guarded struct {
-	// Marked are ended when the host's lease expires, as far as the state knows. That includes those whose release the
+	// Marked counts those that the guardian may kill when the host's lease expires. It includes those whose release the
 	// host has not confirmed.
 	Marked int
-	// Recoverable are those that should be marked while all machines run.
+	// Recoverable counts those that would be restarted on another host, and so should normally be marked.
 	Recoverable int
-	// Needless are marked although they are not recoverable.
+	// Needless counts those that are marked although they are not recoverable.
 	Needless int
 }
 
-// GuardedOn returns the counts of one host.
+// GuardedOn returns the GuardCounts of a host.
 func GuardedOn(r store.Reader, h *model.Host) (n Guarded) {
 	for _, s := range subjectsOn(r, h) {
 		marked := s.guarded || (s.guard.Released && !s.guard.Confirmed && FollowsGuards(r, h))
@@ -161,7 +173,8 @@ func GuardedOn(r store.Reader, h *model.Host) (n Guarded) {
 	return n
 }
 
-// confirm returns a Guard after a host's report of a round, and whether that report may set Guarded.
+// confirmGuard applies the round number in a host's report to a Guard. counts is true if the report may set Guarded: it
+// is for the current round, and that round is not a release.
 func confirm(g model.Guard, round int64) (next model.Guard, counts bool) {
 	if round != g.Round {
 		return g, false
@@ -171,7 +184,8 @@ func confirm(g model.Guard, round int64) (next model.Guard, counts bool) {
 	return g, !g.Released
 }
 
-// ReportFileGuard records the round in a file server's status. It reports whether the status may set Guarded.
+// ReportFileGuard records the round number in a host's report about a file server. counts is true if that report may
+// set Guarded.
 func ReportFileGuard(tx *store.Tx, host, volume string, round int64) (counts bool, err error) {
 	v := store.Volumes.Get(tx, volume)
 	if v == nil || v.Host != host || FileSystemOf(tx, v) == nil || !FollowsGuards(tx, store.Hosts.Get(tx, host)) {

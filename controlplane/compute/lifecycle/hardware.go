@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// hardwareOn returns the virtual hardware of an instance's next boot on a host, which may be nil.
+// hardwareOn returns the virtual hardware for an instance's next guest on a host. h may be nil. A hibernated guest gets
+// the hardware that it had, because its saved memory includes the state of those devices.
 func hardwareOn(i *model.Instance, h *model.Host, memoryMiB int) model.Hardware {
 	switch {
 	case i.HasSavedGuest():
@@ -23,7 +24,8 @@ func hardwareOn(i *model.Instance, h *model.Host, memoryMiB int) model.Hardware 
 	return hardware
 }
 
-// savedGuest describes the machine that a boot runs on. It is zero if b is nil.
+// savedGuest returns the virtual hardware and the host processor of a running guest, which it needs again to resume
+// from hibernation. It is zero if b is nil.
 func savedGuest(r store.Reader, b *model.Boot) model.SavedGuest {
 	if b == nil {
 		return model.SavedGuest{}
@@ -35,13 +37,14 @@ func savedGuest(r store.Reader, b *model.Boot) model.SavedGuest {
 	return saved
 }
 
-// ProcessorToWake returns the processor that a hibernated guest needs. It is zero if any host can start the instance.
+// ProcessorToResume returns the processor that a hibernated guest needs, because its kernel still relies on the CPU
+// features that it found at boot. It is zero if any host can start the instance.
 func ProcessorToWake(r store.Reader, i *model.Instance) scheduler.Processor {
 	if !i.HasSavedGuest() {
 		return scheduler.Processor{}
 	}
 	saved := i.Saved
-	if saved == (model.SavedGuest{}) { // hibernated before schema 6: assume that its host is unchanged
+	if saved == (model.SavedGuest{}) { // an older release did not record it: assume that the host is unchanged
 		saved = savedGuest(r, store.Boots.Get(r, i.Memory))
 	}
 	if m := saved.Hardware.CPUModel; m.Name != "" {

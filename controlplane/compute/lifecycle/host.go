@@ -12,16 +12,17 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Retired is the state reason for an instance that is stopped because its host is being drained.
+// DrainReason is the state reason for an instance that is stopped because its host is being drained.
 var Retired = model.ReasonFor("Server.ScheduledStop", "Stopped due to a scheduled retirement: its host is being drained")
 
-// Cordon cordons or uncordons a host. A cordoned host accepts no new boots, and its running guests are unaffected.
+// Cordon cordons or uncordons a host. A cordoned host accepts no new guests, and its running guests are unaffected.
 // Uncordoning also ends a drain and clears the host's record of failed launches.
 func Cordon(tx *store.Tx, id string, on bool) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil || (h.Cordoned == on && (on || (!h.Draining && h.Failing == (model.Failing{})))) {
 		return nil
 	}
+
 	next := *h
 	next.Cordoned, next.Draining = on, on && h.Draining
 	if !on {
@@ -47,6 +48,7 @@ func Drain(tx *store.Tx, id string) (stopped []string, err error) {
 			return nil, err
 		}
 	}
+
 	for _, b := range live(tx, id) {
 		i := store.Instances.Get(tx, b.Instance)
 		if i == nil || i.Epoch != b.Epoch || i.Effective() != model.WantRunning {
@@ -72,7 +74,7 @@ func stopFor(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason)
 	return err
 }
 
-// live returns the boots on a host that have not ended.
+// liveBoots returns the boots on a host that have not ended. A boot is one run of an instance's guest.
 func live(r store.Reader, host string) []*model.Boot {
 	var out []*model.Boot
 	for b := range store.BootsByHost.All(r, host) {
@@ -104,7 +106,8 @@ func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item
 	return items, removeHost(tx, id, true)
 }
 
-// reviveLost returns the data of a machine's host to its copies. It returns what has no current copy without the machine.
+// reviveLost restores the volumes of a lost machine from their snapshots. It returns the resources that had no
+// up-to-date copy on another machine, and the outcome for each.
 func reviveLost(tx *store.Tx, m copies.Machine, policy scheduler.Policy) ([]copies.Item, error) {
 	items := copies.Without(tx, m)
 	if err := Cordon(tx, m.Host, true); err != nil {
@@ -116,6 +119,8 @@ func reviveLost(tx *store.Tx, m copies.Machine, policy scheduler.Policy) ([]copi
 	return items, Revive(tx, m.Host, items, policy)
 }
 
+// removeHost implements Remove and RemoveLost. If lost is set, backups and snapshots on the host do not prevent the
+// removal.
 func removeHost(tx *store.Tx, id string, lost bool) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -124,6 +129,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	held := func(format string, args ...any) error {
 		return apierr.New("DependencyViolation", "host %s cannot be removed: %s", id, fmt.Sprintf(format, args...))
 	}
+
 	u := usage(tx, id)
 	var volumes, leftovers []*model.Volume
 	for v := range store.VolumesByHost.All(tx, id) {
@@ -133,6 +139,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 			leftovers = append(leftovers, v)
 		}
 	}
+
 	const advice = "run `mica host retire` to move them to other hosts, or use --lost if the host will not come back"
 	switch boots, only := live(tx, id), copies.Without(tx, copies.Machine{Host: id}); {
 	case h.CephMiB > 0:
@@ -158,6 +165,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	case u.Reserved > 0:
 		return held("it holds %d capacity reservation slots, and no other host has capacity for them yet", u.Reserved)
 	}
+
 	if err := errorsOf(promoteCopiesOf(tx, id), loseSnapshots(tx, id)); err != nil {
 		return err
 	}
@@ -169,6 +177,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	if err := errorsOf(forgetDevices(tx, id), store.HostUsage.Delete(tx, id)); err != nil {
 		return err
 	}
+
 	if err := store.RemovedHosts.Put(tx, &model.RemovedHost{ID: id, Name: h.Name, Removed: tx.Now()}); err != nil {
 		return err
 	}
@@ -180,32 +189,36 @@ func lostReason(host string) model.Reason {
 	return model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost, together with the instance's volume", host))
 }
 
-// GiveUp abandons everything on a host that is down and will not come back. It terminates the host's instances, deletes
-// its volumes or marks them as lost, and releases its Dedicated Host. It refuses a host with shared storage, because
-// Recover can move that host's instances.
+// AbandonHost abandons everything on a host that is down and will not come back. It terminates the host's instances,
+// deletes its volumes or marks them as lost, and releases its Dedicated Host. It refuses a host with shared storage,
+// because Recover can move that host's instances.
 func GiveUp(tx *store.Tx, id string) error {
 	if err := mayGiveUp(tx, id); err != nil || store.Hosts.Get(tx, id) == nil {
 		return err
 	}
+
 	if err := Cordon(tx, id, true); err != nil {
 		return err
 	}
 	if err := loseVolumes(tx, id, slices.Collect(store.VolumesByHost.All(tx, id))); err != nil {
 		return err
 	}
-	for _, b := range live(tx, id) { // their root volumes are on other hosts
+	for _, b := range live(tx, id) { // these remaining guests have their root volumes on other hosts
 		if err := abandonBoot(tx, b); err != nil {
 			return err
 		}
 	}
+
 	if err := loseSnapshots(tx, id); err != nil {
 		return err
 	}
+
 	for _, r := range slices.Collect(store.CapacityReservationsBySlot.All(tx, id)) {
 		if err := dropSlotsOn(tx, r, id); err != nil {
 			return err
 		}
 	}
+
 	if d := store.DedicatedHostsByHost.First(tx, id); d != nil {
 		next := *d
 		next.Released, next.Host = tx.Now(), ""
@@ -217,6 +230,7 @@ func GiveUp(tx *store.Tx, id string) error {
 	return nil
 }
 
+// checkAbandonable returns an error unless a host is down and has only local storage, as AbandonHost requires.
 func mayGiveUp(r store.Reader, id string) error {
 	switch h := store.Hosts.Get(r, id); {
 	case h == nil:
@@ -236,7 +250,8 @@ func abandonBoot(tx *store.Tx, b *model.Boot) error {
 	return ReportBoot(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: why})
 }
 
-// loseVolumes records that a host's files of the given volumes are lost.
+// loseVolumes records that a host's files of the given volumes are lost, and terminates the instances that lose their
+// root volume.
 func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
 	for _, v := range volumes {
 		if err := giveUp(tx, v, host); err != nil {
@@ -251,7 +266,7 @@ func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
 	return nil
 }
 
-// giveUp terminates an instance whose root volume is lost with a host.
+// terminateIfRootLost terminates an instance whose root volume is lost with a host.
 func giveUp(tx *store.Tx, v *model.Volume, host string) error {
 	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID && v.Holder() == host {
 		if i.Terminated.IsZero() { // terminate first, or the instance would be restarted
@@ -268,13 +283,14 @@ func giveUp(tx *store.Tx, v *model.Volume, host string) error {
 	return nil
 }
 
-// loseVolume records that a host was lost together with its file of a volume. A persistent volume is shown to its owner
-// as lost. A volume that was being copied to the host stays on its source host.
+// loseVolume records that a host was lost together with its file of a volume. A volume whose data cannot be recreated
+// gets the state error. A volume that was being copied to the host stays on its source host.
 func loseVolume(tx *store.Tx, id, host string) error {
 	v := store.Volumes.Get(tx, id)
 	if v == nil {
 		return nil
 	}
+
 	next := *v
 	switch {
 	case v.State == model.VolumeDeleting, v.Host != host && v.From != host:
@@ -288,6 +304,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 		next.Host = ""
 		return store.Volumes.Put(tx, &next)
 	}
+
 	lost := freeVolume(tx, &next)
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
 	lost.Missing, lost.Loading, lost.Base = false, false, ""

@@ -12,8 +12,8 @@ import (
 // A host reports its own zone, storage and size. The operator may have fixed these values in the host's join token. In
 // that case, a different value from the host takes effect only after the operator approves it.
 
-// Claim writes the zone, storage and size that a host reports (said) to its row, within the limits that the operator
-// has fixed. A report that conflicts with those limits is kept in Claimed for approval.
+// ApplyClaims writes the zone, storage and size that a host has reported to its row, within the limits that the
+// operator has fixed. A report that conflicts with those limits is kept in Claimed for approval.
 func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 	had := model.Claims{Zone: row.Zone, Storage: row.Storage, VCPUs: row.VCPUs, MemoryMiB: row.MemoryMiB}
 	use := said
@@ -29,6 +29,7 @@ func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 	if fixed.MemoryMiB > 0 {
 		use.MemoryMiB = min(fixed.MemoryMiB, said.MemoryMiB)
 	}
+
 	row.Claimed = (model.Claims{})
 	if use != said {
 		row.Claimed = said
@@ -36,11 +37,12 @@ func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 	if what := changes(had, use); had.Zone != "" && what != "" {
 		row.Changed = now.UTC().Format(time.RFC3339) + ": " + what
 	}
+
 	row.Zone, row.Storage, row.VCPUs, row.MemoryMiB = use.Zone, use.Storage, use.VCPUs, use.MemoryMiB
 	row.Region = use.Zone[:max(0, len(use.Zone)-1)]
 }
 
-// changes describes the differences between two sets of claims.
+// describeClaimChanges describes the differences in zone, storage and size between from and to.
 func changes(from, to model.Claims) string {
 	var out []string
 	if from.Zone != to.Zone {
@@ -58,7 +60,7 @@ func changes(from, to model.Claims) string {
 	return strings.Join(out, "; ")
 }
 
-// Waits returns a message that describes the change of a host that awaits the operator's approval, or "".
+// PendingApproval returns a message that describes the change of a host that awaits the operator's approval, or "".
 func Waits(h *model.Host) string {
 	if h.Claimed == (model.Claims{}) {
 		return ""
@@ -71,8 +73,8 @@ func Waits(h *model.Host) string {
 	return out
 }
 
-// misplaced reports whether a host claims a different zone or storage than the operator fixed. Boots that are placed on
-// such a host might not find the resources that they need.
+// hasUnapprovedLocation reports whether a host reports a different zone or storage than the operator has fixed. Guests
+// that are placed on such a host might not find their volumes or other resources.
 func misplaced(h *model.Host) bool {
 	return h.Claimed != (model.Claims{}) && (h.Claimed.Zone != h.Zone || h.Claimed.Storage != h.Storage)
 }
@@ -83,6 +85,7 @@ func Approve(tx *store.Tx, id string) error {
 	if h == nil || h.Claimed == (model.Claims{}) {
 		return nil
 	}
+
 	if m := store.Memberships.Get(tx, id); m != nil {
 		row := *m
 		fix := func(was *string, said string) {
@@ -90,6 +93,7 @@ func Approve(tx *store.Tx, id string) error {
 				*was = said
 			}
 		}
+
 		fix(&row.Fixed.Zone, h.Claimed.Zone)
 		fix(&row.Fixed.Storage, h.Claimed.Storage)
 		if row.Fixed.Storage == "" && m.Fixed.Storage != "" {
@@ -105,6 +109,7 @@ func Approve(tx *store.Tx, id string) error {
 			return err
 		}
 	}
+
 	next := *h
 	Claim(&next, model.Claims{}, h.Claimed, tx.Now())
 	return store.Hosts.Put(tx, &next)

@@ -10,30 +10,31 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// A host on which launches fail remains the emptiest host, and would therefore receive every launch. After failingFrom
-// consecutive failures, the host is skipped for a period that grows with each further failure. It then receives one
-// boot at a time until a guest runs there.
+// A host on which launches fail remains the emptiest host, and would therefore receive every launch. After
+// failureThreshold consecutive failures, the host is skipped for a period that grows with each further failure. It then
+// receives one launch at a time until a guest runs there.
 //
-// A failure counts only if it is the host's own fault: the host reported that its disk is full, or the same boot ran on
-// another host. Otherwise one unbootable image would exclude every host.
+// A failure counts only if it is the host's own fault: the host reported that its disk is full, or the same launch
+// later succeeded on another host. Otherwise one unbootable image would exclude every host.
 const (
 	failingFrom  = 2
 	failingFirst = time.Minute
 	failingMost  = 30 * time.Minute
 )
 
-// codeDiskFull is the reason code that a host reports when its disk has no space for a boot.
+// codeDiskFull is the reason code that a host reports when its disk has no space for a new guest.
 const codeDiskFull = "Server.InsufficientVolumeCapacity"
 
 // codeNoImage is the reason code that a host reports when no server has the image's file.
 const codeNoImage = "Client.InvalidSnapshot.NotFound"
 
-// blame counts a failed launch against a host.
+// recordLaunchFailure counts a failed launch against a host.
 func blame(tx *store.Tx, host string, why model.Reason) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
 		return nil
 	}
+
 	next := *h
 	next.Failing = model.Failing{Launches: h.Failing.Launches + 1, Why: why}
 	if more := next.Failing.Launches - failingFrom; more >= 0 {
@@ -43,7 +44,7 @@ func blame(tx *store.Tx, host string, why model.Reason) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// acquit clears a host's record of failed launches.
+// clearLaunchFailures clears a host's record of failed launches.
 func acquit(tx *store.Tx, host string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil || h.Failing == (model.Failing{}) {
@@ -54,7 +55,7 @@ func acquit(tx *store.Tx, host string) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// verdictOn updates the hosts' records of failed launches after a boot has started to run or has failed.
+// recordLaunchOutcome updates the hosts' records of failed launches after a boot has started to run or has failed.
 func verdictOn(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseEnded {
 		if b.Cause == model.EndFailed && b.Reason.Code == codeDiskFull {
@@ -62,6 +63,7 @@ func verdictOn(tx *store.Tx, b *model.Boot) error {
 		}
 		return nil
 	}
+
 	for _, a := range b.Attempts {
 		if a.Reason.Code == codeDiskFull || a.Reason.Code == codeNoImage {
 			continue // a full disk was already counted, and a missing image is not the host's fault
@@ -73,7 +75,8 @@ func verdictOn(tx *store.Tx, b *model.Boot) error {
 	return acquit(tx, b.Host)
 }
 
-// tryOut records a boot as the trial launch of its host, if the host is failing.
+// recordTrialLaunch records a boot as the single trial launch that a failing host is allowed. It does nothing for other
+// hosts.
 func tryOut(tx *store.Tx, b *model.Boot) error {
 	h := store.Hosts.Get(tx, b.Host)
 	if h == nil || h.Failing.Launches < failingFrom {
@@ -100,7 +103,7 @@ func Retry(tx *store.Tx, id string) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// Trouble returns a message that explains why the scheduler skips a host that is up and not cordoned, or "".
+// WhySkipped returns a message that explains why the scheduler skips a host that is up and not cordoned, or "".
 func Trouble(h *model.Host) string {
 	switch {
 	case h.Unready != "":
@@ -112,6 +115,7 @@ func Trouble(h *model.Host) string {
 	case h.Failing.Launches < failingFrom:
 		return ""
 	}
+
 	until := "now being retried with one launch at a time"
 	if !h.Failing.Until.IsZero() {
 		until = "skipped until " + h.Failing.Until.Format(time.RFC3339) + ", or until it is uncordoned"
@@ -119,7 +123,8 @@ func Trouble(h *model.Host) string {
 	return fmt.Sprintf("%d consecutive launches failed; the host is %s. Last error: %s", h.Failing.Launches, until, h.Failing.Why.Message)
 }
 
-// trustIn returns a host's trust level, which limits the boots that are placed on the host after failed launches.
+// trustIn returns whether the scheduler may place guests on a host freely, one at a time, or not at all, according to
+// its failed launches.
 func trustIn(r store.Reader, h *model.Host) scheduler.Trust {
 	switch {
 	case h.Failing.Launches < failingFrom:

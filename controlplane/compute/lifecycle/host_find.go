@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// FindHost returns the host with an ID or a name.
+// FindHost returns the host with the given ID or name.
 func FindHost(r store.Reader, name string) (*model.Host, error) {
 	if h := store.Hosts.Get(r, name); h != nil {
 		return h, nil

@@ -6,7 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// RequireZones restricts a request to the hosts that answer from hosted zones, if the VPC has a private zone.
+// RequireHostedZones restricts a scheduler request to the hosts whose DNS resolver supports Route 53 hosted zones, if
+// the VPC has a private hosted zone.
 func RequireZones(r store.Reader, vpc string, request *scheduler.Request) {
 	if store.HostedZonesByVPC.Has(r, vpc) {
 		request.Features = append(request.Features, model.FeatureHostedZones)

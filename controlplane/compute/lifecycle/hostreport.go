@@ -16,21 +16,22 @@ import (
 // HostReport is a host's report about itself: see agent.proto's HostStatus.
 type HostReport struct {
 	DiskMiB, FreeMiB, GrowthMiB int
-	Guardian                    bool
+	Guardian                    bool // the host runs the watchdog that kills its guests if it loses contact
 	Pools                       []model.StoragePool
 	Drives                      []model.Drive
-	Unready                     string
-	MemoryPressure              string
-	Machines                    []string
+	Unready                     string   // why the host cannot start guests, or ""
+	MemoryPressure              string   // why the host is short of memory, or ""
+	Machines                    []string // the QEMU machine types that it supports
 	CPU                         string
 	Processor                   model.Processor // zero if currently unknown
 	Firmware                    []string
-	Repository, RepositoryPlace string
+	Repository, RepositoryPlace string // the ID and location of its snapshot repository
 	PeerCopies                  string
-	PoolRepositories            []model.PoolRepository // the ID is empty if the host cannot open it
-	LANs                        []LANReport
-	Encryption                  model.HostEncryption
-	Edge                        model.HostEdge
+	// The snapshot repositories in its storage pools; an ID is empty if unreadable.
+	PoolRepositories []model.PoolRepository
+	LANs             []LANReport
+	Encryption       model.HostEncryption
+	Edge             model.HostEdge
 }
 
 // ReportHost records a host's report about itself. Repeating a report changes nothing. If launches failed because the
@@ -40,6 +41,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if h == nil {
 		return nil
 	}
+
 	next := *h
 	next.DiskMiB, next.FreeMiB, next.GrowthMiB = r.DiskMiB, r.FreeMiB, r.GrowthMiB
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
@@ -49,31 +51,36 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if tx.Knows(schema.MemoryPressure) {
 		next.MemoryPressure = clip(r.MemoryPressure)
 	}
+
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)
 	reportEncryption(tx, &next, r.Encryption)
 	if tx.Knows(schema.EdgeRouting) {
 		next.Edge = r.Edge
 	}
+
 	next.Repository, next.RepositoryPlace = clip(r.Repository), clip(r.RepositoryPlace)
 	if tx.Knows(schema.Copies) {
 		next.LastRepository = cmp.Or(next.Repository, h.Repository, h.LastRepository)
 	}
-	if tx.Knows(schema.PeerCopies) { // a directory that cannot be read now may still have its copies
+	if tx.Knows(schema.PeerCopies) { // keep the old value, because an unreadable directory may still have its snapshots
 		next.PeerCopies = cmp.Or(clip(r.PeerCopies), h.PeerCopies)
 	}
 	if tx.Knows(schema.PlacedReplicas) {
 		next.PoolRepositories = poolRepositories(h, r.PoolRepositories)
 	}
+
 	if r.Processor.Features != "" && tx.Knows(schema.CPUModels) {
 		next.Processor = r.Processor
 	}
 	if len(r.Machines) > 0 {
 		next.Machines = r.Machines
 	}
+
 	if h.Failing.Why.Code == codeDiskFull && (totalFree(&next) > totalFree(h) || (h.Unready != "" && r.Unready == "")) {
 		next.Failing = model.Failing{}
 	}
+
 	if reflect.DeepEqual(next, *h) {
 		return nil
 	}
@@ -87,7 +94,8 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 		}
 	}
 
-	// A host that moves to the backups' repository has copied its snapshots, and RepositoryMoved is about to say so.
+	// If the host has switched to another repository, the snapshots of the old one may be unreachable. The exception is
+	// a switch to the backup repository: the host has copied its snapshots there, and RepositoryMoved will record that.
 	plan := store.BackupPlans.Get(tx, model.BackupPlanID)
 	if !tx.Knows(schema.Copies) || next.Repository == "" || next.Repository == h.Repository || (plan != nil && plan.Repository == next.Repository) {
 		return nil
@@ -102,10 +110,11 @@ func totalFree(h *model.Host) (mib int) {
 	return mib
 }
 
-// A guest keeps the machine type that it was started with, and can migrate only to hosts whose hypervisor supports that
-// type. New guests therefore get the newest type that all hosts of their zone support.
+// A machine type is a version of QEMU's virtual mainboard, such as pc-q35-8.2. A guest keeps the machine type that it
+// was started with, and can migrate only to hosts whose QEMU supports that type. New guests therefore get the newest
+// type that all hosts of their zone support.
 
-// MachinesChosen reports whether every host already has the machine type that ChooseMachines would select.
+// MachineTypesChosen reports whether every host already has the machine type that ChooseMachineTypes would select.
 func MachinesChosen(r store.Reader) bool {
 	for h, machine := range machines(r) {
 		if h.Machine != machine {
@@ -115,7 +124,7 @@ func MachinesChosen(r store.Reader) bool {
 	return true
 }
 
-// ChooseMachines records the machine type for new guests in each host's row.
+// ChooseMachineTypes records the machine type for new guests in each host's row.
 func ChooseMachines(tx *store.Tx) error {
 	for h, machine := range machines(tx) {
 		if h.Machine == machine {
@@ -130,8 +139,8 @@ func ChooseMachines(tx *store.Tx) error {
 	return nil
 }
 
-// machines yields each host's machine type for new guests. It is "" if fewer than two hosts of the zone report their
-// machine types.
+// machineTypes yields each host's machine type for new guests. It is "" if fewer than two hosts of the zone report
+// their machine types.
 func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 	type group struct{ region, zone, arch, hypervisor string }
 	type common struct {
@@ -142,6 +151,7 @@ func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 	found := map[group]*common{}
 	hosts := slices.Collect(store.Hosts.List(r))
 	of := func(h *model.Host) group { return group{h.Region, h.Zone, h.Arch, h.Hypervisor} }
+
 	for _, h := range hosts {
 		if len(h.Machines) == 0 {
 			continue
@@ -156,6 +166,7 @@ func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 		}
 		c.last, c.hosts = h.Machines, c.hosts+1
 	}
+
 	return func(yield func(*model.Host, string) bool) {
 		for _, h := range hosts {
 			machine := ""
@@ -169,13 +180,13 @@ func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 	}
 }
 
-// upstream matches upstream QEMU's names of machine types. Distributions add types with their own names.
+// upstreamMachineType matches upstream QEMU's names of machine types. Distributions add types with their own names.
 var upstream = regexp.MustCompile(`^(pc-q35|virt)-(\d+)\.(\d+)$`)
 
 var digits = regexp.MustCompile(`\d+`)
 
-// newer compares machine types. Upstream types rank above those of distributions, because hosts that join later are
-// more likely to support them.
+// compareMachineTypes compares machine types. Upstream types rank above those of distributions, because hosts that join
+// later are more likely to support them.
 func newer(a, b string) int {
 	version := func(s string) (out []int) {
 		for _, d := range digits.FindAllString(s, -1) {

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// TasksShown is how long an import or export task stays visible after it has ended.
+// TaskVisibleFor is how long an import or export task stays visible after it has ended.
 const TasksShown = 7 * 24 * time.Hour
 
 // ImportSnapshot creates a pending snapshot, and assigns a host to import it from a disk image file. The caller must
@@ -42,18 +42,21 @@ func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Hos
 			return h, nil
 		}
 	}
+
 	fits := func(h *model.Host) bool { return h.Repository != "" && canImport(h, from) }
 	knowsISOs := func(h *model.Host) bool { return fits(h) && slices.Contains(h.Features, model.FeaturePeripherals) }
 	if h := cmp.Or(carrier(r, region, knowsISOs), carrier(r, region, fits)); h != nil {
 		return h, nil
 	}
+
 	if carrier(r, region, func(h *model.Host) bool { return h.Repository != "" }) != nil {
 		return nil, fmt.Errorf("%w: the hosts must be upgraded before they can verify a checksum or import an upload, an ISO or an S3 object", ErrNoRepository)
 	}
 	return nil, fmt.Errorf("%w: no host that is up has a repository and supports disk imports", ErrNoRepository)
 }
 
-// canImport excludes hosts of earlier releases from an import whose checksum they would ignore.
+// canImport reports whether a host's release supports all features of an import. An older release would, for example,
+// ignore the checksum.
 func canImport(h *model.Host, from *model.DiskImport) bool {
 	if from.OVA.Index > 0 && !slices.Contains(h.Features, model.FeatureOVADisks) {
 		return false
@@ -64,13 +67,14 @@ func canImport(h *model.Host, from *model.DiskImport) bool {
 	return supportsGrant(h, from.Grant) && (!from.Verified() || slices.Contains(h.Features, model.FeatureVerifiedImports))
 }
 
-// supportsGrant excludes hosts of earlier releases from a task that uses an S3 bucket.
+// supportsGrant reports whether a host's release can access the S3 bucket that a task uses. It is true if the task uses
+// no bucket.
 func supportsGrant(h *model.Host, g model.BucketGrant) bool {
 	return !g.Is() || slices.Contains(h.Features, model.FeatureBuckets)
 }
 
-// carrier returns a host of a region that is up, supports disk imports and exports, and satisfies fits. It chooses the
-// host with the fewest snapshots and tasks in progress, and returns nil if no host is suitable.
+// transferHost returns a host of a region that is up, supports disk imports and exports, and satisfies fits. It chooses
+// the host with the fewest snapshots and tasks in progress, and returns nil if no host is suitable.
 func carrier(r store.Reader, region string, fits func(*model.Host) bool) (best *model.Host) {
 	least := 0
 	for h := range store.Hosts.List(r) {
@@ -118,6 +122,7 @@ func reportExport(tx *store.Tx, host string, r SnapshotReport) error {
 	if t.Host != host {
 		return fmt.Errorf("export %s: %w; it belongs to %s", r.ID, ErrWrongHost, t.Host)
 	}
+
 	next := *t
 	switch r.State {
 	case model.SnapshotCompleted:
@@ -126,6 +131,7 @@ func reportExport(tx *store.Tx, host string, r SnapshotReport) error {
 	case model.SnapshotError:
 		return endTask(tx, &next, model.TaskFailed, r.Message)
 	}
+
 	next.Progress, next.Stage, next.Message = max(t.Progress, min(r.Progress, 99)), cmp.Or(r.Stage, t.Stage), clip(r.Message)
 	if next.Progress == t.Progress && next.Stage == t.Stage && next.Message == t.Message {
 		return nil
@@ -175,6 +181,7 @@ func settleTasks(tx *store.Tx, s *model.Snapshot) error {
 				next.Disks[i].Bytes = x.Import.Bytes
 			}
 		}
+
 		var err error
 		switch {
 		case s.State == model.SnapshotError:
@@ -209,13 +216,14 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 	if t.Arch == "" { // the task imports only a snapshot
 		return endTask(tx, t, model.TaskCompleted, "")
 	}
+
 	root := store.Snapshots.Get(tx, t.Disks[0].Snapshot)
 	i := &model.Image{
 		ID: ids.New(ids.Image), Owned: t.Owned, Name: t.ID, Description: t.Description, VirtualBytes: int64(root.SizeGiB) << 30, Arch: t.Arch,
 		RootDevice: cmp.Or(t.Disks[0].Device, ImportedRoot), SnapshotID: root.ID, BootMode: cmp.Or(t.BootMode, root.Import.BootMode, "legacy-bios"),
 		ENASupport: true, State: ImageAvailable, Created: tx.Now(), Encrypted: root.KMSKey != "",
 	}
-	if t.Arch == "arm64" { // whatever the disk looks like: arm64 has no BIOS
+	if t.Arch == "arm64" { // arm64 has no BIOS, so the boot mode detected on the disk is ignored
 		i.BootMode = cmp.Or(t.BootMode, "uefi")
 	}
 	for _, d := range t.Disks[1:] {
@@ -224,6 +232,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 			Device: d.Device, Shape: model.VolumeShape{SizeGiB: s.SizeGiB, Type: "gp2"}, SnapshotID: s.ID, DeleteOnTermination: true, Encrypted: s.KMSKey != "",
 		})
 	}
+
 	if err := describeMachine(tx, t, root, i); err != nil {
 		return err
 	}
@@ -232,14 +241,15 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 		describeImported(tx, i, t.Result)
 	}
 	describeISOs(tx, i)
+
 	if err := endTask(tx, t, model.TaskCompleted, ""); err != nil {
 		return err
 	}
 	return store.Images.Put(tx, i)
 }
 
-// describeImported gives a new image what its task asked for. If another image has taken the name since the task began, the
-// name gets a suffix, as a later release of a catalog image does.
+// applyImportOptions gives a new image the name and settings that its import task requested. If another image has taken
+// the name since the task began, the end of the new image's ID is appended to the name.
 func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) {
 	i.Name, i.Public, i.Requirements = cmp.Or(want.Name, i.Name), want.Public, want.Requirements
 	for other := range store.ImagesByName.All(r, store.Key(i.Account, i.Region, i.Name)) {
@@ -256,8 +266,8 @@ func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) 
 	}
 }
 
-// loseTransfers reassigns the imports and exports of a lost or removed host to other hosts. A transfer that no other
-// host can take over fails.
+// reassignTransfers reassigns the imports and exports of a lost or removed host to other hosts. A transfer that no
+// other host can take over fails.
 func loseTransfers(tx *store.Tx, host string) error {
 	for _, t := range slices.Collect(store.ImageTasksByBusy.All(tx, host)) {
 		next := *t
@@ -269,6 +279,7 @@ func loseTransfers(tx *store.Tx, host string) error {
 			return err
 		}
 	}
+
 	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 		if s.State != model.SnapshotPending || !s.Import.Is() {
 			continue
@@ -288,7 +299,7 @@ func loseTransfers(tx *store.Tx, host string) error {
 	return nil
 }
 
-// ForgetTasks deletes the tasks that ended at least TasksShown ago.
+// ForgetTasks deletes the tasks that ended at least TaskVisibleFor ago.
 func ForgetTasks(tx *store.Tx) error {
 	for t := range store.ImageTasks.List(tx) {
 		if !t.Ended.IsZero() && tx.Now().Sub(t.Ended) >= TasksShown {

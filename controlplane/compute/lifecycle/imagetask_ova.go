@@ -9,10 +9,12 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// maxOVADisks bounds the number of disks that a host may report. It equals imagestore.MaxDisks.
+// maxOVADisks is the most disks that are imported from an OVA, an archive with a virtual machine's disks and settings.
+// It equals imagestore.MaxDisks.
 const maxOVADisks = 16
 
-// DataDevice names the disk at a position after the root, from 1: /dev/sdb, /dev/sdc and so on. It skips the root's letter.
+// DataDevice returns the device name of an additional disk: /dev/sdb for position 1, /dev/sdc for position 2, and so
+// on. It skips the letter of the root device.
 func DataDevice(root string, position int) string {
 	letter := byte('a' + position)
 	if taken := strings.TrimRight(root, "0123456789"); taken != "" && taken[len(taken)-1] > 'a' && taken[len(taken)-1] <= letter {
@@ -21,14 +23,15 @@ func DataDevice(root string, position int) string {
 	return "/dev/sd" + string(letter)
 }
 
-// continueImport is called when all snapshots of a task are complete. If the root disk came from an OVA with more disks,
-// it starts their imports. Otherwise it finishes the task.
+// continueImport is called when all snapshots of a task are complete. If the root disk came from an OVA with more
+// disks, it starts their imports. Otherwise it finishes the task.
 func continueImport(tx *store.Tx, t *model.ImageTask) error {
 	root := store.Snapshots.Get(tx, t.Disks[0].Snapshot)
 	disks := min(root.Import.Appliance.Disks, maxOVADisks)
 	if t.Disks[0].Given || !root.Import.OVA.All || len(t.Disks) >= disks {
 		return finishImport(tx, t)
 	}
+
 	for position := len(t.Disks); position < disks; position++ {
 		s := dataSnapshot(tx, root, position)
 		if err := store.Snapshots.Put(tx, s); err != nil {
@@ -41,8 +44,9 @@ func continueImport(tx *store.Tx, t *model.ImageTask) error {
 	return store.ImageTasks.Put(tx, t)
 }
 
-// dataSnapshot imports another disk of root's archive. It goes to the same host, which has unpacked the disk already. If a
-// host has to read the archive again, the checksum makes sure that the file has not changed.
+// dataSnapshot returns a pending snapshot that imports another disk from the root disk's OVA. It is assigned to the
+// same host, which has already unpacked that disk. If a host has to read the archive again, the checksum ensures that
+// the file has not changed.
 func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snapshot {
 	from, id := root.Import, ids.New(ids.Snapshot)
 	s := &model.Snapshot{
@@ -60,7 +64,7 @@ func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snaps
 	return s
 }
 
-// describeMachine sets the platform of an imported image. It also applies the settings of an OVA's descriptor that the
+// applyOVASettings sets the platform of an imported image. It also applies the settings of an OVA's descriptor that the
 // task does not specify.
 func describeMachine(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *model.Image) error {
 	a := root.Import.Appliance
@@ -70,15 +74,18 @@ func describeMachine(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *
 			i.TPM = "v2.0"
 		}
 	}
+
 	if a.Disks > 0 && !a.Virtio {
 		i.Hardware = model.HardwareCompatible
 	}
+
 	if t.Platform == "" && (a.Windows || root.Platform == model.PlatformWindows) && i.Arch != "arm64" {
 		t.Platform = "Windows"
 	}
 	if t.Platform != "Windows" {
 		return nil
 	}
+
 	i.MakeWindows()
 	if t.Disks[0].Given {
 		return nil

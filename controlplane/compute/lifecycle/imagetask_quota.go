@@ -11,13 +11,15 @@ import (
 // SnapshotQuota returns how many snapshots an account may have in a region, and their total size.
 type SnapshotQuota func(store.Reader, model.Owned) (count, gib int)
 
-// CheckImportQuota fails an import task if a host reports a larger disk, or more disks in an OVA, than the account's quotas have
-// room for. Call it before ReportSnapshot in the same transaction, because that report may create the other disks' snapshots.
+// CheckImportQuota fails an import task if the disk size or the number of disks in a host's report would exceed the
+// account's snapshot quotas. Call it before ReportSnapshot in the same transaction, because ReportSnapshot may create
+// the snapshots of an OVA's other disks.
 func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota SnapshotQuota) error {
 	s := store.Snapshots.Get(tx, r.ID)
 	if s == nil || s.Host != host || s.State != model.SnapshotPending || !s.Import.Is() {
 		return nil
 	}
+
 	count, gib := quota(tx, s.Owned)
 	disks := min(max(s.Import.Appliance.Disks, r.Appliance.Disks), maxOVADisks)
 	var why string
@@ -29,6 +31,7 @@ func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota Snapsho
 	default:
 		return nil
 	}
+
 	message := "ClientError: SnapshotLimitExceeded: " + why + ". Delete snapshots or request a higher quota, and import it again."
 	for _, t := range slices.Collect(store.ImageTasksBySnapshot.All(tx, s.ID)) {
 		next := *t

@@ -9,10 +9,12 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// An owner can replace a volume by hand: detach it, and attach one that was created from a snapshot. An instance's Inheritance
-// lets its backups and its TPM follow, even if the old volume is deleted in between.
+// A user can replace a volume manually, by detaching it and attaching a volume that was created from its snapshot. An
+// instance's Inheritance row remembers the detached disk, so that the new volume takes over its backups and the state
+// of the virtual TPM (the chip that holds the guest's disk encryption keys). This works even if the old volume is
+// deleted in between.
 
-// formerDisksKept limits the vacant devices that an instance remembers.
+// formerDisksKept is the most detached disks that an instance remembers.
 const formerDisksKept = 32
 
 // editInheritance changes an instance's inheritance. The row exists only while it has content.
@@ -34,7 +36,8 @@ func editInheritance(tx *store.Tx, instance string, edit func(*model.Inheritance
 	return nil
 }
 
-// formerDevice returns the Device of the FormerDisk for an attached volume.
+// formerDevice returns the key under which an attached volume is remembered in FormerDisk.Device: its device name, or
+// "" for the root volume.
 func formerDevice(v *model.Volume, i *model.Instance) string {
 	if v.Device == i.RootDevice || v.ID == i.RootVolume {
 		return ""
@@ -42,7 +45,7 @@ func formerDevice(v *model.Volume, i *model.Instance) string {
 	return v.Device
 }
 
-// vacate remembers the disk of a volume that is about to be detached.
+// rememberFormerDisk records the device name and the ancestors of a volume that is about to be detached.
 func vacate(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	if v.IsCD() {
 		return nil
@@ -54,8 +57,8 @@ func vacate(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	})
 }
 
-// occupy ends the vacancy of the device at which v is being attached. A new volume from a snapshot of the device's former disk
-// continues that disk, as after a rollback.
+// inheritFormerDisk is called when v is being attached, and forgets the disk that was last detached from the same
+// device. If v is a new volume from a snapshot of that disk, v becomes its successor and gets it as an ancestor.
 func occupy(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	if store.Inheritances.Get(tx, i.ID) == nil {
 		return nil
@@ -73,7 +76,8 @@ func occupy(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	})
 }
 
-// lineage returns a volume's ID, and then those of its ancestors that still have snapshots.
+// lineage returns a volume's ID, followed by the IDs of its ancestors that still have snapshots. An ancestor is an
+// earlier volume that this volume has replaced.
 func lineage(r store.Reader, v *model.Volume) []string {
 	all := []string{v.ID}
 	for _, id := range copies.Ancestors(r, v) {
@@ -84,8 +88,9 @@ func lineage(r store.Reader, v *model.Volume) []string {
 	return all
 }
 
-// TPMHost returns the host from which the servers must fetch an instance's TPM state before its root volume is detached.
-// It returns nil if there is nothing to fetch, or if a host of the zone could not take the state back.
+// TPMHost returns the host from which the servers must fetch an instance's TPM state before its root volume is
+// detached. It returns nil if there is nothing to fetch, or if any host of the zone is too old to receive the state
+// later.
 func TPMHost(tx *store.Tx, i *model.Instance) *model.Host {
 	root := store.Volumes.Get(tx, i.RootVolume)
 	if root == nil || root.Missing || !tx.Knows(schema.Inheritance) || !slices.Contains(i.Firmware, model.FirmwareTPM) || InheritedTPM(tx, root) != nil {
@@ -104,7 +109,8 @@ func TPMHost(tx *store.Tx, i *model.Instance) *model.Host {
 	return holder
 }
 
-// TPMAwaitsRestore reports whether an instance's TPM state may be only in the snapshot from which its root volume is being restored.
+// TPMAwaitsRestore reports whether an instance's root volume is still being restored, so that its TPM state may exist
+// only in the snapshot.
 func TPMAwaitsRestore(r store.Reader, i *model.Instance) bool {
 	root := store.Volumes.Get(r, i.RootVolume)
 	return root != nil && root.Restore != "" && slices.Contains(i.Firmware, model.FirmwareTPM) && InheritedTPM(r, root) == nil
@@ -115,7 +121,7 @@ func KeepTPM(tx *store.Tx, instance string, state []byte) error {
 	return editInheritance(tx, instance, func(h *model.Inheritance) { h.TPM = state })
 }
 
-// dropTPM deletes the stored TPM state of an instance whose guest has taken it over.
+// dropTPM deletes the stored TPM state of an instance, once a guest has started with that state.
 func dropTPM(tx *store.Tx, instance string) error {
 	if h := store.Inheritances.Get(tx, instance); h == nil || len(h.TPM) == 0 {
 		return nil

@@ -8,29 +8,32 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Found is a host's inventory entry for one instance or one detached volume. The state may be older than the host's
-// information, because the state was restored, or newer, because the host was off. See DESIGN.md.
+// InventoryEntry is a host's record of one instance or one detached volume. The cluster state may be older than this
+// record, because the state was restored from a backup, or newer, because the host was off. See DESIGN.md.
 type Found struct {
 	Instance string
 	Volumes  []FoundVolume
 
-	// Epoch is that of the instance's latest boot on the host, or 0. LastEpoch includes failed migrations.
+	// Epoch is the sequence number of the instance's latest boot (one run of its guest) on the host, or 0. LastEpoch
+	// also counts the epochs that failed migrations have used.
 	Epoch, LastEpoch int64
-	Cause            model.EndCause
-	DiskDeleted      bool
-	// Assigned means that the host was not finished with that boot. Guest contains the boot's rows, unless the guest
-	// has migrated away.
+	Cause            model.EndCause // why that boot ended, if it has
+	DiskDeleted      bool           // the host has deleted the root volume
+	// Assigned means that the host has not finished with that boot. Guest contains the rows that describe the guest,
+	// unless it has migrated away.
 	Assigned bool
 	Guest    *Adoption
 }
 
-// TakeFound updates the state from one entry of a host's inventory.
+// ApplyInventoryEntry updates the state from one entry of a host's inventory.
 func TakeFound(tx *store.Tx, host string, f Found) error {
 	i := store.Instances.Get(tx, f.Instance)
 	if i == nil && f.Assigned && f.Cause == model.EndNone {
-		// The guest becomes a stray, and Adopt records the volumes that are as new as it is.
+		// The cluster state does not know this instance, so its guest is listed as a stray guest. Skip its unknown
+		// volumes, because Adopt records them together with the instance.
 		f.Volumes = slices.DeleteFunc(slices.Clone(f.Volumes), func(v FoundVolume) bool { return store.Volumes.Get(tx, v.ID) == nil })
 	}
+
 	if i != nil && f.LastEpoch > i.LastEpoch { // the host would refuse an epoch that it has already seen
 		next := *i
 		next.LastEpoch = f.LastEpoch
@@ -38,6 +41,7 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 			return err
 		}
 	}
+
 	if i != nil && !speaksFor(tx, host, i) {
 		i = nil
 	}
@@ -52,6 +56,7 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 			}
 		}
 	}
+
 	if i == nil || i.Effective() == model.WantTerminated {
 		return nil
 	}
@@ -62,20 +67,21 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 	return err
 }
 
-// restoreRuns reports whether the operator is restoring the cloud. Only during a restore may a host claim resources
-// that the state places on another host, or have a guest adopted.
+// restoreInProgress reports whether the operator is restoring the cloud from a backup. Only during a restore may a host
+// claim resources that the cluster state places on another host, or have its guests adopted automatically.
 func restoreRuns(r store.Reader) bool {
 	p := store.BackupPlans.Get(r, model.BackupPlanID)
 	return p != nil && p.Restore.Running()
 }
 
-// speaksFor reports whether a host's inventory may change an instance.
+// mayUpdateInstance reports whether a host's inventory may change an instance.
 func speaksFor(r store.Reader, host string, i *model.Instance) bool {
 	root := store.Volumes.Get(r, i.RootVolume)
 	return restoreRuns(r) || root == nil || root.Missing || slices.Contains(root.Hosts(), host)
 }
 
-// takeBoot makes the host's latest boot the instance's current boot, if it is later than the boot in the state.
+// applyInventoryBoot makes the host's latest boot the instance's current boot, if it is later than the boot in the
+// state.
 func takeBoot(tx *store.Tx, host string, f Found) error {
 	i := store.Instances.Get(tx, f.Instance)
 	b := Boot(tx, i)
@@ -98,7 +104,7 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 		// Do not restart the instance here. It may have failed over to a host that has not connected yet.
 		return stopAt(tx, i, host, f.Epoch)
 	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
-		return detachUnused(tx, f) // the host's reports do the rest
+		return detachUnused(tx, f) // the host's boot reports update everything else
 	}
 
 	if err := stopAt(tx, i, host, f.Epoch); err != nil {
@@ -108,8 +114,9 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 		_, err := endedBefore(tx, store.Instances.Get(tx, i.ID), true)
 		return err
 	}
+
 	if f.Guest == nil || !restoreRuns(tx) || !hasItsVolumes(tx, host, f.Guest) {
-		return nil // a guest that runs becomes a stray
+		return nil // a running guest is listed as a stray guest, for the operator to adopt or end
 	}
 	if _, err := Adopt(tx, &model.Stray{Host: host, Instance: i.ID, Epoch: f.Epoch}, f.Guest); err != nil {
 		return err
@@ -117,8 +124,8 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 	return detachUnused(tx, f)
 }
 
-// winsTie reports whether a host's boot replaces the state's boot with the same epoch. A restored server does not know the
-// latest epochs, and may have used one again on another host. The host with the newer root volume has the real boot.
+// winsTie reports whether a host's boot replaces a stored boot that has the same epoch. After a restore, the servers do
+// not know the latest epochs, and may have reused one on another host. The host with the newer root volume wins.
 func winsTie(r store.Reader, i *model.Instance, host string, f Found) bool {
 	b := Boot(r, i)
 	if b == nil || b.Epoch != f.Epoch || b.Host == host || b.Phase >= model.PhaseEnded {
@@ -152,7 +159,7 @@ func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 	})
 }
 
-// stopAt releases all boots of an instance, and leaves the instance stopped at the given epoch.
+// stopAtEpoch releases all boots of an instance, and leaves the instance stopped at the given epoch.
 func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	last := model.Boot{Instance: i.ID, Account: i.Account}
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, i.ID)) {
@@ -163,6 +170,7 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 			return err
 		}
 	}
+
 	last.ID = model.BootID(i.ID, epoch)
 	if epoch > i.Epoch {
 		last.Epoch, last.Host, last.Phase, last.Cause, last.Created, last.LastChange = epoch, host, model.PhaseReleased, model.EndAsked, tx.Now(), tx.Now()
@@ -178,7 +186,8 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next), guestGone(tx, i.ID, false))
 }
 
-// releaseBoot releases a boot that must have ended, because a later boot exists.
+// releaseBoot marks a boot as released and frees its resources, without a report from its host. The boot must have
+// ended, because a later boot exists.
 func releaseBoot(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseReleased {
 		return nil

@@ -9,29 +9,31 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// FoundVolume is a volume whose complete file is on a host.
+// FoundVolume is a host's record of a volume whose file it has.
 type FoundVolume struct {
 	model.Volume
 	// Copying means that another host was copying the file.
 	Copying bool
-	// BaseRepository has the volume's Base, if that is a replica's snapshot. BaseKey is its key, unless the volume is encrypted.
+	// BaseRepository is the repository with the volume's Base snapshot, if that snapshot is part of a replica. BaseKey
+	// is the snapshot's key. It is empty for an encrypted volume, whose own key is used.
 	BaseRepository string
 	BaseKey        []byte
 }
 
-// Obsolete reports whether a volume was restored on another host after a host's file of it was filled. The row may be nil.
+// Obsolete reports whether a host's file of a volume is outdated, because the volume has since been restored on another
+// host. filled is the time at which that file was last restored (Volume.Filled). row may be nil.
 func Obsolete(row *model.Volume, host string, filled time.Time) bool {
 	return row != nil && row.Filled.After(filled) && !slices.Contains(row.Hosts(), host)
 }
 
-// NoteAbsent marks a volume as missing if the state places it on a host and the host's inventory does not list it.
-// Another host may have the volume.
+// MarkUnlistedMissing marks a volume as missing if the state places it on a host and the host's inventory does not list
+// it. Another host may have the volume.
 func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, host)) {
 		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting {
 			continue
 		}
-		if awaitsRollback(v) && restoreRuns(tx) { // the job is over, and its snapshot may be deleted
+		if awaitsRollback(v) && restoreRuns(tx) { // the rollback job has ended, and its snapshot may be gone
 			if err := store.Volumes.Delete(tx, v.ID); err != nil {
 				return err
 			}
@@ -40,6 +42,7 @@ func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 		if !copies.Written(tx, v) {
 			continue
 		}
+
 		next := *v
 		next.Missing, next.Fault = true, "its host no longer has it: it was moved or deleted after the restored state was saved"
 		if err := errorsOf(store.Volumes.Put(tx, &next), forgetReplaced(tx, v.ID)); err != nil {
@@ -49,7 +52,8 @@ func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 	return nil
 }
 
-// awaitsRollback reports whether a rollback has created a volume, and is still reading its snapshot.
+// awaitsRollback reports whether a volume was created for an instance's rollback, and is still being read from its
+// snapshot.
 func awaitsRollback(v *model.Volume) bool {
 	return v.Restore == model.RestoreFetching && v.Tags[model.TagOrigin] != "" && v.FileSystem == "" && lastAttachmentChange(v).IsZero()
 }
@@ -67,7 +71,8 @@ func forgetReplaced(tx *store.Tx, id string) error {
 	return nil
 }
 
-// takeVolume records where a volume is, and to which instance it is attached. That instance is nil if it may not be changed.
+// applyInventoryVolume records on which host a volume is, and to which instance it is attached. i is nil if this host
+// may not change the instance.
 func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.Instance) error {
 	row := store.Volumes.Get(tx, found.ID)
 	switch {
@@ -83,6 +88,7 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 	default:
 		row = withFile(tx, row, host, &found.Volume)
 	}
+
 	if err := errorsOf(store.Volumes.Put(tx, row), adoptFileSystem(tx, row), adoptBase(tx, found)); err != nil {
 		return err
 	}
@@ -96,14 +102,16 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 	return attachFound(tx, &found.Volume)
 }
 
-// cannotLoad reports whether a host's file of a volume is incomplete, and the state does not have the snapshot with the rest.
+// cannotLoad reports whether a host's file of a volume is only partly loaded, and the cluster state lacks the snapshot
+// with the remaining data.
 func cannotLoad(r store.Reader, found *model.Volume) bool {
 	row, s := store.Volumes.Get(r, found.ID), store.Snapshots.Get(r, found.Source())
 	unknown := row == nil || row.State == model.VolumeError || row.Filled.Before(found.Filled)
 	return found.Loading && unknown && (s == nil || !s.Usable())
 }
 
-// isLater reports whether a host's file of a volume is at least as recent as the one that the state knows.
+// isFileCurrent reports whether a host's file of a volume is at least as recent as the file that the volume's row
+// describes. It compares the times of the last restore first, and then the numbers of moves between hosts.
 func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model.Volume, i *model.Instance) bool {
 	migrated := f.Assigned && f.Cause == model.EndMoved
 	switch own := slices.Contains(row.Hosts(), host); {
@@ -136,7 +144,8 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 		next.Made, next.Loading, next.Base, next.Restore = found.Made, found.Loading, found.Base, found.Restore
 	}
 
-	// The state may be from before a migration that has rebuilt the file on a replica.
+	// A live migration may have rebuilt the file on top of a replica's snapshot after the cluster state was saved. The
+	// file then no longer depends on its image.
 	if found.Made && found.ImageDigest == "" {
 		next.ImageDigest = ""
 	}
@@ -175,8 +184,8 @@ func detachAt(tx *store.Tx, id string, at time.Time) error {
 	return store.Volumes.Put(tx, &next)
 }
 
-// attachFound attaches a volume as its host has it, in place of the volume that the state has at that device. It leaves the
-// volume detached if the other one is more recent.
+// attachFound attaches a volume as its host has reported, and detaches any other volume at the same device name. If the
+// other volume was attached or restored more recently, it stays, and the reported volume is left detached.
 func attachFound(tx *store.Tx, found *model.Volume) error {
 	if err := detachAt(tx, found.ID, found.Detached); err != nil {
 		return err
@@ -202,7 +211,8 @@ func attachFound(tx *store.Tx, found *model.Volume) error {
 	return errorsOf(store.Volumes.Put(tx, &v), store.Instances.Put(tx, &i))
 }
 
-// detachUnused detaches the volumes that the state has confirmed in a guest, and that the guest no longer has.
+// detachUnused detaches the volumes that the cluster state shows as attached, but that the reported guest no longer
+// has.
 func detachUnused(tx *store.Tx, f Found) error {
 	if f.Guest == nil || !inGuest(tx, f.Instance) {
 		return nil

@@ -21,8 +21,8 @@ var (
 	ErrNoIPv6            = errors.New("no IPv6 address is available")
 )
 
-// RequireIPv6 restricts a request to the hosts that carry IPv6, if the instance has an interface in a dual-stack subnet.
-// The interface need not have an address yet, because a user can assign one at any time.
+// RequireIPv6 restricts a scheduler request to the hosts that support IPv6, if the instance has an interface in a
+// dual-stack subnet. The interface need not have an IPv6 address yet, because a user can assign one at any time.
 func RequireIPv6(r store.Reader, i *model.Instance, request *scheduler.Request) {
 	for _, id := range i.Interfaces {
 		if n := store.Interfaces.Get(r, id); n != nil && store.Subnets.Get(r, n.Subnet).DualStack() {
@@ -32,7 +32,8 @@ func RequireIPv6(r store.Reader, i *model.Instance, request *scheduler.Request) 
 	}
 }
 
-// pickAttempts bounds the search in one free range. Only a range that is nearly full needs more than one attempt.
+// pickAttempts is how many random addresses are tried in one free range. Only a range that is nearly full needs more
+// than one attempt.
 const pickAttempts = 256
 
 // AddIPv6Address appends an IPv6 address of the subnet to an interface, which the caller then stores. If wanted is the
@@ -46,9 +47,11 @@ func AddIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, wante
 		eni.IPv6 = append(slices.Clip(eni.IPv6), a)
 		return nil
 	}
+
 	for _, free := range unreservedIPv6(r, s) {
 		for range pickAttempts {
-			// By reserving the rest of a subnet, a user can decide a "random" address.
+			// A user can force a particular address by reserving the rest of the subnet. An address from a small range
+			// therefore counts as chosen by the user.
 			a := model.IPv6Address{IP: RandomIPv6(free), Chosen: free.Bits() > model.IPv6PrefixBits}
 			if checkIPv6Address(r, s, eni, a) == nil {
 				eni.IPv6 = append(slices.Clip(eni.IPv6), a)
@@ -68,12 +71,14 @@ func AddIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, wanted
 		eni.IPv6Prefixes = append(slices.Clip(eni.IPv6Prefixes), wanted)
 		return nil
 	}
+
 	var ranges []netip.Prefix
 	for reservation := range store.CIDRReservationsBySubnet.All(r, s.ID) {
 		if reservation.Type == "prefix" && reservation.CIDR.Addr().Is6() {
 			ranges = append(ranges, reservation.CIDR)
 		}
 	}
+
 	for _, free := range append(ranges, unreservedIPv6(r, s)...) {
 		for n := 0; n < pickAttempts && free.Bits() <= model.IPv6PrefixBits; n++ {
 			if p := netip.PrefixFrom(RandomIPv6(free), model.IPv6PrefixBits).Masked(); checkIPv6Prefix(r, s, eni, p) == nil {
@@ -129,6 +134,7 @@ func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 	if !s.DualStack() {
 		return nil
 	}
+
 	var reserved []netip.Prefix
 	for reservation := range store.CIDRReservationsBySubnet.All(r, s.ID) {
 		reserved = append(reserved, reservation.CIDR)
@@ -150,9 +156,11 @@ func subtract(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
 		}
 		inside = append(inside, hole)
 	}
+
 	if inside == nil {
 		return []netip.Prefix{p}
 	}
+	// Split the range in half, and subtract the holes from each half.
 	upper := p.Addr().As16()
 	upper[p.Bits()/8] |= 0x80 >> (p.Bits() % 8)
 	return append(subtract(netip.PrefixFrom(p.Addr(), p.Bits()+1), inside), subtract(netip.PrefixFrom(netip.AddrFrom16(upper), p.Bits()+1), inside)...)
@@ -169,18 +177,21 @@ func RandomIPv6(p netip.Prefix) netip.Addr {
 	return netip.AddrFrom16(out)
 }
 
-// adoptIPv6 keeps the IPv6 addresses and prefixes of a stray guest's interface that are still free in its subnet.
+// adoptIPv6 removes the IPv6 addresses and prefixes that are no longer free from the interface of a guest that is being
+// adopted (see Adopt). It returns a note about each.
 func adoptIPv6(r store.Reader, s *model.Subnet, n *model.Interface) (notes []string) {
 	old := store.Interfaces.Get(r, n.ID)
 	if old == nil {
 		old = new(model.Interface)
 	}
+
 	lost := func(what fmt.Stringer, why error) bool {
 		if why != nil {
 			notes = append(notes, fmt.Sprintf("%s: it loses %s, because %v", n.ID, what, why))
 		}
 		return why != nil
 	}
+
 	none := new(model.Interface)
 	n.IPv6 = slices.DeleteFunc(n.IPv6, func(a model.IPv6Address) bool {
 		return !slices.Contains(old.IPv6Addrs(), a.IP) && lost(a.IP, checkIPv6Address(r, s, none, a))

@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// LANReport is the result of a host's check of a LAN's device: see agent.proto's LANStatus.
+// LANReport is the result of a host's check of the network device that connects it to a LAN. A LAN is a physical
+// network that guests can join directly. See agent.proto's LANStatus.
 type LANReport struct{ ID, Problem, Warning string }
 
 // hostLANs converts a host's LAN reports to their stored form. It leaves out LANs that do not exist.
@@ -20,6 +21,7 @@ func hostLANs(r store.Reader, reports []LANReport) (out model.HostLANs) {
 		}
 		(*notes)[id] = clip(text)
 	}
+
 	for _, l := range reports {
 		switch {
 		case store.LANs.Get(r, l.ID) == nil:
@@ -51,8 +53,9 @@ func LocalInterfaces(r store.Reader, i *model.Instance) (out []*model.Interface)
 	return out
 }
 
-// RequireLANs restricts a request to the hosts that can connect an instance's local network interfaces. An interface
-// whose grant was revoked is connected to nothing, so it needs only a host that knows such interfaces.
+// RequireLANs restricts a scheduler request to the hosts that can connect an instance's interfaces to their LANs. If
+// the account's access to a LAN was revoked, the interface stays unconnected, so it needs only a host whose release
+// supports LANs.
 func RequireLANs(r store.Reader, i *model.Instance, request *scheduler.Request) {
 	local := LocalInterfaces(r, i)
 	if len(local) > 0 {

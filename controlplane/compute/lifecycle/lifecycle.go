@@ -2,10 +2,13 @@
 // run in a transaction, and no other code changes those states. Package ec2 calls them for user requests, package
 // dispatch for host reports, and package control when time has passed.
 //
-// The pure, table-driven function decide chooses the next transition, and Settle applies it. Settle is level-triggered,
-// so it may be called for any instance at any time. DueAt returns the time at which Settle next has work to do.
-// ReportBoot and the functions that change the desired state settle the instance in the same transaction, so no reader
-// sees a guest that has ended but still holds its address.
+// A boot is one run of an instance's guest on one host. Its epoch is its sequence number within the instance. Every
+// start, automatic restart and live migration creates a new boot.
+//
+// The pure, table-driven function decide chooses the next transition, and Settle applies it. Settle looks only at the
+// current state, so it may be called for any instance at any time. DueAt returns the time at which Settle next has work
+// to do. ReportBoot and the functions that change the desired state settle the instance in the same transaction, so no
+// reader sees a guest that has ended but still holds its address.
 package lifecycle
 
 import (
@@ -27,9 +30,10 @@ const (
 	StopLimit = 5 * time.Minute
 	// HibernateLimit is how long a host has to save a guest's memory.
 	HibernateLimit = 30 * time.Minute
-	// SilenceLimit is how long a host may take to end a guest before users are told that the host is not responding.
+	// UnresponsiveLimit is how long a host may take to end a guest before users are told that the host is not
+	// responding.
 	SilenceLimit = 10 * time.Minute
-	// TerminatedShown is how long a terminated instance stays visible.
+	// TerminatedVisibleFor is how long a terminated instance stays visible.
 	TerminatedShown = time.Hour
 )
 
@@ -46,9 +50,9 @@ type Want int
 
 // The actions that can be requested of a host: see agent.proto's Boot.Want.
 const (
-	Run     Want = iota
-	End          // ask the guest to shut down, then force it off
-	Destroy      // force the guest off immediately
+	Run     Want = iota // start the guest, or keep it running
+	End                 // ask the guest to shut down, then force it off
+	Destroy             // force the guest off immediately
 )
 
 // WantOf returns the action that the host must take for an instance's current boot. The guest of a terminated instance
@@ -81,7 +85,7 @@ func BeginIn(tx *store.Tx, i *model.Instance, size Size, assignment scheduler.As
 	return start(tx, i, newBoot(tx, i, i.Epoch, size, assignment))
 }
 
-// start writes an instance's new boot, and reserves the boot's resources.
+// createBoot writes an instance's new boot, and reserves the boot's resources.
 func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if err := pickDevices(tx, i, b); err != nil {
 		return err
@@ -95,6 +99,8 @@ func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return forgetBoots(tx, i)
 }
 
+// newBoot returns the row of a boot on the host that the scheduler has assigned. It decides the guest's virtual
+// hardware.
 func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment scheduler.Assignment) *model.Boot {
 	now, machine, agent := tx.Now(), "", false
 	h := store.Hosts.Get(tx, assignment.Host)
@@ -123,6 +129,7 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 			last = max(last, b.Epoch)
 		}
 	}
+
 	for _, b := range boots {
 		if b.Epoch >= last || (b.Migrating() && b.Phase < model.PhaseReleased) || holdsDevices(tx, b) {
 			continue
@@ -157,6 +164,7 @@ func Terminate(tx *store.Tx, i *model.Instance, force bool) error {
 	return want(tx, i, model.WantTerminated, force)
 }
 
+// setDesiredState records a user's request to stop or terminate an instance, and applies the transitions that follow.
 func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	next := *i
 	next.Desired, next.DesiredAt, next.ForceStop = d, tx.Now(), force
@@ -165,9 +173,11 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 		next.Reason = model.ReasonFor(codeHibernated, "User initiated hibernate")
 	}
 	next.Transition = "User initiated (" + tx.Now().Format("2006-01-02 15:04:05 GMT") + ")"
+
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
+
 	if !inGuest(tx, i.ID) { // the instance was waiting for its next boot
 		if err := errorsOf(releaseAddresses(tx, i), guestGone(tx, i.ID, false)); err != nil {
 			return err

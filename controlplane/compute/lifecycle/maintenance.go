@@ -9,23 +9,26 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// forMaintenance is the state reason of an instance that its host's maintenance starts again.
+// forMaintenance is the state reason of an instance that is stopped for its host's maintenance. The maintenance job
+// starts such instances again afterwards.
 var forMaintenance = model.ReasonFor(Retired.Code, "Stopped for the maintenance of its host")
 
-// BeginMaintenance drains a host without stopping any instance.
+// BeginMaintenance marks a host as draining for maintenance. Instances that cannot migrate keep running until the
+// maintenance job stops them.
 func BeginMaintenance(tx *store.Tx, h *model.Host) error {
 	next := *h
 	next.Cordoned, next.Draining, next.Maintenance = true, true, tx.Now()
 	return store.Hosts.Put(tx, &next)
 }
 
-// Maintained reports whether a job is maintaining a host now.
+// Maintained reports whether a maintenance job is working on a host now.
 func Maintained(r store.Reader, h *model.Host) bool {
 	j := store.JobsByLock.First(r, model.LockMachines)
 	return j != nil && !h.Maintenance.Before(j.Created)
 }
 
-// ScheduleStop announces the stop of an instance's guest on a host, unless it has been announced.
+// ScheduleStop records the time at which an instance's guest on a host will be stopped, which its owner sees as a
+// scheduled event. An existing time is kept.
 func ScheduleStop(tx *store.Tx, host, instance string, at time.Time) error {
 	for b := range store.BootsByInstance.All(tx, instance) {
 		if b.Host == host && b.Phase < model.PhaseEnded && b.ScheduledStop.IsZero() {
@@ -37,7 +40,7 @@ func ScheduleStop(tx *store.Tx, host, instance string, at time.Time) error {
 	return nil
 }
 
-// cancelStops withdraws the announcements on a host.
+// cancelStops cancels the scheduled stops of all guests on a host.
 func cancelStops(tx *store.Tx, host string) error {
 	for _, b := range live(tx, host) {
 		if b.ScheduledStop.IsZero() {
@@ -59,7 +62,8 @@ func StopForMaintenance(tx *store.Tx, i *model.Instance, why string) error {
 	return stopFor(tx, i, model.WantStopped, reason)
 }
 
-// StoppedForMaintenance returns the instances that a host's maintenance has stopped or is stopping, and that nobody has started since.
+// StoppedForMaintenance returns the instances that a host's maintenance has stopped or is stopping, and that nobody has
+// started since.
 func StoppedForMaintenance(r store.Reader, host string) (all []*model.Instance) {
 	for v := range store.VolumesByHost.All(r, host) {
 		i := store.Instances.Get(r, v.Instance)

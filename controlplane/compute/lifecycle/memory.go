@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// codeHibernated is EC2's reason for a hibernated instance. A host ends a boot with it once the memory is on disk.
+// codeHibernated is EC2's state reason code for a hibernated instance. A host reports this code once the guest's memory
+// is saved on disk.
 const codeHibernated = "Client.UserInitiatedHibernate"
 
 // Hibernate stops a running instance and has its host save the guest's memory for the next start.
@@ -18,18 +19,20 @@ func Hibernate(tx *store.Tx, i *model.Instance) error {
 	return want(tx, &next, model.WantStopped, false)
 }
 
-// followMemory forgets an instance's saved memory when a report shows that it was used, or was never saved.
+// updateSavedMemory discards an instance's saved memory when a host's report shows that a guest has resumed from it, or
+// that saving it failed. It returns the updated instance.
 func followMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instance, error) {
 	if i.Memory == "" {
 		return i, nil
 	}
+
 	ran := b.Phase == model.PhaseRunning || slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == "resumed" })
 	next := *i
 	switch {
 	case i.Memory != b.ID && ran:
 		dropMemory(&next, "User initiated shutdown")
 	case i.Memory != b.ID && b.Phase >= model.PhaseEnded && b.IsFirst():
-		next.Memory = "" // a fast launch that failed: the next attempt boots
+		next.Memory = "" // resuming from a fast launch template failed, so the next attempt boots normally
 	case i.Memory == b.ID && b.Phase >= model.PhaseEnded && b.Reason.Code != codeHibernated:
 		dropMemory(&next, cmp.Or(b.Reason.Message, "The guest exited before its memory was saved"))
 	default:
@@ -47,8 +50,9 @@ func dropMemory(i *model.Instance, why string) {
 	}
 }
 
-// ReportTemplate applies a host's report about the template of a fast launch. The first host to finish decides the
-// state. Hosts without the template boot their guests normally.
+// ReportTemplate applies a host's report about a fast launch template, which is the saved memory of a booted guest from
+// which new instances resume. The first host to report decides the state. Hosts without the template boot their guests
+// normally.
 func ReportTemplate(tx *store.Tx, id, failure string) error {
 	f := store.FastLaunches.Get(tx, id)
 	if f == nil || f.State != model.FastLaunchEnabling {
@@ -62,7 +66,7 @@ func ReportTemplate(tx *store.Tx, id, failure string) error {
 	return store.FastLaunches.Put(tx, &next)
 }
 
-// endFastLaunches has hosts delete all accounts' templates of an image.
+// endFastLaunches disables fast launch of an image for all accounts. The hosts then delete their templates.
 func endFastLaunches(tx *store.Tx, i *model.Image) error {
 	for _, f := range slices.Collect(store.FastLaunchesByRegion.All(tx, i.Region)) {
 		if f.Image != i.ID {

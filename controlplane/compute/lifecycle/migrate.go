@@ -12,16 +12,20 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A migration is a boot of the next epoch on another host, to which the guest of the current boot moves. Until the
-// source host reports that it has permanently given up the guest, the instance keeps the source boot's epoch and the
-// destination runs nothing. That report makes the destination boot the current boot: see moved. Only the source host
-// can confirm that the guest stays, so a request to cancel a migration goes to the source host.
+// A live migration copies a running guest's memory and device state to another host, and its disks too unless they are
+// on shared storage. In the cluster state, a migration is a new boot (one run of a guest on a host) on the destination,
+// with the next epoch (the boot's sequence number).
+//
+// A guest must never run on both hosts. The instance therefore keeps the source boot's epoch, and the destination does
+// not run the guest, until the source host reports that it has permanently given up the guest. That report makes the
+// destination boot the current boot: see completeMigration. Only the source host can confirm that the guest stays, so a
+// request to cancel a migration goes to the source host.
 
-// MoveLimit is how long a migration may take before it is cancelled.
+// MigrationLimit is how long a migration may take before it is cancelled.
 const MoveLimit = 30 * time.Minute
 
 // Migrate starts the live migration of a running instance, and returns the destination boot. to is the ID of the
-// destination host. If it is empty, the scheduler chooses the host.
+// destination host. If it is empty, the scheduler chooses the host. by names the requester.
 func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.Boot, error) {
 	old, err := movable(tx, store.Instances.Get(tx, id))
 	if err != nil {
@@ -30,7 +34,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	return migrate(tx, old, to, by, policy)
 }
 
-// migrate is Migrate for a guest that is known to be movable.
+// migrate is like Migrate, for a guest that the caller has already checked can leave its host.
 func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Policy) (*model.Boot, error) {
 	id := old.Instance
 	i, was := store.Instances.Get(tx, id), store.Hosts.Get(tx, old.Host)
@@ -42,6 +46,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	for _, v := range volumesOf(tx, id) { // avoid hosts that still have to delete an old copy of a volume
 		request.Avoid = append(request.Avoid, v.Leftovers...)
 	}
+
 	var others string
 	request.Hosts, others = destinations(tx, i, old, was)
 	if to != "" {
@@ -53,6 +58,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		}
 		request.Hosts = []string{to}
 	}
+
 	place, why := placeMove(tx, i, request, policy)
 	if len(place.Assignments) == 0 {
 		if why.NoLAN() {
@@ -60,6 +66,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		}
 		return nil, apierr.New("InsufficientInstanceCapacity", "instance %s cannot migrate to any host: %s%s", id, why, others)
 	}
+
 	next := *i
 	next.LastEpoch = i.NextEpoch()
 	if err := errorsOf(store.Instances.Put(tx, &next), cancelReplica(tx, id)); err != nil {
@@ -69,6 +76,9 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	if err := chooseBases(tx, i, was, store.Hosts.Get(tx, assignment.Host)); err != nil {
 		return nil, err
 	}
+
+	// QEMU can load the guest's state only into an identical virtual machine, so the destination boot copies the
+	// source's hardware and machine type.
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.GuestAgent, b.Hardware = old.GuestAgent, old.Hardware
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
@@ -76,6 +86,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	if err := store.Boots.Put(tx, b); err != nil {
 		return nil, err
 	}
+
 	if err := note(tx, old.ID, "moving", fmt.Sprintf("to %s as boot %d, requested by %s", b.Host, b.Epoch, by)); err != nil {
 		return nil, err
 	}
@@ -97,6 +108,7 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if err := tied(r, i, b); err != nil {
 		return nil, err
 	}
+
 	if changesDisks(r, i.ID) {
 		return nil, apierr.New("IncorrectState", "instance %s is attaching or detaching a volume; try again when that is complete", i.ID)
 	}
@@ -110,10 +122,12 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	return b, nil
 }
 
-// stopInstead is advice for a person who has asked for a migration. A drain leaves it out.
+// stopInstead ends the errors for a user who has requested an impossible migration. A drain removes this advice from
+// its messages.
 const stopInstead = "; stop and start the instance instead"
 
-// tied returns an error if a guest cannot leave its host, even when its pending operations are complete.
+// checkCanLeaveHost returns an error if a guest cannot migrate, even after its pending operations are complete. For
+// example, QEMU cannot copy the internal state of a physical device that is passed through to the guest.
 func tied(r store.Reader, i *model.Instance, b *model.Boot) error {
 	if len(b.Devices) > 0 {
 		return apierr.New("IncorrectInstanceState",
@@ -126,6 +140,7 @@ func tied(r store.Reader, i *model.Instance, b *model.Boot) error {
 	if i.Placement.Tenancy == "host" && i.Placement.Affinity == "host" {
 		return apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)
 	}
+
 	h := store.Hosts.Get(r, b.Host)
 	switch {
 	case h == nil || !h.Up:
@@ -165,7 +180,8 @@ func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.H
 	return out, others
 }
 
-// unfit returns the reason that a running guest cannot migrate from host was to host h, or "".
+// whyCannotMigrateTo returns the reason that a running guest cannot migrate from source to h, or "". The destination
+// must be able to create exactly the same virtual hardware.
 func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	machine := cmp.Or(b.MachineSeen, b.Machine)
 	switch {
@@ -202,7 +218,7 @@ func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	return ""
 }
 
-// CancelMove requests the cancellation of a migration. If it is too late to cancel, the migration continues.
+// CancelMigration requests the cancellation of a migration. If it is too late to cancel, the migration continues.
 func CancelMove(tx *store.Tx, b *model.Boot, why string) error {
 	if !b.Incoming() || b.Move.Cancel != "" {
 		return nil
@@ -212,8 +228,8 @@ func CancelMove(tx *store.Tx, b *model.Boot, why string) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// MoveDue returns the reason that a migration must be cancelled now. If there is no reason, it returns "" and the time
-// at which to check again.
+// MigrationCancelDue returns the reason that a migration must be cancelled now. If there is no reason, it returns ""
+// and the time at which to check again.
 func MoveDue(r store.Reader, b *model.Boot, now time.Time) (why string, due time.Time) {
 	if !b.Incoming() || b.Move.Cancel != "" {
 		return "", time.Time{}
@@ -231,7 +247,7 @@ func MoveDue(r store.Reader, b *model.Boot, now time.Time) (why string, due time
 	return "", due
 }
 
-// reportComing applies a host's report about the destination boot of a migration. If that boot ends before the source
+// reportIncoming applies a host's report about the destination boot of a migration. If that boot ends before the source
 // host has given up the guest, the instance is unaffected.
 func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase >= model.PhaseEnded {
@@ -241,6 +257,7 @@ func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
 		}
 		return stays(tx, b, st.Phase, why)
 	}
+
 	st.Phase = min(st.Phase, model.PhasePreparing)
 	next, changed := merge(*b, st, tx.Now())
 	if st.Ready && !b.Move.Ready {
@@ -253,7 +270,7 @@ func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// stays ends a migration as failed. The guest stays on the source host.
+// failMigration ends a migration as failed. The guest stays on the source host.
 func stays(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	next := *b
 	next.Phase, next.Cause, next.LastChange = phase, model.EndFailed, tx.Now()
@@ -267,7 +284,7 @@ func stays(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	return note(tx, model.BootID(b.Instance, b.Move.Epoch), fmt.Sprintf("stays (boot %d)", b.Epoch), why)
 }
 
-// staysBySource applies a source host's report that its guest will not migrate to the boot of the given epoch.
+// reportMigrationAborted applies a source host's report that its guest will not migrate to the boot of the given epoch.
 func staysBySource(tx *store.Tx, source *model.Boot, epoch int64, why string) error {
 	b := store.Boots.Get(tx, model.BootID(source.Instance, epoch))
 	if b == nil || !b.Incoming() || b.Move.Epoch != source.Epoch {
@@ -276,14 +293,15 @@ func staysBySource(tx *store.Tx, source *model.Boot, epoch int64, why string) er
 	return stays(tx, b, model.PhaseEnded, why)
 }
 
-// moved makes the destination boot of a completed migration the instance's current boot. If that boot no longer exists,
-// the guest is lost, and moved returns the reason.
+// completeMigration makes the destination boot of a completed migration the instance's current boot. If that boot no
+// longer exists, the guest is lost, and moved returns the reason.
 func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason, err error) {
 	b := IncomingMigration(tx, i.ID)
 	if b == nil || b.Move.Epoch != old.Epoch {
 		why := "the destination host released the guest after the migration"
 		return new(model.ReasonFor("Server.MigrationFailed", why)), nil
 	}
+
 	next := *b
 	next.Move.Done, next.RunTime.Began = true, tx.Now()
 	next.Phase, next.LastChange = model.PhaseRunning, tx.Now()
@@ -295,8 +313,9 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 	if err := holdDisks(tx, i.ID, old.Host, b.Host, ReplicatedVolumes(tx, i.ID)); err != nil {
 		return nil, err
 	}
+
 	for _, v := range volumesOf(tx, i.ID) {
-		if v.Arriving { // it was attached during the migration, and has not moved
+		if v.Arriving { // attached during the migration, so its file did not move with the guest
 			continue
 		}
 		row := v.OnBase()
@@ -305,13 +324,14 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 			return nil, err
 		}
 	}
+
 	inst := *i
 	inst.Epoch = b.Epoch
 	return nil, errorsOf(store.Instances.Put(tx, &inst), bringVolumes(tx, i.ID, b.Host))
 }
 
-// dropComing abandons the migration of a boot that has ended for another reason: its host reported the end, or was
-// fenced.
+// abortMigration fails the migration of a boot that has ended before the migration was complete, because its guest
+// exited or its host was lost.
 func dropComing(tx *store.Tx, old *model.Boot, why string) error {
 	b := IncomingMigration(tx, old.Instance)
 	if b == nil || b.Move.Epoch != old.Epoch {
@@ -320,7 +340,7 @@ func dropComing(tx *store.Tx, old *model.Boot, why string) error {
 	return stays(tx, b, model.PhaseEnded, why)
 }
 
-// note adds an event to a boot's timeline.
+// addTimelineEvent adds an event to a boot's timeline.
 func note(tx *store.Tx, id, name, detail string) error {
 	b := store.Boots.Get(tx, id)
 	if b == nil || len(b.Steps) >= maxSteps {

@@ -10,7 +10,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// chooseBases sets the Base of each volume for a migration that begins. i is the instance from before that migration.
+// If the destination of a live migration already has a replica of a volume, the source sends only the blocks that
+// changed since that replica. The replica's snapshot is called the volume's base.
+
+// chooseBases sets the Base of each of an instance's volumes at the start of a migration. i is the instance's row from
+// before the migration.
 func chooseBases(tx *store.Tx, i *model.Instance, from, to *model.Host) error {
 	possible := tx.Knows(schema.MigrationBases) && from.Storage == "" && usesBases(from) && usesBases(to) && !lastMigrationFailed(tx, i)
 
@@ -30,15 +34,16 @@ func usesBases(h *model.Host) bool {
 	return h != nil && slices.Contains(h.Features, model.FeatureMigrationBases)
 }
 
-// lastMigrationFailed reports whether the guest's last migration has failed by itself. Its base may have been unreadable, so the next
-// attempt sends whole disks.
+// lastMigrationFailed reports whether the guest's last migration failed without being cancelled. Its base may have been
+// unreadable, so the next attempt sends whole disks.
 func lastMigrationFailed(r store.Reader, i *model.Instance) bool {
 	last := store.Boots.Get(r, model.BootID(i.ID, i.LastEpoch))
 	return last != nil && last.Migrating() && last.Move.Epoch == i.Epoch && last.Move.Cancel == ""
 }
 
-// baseOf returns a volume's last replicated snapshot if a host can read it locally, or "". The volume's host tracks the changes since
-// only that snapshot, and only if it has created the snapshot itself.
+// baseOf returns the ID of a volume's latest replica snapshot if the destination can read it locally, or "". An older
+// snapshot is of no use, because the volume's host tracks changed blocks only since the latest snapshot, and only if it
+// created that snapshot itself.
 func baseOf(r store.Reader, v *model.Volume, to *model.Host) string {
 	for _, replica := range Replicas(r, v.Instance) {
 		s := replica.Of(v)
@@ -62,7 +67,7 @@ func setBase(tx *store.Tx, v *model.Volume, base string) error {
 	return store.Volumes.Put(tx, &next)
 }
 
-// dropBases releases the bases of a migration that has failed.
+// dropBases clears the bases of an instance's volumes after a failed migration.
 func dropBases(tx *store.Tx, instance string) error {
 	for _, v := range volumesOf(tx, instance) {
 		if err := setBase(tx, v, ""); err != nil {
@@ -72,14 +77,15 @@ func dropBases(tx *store.Tx, instance string) error {
 	return nil
 }
 
-// isBase reports whether a migration in progress builds on a snapshot.
+// isBase reports whether a migration in progress uses a snapshot as its base.
 func isBase(r store.Reader, s *model.Snapshot) bool {
 	v := store.Volumes.Get(r, s.Volume)
 	return v != nil && v.Base == s.ID && IncomingMigration(r, v.Instance) != nil
 }
 
-// adoptBase records the snapshot from which a migrated volume still loads, if the state was saved before that snapshot was complete.
-// It is recorded as deleted: its time is unknown, so nothing may return to it, and it stays only until the volume is loaded.
+// adoptBase recreates the row of the snapshot from which a migrated volume is still loading. The row is missing or
+// incomplete if the cluster state was restored from an earlier backup. The snapshot is recorded as deleted, because its
+// time is unknown and nothing may be restored from it. Its data stays until the volume is loaded.
 func adoptBase(tx *store.Tx, found FoundVolume) error {
 	known := store.Snapshots.Get(tx, found.Base)
 	if found.Base == "" || found.BaseRepository == "" || (known != nil && !known.Completed.IsZero()) {
@@ -98,7 +104,8 @@ func adoptBase(tx *store.Tx, found FoundVolume) error {
 	return store.Snapshots.Put(tx, s)
 }
 
-// lineOfBase returns the line that an adopted base continues. The deletion of its earlier snapshots must leave their blocks to the base.
+// lineOfBase returns the line for a base that adoptBase recreates. A line is a series of snapshots that share blocks.
+// The base must join the line of the volume's earlier replicas, so that deleting them does not delete its blocks.
 func lineOfBase(r store.Reader, base *model.Snapshot) string {
 	var last *model.Snapshot
 	for s := range store.SnapshotsByVolume.All(r, base.Volume) {

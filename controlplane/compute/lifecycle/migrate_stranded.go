@@ -7,15 +7,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// IsStranded reports whether a migration has run out of time while its source host is down. Only the source can confirm a
-// cancellation, so the destination would otherwise keep its capacity, and could not be drained, until that host returns.
+// IsStranded reports whether a live migration has timed out while its source host is down. Only the source can confirm
+// a cancellation. Without EndStranded, the destination would keep the guest's capacity reserved, and could not be
+// drained, until the source returned.
 func IsStranded(r store.Reader, b *model.Boot, now time.Time) bool {
 	source := store.Hosts.Get(r, b.Move.From)
 	return b.Incoming() && source != nil && !source.Up && now.Sub(b.Created) >= MoveLimit
 }
 
-// EndStranded ends the destination's part of a migration for which IsStranded is true. The disks stay on the source. If the
-// source had already given the guest up, the instance stops when that host returns.
+// EndStranded fails a migration for which IsStranded is true, and frees the destination's capacity. The disks stay on
+// the source. If the source had already handed over the guest, the instance stops when that host returns.
 func EndStranded(tx *store.Tx, b *model.Boot) error {
 	return stays(tx, b, model.PhaseEnded, "the source host went down during the migration")
 }

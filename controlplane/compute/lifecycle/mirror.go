@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// EndMirrorSessions deletes the sessions of an interface that is being deleted.
+// EndMirrorSessions deletes the traffic mirror sessions of an interface that is being deleted.
 func EndMirrorSessions(tx *store.Tx, eni string) error {
 	for _, s := range slices.Collect(store.MirrorSessionsByInterface.All(tx, eni)) {
 		if err := store.MirrorSessions.Delete(tx, s.ID); err != nil {
@@ -18,20 +18,23 @@ func EndMirrorSessions(tx *store.Tx, eni string) error {
 	return nil
 }
 
-// RequireMirroring restricts a request to the hosts that mirror traffic, if an interface of the instance has a session.
+// RequireMirroring restricts a scheduler request to the hosts that support traffic mirroring, if an interface of the
+// instance has a mirror session.
 func RequireMirroring(r store.Reader, i *model.Instance, request *scheduler.Request) {
 	if slices.ContainsFunc(i.Interfaces, func(eni string) bool { return store.MirrorSessionsByInterface.Has(r, eni) }) {
 		request.Features = append(request.Features, model.FeatureMirroring)
 	}
 }
 
-// MirrorReceiver returns the interface that receives a source's packets for a target, or nil. For a load balancer, it prefers
-// the node in the source's zone. Packets are sent to an address, so a target is used only while that address leads to it.
+// MirrorReceiver returns the interface of a mirror target that receives the packets mirrored from source, or nil. For a
+// load balancer, it prefers the node in the source's zone. Mirrored packets are sent to the receiver's private address,
+// so the receiver must be in the same VPC or a peered VPC.
 func MirrorReceiver(r store.Reader, source *model.Interface, target string) (found *model.Interface) {
 	t := store.MirrorTargets.Get(r, target)
 	if t == nil {
 		return nil
 	}
+
 	candidates := []string{t.Interface}
 	if t.Balancer != "" {
 		candidates = nil
@@ -39,6 +42,7 @@ func MirrorReceiver(r store.Reader, source *model.Interface, target string) (fou
 			candidates = append(candidates, node.Interface)
 		}
 	}
+
 	for _, id := range candidates {
 		if n := store.Interfaces.Get(r, id); n != nil && SameOrPeered(r, source.VPC, n.VPC) && (found == nil || n.Zone == source.Zone) {
 			found = n

@@ -11,7 +11,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// NodeTable returns the table of a network node.
+// A network node is a network service with an interface in one subnet, which one host runs: a NAT gateway, an EC2
+// Instance Connect Endpoint, a node of a load balancer or VPC endpoint, a Client VPN target network, or an EFS mount
+// target. All kinds share the row type and the NAT gateway's states.
+
+// NodeTable returns the table that stores the network node with the given ID.
 func NodeTable(id string) *store.Table[*model.NetworkNode] {
 	if ids.Valid(ids.ConnectEndpoint, id) {
 		return store.ConnectEndpoints
@@ -43,7 +47,7 @@ var (
 	}
 )
 
-// NodeOf returns the working network node that has an interface, or nil.
+// NodeOf returns the network node that owns an interface, or nil. The node must be active and have a host.
 func NodeOf(r store.Reader, eni string) *model.NetworkNode {
 	for _, index := range nodesByInterface {
 		for n := range index.All(r, eni) {
@@ -55,12 +59,12 @@ func NodeOf(r store.Reader, eni string) *model.NetworkNode {
 	return nil
 }
 
-// NATShown is how long a deleted or failed NAT gateway stays visible.
+// NodeVisibleFor is how long a deleted or failed network node stays visible.
 const NATShown = time.Hour
 
-// natHost returns the host that should run a NAT gateway, or "" if no host can. It keeps the current host while that
-// host is usable, and otherwise chooses the zone's host with the fewest NAT gateways. A NAT gateway reserves no
-// capacity.
+// networkNodeHost returns the host that should run a network node, or "" if no host can. Most kinds have their own
+// rule. A NAT gateway or an Instance Connect Endpoint keeps its host while that host is usable, and otherwise gets the
+// zone's host with the fewest NAT gateways. Nodes reserve no capacity.
 func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	if n.FileSystem != "" {
 		return mountTargetHost(r, n)
@@ -74,6 +78,7 @@ func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	if n.Endpoint != "" {
 		return endpointHost(r, n)
 	}
+
 	s := store.Subnets.Get(r, n.Subnet)
 	if s == nil {
 		return ""
@@ -82,6 +87,7 @@ func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	if h := store.Hosts.Get(r, n.Host); h != nil && can(h) {
 		return h.ID
 	}
+
 	type candidate struct {
 		id       string
 		cordoned bool
@@ -98,6 +104,7 @@ func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 		}
 		all = append(all, x)
 	}
+
 	if len(all) == 0 {
 		return ""
 	}
@@ -112,12 +119,13 @@ func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	}).id
 }
 
+// isNodeActive reports whether a node is pending or available, and so should run on a host.
 func natWorks(n *model.NetworkNode) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable
 }
 
-// NATDue returns the time at which ReconcileNAT next has work to do if the state does not change. The time may be in
-// the past. Zero means never.
+// NetworkNodeDue returns the time at which ReconcileNetworkNode next has work to do if the state does not change. The
+// time may be in the past. Zero means never.
 func NATDue(r store.Reader, id string, now time.Time) time.Time {
 	n := NodeTable(id).Get(r, id)
 	switch {
@@ -137,8 +145,8 @@ func NATDue(r store.Reader, id string, now time.Time) time.Time {
 	return n.Deleted.Add(NATShown)
 }
 
-// ReconcileNAT assigns a host to a NAT gateway that has no host, or whose host can no longer run it. It completes the
-// deletion of a gateway whose host was removed, and deletes the row of a deleted or failed gateway after NATShown.
+// ReconcileNetworkNode assigns a host to a node that has no host, or whose host can no longer run it. It completes the
+// deletion of a node whose host was removed, and deletes the row of a deleted or failed node after NodeVisibleFor.
 func ReconcileNAT(tx *store.Tx, id string) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {
@@ -155,6 +163,7 @@ func ReconcileNAT(tx *store.Tx, id string) error {
 		}
 		return NodeTable(id).Delete(tx, id)
 	}
+
 	next := *n
 	if next.Host = natHost(tx, n, tx.Now()); next.Host == n.Host {
 		return nil
@@ -162,7 +171,7 @@ func ReconcileNAT(tx *store.Tx, id string) error {
 	return NodeTable(next.ID).Put(tx, &next)
 }
 
-// ReportNAT applies a host's report that it runs a NAT gateway or, if gone is set, has removed the gateway. It returns
+// ReportNetworkNode applies a host's report that it runs a node or, if gone is set, has removed the node. It returns
 // errors that wrap ErrStale, and store errors.
 func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
 	n := NodeTable(id).Get(tx, id)
@@ -181,8 +190,8 @@ func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
 	return nil
 }
 
-// EndNAT starts the deletion of a NAT gateway. Routes to the gateway become blackholes immediately. The gateway keeps
-// its addresses until its host has removed it.
+// DeleteNetworkNode starts the deletion of a node. Routes to a NAT gateway become blackholes immediately. The node
+// keeps its addresses until its host has removed it.
 func EndNAT(tx *store.Tx, id string) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {
@@ -196,8 +205,8 @@ func EndNAT(tx *store.Tx, id string) error {
 	return NodeTable(next.ID).Put(tx, &next)
 }
 
-// natGone completes the deletion of a NAT gateway. It deletes the interface and disassociates the Elastic IP. The
-// gateway stays visible as deleted for NATShown.
+// finishNodeDeletion deletes a node's interface and disassociates its Elastic IP. The rows of endpoint nodes and mount
+// targets are deleted at once. Other nodes stay visible as deleted for NodeVisibleFor.
 func natGone(tx *store.Tx, n *model.NetworkNode) error {
 	if n.Endpoint != "" {
 		return removeEndpointNode(tx, n)

@@ -11,7 +11,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// promoteCopiesOf is promoteCopies for a host that is being removed.
+// A repository stores the blocks of snapshots. A snapshot's peer copy is a second copy of its blocks in another host's
+// repository. A line is a series of incremental snapshots that share blocks.
+
+// promoteCopiesOf calls promoteCopies for the repository of a host that is being removed.
 func promoteCopiesOf(tx *store.Tx, host string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
@@ -20,16 +23,18 @@ func promoteCopiesOf(tx *store.Tx, host string) error {
 	return promoteCopies(tx, cmp.Or(h.Repository, h.LastRepository), host)
 }
 
-// promoteCopies makes peer copies the originals of a repository's snapshots, if no host besides one has that repository any more.
+// promoteCopies makes the snapshots of the repository lost use their peer copies instead. It does nothing if a host
+// other than besides still has that repository.
 //
-// A line moves as a whole, because a collection must know all snapshots that can refer to a block. A snapshot that was not copied is
-// therefore lost even if the repository returns.
+// All snapshots of a line move together, because garbage collection must know every snapshot that can refer to a block.
+// A snapshot that was not copied is therefore lost even if the repository returns.
 func promoteCopies(tx *store.Tx, lost, besides string) error {
 	exists := copies.Repositories(tx, besides)
 	if lost == "" || exists[lost] {
 		return nil
 	}
-	successors := map[string]string{} // by line
+
+	successors := map[string]string{} // line -> the repository with its peer copies
 	for s := range store.Snapshots.List(tx) {
 		if s.Repository == lost && exists[s.PeerCopy] {
 			successors[s.Line] = s.PeerCopy
@@ -50,6 +55,7 @@ func promoteCopies(tx *store.Tx, lost, besides string) error {
 	return nil
 }
 
+// promoted returns a snapshot's row after its line has moved to the repository to, which is on the host keeper.
 func promoted(s model.Snapshot, to, keeper string) *model.Snapshot {
 	copied := s.PeerCopy == to
 	switch {
@@ -61,7 +67,7 @@ func promoted(s model.Snapshot, to, keeper string) *model.Snapshot {
 		s.Damage = ""
 	}
 
-	if copied || s.State == model.SnapshotDeleted { // a lost snapshot keeps naming the host that has lost it
+	if copied || s.State == model.SnapshotDeleted { // a lost snapshot still names the host on which it was lost
 		s.Host = keeper
 	}
 	s.Repository, s.PeerCopy = to, ""

@@ -13,10 +13,11 @@ func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) 
 		return hardware
 	}
 	if hardware.Peripherals = i.Peripherals(); hardware.Peripherals.Compatible {
-		hardware.NetQueues = 1 // an e1000e has only one queue
+		hardware.NetQueues = 1 // compatible hardware emulates an Intel e1000e NIC, which has only one queue
 	}
 
-	// An automatic restart stays on its host, whatever tags the instance has got since its placement.
+	// The instance's tags may have requested more hardware since it was placed. An automatic restart stays on the same
+	// host, so leave out the hardware that this host's release cannot provide.
 	p := &hardware.Peripherals
 	if !slices.Contains(h.Features, model.FeatureKeptHardware) {
 		p.SCSI, p.Watchdog, p.NoEC2Identity, p.UUID = false, false, false, ""
@@ -27,7 +28,8 @@ func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) 
 	return hardware
 }
 
-// BootedPeripherals returns the peripherals of an instance's running or hibernated guest. booted is false if it has neither.
+// BootedPeripherals returns the peripherals of an instance's running or hibernated guest. booted is false if it has
+// neither.
 func BootedPeripherals(r store.Reader, i *model.Instance) (p model.Peripherals, booted bool) {
 	if inGuest(r, i.ID) {
 		return Boot(r, i).Hardware.Peripherals, true
@@ -45,8 +47,8 @@ func ImageAwaiting(r store.Reader, s *model.Snapshot) *model.Image {
 	return nil
 }
 
-// keepVariables stores, in the image that waits for a snapshot, the UEFI variables that the instance had when the
-// snapshot was taken.
+// storeUEFIVariables stores a guest's UEFI variables, such as its boot entries and Secure Boot keys, in the pending
+// image whose root snapshot is s. data has the variables from the time of the snapshot.
 func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 	if len(data) == 0 {
 		return nil
@@ -60,10 +62,11 @@ func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 	return store.Images.Put(tx, &next)
 }
 
-// describeISOs turns the ISO files among the disks of an imported image into CDs. An image whose first file is an ISO
-// gets an empty root volume, and hardware for which installers have drivers. If the image has a root disk, an ISO stays
-// a disk unless it was imported with the format ISO. The guest may have no driver for a CD drive, and cloud-init can
-// also read a seed ISO from a disk.
+// convertISOsToCDs attaches the ISO files among the disks of an imported image as CDs. If the first file is an ISO, the
+// image is an installer: it gets an empty root volume, and emulated hardware for which installers have drivers.
+//
+// If the image has a root disk, an ISO stays a disk unless it was imported with the format ISO. The guest may have no
+// driver for a CD drive, and cloud-init can also read its configuration ISO from a disk.
 func describeISOs(r store.Reader, i *model.Image) {
 	free := slices.DeleteFunc(slices.Clone(model.CDDevices), func(device string) bool {
 		return slices.ContainsFunc(i.Devices, func(d model.ImageDevice) bool { return d.Device == device })

@@ -12,15 +12,16 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// PoolMoveReport is a host's report about a volume's move to another pool. Number is 0 if the host has said nothing.
+// PoolMoveReport is a host's report about a volume's move to another storage pool. A pool is one of the places, such as
+// a disk, in which a host keeps volumes.
 type PoolMoveReport struct {
-	Number  int64
+	Number  int64 // identifies the move; 0 if the host reports no move
 	Percent int
-	Arrived bool
+	Arrived bool // the file is now in the new pool
 	Failure string
 }
 
-// toPlace describes a volume to the scheduler.
+// schedulerVolume describes a volume to the scheduler.
 func toPlace(v *model.Volume) scheduler.Volume {
 	return scheduler.Volume{Type: v.Type, Pool: v.PreferredPool(), MiB: v.SizeGiB << 10}
 }
@@ -33,7 +34,8 @@ func volumesToPlace(r store.Reader, instance string) (all []scheduler.Volume) {
 	return all
 }
 
-// freeFor returns the free space of the pool that a volume would get on a host. It is -1 if all such pools are offline.
+// poolFreeMiB returns the free space of the pool that a volume would get on a host. It is -1 if all such pools are
+// offline.
 func freeFor(h *model.Host, v *model.Volume) int {
 	pools, mib := h.AllPools(), -1
 	for _, n := range model.PoolsFor(pools, v.Type, v.PreferredPool()) {
@@ -44,7 +46,8 @@ func freeFor(h *model.Host, v *model.Volume) int {
 	return mib
 }
 
-// MoveToPool begins to move a volume's file to another pool of its host. Naming the pool that has the file cancels a move.
+// MoveToPool begins to move a volume's file to another pool of its host. Naming the pool that has the file cancels a
+// move.
 func MoveToPool(tx *store.Tx, v *model.Volume, pool string, policy scheduler.Policy) error {
 	h := store.Hosts.Get(tx, v.Host)
 	switch {
@@ -69,11 +72,13 @@ func MoveToPool(tx *store.Tx, v *model.Volume, pool string, policy scheduler.Pol
 
 func poolOf(v *model.Volume) string { return cmp.Or(v.Pool, model.DefaultPool) }
 
-// beginPoolMove sets a volume's PoolMove. preferred is empty if the volume's type decides.
+// beginPoolMove sets a volume's PoolMove, which tells its host to move the file. If preferred is empty, the volume's
+// type selects the pool.
 func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred string, policy scheduler.Policy) error {
 	if err := Usable(v); err != nil {
 		return err
 	}
+
 	pools, to := h.AllPools(), preferred
 	if preferred != poolOf(v) {
 		n, found := policy.ChoosePool(pools, scheduler.Volume{Type: v.Type, Pool: preferred, MiB: v.SizeGiB << 10})
@@ -85,19 +90,21 @@ func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred strin
 		to = pools[n].Name
 	}
 
-	// A restored state has forgotten the later moves, but the host remembers their numbers and results.
+	// The move's number is based on the time, so that it is not reused after the cluster state was restored from a
+	// backup. The host remembers the numbers and results of earlier moves.
 	v.PoolMove = model.PoolMove{Number: max(v.PoolMove.Number+1, tx.Now().UnixMilli()), To: to, Running: true}
 	return nil
 }
 
-// moveForChange moves a modified volume if its new type, or its tag, calls for another pool. A volume that the operator has moved
-// stays where it is through other modifications.
+// movePoolIfNeeded starts to move a modified volume if its new type or its pool tag requires another pool. Other
+// modifications do not undo a move that the operator has made.
 func moveForChange(tx *store.Tx, v, next *model.Volume, policy scheduler.Policy) error {
 	next.PoolMove.OfChange = false
 	h := store.Hosts.Get(tx, v.Host)
 	if h == nil || len(h.Pools) == 0 || !copies.Written(tx, v) {
 		return nil
 	}
+
 	pools, tag := h.AllPools(), v.Tags[model.TagPool]
 	wanted := model.PoolsFor(pools, next.Type, tag)
 	sameAsBefore := slices.Equal(wanted, model.PoolsFor(pools, v.Type, tag)) && h.Pool(tag) == nil && v.PoolMove.Failure == ""
@@ -110,7 +117,7 @@ func moveForChange(tx *store.Tx, v, next *model.Volume, policy scheduler.Policy)
 	return err
 }
 
-// reportPool applies what a host says about the pool of a volume's file.
+// reportPool records in next the pool that a host reports for a volume, and the progress of a move between pools.
 func reportPool(tx *store.Tx, next *model.Volume, r VolumeReport) {
 	if !tx.Knows(schema.StoragePools) || r.State != VolumeCreated || next.From != "" || r.SizeGiB == 0 {
 		return

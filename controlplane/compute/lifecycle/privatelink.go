@@ -10,14 +10,15 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ServiceNode returns the load balancer node that a node of a PrivateLink endpoint leads to, or nil if there is none. It is
-// the node in the same zone, unless the load balancer has left that zone.
+// ServiceNode returns the load balancer node to which a node of a PrivateLink endpoint forwards its traffic, or nil. It
+// prefers the load balancer's node in the same zone.
 func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
 	e, subnet := store.VPCEndpoints.Get(r, n.Endpoint), store.Subnets.Get(r, n.Subnet)
 	s := store.VPCEndpointServicesByBalancer.First(r, n.ServiceBalancer)
 	if e == nil || subnet == nil || s == nil || s.ID != e.Service {
 		return nil
 	}
+
 	var best *model.NetworkNode
 	for _, node := range Nodes(r, n.ServiceBalancer) {
 		if in := store.Subnets.Get(r, node.Subnet); best == nil || (in != nil && in.Zone == subnet.Zone) {
@@ -27,8 +28,8 @@ func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
 	return best
 }
 
-// serviceHost returns the host for a node of a PrivateLink endpoint. The link is a veth pair, so the node follows its
-// ServiceNode from host to host. A rejected endpoint does not run.
+// serviceHost returns the host for a node of a PrivateLink endpoint, which is the host of its ServiceNode. The two are
+// connected by a veth pair, a virtual cable that works only within one host. A rejected endpoint gets no host.
 func serviceHost(r store.Reader, n *model.NetworkNode) string {
 	if e := store.VPCEndpoints.Get(r, n.Endpoint); e == nil || e.Acceptance == model.AcceptanceRejected {
 		return ""
@@ -41,15 +42,15 @@ func serviceHost(r store.Reader, n *model.NetworkNode) string {
 	return ""
 }
 
-// The last 16 bits of link addresses, which are in 169.254.0.0/16. The range leaves out the addresses of Mica's services and
-// next hops.
+// A link address identifies an endpoint's node to the load balancer, and is in 169.254.0.0/16. These constants give the
+// range of its last 16 bits. The range excludes the addresses that Mica uses for its own services and as next hops.
 const firstLink, linkCount = 256, 32512
 
 // LinkToService chooses the load balancer and the link address for an endpoint's node, which the caller then stores. It
 // reports false if none of the service's load balancers is in the zone.
 //
-// Both follow from the node's random ID. A new node is therefore unlikely to get the address of a deleted node, for which
-// the load balancer may still have connections.
+// Both are derived from the node's random ID. A new node is therefore unlikely to get the address of a deleted node,
+// for which the load balancer may still have connections.
 func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *model.NetworkNode) bool {
 	inZone := slices.DeleteFunc(slices.Clone(s.Balancers), func(id string) bool {
 		b := store.LoadBalancers.Get(r, id)
@@ -58,12 +59,14 @@ func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *
 	if len(inZone) == 0 {
 		return false
 	}
+
 	taken := map[netip.Addr]bool{}
 	for e := range store.VPCEndpointsByService.All(r, s.ID) {
 		for other := range store.EndpointNodesByEndpoint.All(r, e.ID) {
 			taken[other.LinkAddress] = true
 		}
 	}
+
 	hash := fnv.New32a()
 	hash.Write([]byte(n.ID))
 	start := hash.Sum32() >> 1
@@ -77,8 +80,8 @@ func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *
 	return false // the limit on a service's endpoints prevents this
 }
 
-// lacksNetworkFeatures reports whether a host is too old for a load balancer that keeps client addresses or belongs to an
-// endpoint service.
+// lacksNetworkFeatures reports whether a host's release is too old for a load balancer that preserves client IP
+// addresses or belongs to an endpoint service.
 func lacksNetworkFeatures(r store.Reader, h *model.Host, balancer string) bool {
 	if !slices.Contains(h.Features, model.FeaturePrivateLink) && store.VPCEndpointServicesByBalancer.Has(r, balancer) {
 		return true

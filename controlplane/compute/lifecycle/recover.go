@@ -9,8 +9,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Recoverable reports whether an instance may be started on another host if the boot's host is lost. This requires that
-// automatic recovery is not disabled, and that the host uses shared storage or the instance fails over by itself.
+// Before an instance restarts on another host, its old guest must certainly have stopped, or two guests would write to
+// one disk. Each host therefore runs a guardian, a watchdog process that kills the marked guests when the host's lease
+// from the cluster expires. A host is fenced once that must have happened. A boot is one run of a guest, and its epoch
+// is its sequence number.
+
+// Recoverable reports whether an instance may be started on another host if the boot's host is lost. Automatic recovery
+// must not be disabled, and the instance must be on shared storage or have automatic failover to a replica.
 func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if i.AutoRecovery == "disabled" || (b.Epoch != i.Epoch && !b.Incoming()) {
 		return false
@@ -19,8 +24,8 @@ func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	return h != nil && (h.Storage != "" || failsOverByItself(r, i, h))
 }
 
-// Lost reports whether an instance is waiting for Recover. Either the host's guardian has ended the guest, or the
-// guardian must have ended it because fenced returns true for the host.
+// NeedsRecovery reports whether an instance is waiting for Recover. Either the host's guardian has ended the guest, or
+// the guardian must have ended it because fenced returns true for the host.
 func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool {
 	b := Boot(r, i)
 	if b == nil || i.Effective() != model.WantRunning {
@@ -29,35 +34,42 @@ func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool
 	if b.Phase >= model.PhaseEnded {
 		return b.Cause == model.EndFenced
 	}
-	// A restarted boot either has not been sent to its host yet, or is marked there before it runs, unless it was released.
+	// An automatic restart that is not running yet also counts as marked, unless its guard was changed. Either its host
+	// has not received it, or the host marks it before the guest runs.
 	marked := b.Guarded || (b.Restart.Why != "" && b.Phase < model.PhaseRunning && b.Guard.Round == 0)
 	return marked && Recoverable(r, i, b) && fenced(b.Host)
 }
 
-// Recover creates the next boot of an instance whose host lost contact, on another host with the same shared storage.
-// The instance keeps its addresses. When the old host returns, it learns that its boot has an old epoch. If no host has
-// capacity, Recover changes nothing and must be called again. The caller must know that the guest has ended: see Lost.
+// Recover restarts an instance whose host lost contact. With shared storage, it creates the next boot on another host
+// with the same storage. With local disks, it fails over to a replica. The instance keeps its addresses. When the old
+// host returns, it learns that its boot has an old epoch.
+//
+// If no host has capacity, Recover changes nothing and must be called again. It also does nothing unless NeedsRecovery
+// is true.
 func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host string) bool) error {
 	i := store.Instances.Get(tx, id)
 	if i == nil || !Lost(tx, i, fenced) {
 		return nil // the host came back, or the instance has changed since
 	}
+
 	old := Boot(tx, i)
 	was := store.Hosts.Get(tx, old.Host)
 	if was == nil {
 		return nil
 	}
+
 	request := shelter(tx, i, old, was)
 	if was.Storage == "" && !was.Up {
 		return failOverLost(tx, i, was, policy)
-	} else if was.Storage == "" { // the host has returned, with the last writes
+	} else if was.Storage == "" { // the host is back, and its disks have the newest data
 		request.Hosts = []string{was.ID}
 	}
-	request.Hosts = slices.DeleteFunc(request.Hosts, fenced) // with a short lease, a fenced host is not marked as down yet
+	request.Hosts = slices.DeleteFunc(request.Hosts, fenced) // a fenced host may not be marked as down yet
 	place, _ := scheduler.Place(View(tx, i.Region, policy), request)
 	if len(place.Assignments) == 0 {
 		return nil
 	}
+
 	assigned := place.Assignments[0]
 	if was.Storage != "" {
 		assigned.Why = fmt.Sprintf("recovered from %s on shared storage %s: %s", old.Host, was.Storage, assigned.Why)
@@ -65,6 +77,7 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 	if err := endFenced(tx, id, fmt.Sprintf("host %s lost contact with the cluster and stopped the guest when its lease expired", old.Host)); err != nil {
 		return err
 	}
+
 	i = store.Instances.Get(tx, id)
 	if err := moveVolumes(tx, i, assigned.Host); err != nil {
 		return err
@@ -74,6 +87,7 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
+
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
 	b.Restart = model.Restart{Why: "its host " + old.Host + " was lost", ByHost: true, After: tx.Now()}
 	if err := start(tx, &next, b); err != nil {
@@ -83,13 +97,15 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 	return err
 }
 
-// endFenced ends an instance's boot, if it has one, without its host. The host destroys the guest when it returns.
+// endFenced records that an instance's current boot has ended, without a report from its host. If the guest still
+// exists, the host destroys it on its return.
 func endFenced(tx *store.Tx, id, why string) error {
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)
 	if old == nil || old.Phase >= model.PhaseEnded {
 		return nil
 	}
+
 	end := *old
 	end.Phase, end.Cause, end.LastChange, end.Reason = model.PhaseEnded, model.EndFenced, tx.Now(), model.ReasonFor("Server.HostLost", why)
 	if err := store.Boots.Put(tx, &end); err != nil {
@@ -98,7 +114,8 @@ func endFenced(tx *store.Tx, id, why string) error {
 	return errorsOf(releaseCapacity(tx, i, old), guestGone(tx, id, true), dropComing(tx, old, "host "+old.Host+" was lost"))
 }
 
-// HostWithRoom returns the one of some hosts on which an instance could start now with new disks, or "".
+// HostWithRoom returns the ID of a host among hosts that has capacity for an instance and for new copies of its
+// volumes, or "".
 func HostWithRoom(r store.Reader, i *model.Instance, hosts []*model.Host, policy scheduler.Policy) string {
 	last := Boot(r, i)
 	if last == nil {
@@ -115,8 +132,8 @@ func HostWithRoom(r store.Reader, i *model.Instance, hosts []*model.Host, policy
 	return ""
 }
 
-// shelter returns a scheduler request for an instance that is restricted to the hosts that share the storage of host
-// was.
+// sharedStorageRequest returns a scheduler request for an instance's next boot, restricted to the hosts that share the
+// storage of source.
 func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) scheduler.Request {
 	r := requestOf(tx, i, old)
 	r.Hosts = []string{}
@@ -138,12 +155,14 @@ func requestOf(tx store.Reader, i *model.Instance, old *model.Boot) scheduler.Re
 	RequireZones(tx, i.VPCID, &r)
 	r.Devices = i.Devices
 	r.Cores = CoresOf(i)
+
 	switch i.Placement.Tenancy {
 	case "dedicated":
 		r.Tenancy = scheduler.Dedicated
 	case "host":
 		r.Tenancy = scheduler.OnHost
 	}
+
 	if g := store.PlacementGroups.Get(tx, old.Group); g != nil {
 		r.Group = GroupOf(tx, g)
 		r.Group.Partition = old.Partition

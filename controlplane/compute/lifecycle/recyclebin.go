@@ -28,7 +28,8 @@ func retention(r store.Reader, of model.Owned, resourceType string, tags model.T
 	return general
 }
 
-// bin returns the Bin of a resource that is deleted now. It is zero if no retention rule applies.
+// newBinEntry returns the Recycle Bin retention period for a resource that is deleted now. It is zero if no retention
+// rule applies.
 func bin(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) model.Bin {
 	if days := retention(tx, of, resourceType, tags); days > 0 {
 		return model.Bin{Entered: tx.Now(), Leaves: tx.Now().AddDate(0, 0, days)}
@@ -94,7 +95,7 @@ func Binned(r store.Reader) iter.Seq[string] {
 	}
 }
 
-// LeavesBin returns the time at which a resource's retention period ends, or zero if it is not in the recycle bin.
+// BinExpiry returns the time at which a resource's retention period ends, or zero if it is not in the recycle bin.
 func LeavesBin(r store.Reader, id string) time.Time {
 	if s := store.Snapshots.Get(r, id); s != nil {
 		return s.Bin.Leaves

@@ -9,20 +9,25 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Loss says what follows if a machine dies. Each stage begins with the result of the stage before it.
+// Loss describes the consequences of a machine's failure. Its fields are the stages of the recovery, and each stage
+// starts from the result of the previous stage.
 type Loss struct {
-	// ByItself has what the leader brings back without a command.
+	// ByItself lists the resources that are recovered automatically.
 	ByItself []copies.Item
-	// Waiting has the instances and file systems on shared storage that no other host takes, with the reason.
+	// Waiting lists the instances and file systems on shared storage that no other host can take over, each with the
+	// reason.
 	Waiting []copies.Item
-	// Failover has what a default failover brings back, and FailoverAll what a failover of everything adds.
+	// Failover lists the resources that a default failover recovers. FailoverAll lists the additional resources that a
+	// failover with All recovers.
 	Failover, FailoverAll []copies.Item
-	// Removal has what the permanent removal of the machine then restores or loses. Left says why no failover takes an item.
+	// Removal lists the resources that are restored or lost when the machine is then removed permanently. An item's
+	// Left says why no failover recovered it.
 	Removal []copies.Item
 }
 
-// RehearseLoss lets a machine die, and then runs the code of the automatic recovery, of the failover and of the removal. The
-// transaction must be discarded. Without a leader, nothing on local disks comes back by itself.
+// RehearseLoss simulates a machine's failure. It marks the host as down, and then runs the real code for automatic
+// recovery, failover and removal. The caller must discard the transaction. hasLeader says whether the cluster still has
+// a leader afterwards. Without a leader, nothing on local disks is recovered automatically.
 func RehearseLoss(tx *store.Tx, m copies.Machine, hasLeader bool, policy scheduler.Policy) (loss Loss, err error) {
 	h := store.Hosts.Get(tx, m.Host)
 	if h == nil {
@@ -68,7 +73,8 @@ func RehearseLoss(tx *store.Tx, m copies.Machine, hasLeader bool, policy schedul
 	return loss, err
 }
 
-// rehearseRecovery does what the leader's loops do when a host is down and fenced.
+// rehearseRecovery performs the automatic recovery that the leader starts once a host is down and its guests have
+// certainly stopped.
 func (l *Loss) rehearseRecovery(tx *store.Tx, dead *model.Host, policy scheduler.Policy) error {
 	fenced := func(host string) bool { return host == dead.ID }
 	instances, fileSystems := ResidentsOf(tx, dead.ID)
@@ -112,7 +118,8 @@ func (l *Loss) rehearseRecovery(tx *store.Tx, dead *model.Host, policy scheduler
 	return nil
 }
 
-// recoveredItems describes an instance that Recover has given a new boot. before has its volumes as they were.
+// recoveredItems describes an instance that Recover has restarted, and its restored volumes. before contains the
+// volumes' rows from before the recovery.
 func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before []*model.Volume) []copies.Item {
 	items := []copies.Item{copies.InstanceItem(i)}
 	items[0].StartsOn = store.Hosts.Get(r, next.Host).Name
@@ -129,7 +136,8 @@ func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before 
 	return items
 }
 
-// withCopy adds to an item the snapshot to which its volume has returned, if it has.
+// withCopy adds to an item the snapshot from which its volume was restored, if any. before and after are the volume's
+// rows around the recovery.
 func withCopy(r store.Reader, item copies.Item, before, after *model.Volume) copies.Item {
 	if after == nil {
 		return item
@@ -155,8 +163,9 @@ func whyNotRecovered(tx *store.Tx, i *model.Instance, b *model.Boot, dead *model
 	return fmt.Sprintf("no other host has room: %s", why)
 }
 
-// FencedWithoutLeader returns the instances and file systems that guardians turn off while the cluster has no leader. It leaves
-// out those of one host.
+// FencedWithoutLeader returns the instances and file systems that are stopped if the cluster loses its leader, except
+// those on the host besides. Without a leader, the hosts' leases expire, and their guardians (watchdog processes) kill
+// every guest that could be restarted elsewhere.
 func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 	for h := range store.Hosts.List(r) {
 		if h.ID == besides || !h.Up || (h.Storage == "" && !h.Guardian) {
@@ -177,5 +186,6 @@ func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 	return items
 }
 
-// mayBeMarked reports whether a guardian may end a guest. A release takes effect only when the host has heard of it.
+// mayBeGuarded reports whether a guardian may kill a guest. A guest that was released from the guardian stays at risk
+// until its host has confirmed the release.
 func mayBeMarked(guarded bool, g model.Guard) bool { return guarded || (g.Released && !g.Confirmed) }

@@ -11,12 +11,13 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// MoveStopped begins to copy the volumes of a stopped instance to a host, and returns that host. If to is empty, it chooses
-// a host other than the root volume's, preferably one on which the instance could start now.
+// MoveStopped begins to copy the volumes of a stopped instance to a host, and returns that host. If to is empty, it
+// chooses a host other than the root volume's, preferably one on which the instance could start now.
 func MoveStopped(tx *store.Tx, i *model.Instance, to string, policy scheduler.Policy) (string, error) {
 	if i.Placement.Tenancy == "host" && i.Placement.Affinity == "host" {
 		return "", apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)
 	}
+
 	volumes := slices.DeleteFunc(volumesOf(tx, i.ID), func(v *model.Volume) bool { return v.State == model.VolumeDeleting })
 	root := store.Volumes.Get(tx, i.RootVolume)
 	hosts, err := destinationsFor(tx, volumes, to, func(h *model.Host) bool {
@@ -40,8 +41,8 @@ func MoveStopped(tx *store.Tx, i *model.Instance, to string, policy scheduler.Po
 	return hosts[0], bringVolumes(tx, i.ID, hosts[0])
 }
 
-// MoveVolume begins to copy a volume that no guest uses to a host, and returns that host. If to is empty, it chooses the host of
-// the instance's root volume, or else the host with the most free space.
+// MoveVolume begins to copy a volume that no guest uses to a host, and returns that host. If to is empty, it chooses
+// the host of the instance's root volume, or else the host with the most free space.
 func MoveVolume(tx *store.Tx, v *model.Volume, to string) (string, error) {
 	if v.Instance != "" && inGuest(tx, v.Instance) {
 		return "", apierr.New("IncorrectState", "volume %s is in use by %s; migrate the instance instead", v.ID, v.Instance)
@@ -62,8 +63,8 @@ func MoveVolume(tx *store.Tx, v *model.Volume, to string) (string, error) {
 	return hosts[0], bringVolume(tx, v, hosts[0])
 }
 
-// destinationsFor returns the hosts that can receive the given volumes of one zone, sorted by free space in descending
-// order. If only is not empty, it is the only candidate. The result is not empty unless there is an error.
+// destinationsFor returns the hosts that can receive the given volumes of one zone and satisfy suits, with the most
+// free space first. If only is not empty, it is the only candidate. It returns at least one host or an error.
 func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits func(*model.Host) bool) ([]string, error) {
 	if len(volumes) == 0 {
 		return nil, apierr.New("IncorrectState", "it has no volumes")

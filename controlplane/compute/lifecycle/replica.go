@@ -29,7 +29,7 @@ func ParseReplicaInterval(text string) (time.Duration, error) {
 	return d, nil
 }
 
-// ReplicationSettings returns the cluster's settings.
+// ReplicationSettings returns the cluster-wide replication settings.
 func ReplicationSettings(r store.Reader) model.ReplicationSettings {
 	if s := store.ReplicationSettings.Get(r, model.ReplicationSettingsID); s != nil {
 		return *s
@@ -37,7 +37,8 @@ func ReplicationSettings(r store.Reader) model.ReplicationSettings {
 	return model.ReplicationSettings{ID: model.ReplicationSettingsID}
 }
 
-// ReplicaInterval returns the time between an instance's replicas, or 0 if it is not replicated. The instance may be nil.
+// ReplicaInterval returns the time between an instance's replicas, or 0 if it is not replicated. The instance may be
+// nil.
 func ReplicaInterval(r store.Reader, i *model.Instance) time.Duration {
 	if i == nil || i.Effective() == model.WantTerminated {
 		return 0
@@ -45,19 +46,22 @@ func ReplicaInterval(r store.Reader, i *model.Instance) time.Duration {
 	return taggedInterval(r, i.Tags)
 }
 
+// taggedInterval returns the replication interval from a resource's tag, or else the cluster's default.
 func taggedInterval(r store.Reader, tags model.Tags) time.Duration {
 	if text, tagged := tags[model.TagReplicate]; tagged {
-		if d, err := ParseReplicaInterval(text); err == nil { // an earlier release accepted any value
+		// Ignore an invalid value, which an earlier release may have accepted.
+		if d, err := ParseReplicaInterval(text); err == nil {
 			return d
 		}
 	}
 	return ReplicationSettings(r).Every
 }
 
-// A Replica is the snapshots of an instance's volumes at one moment. They belong to no account.
+// A Replica is a set of snapshots of an instance's volumes from one point in time. It is kept on another host, so that
+// the instance can fail over. The snapshots belong to no account.
 type Replica []*model.Snapshot
 
-// Has reports whether any of its snapshots is in a state.
+// Has reports whether any snapshot of the replica is in the given state.
 func (r Replica) Has(state model.SnapshotState) bool {
 	return slices.ContainsFunc(r, func(s *model.Snapshot) bool { return s.State == state })
 }
@@ -67,21 +71,23 @@ func (r Replica) Usable() bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Usable() })
 }
 
-// Protects is like Usable, but also accepts held disks.
+// Protects reports whether a failover could use the replica. Unlike Usable, it also accepts held disks: see IsHeld.
 func (r Replica) Protects() bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Protects() })
 }
 
-// IsHeld reports whether any of its snapshots is still a held disk.
+// IsHeld reports whether any snapshot of the replica is still a held disk. That is the file which a moved volume left
+// on its previous host, and which that host has not yet converted into a snapshot.
 func (r Replica) IsHeld() bool { return slices.ContainsFunc(r, (*model.Snapshot).IsHeld) }
 
-// IsIn reports whether all its snapshots are in some repositories. The volumes of one replica can be in different pools.
+// IsIn reports whether each snapshot of the replica is in one of the given repositories. The snapshots of one replica
+// can be in different repositories.
 func (r Replica) IsIn(repositories map[string]bool) bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !repositories[s.Repository] })
 }
 
-// Of returns its snapshot of a volume's present disk, or nil. The disk of a volume that was restored, or was detached in between, is
-// not the one that the replica has.
+// Of returns the replica's snapshot of a volume, or nil. A snapshot from before the volume was last restored or
+// attached does not count, because the volume's content may have been replaced since.
 func (r Replica) Of(v *model.Volume) *model.Snapshot {
 	for _, s := range r {
 		if s.Volume == v.ID && !s.Created.Before(v.Filled) && !s.Created.Before(v.Attached) {
@@ -106,7 +112,8 @@ func Replicas(r store.Reader, instance string) (all []Replica) {
 	return all
 }
 
-// rank orders replicas that have the same time. One that was interrupted at once is older than its successor.
+// rank orders replicas with the same creation time, newest first. A replica that failed immediately is older than the
+// pending or completed replica that followed it.
 func (r Replica) rank() int {
 	switch {
 	case r.Has(model.SnapshotPending):
@@ -117,12 +124,13 @@ func (r Replica) rank() int {
 	return 1
 }
 
-// ReplicatedVolumes returns the volumes that an instance's replicas must have. CDs stay behind in a failover.
+// ReplicatedVolumes returns the volumes that an instance's replicas must contain. CDs are not replicated, and a
+// failover ejects them.
 func ReplicatedVolumes(r store.Reader, instance string) []*model.Volume {
 	return slices.DeleteFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.IsCD() || v.State == model.VolumeDeleting })
 }
 
-// HomeOf returns the host that has an instance's root volume, or nil.
+// RootVolumeHost returns the host that has an instance's root volume, or nil.
 func HomeOf(r store.Reader, i *model.Instance) *model.Host {
 	if root := store.Volumes.Get(r, i.RootVolume); root != nil {
 		return store.Hosts.Get(r, root.Holder())
@@ -130,7 +138,8 @@ func HomeOf(r store.Reader, i *model.Instance) *model.Host {
 	return nil
 }
 
-// KeeperOf returns a host other than besides that has a repository, even if that is not mounted now. It prefers one that is up.
+// HostWithRepository returns a host other than besides that has a snapshot repository, even if the repository is not
+// mounted now, or nil. It prefers a host that is up.
 func KeeperOf(r store.Reader, repository, besides string) (found *model.Host) {
 	for h := range store.Hosts.List(r) {
 		if h.ID != besides && slices.Contains(h.Repositories(), repository) && (found == nil || !found.Up) {
@@ -140,7 +149,7 @@ func KeeperOf(r store.Reader, repository, besides string) (found *model.Host) {
 	return found
 }
 
-// RecoveryPoint returns the replica to which an instance returns if its host is lost, or nil.
+// RecoveryPoint returns the replica from which an instance would be restored if its host were lost, or nil.
 func RecoveryPoint(r store.Reader, i *model.Instance) Replica {
 	return ReplicatedOf(r, i.ID).RecoveryPoint(r)
 }

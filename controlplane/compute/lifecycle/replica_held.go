@@ -12,10 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// A move to the host that has the replica would leave both copies on one machine. The previous host therefore holds its disks, and
-// converts them into the next replica. They count as a recovery point from the transaction that ends the move.
+// A replica is a set of snapshots that another host, the peer, keeps for a failover. If an instance moves to its peer,
+// the disks and the replica end up on one machine. The previous host therefore keeps its old files, called held disks,
+// and converts them into the next replica. A failover can use held disks as soon as the move is recorded.
 
-// canHoldDisks reports whether a host keeps the disks of volumes that move away. The host may be nil.
+// canHoldDisks reports whether a host can keep the files of volumes that move away, as held disks. h may be nil.
 func canHoldDisks(r store.Reader, h *model.Host) bool {
 	if h == nil || h.Storage != "" || h.Retiring {
 		return false
@@ -23,7 +24,7 @@ func canHoldDisks(r store.Reader, h *model.Host) bool {
 	return r.Knows(schema.HeldDisks) && slices.Contains(h.Features, model.FeatureHeldDisks)
 }
 
-// holdCopiedDisk is holdDisks for a volume whose copy from another host is complete.
+// holdCopiedDisk calls holdDisks for a volume that has just been copied to another host.
 func holdCopiedDisk(tx *store.Tx, v *model.Volume) error {
 	if v.IsCD() {
 		return nil
@@ -31,8 +32,9 @@ func holdCopiedDisk(tx *store.Tx, v *model.Volume) error {
 	return holdDisks(tx, cmp.Or(v.Instance, v.FileSystem), v.From, v.Host, []*model.Volume{v})
 }
 
-// holdDisks records the files that some volumes of an instance or a file system leave behind as its replica, unless another replica
-// survives their new host. No guest may have written to them on that host yet.
+// holdDisks records the files that volumes leave on the host from as a replica of the instance or file system id. It
+// does nothing if another replica would survive the loss of the new host, to. Call it before a guest has written to the
+// volumes on the new host.
 func holdDisks(tx *store.Tx, id, from, to string, volumes []*model.Volume) error {
 	x, source := ReplicatedOf(tx, id), store.Hosts.Get(tx, from)
 	if !canHoldDisks(tx, source) || !needsHeldDisks(tx, x, to) {
@@ -67,7 +69,8 @@ func holdDisks(tx *store.Tx, id, from, to string, volumes []*model.Volume) error
 	return nil
 }
 
-// needsHeldDisks reports whether an instance or a file system would lack a replica on the local disks of a host.
+// needsHeldDisks reports whether a replicated instance or file system would have no replica on another machine after
+// moving to a host's local disks.
 func needsHeldDisks(r store.Reader, x Replicated, host string) bool {
 	if h := store.Hosts.Get(r, host); x.Every == 0 || h == nil || h.Storage != "" {
 		return false
@@ -78,8 +81,9 @@ func needsHeldDisks(r store.Reader, x Replicated, host string) bool {
 	return x.replicaWithout(r, host) == nil
 }
 
-// heldTime returns the time of the disks that a move leaves. The guest runs on its new host only after the move is recorded, so they
-// have all writes until now. A volume that has no file to leave must count as attached later, or no failover would accept them.
+// heldTime returns the point in time that held disks represent. That is normally now, because the guest runs on its new
+// host only after the move is recorded. If a volume leaves no file behind, the time is just before that volume was
+// attached. Otherwise a failover would reject the replica as incomplete.
 func heldTime(tx *store.Tx, x Replicated) time.Time {
 	at := tx.Now()
 	for _, v := range x.Volumes {
@@ -90,8 +94,8 @@ func heldTime(tx *store.Tx, x Replicated) time.Time {
 	return at
 }
 
-// unfinishedMove returns a snapshot of the held replica to which some volumes belong, or nil. The volumes of a stopped instance arrive
-// one by one, but are from one moment as long as no guest has run.
+// unfinishedMove returns a snapshot of the held replica that the given volumes should join, or nil. The volumes of a
+// stopped instance move one by one, but represent one point in time as long as no guest has run.
 func unfinishedMove(r store.Reader, x Replicated, from string, volumes []*model.Volume) *model.Snapshot {
 	for _, replica := range Replicas(r, x.ID) {
 		first := replica[0]
@@ -111,7 +115,7 @@ func unfinishedMove(r store.Reader, x Replicated, from string, volumes []*model.
 	return nil
 }
 
-// hasRunSince reports whether a guest of an instance has begun to run at a time or later.
+// hasRunSince reports whether a guest of an instance began to run at or after the given time.
 func hasRunSince(r store.Reader, instance string, since time.Time) bool {
 	for b := range store.BootsByInstance.All(r, instance) {
 		if !b.RunTime.Began.Before(since) {
@@ -121,7 +125,7 @@ func hasRunSince(r store.Reader, instance string, since time.Time) bool {
 	return false
 }
 
-// repositoryForHeld returns the repository into which a host converts its file of a volume, or "".
+// repositoryForHeld returns the repository in which a host stores the snapshot that it creates from a held disk, or "".
 func repositoryForHeld(h *model.Host, x Replicated, v *model.Volume) string {
 	chosen := ""
 	if x.Plan.Peer == h.ID {
@@ -130,8 +134,8 @@ func repositoryForHeld(h *model.Host, x Replicated, v *model.Volume) string {
 	return cmp.Or(chosen, h.RepositoryIn(v.Pool), h.RepositoryIn(model.DefaultPool))
 }
 
-// returnToHeldDisk stores a volume that returns to a disk which is still held. The file itself becomes the volume again, so the guest
-// needs neither the conversion nor the room for it.
+// returnToHeldDisk restores a volume from a disk that is still held. The host renames the held file to become the
+// volume again, so the restore needs neither a conversion nor additional space.
 func returnToHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error {
 	next.Host, next.Renames, next.Made = s.Host, s.Held.File, true
 	next.SnapshotID, next.ImageDigest = "", s.Held.ImageDigest
@@ -144,7 +148,7 @@ func returnToHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error
 	return DeleteSnapshot(tx, s)
 }
 
-// returnedTo returns the snapshot of the held disk to which a volume is returning, or nil.
+// returnedTo returns the snapshot row of the held disk from which a volume is being restored, or nil.
 func returnedTo(r store.Reader, v *model.Volume) *model.Snapshot {
 	for s := range store.SnapshotsByVolume.All(r, v.ID) {
 		if v.Renames != "" && s.Held.File == v.Renames {
@@ -154,8 +158,9 @@ func returnedTo(r store.Reader, v *model.Volume) *model.Snapshot {
 	return nil
 }
 
-// placeMove chooses among the hosts of a request for an instance that leaves its host. It prefers the peer, which has most of the data
-// already. If the instance's host cannot hold the disks, it avoids the peer instead, so that the replica stays a second copy.
+// placeMove chooses the destination for an instance that leaves its host. It prefers the peer, which already has most
+// of the data. If the current host cannot hold the disks, it avoids the peer instead, so that the replica stays on a
+// second machine.
 func placeMove(tx *store.Tx, i *model.Instance, request scheduler.Request, policy scheduler.Policy) (scheduler.Placement, scheduler.Explanation) {
 	view := View(tx, i.Region, policy)
 	x := ReplicatedOf(tx, i.ID)

@@ -11,14 +11,15 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// A ReplicaTarget says where a replica goes.
+// A ReplicaTarget is the destination of a replica, which is a set of snapshots that another host keeps for a failover.
 type ReplicaTarget struct {
 	Peer *model.Host
-	// Repositories has one of the peer's repositories for each volume, by the volume's ID.
+	// Repositories maps each volume's ID to the peer's repository that receives its snapshot.
 	Repositories map[string]string
 }
 
-// BeginReplica has a host write a replica into repositories of another host. Both may mount the same repository.
+// BeginReplica tells the host of an instance or a file system to write a new replica into the target's repositories.
+// The host writes directly to a repository that it mounts itself, and otherwise sends the data to the peer.
 func BeginReplica(tx *store.Tx, x Replicated, to ReplicaTarget) error {
 	moment, transfer := ids.New(ids.Snapshot), nextTransfer(tx, x)
 	for _, v := range x.Volumes {
@@ -33,7 +34,8 @@ func BeginReplica(tx *store.Tx, x Replicated, to ReplicaTarget) error {
 	return nil
 }
 
-// nextTransfer returns what all snapshots of a new replica have in common.
+// nextTransfer returns the transfer settings for all snapshots of a new replica. If the previous attempt failed, they
+// include its progress.
 func nextTransfer(tx *store.Tx, x Replicated) (t model.ReplicaTransfer) {
 	if !tx.Knows(schema.PlacedReplicas) {
 		return t
@@ -47,7 +49,8 @@ func nextTransfer(tx *store.Tx, x Replicated) (t model.ReplicaTransfer) {
 	return t
 }
 
-// Stalls counts the replicas in a row that have ended early without getting further than an earlier one.
+// StalledAttempts returns how many consecutive attempts, up to this replica, have failed without getting further than
+// an earlier attempt.
 func (r Replica) Stalls() int {
 	before := r[0].Transfer
 	switch {
@@ -55,13 +58,13 @@ func (r Replica) Stalls() int {
 		return before.Stalls
 	case !r.Has(model.SnapshotError) || r.Percent() > before.Furthest:
 		return 0
-	case slices.ContainsFunc(r, func(s *model.Snapshot) bool { return s.Transfer.NoRoom }): // that has its own remedy
+	case slices.ContainsFunc(r, func(s *model.Snapshot) bool { return s.Transfer.NoRoom }): // a full disk is handled separately
 		return 0
 	}
 	return before.Stalls + 1
 }
 
-// Percent returns how much of a replica's disks has been dealt with.
+// Percent returns the progress of a replica, weighted by the sizes of its disks.
 func (r Replica) Percent() int {
 	done, size := 0, 0
 	for _, s := range r {
@@ -71,16 +74,19 @@ func (r Replica) Percent() int {
 	return done / max(size, 1)
 }
 
-// HasReusableBlocks reports whether a snapshot is part of a replica that has ended early, and has left blocks for the next one.
+// HasReusableBlocks reports whether a snapshot is part of a failed replica whose stored blocks the next attempt can
+// reuse.
 func HasReusableBlocks(s *model.Snapshot) bool {
 	return s.State == model.SnapshotError && s.Transfer.Resumable && s.Stored > 0 && s.Damage == ""
 }
 
-// maxReuses limits how many interrupted snapshots a replica looks at for each block. Those with the most blocks are kept.
+// maxReuses is the most interrupted snapshots in which a new replica looks for each block. The snapshots with the most
+// blocks are preferred.
 const maxReuses = 100
 
-// reuseInterrupted lets the new snapshot of a replica refer to the blocks of interrupted ones. Without a parent, it joins their
-// line, because only that line's key opens them.
+// reuseInterrupted lets a replica's new snapshot reuse the blocks that interrupted snapshots have stored. Blocks are
+// shared only within a line, which is a series of snapshots with one encryption key. A new snapshot without a parent
+// therefore joins the line of the interrupted snapshots.
 func reuseInterrupted(r store.Reader, v *model.Volume, next *model.Snapshot) {
 	var found []*model.Snapshot
 	for s := range store.SnapshotsByVolume.All(r, v.ID) {
@@ -101,9 +107,11 @@ func reuseInterrupted(r store.Reader, v *model.Volume, next *model.Snapshot) {
 	}
 }
 
-// InterruptReplica ends a replica that is not complete. Its blocks stay for the next replica, unless its host cannot reuse them.
+// InterruptReplica stops a replica that is not complete. Its blocks are kept for the next replica if its host can reuse
+// them.
 //
-// Its completed snapshots fail too, so that no restore takes them together with disks from another moment.
+// Its completed snapshots are marked as failed too, so that no restore combines them with disks from another point in
+// time.
 func InterruptReplica(tx *store.Tx, r Replica) error {
 	if !r[0].Transfer.Resumable {
 		return DeleteReplica(tx, r)
@@ -122,8 +130,8 @@ func InterruptReplica(tx *store.Tx, r Replica) error {
 	return nil
 }
 
-// cancelReplica interrupts the replica that is being made of an instance, so that other work gets the guest's disks.
-// The conversion of held disks does not need those.
+// cancelReplica interrupts an instance's replica in progress, so that another operation can use the guest's disks. A
+// replica that is being converted from files left on a previous host does not use those disks, and continues.
 func cancelReplica(tx *store.Tx, instance string) error {
 	if all := Replicas(tx, instance); len(all) > 0 && all[0].Has(model.SnapshotPending) && !all[0].IsHeld() {
 		return InterruptReplica(tx, all[0])
@@ -131,7 +139,8 @@ func cancelReplica(tx *store.Tx, instance string) error {
 	return nil
 }
 
-// reportTransfer applies what a host's report says about the copy of a replica's snapshot. next has the reported state already.
+// reportTransfer copies the transfer details of a host's report into next, if that snapshot is part of a replica. The
+// caller must already have set next.State from the report.
 func reportTransfer(tx *store.Tx, next *model.Snapshot, r SnapshotReport) {
 	if next.Replica == "" || !tx.Knows(schema.PlacedReplicas) {
 		return
@@ -144,7 +153,7 @@ func reportTransfer(tx *store.Tx, next *model.Snapshot, r SnapshotReport) {
 	}
 
 	t.Interrupted, t.NoRoom, t.Failed, t.Reuses = r.Interrupted, r.NoRoom, tx.Now(), nil
-	if r.NoRoom { // its host has removed the blocks
+	if r.NoRoom { // the destination was full, so the partial data was deleted
 		next.Stored, next.Progress = 0, 0
 	}
 }
@@ -164,7 +173,8 @@ func ReplicaGiB(r store.Reader, account, region string) (gib int) {
 	return gib
 }
 
-// ReplicatedGiB is ReplicaGiB for one instance or file system. Each volume counts once, however many replicas have it.
+// ReplicatedGiB returns the total size of the volumes of one instance or file system that have replicas. Each volume
+// counts once, even if it is in several replicas.
 func ReplicatedGiB(r store.Reader, id string) (gib int) {
 	sizes := map[string]int{}
 	for s := range store.SnapshotsByReplica.All(r, id) {

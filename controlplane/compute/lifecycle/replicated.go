@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Replicated is an instance or a file system, as replication sees it. If it does not exist, only ID is set.
+// Replicated describes an instance or a file system for replication, which regularly copies its volumes to another
+// host. If the resource does not exist, only ID is set.
 type Replicated struct {
 	ID         string
 	Instance   *model.Instance
@@ -17,14 +18,14 @@ type Replicated struct {
 
 	Account, Name string
 	Region        string
-	Plan          model.ReplicaPlan
-	Every         time.Duration // 0 if it is not replicated
-	Late          bool
-	Home          *model.Host // may be nil
+	Plan          model.ReplicaPlan // where its replicas go
+	Every         time.Duration     // the time between replicas; 0 if it is not replicated
+	Late          bool              // its latest replica is overdue
+	Home          *model.Host       // the host with its data; may be nil
 	Volumes       []*model.Volume
 }
 
-// ReplicatedOf returns the instance or the file system with an ID.
+// ReplicatedOf describes the instance or the file system with the given ID.
 func ReplicatedOf(r store.Reader, id string) Replicated {
 	if i := store.Instances.Get(r, id); i != nil {
 		return Replicated{
@@ -45,7 +46,7 @@ func ReplicatedOf(r store.Reader, id string) Replicated {
 	return x
 }
 
-// FileReplicaInterval is ReplicaInterval for a file system.
+// FileReplicaInterval returns the time between a file system's replicas, or 0 if it is not replicated.
 func FileReplicaInterval(r store.Reader, f *model.FileSystem) time.Duration {
 	if f.Deleting {
 		return 0
@@ -53,18 +54,20 @@ func FileReplicaInterval(r store.Reader, f *model.FileSystem) time.Duration {
 	return taggedInterval(r, f.Tags)
 }
 
-// RecoveryPoint returns the replica to which it returns if its host is lost, or nil.
+// RecoveryPoint returns the replica from which the resource would be restored if its host were lost, or nil.
 func (x Replicated) RecoveryPoint(r store.Reader) Replica {
 	if x.Home == nil {
 		return nil
 	}
 
-	// While a stopped instance moves, the volumes that have not followed its root volume yet survive that host.
+	// A stopped instance moves one volume at a time. A volume whose data is still on the previous host would survive
+	// the loss of Home, so the replica need not contain it.
 	x.Volumes = slices.DeleteFunc(slices.Clone(x.Volumes), func(v *model.Volume) bool { return v.From != "" && v.From != x.Home.ID })
 	return x.replicaWithout(r, x.Home.ID)
 }
 
-// replicaWithout returns the newest replica that has all its disks and survives a host, or nil.
+// replicaWithout returns the newest replica that contains all of the resource's volumes and would survive the loss of a
+// host, or nil.
 func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
 	all := Replicas(r, x.ID)
 	if len(all) == 0 {
@@ -82,7 +85,7 @@ func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
 	return nil
 }
 
-// Record stores whether its replica is late, and its plan.
+// Record stores the resource's replication plan, and whether its replica is overdue.
 func (x Replicated) Record(tx *store.Tx, late bool, plan model.ReplicaPlan) error {
 	if f := store.FileSystems.Get(tx, x.ID); f != nil && (f.ReplicaLate != late || f.ReplicaPlan != plan) {
 		next := *f

@@ -26,20 +26,21 @@ var (
 	ErrVolumeMoves = fmt.Errorf("%w: the volume moves between hosts", ErrStale)
 )
 
-// BootReport is a host's report about a boot. It is a complete status and not a delta, so repeating it changes nothing.
+// BootReport is a host's report about a boot, which is one run of an instance's guest. It is a complete status and not
+// a delta, so repeating it changes nothing.
 type BootReport struct {
 	Instance   string
-	Epoch      int64
+	Epoch      int64 // the boot's sequence number within its instance
 	Phase      model.Phase
 	Cause      model.EndCause // why it ended, from PhaseEnded on
 	Reason     model.Reason   // what went wrong, if anything
 	Impaired   string         // why the running guest is impaired, if it is
-	Guarded    bool           // the host's guardian ends the guest when the host's lease expires
-	GuardRound int64          // the Guard.Round that the host has followed
+	Guarded    bool           // a watchdog on the host kills the guest if the host loses contact: see guard.go
+	GuardRound int64          // the Guard.Round that the host has applied
 	Ready      bool           // the destination of a migration is ready to receive the guest
-	Machine    string         // the guest's machine type, if known
-	Stays      int64          // the destination epoch of a migration that the source host has abandoned
-	Why        string         // why that migration was abandoned
+	Machine    string         // the guest's QEMU machine type, if known
+	Stays      int64          // the epoch of the destination boot of a migration that the source has aborted
+	Why        string         // why that migration was aborted
 	Steps      []model.BootEvent
 	// DiskDeleted means that the boot ended on request, and that the host has also deleted its root volume.
 	DiskDeleted bool
@@ -47,7 +48,7 @@ type BootReport struct {
 	Ran time.Duration
 
 	Attachments  []AttachmentReport // the attachments of a running guest
-	Probe        ProbeResult        // whether a running guest answers
+	Probe        ProbeResult        // whether a running guest answers network probes
 	PasswordData string             // the encrypted password that a Windows guest printed
 }
 
@@ -66,7 +67,8 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 	if err := reportBoot(tx, host, st); err != nil {
 		return err
 	}
-	return errorsOf(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st)) // afterwards, because a restart keeps the devices
+	// Free devices last, because a restart keeps them.
+	return errorsOf(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st))
 }
 
 // releaseFailedMoves releases the destination boots of earlier migrations to a host that has released a later boot. The
@@ -86,6 +88,7 @@ func releaseFailedMoves(tx *store.Tx, host string, st BootReport) error {
 	return nil
 }
 
+// reportBoot implements ReportBoot, except for the cleanup of devices and failed migrations.
 func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	b := store.Boots.Get(tx, model.BootID(st.Instance, st.Epoch))
 	i := store.Instances.Get(tx, st.Instance)
@@ -96,13 +99,14 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		return fmt.Errorf("boot %s: %w; it belongs to %s", b.ID, ErrWrongHost, b.Host)
 	case b.Incoming():
 		return reportComing(tx, b, st)
-	case b.Epoch != i.Epoch && b.Migrating(): // the guest never moved here
+	case b.Epoch != i.Epoch && b.Migrating(): // the destination boot of a failed migration
 		return endOld(tx, b, st)
 	case b.Epoch < i.Epoch && st.Phase < model.PhaseEnded:
 		return fmt.Errorf("boot %s: %w; the current epoch is %d", b.ID, ErrOldEpoch, i.Epoch)
 	case b.Epoch < i.Epoch:
 		return endOld(tx, b, st)
 	}
+
 	if st.Stays != 0 {
 		if err := staysBySource(tx, b, st.Stays, st.Why); err != nil {
 			return err
@@ -119,10 +123,12 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	if err != nil {
 		return err
 	}
+
 	next, changed := merge(*b, st, tx.Now())
 	if probed := reportProbe(tx, &next, st); !changed && !probed {
 		return nil
 	}
+
 	forward := next.Phase > b.Phase
 	ended := b.Phase < model.PhaseEnded && next.Phase >= model.PhaseEnded
 	if forward {
@@ -132,19 +138,23 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		next.Cause = causeUnsaid(i, b)
 	}
 	if ended && next.Cause == model.EndFailed && b.Phase >= model.PhaseRunning {
-		// The host has lost its record, and treats the boot as new. Count this as a crash, because a failed launch
-		// would terminate the instance.
+		// The host has lost its record of a guest that was running, and reports a failed start. Count this as a crash,
+		// because a failed launch would terminate the instance.
 		next.Cause = model.EndCrashed
 	}
+	// The guest ended on request, but the cluster state contains no such request. The state was restored from an older
+	// backup.
 	if ended && next.Cause == model.EndAsked && i.Effective() == model.WantRunning && ReplacingRoot(tx, i.ID) == nil {
 		if i, err = endedBefore(tx, i, st.DiskDeleted); err != nil {
 			return err
 		}
 	}
+
 	i, err = followMemory(tx, i, &next)
 	if err != nil {
 		return err
 	}
+
 	if ended {
 		next.Elsewhere = next.Restart.Why == "" && goesElsewhere(tx, i, &next)
 		if err := errorsOf(endPresent(tx, i, b, &next), verdictOn(tx, &next)); err != nil {
@@ -153,16 +163,18 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	} else if err := store.Boots.Put(tx, &next); err != nil {
 		return err
 	}
+
 	if next.Phase == model.PhaseRunning && forward {
 		if err := errorsOf(volumesRun(tx, i.ID), rootRuns(tx, i.ID), dropTPM(tx, i.ID), back(tx, i.ID, &next), verdictOn(tx, &next)); err != nil {
 			return err
 		}
 	}
+
 	_, err = Settle(tx, i.ID)
 	return err
 }
 
-// endPresent records the end of an instance's current boot. It releases the boot's resources, or passes them to the
+// endCurrentBoot records the end of an instance's current boot. It releases the boot's resources, or passes them to the
 // next boot. before is the boot as it was before the report.
 func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	hasMoved, gone := b.Cause == model.EndMoved, false
@@ -175,6 +187,7 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 			hasMoved, gone, b.Cause, b.Reason = false, true, causeUnsaid(i, b), *lost
 		}
 	}
+
 	next, restarts := again(tx, i, before, b)
 	if next.Count > crashesInRow {
 		b.Reason = fault(b.Reason, "the guest exited unexpectedly")
@@ -183,6 +196,7 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	if err := store.Boots.Put(tx, b); err != nil {
 		return err
 	}
+
 	if h := store.Hosts.Get(tx, b.Host); h != nil && h.Storage != "" {
 		gone = false // the disk is on shared storage
 	}
@@ -192,13 +206,15 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 		}
 		return restart(tx, i.ID, b, next)
 	}
+
 	if hasMoved || b.Cause == model.EndFenced || b.Elsewhere {
-		if err := releaseUsage(tx, b); err != nil { // the address stays for the next boot
+		if err := releaseUsage(tx, b); err != nil { // keep the public addresses for the next boot
 			return err
 		}
 	} else if err := release(tx, i, b); err != nil {
 		return err
 	}
+
 	if hasMoved {
 		return forgetBoots(tx, store.Instances.Get(tx, i.ID))
 	}
@@ -212,8 +228,8 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	return dropComing(tx, b, "the guest exited: "+string(b.Cause))
 }
 
-// endedBefore records that an instance was stopped or terminated by a request that the state does not contain, because
-// the state was restored from a backup that is older than the request.
+// recordEndAfterBackup records that an instance was stopped or terminated by a request that the state does not contain,
+// because the state was restored from a backup that is older than the request.
 func endedBefore(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Instance, error) {
 	next := *i
 	next.Outcome = outcome(tx, i, model.WantStopped, model.ReasonFor("Client.UserInitiatedShutdown",
@@ -225,8 +241,8 @@ func endedBefore(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Inst
 	return &next, store.Instances.Put(tx, &next)
 }
 
-// causeUnsaid infers why a boot ended when its host reports no cause. An end that nobody requested counts as a failure
-// or a crash.
+// inferEndCause infers why a boot ended when its host reports no cause. An end that nobody requested counts as a
+// failure or a crash.
 func causeUnsaid(i *model.Instance, before *model.Boot) model.EndCause {
 	switch {
 	case i.Effective() != model.WantRunning:
@@ -237,12 +253,13 @@ func causeUnsaid(i *model.Instance, before *model.Boot) model.EndCause {
 	return model.EndCrashed
 }
 
-// endOld records that a host has ended or released a boot that is not its instance's current boot. The instance is
+// endOldBoot records that a host has ended or released a boot that is not its instance's current boot. The instance is
 // unaffected.
 func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase <= b.Phase || st.Phase > model.PhaseReleased {
 		return nil
 	}
+
 	next := *b
 	next.Phase, next.LastChange = st.Phase, tx.Now()
 	next.RunTime = runTimeAfter(b, st, tx.Now())
@@ -254,7 +271,7 @@ func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// merge returns a boot updated from a report, and whether the report changed it.
+// mergeBootReport returns a boot updated from a report, and whether the report changed it.
 func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	changed := false
 	if st.Phase > b.Phase && st.Phase <= model.PhaseReleased {
@@ -264,6 +281,7 @@ func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 			b.Cause = st.Cause
 		}
 	}
+
 	if st.Machine != "" && st.Machine != cmp.Or(b.MachineSeen, b.Machine) {
 		b.MachineSeen, changed = clip(st.Machine), true
 	}
@@ -274,12 +292,14 @@ func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	if counts && st.Guarded && !b.Guarded {
 		b.Guarded, changed = true, true
 	}
+
 	if st.Impaired = clip(st.Impaired); st.Impaired != b.Impaired {
 		b.Impaired, b.ImpairedSince, changed = st.Impaired, now, true
 	}
 	if b.Reason.Code == "" && st.Reason.Code != "" {
 		b.Reason, changed = model.Reason{Code: st.Reason.Code, Message: clip(st.Reason.Message)}, true
 	}
+
 	b.Steps = slices.Clone(b.Steps)
 	for _, s := range st.Steps {
 		s.Detail, s.At = clip(s.Detail), s.At.UTC()
@@ -310,6 +330,7 @@ func runTimeAfter(b *model.Boot, st BootReport, now time.Time) model.RunTime {
 	return t
 }
 
+// clip truncates a text from a host to maxDetail bytes.
 func clip(s string) string {
 	if len(s) > maxDetail {
 		return s[:maxDetail] + "..."
@@ -323,7 +344,8 @@ func release(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return errorsOf(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
 }
 
-// back removes the state transition reason that the verdict sayLate recorded, now that the guest runs.
+// clearLateReason removes the message that a restart is overdue, now that the guest runs. The transition setLateReason
+// recorded it.
 func back(tx *store.Tx, id string, b *model.Boot) error {
 	i := store.Instances.Get(tx, id)
 	if i.Transition != late(b) {

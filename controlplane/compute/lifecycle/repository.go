@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// leftBehind is the prefix of the Damage of a snapshot whose repository could not be read when the hosts moved to
-// another repository.
+// unreachablePrefix starts the Damage message of a snapshot whose repository, the store that holds its blocks, can no
+// longer be read.
 const leftBehind = "its repository is out of reach: "
 
 // RepositoryMoved records that a host now uses the repository to, and that the repositories in copied were copied into
@@ -31,6 +31,7 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 			return err
 		}
 	}
+
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		next := *s
 		if s.Repository == to || slices.Contains(copied, s.Repository) {
@@ -41,6 +42,7 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 		} else if why := left[s.Repository]; why != "" && s.State == model.SnapshotCompleted && s.Damage == "" {
 			next.Damage = clip(leftBehind + why)
 		}
+
 		if next.Repository == to {
 			next.PeerCopy = ""
 		} else if slices.Contains(copied, s.PeerCopy) {
@@ -62,7 +64,8 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 	return nil
 }
 
-// AdoptDeleted gives the deleted snapshots of a repository whose host no longer exists to a host that can remove them.
+// AdoptDeleted reassigns the deleted snapshots of a repository to a host that can remove their blocks, if their own
+// host no longer exists.
 func AdoptDeleted(tx *store.Tx, repository string) error {
 	if err := forgetLostReplicas(tx); err != nil {
 		return err
@@ -71,6 +74,7 @@ func AdoptDeleted(tx *store.Tx, repository string) error {
 	if host == "" {
 		return nil
 	}
+
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		if s.State != model.SnapshotDeleted || s.Repository != repository || store.Hosts.Get(tx, s.Host) != nil {
 			continue
@@ -84,12 +88,13 @@ func AdoptDeleted(tx *store.Tx, repository string) error {
 	return nil
 }
 
-// markUnreachable marks the snapshots whose repository no longer exists, and unmarks those whose repository has returned.
+// markUnreachable marks the snapshots whose repository no longer exists as damaged, and clears that mark if the
+// repository has returned.
 func markUnreachable(tx *store.Tx) error {
 	return markUnreachableIn(tx, func(string) bool { return true })
 }
 
-// markUnreachableIn is markUnreachable for the snapshots of some repositories.
+// markUnreachableIn is like markUnreachable, but only for the repositories for which concerned returns true.
 func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) error {
 	exists := copies.Repositories(tx, "")
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
@@ -113,12 +118,12 @@ func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) err
 
 const noHostHasIt = "no host has it any more"
 
-// sharesStorage reports whether a host exchanges volumes and snapshots with other hosts.
+// supportsPeerStorage reports whether a host can exchange volumes and snapshots with other hosts over the network.
 func sharesStorage(h *model.Host) bool {
 	return h != nil && h.Migration != "" && slices.Contains(h.Features, model.FeaturePeerStorage)
 }
 
-// PeerWith returns a host that serves a snapshot's repository to other hosts, or nil. It may be down.
+// PeerWith returns a host that serves a snapshot's repository to other hosts, or nil. The host may be down.
 func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
 	serves := func(h *model.Host) bool { return sharesStorage(h) && h.Mounts(s.Repository) }
 	if h := store.Hosts.Get(r, s.Host); serves(h) {
@@ -132,7 +137,8 @@ func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
 	return nil
 }
 
-// CanRead reports whether a host can create a volume from a snapshot now, from its own repository or from another host's.
+// CanRead reports whether a host can create a volume from a snapshot now, from its own repository or from another
+// host's.
 func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
 	if h == nil || h.MountsSnapshot(s) {
 		return h != nil
@@ -144,7 +150,8 @@ func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
 	return peer != nil && peer.Up
 }
 
-// fetchesFromPeer reports whether a volume's host has to read all of its snapshot from another host.
+// fetchesFromPeer reports whether a volume is loading from a snapshot that its host must fetch completely from another
+// host.
 func fetchesFromPeer(r store.Reader, v *model.Volume) bool {
 	if !v.Loading {
 		return false

@@ -8,9 +8,10 @@ import (
 	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
-// earlierImports has the requirements of catalog images that were imported before schema 16, by the
-// description that those releases gave them. It has only requirements without which a guest cannot work, so that an
-// upgrade breaks no launch. Debian's images were its genericcloud images.
+// earlierImports has the requirements of catalog images that were imported before images stored their requirements
+// (schema 16). The key is the image's description. It lists only requirements without which a guest cannot work, so
+// that an upgrade breaks no launch. The Debian entries are genericcloud images, whose kernel lacks most hardware
+// drivers.
 var earlierImports = map[string]string{
 	"Debian 12 (bookworm) from cloud.debian.org": "usb-drivers=none gpu-drivers=optional",
 	"Debian 13 (trixie) from cloud.debian.org":   "usb-drivers=none gpu-drivers=optional",
@@ -30,11 +31,12 @@ func ImageRequirements(i *model.Image) requirements.Set {
 	return forArch(i.Arch, requirements.Merge(cmp.Or(i.Requirements, earlierImports[i.Description]), i.Tags[model.TagRequirements]))
 }
 
-// Requirements returns what an instance's system needs.
+// Requirements returns what an instance's operating system needs from its host and its virtual hardware.
 func Requirements(i *model.Instance) requirements.Set {
 	return forArch(i.Arch, requirements.Merge(i.ImageRequirements, i.Tags[model.TagRequirements]))
 }
 
+// forArch removes the x86-64 level from the requirements of an arm64 system.
 func forArch(arch string, s requirements.Set) requirements.Set {
 	if arch == "arm64" {
 		s.CPULevel = 0
@@ -42,8 +44,9 @@ func forArch(arch string, s requirements.Set) requirements.Set {
 	return s
 }
 
-// CPUModelFor is CPUModelOn for a guest that needs an x86-64 level. If the zone's model is below that level, the guest
-// gets its host's own processor, so that one old host does not keep an image out of the whole zone.
+// CPUModelFor is like CPUModelOn, for a guest that needs an x86-64 level. A level is a standard set of CPU features:
+// x86-64-v3, for example, includes AVX2. If the zone's common CPU model is below that level, the guest gets its host's
+// own processor, so that one old host does not keep an image out of the whole zone.
 func CPUModelFor(h *model.Host, nested string, level int) model.CPUModel {
 	if m := CPUModelOn(h, nested); level <= 1 || levelOfModel(m) >= level {
 		return m
@@ -60,8 +63,8 @@ var oldModels = map[string]int{
 	"Denverton": 2, "Snowridge": 2, "YongFeng": 2,
 }
 
-// levelOfModel returns the x86-64 level that a CPU model has at least. An automatic model lists all its features, but
-// a model that the operator has set may have only a name.
+// levelOfModel returns the x86-64 level that a CPU model is known to reach. An automatically chosen model lists all its
+// features, but a model that the operator has set may have only a name.
 func levelOfModel(m model.CPUModel) int {
 	family, _, _ := strings.Cut(m.Name, "-")
 	return max(m.Features.X86Level(), cmp.Or(oldModels[family], 3))

@@ -11,29 +11,30 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// If a host cannot start a boot, the instance is not at fault: the disk is full, the image cannot be fetched, or
-// libvirt fails. The instance stays pending and keeps its ID and addresses, and PlaceAnew creates its next boot on
-// another host. This is safe because the host has reported that the guest never ran and never will.
+// A host may fail to start a guest because its disk is full, the image cannot be fetched, or libvirt fails. The
+// instance then stays pending and keeps its ID and addresses, and Reschedule creates its next boot (one run of its
+// guest) on another host. This is safe because the host has reported that the guest never ran and never will.
 
-// maxHosts is the number of hosts on which a boot is attempted. If it fails on that many, the hosts are probably not
-// the cause.
+// maxLaunchHosts is the number of hosts on which a boot is attempted. If it fails on that many, the hosts are probably
+// not the cause.
 const maxHosts = 3
 
-// backSoon is how long a boot that finds no capacity waits for hosts that have just disconnected. All hosts disconnect
-// briefly when the leader changes.
+// reconnectGrace is how long a boot that finds no capacity waits for hosts that have just disconnected. All hosts
+// disconnect briefly when the leader changes.
 const backSoon = time.Minute
 
-// goesElsewhere reports whether an ended boot should be retried on another host.
+// shouldReschedule reports whether an ended boot should be retried on another host.
 func goesElsewhere(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
 	if !tx.Knows(schema.BootRetries) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxHosts {
 		return false
 	}
-	if i.Placement.Tenancy == "host" { // its account has chosen the host
+	if i.Placement.Tenancy == "host" { // the account has chosen this Dedicated Host
 		return false
 	}
-	if TestedHost(tx, i.Account) != "" { // another host would hide the fault that the self-test is looking for
+	if TestedHost(tx, i.Account) != "" { // a retry elsewhere would hide the fault that a host's self-test looks for
 		return false
 	}
+
 	on := hostsWithVolume(tx, i, b)
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if h.ID != b.Host && !tried(b.Attempts, h.ID) && (on == nil || slices.Contains(on, h.ID)) {
@@ -53,13 +54,13 @@ func hostsWithVolume(r store.Reader, i *model.Instance, b *model.Boot) []string 
 	shared := h != nil && h.Storage != ""
 	v := store.Volumes.Get(r, i.RootVolume)
 	if b.IsFirst() && (!shared || v == nil || v.State == model.VolumeCreating) {
-		return nil // nothing was written to it
+		return nil // the volume has no data yet
 	}
 	return WithVolume(r, i, b.Host)
 }
 
-// WithVolume returns the hosts on which an instance can start if its root volume is on the given host: that host, and
-// the hosts that share its storage.
+// HostsSharingStorage returns the hosts on which an instance can start if its root volume is on the given host: that
+// host, and the hosts that share its storage.
 func WithVolume(r store.Reader, i *model.Instance, host string) []string {
 	out := []string{host}
 	was := store.Hosts.Get(r, host)
@@ -74,8 +75,8 @@ func WithVolume(r store.Reader, i *model.Instance, host string) []string {
 	return out
 }
 
-// PlaceAnew creates the next boot of an instance on another host, after its host could not start the guest. If no host
-// has capacity, the boot fails permanently. PlaceAnew does nothing for an instance in any other state.
+// Reschedule creates the next boot of an instance on another host, after its host could not start the guest. If no host
+// has capacity, the boot fails permanently. Reschedule does nothing for an instance in any other state.
 func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	i := store.Instances.Get(tx, id)
 	if i == nil || i.Effective() != model.WantRunning {
@@ -85,6 +86,7 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	if old == nil || !old.Elsewhere {
 		return nil
 	}
+
 	attempts := append(slices.Clone(old.Attempts), model.Attempt{Host: old.Host, Reason: old.Reason})
 	request := placeAgain(tx, i, old, attempts)
 	place, why := scheduler.Place(View(tx, i.Region, policy), request)
@@ -94,6 +96,7 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 		}
 		return nowhere(tx, i, old, why.String())
 	}
+
 	assignment := place.Assignments[0]
 	if r := store.CapacityReservations.Get(tx, old.Reservation); assignment.Reservation == "" && r != nil && r.State == model.ReservationActive && r.Available() > 0 {
 		assignment.Reservation = r.ID
@@ -102,6 +105,7 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	if err := moveVolumes(tx, i, assignment.Host); err != nil {
 		return err
 	}
+
 	next := *i
 	next.Epoch = next.NextEpoch()
 	if next.Placement.Chosen {
@@ -113,12 +117,14 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	if err := BeginIn(tx, &next, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment); err != nil {
 		return err
 	}
+
 	b := *Boot(tx, &next)
 	b.Attempts, b.First = attempts, old.IsFirst()
 	return store.Boots.Put(tx, &b)
 }
 
-// placeAgain returns a scheduler request that avoids the hosts on which the instance has already failed to start.
+// rescheduleRequest returns a scheduler request that avoids the hosts on which the instance has already failed to
+// start.
 func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []model.Attempt) scheduler.Request {
 	r := requestOf(tx, i, old)
 	r.Hosts = hostsWithVolume(tx, i, old)
@@ -128,6 +134,7 @@ func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []mod
 	if old.IsFirst() {
 		r.Volumes = volumesToPlace(tx, i.ID)
 	}
+
 	if r.Group != nil && i.Placement.Chosen {
 		r.Group.Partition = 0
 	}
@@ -151,8 +158,8 @@ func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
 	return nil
 }
 
-// backWithin reports whether an uncordoned host of the instance's zone went down less than d ago, and so may return
-// soon.
+// hostWentDownWithin reports whether an uncordoned host of the instance's zone went down less than d ago, and so may
+// return soon.
 func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if !h.Up && !h.Cordoned && tx.Now().Sub(h.UpChanged) < d {
@@ -162,13 +169,14 @@ func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 	return false
 }
 
-// nowhere fails a boot for which no other host is available. The scheduler's explanation reveals other accounts' use of
-// the hosts. It therefore goes into the boot's timeline, which operators see, and not into the state reason, which the
-// instance's account sees.
+// failUnplaceable fails a boot for which no other host is available. The scheduler's explanation reveals other
+// accounts' use of the hosts. It therefore goes into the boot's timeline, which operators see, and not into the state
+// reason, which the instance's account sees.
 func nowhere(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error {
 	if err := note(tx, old.ID, "no host", why); err != nil {
 		return err
 	}
+
 	old = store.Boots.Get(tx, old.ID)
 	next := *old
 	next.Elsewhere = false

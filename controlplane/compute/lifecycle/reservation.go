@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// AddSlots adds slots to a capacity reservation, one for each occurrence of a host in on. The caller must have placed
-// the slots with View in this transaction.
+// AddSlots adds slots to a capacity reservation, one for each occurrence of a host in on. A slot is the reserved
+// capacity for one instance on one host. The caller must have placed the slots with View in this transaction.
 func AddSlots(tx *store.Tx, id string, on ...string) error {
 	if len(on) == 0 {
 		return nil
@@ -29,7 +29,7 @@ func AddSlots(tx *store.Tx, id string, on ...string) error {
 }
 
 // DropSlots releases up to n free slots of a capacity reservation, and returns the number released. Slots on hosts that
-// accept no boots are released first, so that the remaining slots are usable.
+// accept no guests are released first, so that the remaining slots are usable.
 func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 	row := *store.CapacityReservations.Get(tx, id)
 	row.Slots = row.CloneSlots()
@@ -47,14 +47,14 @@ func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 	return dropped, store.CapacityReservations.Put(tx, &row)
 }
 
-// slotHosts returns the hosts that have slots of a reservation. Hosts that accept no boots come first.
+// slotHosts returns the hosts that have slots of a reservation. Hosts that accept no guests come first.
 func slotHosts(r store.Reader, row *model.CapacityReservation) []string {
 	hosts := slices.Sorted(maps.Keys(row.Slots))
 	slices.SortStableFunc(hosts, func(a, b string) int { return rank(r, a) - rank(r, b) })
 	return hosts
 }
 
-// rank returns 1 for a host that accepts boots, and otherwise 0.
+// availabilityRank returns 1 for a host that accepts new guests, and otherwise 0.
 func rank(r store.Reader, host string) int {
 	if h := store.Hosts.Get(r, host); h == nil || !h.Up || h.Cordoned || h.Draining {
 		return 0
@@ -78,13 +78,14 @@ func reserve(tx *store.Tx, r *model.CapacityReservation, host string, n int) err
 	return change(tx, u)
 }
 
-// takeSlot consumes a slot of a reservation on a host. If that host has no slot, it consumes a slot on another host,
-// because the boot already has its own capacity and the reservation needs capacity for one instance fewer.
+// takeSlot consumes a slot of a reservation for a guest on a host. If that host has no slot, it consumes a slot on
+// another host. The guest already has its own capacity, so the reservation needs one slot fewer in either case.
 func takeSlot(tx *store.Tx, id, host string) error {
 	old := store.CapacityReservations.Get(tx, id)
 	if old == nil || old.State != model.ReservationActive || old.Available() == 0 {
 		return fmt.Errorf("capacity reservation %s has no free slot", id)
 	}
+
 	row := *old
 	row.Slots = row.CloneSlots()
 	if row.Slots[host] == 0 {
@@ -94,6 +95,7 @@ func takeSlot(tx *store.Tx, id, host string) error {
 	if row.Slots[host] == 0 {
 		delete(row.Slots, host)
 	}
+
 	row.Used++
 	if err := reserve(tx, &row, host, -1); err != nil {
 		return err
@@ -101,12 +103,13 @@ func takeSlot(tx *store.Tx, id, host string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// giveSlot returns the capacity of an ended boot to its reservation as a free slot.
+// returnSlot returns the capacity of a guest that has ended to its reservation as a free slot.
 func giveSlot(tx *store.Tx, id, host string) error {
 	old := store.CapacityReservations.Get(tx, id)
 	if old == nil {
 		return nil
 	}
+
 	row := *old
 	row.Used--
 	if row.State == model.ReservationActive && row.Used+row.Available() < row.Total && store.Hosts.Get(tx, host) != nil {
@@ -145,10 +148,10 @@ func ReservationDue(r store.Reader, id string, now time.Time) time.Time {
 	return row.End
 }
 
-// ReservationShown is how long an ended capacity reservation stays visible.
+// ReservationVisibleFor is how long an ended capacity reservation stays visible.
 const ReservationShown = time.Hour
 
-// wanting returns how many slots of a reservation are missing or are on hosts that accept no boots.
+// missingSlots returns how many slots of a reservation are missing or are on hosts that accept no guests.
 func wanting(r store.Reader, row *model.CapacityReservation) int {
 	n := row.Total - row.Used
 	for host, slots := range row.Slots {
@@ -160,7 +163,7 @@ func wanting(r store.Reader, row *model.CapacityReservation) int {
 }
 
 // ReconcileReservation expires a capacity reservation at its end time, and deletes an ended reservation after
-// ReservationShown. It also looks for capacity to replace slots that were lost with their hosts.
+// ReservationVisibleFor. It also looks for capacity to replace slots that were lost with their hosts.
 func ReconcileReservation(tx *store.Tx, policy scheduler.Policy, id string) error {
 	row := store.CapacityReservations.Get(tx, id)
 	switch {
@@ -174,10 +177,12 @@ func ReconcileReservation(tx *store.Tx, policy scheduler.Policy, id string) erro
 	case !row.End.IsZero() && !tx.Now().Before(row.End):
 		return EndReservation(tx, id, model.ReservationExpired)
 	}
+
 	n := wanting(tx, row)
 	if n <= 0 {
 		return nil
 	}
+
 	place, _ := scheduler.Place(View(tx, row.Region, policy), SlotRequest(row, 1, n))
 	if lost := n - (row.Total - row.Used - row.Available()); lost > 0 && len(place.Assignments) > 0 {
 		if _, err := DropSlots(tx, id, min(lost, len(place.Assignments))); err != nil {

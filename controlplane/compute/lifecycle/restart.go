@@ -13,30 +13,35 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// If a guest ends although its instance should be running, the instance is restarted. The transaction that records the
-// end also creates the next boot, so the instance keeps its host, its capacity and its addresses. The new boot waits in
-// a queue before it is sent to the host. See DESIGN.md.
+// If a guest ends although its instance should be running, the instance is restarted. A boot is one run of a guest. The
+// transaction that records the end of a boot also creates the next boot, so the instance keeps its host, its capacity
+// and its addresses. The new boot waits in a queue before it is sent to the host, so that a rebooted host does not
+// start all its guests at once. See DESIGN.md.
 
 const (
-	// steady is how long a guest must run before its count of consecutive crashes is reset.
+	// stableRunTime is how long a guest must run before its count of consecutive crashes is reset.
 	steady = 10 * time.Minute
-	// crashesInRow is the maximum number of restarts after consecutive crashes.
+	// maxConsecutiveCrashes is the maximum number of restarts after consecutive crashes.
 	crashesInRow = 10
-	// startsWithoutFile is how often a start is tried while a local disk lacks a volume's file, in case the disk is mounted late.
+	// maxStartsWithoutFile is how many restarts are tried while a volume's file is missing from a local disk. The disk
+	// may only be mounted late.
 	startsWithoutFile = 3
 	// firstPause is the delay between the first crash and the restart. It doubles with each crash, up to longestPause.
 	firstPause   = 5 * time.Second
 	longestPause = 10 * time.Minute
-	// gathering is how long a rebooted host has to report all its guests, so that the guests with priority are known.
+	// hostReportWindow is how long restarts wait after a host's reboot, so that the host can report all its guests.
+	// Routers do not wait, and so start first.
 	gathering = 2 * time.Second
-	// bootingFor is how long a boot counts as starting if it makes no progress, or if its guest sends no DHCP request.
+	// maxStartingTime is how long a boot counts as starting if it makes no progress, or if its guest sends no DHCP
+	// request.
 	bootingFor = time.Minute
-	// bootedStep is the timeline step after which a boot no longer counts as starting.
+	// bootedStep is the timeline event after which a boot no longer counts as starting. A DHCP request shows that the
+	// guest's operating system is up.
 	bootedStep = "dhcp-answered"
 )
 
-// again decides whether and how an instance is restarted after its current boot has ended as b. before is that boot as
-// it was before it ended.
+// planRestart decides whether and when an instance is restarted after its current boot has ended. b is the ended boot,
+// and before is the same boot's row from before it ended.
 func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.Restart, ok bool) {
 	now := tx.Now()
 	switch {
@@ -57,6 +62,7 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 	default:
 		return next, false
 	}
+
 	next.Count = before.Restart.Count + 1
 	if before.Phase == model.PhaseRunning && now.Sub(before.LastChange) >= steady {
 		next.Count = 1
@@ -64,10 +70,12 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 	if h := store.Hosts.Get(tx, b.Host); next.Count > startsWithoutFile && h != nil && h.Storage == "" && lacksFile(tx, i.ID) {
 		return next, false
 	}
+
 	next.After = now.Add(backoff.Between(firstPause, longestPause).After(next.Count))
 	return next, next.Count <= crashesInRow && tx.Knows(schema.BootRetries) // earlier schemas cannot count the crashes
 }
 
+// lacksFile reports whether a host cannot find the file of one of an instance's volumes.
 func lacksFile(r store.Reader, instance string) bool {
 	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Missing })
 }
@@ -80,6 +88,7 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
+
 	assignment := scheduler.Assignment{Host: old.Host, Partition: old.Partition, Reservation: old.Reservation, Why: "restarted on the same host: " + r.Why}
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
@@ -92,6 +101,7 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	if r.Count > 1 {
 		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, crashesInRow)
 	}
+
 	if err := inheritDevices(tx, old, b); err != nil {
 		return err
 	}
@@ -101,7 +111,8 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	return forgetBoots(tx, &next)
 }
 
-// turn returns the time at which a queued boot may start. Zero means that it must wait for other boots or for its host.
+// earliestStart returns the time at which a queued boot may start. Zero means that it must wait for other boots or for
+// its host.
 func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.Time {
 	if b.AwaitsRoom && roomHeld(r, b) {
 		return time.Time{}
@@ -113,6 +124,8 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 	if h == nil || !h.Up {
 		return time.Time{}
 	}
+
+	// Count the boots that are starting or are ahead in the queue. A host starts one guest per CPU at a time.
 	mine, ahead := place(r, i), 0
 	for o := range store.BootsByHost.All(r, b.Host) {
 		other := store.Instances.Get(r, o.Instance)
@@ -123,6 +136,7 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 		if !waits && !boots(o, now) {
 			continue
 		}
+
 		theirs := place(r, other)
 		if theirs.routes && !mine.routes {
 			return time.Time{} // routers go first, because other guests depend on them
@@ -131,19 +145,20 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 			ahead++
 		}
 	}
+
 	if ahead >= max(h.VCPUs, 1) {
 		return time.Time{}
 	}
 	return now
 }
 
-// paused reports whether a boot's restart delay is still in effect. A boot with a creation time in the future was
-// created by a server whose clock was ahead, so its delay is ignored.
+// inRestartBackoff reports whether a boot's restart delay is still in effect. A boot with a creation time in the future
+// was created by a server whose clock was ahead, so its delay is ignored.
 func paused(b *model.Boot, now time.Time) bool {
 	return now.Before(b.Restart.After) && !now.Before(b.Created)
 }
 
-// boots reports whether a boot's guest is starting, and so counts toward its host's limit on concurrent starts.
+// isStarting reports whether a boot's guest is starting, and so counts toward its host's limit on concurrent starts.
 func boots(b *model.Boot, now time.Time) bool {
 	if b.Waits() || b.Incoming() || b.Phase > model.PhaseRunning {
 		return false
@@ -152,7 +167,7 @@ func boots(b *model.Boot, now time.Time) bool {
 	return since >= 0 && since < bootingFor && !slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == bootedStep })
 }
 
-// queued is an instance's position in a host's restart queue.
+// queuePosition is an instance's position in a host's restart queue.
 type queued struct {
 	routes   bool
 	launched time.Time
@@ -168,7 +183,7 @@ func (q queued) before(o queued) bool {
 	return cmp.Or(q.launched.Compare(o.launched), cmp.Compare(q.id, o.id)) < 0
 }
 
-// routes reports whether an instance may be a router or a NAT instance, that is, whether it has an interface whose
+// mayBeRouter reports whether an instance may be a router or a NAT instance, that is, whether it has an interface whose
 // source/destination check is disabled.
 func routes(r store.Reader, i *model.Instance) bool {
 	return slices.ContainsFunc(i.Interfaces, func(id string) bool {
@@ -177,7 +192,7 @@ func routes(r store.Reader, i *model.Instance) bool {
 	})
 }
 
-// begun takes a boot out of the restart queue, so that it is sent to its host.
+// dequeueBoot takes a boot out of the restart queue, so that it is sent to its host.
 func begun(tx *store.Tx, b *model.Boot) error {
 	next := *b
 	next.Restart.Begun, next.LastChange = tx.Now(), tx.Now()
@@ -185,7 +200,7 @@ func begun(tx *store.Tx, b *model.Boot) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// late returns the state transition reason for an instance whose restart is overdue.
+// lateReason returns the state transition reason for an instance whose restart is overdue.
 func late(b *model.Boot) string {
 	return fmt.Sprintf("Server.InternalError: host %s has not restarted the instance yet; it will do so as soon as possible", b.Host)
 }

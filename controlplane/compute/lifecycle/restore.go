@@ -12,15 +12,15 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A restore of the whole cloud edits the saved state before any server runs on it. It ends every boot, selects the
-// snapshot from which each volume is restored, and removes every host. The leader then places instances and volumes on
-// new hosts as the hosts join. No step terminates an instance.
+// A restore of the whole cloud from a backup edits the saved cluster state before any server uses it. It ends every
+// boot (one run of a guest), selects the snapshot from which each volume is restored, and removes every host. The
+// leader then places instances and volumes on new hosts as the hosts join. No step terminates an instance.
 
 // awaitsHost is the StateTransitionReason of an instance for which AwaitsHost is true.
 const awaitsHost = "Server.Restoring: waiting for a host that reaches the backups"
 
-// Usable returns an error if a volume's file is missing, or if a restore has not yet removed the volume's earlier
-// content.
+// CheckVolumeUsable returns an error if a volume's file is missing, or if a restore has not yet removed the volume's
+// earlier content.
 func Usable(v *model.Volume) error {
 	if v != nil && v.Missing {
 		return apierr.New("IncorrectState", "The file of the volume '%s' was not found on its host. The operator must mount the host's storage, "+
@@ -42,6 +42,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 			return err
 		}
 	}
+
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, id)) {
 		end := *b
 		end.Phase = model.PhaseReleased
@@ -52,6 +53,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 			return err
 		}
 	}
+
 	next := *store.Instances.Get(tx, id)
 	if next.Memory != "" {
 		dropMemory(&next, "The saved memory is not in the backup")
@@ -62,6 +64,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 		next.Desired, next.DesiredAt, next.Reason = model.WantStopped, tx.Now(), model.ReasonFor("Server.Restored", clip(stop))
 		next.Transition = next.Reason.Code
 	}
+
 	if err := store.Instances.Put(tx, &next); err != nil || next.Effective() == model.WantRunning {
 		return err
 	}
@@ -73,7 +76,7 @@ func RestoreVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 	return reviveVolume(tx, v, s, model.RestoreUnchecked, nil)
 }
 
-// LoseContent detaches a volume that cannot be restored, and shows its owner why.
+// LoseContent detaches a volume that cannot be restored, and gives it the state error with the reason why.
 func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	if v.State == model.VolumeDeleting || v.Bin.Holds() {
 		return store.Volumes.Delete(tx, v.ID)
@@ -81,6 +84,7 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	if err := volumeDetached(tx, v); err != nil {
 		return err
 	}
+
 	lost := *store.Volumes.Get(tx, v.ID)
 	lost.State, lost.Fault = model.VolumeError, clip(why)
 	lost.Missing = false
@@ -90,15 +94,17 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 
 // Unreadable reports whether a volume's only data is in a snapshot that cannot be read.
 func Unreadable(r store.Reader, v *model.Volume) bool {
-	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot stays for its volumes
-	// A restore waits for a damaged backup, which the operator may repair.
+	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot keeps its row while volumes load from it
+	// A volume that is being restored from a damaged backup keeps waiting, because the operator may repair the backup.
 	readable := s != nil && s.State != model.SnapshotError && (s.Damage == "" || (v.Restore != "" && s.Backup != ""))
 	return v.Loading && !readable && v.State != model.VolumeDeleting && !copies.Written(r, v) && !inGuest(r, v.Instance)
 }
 
-// LoseUnreadable gives up the Unreadable volumes, or restores them from a backup if they were being restored already. It must wait
-// until the kept hosts have reported, because they may have loaded such a volume since the state was saved. It returns a line
-// about each volume.
+// LoseUnreadable marks the volumes for which Unreadable is true as lost. A volume that was already being restored is
+// restored from a backup instead, if it has one. It returns a message about each volume.
+//
+// Call it only after the hosts that survived have reported their volumes, because they may have loaded such a volume
+// after the state was saved.
 func LoseUnreadable(tx *store.Tx) (lines []string, err error) {
 	all := slices.DeleteFunc(slices.Collect(store.Volumes.List(tx)), func(v *model.Volume) bool { return !Unreadable(tx, v) })
 	backups := copies.Choose(tx, all, func(s *model.Snapshot) bool { return s.Usable() && s.Backup != "" })
@@ -124,21 +130,24 @@ func ForgetHost(tx *store.Tx, id string) error {
 	if err := store.Hosts.Put(tx, &h); err != nil {
 		return err
 	}
+
 	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, id)) {
 		next := *s
 		next.Host = ""
-		if s.State == model.SnapshotPending { // AdoptDeleted finds a host for the others
+		if s.State == model.SnapshotPending { // AdoptDeleted later finds a host for the deleted snapshots
 			next.State, next.Message = model.SnapshotError, "the snapshot was not complete when the backup was created"
 		}
 		if err := putSnapshot(tx, &next); err != nil {
 			return err
 		}
 	}
+
 	for _, s := range slices.Collect(store.StraysByHost.All(tx, id)) {
 		if err := store.Strays.Delete(tx, s.ID); err != nil {
 			return err
 		}
 	}
+
 	return errorsOf(GiveUp(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id), forgetCeph(tx))
 }
 
@@ -177,6 +186,7 @@ func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (wh
 			return fmt.Sprintf("no host in %s can access the backups", i.Zone), nil
 		}
 	}
+
 	place, explanation := scheduler.Place(View(tx, i.Region, policy), request)
 	if len(place.Assignments) == 0 {
 		return explanation.String(), nil
@@ -184,18 +194,21 @@ func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (wh
 	return "", startRevived(tx, i, old, place.Assignments[0])
 }
 
-// FetchRestored has a host fetch a restored volume that no guest is about to use. For a volume without a host it prefers
-// the host of the instance's other volumes, and then the host with the most free space. It does nothing if no host can.
+// FetchRestored tells a host to read a restored volume from its snapshot, although no guest needs the volume yet. For a
+// volume without a host, it prefers the host of the instance's other volumes, and then the host with the most free
+// space. It does nothing if no host can read the snapshot.
 func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	next := *v
 	next.Restore = model.RestoreFetching
 	if v.Host != "" {
 		return store.Volumes.Put(tx, &next)
 	}
+
 	hosts := slices.DeleteFunc(RestoreHosts(tx, v), func(h *model.Host) bool { return h.Cordoned })
 	if len(hosts) == 0 {
 		return nil
 	}
+
 	room := func(h *model.Host) int {
 		mib := freeFor(h, v)
 		for other := range store.VolumesByHost.All(tx, h.ID) {
@@ -206,7 +219,8 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 		return mib
 	}
 	next.Host = slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
-	for _, h := range hosts { // a replica is read fastest where it is
+
+	for _, h := range hosts { // for a file system, prefer the host that stores its replica
 		if s := store.Snapshots.Get(tx, v.SnapshotID); v.FileSystem != "" && s.Replica != "" && h.Mounts(s.Repository) {
 			next.Host = h.ID
 		}
@@ -221,7 +235,8 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 
 // Revert replaces the content of a volume that no guest uses with one of its snapshots.
 func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
-	if i := store.Instances.Get(tx, v.Instance); i != nil && i.Memory != "" { // the memory belongs to the old content
+	// The saved memory matches only the old disk content.
+	if i := store.Instances.Get(tx, v.Instance); i != nil && i.Memory != "" {
 		next := *i
 		dropMemory(&next, "A volume was restored from a backup")
 		if err := store.Instances.Put(tx, &next); err != nil {
@@ -231,14 +246,14 @@ func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 	return reviveVolume(tx, v, s, model.RestoreClearing, v.Hosts())
 }
 
-// Prefetch has a host read all of a new volume from its snapshot, including its UEFI variables and TPM state, and
-// returns that host. The new volume succeeds the volume old, which may be nil: see Succeed. If preferred is empty,
-// Prefetch chooses a host.
+// Prefetch tells a host to read all of a new volume from its snapshot, including its UEFI variables and TPM state, and
+// returns that host. The new volume replaces the volume old, which may be nil: see InheritLineage. If preferred is
+// empty, Prefetch chooses a host.
 func Prefetch(tx *store.Tx, id string, old *model.Volume, preferred string) (host string, err error) {
 	v := *store.Volumes.Get(tx, id)
 	Succeed(tx, &v, old)
 	v.Host = preferred
-	if !v.Loading { // it is created from an imported image
+	if !v.Loading { // the volume is based on an image file, so there is no snapshot to read
 		return preferred, store.Volumes.Put(tx, &v)
 	}
 

@@ -12,9 +12,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// Revive restores the volumes among the items from their snapshots, and starts the instances that were running. The
-// items come from package copies, for a host that has lost their files. GiveUp or RestoreMissing handles the items
-// without a snapshot. Revive writes each instance's outcome into its item.
+// Revive restores volumes from their snapshots after a host has lost their files, and starts the instances that were
+// running. The items come from package copies, and list the affected instances and volumes. AbandonHost or
+// RestoreMissing handles the items without a snapshot. Revive writes each instance's outcome into its item.
 func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Policy) error {
 	lacks := map[string]string{} // instance ID -> a volume that cannot be restored
 	for _, item := range items {
@@ -42,7 +42,7 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 			v := store.Volumes.Get(tx, item.VolumeID())
 			others := slices.DeleteFunc(v.Hosts(), func(h string) bool { return h == host })
 			step := model.RestoreLoading
-			if len(others) > 0 { // an old or partial copy must not be mistaken for the restored volume
+			if len(others) > 0 { // other hosts must first delete their outdated or partial files
 				step = model.RestoreClearing
 			}
 			err = reviveVolume(tx, v, store.Snapshots.Get(tx, item.Snapshot), step, others)
@@ -63,7 +63,8 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 	return nil
 }
 
-// countAsOn assigns a volume that had only a snapshot on a host to that host, so that it is restored or lost like the others.
+// assignToLostHost assigns a volume to a lost host if the volume depends on a snapshot there, but has no file there.
+// The volume is then restored or lost like the host's own volumes.
 func countAsOn(tx *store.Tx, item copies.Item, host string) error {
 	v := store.Volumes.Get(tx, item.VolumeID())
 	if v == nil || v.Holder() == host {
@@ -74,7 +75,8 @@ func countAsOn(tx *store.Tx, item copies.Item, host string) error {
 	return store.Volumes.Put(tx, &next)
 }
 
-// endWithoutDisk ends an instance's boot on a host that has lost its root volume. The saved memory was beside that volume.
+// endWithoutDisk ends an instance's guest on a host that has lost its root volume. The memory of a hibernated instance
+// was stored with that volume, so it is discarded too.
 func endWithoutDisk(tx *store.Tx, i *model.Instance, host string) error {
 	if i.Memory != "" {
 		next := *i
@@ -116,11 +118,12 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	next := *v
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
 	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
-	next.Renames = "" // its next host may have another volume's file under that name
+	next.Renames = "" // cancel a pending rename, which on the next host could take the wrong file
 	changeDone(&next, tx.Now())
 	endPoolMove(tx, &next, "the volume was restored before the move was complete")
 	next.SnapshotID, next.Base, next.ImageDigest, next.SizeGiB = s.ID, "", "", max(v.SizeGiB, s.SizeGiB)
 	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loads(tx, &next), 0
+
 	if v.Instance != "" {
 		next.State, next.Arriving, next.Attachment = model.VolumeInUse, false, ids.New(ids.VolumeAttach)
 	}
@@ -130,12 +133,14 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	return store.Volumes.Put(tx, &next)
 }
 
-// endThere ends an instance's boot on a host that is gone.
+// releaseBootOnLostHost records that an instance's current boot (one run of its guest) has ended, if that boot is on a
+// host that is gone.
 func endThere(tx *store.Tx, i *model.Instance, host string) error {
 	b := Boot(tx, i)
 	if b == nil || b.Host != host || b.Phase >= model.PhaseReleased {
 		return nil
 	}
+
 	end := *b
 	end.Phase, end.Cause, end.LastChange, end.Reason = model.PhaseReleased, model.EndFenced, tx.Now(), model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost", host))
 	if err := store.Boots.Put(tx, &end); err != nil {
@@ -147,20 +152,24 @@ func endThere(tx *store.Tx, i *model.Instance, host string) error {
 	return errorsOf(releaseCapacity(tx, i, b), guestGone(tx, i.ID, true), dropComing(tx, b, "host "+host+" was lost"))
 }
 
-// startAnew starts a restored instance that should be running. The instance stays stopped if no host has capacity. It
-// also stays stopped if one of its volumes was lost, because its programs might otherwise start over with empty data.
-// startAnew writes the outcome into the instance's item.
+// restartRestored starts a restored instance that should be running. The instance stays stopped if no host has
+// capacity. It also stays stopped if one of its volumes was lost, because its programs might otherwise start over with
+// empty data. restartRestored writes the outcome into the instance's item.
 func startAnew(tx *store.Tx, item *copies.Item, host, lostVolume string, policy scheduler.Policy) error {
 	id := item.ID
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)
-	if old == nil || i.Effective() != model.WantRunning || old.Phase < model.PhaseEnded { // it may be starting on another host
+	// A boot that has not ended is starting on another host.
+	if old == nil || i.Effective() != model.WantRunning || old.Phase < model.PhaseEnded {
 		return nil
 	}
+
 	request, choices := requestOf(tx, i, old), HostsToStart(tx, i)
 	request.Hosts = choices[len(choices)-1]
 	blocked := slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool { return v.Restore.Blocks() })
-	// A host that has the snapshots starts the guest at once. Any other must first fetch them.
+
+	// Prefer a host that stores the snapshots, because it can start the guest at once. Any other host must fetch them
+	// first.
 	near := request
 	near.Hosts = slices.DeleteFunc(append([]string{}, request.Hosts...), func(h string) bool {
 		return slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool {
@@ -189,11 +198,12 @@ func startAnew(tx *store.Tx, item *copies.Item, host, lostVolume string, policy 
 		item.StartsOn = store.Hosts.Get(tx, place.Assignments[0].Host).Name
 		return startRevived(tx, i, old, place.Assignments[0])
 	}
+
 	next.Desired, next.DesiredAt, next.Transition = model.WantStopped, tx.Now(), next.Reason.Code
 	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next))
 }
 
-// startRevived gives an instance whose host was lost its next boot.
+// startRevived creates the next boot of a restored instance on the assigned host.
 func startRevived(tx *store.Tx, i *model.Instance, old *model.Boot, assigned scheduler.Assignment) error {
 	assigned.Why = fmt.Sprintf("restored from its last snapshot because %s was lost: %s", old.Host, assigned.Why)
 	next := *i
@@ -204,6 +214,7 @@ func startRevived(tx *store.Tx, i *model.Instance, old *model.Boot, assigned sch
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
+
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
 	b.Restart = model.Restart{Why: "its host " + old.Host + " was lost", ByHost: true, After: tx.Now()}
 	return start(tx, &next, b)

@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// A root volume is replaced between two boots. The guest is asked to shut down, and the next guest starts with the new
-// volume, on the same host and with the same addresses. If that guest fails to start, the following guest gets the old
-// volume back.
+// A root volume is replaced while no guest uses it. The guest is asked to shut down, and the next guest starts with the
+// new volume, on the same host and with the same addresses. If that guest fails to start, the instance is started with
+// the old volume again.
 
 // ReplaceRoot creates the volume v and starts to replace the root volume of a running instance with it. The caller must
 // have set the new volume's attributes, and the task's owner and parameters.
@@ -37,7 +37,7 @@ func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.Root
 	return &t, errorsOf(store.RootTasks.Put(tx, &t), forgetRootTasks(tx, t.Instance))
 }
 
-// rootTasksShown is how many replacements of one instance are remembered.
+// maxRootTasksKept is how many replacements of one instance are remembered.
 const rootTasksShown = 20
 
 func forgetRootTasks(tx *store.Tx, instance string) error {
@@ -50,8 +50,8 @@ func forgetRootTasks(tx *store.Tx, instance string) error {
 	return nil
 }
 
-// Succeed records that a new volume replaces the volume old as the same disk, so that the disk's backups and TPM state
-// carry over to it. old may be nil.
+// InheritLineage records that a new volume replaces the volume old as the same disk, so that the disk's backups and TPM
+// state carry over to it. old may be nil.
 func Succeed(tx *store.Tx, v, old *model.Volume) {
 	if !tx.Knows(schema.Copies) {
 		return
@@ -81,6 +81,7 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	if from == nil || to == nil || to.Instance != "" || to.State == model.VolumeDeleting {
 		return false, nil
 	}
+
 	next, root := *to, *i
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeInUse, i.ID, from.Device, from.DeleteOnTermination
 	next.Attachment, next.Attached, next.Fault = ids.New(ids.VolumeAttach), tx.Now(), ""
@@ -92,8 +93,8 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	return true, errorsOf(store.Volumes.Put(tx, freeVolume(tx, from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
 }
 
-// rootBetween advances a root volume replacement between two boots of its instance. It swaps in the new volume or, if
-// the guest failed with the new volume, swaps the old volume back and fails the task.
+// advanceRootTask continues a root volume replacement after the instance's guest has ended. It swaps in the new volume
+// or, if the guest failed with the new volume, swaps the old volume back and fails the task.
 func rootBetween(tx *store.Tx, instance string) error {
 	t := ReplacingRoot(tx, instance)
 	if t == nil {
@@ -107,8 +108,8 @@ func rootBetween(tx *store.Tx, instance string) error {
 	return endRootTask(tx, t, model.RootTaskFailed)
 }
 
-// rootRuns ends a root volume replacement when the guest runs with the new volume, or the instance should no longer
-// run.
+// finishRootTask ends a root volume replacement when the guest runs with the new volume, or the instance should no
+// longer run.
 func rootRuns(tx *store.Tx, instance string) error {
 	t := ReplacingRoot(tx, instance)
 	switch {
@@ -117,7 +118,7 @@ func rootRuns(tx *store.Tx, instance string) error {
 	case store.Instances.Get(tx, instance).RootVolume == t.New:
 		return endRootTask(tx, t, model.RootTaskSucceeded)
 	case store.Instances.Get(tx, instance).Effective() == model.WantRunning:
-		return nil // the guest that must shut down is running again
+		return nil // the guest with the old volume has yet to shut down
 	}
 	return endRootTask(tx, t, model.RootTaskFailed)
 }
@@ -132,6 +133,7 @@ func endRootTask(tx *store.Tx, t *model.RootTask, as model.RootTaskState) error 
 			leaves = t.Old
 		}
 	}
+
 	if v := store.Volumes.Get(tx, leaves); v != nil {
 		if err := DeleteVolume(tx, v); err != nil {
 			return err

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// EndBecause stops or terminates an instance without a user's request, and records the state reason.
+// EndWithReason stops or terminates an instance without a user's request, and records the state reason.
 func EndBecause(tx *store.Tx, i *model.Instance, to model.Desired, why model.Reason) error {
 	if err := want(tx, i, to, false); err != nil {
 		return err
@@ -18,8 +18,8 @@ func EndBecause(tx *store.Tx, i *model.Instance, to model.Desired, why model.Rea
 	return store.Instances.Put(tx, &next)
 }
 
-// HoldGroup suspends the processes with which an Auto Scaling group would replace or terminate stopped instances. It keeps the
-// reasons of processes that are already suspended.
+// SuspendScalingGroup suspends the processes with which an Auto Scaling group would replace or terminate stopped
+// instances. It keeps the reasons of processes that are already suspended.
 func HoldGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
 	next := *g
 	next.Suspended = map[string]string{}

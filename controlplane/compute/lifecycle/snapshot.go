@@ -15,14 +15,17 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
+// A host writes a snapshot's blocks into a repository. Snapshots are incremental: a snapshot stores only the blocks
+// that changed since its parent. A line is a series of snapshots that share blocks and the key that encrypts them.
+
 // SnapshotReport is a host's report about a snapshot that it is creating or deleting.
 type SnapshotReport struct {
 	ID       string
 	State    model.SnapshotState // deleted means that the host has removed its data
 	Progress int
 	Message  string
-	Stored   int64
-	Begun    bool
+	Stored   int64     // the amount of data that it has added to the repository
+	Begun    bool      // its point in time is fixed: later writes are not included
 	Written  time.Time // when the last block was uploaded, if a user uploads the blocks
 	UefiData []byte    // the UEFI variables of its volume, if an image waits for them
 
@@ -59,12 +62,13 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 		return nil, err
 	}
 	v, err := settled(tx, v)
-	if err == nil && s.Replica == "" { // the snapshot's moment must not wait for a replica
+	if err == nil && s.Replica == "" { // interrupt a replica in progress, which would delay this snapshot
 		err = cancelReplica(tx, cmp.Or(v.Instance, v.FileSystem))
 	}
 	if err != nil {
 		return nil, err
 	}
+
 	h := store.Hosts.Get(tx, v.Host)
 	if h == nil || cmp.Or(s.Repository, h.Repository) == "" {
 		why := "the host runs an older release that does not support snapshots"
@@ -75,10 +79,12 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 		}
 		return nil, fmt.Errorf("%w: %s", ErrNoRepository, why)
 	}
+
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
 	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, cmp.Or(s.Repository, h.Repository), v.KMSKey
 	s.FileSystem = v.FileSystem
 	s.Platform, s.Unused = platformOf(tx, v), v.Instance == "" && v.FileSystem == "" && v.Detached.IsZero() && v.Filled.IsZero()
+
 	if p := parentOf(tx, v, &s); p != nil && !full {
 		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
 		if s.Replica != "" {
@@ -93,6 +99,7 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 			_, _ = rand.Read(s.Key)
 		}
 	}
+
 	if s.Transfer.Resumable {
 		reuseInterrupted(tx, v, &s)
 	}
@@ -102,18 +109,20 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 // UnknownVolume is the volume ID that EC2 shows for snapshots that were not created from a volume.
 const UnknownVolume = "vol-ffffffff"
 
-// settled assigns a host to a volume that no guest has used yet, so that the host creates the volume's file. It chooses
-// the host of the volume's instance, or else a host that can read the volume's source snapshot.
+// ensureVolumeHost assigns a host to a volume that no guest has used yet, so that the host creates the volume's file.
+// It chooses the host of the volume's instance, or else a host that can read the volume's source snapshot.
 func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	if v.Host != "" {
 		return v, nil
 	}
+
 	next := *v
 	if i := store.Instances.Get(tx, v.Instance); i != nil {
 		if root := store.Volumes.Get(tx, i.RootVolume); root != nil {
 			next.Host = root.Host
 		}
 	}
+
 	from := store.Snapshots.Get(tx, v.SnapshotID)
 	for _, cordoned := range []bool{false, true} {
 		for h := range store.HostsByZone.All(tx, store.Key(v.Region, v.Zone)) {
@@ -122,6 +131,7 @@ func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 			}
 		}
 	}
+
 	if next.Host == "" {
 		return v, nil
 	}
@@ -150,6 +160,7 @@ func parentOf(r store.Reader, v *model.Volume, next *model.Snapshot) (last *mode
 	return last
 }
 
+// isDamagedLine reports whether any snapshot of a line is damaged. A new snapshot must not share that line's blocks.
 func isDamagedLine(r store.Reader, line string) bool {
 	for s := range store.SnapshotsByLine.All(r, line) {
 		if s.Damage != "" {
@@ -171,13 +182,14 @@ func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return settleTasks(tx, &next)
 }
 
-// collector returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own host, and
-// also falls back to that host if no host is suitable.
+// repositoryHostFor returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own
+// host, and also falls back to that host if no host is suitable. For a replica, it falls back to the host that stores
+// the repository, even if that host is down.
 func collector(r store.Reader, s *model.Snapshot) string {
 	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Mounts(s.Repository) {
 		return h.ID
 	}
-	if keeper := KeeperOf(r, s.Repository, ""); keeper != nil && s.Replica != "" { // the host that has sent it cannot delete it
+	if keeper := KeeperOf(r, s.Repository, ""); keeper != nil && s.Replica != "" { // the host that sent a replica cannot delete it
 		return keeper.ID
 	}
 	return cmp.Or(reaches(r, s.Repository, s.Host), s.Host)
@@ -195,6 +207,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	if s.Host != host {
 		return fmt.Errorf("snapshot %s: %w; it belongs to %s", r.ID, ErrWrongHost, s.Host)
 	}
+
 	next := *s
 	switch {
 	case s.State == model.SnapshotDeleted && r.State == model.SnapshotDeleted:
@@ -219,6 +232,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	case r.State == model.SnapshotError:
 		next.State, next.Message = r.State, clip(r.Message)
 	}
+
 	if s.Import.Is() {
 		next.SizeGiB, next.Import.Bytes = max(s.SizeGiB, r.SizeGiB), max(s.Import.Bytes, r.Bytes)
 		next.Import.Stage, next.Import.BootMode = r.Stage, cmp.Or(r.BootMode, s.Import.BootMode)
@@ -237,6 +251,8 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	return putSnapshot(tx, &next)
 }
 
+// putSnapshot stores a snapshot. Unless the snapshot is still pending, it also updates the images and import tasks that
+// wait for it.
 func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	if err := store.Snapshots.Put(tx, s); err != nil || s.State == model.SnapshotPending {
 		return err
@@ -244,12 +260,13 @@ func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return errors.Join(settleImages(tx, s), settleTasks(tx, s))
 }
 
-// handOver reassigns a volume's pending snapshots to another host, which shares the volume's storage and now has its
-// guest.
+// reassignPendingSnapshots reassigns a volume's pending snapshots to another host, which shares the volume's storage
+// and now has its guest.
 func handOver(tx *store.Tx, v *model.Volume, host string) error {
 	if v.Host == host || !sameStorage(tx, v.Host, host) {
 		return nil
 	}
+
 	for _, s := range slices.Collect(store.SnapshotsByVolume.All(tx, v.ID)) {
 		if s.State != model.SnapshotPending || s.Host != v.Host {
 			continue
@@ -272,6 +289,7 @@ func loseSnapshots(tx *store.Tx, host string) error {
 	if err := loseTransfers(tx, host); err != nil {
 		return err
 	}
+
 	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 		next := *s
 		var err error
@@ -293,7 +311,7 @@ func loseSnapshots(tx *store.Tx, host string) error {
 	return nil
 }
 
-// reaches returns a host other than besides that is up and mounts the given repository, or "".
+// hostMounting returns a host other than besides that is up and mounts the given repository, or "".
 func reaches(r store.Reader, repository, besides string) string {
 	for h := range store.Hosts.List(r) {
 		if h.Up && h.ID != besides && h.Mounts(repository) {
@@ -328,6 +346,7 @@ func settleImages(tx *store.Tx, s *model.Snapshot) error {
 				next.State = ImagePending
 			}
 		}
+
 		if next.State == ImagePending {
 			continue
 		}
@@ -338,8 +357,9 @@ func settleImages(tx *store.Tx, s *model.Snapshot) error {
 	return nil
 }
 
-// Followed reports whether a snapshot is still needed as the parent or the source of a pending snapshot, or by a volume
-// that is migrating onto it or still loading from it. The snapshot's data must be kept until then.
+// HasDependents reports whether a snapshot's data must be kept for work in progress. It may be the parent or the source
+// of a pending snapshot, a volume may still be loading from it, or a migration may be sending only the changes since
+// it.
 func Followed(r store.Reader, s *model.Snapshot) bool {
 	for range store.VolumesByLoading.All(r, s.ID) {
 		return true
@@ -360,8 +380,8 @@ func Followed(r store.Reader, s *model.Snapshot) bool {
 	return false
 }
 
-// Inherited reports whether a later snapshot may share the blocks of a deleted snapshot. The deleted snapshot's row then
-// stays for as long as those blocks are needed.
+// HasLaterSharers reports whether a later snapshot may share the blocks of a deleted snapshot. The deleted snapshot's
+// row then stays for as long as those blocks are needed.
 func Inherited(r store.Reader, s *model.Snapshot) bool {
 	for x := range store.SnapshotsByLine.All(r, s.Line) {
 		if x.ID == s.ID || x.Created.Before(s.Created) {

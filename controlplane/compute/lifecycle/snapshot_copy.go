@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// CopySnapshot has a host copy a snapshot. The copy shares blocks with the source, unless it is encrypted differently or goes to another
-// region's repository. The caller must have set the owner, the details that the user supplied, and the encryption.
+// CopySnapshot has a host copy a snapshot. The copy shares blocks with the source, unless it is encrypted differently
+// or goes to another region's repository. The caller must have set the owner, the details that the user supplied, and
+// the encryption.
 func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
 	h := copier(tx, of, s.Region)
 	if h == nil {
@@ -33,8 +34,9 @@ func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Sn
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// copier returns the host that makes a copy for a region, or nil. The copy stays beside its source only if it is for the same region,
-// or if that region has no host with a current agent.
+// copier returns the host that copies a snapshot to a region, or nil. It is normally a host of that region. It is a
+// host with the source's repository if the region is the same, or if the region has no host whose release can read
+// another host's repository.
 func copier(r store.Reader, of *model.Snapshot, region string) (best *model.Host) {
 	hasHosts := false
 	for h := range store.Hosts.List(r) {

@@ -33,6 +33,7 @@ func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*mode
 			}
 		}
 	}
+
 	if s.Host == "" {
 		return nil, fmt.Errorf("%w: no host that is up has a suitable repository", ErrNoRepository)
 	}
@@ -47,8 +48,8 @@ func CloseSnapshot(tx *store.Tx, s *model.Snapshot, blocks int64, checksum []byt
 	return store.Snapshots.Put(tx, &next)
 }
 
-// Reader returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own host, and also
-// falls back to that host if no host is suitable.
+// SnapshotReaderHost returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own
+// host, and also falls back to that host if no host is suitable.
 func Reader(r store.Reader, s *model.Snapshot) string { return collector(r, s) }
 
 // UploadDue returns the time at which a snapshot's upload times out, or zero if the snapshot is not waiting for blocks.

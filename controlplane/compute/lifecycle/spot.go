@@ -25,19 +25,20 @@ func (a amount) plus(b *model.Boot, times int) amount {
 	return amount{a.vcpus + times*b.VCPUs, a.mib + times*b.MemoryMiB}
 }
 
-// of returns a as a fraction of all, by vCPUs or by memory, whichever fraction is larger.
+// fractionOf returns the share of all that a uses: its share of the vCPUs or of the memory, whichever is larger.
 func (a amount) of(all amount) float64 {
 	return max(float64(a.vcpus)/float64(max(all.vcpus, 1)), float64(a.mib)/float64(max(all.mib, 1)))
 }
 
-// Room is the capacity and the usage of a set of hosts.
+// SpotCapacity is the capacity and the usage of a set of hosts.
 type Room struct {
 	all      amount
-	used     amount // excludes Spot guests that are being interrupted or stopped
-	onDemand amount
+	used     amount        // excludes Spot guests that are being interrupted or stopped
+	onDemand amount        // the part of the usage that is not by Spot guests
 	Lent     []*model.Boot // the Spot guests that are not being interrupted or stopped
 }
 
+// add adds a host's capacity and usage.
 func (z *Room) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
 	h := toHost(row, new(usage(r, row.ID)))
 	z.all = amount{z.all.vcpus + policy.VCPUs(&h), z.all.mib + policy.MemoryMiB(&h)}
@@ -53,12 +54,13 @@ func (z *Room) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
 	}
 }
 
+// isSpotEnding reports whether a Spot guest has an interruption notice, or is being stopped or terminated.
 func leaving(r store.Reader, b *model.Boot) bool {
 	i := store.Instances.Get(r, b.Instance)
 	return i == nil || !i.Spot.Ends.IsZero() || i.Effective() != model.WantRunning
 }
 
-// RoomIn returns the Room of a zone's hosts that accept instances.
+// SpotCapacityIn returns the capacity and the usage of a zone's hosts that accept instances.
 func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room {
 	z := new(Room)
 	for h := range store.HostsByZone.All(r, store.Key(region, zone)) {
@@ -70,8 +72,9 @@ func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room 
 	return z
 }
 
-// Takes returns how many more Spot instances of a size may start. They must leave twice the Spot reserve free. Without
-// that margin, each On-Demand launch would interrupt a Spot instance, and another would start as soon as it had ended.
+// Headroom returns how many more Spot instances of a size may start. They must leave twice the Spot reserve free, which
+// is the percentage of capacity that is kept for On-Demand launches. Without that margin, each On-Demand launch would
+// interrupt a Spot instance, and another Spot instance would start as soon as the first had ended.
 func (z *Room) Takes(policy scheduler.Policy, size Size) int {
 	percent := 100 - 2*policy.SpotReserve
 	return max(0, min((z.all.vcpus*percent/100-z.used.vcpus)/max(size.VCPUs, 1), (z.all.mib*percent/100-z.used.mib)/max(size.MemoryMiB, 1)))
@@ -80,16 +83,18 @@ func (z *Room) Takes(policy scheduler.Policy, size Size) int {
 // Price returns the Spot price as a fraction of the On-Demand price. It indicates how likely an interruption is.
 func (z *Room) Price() float64 { return 0.2 + 0.8*math.Pow(min(z.onDemand.of(z.all), 1), 3) }
 
-// Over returns the Spot guests to interrupt so that the given percentage of the capacity is free. It selects the
+// ToInterrupt returns the Spot guests to interrupt so that the given percentage of the capacity is free. It selects the
 // youngest guests, and then spares each guest whose capacity is not needed because a larger guest was also selected.
 func (z *Room) Over(free float64) (out []*model.Boot) {
 	used := z.used
 	fits := func(a amount) bool { return a.of(z.all) <= 1-free/100 }
+
 	slices.SortStableFunc(z.Lent, func(a, b *model.Boot) int { return b.Created.Compare(a.Created) })
 	taken := 0
 	for ; taken < len(z.Lent) && !fits(used); taken++ {
 		used = used.plus(z.Lent[taken], -1)
 	}
+
 	for _, b := range slices.Backward(z.Lent[:taken]) {
 		if fits(used.plus(b, 1)) {
 			used = used.plus(b, 1)
@@ -100,7 +105,7 @@ func (z *Room) Over(free float64) (out []*model.Boot) {
 	return out
 }
 
-// Warn tells a Spot instance that an interruption is likely.
+// MarkAtRisk tells a Spot instance that an interruption is likely. EC2 calls this a rebalance recommendation.
 func Warn(tx *store.Tx, instance string) error {
 	i := *store.Instances.Get(tx, instance)
 	if !i.Spot.AtRisk.IsZero() {
@@ -129,8 +134,8 @@ func Interrupt(tx *store.Tx, i *model.Instance) error {
 	return EndBecause(tx, i, to, why)
 }
 
-// PlaceOverSpot places On-Demand boots that found too little capacity, as if no Spot guest were running. It uses free
-// capacity first. The caller must then call Reclaim for each boot.
+// PlaceOverSpot places On-Demand guests for which there was too little capacity, as if no Spot guest were running. It
+// uses free capacity first. The caller must then call Reclaim for each instance.
 func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, request scheduler.Request) scheduler.Placement {
 	if !store.SpotRequestsByRegion.Has(r, region) || request.Cores.Count > 0 { // Spot guests hold no dedicated cores
 		return scheduler.Placement{}
@@ -138,6 +143,7 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 	if TestedHost(r, request.Account) != "" {
 		return scheduler.Placement{}
 	}
+
 	free := scheduler.List(slices.Collect(View(r, region, policy).Hosts.All()))
 	lent := slices.Clone(free)
 	for n := range lent {
@@ -145,17 +151,20 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 			lent[n].UsedVCPUs, lent[n].UsedMemoryMiB = lent[n].UsedVCPUs-b.VCPUs, lent[n].UsedMemoryMiB-b.MemoryMiB
 		}
 	}
+
 	request.Max = request.Min
 	all, _ := scheduler.Place(scheduler.View{Hosts: lent, Policy: policy}, request)
 	// A placement group or a reservation makes the placements depend on each other.
 	if len(all.Assignments) < 2 || request.Group != nil || len(request.Slots) > 0 {
 		return all
 	}
+
 	request.Zones, request.Min = []string{all.Zone}, 1
 	some, _ := scheduler.Place(scheduler.View{Hosts: free, Policy: policy}, request)
 	rest := all.Assignments
-	// Each replaces an assignment on the same host if possible, so that no host gets more boots than either placement
-	// gave it.
+
+	// Combine the two placements. Each assignment to free capacity replaces an assignment on the same host if possible,
+	// so that no host gets more guests than either placement gave it.
 	for _, s := range some.Assignments {
 		if n := slices.IndexFunc(rest, func(o scheduler.Assignment) bool { return o.Host == s.Host }); n >= 0 {
 			rest = slices.Delete(rest, n, n+1)
@@ -164,17 +173,19 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 	return scheduler.Placement{Zone: all.Zone, Assignments: append(some.Assignments, rest...)[:request.Max]}
 }
 
-// Reclaim gives an interruption notice to enough Spot guests to free capacity for an instance's new boot on its host.
-// The boot waits until those guests have ended.
+// Reclaim gives an interruption notice to enough Spot guests to free capacity for a new instance on its host. The
+// instance's start waits until those guests have ended.
 func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 	if !store.SpotRequestsByRegion.Has(tx, i.Region) || i.CPUClass == model.CPUDedicated {
 		return nil
 	}
+
 	b, z := *Boot(tx, i), new(Room)
 	z.add(tx, policy, store.Hosts.Get(tx, b.Host))
 	if u := usage(tx, b.Host); (amount{u.VCPUs + u.ReservedVCPUs, u.MemoryMiB + u.ReservedMemoryMiB}).of(z.all) <= 1 {
 		return nil
 	}
+
 	for _, guest := range z.Over(0) {
 		if err := GiveNotice(tx, guest.Instance, SpotNoCapacity); err != nil {
 			return err
@@ -184,7 +195,8 @@ func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 	return store.Boots.Put(tx, &b)
 }
 
-// roomHeld reports whether a Spot guest that had to be interrupted when a boot was placed is still on the boot's host.
+// awaitsSpotInterruption reports whether a new guest must still wait for Spot guests that were interrupted to free its
+// capacity.
 func roomHeld(r store.Reader, b *model.Boot) bool {
 	for o := range store.BootsBySpot.All(r, b.Host) {
 		if i := store.Instances.Get(r, o.Instance); i != nil && leaving(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNotice)) {

@@ -9,17 +9,18 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ProbeResult is what a host's agent has seen of a guest's answers, since that agent process began to probe the guest.
+// ProbeResult is the outcome of a host's probes of a guest, since the host's agent last started. A probe is an ARP or
+// IPv6 neighbour discovery request, which any running kernel with a configured network answers.
 type ProbeResult int
 
 // The results. See StatusCheck in guest_health.proto.
 const (
-	NotProbed ProbeResult = iota // the agent is of a release without probes
-	ProbePending
-	ProbeBooting
+	NotProbed    ProbeResult = iota // the agent's release has no probes
+	ProbePending                    // there is no result yet
+	ProbeBooting                    // the guest has not answered, but may still be booting
 	ProbeAnswers
-	ProbeFellSilent
-	ProbeNeverAnswered
+	ProbeFellSilent    // the guest has answered before, but no longer does
+	ProbeNeverAnswered // the guest had enough time to boot, and has never answered
 )
 
 // The reasons of a failed probe, which the instance's owner reads.
@@ -68,7 +69,8 @@ func firstStatusCheck(tx *store.Tx, i *model.Instance, epoch int64, h *model.Hos
 		return check
 	}
 
-	// An instance from before the probes stays exempt through restarts and hibernation.
+	// An instance that was launched by a release without probes may never answer them. It stays exempt from the check
+	// through restarts and hibernation.
 	var latest int64
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if b.Epoch > latest && !b.Migrating() {
@@ -79,7 +81,7 @@ func firstStatusCheck(tx *store.Tx, i *model.Instance, epoch int64, h *model.Hos
 	return check
 }
 
-// mergeProbe returns a running boot's status check after a report. The same report changes nothing a second time.
+// mergeProbe returns a running guest's status check after a probe result. Repeating a result changes nothing.
 func mergeProbe(was model.StatusCheck, result ProbeResult, now time.Time) model.StatusCheck {
 	impaired := func(reason string) model.StatusCheck {
 		if was.Status == model.StatusImpaired {
@@ -90,7 +92,7 @@ func mergeProbe(was model.StatusCheck, result ProbeResult, now time.Time) model.
 
 	switch result {
 	case NotProbed:
-		return model.StatusCheck{} // nothing would ever correct an earlier result
+		return model.StatusCheck{} // clear the check, because this host would never update an earlier result
 	case ProbeBooting:
 		return model.StatusCheck{Status: model.StatusInitializing, Required: was.Required}
 	case ProbeAnswers:

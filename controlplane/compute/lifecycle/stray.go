@@ -7,8 +7,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// KeepStray stores a stray guest as its host reports it. A running stray reserves capacity even if that overcommits the
-// host, because the guest already uses that capacity.
+// KeepStray stores a stray guest as its host reports it. A stray guest runs on a host although the cluster state does
+// not assign it there, for example after a restore from a backup. It reserves capacity even if that overcommits the
+// host, because it already uses that capacity.
 func KeepStray(tx *store.Tx, s *model.Stray) error {
 	next, old := *s, store.Strays.Get(tx, s.ID)
 	next.Since = tx.Now()
@@ -18,6 +19,7 @@ func KeepStray(tx *store.Tx, s *model.Stray) error {
 	if old != nil && reflect.DeepEqual(*old, next) {
 		return nil
 	}
+
 	if err := strayRoom(tx, old, &next); err != nil {
 		return err
 	}
@@ -36,7 +38,7 @@ func ForgetStray(tx *store.Tx, id string) error {
 	return errorsOf(store.Strays.Delete(tx, id), strayDevices(tx, old))
 }
 
-// strayRoom updates a host's usage when a stray guest's row changes from old to next. Either may be nil.
+// updateStrayUsage updates a host's usage when a stray guest's row changes from old to next. Either may be nil.
 func strayRoom(tx *store.Tx, old, next *model.Stray) error {
 	var host string
 	var boots, vcpus, memory int
@@ -46,16 +48,18 @@ func strayRoom(tx *store.Tx, old, next *model.Stray) error {
 		}
 		host = s.Host
 		if s.Holds() && s.Pinning.IsSet() {
-			boots += sign // it holds no shared capacity
+			boots += sign // a guest with dedicated cores uses no shared vCPUs or memory
 		} else if s.Holds() {
 			boots, vcpus, memory = boots+sign, vcpus+sign*s.VCPUs, memory+sign*s.MemoryMiB
 		}
 	}
+
 	count(old, -1)
 	count(next, 1)
 	if boots == 0 && vcpus == 0 && memory == 0 {
 		return nil
 	}
+
 	u := usage(tx, host)
 	u.Boots, u.VCPUs, u.MemoryMiB = u.Boots+boots, u.VCPUs+vcpus, u.MemoryMiB+memory
 	return change(tx, u)

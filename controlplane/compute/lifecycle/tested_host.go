@@ -5,7 +5,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// TestedHost returns the only host on which an account's instances may start, or "". See model.Account.TestedHost.
+// TestedHost returns the host that is being tested if the account belongs to a self-test, and otherwise "". That
+// account's instances may start only on this host. See model.Account.TestedHost.
 func TestedHost(r store.Reader, account string) string {
 	if a := store.Accounts.Get(r, account); a != nil {
 		return a.TestedHost
@@ -13,8 +14,9 @@ func TestedHost(r store.Reader, account string) string {
 	return ""
 }
 
-// ignoreSelfTest takes a self-test's guests on a host out of the usage. They end within minutes, so they may use the Spot reserve.
-// Counting them would interrupt Spot instances, and raise the price.
+// ignoreSelfTest subtracts the guests of a host's self-test from the usage. They end within minutes, so they may use
+// the capacity that is kept free for On-Demand launches. Counting them would interrupt Spot instances, and raise the
+// Spot price.
 func (z *Room) ignoreSelfTest(r store.Reader, host string) {
 	if store.JobsByLock.First(r, model.LockMachines) == nil { // no self-test runs, so the boots need not be read
 		return

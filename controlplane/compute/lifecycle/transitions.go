@@ -9,16 +9,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ShutByItself is the state reason for an instance whose guest shut down without being asked to.
+// GuestShutdownReason is the state reason for an instance whose guest shut down without being asked to.
 var ShutByItself = model.ReasonFor("Client.InstanceInitiatedShutdown", "Instance initiated shutdown")
 
-// verdict is the next action to take for an instance.
+// nextAction is the transition to apply to an instance next.
 type verdict int
 
 const (
 	nothing     verdict = iota
 	recovered           // its host lost contact: Recover or PlaceRestored creates the next boot
-	elsewhere           // its host could not start the guest: PlaceAnew creates the next boot
+	elsewhere           // its host could not start the guest: Reschedule creates the next boot
 	endedItself         // the guest shut down: stop or terminate, according to the shutdown behavior
 	crashed             // the guest crashed: stop, and record the reason
 	failed              // the guest never ran: terminate if this was the first launch, otherwise stop
@@ -32,16 +32,18 @@ const (
 	sayLate             // tell the user that the restart is overdue
 )
 
-// situation is the input from which decide derives a verdict.
+// situation is the input of decide. It contains an instance and its current boot, which is one run of its guest on a
+// host.
 type situation struct {
 	i        *model.Instance
 	b        *model.Boot // nil if the instance never had a boot, or the boot was deleted
 	hostGone bool        // the boot's host was removed from the cluster
-	devices  bool        // it is terminated, and a host has not yet confirmed that its devices are free
+	devices  bool        // the instance is terminated, and a host has not confirmed that its devices are free
 	fetches  bool        // a volume of the instance is still being copied to the host
 	turn     time.Time   // when a queued boot may start; zero if it must wait for other boots
 }
 
+// alive reports whether the instance has a boot that has not ended.
 func (s situation) alive() bool { return s.b != nil && s.b.Phase < model.PhaseEnded }
 
 // rules are the immediate transitions. The first rule that matches applies.
@@ -90,19 +92,21 @@ var deadlines = []struct {
 	{model.StateTerminated, removable, func(s situation) time.Time { return s.i.Terminated }, TerminatedShown, forget},
 }
 
-// itself reports whether the guest is shutting down without being asked to.
+// guestInitiated reports whether the guest is shutting down without being asked to.
 func itself(s situation) bool { return s.i.Effective() == model.WantRunning }
 
-// gently reports whether the guest was asked to shut down and has not been forced off yet.
+// gracefulShutdown reports whether the guest was asked to shut down and has not been forced off yet.
 func gently(s situation) bool { return !itself(s) && !s.i.ForceStop && !saving(s) }
 
-// saving reports whether the guest's memory is being saved.
+// savingMemory reports whether the guest's memory is being saved.
 func saving(s situation) bool { return s.i.Hibernated() && !s.i.ForceStop }
 
-// unsaid reports whether the verdict complain has yet to tell the user that the host is not responding.
+// needsUnresponsiveReason reports whether the guest was told to end, and the user has not yet been told that its host
+// is not responding.
 func unsaid(s situation) bool { return !itself(s) && !saving(s) && s.i.Transition != silent(s.b) }
 
-// notBack reports whether the guest is being restarted, and the verdict sayLate has not yet reported a delay.
+// needsLateReason reports whether a restart was sent to the host, the guest is not running yet, and the user has not
+// been told of the delay.
 func notBack(s situation) bool {
 	return s.b.Phase < model.PhaseRunning && !s.b.Waits() && s.i.Transition != late(s.b)
 }
@@ -114,7 +118,7 @@ func removable(s situation) bool {
 
 func lastChange(s situation) time.Time { return s.b.LastChange }
 
-// decided returns the time of the decision to end the guest.
+// endDecidedAt returns the time of the decision to end the guest.
 func decided(s situation) time.Time {
 	if s.i.Outcome.Epoch == s.i.Epoch && s.i.Outcome.At.After(s.i.DesiredAt) {
 		return s.i.Outcome.At
@@ -122,6 +126,8 @@ func decided(s situation) time.Time {
 	return s.i.DesiredAt
 }
 
+// unresponsiveReason returns the state transition reason for an instance whose host has not confirmed the end of its
+// guest.
 func silent(b *model.Boot) string {
 	return fmt.Sprintf(
 		"Server.InternalError: host %s has not confirmed that the guest has stopped; the instance stays in this state until it does", b.Host)
@@ -135,12 +141,14 @@ func decide(s situation, now time.Time) (v verdict, due time.Time) {
 			return r.then, now
 		}
 	}
+
 	if !s.turn.IsZero() {
 		if !now.Before(s.turn) {
 			return begin, now
 		}
 		due = s.turn
 	}
+
 	state := model.StateOf(s.i, s.b)
 	for _, d := range deadlines {
 		if d.in != state || (d.when != nil && !d.when(s)) {
@@ -157,6 +165,7 @@ func decide(s situation, now time.Time) (v verdict, due time.Time) {
 	return nothing, due
 }
 
+// observe reads an instance's situation from the store.
 func look(r store.Reader, i *model.Instance, now time.Time) situation {
 	s := situation{i: i, b: Boot(r, i)}
 	s.hostGone = s.b != nil && store.Hosts.Get(r, s.b.Host) == nil
@@ -185,8 +194,8 @@ func DueAt(r store.Reader, id string, now time.Time) time.Time {
 // anything. DueAt returns the time at which to call it again.
 func Settle(tx *store.Tx, id string) (changed bool, err error) { return SettleAt(tx, id, tx.Now()) }
 
-// SettleAt is like Settle, but uses the caller's clock. The state's own time never goes backward, so it stays ahead for
-// a while after a leader whose clock was ahead.
+// SettleAt is like Settle, but compares deadlines with the caller's clock. The store's time never goes backward, so it
+// stays ahead of the real time for a while after a leader had a fast clock.
 func SettleAt(tx *store.Tx, id string, now time.Time) (changed bool, err error) {
 	for {
 		if did, err := settleOnce(tx, id, now); err != nil || !did {
@@ -202,6 +211,7 @@ func settleOnce(tx *store.Tx, id string, now time.Time) (changed bool, err error
 	if i == nil {
 		return false, nil
 	}
+
 	s := look(tx, i, now)
 	v, _ := decide(s, now)
 	next := *i
@@ -236,6 +246,7 @@ func settleOnce(tx *store.Tx, id string, now time.Time) (changed bool, err error
 	return true, store.Instances.Put(tx, &next)
 }
 
+// firstError returns the first error that is not nil.
 func errorsOf(errs ...error) error {
 	for _, err := range errs {
 		if err != nil {
@@ -245,6 +256,8 @@ func errorsOf(errs ...error) error {
 	return nil
 }
 
+// outcome returns a desired state that Mica has decided, as opposed to a user. It applies only to the instance's
+// current boot.
 func outcome(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason) model.Outcome {
 	return model.Outcome{Epoch: i.Epoch, Desired: d, Reason: why, At: tx.Now()}
 }
@@ -266,8 +279,8 @@ func failedOutcome(s situation) model.Desired {
 	return model.WantStopped
 }
 
-// fault returns the state reason for an end that nobody requested. It uses the host's code and message if the host gave
-// any.
+// faultReason returns the state reason for an end that nobody requested. It uses the host's code and message if the
+// host gave any.
 func fault(host model.Reason, otherwise string) model.Reason {
 	code, message := host.Code, host.Message
 	if code == "" {
@@ -286,7 +299,8 @@ func timeoutText(b *model.Boot) string {
 	return fmt.Sprintf("host %s did not start the guest within %v (last phase: %s)", b.Host, LaunchLimit, b.Phase)
 }
 
-// remove deletes the rows of a terminated instance. A reservation is deleted together with its last instance.
+// deleteInstanceRows deletes the rows of a terminated instance. A reservation is deleted together with its last
+// instance.
 func remove(tx *store.Tx, i *model.Instance) error {
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if err := store.Boots.Delete(tx, b.ID); err != nil {
@@ -303,6 +317,7 @@ func remove(tx *store.Tx, i *model.Instance) error {
 			return err
 		}
 	}
+
 	if err := store.Instances.Delete(tx, i.ID); err != nil {
 		return err
 	}

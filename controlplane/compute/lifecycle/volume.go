@@ -25,12 +25,12 @@ type VolumeReport struct {
 	State    string
 	Message  string
 	SizeGiB  int    // the file's size as its guest sees it; 0 if not reported
-	Arrived  int64  // the number of the last move that brought the file to this host
+	Arrived  int64  // the number (Volume.Moves) of the last copy from another host that has completed
 	Impaired string // what is wrong with the volume now, empty if nothing
 	Loading  bool   // the file does not yet have all data of the volume's source snapshot
 	Loaded   int    // the percentage loaded, while Loading is set
 	Missing  bool   // the host cannot find the file
-	Pool     string
+	Pool     string // the host's storage pool that contains the file
 	PoolMove PoolMoveReport
 }
 
@@ -51,6 +51,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	case v.Host != host:
 		return fmt.Errorf("volume %s: %w; it belongs to %s", r.ID, ErrWrongHost, v.Host)
 	}
+
 	next := *v
 	next.Fault, next.Missing = clip(r.Impaired), v.Missing && r.State != VolumeCreated
 	switch arrives := v.From != ""; {
@@ -67,17 +68,20 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	case arrives: // the copy is in progress
 	case v.State == model.VolumeCreating:
 		next.State = model.VolumeInUse
-	case v.Restore != "" && r.Impaired != "": // a fetch that failed has left no file, and the host must still make one
+	case v.Restore != "" && r.Impaired != "": // a failed restore has left no file, so Made must stay unset
 	case v.Attachment != "" && !begins(tx, v.Instance):
 		next.Made = true
 	}
+
 	if v.Loading && next.From == "" && r.State == VolumeCreated {
 		next.Loading, next.Loaded = r.Loading, r.Loaded
 		if !r.Loading {
 			next.Base = ""
-			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !begins(tx, v.Instance) // its snapshot may now be deleted
+			// Fully loaded, so its snapshot may now be deleted.
+			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !begins(tx, v.Instance)
 		}
 	}
+
 	if v.Change.Running() && r.SizeGiB >= v.SizeGiB {
 		next.Change.Ended = tx.Now()
 	}
@@ -85,10 +89,12 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		next.Renames = ""
 	}
 	reportPool(tx, &next, r)
+
 	if err := putVolume(tx, v, &next); err != nil || next.From == v.From {
 		return err
 	}
-	i := store.Instances.Get(tx, v.Instance) // it may have another host by now
+
+	i := store.Instances.Get(tx, v.Instance) // the copy is complete, but the guest may have moved again since
 	if i == nil || !inGuest(tx, i.ID) || IncomingMigration(tx, i.ID) != nil {
 		return nil
 	}
@@ -96,7 +102,8 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 }
 
 // takesPartInMove reports whether a host other than the volume's own has a file of the volume, or is the source or the
-// destination of a migration of its instance. On shared storage, only the instance's boots name that host.
+// destination of a migration of its instance. With shared storage, the volume's row does not list such a host, so the
+// migrations are checked too.
 func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
 	if slices.Contains(v.Hosts(), host) {
 		return true
@@ -113,12 +120,13 @@ func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
 // fileMissing records that the host that should have a volume's data cannot find the file. A copy from that host is
 // abandoned.
 func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
-	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // the report is from before a restore
+	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // an outdated report: the volume was deleted or restored since
 		return nil
 	}
-	if v.From != "" && restoreRuns(tx) { // the copy may have ended after the state was saved, and its destination will say so
+	if v.From != "" && restoreRuns(tx) { // the copy may have completed after the backup; the destination will report that
 		return nil
 	}
+
 	next := *v
 	next.Fault, next.Missing = clip(message), tx.Knows(schema.Copies)
 	next.Renames = ""
@@ -135,8 +143,8 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	return err
 }
 
-// begins reports whether an instance has never run, so that the files that its host created for it may be created again
-// on another host.
+// neverRan reports whether an instance has never run, so that the files that its host created for it may be created
+// again on another host.
 func begins(r store.Reader, instance string) bool {
 	i := store.Instances.Get(r, instance)
 	if i == nil {
@@ -168,13 +176,14 @@ func putVolume(tx *store.Tx, old, next *model.Volume) error {
 	return store.Volumes.Put(tx, next)
 }
 
-// failBoot records a volume's error on the boot of its instance if that boot has not run yet, and reports whether it
-// did.
+// failBoot fails the start of a volume's instance with the volume's error, if the guest has not run yet. It reports
+// whether it did so.
 func failBoot(tx *store.Tx, v *model.Volume, message string) (bool, error) {
 	i := store.Instances.Get(tx, v.Instance)
 	if i == nil {
 		return false, nil
 	}
+
 	b := Boot(tx, i)
 	if b == nil || b.Phase >= model.PhaseRunning || b.Reason.Code != "" {
 		return false, nil
@@ -183,6 +192,7 @@ func failBoot(tx *store.Tx, v *model.Volume, message string) (bool, error) {
 	if v.ID != i.RootVolume {
 		what = fmt.Sprintf("volume %s at %s", v.ID, v.Device)
 	}
+
 	next := *b
 	next.Reason = model.Reason{Code: "Server.InternalError", Message: clip(what + ": " + message)}
 	if err := store.Boots.Put(tx, &next); err != nil {
@@ -204,7 +214,7 @@ func DataVolumes(r store.Reader, i *model.Instance) []*model.Volume {
 	return out
 }
 
-// volumesRun records that the guest of an instance is running with its volumes.
+// markVolumesInUse records that the guest of an instance is running with its volumes.
 func volumesRun(tx *store.Tx, instance string) error {
 	for _, v := range volumesOf(tx, instance) {
 		next := *v

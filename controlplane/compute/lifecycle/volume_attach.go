@@ -17,8 +17,8 @@ func CreateVolume(tx *store.Tx, v model.Volume) (*model.Volume, error) {
 	return &v, store.Volumes.Put(tx, &v)
 }
 
-// loads reports whether a new volume depends on its snapshot until its host reports it as loaded. A volume that is
-// based on an image's file does not load from a repository.
+// loadsFromSnapshot reports whether a new volume depends on its snapshot until its host reports it as loaded. A volume
+// that is based on an image's file does not load from a repository.
 func loads(tx *store.Tx, v *model.Volume) bool {
 	return tx.Knows(schema.LazyVolumes) && v.ImageDigest == "" && store.Snapshots.Get(tx, v.SnapshotID) != nil
 }
@@ -32,8 +32,8 @@ func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
 	return store.Volumes.Put(tx, &v)
 }
 
-// AttachUnbooted is for an instance that was stopped before its first guest began. Its volumes become like new volumes that
-// were attached to a stopped instance, whose files are created when they are first used.
+// AttachUnbooted updates the volumes of an instance that was stopped before its first guest started. They become
+// ordinary attached volumes, whose files are created when they are first used.
 func AttachUnbooted(tx *store.Tx, instance string) error {
 	for _, v := range volumesOf(tx, instance) {
 		if v.State != model.VolumeCreating {
@@ -77,6 +77,7 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 	if err := store.Volumes.Put(tx, &next); err != nil {
 		return nil, err
 	}
+
 	if next.IsCD() && !i.CDDrives {
 		withDrives := *i
 		withDrives.CDDrives = true
@@ -84,11 +85,13 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 			return nil, err
 		}
 	}
+
 	if !next.Arriving && i.RootVolume == "" && device == i.RootDevice {
 		rooted := *i
 		rooted.RootVolume = v.ID
 		return &next, store.Instances.Put(tx, &rooted)
 	}
+
 	if next.Arriving && IncomingMigration(tx, i.ID) == nil {
 		return &next, bringVolumes(tx, i.ID, Boot(tx, i).Host)
 	}
@@ -112,7 +115,7 @@ func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 	return store.Volumes.Put(tx, &next)
 }
 
-// volumeDetached ends a volume's attachment: no guest writes to it any more.
+// completeVolumeDetach ends a volume's attachment: no guest writes to it any more.
 func volumeDetached(tx *store.Tx, v *model.Volume) error {
 	i := store.Instances.Get(tx, v.Instance)
 	if i != nil {
@@ -127,17 +130,19 @@ func volumeDetached(tx *store.Tx, v *model.Volume) error {
 			return err
 		}
 	}
+
 	next := freeVolume(tx, v)
 	changeDone(next, tx.Now())
 	return store.Volumes.Put(tx, next)
 }
 
-// freeVolume returns a copy of a volume without its attachment.
+// detachedCopy returns a copy of a volume without its attachment.
 func freeVolume(tx *store.Tx, v *model.Volume) *model.Volume {
 	next := *v
 	next.Detached = tx.Now()
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
-	next.Made = v.Made || (v.Attachment == "" && v.State != model.VolumeCreating) // its boots no longer show this
+	// A root volume from a launch may have data without Made being set.
+	next.Made = v.Made || (v.Attachment == "" && v.State != model.VolumeCreating)
 	next.Attachment, next.Arriving, next.Leaving, next.Hotplugged = "", false, model.LeaveNot, false
 	return &next
 }
@@ -168,10 +173,10 @@ func CanReach(r store.Reader, v *model.Volume, host string) bool {
 	return s == nil || v.ImageDigest != "" || CanRead(r, s, store.Hosts.Get(r, host))
 }
 
-// written reports whether a volume may contain data.
+// mayHaveData reports whether a volume may contain data.
 func written(v *model.Volume) bool { return v.Made || (v.Attachment == "" && v.Instance != "") }
 
-// CanBring reports whether a host can use a volume, if necessary after copying the volume's file.
+// CanBring reports whether a host can use a volume, if necessary after copying the volume's file from its current host.
 func CanBring(r store.Reader, v *model.Volume, host string) bool {
 	if CanReach(r, v, host) {
 		return true
@@ -181,16 +186,20 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return false
 	}
 
-	// Older agents copy only the disk.
+	// Older agents copy only the disk, without the UEFI variables, TPM state and saved memory that belong to a root
+	// volume.
 	i := store.Instances.Get(r, v.Instance)
 	hasFiles := i != nil && i.RootVolume == v.ID && (len(i.Firmware) > 0 || i.Hibernated())
 	return !hasFiles || (sharesStorage(from) && sharesStorage(to))
 }
 
+// copiesVolumes reports whether a host can copy volume files to and from other hosts. Hosts that use Ceph have no such
+// files.
 func copiesVolumes(h *model.Host) bool {
 	return h.Disks > 0 && !slices.Contains(h.Features, model.FeatureCeph)
 }
 
+// sameStorage reports whether two hosts use the same shared storage.
 func sameStorage(r store.Reader, one, other string) bool {
 	a, b := store.Hosts.Get(r, one), store.Hosts.Get(r, other)
 	return a != nil && b != nil && a.Storage != "" && a.Storage == b.Storage
@@ -207,13 +216,14 @@ func bringVolumes(tx *store.Tx, instance, host string) error {
 	return nil
 }
 
-// bringVolume moves a volume to a host, if possible.
+// bringVolume assigns a volume to a host, and starts a copy of its file if necessary. It does nothing if the volume
+// cannot move now.
 func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 	next := *v
 	switch {
 	case v.From != "" || v.State == model.VolumeDeleting:
 		return nil
-	case CanReach(tx, v, host) || v.Host == "": // the host says why if it cannot read the snapshot
+	case CanReach(tx, v, host) || v.Host == "": // no copy is needed; the host reports an unreadable snapshot itself
 		next.Host = host
 		if v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
 			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // that host may have just created the file
@@ -241,6 +251,7 @@ func HostsToStart(r store.Reader, i *model.Instance) [][]string {
 	if len(with) == 0 {
 		return [][]string{nil}
 	}
+
 	largest := slices.MaxFunc(with, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
 	all, near, can := []string{}, []string{}, []string{}
 	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
@@ -271,12 +282,12 @@ func keepsVolumes(r store.Reader, instance string) bool {
 	return false
 }
 
-// changesDisks reports whether a volume of an instance is being attached or detached.
+// hasPendingDiskChange reports whether a volume of an instance is being attached or detached.
 func changesDisks(r store.Reader, instance string) bool {
 	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Arriving || v.Leaving != model.LeaveNot })
 }
 
-// loadsVolume returns a volume of an instance that is still loading from its snapshot, or nil.
+// loadingVolume returns a volume of an instance that is still loading from its snapshot, or nil.
 func loadsVolume(r store.Reader, instance string) *model.Volume {
 	for v := range store.VolumesByInstance.All(r, instance) {
 		if v.Loading {

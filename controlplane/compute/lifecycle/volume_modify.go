@@ -8,9 +8,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ModifyVolume stores next, which has a volume's new size, type and rates. New rates take effect with the host's next
-// update. A resize is in progress until the guest sees the new size. Without a guest, the modification completes
-// immediately, and the file grows before the next guest starts. A move to another pool follows in the background.
+// ModifyVolume stores next, which has a volume's new size, type, IOPS and throughput. The new I/O limits take effect
+// with the host's next update. A resize is in progress until the guest sees the new size. Without a guest, the
+// modification completes immediately, and the file grows before the next guest starts. A move to another storage pool
+// follows in the background.
 func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume, policy scheduler.Policy) (*model.Volume, error) {
 	if err := moveForChange(tx, v, &next, policy); err != nil {
 		return nil, err
@@ -22,7 +23,7 @@ func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume, policy sched
 	return &next, store.Volumes.Put(tx, &next)
 }
 
-// changeDone completes a volume modification that was waiting for a guest that has ended.
+// completeModification completes a volume modification that was waiting for a guest that has ended.
 func changeDone(v *model.Volume, now time.Time) {
 	if v.Change.Running() {
 		v.Change.Ended = now
