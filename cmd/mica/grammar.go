@@ -24,7 +24,7 @@ func applyGrammar(c *cobra.Command) {
 	unitflag.Extend(c.PersistentFlags())
 }
 
-// synonyms has the words that a command gets if it answers to a key.
+// synonyms lists the aliases that a command gets if word is its name or one of its aliases.
 var synonyms = []struct{ word, others string }{
 	{"list", "ls"}, {"delete", "rm remove"}, {"create", "add"}, {"add", "create"}, {"status", "show"},
 }
@@ -100,8 +100,8 @@ func explainArguments(c *cobra.Command) {
 	}
 }
 
-// refuseUnknown makes a mistyped subcommand an error at every level: cobra prints the help
-// and ends with 0 for those below the first, and a script would go on.
+// refuseUnknown makes a mistyped subcommand an error at every level. Below the first level, Cobra would print the help
+// and exit with 0, so a script would continue.
 func refuseUnknown(c *cobra.Command) {
 	if c.Runnable() || !c.HasSubCommands() {
 		return

@@ -1,7 +1,6 @@
 // Command mica is the whole of Mica: server, agent and the tools for both. This package assembles the commands, which
 // are in cmd/mica/cli. The settings are in cmd/mica/settings, and the long-running processes are in cmd/mica/daemon.
-// For macOS and Windows, it
-// builds only the client.
+// For macOS and Windows, it builds only the client.
 package main
 
 import (

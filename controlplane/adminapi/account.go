@@ -20,8 +20,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// NewAccount is an account as it is asked for, and as it was made. The secret is shown
-// here and never again.
+// NewAccount is the request to create an account, and the response. The secret is returned only this once.
 type NewAccount struct {
 	Name      string `json:"name"`
 	ID        string `json:"id,omitempty"`
@@ -46,8 +45,7 @@ type AccountView struct {
 	AccountStatus
 }
 
-// addAccount makes an account, its credentials, its quotas and what EC2 gives an account to
-// start with, all in one transaction.
+// addAccount creates an account with its credentials, its quotas and its default EC2 resources, all in one transaction.
 func (a *API) addAccount(r *http.Request) (any, error) {
 	var in NewAccount
 	d := json.NewDecoder(io.LimitReader(r.Body, 1<<20))

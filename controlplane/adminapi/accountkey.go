@@ -16,21 +16,20 @@ import (
 	"github.com/micacloud/mica/internal/base/units"
 )
 
-// NewKey is an account's new root key, whose secret is shown here and never again, and what became of
-// the keys before it.
+// NewKey is an account's new root key, and the status of its earlier keys. The secret is returned only this once.
 type NewKey struct {
 	Account   string    `json:"account"`
 	AccessKey string    `json:"access_key"`
 	SecretKey string    `json:"secret_key"`
-	Ended     []string  `json:"ended"`           // root keys that end, sorted
-	Ends      time.Time `json:"ends,omitzero"`   // when they do; zero: they have
-	Others    int       `json:"others,omitzero"` // keys of the account's users, which go on
+	Ended     []string  `json:"ended"`           // the root keys that are revoked, sorted
+	Ends      time.Time `json:"ends,omitzero"`   // when they expire; zero if they already have
+	Others    int       `json:"others,omitzero"` // the keys of the account's users, which stay valid
 }
 
-// maxOverlap bounds how long an old key goes on beside the new one.
+// maxOverlap limits how long an old key stays valid after its replacement.
 const maxOverlap = 30 * 24 * time.Hour
 
-// replaceKey gives an account a new root key and ends all that it had.
+// replaceKey gives an account a new root key and revokes its earlier root keys.
 func (a *API) replaceKey(r *http.Request) (any, error) {
 	keep, err := units.ParseDuration(cmp.Or(r.URL.Query().Get("keep"), "0"))
 	if err != nil || keep < 0 || keep > maxOverlap {
@@ -67,10 +66,10 @@ func (a *API) replaceKey(r *http.Request) (any, error) {
 	return out, nil
 }
 
-// endKey ends a key, now or after a while. The row stays: a server's configuration may name the key,
-// and would bring it back.
+// endKey revokes a key, now or after keep. The row stays, because a server whose configuration names the key would
+// otherwise recreate it.
 func (a *API) endKey(tx *store.Tx, k *model.AccessKey, keep time.Duration) error {
-	if !tx.Knows(schema.KeyStates) { // older servers take every key that has a row for a good one
+	if !tx.Knows(schema.KeyStates) { // older servers accept every key that has a row
 		if keep > 0 || k.Account == a.Access.Account {
 			return store.ErrUpgrading
 		}
@@ -87,7 +86,7 @@ func (a *API) endKey(tx *store.Tx, k *model.AccessKey, keep time.Duration) error
 	return store.AccessKeys.Put(tx, &ended)
 }
 
-// removeKey ends any one access key at once.
+// removeKey revokes any single access key immediately.
 func (a *API) removeKey(r *http.Request) (any, error) {
 	id := r.PathValue("key")
 	out := struct {
@@ -138,8 +137,8 @@ func accountNamed(r store.Reader, name string) (*model.Account, error) {
 	return nil, apierr.New("InvalidParameterValue", "the student %q has %d accounts; specify one: %s", name, len(names), strings.Join(names, ", "))
 }
 
-// access returns how clients reach the API, with the operator's key that is good now: the
-// configured one, or what took its place.
+// access returns how clients reach the API, with the operator's currently valid key: the configured key, or its
+// replacement.
 func (a *API) access(r *http.Request) (any, error) {
 	out, now := a.Access, a.DB.Stale().Now()
 	v := a.DB.Stale()

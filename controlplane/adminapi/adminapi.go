@@ -32,7 +32,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Hosts is what operator asks of the hosts.
+// Hosts sends the operator's requests to the hosts.
 type Hosts interface {
 	Explain(ctx context.Context, host, instance string) ([]byte, error)
 	Probe(ctx context.Context, host string, p *agentpb.Probe) (*agentpb.ProbeResult, error)
@@ -43,10 +43,10 @@ type Hosts interface {
 	// OpenTunnel connects to an address of a VPC from the interface of an instance connect endpoint on the host.
 	OpenTunnel(ctx context.Context, host, eni string, to netip.AddrPort) (io.ReadWriteCloser, error)
 	Console(ctx context.Context, host, instance string, latest bool) ([]byte, time.Time, error)
-	// EndStray ends a guest that the state does not know, and Adoption is what its host knows.
+	// EndStray stops a guest that is not in the state. Adoption returns what its host knows about such a guest.
 	EndStray(ctx context.Context, host, instance string, deleteVolume bool) error
 	Adoption(s *model.Stray) (*lifecycle.Adoption, error)
-	// Command has a host do something that is no state.
+	// Command runs a one-time command on a host, outside the desired state.
 	Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 	// Fenced reports whether the guests that a host's guardian watches have certainly ended.
 	Fenced(host string) bool
@@ -69,26 +69,26 @@ type API struct {
 	DB     store.DB
 	Hosts  Hosts
 	Access Access
-	// Import checks a file and puts it into this machine's image store, unless it has a
-	// digest: then another server did.
+	// Import validates a file and adds it to this machine's image store. If the Image has a digest, another server has
+	// already done that.
 	Import func(ctx context.Context, in Image) (Image, error)
 	// Receive is Import for a file that comes as a stream.
 	Receive func(ctx context.Context, in Image, file io.Reader) (Image, error)
 	// RegisterImage makes an image's row and returns its id.
 	RegisterImage func(tx *store.Tx, in Image) (string, error)
-	// EnsureAccount makes what an account has from the start.
+	// EnsureAccount creates an account's default resources.
 	EnsureAccount func(tx *store.Tx, account string) error
-	// ReadLog calls fn for the audit log's records, oldest first, until it errs.
+	// ReadLog calls fn for the audit log's records, oldest first, until fn returns an error.
 	ReadLog func(ctx context.Context, fn func(record any) error) error
 	// RecentLog returns the log's newest records, or the newest that wrote a row.
 	RecentLog func(ctx context.Context, row string) (any, error)
-	// Programs returns the versions of the connected agents, by host; nil knows none.
+	// Programs returns the versions of the connected agents, by host. It may be nil.
 	Programs func() map[string]string
-	// KeepsQuorum reports whether the other servers of a cluster have a quorum without one.
+	// KeepsQuorum reports whether the cluster keeps its quorum without the given server.
 	KeepsQuorum func(without string) bool
-	// ShutOut revokes what a removed host could prove itself by; nil if there is nothing.
+	// ShutOut revokes a removed host's credentials. It is nil if hosts have none.
 	ShutOut func(tx *store.Tx, host string) error
-	// ExplainAccess says what decides somebody's call. given has condition keys of the request.
+	// ExplainAccess explains which policies allow or deny a principal's call. given has the request's condition keys.
 	ExplainAccess func(v store.View, who, action, resource string, given map[string][]string) (any, error)
 	// AccessFindings lists the resources and policies whose permissions do not work as their owners expect.
 	AccessFindings func(ctx context.Context, v store.View) []kit.Finding
@@ -111,8 +111,7 @@ type API struct {
 	Log    *slog.Logger
 }
 
-// Image is a file to import, what it is to be called, and what the image store makes of
-// it.
+// Image describes a file to import: its location, the image's name and settings, and what the image store detected.
 type Image struct {
 	Path         string `json:"path,omitempty"`   // on this host
 	Format       string `json:"format,omitempty"` // qcow2 or raw
@@ -126,7 +125,7 @@ type Image struct {
 	SizeBytes    int64  `json:"size_bytes,omitempty"`
 	VirtualBytes int64  `json:"virtual_bytes,omitempty"`
 	RootGiB      int    `json:"root_gib,omitempty"`  // default size of the root volume; 0 is DefaultRootGiB
-	BootMode     string `json:"boot_mode,omitempty"` // legacy-bios, uefi or uefi-preferred; empty: as the disk looks
+	BootMode     string `json:"boot_mode,omitempty"` // legacy-bios, uefi or uefi-preferred; empty means detect from the disk
 	SecureBoot   bool   `json:"secure_boot,omitempty"`
 	TPM          string `json:"tpm_support,omitempty"` // v2.0
 	ISO          bool   `json:"iso,omitempty"`         // the file is a CD; 0 in RootGiB is then the default for ISOs
@@ -135,7 +134,7 @@ type Image struct {
 	Requirements string `json:"requirements,omitempty"` // in the text form of package requirements
 	OVA          *OVA   `json:"ova,omitempty"`
 	Note         string `json:"note,omitempty"`  // a warning about the file, for the user
-	Check        bool   `json:"check,omitempty"` // only say whether it could be registered: the file comes later
+	Check        bool   `json:"check,omitempty"` // only validate the registration; the file is sent later
 }
 
 // DefaultRootGiB is the default size of the root volume of an imported image whose disk is smaller, as for most AMIs.
@@ -146,7 +145,7 @@ const DefaultRootGiB = 8
 // be registered.
 const PathImageFile = "/v1/images/file"
 
-// errChecked ends an update that was to find out whether it could be done.
+// errChecked discards the transaction of a dry run.
 var errChecked = errors.New("checked")
 
 // Register adds the handlers. handle is the admin socket's.
@@ -205,7 +204,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/log/recent", answer(func(r *http.Request) (any, error) { return a.RecentLog(r.Context(), r.URL.Query().Get("row")) }))
 }
 
-// answer makes a handler of a function whose result is sent as JSON.
+// answer turns a function into a handler that sends its result as JSON.
 func answer(fn func(*http.Request) (any, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		v, err := fn(r)
@@ -274,8 +273,8 @@ func (a *API) addImage(r *http.Request) (any, error) {
 	return map[string]any{"image_id": id, "image": in}, err
 }
 
-// checkImage returns why an image could not be registered, whatever its file is. When the same
-// file has its name already it returns that image's id.
+// checkImage does the checks for an image's registration that do not need the file. If the same file is already
+// registered under the name, it returns that image's ID.
 func (a *API) checkImage(ctx context.Context, in Image) (id string, err error) {
 	if in.Format == "qcow2" { // stored as it is, so the digest is known by now
 		in.Digest = strings.ToLower(in.SHA256)
@@ -295,7 +294,7 @@ func (a *API) checkImage(ctx context.Context, in Image) (id string, err error) {
 	return "", err
 }
 
-// ofAnother reports whether the image that has a name is known to be of another file.
+// ofAnother reports whether an existing image with the same name is known to come from a different file.
 func (a *API) ofAnother(in Image) bool {
 	for i := range store.Images.List(a.DB.Stale()) {
 		if i.Name == in.Name && i.State == "available" && in.Source != "" && i.Source != "" && i.Source != in.Source {
@@ -339,7 +338,7 @@ func (a *API) instances(r *http.Request) (any, error) {
 	return out, nil
 }
 
-// find returns the instance of an id, or the one live instance of that Name tag.
+// find returns the instance with an ID, or the only live instance with that Name tag.
 func find(r store.Reader, name string) (*model.Instance, error) {
 	if i := store.Instances.Get(r, name); i != nil {
 		return i, nil
@@ -383,7 +382,7 @@ func (a *API) explain(r *http.Request) (any, error) {
 	out := Explanation{Instance: a.view(v, i), Reason: model.StateReasonOf(i), Volume: store.Volumes.Get(v, i.RootVolume)}
 	out.LoginUser = publisher.User(v, a.Access.Account, store.Images.Get(v, i.ImageID))
 	record := *i
-	record.UserData = nil // may hold secrets, and is not needed to understand
+	record.UserData = nil // may hold secrets, and the explanation does not need it
 	out.Record = &record
 	out.Boots, out.Rebalanced = bootsOf(v, i.ID), moveViews(v, rebalance.MovesOf(v, i.ID, v.Now()))
 	for _, id := range i.Interfaces {
@@ -421,7 +420,7 @@ func (a *API) explainOnHost(ctx context.Context, out *Explanation) {
 	out.OnHost = b
 }
 
-// joined returns a handler that joins the caller's connection to a part of a guest.
+// joined returns a handler that connects the caller to the guest's stream that open returns.
 func (a *API) joined(what string, open func(h Hosts, ctx context.Context, host, instance string) (io.ReadWriteCloser, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		v, err := a.read(r)
@@ -454,7 +453,7 @@ func (a *API) joined(what string, open func(h Hosts, ctx context.Context, host, 
 	}
 }
 
-// upgrade joins the caller's connection to a guest until either ends.
+// upgrade upgrades the caller's connection, and relays it to a guest until either side closes.
 func upgrade(w http.ResponseWriter, what string, tunnel io.ReadWriteCloser) {
 	defer tunnel.Close()
 	conn, rw, err := http.NewResponseController(w).Hijack()
@@ -474,7 +473,7 @@ func upgrade(w http.ResponseWriter, what string, tunnel io.ReadWriteCloser) {
 	_, _ = io.Copy(tunnel, rw)
 }
 
-// log streams the audit log, a JSON record a line.
+// log streams the audit log, with one JSON record on each line.
 func (a *API) log(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	enc := json.NewEncoder(w)

@@ -20,7 +20,7 @@ import (
 
 // LinkOptions describe new sign-in links.
 type LinkOptions struct {
-	// Console is the URL at which students reach the web console. The default is the server's own idea of it.
+	// Console is the URL at which students reach the web console. The default is the URL that the server detects.
 	Console string `json:"console,omitempty"`
 	// ValidFor is a duration such as "3d". The default is classes.DefaultLinkLife.
 	ValidFor string `json:"valid_for,omitempty"`
@@ -112,7 +112,8 @@ func (a *API) issueLinks(tx *store.Tx, c *model.Class, accounts []string, o Link
 	return out, err
 }
 
-// invitation describes a sign-in link to its holder, for whom the console calls it. With a password, it uses the link.
+// invitation describes a sign-in link. The console calls it for the link's holder. With a password, it redeems the
+// link.
 func (a *API) invitation(r *http.Request, in struct{ Code, Password string }) (any, error) {
 	v, err := a.read(r)
 	if err != nil {

@@ -166,7 +166,7 @@ type DeviceChange struct {
 	Wiped  bool   `json:"wiped,omitempty"` // for enable
 }
 
-// onDevice makes a handler of a change to one device.
+// onDevice returns a handler for a change to one device.
 func (a *API) onDevice(action string, change func(*store.Tx, *model.Device, DeviceChange) error) http.HandlerFunc {
 	return withBody(func(r *http.Request, in DeviceChange) (any, error) {
 		return a.onHost(action, func(tx *store.Tx, host string) ([]string, error) {

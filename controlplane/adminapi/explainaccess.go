@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// explainAccess says which statement decides somebody's call. The query has who, action, resource, and given as
-// key=value.
+// explainAccess reports which policy statement allows or denies a principal's call. The query parameters are who,
+// action, resource, and given as key=value.
 func (a *API) explainAccess(r *http.Request) (any, error) {
 	v, err := a.read(r)
 	if err != nil {

@@ -83,8 +83,8 @@ func (c *HostChange) addBuckets(items []copies.Item) {
 	}
 }
 
-// failOver takes the operator's word that the host is off, or else the word of the host's guardian. The parameter all=true adds
-// what is not replicated, and each parameter only=NAME chooses an instance or a file system.
+// failOver relies on the operator's confirmation that the host is off, or else on the host's guardian. The parameter
+// all=true includes what is not replicated, and each parameter only=NAME chooses an instance or a file system.
 func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
 	query, name := r.URL.Query(), store.Hosts.Get(tx, out.Host).Name
 	isOff := query.Get("off") == "true"

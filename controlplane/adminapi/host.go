@@ -53,13 +53,13 @@ type HostView struct {
 	NUMA              []NodeView `json:",omitempty"`
 	DedicatedHost     string     // h-...
 	Owner             string     // of the dedicated instances on it, or of the Dedicated Host
-	Trouble           string     // why boots are not placed there, or one at a time
-	Waits             string     // which word of the host's waits for the operator
+	Trouble           string     // why boots are not placed on the host, or only one at a time
+	Waits             string     // which change that the host has reported needs the operator's approval
 	Program           string     `json:",omitempty"` // the version of its agent, while that is connected
 	FullPools         []string   `json:",omitempty"` // the names of its pools that are nearly full
 }
 
-// State is a word on whether the host takes instances.
+// State returns a short status that shows whether the host accepts instances.
 func (h *HostView) State() string {
 	switch {
 	case !h.Up:
@@ -122,7 +122,7 @@ func (a *API) hosts(r *http.Request) (any, error) {
 	return out, nil
 }
 
-// diagnose has a host run the checks of `mica doctor`.
+// diagnose runs the checks of `mica doctor` on a host.
 func (a *API) diagnose(r *http.Request) (any, error) {
 	h, err := lifecycle.FindHost(a.DB.Stale(), r.PathValue("id"))
 	if err != nil {
@@ -163,7 +163,7 @@ func (a *API) host(r *http.Request) (any, error) {
 	return out, nil
 }
 
-// HostSettings are what an operator may say of a host; nil leaves it as it is.
+// HostSettings are the host settings that an operator can change. A nil field keeps its value.
 type HostSettings struct {
 	Rack          *string `json:"rack,omitempty"`
 	VCPURatio     *int    `json:"vcpu_ratio,omitempty"`
@@ -200,9 +200,9 @@ func (a *API) setHost(r *http.Request) (any, error) {
 type HostChange struct {
 	Host    string   `json:"host"`
 	Stopped []string `json:"stopped,omitempty"` // the instances that the command stopped
-	Moving  []string `json:"moving,omitempty"`  // those that move to other hosts now
-	Waiting []string `json:"waiting,omitempty"` // those that move when others have
-	// Why some are stopped and not moved.
+	Moving  []string `json:"moving,omitempty"`  // the instances that are migrating now
+	Waiting []string `json:"waiting,omitempty"` // the instances that migrate after those
+	// Why has the reasons for stopping instances instead of migrating them.
 	Why map[string]string `json:"why,omitempty"`
 	// Loss is what the command destroys, or restores from an earlier snapshot.
 	Loss []copies.Item `json:"loss,omitempty"`
@@ -216,7 +216,7 @@ type HostChange struct {
 	Stays []copies.Item `json:"stays,omitempty"`
 }
 
-// onHost makes a handler of an audited change of one host.
+// onHost returns a handler for an audited change to one host.
 func (a *API) onHost(action string, change func(*store.Tx, string) ([]string, error)) func(*http.Request) (any, error) {
 	return func(r *http.Request) (any, error) {
 		var out HostChange
@@ -233,7 +233,7 @@ func (a *API) onHost(action string, change func(*store.Tx, string) ([]string, er
 	}
 }
 
-// drain empties a host: by moving what runs, or by stopping it all.
+// drain empties a host, by migrating its running instances or by stopping them all.
 func (a *API) drain(r *http.Request) (any, error) {
 	if r.URL.Query().Get("stop") == "true" {
 		return a.onHost("DrainHost", lifecycle.Drain)(r)

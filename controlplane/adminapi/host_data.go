@@ -35,7 +35,7 @@ func (a *API) registerHostData(handle func(pattern string, h http.HandlerFunc)) 
 	handle("GET "+PathOutlook, answer(a.outlook))
 }
 
-// losing makes a handler of a command that can lose data. A GET runs the same code, and discards its changes.
+// losing returns a handler for a command that can lose data. A GET runs the same code, and discards its changes.
 func (a *API) losing(action string, change func(*http.Request, *store.Tx, *HostChange) error) func(*http.Request) (any, error) {
 	return func(r *http.Request) (any, error) {
 		var out HostChange

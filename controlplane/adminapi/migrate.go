@@ -15,7 +15,7 @@ type Migration struct {
 	From     string `json:"from"`
 	To       string `json:"to"`
 	Epoch    int64  `json:"epoch"` // of the boot that it moves to
-	Why      string `json:"why"`   // that host
+	Why      string `json:"why"`   // why that host was chosen
 	// Volumes are set instead of Epoch for a stopped instance. They are being copied.
 	Volumes []string `json:"volumes,omitempty"`
 }

@@ -20,7 +20,7 @@ import (
 // including its Items.
 const PathOutlook = "/v1/outlook"
 
-// Outlook says what happens if a machine dies now, and never returns. It is the result of a rehearsal.
+// Outlook describes what happens if a machine fails permanently now. It is the result of a simulation.
 type Outlook struct {
 	Name   string `json:"name"`
 	Host   string `json:"host,omitempty"`   // its ID as a host
@@ -28,7 +28,8 @@ type Outlook struct {
 	// Down says that its host is down. The other machines' outlooks still count on its copies, but only after its return.
 	Down bool `json:"down,omitempty"`
 
-	// StopsAPI says that the other servers would have no quorum. Nothing then comes back by itself. OnlyState says that there are none.
+	// StopsAPI says that the other servers would have no quorum, so nothing recovers automatically. OnlyState says that
+	// there are no other servers.
 	StopsAPI  bool `json:"stops_api,omitempty"`
 	OnlyState bool `json:"only_state,omitempty"`
 	// StateOn is the host with the newest peer copy of the only server's state.

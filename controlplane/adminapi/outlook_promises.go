@@ -31,7 +31,7 @@ const (
 	FateLost      Fate = "lost"
 )
 
-// rehearse lets a machine die in a copy of the state, and records the outcome.
+// rehearse simulates a machine's failure on a copy of the state, and records the outcome.
 func (a *API) rehearse(v store.View, o *Outlook) error {
 	if o.StopsAPI {
 		o.promise(lifecycle.FencedWithoutLeader(v, o.Host), FateTurnedOff, "")

@@ -87,7 +87,7 @@ type outsideWalk struct {
 	notes []string
 }
 
-// walkOutside is reach.Walk with the hosts' ways to the outside. The notes are for people.
+// walkOutside is reach.Walk, extended by the hosts' external IPv6 connectivity. The notes are for people.
 func walkOutside(r store.Reader, q reach.Query) (model.Reachability, []string) {
 	w := &outsideWalk{r: r}
 	q.PrivateOutside, q.CheckState = true, true
@@ -129,7 +129,7 @@ func (w *outsideWalk) leave(q reach.Query, got model.Reachability, gate int) mod
 		w.notes = append(w.notes, fmt.Sprintf("Through a gateway, %s is reachable only at %s.", n.ID, outside))
 		return blocked(got.Forward[:gate+1])
 	}
-	// The two VPCs see different addresses, so each is asked by itself.
+	// The two VPCs see different addresses, so each VPC is evaluated separately.
 	there := header
 	there.Source, there.Destination = got.Forward[gate].Header.Source, outside
 	first := reach.Walk(w.r, reach.Query{Source: q.Source, Header: there, PrivateOutside: true, CheckState: true})

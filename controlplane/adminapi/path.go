@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Path is a walk from one thing to another, with what names its hops on hosts.
+// Path is a trace from a source to a destination, with the details that identify its hops on hosts.
 type Path struct {
 	Query  reach.Query
 	Result model.Reachability
@@ -103,7 +103,7 @@ func (p *Path) notePrivateDestination() {
 	}
 }
 
-// hostOf is the host that an interface is on now, empty if on none.
+// hostOf returns the host that an interface is currently on, or "".
 func hostOf(v store.Reader, i *model.Interface) string {
 	for g := range store.NATGatewaysByInterface.All(v, i.ID) {
 		return g.Host
@@ -172,7 +172,7 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 	return q, nil
 }
 
-// pathEnd is the id of an end of a path.
+// pathEnd resolves the source or destination of a path to its ID.
 func pathEnd(v store.Reader, name string) (string, error) {
 	if strings.HasPrefix(name, "eni-") || strings.HasPrefix(name, "igw-") {
 		return name, nil

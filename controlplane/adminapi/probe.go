@@ -15,48 +15,47 @@ import (
 
 // Live is what a kernel did with one packet of a path.
 type Live struct {
-	Host   string       // of the source: the packet was sent there, and what follows is of that host
+	Host   string       // the source's host, which sent the packet; the following fields describe this host
 	Header model.Header // of the packet
-	Unsent string       // why there is no packet that the source could send
+	Unsent string       // why the source could not send a packet
 	Passed []string     // the VPCs whose filters let it pass
 	// Reached is where it went after address translation, "" if it did not pass.
 	Reached  string
 	Answered bool
-	Counters []Counter // that moved meanwhile, in the order in which a packet meets them
+	Counters []Counter // those that increased during the probe, in the order that a packet traverses them
 	Verdict  Verdict
 	Why      string // the verdict, in words
-	// Disagrees says that this is not what the model says.
+	// Disagrees says that the result differs from the model.
 	Disagrees bool
 	// Router is set in place of Disagrees if a router instance may have caused the difference by translating the packet.
 	// It is that instance's interface.
 	Router string `json:",omitempty"`
-	// Far is the host to which the packet was to come first, nil if there is none. It may be
-	// the source's own.
+	// Far is what the host of the packet's first stop observed, or nil if there is no such host. It may be the source's
+	// host.
 	Far *Far `json:",omitempty"`
 }
 
-// Counter is a rule, or a chain's policy, that counted packets. One of a NAT gateway's own
-// namespace has its interface's id for VPC.
+// Counter is a rule, or a chain's policy, that counted packets. For a counter in a NAT gateway's namespace, VPC is the
+// ID of the gateway's interface.
 type Counter struct{ VPC, Table, Rule string }
 
 // Verdict is how a probe ended.
 type Verdict string
 
-// The verdicts. Unknown is of a packet that passed every filter that was checked, and that nobody
-// answered: who judges it next was not asked.
+// The verdicts. VerdictUnknown means that the packet passed every filter that was checked but got no reply, and that
+// its next stop was not observed.
 const (
 	VerdictReached Verdict = "reached"
 	VerdictDropped Verdict = "dropped"
 	VerdictUnknown Verdict = "unknown"
 )
 
-// probeTimeout is what a host has to answer, its agent's own waiting included.
+// probeTimeout is how long a host may take to respond, including the time that its agent waits.
 const probeTimeout = 15 * time.Second
 
 var protocolNumbers = map[string]int32{"icmp": 1, "tcp": 6, "udp": 17, reach.ICMPv6: 58}
 
-// live answers POST /v1/path?...: the path, and what the source's host does with a packet
-// of it.
+// live answers POST /v1/path?... with the path, and with the result of a probe packet from the source's host.
 func (a *API) live(r *http.Request) (any, error) {
 	v, out, err := a.walk(r)
 	if err != nil {
@@ -99,8 +98,7 @@ func (a *API) live(r *http.Request) (any, error) {
 	return out, nil
 }
 
-// destination is the interface that a path's packet is to come to, nil if it is to leave
-// for the internet.
+// destination returns the interface that a path's packet is addressed to, or nil if the packet leaves for the internet.
 func destination(v store.Reader, p *Path, from *model.Interface) *model.Interface {
 	if i := store.Interfaces.Get(v, p.Query.Destination); i != nil {
 		return i
@@ -129,7 +127,7 @@ func destination(v store.Reader, p *Path, from *model.Interface) *model.Interfac
 	return nil
 }
 
-// seen is what a probe's verdict goes by.
+// seen holds the observations on which a probe's verdict is based.
 type seen struct {
 	from, to *model.Interface // to is nil outside
 	host     string
@@ -139,7 +137,7 @@ type seen struct {
 	far      *Far // nil without next, and if nothing was sent
 }
 
-// judge makes a verdict of what kernels did, and compares the model's with it.
+// judge derives a verdict from what the kernels did, and compares it with the model's verdict.
 func judge(m model.Reachability, s seen) *Live {
 	out := &Live{Host: s.host, Header: s.header, Unsent: s.did.Unsent, Passed: s.did.Passed, Reached: s.did.Reached, Answered: s.did.Answered, Far: s.far}
 	out.Header.FromPort = int(s.did.SourcePort)
@@ -191,8 +189,8 @@ func verdict(m model.Reachability, s seen) (Verdict, string) {
 	return VerdictUnknown, "the packet passed the filters on the source host; no reply arrived in time, and later hops were not checked"
 }
 
-// nearVerdict is of a destination on the source's own host, which does not watch: all that
-// is known is whose filters let the packet pass.
+// nearVerdict returns the verdict for a destination on the source's own host. That host does not capture packets, so it
+// is only known which VPCs' filters passed the packet.
 func nearVerdict(s seen) (Verdict, string) {
 	if !slices.Contains(s.did.Passed, s.to.VPC) {
 		return VerdictDropped, fmt.Sprintf("the packet passed %s and was dropped by a filter of %s", s.from.VPC, s.to.VPC)

@@ -15,20 +15,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Far is what the host saw of a packet to whom it was to come first: its destination, or a
-// router or NAT gateway on the way.
+// Far is what a host observed at a packet's first stop: its destination, or a router or NAT gateway on the way.
 type Far struct {
 	Host      string
-	Interface string // whose port it was to come out at
-	Unasked   string // why this host tells nothing; nothing else is said then
-	Arrived   string // the link that it came by, "" if it did not come
+	Interface string // the interface at whose port the packet was expected
+	Unasked   string // why this host was not observed; the remaining fields are then empty
+	Arrived   string // the link on which the packet arrived; "" if it did not arrive
 	Passed    bool   // the VPC's filters let it pass to the interface
 	Delivered bool   // it came out at the interface's port
-	// Translated and Left are of a NAT gateway: what the source became there, and the link
-	// by which the packet went on after that.
+	// Translated and Left are set for a NAT gateway: the source after translation, and the link on which the packet
+	// then left.
 	Translated, Left string
 	Seen             []Sighting // in order
-	Counters         []Counter  // that moved meanwhile, in the order in which a packet meets them
+	Counters         []Counter  // those that increased during the probe, in the order that a packet traverses them
 }
 
 // Sighting is a packet on a link of a VPC's namespace.
@@ -37,23 +36,23 @@ type Sighting struct {
 	Out                       bool
 }
 
-// station is where a packet is to come to first.
+// station is a packet's first stop.
 type station struct {
 	eni     *model.Interface
 	host    string
 	nat     bool
 	destiny bool // it is the packet's destination
-	public  bool // the way there is the outside's
+	public  bool // the packet gets there through the external network
 }
 
-// What a host has to begin a watch, and to end one, its agent's own waiting included.
+// How long a host may take to begin and to end a watch, including the time that its agent waits.
 const (
 	watchBegins = 5 * time.Second
 	watchEnds   = 12 * time.Second
 )
 
-// stationOf is where a path's packet is to come to first, nil if that is on no host. Where
-// the model says that it does not get there, it is the router that a route leads to, or else the destination.
+// stationOf returns the first stop of a path's packet, or nil if that is not on a host. If the model says that the
+// packet does not get there, it returns the router that a route leads to, or else the destination.
 func stationOf(v store.Reader, p *Path, to *model.Interface, packet model.Header) *station {
 	for n, h := range p.Result.Forward {
 		router := store.Interfaces.Get(v, h.Route.Target)
@@ -79,13 +78,13 @@ func placed(v store.Reader, s *station) *station {
 	return s
 }
 
-// watch is what the station's host is to look out for.
+// watch describes the packets that the station's host should capture.
 func (s *station) watch(p *agentpb.Probe) *agentpb.Watch {
 	w := &agentpb.Watch{
 		Name: rand.Text(), VpcId: s.eni.VPC, InterfaceId: s.eni.ID, Protocol: p.Protocol, Port: p.Port,
 		Sources: []string{p.Source}, Destinations: []string{p.Destination},
 	}
-	if s.public { // the source was translated on its way, and its address here is another
+	if s.public { // NAT on the way changes both the source and the destination address
 		w.Sources = nil
 		for _, a := range s.eni.PrivateIPs() {
 			w.Destinations = append(w.Destinations, a.String())
@@ -94,8 +93,8 @@ func (s *station) watch(p *agentpb.Probe) *agentpb.Watch {
 	return w
 }
 
-// probe has a host send a packet, and the station's host watch for it. That this one does
-// not answer is no error: the result is then the first one's.
+// probe sends a packet from a host, while the station's host watches for it. If the station's host does not respond,
+// probe returns only the sender's result, without an error.
 func (a *API) probe(ctx context.Context, host string, p *agentpb.Probe, s *station) (*agentpb.ProbeResult, *Far, error) {
 	send := func() (*agentpb.ProbeResult, error) {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -129,7 +128,7 @@ func (a *API) probe(ctx context.Context, host string, p *agentpb.Probe, s *stati
 	return did, far, nil
 }
 
-// within asks a host for something, and says in words that it took too long.
+// within calls a host with a timeout, and turns a timeout into a readable error.
 func within(ctx context.Context, d time.Duration, ask func(context.Context) error) error {
 	short, cancel := context.WithTimeout(ctx, d)
 	defer cancel()
@@ -155,8 +154,8 @@ func countersOf(list []*agentpb.Counter) (out []Counter) {
 	return out
 }
 
-// farVerdict is what becomes of a packet that its source's host let pass, and that nobody
-// answered, by what was seen at its station.
+// farVerdict returns the verdict for a packet that left its source's host but got no reply, from the observations at
+// its station.
 func farVerdict(s *station, f *Far, source string, outside bool) (Verdict, string) {
 	away := f.Host != source
 	switch {
@@ -203,14 +202,14 @@ func droppedAfterRouter(s *station, f *Far) bool {
 	})
 }
 
-// last are the rules by which chains of the network plan end, in words.
+// last describes the final rules of the network plan's chains.
 var last = map[string]string{
 	"-A egress -j DROP":  "no outbound rule of the source's security groups allows it",
 	"-A ingress -j DROP": "no inbound rule of the destination's security groups allows it",
 }
 
-// droppedBy says what dropped a packet, by the counters that moved. Other traffic moves
-// them too: of several no single one can be named.
+// droppedBy names the rule that dropped a packet, from the counters that increased. Other traffic increases them too,
+// so it cannot choose among several.
 func droppedBy(moved []Counter, vpc string) string {
 	var named []string
 	for _, c := range moved {
@@ -232,7 +231,7 @@ func droppedBy(moved []Counter, vpc string) string {
 	return "was dropped there by one of these rules: " + strings.Join(named, "; ")
 }
 
-// drops says whether a rule, or a chain's policy, ends a packet.
+// drops reports whether a rule, or a chain's policy, drops a packet.
 func drops(rule string) bool {
 	words := strings.Fields(rule)
 	if len(words) == 3 && words[0] == "-P" {

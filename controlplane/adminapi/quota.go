@@ -13,10 +13,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// Quotas is what the operator may grant.
+// Quotas describes the quotas that the operator can set.
 type Quotas struct {
 	quota.Limits
-	Regions []string // the first one counts where none is named
+	Regions []string // the first is the default
 	// Usage returns how much of a quota an account uses. For a quota per resource, it is the highest usage.
 	Usage func(r store.Reader, account, region string, q *quota.Quota) (n int, ok bool)
 }
@@ -26,7 +26,7 @@ type QuotaView struct {
 	Name    string `json:"name"`
 	Limit   int    `json:"limit"`
 	Used    *int   `json:"used,omitempty"`
-	Granted bool   `json:"granted"` // to this account, else it is what all have
+	Granted bool   `json:"granted"` // set for this account; otherwise the limit is the default
 }
 
 // QuotaGrant sets an account's quota, or answers a request.
@@ -40,13 +40,13 @@ type QuotaGrant struct {
 	Deny    bool   `json:"deny,omitempty"`
 }
 
-// QuotaRequestView is an account's request for more.
+// QuotaRequestView is an account's request for a quota increase.
 type QuotaRequestView struct {
 	ID      string    `json:"id"`
 	Account string    `json:"account"`
 	Region  string    `json:"region"`
 	Name    string    `json:"name"`
-	Limit   int       `json:"limit"` // as it is now
+	Limit   int       `json:"limit"` // the current limit
 	Wanted  int       `json:"wanted"`
 	Status  string    `json:"status"`
 	By      string    `json:"by"`
@@ -61,7 +61,7 @@ func (a *API) registerQuotas(handle func(string, http.HandlerFunc)) {
 	handle("PUT /v1/accounts/{account}/run-limits", withBody(a.setRunLimits))
 }
 
-// quotaPlace returns the account, by its id or name, and the region that are meant.
+// quotaPlace resolves an account's ID or name, and a region.
 func (a *API) quotaPlace(r store.Reader, account, region string) (string, string, error) {
 	if region == "" {
 		region = a.Quotas.Regions[0]

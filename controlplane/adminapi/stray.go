@@ -14,7 +14,7 @@ import (
 // Adopted is the answer to the adoption of a stray guest.
 type Adopted struct {
 	Instance string
-	Notes    []string // what could not be as it was
+	Notes    []string // what could not be preserved
 }
 
 func (a *API) strayView(s *model.Stray) StrayView {
@@ -66,7 +66,7 @@ func (a *API) adopt(r *http.Request) (any, error) {
 	return out, err
 }
 
-// endStray has a stray guest's host end it. Its row goes when the host says that it is gone.
+// endStray asks a stray guest's host to stop it. The row is deleted when the host reports that the guest is gone.
 func (a *API) endStray(r *http.Request) (any, error) {
 	v, err := a.read(r)
 	if err != nil {
@@ -81,7 +81,7 @@ func (a *API) endStray(r *http.Request) (any, error) {
 	return struct{}{}, a.Hosts.EndStray(ctx, s.Host, s.Instance, r.URL.Query().Get("volume") == "true")
 }
 
-// explainStray tells what is known of a guest that is no instance.
+// explainStray describes a guest that has no instance.
 func (a *API) explainStray(r *http.Request, v store.View, s *model.Stray) (any, error) {
 	rows, err := a.Hosts.Adoption(s)
 	if err != nil {

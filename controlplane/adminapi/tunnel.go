@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// tunnel joins the caller's connection to an address of a VPC, from an instance connect endpoint there; an instance's id or
-// name stands for an endpoint of its VPC.
+// tunnel connects the caller to an address in a VPC, through an Instance Connect Endpoint in that VPC. An instance's ID
+// or name selects an endpoint in its VPC.
 func (a *API) tunnel(w http.ResponseWriter, r *http.Request) {
 	v, err := a.read(r)
 	if err != nil {
@@ -44,7 +44,7 @@ func (a *API) sessionChannel(w http.ResponseWriter, r *http.Request) {
 	upgrade(w, "tunnel", channel)
 }
 
-// tunnelTo returns the endpoint by which a tunnel goes, and where to.
+// tunnelTo returns a tunnel's endpoint and destination.
 func tunnelTo(v store.View, from, to string) (*model.NetworkNode, netip.AddrPort, error) {
 	var none netip.AddrPort
 	if !ids.Valid(ids.ConnectEndpoint, from) {

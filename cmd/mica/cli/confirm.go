@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Unattended is what a command does about its question when it has no terminal and no --yes.
+// Unattended is how a command handles its confirmation prompt when it has no terminal and no --yes.
 type Unattended string
 
 // New commands refuse. The other values are for old commands, whose scripts must keep working.

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
-// A Restriction says why a command does not work from every machine. Only one of its reasons is set, and it continues "because".
+// A Restriction says why a command does not work from every machine. Only one of its reasons is set, as a clause that
+// follows "because".
 type Restriction struct {
 	// Local is the reason of a command that acts on this machine.
 	Local string

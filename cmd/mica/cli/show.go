@@ -40,7 +40,7 @@ func pick(all [][]string, wanted, kind, list string) (found int, _ error) {
 	return found, nil
 }
 
-// ShowFromList completes a show command whose last argument names an item of the list at a path.
+// ShowFromList sets up a show command whose last argument names an item of the list at a path.
 func ShowFromList[T any](c *cobra.Command, kind, path string, names func(T) []string) *cobra.Command {
 	c.Args = cobra.ExactArgs(1)
 	c.RunE = func(cmd *cobra.Command, args []string) error {

@@ -52,7 +52,7 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 	if err != nil {
 		return err
 	}
-	lock, err := lockHost(ctx, cfg) // before a second host joins from here, too
+	lock, err := lockHost(ctx, cfg) // before joining, so that this machine cannot join as a second host
 	if err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 	if err != nil {
 		return err
 	}
-	if cfg, err = settings.Load(flags); err != nil { // with what the servers told
+	if cfg, err = settings.Load(flags); err != nil { // now with the settings from the servers
 		return err
 	}
 	cfg.HostOnly = true
@@ -89,8 +89,8 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 	return serveHost(ctx, cfg, log, hostRole{link: up, keys: keys, mayRejoin: cfg.Token != "" && !wasRemoved})
 }
 
-// joinsAnother reports whether the token that was given is of another cluster than the
-// host is in: one that was restored from a backup has a new authority.
+// joinsAnother reports whether the join token belongs to a different cluster than the host's. A cluster that was
+// restored from a backup has a new CA.
 func joinsAnother(c *settings.Config, up *serverlink.Link) bool {
 	for _, text := range c.Join { // also without a token
 		if address, err := join.Address(text); err == nil {
@@ -101,15 +101,14 @@ func joinsAnother(c *settings.Config, up *serverlink.Link) bool {
 	return err == nil && !up.Knows(token.Digest)
 }
 
-// The files of the agent's folder with this host's id, and with the one that it asks for after
-// it was removed under the first.
+// These files in the agent's directory hold this host's ID, and the new ID that the host requests after it was removed.
 const (
 	hostIDFile = "host-id"
 	nextIDFile = "next-host-id"
 )
 
-// keepHostID writes down which host this is: the certificate says so, and may have come just
-// before a crash.
+// keepHostID saves the host ID from the certificate. A crash may have happened after the certificate was saved but
+// before the ID was.
 func keepHostID(c *settings.Config, id string) error {
 	if err := os.Remove(filepath.Join(c.AgentDir(), nextIDFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -120,16 +119,15 @@ func keepHostID(c *settings.Config, id string) error {
 	return atomicfile.Write(filepath.Join(c.AgentDir(), hostIDFile), []byte(id+"\n"), 0o600)
 }
 
-// isNewHost reports whether this machine has nothing by which it would be a certain host. One
-// that has assignments and no id lost that, and may be given it again.
+// isNewHost reports whether this machine has no existing host identity. A host that has assignments but no ID has lost
+// its ID, and may get it again.
 func isNewHost(c *settings.Config) bool {
 	has := func(name string) bool { return exists(filepath.Join(c.AgentDir(), name)) }
 	return !has("member.pem") && !(has(hostIDFile) && has("assignments"))
 }
 
-// joinAsNewHost makes a host that was removed a new one, if the token that it was given is good. If
-// not, which may be the token that it joined with at first, the agent runs as before: guests
-// need it.
+// joinAsNewHost rejoins a removed host under a new ID, if the token is valid. Otherwise, as with the token of the
+// original join, the agent runs as before, because the guests need it.
 func joinAsNewHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
 	next, err := joinHost(ctx, cfg, log, nextIDFile)
 	if err != nil {
@@ -140,8 +138,8 @@ func joinAsNewHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, 
 	return next
 }
 
-// joinHost makes this machine a host of the cluster that cfg.Join names, with the id that is in
-// a file of the agent's folder.
+// joinHost joins this machine as a host to the cluster that cfg.Join names. The host's ID comes from a file in the
+// agent's directory.
 func joinHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, idFile string) (*serverlink.Link, error) {
 	if len(cfg.Join) == 0 {
 		return nil, fmt.Errorf("the host in %s has not joined a cluster yet; specify --join and --token", cfg.DataDir)
@@ -154,7 +152,7 @@ func joinHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, idFil
 	if request.ID, err = keptID(filepath.Join(cfg.AgentDir(), idFile), ids.Host); err != nil {
 		return nil, err
 	}
-	if cfg.Hypervisor != "sim" { // simulated hosts are called by their ids
+	if cfg.Hypervisor != "sim" { // simulated hosts use their IDs as names
 		if request.Name, err = hostName(&cfg.Agent); err != nil {
 			return nil, err
 		}
@@ -169,7 +167,8 @@ func joinHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, idFil
 	return link, atomicfile.Write(cfg.StoredFile(), link.Settings(), 0o600)
 }
 
-// hostKeys are a host's own, for what is secret in its files: servers share theirs, and a host has none of them.
+// hostKeys returns the host's own keys, which seal the secrets in its files. The servers share their keys with each
+// other, but not with hosts.
 func hostKeys(c *settings.Config) (*seal.Keyring, error) {
 	keys, err := seal.Load(strings.TrimSuffix(c.KeyPath(), ".key") + ".host.key")
 	if err == nil && len(keys.Names()) == 0 {
@@ -232,7 +231,7 @@ func serveHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, role
 	defer bg.stop()
 	orderRunningUnits(ctx, log)
 	log.Info("mica agent is up", "host_id", up.ID(), "zone", cfg.HostZone, "hypervisor", cfg.Hypervisor, "data_dir", cfg.DataDir)
-	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // fails only without systemd
 	<-ctx.Done()
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
 		return cause

@@ -44,7 +44,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// agentProcess are the agents of this process: one, or the simulated ones.
+// agentProcess holds this process's agents: one real agent, or the simulated agents.
 type agentProcess struct {
 	agents []*agent.Agent
 	images *imagestore.Store
@@ -54,8 +54,8 @@ type agentProcess struct {
 
 // serverConn is how the hosts of this process reach their servers.
 type serverConn struct {
-	id      string          // of the host; empty: its own, never joined
-	servers func() []string // nil: the one of this process
+	id      string          // of the host; empty for a host that never joined, which uses its own ID
+	servers func() []string // nil means the server in this process
 	dial    func(server string) (*grpc.ClientConn, error)
 	found   func(*agentpb.Servers)
 	accept  func(pki.Identity) error // refuses members that were removed
@@ -63,18 +63,18 @@ type serverConn struct {
 	fetch   func(ctx context.Context, digest string) (io.ReadCloser, error)
 	upload  func(ctx context.Context, id string) (io.ReadCloser, error) // nil: the servers send uploads as they send images
 	metrics prometheus.Registerer
-	// signer makes hosts of this process members, for when another server than its own leads;
-	// nil without others.
+	// signer makes this process's hosts cluster members, which they need when another server leads. It is nil without a
+	// cluster.
 	signer *hostSigner
-	keys   *seal.Keyring // of what is secret in the agent's files
+	keys   *seal.Keyring // seals the secrets in the agent's files
 	// member is the host's certificate, if it has one from the start.
 	member *pki.Member
 	// wasServer says that the machine's images are not mere copies, because its server may have been the only one with them.
 	wasServer bool
 }
 
-// clusterDialer returns how a host of `mica up` dials: its own server by the socket, and the
-// one that leads by its port.
+// clusterDialer returns the dialer for a host of `mica up`. It reaches its own server through the socket, and another
+// leader through the cluster port.
 func (l *serverConn) clusterDialer(ctx context.Context, bg *group, cfg *settings.Config, c *agent.Config) (func(string) (*grpc.ClientConn, error), error) {
 	member, err := l.signer.member(filepath.Join(c.DataDir, "agent"), c.HostID)
 	if err != nil {
@@ -146,7 +146,7 @@ func startHosts(ctx context.Context, cfg *settings.Config, log *slog.Logger, l s
 	return h, nil
 }
 
-// stop ends the agents; what runs on the host goes on.
+// stop stops the agents. The host's guests keep running.
 func (h *agentProcess) stop() {
 	for _, a := range h.agents {
 		a.ReleaseGuests(context.Background())
@@ -232,7 +232,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *settings.Config, log *s
 	base.Drives = smart.NewReader().Read
 	base.Diagnose = func(ctx context.Context) []doctor.Check {
 		running := doctorConfig(cfg)
-		running.Listen = nil // who runs has its ports
+		running.Listen = nil // the running process already holds its ports
 		return doctor.Run(ctx, running)
 	}
 	return []agent.Config{base}, nil
@@ -291,7 +291,7 @@ func openDriver(cfg *settings.Config, log *slog.Logger, host hypervisor.Host, cp
 	return libvirt.Open(opt)
 }
 
-// simulated describes hosts that exist in this process alone, spread over all zones.
+// simulated describes hosts that exist only in this process, spread over all zones.
 func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) {
 	memory, err := units.ParseMiB(cfg.SimMemory)
 	if err != nil {
@@ -326,7 +326,7 @@ func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) 
 		if n >= cfg.SimHosts-cfg.SimARM {
 			c.Arch = "arm64"
 		}
-		c.Resync = 10 * time.Minute // nobody but their agent touches simulated guests
+		c.Resync = 10 * time.Minute // only their agent changes simulated guests
 		c.APIOnly = true
 		if c.HostID != "" {
 			c.Name = cmp.Or(cfg.HostName, "sim-"+c.HostID[len(c.HostID)-6:])
@@ -357,12 +357,12 @@ func simulated(base agent.Config, cfg *settings.Config) ([]agent.Config, error) 
 
 func simName(n int) string { return fmt.Sprintf("sim-%03d", n+1) }
 
-// hostID returns the id that this host has for as long as its data directory lives.
+// hostID returns this host's ID, which lasts as long as its data directory.
 func hostID(dir string) (string, error) {
 	return keptID(filepath.Join(dir, "agent", hostIDFile), ids.Host)
 }
 
-// hostName returns what people call this host.
+// hostName returns this host's display name.
 func hostName(c *settings.Agent) (string, error) {
 	if c.HostName != "" {
 		return c.HostName, nil

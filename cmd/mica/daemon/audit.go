@@ -26,7 +26,7 @@ func (s *serverProcess) newJournal() *trail.Journal {
 	return trail.New(&trail.Journal{Dir: filepath.Join(s.cfg.DataDir, "calls"), What: s.cfg.AuditedCalls, Keep: s.cfg.AuditKeep, Log: s.log, Now: s.cloudNow})
 }
 
-// journals returns how to ask each server for its calls.
+// journals returns a function for each server that looks up its recorded API calls.
 func (s *serverProcess) journals() map[string]trail.LookupFunc {
 	out := map[string]trail.LookupFunc{s.id: s.journal.Lookup}
 	if s.cluster == nil {
@@ -42,7 +42,8 @@ func (s *serverProcess) journals() map[string]trail.LookupFunc {
 	return out
 }
 
-// lookupCalls finds calls on all servers. Those of one that does not answer are missing until it does.
+// lookupCalls searches the recorded API calls on all servers. The calls of an unreachable server are missing from the
+// result.
 func (s *serverProcess) lookupCalls(ctx context.Context, q trail.Query) (trail.Found, error) {
 	var (
 		mu  sync.Mutex
@@ -69,7 +70,7 @@ func (s *serverProcess) lookupCalls(ctx context.Context, q trail.Query) (trail.F
 	return trail.Merge(q.Max, all...), own
 }
 
-// keepCalls writes calls down, and brings them to accounts' trails.
+// keepCalls records API calls, and delivers them to the accounts' trails.
 func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 	s.bg.wg.Go(func() { s.journal.Run(ctx) })
 	if s.cluster != nil {

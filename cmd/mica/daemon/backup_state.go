@@ -50,7 +50,7 @@ func (s *serverProcess) backupInfo(ctx context.Context) (info cluster.BackupInfo
 	return info, err
 }
 
-// writeState writes what `mica backup restore` makes a server of.
+// writeState writes the state from which `mica backup restore` creates a server.
 func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
 	info, err := s.backupInfo(ctx)
 	if err != nil {

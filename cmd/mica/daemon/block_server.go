@@ -23,10 +23,10 @@ func RunBlockServer(ctx context.Context, runDir string) error {
 	return (&blockserver.Server{Folder: blocksFolder(runDir), Log: log}).Run(ctx)
 }
 
-// blocksFolder is where agent and block server meet.
+// blocksFolder is the directory that the agent and the block server share.
 func blocksFolder(runDir string) string { return filepath.Join(runDir, "blocks") }
 
-// blockServer returns the agent's way to the server, which runs on when the agent ends.
+// blockServer returns the agent's client of the block server, which keeps running when the agent exits.
 func blockServer(runDir string) *blockserver.Client {
 	return &blockserver.Client{Folder: blocksFolder(runDir), Start: func(string) error {
 		c, err := blocksProcess(context.Background(), systemd.Host{}, runDir)

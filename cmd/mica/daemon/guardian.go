@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 )
 
-// guardianFolder is where agent and guardian meet.
+// guardianFolder is the directory that the agent and the guardian share.
 func guardianFolder(runDir string) guardian.Folder {
 	return guardian.Folder(filepath.Join(runDir, "guardian"))
 }

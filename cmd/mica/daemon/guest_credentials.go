@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guestRole gives out the credentials of an instance's role as hosts take them.
+// guestRole returns the credentials of an instance's role, in the form that is sent to hosts.
 func guestRole(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error) {
 	g, err := sts.ForGuest(tx, i)
 	if err != nil {
@@ -26,7 +26,7 @@ func guestRole(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error
 	return out, nil
 }
 
-// sentKeys gives out the SSH keys that were sent to an instance as hosts take them.
+// sentKeys returns the SSH keys that were pushed to an instance, in the form that is sent to hosts.
 func sentKeys(s *instanceconnect.Signer) func(store.Reader, *model.Instance) (*agentpb.ConnectKeysReply, error) {
 	return func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error) {
 		g, err := s.ForGuest(r, i, r.Now())
@@ -41,7 +41,7 @@ func sentKeys(s *instanceconnect.Signer) func(store.Reader, *model.Instance) (*a
 	}
 }
 
-// keysUsed writes down which keys and roles were used.
+// keysUsed records the last use of access keys and roles.
 func keysUsed(tx *store.Tx, all []server.Use) error {
 	for _, u := range all {
 		if err := iam.Used(tx, u.Who, u.At); err != nil {

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// hostCPU names this machine's processor by what tells its abilities: vendor, family, model
-// and stepping. It is empty if the kernel does not say.
+// hostCPU identifies this machine's processor by vendor, family, model and stepping, which determine its features. It
+// is empty if the kernel does not report them.
 func hostCPU() string {
 	b, err := os.ReadFile("/proc/cpuinfo")
 	if err != nil {
@@ -23,7 +23,7 @@ func cpuName(cpuinfo string) string {
 	for line := range strings.Lines(cpuinfo) {
 		key, value, _ := strings.Cut(line, ":")
 		if key = strings.TrimSpace(key); key == "" {
-			break // the others are alike
+			break // the other processors are identical
 		}
 		said[key] = strings.TrimSpace(value)
 	}
@@ -33,7 +33,7 @@ func cpuName(cpuinfo string) string {
 	return fmt.Sprintf("%s %s-%s-%s", said["vendor_id"], said["cpu family"], said["model"], said["stepping"])
 }
 
-// hostMemory returns what guests may have: all but a share for the host itself.
+// hostMemory returns the memory available to guests: the total minus a reserve for the host.
 func hostMemory() (int64, error) {
 	b, err := os.ReadFile("/proc/meminfo")
 	if err != nil {

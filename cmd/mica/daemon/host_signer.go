@@ -27,8 +27,8 @@ func (s *serverProcess) hostSigner() *hostSigner {
 	return &hostSigner{s.ca, s.cluster, s.cfg.CertificateLife, s.log}
 }
 
-// member returns a host's certificate, which it keeps in dir. It needs nobody else for that: guests
-// are waiting for their host.
+// member returns a host's certificate, which it stores in dir. It does not contact other servers, because guests are
+// waiting for their host.
 func (b *hostSigner) member(dir, host string) (*pki.Member, error) {
 	m, err := pki.OpenMember(dir)
 	if err == nil && m != nil {
@@ -44,7 +44,7 @@ func (b *hostSigner) member(dir, host string) (*pki.Member, error) {
 	})
 }
 
-// keep has the cluster list the host, and keeps its certificates fresh, until ctx ends.
+// keep registers the host as a cluster member and renews its certificates, until ctx ends.
 func (b *hostSigner) keep(ctx context.Context, m *pki.Member) {
 	var wg sync.WaitGroup
 	defer wg.Wait()
@@ -61,7 +61,7 @@ func (b *hostSigner) keep(ctx context.Context, m *pki.Member) {
 	})
 }
 
-// follow has the host trust the authorities that its server does, and the cluster list it.
+// follow makes the host trust the same CAs as its server, and registers the host as a cluster member.
 func (b *hostSigner) follow(ctx context.Context, m *pki.Member) {
 	tick := time.NewTicker(2 * time.Second)
 	defer tick.Stop()
@@ -84,7 +84,7 @@ func (b *hostSigner) follow(ctx context.Context, m *pki.Member) {
 	}
 }
 
-// authority gets the host a certificate by the newest authority, and returns that one's digest.
+// authority gets the host a certificate from the newest CA, and returns that CA's digest.
 func (b *hostSigner) authority(m *pki.Member) (string, error) {
 	next := b.cluster.NextAuthority()
 	if next == "" {

@@ -21,7 +21,7 @@ func (s *serverProcess) imagePath(digest string) (string, bool) {
 	return info.Path, err == nil
 }
 
-// library keeps the files of all images on this server, so that losing one loses none.
+// library copies all image files to this server, so that the loss of a server loses no image.
 func (s *serverProcess) library(ctx context.Context) {
 	for {
 		changed := s.node.Changed()
@@ -56,7 +56,7 @@ func (s *serverProcess) library(ctx context.Context) {
 	}
 }
 
-// fetcher reads images that other servers have; nil without others.
+// fetcher returns a function that reads images from other servers, or nil without a cluster.
 func (s *serverProcess) fetcher() func(context.Context, string) (io.ReadCloser, error) {
 	if s.cluster == nil {
 		return nil
@@ -66,7 +66,7 @@ func (s *serverProcess) fetcher() func(context.Context, string) (io.ReadCloser, 
 	}
 }
 
-// keepImages says where this server keeps images.
+// keepImages sets this server's image store, and starts its background work.
 func (s *serverProcess) keepImages(images *imagestore.Store) {
 	s.images = images
 	s.imagesReady.Store(images)
@@ -85,10 +85,10 @@ func (s *serverProcess) keepImages(images *imagestore.Store) {
 	}
 }
 
-// importFile checks an image and keeps it in a store.
+// importFile returns a function that validates an image file and adds it to a store.
 func importFile(images *imagestore.Store, blank bool) func(context.Context, adminapi.Image) (adminapi.Image, error) {
 	return func(ctx context.Context, in adminapi.Image) (adminapi.Image, error) {
-		if in.Digest != "" { // another server did
+		if in.Digest != "" { // another server has already imported the file
 			return in, nil
 		}
 		info, err := images.ImportFile(ctx, in.Path, importOptions(in, blank))
@@ -108,7 +108,7 @@ func importOptions(in adminapi.Image, blank bool) imagestore.Options {
 	return imagestore.Options{SHA256: in.SHA256, Format: imagestore.Format(in.Format), Size: in.SizeBytes, Bootable: true, Blank: blank, AllDisks: true}
 }
 
-// stored returns the description with what the store knows of the file.
+// stored adds the store's information about the file to an image's description.
 func stored(in adminapi.Image, info imagestore.Info) adminapi.Image {
 	in.Digest, in.SizeBytes, in.VirtualBytes = info.Digest, info.FileSize, info.VirtualSize
 	if in.ISO = info.ISO; in.ISO && info.BootMode == imagestore.BootEither && (in.SecureBoot || in.TPM != "") {
@@ -118,7 +118,8 @@ func stored(in adminapi.Image, info imagestore.Info) adminapi.Image {
 		in.Source = "sha256:" + info.Source
 	}
 	in.TakeOVA(describeOVA(info.Appliance))
-	if in.BootMode == "" && info.BootMode != imagestore.BootBIOS { // which is the default: leaders of earlier versions know no other
+	// BIOS is the default, and leaders of earlier versions do not know the field.
+	if in.BootMode == "" && info.BootMode != imagestore.BootBIOS {
 		in.BootMode = info.BootMode
 	}
 	return in

@@ -13,12 +13,13 @@ import (
 
 const (
 	sweepEvery = time.Hour
-	// sweepAfter is how old a file is at least that is deleted: an import's comes before its image.
+	// sweepAfter is the minimum age of a file that is deleted, because an import stores its file before it registers
+	// the image.
 	sweepAfter = time.Hour
 )
 
-// neededFiles are the digests of images that can be launched, or restored from the recycle bin, and of those that volumes are
-// made of.
+// neededFiles returns the digests of the images that can be launched or restored from the recycle bin, and of the
+// images that back volumes.
 func neededFiles(r store.Reader) map[string]bool {
 	needed := map[string]bool{}
 	for i := range store.Images.List(r) {
@@ -43,7 +44,8 @@ func sweepFiles(images *imagestore.Store, r store.Reader, now time.Time) (gone [
 	return sweep(images, func(digest string, age time.Duration) bool { return needed[digest] || age < sweepAfter }, now)
 }
 
-// sweep deletes the images that are not to be kept. Those that volumes here are made of stay, whoever knows of these.
+// sweep deletes the images for which keep returns false. An image that backs a local volume always stays, even if the
+// state does not know the volume.
 func sweep(images *imagestore.Store, keep func(digest string, age time.Duration) bool, now time.Time) (gone []string, err error) {
 	all, err := images.List()
 	if err != nil {
@@ -64,7 +66,7 @@ func sweep(images *imagestore.Store, keep func(digest string, age time.Duration)
 	return gone, nil
 }
 
-// sweepImages deletes files of deregistered images now and then.
+// sweepImages periodically deletes the files of deregistered images.
 func (s *serverProcess) sweepImages(ctx context.Context) {
 	tick := time.NewTicker(sweepEvery)
 	defer tick.Stop()
@@ -74,7 +76,7 @@ func (s *serverProcess) sweepImages(ctx context.Context) {
 			return
 		case <-tick.C:
 		}
-		v, err := s.node.Read(ctx) // an old view would lack what was imported since
+		v, err := s.node.Read(ctx) // a stale view would lack recently imported images
 		if err != nil {
 			continue
 		}
@@ -84,10 +86,11 @@ func (s *serverProcess) sweepImages(ctx context.Context) {
 	}
 }
 
-// copiesStay is how long a host that is no server keeps an image that none of its volumes is made of. The servers have all.
+// copiesStay is how long a host without a server keeps an image that backs none of its volumes. The servers have all
+// images.
 const copiesStay = 24 * time.Hour
 
-// sweepCopies deletes a host's copies of images that it has no use for.
+// sweepCopies deletes a host's unused copies of images.
 func sweepCopies(ctx context.Context, images *imagestore.Store, log *slog.Logger) {
 	tick := time.NewTicker(sweepEvery)
 	defer tick.Stop()

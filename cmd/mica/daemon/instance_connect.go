@@ -22,7 +22,8 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// toGuest joins a path of the operator's socket, which finds the leader, and so the guest's host, from any server.
+// toGuest connects to a guest through a path of the operator's socket. On any server, the socket forwards to the
+// leader, which reaches the guest's host.
 func (s *serverProcess) toGuest(ctx context.Context, path string) (io.ReadWriteCloser, error) {
 	var d net.Dialer
 	conn, err := d.DialContext(ctx, "unix", s.cfg.AdminSocket())
@@ -43,7 +44,7 @@ func (s *serverProcess) openSession(ctx context.Context, id string) (io.ReadWrit
 	return s.toGuest(ctx, "/v1/ssm-sessions/"+url.PathEscape(id)+"/channel")
 }
 
-// serveSerialConsoles lets users join serial consoles by SSH, if the operator wants that.
+// serveSerialConsoles lets users connect to serial consoles by SSH, if the operator has enabled that.
 func (s *serverProcess) serveSerialConsoles(ctx context.Context) error {
 	if s.cfg.SerialListen == "" {
 		return nil
@@ -63,7 +64,7 @@ func (s *serverProcess) serveSerialConsoles(ctx context.Context) error {
 	return nil
 }
 
-// hostKey returns the key in a file, by which users know the server again. It makes one if there is none.
+// hostKey returns the SSH host key in a file, and creates the key if the file does not exist.
 func hostKey(file string) (ssh.Signer, error) {
 	text, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -69,7 +69,7 @@ func joinServer(ctx context.Context, cfg *settings.Config) error {
 	return nil
 }
 
-// advertise returns where others reach a listening address.
+// advertise returns the address at which other members reach a listener.
 func advertise(listen, given string) (string, error) {
 	host, port, err := net.SplitHostPort(listen)
 	if err != nil {

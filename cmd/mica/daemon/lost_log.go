@@ -16,13 +16,13 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// findLog makes sure that this server has the log that it had. One of several that has lost
-// it comes back as a new member; any other does not start.
+// findLog checks that this server still has its Raft log. If the log is lost, the server rejoins as a new member if its
+// cluster has other servers, and otherwise refuses to start.
 func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 	cfg := s.cfg
 	mark, err := cluster.FindLog(cfg.DataDir, cfg.RaftDir(), func() bool { return hadLog(cfg) })
 	next := filepath.Join(cfg.PKIDir(), "next")
-	if err == nil { // what was begun without the log is not wanted: it is there again
+	if err == nil { // the log is present, so discard any unfinished rejoin
 		return mark, os.RemoveAll(next)
 	}
 	lost, ok := errors.AsType[*cluster.LostLog](err)
@@ -44,8 +44,8 @@ func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 	return s.comeBack(ctx, member, others)
 }
 
-// hadLog reports whether a server of a data directory without a mark, which an older program
-// wrote, has had a log: these files were made once it had.
+// hadLog reports whether a data directory from an older release, which has no log mark, once had a log. These files
+// were created only after the log existed.
 func hadLog(c *settings.Config) bool {
 	for _, name := range []string{"root-key", "pki/server.pem"} {
 		if _, err := os.Stat(filepath.Join(c.DataDir, name)); err == nil {

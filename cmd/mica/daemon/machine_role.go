@@ -16,8 +16,8 @@ import (
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 )
 
-// hostOf returns the servers of the cluster that `mica agent` made this machine a host of;
-// none if it is no such host.
+// hostOf returns the servers of the cluster that this machine has joined with `mica agent`, or none if it has not
+// joined.
 func hostOf(c *settings.Config) ([]string, error) {
 	up, err := serverlink.Open(c.AgentDir(), slog.Default())
 	if err != nil || up == nil {
@@ -64,8 +64,8 @@ func ExpectsServer(c *settings.Config, flags *pflag.FlagSet) bool {
 	return named || writable(c.AdminSocket()) || writable(c.RaftDir()) || writable(c.AgentDir())
 }
 
-// noSecondCloud refuses to begin a cloud on a host of a cluster: both would work on the same
-// guests and networks.
+// noSecondCloud refuses to create a cloud on a host of a cluster, because both would manage the same guests and
+// networks.
 func noSecondCloud(c *settings.Config) error {
 	if exists(c.RaftDir()) {
 		return nil

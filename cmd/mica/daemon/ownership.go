@@ -130,8 +130,8 @@ func describeOwner(owner hypervisor.Owner) string {
 	}
 }
 
-// refuseOtherCloud fails if another cloud's guests or networks have the prefix. An agent would take those networks for leftovers,
-// and remove them.
+// refuseOtherCloud fails if another cloud's guests or networks have the prefix. An agent would mistake those networks
+// for leftovers, and remove them.
 //
 // A host that has lost its data, and is being restored or joins again, takes the place of its predecessor. A new cloud does not,
 // because an empty data directory can be a disk that is not mounted.

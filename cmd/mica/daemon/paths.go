@@ -21,7 +21,7 @@ func makeDirs(c *settings.Config) error {
 	return nil
 }
 
-// keptID returns an id that is made once and kept in a file.
+// keptID returns the ID in a file, and generates it on first use.
 func keptID(path, prefix string) (string, error) {
 	b, err := os.ReadFile(path)
 	if err == nil {

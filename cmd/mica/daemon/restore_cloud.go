@@ -24,8 +24,8 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// A data directory that `mica backup restore` has written has a file that says how far it came. Until a server has
-// started on the directory it holds nothing new, so the command may replace it.
+// `mica backup restore` records its progress in a file in the data directory. Until a server has started on the
+// directory, it holds no new data, so the command may replace it.
 const (
 	restorePrepared = "prepared"
 	restoreStarted  = "started"

@@ -28,7 +28,7 @@ func RestoreServer(cfg *settings.Config, info cluster.BackupInfo, state io.Reade
 	if err != nil {
 		return err
 	}
-	if files, err := os.ReadDir(cfg.RaftDir()); err == nil && len(files) > 0 { // an empty one is where a disk is mounted
+	if files, err := os.ReadDir(cfg.RaftDir()); err == nil && len(files) > 0 { // an empty directory can be a mount point
 		return fmt.Errorf("%s already contains state", cfg.DataDir)
 	}
 	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
@@ -56,7 +56,7 @@ func RestoreServer(cfg *settings.Config, info cluster.BackupInfo, state io.Reade
 	if err != nil {
 		return err
 	}
-	// Last: with it the directory is a server's.
+	// Write the log mark last, because it makes this a server's data directory.
 	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.RaftDir(), member.Identity().ID)
 }
 
@@ -71,8 +71,8 @@ func restoreSettings(c *settings.Config, info cluster.BackupInfo) error {
 	return err
 }
 
-// ownMember returns the certificate of the data directory's own server, by whose key hosts know it. It
-// removes one that came with another server's folder.
+// ownMember returns the certificate of the data directory's own server, whose key the hosts know. It removes a
+// certificate that was copied from another server's directory.
 func ownMember(cfg *settings.Config, ca *pki.Authority) (*pki.Member, error) {
 	id, err := os.ReadFile(filepath.Join(cfg.DataDir, "server-id"))
 	if err == nil {
@@ -120,7 +120,7 @@ func Recover(cfg *settings.Config) (string, error) {
 	}
 	if ca, err := pki.OpenExisting(cfg.PKIDir()); err != nil {
 		return "", err
-	} else if ca == nil { // it makes a new one, and a certificate by that
+	} else if ca == nil { // the server will create a new CA, and issue itself a new certificate
 		if err := os.RemoveAll(filepath.Join(cfg.PKIDir(), "member.pem")); err != nil {
 			return "", err
 		}

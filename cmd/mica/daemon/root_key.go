@@ -19,7 +19,7 @@ import (
 func ensureRoot(tx *store.Tx, account, key, secret string) error {
 	if key == "" {
 		for k := range store.AccessKeysByAccount.All(tx, account) {
-			if k.User == "root" { // also one that has ended: the operator may want none
+			if k.User == "root" { // a revoked key counts too, because the operator may not want a root key
 				return nil
 			}
 		}
@@ -31,8 +31,8 @@ func ensureRoot(tx *store.Tx, account, key, secret string) error {
 // rootSettings are the settings that have the operator's key.
 var rootSettings = []string{"root-access-key", "root-secret-key"}
 
-// settings are what a server or a host that joins receives. The operator's key is among them only for programs that do not look for it
-// in the state.
+// settings returns the settings for a joining server or host. They include the operator's key only for older releases,
+// which do not read it from the state.
 func (s *serverProcess) settings(role pki.Role) (json.RawMessage, error) {
 	b, err := s.cfg.Shared(role)
 	if err != nil || role != pki.RoleServer || s.node == nil || !s.node.Stale().Knows(schema.KeyStates) {
@@ -42,7 +42,7 @@ func (s *serverProcess) settings(role pki.Role) (json.RawMessage, error) {
 	return out, err
 }
 
-// without returns settings without some, and whether any of them was there.
+// without removes the named settings, and reports whether any of them was present.
 func without(text []byte, names ...string) (json.RawMessage, bool, error) {
 	var all map[string]json.RawMessage
 	if err := json.Unmarshal(text, &all); err != nil {

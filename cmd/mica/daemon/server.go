@@ -48,8 +48,7 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	return recoverIfRequested(cfg, explainLostAddress(cfg, serveAlone(ctx, cfg, log)))
 }
 
-// becomeServer joins, if that was not done before, and reads the settings that come with
-// it.
+// becomeServer joins the cluster unless the server has already joined, and loads the settings that it received.
 func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *settings.Config) (*settings.Config, error) {
 	if cfg.ClusterListen == "" {
 		return nil, errors.New("cluster-listen: `mica server` requires an address for other servers and hosts; use `mica up` to run without one")
@@ -98,10 +97,10 @@ func serveAlone(ctx context.Context, cfg *settings.Config, log *slog.Logger) err
 		return err
 	}
 	log.Info("mica server is up", "server_id", s.id, "https", cfg.Listen, "http", cfg.ListenHTTP, "cluster", cfg.ClusterListen, "data_dir", cfg.DataDir)
-	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // fails only without systemd
 	<-ctx.Done()
 	if cause := context.Cause(ctx); errors.Is(cause, ErrRestart) || errors.Is(cause, errRecover) {
-		return cause // for systemd the service keeps running
+		return cause // a restart must not tell systemd that the service is stopping
 	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {

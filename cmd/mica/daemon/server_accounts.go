@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ensure makes what is to be there before the first call.
+// ensure creates the rows that must exist before the first API call.
 func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 	if tx.Knows(schema.SealedSecrets) && len(s.keys.Names()) == 0 && !slices.ContainsFunc(slices.Collect(store.SealKeys.List(tx)), func(*model.SealKey) bool { return true }) {
 		return errors.New("the encryption key for secrets is still being created") // a new cloud's first secret waits for it
@@ -44,7 +44,7 @@ func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 	return nil
 }
 
-// ensureAccount makes what an account has from the start in each region.
+// ensureAccount creates an account's default resources in each region.
 func (s *serverProcess) ensureAccount(tx *store.Tx, account string) error {
 	for _, r := range s.cfg.Regions {
 		if err := ec2.EnsureAccountNetwork(tx, account, r.Name, r.Zones); err != nil {

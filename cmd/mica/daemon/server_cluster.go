@@ -27,10 +27,10 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// aloneID is the id of the server of `mica up`, whose cluster began with it.
+// aloneID is the ID of the server of `mica up` that created its cluster.
 const aloneID = "server-1"
 
-// openNode opens the log, and before it the way to the other servers, if there is one.
+// openNode opens the transport to the other servers, if there is a cluster, and then the Raft log.
 func (s *serverProcess) openNode(ctx context.Context) error {
 	cfg := s.cfg
 	var err error
@@ -52,7 +52,7 @@ func (s *serverProcess) openNode(ctx context.Context) error {
 		return err
 	}
 	nc := consensus.Config{Keys: s.keys, ID: aloneID, Dir: cfg.RaftDir(), Clock: newClock(&cfg.Server), Bootstrap: cfg.Bootstrap && s.mark.MayBegin(), Heartbeat: cfg.Heartbeat, Logger: s.log, Fatal: func(err error) {
-		// What the disk did not take is not to be tried again; a restart replays the log.
+		// A failed disk write must not be retried. A restart replays the log.
 		s.log.Error("the server cannot continue", "err", err)
 		os.Exit(1)
 	}}
@@ -126,8 +126,8 @@ func (s *serverProcess) openCluster(nc *consensus.Config) error {
 	return nil
 }
 
-// firstMember makes the certificate of a cluster's first server, or of the one that had an id
-// before.
+// firstMember issues the certificate of a cluster's first server. If had is not empty, it is the server's previous ID,
+// which is kept.
 func firstMember(cfg *settings.Config, ca *pki.Authority, had string) (*pki.Member, error) {
 	id := cmp.Or(had, aloneID)
 	if _, err := os.Stat(cfg.RaftDir()); had == "" && errors.Is(err, fs.ErrNotExist) && cfg.ServerOnly {
@@ -142,7 +142,7 @@ func firstMember(cfg *settings.Config, ca *pki.Authority, had string) (*pki.Memb
 	})
 }
 
-// finishUpgrades puts new schemas in force when their time has come, on the leader.
+// finishUpgrades activates new schemas when they are due. It acts only on the leader.
 func (s *serverProcess) finishUpgrades(ctx context.Context) {
 	s.sealer = cluster.NewSealer(s.node, s.keys, s.log)
 	u := &cluster.Upgrader{Node: s.node, Programs: s.dispatch.Programs, Grace: s.cfg.UpgradeGrace}
@@ -163,7 +163,7 @@ func (s *serverProcess) finishUpgrades(ctx context.Context) {
 	s.leaderParts.Upgrader, s.leaderParts.Sealer, s.leaderParts.Cluster = u, s.sealer, s.cluster
 }
 
-// joinCluster starts what serves other servers and hosts.
+// joinCluster starts the services for other servers and hosts.
 func (s *serverProcess) joinCluster(ctx context.Context) {
 	s.finishUpgrades(ctx)
 	if s.cluster == nil {
@@ -188,7 +188,7 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 	s.bg.wg.Go(func() { s.cluster.Run(ctx) })
 }
 
-// leader says which server serves agents: the leader.
+// leader tells agents which server to use, which is always the leader.
 func (s *serverProcess) leader() (here bool, leader string, changed <-chan struct{}) {
 	both := s.leadership()
 	if s.node.Leader() {
@@ -200,8 +200,8 @@ func (s *serverProcess) leader() (here bool, leader string, changed <-chan struc
 	return false, leader, both
 }
 
-// leadership returns a channel that is closed when leadership moves from what it is now,
-// here or elsewhere. All that ask before it moves share one.
+// leadership returns a channel that is closed at the next change of leader, on this server or another. All callers
+// share the channel until then.
 func (s *serverProcess) leadership() <-chan struct{} {
 	s.leading.Lock()
 	defer s.leading.Unlock()
@@ -221,7 +221,7 @@ func (s *serverProcess) leadership() <-chan struct{} {
 	return both
 }
 
-// answeredHere names what each server says for itself.
+// answeredHere reports whether each server answers a request itself, instead of forwarding it to the leader.
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
 		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, operator.PathTestMail,
@@ -235,7 +235,8 @@ const (
 	pathImages  = "/v1/images/"
 )
 
-// console asks the host of a guest, by way of the leader: hosts are connected to it.
+// console gets a guest's console output from its host. The request goes through the leader, because hosts are connected
+// to the leader.
 func (s *serverProcess) console(ctx context.Context, host, instance string, latest bool) ([]byte, time.Time, error) {
 	if s.cluster == nil || s.cluster.Leads() {
 		return s.dispatch.Console(ctx, host, instance, latest)

@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// listen takes the API's ports, so that a port of somebody else's ends this process before it
-// has touched anything. Who calls early waits until the API is served.
+// listen binds the API's ports, so that a port conflict ends this process before it has changed anything. Early clients
+// wait until the API is served.
 func (s *serverProcess) listen() error {
 	for _, address := range []string{s.cfg.ListenHTTP, s.cfg.Listen} {
 		if address == "" {
@@ -32,7 +32,7 @@ func (s *serverProcess) listen() error {
 	return nil
 }
 
-// listen opens an address, and says what to do when another has it.
+// listen binds an address, and adds advice to the error if the address is in use.
 func listen(address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	if err != nil {
@@ -47,8 +47,8 @@ func (s *serverProcess) closeListeners() {
 	}
 }
 
-// serve answers on the admin socket, and on the API's listeners when the state is as new as the
-// cluster's: before that, known keys would look unknown.
+// serve serves the admin socket at once, and the API's listeners when the state has caught up with the cluster. Before
+// that, valid access keys could look unknown.
 func (s *serverProcess) serve(ctx context.Context) error {
 	names := append(s.certNames(), s.bucketCertNames()...)
 	cert, err := s.ca.Server(names...)
@@ -120,8 +120,8 @@ func (s *serverProcess) catchUp(ctx context.Context) bool {
 	return false
 }
 
-// settled waits until the first calls will find what they need: a leader, the account,
-// and this host's agents.
+// settled waits until the first API calls can succeed: a leader is elected, the account exists, and this host's agents
+// are connected.
 func (s *serverProcess) settled(ctx context.Context, hosts int) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, time.Minute, errors.New("the server did not become ready within a minute; check its log"))
 	defer cancel()
@@ -136,7 +136,7 @@ func (s *serverProcess) settled(ctx context.Context, hosts int) error {
 		if hosts == 0 && s.ready() != nil {
 			return false
 		}
-		for range store.RemovedHosts.List(v) { // they try, and are refused
+		for range store.RemovedHosts.List(v) { // removed hosts try to connect, and are refused
 			up++
 		}
 		return up >= hosts && len(slices.Collect(store.VPCsByAccount.All(v, s.cfg.AccountID))) >= len(s.cfg.Regions)

@@ -58,7 +58,7 @@ type serverProcess struct {
 	fronts    *group
 	listeners []net.Listener     // of the API, HTTPS last
 	visitors  *dispatch.Visitors // where guests reach the API
-	cluster   *cluster.Cluster   // nil for a server that takes no others
+	cluster   *cluster.Cluster   // nil for a server without a cluster port
 	mark      *cluster.LogMark
 	id        string
 	since     time.Time    // cluster.UsedSince of the data folder
@@ -73,7 +73,7 @@ type serverProcess struct {
 	names     *nameserver.Server
 	journal   *trail.Journal
 	bus       *eventbus.DB // the node, with the events of its updates
-	copying   *group       // and deletes images; nil for a server without any
+	copying   *group       // the goroutines that copy and delete images; nil for a server without images
 
 	// imagesReady is images, for the loops that start before it is set.
 	imagesReady atomic.Pointer[imagestore.Store]
@@ -98,8 +98,8 @@ type serverProcess struct {
 	}
 }
 
-// startServer opens the state and starts what works on it. The API is served later,
-// when the hosts are there.
+// startServer opens the state and starts the subsystems that use it. The API is served later, when the hosts have
+// connected.
 func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *settings.Config, log *slog.Logger) (*serverProcess, error) {
 	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: newRegistry(), visitors: dispatch.NewVisitors()}
 	s.mainAddress, s.stored.clusterListen = detectedAddress(cfg), cfg.ClusterListen
@@ -248,7 +248,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	return nil
 }
 
-// end takes the end of something that should have gone on.
+// end handles the exit of a long-running task. An unexpected error stops the server.
 func (s *serverProcess) end(err error) {
 	if err != nil && !errors.Is(err, grpc.ErrServerStopped) && !errors.Is(err, net.ErrClosed) {
 		s.fail(err)
@@ -287,7 +287,7 @@ func (s *serverProcess) frontConfig() server.Config {
 	return cfg
 }
 
-// stop ends the listeners first, then what they lead to.
+// stop closes the listeners first, and then stops the subsystems behind them.
 func (s *serverProcess) stop() {
 	s.releaseGuests()
 
@@ -302,7 +302,7 @@ func (s *serverProcess) stop() {
 		s.copying.stop()
 	}
 	if s.cluster != nil && s.node.Leader() {
-		_ = s.cluster.TransferLeadership() // or the others wait until they miss this one
+		_ = s.cluster.TransferLeadership() // otherwise the other servers wait for an election timeout
 	}
 	s.agents.Stop()
 	if s.network != nil {

@@ -75,7 +75,7 @@ func (s *serverProcess) openTelemetry(targets *eventbus.Targets) (telemetryStore
 	return telemetryStores{samples, logEvents, lines}, nil
 }
 
-// remoteWriter returns nil unless samples are to go to a store of the operator's too.
+// remoteWriter returns nil unless samples are also sent to the operator's remote store.
 func (s *serverProcess) remoteWriter() (*telemetry.Remote, error) {
 	address, err := settings.SecretText("remote-write", s.cfg.RemoteWrite)
 	if err != nil || address == "" {
@@ -84,7 +84,7 @@ func (s *serverProcess) remoteWriter() (*telemetry.Remote, error) {
 	return telemetry.NewRemote(address, s.log)
 }
 
-// mirror keeps a store the same as the other servers', which ask each other at a path.
+// mirror keeps a store in sync with the other servers' stores. The servers query each other at path.
 func (s *serverProcess) mirror(ctx context.Context, path string, m *telemetry.Mirror) {
 	if s.cluster == nil {
 		s.bg.wg.Go(func() { m.Run(ctx, func() map[string]telemetry.Peer { return nil }) })

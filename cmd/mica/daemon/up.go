@@ -80,7 +80,7 @@ func serveWithHost(ctx context.Context, cfg *settings.Config, ready func()) erro
 
 	cfg.Bootstrap = true
 	tuneCollector(ctx, serverMemory(&cfg.Server))
-	// Whatever fails ends all the rest.
+	// Any failure stops everything else.
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	s, err := startServer(ctx, fail, cfg, log)
@@ -101,12 +101,12 @@ func serveWithHost(ctx context.Context, cfg *settings.Config, ready func()) erro
 	if err := s.settled(ctx, len(a.agents)); err != nil {
 		return cmp.Or(context.Cause(ctx), err)
 	}
-	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // fails only without systemd
 	log.Info("mica is up", "https", cfg.Listen, "http", cfg.ListenHTTP, "data_dir", cfg.DataDir, "hypervisor", cfg.Hypervisor)
 	ready()
 	<-ctx.Done()
 	if cause := context.Cause(ctx); errors.Is(cause, ErrRestart) || errors.Is(cause, errRecover) || isRoleChange(cause) {
-		return cause // for systemd the service keeps running
+		return cause // a restart must not tell systemd that the service is stopping
 	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
@@ -116,8 +116,8 @@ func serveWithHost(ctx context.Context, cfg *settings.Config, ready func()) erro
 	return nil
 }
 
-// lockHost keeps this host's guests and networks from another Mica with the same names, by
-// whatever folders: each would take the other's for litter. Simulated hosts have none.
+// lockHost locks this host's guests and networks against another Mica with the same name prefix, whatever its
+// directories. Each would remove the other's as leftovers. Simulated hosts have no guests or networks to lock.
 func lockHost(ctx context.Context, c *settings.Config) (io.Closer, error) {
 	if c.Hypervisor == "sim" {
 		return io.NopCloser(nil), nil

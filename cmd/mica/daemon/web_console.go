@@ -81,9 +81,9 @@ func (s *serverProcess) takeLinkElsewhere(ctx context.Context, code string) bool
 	return false
 }
 
-// askLeader has a password checked, by way of the operator's socket, which leads to whoever leads.
+// askLeader asks the leader to check a password. It uses the operator's socket, which forwards to the leader.
 func askLeader(ctx context.Context, socket *http.Client, in console.Login) (*action.Identity, error) {
-	body, _ := json.Marshal(in) // it is made of texts
+	body, _ := json.Marshal(in) // strings always encode
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://mica"+adminapi.PathPassword, bytes.NewReader(body))
 	if err != nil {
 		return nil, err

@@ -1,5 +1,5 @@
-// Package action has what the handler of an API action is called with. It is apart
-// from wire, which knows no store, and from server, which knows no service.
+// Package action defines the arguments of an API action's handler. It is separate from wire, which does not depend on
+// the store, and from server, which does not depend on any service.
 package action
 
 import (
@@ -11,13 +11,13 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// Identity is who signed a request, and what for.
+// Identity is the principal that signed a request, with the signature's scope.
 type Identity struct {
 	Account   string // 12 digits
 	User      string // "root", or a user's name
 	AccessKey string
-	// Region and Service are the credential scope's: they choose what the request is
-	// about, as all services share one address.
+	// Region and Service come from the credential scope. They select the request's target, because all services share
+	// one address.
 	Region, Service string
 
 	// Session is set if the caller has temporary credentials.
@@ -30,9 +30,9 @@ type Identity struct {
 
 	// Where the request came from, for policies that look at it.
 	From   string // the client's address
-	VPC    string `json:",omitempty"` // that this is an address in, if the client is a guest
-	Agent  string // the User-Agent that it gave
-	Secure bool   // it came by TLS
+	VPC    string `json:",omitempty"` // the VPC of From, if the client is a guest
+	Agent  string // the User-Agent header
+	Secure bool   // the request used TLS
 	// Referer is the header of that name.
 	Referer string `json:",omitempty"`
 	// Origin is the scheme and host by which the client reached the API. It is set only for the services that return URLs.
@@ -65,34 +65,34 @@ type Signature struct {
 	TLS       string    // the version, such as 1.3
 }
 
-// Session is what temporary credentials stand for.
+// Session describes the session behind temporary credentials.
 type Session struct {
-	Role     string // the id of the role that was taken on; empty for a session of a user or of the root
+	Role     string // the ID of the assumed role; empty for a session of a user or of the root
 	RoleName string
-	Name     string // the session's own
+	Name     string // the session name
 	Issued   time.Time
 	Ends     time.Time
 	Policies []string          `json:",omitempty"` // documents and ARNs that limit it
 	Tags     map[string]string `json:",omitempty"`
 	Instance string            `json:",omitempty"` // the ARN of the instance whose guest has it
-	// By is the access key that the session stands for, and ends with; a role's has none.
+	// By is the access key that created the session. The session ends when that key does. A role's session has none.
 	By string `json:",omitempty"`
-	// MFA is when its caller last gave a code of a device; zero is never.
+	// MFA is when the caller last authenticated with an MFA code. Zero means never.
 	MFA time.Time `json:",omitzero"`
-	// Federated is the name that GetFederationToken was asked for; the session has its own policies' part of what
-	// its user may do.
+	// Federated is the name given to GetFederationToken. Such a session has the intersection of its user's permissions
+	// and its session policies.
 	Federated string `json:",omitempty"`
-	// Provider is the ARN of the issuer that vouched for who took on the role.
+	// Provider is the ARN of the identity provider that authenticated the caller who assumed the role.
 	Provider string `json:",omitempty"`
-	// Person names who has signed in with single sign-on, for the audit trail. It passes on to the roles that the session assumes.
+	// Person names the single sign-on user, for the audit trail. It passes on to the roles that the session assumes.
 	Person string `json:",omitempty"`
 }
 
-// Nobody is the user of a request that nobody signed. It has no account, and may trade an issuer's token for
+// Nobody is the user of an unsigned request. It has no account, and may exchange an identity provider's token for
 // credentials.
 const Nobody = "anonymous"
 
-// IsNobody reports whether nobody signed the request.
+// IsNobody reports whether the request is unsigned.
 func (i Identity) IsNobody() bool { return i.Account == "" && i.User == Nobody }
 
 // IsRoot reports whether the identity is its account's root, who may do everything there.
@@ -126,9 +126,9 @@ type Call struct {
 	*store.Tx
 	context.Context
 
-	Account   string // whose resources the call is about
+	Account   string // the account whose resources the call concerns
 	Region    string
-	Actor     string // the ARN of who called
+	Actor     string // the caller's ARN
 	RequestID string
 	Identity  Identity
 
@@ -140,8 +140,8 @@ type Call struct {
 
 	// Prepared is the result of the action's Prepare.
 	Prepared any
-	// Made is set by a handler to the id of what it made. It is kept with the client
-	// token and given to the action's Replay.
+	// Made is set by a handler to the ID of the resource that it created. It is stored with the client token and passed
+	// to the action's Replay.
 	Made string
 	// OverQuota is set if the action was admitted although the account's state is larger than its quota.
 	OverQuota bool
@@ -164,11 +164,11 @@ func (c *Call) ARN(service, resource string) string { return c.Owner().ARNOf(ser
 
 type within struct{}
 
-// Within returns a context for what an action prepares before its transaction: Of finds the call there, with
+// Within returns a context for an action's Prepare, which runs before the transaction. Of gets the call from it, with
 // the state as it was then.
 func (c *Call) Within(ctx context.Context) context.Context {
 	return context.WithValue(ctx, within{}, c)
 }
 
-// Of returns the call that a context was made by Within.
+// Of returns the call in a context from Within.
 func Of(ctx context.Context) *Call { return ctx.Value(within{}).(*Call) }

@@ -13,8 +13,8 @@ import (
 	"strings"
 )
 
-// The canonical form of Signature Version 4, as the AWS General Reference and IAM User
-// Guide ("Create a signed AWS API request") have it.
+// The canonical form of Signature Version 4, as specified in the AWS General Reference and the IAM User Guide ("Create
+// a signed AWS API request").
 
 const (
 	algorithm  = "AWS4-HMAC-SHA256"
@@ -26,8 +26,8 @@ const (
 // param is a parameter of a query string, decoded.
 type param struct{ name, value string }
 
-// parseQuery decodes a query string as the API's own decoder will: what is signed must be
-// what is acted on, so "+" is a space to both.
+// parseQuery decodes a query string exactly as the API's decoder does, so that the signed values are the values that
+// are used. Both read "+" as a space.
 func parseQuery(raw string) ([]param, error) {
 	var out []param
 	for part := range strings.SplitSeq(raw, "&") {
@@ -93,8 +93,8 @@ func sentPath(r *http.Request) string {
 	return r.URL.EscapedPath()
 }
 
-// canonicalPath is the path as it was sent, without dot segments and empty ones, encoded
-// once more (all services but S3).
+// canonicalPath returns the path as it was sent, without dot segments and empty segments, and encoded a second time
+// (all services but S3).
 func canonicalPath(r *http.Request) string {
 	sent := sentPath(r)
 	if sent == "" {
@@ -149,7 +149,7 @@ func canonicalRequest(r *http.Request, path string, params []param, signed []str
 	return b.String(), ""
 }
 
-// scope is a credential scope: what a derived key is good for.
+// scope is a credential scope, which limits where a derived key is valid.
 type scope struct{ date, region, service string }
 
 func (s scope) String() string {

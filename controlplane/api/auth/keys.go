@@ -5,8 +5,8 @@ import (
 	"sync"
 )
 
-// keyCache keeps derived signing keys: deriving one is most of the work of a check, and it
-// is good for a day. A made-up key's are kept like any other, so that time tells nothing.
+// keyCache caches derived signing keys. Derivation is most of the work of a check, and a key is valid for a day. Keys
+// for unknown access keys are cached too, so that timing reveals nothing.
 type keyCache struct {
 	mu   sync.Mutex
 	keys map[cachedKey][]byte
@@ -17,7 +17,7 @@ type cachedKey struct {
 	scope  scope
 }
 
-// cachedKeys bounds the cache, which begins again then.
+// cachedKeys limits the cache, which is cleared when it is full.
 const cachedKeys = 4096
 
 // longestCachedScope is longer than any real scope. Anybody can send a scope, so the cache must not keep those of any length.

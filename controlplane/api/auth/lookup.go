@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// FromStore finds access keys in the rows of a store. It reads what is here, without
-// asking the leader: each request would wait for that.
+// FromStore looks up access keys in a store. It reads the local state, because asking the leader would delay every
+// request.
 func FromStore(db store.DB) Lookup {
 	return func(_ context.Context, accessKey string) (*Key, error) {
 		k := store.AccessKeys.Get(db.Stale(), accessKey)
@@ -34,6 +34,6 @@ func FromStore(db store.DB) Lookup {
 // secret of 40.
 func NewKey() (id, secret string) {
 	var raw [40]byte
-	_, _ = rand.Read(raw[:]) // it never fails: it ends the program instead
+	_, _ = rand.Read(raw[:]) // rand.Read never returns an error; it crashes the program instead
 	return "AKIA" + base32.StdEncoding.EncodeToString(raw[:10]), base64.RawStdEncoding.EncodeToString(raw[10:])
 }

@@ -15,27 +15,26 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Sessions finds what temporary credentials stand for. A nil Key says that nobody gave them out;
-// their end is the caller's to check.
+// Sessions looks up temporary credentials. A nil Key means that they were never issued. The caller must check their
+// expiration.
 type Sessions func(ctx context.Context, accessKey, token string) (*Key, error)
 
-// sealed is what is in a token. It is the whole credential: nothing is kept of it.
+// sealed is the content of a session token. It is the whole credential, and the server stores nothing about it.
 type sealed struct {
 	AccessKey string
 	Secret    string
 	Account   string
-	User      string // root, or a user's name; of a role's session none
+	User      string // root, or a user's name; empty for a role's session
 	Session   action.Session
 }
 
 // sessionKey is the id of the one row with the key that seals tokens.
 const sessionKey = "sessions"
 
-// Temporary are credentials for a time.
+// Temporary holds temporary credentials.
 type Temporary struct{ AccessKey, Secret, Token string }
 
-// NewSession gives out temporary credentials. The first ones make the key that seals them, which is the
-// only thing that is written.
+// NewSession issues temporary credentials. Its only write is to create the sealing key on first use.
 func NewSession(tx *store.Tx, account, user string, s action.Session) (*Temporary, error) {
 	if err := EnsureSeal(tx); err != nil {
 		return nil, err
@@ -43,7 +42,7 @@ func NewSession(tx *store.Tx, account, user string, s action.Session) (*Temporar
 	return SealSession(tx, account, user, s)
 }
 
-// SealSession is NewSession where temporary credentials were given out before, and writes nothing.
+// SealSession is NewSession without writes. The sealing key must already exist.
 func SealSession(r store.Reader, account, user string, s action.Session) (*Temporary, error) {
 	row := store.SessionKeys.Get(r, sessionKey)
 	if row == nil {
@@ -65,27 +64,29 @@ func SealSession(r store.Reader, account, user string, s action.Session) (*Tempo
 
 // EnsureSeal makes the key that seals tokens and messages, if there is none yet.
 func EnsureSeal(tx *store.Tx) error {
-	if old := store.SessionKeys.Get(tx, sessionKey); old != nil && !store.Closed(old.Key) { // one that nobody can open any more is replaced
+	// A key that can no longer be decrypted is replaced.
+	if old := store.SessionKeys.Get(tx, sessionKey); old != nil && !store.Closed(old.Key) {
 		return nil
 	}
 	row := &model.SessionKey{ID: sessionKey, Key: make([]byte, 32), Created: tx.Now()}
-	_, _ = rand.Read(row.Key) // it never fails: it ends the program instead
+	_, _ = rand.Read(row.Key) // rand.Read never returns an error; it crashes the program instead
 	return store.SessionKeys.Put(tx, row)
 }
 
-// seal returns a fresh nonce and what it seals. about is what the text can be opened as, and
-// nothing else.
+// seal returns a fresh nonce followed by the ciphertext. about is the additional authenticated data, which must match
+// when the text is opened.
 func seal(box cipher.AEAD, plain, about []byte) []byte {
 	nonce := make([]byte, box.NonceSize(), box.NonceSize()+len(plain)+box.Overhead())
 	_, _ = rand.Read(nonce)
 	return box.Seal(nonce, nonce, plain, about)
 }
 
-// messageOf is what an account's messages are sealed about: no token is one, nor another account's.
+// messageOf returns the additional authenticated data for an account's messages, so that a token or another account's
+// message cannot pass as one.
 func messageOf(account string) []byte { return []byte("message of " + account) }
 
-// SealMessage returns a text that OpenMessage reads for the same account; nothing before there is
-// a key.
+// SealMessage encrypts a message that OpenMessage can read for the same account. It returns "" if the sealing key does
+// not exist yet.
 func SealMessage(r store.Reader, account string, plain []byte) string {
 	row := store.SessionKeys.Get(r, sessionKey)
 	if row == nil {

@@ -45,8 +45,8 @@ func (s Signer) Sign(r *http.Request, body []byte, at time.Time) error {
 	return nil
 }
 
-// Presign puts a signature into the query of r, good for a time of up to a week. Only the
-// host is signed of its headers, and its body must be empty.
+// Presign adds a signature to the query of r, valid for up to a week. Host is the only signed header, and the body must
+// be empty.
 func (s Signer) Presign(r *http.Request, at time.Time, expires time.Duration) error {
 	date := at.UTC().Format(timeFormat)
 	query := r.URL.RawQuery

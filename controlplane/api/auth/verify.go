@@ -1,5 +1,5 @@
-// Package auth says who sent a request: it checks Signature Version 4 in its header and
-// presigned forms, and signs requests of our own tools.
+// Package auth authenticates requests. It verifies Signature Version 4 in its header and presigned forms, and signs the
+// requests of Mica's own tools.
 package auth
 
 import (
@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Identity is who signed a request, and for what.
+// Identity is the principal that signed a request, with the signature's scope.
 type Identity struct {
 	AccessKey string
 	Account   string // 12 digits
@@ -30,17 +30,17 @@ type Identity struct {
 	Session   *action.Session
 }
 
-// Key is what an access key id stands for.
+// Key holds the secret and the owner of an access key ID.
 type Key struct {
 	Secret  string
 	Account string
 	ARN     string
 	UserID  string
-	Until   time.Time       // when another key takes its place; zero is never
+	Until   time.Time       // when a replaced key expires; zero is never
 	Session *action.Session // of temporary credentials
 }
 
-// Lookup finds an access key. A nil Key says that there is none; an error is ours.
+// Lookup finds an access key. A nil Key means that it does not exist. An error is a server fault.
 type Lookup func(ctx context.Context, accessKey string) (*Key, error)
 
 // Verifier checks requests. The zero values of the optional fields check nothing more.
@@ -49,7 +49,7 @@ type Verifier struct {
 	Sessions Sessions         // of temporary credentials; nil: there are none
 	Regions  []string         // that are served; empty: any
 	Services []string         // that are served; empty: any
-	Skew     time.Duration    // between the clocks; default 5 minutes
+	Skew     time.Duration    // the allowed clock skew; default 5 minutes
 	Now      func() time.Time // the wall clock, for signatures; default time.Now
 	// CloudNow is the cloud's time, by which keys and sessions expire. The default is Now.
 	CloudNow func() time.Time
@@ -57,7 +57,7 @@ type Verifier struct {
 	keys keyCache
 }
 
-// DefaultSkew is how far AWS lets clocks be apart for these services.
+// DefaultSkew is the clock skew that AWS allows for these services.
 const DefaultSkew = 5 * time.Minute
 
 // maxExpires is the longest life of a presigned request: a week.
@@ -76,9 +76,9 @@ type claim struct {
 	params    []param // of the query, without the signature
 }
 
-// VerifyHead refuses what the head of r alone shows to be wrong, with the error that Verify
-// would have. It returns the account of the key that r names. That is not proven yet: for a key that
-// does not exist it is empty, and no error, as the answer must not come sooner than for a wrong secret.
+// VerifyHead does the checks that need only the headers of r, with the same errors as Verify. It returns the account of
+// the access key that r names, which is not authenticated yet. For an unknown key it returns "" and no error, because
+// the response must not come sooner than for a wrong secret.
 func (v *Verifier) VerifyHead(r *http.Request) (account string, err error) {
 	c, err := parseClaim(r)
 	if err != nil {
@@ -169,21 +169,21 @@ func secretOf(key *Key) string {
 
 const unsignedPayload = "UNSIGNED-PAYLOAD"
 
-// signsChecksum holds for the one kind of request whose body clients do not sign: a block for a snapshot. They sign its
-// checksum in a header, which the action compares with the body.
+// signsChecksum reports whether this is the one kind of request whose body clients do not sign: a block for a snapshot.
+// They sign its checksum in a header, which the action compares with the body.
 func (c *claim) signsChecksum() bool {
 	return c.scope.service == "ebs" && slices.Contains(c.signed, "x-amz-checksum")
 }
 
-// unknownSecret is what a request with an unknown key is checked with all the same, so that
-// the time tells nothing. It lets nobody in.
+// unknownSecret is used to verify a request with an unknown key, so that timing reveals nothing. It never authenticates
+// a request.
 const unknownSecret = "no such key"
 
-// unknown is the answer to a bad secret and an unknown key alike. EC2 has one code for
-// both; of the services that tell them apart we use the one for keys.
+// unknown returns the error for both a wrong secret and an unknown key. EC2 has one code for both. For services with
+// two codes, Mica uses the code for an unknown key.
 func (c *claim) unknown() error { return Unknown(c.scope.service) }
 
-// Unknown is how a service refuses a key that is not there, or no longer.
+// Unknown returns a service's error for an access key that does not exist.
 func Unknown(service string) error {
 	if service == "ec2" {
 		return apierr.WithStatus(http.StatusUnauthorized, "AuthFailure", "AWS was not able to validate the provided access credentials")
@@ -194,7 +194,7 @@ func Unknown(service string) error {
 	return apierr.WithStatus(http.StatusForbidden, "InvalidClientTokenId", "The security token included in the request is invalid.")
 }
 
-// ended is the answer to temporary credentials after their time: clients get new ones.
+// ended returns the error for expired temporary credentials, which makes clients refresh them.
 func (c *claim) ended() error {
 	if c.scope.service == "ec2" {
 		return apierr.New("RequestExpired", "Request has expired. The security token is no longer valid.")
@@ -202,7 +202,7 @@ func (c *claim) ended() error {
 	return apierr.WithStatus(http.StatusForbidden, "ExpiredToken", "The security token included in the request is expired")
 }
 
-// refuse is the answer to a signature that cannot be right, whatever the key.
+// refuse returns the error for a signature that is invalid with any key.
 func (c *claim) refuse(format string, args ...any) error {
 	if c.scope.service == "ec2" {
 		return apierr.WithStatus(http.StatusUnauthorized, "AuthFailure", format, args...)
@@ -288,7 +288,8 @@ func parsePresigned(params []param) (*claim, error) {
 	return c, nil
 }
 
-// newClaim reads the fields that both forms have. called is how the form calls them.
+// newClaim reads the fields that the header and presigned forms share. called formats a field's name in that form, for
+// errors.
 func newClaim(fields map[string]string, at, called string) (*claim, error) {
 	for _, name := range []string{"Credential", "SignedHeaders", "Signature"} {
 		if fields[name] == "" {
@@ -309,8 +310,7 @@ func newClaim(fields map[string]string, at, called string) (*claim, error) {
 	}, nil
 }
 
-// checkClaim checks a claim against the clock and against what must be signed. It does not
-// know the key yet.
+// checkClaim checks a claim's time, and that it signs all required headers. It runs before the key is looked up.
 func (v *Verifier) checkClaim(r *http.Request, c *claim) error {
 	at, err := time.Parse(timeFormat, c.at)
 	if err != nil {
@@ -337,7 +337,7 @@ func (v *Verifier) checkClaim(r *http.Request, c *claim) error {
 	return nil
 }
 
-// mustSign returns the headers that decide what a request means or how long it is good.
+// mustSign returns the headers that determine a request's meaning or validity period.
 func mustSign(r *http.Request, c *claim) []string {
 	if c.scope.service == s3Service {
 		return s3MustSign(r)
@@ -381,7 +381,7 @@ func (v *Verifier) checkTime(c *claim, at time.Time) error {
 	return nil
 }
 
-// expired is a code that SDKs answer with a correction of their clock.
+// expired returns an error whose code makes SDKs correct their clock skew.
 func expired(format string, args ...any) error {
 	return apierr.New("RequestExpired", format, args...)
 }

@@ -11,8 +11,8 @@ import (
 // Authorizer decides what callers may do. Every call of every service asks it once, after
 // decoding and before a dry run is answered or anything is done.
 type Authorizer interface {
-	// Authorize returns nil, or the refusal that the client gets. The call has the state by
-	// which to judge, and the caller: Identity.
+	// Authorize returns nil, or the error for the client. The call holds the state to evaluate against, and the
+	// caller's Identity.
 	Authorize(c *action.Call, want wire.Access) error
 }
 
@@ -22,8 +22,8 @@ type OwnAccount struct{}
 // Authorize implements Authorizer.
 func (OwnAccount) Authorize(*action.Call, wire.Access) error { return nil }
 
-// authorize asks whether the caller may do what the request says, judged by a state. A change
-// is judged by the server that leads, which is the first to know of a new policy.
+// authorize checks the request against the policies in a state. A write is authorized on the leader, which is the first
+// server to see a new policy.
 func (c *exchange) authorize(ctx context.Context, view store.View, in wire.Input) error {
 	call := c.call(ctx, view.ReadOnly(), nil)
 	var resources []wire.Resource

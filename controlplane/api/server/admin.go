@@ -24,7 +24,7 @@ type Admin struct {
 	Patterns []string
 }
 
-// NewAdmin returns an Admin with GET /healthz alone.
+// NewAdmin returns an Admin that serves only GET /healthz.
 func NewAdmin(log *slog.Logger) *Admin {
 	a := &Admin{mux: http.NewServeMux(), log: log}
 	a.handler = a.mux
@@ -38,12 +38,11 @@ func (a *Admin) HandleFunc(pattern string, h http.HandlerFunc) {
 	a.Patterns = append(a.Patterns, pattern)
 }
 
-// Through has requests go through what wrap makes of the handler. It is called before
-// Serve.
+// Through wraps the handler in middleware. Call it before Serve.
 func (a *Admin) Through(wrap func(http.Handler) http.Handler) { a.handler = wrap(a.handler) }
 
-// Listen makes the socket, mode 0600. A socket that nobody listens on any more is
-// replaced; one that is in use is an error, and so is anything else of that name.
+// Listen creates the socket with mode 0600. It replaces a stale socket. It fails if the socket is in use, or if the
+// path is another kind of file.
 func Listen(path string) (net.Listener, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return nil, err
@@ -63,8 +62,8 @@ func Listen(path string) (net.Listener, error) {
 			return nil, err
 		}
 	}
-	// The socket is made under another name and moved when only its owner may use it:
-	// there is no moment in which others can connect.
+	// Create the socket under a temporary name and rename it after its mode is set, so that other users can never
+	// connect.
 	tmp := fmt.Sprintf("%s.%d", path, os.Getpid())
 	_ = os.Remove(tmp)
 	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: tmp, Net: "unix"})
@@ -94,7 +93,7 @@ func (a *Admin) Serve(ctx context.Context, l net.Listener) error {
 
 type peerKey struct{}
 
-// peer is who is at the other end of the socket.
+// peer identifies the caller at the other end of the socket.
 type peer struct {
 	uid uint32
 	err error
@@ -109,7 +108,7 @@ func (a *Admin) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	defer func() {
 		v := recover()
 		if v == http.ErrAbortHandler {
-			panic(v) // an answer that broke off must not look whole
+			panic(v) // a truncated response must not look complete
 		}
 		if v != nil {
 			a.log.Error("admin request panicked", "path", r.URL.Path, "panic", v)

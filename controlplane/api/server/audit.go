@@ -7,18 +7,18 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Auditor writes calls down.
+// Auditor records API calls.
 type Auditor interface {
-	// Wants reports whether such a call is written down.
+	// Wants reports whether such a call is recorded.
 	Wants(reads, refused bool) bool
 	Add(c trail.Call)
 }
 
-// recordedAnswer is how much of an answer is searched for the ids of what was made.
+// recordedAnswer is how much of a response is searched for the IDs of new resources.
 const recordedAnswer = 16 << 10
 
-// audit has a call written down that has a caller and is an action's: what strangers send and
-// what comes too fast would fill the disk.
+// audit records a call only if it has an authenticated caller and a known action. Unauthenticated and throttled
+// requests would fill the disk.
 func (c *exchange) audit(e *apierr.Error, answer []byte) {
 	to := c.s.cfg.Audit
 	if to == nil || c.action == nil || (c.action.Data && e == nil) {

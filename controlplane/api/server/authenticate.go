@@ -23,16 +23,16 @@ func (s signed) Head(r *http.Request) (string, error) {
 	return s.VerifyHead(r)
 }
 
-// withoutKey is the one action that needs no signature: a token says who calls.
+// withoutKey is the only action that needs no signature, because a token identifies the caller.
 const withoutKey = "AssumeRoleWithWebIdentity"
 
-// unsigned reports whether a request has no signature at all, and is small enough to be looked at nevertheless.
+// unsigned reports whether a request has no signature, and is small enough to be parsed anyway.
 func unsigned(r *http.Request) bool {
 	return r.Header.Get("Authorization") == "" && !strings.Contains(r.URL.RawQuery, "X-Amz-") && r.ContentLength >= 0 && r.ContentLength <= trusted &&
 		(strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-www-form-urlencoded") || strings.Contains(r.URL.RawQuery, withoutKey))
 }
 
-// nobody returns the identity of a request without a signature, if it is one that needs none.
+// nobody returns the identity of an unsigned request, if its action needs no signature.
 func nobody(r *http.Request, body []byte) (who action.Identity, ok bool) {
 	form, err := url.ParseQuery(string(body))
 	if err != nil || (form.Get("Action") != withoutKey && r.URL.Query().Get("Action") != withoutKey) {
@@ -98,7 +98,7 @@ func identityOf(r *http.Request, id *auth.Identity) action.Identity {
 		who.Origin = baseURL(r)
 	}
 	if id.Session != nil {
-		who.User = id.UserID // of a role's there is none
+		who.User = id.UserID // empty for a role's session
 	}
 	return who
 }

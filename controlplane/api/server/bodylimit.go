@@ -10,11 +10,10 @@ import (
 	"sync"
 )
 
-// Of bodies that are in memory at once, in parts of Config.MaxBody. Whose a body is, is
-// known for certain only when all of it was read, as the signature covers it. Until then
-// the key that the head names decides: who names none that exists shares with the
-// strangers of the same address, and all strangers have a bound together. So they fill
-// neither the memory nor the places of those who have a key, at their own address either.
+// These limit the request bodies in memory, in multiples of Config.MaxBody. The signature covers the body, so the
+// sender is authenticated only after the whole body is read. Until then, the body counts for the access key in the
+// headers. Requests without an existing key ("strangers") share one limit per address, and one overall limit. They can
+// therefore neither exhaust the memory nor block callers with a key, even at the same address.
 const (
 	strangerBodies  = 4  // of one address
 	strangersBodies = 32 // of all addresses
@@ -22,7 +21,7 @@ const (
 	accountBodies   = 64 // of one account
 )
 
-// share is a part of a quantity that has a bound of its own.
+// share is a part of a quantity, with its own limit.
 type share struct {
 	of    string
 	limit int64
@@ -34,7 +33,7 @@ type ledger struct {
 	used map[string]int64
 }
 
-// take adds n to all shares, or to none if that is over the bound of one.
+// take adds n to all shares, or to none if that would exceed the limit of any share.
 func (l *ledger) take(n int64, shares ...share) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -72,8 +71,8 @@ func (l *ledger) give(n int64, shares ...share) {
 // sender is where a request comes from.
 func sender(r *http.Request) string { return origin(r.RemoteAddr) }
 
-// origin is the IPv4 address of an address with its port, or the IPv6 network of 64 bits,
-// which one host can have whole. A guest's address has its VPC with it.
+// origin returns the IPv4 address of ADDRESS:PORT, or its IPv6 /64, because one host can own a whole /64. A guest's
+// address includes its VPC.
 func origin(remote string) string {
 	from, err := netip.ParseAddrPort(remote)
 	if err != nil {
@@ -95,7 +94,7 @@ type bodyOf struct {
 	from   io.Reader
 }
 
-// sharesOf says whose a body is; account is empty for strangers.
+// sharesOf returns the shares that a body counts against. account is empty if the request names no existing key.
 func (s *Server) sharesOf(r *http.Request, account string) []share {
 	address, unit := sender(r), s.cfg.MaxBody
 	if account == "" {

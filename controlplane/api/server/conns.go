@@ -7,27 +7,27 @@ import (
 	"sync"
 )
 
-// conns are the API's open connections. When all places are taken, the address that has
-// most of them gives one up for the newcomer: the one that has waited longest without a
-// request, be it the first or the next. So a client that opens thousands keeps nobody out,
-// itself included, and a proxy that brings many users has as many as nobody else needs.
+// conns tracks the API's open connections. At the limit, the server closes one connection of the address that has the
+// most: the one that has been idle longest, whether or not it has sent a request. A client that opens thousands
+// therefore locks nobody out, not even itself, and a proxy for many users gets all the connections that others do not
+// need.
 type conns struct {
 	places int
 
 	mu   sync.Mutex
 	all  map[net.Conn]*place
 	from map[string]*caller
-	time int64 // grows with each change of a state
+	time int64 // a logical clock that advances at each state change
 }
 
-// place is one connection's.
+// place is the state of one connection.
 type place struct {
 	caller *caller
 	busy   bool // with a request
 	since  int64
 }
 
-// caller is an address.
+// caller holds the connections of one address.
 type caller struct {
 	address string
 	conns   map[net.Conn]*place
@@ -64,7 +64,7 @@ func (s *conns) enter(c net.Conn) {
 			}
 		}
 		last := most.longest()
-		if last == nil || (most == by && most.conns[last].busy) { // all of its own are at work
+		if last == nil || (most == by && most.conns[last].busy) { // all of the new client's own connections are busy
 			hangUp(c)
 			return
 		}
@@ -78,8 +78,8 @@ func (s *conns) enter(c net.Conn) {
 	s.all[c], by.conns[c], s.from[address] = p, p, by
 }
 
-// longest returns the connection that has waited longest for a request; if none waits, that
-// whose request is the newest.
+// longest returns the connection that has been idle longest. If none is idle, it returns the connection with the newest
+// request.
 func (c *caller) longest() (found net.Conn) {
 	var best *place
 	for conn, p := range c.conns {
@@ -102,7 +102,7 @@ func (s *conns) leave(c net.Conn) {
 	}
 }
 
-// hangUp closes a connection without a word: TLS's own could wait for its reader.
+// hangUp closes a connection without TLS's close_notify alert, which could block until the client reads.
 func hangUp(c net.Conn) {
 	if t, ok := c.(*tls.Conn); ok {
 		c = t.NetConn()

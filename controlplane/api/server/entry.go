@@ -59,8 +59,8 @@ func (c *exchange) end() {
 	}
 }
 
-// authenticate says who sent the request. A server that has just started may not have
-// replayed its log: no key is refused as bad before all that was committed is here.
+// authenticate identifies the sender. A server that has just started may not have replayed its log, so it rejects no
+// key as invalid until it has applied all committed entries.
 func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identity, error) {
 	if c.s3 != nil {
 		return c.who, c.s3.CheckBody(body)
@@ -212,7 +212,7 @@ func (c *exchange) findServices() ([]*wire.Service, error) {
 		c.who.Region = c.s.cfg.Regions[0]
 	}
 	if !slices.Contains(c.s.cfg.Regions, c.who.Region) {
-		// Clients of a service that is one for all regions may sign for AWS's home region.
+		// Clients of a global service may sign for AWS's home region.
 		if !c.service.Global || c.who.Region != homeRegion {
 			return nil, apierr.WithStatus(http.StatusUnauthorized, "AuthFailure", "Credential should be scoped to a valid region. Valid regions: %s.",
 				strings.Join(c.s.cfg.Regions, ", "))
@@ -244,7 +244,7 @@ func (c *exchange) route(services []*wire.Service, body []byte) error {
 	return err
 }
 
-// homeRegion is AWS's own for what it has once in the world.
+// homeRegion is the region that AWS uses for global services.
 const homeRegion = "us-east-1"
 
 // scopeForm matches a credential scope. That of Signature Version 4a has no region.

@@ -14,8 +14,8 @@ var (
 	errCrowded    = apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable",
 		"Too many large requests are in progress. Please try again shortly.")
 	errThrottled = apierr.WithStatus(http.StatusServiceUnavailable, "RequestLimitExceeded", "Request limit exceeded.")
-	// errOnce is for a call of unknown outcome with a client token: clients send it again, and it is done
-	// once. Unavailable says that nothing was done.
+	// errOnce is for a call with a client token whose outcome is unknown. Clients retry it, and the token makes it run
+	// only once. Unavailable says that nothing was done.
 	errOnce = apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable",
 		"The outcome of the request is not yet known. Retry with the same client token; the request will be applied only once.")
 	errDryRun  = apierr.WithStatus(http.StatusPreconditionFailed, "DryRunOperation", "Request would have succeeded, but DryRun flag is set.")

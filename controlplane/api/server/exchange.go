@@ -104,7 +104,7 @@ func (c *exchange) carryOut(ctx context.Context, in wire.Input) (wire.Output, er
 	return out, err
 }
 
-// try answers a dry run.
+// try handles a dry run.
 func (c *exchange) try(ctx context.Context, in wire.Input) error {
 	view, err := c.s.view(ctx)
 	if err != nil {
@@ -122,7 +122,7 @@ func (c *exchange) try(ctx context.Context, in wire.Input) error {
 	return errDryRun
 }
 
-// call is what the handler gets, on a transaction.
+// call returns the handler's argument for a transaction.
 func (c *exchange) call(ctx context.Context, tx *store.Tx, prepared any) *action.Call {
 	return &action.Call{
 		Tx: tx, Context: ctx, Account: c.who.Account, Region: c.who.Region, Actor: c.who.ARN(),
@@ -148,7 +148,7 @@ func (c *exchange) read(ctx context.Context, in wire.Input) (wire.Output, error)
 	return c.action.Call(c.call(ctx, view.ReadOnly(), prepared), in)
 }
 
-// lead carries out a change on the server that leads, or what needs the hosts.
+// lead runs a write, or an action that needs the hosts, on the leader.
 func (c *exchange) lead(ctx context.Context, in wire.Input) (wire.Output, error) {
 	if c.isElsewhere() {
 		return nil, store.ErrNotLeader // the call waits for the next leader
@@ -211,7 +211,7 @@ func changeError(err error) error {
 	return err
 }
 
-// mutate runs a change that was authorized by the state authorized.
+// mutate runs a write. authorized is the state against which it was authorized.
 func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.Input, prepared any) (wire.Output, error) {
 	meta := store.Meta{Action: c.service.Policy + ":" + c.action.Name, Actor: c.who.ARN(), RequestID: c.id}
 	var out wire.Output
@@ -252,10 +252,10 @@ func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.In
 	return out, changeError(err)
 }
 
-// awaited is how long an answer waits for what the action awaits: clients give up after a minute.
+// awaited is how long a response waits for the action's result. Clients time out after a minute.
 const awaited = 20 * time.Second
 
-// await waits until what the action began has come about, but not for ever.
+// await waits a limited time for the change that the action started to take effect.
 func (c *exchange) await(ctx context.Context, made string) {
 	ctx, cancel := context.WithTimeout(ctx, awaited)
 	defer cancel()

@@ -15,13 +15,12 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Forwarder has changes made by the server that leads.
+// Forwarder sends writes to the leader.
 type Forwarder interface {
-	// Leads reports whether this server does.
+	// Leads reports whether this server is the leader.
 	Leads() bool
-	// Forward has the leader run a call, and returns the members of its answer as Run does. An
-	// *apierr.Error is the action's; store.ErrNotLeader says that nothing was done, and
-	// anything else is store.ErrUnknownOutcome.
+	// Forward runs a call on the leader, and returns the members of its response as Run does. An *apierr.Error comes
+	// from the action. store.ErrNotLeader means that nothing was done. Any other error is store.ErrUnknownOutcome.
 	Forward(ctx context.Context, call Forwarded) ([]byte, error)
 	// Settled waits until this server or another leads.
 	Settled(ctx context.Context) error
@@ -33,7 +32,7 @@ type Forwarded struct {
 	wire.Request
 	Who       action.Identity
 	RequestID string
-	// Again says that another leader can be asked as well, though this one may have done it.
+	// Again says that the call is safe to retry on another leader, even if this leader may have run it.
 	Again bool `json:"-"`
 }
 
@@ -41,9 +40,8 @@ type Forwarded struct {
 // done yet or that doing it again is safe.
 const patience = 10 * time.Second
 
-// change has an action carried out by the leader, here or elsewhere. While it is
-// certain that nothing was done it tries again; with a client token always, as the token
-// makes a second run the answer of the first.
+// change runs an action on the leader, which may be this server. It retries while it is certain that nothing was done.
+// With a client token it always retries, because a second run then returns the first run's response.
 func (c *exchange) change(ctx context.Context, in wire.Input) (wire.Output, error) {
 	peers := c.s.cfg.Cluster
 	again := c.token(in) != nil
@@ -54,7 +52,7 @@ func (c *exchange) change(ctx context.Context, in wire.Input) (wire.Output, erro
 		if !retry || ctx.Err() != nil || time.Now().After(limit) {
 			return out, err
 		}
-		select { // an election takes longer, and a leader that says no is about to lose one
+		select { // pause briefly: an election takes longer, and a leader that refuses is about to lose one
 		case <-ctx.Done():
 			return out, err
 		case <-time.After(10 * time.Millisecond):
@@ -79,9 +77,8 @@ func (c *exchange) attempt(ctx context.Context, in wire.Input, again bool) (wire
 	return c.lead(ctx, in)
 }
 
-// Run carries out a call that another server forwarded, and returns the answer's members, as
-// its protocol has them. It does what that server would do if it led: the signature, the
-// rate limit and the dry run were there.
+// Run runs a call that another server forwarded, and returns the response's members in the call's protocol. It does
+// what that server would do as the leader. That server has already handled the signature, the rate limit and a dry run.
 func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err error) {
 	c := &exchange{
 		s: s, began: time.Now(), id: call.RequestID, service: s.registry.Service(call.Service), who: call.Who,
@@ -96,7 +93,7 @@ func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err er
 		}
 	}()
 	if c.service == nil {
-		return nil, store.ErrNotLeader // an older program than the caller's: nothing was done
+		return nil, store.ErrNotLeader // this server runs an older release than the caller; nothing was done
 	}
 	c.speaks = c.service.Agreed(call.Protocol)
 	if c.action, err = s.registry.Find(c.service, call.Action); err != nil {
@@ -119,12 +116,12 @@ func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err er
 	case errors.Is(err, store.ErrNotLeader), errors.Is(err, store.ErrUnknownOutcome):
 		return nil, err
 	}
-	refusal, _ := clientError(err) // what is only late may be tried again, here as on the server that got the request
+	refusal, _ := clientError(err) // a timeout is retryable, as it is on the server that got the request
 	return nil, refusal
 }
 
-// view returns a state with all that was answered before the call. A question changes
-// nothing, so it waits for a leader.
+// view returns a state with all writes that were acknowledged before the call. A read is safe to retry, so it waits for
+// a leader.
 func (s *Server) view(ctx context.Context) (store.View, error) {
 	limit := time.Now().Add(patience)
 	for {
@@ -137,7 +134,7 @@ func (s *Server) view(ctx context.Context) (store.View, error) {
 			return v, err
 		}
 		settle, cancel := context.WithDeadline(ctx, limit)
-		_ = peers.Settled(settle) // what comes of it, Read says
+		_ = peers.Settled(settle) // Read reports any failure
 		cancel()
 	}
 }

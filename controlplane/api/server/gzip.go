@@ -7,8 +7,8 @@ import (
 	"net/http"
 )
 
-// unpack returns a body without its compression: Amazon's clients gzip a PutMetricData of more than 10 KB. The signature is
-// of what was sent; the limits hold for what comes of it.
+// unpack decompresses a body. Amazon's clients gzip a PutMetricData of more than 10 KB. The signature covers the
+// compressed body, and the limits apply to the decompressed body.
 func (c *exchange) unpack(raw []byte) ([]byte, error) {
 	if c.r.Header.Get("Content-Encoding") != "gzip" {
 		return raw, nil

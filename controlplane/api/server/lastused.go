@@ -16,11 +16,11 @@ type Use struct {
 	At  time.Time
 }
 
-// usesEvery is how often the use of one key or role is written down: whoever looks for keys that nobody
-// needs thinks in days, and a write for each call would cost more than the call.
+// usesEvery is how often the use of a key or role is recorded. A search for unused keys only needs the day, and a write
+// for each call would cost more than the call.
 const usesEvery = time.Hour
 
-// uses are what this server has seen used, on its way into the state.
+// uses holds the uses that this server has seen, until they are written to the state.
 type uses struct {
 	mu      sync.Mutex
 	noted   map[string]time.Time
@@ -28,10 +28,10 @@ type uses struct {
 	busy    bool
 }
 
-// rememberedUses bounds what is noted, which begins again then.
+// rememberedUses limits the map of recent uses, which is cleared when it is full.
 const rememberedUses = 100000
 
-// used notes a call. It costs a look into a map, and once an hour something in the background.
+// used notes a call. It costs one map lookup, and a background write once an hour.
 func (s *Server) used(who action.Identity, at time.Time) {
 	if s.cfg.Used == nil {
 		return
@@ -43,7 +43,7 @@ func (s *Server) used(who action.Identity, at time.Time) {
 		}
 	}
 	if of == "" {
-		return // nobody signed
+		return // the request is unsigned
 	}
 	u := &s.uses
 	u.mu.Lock()
@@ -62,7 +62,7 @@ func (s *Server) used(who action.Identity, at time.Time) {
 	}
 }
 
-// writeUses writes down what waits. What cannot be written now is with a call in an hour.
+// writeUses stores the pending uses. If that fails, a call an hour later records the use again.
 func (s *Server) writeUses() {
 	for {
 		s.uses.mu.Lock()
@@ -89,7 +89,7 @@ func (s *Server) writeDown(all []Use) error {
 	if sts == nil {
 		return nil
 	}
-	for _, u := range all { // the leader notes whose calls it is sent: one that changes nothing will do
+	for _, u := range all { // the leader records the caller of a forwarded call, so send a harmless one
 		if _, err := peers.Forward(ctx, Forwarded{Service: sts.Name, Request: wire.Request{Action: "GetCallerIdentity", Protocol: sts.Protocols[0]}, Who: u.Who, RequestID: newRequestID()}); err != nil {
 			return err
 		}

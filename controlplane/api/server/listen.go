@@ -25,11 +25,11 @@ func TLS(l net.Listener, cert func(*tls.ClientHelloInfo) (*tls.Certificate, erro
 	return tls.NewListener(l, &tls.Config{GetCertificate: cert, MinVersion: tls.VersionTLS12, NextProtos: []string{"h2", "http/1.1"}})
 }
 
-// Through has requests go through what wrap makes of the API's handler. It is called before Serve.
+// Through wraps the API's handler in middleware. Call it before Serve.
 func (s *Server) Through(wrap func(http.Handler) http.Handler) { s.handler = wrap(s.handler) }
 
-// Serve answers on the listeners until ctx ends, then lets the requests under way
-// end, for as long as Config.Drain. The listeners are closed when it returns.
+// Serve serves the listeners until ctx ends, and then waits up to Config.Drain for the requests in progress. The
+// listeners are closed when it returns.
 func (s *Server) Serve(ctx context.Context, listeners ...net.Listener) error {
 	web := &http.Server{
 		Handler:           http.HandlerFunc(s.route),
@@ -61,7 +61,7 @@ func serve(ctx context.Context, web *http.Server, drain time.Duration, listeners
 	limit, cancel := context.WithTimeout(context.WithoutCancel(ctx), drain)
 	defer cancel()
 	if web.Shutdown(limit) != nil {
-		_ = web.Close() // those that are still there had their time
+		_ = web.Close() // the remaining requests have exceeded the drain timeout
 	}
 	for range running {
 		<-failed

@@ -6,8 +6,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// metrics are the API's own. Their labels are bounded: names of actions that AWS
-// has, and codes of errors that are ours.
+// metrics are the API's Prometheus metrics. Their label values are bounded: AWS's action names and Mica's error codes.
 type metrics struct {
 	requests *prometheus.CounterVec
 	seconds  *prometheus.HistogramVec

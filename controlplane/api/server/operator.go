@@ -18,7 +18,8 @@ func isOperatorPath(path string) bool {
 	return slices.Contains(operatorPaths, path) || strings.HasPrefix(path, "/debug/pprof/") || strings.HasPrefix(path, identityCertificates)
 }
 
-// operator serves health and public certificates to all, and what tells more to callers on this machine.
+// operator serves health checks and public certificates to everyone, and the more detailed endpoints only to local
+// callers.
 func (s *Server) operator() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
@@ -43,8 +44,8 @@ func (s *Server) operator() http.Handler {
 	return mux
 }
 
-// local refuses callers from elsewhere: guests and other tenants reach the API's port
-// too, and have no business with the process's inside.
+// local refuses remote callers. Guests and other tenants can also reach the API's port, and must not see the process's
+// internals.
 func local(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		host, _, err := net.SplitHostPort(r.RemoteAddr)

@@ -13,8 +13,8 @@ import (
 // errNothing is the leader's answer to a long poll whose handler wrote nothing. No client sees it.
 var errNothing = apierr.New("NothingReceived", "Another request was faster.")
 
-// looks is how often a long poll looks at the state. A timer also notices what becomes due without a write, and costs less in
-// a busy cloud than waking at each commit.
+// looks is how often a long poll checks the state. A timer also notices what becomes due without a write, and costs
+// less in a busy cloud than waking at each commit.
 var looks = backoff.Between(5*time.Millisecond, 100*time.Millisecond)
 
 // poll answers a long poll. It waits on the server that got the request, and involves the leader only when there is work.

@@ -25,8 +25,8 @@ import (
 // Authenticator checks a request's signature over its head and body and says who
 // signed it. Its errors are for the client.
 type Authenticator interface {
-	// Head refuses what the head alone shows to be wrong, before the body is read. It
-	// returns the account that the request says it is of, or nothing if no such key exists.
+	// Head does the checks that need only the headers, before the body is read. It returns the account of the request's
+	// access key, or "" if the key does not exist.
 	Head(r *http.Request) (account string, err error)
 	Authenticate(r *http.Request, body []byte) (action.Identity, error)
 }
@@ -46,10 +46,9 @@ type Config struct {
 	Throttle    Throttle
 	Pprof       bool // serve /debug/pprof to local callers
 
-	// Ready says why the server cannot answer yet, or nil. Nil means always.
+	// Ready returns why the server cannot serve requests yet, or nil. If Ready is nil, the server is always ready.
 	Ready func() error
-	// Cluster is where changes go when another server leads. Nil means that this server is
-	// alone.
+	// Cluster forwards writes when another server is the leader. It is nil for a single server.
 	Cluster Forwarder
 	// Elsewhere names the services whose data this server does not store. The leader also answers their reads.
 	Elsewhere []string
@@ -65,9 +64,9 @@ type Config struct {
 	BucketDomains []string
 	// Session opens the data channels of Session Manager. Nil opens none.
 	Session OpenSession
-	// Used writes down what was used. Nil writes nothing.
+	// Used records the use of keys and roles. Nil records nothing.
 	Used func(tx *store.Tx, all []Use) error
-	// Audit writes down who called what. Nil writes nothing.
+	// Audit records API calls. Nil records nothing.
 	Audit Auditor
 	// Metrics is where the server's metrics go, and what /metrics shows. Nil makes one.
 	Metrics *prometheus.Registry
@@ -93,7 +92,7 @@ type Server struct {
 	uses     uses
 	tunnels  tunnels
 	stopping atomic.Bool // long polls end early
-	caughtUp atomic.Bool // the state here has been as new as the cluster's once
+	caughtUp atomic.Bool // the local state has caught up with the cluster at least once
 }
 
 // New returns a server for the actions of a registry.
@@ -166,17 +165,17 @@ func (c *exchange) serveAction() {
 	c.write(status, "", body)
 }
 
-// buffers are for answers. A page of a thousand instances takes some megabytes, and
-// to let each grow its own would cost as much as to fill it.
+// buffers are for responses. A page of a thousand instances takes several megabytes, and growing a new buffer would
+// cost as much as filling it.
 var buffers = sync.Pool{New: func() any { return new([]byte) }}
 
 // maxBuffer is the capacity up to which a buffer is kept.
 const maxBuffer = 8 << 20
 
-// trusted is the announced length up to which memory is set aside before the body comes.
+// trusted is the largest Content-Length for which memory is allocated before the body arrives.
 const trusted = 32 << 10
 
-// readBody reads a request's body up to a limit, for as long as its sender has room.
+// readBody reads a request's body up to a limit, and within its sender's share of memory.
 func (c *exchange) readBody(account string, limit int64) ([]byte, error) {
 	r := c.r
 	c.body = &bodyOf{ledger: &c.s.bodies, shares: c.s.sharesOf(r, account)}

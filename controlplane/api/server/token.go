@@ -14,18 +14,17 @@ import (
 // tokenLife is how long a client token is remembered, by the log's clock. Package control deletes the expired rows.
 const tokenLife = 24 * time.Hour
 
-// token makes an action happen once for a client token. The row that remembers it is
-// written in the transaction of the action's effect, so there is never one without
-// the other.
+// token makes an action idempotent for a client token. The token's row is written in the same transaction as the
+// action's changes, so neither exists without the other.
 type token struct {
 	within  string // account, region and action with its service
 	unnamed string // the same without the service, as older servers have it; empty if they lack the service
-	value   string // by the client
+	value   string // the client's token
 	digest  string // of the parameters
 	speaks  protocol.Protocol
 }
 
-// key names the row that remembers the token within a scope of the action's.
+// key returns the key of the token's row within one of the action's scopes.
 func (t *token) key(scope string) string {
 	if scope != "" {
 		scope = "." + scope
@@ -41,20 +40,20 @@ func (c *exchange) token(in wire.Input) *token {
 	}
 	of := c.who.Account + "/" + c.who.Region + "/"
 	t := &token{within: of + c.service.Action(c.action.Name), value: *said, digest: c.request.Digest(), speaks: c.speaks}
-	if c.service == wire.EC2 { // the one service whose tokens were kept before there were others
+	if c.service == wire.EC2 { // the only service whose tokens older servers stored
 		t.unnamed = of + c.action.Name + "/" + t.value
 	}
 	return t
 }
 
-// first returns what remembers the token's first use, or nil, and the key to remember it by.
+// first returns the row of the token's first use, or nil, and the key under which to store the token.
 func (t *token) first(call *action.Call, scope string) (*model.ClientToken, string) {
 	key := t.key(scope)
 	if t.unnamed == "" {
 		return store.ClientTokens.Get(call, key), key
 	}
 	old := store.ClientTokens.Get(call, t.unnamed)
-	if !call.Knows(schema.ScopedClientTokens) { // servers of the first schema look for that key alone
+	if !call.Knows(schema.ScopedClientTokens) { // servers of the first schema look only for that key
 		return old, t.unnamed
 	}
 	if row := store.ClientTokens.Get(call, key); row != nil {
@@ -66,7 +65,7 @@ func (t *token) first(call *action.Call, scope string) (*model.ClientToken, stri
 	return old, key
 }
 
-// once runs the action, or answers as its first run did.
+// once runs the action, or returns the response of its first run.
 func (t *token) once(call *action.Call, a *wire.Action[*action.Call], in wire.Input) (wire.Output, error) {
 	first, key := t.first(call, a.TokenScope(call, in))
 	if first != nil && call.Now().Sub(first.At) < tokenLife {

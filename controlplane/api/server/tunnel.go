@@ -23,9 +23,9 @@ import (
 // binary messages are the bytes of one TCP connection.
 const (
 	pathTunnel = "/openTunnel"
-	// tunnelService is who such a URL is signed for.
+	// tunnelService is the service name in such a URL's signature.
 	tunnelService = "ec2-instance-connect"
-	// longestTunnel and mostTunnels are EC2's limits: of one tunnel, and of those of an endpoint at once.
+	// longestTunnel and mostTunnels are EC2's limits on a tunnel's duration, and on an endpoint's concurrent tunnels.
 	longestTunnel = time.Hour
 	mostTunnels   = 20
 	// openingTunnel is how long a guest may take to answer.
@@ -36,7 +36,7 @@ const (
 // OpenTunnel connects to an address of a VPC from an instance connect endpoint there.
 type OpenTunnel func(ctx context.Context, endpoint string, to netip.AddrPort) (io.ReadWriteCloser, error)
 
-// tunnels counts those of each endpoint.
+// tunnels counts the open tunnels of each endpoint.
 type tunnels struct {
 	mu   sync.Mutex
 	open map[string]int
@@ -64,7 +64,7 @@ func (t *tunnels) leave(endpoint string) {
 	}
 }
 
-// wanted is what a tunnel's URL says.
+// wanted holds the parameters of a tunnel's URL.
 type wanted struct {
 	endpoint string
 	to       netip.AddrPort
@@ -123,7 +123,8 @@ func (s *Server) serveTunnel(w http.ResponseWriter, r *http.Request) {
 	_ = ws.Close(websocket.StatusNormalClosure, "")
 }
 
-// openTunnel authenticates and authorizes the caller, and connects to the guest. The endpoint has one tunnel more then.
+// openTunnel authenticates and authorizes the caller, and connects to the guest. On success, the tunnel counts toward
+// the endpoint's limit.
 func (c *exchange) openTunnel() (want wanted, guest io.ReadWriteCloser, err error) {
 	ctx, cancel := context.WithTimeout(c.r.Context(), openingTunnel)
 	defer cancel()

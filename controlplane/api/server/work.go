@@ -120,7 +120,7 @@ func (w *workShares) wait(ctx context.Context, account string) (done func(), err
 	}
 }
 
-// charge takes the time that an account has used of something from its share of it.
+// charge deducts the time that an account has used from its share of a resource.
 func (w *workShares) charge(account string, used time.Duration, share float64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

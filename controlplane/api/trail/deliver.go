@@ -22,13 +22,13 @@ import (
 // LookupFunc finds records of one server.
 type LookupFunc func(ctx context.Context, q Query) (Found, error)
 
-// Deliverer brings accounts' calls into the buckets of their trails, on the leader. What was brought
-// is in the trail's row, so the next leader goes on from there: a record may come twice, and none
-// is left out, also of servers that were away.
+// Deliverer delivers accounts' calls to the buckets of their trails, on the leader. The progress is stored in the
+// trail's row, so the next leader continues from there. Delivery is at least once, including the records of servers
+// that were down.
 type Deliverer struct {
 	DB      store.DB
 	Servers func() map[string]LookupFunc // by their ids
-	// Put writes an object, all of it or nothing.
+	// Put writes an object atomically.
 	Put func(ctx context.Context, t *model.Trail, name string, b []byte) error
 	// Lines adds to a stream of a log group.
 	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
@@ -38,9 +38,9 @@ type Deliverer struct {
 }
 
 const (
-	// settling is how old a record is before it is brought: servers' clocks differ a little.
+	// settling is the minimum age of a delivered record, which allows for clock skew between servers.
 	settling = 15 * time.Second
-	// window is the time that one object has at most.
+	// window is the longest time span that one object covers.
 	window = int64(15 * time.Minute)
 )
 
@@ -58,7 +58,7 @@ func (c *Deliverer) Loop() reconcile.Loop {
 	return l
 }
 
-// Deliver brings the calls until a time.
+// Deliver delivers the calls up to a time.
 func (c *Deliverer) Deliver(ctx context.Context, until time.Time) {
 	for t := range store.Trails.List(c.DB.Stale()) {
 		if !t.Logging {
@@ -73,7 +73,7 @@ func (c *Deliverer) Deliver(ctx context.Context, until time.Time) {
 					c.Log.Warn("cannot deliver a trail's records", "trail", t.Name, "account", t.Account, "server_id", server, "err", err)
 				}
 				if err := c.note(ctx, t.ID, server, to, err); err != nil {
-					return // somebody else leads, who goes on
+					return // another server is now the leader, and continues
 				}
 				if err != nil {
 					break
@@ -84,7 +84,7 @@ func (c *Deliverer) Deliver(ctx context.Context, until time.Time) {
 	}
 }
 
-// note writes down how far a trail is.
+// note records a trail's delivery progress.
 func (c *Deliverer) note(ctx context.Context, id, server string, to int64, fault error) error {
 	return c.DB.Update(ctx, store.Meta{Action: "TrailDelivered"}, func(tx *store.Tx) error {
 		t := store.Trails.Get(tx, id)
@@ -106,7 +106,7 @@ func (c *Deliverer) note(ctx context.Context, id, server string, to int64, fault
 	})
 }
 
-// bring writes the records of a time into objects, one for each region.
+// bring writes the records of a time span into objects, one for each region.
 func (c *Deliverer) bring(ctx context.Context, t *model.Trail, ask LookupFunc, from, to int64) error {
 	q := Query{Account: t.Account, Before: to, After: from, Max: 1000}
 	byRegion := map[string][]json.RawMessage{}
@@ -140,7 +140,7 @@ func (c *Deliverer) bring(ctx context.Context, t *model.Trail, ask LookupFunc, f
 		all = errors.Join(all, c.Put(ctx, t, objectName(t, region, time.Unix(0, to), b), b))
 	}
 	slices.Reverse(lines)
-	if all != nil || len(lines) == 0 { // the next try would bring them again
+	if all != nil || len(lines) == 0 { // the next attempt would deliver them again
 		return all
 	}
 	return c.Lines(ctx, c.DB, t.Owned, t.LogGroupName(), t.Account+"_CloudTrail_"+t.Region, lines)
@@ -153,15 +153,14 @@ func packed(records []json.RawMessage) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// objectName is where CloudTrail has such an object (CloudTrail user guide, "CloudTrail log file
-// examples").
+// objectName returns CloudTrail's key for a log file (CloudTrail user guide, "CloudTrail log file examples").
 func objectName(t *model.Trail, region string, at time.Time, b []byte) string {
 	sum, at := sha256.Sum256(b), at.UTC()
 	return path.Join(t.Prefix, "AWSLogs", t.Account, "CloudTrail", region, at.Format("2006/01/02"),
 		fmt.Sprintf("%s_CloudTrail_%s_%s_%s.json.gz", t.Account, region, at.Format("20060102T1504Z"), hex.EncodeToString(sum[:8])))
 }
 
-// wants reports whether a trail is about a call.
+// wants reports whether a trail logs a call.
 func wants(t *model.Trail, r *Record) bool {
 	global := r.Source == "iam.amazonaws.com" || r.Source == "sts.amazonaws.com" || r.Source == "route53.amazonaws.com" ||
 		r.Source == "organizations.amazonaws.com"

@@ -1,6 +1,5 @@
-// Package trail keeps the calls of the API: who, what, when, from where, and how it ended. Each
-// server writes down the calls that it answered, in a folder a day and a file an account, and
-// lookups ask all servers.
+// Package trail records API calls with their caller, action, time, source and outcome. Each server records the calls
+// that it answered, in one folder per day and one file per account. Lookups query all servers.
 package trail
 
 import (
@@ -17,14 +16,14 @@ import (
 	"time"
 )
 
-// What is written down.
+// What selects the calls to record.
 type What struct {
-	Changes bool // calls that change something, or were to
-	Refused bool // calls that were refused, whatever they are
+	Changes bool // calls that change something, or try to
+	Refused bool // refused calls of any kind
 	Reads   bool // calls that only read
 }
 
-// Journal is the calls that one server answered.
+// Journal stores the calls that one server answered.
 type Journal struct {
 	Dir  string
 	What What
@@ -38,7 +37,7 @@ type Journal struct {
 	last    int64
 	lost    int
 	wake    chan struct{}
-	idle    sync.Cond // what waited is written
+	idle    sync.Cond // signals that the waiting records were written
 	writing bool
 
 	today   string         // only Run's goroutine uses today and written
@@ -51,8 +50,8 @@ type waiting struct {
 	made *Record // instead of the call's request, if that is large
 }
 
-// maxWaiting is how many records may wait for a slow disk. What is more is lost, and the log says
-// so: the API does not stand still for its records.
+// maxWaiting is how many records may wait for a slow disk. Further records are dropped and the loss is logged, so that
+// the API never blocks on its records.
 const maxWaiting = 50_000
 
 const (
@@ -65,13 +64,13 @@ const (
 	dailyBytes = 256 << 20
 )
 
-// Entry is a record with its place in the order of all.
+// Entry is a record with the timestamp that orders it.
 type Entry struct {
 	At    int64           `json:"at"` // Unix nanoseconds; no two of a server are equal
 	Event json.RawMessage `json:"event"`
 }
 
-// New makes a journal of what is set. Its records are written once Run is called.
+// New initializes a journal whose exported fields are set. Its records are written once Run is called.
 func New(j *Journal) *Journal {
 	if j.Now == nil {
 		j.Now = time.Now
@@ -80,12 +79,12 @@ func New(j *Journal) *Journal {
 	return j
 }
 
-// Wants reports whether such a call is written down.
+// Wants reports whether such a call is recorded.
 func (j *Journal) Wants(reads, refused bool) bool {
 	return (refused && j.What.Refused) || (!reads && !refused && j.What.Changes) || (reads && !refused && j.What.Reads)
 }
 
-// Add takes a call that has ended. It is on the disk a moment later.
+// Add queues a completed call. It is written to disk shortly afterwards.
 func (j *Journal) Add(c Call) {
 	w, size := waiting{call: c}, c.Request.Size()
 	if size > largeRequest {
@@ -183,7 +182,7 @@ func (j *Journal) encode(w *waiting) ([]byte, error) {
 	return event, err
 }
 
-// settle waits until what was added before is written.
+// settle waits until all records added so far are written.
 func (j *Journal) settle() {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -233,7 +232,7 @@ func (j *Journal) days() []string {
 	return out
 }
 
-// tidy removes the days that are over for longer than records are kept.
+// tidy removes the days that are older than the retention period.
 func (j *Journal) tidy() {
 	if j.Keep <= 0 {
 		return

@@ -21,10 +21,9 @@ import (
 type Query struct {
 	Account string
 	Region  string // empty is any
-	// Before and After bound Entry.At: the newest is before the one, the oldest not before the other.
-	// 0 is no bound.
+	// Before and After limit Entry.At to After <= At < Before. 0 is no bound.
 	Before, After int64
-	// Attribute is one of CloudTrail's, such as EventName, that has to have the Value; empty is none.
+	// Attribute is a CloudTrail lookup attribute, such as EventName, that must equal Value. Empty means no filter.
 	Attribute, Value string
 	Max              int
 }
@@ -32,12 +31,11 @@ type Query struct {
 // Found is the answer to a Query.
 type Found struct {
 	Entries []Entry // newest first
-	// Down is how far back was looked: older records may be there. 0 says that there are none.
+	// Down is how far back the search went. Older records may exist, unless it is 0.
 	Down int64
 }
 
-// budget is how many bytes one query reads: who looks for what is rare gets pages with little on
-// them rather than none at all.
+// budget is how many bytes one query reads. A search for rare events gets sparse pages instead of no response.
 const budget = 64 << 20
 
 // Lookup finds records of this server.
@@ -66,7 +64,7 @@ func (j *Journal) Lookup(ctx context.Context, q Query) (Found, error) {
 	return out, nil
 }
 
-// file takes what matches of a file; done says that there is no need to look further.
+// file collects the matching records of a file. done reports that the search is complete.
 func (q *Query) file(ctx context.Context, path string, out *Found, left *int64) (done bool, err error) {
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -108,7 +106,7 @@ func (q *Query) file(ctx context.Context, path string, out *Found, left *int64) 
 	}
 }
 
-// end returns where in a file the lines begin that are too new. The file is in order.
+// end returns the offset of the first line that is too new. The file is sorted by time.
 func (q *Query) end(f io.ReaderAt, size int64) int64 {
 	from, to := int64(0), size
 	for to-from > 64<<10 {
@@ -117,7 +115,7 @@ func (q *Query) end(f io.ReaderAt, size int64) int64 {
 		n, _ := f.ReadAt(buf, mid)
 		_, rest, ok := bytes.Cut(buf[:n], []byte("\n"))
 		if at := atOf(rest); !ok || at == 0 {
-			return size // a line as long as this: look at all
+			return size // the line is too long, so search the whole file
 		} else if at < q.Before {
 			from = mid
 		} else {
@@ -163,7 +161,7 @@ func (q *Query) match(line []byte) (Entry, bool) {
 }
 
 func quoted(s string) []byte {
-	b, _ := json.Marshal(s) // a string always has a form
+	b, _ := json.Marshal(s) // a string always encodes
 	return b
 }
 
@@ -192,7 +190,7 @@ func (r *Record) Has(attribute, value string) bool {
 	return false
 }
 
-// Merge makes one answer of several servers' to the same query.
+// Merge combines several servers' results for the same query.
 func Merge(most int, all ...Found) Found {
 	var out Found
 	for _, f := range all {
@@ -200,7 +198,7 @@ func Merge(most int, all ...Found) Found {
 		out.Entries = append(out.Entries, f.Entries...)
 	}
 	slices.SortFunc(out.Entries, func(a, b Entry) int { return cmp.Compare(b.At, a.At) })
-	// What is older than where somebody stopped looking comes with the next page.
+	// Entries older than the point where any server stopped searching belong to the next page.
 	out.Entries = slices.DeleteFunc(out.Entries, func(e Entry) bool { return e.At < out.Down })
 	if len(out.Entries) > most {
 		out.Entries = out.Entries[:most]

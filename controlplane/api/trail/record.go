@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/guest/stacksignal"
 )
 
-// Call is a call as the front leaves it: what becomes a record is worked out later.
+// Call is the raw data of an API call from the HTTP front. It is converted to a Record later.
 type Call struct {
 	Who     action.Identity
 	Signs   string // the service's name in signatures: ec2
@@ -33,7 +33,7 @@ type Call struct {
 	ID              string // the request's
 	Code            string // of the error, empty if it succeeded
 	Message         string
-	Answer          []byte // its beginning, where the ids are of what was made; nil for calls that read
+	Answer          []byte // the start of the response, which has the IDs of new resources; nil for reads
 }
 
 // Record is an event in CloudTrail's format (CloudTrail user guide, "CloudTrail record contents").
@@ -74,7 +74,7 @@ type UserIdentity struct {
 	InvokedBy string `json:"invokedBy,omitempty"`
 }
 
-// SessionContext says what temporary credentials stand for.
+// SessionContext describes the session behind temporary credentials.
 type SessionContext struct {
 	Issuer struct {
 		Type      string `json:"type,omitempty"`
@@ -102,7 +102,7 @@ type Resource struct {
 
 const timeForm = "2006-01-02T15:04:05Z"
 
-// Username is who made the call, as CloudTrail's lookups have it.
+// Username returns the caller's name, as CloudTrail's lookups show it.
 func (r *Record) Username() string {
 	if s := r.Identity.Session; s != nil && s.SourceIdentity != "" {
 		return s.SourceIdentity
@@ -116,7 +116,7 @@ func (r *Record) Username() string {
 	return r.Identity.Name
 }
 
-// record makes a record of a call.
+// record converts a call to a record.
 func record(c *Call, at time.Time) *Record {
 	out := &Record{
 		Version: "1.08", Identity: identityOf(&c.Who), Time: at.UTC().Format(timeForm), Source: c.Signs + ".amazonaws.com", Name: c.Action, Region: c.Who.Region,
@@ -198,11 +198,11 @@ const maxText = 2048
 
 func clip(text string) string { return strings.ToValidUTF8(text[:min(len(text), maxText)], "") }
 
-// ids are what EC2's resources are called.
+// ids matches EC2 resource IDs.
 var ids = regexp.MustCompile(`\b[a-z]{1,12}(?:-[a-z]{2,8})*-[0-9a-f]{17}\b`)
 
-// idsIn yields the ids in an answer. The expression looks only at words that have an id's digits: it is slow,
-// and an answer long.
+// idsIn yields the IDs in a response. The regular expression is slow and responses are long, so it runs only on words
+// that have an ID's digits.
 func idsIn(text []byte) iter.Seq[[]byte] {
 	const digits = 17
 	return func(yield func([]byte) bool) {
@@ -237,12 +237,12 @@ func idsIn(text []byte) iter.Seq[[]byte] {
 
 func isHex(c byte) bool { return ('0' <= c && c <= '9') || ('a' <= c && c <= 'f') }
 
-// isWord holds for what an id's word is made of, and what may not be beside it.
+// isWord reports whether a byte belongs to a word. An ID counts only if it is a whole word.
 func isWord(c byte) bool {
 	return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z')
 }
 
-// kinds are CloudFormation's names of what ids begin with.
+// kinds maps ID prefixes to CloudFormation's resource types.
 var kinds = map[string]string{
 	"i": "AWS::EC2::Instance", "vol": "AWS::EC2::Volume", "snap": "AWS::EC2::Snapshot", "ami": "AWS::EC2::Ami", "vpc": "AWS::EC2::VPC", "subnet": "AWS::EC2::Subnet",
 	"sg": "AWS::EC2::SecurityGroup", "eni": "AWS::EC2::NetworkInterface", "rtb": "AWS::EC2::RouteTable", "igw": "AWS::EC2::InternetGateway", "acl": "AWS::EC2::NetworkAcl",
@@ -287,7 +287,7 @@ func (r *resources) add(kind, name string) {
 	}
 }
 
-// parameters are a request's as CloudTrail shows them: JSON with names that begin in lower case.
+// parameters returns a request's parameters as CloudTrail shows them: JSON with names that begin in lower case.
 func (r *resources) parameters(tree *query.Node, sensitive []string) json.RawMessage {
 	v := r.value(tree, sensitive)
 	if m, ok := v.(map[string]any); ok && len(m) == 0 {

@@ -7,11 +7,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// Access is what a call is about to do, as policies speak of it.
+// Access describes a call in the terms of IAM policies.
 type Access struct {
 	Action string // ec2:RunInstances
-	// Resources says what the call is about. It is called only for those whose policies have to
-	// be evaluated. None: the action is about no resource, and policies have "*".
+	// Resources returns the call's resources. It is called only for callers whose policies must be evaluated. An empty
+	// result means that the action has no resource, and policies match it with "*".
 	Resources func() []Resource
 	// ResourcePolicies says that a resource may have an Owner. The call is then evaluated for an account's root too.
 	ResourcePolicies bool
@@ -20,7 +20,8 @@ type Access struct {
 // Resource is something that a call names or makes.
 type Resource struct {
 	ARN string
-	// Action is another one that the call needs on it, such as ec2:CreateTags; empty is its own.
+	// Action is another permission that the call needs on the resource, such as ec2:CreateTags. Empty means the call's
+	// own action.
 	Action string
 	// Keys are the condition keys that policies can look at with this resource, such as
 	// aws:ResourceTag/team or ec2:InstanceType.
@@ -43,14 +44,14 @@ func (r Resource) With(key string, values ...string) Resource {
 	return r
 }
 
-// ResourcesOf says what the requests of a service's actions are about. The function gets the
-// action's name. It may read the state, and must not fail for what is not there: the handler
-// will say so.
+// ResourcesOf registers the function that returns the resources of a service's requests. The function gets the action's
+// name. It may read the state. It must not fail for a resource that does not exist, because the handler reports that.
 func (r *Registry[C]) ResourcesOf(service string, of func(c C, action string, in Input) []Resource) {
 	r.about[service] = of
 }
 
-// Resources says what the requests of one action are about, where the service has no ResourcesOf.
+// Resources registers the function that returns the resources of one action's requests, for a service without
+// ResourcesOf.
 //
 //go:noinline
 func Resources[C any, In Input](r *Registry[C], name string, of func(C, In) []Resource) {
@@ -83,7 +84,7 @@ func (r *Registry[C]) Resources(a *Action[C], c C, in Input) []Resource {
 // NewInput returns an empty request of the action.
 func (a *Action[C]) NewInput() Input { return a.newInput() }
 
-// SaysResources reports whether a service has said what its requests are about.
+// SaysResources reports whether a service has declared the resources of its requests.
 func (r *Registry[C]) SaysResources(s *Service) bool { return r.about[s.Name] != nil }
 
 // PoliciesOf says how to find the owner and the resource policy of a service's resources.

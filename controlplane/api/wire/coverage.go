@@ -5,9 +5,8 @@ import (
 	"fmt"
 )
 
-// Coverage writes the page that says, for each action that AWS has in the registry's
-// services, what Mica makes of it. It is made from the registry and the published
-// models, so that it cannot say what is not so.
+// Coverage returns the page that shows Mica's support for each AWS action of the registry's services. It is generated
+// from the registry and the published models, so it is always accurate.
 func Coverage[C any](r *Registry[C]) []byte {
 	var b bytes.Buffer
 	b.WriteString("# API coverage\n\n" +

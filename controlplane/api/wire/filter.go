@@ -14,21 +14,19 @@ const (
 	MaxFilterValues = 200 // of one filter
 )
 
-// FilterTable says how a Describe's filters look at a row.
+// FilterTable defines the filters of a Describe action.
 type FilterTable[R any] struct {
-	// Fields has, by filter name, what of a row the filter's values are compared with.
-	// A filter matches if any of its values matches any of them.
+	// Fields maps each filter name to a function that returns a row's values for it. A filter matches if any of its
+	// values matches any of the row's.
 	Fields map[string]func(R) []string
 	// Tags adds the filters tag:KEY, tag-key and tag-value. Nil means that the rows
 	// have no tags.
 	Tags func(R) map[string]string
 }
 
-// Compile returns the condition that a request's filters make together: a row must
-// match every filter, by one of its values. Names and values are compared exactly, in
-// upper and lower case too; in values * and ? stand for any text and any one
-// character, unless a backslash precedes them. A filter without values matches
-// nothing. No filters match all.
+// Compile returns the predicate for a request's filters. A row must match at least one value of every filter. Names and
+// values are case-sensitive. In values, * matches any text and ? matches any one character, unless a backslash precedes
+// them. A filter without values matches nothing. An empty list of filters matches all rows.
 //
 //go:noinline
 func (t *FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
@@ -105,8 +103,8 @@ func invalidFilter(name string) error {
 	return apierr.New("InvalidParameterValue", "The filter '%s' is invalid", apierr.Clip(name))
 }
 
-// patterns are a filter's values: those without wildcards apart, so that 200 ids cost
-// one look-up a row.
+// patterns holds a filter's values. Values without wildcards are kept separately, so that 200 IDs cost one lookup per
+// row.
 type patterns struct {
 	exact map[string]struct{}
 	globs []glob
@@ -148,8 +146,7 @@ func (p patterns) matchAny(all []string) bool {
 	return false
 }
 
-// glob is a parsed pattern. Wildcards are negative, so that no character is taken for
-// one.
+// glob is a parsed pattern. Wildcards are negative, so that they differ from all characters.
 type glob []rune
 
 const (
@@ -157,8 +154,7 @@ const (
 	anyChar rune = -2 // ?
 )
 
-// newGlob parses a filter value. A backslash makes the next character plain; a last
-// one is itself.
+// newGlob parses a filter value. A backslash escapes the next character, and a trailing backslash is literal.
 func newGlob(s string) glob {
 	g := make(glob, 0, len(s))
 	plain := false

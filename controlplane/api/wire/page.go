@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// PageLimits says how a Describe may be asked for pages.
+// PageLimits are the pagination limits of a Describe action.
 type PageLimits struct {
 	Min, Max int64 // of MaxResults
 	// NotWithIDs refuses MaxResults together with explicit ids, as some of EC2's
@@ -25,9 +25,8 @@ type Page struct {
 	max   int    // 0: all
 }
 
-// Page checks a request's pagination. scope names what is listed and for whom (action,
-// account, region): a token is good for the scope that gave it alone. ids is how many
-// ids the request names.
+// Page checks a request's pagination. scope identifies the listing and its caller (action, account, region). A token is
+// valid only in the scope that issued it. ids is how many IDs the request names.
 func (l PageLimits) Page(scope string, ids int, maxResults *int64, nextToken *string) (Page, error) {
 	p := Page{scope: scope}
 	if maxResults != nil {
@@ -58,10 +57,9 @@ func (l PageLimits) Page(scope string, ids int, maxResults *int64, nextToken *st
 // it need not be given to Take.
 func (p Page) After() string { return p.after }
 
-// Take returns the page's rows out of all, which must come in ascending order of key,
-// and the token of the next page, nil if there is none. The token holds the last row's
-// key, so it stays good when rows come and go: no row that stays is left out or
-// repeated.
+// Take returns the page's rows from all, which must be in ascending order of key, and the next page's token, or nil on
+// the last page. The token holds the last row's key, so it stays valid when rows are added or deleted: no remaining row
+// is skipped or repeated.
 //
 //go:noinline
 func Take[R any](p Page, all iter.Seq[R], key func(R) string, match func(R) bool) (rows []R, next *string) {
@@ -82,9 +80,9 @@ const (
 	tokenSum     = 12 // bytes
 )
 
-// A token is base64url of a version, a digest over scope and key, and the key. The
-// digest finds tokens that were made up, cut or taken from elsewhere. It needs no
-// secret: a forged token could only name another place in the caller's own rows.
+// A token is the base64url encoding of a version, a digest of the scope and the key, and the key. The digest detects
+// tokens that are invented, truncated or from another scope. It needs no secret, because a forged token could only
+// select another position in the caller's own rows.
 func sealToken(scope, key string) string {
 	b := make([]byte, 0, 1+tokenSum+len(key))
 	b = append(b, tokenVersion)

@@ -25,8 +25,8 @@ type Spec struct {
 	// Mutates says that the handler writes; it then runs in an update, once, on the
 	// leader.
 	Mutates bool
-	// Hosts says that the handler, which does not write, needs the hosts: they are connected to the
-	// leader, so it runs there.
+	// Hosts says that a read-only handler needs the hosts. It runs on the leader, because the hosts are connected to
+	// the leader.
 	Hosts bool
 	// Data says that the action moves an application's data, as sending a message does. Such actions have their own rate
 	// limit, and the audit trail records only their refusals.
@@ -36,8 +36,8 @@ type Spec struct {
 	// Resource is the type of resource that the action concerns, such as "role". EC2's actions list all types that they
 	// are authorized on; see authorizedOn in package ec2.
 	Resource string
-	// Partial says what of the action is missing, for the coverage page. Empty means
-	// that nothing is.
+	// Partial describes the unimplemented parts of the action, for the coverage page. It is empty if the action is
+	// complete.
 	Partial string
 }
 
@@ -106,8 +106,7 @@ func NewRegistry[C any](services ...*Service) *Registry[C] {
 	return r
 }
 
-// Add has the registry know a service, of which actions are then registered. It may be there
-// already.
+// Add adds a service to the registry, so that its actions can be registered. The service may already have been added.
 //
 //go:noinline
 func (r *Registry[C]) Add(s *Service) {
@@ -125,9 +124,9 @@ func Handle[C any, In Input, Out any](r *Registry[C], s Spec, handle func(C, In)
 	HandlePrepared(r, s, nil, handle)
 }
 
-// HandlePrepared registers an action with a part that runs before the transaction:
-// what is slow or random, such as making a key. The handler finds its result in the
-// call's Prepared. It may run although the handler then refuses the request.
+// HandlePrepared registers an action with a step that runs before the transaction, for slow or random work such as
+// generating a key. The handler finds the result in the call's Prepared. The step may run even if the handler then
+// refuses the request.
 //
 //go:noinline
 func HandlePrepared[C any, In Input, Out any](r *Registry[C], s Spec, prepare func(context.Context, In) (any, error), handle func(C, In) (Out, error)) {
@@ -173,17 +172,16 @@ func (r *Registry[C]) Define(s Spec, request, response reflect.Type, handle func
 // Has reports whether an action is registered.
 func (r *Registry[C]) Has(s *Service, name string) bool { return r.actions[key(s.Name, name)] != nil }
 
-// Check adds to a registered action a check of values that looks at nothing but the
-// request. Here and below a name without its service, as in ssm:PutParameter, is EC2's. It runs before a dry run is answered, as EC2's does.
+// Check adds a validation to a registered action. The validation uses only the request, and also runs for a dry run, as
+// in EC2. Here and below, a name without a service prefix (as in ssm:PutParameter) is an EC2 action.
 //
 //go:noinline
 func Check[C any, In Input](r *Registry[C], name string, check func(In) error) {
 	r.must(name).check = func(in Input) error { return check(in.(In)) }
 }
 
-// Replay says how to answer a repeated client token of an action from the id
-// that the first call left in Made, where the answer is to show the present state
-// of things. Other actions get the first answer again, byte for byte.
+// Replay sets how an action responds to a repeated client token, from the ID that the first call left in Made. Use it
+// if the response must show the current state. Other actions repeat the first response, byte for byte.
 //
 //go:noinline
 func Replay[C, Out any](r *Registry[C], name string, again func(C, string) (Out, error)) {
@@ -196,17 +194,16 @@ func Replay[C, Out any](r *Registry[C], name string, again func(C, string) (Out,
 	}
 }
 
-// TokenScope says within what a client token of an action counts once, such as a zone;
-// empty is the whole region.
+// TokenScope sets the scope in which an action's client tokens are unique, such as a zone. An empty scope is the whole
+// region.
 //
 //go:noinline
 func TokenScope[C any, In Input](r *Registry[C], name string, scope func(C, In) string) {
 	r.must(name).scope = func(c C, in Input) string { return scope(c, in.(In)) }
 }
 
-// DryRun adds to a registered action what a dry run looks at besides the values of the
-// request. try must change nothing. Dry runs of other actions do not look at what a request
-// names: clients send made-up ids to them.
+// DryRun adds checks against the state to a registered action's dry run. try must change nothing. Dry runs of other
+// actions do not look up the resources in a request, because clients send them made-up IDs.
 //
 //go:noinline
 func DryRun[C any, In Input](r *Registry[C], name string, try func(C, In) error) {
@@ -258,8 +255,7 @@ func (r *Registry[C]) Service(name string) *Service { return r.services[name] }
 // Signed returns the services that sign under the name of a credential scope.
 func (r *Registry[C]) Signed(name string) []*Service { return r.signs[name] }
 
-// Route finds out for which of some services a request is, and reads it in the protocol that
-// it is in.
+// Route selects a request's service among the candidates, and reads the request in its protocol.
 func (r *Registry[C]) Route(of []*Service, m *http.Request, body []byte) (*Service, *Request, error) {
 	in, err := of[0].Read(of[0].Spoken(m), m, body)
 	if err != nil {
@@ -294,7 +290,7 @@ func (r *Registry[C]) Actions() iter.Seq[*Action[C]] {
 	}
 }
 
-// Find returns an action, or the error that EC2 has for a name without one.
+// Find returns an action, or EC2's error for an unknown action.
 func (r *Registry[C]) Find(service *Service, name string) (*Action[C], error) {
 	if name == "" {
 		return nil, apierr.New("MissingAction", "The request must contain the parameter Action.")
@@ -306,7 +302,7 @@ func (r *Registry[C]) Find(service *Service, name string) (*Action[C], error) {
 		return r.emptyList(service, name), nil
 	}
 	if service.Knows(name) && strings.Contains(name, "ClassicLink") {
-		// It is gone everywhere. Clients know this message, as some regions never had it.
+		// The feature is retired everywhere. Clients know this message, because some regions never had it.
 		return nil, apierr.New("UnsupportedOperation", "The functionality you requested is not available in this region.")
 	}
 	if service.Knows(name) {
@@ -353,15 +349,15 @@ func (a *Action[C]) HasDryRun() bool { _, has := a.newInput().AsksDryRun(); retu
 // HasToken reports whether the action has the parameter ClientToken.
 func (a *Action[C]) HasToken() bool { _, has := a.newInput().Idempotency(); return has }
 
-// Awaits has a registered action answer only when something has come about that its change began:
-// arrived is called again and again with the id that the call left in Made, for as long as clients wait.
+// Awaits delays a registered action's response until its change has taken effect. arrived is polled with the ID that
+// the call left in Made, for as long as clients wait.
 //
 //go:noinline
 func Awaits[C any](r *Registry[C], name string, arrived func(C, string) bool) {
 	r.must(name).awaits = arrived
 }
 
-// Arrived reports whether what the action awaits is so.
+// Arrived reports whether the condition given to Awaits holds.
 func (a *Action[C]) Arrived(c C, made string) bool {
 	return a.awaits == nil || made == "" || a.awaits(c, made)
 }
@@ -417,8 +413,8 @@ func (a *Action[C]) Call(c C, in Input) (out Output, err error) {
 	return out, nil
 }
 
-// Replay answers a repeated client token from what the first call made; ok is false
-// if the action has no way of its own.
+// Replay responds to a repeated client token from the resource that the first call created. ok is false if the action
+// has no replay function.
 func (a *Action[C]) Replay(c C, made string) (out Output, ok bool, err error) {
 	if a.replay == nil || made == "" {
 		return nil, false, nil
@@ -427,7 +423,7 @@ func (a *Action[C]) Replay(c C, made string) (out Output, ok bool, err error) {
 	return out, true, err
 }
 
-// TokenScope returns within what the request's client token counts.
+// TokenScope returns the scope in which the request's client token is unique.
 func (a *Action[C]) TokenScope(c C, in Input) string {
 	if a.scope == nil {
 		return ""
@@ -438,7 +434,7 @@ func (a *Action[C]) TokenScope(c C, in Input) string {
 // Tries reports whether a dry run looks at the state.
 func (a *Action[C]) Tries() bool { return a.try != nil }
 
-// Try finds out for a dry run whether the request names what is there.
+// Try runs a dry run's checks against the state, such as whether the request's resources exist.
 func (a *Action[C]) Try(c C, in Input) error { return a.try(c, in) }
 
 // Replays reports whether the action has its own way to answer a repeated token.

@@ -51,7 +51,7 @@ func accountStateCommands() []*cobra.Command {
 	}
 }
 
-// changeAccountCommand completes a command that posts to the route with its name.
+// changeAccountCommand sets up a command to post to the account's route that has the command's name.
 func changeAccountCommand(c *cobra.Command) *cobra.Command {
 	c.Args = cobra.ExactArgs(1)
 	c.RunE = func(cmd *cobra.Command, args []string) error {
@@ -67,7 +67,7 @@ func changeAccountCommand(c *cobra.Command) *cobra.Command {
 	return cli.WithJSON(c)
 }
 
-// removalCommand completes a command that deletes or resets an account or a class.
+// removalCommand sets up a command that deletes or resets an account or a class.
 func removalCommand(c *cobra.Command, run func(*cobra.Command, []string) error) *cobra.Command {
 	c.RunE = run
 	c.Flags().Bool("dry-run", false, "only list what would be deleted")

@@ -86,11 +86,11 @@ func ISOSnapshot(i *gen.Image) string {
 // SnapshotOf returns the snapshot of a mapping, or "".
 func SnapshotOf(m *gen.BlockDeviceMapping) string { return ptr.Val(ptr.Val(m.Ebs).SnapshotId) }
 
-// imageEndings are what the names of files end in that people have disks in.
+// imageEndings are the common file extensions of disk images and their archives.
 var imageEndings = strings.Fields(".gz .xz .zst .bz2 .zip .tar .tgz .txz .qcow2 .img .raw .vmdk .vhd .vhdx .vdi " +
 	".ova .ovf .iso")
 
-// NameOfFile is what an image is called by its file: debian-12 for debian-12.qcow2.xz.
+// NameOfFile derives an image's name from its file name: debian-12 for debian-12.qcow2.xz.
 func NameOfFile(file string) string {
 	if absolute, err := filepath.Abs(file); err == nil { // an OVF folder can be "."
 		file = filepath.ToSlash(absolute)

@@ -34,8 +34,8 @@ type Getter func(cmd *cobra.Command, entry catalog.Image, region, arch string) (
 // It prefers the caller's images, and then the operator's. Otherwise it gets the image from the catalog. Any account
 // can give a public image any name, so the image of another account is used only if the catalog does not have the name.
 //
-// q.Arch may be empty. Otherwise an image of that architecture is preferred, and the catalog supplies one if the name
-// is its own.
+// q.Arch may be empty. Otherwise an image of that architecture is preferred, and the catalog supplies it if the catalog
+// has the name.
 func resolveImage(cmd *cobra.Command, c *cli.API, q Query) (*gen.Image, error) {
 	ctx, name, arch := cmd.Context(), q.Name, q.Arch
 	if strings.HasPrefix(name, "ami-") {

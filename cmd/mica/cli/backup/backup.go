@@ -327,7 +327,7 @@ func printLost(cmd *cobra.Command, s *backup.Status) {
 	}
 }
 
-// printMachine warns about backups that do not survive one of the cloud's machines.
+// printMachine warns about backups that would be lost with one of the cloud's machines.
 func printMachine(cmd *cobra.Command, s *backup.Status) {
 	if s.Machine != "" {
 		cli.Printf(cmd, "Warning: this location is on a disk of %s. The backups and all snapshots are lost with that machine.\n"+

@@ -24,7 +24,7 @@ func backupProgressCommand() *cobra.Command {
 	return c
 }
 
-// followRestore prints the progress whenever it changes, and returns an error unless everything is back.
+// followRestore prints the progress whenever it changes, and returns an error unless everything was restored.
 func followRestore(cmd *cobra.Command, wait bool) error {
 	show := cli.Changes(cmd.OutOrStdout())
 	return cli.Watch(cmd, "/v1/backups/progress", func(p backup.Progress) (bool, error) {

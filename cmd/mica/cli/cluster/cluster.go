@@ -207,7 +207,7 @@ func printOrphans(cmd *cobra.Command, o *cluster.Overview) {
 const SetClock = "set the clock and make sure that a time service (chrony or systemd-timesyncd) is running there. " +
 	"Signed requests fail when clocks differ by five minutes"
 
-// WrongClocks names the servers whose clock differs from most.
+// WrongClocks lists the servers whose clocks differ from the majority.
 func WrongClocks(o *cluster.Overview) (wrong []string) {
 	for _, s := range o.Servers {
 		if s.ClockWrong() {
@@ -233,7 +233,7 @@ func healthOf(s *cluster.Seen) string {
 	return "silent for " + time.Since(s.Heard).Round(time.Second).String()
 }
 
-// headless says what to do about a cluster without a leader; nil if it has one.
+// headless returns an error with advice if the cluster has no leader, and otherwise nil.
 func headless(o *cluster.Overview) error {
 	if o.Leader != "" {
 		return nil

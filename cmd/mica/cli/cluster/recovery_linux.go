@@ -44,10 +44,10 @@ func clusterBackupCommand() *cobra.Command {
 	})
 }
 
-// backupName is what a backup in a folder is called, by its time: names sort as times do.
+// backupName is the time layout for the names of backups in a folder. The names sort chronologically.
 const backupName = "mica-20060102T150405Z.backup"
 
-// backupFile returns where a backup goes: a folder gets a new file.
+// backupFile returns the file to write a backup to. If path is a folder, it returns a new file in that folder.
 func backupFile(path string, now time.Time) string {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return filepath.Join(path, now.UTC().Format(backupName))
@@ -55,7 +55,7 @@ func backupFile(path string, now time.Time) string {
 	return path
 }
 
-// newestBackup returns the backup that a path means: the file, or the newest one of a folder.
+// newestBackup returns path if it is a file, or the newest backup in it if it is a folder.
 func newestBackup(path string) (string, error) {
 	if info, err := os.Stat(path); err != nil || !info.IsDir() {
 		return path, err
@@ -72,7 +72,7 @@ func newestBackup(path string) (string, error) {
 	return "", fmt.Errorf("no backup found in %s; expected a file with a name like %s", path, backupName)
 }
 
-// keepBackup writes a backup so that a file of the name is a whole one.
+// keepBackup writes a backup through a temporary file, so that path never holds an incomplete backup.
 func keepBackup(cmd *cobra.Command, path string, from io.Reader) error {
 	tmp := path + ".part"
 	f, err := os.OpenFile(tmp, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
@@ -125,7 +125,7 @@ func clusterRestoreCommand() *cobra.Command {
 	return c
 }
 
-// showHosts says which hosts of a backup the server that was made of it will let in.
+// showHosts lists the hosts in a backup that the restored server will admit.
 func showHosts(cmd *cobra.Command, cfg *settings.Config, state io.Reader) error {
 	ca, err := pki.Open(cfg.PKIDir())
 	if err != nil {

@@ -146,7 +146,7 @@ func parseOfferingTerm(text string) (int32, error) {
 	return int32(term / time.Hour), nil
 }
 
-// offeringTable completes a command that prints the list at a path.
+// offeringTable sets up a command to print the list at a path.
 func offeringTable[T any](c *cobra.Command, path string, header cli.Row, row func(T) cli.Row) *cobra.Command {
 	c.Args = cobra.NoArgs
 	c.RunE = func(cmd *cobra.Command, _ []string) error { return cli.List(cmd, path, header, row) }

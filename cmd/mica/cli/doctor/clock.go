@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/base/units"
 )
 
-// jumpShown is how long a jump of the leader's clock is a warning.
+// jumpShown is how long doctor warns about a jump of the leader's clock.
 const jumpShown = 24 * time.Hour
 
 // cloudTimeChecks compares the cloud's time with the clocks of all machines.

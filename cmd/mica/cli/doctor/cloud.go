@@ -176,7 +176,7 @@ func checkCopies(all []adminapi.MachineData) (checks []doctor.Check) {
 		}
 	}
 
-	// The owner of one machine knows that it has everything.
+	// With only one machine, the owner already knows that it has all the data.
 	if len(alone) > 0 && max(machines["host"], machines["server"]) > 1 {
 		checks = append(checks,
 			warning("single copies", strings.Join(alone, "; "), "run `mica backup on PLACE`, or `mica backup now`"))

@@ -124,7 +124,8 @@ func judge[T any](cmd *cobra.Command, limit time.Duration, path string, check fu
 	return check(response)
 }
 
-// verdict returns one check. It warns of the problems and suggests the fix, or else it passes with the detail fine.
+// verdict returns one check. If there are problems, it is a warning that suggests fix. Otherwise it passes, with fine
+// as its detail.
 func verdict(name, fine string, problems []string, fix string) []doctor.Check {
 	if len(problems) == 0 {
 		return []doctor.Check{{Name: name, Status: doctor.Pass, Detail: fine}}

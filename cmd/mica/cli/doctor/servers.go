@@ -14,7 +14,8 @@ func serverChecks(o cluster.Overview) []doctor.Check {
 	return slices.Concat(clockCheck(o), witnessCheck(o.Servers), addressCheck(&o))
 }
 
-// witnessCheck names the witness, and warns of two servers, which tolerate no more than a single server.
+// witnessCheck names the witness, and warns about a cluster of two servers, which tolerates no more failures than a
+// single server.
 func witnessCheck(servers []cluster.Seen) []doctor.Check {
 	const name = "witness"
 	witness := slices.IndexFunc(servers, func(s cluster.Seen) bool { return s.Witness })

@@ -54,7 +54,7 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 	}
 	i := e.Record
 	fmt.Fprintf(w, "Instance %s %q: %s\n", i.ID, e.Instance.Name, e.Instance.State)
-	if e.Reason.Message != e.Reason.Code { // "pending" stays there from the launch, and says nothing
+	if e.Reason.Message != e.Reason.Code { // "pending" is left over from the launch, and is not informative
 		fmt.Fprintf(w, "  reason      %s\n", e.Reason.Message)
 	}
 	fmt.Fprintf(w, "  record      %s from %s in %s, desired state %s, boot %d\n",
@@ -126,7 +126,7 @@ func printBoot(w io.Writer, b *model.Boot) {
 	if b.Phase == model.PhaseRunning {
 		cli.Detail(w, "status", string(check.Status))
 	}
-	cli.Detail(w, "impaired", cmp.Or(check.Reason, b.Impaired)) // a boot that has ended keeps its host's last complaint
+	cli.Detail(w, "impaired", cmp.Or(check.Reason, b.Impaired)) // an ended boot keeps the last problem that its host reported
 
 	steps := slices.Clone(b.Steps)
 	slices.SortStableFunc(steps, func(x, y model.BootEvent) int { return x.At.Compare(y.At) })

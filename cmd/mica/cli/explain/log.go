@@ -30,7 +30,7 @@ func logCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "log", Short: "Read the replicated log of state changes"}, show)
 }
 
-// printLog prints the audit log, a line each update and one each row.
+// printLog prints the audit log, with one line for each update and one for each row.
 func printLog(w io.Writer, r io.Reader) error {
 	for d := json.NewDecoder(r); ; {
 		var rec consensus.LogRecord
@@ -83,7 +83,7 @@ func eventsCommand() *cobra.Command {
 				err := printResponse(cmd, path)
 				switch {
 				case cmd.Context().Err() != nil:
-					return nil // ^C is how it ends
+					return nil // Ctrl-C is the normal way to stop
 				case !follow, !again && err != nil:
 					return err
 				case !again:

@@ -60,8 +60,7 @@ func explainPathCommand() *cobra.Command {
 	return c
 }
 
-// printPath prints a walk: a line a hop, and under it the command that shows the same on
-// the host.
+// printPath prints a path with one line for each hop. Below each hop is the command that shows the hop on its host.
 func printPath(w io.Writer, p *adminapi.Path, prefix string) {
 	to := cmp.Or(p.Query.Destination, p.Query.Header.Destination.String())
 	fmt.Fprintf(w, "%s -> %s, %s: %s\n", p.Query.Source, to, p.Query.Header.Protocol, pathVerdict(p))
@@ -121,7 +120,7 @@ func look(w io.Writer, host string, commands ...string) {
 	}
 }
 
-// onHost names the host of an interface's hop; other hops are looked at on the source's.
+// onHost returns a shell prompt with the host of an interface's hop. Other hops are inspected on the source's host.
 func onHost(p *adminapi.Path, h model.Hop) string { return p.Hosts[h.ID] + "# " }
 
 func direction(egress bool) string { return cli.Either(egress, "egress", "ingress") }
@@ -143,7 +142,7 @@ func iptablesFor(h model.Header) string {
 	return cli.Either(h.Destination.Is6(), "ip6tables", "iptables")
 }
 
-// hopText says what a hop is and what decided there.
+// hopText describes a hop and the rule or route that applied there.
 func hopText(p *adminapi.Path, h model.Hop) string {
 	packet := packetText(h.Header)
 	what := strings.ReplaceAll(h.Kind, "-", " ")
@@ -184,8 +183,7 @@ func groupCommand(prefix string, h model.Hop, group string) string {
 	return "ip netns exec " + plan.NamespaceName(prefix, h.VPC) + " " + iptablesFor(h.Header) + " -S " + chain
 }
 
-// hopCommands are what a sysadmin types to see a hop on a host, by the names that the
-// network plan gives.
+// hopCommands returns the shell commands that show a hop on a host. They use the names from the network plan.
 func hopCommands(p *adminapi.Path, h model.Hop, prefix string) []string {
 	ns, ipv6 := plan.NamespaceName(prefix, h.VPC), h.Header.Destination.Is6()
 	switch h.Kind {
@@ -272,12 +270,10 @@ func printResult(w io.Writer, p *adminapi.Path, r model.Reachability, prefix str
 	printObstacles(w, p, r.Obstacles, prefix)
 }
 
-// errDisagree is how `mica explain path --live` ends when the kernel does not do what the
-// model says.
+// errDisagree is returned by `mica explain path --live` when the kernel's behavior differs from the model.
 var errDisagree = errors.New("the model and the kernel disagree")
 
-// printLive prints what the kernel did with a path's packet, and errs if that is not what
-// the model says.
+// printLive prints what the kernel did with a path's packet, and returns an error if that differs from the model.
 func printLive(w io.Writer, p *adminapi.Path, prefix string) error {
 	l := p.Live
 	if l == nil {
@@ -310,7 +306,7 @@ func printLive(w io.Writer, p *adminapi.Path, prefix string) error {
 	return nil
 }
 
-// printCounters prints the rules that counted packets on a host, and what shows them there.
+// printCounters prints the rules that counted packets on a host, and the commands that show those rules.
 func printCounters(w io.Writer, host string, counters []adminapi.Counter, prefix string, h model.Header) {
 	if len(counters) > 0 {
 		fmt.Fprintln(w, "  counters that increased during the probe (other traffic also counts):")
@@ -327,7 +323,7 @@ func printCounters(w io.Writer, host string, counters []adminapi.Counter, prefix
 	look(w, host+"# ", looked...)
 }
 
-// printFar prints what the host saw of a packet to whom it was to come first.
+// printFar prints what the host of the packet's first stop observed. See adminapi.Far.
 func printFar(w io.Writer, l *adminapi.Live, prefix string) {
 	f := l.Far
 	switch {

@@ -80,7 +80,7 @@ func memoryOf(h *adminapi.HostView) string {
 	return fmt.Sprintf("%d of %d MiB%s%s", h.UsedMemoryMiB, h.MemoryMiB, reserved, ceph)
 }
 
-// diskOf says what the disk of a host has; nothing if the host does not say.
+// diskOf describes a host's disk space. It is empty if the host has not reported any.
 func diskOf(h *adminapi.HostView) string {
 	if h.DiskMiB > 0 && slices.Contains(h.Features, model.FeatureCeph) { // hosts do not measure the growth of RBD images
 		return fmt.Sprintf("%d of %d GiB free in Ceph", h.FreeMiB>>10, h.DiskMiB>>10)
@@ -95,7 +95,8 @@ func describeSpace(sizeMiB, freeMiB, growthMiB int) string {
 	return fmt.Sprintf("%d of %d GiB free, volumes can grow by %d GiB", freeMiB>>10, sizeMiB>>10, growthMiB>>10)
 }
 
-// stateSince says how a host is. When it came up is known, and not since when it is drained.
+// stateSince describes a host's state. The time is when the host last came up or went down, because the time of a drain
+// is not recorded.
 func stateSince(h *adminapi.HostView) string {
 	state, since := h.State(), h.UpChanged.Format(time.RFC3339)
 	if h.Up && state != "up" {

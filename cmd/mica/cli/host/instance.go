@@ -208,11 +208,11 @@ func strayID(cmd *cobra.Command, name string) (string, error) {
 	return s.Instance, err
 }
 
-// listStrays prints the guests that no state knows, and what can be done.
+// listStrays prints the guests that are not in the state, and what the operator can do about them.
 func listStrays(cmd *cobra.Command) error {
 	all, err := cli.Get[[]adminapi.StrayView](cmd, "/v1/strays")
 	if operator.IsUnknownRoute(err) {
-		return nil // the leader runs an older program, which knows of none
+		return nil // the leader runs an older release, which does not track such guests
 	}
 	for _, s := range all {
 		PrintStray(cmd.OutOrStdout(), &s)

@@ -141,7 +141,7 @@ func onJob(verb, short string, run func(cmd *cobra.Command, id string) error) *c
 	}
 }
 
-// ExplainOldLeader says what it means that the leader does not know a request.
+// ExplainOldLeader adds an explanation to the error of an older leader that does not support a request.
 func ExplainOldLeader(err error) error {
 	if operator.IsUnknownRoute(err) {
 		return errors.New("the leader runs an older version that does not support this command; " +

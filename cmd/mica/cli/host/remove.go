@@ -61,8 +61,8 @@ func printLeft(w io.Writer, left []copies.Item) {
 	}
 }
 
-// PrintLoss lists what a server has named. An empty list proves nothing: an older server names nothing, and servers
-// record their buckets only from schema 13.
+// PrintLoss prints the data that a server has reported as affected. An empty list proves nothing: an older server
+// reports nothing, and servers record their buckets only from schema 13.
 func PrintLoss(w io.Writer, heading string, loss []copies.Item) {
 	fmt.Fprintln(w, heading)
 	cli.Lines(w, "  %s", cli.Map(loss, describeCopy))

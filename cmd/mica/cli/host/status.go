@@ -119,7 +119,7 @@ func describePromise(p adminapi.Promise) string {
 	return text + ", after `" + p.Command + "`"
 }
 
-// printCommands names the commands that bring a machine's data back.
+// printCommands prints the commands that recover a machine's data.
 func printCommands(cmd *cobra.Command, o adminapi.Outlook, ceph cephcluster.Status) {
 	commands := "`" + strings.Join(o.Commands, "`, then `") + "`"
 	if !o.Down {

@@ -32,11 +32,11 @@ import (
 	"github.com/micacloud/mica/internal/net/download"
 )
 
-// firstAnswer is how long a site may take to send its list of checksums, which is a few
-// kilobytes: where there is no internet that is known soon.
+// firstAnswer is the timeout for a site's checksum list. The list is only a few kilobytes, so a missing internet
+// connection is detected quickly.
 const firstAnswer = 10 * time.Second
 
-// catalogFlag says where more images are listed.
+// catalogFlag adds the flag that names a file with more catalog images.
 func catalogFlag(c *cobra.Command, file *string) {
 	c.Flags().StringVar(file, "catalog", ami.CatalogVariable(), "YAML `file` that extends or replaces the image "+
 		"catalog (default: MICA_CATALOG, or "+catalog.DefaultFile+" if it exists)")
@@ -122,8 +122,8 @@ func getThroughAPI(cmd *cobra.Command, name, arch string) (err error) {
 	return cli.Report(cmd, err, "%s\n", id)
 }
 
-// getImage makes an AMI of what a distribution publishes now. Mica's own state is looked at
-// first, then the list of checksums, and then the image is fetched if it is not there yet.
+// getImage creates an AMI from a distribution's current image. It checks Mica's state first, then the checksum list,
+// and downloads the image only if it has not been imported yet.
 func getImage(cmd *cobra.Command, image catalog.Image, in adminapi.Image) error {
 	completeArch(cmd, &in)
 	source, err := image.For(in.Arch)
@@ -165,8 +165,8 @@ func getImage(cmd *cobra.Command, image catalog.Image, in adminapi.Image) error 
 	return nil
 }
 
-// freeName returns the name, or one with the digest's beginning when an image of another file
-// has it, such as the system's last release: so an image that is there already is found again.
+// freeName returns name, with the start of the digest appended if a different image, such as the previous release, has
+// that name. The result is deterministic, so a repeated import finds the existing image.
 func freeName(cmd *cobra.Command, name string, digest download.Digest) (string, error) {
 	all, err := cli.Get[[]*model.Image](cmd, "/v1/images")
 	for _, i := range all {
@@ -189,8 +189,8 @@ func GetHere(cmd *cobra.Command, entry catalog.Image, region, arch string) (stri
 	return strings.TrimSpace(id.String()), err
 }
 
-// importURL makes an AMI of what a URL has. All that can be wrong without the file is found
-// before it is fetched, and the file goes straight into the server's image store.
+// importURL creates an AMI from the file at a URL. It does all checks that do not need the file before the download,
+// and streams the file into the server's image store.
 func importURL(cmd *cobra.Command, source string, digest download.Digest, in adminapi.Image) error {
 	completeArch(cmd, &in)
 	in.Source, in.SHA256 = string(digest), digest.SHA256()
@@ -220,10 +220,11 @@ func importURL(cmd *cobra.Command, source string, digest download.Digest, in adm
 	return registerImage(cmd, source, in)
 }
 
-// newGetter is what files are fetched with.
+// newGetter returns the client for downloads.
 func newGetter(cmd *cobra.Command) *download.Getter { return download.New(cli.Steps(cmd)) }
 
-// fetchImage has the server keep what source sends, and returns what it knows of the file.
+// fetchImage streams the file at source into the server's image store, and returns the server's description of the
+// file.
 func fetchImage(
 	cmd *cobra.Command, source string, digest download.Digest, in adminapi.Image,
 ) (stored adminapi.Image, err error) {
@@ -247,7 +248,7 @@ func fetchImage(
 		return stored, err
 	}
 	put.ContentLength = file.Size
-	put.Header.Set("Expect", "100-continue") // without room nothing is read
+	put.Header.Set("Expect", "100-continue") // a server without enough space refuses before the body is read
 	err = server.Send(put, func(r io.Reader) error { return json.NewDecoder(r).Decode(&stored) })
 	if broken := body.err.Load(); err != nil && broken != nil {
 		return stored, *broken
@@ -255,8 +256,8 @@ func fetchImage(
 	return stored, err
 }
 
-// progress shows how a long read goes: a bar on a terminal, elsewhere a line now and then.
-// done ends that.
+// progress reports the progress of a long read, as a bar on a terminal and as periodic lines elsewhere. done stops the
+// reporting.
 func progress(r io.Reader, total int64) (shown io.Reader, done func()) {
 	if !term.IsTerminal(int(os.Stderr.Fd())) {
 		return progressLines(r, total)

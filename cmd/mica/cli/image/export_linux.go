@@ -22,7 +22,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// exportEndings are the formats that a file's name says.
+// exportEndings maps file extensions to disk formats.
 var exportEndings = map[string]imagestore.Format{".qcow2": imagestore.FormatQcow2, ".raw": imagestore.FormatRaw,
 	".img": imagestore.FormatRaw, ".vmdk": imagestore.FormatVMDK, ".vhd": imagestore.FormatVHD,
 	".ova": imagestore.FormatOVA}

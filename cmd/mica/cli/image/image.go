@@ -45,8 +45,8 @@ func imageFlags(c *cobra.Command, in *adminapi.Image) {
 	importAliasFlags(c)
 }
 
-// checkImage has the server say what is wrong with a description before the file comes. It returns the AMI if the same
-// file has the name already. It removes from the description what a server of an older release does not know.
+// checkImage asks the server to validate an image's description before the file is sent. It returns the AMI if the same
+// file is already registered under the name. It clears the fields that a server of an older release does not support.
 func checkImage(cmd *cobra.Command, in *adminapi.Image) (ami string, err error) {
 	in.Check = true
 	out, err := cli.Post[registeredImage](cmd, "/v1/images", in)
@@ -71,7 +71,7 @@ type registeredImage struct {
 	Image adminapi.Image `json:"image"`
 }
 
-// registerImage makes an AMI of a file that the server can read, or has in its store.
+// registerImage creates an AMI from a file that the server can read, or has in its store.
 func registerImage(cmd *cobra.Command, source string, in adminapi.Image) error {
 	out, err := cli.Post[registeredImage](cmd, "/v1/images", in)
 	if err != nil {
@@ -94,10 +94,10 @@ func registerImage(cmd *cobra.Command, source string, in adminapi.Image) error {
 	return aliasImported(cmd, out.ID)
 }
 
-// notePublic says so if every account can launch an image: that is what an import does
-// unless told otherwise. The image that has the name and the contents already may be private.
+// notePublic prints a note if every account can launch an image, which is the default for imports. An existing image
+// with the same name and content may be private.
 func notePublic(cmd *cobra.Command, id string) {
-	all, _ := cli.Get[[]*model.Image](cmd, "/v1/images") // the import is done, and this is a remark
+	all, _ := cli.Get[[]*model.Image](cmd, "/v1/images") // the import has succeeded, and the note is optional
 	if slices.ContainsFunc(all, func(i *model.Image) bool { return i.ID == id && i.Public }) {
 		cmd.PrintErrf("%s is public, so every account in this cloud can launch it. "+
 			"To keep an image private, import it with --public=false\n", id)
@@ -106,8 +106,8 @@ func notePublic(cmd *cobra.Command, id string) {
 
 func mib(n int64) string { return fmt.Sprintf("%d MiB", n>>20) }
 
-// completeArch gives an image without an architecture that of its region's hosts. If they have both, or cannot be
-// listed, the image gets this machine's.
+// completeArch sets a missing architecture to that of the region's hosts. If the hosts have both architectures, or
+// cannot be listed, it uses this machine's.
 func completeArch(cmd *cobra.Command, in *adminapi.Image) {
 	if in.Arch != "" {
 		return

@@ -147,7 +147,7 @@ func imageBuildCommand() *cobra.Command {
 			in.Requirements = strings.TrimSpace(cloudKernel + " " + in.Requirements)
 			completeArch(cmd, &in)
 			check := in
-			check.SHA256 = strings.Repeat("0", 64) // no file is built twice, so a name that is taken stays so
+			check.SHA256 = strings.Repeat("0", 64) // every build produces a different file, so an existing name always conflicts
 			if _, err := checkImage(cmd, &check); err != nil {
 				return err
 			}

@@ -39,7 +39,7 @@ import (
 
 const (
 	blockSize = repository.BlockSize
-	// atOnce is how many blocks are on their way.
+	// atOnce is how many blocks are uploaded concurrently.
 	atOnce = 8
 )
 
@@ -149,8 +149,8 @@ func openDisk(
 	return disk, raw, func() { disk.Close(); _ = raw.Close(); _ = images.Close(); clean() }, err
 }
 
-// imageUpload is a disk on its way into a snapshot. What is exported is kept in a file, so that it goes on after a
-// break.
+// imageUpload is the upload of a disk to a snapshot. Its exported fields are saved in a file, so that an interrupted
+// upload can resume.
 type imageUpload struct {
 	Snapshot string
 	Next     int64 // all blocks before this one were sent
@@ -161,7 +161,7 @@ type imageUpload struct {
 	file string
 }
 
-// send makes a snapshot of a disk.
+// send uploads a disk as a snapshot.
 func (u *imageUpload) send(ctx context.Context, disk *imagestore.Disk, raw *imagestore.Exported) error {
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -199,7 +199,8 @@ func (u *imageUpload) send(ctx context.Context, disk *imagestore.Disk, raw *imag
 		Checksum: &sum, ChecksumAlgorithm: new("SHA256"), ChecksumAggregationMethod: new("LINEAR"),
 	})
 	if err != nil {
-		if state, _ := u.state(ctx); state != "pending" && state != "completed" { // it was sent before, perhaps
+		// An earlier attempt may have completed the snapshot.
+		if state, _ := u.state(ctx); state != "pending" && state != "completed" {
 			return err
 		}
 	}
@@ -247,7 +248,7 @@ func (u *imageUpload) save() error {
 	return atomicfile.Write(u.file, b, 0o600)
 }
 
-// blocks sends all blocks that have something and were not sent before. It returns how many have something, and the
+// blocks uploads the non-empty blocks that were not sent before. It returns the number of all non-empty blocks, and the
 // checksum of their checksums.
 func (u *imageUpload) blocks(ctx context.Context, raw *imagestore.Exported) (count int64, sum string, err error) {
 	all, told := sha256.New(), time.Now()
@@ -285,7 +286,7 @@ func (u *imageUpload) blocks(ctx context.Context, raw *imagestore.Exported) (cou
 	return count, base64.StdEncoding.EncodeToString(all.Sum(nil)), u.save()
 }
 
-// block sends one block, if there is something in it, and returns its checksum.
+// block uploads one block unless it is empty, and returns its checksum.
 func (u *imageUpload) block(ctx context.Context, raw *imagestore.Exported, index int64, sum *[]byte) error {
 	b := make([]byte, blockSize)
 	if n, err := raw.ReadAt(b, index*blockSize); err != nil && !errors.Is(err, io.EOF) {

@@ -27,7 +27,7 @@ func consoleCommand() *cobra.Command {
 	}
 }
 
-// joinConsole joins terminal and guest.
+// joinConsole connects the terminal to a guest's serial console.
 func joinConsole(cmd *cobra.Command, args []string) error {
 	conn, err := openConsole(cmd, args[0])
 	if err != nil {

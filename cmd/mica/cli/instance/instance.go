@@ -212,7 +212,7 @@ var Names = cli.NamesFrom(func(cmd *cobra.Command, api *cli.API) []string {
 	return cli.Map(all, func(i *gen.Instance) string { return cmp.Or(client.Name(i), *i.InstanceId) })
 })
 
-// onInstance completes a command whose first argument is an instance.
+// onInstance sets up a command whose first argument is an instance.
 func onInstance(c *cobra.Command, run func(*cli.API, *gen.Instance, []string) error) *cobra.Command {
 	return cli.OnAPI(c, func(cmd *cobra.Command, api *cli.API, args []string) error {
 		i, err := api.FindInstance(cmd.Context(), args[0])

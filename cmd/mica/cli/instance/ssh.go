@@ -129,8 +129,8 @@ func (t *sshTarget) trustConsole(cmd *cobra.Command, path string) error {
 	return err
 }
 
-// learnKeys adds an instance's keys to a known_hosts file, unless it has some: whoever made
-// new keys in a guest, and said so there, is right. It reports whether those are others.
+// learnKeys adds an instance's keys to a known_hosts file, unless the file already has keys for it: the user may have
+// replaced the guest's keys and updated the file. It reports whether the file's keys differ from the given keys.
 func learnKeys(path, instance string, keys []string) (differs bool, err error) {
 	old, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {

@@ -39,7 +39,7 @@ func tunnelCommand() *cobra.Command {
 			defer guest.Close()
 			defer context.AfterFunc(cmd.Context(), func() { _ = guest.Close() })() // ssh ends its proxy by a signal
 			go func() {
-				_, _ = io.Copy(guest, cmd.InOrStdin()) // its end is not the guest's: an answer may be on its way
+				_, _ = io.Copy(guest, cmd.InOrStdin()) // EOF does not close the connection, because a response may still arrive
 			}()
 			_, err = io.Copy(cmd.OutOrStdout(), guest)
 			if cmd.Context().Err() != nil {

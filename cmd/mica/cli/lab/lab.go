@@ -174,7 +174,7 @@ func labShell() *cobra.Command {
 		if len(argv) == 0 {
 			argv = []string{"bash", "--norc"}
 		}
-		if argv[0] == "mica" { // the lab's own, wherever that is
+		if argv[0] == "mica" { // use the lab's own binary, wherever it is
 			argv[0] = l.Spec.Binary
 		}
 		here, err := os.Getwd()
@@ -194,8 +194,8 @@ func labShell() *cobra.Command {
 	})
 }
 
-// inFolder has a command run in a folder, if that is there: who enters a node begins in /, and
-// relative paths would mean something else.
+// inFolder wraps a command so that it runs in dir, if dir exists. A process that enters a node starts in /, which would
+// change the meaning of relative paths.
 func inFolder(dir string, argv []string) []string {
 	return append([]string{"sh", "-c", `cd "$0" 2>/dev/null; exec "$@"`, dir}, argv...)
 }

@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	// uploaders is how many blocks are in memory and on their way at once.
+	// uploaders is how many blocks are held in memory and uploaded concurrently.
 	uploaders = 8
 	// scanStep is the part of a disk whose holes are looked up at once. A checkpoint lies between two steps.
 	scanStep = 128 << 20

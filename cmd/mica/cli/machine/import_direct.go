@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/guest/machine"
 )
 
-// directTarget writes blocks into a snapshot repository on this machine, exactly as a host would. That takes about half of
-// the processor time of the way through the API.
+// directTarget writes blocks into a snapshot repository on this machine, exactly as a host would. That takes about half
+// the CPU time of an upload through the API.
 type directTarget struct {
 	*repository.Line
 	server   *cli.Server

@@ -57,7 +57,8 @@ func (h *sourceHost) mapFiles(ctx context.Context, d machine.Disk, chain []image
 	return m
 }
 
-// advance keeps the extents between two offsets, so that memory does not grow with the disk. It must not run beside readAt.
+// advance keeps only the extents between two offsets, so that memory does not grow with the disk. It must not run
+// concurrently with readAt.
 func (m *fileMap) advance(from, to int64) {
 	m.extents = m.extents[m.search(from):]
 	for m.output != nil && (len(m.extents) == 0 || m.extents[len(m.extents)-1].end() < to) {

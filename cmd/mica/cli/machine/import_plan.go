@@ -71,7 +71,7 @@ func (i *machineImport) printPlan() {
 	}
 }
 
-// check has the server rehearse the import.
+// check asks the server for a dry run of the import.
 func (i *machineImport) check(ctx context.Context) error {
 	request, err := i.request(ctx)
 	if err == nil {

@@ -100,8 +100,8 @@ func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.
 
 func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
-// resume takes over an earlier job, or cancels it if its data is outdated. Unless the files' times prove that nothing has
-// changed, it reads the part that was sent again.
+// resume takes over an earlier job, or cancels it if its data is outdated. It rereads the part that was already sent,
+// unless the files' timestamps prove that nothing has changed.
 func (t *transfer) resume(ctx context.Context, id string, timesSuffice bool) error {
 	out, err := client.Do(ctx, t.api.Client, &jobs.GetImportRequest{JobId: &id})
 	if err != nil {

@@ -286,7 +286,7 @@ func logout(cmd *cobra.Command, _ []string) error {
 		revoked = revoke(cmd, home, name, l)
 	}
 
-	// The file goes in any case, because the computer may be shared.
+	// Always delete the file, because the computer may be shared.
 	switch err := os.Remove(cli.LoginFile(home, name)); {
 	case errors.Is(err, os.ErrNotExist):
 		return fmt.Errorf("the profile %s is not signed in", name)

@@ -115,8 +115,8 @@ func otherFile(variable, dir, name string) string {
 	return fmt.Sprintf("%s is set to %s; set it to %s, or clients will not find the profile\n", variable, other, written)
 }
 
-// writeProfile puts a profile into config and credentials. An AWS CLI older than 2.13,
-// as Debian 12 has, passes over endpoint_url and wants --endpoint-url.
+// writeProfile writes a profile to the config and credentials files. An AWS CLI older than 2.13, such as Debian 12's,
+// ignores endpoint_url and needs --endpoint-url.
 func writeProfile(dir, profile string, a operator.Access) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err

@@ -105,7 +105,8 @@ func filterLibvirt(line string) string {
 	return scrub(line)
 }
 
-// The keys of Mica's log records whose values the bundle has. Of other keys, it has only numbers, durations and switches.
+// The bundle includes the values of these keys of Mica's log records. For other keys, it includes only numbers,
+// durations and booleans.
 var (
 	plainKeys = strings.Fields(`time level msg component boot epoch step state action code loop version accel hypervisor zone host server leader
 		instance_id host_id request_id vpc_id volume_id snapshot_id image_id interface_id server_id job_id backup_id cause role`)
@@ -114,7 +115,7 @@ var (
 
 	textAttribute = lazy.Regexp(`(?:^| )([\w.-]+)=("(?:[^"\\]|\\.)*"|\S*)`)
 
-	// These lines are no records: the error with which Mica ends, systemd's messages, and a panic with its stack.
+	// These lines are not log records: Mica's fatal error, systemd's messages, and a panic with its stack.
 	lastWords = lazy.Regexp(`^(mica: |mica[\w-]*\.service: |(Start|Stopp)(ing|ed) |Failed to start |panic: |fatal error: )`)
 	stackLine = lazy.Regexp(`^(goroutine \d+ |created by |\s+\S+\.go:\d+|[\w./-]+\.[\w.()*\[\]]+\(.*\)$)`)
 )

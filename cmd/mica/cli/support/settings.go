@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/cmd/mica/settings"
 )
 
-// shownSettings are the settings with text whose values the bundle has. Of any other text, such as that of a new setting,
-// it says only that it is set. Numbers, durations and switches are always shown.
+// shownSettings are the string settings whose values the bundle includes. For any other string, such as a new setting,
+// the bundle says only that it is set. Numbers, durations and booleans are always shown.
 var shownSettings = strings.Fields(`
 	data-dir run-dir key-file name-prefix storage-dir storage-name instance-types
 	region zones host-zone host-name log-level log-format server-memory

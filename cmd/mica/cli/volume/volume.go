@@ -36,7 +36,7 @@ func nameOf(v *gen.Volume) string { return client.Tag(v.Tags, "Name") }
 
 func label(v *gen.Volume) string { return cli.Label(nameOf(v), *v.VolumeId) }
 
-// onVolume completes a command whose first argument is a volume. run gets the other arguments.
+// onVolume sets up a command whose first argument is a volume. run gets the other arguments.
 func onVolume(c *cobra.Command, run func(*cobra.Command, *cli.API, *gen.Volume, []string) error) *cobra.Command {
 	return cli.OnAPI(c, func(cmd *cobra.Command, api *cli.API, args []string) error {
 		v, err := find(cmd.Context(), api, args[0])

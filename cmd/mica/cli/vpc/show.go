@@ -73,7 +73,7 @@ func listCommand() *cobra.Command {
 	}))
 }
 
-// onVPC completes a command whose only argument is a VPC.
+// onVPC sets up a command whose only argument is a VPC.
 func onVPC(c *cobra.Command, run func(*cobra.Command, *cli.API, *gen.Vpc) error) *cobra.Command {
 	c.Args = cobra.ExactArgs(1)
 	return cli.OnAPI(c, func(cmd *cobra.Command, api *cli.API, args []string) error {

@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// Headed is an answer of which some members are headers.
+// Headed is a response with members that are sent as headers.
 type Headed interface {
 	EachHeader(set func(name, value string))
 }
 
-// Payloaded is an answer of which one member is the body, as it is.
+// Payloaded is a response with one member that is the raw body.
 type Payloaded interface{ Payload() []byte }
 
-// HeaderValue writes a scalar as a header has it.
+// HeaderValue formats a scalar as a header value.
 func HeaderValue(v any) string {
 	if t, ok := v.(time.Time); ok {
 		return t.UTC().Format(http.TimeFormat)

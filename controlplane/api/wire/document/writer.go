@@ -1,6 +1,5 @@
-// Package document writes answers as documents: JSON, or CBOR with the same names. The
-// generated encoders of services that speak them are made of it, as those of XML are of
-// package xmlenc.
+// Package document writes responses as documents: JSON, or CBOR with the same names. The generated encoders for those
+// protocols use it, as the XML encoders use package xmlenc.
 package document
 
 import (
@@ -37,8 +36,8 @@ func CBOR(b []byte, v Appender) []byte {
 	return w.b
 }
 
-// The first bytes of what CBOR has (RFC 8949, section 3). Maps and lists have no length ahead,
-// but an end.
+// The initial bytes of CBOR's data items (RFC 8949, section 3). Maps and lists have indefinite length, and end with a
+// break.
 const (
 	cborUint     = 0 << 5
 	cborNegative = 1 << 5
@@ -125,7 +124,7 @@ func (w *Writer) String(s string) {
 	}
 	for i := range len(s) {
 		if c := s[i]; c < ' ' || c > '~' || c == '"' || c == '\\' {
-			text, _ := json.Marshal(s) // a string has a form always
+			text, _ := json.Marshal(s) // a string always encodes
 			w.b = append(w.b, text...)
 			return
 		}
@@ -146,7 +145,7 @@ func (w *Writer) Int(i int64) {
 	}
 }
 
-// Float writes a number. JSON has no form for what is infinite or none: there it is text.
+// Float writes a number. JSON cannot represent infinity or NaN, so it gets them as strings.
 func (w *Writer) Float(f float64) {
 	if !w.cbor && (math.IsInf(f, 0) || math.IsNaN(f)) {
 		w.String(map[bool]string{true: "NaN", false: map[bool]string{true: "Infinity", false: "-Infinity"}[f > 0]}[f != f])

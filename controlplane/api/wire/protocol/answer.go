@@ -9,12 +9,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Output is what a handler answers: a generated structure, which writes its members in the
-// protocols of its service, or Raw.
+// Output is a handler's response: a generated structure, which encodes its members in its service's protocols, or Raw.
 type Output any
 
-// Raw is an Output that is encoded already, in the protocol of the request: an answer that
-// was stored, or that another server gave. It is what AppendMembers made.
+// Raw is an Output that AppendMembers has already encoded in the request's protocol: a stored response, or a response
+// from another server.
 type Raw []byte
 
 // Writes reports whether all of the service's protocols can write an Output.
@@ -33,7 +32,7 @@ func (s *Service) Writes(out Output) bool {
 	return true
 }
 
-// AppendMembers appends what an answer says, without what the protocol puts around it.
+// AppendMembers appends a response's members, without the protocol's envelope.
 func (p Protocol) AppendMembers(b []byte, out Output) []byte {
 	if raw, ok := out.(Raw); ok {
 		return append(b, raw...)
@@ -83,7 +82,7 @@ func (s *Service) AppendAnswer(b []byte, p Protocol, action, requestID string, o
 func (s *Service) AppendError(b []byte, p Protocol, e *apierr.Error, requestID string) []byte {
 	if !p.inXML() {
 		if p == RESTJSON {
-			p = JSON11 // an error has no headers of its own
+			p = JSON11 // an error has no members in headers
 		}
 		return p.AppendMembers(b, failure{s.class(e), e.Message})
 	}
@@ -119,7 +118,7 @@ func (s *Service) AppendError(b []byte, p Protocol, e *apierr.Error, requestID s
 // failure is an error as a document.
 type failure struct{ class, message string }
 
-// class is what documents call an error.
+// class returns an error's name in JSON and CBOR.
 func (s *Service) class(e *apierr.Error) string { return cmp.Or(s.Classes[e.Code], e.Code) }
 
 // AppendDocument implements document.Appender.

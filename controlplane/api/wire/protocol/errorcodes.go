@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// refusals has the codes that services have for what is refused before a handler runs, where
-// they differ from EC2's: clients try again, or ask for other credentials, by the code.
+// refusals has the services' error codes for requests that are refused before a handler runs, where they differ from
+// EC2's. Clients decide by the code whether to retry or to refresh their credentials.
 var refusals = map[Protocol]map[string]apierr.Error{
 	AWSQuery: inXML, RESTXML: inXML, JSON10: inDocuments, JSON11: inDocuments, RESTJSON: inREST(),
 }
@@ -35,7 +35,7 @@ var inDocuments = map[string]apierr.Error{
 	"InternalError":              {Code: "InternalServerError", Status: 500},
 }
 
-// inREST is inDocuments for services that have statuses of their own.
+// inREST is inDocuments for services that have their own HTTP statuses.
 func inREST() map[string]apierr.Error {
 	out := maps.Clone(inDocuments)
 	out["IdempotentParameterMismatch"] = apierr.Error{Code: "ConflictException", Status: 409}

@@ -15,24 +15,23 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Request is a call as its protocol carries it, before the action's own type has read it.
-// Servers hand it to each other.
+// Request is a call in its protocol's form, before it is decoded into the action's type. Servers forward it to each
+// other.
 type Request struct {
 	Protocol Protocol
 	Action   string
 	Version  string     // of the API that the client asked for; most protocols have none
 	Form     url.Values // the action's parameters, in the Query protocols
 	Document []byte     // in the others
-	Payload  string     // the member that the document is, if it is one
+	Payload  string     // the member that is the whole document, if any
 	Root     string     // the root element that the document must have, in REST-XML
-	Stale    bool       // the answer may be older than what others have read
+	Stale    bool       // the response may come from a stale read
 
 	parsed *query.Node // by Tree
 	err    error
 }
 
-// Read takes a request apart in one of the service's protocols. The parameters are not
-// looked at yet.
+// Read splits a request in one of the service's protocols into its parts. It does not decode the parameters.
 func (s *Service) Read(p Protocol, r *http.Request, body []byte) (*Request, error) {
 	if p.IsREST() {
 		return s.readREST(p, r, body)
@@ -58,8 +57,8 @@ func (s *Service) Read(p Protocol, r *http.Request, body []byte) (*Request, erro
 	return out, nil
 }
 
-// readDocument reads a call whose action is named in the head: by X-Amz-Target with JSON, and by
-// the path /service/TARGET/operation/ACTION with CBOR. An action of another service is none.
+// readDocument reads a call whose action is named outside the body: by X-Amz-Target with JSON, and by the path
+// /service/TARGET/operation/ACTION with CBOR. An action of another service counts as no action.
 func (s *Service) readDocument(p Protocol, r *http.Request, body []byte) *Request {
 	action, ok := s.targeted(r.Header.Get(target))
 	if p == CBOR {
@@ -83,8 +82,8 @@ func (s *Service) targeted(header string) (action string, ok bool) {
 	return header[at+1:], header[:at] == s.Target || (at > 0 && strings.HasSuffix(s.Target, "."+header[:at]))
 }
 
-// versionForm is what versions look like. All are taken: the parameters of one are the same
-// in all that clients still send.
+// versionForm matches an API version. Every version is accepted, because an action's parameters are the same in all
+// versions that clients still send.
 var versionForm = regexp.MustCompile(`^20\d\d-\d\d-\d\d$`)
 
 // parseForm merges the parameters of the URL and the body, without those of the
@@ -169,9 +168,8 @@ func (r *Request) parse() (*query.Node, error) {
 	return query.Parse(r.Form)
 }
 
-// Digest is the same for the same parameters, in whatever order they were sent, except the
-// client token and the wish for a dry run. A document's is that of its bytes: clients write the
-// same parameters in the same way.
+// Digest returns a hash of the parameters, independent of their order, and without the client token and DryRun. For a
+// document it hashes the bytes, because a client encodes the same parameters in the same way.
 func (r *Request) Digest() string {
 	if r.Protocol > AWSQuery {
 		sum := sha256.Sum256(append([]byte{byte(r.Protocol)}, r.Form.Encode()+"\n"+string(r.Document)...))

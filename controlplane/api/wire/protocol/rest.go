@@ -49,7 +49,7 @@ func (r *Route) match(path string) (url.Values, bool) {
 	return members, true
 }
 
-// route finds the route of a request. The one with most words of its own wins.
+// route finds the route of a request. The matching route with the fewest path parameters wins.
 func (s *Service) route(r *http.Request) (best *Route, members url.Values) {
 	if s.Name == S3 {
 		members = url.Values{}
@@ -125,8 +125,8 @@ func (r *Request) tree() (*query.Node, error) {
 	return query.FromParts(root, r.Form, "", nil)
 }
 
-// appendREST appends an answer's headers, a line each, an empty line, and its body. Servers hand
-// it to each other so.
+// appendREST appends a response's headers, one per line, then an empty line and the body. Servers pass responses to
+// each other in this form.
 func appendREST(b []byte, out Output) []byte {
 	b = appendHead(b, out)
 	if v, ok := out.(document.Payloaded); ok {
@@ -144,7 +144,7 @@ func appendHead(b []byte, out Output) []byte {
 	return append(b, '\n')
 }
 
-// printable drops what a header cannot have.
+// printable drops the characters that a header cannot contain.
 func printable(r rune) rune {
 	if r < ' ' || r == 0x7f {
 		return -1

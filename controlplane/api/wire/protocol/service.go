@@ -1,7 +1,6 @@
-// Package protocol is how AWS's services speak over HTTP: what of a request names the
-// service and the action, where the parameters are, and what surrounds an answer or an
-// error. A service says in its descriptor which protocols it speaks; nothing here knows a
-// service by name.
+// Package protocol implements AWS's protocols over HTTP: how a request names its service and action, where its
+// parameters are, and the envelopes of responses and errors. Each service's descriptor lists its protocols, so the
+// package needs no list of services.
 package protocol
 
 import (
@@ -14,7 +13,7 @@ import (
 // Protocol is how a service writes requests and answers.
 type Protocol int
 
-// The protocols. Their numbers stand in calls between servers: add new ones at the end.
+// The protocols. Their numbers are sent between servers, so add new protocols at the end.
 const (
 	EC2Query Protocol = iota
 	AWSQuery
@@ -45,9 +44,9 @@ type Service struct {
 	Version   string     // of the API
 	Namespace string     // of answers in XML
 	Target    string     // before the action's name, in the protocols that have no form
-	Global    bool       // one for all regions: clients may sign for AWS's home region
+	Global    bool       // the service is global, so clients may sign for AWS's home region
 
-	Classes map[string]string // what documents call errors that have another code in the first protocol
+	Classes map[string]string // the JSON and CBOR names of errors that have a different code in the first protocol
 
 	Invalid string // the code for a request that violates the model; empty means EC2's codes
 
@@ -109,8 +108,8 @@ func (s *Service) Methods() []string {
 	return slices.Compact(out)
 }
 
-// Spoken returns the protocol that a request is in, as its head shows; if it shows none of the
-// service's, that is the first one.
+// Spoken detects a request's protocol from its headers. If they match none of the service's protocols, it returns the
+// first.
 func (s *Service) Spoken(r *http.Request) Protocol {
 	if len(s.Protocols) == 1 {
 		return s.Protocols[0]
@@ -128,8 +127,7 @@ func (s *Service) Spoken(r *http.Request) Protocol {
 	return s.Agreed(shown)
 }
 
-// Addressed reports whether a request's head names the service, as it does where no form has the
-// action.
+// Addressed reports whether a request's path or headers name the service, as they do in the protocols without a form.
 func (s *Service) Addressed(r *http.Request) bool {
 	if route, _ := s.route(r); route != nil && s.Name != S3 { // S3 has a route for every path
 		return true
@@ -139,15 +137,15 @@ func (s *Service) Addressed(r *http.Request) bool {
 
 func (s *Service) isTarget(header string) bool { _, ok := s.targeted(header); return ok }
 
-// Headers that say what a request is.
+// These headers identify a request's protocol and action.
 const (
 	target         = "X-Amz-Target"
 	smithyProtocol = "Smithy-Protocol"
 	rpcV2          = "rpc-v2-cbor"
 )
 
-// Agreed returns p if the service speaks it, else its first one: older servers do not say in
-// which protocol a call is that they forward.
+// Agreed returns p if the service supports it, and otherwise the service's first protocol. Older servers do not send
+// the protocol of a forwarded call.
 func (s *Service) Agreed(p Protocol) Protocol {
 	if slices.Contains(s.Protocols, p) {
 		return p
@@ -155,8 +153,8 @@ func (s *Service) Agreed(p Protocol) Protocol {
 	return s.Protocols[0]
 }
 
-// Choose returns the service that a request is for, of some that sign under one name. They
-// differ by their version. A request without one is for the first that knows its action.
+// Choose selects a request's service among those with the same signing name, by API version. A request without a
+// version goes to the first service that has its action.
 func Choose(of []*Service, r *Request) *Service {
 	for _, same := range []func(*Service) bool{
 		func(s *Service) bool { return s.Version == r.Version },

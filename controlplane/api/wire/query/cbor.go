@@ -154,7 +154,7 @@ func (n *Node) fromCBOR(v any) error {
 		n.Kind, n.Value = Number, strconv.FormatInt(v, 10)
 	case float64:
 		n.Kind, n.Value = Number, strconv.FormatFloat(v, 'g', -1, 64)
-		if v == math.Trunc(v) && math.Abs(v) < 1<<53 { // clients may write whole numbers so
+		if v == math.Trunc(v) && math.Abs(v) < 1<<53 { // clients may encode integers as floats
 			n.Value = strconv.FormatInt(int64(v), 10)
 		}
 	case time.Time:

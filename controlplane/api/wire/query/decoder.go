@@ -49,7 +49,7 @@ func (d *Decoder) Unknown(n *Node) {
 	if d.err != nil {
 		return
 	}
-	// The deepest first name is what the client wrote.
+	// Descend to the first leaf, whose path is the name that the client sent.
 	for n.Kind == Form && !n.HasValue && len(n.kids) > 0 {
 		n = n.kids[0]
 	}
@@ -70,7 +70,7 @@ func (d *Decoder) Default(n *Node, defaults ...string) {
 	}
 }
 
-// Struct checks that n can be a structure: it has parts and no value of its own.
+// Struct checks that n can be a structure: it has parts and no value.
 func (d *Decoder) Struct(n *Node) {
 	if n.Kind == Element && isSpace(n.Value) {
 		return
@@ -84,8 +84,8 @@ func (d *Decoder) Struct(n *Node) {
 	}
 }
 
-// Given fills v from n and reports whether that gave it anything. A structure of which
-// only empty parameters were sent is one that was left out.
+// Given fills v from n and reports whether any member was set. A structure with only empty parameters counts as
+// omitted.
 func (d *Decoder) Given(v Decodable, n *Node) bool {
 	before := d.found
 	v.DecodeQuery(d, n)
@@ -101,8 +101,7 @@ func (d *Decoder) is(n *Node, want Kind) bool {
 	return false
 }
 
-// Require reports a required member that was not sent. A structure that was left out
-// lacks nothing.
+// Require reports a required member that was not sent. The members of an omitted structure are not required.
 func (d *Decoder) Require(given bool, n *Node, name string) {
 	if given || d.err != nil || (n.parent != nil && n.blank()) {
 		return
@@ -141,8 +140,7 @@ func (d *Decoder) text(n *Node, kind Kind) (string, bool) {
 	return n.Value, n.HasValue
 }
 
-// value returns the value of a scalar. An empty one counts as not sent: clients write
-// settings that their users left out so.
+// value returns the value of a scalar. An empty value counts as omitted, because clients send unset options that way.
 func (d *Decoder) value(n *Node, kind Kind) (string, bool) {
 	s, ok := d.text(n, kind)
 	if !ok || (s == "" && n.Kind == Form) {
@@ -166,7 +164,7 @@ func (d *Decoder) invalid(n *Node, want string) {
 	d.fail(apierr.New(code, "Value (%s) for parameter %s is invalid. %s", apierr.Clip(n.Value), n.Path(), want))
 }
 
-// String reads a string, nil if it is empty. It must be UTF-8 that XML can carry back.
+// String reads a string, and returns nil if it is empty. It must be valid UTF-8 that an XML response can contain.
 func (d *Decoder) String(n *Node) *string {
 	s, ok := d.value(n, Text)
 	if !ok {
@@ -175,8 +173,7 @@ func (d *Decoder) String(n *Node) *string {
 	return d.checked(n, s)
 }
 
-// Text reads a string that may be empty: the value of a tag, or a description that is to
-// go.
+// Text reads a string that may be empty, such as a tag's value or a description that is being cleared.
 func (d *Decoder) Text(n *Node) *string {
 	s, ok := d.text(n, Text)
 	if !ok {
@@ -188,7 +185,7 @@ func (d *Decoder) Text(n *Node) *string {
 
 func (d *Decoder) checked(n *Node, s string) *string {
 	if n.Kind != Form {
-		return &s // documents can carry all that they can be sent
+		return &s // a JSON or CBOR response can contain any string that a request can
 	}
 	for i := 0; i < len(s); {
 		r, size := utf8.DecodeRuneInString(s[i:])
@@ -312,7 +309,7 @@ func (d *Decoder) Blob(n *Node) []byte {
 	return d.bytes(n, s)
 }
 
-// Bytes reads base64 that may be empty: user data that is to go.
+// Bytes reads base64 that may be empty, such as user data that is being cleared.
 func (d *Decoder) Bytes(n *Node) []byte {
 	if n.Kind == Bytes {
 		return []byte(n.Value)
@@ -416,8 +413,8 @@ func (d *Decoder) list(n *Node, wrap string) []*Node {
 	return d.numbered(inner)
 }
 
-// items returns the items of a list of EC2 Query. Not all clients number the only item
-// of one: "KeyName=a", "Filter.Name=vpc-id". An empty list is one that was left out.
+// items returns the items of an EC2 Query list. Some clients do not number a list's only item: "KeyName=a",
+// "Filter.Name=vpc-id". An empty list counts as omitted.
 func (d *Decoder) items(n *Node) []*Node {
 	switch {
 	case n.HasValue && len(n.kids) > 0:
@@ -453,8 +450,8 @@ func (d *Decoder) numbered(n *Node) []*Node {
 	})
 }
 
-// Entries yields the keys of a map with their values. In a form each is a numbered pair, of
-// which entry ("entry"), key and value are the names; entry is empty for flat maps.
+// Entries yields the keys of a map with their values. In a form, each entry is a numbered pair, and entry (usually
+// "entry"), key and value are the names of its parts. entry is empty for flat maps.
 func (d *Decoder) Entries(n *Node, entry, key, value string) iter.Seq2[string, *Node] {
 	return func(yield func(string, *Node) bool) {
 		if n.Kind != Form {

@@ -15,8 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Kind is what a document says that a value is. A form has text alone, which the request's
-// type must make something of.
+// Kind is a value's type in a document. A form has only text, which the request's type must interpret.
 type Kind uint8
 
 // The kinds of values.
@@ -45,8 +44,7 @@ const (
 
 var errTooLarge = fmt.Errorf("more than %d values, or more than %d levels of nesting", maxValues, maxNesting)
 
-// ParseJSON builds the tree of a JSON document. A member that is null is one that was left
-// out. No body is an empty document.
+// ParseJSON builds the tree of a JSON document. A null member counts as omitted. An empty body is an empty document.
 func ParseJSON(body []byte) (*Node, error) {
 	root := &Node{Kind: Map, HasValue: true}
 	if len(bytes.TrimSpace(body)) == 0 {
@@ -68,7 +66,7 @@ func ParseJSON(body []byte) (*Node, error) {
 	return root, nil
 }
 
-// SerializationException is what AWS's services answer to documents that they cannot read.
+// malformed returns SerializationException, which is AWS's error for a document that cannot be parsed.
 func malformed(why string) error {
 	return apierr.New("SerializationException", "The request body is malformed: %s.", apierr.Clip(why))
 }
@@ -167,8 +165,8 @@ func (p *jsonParser) member(n *Node, depth int) (err error) {
 	return n.add(k)
 }
 
-// FromParts adds to the root of a document, or to a new one, the members that a message has
-// elsewhere: text in its path, query string and headers, and payload, which is its whole body.
+// FromParts adds a message's other members to the root of a document, or to a new root. members come from the path, the
+// query string and headers. payload names the member that is the whole body.
 func FromParts(root *Node, members url.Values, payload string, body []byte) (*Node, error) {
 	if root == nil {
 		root = &Node{Kind: Map, HasValue: true}

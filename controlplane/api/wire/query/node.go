@@ -1,6 +1,6 @@
-// Package query reads a request's parameters into a tree that the generated types decode
-// themselves from: forms as EC2 Query and AWS Query have them ("Filter.1.Value.2=x"), and
-// documents in JSON, CBOR and XML. It is strict: what no type claims is an error.
+// Package query parses a request's parameters into a tree, from which the generated types decode themselves. It reads
+// EC2 Query and AWS Query forms ("Filter.1.Value.2=x"), and documents in JSON, CBOR and XML. It is strict: an unknown
+// parameter is an error.
 package query
 
 import (
@@ -28,7 +28,7 @@ type Node struct {
 	// Value is what the client sent for exactly this name, if HasValue.
 	Value    string
 	HasValue bool
-	// Kind is Form except what came in a document, where the client said it.
+	// Kind is Form, except in a document, which has typed values.
 	Kind Kind
 
 	parent *Node

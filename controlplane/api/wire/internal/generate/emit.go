@@ -30,12 +30,12 @@ var answered = map[string][]string{
 	"sqs": {"SendMessageBatchRequest.Entries", "DeleteMessageBatchRequest.Entries", "ChangeMessageVisibilityBatchRequest.Entries"},
 }
 
-// maybeEmpty are the members of EC2's requests to which an empty value says something,
-// as "Structure.Member" or "Member". With all others it says that they were left out.
+// maybeEmpty lists the members of EC2's requests for which an empty value is meaningful, as "Structure.Member" or
+// "Member". For all other members, an empty value means omitted.
 var maybeEmpty = []string{
-	"Value", "Description", // of tags and attributes: it is to be empty
-	"NoDevice", // there is to be none
-	"ModifyInstancePlacementRequest.GroupName", // out of the group
+	"Value", "Description", // of tags and attributes: sets an empty value
+	"NoDevice", // suppresses the device
+	"ModifyInstancePlacementRequest.GroupName", // removes the instance from its group
 }
 
 // generator emits the code of one service.
@@ -47,7 +47,7 @@ type generator struct {
 	inputs  map[string]bool // structures reachable from a request
 	outputs map[string]bool // structures reachable from an answer
 	roots   map[string]bool // request structures of the actions themselves
-	named   map[string]bool // what the program's own code names of packages
+	named   map[string]bool // the names of other packages' identifiers that Mica's own code uses
 	buf     bytes.Buffer
 }
 
@@ -174,7 +174,7 @@ func (g *generator) tag(structure string, m member) string {
 	return " `" + strings.Join(tags, " ") + "`"
 }
 
-// void holds the actions without an answer of their own.
+// void returns the actions that have no response structure.
 func (g *generator) void() map[string]bool {
 	out := map[string]bool{}
 	for _, a := range g.actions {

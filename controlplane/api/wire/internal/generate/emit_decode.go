@@ -67,8 +67,7 @@ func (g *generator) decoder(name string, enums map[string]bool) error {
 	return nil
 }
 
-// mayBeEmpty reports whether an empty value of a structure's member is one. In AWS Query
-// it always is.
+// mayBeEmpty reports whether an empty value of a structure's member counts as a value. In AWS Query it always does.
 func (g *generator) mayBeEmpty(of string, m member) bool {
 	if !g.isEC2() {
 		return true
@@ -95,7 +94,7 @@ func (g *generator) decodeMember(m member, empty bool, enums map[string]bool) {
 	}
 }
 
-// decodeItems emits what fills f with the items of a list or the entries of a map, from k.
+// decodeItems emits the code that fills f with the items of a list or the entries of a map, from k.
 func (g *generator) decodeItems(f, name string, flat bool, enums map[string]bool) {
 	s := g.Shapes[name]
 	g.printf("%s = %s{}\n", f, g.itemType(name))
@@ -119,7 +118,7 @@ func (g *generator) decodeItems(f, name string, flat bool, enums map[string]bool
 	g.printf("}\n")
 }
 
-// decodeItem emits what reads an item from k, and the statement keep with it.
+// decodeItem emits the code that reads an item from k, and then runs the statement keep on it.
 func (g *generator) decodeItem(keep, name string, enums map[string]bool) {
 	keep += "\n"
 	switch g.Shapes[name].Type {
@@ -137,8 +136,7 @@ func (g *generator) decodeItem(keep, name string, enums map[string]bool) {
 	}
 }
 
-// scalar is the expression that reads a scalar from k, which may be empty or is then one
-// that was left out.
+// scalar returns the expression that reads a scalar from k. Unless empty is set, an empty value counts as omitted.
 func (g *generator) scalar(name string, empty bool, enums map[string]bool) string {
 	s := g.Shapes[name]
 	switch s.Type {
@@ -199,7 +197,7 @@ func bounds(s *shape) (least, most int64) {
 	return least, most
 }
 
-// traits emits what the chain asks of every request, whatever its type.
+// traits emits the methods that the server calls on every request, whatever its type.
 func (g *generator) traits(name string) {
 	dryRun, token := "false, false", "nil, false"
 	for _, m := range g.decoded(name) {

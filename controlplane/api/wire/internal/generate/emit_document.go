@@ -2,7 +2,7 @@ package main
 
 import "cmp"
 
-// documents emits how answers are written as JSON and CBOR, which have the same names.
+// documents emits the response encoders for JSON and CBOR, which use the same names.
 func (g *generator) documents() {
 	for _, name := range sorted(g.outputs) {
 		g.printf("\n// AppendDocument implements document.Appender.\nfunc (v *%s) AppendDocument(w *document.Writer) {\nw.Map()\n", name)

@@ -7,8 +7,7 @@ import (
 	"strings"
 )
 
-// routes emits by which method and path each action is called, and what else of a message has
-// members.
+// routes emits each action's HTTP method and path, and the locations of its members in the message.
 func (g *generator) routes() {
 	g.printf("Routes: []protocol.Route{\n")
 	for _, name := range sorted(g.Operations) {

@@ -75,7 +75,7 @@ var protocols = map[string]string{"ec2": "protocol.EC2Query", "query": "protocol
 // globalServices have one endpoint for all regions, although their models do not say so.
 var globalServices = []string{"budgets", "ce", "costoptimizationhub", "organizations"}
 
-// policyNames are the services that policies call otherwise than signatures do.
+// policyNames maps signing names to the prefixes in IAM policies, for the services where they differ.
 var policyNames = map[string]string{"monitoring": "cloudwatch", "tagging": "tag"}
 
 // sensitive emits, by action, the names of the request's members that the model marks as sensitive.
@@ -114,7 +114,7 @@ func (g *generator) findSensitive(member, name string, names, within map[string]
 	}
 }
 
-// classes emits what documents call the errors that have another code in Query's answers.
+// classes emits the JSON and CBOR names of the errors that have a different code in Query responses.
 func (g *generator) classes() {
 	classes := map[string]string{}
 	for _, a := range g.actions {
@@ -131,7 +131,7 @@ func (g *generator) classes() {
 	g.printf("},\n")
 }
 
-// minimal adds to form what a value of a shape needs at least.
+// minimal adds the smallest valid value of a shape to form.
 func (g *generator) minimal(form url.Values, at, name string) {
 	s := g.Shapes[name]
 	switch s.Type {
@@ -176,7 +176,7 @@ func (g *generator) minimal(form url.Values, at, name string) {
 	}
 }
 
-// smallest is what a value of a shape needs at least, for a document.
+// smallest returns the smallest valid value of a shape, for a document.
 func (g *generator) smallest(name string) any {
 	s := g.Shapes[name]
 	least, _ := bounds(s)

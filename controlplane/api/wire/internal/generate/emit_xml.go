@@ -1,6 +1,6 @@
 package main
 
-// encoders emits how answers are written: as XML, as documents, or both.
+// encoders emits the response encoders: for XML, for documents, or for both.
 func (g *generator) encoders() error {
 	g.imports()
 	if !g.inXML() || len(g.more()) > 0 {
@@ -34,8 +34,7 @@ func (g *generator) encoders() error {
 	return nil
 }
 
-// imports emits the imports of the encoders. Those of maps write the entries in the order of
-// their keys.
+// imports emits the imports of the encoders. Map encoders write their entries sorted by key.
 func (g *generator) imports() {
 	var own []string
 	if !g.inXML() || len(g.more()) > 0 || g.haveHeaders() {

@@ -168,7 +168,8 @@ func readList(dir, service string) (lists.List, error) {
 
 var qualified = regexp.MustCompile(`\b[a-z][a-z0-9]*\.([A-Z]\w*)`)
 
-// namedIn returns what the Go files below a folder name of other packages, such as VolumeTypeGp3 of gen.VolumeTypeGp3.
+// namedIn returns the identifiers of other packages that the Go files below a folder use, such as VolumeTypeGp3 for
+// gen.VolumeTypeGp3.
 func namedIn(root string) (map[string]bool, error) {
 	named := map[string]bool{}
 	err := filepath.WalkDir(root, func(file string, _ fs.DirEntry, err error) error {
@@ -184,8 +185,8 @@ func namedIn(root string) (map[string]bool, error) {
 	return named, err
 }
 
-// writeGo formats and writes, unless the file has that content already: an
-// unchanged file keeps its time, and so the build cache its entries.
+// writeGo formats and writes a file, unless it already has that content. An unchanged file keeps its modification time,
+// so the build cache stays valid.
 func writeGo(file string, text []byte) error {
 	text, err := format.Source(text)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 )
 
-// model is what is read of a service-2.json.
+// model is the part of a service-2.json that the generator reads.
 type model struct {
 	Metadata struct {
 		APIVersion     string   `json:"apiVersion"`
@@ -47,8 +47,8 @@ type ref struct {
 	QueryName    string `json:"queryName"`
 	Flattened    bool   `json:"flattened"`
 	Attribute    bool   `json:"xmlAttribute"`
-	Location     string `json:"location"` // with REST, what of the message has it; empty is the body
-	// Format is how documents have a time, if not as a number.
+	Location     string `json:"location"` // with REST, the part of the message that holds the member; empty is the body
+	// Format is the format of a time in documents, if it is not a number.
 	Format           string `json:"timestampFormat"`
 	IdempotencyToken bool   `json:"idempotencyToken"`
 	XMLNamespace     struct {
@@ -227,7 +227,7 @@ func entryNames(s *shape) (key, value string) {
 	return cmp.Or(s.Key.LocationName, "key"), cmp.Or(s.Value.LocationName, "value")
 }
 
-// complete gives actions without input an empty one, so that all are called in the same way.
+// complete gives each action without input an empty input, so that all actions are called in the same way.
 func (m *model) complete() {
 	for name, op := range m.Operations {
 		if op.Input != nil {
