@@ -22,21 +22,22 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 )
 
-// Config is what differs between servers: whom they know, and what is outside of them.
+// Config has the settings and external dependencies that differ between servers.
 type Config struct {
 	Node *consensus.Node
 	Log  *slog.Logger
-	// Hosts serves agents. The caller sets what it alone knows; the state and how it is confirmed come from here.
+	// Hosts serves agents. This package connects it to the state, including how reads are confirmed. The caller sets
+	// the other fields.
 	Hosts     *dispatch.Server
 	Services  services.Config
 	Placement scheduler.Policy
 	Front     server.Config
 	Callers   server.Authenticator
-	// Targets are where events may go.
+	// Targets are the allowed destinations of events.
 	Targets *eventbus.Targets
 	// HealthCheckReach is healthcheck.Checker.Reach.
 	HealthCheckReach []netip.Prefix
-	// Ensure makes what every account is to have.
+	// Ensure creates the resources that every account must have.
 	Ensure func(tx *store.Tx) error
 }
 

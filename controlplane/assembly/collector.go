@@ -8,10 +8,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// collector gives /metrics the state of the log and how full hosts are, as this server knows them.
+// collector exports the state of the Raft log and the hosts' utilization to /metrics, as this server sees them.
 type collector struct{ node *consensus.Node }
 
-// Describe implements prometheus.Collector. What there is depends on the hosts, so it promises nothing.
+// Describe implements prometheus.Collector. It describes nothing, because the series depend on the hosts.
 func (collector) Describe(chan<- *prometheus.Desc) {}
 
 // Collect implements prometheus.Collector.

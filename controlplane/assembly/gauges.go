@@ -39,7 +39,8 @@ func gauges(to metric.Store, services []kit.Service) func(context.Context, store
 	}
 }
 
-// statusChecks are those of real guests that run. They come from here, as a host that is down reports nothing.
+// statusChecks sets the status check metrics of running guests that are not simulated. The server computes them,
+// because a host that is down reports nothing.
 func statusChecks(r store.Reader, set metric.Gauge) {
 	number := map[bool]int{true: 1}
 	for h := range store.Hosts.List(r) {

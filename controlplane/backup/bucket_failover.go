@@ -93,7 +93,7 @@ func beginFailover(tx *store.Tx, down *model.Server, item copies.Item) error {
 	return edit(tx, store.Buckets, b.Name, func(b *model.Bucket) { b.ID, b.Store = j.Bucket, "" })
 }
 
-// endOtherWork gives a failover the place of a bucket's move or restore, which would wait for the server forever.
+// endOtherWork replaces a bucket's move or restore with a failover, because that job would wait for the server forever.
 func endOtherWork(tx *store.Tx, b *model.Bucket, failover *model.BucketJob) error {
 	if _, left := ptr.Val(planRow(tx)).Restore.BucketsLeft[b.StableID()]; left {
 		err := edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) {

@@ -151,10 +151,10 @@ type bucketAttempt struct {
 	progress archive.Progress
 }
 
-// failure is an error that another attempt would meet too.
+// failure is a permanent error, which a retry would not fix.
 type failure struct{ error }
 
-// isPassing reports whether a later attempt may not meet an error.
+// isPassing reports whether an error may be temporary.
 func isPassing(err error) bool {
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
 		return (e.Status >= http.StatusInternalServerError && e.Status != http.StatusNotImplemented && e.Status != http.StatusInsufficientStorage) ||

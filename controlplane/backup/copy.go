@@ -53,7 +53,7 @@ func ownsCopy(p *model.BackupPlan, found *agentpb.RepositoryResult) bool {
 	return found.Owner == p.Owner || (found.Owner != "" && found.Owner == p.FormerOwner)
 }
 
-// EndCopy stops copying. What the second repository holds stays.
+// EndCopy stops copying. The data in the second repository is kept.
 func (s *Service) EndCopy(ctx context.Context) error {
 	return s.editPlan(ctx, "CopyBackups", func(p *model.BackupPlan) { p.Copy = model.BackupCopy{} })
 }
@@ -117,7 +117,7 @@ func (s *Service) mirror(ctx context.Context, v store.View, p *model.BackupPlan,
 	for x := range store.Snapshots.List(v) {
 		if x.Repository == p.Repository && !x.Completed.IsZero() && x.Replica == "" { // later snapshots need the blocks of deleted ones
 			in.Folders = append(in.Folders, x.ID)
-		} else { // after the main repository was lost, the copy alone holds its snapshots
+		} else { // after the main repository was lost, only the copy has its snapshots
 			in.Keep = append(in.Keep, x.ID)
 		}
 	}

@@ -84,7 +84,7 @@ func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 	return out
 }
 
-// expire deletes the rows of expired backups first, and then what the repository holds of them.
+// expire deletes the rows of expired backups first, and then their data in the repository.
 func (r *runner) expire(ctx context.Context, p *model.BackupPlan) error {
 	if err := r.update(ctx, "AdoptBackups", adoptLegacy); err != nil {
 		return err

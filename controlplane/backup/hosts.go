@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// told is what this leader last told a host, and the outcome.
+// told is the last repository command that this leader sent to a host, and its outcome.
 type told struct {
 	what *agentpb.UseRepository
 	at   time.Time

@@ -23,7 +23,8 @@ const (
 	MachineAuto = "auto"
 )
 
-// stateMachine applies the operator's word about the machine that has the backups. Without one, the present setting stays.
+// stateMachine records which machine has the backups, as the operator specified it. An empty word keeps the current
+// setting.
 func stateMachine(tx *store.Tx, p *model.BackupPlan, word string) error {
 	if word != "" && !tx.Knows(schema.BackupMachine) {
 		return store.ErrUpgrading
@@ -115,8 +116,8 @@ func (s *Service) noteMachine(ctx context.Context, v store.View, p *model.Backup
 	})
 }
 
-// deriveMachine returns the machine that has the backups, or "". answers has what the hosts that use them have said, by host ID.
-// If those prove nothing, the plan keeps its machine.
+// deriveMachine returns the machine that has the backups, or "". answers has the reports of the hosts that use the
+// backups, by host ID. If the reports are inconclusive, the plan keeps its machine.
 func deriveMachine(r store.Reader, p *model.BackupPlan, answers map[string]*agentpb.FolderDisk) string {
 	if machine := machineAt(r, endpointOf(p.Place)); machine != "" {
 		return machine

@@ -18,7 +18,7 @@ import (
 // Caller performs an operation on a repository.
 type Caller func(context.Context, *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error)
 
-// repository is a place, the repository that must be there, and the cloud that asks.
+// repository has a location, the ID of the repository that is expected there, and the calling cloud.
 type repository struct {
 	call             Caller
 	place, id, owner string
@@ -50,7 +50,7 @@ func (r repository) delete(ctx context.Context, in *agentpb.RepositoryCall_Delet
 	return err
 }
 
-// readState returns a saved state, or what is wrong with it. An error says nothing about the state.
+// readState returns a saved state, or a description of its damage. An error does not mean that the state is damaged.
 func (r repository) readState(ctx context.Context, key backupkey.Key, name string) (state []byte, damage string, err error) {
 	out, err := r.do(ctx, &agentpb.RepositoryCall{Operation: &agentpb.RepositoryCall_GetState{GetState: name}})
 	if err != nil {
@@ -77,7 +77,7 @@ func statesOf(key backupkey.Key, names []string) (out []backupkey.StateName) {
 	return out
 }
 
-// lasting reports whether trying again soon is of no use.
+// lasting reports whether an error is persistent, so that an early retry is useless.
 func lasting(err error) bool {
 	return agentpb.HasCode(err, agentpb.CodeRepositoryFull, agentpb.CodeRepositoryForeign)
 }

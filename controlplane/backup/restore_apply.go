@@ -167,7 +167,7 @@ func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
 			if s.Repository == was || (checked && damage == "") {
 				s.Repository = p.Repository
 			}
-			// Damage that the original cloud found stands unless the plan has read the snapshot.
+			// Damage that the original cloud found stays recorded, unless the plan has read the snapshot.
 			if mustBeReadable(tx, s) && (damage != "" || used[s.ID]) {
 				s.Damage = damage
 			}

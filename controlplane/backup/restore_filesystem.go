@@ -46,5 +46,5 @@ func (s *Service) restoreFileSystem(ctx context.Context, in Request, src *source
 	return err
 }
 
-// subjectOf names what a snapshot is of: a file system, or else a volume.
+// subjectOf returns the ID of a snapshot's file system, or else of its volume.
 func subjectOf(x *model.Snapshot) string { return cmp.Or(x.FileSystem, x.Volume) }

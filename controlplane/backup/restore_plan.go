@@ -41,7 +41,7 @@ type Source struct {
 	KeepHosts bool
 }
 
-// RestorePlan says what a restore brings back.
+// RestorePlan lists what a restore recovers.
 type RestorePlan struct {
 	State      backupkey.StateName
 	Repository string
@@ -51,7 +51,8 @@ type RestorePlan struct {
 	Instances  []RestoredInstance
 	Images     []string                      // digests
 	Buckets    map[string]model.BackupBucket // by Bucket.StableID
-	// Lost is what the backups should hold and do not. Unsaved is what was created after the last backup.
+	// Lost lists the data that the backups should have but lack. Unsaved lists the data that was created after the last
+	// backup.
 	Lost, Unsaved []string
 	// Warnings name damage that the plan avoids, and anything else that the operator should know.
 	Warnings []string

@@ -41,15 +41,15 @@ type Restored struct {
 	Notes    []string      `json:"notes,omitempty"`
 }
 
-// RestoredOne is one volume of it. For a file system, all but Snapshot are IDs of file systems.
+// RestoredOne is one volume of a Restored. For a file system, all fields except Snapshot are file system IDs.
 type RestoredOne struct {
 	Original string `json:"original"`
 	Snapshot string `json:"snapshot"`
-	Volume   string `json:"volume,omitempty"`   // that now has the content
+	Volume   string `json:"volume,omitempty"`   // the volume that now has the content
 	Replaced string `json:"replaced,omitempty"` // the snapshot of what the volume held before
 }
 
-// source is what a backup holds of an instance or a volume.
+// source is a backup's data for an instance or a volume.
 type source struct {
 	then      store.View // the state that was saved with the backup
 	instance  *model.Instance

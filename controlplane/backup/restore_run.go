@@ -28,7 +28,8 @@ func (r *restorer) step(ctx context.Context) error {
 	}
 	r.setWaiting("snapshots", text(r.surveyHosts(ctx, p)))
 
-	// A host that cannot set its files aside holds up all placement: with shared storage its files are everybody's.
+	// A host that cannot set its files aside blocks all placement, because with shared storage all hosts use those
+	// files.
 	err := r.setAside(ctx, p)
 	r.setWaiting("files", text(err))
 	if err != nil {
@@ -109,7 +110,8 @@ func (r *restorer) setAside(ctx context.Context, p *model.BackupPlan) error {
 	return nil
 }
 
-// unchecked reports whether a host could be chosen that has not set its old files aside. The next step does that.
+// unchecked reports whether placement could choose a host that has not set its old files aside yet. The next step sets
+// them aside.
 func (r *restorer) unchecked(tx *store.Tx) bool {
 	p := planRow(tx)
 	return p != nil && p.Restore.Running() &&
@@ -185,7 +187,7 @@ func (r *restorer) placeVolumes(ctx context.Context) error {
 	return nil
 }
 
-// noteFailedStart lists an instance as missing that the restore of the cloud could not start.
+// noteFailedStart adds an instance to the restore's Missing list if the instance failed to start.
 func noteFailedStart(tx *store.Tx, i *model.Instance) error {
 	b := lifecycle.Boot(tx, i)
 	if b == nil || (b.Cause != model.EndFailed && b.Cause != model.EndCrashed && b.Reason.Code == "") || i.Desired != model.WantRunning {

@@ -19,7 +19,7 @@ const (
 	patience = 5 * time.Minute
 	// retryAfter is the time from the start of a backup that failed, or was found damaged, to the next one.
 	retryAfter = time.Hour
-	// maxRounds is how often a backup takes in the volumes that were created while it ran.
+	// maxRounds limits how many times a backup adds the volumes that were created while it ran.
 	maxRounds = 2
 )
 
@@ -149,7 +149,7 @@ func finish(b *model.Backup, now time.Time) {
 	}
 }
 
-// conclude stores the images, and writes down what the backup lacks and under which name its record is saved.
+// conclude stores the images, and records what the backup lacks and the name under which its record is saved.
 func (r *runner) conclude(ctx context.Context, p *model.BackupPlan, id string) error {
 	key, err := keyOf(p)
 	if err != nil {
@@ -187,7 +187,8 @@ func missingVolumes(r store.Reader, id string) (missing []string, held int) {
 	}
 	for _, volume := range slices.Sorted(maps.Keys(b.Failures)) {
 		v := store.Volumes.Get(r, volume)
-		if have[volume] || v == nil || !wanted(r, v) || (v.Host == "" && v.SnapshotID == "") { // the last has never held data
+		// A volume without a host or a snapshot has never held data.
+		if have[volume] || v == nil || !wanted(r, v) || (v.Host == "" && v.SnapshotID == "") {
 			continue
 		}
 		missing = append(missing, fmt.Sprintf("%s: %s", describe(v), b.Failures[volume].Reason))
@@ -195,7 +196,7 @@ func missingVolumes(r store.Reader, id string) (missing []string, held int) {
 	return missing, len(have) + len(b.Buckets)
 }
 
-// describe names a volume for people.
+// describe returns a volume's name for messages.
 func describe(v *model.Volume) string {
 	if v.FileSystem != "" {
 		return "file system " + v.FileSystem

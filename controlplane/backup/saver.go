@@ -13,7 +13,7 @@ import (
 const (
 	// saveChangesAfter is the least time between two saves after ordinary changes.
 	saveChangesAfter = 5 * time.Minute
-	// savingShare limits early saves to one part in this many of the time.
+	// savingShare limits early saves to 1/savingShare of the time.
 	savingShare = 20
 )
 

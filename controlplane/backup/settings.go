@@ -245,7 +245,7 @@ func (s *Service) Now(ctx context.Context, full bool) (*model.Backup, error) {
 	return made, err
 }
 
-// await returns when done says so of the state.
+// await waits until done returns true or an error for the current state.
 func (s *Service) await(ctx context.Context, done func(store.View) (bool, error)) error {
 	for {
 		changed := s.DB.Changed()

@@ -128,7 +128,7 @@ func (s *Service) pruneStates(ctx context.Context, r repository, key backupkey.K
 				continue
 			}
 		}
-		if state.Mark == "" { // the name does not say whose it is
+		if state.Mark == "" { // the name does not identify the cloud that saved it
 			if _, damage, err := r.readState(ctx, key, state.Name); err != nil || damage != "" {
 				continue
 			}

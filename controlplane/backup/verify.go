@@ -130,7 +130,7 @@ func markDamaged(tx *store.Tx, id, damage string) error {
 	return retrySoon(tx, b)
 }
 
-// oldestCheck returns when the undamaged part of a backup that was read longest ago was read, at the latest now.
+// oldestCheck returns the earliest verification time among a backup's undamaged parts. The result is never after now.
 func oldestCheck(r store.Reader, b *model.Backup, now time.Time) time.Time {
 	times := []time.Time{now}
 	for _, x := range readable(r, b.ID) {
@@ -251,7 +251,8 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 	}))
 }
 
-// Verify reads backups now. What is empty for the newest backup, "all", or the id of a backup, a volume or a snapshot.
+// Verify reads backups now. The argument what is "" for the newest backup, "all", or the ID of a backup, a volume or a
+// snapshot.
 func (s *Service) Verify(ctx context.Context, what string) (*Verified, error) {
 	v, begun := s.DB.Stale(), s.now()
 	p := Plan(v)

@@ -81,7 +81,7 @@ func scalar(v reflect.Value) (text string, ok bool) {
 	return "", false
 }
 
-// addToForm adds a value under its name, which includes the names of all that contains it.
+// addToForm adds a value under its full name, which includes the names of its parents.
 func addToForm(form url.Values, m member, p protocol.Protocol) {
 	if text, ok := scalar(m.value); ok {
 		form.Set(m.name, text)

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// RejoinAdvice says how a machine returns whose server or host was removed.
+// RejoinAdvice explains how to rejoin a machine whose server or host was removed.
 const RejoinAdvice = "To rejoin with its disks and buckets, run `mica token create --role server` on a server of the cluster, " +
 	"and then `mica init --start --join https://SERVER:7443 --token TOKEN --server` here (--witness for a witness). " +
 	"Without the service, add that --join and --token to the command that starts Mica"
@@ -127,7 +127,8 @@ func askIfRemoved(ctx context.Context, roster *join.Roster, self *pki.Member) bo
 	}
 
 	id := self.Identity().ID
-	standing, _ := join.Inquire(ctx, addressesIn(roster, id), self.Digest(), isListed, join.Inquiry{ID: id}) // silence is no removal
+	// No response does not mean that it was removed.
+	standing, _ := join.Inquire(ctx, addressesIn(roster, id), self.Digest(), isListed, join.Inquiry{ID: id})
 	return standing.Removed
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// client returns a client that calls the API's handler with a key, from where a request came. It sends each request
+// client returns a client that calls the API's handler with a key and with r's source address. It sends each request
 // only once, because a page is waiting.
 func (c *Console) client(r *http.Request, key auth.Temporary, region string) *client.Client {
 	send := func(call *http.Request, service string, body []byte) (*http.Response, error) {
@@ -36,7 +36,7 @@ func (c *Console) client(r *http.Request, key auth.Temporary, region string) *cl
 	return &client.Client{Region: region, Send: send, Tries: 1}
 }
 
-// asUser returns a client of a request's user.
+// asUser returns a client that acts as a request's user.
 func (c *Console) asUser(r *http.Request, region string) *client.Client {
 	return c.client(r, of(r).Temporary, region)
 }
@@ -109,7 +109,7 @@ func (c *Console) forward(w http.ResponseWriter, r *http.Request, form []byte) e
 	return c.send(w, r, of(r).Temporary, to)
 }
 
-// send makes a request of the API, from where r came; it is signed, unless there is no key.
+// send sends a request to the API with r's source address. It signs the request if there is a key.
 func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporary, q apiRequest) error {
 	to, err := http.NewRequestWithContext(r.Context(), q.method, "http://"+r.Host+q.path, bytes.NewReader(q.body))
 	if err != nil {
@@ -134,7 +134,7 @@ func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporar
 	return nil
 }
 
-// responseRecorder is an answer of the API that is for the console itself.
+// responseRecorder captures an API response for the console's own use.
 type responseRecorder struct {
 	header http.Header
 	code   int
@@ -145,20 +145,20 @@ func (k *responseRecorder) Header() http.Header         { return k.header }
 func (k *responseRecorder) Write(b []byte) (int, error) { return k.body.Write(b) }
 func (k *responseRecorder) WriteHeader(code int)        { k.code = code }
 
-// worthPacking is the size from which on an answer is sent packed: a thousand instances are 4 MB, and 0.1 MB then.
+// worthPacking is the smallest response size that is compressed. A thousand instances shrink from 4 MB to 0.1 MB.
 const worthPacking = 4 << 10
 
-// send passes an answer on to a page. Its header is w's.
+// send forwards a response to a page. The headers are already set on w.
 func (k *responseRecorder) send(w http.ResponseWriter, packed bool) {
 	if !packed || k.body.Len() < worthPacking {
 		w.WriteHeader(k.code)
-		_, _ = w.Write(k.body.Bytes()) // a browser that left hears nothing
+		_, _ = w.Write(k.body.Bytes()) // an error means that the browser is gone
 		return
 	}
 	k.header.Set("Content-Encoding", "gzip")
 	k.header.Del("Content-Length")
 	w.WriteHeader(k.code)
-	z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // the level is one that there is
+	z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // cannot fail: the level is valid
 	_, _ = z.Write(k.body.Bytes())
 	_ = z.Close()
 }

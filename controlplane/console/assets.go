@@ -12,20 +12,20 @@ import (
 	"sync"
 )
 
-// dist is made by `make generate` of what is in web.
+// dist is built from the folder web by `make generate`.
 //
 //go:embed dist
 var dist embed.FS
 
-// asset is a file as it is sent.
+// asset is a static file, uncompressed and compressed.
 type asset struct{ plain, packed []byte }
 
-// assets packs each file once.
+// assets compresses each file once.
 var assets = sync.OnceValue(func() map[string]asset {
 	out := map[string]asset{}
 	files, _ := fs.Glob(dist, "dist/*")
 	for _, name := range files {
-		b, _ := fs.ReadFile(dist, name) // it is part of the program
+		b, _ := fs.ReadFile(dist, name) // cannot fail: the file is embedded
 		var packed bytes.Buffer
 		z, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression)
 		_, _ = z.Write(b)
@@ -51,7 +51,7 @@ func send(w http.ResponseWriter, r *http.Request, name string) {
 	_, _ = w.Write(b)
 }
 
-// asset serves what a page loads. Names have a digest of the content, so browsers keep them for good.
+// asset serves a static file. File names contain a digest of the content, so browsers can cache them indefinitely.
 func (c *Console) asset(w http.ResponseWriter, r *http.Request) {
 	if _, ok := assets()[r.PathValue("file")]; ok {
 		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
@@ -59,7 +59,7 @@ func (c *Console) asset(w http.ResponseWriter, r *http.Request) {
 	send(w, r, r.PathValue("file"))
 }
 
-// page serves the one document that all pages are; its script looks at the address.
+// page serves the single HTML document of all pages. Its script chooses the page from the URL.
 func (c *Console) page(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Cache-Control", "no-cache")
 	send(w, r, "index.html")

@@ -27,7 +27,7 @@ func (c *Console) commandRoutes() http.Handler {
 	return mux
 }
 
-// withSignature is signed for a request with Signature Version 4.
+// withSignature is like signed, but authenticates a request by Signature Version 4.
 func (c *Console) withSignature(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		s, err := c.signer(w, r)
@@ -41,7 +41,7 @@ func (c *Console) withSignature(h http.HandlerFunc) http.HandlerFunc {
 	}
 }
 
-// signer returns who has signed a request.
+// signer returns the session that signed a request.
 func (c *Console) signer(w http.ResponseWriter, r *http.Request) (*session, error) {
 	account, err := c.signatures.VerifyHead(r)
 	if err != nil {
@@ -49,7 +49,7 @@ func (c *Console) signer(w http.ResponseWriter, r *http.Request) (*session, erro
 	}
 	limit := int64(maxOperatorBody)
 	route, _, _ := operator.FindRoute(r.Method, r.PathValue("path"))
-	if account != "" { // a stranger cannot send a large body
+	if account != "" { // an unknown caller cannot send a large body
 		limit = bodyLimit(route)
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
@@ -73,7 +73,7 @@ func (c *Console) signer(w http.ResponseWriter, r *http.Request) (*session, erro
 	return s, nil
 }
 
-// identity returns who a session is, for the audit trail.
+// identity returns a session's identity for the audit trail.
 func (s *session) identity(r *http.Request) action.Identity {
 	who := action.Identity{Account: s.Account, User: s.User, AccessKey: s.AccessKey, Agent: r.UserAgent()}
 	who.From, _, _ = net.SplitHostPort(r.RemoteAddr)

@@ -20,21 +20,21 @@ import (
 	"github.com/micacloud/mica/internal/net/upload"
 )
 
-// Config is what the console stands on.
+// Config has the console's dependencies.
 type Config struct {
 	API http.Handler
-	// Gate holds signed-in users to the API's limits. Nil sets no limits.
+	// Gate applies the API's limits to signed-in users. Nil sets no limits.
 	Gate    Gate
 	DB      store.DB
 	Regions []string
-	// Account is the operator's, whose root sees hosts. Operator dials the operator's socket.
+	// Account is the operator's account, whose root user can see hosts. Operator dials the operator's socket.
 	Account  string
 	Operator func(ctx context.Context) (net.Conn, error)
 	// Audit records a change that was requested through the operator's API. Nil records nothing.
 	Audit func(OperatorCall)
 	// TakeLinkElsewhere calls TakeLink on the other servers. It may be nil.
 	TakeLinkElsewhere func(ctx context.Context, code string) bool
-	// SignIn checks a password, and returns whose it is. Its errors are *apierr.Error.
+	// SignIn checks a password, and returns the user's identity. Its errors are *apierr.Error.
 	SignIn  func(ctx context.Context, in Login) (*action.Identity, error)
 	Preview Preview
 	// Catalog reads the images that can be imported by name. Uploads holds uploaded disks until a host has imported them.
@@ -48,14 +48,14 @@ type Config struct {
 	RuleWarning func(eventPattern string) string
 	// CA returns Mica's own CA in PEM.
 	CA func() ([]byte, error)
-	// Until ends what lasts, such as streams, so that the server can go down.
+	// Until cancels long-running requests, such as streams, so that the server can shut down.
 	Until context.Context
 	Now   func() time.Time // the cloud's time; nil reads it from DB
 	Wall  func() time.Time // the wall clock, for signatures; nil is time.Now
 	Log   *slog.Logger
 }
 
-// Console serves the pages, and passes all else on to the API.
+// Console serves the pages, and forwards all other requests to the API.
 type Console struct {
 	cfg        Config
 	sessions   auth.Sessions
@@ -64,14 +64,14 @@ type Console struct {
 	signatures *auth.Verifier
 	codes      codes
 	providers  providers
-	exchanges  chan struct{} // has a place for each request to the provider
+	exchanges  chan struct{} // a semaphore for requests to the identity provider
 	recipes    runningRecipes
 	issuers    issuer.Verifier
 	operator   *httputil.ReverseProxy
-	socket     *http.Client // the operator's
+	socket     *http.Client // a client of the operator's socket
 }
 
-// prefix is where the console's own paths are; pages are everywhere else.
+// prefix begins the paths of the console's own endpoints. All other paths are pages.
 const prefix = "/console/"
 
 // New returns a Console.
@@ -158,8 +158,8 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// isPage tells a browser that wants a page from a client of the API: only the first asks for HTML, and
-// only the second signs.
+// isPage distinguishes a browser's request for a page from an API request. Only a browser asks for HTML, and only an
+// API client signs its requests.
 func isPage(r *http.Request) bool {
 	if (r.Method != http.MethodGet && r.Method != http.MethodHead) || r.Header.Get("Authorization") != "" || strings.HasPrefix(r.URL.Path, "/debug/") ||
 		strings.HasPrefix(r.URL.Path, "/.well-known/") || slices.Contains([]string{"/healthz", "/readyz", "/metrics"}, r.URL.Path) {
@@ -169,8 +169,8 @@ func isPage(r *http.Request) bool {
 	return strings.Contains(r.Header.Get("Accept"), "text/html") && !q.Has("X-Amz-Credential") && !q.Has("AWSAccessKeyId") && !q.Has("Action")
 }
 
-// sameSite refuses what another site's page has a browser send. The cookie does not go with that either;
-// browsers too old to say where a request is from still need a header that forms cannot have.
+// sameSite guards against cross-site requests, which do not carry the cookie either. A browser that is too old to
+// report a request's origin must still send a header that forms cannot set.
 func sameSite(r *http.Request) bool {
 	from := r.Header.Get("Sec-Fetch-Site")
 	if r.Method == http.MethodGet || r.Method == http.MethodHead {
@@ -179,7 +179,7 @@ func sameSite(r *http.Request) bool {
 	return (from == "" || from == "same-origin") && r.Header.Get("X-Mica-Console") != ""
 }
 
-// protect says what a page may do: nothing but what comes from here.
+// protect sets the security headers, which restrict a page to resources from its own origin.
 func protect(h http.Header) {
 	h.Set("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
 	h.Set("X-Content-Type-Options", "nosniff")

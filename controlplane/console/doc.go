@@ -1,6 +1,8 @@
-// Package console is the web console: pages for the API's own port, and a way for them to call the API.
-// A browser has no keys. It has a cookie with temporary credentials, and what it asks is signed with
-// them here and then goes the way of every request: the pages can do what their user can, and no more.
+// Package console is the web console. It serves pages on the API's port, and lets them call the API.
+//
+// A browser has no access keys, only a cookie with temporary credentials. The console signs the browser's requests with
+// those credentials, and the API handles them like any other request. A page therefore has exactly its user's
+// permissions.
 package console
 
 //go:generate go run ./generate

@@ -17,24 +17,25 @@ import (
 )
 
 const (
-	// gather is how long changes gather before they are sent to a page: a launch alone writes some ten times.
+	// gather is how long changes are batched before they are sent to a page. A single launch writes about ten times.
 	gather = 250 * time.Millisecond
-	// quiet is how long a stream may say nothing: proxies end those that do.
+	// quiet is the longest time that a stream stays idle, because proxies close idle streams.
 	quiet = 20 * time.Second
-	// told is how many ids a page receives; with more it asks for all.
+	// told is the maximum number of IDs that a page receives. Beyond that, the page reloads all instances.
 	told = 100
 )
 
-// News is what a page hears: ids of instances that changed, and whether anything else of the account's did.
+// News is a change notification for a page: the IDs of changed instances, and whether anything else in the account
+// changed.
 type News struct {
 	Instances []string `json:"instances,omitempty"`
 	Many      bool     `json:"many,omitempty"` // too many to name
 	Rest      bool     `json:"rest,omitempty"`
 }
 
-// live tells a page what changed in its account, by what this server knows: nobody else is woken.
+// live streams the changes in an account to a page, from this server's state. It contacts no other server.
 func (c *Console) live(w http.ResponseWriter, r *http.Request) {
-	if !c.listsInstances(r, c.cfg.Regions[0]) { // who may not look hears nothing
+	if !c.listsInstances(r, c.cfg.Regions[0]) { // a user who may not list instances gets no events
 		http.Error(w, "you do not have permission to call DescribeInstances", http.StatusForbidden)
 		return
 	}
@@ -62,7 +63,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 		changed := c.cfg.DB.Changed()
 		wrote, known := follow.Next()
 		if n := newsOf(follow.View(), wrote, known, s.Account); n.Many || n.Rest || len(n.Instances) > 0 {
-			b, _ := json.Marshal(n) // it is made of texts
+			b, _ := json.Marshal(n) // cannot fail: only plain values
 			if !send(fmt.Sprintf("data: %s\n\n", b)) {
 				return
 			}
@@ -82,7 +83,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// newsOf finds an account's part in what was written.
+// newsOf returns the changes in some writes that concern an account.
 func newsOf(v store.View, wrote []store.Write, known bool, account string) (n News) {
 	if !known {
 		return News{Many: true, Rest: true}
@@ -155,7 +156,8 @@ type LastStart struct {
 	Steps []model.BootEvent `json:"steps"`
 }
 
-// lastStart has the steps of an instance's last start. Where it is on which host is the operator's to know.
+// lastStart responds with the steps of an instance's last start. Only the operator gets their details, which can reveal
+// the host.
 func (c *Console) lastStart(w http.ResponseWriter, r *http.Request) {
 	id := r.PathValue("id")
 	if !c.theirs(r, id) {

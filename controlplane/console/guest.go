@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// guestParts are the parts of a guest that a page can be joined to.
+// The parts of a guest that a page can connect to.
 const (
 	partSerial = "console"
 	partScreen = "screen"
@@ -89,7 +89,7 @@ func (c *Console) join(part string) http.HandlerFunc {
 	}
 }
 
-// short cuts a reason to what a WebSocket may be closed with.
+// short truncates a reason to fit into a WebSocket close frame.
 func short(s string) string {
 	const most = 120
 	if len(s) <= most {

@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// byIssuer is what somebody signs in with for whom an issuer of OpenID Connect vouches: a role, and the issuer's token.
+// byIssuer is a sign-in through an OpenID Connect issuer: the role to assume, and the issuer's token.
 type byIssuer struct{ Role, IDToken string }
 
 // roleNamed returns a role of an account, and those of the account's issuers that its trust policy names.
@@ -38,17 +38,18 @@ func roleNamed(v store.Reader, account, name string) (*model.Identity, []*model.
 	return role, trusted
 }
 
-// issuerOf says where somebody signs in who wants a role.
+// issuerOf responds with the issuer at which a user signs in to assume a role.
 func (c *Console) issuerOf(w http.ResponseWriter, r *http.Request) {
 	q := r.URL.Query()
 	_, trusted := roleNamed(c.cfg.DB.Stale(), q.Get("account"), q.Get("role"))
-	if len(trusted) == 0 { // the same for an account that is not there: nobody is signed in yet
+	if len(trusted) == 0 { // the same response as for an account that does not exist, because the caller is not signed in yet
 		http.Error(w, "single sign-on is not set up for this role: its trust policy must name an OpenID Connect provider in the account", http.StatusNotFound)
 		return
 	}
 	var err error
 	for _, p := range trusted {
-		for _, name := range []string{"https://" + p.URL, "https://" + p.URL + "/"} { // some issuers call themselves so
+		// Some issuers name themselves with a trailing slash.
+		for _, name := range []string{"https://" + p.URL, "https://" + p.URL + "/"} {
 			var at string
 			if at, err = c.issuers.SignInAt(r.Context(), name, p.Thumbprints); err == nil {
 				answer(w, map[string]string{"at": at, "client": p.Clients[0]})
@@ -68,7 +69,7 @@ func sessionName(person string) string {
 	return (name + "--")[:min(64, max(2, len(name)))]
 }
 
-// nameInToken returns whom a token is about. STS then verifies that token.
+// nameInToken returns the user's name from a token. STS verifies the token afterwards.
 func nameInToken(token string) string {
 	var claims map[string]any
 	if parts := strings.Split(token, "."); len(parts) == 3 {
@@ -78,7 +79,8 @@ func nameInToken(token string) string {
 	return cmp.Or(issuer.VerifiedEmail(claims), subject)
 }
 
-// enterByIssuer trades an issuer's token for credentials of a role, as any client does. They are the session.
+// enterByIssuer exchanges an issuer's token for a role's credentials, as any client does. Those credentials become the
+// session.
 func (c *Console) enterByIssuer(w http.ResponseWriter, r *http.Request, account string, in byIssuer) {
 	role, trusted := roleNamed(c.cfg.DB.Stale(), account, in.Role)
 	if len(trusted) == 0 { // one answer, so that it does not reveal which accounts and roles exist

@@ -12,10 +12,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// codeLife is how long a link of `mica console-login` is good, once.
+// codeLife is how long a single-use link from `mica console-login` is valid.
 const codeLife = 5 * time.Minute
 
-// codes are those of links that nobody has followed yet. Only the server that created a code has it.
+// codes has the codes of unused links. Only the server that created a code has it.
 type codes struct {
 	mu   sync.Mutex
 	ends map[string]time.Time
@@ -45,7 +45,8 @@ func (c *codes) take(code string, now time.Time) bool {
 	return ok && now.Before(ends)
 }
 
-// Link is a handler for the operator's socket: its answer signs the operator's root in, once.
+// Link is a handler for the operator's socket. It responds with a single-use link that signs in the operator's root
+// user.
 func (c *Console) Link(w http.ResponseWriter, _ *http.Request) {
 	answer(w, map[string]string{"code": c.codes.make(c.cfg.Now())})
 }
@@ -58,7 +59,7 @@ func (c *Console) takeAnyLink(ctx context.Context, code string) bool {
 	return c.TakeLink(code) || (c.cfg.TakeLinkElsewhere != nil && c.cfg.TakeLinkElsewhere(ctx, code))
 }
 
-// operatorsKey returns a key of the operator's root that is in force.
+// operatorsKey returns an active access key of the operator's root user.
 func (c *Console) operatorsKey(ctx context.Context) (auth.Temporary, error) {
 	for k := range store.AccessKeysByAccount.All(c.cfg.DB.Stale(), c.cfg.Account) {
 		if k.User != "root" {

@@ -15,21 +15,22 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Preview tells what a call means and what it would do, and changes nothing.
+// Preview decodes a call and reports what it would do, without changing anything.
 type Preview interface {
 	equivalent.API
 	Decode(service string, form url.Values) (request any, err error)
 	Launch(ctx context.Context, v store.View, who action.Identity, form url.Values) ([]store.Change, error)
 }
 
-// LaunchPlan is what a launch would make.
+// LaunchPlan describes what a launch would create.
 type LaunchPlan struct {
 	Instances int         `json:"instances"`
 	Volumes   int         `json:"volumes"`
 	GiB       int         `json:"gib"`
 	Zone      string      `json:"zone"`
 	Price     launchPrice `json:"price"`
-	// Hosts, with how many instances each would get, and why the first was chosen, are for the operator.
+	// Hosts has the number of instances that each host would get. Only the operator sees it, and the reason why the
+	// first host was chosen.
 	Hosts map[string]int `json:"hosts,omitempty"`
 	Why   string         `json:"why,omitempty"`
 }
@@ -47,7 +48,8 @@ func formOf(w http.ResponseWriter, r *http.Request) (url.Values, bool) {
 	return r.PostForm, true
 }
 
-// planLaunch says what a RunInstances would make, or why it would be refused. The API decides whether the user may launch, by a dry run.
+// planLaunch responds with what a RunInstances call would create, or why it would be refused. A dry run in the API
+// checks the user's permissions.
 func (c *Console) planLaunch(w http.ResponseWriter, r *http.Request) {
 	form, ok := formOf(w, r)
 	if !ok {

@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	// mostEnds is how many groups of instances are compared, each with each.
+	// mostEnds limits the groups of instances that are compared pairwise.
 	mostEnds = 40
 	// mostNamed is how many instances of a group are named.
 	mostNamed = 20
 )
 
-// ReachEnd is what others reach, or not: instances that are alike, or the internet, which has none.
+// ReachEnd is a source or destination: a group of equivalent instances, or the internet, which has no instances.
 type ReachEnd struct {
 	VPC       string   `json:"vpc,omitempty"`
 	Subnet    string   `json:"subnet,omitempty"`
@@ -30,16 +30,17 @@ type ReachEnd struct {
 	ids []string
 }
 
-// Reaches is who reaches whom.
+// Reaches is the reachability matrix of a network.
 type Reaches struct {
 	Ends []ReachEnd `json:"ends"`
 	Left int        `json:"left"` // instances that are in none of Ends
-	// Ways has a row for each of Ends as the source: empty where a packet arrives, else EC2's code of why it does
-	// not; "-" where there is nothing to ask.
+	// Ways has a row for each of Ends as the source. A cell is empty if a packet arrives, "-" if the pair does not
+	// apply, and otherwise EC2's explanation code.
 	Ways [][]string `json:"ways"`
 }
 
-// whoReaches compares all of an account's network in a region, by the analysis that EC2's API offers for one pair.
+// whoReaches analyzes all pairs in an account's network in a region, with the analysis that EC2's API offers for one
+// pair.
 func (c *Console) whoReaches(w http.ResponseWriter, r *http.Request) {
 	region, q := r.PathValue("region"), r.URL.Query()
 	port, err := strconv.Atoi(q.Get("port"))

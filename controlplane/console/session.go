@@ -23,23 +23,24 @@ import (
 
 const (
 	cookieName = "mica-session"
-	// sessionLife is how long somebody stays signed in.
+	// sessionLife is how long a user stays signed in.
 	sessionLife = 12 * time.Hour
-	// askedLife is that of the credentials that prove a key. Nobody gets them.
+	// askedLife is the lifetime, in seconds, of the credentials that are requested to verify an access key. They are
+	// never handed out.
 	askedLife = 900
 )
 
-// session is who is signed in.
+// session is a signed-in user.
 type session struct {
 	auth.Temporary
 	action.Session // only By is set for a permanent access key
 	Account        string
-	User           string // root, a user's name, or a role's and the session's
+	User           string // root, a user's name, or a role's name with its session name
 	Root           bool   // it may do everything in its account
 	command        bool   // it has signed the request, instead of sending a cookie
 }
 
-// sessionOf opens a request's cookie; nil if it has none that is good.
+// sessionOf returns the session in a request's cookie, or nil if the request has no valid cookie.
 func (c *Console) sessionOf(r *http.Request) *session {
 	cookie, err := r.Cookie(cookieName)
 	if err != nil {
@@ -96,7 +97,7 @@ func (c *Console) resolve(ctx context.Context, accessKey, token string) *session
 
 type sessionKey struct{}
 
-// signed lets in who is signed in.
+// signed wraps a handler so that only signed-in users can call it.
 func (c *Console) signed(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		s := c.sessionOf(r)
@@ -112,10 +113,10 @@ func (c *Console) signed(h http.HandlerFunc) http.HandlerFunc {
 
 func of(r *http.Request) *session { return r.Context().Value(sessionKey{}).(*session) }
 
-// isOperator reports whether hosts are this user's to see.
+// isOperator reports whether the user is the operator, who may see hosts.
 func (c *Console) isOperator(s *session) bool { return s.Account == c.cfg.Account && s.Root }
 
-// Welcome is what a page receives about who is signed in.
+// Welcome describes the signed-in user to a page.
 type Welcome struct {
 	Account  string    `json:"account"`
 	User     string    `json:"user"`
@@ -124,7 +125,7 @@ type Welcome struct {
 	Operator bool      `json:"operator"`
 	// AccountName is what the sign-in form takes in place of the account's ID.
 	AccountName string `json:"account_name,omitempty"`
-	// Person is who the organization's provider has signed in.
+	// Person is the user's identity at the organization's identity provider.
 	Person string `json:"person,omitempty"`
 	// Teaches lists the classes of which the account is a teacher.
 	Teaches []string `json:"teaches,omitempty"`
@@ -147,11 +148,11 @@ func (c *Console) who(w http.ResponseWriter, r *http.Request) {
 	c.welcome(w, s)
 }
 
-// Login is what somebody signs in with who has a password.
+// Login has the credentials for signing in with a password.
 type Login struct{ Account, User, Password, Code, NewPassword string }
 
-// signIn takes a password, an access key, or the code of a link. Whether a key is good is for the API to say,
-// to which a session is asked for as any client does.
+// signIn accepts a password, an access key, or the code of a link. It verifies an access key by calling
+// GetSessionToken, as any client would.
 func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 	var in struct {
 		Login
@@ -197,23 +198,25 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return
 	}
-	c.enter(w, r, proven.Account, proven.UserID, *proven.Session) // it ends with the key that it was made by
+	c.enter(w, r, proven.Account, proven.UserID, *proven.Session) // the session ends when its access key does
 }
 
-// proven reports whether a call of STS has returned credentials that this server can open. Otherwise it has answered.
+// proven reports whether an STS call has returned credentials that this server can open. Otherwise it has written an
+// error response.
 func (c *Console) proven(w http.ResponseWriter, r *http.Request, err error) bool {
 	if err != nil {
 		refuse(w, err)
 		return false
 	}
-	if _, err := c.cfg.DB.Read(r.Context()); err != nil { // the key that seals sessions may have been made by this very call, elsewhere
+	// This call may have just created the key that seals sessions, on another server.
+	if _, err := c.cfg.DB.Read(r.Context()); err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return false
 	}
 	return true
 }
 
-// enter begins a session of the console's own.
+// enter starts a session with credentials that the console issues itself.
 func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user string, s action.Session) {
 	view, err := c.cfg.DB.Read(r.Context())
 	if err != nil {
@@ -233,7 +236,7 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user st
 	c.begin(w, r, account, *t)
 }
 
-// begin lists a session, and gives it to the browser.
+// begin records a session in the session list, and sets the browser's cookie.
 func (c *Console) begin(w http.ResponseWriter, r *http.Request, account string, t auth.Temporary) {
 	if err := accounts.Refusal(c.cfg.DB.Stale(), account); err != nil {
 		refuse(w, apierr.From(err))
@@ -254,7 +257,7 @@ func (c *Console) begin(w http.ResponseWriter, r *http.Request, account string, 
 		c.recordSignIn(r, s, "ConsoleLogin")
 	}
 
-	text, _ := json.Marshal(s.Temporary) // it is made of texts
+	text, _ := json.Marshal(s.Temporary) // cannot fail: only plain values
 	http.SetCookie(w, cookie(r, base64.RawURLEncoding.EncodeToString(text), int(s.Ends.Sub(c.cfg.Now())/time.Second)))
 	c.welcome(w, s)
 }
@@ -273,7 +276,7 @@ func cookie(r *http.Request, value string, seconds int) *http.Cookie {
 }
 
 func (c *Console) signOut(w http.ResponseWriter, r *http.Request) {
-	if s := c.sessionOf(r); s != nil { // a copy of the cookie is worth nothing from now on
+	if s := c.sessionOf(r); s != nil { // this also invalidates any copy of the cookie
 		if err := c.keep(r.Context(), model.ConsoleSession{ID: s.AccessKey, Account: s.Account, User: s.User, Ended: true}); err != nil {
 			c.cfg.Log.Warn("failed to revoke a web console session at sign-out", "account", s.Account, "user", s.User, "err", err)
 		}
@@ -285,5 +288,5 @@ func (c *Console) signOut(w http.ResponseWriter, r *http.Request) {
 func answer(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
-	_ = json.NewEncoder(w).Encode(v) // a browser that left hears nothing
+	_ = json.NewEncoder(w).Encode(v) // an error means that the browser is gone
 }

@@ -21,10 +21,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// PathSessions is where the operator's socket keeps the list of sessions: the leader does.
+// PathSessions is the path of the session list on the operator's socket. The leader serves it.
 const PathSessions = "/v1/console-sessions"
 
-// KeepSession is the handler of PathSessions. It notes a session, or that one has ended.
+// KeepSession is the handler of PathSessions. It records the start or the end of a session.
 func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 	var in model.ConsoleSession
 	if err := json.NewDecoder(io.LimitReader(r.Body, 64<<10)).Decode(&in); err != nil {
@@ -32,7 +32,7 @@ func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	err := c.cfg.DB.Update(r.Context(), store.Meta{Action: "KeepConsoleSession", Actor: in.User}, func(tx *store.Tx) error {
-		if !tx.Knows(schema.ConsoleSessions) { // nobody can see the list yet, nor end what is in it
+		if !tx.Knows(schema.ConsoleSessions) { // nobody can list or revoke sessions yet
 			return nil
 		}
 		if in.Ended {
@@ -76,12 +76,12 @@ const maxSessions = 500
 
 var errNoSession = errors.New("the session does not exist or belongs to another user")
 
-// operatorSocket returns a client of the operator's socket, which leads to whoever leads.
+// operatorSocket returns a client of the operator's socket, which forwards requests to the leader.
 func operatorSocket(dial func(context.Context) (net.Conn, error)) *http.Client {
 	return &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 }
 
-// askOperator asks the operator's socket in a user's place, once it is clear that the user may.
+// askOperator calls the operator's socket on a user's behalf. The caller must have checked the user's permission.
 func (c *Console) askOperator(ctx context.Context, method, path string, body []byte) ([]byte, error) {
 	r, err := http.NewRequestWithContext(ctx, method, "http://mica"+path, bytes.NewReader(body))
 	if err != nil {
@@ -140,7 +140,7 @@ func (c *Console) endSession(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(http.StatusNoContent)
 }
 
-// recheck is how long something that lasts, such as a guest's console, outlives its session at most.
+// recheck is the longest time by which a long-running request, such as a guest's console, can outlive its session.
 const recheck = 5 * time.Second
 
 // whileSigned returns a context that ends with the session, and with the server.
@@ -166,7 +166,7 @@ func (c *Console) whileSigned(r *http.Request) (context.Context, context.CancelF
 	return ctx, func() { stop(); cancel() }
 }
 
-// quotas lists an account's limits with what is used of them.
+// quotas lists an account's quotas and their usage.
 func (c *Console) quotas(w http.ResponseWriter, r *http.Request) {
 	region := r.PathValue("region")
 	request := &gen.DescribeAccountAttributesRequest{AttributeNames: []string{"default-vpc"}}

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// Finding is something in user data that cloud-init would stumble over. It is advice: the launch is not refused for it.
+// Finding is a problem that cloud-init would have with user data. It is only advice, and does not block the launch.
 type Finding struct {
 	Line int    `json:"line"`
 	Text string `json:"text"`
@@ -34,7 +34,7 @@ func checkUserData(w http.ResponseWriter, r *http.Request) {
 
 var (
 	shebang = regexp.MustCompile(`^#!\s*(?:\S*/env\s+)?(?:\S*/)?(\S+)`)
-	// otherFormats begin what cloud-init reads too, and is not checked here.
+	// otherFormats matches the start of the other formats that cloud-init reads. They are not checked here.
 	otherFormats = regexp.MustCompile(`(?i)^(#include|#cloud-boothook|#part-handler|#cloud-config-|## *template: *jinja|content-type:|mime-version:)`)
 )
 
@@ -73,7 +73,8 @@ func inScript(text string) []Finding {
 	return nil
 }
 
-// cloudConfigKeys are the common ones of cloud-init's schema. Others are passed, unless they look like a slip for one of these.
+// cloudConfigKeys are the common keys of cloud-init's schema. Other keys are accepted, unless they look like a typo of
+// a common key.
 var cloudConfigKeys = strings.Fields(`apt bootcmd ca_certs chpasswd disable_root disk_setup final_message fqdn fs_setup groups growpart hostname keyboard locale
 	manage_etc_hosts mounts ntp package_reboot_if_required package_update package_upgrade packages password phone_home power_state preserve_hostname runcmd snap
 	ssh ssh_authorized_keys ssh_import_id ssh_keys ssh_pwauth swap timezone user users write_files yum_repos`)

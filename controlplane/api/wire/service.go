@@ -8,19 +8,18 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 )
 
-// What a service is and how it speaks is package protocol's; these are its words for those
-// who register and call actions.
+// Package protocol defines services and their protocols. These aliases are for code that registers and calls actions.
 type (
 	// Service describes an AWS service.
 	Service = protocol.Service
-	// Request is a call before its action's type has read it.
+	// Request is a call that has not yet been decoded into its action's type.
 	Request = protocol.Request
-	// Output is what a handler answers.
+	// Output is a handler's response.
 	Output = protocol.Output
 )
 
-// EC2 and STS are what most programs and tests need by name. The others are known by their
-// generated packages alone.
+// Most programs and tests need EC2 and STS by name. The other services are available only from their generated
+// packages.
 var (
 	EC2 = gen.Service
 	STS = sts.Service

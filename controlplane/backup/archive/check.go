@@ -21,7 +21,7 @@ type Checked struct {
 	Damage  string
 }
 
-// Run checks the archive. An error says nothing about it.
+// Run checks the archive. An error means that the check failed to run, and not that the archive is damaged.
 func (c Check) Run(ctx context.Context, from Blobs) (out Checked, err error) {
 	if err = c.read(ctx, from, &out); IsDamage(err) {
 		out.Damage, err = err.Error(), nil

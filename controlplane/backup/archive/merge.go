@@ -17,7 +17,8 @@ import (
 
 // Merged counts the versions that Merge has left out.
 type Merged struct {
-	// Older counts those from before its time, and Replaced those whose key has a newer object without versioning.
+	// Older counts the versions from before Merge's cutoff time. Replaced counts the versions whose key has a newer
+	// unversioned object.
 	Older, Replaced int64
 	Lost            Losses
 }

@@ -125,7 +125,7 @@ func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old ver
 	return s.add(ctx, listed.Key, v, nil)
 }
 
-// isDamaged reports whether the store has found damage in a version. Any other failure may pass.
+// isDamaged reports whether the store has found damage in a version. Any other failure may be temporary.
 func (s *saver) isDamaged(ctx context.Context, v objects.Version) bool {
 	name := objects.VersionName{Key: url.QueryEscape(v.Key), ID: v.ID}
 	if !slices.Contains(s.damaged, name) {

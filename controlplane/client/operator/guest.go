@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// joined is a connection, with what was read ahead of it.
+// joined is a connection together with the bytes that were already buffered from it.
 type joined struct {
 	net.Conn
 	ahead *bufio.Reader
@@ -19,7 +19,8 @@ type joined struct {
 // Read implements io.Reader.
 func (j joined) Read(p []byte) (int, error) { return j.ahead.Read(p) }
 
-// Join turns a connection to the operator's socket into one to a guest's console, screen or port, which the path names.
+// Join turns a connection to the operator's socket into a connection to the guest's console, screen or port that path
+// names.
 func Join(conn net.Conn, path string) (net.Conn, error) {
 	if _, err := fmt.Fprintf(conn, "GET %s HTTP/1.1\r\nHost: mica\r\nConnection: Upgrade\r\nUpgrade: mica-console\r\n\r\n", path); err != nil {
 		return nil, errors.Join(err, conn.Close())

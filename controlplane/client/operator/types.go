@@ -35,8 +35,7 @@ type InstanceView struct {
 // OutsideAddress is the address under which an IPv6 address of an instance appears in the prefix of its host's LAN.
 type OutsideAddress struct{ Inside, Outside netip.Addr }
 
-// Explanation is all that is known of an instance, from the API's record to the host's
-// objects.
+// Explanation has all available information about an instance, from the API's record to the objects on its host.
 type Explanation struct {
 	Instance   InstanceView
 	Record     *model.Instance
@@ -48,9 +47,10 @@ type Explanation struct {
 	Groups     []GroupView
 	Volume     *model.Volume
 	Host       *model.Host
-	OnHost     json.RawMessage `json:",omitempty"` // what the host's agent says
+	OnHost     json.RawMessage `json:",omitempty"` // the report of the host's agent
 	OnHostErr  string          `json:",omitempty"`
-	Stray      *StrayView      `json:",omitempty"` // it is no instance; the rest is what its host knows
+	// Set if the guest is not an instance; the other fields then have only its host's information.
+	Stray *StrayView `json:",omitempty"`
 }
 
 // GroupView is a security group with its rules.
@@ -77,8 +77,7 @@ type StrayView struct {
 	Since          time.Time
 }
 
-// HostKeys are what a guest's SSH server proves itself by, as cloud-init wrote them on the
-// console.
+// HostKeys are a guest's SSH host keys, as cloud-init printed them on the console.
 type HostKeys struct {
 	Instance string   `json:"instance"`
 	Keys     []string `json:"keys"` // type and key, as in a known_hosts file; none if the console does not have them
@@ -90,8 +89,8 @@ var (
 	hostKey   = regexp.MustCompile(`\b(?:ssh|ecdsa|sk)-[a-z0-9@.-]+ AAAA[A-Za-z0-9+/]+=*`)
 )
 
-// HostKeysOn finds the keys that a console shows, in the last block that is whole: a guest makes
-// new ones when its disk was another instance's.
+// HostKeysOn returns the keys in the last complete block of a console's output. The last block counts, because a guest
+// generates new keys if its disk came from another instance.
 func HostKeysOn(console []byte) (keys []string) {
 	end := bytes.LastIndex(console, endKeys)
 	if end < 0 {

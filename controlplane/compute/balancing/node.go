@@ -63,12 +63,14 @@ func GroupsOf(r store.Reader, balancer string) (out []*model.TargetGroup) {
 	return out
 }
 
-// Registration is what nodes know a target by. One that is registered again is checked from the beginning.
+// Registration returns the ID by which nodes identify a target. Health checks start over for a target that is
+// registered again.
 func Registration(t *model.Target) string {
 	return fmt.Sprintf("%s/%s:%d@%d", t.Group[strings.LastIndexByte(t.Group, '/')+1:], t.Target, t.Port, t.Registered.UnixNano())
 }
 
-// AddressOf returns a target's address and zone; no address if it cannot answer now, and no zone if it is outside of the VPC.
+// AddressOf returns a target's address and zone. The address is zero if the target cannot respond now. The zone is
+// empty if the target is outside the VPC.
 func AddressOf(r store.Reader, g *model.TargetGroup, t *model.Target) (address, zone string) {
 	if g.Type == model.TargetIP {
 		ip, _ := netip.ParseAddr(t.Target) // it was checked
@@ -94,14 +96,14 @@ func Dimension(arn string) string {
 	return strings.TrimPrefix(arn[strings.LastIndexByte(arn, ':')+1:], "loadbalancer/")
 }
 
-// NodeReport is all that a host says of a node: see agent.proto's NodeStatus.
+// NodeReport is a host's report about a node. See NodeStatus in agent.proto.
 type NodeReport struct {
 	ID, Failure string
 	Targets     map[string]model.TargetSeen // by Registration
 	Silent      []string
 }
 
-// ReportNode records it. The report of a host that has lost the node changes nothing.
+// ReportNode records a NodeReport. It ignores the report of a host that no longer has the node.
 func ReportNode(tx *store.Tx, host string, r NodeReport) error {
 	n := store.BalancerNodes.Get(tx, r.ID)
 	if n == nil || n.Host != host || n.State == model.NATDeleting {
@@ -132,7 +134,7 @@ func ReportNode(tx *store.Tx, host string, r NodeReport) error {
 	return errors.Join(append(errs, lifecycle.RescueNodes(tx, n.Balancer, r.Silent))...)
 }
 
-// seenBy returns what is known of a target, without the findings of nodes that are gone.
+// seenBy returns the nodes' health check results for a target, except those of nodes that no longer exist.
 func seenBy(r store.Reader, balancer string, t *model.Target) map[string]model.TargetSeen {
 	out := map[string]model.TargetSeen{}
 	for id, s := range t.Seen {

@@ -1,8 +1,8 @@
-// Package balancing decides what becomes of load balancers' targets. The actions of Elastic Load
-// Balancing, Auto Scaling, hosts' reports and the control loops share it.
+// Package balancing manages the lifecycle of load balancers' targets. Elastic Load Balancing's actions, Auto Scaling,
+// hosts' reports and the control loops all use it.
 //
-// Another service puts an instance behind a load balancer with Register, takes it away with
-// Deregister, and learns by HealthOf whether it gets requests:
+// Another service adds an instance to a load balancer with Register, removes it with Deregister, and checks with
+// HealthOf whether it receives requests:
 //
 //	err := balancing.Register(tx, groupARN, "i-0123456789abcdef0")
 //	h := balancing.HealthOf(tx, groupARN, "i-0123456789abcdef0")
@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ErrNoGroup says that a target group is not there.
+// ErrNoGroup means that a target group does not exist.
 var ErrNoGroup = errors.New("the target group does not exist")
 
 // The states of a target, as DescribeTargetHealth has them.
@@ -35,7 +35,7 @@ const (
 	UnhealthyDraining = "unhealthy.draining"
 )
 
-// Health is what DescribeTargetHealth tells of a target.
+// Health is a target's health, as DescribeTargetHealth reports it.
 type Health struct{ State, Reason, Description string }
 
 // TargetID is the key of a target.
@@ -43,9 +43,9 @@ func TargetID(group, target string, port int) string {
 	return store.Key(group, target, strconv.Itoa(port))
 }
 
-// Register makes instances targets of a group, at the group's port. Those that are targets already
-// stay as they are, and one that is leaving comes back. It does not look at the caller, nor whether the
-// instances are in the group's VPC.
+// Register adds instances to a group as targets, on the group's port. Existing targets are unchanged, and a draining
+// target is registered again. Register checks neither the caller's permissions nor whether the instances are in the
+// group's VPC.
 func Register(tx *store.Tx, group string, instances ...string) error {
 	g := store.TargetGroups.Get(tx, group)
 	if g == nil {
@@ -68,9 +68,8 @@ func Add(tx *store.Tx, g *model.TargetGroup, target string, port int, zone strin
 	return store.Targets.Put(tx, &model.Target{ID: id, Owned: g.Owned, Group: g.ID, Target: target, Port: port, Zone: zone, Registered: tx.Now()})
 }
 
-// Deregister has a group's targets that are these instances leave, at whatever port. They get no new
-// requests from now on, and are Draining until the group's deregistration delay is over. A group that is gone
-// has no targets.
+// Deregister removes instances from a group, on all ports. They get no new requests, and are Draining until the group's
+// deregistration delay ends. A group that does not exist is treated as having no targets.
 func Deregister(tx *store.Tx, group string, instances ...string) error {
 	g := store.TargetGroups.Get(tx, group)
 	if g == nil {
@@ -86,7 +85,7 @@ func Deregister(tx *store.Tx, group string, instances ...string) error {
 	return nil
 }
 
-// Remove has a target leave its group. One that gets no requests is gone at once.
+// Remove deregisters a target from its group. A target that receives no requests is deleted immediately.
 func Remove(tx *store.Tx, g *model.TargetGroup, t *model.Target) error {
 	delay := time.Duration(g.Delay()) * time.Second
 	switch {
@@ -100,18 +99,18 @@ func Remove(tx *store.Tx, g *model.TargetGroup, t *model.Target) error {
 	return store.Targets.Put(tx, &next)
 }
 
-// Drained returns when a target is to be forgotten, by TargetGone; zero is never.
+// Drained returns the time at which TargetGone should delete a target. Zero means never.
 func Drained(r store.Reader, id string) time.Time {
 	if t := store.Targets.Get(r, id); t != nil {
 		if t.Drains.IsZero() && store.TargetGroups.Get(r, t.Group) != nil && isInstance(t) && store.Instances.Get(r, t.Target) == nil {
-			return t.Registered // the instance was forgotten
+			return t.Registered // the instance's row was deleted
 		}
 		return t.Drains
 	}
 	return time.Time{}
 }
 
-// TargetGone forgets a target whose time has come.
+// TargetGone deletes a target if the time that Drained returns has passed.
 func TargetGone(tx *store.Tx, id string) error {
 	if at := Drained(tx, id); at.IsZero() || tx.Now().Before(at) {
 		return nil
@@ -143,7 +142,7 @@ func BalancerOf(r store.Reader, group string) string {
 	return ""
 }
 
-// lives reports whether a target can answer at all.
+// lives reports whether a target is a running instance, or is not an instance.
 func lives(r store.Reader, g *model.TargetGroup, t *model.Target) bool {
 	if g.Type != model.TargetInstance {
 		return true
@@ -152,8 +151,8 @@ func lives(r store.Reader, g *model.TargetGroup, t *model.Target) bool {
 	return i != nil && lifecycle.State(r, i) == model.StateRunning
 }
 
-// HealthOf returns the health of an instance or address in a target group. If it is a target at several
-// ports, it is as healthy as the best of them. One that is no target is Unused, with the reason Target.NotRegistered.
+// HealthOf returns the health of an instance or address in a target group. If it is registered on several ports, the
+// best health counts. If it is not registered, it is Unused, with the reason Target.NotRegistered.
 func HealthOf(r store.Reader, group, target string) Health {
 	best := Health{Unused, "Target.NotRegistered", "Target is not registered to the target group"}
 	for k, t := range targetsOf(r, group, target) {
@@ -199,7 +198,7 @@ func Of(r store.Reader, t *model.Target) Health {
 	return seen(g, seenBy(r, b.ID, t))
 }
 
-// seen sums up what nodes say of a target: one that a node finds healthy gets requests.
+// seen combines the nodes' health check results for a target. A target that any node finds healthy receives requests.
 func seen(g *model.TargetGroup, byNode map[string]model.TargetSeen) Health {
 	out := Health{Initial, "Elb.InitialHealthChecking", "Initial health checks in progress"}
 	if len(byNode) == 0 {
@@ -219,7 +218,7 @@ func seen(g *model.TargetGroup, byNode map[string]model.TargetSeen) Health {
 	return out
 }
 
-// Primary returns the interface by which an instance is a target: its first. Nil if it has none.
+// Primary returns an instance's primary interface, which load balancers send to, or nil.
 func Primary(r store.Reader, instance string) *model.Interface {
 	for i := range store.InterfacesByInstance.All(r, instance) {
 		if i.DeviceIndex == 0 {

@@ -2,10 +2,10 @@ package balancing
 
 import "slices"
 
-// DefaultPolicy is that of a listener whose user names none.
+// DefaultPolicy is the security policy of a listener that specifies no policy.
 const DefaultPolicy = "ELBSecurityPolicy-2016-08"
 
-// TLSPolicy is what a TLS listener speaks.
+// TLSPolicy lists the protocols and ciphers that a TLS listener supports.
 type TLSPolicy struct{ Protocols, Ciphers []string }
 
 var (

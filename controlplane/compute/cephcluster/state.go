@@ -85,7 +85,7 @@ func send(ctx context.Context, hosts Hosts, host string, limit time.Duration, r 
 	return out, err
 }
 
-// known returns the part of the world that is in the state.
+// known returns the part of a ceph.World that the replicated state has.
 func known(r store.Reader, l ceph.Layout) ceph.World {
 	w := ceph.World{Hosts: map[string]ceph.Host{}, Nodes: map[string]ceph.Node{}}
 	for _, m := range l.Members {
@@ -107,7 +107,7 @@ func bucketIn(r store.Reader, l ceph.Layout) string {
 	return ""
 }
 
-// observation is the world, with what the members have said besides.
+// observation is a ceph.World, together with the other information that the members reported.
 type observation struct {
 	ceph.World
 	newest ceph.Layout      // a member has a later one after the servers were restored from a backup

@@ -46,7 +46,7 @@ type MemberStatus struct {
 	Name      string       `json:"name"`
 	Version   string       `json:"version,omitempty"`
 	Monitor   string       `json:"monitor,omitempty"` // up, down or unknown; empty if it has none
-	InCeph    bool         `json:"in_ceph"`           // its volumes are
+	InCeph    bool         `json:"in_ceph"`           // the host's volumes are in Ceph
 	Essential bool         `json:"essential"`         // Ceph may pause if it fails now
 	MemoryMiB int          `json:"memory_mib"`
 	Disks     []DiskStatus `json:"disks,omitempty"`

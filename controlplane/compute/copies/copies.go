@@ -40,7 +40,8 @@ type Item struct {
 	Volume string `json:"volume,omitempty"`
 	// Saved is the time of the earlier copy that it can return to. It is zero if there is none, and the item is lost.
 	Saved time.Time `json:"saved,omitzero"`
-	// Snapshot is that copy of a volume, and Backup is that of a bucket or an imported image.
+	// Snapshot identifies the earlier copy of a volume. Backup identifies the earlier copy of a bucket or an imported
+	// image.
 	Snapshot string `json:"snapshot,omitempty"`
 	Backup   string `json:"backup,omitempty"`
 	// Peer is set instead of Backup if the copy is on that host.

@@ -33,7 +33,7 @@ func OnPeer(r store.Reader, kind model.PeerCopyKind, subject string) (newest *mo
 	return newest, on
 }
 
-// BucketItem says to what a bucket returns without its store.
+// BucketItem returns a bucket's item, with the copy that it would be restored from if its store were lost.
 func BucketItem(r store.Reader, b *model.Bucket) Item { return bucketItem(r, b, Machine{}) }
 
 // ReachableBucketItem is like BucketItem, but counts neither the copies on a machine nor a peer copy on a host that is down.

@@ -16,17 +16,17 @@ import (
 // A volume and the snapshots that share blocks with it have one data key. The blocks are sealed with that, and the
 // passphrase of the volume's file on its host is derived from it.
 
-// ebsContext is what data keys of volumes are encrypted with: no other use of the key opens them.
+// ebsContext is the encryption context of volumes' data keys, so that no other use of the KMS key can decrypt them.
 var ebsContext = map[string]string{"mica:service": "ebs"}
 
-// NewDataKey returns a new data key of volumes, encrypted under a key.
+// NewDataKey returns a new data key for volumes, encrypted under a KMS key.
 func NewDataKey(keys *seal.Keyring, k *model.KMSKey) ([]byte, error) {
 	secret := make([]byte, 32)
 	_, _ = rand.Read(secret)
 	return Encrypt(keys, k, secret, ebsContext)
 }
 
-// DataKey returns a data key of volumes as it is used.
+// DataKey decrypts a volume's data key.
 func DataKey(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]byte, error) {
 	k := Of(r, encrypted)
 	if k == nil {
@@ -35,7 +35,7 @@ func DataKey(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]byte, erro
 	return Decrypt(keys, k, encrypted, ebsContext)
 }
 
-// DataKeyToRemove is DataKey for who removes what is encrypted: that goes while the KMS key is disabled, too.
+// DataKeyToRemove is DataKey for callers that delete encrypted data. It also works while the KMS key is disabled.
 func DataKeyToRemove(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]byte, error) {
 	k := Of(r, encrypted)
 	if k == nil {
@@ -44,7 +44,7 @@ func DataKeyToRemove(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]by
 	return DecryptEvenIfDisabled(keys, k, encrypted, ebsContext)
 }
 
-// ErrKeyGone says that nobody can read something any more.
+// ErrKeyGone means that the data is permanently unreadable.
 var ErrKeyGone = errors.New("the KMS key that encrypts the data was deleted")
 
 // Passphrase derives the passphrase of a volume's file from its data key.

@@ -1,8 +1,8 @@
-// Package envelope has the keys of KMS as rows of the state, and encrypts under them. The service kms answers
-// calls with it, and EC2 has the data keys of volumes and snapshots encrypted by it.
+// Package envelope stores KMS keys as rows of the state, and encrypts with them. The kms service uses it to handle
+// calls, and EC2 uses it to encrypt the data keys of volumes and snapshots.
 //
-// Keys lie in the state sealed by the servers' keys (package seal), which are in no backup. What a key has
-// encrypted names the key and which of its materials it was, and opens with the same encryption context alone.
+// In the state, keys are sealed with the servers' keys (package seal), which are in no backup. A ciphertext identifies
+// its key and the version of the key material, and can be decrypted only with the same encryption context.
 package envelope
 
 import (
@@ -24,7 +24,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// EBSAlias names the key that volumes are encrypted under unless another is asked for.
+// EBSAlias names the default key of volumes.
 const EBSAlias = "alias/aws/ebs"
 
 // SecretsAlias names the default key of Secrets Manager.
@@ -39,13 +39,13 @@ const EFSAlias = "alias/aws/elasticfilesystem"
 // protects says what each managed key is for.
 var protects = map[string]string{EBSAlias: "EBS volumes", SecretsAlias: "Secrets Manager data", S3Alias: "S3 objects", EFSAlias: "EFS filesystems"}
 
-// What a key has encrypted begins with a format, the key's id and the number of its material.
+// A ciphertext begins with a format, the key's ID and the number of its key material.
 const (
 	format = 1
 	header = 1 + 16 + 2
 )
 
-// NewKey makes a key of an account. The caller has filled in what its user says of it.
+// NewKey creates a key for an account. The caller sets the fields that the user specifies.
 func NewKey(tx *store.Tx, keys *seal.Keyring, k model.KMSKey) (*model.KMSKey, error) {
 	if k.ID == "" {
 		k.ID = NewKeyID()
@@ -65,13 +65,13 @@ func NewKeyID() string {
 	return uuid(b)
 }
 
-// uuid writes 16 bytes as the id of a key.
+// uuid formats 16 bytes as a key ID.
 func uuid(b []byte) string {
 	h := hex.EncodeToString(b)
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }
 
-// Rotate gives a key new material, by which it encrypts from now on. The caller puts the row.
+// Rotate gives a key new material, which it encrypts with from now on. The caller must store the row.
 func Rotate(keys *seal.Keyring, k *model.KMSKey, now time.Time, onDemand bool) error {
 	secret := make([]byte, 32)
 	_, _ = rand.Read(secret)
@@ -83,13 +83,13 @@ func Rotate(keys *seal.Keyring, k *model.KMSKey, now time.Time, onDemand bool) e
 	return nil
 }
 
-// place is where a material is kept, as package seal wants to know it.
+// place returns the location of a key material in the state, which package seal requires.
 func place(k *model.KMSKey, number int) string { return fmt.Sprintf("kms-key/%s/%d", k.ID, number) }
 
 // AliasID is the key of an alias' row.
 func AliasID(account, region, name string) string { return store.Key(account, region, name) }
 
-// Find returns the key that an account means by an id, an ARN, or an alias or its ARN. It is nil if there is none.
+// Find resolves an account's key ID, key ARN, alias or alias ARN to a key. It returns nil if there is none.
 func Find(r store.Reader, account, region, name string) *model.KMSKey {
 	if rest, ok := strings.CutPrefix(name, arn.Of("kms", region, account, "")); ok {
 		name = rest
@@ -113,13 +113,13 @@ func Find(r store.Reader, account, region, name string) *model.KMSKey {
 	return k
 }
 
-// ByARN returns the key that a row names, whoever's it is.
+// ByARN returns the key with an ARN, in any account.
 func ByARN(r store.Reader, arn string) *model.KMSKey {
 	_, id, _ := strings.Cut(arn, ":key/")
 	return store.KMSKeys.Get(r, id)
 }
 
-// Managed returns the key that the cloud has made for a service of the account, and makes it if it is the first time.
+// Managed returns an account's managed key for a service, and creates it on first use.
 func Managed(tx *store.Tx, keys *seal.Keyring, owner model.Owned, alias string) (*model.KMSKey, error) {
 	if k := Find(tx, owner.Account, owner.Region, alias); k != nil {
 		return renewIfLost(tx, keys, k)
@@ -148,7 +148,7 @@ func renewIfLost(tx *store.Tx, keys *seal.Keyring, k *model.KMSKey) (*model.KMSK
 	return &next, store.KMSKeys.Put(tx, &next)
 }
 
-// DefaultPolicy leaves it to the account's IAM who may use a key.
+// DefaultPolicy returns a key policy that delegates access control to the account's IAM policies.
 func DefaultPolicy(account string) string {
 	return `{
   "Version" : "2012-10-17",
@@ -165,7 +165,7 @@ func DefaultPolicy(account string) string {
 }`
 }
 
-// Usable returns an error if a key encrypts and decrypts nothing now.
+// Usable returns an error if a key cannot currently encrypt or decrypt.
 func Usable(k *model.KMSKey) error {
 	switch {
 	case !k.Deletion.IsZero():
@@ -194,7 +194,7 @@ func Encrypt(keys *seal.Keyring, k *model.KMSKey, plain []byte, context map[stri
 	return aead.Seal(head, nil, plain, bound(head, context)), nil
 }
 
-// Of returns the key that something was encrypted under, nil if there is none.
+// Of returns the key that a ciphertext was encrypted under, or nil if that key does not exist.
 func Of(r store.Reader, blob []byte) *model.KMSKey {
 	if len(blob) < header || blob[0] != format {
 		return nil
@@ -202,10 +202,10 @@ func Of(r store.Reader, blob []byte) *model.KMSKey {
 	return store.KMSKeys.Get(r, uuid(blob[1:17]))
 }
 
-// ErrCiphertext says that something was not encrypted under the key, or with another context, or was changed.
+// ErrCiphertext means that a ciphertext was encrypted under another key or with another context, or was modified.
 var ErrCiphertext = apierr.New("InvalidCiphertextException", "The ciphertext is not valid, or was encrypted with another encryption context.")
 
-// Decrypt returns what was encrypted under a key with the same context.
+// Decrypt decrypts a ciphertext. The key and the context must be those that encrypted it.
 func Decrypt(keys *seal.Keyring, k *model.KMSKey, blob []byte, context map[string]string) ([]byte, error) {
 	if err := Usable(k); err != nil {
 		return nil, err
@@ -245,9 +245,9 @@ func open(keys *seal.Keyring, k *model.KMSKey, number int) (cipher.AEAD, error) 
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// bound is what is authenticated with a ciphertext: its head, and the context in the order of its keys.
+// bound returns a ciphertext's additional authenticated data: its header, and the context sorted by key.
 func bound(head []byte, context map[string]string) []byte {
-	text, _ := json.Marshal(context) // of a map of strings; it sorts them
+	text, _ := json.Marshal(context) // cannot fail for a map of strings; it sorts the keys
 	if len(context) == 0 {
 		text = nil
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// Maintain does what time brings: it deletes keys whose wait is over, gives new material to those that rotate by themselves,
-// and seals them again once the servers have a newer key.
+// Maintain does the periodic work on keys. It deletes keys whose waiting period has ended, performs automatic
+// rotations, and reseals keys after the servers get a newer sealing key.
 func Maintain(tx *store.Tx, keys *seal.Keyring) error {
 	if !tx.Knows(schema.Encryption) {
 		return nil
@@ -25,7 +25,8 @@ func Maintain(tx *store.Tx, keys *seal.Keyring) error {
 		}
 		next, changed := *k, false
 		if due := k.Rotates.AddDate(0, 0, k.RotateDays); k.RotateDays > 0 && Usable(k) == nil && !tx.Now().Before(due) {
-			if Rotate(keys, &next, tx.Now(), false) == nil { // else the servers have no key at the moment, as their log says
+			// An error means that the servers have no sealing key now, which they log.
+			if Rotate(keys, &next, tx.Now(), false) == nil {
 				next.Rotates, changed = tx.Now(), true
 			}
 		}
@@ -38,8 +39,8 @@ func Maintain(tx *store.Tx, keys *seal.Keyring) error {
 	return nil
 }
 
-// resealed seals a key's materials by the newest of the servers' keys. What cannot be opened stays as it is: it is of no use, and
-// holds up nothing else.
+// resealed reseals a key's materials with the servers' newest key. It skips a material that cannot be opened, because
+// that material is unusable and must not block the others.
 func resealed(keys *seal.Keyring, k *model.KMSKey) (changed bool) {
 	for i, m := range k.Materials {
 		if !keys.Old(m.Sealed) {
@@ -74,7 +75,7 @@ func remove(tx *store.Tx, k *model.KMSKey) error {
 	return store.KMSKeys.Delete(tx, k.ID)
 }
 
-// NextRotation is when a key gets new material by itself; zero: it does not.
+// NextRotation returns the time of a key's next automatic rotation, or zero if there is none.
 func NextRotation(k *model.KMSKey) (at time.Time) {
 	if k.RotateDays > 0 {
 		at = k.Rotates.AddDate(0, 0, k.RotateDays)

@@ -177,7 +177,7 @@ func (o observation) into(result model.DNSHealth, now time.Time) *model.DNSHealt
 	return &result
 }
 
-// record writes a result if it is news, and if the check is still the one that was run.
+// record writes a result if it is new, and if the check has not changed since it was run.
 func record(ctx context.Context, db store.DB, check *model.DNSHealthCheck, stored, result *model.DNSHealth) error {
 	if stored != nil && stored.Healthy == result.Healthy && stored.Report == result.Report && result.Checked.Sub(stored.Checked) < refreshEvery {
 		return nil

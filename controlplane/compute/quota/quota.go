@@ -10,20 +10,19 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Quota is a limit on how many of a thing there may be in a place.
+// Quota is a limit on the number of resources of one kind in a scope, such as a region.
 type Quota struct {
-	Name    string // Mica's own: vpcs-per-region
+	Name    string // Mica's name, such as vpcs-per-region
 	Default int
-	Error   string // EC2's code for one too many
-	Noun    string // of the error's message
-	AWS     string // Service Quotas' service and code: vpc/L-F678F1CE; without a code the name is it
-	Title   string // what Service Quotas calls it
+	Error   string // EC2's error code for exceeding the quota
+	Noun    string // the resource's name in the error message
+	AWS     string // Service Quotas' service and quota code, such as vpc/L-F678F1CE; the code defaults to Name
+	Title   string // the name in Service Quotas
 
-	// Capacity says that the things are of the hosts' own: vCPUs, disks. An account that is not
-	// Limited has as many as there are, unless the operator says otherwise.
+	// Capacity marks a quota on the hosts' physical resources, such as vCPUs and disks. It does not apply to an account
+	// that is not Limited, unless the operator sets a limit for that account.
 	Capacity bool
-	// Per is how many of what is counted are one of what Service Quotas shows: 1024 GiB are a
-	// TiB. 0 is 1.
+	// Per is the number of counted units in one unit that Service Quotas shows, such as 1024 GiB per TiB. 0 means 1.
 	Per int
 	// Since is the feature that introduced a Capacity quota, if accounts could already use more by then. See Adopt.
 	Since schema.Feature
@@ -33,13 +32,13 @@ type Quota struct {
 	Global bool
 }
 
-// Unlimited is the limit of who has none.
+// Unlimited is the value of a quota that does not limit an account.
 const Unlimited = 1_000_000_000
 
-// Service is the code of the service that the quota is of, such as ec2.
+// Service returns the code of the quota's service, such as ec2.
 func (q *Quota) Service() string { s, _, _ := strings.Cut(q.AWS, "/"); return s }
 
-// Code is what Service Quotas knows the quota by.
+// Code returns the quota's code in Service Quotas.
 func (q *Quota) Code() string {
 	if _, code, ok := strings.Cut(q.AWS, "/"); ok {
 		return code
@@ -47,15 +46,15 @@ func (q *Quota) Code() string {
 	return q.Name
 }
 
-// Shown is a limit in Service Quotas' unit.
+// Shown converts a limit to Service Quotas' unit.
 func (q *Quota) Shown(limit int) float64 { return float64(limit) / float64(max(q.Per, 1)) }
 
-// Counted is a value of Service Quotas in the unit that is counted.
+// Counted converts a value from Service Quotas' unit to the counted unit.
 func (q *Quota) Counted(shown float64) int {
 	return int(min(shown*float64(max(q.Per, 1)), Unlimited))
 }
 
-// Unit is the name of what is counted.
+// Unit returns the name of the counted unit.
 func (q *Quota) Unit() string {
 	if q.Per == 1024 {
 		return "GiB"
@@ -66,7 +65,7 @@ func (q *Quota) Unit() string {
 // Limits are the quotas of a cloud.
 type Limits struct {
 	All []Quota
-	// Cloud has what the operator set for all accounts, by the quotas' names.
+	// Cloud has the operator's limits for all accounts, by quota name.
 	Cloud map[string]int
 }
 
@@ -80,7 +79,7 @@ func (l *Limits) Named(name string) *Quota {
 	return nil
 }
 
-// Default returns what accounts have to which nothing else was granted.
+// Default returns the limit for accounts that have no grant.
 func (l *Limits) Default(q *Quota) int {
 	if n, ok := l.Cloud[q.Name]; ok {
 		return n
@@ -88,7 +87,7 @@ func (l *Limits) Default(q *Quota) int {
 	return q.Default
 }
 
-// Of returns what an account may have in a region.
+// Of returns an account's limit in a region.
 func (l *Limits) Of(r store.Reader, account, region string, q *Quota) int {
 	if row := Row(r, account, region, q); row != nil && row.Granted {
 		return row.Limit
@@ -101,17 +100,17 @@ func (l *Limits) Of(r store.Reader, account, region string, q *Quota) int {
 	return l.Default(q)
 }
 
-// Row returns what was written down of an account's quota, or nil.
+// Row returns the stored row of an account's quota, or nil.
 func Row(r store.Reader, account, region string, q *Quota) *model.Quota {
 	return store.Quotas.Get(r, store.Key(account, region, q.Name))
 }
 
-// Grant sets what an account may have in a region. Less than it has takes nothing away.
+// Grant sets an account's limit in a region. A limit below the current usage removes no resources.
 func Grant(tx *store.Tx, account, region string, q *Quota, limit int) error {
 	return Change(tx, account, region, q, func(row *model.Quota) { row.Limit, row.Granted = limit, true })
 }
 
-// Change writes a quota's row again, or deletes it when nothing is left in it.
+// Change updates a quota's row, or deletes the row if it becomes empty.
 func Change(tx *store.Tx, account, region string, q *Quota, change func(*model.Quota)) error {
 	next := model.Quota{ID: store.Key(account, region, q.Name), Owned: model.Owned{Account: account, Region: region}, Name: q.Name}
 	was := store.Quotas.Get(tx, next.ID)

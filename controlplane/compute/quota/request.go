@@ -15,10 +15,10 @@ const (
 	Denied   = "DENIED"
 )
 
-// keptRequests is how many of an account's requests of one quota are kept.
+// keptRequests is how many requests are kept for each account and quota.
 const keptRequests = 20
 
-// Open returns an account's pending request of a quota, or nil.
+// Open returns an account's pending request for a quota, or nil.
 func Open(r store.Reader, account, region, name string) *model.QuotaRequest {
 	for row := range store.QuotaRequestsByQuota.All(r, store.Key(account, region, name)) {
 		if row.Status == Pending {
@@ -28,7 +28,7 @@ func Open(r store.Reader, account, region, name string) *model.QuotaRequest {
 	return nil
 }
 
-// Ask writes down a request, and forgets the oldest ones of the same quota.
+// Ask stores a request, and deletes the oldest requests for the same quota.
 func Ask(tx *store.Tx, row *model.QuotaRequest) error {
 	all := slices.Collect(store.QuotaRequestsByQuota.All(tx, store.Key(row.Account, row.Region, row.Name)))
 	slices.SortFunc(all, func(a, b *model.QuotaRequest) int { return a.Created.Compare(b.Created) })
@@ -40,8 +40,7 @@ func Ask(tx *store.Tx, row *model.QuotaRequest) error {
 	return store.QuotaRequests.Put(tx, row)
 }
 
-// Answer ends a request. Granted, it is the account's quota from now on, which is never lowered
-// by that.
+// Answer grants or denies a request. A granted value becomes the account's quota, but never lowers it.
 func (l *Limits) Answer(tx *store.Tx, id string, grant bool) (*model.QuotaRequest, error) {
 	was := store.QuotaRequests.Get(tx, id)
 	if was == nil {

@@ -10,7 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Alike are instances that no rule, route or ACL of their network tells apart: what one reaches, all do.
+// Alike is a set of instances that no rule, route or ACL of their network distinguishes, so they all reach the same
+// destinations.
 type Alike struct {
 	VPC       string
 	Subnet    string
@@ -64,7 +65,7 @@ func AlikeIn(r store.Reader, account, region string) []Alike {
 	return out
 }
 
-// dividers are the blocks of an account's rules that hold some addresses of a subnet and not all.
+// dividers returns the CIDR blocks in an account's rules that cover only part of a subnet.
 func dividers(r store.Reader, account string, usesIPv6 bool) map[string][]netip.Prefix {
 	named := map[netip.Prefix]bool{}
 	for rule := range store.SecurityRulesByAccount.All(r, account) {
@@ -99,7 +100,7 @@ func dividers(r store.Reader, account string, usesIPv6 bool) map[string][]netip.
 
 func divides(p, block netip.Prefix) bool { return p.Bits() > block.Bits() && block.Contains(p.Addr()) }
 
-// Code says why a walk did not arrive; empty if it did.
+// Code returns the explanation code of an unreachable path, or "" if the path is reachable.
 func Code(of model.Reachability) string {
 	switch {
 	case of.Found:

@@ -19,7 +19,7 @@ func number(protocol string) string {
 	return protocol
 }
 
-// entryMatches reports whether an ACL's entry is about a packet.
+// entryMatches reports whether an ACL entry matches a packet.
 func entryMatches(e model.ACLEntry, h model.Header) bool {
 	peer := h.Source
 	if e.Egress {
@@ -41,13 +41,13 @@ func entryMatches(e model.ACLEntry, h model.Header) bool {
 	return true
 }
 
-// matchesICMP checks an echo request, or the answer to one, against a type and a code.
+// matchesICMP checks an echo request or reply against a type and a code.
 func matchesICMP(kind, code int, h model.Header) bool {
 	return kind == -1 || (kind == h.ToPort && (code == -1 || code == 0))
 }
 
-// ruleMatches reports whether a group's rule is about a packet. remote is the interface
-// that is at the other end, if rules may know that.
+// ruleMatches reports whether a security group rule matches a packet. remote is the interface at the other end, if
+// rules can refer to its groups.
 func ruleMatches(r store.Reader, rule *model.SecurityRule, h model.Header, remote *model.Interface) bool {
 	switch {
 	case rule.Protocol == "-1":
@@ -69,7 +69,7 @@ func ruleMatches(r store.Reader, rule *model.SecurityRule, h model.Header, remot
 	return slices.ContainsFunc(ranges, func(p netip.Prefix) bool { return p.Contains(peer) })
 }
 
-// groups checks a packet against the groups of an interface: any rule of any lets it pass.
+// groups checks a packet against an interface's security groups. One matching rule in any group allows it.
 func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote *model.Interface) bool {
 	if egress {
 		remote = w.holder(i.VPC, h.Destination)
@@ -94,8 +94,8 @@ func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote 
 	return w.stop(code, model.Hop{Kind: model.HopGroup, VPC: i.VPC, Subnet: i.Subnet, Egress: egress, Header: h}, i.Groups...)
 }
 
-// holder is the interface that has an address, in a VPC or in one that is peered with it:
-// rules that name groups know its groups.
+// holder returns the interface that has an address in a VPC or in a peered VPC. Rules that refer to security groups
+// match that interface's groups.
 func (w *walker) holder(vpc string, a netip.Addr) *model.Interface {
 	near := []string{vpc}
 	for p := range store.PeeringsByVPC.All(w.r, vpc) {

@@ -1,7 +1,6 @@
-// Package reach says from the rows whether one thing of a network can reach another, and
-// what decides on the way: security groups, network ACLs, routes, gateways, peerings. It
-// sends no packet. The codes are those of EC2's Reachability Analyzer ("Reachability
-// Analyzer explanation codes").
+// Package reach analyzes from the stored configuration whether one network resource can reach another, and which
+// security groups, network ACLs, routes, gateways and peering connections decide that. It sends no packets. It uses the
+// codes of EC2's Reachability Analyzer ("Reachability Analyzer explanation codes").
 package reach
 
 import (
@@ -17,8 +16,8 @@ import (
 type Query struct {
 	Source      string // i-..., eni-... or igw-...
 	Destination string // the same; empty with an address in Header
-	// Header is the packet, as far as it is said: a port or an address that is not may be
-	// any. The source's port is EphemeralPort then.
+	// Header describes the packet. An omitted port or address may have any value, except that the source port defaults
+	// to EphemeralPort.
 	Header model.Header
 	// IPv6 asks about the IPv6 addresses of the two ends. An IPv6 address in Header implies it.
 	IPv6 bool `json:",omitempty"`
@@ -28,15 +27,14 @@ type Query struct {
 	CheckState bool `json:"-"`
 }
 
-// EphemeralPort is the source's port where a query names none: one that clients of all
-// systems use.
+// EphemeralPort is the default source port of a query. It is an ephemeral port on all operating systems.
 const EphemeralPort = 49152
 
-// maxTries bounds how many packets stand for those that a query leaves open.
+// maxTries limits how many packets are tried for a query that omits ports or addresses.
 const maxTries = 400
 
-// Walk answers a query. Where that leaves open what the packet is, one that gets through
-// counts; if none does, it says why the one did not that got furthest.
+// Walk answers a query. If the query matches several packets, the destination is reachable if any of them arrives.
+// Otherwise Walk explains why the packet that got furthest was blocked.
 func Walk(r store.Reader, q Query) model.Reachability {
 	from, why := find(r, q.Source)
 	if why != "" {
@@ -80,7 +78,7 @@ type end struct {
 	vpn     *model.ClientVPNEndpoint // with eni: the clients of this endpoint
 }
 
-// find returns what an id stands for, or the code of why there is nothing.
+// find resolves an ID to an end, or returns an explanation code.
 func find(r store.Reader, id string) (end, string) {
 	switch {
 	case strings.HasPrefix(id, "igw-"):
@@ -125,8 +123,8 @@ func interfaceEnd(i *model.Interface) (end, string) {
 // someone is an address that stands for the internet.
 var someone = netip.MustParseAddr("198.51.100.1")
 
-// candidates are packets that stand for all those which a query means: what it leaves
-// open is taken from the rules that could let it through.
+// candidates returns representative packets for a query. It takes the omitted ports and addresses from the rules that
+// could allow the packet.
 func candidates(r store.Reader, from, to end, q Query) []model.Header {
 	h, addresses := q.Header, addressesOf
 	if q.isIPv6() {
@@ -167,7 +165,7 @@ func candidates(r store.Reader, from, to end, q Query) []model.Header {
 
 func hasPorts(protocol string) bool { return protocol == "tcp" || protocol == "udp" }
 
-// addressesOf are the addresses that one end of a walk may have, as the other sees it.
+// addressesOf returns the possible addresses of one end of a walk, as the other end sees them.
 func addressesOf(r store.Reader, of, other end, destination bool) []netip.Addr {
 	if of.eni != nil {
 		if other.gateway != nil && destination { // from outside, only the public ones count
@@ -181,7 +179,7 @@ func addressesOf(r store.Reader, of, other end, destination bool) []netip.Addr {
 	if other.eni == nil {
 		return out
 	}
-	for _, g := range other.eni.Groups { // whom its rules name
+	for _, g := range other.eni.Groups { // the addresses that its rules name
 		for rule := range store.SecurityRulesByGroup.All(r, g) {
 			if rule.CIDR.IsValid() && !rule.IPv6Only() && rule.Egress == destination && !rule.CIDR.Addr().IsPrivate() && rule.CIDR.Bits() > 0 {
 				out = append(out, rule.CIDR.Addr())

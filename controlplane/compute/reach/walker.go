@@ -46,7 +46,7 @@ func (w *walker) hop(h model.Hop) {
 	}
 }
 
-// stop notes why the packet gets no further.
+// stop records why the packet is blocked.
 func (w *walker) stop(code string, at model.Hop, groups ...string) bool {
 	w.out.Obstacles = append(w.out.Obstacles, model.Obstacle{Code: code, Hop: at, Groups: groups, Return: w.replying})
 	return false
@@ -56,7 +56,7 @@ func at(i *model.Interface, h model.Header) model.Hop {
 	return model.Hop{Kind: model.HopInterface, ID: i.ID, VPC: i.VPC, Subnet: i.Subnet, Header: h}
 }
 
-// enter takes a packet in from the internet.
+// enter follows a packet that comes in from the internet.
 func (w *walker) enter(g *model.InternetGateway, h model.Header) bool {
 	here := model.Hop{Kind: model.HopInternet, ID: g.ID, VPC: g.VPC, Header: h}
 	if h.Destination.Is6() {
@@ -98,8 +98,8 @@ func publicOf(i *model.Interface, private netip.Addr) netip.Addr {
 	return netip.Addr{}
 }
 
-// leave takes a packet out of an interface and on to where its subnet's routes lead.
-// origin is the interface that rules see as the source, nil once it was translated.
+// leave follows a packet out of an interface and along its subnet's routes. origin is the interface that rules see as
+// the source. It is nil after address translation.
 func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interface) bool {
 	if i.SourceDestCheck && i.Kind == "" && !Owns(i, h.Source) {
 		return w.stop("ENI_SOURCE_DEST_CHECK_RESTRICTION", at(i, h))
@@ -136,7 +136,7 @@ func (w *walker) leavesSubnet(s *model.Subnet, to netip.Addr) bool {
 	return router == nil || router.Subnet != s.ID
 }
 
-// route takes a packet where the routes of a subnet lead.
+// route follows a packet along a subnet's routes.
 func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header, origin *model.Interface) bool {
 	here := routeHop(w.r, subnet, h)
 	route := here.Route
@@ -275,7 +275,7 @@ func (w *walker) throughPeering(id string, here model.Hop, from *model.Subnet, o
 	return w.arrive(other.ID, here.Header, from, origin)
 }
 
-// arrive delivers a packet to whom its destination address belongs to in a VPC.
+// arrive delivers a packet to the owner of its destination address in a VPC.
 func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *model.Interface) bool {
 	for subnet := range store.SubnetsByVPC.All(w.r, vpc) {
 		if i := InterfaceAt(w.r, subnet, h.Destination); i != nil && i.LAN == "" {
@@ -285,7 +285,7 @@ func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *
 	return w.stop("NO_POSSIBLE_DESTINATION", model.Hop{Kind: model.HopInterface, VPC: vpc, Header: h})
 }
 
-// arrivedAt reports whether an interface is where the packet was to go.
+// arrivedAt reports whether an interface is the packet's destination.
 func (w *walker) arrivedAt(i *model.Interface, h model.Header) bool {
 	if w.to.eni == nil && w.to.gateway == nil {
 		return Owns(i, h.Destination)
@@ -293,8 +293,8 @@ func (w *walker) arrivedAt(i *model.Interface, h model.Header) bool {
 	return w.to.eni != nil && w.to.eni.ID == i.ID
 }
 
-// deliver brings a packet into an interface: through its subnet's ACL, unless it comes
-// from there, and its groups. origin is as in leave.
+// deliver checks a packet that enters an interface against the interface's security groups and, unless the packet comes
+// from the same subnet, the subnet's ACL. origin is as in leave.
 func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet, origin *model.Interface) bool {
 	subnet := store.Subnets.Get(w.r, i.Subnet)
 	if subnet == nil {
@@ -342,7 +342,7 @@ func routeHop(r store.Reader, subnet *model.Subnet, h model.Header) model.Hop {
 	return hop
 }
 
-// routeFor returns the table of a subnet and its route for an address: the longest prefix.
+// routeFor returns a subnet's route table, and the route with the longest prefix that matches an address.
 func routeFor(r store.Reader, subnet *model.Subnet, to netip.Addr) (table *model.RouteTable, best model.Route) {
 	for t := range store.RouteTablesByVPC.All(r, subnet.VPC) {
 		if t.Subnets[subnet.ID] != "" || (t.Main && table == nil) {
@@ -363,7 +363,7 @@ func routeFor(r store.Reader, subnet *model.Subnet, to netip.Addr) (table *model
 	return table, best
 }
 
-// prefixesOf are the blocks that a route or rule is about.
+// prefixesOf returns the CIDR blocks of a route or a rule.
 func prefixesOf(r store.Reader, one netip.Prefix, list string) (out []netip.Prefix) {
 	if one.IsValid() {
 		return []netip.Prefix{one}
@@ -397,5 +397,5 @@ func judgeACL(r store.Reader, subnet *model.Subnet, h model.Header, egress bool)
 		}
 		return hop, false
 	}
-	return hop, true // a subnet without an ACL: of a state that nobody made
+	return hop, true // a subnet without an ACL does not occur in a valid state
 }

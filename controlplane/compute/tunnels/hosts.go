@@ -48,7 +48,8 @@ func Obstacles(r store.Reader, s model.TunnelEncryption) map[string]string {
 	return out
 }
 
-// obstacle takes the names of the awaited hosts.
+// obstacle says why a host is not in the state of the current step, or returns "". names has the names of the awaited
+// hosts.
 func obstacle(h *model.Host, s model.TunnelEncryption, names map[string]string) string {
 	e := h.Encryption
 	switch able := slices.Contains(h.Features, model.FeatureEncryptedTunnels); {

@@ -43,7 +43,8 @@ type Translator struct {
 	Regional bool
 }
 
-// Translate returns what does the same as the requests, in their order. The result is empty if they were only previews.
+// Translate returns the commands and code that are equivalent to the requests, in order. The result is empty if the
+// requests were only previews.
 func (t Translator) Translate(requests []Request) (Tools, error) {
 	var cli, terraform, boto3 []string
 	for n, r := range requests {

@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// rule are the arguments of a security group's rule.
+// rule has the arguments of a security group rule.
 const rule = ` security_group_id=GroupId ip_protocol=IpPermissions.IpProtocol from_port=IpPermissions.FromPort to_port=IpPermissions.ToPort
 	cidr_ipv4=IpPermissions.IpRanges.CidrIp description=IpPermissions.IpRanges.Description
 	cidr_ipv6=IpPermissions.Ipv6Ranges.CidrIpv6 description=IpPermissions.Ipv6Ranges.Description
 	prefix_list_id=IpPermissions.PrefixListIds.PrefixListId referenced_security_group_id=IpPermissions.UserIdGroupPairs.GroupId`
 
-// resources has, by action, Terraform's resource and where its arguments are in the request; of a list the first item counts.
-// A value in quotes stands for itself.
+// resources maps an action to its Terraform resource and to the request parameters that supply the arguments. Only the
+// first item of a list is used. A quoted value is a literal.
 var resources = map[string]string{
 	"CreateVolume":                  "aws_ebs_volume availability_zone=AvailabilityZone size=Size type=VolumeType snapshot_id=SnapshotId",
 	"AttachVolume":                  "aws_volume_attachment device_name=Device volume_id=VolumeId instance_id=InstanceId",
@@ -40,7 +40,7 @@ var resources = map[string]string{
 
 var notATemplate = strings.NewReplacer("${", "$${", "%{", "%%{")
 
-// terraform returns the resource that makes what a call made, or nothing.
+// terraform returns the Terraform resource that is equivalent to a call, or "".
 func terraform(action string, params map[string]any) string {
 	parts := strings.Fields(resources[action])
 	if len(parts) == 0 {

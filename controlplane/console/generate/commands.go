@@ -9,11 +9,11 @@ import (
 	"strings"
 )
 
-// handMadeCommand matches a command, or a flag, that a value is put into without the tag sh.
+// handMadeCommand matches a command or a flag that interpolates a value without the template tag sh.
 var handMadeCommand = regexp.MustCompile("[\\s({\\[]`((aws|mica|ssh|sudo|export) | ?--\\w)[^`]*\\$\\{|\"(aws|mica|ssh|sudo) [^\"]*\" *\\+")
 
-// checkCommands returns an error for each command that the pages build without quoting its values. The files of
-// words have only sentences.
+// checkCommands returns an error for each command that the pages build without quoting its values. It skips the paths
+// that begin with "words", which contain only prose.
 func checkCommands(sources fs.FS) error {
 	var found []error
 	err := fs.WalkDir(sources, ".", func(name string, entry fs.DirEntry, err error) error {

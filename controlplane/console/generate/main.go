@@ -97,7 +97,7 @@ func bundle() (map[string][]byte, error) {
 		}
 		files["dist/"+name] = f.Contents
 	}
-	var early string // what the script imports at once comes beside it, not after it
+	var early string // preloads the script's static imports, so that they load in parallel with it
 	for _, m := range imported.FindAllSubmatch(files["dist/"+script], -1) {
 		early += fmt.Sprintf("\n<link rel=\"modulepreload\" href=%q>", m[1])
 	}
@@ -119,7 +119,7 @@ func write(files map[string][]byte) error {
 	return nil
 }
 
-// same returns an error unless the files are there as they are here, and no others.
+// same returns an error unless the files on disk are exactly the given files.
 func same(files map[string][]byte) error {
 	have, err := filepath.Glob("dist/*")
 	if err != nil {
@@ -146,7 +146,7 @@ func checkTypes() error {
 	return nil
 }
 
-// packages installs what the lock file says, if that is not there. Scripts of packages do not run.
+// packages installs the packages in the lock file, unless they are installed. It does not run their scripts.
 func packages() error {
 	lock, err := os.ReadFile("web/package-lock.json")
 	if err != nil {
@@ -164,7 +164,7 @@ func packages() error {
 	return os.WriteFile(have, lock, 0o644)
 }
 
-// licences are the files in which the packages of the bundle have their terms, by the package that the pages import.
+// licences lists the licence files of the bundled packages, by the package that the pages import.
 var licences = map[string][]string{
 	"preact":           {"LICENSE"},
 	"@xterm/xterm":     {"LICENSE"},

@@ -1,8 +1,9 @@
-// Package alarm has what CloudWatch's alarms do within a transaction. Others make alarms of their own with it, and add
-// what alarms may do.
+// Package alarm implements CloudWatch alarms within a transaction. Other services use it to create their own alarms,
+// and to register alarm actions.
 //
-// Auto Scaling's target tracking, as an example, makes its alarms with Put, whose OnAlarm has the policy's ARN, and adds
-// "autoscaling" to Actions; when the alarm fires, and each minute for as long as it does, its Do is called.
+// For example, Auto Scaling's target tracking creates its alarms with Put, with the policy's ARN in OnAlarm, and adds
+// "autoscaling" to Actions. That action's Do is called when the alarm fires, and every minute while it stays in that
+// state.
 package alarm
 
 import (
@@ -15,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// MaxAlarms is how many an account may have in a region.
+// MaxAlarms limits an account's alarms in a region.
 const MaxAlarms = 5000
 
 // ID is the key of an alarm's row.
@@ -26,8 +27,8 @@ func Get(r store.Reader, of model.Owned, name string) *model.Alarm {
 	return store.Alarms.Get(r, ID(of, name))
 }
 
-// Put makes an alarm, or gives the one of its name new settings: state and tags stay. The caller sets what a user may set, of
-// which N and Queries (or Rule) are needed; the dimensions of a metric are put in order.
+// Put creates an alarm, or updates the alarm with the same name and keeps its state and tags. The caller sets the
+// fields that a user may set. N and Queries (or Rule) are required. Put sorts each metric's dimensions.
 func Put(tx *store.Tx, a model.Alarm) error {
 	a.ID = ID(a.Owned, a.Name)
 	a.Configured = tx.Now()
@@ -55,7 +56,7 @@ func Put(tx *store.Tx, a model.Alarm) error {
 	return note(tx, &a, "ConfigurationUpdate", fmt.Sprintf("Alarm %q %s", a.Name, summary), configured(&a, strings.ToUpper(summary[:1])+summary[1:]))
 }
 
-// Remove deletes an alarm. One that is not there is no error.
+// Remove deletes an alarm. It succeeds if the alarm does not exist.
 func Remove(tx *store.Tx, of model.Owned, name string) error {
 	a := Get(tx, of, name)
 	if a == nil {
@@ -67,12 +68,12 @@ func Remove(tx *store.Tx, of model.Owned, name string) error {
 	return note(tx, a, "ConfigurationUpdate", fmt.Sprintf("Alarm %q deleted", a.Name), configured(a, "Deleted"))
 }
 
-// Ordered returns dimensions by their names, as rows and series have them.
+// Ordered returns dimensions sorted by name, as rows and series store them.
 func Ordered(of []model.Dimension) []model.Dimension {
 	return slices.SortedFunc(slices.Values(of), func(a, b model.Dimension) int { return strings.Compare(a.Name, b.Name) })
 }
 
-// Of yields an account's alarms in a region by name, from one on.
+// Of yields an account's alarms in a region in order of name, starting at from.
 func Of(r store.Reader, of model.Owned, from string) func(func(*model.Alarm) bool) {
 	return func(yield func(*model.Alarm) bool) {
 		for a := range store.Alarms.From(r, ID(of, from)) {

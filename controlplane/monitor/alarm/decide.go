@@ -5,7 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// What is known of a period.
+// The possible results for a period.
 const (
 	pointMissing  = '-'
 	pointGood     = '0'
@@ -41,13 +41,13 @@ func decide(a *model.Alarm, points []byte) string {
 		return a.State
 	case bad == 0:
 		return model.AlarmNoData
-	case oldest >= a.M: // all that is known breaches, and has for long enough
+	case oldest >= a.M: // all known points breach the threshold, and have done so for long enough
 		return model.AlarmFires
 	}
 	return a.State
 }
 
-// comparisons are by ComparisonOperator.
+// comparisons has the comparison for each ComparisonOperator.
 var comparisons = map[string]struct {
 	words    string
 	breaches func(value, limit float64) bool
@@ -58,7 +58,7 @@ var comparisons = map[string]struct {
 	"LessThanOrEqualToThreshold":    {"less than or equal to", func(v, l float64) bool { return v <= l }},
 }
 
-// tooFew reports whether a statistic is a percentile that says little of so few samples.
+// tooFew reports whether a statistic is a percentile that has too few samples to be meaningful.
 func tooFew(stat string, samples float64) bool {
 	kind, share, _ := metric.Extended(stat)
 	return kind == "p" && share > 0 && share < 1 && samples*min(share, 1-share) < 10-1e-9

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Evaluator gives alarms their states. It is a control loop, and writes only what changes.
+// Evaluator is the control loop that sets the states of alarms. It writes only changes.
 type Evaluator struct {
 	Metrics metric.Reader // nil has no samples
 	Actions *Actions
@@ -32,7 +32,7 @@ func (e *Evaluator) Keys(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.Alarms, store.Alarms.List(v), nil)
 }
 
-// Hint passes on alarms with new settings, and the composite ones of an alarm that changed.
+// Hint queues the alarms that have new settings, and the composite alarms that refer to a changed alarm.
 func (e *Evaluator) Hint(v store.View, w store.Write, hint func(string)) {
 	was, is, _ := store.Alarms.In(w)
 	if is == nil {
@@ -185,7 +185,7 @@ func reason(a *model.Alarm, state string, recent []float64) string {
 	return out
 }
 
-// composite evaluates an alarm's rule, and does the actions that its suppressor no longer holds back.
+// composite evaluates an alarm's rule, and runs the actions that are no longer suppressed.
 func (e *Evaluator) composite(ctx context.Context, tx *store.Tx, id string, now time.Time) (time.Duration, error) {
 	a := store.Alarms.Get(tx, id)
 	if a == nil || a.Rule == "" {
@@ -219,7 +219,7 @@ func (e *Evaluator) composite(ctx context.Context, tx *store.Tx, id string, now 
 	return wait, errors.Join(store.Alarms.Put(tx, &next), e.Actions.act(ctx, tx, &next, a.State, nil, false))
 }
 
-// held returns why an alarm's suppressor holds back its actions, if it does, and for how long if that is known.
+// held returns the reason why an alarm's actions are suppressed, if they are, and the remaining time if it is known.
 func held(r store.Reader, a *model.Alarm, now time.Time) (why string, left time.Duration) {
 	switch s := Get(r, a.Owned, a.Suppressor); {
 	case s == nil:

@@ -18,7 +18,7 @@ const (
 	maxHistoryBytes = 16 << 20 // of an account
 )
 
-// note writes something down in an alarm's history, and forgets what is too old.
+// note adds an entry to an alarm's history, and deletes the entries that are too old.
 func note(tx *store.Tx, a *model.Alarm, kind, summary string, data any) error {
 	if !tx.Knows(schema.Alarms) {
 		return nil
@@ -67,7 +67,7 @@ func configured(a *model.Alarm, kind string) any {
 	return map[string]any{"version": "1.0", "type": kind}
 }
 
-// state is one as the history has it.
+// state returns an alarm's state in the format of its history.
 func state(a *model.Alarm) any {
 	out := map[string]any{"stateValue": a.State, "stateReason": a.Reason}
 	if json.Valid([]byte(a.ReasonData)) {

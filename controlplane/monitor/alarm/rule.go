@@ -10,9 +10,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Rule is a composite alarm's: NOT binds before AND, AND before OR.
+// Rule is a composite alarm's rule. NOT has the highest precedence, then AND, then OR.
 type Rule struct {
-	// Names are the alarms that it looks at, each once.
+	// Names lists the alarms that the rule refers to, without duplicates.
 	Names []string
 	holds func(state func(name string) string) bool
 }
@@ -72,7 +72,7 @@ func (p *ruleParser) either(depth int) (holds, error) {
 	}, func(a, b bool) bool { return a || b })
 }
 
-// joined reads terms with a word between them.
+// joined parses terms that are separated by an operator word.
 func (p *ruleParser) joined(word string, term func() (holds, error), of func(a, b bool) bool) (holds, error) {
 	left, err := term()
 	for err == nil && len(p.tokens) > 0 && p.tokens[0] == word {

@@ -9,34 +9,35 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Actions are what alarms may do, by the service that their ARNs name: "autoscaling" of arn:aws:autoscaling:... Services add
-// theirs when they are registered, before the first call.
+// Actions has the alarm actions, by the service in their ARNs, such as "autoscaling" in arn:aws:autoscaling:...
+// Services add their actions when they are registered, before the first call.
 type Actions struct{ of map[string]Action }
 
-// Action is what alarms may do with a service.
+// Action is one service's implementation of alarm actions.
 type Action struct {
-	// Check reports why an alarm cannot have an ARN; nil takes all.
+	// Check returns an error if an alarm may not use an ARN as an action. Nil accepts all ARNs.
 	Check func(r store.Reader, a *model.Alarm, arn string) error
 	// Allowed returns an error unless the user or role that the alarm acts for may take the action. It is asked when
 	// the alarm is saved, and before each Do. Nil is for notifications, which need no permission.
 	Allowed func(ctx context.Context, tx *store.Tx, a *model.Alarm, arn string) error
-	// Do does it, in the transaction that changes the alarm's state. What it cannot do it must say before it writes: the
-	// state changes all the same, and the alarm's history has the error.
+	// Do runs the action in the transaction that changes the alarm's state. It must return any error before it writes,
+	// because the state changes anyway. The error is recorded in the alarm's history.
 	Do func(ctx context.Context, tx *store.Tx, h Happened) error
-	// Repeats has Do called each minute for as long as the alarm stays in its state. What changes nothing costs nothing.
+	// Repeats has Do called every minute while the alarm stays in its state. A call that changes nothing causes no
+	// write.
 	Repeats bool
 }
 
-// Happened is an alarm that came into a state, or stays there.
+// Happened describes an alarm that has entered a state, or remains in it.
 type Happened struct {
 	Alarm *model.Alarm // as it is now
-	ARN   string       // of what it does
-	Was   string       // the state before; the same if it stays there
-	// Value is the newest one that was compared; nil if there was none, or if a user set the state.
+	ARN   string       // the action's ARN
+	Was   string       // the previous state; equal to the current state if the alarm remains in it
+	// Value is the newest value that was compared. It is nil if there was none, or if a user set the state.
 	Value *float64
 }
 
-// Add adds a service's.
+// Add registers a service's action.
 func (x *Actions) Add(service string, a Action) {
 	if x.of == nil {
 		x.of = map[string]Action{}
@@ -63,7 +64,7 @@ func (x *Actions) Allowed(ctx context.Context, tx *store.Tx, a *model.Alarm, tar
 	return x.of[serviceOf(target)].Allowed(ctx, tx, a, target)
 }
 
-// Check reports why an alarm cannot do something.
+// Check returns an error if an alarm may not use an ARN as an action.
 func (x *Actions) Check(r store.Reader, a *model.Alarm, arn string) error {
 	do, ok := x.of[serviceOf(arn)]
 	switch {
@@ -77,7 +78,7 @@ func (x *Actions) Check(r store.Reader, a *model.Alarm, arn string) error {
 	return do.Check(r, a, arn)
 }
 
-// State is what an alarm's state is to be.
+// State is an alarm's new state.
 type State struct {
 	Value  string // AlarmOK, AlarmFires or AlarmNoData
 	Reason string
@@ -86,8 +87,8 @@ type State struct {
 	Newest *float64
 }
 
-// Set changes an alarm's state, and does what the alarm says of the new one, unless it is Quiet or held back. The same state
-// again writes only the reason.
+// Set changes an alarm's state, and runs the actions of the new state unless the alarm is Quiet or suppressed. If the
+// state is unchanged, Set writes only the reason.
 func (x *Actions) Set(ctx context.Context, tx *store.Tx, a *model.Alarm, to State) error {
 	next := *a
 	next.State, next.Reason, next.ReasonData, next.Updated = to.Value, to.Reason, to.Data, tx.Now()
@@ -105,12 +106,12 @@ func (x *Actions) Set(ctx context.Context, tx *store.Tx, a *model.Alarm, to Stat
 	return x.act(ctx, tx, &next, a.State, to.Newest, false)
 }
 
-// Stay does again what repeats while an alarm stays in its state.
+// Stay runs the repeating actions of an alarm that remains in its state.
 func (x *Actions) Stay(ctx context.Context, tx *store.Tx, a *model.Alarm, newest *float64) error {
 	return x.act(ctx, tx, a, a.State, newest, true)
 }
 
-// Repeats reports whether an alarm has something to do while it stays in its state.
+// Repeats reports whether an alarm has a repeating action for its current state.
 func (x *Actions) Repeats(a *model.Alarm) bool {
 	for _, arn := range a.Does(a.State) {
 		if !a.Quiet && x.of[serviceOf(arn)].Repeats {
@@ -137,7 +138,7 @@ func (x *Actions) act(ctx context.Context, tx *store.Tx, a *model.Alarm, was str
 			err = do.Do(ctx, tx, Happened{Alarm: a, ARN: arn, Was: was, Value: newest})
 		}
 		if again {
-			continue // the first time is in the history
+			continue // only the first run is recorded in the history
 		}
 		if err := note(tx, a, "Action", acted(arn, err), actionData(a, arn, err)); err != nil {
 			return err

@@ -32,7 +32,7 @@ type alarmStat struct {
 	Stat   string `json:"stat"`
 }
 
-// ofAlarm is an alarm whose state changed (CloudWatch user guide, "Alarm events and EventBridge").
+// ofAlarm returns the event for an alarm's state change (CloudWatch user guide, "Alarm events and EventBridge").
 func ofAlarm(at time.Time, before, after *model.Alarm) *model.Event {
 	state := func(a *model.Alarm) alarmState {
 		return alarmState{a.State, a.Reason, a.ReasonData, a.Updated.UTC().Format("2006-01-02T15:04:05.000-0700")}

@@ -15,15 +15,15 @@ import (
 
 var scheduled = Declare("aws.events", "Scheduled Event")
 
-// Bus brings events to targets, on the leader.
+// Bus delivers events to targets. It runs on the leader.
 type Bus struct {
 	DB      *DB
 	Targets *Targets
 	Log     *slog.Logger
-	// Every is how often is looked for schedules and second tries.
+	// Every is the polling interval for schedules and retries.
 	Every time.Duration
 
-	sealed bool // no targets are readable any more
+	sealed bool // no target is stored in plain text any more
 
 	matcher  matcher
 	dispatch dispatch
@@ -77,7 +77,7 @@ func (b *Bus) report(ctx context.Context, err error) {
 	}
 }
 
-// seal has targets sealed that an earlier release stored readable.
+// seal seals the targets that an earlier release stored in plain text.
 func (b *Bus) seal(ctx context.Context, v store.View) (bool, error) {
 	if b.sealed || !v.Knows(schema.SealedTargets) {
 		return false, nil
@@ -105,8 +105,8 @@ func (b *Bus) seal(ctx context.Context, v store.View) (bool, error) {
 	})
 }
 
-// schedules makes events of the rules whose time has come. A time that passed while nobody led
-// counts once.
+// schedules creates events for the scheduled rules that are due. Times that were missed while there was no leader
+// produce one event.
 func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
 	if !due(v, store.Due(v.Now())) {
 		return false, nil

@@ -21,8 +21,8 @@ var (
 	backupChange      = Declare("mica.backup", "Backup State Change")
 )
 
-// changeEvents returns the events of a transaction: what EC2 says of instances, volumes and snapshots
-// (EC2 user guide, "Automate Amazon EC2 using EventBridge"; EBS user guide, "EventBridge for EBS"), and CloudWatch of alarms.
+// changeEvents returns the events of a transaction: EC2's events for instances, volumes and snapshots (EC2 user guide,
+// "Automate Amazon EC2 using EventBridge"; EBS user guide, "EventBridge for EBS"), and CloudWatch's events for alarms.
 func changeEvents(tx *store.Tx) (out []*model.Event) {
 	was := map[string]*model.Instance{} // by id, as they were before; nil for new ones
 	boots := map[string]*model.Boot{}
@@ -68,13 +68,13 @@ func changeEvents(tx *store.Tx) (out []*model.Event) {
 	return append(out, ofInstances(tx, was, boots)...)
 }
 
-// ofInstances compares the states of instances before and after. The boots are those that were
-// written, as they were.
+// ofInstances compares the states of instances before and after a transaction. boots has the previous values of the
+// boots that the transaction wrote.
 func ofInstances(tx *store.Tx, was map[string]*model.Instance, boots map[string]*model.Boot) (out []*model.Event) {
 	for id, before := range was {
 		i := store.Instances.Get(tx, id)
 		if i == nil {
-			continue // it was forgotten long after its end
+			continue // its row was deleted long after it terminated
 		}
 		now := model.StateOf(i, store.Boots.Get(tx, model.BootID(id, i.Epoch)))
 		if before != nil {

@@ -1,6 +1,6 @@
-// Package eventbus brings events to the targets of EventBridge's rules, at least once: what happened
-// is written down in the very transaction that made it so, and stays until each target has it. A new
-// leader goes on where the one before ended.
+// Package eventbus delivers events to the targets of EventBridge rules, at least once. An event is stored in the
+// transaction that causes it, and is kept until every target has received it. A new leader continues where the previous
+// leader stopped.
 package eventbus
 
 import (
@@ -15,8 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// DB is a store whose updates leave events behind. All who change instances, volumes and snapshots
-// must use it.
+// DB is a store whose updates record events. All code that changes instances, volumes or snapshots must use it.
 type DB struct {
 	store.DB
 
@@ -28,7 +27,7 @@ type DB struct {
 	failures failures
 }
 
-// Wrap returns a DB over another.
+// Wrap returns a DB that wraps db.
 func Wrap(db store.DB) *DB {
 	return &DB{DB: db, watch: map[chan []*model.Event]bool{}, wake: make(chan struct{}, 1), deliverable: make(chan struct{}, 1)}
 }
@@ -59,7 +58,7 @@ func (d *DB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error)
 // HasRoom reports whether an account may have more events that wait for its rules.
 func HasRoom(r store.Reader, account string) bool { return store.Events.Bytes(r, account) < 16<<20 }
 
-// Keep writes events down for the rules of their accounts, if there are any. It drops those for which there is no room.
+// Keep stores events for their accounts' rules, if there are any. It drops the events that exceed an account's limit.
 func Keep(tx *store.Tx, all ...*model.Event) error {
 	for _, e := range all {
 		if !store.EventRulesByListens.Has(tx, store.Key(e.Account, e.Region)) || !HasRoom(tx, e.Account) {
@@ -86,12 +85,12 @@ func (d *DB) notify(all []*model.Event) {
 	for w := range d.watch {
 		select {
 		case w <- all:
-		default: // it is too slow, and misses some
+		default: // the watcher is too slow, and misses events
 		}
 	}
 }
 
-// Watch returns what happens on this server from now on, until stop is called.
+// Watch returns the events that occur on this server from now on, until stop is called.
 func (d *DB) Watch() (events <-chan []*model.Event, stop func()) {
 	w := make(chan []*model.Event, 1000)
 	d.mu.Lock()
@@ -104,9 +103,9 @@ func (d *DB) Watch() (events <-chan []*model.Event, stop func()) {
 	}
 }
 
-// New returns an event with an id of its own, that sorts by time.
+// New returns an event with a new ID. IDs sort by time.
 func New(owned model.Owned, at time.Time, source, kind string, resources []string, detail any) *model.Event {
-	b, _ := json.Marshal(detail) // of texts alone, or JSON already
+	b, _ := json.Marshal(detail) // cannot fail: only strings, or already JSON
 	var id [16]byte
 	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
 	h := hex.EncodeToString(id[:])
@@ -116,7 +115,7 @@ func New(owned model.Owned, at time.Time, source, kind string, resources []strin
 	}
 }
 
-// PublicID is the id that clients see of an event.
+// PublicID returns the event ID that clients see.
 func PublicID(e *model.Event) string { return e.ID[len(e.ID)-36:] }
 
 // JSON is an event as rules and targets see it (EventBridge user guide, "Event structure").

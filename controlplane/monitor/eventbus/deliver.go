@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// These are the shares of the deliveries in progress. A target that does not answer delays only its own queue, and
-	// accounts share nothing.
+	// These limit the concurrent deliveries. A target that does not respond delays only its own queue, and accounts do
+	// not share a limit.
 	perQueue, perAccount = 8, 64
 
 	// maxPause is the longest time between two tries.
@@ -46,7 +46,7 @@ func firstOf[R any](rows iter.Seq[R]) (first R) {
 	return first
 }
 
-// startDeliveries starts what is due and has room in its shares. It does not wait.
+// startDeliveries starts the deliveries that are due, within the concurrency limits. It does not wait.
 func (b *Bus) startDeliveries(ctx context.Context) {
 	p := &b.dispatch
 	p.forgetEnded()
@@ -74,7 +74,7 @@ func (b *Bus) startDeliveries(ctx context.Context) {
 	}
 }
 
-// count adds a delivery to its shares, or removes it if n is -1.
+// count adds a delivery to the counts of its queue and its account, or removes it if n is -1.
 func (p *dispatch) count(d *model.Delivery, n int) {
 	if p.started == nil {
 		p.started, p.busy = map[string]bool{}, map[string]int{}
@@ -135,7 +135,7 @@ func (b *Bus) deliver(ctx context.Context, v store.View, d *model.Delivery) {
 	signal(b.DB.deliverable)
 }
 
-// try sends a delivery once. A target or subscription that is gone wants nothing.
+// try sends a delivery once. It sends nothing if the target or subscription no longer exists.
 func (b *Bus) try(ctx context.Context, v store.View, d *model.Delivery) error {
 	if address, ok := strings.CutPrefix(d.Target, model.MailTarget); ok && d.Rule == "" {
 		return b.Targets.toMailbox(ctx, d.Account, address, d.Event)
@@ -154,7 +154,7 @@ func (b *Bus) try(ctx context.Context, v store.View, d *model.Delivery) error {
 	return nil
 }
 
-// target returns a delivery's rule, if it has one, and the target that says how often it is tried.
+// target returns a delivery's rule, if it has one, and the target that has its retry policy.
 func target(r store.Reader, d *model.Delivery) (*model.EventRule, *model.EventTarget) {
 	if d.Rule == "" || store.Subscriptions.Get(r, d.Rule) != nil {
 		return nil, &messageTries
@@ -171,7 +171,7 @@ func target(r store.Reader, d *model.Delivery) (*model.EventRule, *model.EventTa
 	return nil, nil
 }
 
-// settle forgets a delivery that arrived, or is given up, and has the others tried again later.
+// settle deletes a delivery that succeeded or is abandoned. Otherwise it schedules a retry.
 func (b *Bus) settle(tx *store.Tx, d *model.Delivery, failed error) error {
 	if failed == nil || store.Deliveries.Get(tx, d.ID) == nil { // its account may have been deleted meanwhile
 		b.DB.failures.forget(d.ID)

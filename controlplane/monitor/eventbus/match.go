@@ -133,7 +133,7 @@ func sendToRules(tx *store.Tx, e *model.Event, matches []match) error {
 	return store.Events.Delete(tx, e.ID)
 }
 
-// send has the rule's targets get an event. It drops the event if the account has a backlog.
+// send queues an event for the rule's targets. It drops the event if the account has a backlog.
 func (m match) send(tx *store.Tx, e *model.Event) (err error) {
 	r := m.rule
 	for _, t := range r.All() {

@@ -57,7 +57,7 @@ func CheckPath(path string) error {
 	return err
 }
 
-// at returns the part of an event that a path names; nil if it is not there.
+// at returns the part of an event that a path names, or nil if that part does not exist.
 func at(event source, path string) (any, error) {
 	rest, ok := strings.CutPrefix(path, "$")
 	if !ok {
@@ -89,7 +89,7 @@ func at(event source, path string) (any, error) {
 	return v, nil
 }
 
-// transform fills a template. Within a string of it a text is put as it is, elsewhere as JSON.
+// transform fills in a template. A string value is inserted as it is inside a quoted string, and as JSON elsewhere.
 func transform(r *model.EventRule, t *model.EventTarget, event source) ([]byte, error) {
 	whole := json.RawMessage(event.text)
 	values := map[string]any{"aws.events.rule-arn": RuleARN(r), "aws.events.rule-name": r.Name, "aws.events.event": whole, "aws.events.event.json": whole}
@@ -115,7 +115,7 @@ func transform(r *model.EventRule, t *model.EventTarget, event source) ([]byte, 
 				if _, isText := v.(string); inText && isText {
 					b = b[1 : len(b)-1]
 				} else if inText {
-					b, _ = json.Marshal(string(b)) // a string always has a form
+					b, _ = json.Marshal(string(b)) // cannot fail for a string
 					b = b[1 : len(b)-1]
 				}
 				out.Write(b)

@@ -29,15 +29,15 @@ var ErrFinal = errors.New("permanent failure")
 // final marks an error as ErrFinal.
 func final(err error) error { return fmt.Errorf("%w: %w", err, ErrFinal) }
 
-// Targets are what events can be sent to.
+// Targets configures the destinations of events.
 type Targets struct {
-	// Operator is the account that may use commands and files: those are of the servers.
+	// Operator is the only account that may use command and file targets, because they run on the servers.
 	Operator string
-	Commands map[string]string // what each name runs
-	Dir      string            // of files
+	Commands map[string]string // the command for each name
+	Dir      string            // the directory of file targets
 	// Reach has networks that webhooks may be in besides the internet.
 	Reach []netip.Prefix
-	// Mail sends what topics have for addresses; nil without a mail server.
+	// Mail sends topics' messages to email addresses. It is nil without a mail server.
 	Mail *Mailer
 
 	once   sync.Once
@@ -57,13 +57,13 @@ var (
 const (
 	// patience is how long a target may take.
 	patience = 20 * time.Second
-	// maxFile is how large a file of events grows before it takes the place of the one before.
+	// maxFile is the size at which a file of events is rotated. It then replaces the previous file.
 	maxFile = 64 << 20
 )
 
 var fileName = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
 
-// Check reports why an account cannot have a target; nil says that it can.
+// Check returns an error if an account may not use a target.
 func (t *Targets) Check(account, target string) error {
 	if name, ok := strings.CutPrefix(target, commandARN); ok {
 		if t.Commands[name] == "" || account != t.Operator {
@@ -115,7 +115,7 @@ func webhook(target string) (*url.URL, error) {
 	return u, nil
 }
 
-// Send brings an event to a target.
+// Send delivers an event to a target.
 func (t *Targets) Send(ctx context.Context, r *model.EventRule, to *model.EventTarget, event []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()

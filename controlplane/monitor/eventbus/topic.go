@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/internal/base/bounded"
 )
 
-// Message is what subscriptions get, with the names that SNS has for its members.
+// Message is the notification that subscriptions receive. Its fields have SNS's names.
 type Message struct {
 	Type              string
 	MessageID         string `json:"MessageId"`
@@ -41,7 +41,7 @@ type Sender struct {
 	account string // of a Source whose ARN has none
 }
 
-// decide returns what a resource's policy says about an action of the service.
+// decide evaluates a resource policy for an action of the service.
 func (s Sender) decide(document, action, resource string) policy.Effect {
 	if s.Service == "" || document == "" {
 		return policy.ImplicitDeny
@@ -62,7 +62,7 @@ func (s Sender) decide(document, action, resource string) policy.Effect {
 
 var resourcePolicies = bounded.Memo[*policy.Policy]{Bytes: 4 << 20}
 
-// Attribute is something that the publisher says about a message.
+// Attribute is a message attribute that the publisher sets.
 type Attribute struct{ Type, Value string }
 
 const (
@@ -100,8 +100,8 @@ func parseTopic(text string) (arn.ARN, bool) {
 	return a, ok && a.Service == "sns"
 }
 
-// Publish has the confirmed subscriptions of one of the owner's topics get a message, and returns its id. texts has what
-// some protocols get instead of m.Message.
+// Publish queues a message for the confirmed subscriptions of one of the owner's topics, and returns the message ID.
+// texts overrides m.Message for some protocols.
 func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string) (id string, err error) {
 	if t := store.Topics.Get(tx, m.TopicARN); t == nil || t.Owned != owner {
 		return "", ErrNoTopic
@@ -124,8 +124,8 @@ func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string
 	return m.MessageID, err
 }
 
-// Notify sends a value as JSON to a topic or a queue. It is for what a service reports by itself, which a missing topic or a
-// backlog must not stop.
+// Notify sends a value as JSON to a topic or a queue. It is for a service's own notifications, where a missing topic or
+// a backlog must not fail the operation.
 func Notify(tx *store.Tx, owner model.Owned, from Sender, to, subject string, value any) error {
 	text, err := json.Marshal(value)
 	if err == nil && queue.IsARN(to) {
@@ -165,7 +165,8 @@ func Post(tx *store.Tx, owner model.Owned, to string, document []byte) error {
 	return store.Deliveries.Put(tx, &model.Delivery{ID: ids.UUID(), Owned: owner, Target: to, Event: string(document), Made: tx.Now(), Next: tx.Now()})
 }
 
-// messageTries is how messages of topics, and what is posted without a rule, are tried again: for a day.
+// messageTries is the retry policy for topics' messages and for documents that are posted without a rule. They are
+// retried for a day.
 var messageTries = model.EventTarget{Retries: 200, MaxAge: 24 * time.Hour}
 
 // toSubscriber sends a message by the subscription's protocol.

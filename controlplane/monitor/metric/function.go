@@ -168,7 +168,7 @@ func array(e *evaluation, args []value) value {
 	return out
 }
 
-// reduce makes a number of a line, and a line of an array.
+// reduce aggregates a line into a number, and an array into a line.
 func reduce(f func([]float64) float64) function {
 	return function{1, 1, func(e *evaluation, args []value) value {
 		columns := map[int64][]float64{}
@@ -192,7 +192,8 @@ func reduce(f func([]float64) float64) function {
 	}}
 }
 
-// running computes each point from the change and the time since the one before, and the sum so far.
+// running computes each point from the change since the previous point, the time between the two points, and the
+// running total.
 func running(f func(change, seconds, total float64) float64) function {
 	return function{1, 1, func(_ *evaluation, args []value) value {
 		out := value{array: args[0].array}

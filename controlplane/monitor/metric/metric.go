@@ -1,5 +1,5 @@
-// Package metric has what metrics are and what is computed from them: statistics by period, and
-// CloudWatch's expressions. Where samples are kept is package telemetry's business.
+// Package metric defines metrics, and computes statistics by period and CloudWatch's metric math expressions. Package
+// telemetry stores the samples.
 package metric
 
 import (
@@ -14,7 +14,8 @@ const (
 	// MaxAge is how old a sample may be when it arrives, and MaxAhead how far in the future.
 	MaxAge   = 14 * day
 	MaxAhead = 2 * time.Hour
-	// KeepSamples is for samples themselves; the other two are for their sums over five minutes and over an hour.
+	// KeepSamples is the retention of raw samples. The other two are the retention of five-minute and hourly
+	// aggregates.
 	KeepSamples     = 15 * day
 	KeepFiveMinutes = 63 * day
 	KeepHours       = 455 * day
@@ -39,13 +40,14 @@ func (s *Sample) Add(o Sample) {
 	s.Count, s.Sum, s.Min, s.Max = s.Count+o.Count, s.Sum+o.Sum, min(s.Min, o.Min), max(s.Max, o.Max)
 }
 
-// Series is what one source has measured of a metric.
+// Series has one source's samples of a metric.
 type Series struct {
 	Owner  model.Owned
 	Metric model.Metric
 	Unit   string
-	// Source is who measured, such as an instance of a group. A source has one sample for a moment, so
-	// that what is sent twice counts once. It is empty in what users put, where every sample counts.
+	// Source identifies what took the samples, such as an instance of a group. A source has one sample for each
+	// timestamp, so a sample that is sent twice counts once. Source is empty for samples that users put, which all
+	// count.
 	Source  string
 	Samples []Sample
 }

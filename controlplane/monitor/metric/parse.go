@@ -20,7 +20,7 @@ type node struct {
 
 var token = regexp.MustCompile(`^\s*([0-9]*\.?[0-9]+(?:[eE][-+]?[0-9]+)?|[A-Za-z_][A-Za-z0-9_]*|"[^"]*"|'[^']*'|[<>=!]=|&&|\|\||[-+*/^<>(),\[\]])`)
 
-// binding lists the operators, from those that bind least.
+// binding lists the operators by precedence, lowest first.
 var binding = [][]string{{"OR", "||"}, {"AND", "&&"}, {"==", "!=", "<", "<=", ">", ">="}, {"+", "-"}, {"*", "/"}}
 
 // parser keeps its first error, and has no more tokens then. The API bounds an expression's length, and so its depth.
@@ -52,7 +52,7 @@ func (p *parser) fail(err error) *node {
 	return &node{}
 }
 
-// take takes the next token if it is one of these.
+// take consumes the next token if it is one of the given tokens.
 func (p *parser) take(these ...string) string {
 	if len(p.tokens) == 0 || !slices.Contains(these, p.tokens[0]) {
 		return ""

@@ -14,23 +14,23 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// ErrQuery says that queries make no sense, or ask for too much.
+// ErrQuery means that queries are invalid or exceed a limit.
 var ErrQuery = errors.New("the query is not valid")
 
 // maxWork bounds the points that the expressions of one request compute.
 const maxWork = 5_000_000
 
-// Line is a result: values by the beginnings of their periods, in seconds since 1970.
+// Line is a result series. Its values are keyed by the start of their period, in Unix seconds.
 type Line struct {
 	Label  string
 	Period int
 	Values map[int64]float64
 }
 
-// Times returns those of the values, oldest first.
+// Times returns the timestamps of the values, oldest first.
 func (l Line) Times() []int64 { return slices.Sorted(maps.Keys(l.Values)) }
 
-// set leaves out what is no number, such as the result of a division by zero.
+// set stores a value, unless it is not a finite number, as after a division by zero.
 func (l Line) set(at int64, v float64) {
 	if !math.IsNaN(v) && !math.IsInf(v, 0) {
 		l.Values[at] = v
@@ -39,7 +39,7 @@ func (l Line) set(at int64, v float64) {
 
 func (l Line) empty() Line { return Line{l.Label, l.Period, map[int64]float64{}} }
 
-// value is what a part of an expression gives: an array of lines, one line, or else a number or a text.
+// value is the result of a subexpression: an array of lines, one line, a number or a string.
 type value struct {
 	array  bool
 	lines  []Line
@@ -58,7 +58,7 @@ type Request struct {
 	Detector func(model.MetricQuery) *model.AnomalyDetector
 }
 
-// Period is the longest of the queries', or a minute.
+// Period returns the longest period of the queries, or a minute.
 func (r Request) Period() (seconds int) {
 	for _, q := range r.Queries {
 		seconds = max(seconds, q.Period)

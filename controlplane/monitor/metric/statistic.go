@@ -31,7 +31,7 @@ func Periods(series []Series, unit string, from time.Time, seconds int) map[int6
 	return out
 }
 
-// Total sums a period up.
+// Total aggregates a period's samples.
 func (p Period) Total() (out Sample) {
 	for _, s := range p {
 		out.Add(s)
@@ -51,8 +51,8 @@ func Extended(stat string) (kind string, share float64, ok bool) {
 	return m[1], percent / 100, true
 }
 
-// Statistic returns one of a period, which must not be empty. Percentiles and the like need every
-// value: there are none of summaries.
+// Statistic computes a statistic of a period, which must not be empty. Percentiles and similar statistics need every
+// value, so they are not available for summaries.
 func (p Period) Statistic(stat string) (v float64, ok bool) {
 	total := p.Total()
 	switch stat {

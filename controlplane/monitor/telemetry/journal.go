@@ -15,7 +15,8 @@ import (
 // journal has the batches that the engine may not have written yet, each after its length and checksum.
 type journal struct {
 	dir string
-	// file is what is appended to. The others are names: of this turn, and of the one before.
+	// file is open for appending. recent has the file names of the current turn, and older has the file names of the
+	// previous turn.
 	file          *os.File
 	recent, older []string
 }

@@ -33,8 +33,8 @@ func (b logBatch) place() (engine int, windows []string) {
 	return 0, slices.Compact(windows)
 }
 
-// Retention returns a function that tells the time of the oldest event that a stream keeps, in milliseconds. For
-// one that was deleted it is the end of time, so the state behind it must not be stale.
+// Retention returns a function that gives the time of the oldest event that a stream keeps, in milliseconds. For a
+// deleted stream, that is the maximum time, so the function must not use a stale state.
 type Retention func(context.Context) (oldest func(stream string) int64, err error)
 
 // exportEvents is how many events one server gives another at once.
@@ -70,10 +70,10 @@ func number(s string) int64 {
 	return n
 }
 
-// idPrefix makes the engine take ids for text: they have more digits than its numbers.
+// idPrefix makes the engine treat IDs as strings, because they have more digits than its numbers can hold.
 const idPrefix = "e"
 
-// Read returns events in the order that the query asks for: none only if there are no more.
+// Read returns events in the order that the query asks for. The result is empty only if there are no more events.
 func (l *Logs) Read(ctx context.Context, q model.LogQuery) ([]model.LogEvent, error) {
 	text, order := during(q.From, q.To), "id"
 	if q.Group != "" {
@@ -94,10 +94,10 @@ func (l *Logs) Read(ctx context.Context, q model.LogQuery) ([]model.LogEvent, er
 	}
 	text += fmt.Sprintf(" id:string_range(%q, %q) | sort by (%s) limit %d", low, high, order, q.Limit)
 	r, err := l.read(ctx, opEvents, text)
-	return slices.Compact(r.Events), err // two servers may have sent the same at once
+	return slices.Compact(r.Events), err // two servers may have sent the same events concurrently
 }
 
-// Extents returns what each stream of a group has, by the streams' IDs; of all groups if none is named.
+// Extents returns the extent of each stream in a group, by stream ID. An empty group means all groups.
 func (l *Logs) Extents(ctx context.Context, group string) (map[string]model.LogExtent, error) {
 	filter := "*"
 	if group != "" {
@@ -143,7 +143,7 @@ func (l *Logs) Sweep(ctx context.Context) error {
 	if err != nil || len(streams) == 0 {
 		return err
 	}
-	oldest, err := l.retention(ctx) // after the events were read: it knows all their streams
+	oldest, err := l.retention(ctx) // called after reading the events, so that it knows all their streams
 	if err != nil {
 		return err
 	}

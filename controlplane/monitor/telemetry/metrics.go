@@ -32,16 +32,16 @@ var tiers = [...]struct {
 
 const (
 	hourMillis = 3600 * 1000
-	// spare is how much longer an engine keeps its data, so that a server that was off can still sum it up.
+	// spare is how much longer an engine keeps its data, so that a server that was off can still aggregate it.
 	spare = 7 * 24 * time.Hour
-	// maxSlots bounds the memory of which milliseconds are taken.
+	// maxSlots limits the size of the map that tracks which milliseconds are taken.
 	maxSlots = 500_000
 )
 
 // Metrics is a metric.Store.
 type Metrics struct {
 	Mirror
-	// Remote gets what is put here, and not what is copied from other servers. Nil is none.
+	// Remote receives the samples that are put on this server, but not copies from other servers. It may be nil.
 	Remote *Remote
 	// Retention takes account IDs instead of streams. Nil keeps the samples of all accounts.
 	Retention Retention
@@ -82,7 +82,7 @@ func OpenMetrics(dir string, log *slog.Logger) *Metrics {
 		names = append(names, t.name)
 	}
 	if marksLost := m.open(dir, log, m, names...); marksLost {
-		// Only windows with a mark are summed up, and any window may have samples.
+		// Only marked windows are aggregated, and any window may have samples.
 		var all []string
 		now := m.now().UnixMilli()
 		for at := now - now%windowMillis; at > now-(metric.KeepSamples+spare).Milliseconds(); at -= windowMillis {
@@ -116,7 +116,7 @@ func (m *Metrics) Put(series []metric.Series) error {
 	return nil
 }
 
-// spread gives each sample a source and a millisecond in its second that no other has.
+// spread gives each sample a unique combination of a source and a millisecond within its second.
 func (m *Metrics) spread(s metric.Series) (out []metric.Series) {
 	slots := &m.slots
 	slots.Lock()
@@ -188,7 +188,7 @@ func (m *Metrics) search(ctx context.Context, tier int, names []string, from, to
 	return unpack(r.Series), err
 }
 
-// Flush makes all that was put readable now.
+// Flush makes all stored samples readable immediately.
 func (m *Metrics) Flush() (err error) {
 	for tier := range tiers {
 		err = errors.Join(err, m.flush(context.Background(), tier))
@@ -201,7 +201,7 @@ func (m *Metrics) flush(ctx context.Context, tier int) error {
 	return err
 }
 
-// List implements metric.Store. The engine's index knows days.
+// List implements metric.Store. The engine's index has a resolution of one day.
 func (m *Metrics) List(ctx context.Context, owner model.Owned, namespace, name string, since time.Time) (out []model.Metric, err error) {
 	r, err := m.engines[0].read(ctx, request{Op: opList, Text: scope(owner), From: since.UnixMilli(), To: m.now().Add(metric.MaxAhead).UnixMilli()})
 	for _, of := range r.Metrics {
@@ -255,11 +255,11 @@ func (m *Metrics) maintain(ctx context.Context) (err error) {
 	return errors.Join(err, m.sumUpHours(ctx))
 }
 
-// sumUpHours sums up the hours for which no more samples can come.
+// sumUpHours aggregates the hours for which no more samples can arrive.
 func (m *Metrics) sumUpHours(ctx context.Context) error {
 	file := filepath.Join(m.dir, "summed-up")
 	text, _ := os.ReadFile(file)
-	next, _ := strconv.ParseInt(string(text), 10, 64) // without it, all is done again
+	next, _ := strconv.ParseInt(string(text), 10, 64) // without the file, all hours are aggregated again
 	if next > m.now().UnixMilli() {
 		next = 0 // the file is damaged
 	}
@@ -283,7 +283,7 @@ func (m *Metrics) sumUpHours(ctx context.Context) error {
 	return atomicfile.Write(file, []byte(strconv.FormatInt(next, 10)), 0o600)
 }
 
-// sumUp writes an hour's samples to the other tiers, all sources of a metric as one.
+// sumUp aggregates an hour's samples into the other tiers, and merges all sources of a metric.
 func (m *Metrics) sumUp(ctx context.Context, hour int64) error {
 	all, err := m.search(ctx, 0, nil, hour, hour+hourMillis)
 	if err != nil {

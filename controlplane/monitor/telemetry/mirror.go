@@ -24,12 +24,12 @@ type batch interface {
 	place() (engine int, windows []string)
 }
 
-// content is what a Mirror keeps the same on all servers. A window names a stretch of time.
+// content is the data that a Mirror replicates to all servers. A window names a time range.
 type content interface {
 	parse(encoded []byte) (batch, error)
 	// export returns a part of a window as a batch, and the name of the next part, if there is one.
 	export(ctx context.Context, window string) (encoded []byte, next string, err error)
-	// maintain does what time brings.
+	// maintain does the periodic work.
 	maintain(ctx context.Context) error
 }
 
@@ -44,7 +44,7 @@ func decode(b []byte, v any) error { return gob.NewDecoder(bytes.NewReader(b)).D
 const (
 	windowMillis = 10 * 60 * 1000
 	maxRecent    = 16 << 20 // bytes of batches that wait in memory for other servers
-	// overlap is how much more than the time missed is copied, for what was not on disk at a crash.
+	// overlap is the extra time that is copied besides the missed time, to cover data that was not on disk at a crash.
 	overlap = 2 * time.Minute
 )
 
@@ -54,11 +54,11 @@ type Mirror struct {
 	log     *slog.Logger
 	content content
 	engines []*supervisor
-	run     string // tells this process's numbers of batches from another's
+	run     string // distinguishes this process's batch numbers from those of other processes
 
 	mu      sync.Mutex
 	journal journal
-	recent  [][]byte // accepted here; the first has the number first
+	recent  [][]byte // batches accepted on this server; recent[0] has the number first
 	first   int
 	fresh   int // the number of the first batch that the next turn keeps
 	size    int
@@ -73,7 +73,7 @@ const marksFile = "marks.json"
 
 type marks struct {
 	Written map[string]int64 // by window: when it was last written to, in seconds since 1970
-	Copied  map[string]int64 // by server: up to when, by its clock, its writes are here
+	Copied  map[string]int64 // by server: the time, on that server's clock, up to which its writes are copied here
 }
 
 // open reads the marks and the journal, and waits for no engine. A store that cannot be read must not keep the server
@@ -245,17 +245,17 @@ func (m *Mirror) keepRecent() {
 	m.fresh = m.first
 }
 
-// Question is what one server asks another: for a window, or else for the batches from Next on.
+// Question is a request to another server, either for a window or for the batches from Next on.
 type Question struct {
 	Window string
 	Run    string
 	Next   int
-	Since  int64 // what Answer.Now was when the caller was last up to date
+	Since  int64 // Answer.Now from the last time that the caller was up to date
 
 	rewinds int // the caller's Mirror.rewinds when Run and Next were set
 }
 
-// Answer has batches, and the windows that the caller has to ask for besides.
+// Answer has batches, and the windows that the caller must also request.
 type Answer struct {
 	Batches [][]byte
 	Windows []string
@@ -294,7 +294,7 @@ func (m *Mirror) Answer(ctx context.Context, q Question) (Answer, error) {
 	return out, nil
 }
 
-// copyFrom gets what a server has that this one lacks, the newest first, and moves the question on.
+// copyFrom copies the data that this server lacks from another server, newest first, and advances q for the next call.
 func (m *Mirror) copyFrom(ctx context.Context, id string, ask Peer, q *Question) error {
 	m.mu.Lock()
 	if q.rewinds != m.rewinds {
@@ -332,7 +332,7 @@ func (m *Mirror) Run(ctx context.Context, peers func() map[string]Peer) {
 	all.Go(func() { every(ctx, time.Minute, func() { m.warn(ctx, m.turn()) }) })
 	all.Go(func() { every(ctx, 10*time.Minute, func() { m.warn(ctx, m.content.maintain(ctx)) }) })
 	type follower struct {
-		sync.Mutex // held while it copies: a server that is slow holds up no other
+		sync.Mutex // held while copying, so that a slow server does not block the others
 		Question
 	}
 	followers := map[string]*follower{}
@@ -403,7 +403,7 @@ func (m *Mirror) saveMarks() error {
 	return err
 }
 
-// windows returns those that were written to, in order, and forgets those that are gone.
+// windows returns the windows that were written to, in order, and forgets the windows for which gone returns true.
 func (m *Mirror) windows(gone func(string) bool) (out []string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

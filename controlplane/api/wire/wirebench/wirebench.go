@@ -1,5 +1,4 @@
-// Package wirebench measures how fast answers are encoded, against encoding/xml on
-// the same values.
+// Package wirebench compares the speed of response encoding with that of encoding/xml on the same values.
 package wirebench
 
 import (
@@ -16,12 +15,11 @@ import (
 // Result is a page's encoding times, the median of several runs.
 type Result struct {
 	Ours, Baseline time.Duration
-	Bytes          int // of our answer
+	Bytes          int // the size of Mica's response
 }
 
-// DescribeInstances encodes a page of n instances both ways in turn, runs times each.
-// Ours goes into a buffer that was used before, as the server's do; encoding/xml
-// keeps its own.
+// DescribeInstances encodes a page of n instances with both encoders in turn, runs times each. Mica's encoder reuses a
+// buffer, as the server does. encoding/xml manages its own buffer.
 func DescribeInstances(n, runs int) (Result, error) {
 	page := Page(n)
 	var r Result
@@ -83,7 +81,7 @@ func instance(i int) *gen.Instance {
 				Status: new("attached"), AttachTime: &at, DeleteOnTermination: new(true), NetworkCardIndex: new(int64(0))},
 			PrivateIpAddresses: []*gen.InstancePrivateIpAddress{{PrivateIpAddress: &address, PrivateDnsName: &name, Primary: new(true)}},
 		}},
-		// Empty lists are there, as EC2 and encoding/xml both write them.
+		// Empty lists are included, because EC2 and encoding/xml both write them.
 		ProductCodes: []*gen.ProductCode{}, Licenses: []*gen.LicenseConfiguration{}, SecondaryInterfaces: []*gen.InstanceSecondaryInterface{},
 		ElasticGpuAssociations: []*gen.ElasticGpuAssociation{}, ElasticInferenceAcceleratorAssociations: []*gen.ElasticInferenceAcceleratorAssociation{},
 		CpuOptions:      &gen.CpuOptions{CoreCount: new(int64(1)), ThreadsPerCore: new(int64(2))},

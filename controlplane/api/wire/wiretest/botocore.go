@@ -36,8 +36,8 @@ var interpreter struct {
 	out *json.Decoder
 }
 
-// Sample is what botocore made: parameters in their JSON form, and either the request that it
-// sends for them or the request id that it read beside them.
+// Sample is botocore's output: parameters as JSON, and either the request that botocore sends for them or the request
+// ID that it parsed with them.
 type Sample struct {
 	Params  json.RawMessage   `json:"params"`
 	Method  string            `json:"method"`

@@ -24,14 +24,14 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Table makes an empty request and an empty answer of each action.
+// Table has a constructor of an empty request and an empty response for each action.
 type Table map[string]func() (query.Decodable, wire.Output)
 
 // rounds is how many random samples each action gets.
 const rounds = 8
 
-// Requests has botocore serialise random parameters in each of the service's protocols; what is
-// decoded must be those.
+// Requests has botocore serialize random parameters in each of the service's protocols, and checks that they decode to
+// the same values.
 func Requests(t *testing.T, service *wire.Service, table Table) {
 	for _, p := range service.Protocols {
 		t.Run(p.String(), func(t *testing.T) { requests(t, service, p, table) })
@@ -124,13 +124,13 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 			_, out := sample()
 			alphabet := letters
 			if _, headed := out.(document.Headed); headed || p == protocol.RESTJSON || action == "GetBucketAcl" || action == "GetBucketLogging" {
-				alphabet = []rune("abcXYZ019-_") // headers and attributes have no others
+				alphabet = []rune("abcXYZ019-_") // headers and attributes allow no other characters
 			}
 			fill(r, reflect.ValueOf(out).Elem(), 0, alphabet)
 			head := http.Header{"X-Amzn-Requestid": {"an-id"}}
 			status, body := service.Open(p, action, head, service.AppendAnswer(nil, p, action, "an-id", out))
 			got := b.Parse(action, status, head, body)
-			// With CBOR, botocore reads no head of an answer that has no members.
+			// With CBOR, botocore does not read the headers of a response that has no members.
 			unread := p == protocol.CBOR && reflect.TypeOf(out).Elem().NumField() == 0
 			if got.ID != "an-id" && !unread {
 				t.Errorf("%s: request id %q", action, got.ID)
@@ -165,8 +165,7 @@ func mustJSON(t testing.TB, v any) []byte {
 	return b
 }
 
-// read reads JSON as values to compare: without nulls, and with names as Go's fields
-// have them ("arn" is Arn).
+// read decodes JSON for comparison. It drops nulls, and spells names like Go's fields ("arn" becomes Arn).
 func read(t *testing.T, text []byte) any {
 	t.Helper()
 	d := json.NewDecoder(bytes.NewReader(text))
@@ -196,7 +195,7 @@ func normal(v any) any {
 
 var letters = []rune("abcXYZ019 -_.:/&<>\"'äé€😀\t\n\r")
 
-// fill gives random values to what can be set below v.
+// fill sets all settable values in v to random values.
 func fill(r *rand.Rand, v reflect.Value, depth int, letters []rune) {
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -219,7 +218,7 @@ func fill(r *rand.Rand, v reflect.Value, depth int, letters []rune) {
 			n = 0
 		}
 		if v.Type().Elem().Kind() == reflect.Uint8 {
-			n++ // botocore makes no difference between an empty blob and none
+			n++ // botocore does not distinguish an empty blob from a missing blob
 		}
 		v.Set(reflect.MakeSlice(v.Type(), n, n))
 		for i := range n {

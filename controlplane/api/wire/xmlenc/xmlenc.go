@@ -1,6 +1,6 @@
-// Package xmlenc appends XML elements to a byte slice. The generated encoders are
-// made of it: no reflection and no allocation beyond the answer itself. Elements are
-// named by their start tag, "<name>", as that is what is copied.
+// Package xmlenc appends XML elements to a byte slice. The generated encoders use it, so they need no reflection and
+// allocate only the response itself. Callers name an element by its start tag, "<name>", because that text is copied to
+// the output.
 package xmlenc
 
 import (
@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// Appender is a generated response structure: AppendXML appends its members, but
-// not the element around them, which is named by whoever holds it.
+// Appender is a generated response structure. AppendXML appends its members but not the enclosing element, which the
+// parent names.
 type Appender interface {
 	AppendXML(b []byte) []byte
 }
@@ -22,7 +22,7 @@ func end(b []byte, tag string) []byte {
 	return append(b, tag[1:]...)
 }
 
-// String appends an element with text, or nothing for nil; so do its siblings.
+// String appends an element with text. Like the other functions that take a pointer, it appends nothing for nil.
 func String(b []byte, tag string, v *string) []byte {
 	if v == nil {
 		return b
@@ -107,7 +107,7 @@ func Blob(b []byte, tag string, v []byte) []byte {
 	return end(b, tag)
 }
 
-// Escape appends s as character data. What XML 1.0 cannot carry becomes U+FFFD.
+// Escape appends s as character data. Characters that XML 1.0 does not allow become U+FFFD.
 func Escape(b []byte, s string) []byte {
 	i := 0
 	for i < len(s) && plain[s[i]] {
@@ -146,7 +146,7 @@ func escape(b []byte, s string) []byte {
 	return append(b, s[from:]...)
 }
 
-// plain marks the bytes that stand for themselves, whatever is around them.
+// plain marks the bytes that never need escaping.
 var plain = func() (t [256]bool) {
 	for c := ' '; c < utf8.RuneSelf; c++ {
 		t[c] = c != '<' && c != '>' && c != '&' && c != '"' && c != '\''
@@ -168,7 +168,7 @@ func entity(c byte) string {
 	case '\'':
 		return "&#39;"
 	case '\r':
-		return "&#xD;" // a bare one would reach the client as a line feed
+		return "&#xD;" // an unescaped carriage return would reach the client as a line feed
 	}
 	return "\uFFFD"
 }

@@ -1,5 +1,5 @@
-// Package pattern tells which events a pattern of EventBridge's matches (EventBridge user guide,
-// "Creating event patterns").
+// Package pattern matches events against EventBridge event patterns (EventBridge user guide, "Creating event
+// patterns").
 package pattern
 
 import (
@@ -21,7 +21,7 @@ type Pattern struct {
 	text string // lets a cache estimate the size, because it cannot look into closures
 }
 
-// matcher judges a value of an event. Absent is what a field has that is not there.
+// matcher tests a value in an event. A missing field has the value Absent.
 type matcher func(v any) bool
 
 type absent struct{}
@@ -36,7 +36,7 @@ var Absent any = absent{}
 // MayMatch reports whether the pattern can match an event of some kind.
 func (p *Pattern) MayMatch(o Outline) bool { return p.root(o) }
 
-// maxDepth bounds how deep patterns go.
+// maxDepth limits the nesting depth of patterns.
 const maxDepth = 32
 
 // Compile reads a pattern. Its errors say what is wrong, and where.
@@ -83,7 +83,7 @@ func Decode(text []byte) (Event, error) {
 	return event, nil
 }
 
-// Matches reports whether an event is one of the pattern's.
+// Matches reports whether an event matches the pattern.
 func (p *Pattern) Matches(event Event) bool { return p.root(map[string]any(event)) }
 
 // Match is Decode and Matches.
@@ -133,7 +133,7 @@ func object(m map[string]any, path string, depth int) (matcher, error) {
 				return false
 			}
 		}
-		if list, ok := v.([]any); ok { // any of the objects will do
+		if list, ok := v.([]any); ok { // one matching object is enough
 			return slices.ContainsFunc(list, func(v any) bool { return each(fields, v) })
 		}
 		return each(fields, v)
@@ -183,7 +183,7 @@ func either(list []any, path string, depth int) (matcher, error) {
 	return func(v any) bool { return slices.ContainsFunc(some, func(m matcher) bool { return m(v) }) }, nil
 }
 
-// oneOf matches when a value, or one of several, is as an item of the list says.
+// oneOf matches if a value, or any element of an array, matches an item of the list.
 func oneOf(list []any, path string) (matcher, error) {
 	if len(list) == 0 {
 		return nil, fmt.Errorf("%s is an empty array, which never matches", path)
@@ -201,7 +201,7 @@ func oneOf(list []any, path string) (matcher, error) {
 	}, nil
 }
 
-// anyOf has a matcher look at the items of a list, too.
+// anyOf extends a test so that it also matches any element of an array.
 func anyOf(is func(any) bool) matcher {
 	return func(v any) bool {
 		if list, ok := v.([]any); ok {
@@ -230,7 +230,7 @@ func item(v any, path string) (matcher, error) {
 			}
 			return func(v any) bool {
 				_, gone := v.(absent)
-				_, inner := v.(map[string]any) // it works on leaves alone
+				_, inner := v.(map[string]any) // exists applies only to leaf values
 				return want != gone && (gone || !inner)
 			}, nil
 		}
@@ -240,7 +240,7 @@ func item(v any, path string) (matcher, error) {
 		}
 		return anyOf(is), nil
 	}
-	return nil, nil // never: there is one
+	return nil, nil // unreachable: the map has one entry
 }
 
 func filter(name string, arg any, path string) (func(any) bool, error) {
@@ -349,7 +349,7 @@ func anythingBut(arg any, path string) (func(any) bool, error) {
 	return func(v any) bool {
 		switch v.(type) {
 		case absent, map[string]any:
-			return false // the field must be there, and be a value
+			return false // the field must exist, and be a leaf value
 		}
 		return !slices.ContainsFunc(none, func(f func(any) bool) bool { return f(v) })
 	}, nil
@@ -397,7 +397,7 @@ func numeric(arg any, path string) (func(any) bool, error) {
 	}, nil
 }
 
-// same compares two values that are no lists nor objects. 300 and 3.0e2 are one number.
+// same compares two scalar values. 300 and 3.0e2 are equal.
 func same(a, b any) bool {
 	x, isNumber := a.(json.Number)
 	y, both := b.(json.Number)
@@ -416,8 +416,8 @@ func same(a, b any) bool {
 	return err1 == nil && err2 == nil && f == g
 }
 
-// wildcard reports whether s is as the pattern says, in which * is any characters and \ takes the
-// next one as it is. It takes time in proportion to both lengths at most.
+// wildcard reports whether s matches a pattern in which * matches any characters and \ escapes the next character. Its
+// running time is at most proportional to the product of both lengths.
 func wildcard(pattern, s string) bool {
 	type part struct {
 		c    byte
