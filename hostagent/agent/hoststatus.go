@@ -159,7 +159,7 @@ func (a *Agent) machines(ctx context.Context) []string {
 func space(dir string) (size, free int64, err error) {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(dir, &fs); err != nil {
-		return 0, 0, err // WRAP "read the free space of %s", dir
+		return 0, 0, fmt.Errorf("read the free space of %s: %w", dir, err)
 	}
 	return int64(fs.Blocks) * fs.Bsize >> 20, int64(fs.Bavail) * fs.Bsize >> 20, nil
 }

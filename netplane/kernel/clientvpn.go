@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"errors"
+	"fmt"
 	"net/netip"
 	"os"
 	"slices"
@@ -73,7 +74,7 @@ func createTun() error {
 
 	request, err := unix.NewIfreq(plan.VPNDevice)
 	if err != nil {
-		return err // WRAP "name the tun device %s", plan.VPNDevice
+		return fmt.Errorf("name the tun device %s: %w", plan.VPNDevice, err)
 	}
 	request.SetUint16(unix.IFF_TUN | unix.IFF_NO_PI)
 	fd := int(f.Fd())

@@ -88,7 +88,7 @@ func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generati
 			return nil, err
 		}
 		if link, err = netlink.LinkByName(name); err != nil {
-			return nil, err // WRAP "find the new link %s", name
+			return nil, fmt.Errorf("find the new link %s: %w", name, err)
 		}
 	}
 
@@ -144,7 +144,7 @@ func (k *Kernel) createWireGuard(ctx context.Context, name string) error {
 func (k *Kernel) configureWireGuard(name string, e plan.Encryption, generation int64) error {
 	client, err := wgctrl.New()
 	if err != nil {
-		return err // WRAP "open the WireGuard control interface"
+		return fmt.Errorf("open the WireGuard control interface: %w", err)
 	}
 	defer client.Close()
 
@@ -221,7 +221,7 @@ func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 	state := EncryptionState{Keys: map[int64]plan.PeerKey{}}
 	client, err := wgctrl.New()
 	if err != nil {
-		return state, err // WRAP "open the WireGuard control interface"
+		return state, fmt.Errorf("open the WireGuard control interface: %w", err)
 	}
 	defer client.Close()
 
@@ -251,7 +251,7 @@ func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
 func UnderlayMTU(underlay netip.Addr) (int, error) {
 	addresses, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(nil, netlink.FAMILY_V4) })
 	if err != nil {
-		return 0, err // WRAP "list the host's addresses"
+		return 0, fmt.Errorf("list the host's addresses: %w", err)
 	}
 	i := slices.IndexFunc(addresses, func(a netlink.Addr) bool { return a.IP.Equal(underlay.AsSlice()) })
 	if i < 0 {
@@ -260,7 +260,7 @@ func UnderlayMTU(underlay netip.Addr) (int, error) {
 
 	link, err := netlink.LinkByIndex(addresses[i].LinkIndex)
 	if err != nil {
-		return 0, err // WRAP "find the device with the address %s", underlay
+		return 0, fmt.Errorf("find the device with the address %s: %w", underlay, err)
 	}
 	return link.Attrs().MTU, nil
 }

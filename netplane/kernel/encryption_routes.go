@@ -63,7 +63,7 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, &netlink.Route{Table: k.tunnelTable()}, netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err // WRAP "list the tunnel routes"
+		return fmt.Errorf("list the tunnel routes: %w", err)
 	}
 
 	var errs []error
@@ -109,7 +109,7 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 func (k *Kernel) applyTunnelRules(ports map[uint16]bool) error {
 	have, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
 	if err != nil {
-		return err // WRAP "list the routing rules"
+		return fmt.Errorf("list the routing rules: %w", err)
 	}
 
 	rule := func(port uint16) *netlink.Rule {

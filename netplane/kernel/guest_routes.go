@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"fmt"
 	"net/netip"
 	"strings"
 
@@ -16,7 +17,7 @@ import (
 func GuestRoutes(prefix string) (out []netip.Prefix, err error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return nil, err // WRAP "list the links"
+		return nil, fmt.Errorf("list the links: %w", err)
 	}
 
 	gateways := map[int]bool{}
@@ -30,7 +31,7 @@ func GuestRoutes(prefix string) (out []netip.Prefix, err error) {
 			return netlink.RouteListFiltered(family, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
 		})
 		if err != nil {
-			return nil, err // WRAP "list the routes"
+			return nil, fmt.Errorf("list the routes: %w", err)
 		}
 		for _, r := range routes {
 			// A kernel without IPv6 answers with the routes of all families.

@@ -116,7 +116,7 @@ func (k *Kernel) removeLANs(ctx context.Context) error {
 func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return 0, err // WRAP "list the links"
+		return 0, fmt.Errorf("list the links: %w", err)
 	}
 
 	for _, link := range links {
@@ -203,7 +203,7 @@ func (k *Kernel) applyVLAN(v plan.VLANLink, namespace string) error {
 	return netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(v.Name)
 		if err != nil {
-			return err // WRAP "find the VLAN device %s", v.Name
+			return fmt.Errorf("find the VLAN device %s: %w", v.Name, err)
 		}
 		return k.applyLink(link, nil, v.Parent.MTU, namespace)
 	})
@@ -297,7 +297,7 @@ func (k *Kernel) applyLANBridge(p plan.LANPort, namespace string) (netlink.Link,
 		bridge, err = netlink.LinkByName(p.Bridge.Name)
 	}
 	if err != nil {
-		return nil, err // WRAP "find the bridge %s", p.Bridge.Name
+		return nil, fmt.Errorf("find the bridge %s: %w", p.Bridge.Name, err)
 	}
 	return bridge, k.applyLink(bridge, p.Bridge.MAC, p.Bridge.MTU, namespace)
 }
@@ -425,7 +425,7 @@ func (k *Kernel) AnnounceOnLAN(eniID string) error {
 		}
 		fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, 0)
 		if err != nil {
-			return err // WRAP "open a packet socket"
+			return fmt.Errorf("open a packet socket: %w", err)
 		}
 		defer unix.Close(fd)
 		return unix.Sendto(fd, frame, 0, &unix.SockaddrLinklayer{Ifindex: link.Attrs().Index})

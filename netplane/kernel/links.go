@@ -44,7 +44,7 @@ func deleteOwnLinks() error {
 func (k *Kernel) applyLinks(n plan.Namespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return err // WRAP "list the links"
+		return fmt.Errorf("list the links: %w", err)
 	}
 	have := map[string]netlink.Link{}
 	for _, l := range links {
@@ -62,7 +62,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 				return err
 			}
 			if link, err = netlink.LinkByName(l.Name); err != nil {
-				return err // WRAP "find the new link %s", l.Name
+				return fmt.Errorf("find the new link %s: %w", l.Name, err)
 			}
 			have[l.Name] = link
 		}
@@ -216,7 +216,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	name := link.Attrs().Name
 	addrs, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(link, netlink.FAMILY_ALL) })
 	if err != nil {
-		return err // WRAP "list the addresses of %s", name
+		return fmt.Errorf("list the addresses of %s: %w", name, err)
 	}
 	have := map[netip.Prefix]netlink.Addr{}
 	for _, a := range addrs {
@@ -263,7 +263,7 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 		return netlink.RouteListFiltered(netlink.FAMILY_ALL, filter, netlink.RT_FILTER_OIF|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err // WRAP "list the routes of %s", link.Attrs().Name
+		return fmt.Errorf("list the routes of %s: %w", link.Attrs().Name, err)
 	}
 
 	name := link.Attrs().Name
@@ -319,7 +319,7 @@ func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, names
 	a := link.Attrs()
 	list, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_ALL) })
 	if err != nil {
-		return err // WRAP "list the neighbours of %s", a.Name
+		return fmt.Errorf("list the neighbours of %s: %w", a.Name, err)
 	}
 	have := map[netip.Addr]string{}
 	for _, n := range list {

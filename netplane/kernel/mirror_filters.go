@@ -3,6 +3,7 @@ package kernel
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/vishvananda/netlink"
@@ -25,7 +26,7 @@ func mirrorFilters(tap netlink.Link) (found []netlink.Filter, err error) {
 	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
 		filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(tap, parent) })
 		if err != nil {
-			return nil, err // WRAP "list the filters of %s", tap.Attrs().Name
+			return nil, fmt.Errorf("list the filters of %s: %w", tap.Attrs().Name, err)
 		}
 		found = append(found, only(filters, func(f netlink.Filter) bool { return f.Type() == "bpf" })...)
 	}
@@ -49,7 +50,7 @@ func (k *Kernel) removeMirrorFilters(tap netlink.Link, namespace string) error {
 func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf.Instruction, to netlink.Link) error {
 	raw, err := bpf.Assemble(program)
 	if err != nil {
-		return err // WRAP "assemble the mirror filter"
+		return fmt.Errorf("assemble the mirror filter: %w", err)
 	}
 	ops, err := binary.Append(nil, binary.NativeEndian, raw)
 	if err != nil {
@@ -58,7 +59,7 @@ func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf
 
 	// Filters attach to a clsact qdisc, which has a hook for each direction.
 	if err := netlink.QdiscAdd(hook("clsact", tap.Attrs().Index)); err != nil && !errors.Is(err, unix.EEXIST) {
-		return err // WRAP "add the clsact qdisc"
+		return fmt.Errorf("add the clsact qdisc: %w", err)
 	}
 
 	options := nl.NewRtAttr(nl.TCA_OPTIONS, nil)
@@ -99,7 +100,7 @@ func injectAt(veth, tap netlink.Link) error {
 func withoutOffloads(name string) error {
 	ethtool, err := netlink.GenlFamilyGet(unix.ETHTOOL_GENL_NAME)
 	if err != nil {
-		return err // WRAP "find the ethtool netlink family"
+		return fmt.Errorf("find the ethtool netlink family: %w", err)
 	}
 
 	device := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_HEADER, nil)

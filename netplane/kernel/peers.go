@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/vishvananda/netlink"
@@ -99,7 +100,7 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 	return netns.In(b.Name, func() error {
 		link, err := netlink.LinkByName(b.Link.Name)
 		if err != nil {
-			return err // WRAP "find the link %s", b.Link.Name
+			return fmt.Errorf("find the link %s: %w", b.Link.Name, err)
 		}
 
 		n := b.Network()

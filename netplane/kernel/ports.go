@@ -46,7 +46,7 @@ func observePorts() (portState, error) {
 	s := portState{map[int]map[int]byte{}, map[int][]netlink.Neigh{}, nil, map[int][]netlink.Qdisc{}}
 	qdiscs, err := nlmsg.Retry(func() ([]netlink.Qdisc, error) { return netlink.QdiscList(nil) })
 	if err != nil {
-		return s, err // WRAP "list the queueing disciplines"
+		return s, fmt.Errorf("list the queueing disciplines: %w", err)
 	}
 	for _, q := range qdiscs {
 		s.qdiscs[q.Attrs().LinkIndex] = append(s.qdiscs[q.Attrs().LinkIndex], q)
@@ -59,13 +59,13 @@ func observePorts() (portState, error) {
 		return req.Execute(unix.NETLINK_ROUTE, 0)
 	})
 	if err != nil {
-		return s, err // WRAP "list the bridge ports"
+		return s, fmt.Errorf("list the bridge ports: %w", err)
 	}
 	for _, m := range msgs {
 		info := nl.DeserializeIfInfomsg(m)
 		attrs, err := nl.ParseRouteAttr(m[info.Len():])
 		if err != nil {
-			return s, err // WRAP "parse a bridge port"
+			return s, fmt.Errorf("parse a bridge port: %w", err)
 		}
 		for _, a := range attrs {
 			if a.Attr.Type != unix.IFLA_PROTINFO|unix.NLA_F_NESTED {
@@ -73,7 +73,7 @@ func observePorts() (portState, error) {
 			}
 			flags, err := nl.ParseRouteAttr(a.Value)
 			if err != nil {
-				return s, err // WRAP "parse the flags of a bridge port"
+				return s, fmt.Errorf("parse the flags of a bridge port: %w", err)
 			}
 			have := map[int]byte{}
 			for _, f := range flags {
@@ -123,7 +123,7 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 			return err
 		}
 		if link, err = netlink.LinkByIndex(a.Index); err != nil {
-			return err // WRAP "find the port %s", p.Name
+			return fmt.Errorf("find the port %s: %w", p.Name, err)
 		}
 	}
 
@@ -210,24 +210,24 @@ func flagsOf(index int) (map[int]byte, error) {
 var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 	err = netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
-			return err // WRAP "create a network namespace"
+			return fmt.Errorf("create a network namespace: %w", err)
 		}
 
 		bridge := &netlink.Bridge{LinkAttrs: netlink.LinkAttrs{Name: "br"}}
 		port := &netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "port"}, PeerName: "peer"}
 		if err := errors.Join(netlink.LinkAdd(bridge), netlink.LinkAdd(port)); err != nil {
-			return err // WRAP "create a test bridge and port"
+			return fmt.Errorf("create a test bridge and port: %w", err)
 		}
 		link, err := netlink.LinkByName("port")
 		if err != nil {
-			return err // WRAP "find the test port"
+			return fmt.Errorf("find the test port: %w", err)
 		}
 		if err := netlink.LinkSetMaster(link, bridge); err != nil {
-			return err // WRAP "attach the test port to its bridge"
+			return fmt.Errorf("attach the test port to its bridge: %w", err)
 		}
 
 		if err := nlmsg.SetPortFlags(link.Attrs().Index, []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LOCKED, On: 1}}); err != nil {
-			return err // WRAP "lock the test port"
+			return fmt.Errorf("lock the test port: %w", err)
 		}
 		flags, err := flagsOf(link.Attrs().Index)
 		locks = flags[nl.IFLA_BRPORT_LOCKED] == 1
@@ -360,7 +360,7 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 				return nil
 			}
 			if err != nil {
-				return err // WRAP "find the tap %s", name
+				return fmt.Errorf("find the tap %s: %w", name, err)
 			}
 			if onlyIdle && link.Type() == "tuntap" && tapBusy(name) {
 				return fmt.Errorf("tap %s%s: %w", name, in(where), ErrTapBusy)
@@ -499,7 +499,7 @@ func (k *Kernel) moveLink(name, namespace string) error {
 		return nil
 	}
 	if err != nil {
-		return err // WRAP "find the link %s", name
+		return fmt.Errorf("find the link %s: %w", name, err)
 	}
 
 	ns, err := netns.Open(namespace)

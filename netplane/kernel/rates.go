@@ -182,7 +182,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		for _, w := range l.ways {
 			filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, w.parent) })
 			if err != nil {
-				return err // WRAP "list the filters of %s", link.Attrs().Name
+				return fmt.Errorf("list the filters of %s: %w", link.Attrs().Name, err)
 			}
 			same = same && slices.ContainsFunc(filters, func(f netlink.Filter) bool {
 				u, ok := f.(*netlink.U32)

@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"fmt"
 	"net/netip"
 	"os/exec"
 	"slices"
@@ -31,7 +32,7 @@ func (k *Kernel) applyRelay(b plan.NATBox) error {
 
 	lo, err := netlink.LinkByName("lo")
 	if err != nil {
-		return err // WRAP "find the loopback device"
+		return fmt.Errorf("find the loopback device: %w", err)
 	}
 
 	// On the loopback device, an address makes its whole prefix local.
@@ -45,7 +46,7 @@ func (k *Kernel) applyRelay(b plan.NATBox) error {
 
 	conn, err := nftables.New()
 	if err != nil {
-		return err // WRAP "open nftables"
+		return fmt.Errorf("open nftables: %w", err)
 	}
 	table := &nftables.Table{Family: nftables.TableFamilyIPv4, Name: "relay"}
 	chain := &nftables.Chain{

@@ -182,7 +182,7 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err // WRAP "list the unreachable routes"
+		return fmt.Errorf("list the unreachable routes: %w", err)
 	}
 
 	seen := map[netip.Prefix]bool{}
@@ -233,7 +233,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	} else if errors.As(err, &netlink.LinkNotFoundError{}) {
 		link = nil
 	} else if err != nil {
-		return err // WRAP "find the link %s", l.Name
+		return fmt.Errorf("find the link %s: %w", l.Name, err)
 	}
 
 	if link == nil {
@@ -241,7 +241,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 			return err
 		}
 		if link, err = netlink.LinkByName(l.Name); err != nil {
-			return err // WRAP "find the new link %s", l.Name
+			return fmt.Errorf("find the new link %s: %w", l.Name, err)
 		}
 	}
 

@@ -92,7 +92,7 @@ func (k *Kernel) noteProxies(list []proxy) error {
 func (k *Kernel) closeGateways6(r plan.HostNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return err // WRAP "list the links"
+		return fmt.Errorf("list the links: %w", err)
 	}
 	var off []plan.Sysctl
 	for _, l := range links {

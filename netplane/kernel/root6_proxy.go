@@ -27,7 +27,7 @@ func (k *Kernel) applyProxies(ours, want []proxy) error {
 
 	entries, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighProxyList(0, netlink.FAMILY_V6) })
 	if err != nil {
-		return err // WRAP "list the IPv6 proxy entries"
+		return fmt.Errorf("list the IPv6 proxy entries: %w", err)
 	}
 
 	type place struct {
@@ -91,14 +91,14 @@ func advertise(link *netlink.LinkAttrs, ip netip.Addr) error {
 
 	fd, err := unix.Socket(unix.AF_INET6, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.IPPROTO_ICMPV6)
 	if err != nil {
-		return err // WRAP "open an ICMPv6 socket"
+		return fmt.Errorf("open an ICMPv6 socket: %w", err)
 	}
 	defer unix.Close(fd)
 	// Receivers accept neighbour discovery only with a hop limit of 255, which proves that no router forwarded it.
 	err = errors.Join(unix.SetsockoptInt(fd, unix.IPPROTO_IPV6, unix.IPV6_MULTICAST_HOPS, 255),
 		unix.SetsockoptInt(fd, unix.IPPROTO_IPV6, unix.IPV6_MULTICAST_LOOP, 0))
 	if err != nil {
-		return err // WRAP "configure the ICMPv6 socket"
+		return fmt.Errorf("configure the ICMPv6 socket: %w", err)
 	}
 
 	const neighbourAdvertisement, override, targetAddressOption = 136, 0x20, 2 // RFC 4861; the kernel adds the checksum

@@ -67,7 +67,7 @@ func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) err
 	}
 	entries, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighProxyList(0, netlink.FAMILY_V4) })
 	if err != nil {
-		return err // WRAP "list the proxy ARP entries"
+		return fmt.Errorf("list the proxy ARP entries: %w", err)
 	}
 
 	present := map[netip.Addr]bool{}
@@ -113,7 +113,7 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return 0, nil, nil // the entries were deleted with the device, and the next plan will name another device
 	} else if err != nil {
-		return 0, nil, err // WRAP "find the link %s", r.ProxyLink
+		return 0, nil, fmt.Errorf("find the link %s: %w", r.ProxyLink, err)
 	}
 
 	// A VPC whose plan is invalid stays as it is, so only the kernel knows its addresses.
@@ -138,7 +138,7 @@ func routesBy(name string) (routes []plan.Route, err error) {
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return nil, nil
 	} else if err != nil {
-		return nil, err // WRAP "find the link %s", name
+		return nil, fmt.Errorf("find the link %s: %w", name, err)
 	}
 
 	all, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteList(link, netlink.FAMILY_V4) })

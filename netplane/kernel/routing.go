@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"errors"
+	"fmt"
 	"net/netip"
 	"slices"
 
@@ -29,7 +30,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 		return netlink.RouteListFiltered(netlink.FAMILY_ALL, &netlink.Route{Table: unix.RT_TABLE_UNSPEC}, netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
-		return err // WRAP "list the routes"
+		return fmt.Errorf("list the routes: %w", err)
 	}
 
 	type place struct {
@@ -118,7 +119,7 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 func (k *Kernel) applyPolicies(n plan.Namespace) error {
 	list, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_ALL) })
 	if err != nil {
-		return err // WRAP "list the routing rules"
+		return fmt.Errorf("list the routing rules: %w", err)
 	}
 
 	have := map[plan.RoutingRule]bool{}

@@ -53,7 +53,7 @@ func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
-		return err // WRAP "list the links"
+		return fmt.Errorf("list the links: %w", err)
 	}
 
 	for _, link := range links {
@@ -70,7 +70,7 @@ func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 
 	rules, err := linkRules()
 	if err != nil {
-		return err // WRAP "list the routing rules"
+		return fmt.Errorf("list the routing rules: %w", err)
 	}
 	for _, r := range rules {
 		if slices.ContainsFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Mark == r.Table }) {
@@ -122,7 +122,7 @@ func (k *Kernel) configureLinkEnds(b plan.NATBox) error {
 	}
 	rules, err := linkRules()
 	if err != nil {
-		return err // WRAP "list the routing rules"
+		return fmt.Errorf("list the routing rules: %w", err)
 	}
 
 	for _, e := range b.Ends {

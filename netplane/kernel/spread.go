@@ -42,7 +42,7 @@ func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) e
 		}
 
 		if _, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, strayUDP(spread.UDP), strayTCP(spread.TCP)); err != nil {
-			return err // WRAP "close the flows to former targets"
+			return fmt.Errorf("close the flows to former targets: %w", err)
 		}
 		s.nat, s.spread = want, spread
 		return nil

@@ -97,7 +97,7 @@ func generation() (uint32, error) {
 	for _, m := range msgs {
 		attrs, err := nl.ParseRouteAttr(m[nl.SizeofNfgenmsg:])
 		if err != nil {
-			return 0, err // WRAP "parse the nf_tables generation"
+			return 0, fmt.Errorf("parse the nf_tables generation: %w", err)
 		}
 		for _, a := range attrs {
 			if a.Attr.Type == attrID && len(a.Value) == 4 {

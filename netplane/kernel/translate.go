@@ -3,6 +3,7 @@ package kernel
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"net/netip"
 	"slices"
 	"strings"
@@ -69,7 +70,7 @@ func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namesp
 	}
 	conn, err := nftables.New(nftables.WithSockOptions(roomFor(rules)))
 	if err != nil {
-		return false, err // WRAP "open nftables"
+		return false, fmt.Errorf("open nftables: %w", err)
 	}
 
 	nat := &nftables.Table{Family: nftables.TableFamilyIPv4, Name: "nat"}

@@ -50,7 +50,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 			return err
 		}
 		if link, err = netlink.LinkByName(t.Name); err != nil {
-			return err // WRAP "find the new tunnel %s", t.Name
+			return fmt.Errorf("find the new tunnel %s: %w", t.Name, err)
 		}
 	}
 
@@ -63,7 +63,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 			return err
 		}
 		if link, err = netlink.LinkByIndex(index); err != nil {
-			return err // WRAP "find the tunnel %s", t.Name
+			return fmt.Errorf("find the tunnel %s: %w", t.Name, err)
 		}
 		if ports, err = observePorts(); err != nil {
 			return err
@@ -199,7 +199,7 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 		return req.Execute(unix.NETLINK_ROUTE, 0)
 	})
 	if err != nil {
-		return nil, nil, err // WRAP "list the forwarding entries"
+		return nil, nil, fmt.Errorf("list the forwarding entries: %w", err)
 	}
 
 	var list []netlink.Neigh
@@ -207,7 +207,7 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 	for _, m := range msgs {
 		e, err := netlink.NeighDeserialize(m)
 		if err != nil {
-			return nil, nil, err // WRAP "parse a forwarding entry"
+			return nil, nil, fmt.Errorf("parse a forwarding entry: %w", err)
 		}
 		list = append(list, *e)
 		if e.Flags&netlink.NTF_SELF == 0 || e.IP == nil {
@@ -216,7 +216,7 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 
 		attrs, err := nl.ParseRouteAttr(m[new(netlink.Ndmsg).Len():])
 		if err != nil {
-			return nil, nil, err // WRAP "parse the attributes of a forwarding entry"
+			return nil, nil, fmt.Errorf("parse the attributes of a forwarding entry: %w", err)
 		}
 		for _, a := range attrs {
 			if a.Attr.Type == ndaPort && len(a.Value) == 2 {

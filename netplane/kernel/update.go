@@ -309,7 +309,7 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 				continue
 			}
 			if err != nil {
-				return err // WRAP "find the link %s", name
+				return fmt.Errorf("find the link %s: %w", name, err)
 			}
 			if err := k.removeLink(link, n.Name); err != nil {
 				return err
@@ -342,7 +342,7 @@ func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
 				continue
 			}
 			if err != nil {
-				return err // WRAP "find the link %s", p.Name
+				return fmt.Errorf("find the link %s: %w", p.Name, err)
 			}
 			if err := k.do("delete link "+p.Name, func() error { return netlink.LinkDel(link) }); err != nil {
 				return err

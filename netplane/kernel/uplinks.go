@@ -40,7 +40,7 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 	// Add the device that the kernel really uses, which a VPN's routing rules may have changed.
 	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere) })
 	if err != nil && !noRoute(err) {
-		return nil, netip.Addr{}, err // WRAP "find the route to the internet"
+		return nil, netip.Addr{}, fmt.Errorf("find the route to the internet: %w", err)
 	}
 	for _, r := range routes {
 		link, err := netlink.LinkByIndex(r.LinkIndex)
@@ -63,7 +63,7 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 
 	by, err := netlink.RouteGetWithOptions(somewhere, &netlink.RouteGetOptions{Oif: devices[0]})
 	if err != nil && !noRoute(err) {
-		return nil, netip.Addr{}, err // WRAP "find the host's address on %s", devices[0]
+		return nil, netip.Addr{}, fmt.Errorf("find the host's address on %s: %w", devices[0], err)
 	}
 	if len(by) > 0 {
 		source, _ = netip.AddrFromSlice(by[0].Src.To4())
@@ -86,7 +86,7 @@ func noRoute(err error) bool {
 func defaultRoutes() ([]netlink.Route, error) {
 	all, err := mainRoutes()
 	if err != nil {
-		return nil, err // WRAP "list the routes"
+		return nil, fmt.Errorf("list the routes: %w", err)
 	}
 
 	var out []netlink.Route
@@ -118,7 +118,7 @@ func mainRoutes() ([]netlink.Route, error) {
 func LinkOf(pool netip.Prefix) (string, error) {
 	all, err := mainRoutes()
 	if err != nil {
-		return "", err // WRAP "list the routes"
+		return "", fmt.Errorf("list the routes: %w", err)
 	}
 
 	best, index := -1, 0
@@ -136,7 +136,7 @@ func LinkOf(pool netip.Prefix) (string, error) {
 	}
 	link, err := netlink.LinkByIndex(index)
 	if err != nil {
-		return "", err // WRAP "find the device of the network %s", pool
+		return "", fmt.Errorf("find the device of the network %s: %w", pool, err)
 	}
 	return link.Attrs().Name, nil
 }

@@ -186,7 +186,7 @@ func (QEMUs) Kill(pid int, domain string) (func() error, error) {
 	// A pidfd refers to one specific process, so the signal cannot hit a later process that reuses the ID.
 	fd, err := unix.PidfdOpen(pid, 0)
 	if err != nil {
-		return nil, err // WRAP "open a pidfd"
+		return nil, fmt.Errorf("open a pidfd: %w", err)
 	}
 	if domainOf(pid) != domain { // the process ID was reused
 		_ = unix.Close(fd)
@@ -195,7 +195,7 @@ func (QEMUs) Kill(pid int, domain string) (func() error, error) {
 
 	if err := unix.PidfdSendSignal(fd, unix.SIGKILL, nil, 0); err != nil {
 		_ = unix.Close(fd)
-		return nil, err // WRAP "send SIGKILL"
+		return nil, fmt.Errorf("send SIGKILL: %w", err)
 	}
 	return func() error {
 		defer unix.Close(fd)
@@ -213,7 +213,7 @@ func gone(fd int) error {
 		case errors.Is(err, unix.EINTR):
 			continue
 		case err != nil:
-			return err // WRAP "poll the pidfd"
+			return fmt.Errorf("poll the pidfd: %w", err)
 		case n == 0:
 			return errors.New("the process was killed but still exists: it is stuck in the kernel")
 		}

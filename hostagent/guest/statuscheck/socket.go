@@ -46,7 +46,7 @@ func (s socket) bind(link string, withRequests bool) error {
 		return err
 	}
 	if err := unix.IoctlIfreq(int(s), unix.SIOCGIFINDEX, request); err != nil {
-		return err // WRAP "look up the link's index"
+		return fmt.Errorf("look up the link's index: %w", err)
 	}
 
 	instructions, err := filter(withRequests)
@@ -66,7 +66,7 @@ func (s socket) bind(link string, withRequests bool) error {
 		unix.SetsockoptInt(int(s), unix.SOL_PACKET, unix.PACKET_IGNORE_OUTGOING, 1),
 	)
 	if err != nil {
-		return err // WRAP "set the socket's options"
+		return fmt.Errorf("set the socket's options: %w", err)
 	}
 
 	// On a link that is part of a bridge, only a socket that is bound to all protocols receives anything. The protocol

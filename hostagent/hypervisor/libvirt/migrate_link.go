@@ -3,6 +3,7 @@ package libvirt
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"sync"
@@ -49,7 +50,7 @@ type mirrorLink struct {
 func openMirrorLink(ctx context.Context, path, destination, export string) (*mirrorLink, error) {
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: path, Net: "unix"})
 	if err != nil {
-		return nil, err // WRAP "listen for QEMU's mirror jobs"
+		return nil, fmt.Errorf("listen for QEMU's mirror jobs: %w", err)
 	}
 	listener.SetUnlinkOnClose(false)
 

@@ -50,7 +50,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	}
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket})
 	if err != nil {
-		return err // WRAP "listen for the guest's memory"
+		return fmt.Errorf("listen for the guest's memory: %w", err)
 	}
 	defer listener.Close()
 	if err := os.Chmod(socket, 0o666); err != nil { // safe, because only QEMU can enter the directory
@@ -86,7 +86,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	_ = listener.SetDeadline(time.Now().Add(d.opt.CallLimit))
 	conn, err := listener.Accept()
 	if err != nil {
-		return err // WRAP "wait for QEMU to send the guest's memory"
+		return fmt.Errorf("wait for QEMU to send the guest's memory: %w", err)
 	}
 
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
@@ -280,13 +280,13 @@ func (d *Driver) load(ctx context.Context, instance string, from io.Reader) erro
 
 	conn, err := net.Dial("unix", socket)
 	if err != nil {
-		return err // WRAP "connect to QEMU to load the guest's memory"
+		return fmt.Errorf("connect to QEMU to load the guest's memory: %w", err)
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	_, err = io.Copy(conn, from)
 	_ = conn.Close()
 	if err != nil {
-		return err // WRAP "load the guest's memory"
+		return fmt.Errorf("load the guest's memory: %w", err)
 	}
 	return d.migrated(ctx, instance, dom)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"strings"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
@@ -91,7 +92,7 @@ func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() erro
 			return err
 		})
 		if err != nil {
-			return err // WRAP "give libvirt the secret of %s", s.path
+			return fmt.Errorf("give libvirt the secret of %s: %w", s.path, err)
 		}
 	}
 

@@ -152,7 +152,7 @@ func (d *Driver) keepTPM(ctx context.Context, dom golibvirt.Domain, instance str
 		return err
 	})
 	if err != nil {
-		return err // WRAP "read the domain's metadata"
+		return fmt.Errorf("read the domain's metadata: %w", err)
 	}
 
 	e, err := parseMetadata(meta)

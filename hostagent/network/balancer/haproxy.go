@@ -126,7 +126,7 @@ func (h haproxy) ask(command string) (string, error) {
 
 	_, err = io.WriteString(c, command+"\n")
 	if err := errors.Join(err, c.SetDeadline(time.Now().Add(5*time.Second)), c.CloseWrite()); err != nil {
-		return "", err // WRAP "send %q to haproxy", command
+		return "", fmt.Errorf("send %q to haproxy: %w", command, err)
 	}
 	text, err := io.ReadAll(c)
 	return strings.TrimSpace(string(text)), err

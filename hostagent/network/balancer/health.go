@@ -190,7 +190,7 @@ func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 		return n.InNamespace(func() error {
 			inside, err := syscall.Socket(family, syscall.SOCK_STREAM|syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC, 0)
 			if err != nil {
-				return err // WRAP "create a socket in the node's namespace"
+				return fmt.Errorf("create a socket in the node's namespace: %w", err)
 			}
 			defer syscall.Close(inside)
 			closed := c.Control(func(fd uintptr) { err = syscall.Dup3(inside, int(fd), syscall.O_CLOEXEC) })

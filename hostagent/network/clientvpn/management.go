@@ -68,7 +68,7 @@ func (m *management) ask(command string) (answer []string, err error) {
 		return nil, err
 	}
 	if _, err := io.WriteString(m.conn, command+"\n"); err != nil {
-		return nil, err // WRAP "send %q to openvpn", command
+		return nil, fmt.Errorf("send %q to openvpn: %w", command, err)
 	}
 
 	for len(answer) < 4*maxClients && m.lines.Scan() {

@@ -129,7 +129,7 @@ func (s *Server) Serve(ctx context.Context, seg Segment) error {
 			return err
 		}
 		if port, err = quietPort(seg.Device); err != nil {
-			return err // WRAP "reserve UDP port %d", serverPort
+			return fmt.Errorf("reserve UDP port %d: %w", serverPort, err)
 		}
 		conn, err = listen(ifc)
 		return err

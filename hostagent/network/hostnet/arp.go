@@ -65,7 +65,7 @@ func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool
 		case errors.Is(err, os.ErrDeadlineExceeded):
 			return false, nil
 		case err != nil:
-			return false, err // WRAP "wait for an ARP reply on %s", tap
+			return false, fmt.Errorf("wait for an ARP reply on %s: %w", tap, err)
 		case size == len(frame) && bytes.Equal(frame[macs:], want):
 			return true, nil
 		}

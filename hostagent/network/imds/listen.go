@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"fmt"
 	"maps"
 	"net"
 	"net/netip"
@@ -75,7 +76,7 @@ func (g *group) apply(limits map[netip.Addr]int) error {
 	}
 
 	if err := g.choose(limits); err != nil {
-		return err // WRAP "attach the BPF program that selects a listener"
+		return fmt.Errorf("attach the BPF program that selects a listener: %w", err)
 	}
 	g.limits = maps.Clone(limits)
 	return nil

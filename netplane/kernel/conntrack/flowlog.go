@@ -164,7 +164,7 @@ func bindLog(f *os.File, group uint16) error {
 	mode := append(binary.BigEndian.AppendUint32(nil, plan.RejectSize), nfulnlCopyPacket, 0)
 	for _, m := range [][]byte{config(nfulaCfgCmd, []byte{nfulnlCmdBind}), config(nfulaCfgMode, mode)} {
 		if _, err := f.Write(m); err != nil {
-			return err // WRAP "subscribe to NFLOG group %d", group
+			return fmt.Errorf("subscribe to NFLOG group %d: %w", group, err)
 		}
 	}
 	return nil

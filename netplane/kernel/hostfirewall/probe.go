@@ -200,7 +200,7 @@ func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port,
 func buildSenders(at Interface, sources []netip.Addr) error {
 	inHost, err := netlink.NewHandle(unix.NETLINK_ROUTE)
 	if err != nil {
-		return err // WRAP "open a netlink socket"
+		return fmt.Errorf("open a netlink socket: %w", err)
 	}
 	defer inHost.Close()
 	host, err := netns.Current()
@@ -232,7 +232,7 @@ func buildSenders(at Interface, sources []netip.Addr) error {
 func configure(h *netlink.Handle, device string, addresses ...netip.Prefix) error {
 	link, err := h.LinkByName(device)
 	if err != nil {
-		return err // WRAP "find the link %s", device
+		return fmt.Errorf("find the link %s: %w", device, err)
 	}
 	for _, p := range addresses {
 		if err := h.AddrAdd(link, &netlink.Addr{IPNet: ipNet(p), Flags: unix.IFA_F_NODAD}); err != nil {
@@ -241,7 +241,7 @@ func configure(h *netlink.Handle, device string, addresses ...netip.Prefix) erro
 	}
 
 	if err := h.LinkSetUp(link); err != nil {
-		return err // WRAP "bring up %s", device
+		return fmt.Errorf("bring up %s: %w", device, err)
 	}
 	return h.RouteAdd(&netlink.Route{LinkIndex: link.Attrs().Index, Dst: ipNet(everywhere(addresses[0].Addr())), Scope: netlink.SCOPE_LINK})
 }
@@ -298,7 +298,7 @@ func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error 
 		for _, source := range sources {
 			fd, err := s.open(p.Protocol, source, 0)
 			if err != nil {
-				return err // WRAP "open a socket on %v", source
+				return fmt.Errorf("open a socket on %v: %w", source, err)
 			}
 
 			target := sockaddr(to, p.Number)

@@ -75,7 +75,7 @@ func Exists(name string) bool {
 // Create creates a named namespace, as "ip netns add" does.
 func Create(name string) error {
 	if err := shareDir(); err != nil {
-		return err // WRAP "make %s a shared mount", dir
+		return fmt.Errorf("make %s a shared mount: %w", dir, err)
 	}
 
 	path := filepath.Join(dir, name)

@@ -3,6 +3,7 @@ package probe
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"net/netip"
 	"os"
 	"slices"
@@ -177,7 +178,7 @@ func (w *linkWatch) close() {
 func packetSocket(filter []bpf.RawInstruction) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {
-		return nil, err // WRAP "open a packet socket"
+		return nil, fmt.Errorf("open a packet socket: %w", err)
 	}
 	f := os.NewFile(uintptr(fd), "packets")
 
@@ -191,7 +192,7 @@ func packetSocket(filter []bpf.RawInstruction) (*os.File, error) {
 	}
 	if err != nil {
 		f.Close()
-		return nil, err // WRAP "set up the packet socket"
+		return nil, fmt.Errorf("set up the packet socket: %w", err)
 	}
 	return f, nil
 }

@@ -224,7 +224,7 @@ func removeLinks() error {
 		return nil
 	}
 	if err != nil {
-		return err // WRAP "find the bridge end of the probe link"
+		return fmt.Errorf("find the bridge end of the probe link: %w", err)
 	}
 	return netlink.LinkDel(link)
 }
@@ -234,7 +234,7 @@ func removeLinks() error {
 func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far int, err error) {
 	bridge, err := netlink.LinkByName(bridgeName)
 	if err != nil {
-		return 0, err // WRAP "find the bridge %s", bridgeName
+		return 0, fmt.Errorf("find the bridge %s: %w", bridgeName, err)
 	}
 
 	err = do("create link "+nearLink+" in "+namespace, func() error {
@@ -248,11 +248,11 @@ func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far in
 
 	near, err := netlink.LinkByName(nearLink)
 	if err != nil {
-		return 0, err // WRAP "find the bridge end of the probe link"
+		return 0, fmt.Errorf("find the bridge end of the probe link: %w", err)
 	}
 	other, err := netlink.LinkByName(farLink)
 	if err != nil {
-		return 0, err // WRAP "find the guest end of the probe link"
+		return 0, fmt.Errorf("find the guest end of the probe link: %w", err)
 	}
 
 	err = do("put "+nearLink+" into "+bridgeName+" in "+namespace, func() error {
@@ -284,7 +284,7 @@ func awaitUp(ctx context.Context, names ...string) error {
 		for _, name := range names {
 			l, err := netlink.LinkByName(name)
 			if err != nil {
-				return err // WRAP "find the link %s", name
+				return fmt.Errorf("find the link %s: %w", name, err)
 			}
 			if l.Attrs().OperState == netlink.OperUp {
 				up++

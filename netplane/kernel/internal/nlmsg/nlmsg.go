@@ -5,6 +5,7 @@ package nlmsg
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"iter"
 	"os"
 	"time"
@@ -33,7 +34,7 @@ func Retry[T any](dump func() (T, error)) (T, error) {
 func NetfilterSocket(groups uint32) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.NETLINK_NETFILTER)
 	if err != nil {
-		return nil, err // WRAP "open a netfilter socket"
+		return nil, fmt.Errorf("open a netfilter socket: %w", err)
 	}
 	f := os.NewFile(uintptr(fd), "netfilter")
 
@@ -41,7 +42,7 @@ func NetfilterSocket(groups uint32) (*os.File, error) {
 	_ = unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_RCVBUFFORCE, 4<<20)
 	if err := unix.Bind(fd, &unix.SockaddrNetlink{Family: unix.AF_NETLINK, Groups: groups}); err != nil {
 		f.Close()
-		return nil, err // WRAP "bind a netfilter socket"
+		return nil, fmt.Errorf("bind a netfilter socket: %w", err)
 	}
 	return f, nil
 }
