@@ -46,7 +46,7 @@ type Change struct {
 	Author
 }
 
-// Author says who writes through a Bucket. The zero value is Mica itself.
+// Author identifies the writer that uses a Bucket. The zero value is Mica itself.
 type Author struct {
 	Account, Principal string // Principal is an ARN
 	Address, RequestID string

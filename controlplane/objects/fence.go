@@ -11,7 +11,7 @@ import (
 
 // Fence says who may write to one copy of a bucket. The store keeps it. DESIGN.md of package backup describes how a move uses it.
 type Fence struct {
-	// Epoch is that of the attempt that has set the fence. An earlier attempt cannot change the fence.
+	// Epoch identifies the attempt that set the fence. An earlier attempt cannot change the fence.
 	Epoch int64 `cbor:"1,keyasint"`
 	// Closed refuses all writes except those whose Ticket has this Epoch.
 	Closed bool `cbor:"2,keyasint"`
@@ -34,7 +34,7 @@ func (f Fence) Admit(epoch int64) error {
 	return nil
 }
 
-// SetFence closes or opens the bucket in the name of b.Epoch. When it has closed the bucket, a listing has every write that the
+// SetFence closes or opens the bucket at b.Epoch. After the bucket is closed, a listing includes every write that the
 // store has acknowledged or will acknowledge.
 func (b Bucket) SetFence(ctx context.Context, closed bool) error {
 	operation := "OpenBucket"
@@ -62,7 +62,7 @@ type Changes struct {
 	Last uint64
 }
 
-// Changes returns the changes after the one with a number.
+// Changes returns the changes whose numbers are greater than after.
 func (b Bucket) Changes(ctx context.Context, after uint64) (found Changes, err error) {
 	r := Request{Ticket: Ticket{Operation: "GetChanges"}, Method: http.MethodPost, Query: url.Values{"after": {strconv.FormatUint(after, 10)}}}
 	_, err = b.Call(ctx, r, &found)
@@ -99,8 +99,8 @@ func (b Bucket) SetAside(ctx context.Context) error {
 	return b.manage(ctx, Ticket{Operation: "SetAsideBucket"})
 }
 
-// Keep closes a bucket in a directory in the name of b.Epoch, and gives it another ID. It does nothing if the store already
-// has a bucket with that ID, so a late repetition cannot touch a new bucket under the old ID.
+// Keep closes a bucket in a directory at b.Epoch, and gives it another ID. It does nothing if the store already has a
+// bucket with that ID, so a late retry cannot affect a new bucket under the old ID.
 func (b Bucket) Keep(ctx context.Context, as string) error {
 	r := Request{Ticket: Ticket{Operation: "KeepBucket"}, Method: http.MethodPost, Query: url.Values{"as": {as}}}
 	_, err := b.Call(ctx, r, nil)

@@ -65,7 +65,7 @@ func IsWanted(r store.Reader, k *model.KeptBucket) bool {
 	return !owner.LastReset.After(k.Created) && !owner.Created.After(k.Created)
 }
 
-// UnrecoveredOn returns the kept copies on a server whose last writes their buckets have not got back yet.
+// UnrecoveredOn returns the kept copies on a server that have writes which were not yet recovered into their buckets.
 func UnrecoveredOn(r store.Reader, server string) (items []copies.Item) {
 	s := store.Servers.Get(r, server)
 	if s == nil {

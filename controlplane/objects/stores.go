@@ -167,8 +167,8 @@ func UsedElsewhere(state store.Reader, b *model.Bucket) (bytes int64) {
 	return bytes
 }
 
-// usualStore returns the first reachable one of some stores that is not one of this server's further stores, or "". A bucket
-// that was moved to a further store must not attract new buckets.
+// usualStore returns the first store in ids that is reachable and is not one of this server's additional stores, or "".
+// Moving a bucket to an additional store must not make that store the default for new buckets.
 func (r *Router) usualStore(ctx context.Context, ids []string) string {
 	own, _ := r.Location.StoreID() // NewStore reports the error
 	if slices.Contains(ids, own) {

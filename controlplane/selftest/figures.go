@@ -21,7 +21,8 @@ const (
 // timing is how many rounds a guest has finished, and in how many hundredths of a second.
 type timing struct{ rounds, ticks int }
 
-// perSecond counts less than one tick as one tick, so the result is at most too low.
+// perSecond rounds a duration of less than one tick up to one tick, so it may underestimate the rate but never
+// overestimates it.
 func (t timing) perSecond() float64 { return 100 * float64(t.rounds) / float64(max(t.ticks, 1)) }
 
 func (a *attempt) addFigure(name string, value float64, unit string) {

@@ -177,7 +177,7 @@ func (a *attempt) confineTo(host string) error {
 	return store.Accounts.Put(a.run.Tx, &account)
 }
 
-// explainRefusal decides what it means that the scheduler has refused a host. A full host is not a faulty host.
+// explainRefusal interprets the scheduler's refusal of a host. A full host does not count as faulty.
 func (a *attempt) explainRefusal(err error, h *model.Host) error {
 	switch {
 	case !apierr.Is(err, "InsufficientInstanceCapacity"):

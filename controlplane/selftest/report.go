@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Report is a run that can be published. It is built from a list of what is safe, because the details of a failure can have any
-// name, address or path.
+// Report is the publishable form of a run. It is built from an allowlist, because the details of a failure can contain
+// names, addresses or paths.
 type Report struct {
 	Release string   `json:"release"`
 	Date    string   `json:"date"`

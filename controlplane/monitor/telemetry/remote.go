@@ -27,7 +27,8 @@ import (
 
 const (
 	remoteEvery = 5 * time.Second
-	// A request has about remoteRequest bytes, and remoteUnsent wait while the receiver is away; both before compression.
+	// remoteRequest is the approximate size of a request, and remoteUnsent limits the queue while the receiver is
+	// unreachable. Both are in bytes before compression.
 	remoteRequest, remoteUnsent = 1 << 20, 128 << 20
 )
 
@@ -37,8 +38,8 @@ type Remote struct {
 	log *slog.Logger
 
 	mu sync.Mutex
-	// waiting has requests by who put their samples: an account, or nobody for what the cloud measures. A receiver refuses
-	// a whole request for one sample that is out of order, which must not cost anybody else theirs.
+	// waiting has the queued requests by the account that put their samples; Mica's own measurements have no account. A
+	// receiver refuses a whole request if one sample is out of order, so accounts must not share a request.
 	waiting map[string][][]byte
 	size    int
 	dropped int
@@ -80,7 +81,7 @@ func appendSeries(request []byte, s metric.Series, measured bool) []byte {
 	return field(request, 1, series)
 }
 
-// add queues series. Those that are measured have a Source of their own.
+// add queues series for sending. measured marks Mica's own measurements, which have their own Source.
 func (r *Remote) add(series []metric.Series, measured bool) {
 	if r == nil {
 		return
@@ -110,7 +111,7 @@ func (r *Remote) add(series []metric.Series, measured bool) {
 // Run sends until ctx ends.
 func (r *Remote) Run(ctx context.Context) { every(ctx, remoteEvery, func() { r.flush(ctx) }) }
 
-// flush sends what waits, in order, until the receiver fails in a way that may pass.
+// flush sends the queued requests in order. It stops at an error that may be temporary.
 func (r *Remote) flush(ctx context.Context) {
 	r.mu.Lock()
 	all, dropped := r.waiting, r.dropped

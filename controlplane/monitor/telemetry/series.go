@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// In the engine a series has the metric's whole name as its own, so that one lookup finds it, and these labels.
-// A sample is its sum; one that is not of a single value has three more rows, with a field label.
+// In the engine, a series is named by the metric's full name, so that one lookup finds it, and has these labels. A
+// sample is stored as its sum. A sample of several values has three more rows, with a field label.
 const (
 	labelScope  = "scope" // account and region, for listing
 	labelUnit   = "unit"
@@ -27,7 +27,7 @@ const (
 	separator   = "\x1f" // the API takes no control characters in names
 )
 
-// The most that one search returns.
+// The limits on the results of one search.
 const (
 	maxSeries = 1_000_000
 	maxRows   = 10_000_000
@@ -76,7 +76,7 @@ func rows(series []metric.Series) []storage.MetricRow {
 
 var fields = []string{"", "count", "min", "max"}
 
-// where matches the series that have a label's value; all if that is empty.
+// where matches the series whose label has the given value, or all series if the value is empty.
 func where(label, value string) ([]*storage.TagFilters, error) {
 	f := storage.NewTagFilters()
 	return []*storage.TagFilters{f}, f.Add([]byte(label), []byte(cmp.Or(value, ".+")), false, value == "")
@@ -177,7 +177,8 @@ func (e *metricsEngine) search(ctx context.Context, names []string, from, to int
 	return out, nil
 }
 
-// samples puts rows together. Those that were written twice are there twice until the engine merges them.
+// samples assembles rows into samples. A row that was written twice appears twice until the engine merges the
+// duplicates.
 func samples(of []row) (out []metric.Sample) {
 	slices.SortFunc(of, func(a, b row) int { return cmp.Or(cmp.Compare(a.at, b.at), a.field-b.field) })
 	out = make([]metric.Sample, 0, len(of))

@@ -13,7 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// This file has what can change in a version: its tags, its retention and its legal hold. The gateway has checked the documents.
+// This file handles the mutable parts of a version: its tags, retention and legal hold. The gateway has validated the
+// documents.
 
 func (c localCall) getTags() (*http.Response, error) {
 	v, err := c.view()

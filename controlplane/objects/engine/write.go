@@ -39,7 +39,7 @@ func matchesETag(header, etag string) bool {
 	return false
 }
 
-// checkWriteConditions takes a delete marker for no object.
+// checkWriteConditions treats a delete marker as a missing object.
 func (c *call) checkWriteConditions(latest *local.Version) error {
 	switch match, noneMatch := c.Header.Get("If-Match"), c.Header.Get("If-None-Match"); {
 	case match != "" && !latest.Exists():

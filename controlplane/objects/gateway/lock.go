@@ -113,7 +113,8 @@ func (x *exchange) may(permission, key, version string) bool {
 	return err == nil && x.env.Require(x.Call, need) == nil
 }
 
-// takeBypass passes on the wish to bypass governance mode only if the caller may do so. Otherwise the lock applies as usual.
+// takeBypass forwards a request to bypass governance mode only if the caller has that permission. Otherwise the lock
+// applies as usual.
 func (x *exchange) takeBypass(to http.Header, key, version string) {
 	if strings.EqualFold(x.Request.Header.Get(objects.HeaderBypassLock), "true") && x.may("BypassGovernanceRetention", key, version) {
 		to.Set(objects.HeaderBypassLock, "true")

@@ -58,7 +58,7 @@ func (b *Bucket) convertLegacy() error {
 		}
 	}
 
-	// The current tree goes first. What is left of the trees can then never be taken for a whole bucket.
+	// The current tree is removed first, so that the remains can never be mistaken for a complete bucket.
 	for _, tree := range []string{legacyCurrent, legacyVersions} {
 		trash := filepath.Join(filepath.Dir(b.dir), deletedPrefix+tree+"."+b.id)
 		if err := os.Rename(b.path(tree), trash); err == nil {

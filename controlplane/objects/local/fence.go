@@ -33,7 +33,7 @@ func (tx *Tx) SetFence(f objects.Fence) error {
 	return nil
 }
 
-// Watch forgets the recorded changes, and says whether NoteChange records the following ones.
+// Watch clears the recorded changes, and turns recording by NoteChange on or off.
 func (tx *Tx) Watch(on bool) {
 	tx.changed = true
 	if tx.table(tableChanges) != nil {
@@ -54,7 +54,7 @@ func (tx *Tx) NoteChange(key string) {
 	}
 }
 
-// Changes returns the keys that have changed after the change with a number.
+// Changes returns the keys whose latest change has a number greater than after.
 func (tx *Tx) Changes(after uint64) (found objects.Changes) {
 	changes := tx.table(tableChanges)
 	if changes == nil {

@@ -74,7 +74,7 @@ func attribute(path, name string) string {
 	}
 }
 
-// jsonAttribute leaves into as it is if the attribute is absent or malformed, as the old engine did.
+// jsonAttribute leaves into unchanged if the attribute is missing or malformed, as the old engine did.
 func jsonAttribute(path, name string, into any) {
 	_ = json.Unmarshal([]byte(attribute(path, name)), into)
 }

@@ -23,7 +23,7 @@ type Entry struct {
 	Current *Version
 }
 
-// Objects yields the keys whose latest version is no delete marker.
+// Objects yields the keys whose latest version is not a delete marker.
 func (tx *Tx) Objects(r Range) iter.Seq[Entry] {
 	return func(yield func(Entry) bool) {
 		c := tx.cursor(tableCurrent)

@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects/checksum"
 )
 
-// revertDir, in a bucket's directory, has its trees of plain files until all buckets have theirs.
+// revertDir, in a bucket's directory, holds the bucket's trees of plain files until the trees of all buckets are built.
 const revertDir = "reverting"
 
 // legacyUploadID is the length of the only upload IDs that an old engine accepts.

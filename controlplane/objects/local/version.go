@@ -50,7 +50,7 @@ func (v *Version) name() string {
 
 // Content is the data of a version. It has its own table, so that listings do not read it.
 type Content struct {
-	// Name says in a report of damage whose content this is.
+	// Name identifies the content's object in a damage report.
 	Name string `cbor:"1,keyasint"`
 	// Blobs together are the stored data. Their borders need not be those of Parts.
 	Blobs []Blob         `cbor:"2,keyasint"`
@@ -229,7 +229,7 @@ func (tx *Tx) Rewrite(v *Version) {
 	}
 }
 
-// Remove deletes a version for good.
+// Remove deletes a version permanently.
 func (tx *Tx) Remove(v *Version) {
 	if tx.isOlder(v) {
 		tx.deleteOlder(v)
@@ -255,7 +255,7 @@ func (tx *Tx) Remove(v *Version) {
 	tx.delete(tableDamage, number(v.Content))
 }
 
-// Content returns the data of a version that is no delete marker.
+// Content returns the data of a version, which must not be a delete marker.
 func (tx *Tx) Content(v *Version) *Content {
 	c := new(Content)
 	if !tx.get(tableContents, number(v.Content), c) {

@@ -27,7 +27,7 @@ func Main() {
 	os.Exit(0)
 }
 
-// New returns a server's way to its stores, for kit.Env.Objects. The zero Location is a new directory.
+// New returns a server's connection to its stores, for kit.Env.Objects. The zero Location means a new directory.
 func New(t testing.TB, at objects.Location, others ...objects.Location) *objects.Router {
 	t.Helper()
 	r := new(objects.Router)

@@ -166,7 +166,7 @@ func get(c *action.Call, in *acm.GetCertificateRequest) (*acm.GetCertificateResp
 		return nil, inProgress(c, req)
 	}
 
-	// A certificate without a chain is its own. Ansible fails if the member is absent.
+	// A certificate without a chain is returned as its own chain, because Ansible fails if the field is missing.
 	return &acm.GetCertificateResponse{Certificate: &x.Leaf, CertificateChain: new(cmp.Or(x.Chain, x.Leaf))}, nil
 }
 

@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
-// maxChain certificates may come with one.
+// maxChain is the maximum number of certificates in a chain.
 const maxChain = 10
 
 // readPEM checks a certificate and its key, and encodes them again: hosts never read the user's own bytes. A file with
@@ -138,7 +138,7 @@ func leafDetail(c *action.Call, x *model.Certificate) *acm.CertificateDetail {
 		return out
 	}
 	leaf, err := x509.ParseCertificate(block.Bytes)
-	if err != nil { // a later Go may be stricter than the one that took it
+	if err != nil { // a later Go version may be stricter than the version that imported the certificate
 		return out
 	}
 	out.Status = new("ISSUED")

@@ -1,5 +1,5 @@
-// Package admission judges what an action has written, before the transaction commits. It looks at rows and not at
-// requests, so it covers every action that mutates, also one that a service runs for a user. A refused action has no effect.
+// Package admission checks an action's writes before the transaction commits. It inspects rows instead of requests, so
+// it covers every mutating action, including those that a service runs for a user. A refused action has no effect.
 package admission
 
 import (
@@ -20,13 +20,13 @@ type Guard struct {
 	Limits quota.Limits
 	// Region is the first region, which has the quotas that count all regions.
 	Region string
-	// Operator is the account that may use the state's memory to the end.
+	// Operator is the account that may use all of the memory for the state.
 	Operator string
 	// Memory is how many bytes a server may use. Zero means that it is unknown.
 	Memory int64
 }
 
-// releasing are the beginnings of the names of the actions that remove or stop something. They must always work.
+// releasing lists the name prefixes of the actions that remove or stop something. These actions must always work.
 var releasing = []string{
 	"Cancel", "Deactivate", "Delete", "Deregister", "Detach", "Disable", "Disassociate", "Reject", "Release", "Remove", "Retire",
 	"Revoke", "ScheduleKeyDeletion", "Stop", "Suspend", "Terminate", "Unassign", "Unlock", "Unsubscribe", "Untag",

@@ -33,8 +33,8 @@ const (
 // upkeep are the actions that add a small row to keep a resource running or safe. They may use half of the headroom.
 var upkeep = []string{"StartInstances", "CreateAccessKey", "PutSecretValue", "UpdateSecret"}
 
-// stateFraction is the part of a server's memory, as a divisor, from which on large accounts cannot grow. Small accounts
-// can then add at most as much again, and a stored byte takes up to three in memory.
+// Large accounts cannot grow once the state reaches 1/stateFraction of a server's memory. Small accounts can then add
+// at most the same amount again, and a stored byte takes up to three bytes in memory.
 const stateFraction = 6
 
 func (g *Guard) checkState(c *action.Call, name string, grown []store.Growth) error {
@@ -56,8 +56,9 @@ func (g *Guard) checkState(c *action.Call, name string, grown []store.Growth) er
 	return nil
 }
 
-// CheckGrowth refuses what background work has added to an account that is over its quota. The work has half of the headroom,
-// because it was admitted earlier, and small changes always pass, because work must be able to record its progress.
+// CheckGrowth refuses growth that background work causes in an account that is over its quota. The work may use half of
+// the headroom, because it was admitted earlier. Small changes always pass, because work must be able to record its
+// progress.
 func (g *Guard) CheckGrowth(r store.Reader, growth store.Growth) error {
 	if growth.Bytes <= 0 || (growth.Rows <= 0 && growth.Bytes <= smallChange) {
 		return nil
@@ -89,7 +90,7 @@ func (g *Guard) exceeded(r store.Reader, account string, slack int64) func() err
 	}
 }
 
-// largest says what takes the most room in an account.
+// largest describes the largest parts of an account's state.
 func largest(r store.Reader, account string) string {
 	var parts []string
 	tables := store.LargestTables(r, account)

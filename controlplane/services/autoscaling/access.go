@@ -21,7 +21,7 @@ var unsetKeys = map[string]string{
 	"autoscaling:TargetCapacityTypes": "distribution segments are not supported in mixed instances policies",
 }
 
-// resources returns what policies decide a request on. The permissions to launch are checked by delegate.
+// resources returns the resources that policies evaluate for a request. delegate checks the launch permissions.
 func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	if strings.HasPrefix(name, "Describe") {
 		return nil

@@ -20,18 +20,18 @@ import (
 )
 
 const (
-	// shownFor is how long activities are kept, as AWS keeps them; of a group the newest mostActivities at most.
+	// shownFor is how long activities are kept, as at AWS. A group keeps at most its newest mostActivities.
 	shownFor       = 6 * 7 * 24 * time.Hour
 	mostActivities = 500
 )
 
-// begin makes an activity that is about an instance.
+// begin creates an activity for an instance.
 func begin(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, what, cause string) *model.ScalingActivity {
 	details := map[string]string{"Availability Zone": m.Zone}
 	if i := store.Instances.Get(tx, m.ID); i != nil {
 		details["Subnet ID"] = i.SubnetID
 	}
-	text, _ := json.Marshal(details) // of texts, it can't fail
+	text, _ := json.Marshal(details) // encoding strings cannot fail
 	return &model.ScalingActivity{
 		ID: ids.UUID(), Owned: g.Owned, Group: g.ID, GroupName: g.Name, Instance: m.ID, What: what, Cause: cause, Details: string(text), Began: tx.Now(),
 	}
@@ -71,7 +71,7 @@ func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitie
 		}
 		rows = slices.DeleteFunc(rows, excludes)
 	}
-	// Those that go on come first, then the newest.
+	// Activities in progress come first, then the newest.
 	place := func(a *model.ScalingActivity) string {
 		return fmt.Sprintf("%t %020d %s", !a.Ended.IsZero(), math.MaxInt64-a.Began.UnixNano(), a.ID)
 	}
@@ -123,7 +123,7 @@ func toActivity(r store.Reader, a *model.ScalingActivity) *autoscaling.Activity 
 	return out
 }
 
-// Prune deletes activities that are older than six weeks, or have too many after them in their group.
+// Prune deletes activities that are older than six weeks, and the oldest activities of a group that has too many.
 func (r *Runner) Prune(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 	groups := map[string][]*model.ScalingActivity{}
 	for a := range store.ScalingActivities.List(db.Stale()) {

@@ -1,5 +1,6 @@
-// Package autoscaling has Amazon EC2 Auto Scaling: groups that keep as many instances as are wanted, from launch templates or
-// launch configurations. What a group does next is decided by package rules; Runner does it, by EC2's own actions.
+// Package autoscaling implements Amazon EC2 Auto Scaling: groups that maintain a desired number of instances from
+// launch templates or launch configurations. Package rules decides a group's next step, and Runner performs it through
+// EC2's actions.
 package autoscaling
 
 import (
@@ -64,7 +65,7 @@ func (a *API) register(r *kit.Registry) {
 	r.ResourcesOf(autoscaling.Service.Name, a.resources)
 }
 
-// reads and writes describe an action that is about a sort of resource.
+// reads and writes return the spec of an action on a resource type.
 func reads(name, resource string) wire.Spec {
 	return wire.Spec{Service: autoscaling.Service.Name, Name: name, Resource: resource}
 }
@@ -75,7 +76,7 @@ func writes(name, resource string) wire.Spec {
 	return s
 }
 
-// edit changes the caller's group of a name, in ways that servers before schema 5 do not know.
+// edit applies a change to the caller's named group. It is for changes that servers before schema 5 do not support.
 func edit(c *action.Call, name *string, change func(g *model.ScalingGroup) error) error {
 	if !c.Knows(schema.ScalingPolicies) {
 		return store.ErrUpgrading
@@ -98,7 +99,7 @@ func without[T any](list []T, drop func(T) bool) []T {
 // sortedSet returns a sorted copy of a list without duplicates.
 func sortedSet(list []string) []string { return slices.Compact(slices.Sorted(slices.Values(list))) }
 
-// wanted reports whether a request names something, or names nothing.
+// wanted reports whether names is empty or contains name.
 func wanted(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
 
 // maxKept is how many bytes of a request a group keeps to show them again.
@@ -114,19 +115,19 @@ func keep(part any) (string, error) {
 }
 
 func kept[T any](text string) (out *T) {
-	_ = json.Unmarshal([]byte(text), &out) // no text is nil
+	_ = json.Unmarshal([]byte(text), &out) // empty text decodes to nil
 	return out
 }
 
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-// The sorts of resources.
+// The resource types.
 const (
 	groupResource         = "autoScalingGroup"
 	configurationResource = "launchConfiguration"
 )
 
-// invalid is the one code of what a request gets wrong.
+// invalid returns a ValidationError, the only error code for an invalid request.
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
 func groupARN(g *model.ScalingGroup) string {

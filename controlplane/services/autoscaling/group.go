@@ -24,7 +24,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// What an account may have in a region.
+// The quotas of an account in a region.
 const (
 	maxGroups         = 500
 	maxConfigurations = 200
@@ -38,7 +38,7 @@ func (a *API) registerGroups(r *registry) {
 	wire.Handle(r, writes("DeleteAutoScalingGroup", groupResource), deleteGroup)
 }
 
-// groupNamed returns the caller's group of a name.
+// groupNamed returns the caller's group with the given name.
 func groupNamed(c *action.Call, name string) (*model.ScalingGroup, error) {
 	if g := store.ScalingGroupsByName.First(c, store.Key(c.Account, c.Region, name)); g != nil {
 		return g, nil
@@ -46,7 +46,7 @@ func groupNamed(c *action.Call, name string) (*model.ScalingGroup, error) {
 	return nil, invalid("AutoScalingGroup name not found - AutoScalingGroup %s not found", apierr.Clip(name))
 }
 
-// changing returns a copy of the caller's group of a name, to be changed and put.
+// changing returns a copy of the caller's named group, for the caller to modify and store.
 func changing(c *action.Call, name string) (*model.ScalingGroup, error) {
 	g, err := groupNamed(c, name)
 	if err != nil {
@@ -59,7 +59,7 @@ func changing(c *action.Call, name string) (*model.ScalingGroup, error) {
 	return &next, nil
 }
 
-// userAsked is how a cause begins that a call of the API is.
+// userAsked returns the start of the cause for an activity that an API request triggered.
 func userAsked(at time.Time, what string, from, to int64) string {
 	return fmt.Sprintf("At %s a user request %s changing the desired capacity from %d to %d.", stamp(at), what, from, to)
 }
@@ -204,7 +204,7 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 	return nil
 }
 
-// resized moves a group's desired capacity to where it is asked to be, or between its bounds.
+// resized sets a group's desired capacity to the requested value, or else clamps it to the group's bounds.
 func resized(g *model.ScalingGroup, desired *int64) error {
 	switch {
 	case g.Min < 0 || g.Max < 0 || (desired != nil && *desired < 0):
@@ -221,10 +221,10 @@ func resized(g *model.ScalingGroup, desired *int64) error {
 	return nil
 }
 
-// maxInstances is the largest that a group can be.
+// maxInstances is the maximum size of a group.
 const maxInstances = 10_000
 
-// bestEffort says that other zones take the share of one that fails.
+// bestEffort is the distribution strategy that launches in other zones when a zone fails.
 const bestEffort = "balanced-best-effort"
 
 func defaultRole(g *model.ScalingGroup) string {
@@ -333,7 +333,7 @@ func ownGroups(c *action.Call) iter.Seq[*model.ScalingGroup] {
 	return store.ScalingGroupsByName.Prefix(c, store.Key(c.Account, c.Region, ""))
 }
 
-// groupsNamed returns the caller's group of a name, or without one all of them.
+// groupsNamed returns the caller's group with the given name, or all of the caller's groups if no name is given.
 func groupsNamed(c *action.Call, name *string) ([]*model.ScalingGroup, error) {
 	if name == nil {
 		return slices.Collect(ownGroups(c)), nil

@@ -40,7 +40,7 @@ func (a *API) registerHooks(r *registry) {
 	})
 }
 
-// hookNamed returns the zero hook for one that is not there.
+// hookNamed returns the named hook, or the zero hook if it does not exist.
 func hookNamed(g *model.ScalingGroup, name string) model.LifecycleHook {
 	for _, h := range g.Hooks {
 		if h.Name == name {
@@ -50,7 +50,7 @@ func hookNamed(g *model.ScalingGroup, name string) model.LifecycleHook {
 	return model.LifecycleHook{}
 }
 
-// longest is for how many seconds heartbeats can hold an instance.
+// longest returns how many seconds heartbeats can keep an instance waiting.
 func longest(h model.LifecycleHook) int64 { return min(100*h.Timeout, 48*3600) }
 
 func (a *API) setHook(c *action.Call, g *model.ScalingGroup, in *autoscaling.LifecycleHookSpecification) error {
@@ -93,7 +93,7 @@ func (a *API) testQueue(c *action.Call, g *model.ScalingGroup, h model.Lifecycle
 	return publish(c.Tx, g, h.Topic, "test notification", map[string]string{"Event": testNotification})
 }
 
-// checkName checks that of a hook, a policy or a scheduled action.
+// checkName validates the name of a hook, policy or scheduled action.
 func checkName(name string) error {
 	if name == "" || len(name) > 255 {
 		return invalid("The name must be 1 to 255 characters long.")
@@ -146,7 +146,7 @@ func describeHooks(c *action.Call, in *autoscaling.DescribeLifecycleHooksType) (
 	return out, nil
 }
 
-// hold has an instance wait for its group's hooks, with an event for each.
+// hold makes an instance wait for its group's lifecycle hooks, and sends an event for each hook.
 func hold(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance) error {
 	for _, h := range rules.Hooks(g, m) {
 		w := model.HookWait{Hook: h.Name, Token: ids.UUID(), Until: rules.After(m.Since, h.Timeout)}
@@ -168,7 +168,8 @@ func hold(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance) error {
 	return store.ScalingInstances.Put(tx, m)
 }
 
-// release ends the wait for a hook. To abandon ends that for the others, and the instance.
+// release ends an instance's wait for a hook. Abandoning also ends the waits for the other hooks, and terminates the
+// instance.
 func release(tx *store.Tx, m *model.ScalingInstance, hook string, goOn bool) error {
 	m.Waits = without(m.Waits, func(w model.HookWait) bool { return w.Hook == hook || !goOn })
 	if !goOn && !m.State.Ending() {
@@ -177,7 +178,7 @@ func release(tx *store.Tx, m *model.ScalingInstance, hook string, goOn bool) err
 	return store.ScalingInstances.Put(tx, m)
 }
 
-// held returns a copy of the instance that a hook holds, and the place of that hook among its waits.
+// held returns a copy of the instance that is waiting for a hook, and the hook's index in the instance's waits.
 func held(c *action.Call, group, hook string, instance, token *string) (*model.ScalingInstance, int, error) {
 	g, err := groupNamed(c, group)
 	if err != nil {

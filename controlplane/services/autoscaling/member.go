@@ -34,7 +34,7 @@ func (a *API) registerMembers(r *registry) {
 	wire.Handle(r, reads("DescribeScalingActivities", groupResource), describeActivities)
 }
 
-// memberOf returns a copy of an instance's place in a group of the caller's.
+// memberOf returns a copy of an instance's membership in one of the caller's groups.
 func memberOf(c *action.Call, instance string) (*model.ScalingInstance, *model.ScalingGroup, error) {
 	m := store.ScalingInstances.Get(c, instance)
 	if m == nil || !m.OwnedBy(c.Account, c.Region) {
@@ -61,14 +61,14 @@ func describeMembers(c *action.Call, in *autoscaling.DescribeAutoScalingInstance
 	return &autoscaling.AutoScalingInstancesType{AutoScalingInstances: instances, NextToken: next}, err
 }
 
-// record writes an instance together with an activity that begins for it.
+// record stores a member and begins an activity for it.
 func record(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, what, cause string) error {
 	a := begin(tx, g, m, what+m.ID, cause)
 	m.Activity = a.ID
 	return errors.Join(store.ScalingActivities.Put(tx, a), store.ScalingInstances.Put(tx, m))
 }
 
-// join makes an instance one of a group.
+// join adds an instance to a group.
 func join(tx *store.Tx, g *model.ScalingGroup, i *model.Instance, m model.ScalingInstance, what, cause string) error {
 	m.ID, m.Owned, m.Group, m.Zone, m.Type, m.Protected = i.ID, g.Owned, g.ID, i.Zone, i.Type, g.Protect
 	return errors.Join(setGroupTags(tx, g, i.ID, true), record(tx, g, &m, what, cause))
@@ -99,7 +99,7 @@ func setGroupTags(tx *store.Tx, g *model.ScalingGroup, instance string, member b
 	return store.Instances.Put(tx, &i)
 }
 
-// move brings an instance into the next state of the way that it is on.
+// move advances an instance to its next lifecycle state.
 func move(control memberControl, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, now time.Time) (err error) {
 	tx := control.root.Tx
 	m.State, m.Since, m.Waits = to, now, nil
@@ -123,10 +123,10 @@ func move(control memberControl, g *model.ScalingGroup, m *model.ScalingInstance
 	return errors.Join(err, store.ScalingInstances.Put(tx, m))
 }
 
-// depart takes an instance out of service: load balancers send it nothing new.
+// depart takes an instance out of service, and deregisters it from the group's target groups.
 func depart(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, what, cause string) error {
 	failure := ""
-	if m.Unhealthy != "" { // it never came up, if it has an activity
+	if m.Unhealthy != "" { // if it still has an activity, it never came into service
 		failure = "Instance became unhealthy while waiting for instance to be in InService state. Cause: " + m.Unhealthy + ". Termination Reason: " + reason(tx, m.ID)
 	}
 	m.State, m.Since, m.Waits, m.Origin = to, tx.Now(), nil, model.PlaceGroup
@@ -139,7 +139,7 @@ func depart(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to mo
 	return record(tx, g, m, what, cause)
 }
 
-// leave begins the end of an instance in its group.
+// leave begins the termination of a group's instance.
 func leave(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, cause string) error {
 	if m.State.Warmed() {
 		return depart(tx, g, m, model.WarmedTerminating, "Terminating EC2 instance from warm pool: ", cause)
@@ -147,7 +147,7 @@ func leave(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, cause 
 	return depart(tx, g, m, model.MemberTerminating, "Terminating EC2 instance: ", cause)
 }
 
-// announce makes an event about a group, and about one of its instances if m is not nil.
+// announce sends an event about a group, and about one of its instances if m is not nil.
 func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kind eventbus.Kind, detail map[string]string) error {
 	detail["AutoScalingGroupName"] = g.Name
 	if m != nil {
@@ -166,7 +166,7 @@ func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kin
 	return eventbus.Keep(tx, kind.Event(g.Owned, tx.Now(), []string{groupARN(g)}, detail))
 }
 
-// reason is what EC2 says about an instance's state.
+// reason returns EC2's state reason for an instance.
 func reason(r store.Reader, instance string) string {
 	if i := store.Instances.Get(r, instance); i != nil {
 		return model.StateReasonOf(i).Message
@@ -174,14 +174,15 @@ func reason(r store.Reader, instance string) string {
 	return "the instance no longer exists"
 }
 
-// Look returns a group as it stands, or nil.
+// Look returns the current state of a group, or nil if the group does not exist.
 func Look(r store.Reader, id string) *rules.Group {
 	row := store.ScalingGroups.Get(r, id)
 	if row == nil {
 		return nil
 	}
 	g := &rules.Group{ScalingGroup: row, Zones: row.Zones}
-	// A small cloud has zones without hosts. Launches there would fail for ever, and Terraform gives up at the first.
+	// A small cloud has zones without hosts. Launches there would always fail, and Terraform gives up at the first
+	// failure.
 	if some := without(row.Zones, func(z string) bool { return !store.HostsByZone.Has(r, store.Key(row.Region, z)) }); len(some) > 0 {
 		g.Zones = some
 	}

@@ -18,8 +18,8 @@ func namesSource(in *settings) bool {
 	return in.LaunchTemplate != nil || in.LaunchConfigurationName != nil || in.MixedInstancesPolicy != nil
 }
 
-// setSource gives a group the launch template, launch configuration or mixed instances policy of a request. What a
-// policy leaves out stays as it was.
+// setSource gives a group the launch template, launch configuration or mixed instances policy of a request. Fields that
+// the policy omits keep their values.
 func setSource(r store.Reader, g *model.ScalingGroup, in *settings) (err error) {
 	if in.MixedInstancesPolicy == nil {
 		g.Mixed = model.MixedPolicy{}
@@ -101,7 +101,7 @@ func readOptions(r store.Reader, of model.Owned, overrides []*autoscaling.Launch
 	return out, nil
 }
 
-// distribution fills in what a request leaves out.
+// distribution fills in the fields that a request's instances distribution omits.
 func distribution(d, was autoscaling.InstancesDistribution) (*autoscaling.InstancesDistribution, error) {
 	d.OnDemandAllocationStrategy = cmp.Or(d.OnDemandAllocationStrategy, was.OnDemandAllocationStrategy, new("prioritized"))
 	d.OnDemandBaseCapacity = cmp.Or(d.OnDemandBaseCapacity, was.OnDemandBaseCapacity, new(int64(0)))
@@ -123,7 +123,7 @@ func distribution(d, was autoscaling.InstancesDistribution) (*autoscaling.Instan
 	return &d, nil
 }
 
-// optionsOf returns the sorts of instances that a group may launch: at least one.
+// optionsOf returns a group's launch options. There is always at least one.
 func optionsOf(g *model.ScalingGroup) []model.LaunchOption {
 	if len(g.Mixed.Options) == 0 {
 		return []model.LaunchOption{{}}

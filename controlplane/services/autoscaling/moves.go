@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// This file has what users do with single instances of a group.
+// This file has the actions on individual instances of a group.
 
 func (a *API) registerMoves(r *registry) {
 	wire.Handle(r, writes("EnterStandby", groupResource), enterStandby)
@@ -26,10 +26,10 @@ func (a *API) registerMoves(r *registry) {
 	wire.Handle(r, writes("SetInstanceProtection", groupResource), setProtection)
 }
 
-// maxNamed instances may be in one request.
+// maxNamed is the maximum number of instances in one request.
 const maxNamed = 50
 
-// eachMember changes some instances of a group, and returns the activities that they have then.
+// eachMember applies a change to instances of a group, and returns their resulting activities.
 func eachMember(c *action.Call, group *string, instances []string, change func(*model.ScalingGroup, *model.ScalingInstance) error) ([]*autoscaling.Activity, error) {
 	if len(instances) > maxNamed {
 		return nil, invalid("You can specify at most %d instances in a request.", maxNamed)
@@ -53,7 +53,7 @@ func eachMember(c *action.Call, group *string, instances []string, change func(*
 	return out, err
 }
 
-// adjust changes the desired capacity for an instance that comes or goes, and notes that as the cause.
+// adjust changes the desired capacity when an instance joins or leaves, and records the cause.
 func adjust(c *action.Call, g *model.ScalingGroup, by int, instance, what string) error {
 	to := g.Desired + int64(by)
 	switch {

@@ -77,7 +77,7 @@ func describeNotifications(c *action.Call, in *autoscaling.DescribeNotificationC
 	return &autoscaling.DescribeNotificationConfigurationsAnswer{NotificationConfigurations: rows, NextToken: next}, err
 }
 
-// notify tells the topics that want it how an activity has ended.
+// notify publishes the result of an activity to the topics that are configured for that notification type.
 func notify(tx *store.Tx, g *model.ScalingGroup, kind string, a *model.ScalingActivity) (err error) {
 	subject := map[string]string{launchedEvent: "launch", launchFailed: "failed launch", terminatedEvent: "termination"}[kind]
 	for _, n := range g.Notifications {

@@ -46,14 +46,14 @@ func policyARN(g *model.ScalingGroup, p model.ScalingPolicy) string {
 	return arnInGroup(g, "scalingPolicy", p.ID) + ":policyName/" + p.Name
 }
 
-// groupOfPolicy returns the name of the group that a request names, itself or in a policy's ARN.
+// groupOfPolicy returns the name of the group that a request names, directly or in a policy's ARN.
 func groupOfPolicy(group, policy string) string {
 	_, rest, _ := strings.Cut(policy, ":autoScalingGroupName/")
 	inARN, _, _ := strings.Cut(rest, ":")
 	return cmp.Or(group, inARN)
 }
 
-// findPolicy returns a copy of a group, and in it the policy of a name or ARN.
+// findPolicy returns a copy of a group, and its policy with the given name or ARN.
 func findPolicy(r store.Reader, of model.Owned, group, policy string) (*model.ScalingGroup, *model.ScalingPolicy, error) {
 	g := ptr.Val(store.ScalingGroupsByName.First(r, store.Key(of.Account, of.Region, groupOfPolicy(group, policy))))
 	g.Policies = slices.Clone(g.Policies)
@@ -136,7 +136,7 @@ func deletePolicy(c *action.Call, in *autoscaling.DeletePolicyType) (*autoscalin
 	return nil, errors.Join(removeAlarms(c.Tx, g, *p), store.ScalingGroups.Put(c.Tx, g))
 }
 
-// alarmsByAction returns the caller's alarms by the ARNs of what they do.
+// alarmsByAction returns the caller's alarms by the ARNs of their actions.
 func alarmsByAction(c *action.Call) map[string][]*autoscaling.Alarm {
 	out := map[string][]*autoscaling.Alarm{}
 	for a := range alarm.Of(c, c.Owner(), "") {
@@ -224,7 +224,7 @@ func onAlarm(_ context.Context, tx *store.Tx, h alarm.Happened) error {
 	return scale(tx, g, p, want, fmt.Sprintf("a monitor alarm %s in state %s triggered", h.Alarm.Name, h.Alarm.State))
 }
 
-// scale sets the desired capacity for a policy. None scales in below what a forecast needs.
+// scale sets the desired capacity for a policy. No policy scales in below the forecast capacity.
 func scale(tx *store.Tx, g *model.ScalingGroup, p *model.ScalingPolicy, to int64, who string) error {
 	for _, o := range g.Policies {
 		if o.Type == model.PolicyPredictive {

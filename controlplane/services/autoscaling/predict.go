@@ -20,15 +20,15 @@ import (
 
 const (
 	day = 24 * time.Hour
-	// A forecast looks so many days back, and so far ahead.
+	// A forecast uses daysBack days of history. ahead is how far it reaches into the future.
 	daysBack, ahead = 14, 2 * day
 )
 
-// prediction is what a predictive policy says.
+// prediction is the parsed configuration of a predictive scaling policy.
 type prediction struct {
 	*autoscaling.PredictiveScalingConfiguration
 	load model.Metric
-	// anHour is how many times an hour the load is counted for the target: every ten seconds for CPU, else by the minute.
+	// anHour is the number of load samples in an hour: one every ten seconds for CPU, and otherwise one a minute.
 	anHour, target float64
 }
 
@@ -59,10 +59,10 @@ func predictionOf(g *model.ScalingGroup, in *autoscaling.PredictiveScalingConfig
 	return p, nil
 }
 
-// Forecaster is the control loop of predictive policies. Its keys are the groups that have one.
+// Forecaster is the control loop of predictive scaling policies. Its keys are the groups that have such a policy.
 type Forecaster struct{ Metrics metric.Store }
 
-// history remembers the load of past hours while forecasts are made of them.
+// history caches the load of past hours while forecasts are computed.
 type history struct {
 	prediction
 	from  metric.Store
@@ -92,8 +92,9 @@ func (h *history) sum(ctx context.Context, hour time.Time) (metric.Sample, error
 	return total, err
 }
 
-// forecast returns the load that is expected in an hour, and the capacity for it. That is the mean of the same hour on the same weekday of the last two weeks,
-// or, while those have no data, on all days that have. Without any there is none.
+// forecast returns the expected load in an hour, and the capacity that it needs. The load is the mean of the same hour
+// on the same weekday of the last two weeks. If those hours have no data, it uses the same hour of all days with data.
+// Without any data there is no forecast.
 func (h *history) forecast(ctx context.Context, hour time.Time) (load float64, capacity int64, known bool, err error) {
 	var weekly, daily metric.Sample
 	for back := 1; back <= daysBack; back++ {
@@ -122,7 +123,7 @@ func (Forecaster) Keys(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.ScalingGroups, store.ScalingGroups.List(v), func(g *model.ScalingGroup) bool { return len(predictive(g)) > 0 })
 }
 
-// predictive returns the requests that made a group's predictive policies.
+// predictive returns the requests that created a group's predictive policies.
 func predictive(g *model.ScalingGroup) (out []string) {
 	for _, p := range ptr.Val(g).Policies {
 		if p.Type == model.PolicyPredictive {
@@ -132,14 +133,15 @@ func predictive(g *model.ScalingGroup) (out []string) {
 	return out
 }
 
-// Hint passes on a group whose predictive policies have changed.
+// Hint reports a group whose predictive policies have changed.
 func (Forecaster) Hint(_ store.View, w store.Write, hint func(string)) {
 	if was, is, _ := store.ScalingGroups.In(w); is != nil && !slices.Equal(predictive(was), predictive(is)) {
 		hint(is.ID)
 	}
 }
 
-// Do has a group grow to what this hour needs, and ahead of the next by the policy's buffer. Other policies make it smaller again.
+// Do scales a group out to the forecast for this hour, and to the forecast for the next hour once the policy's buffer
+// time begins. Scaling in is left to other policies.
 func (f Forecaster) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	g, next := store.ScalingGroups.Get(db.Stale(), id), time.Duration(0)
 	for _, p := range ptr.Val(g).Policies {
@@ -169,11 +171,11 @@ func (f Forecaster) Do(ctx context.Context, db store.DB, id string, now time.Tim
 	return next, nil
 }
 
-// follow writes what a policy's forecast needs, and scales out to it.
+// follow stores the capacity that a policy's forecast needs, and scales out to it.
 func follow(tx *store.Tx, of *model.ScalingGroup, policy string, how prediction, need int64) error {
 	g, p, err := findPolicy(tx, of.Owned, of.Name, policy)
 	if err != nil || p.Type != model.PolicyPredictive || g.Deleting {
-		return nil // it went meanwhile
+		return nil // it was deleted meanwhile
 	}
 	p.Needs = need
 	if ptr.Val(how.MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {

@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// keptRefreshes of a group are shown.
+// keptRefreshes is how many instance refreshes of a group are kept.
 const keptRefreshes = 20
 
 func (a *API) registerRefreshes(r *registry) {
@@ -112,7 +112,7 @@ func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartIns
 		allOf([]string{"Wait", "Ignore", "Refresh"}, ptr.Or(p.ScaleInProtectedInstances, "Wait")), allOf([]string{"Wait", "Ignore", "Terminate"}, ptr.Or(p.StandbyInstances, "Wait")))
 }
 
-// matches reports whether an instance is one that a group would launch now.
+// matches reports whether an instance matches the group's current launch settings.
 func matches(r store.Reader, g *model.ScalingGroup, options []model.LaunchOption, m *model.ScalingInstance) bool {
 	image := ptr.Val(store.Instances.Get(r, m.ID)).ImageID
 	return slices.ContainsFunc(options, func(o model.LaunchOption) bool {
@@ -146,7 +146,7 @@ var refreshEvents = map[string]eventbus.Kind{
 	model.RollbackFailed:     declareRefresh("Rollback Failed"),
 }
 
-// progress puts what a group's refresh has become into the group.
+// progress stores the new state of a refresh in its group.
 func progress(tx *store.Tx, g *model.ScalingGroup, r model.Refresh) error {
 	was, detail := g.Refreshes[0], map[string]string{"InstanceRefreshId": r.ID}
 	if r.Status == model.RefreshSuccessful {
@@ -163,7 +163,7 @@ func progress(tx *store.Tx, g *model.ScalingGroup, r model.Refresh) error {
 	return announce(tx, g, nil, refreshEvents[r.Status], detail)
 }
 
-// editRefresh changes the refresh that goes on, and returns its id.
+// editRefresh changes the refresh in progress, and returns its ID.
 func editRefresh(c *action.Call, group *string, change func(*model.ScalingGroup, *model.Refresh) error) (*string, error) {
 	var r model.Refresh
 	return &r.ID, edit(c, group, func(g *model.ScalingGroup) error {

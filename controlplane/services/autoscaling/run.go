@@ -21,8 +21,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// Runner makes groups what they are to be. Each step is written together with what it changes, so that nothing is launched twice,
-// whoever leads.
+// Runner reconciles groups with their desired state. Each step is committed together with its effects, so nothing is
+// launched twice, even if the leader changes.
 type Runner struct{ *kit.Env }
 
 var meta = store.Meta{Action: "AutoScaling", Actor: principal}
@@ -32,7 +32,7 @@ func (r *Runner) Keys(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.ScalingGroups, store.ScalingGroups.List(v), nil)
 }
 
-// Hint passes on the group of a row that was written.
+// Hint reports the group of a row that was written.
 func (r *Runner) Hint(v store.View, w store.Write, hint func(string)) {
 	if _, g, _ := store.ScalingGroups.In(w); g != nil {
 		hint(g.ID)
@@ -57,7 +57,7 @@ func (r *Runner) Hint(v store.View, w store.Write, hint func(string)) {
 	}
 }
 
-// failed is an error of a launch: what it wrote is undone, and the failure is noted afterwards.
+// failed is a launch error. The launch's writes are rolled back, and the failure is recorded afterwards.
 type failed struct {
 	zone string
 	err  error
@@ -66,7 +66,7 @@ type failed struct {
 // Error implements error.
 func (e *failed) Error() string { return e.zone + ": " + e.err.Error() }
 
-// Do does what is due of a group, and returns when there is more to do.
+// Do runs a group's due steps, and returns when the next step is due.
 func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	for {
 		g := Look(db.Stale(), id)
@@ -94,7 +94,7 @@ func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) 
 	}
 }
 
-// turn does the next steps of a group. One that may find no room comes alone.
+// turn runs a group's next steps. A step that can fail for lack of capacity is the only step of its turn.
 func (r *Runner) turn(ctx context.Context, tx *store.Tx, id string, now time.Time) error {
 	g := Look(tx, id)
 	if g == nil {
@@ -184,7 +184,7 @@ func changeMember(control memberControl, g *rules.Group, s rules.Step, now time.
 	return store.ScalingInstances.Put(tx, &m)
 }
 
-// capacity counts the units that are in service, or on their way there.
+// capacity counts the capacity units that are in service or pending.
 func capacity(g *rules.Group) (n int) {
 	for _, m := range g.Members {
 		if m.State.Counts() {
@@ -253,7 +253,7 @@ func launched(control memberControl, g *rules.Group, s rules.Step, made []*gen.I
 	return nil
 }
 
-// wake starts an instance of the warm pool.
+// wake starts an instance from the warm pool.
 func wake(control memberControl, g *rules.Group, s rules.Step, now time.Time) error {
 	tx := control.root.Tx
 	if err := control.start(s.Instance); err != nil {
@@ -264,7 +264,7 @@ func wake(control memberControl, g *rules.Group, s rules.Step, now time.Time) er
 	return record(tx, g.ScalingGroup, &m, "Launching a new EC2 instance from warm pool: ", fmt.Sprintf("%s At %s an instance was started in response to %s.", g.Cause, stamp(now), rules.Difference))
 }
 
-// setBack notes a launch that failed, which says when the zone is tried again.
+// setBack records a failed launch, which determines when the zone is tried again.
 func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
 	g := store.ScalingGroups.Get(tx, id)
 	if g == nil {
@@ -281,7 +281,7 @@ func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
 	return errors.Join(store.ScalingGroups.Put(tx, &next), store.ScalingActivities.Put(tx, a), notify(tx, g, launchFailed, a))
 }
 
-// observe returns an instance of a group with what EC2 and load balancers know about it.
+// observe returns a member with its state in EC2 and its health in the load balancers.
 func observe(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) rules.Member {
 	out := rules.Member{ScalingInstance: m, EC2: model.StateTerminated, Launched: m.Joined, Ended: true}
 	number, _ := strconv.ParseInt(m.Launch.Version, 10, 64)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
-	_ "time/tzdata" // whichever server leads knows every zone
+	_ "time/tzdata" // any server that becomes leader must know every time zone
 
 	"github.com/robfig/cron/v3"
 
@@ -31,10 +31,10 @@ func registerSchedules(r *registry) {
 	wire.Handle(r, reads("DescribeScheduledActions", groupResource), describeSchedules)
 }
 
-// sunday turns the 7 that Unix allows for it into the 0 that the parser wants.
+// sunday replaces 7, which Unix cron allows for Sunday, with the 0 that the parser requires.
 var sunday = strings.NewReplacer("-7", "-6,0", "/7", "/7", "7", "0")
 
-// recurs returns the first time after another at which an action recurs; zero is never.
+// recurs returns an action's next occurrence after the given time, or zero if there is none.
 func recurs(s model.ScheduledAction, after time.Time) time.Time {
 	fields := strings.Fields(s.Recurrence)
 	zone, err := time.LoadLocation(s.TimeZone)
@@ -90,7 +90,8 @@ func ifSet(n int64) *int64 {
 	return &n
 }
 
-// runSchedule does an action that is due, unless those are suspended, and moves it to its next time. A bound that it sets takes the other along.
+// runSchedule runs a due action, unless scheduled actions are suspended, and advances it to its next occurrence. If the
+// action sets only one bound, the other bound moves as far as needed to keep min <= max.
 func runSchedule(g *model.ScalingGroup, name string, now time.Time) {
 	s := g.Schedules[scheduleNamed(g, name)]
 	was := g.Desired
@@ -117,7 +118,7 @@ func deleteSchedule(c *action.Call, in *autoscaling.DeleteScheduledActionType) (
 	})
 }
 
-// batch does up to 50 things to a group's schedule, each of which may be refused alone.
+// batch applies up to 50 changes to a group's schedule. Each change can fail independently.
 func batch(c *action.Call, group *string, n int, do func(k int) (name *string, err error)) ([]*autoscaling.FailedScheduledUpdateGroupActionRequest, error) {
 	if _, err := groupNamed(c, *group); err != nil {
 		return nil, err

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// This file has a group's switches, which are its processes and metrics, and the lists of what there is.
+// This file has the actions that toggle a group's processes and metrics, and the actions that list the available types.
 
 var processes = []string{"AZRebalance", "AddToLoadBalancer", "AlarmNotification", "HealthCheck", "InstanceRefresh", "Launch", "ReplaceUnhealthy", "ScheduledActions", "Terminate"}
 
@@ -64,7 +64,7 @@ func registerSettings(r *registry) {
 	})
 }
 
-// allOf refuses values that are not among the known ones.
+// allOf returns an error if a value is not in known.
 func allOf(known []string, said ...string) error {
 	for _, s := range said {
 		if !slices.Contains(known, s) {
@@ -74,7 +74,7 @@ func allOf(known []string, said ...string) error {
 	return nil
 }
 
-// suspend suspends processes, or without a reason resumes them.
+// suspend suspends processes, or resumes them if reason is empty.
 func suspend(c *action.Call, in *autoscaling.ScalingProcessQuery, reason string) error {
 	return edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		next := map[string]string{}
@@ -85,7 +85,8 @@ func suspend(c *action.Call, in *autoscaling.ScalingProcessQuery, reason string)
 			}
 		}
 		maps.DeleteFunc(next, func(_, reason string) bool { return reason == "" })
-		if r := g.Refreshing(); r != nil && !g.Does("InstanceRefresh") && r.Moved.Before(c.Now()) { // a pause is no stall
+		// Time spent suspended does not count as stalled.
+		if r := g.Refreshing(); r != nil && !g.Does("InstanceRefresh") && r.Moved.Before(c.Now()) {
 			g.Refreshes = slices.Clone(g.Refreshes)
 			g.Refreshing().Moved = c.Now()
 		}

@@ -16,10 +16,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// GroupTag is the tag by which an instance says which group it is of.
+// GroupTag is the tag that names an instance's group.
 const GroupTag = "aws:autoscaling:groupName"
 
-// sourceOf reads what a request has instances made from.
+// sourceOf returns the launch template or launch configuration that a request names.
 func sourceOf(r store.Reader, of model.Owned, template *autoscaling.LaunchTemplateSpecification, configuration *string) (model.LaunchSource, error) {
 	if configuration != nil {
 		if configurationNamed(r, of, *configuration) == nil {
@@ -42,7 +42,7 @@ func sourceOf(r store.Reader, of model.Owned, template *autoscaling.LaunchTempla
 	return out, err
 }
 
-// versionOf returns the version of a template that a group means at the moment.
+// versionOf returns the template version that a launch source currently resolves to.
 func versionOf(r store.Reader, s model.LaunchSource) (*model.LaunchTemplateVersion, error) {
 	t := store.LaunchTemplates.Get(r, s.Template)
 	if t == nil {
@@ -184,7 +184,7 @@ func withTags(of []*gen.TagSpecification, mine []*gen.Tag) []*gen.TagSpecificati
 	return out
 }
 
-// ofConfiguration is a launch configuration as EC2 takes it.
+// ofConfiguration converts a launch configuration to EC2's launch parameters.
 func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInstancesRequest {
 	in := &gen.RunInstancesRequest{
 		ImageId: l.ImageId, KeyName: l.KeyName, InstanceType: l.InstanceType, KernelId: l.KernelId, RamdiskId: l.RamdiskId, EbsOptimized: l.EbsOptimized, UserData: l.UserData,

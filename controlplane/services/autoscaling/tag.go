@@ -101,7 +101,7 @@ func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscalin
 	return &autoscaling.TagsType{Tags: rows, NextToken: next}, err
 }
 
-// tagged returns tags with others set.
+// tagged returns tags with the request's tags added or replaced.
 func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]model.ScalingTag, error) {
 	out := slices.Clone(tags)
 	for _, t := range said {
@@ -131,7 +131,7 @@ func toTag(g *model.ScalingGroup, t model.ScalingTag) *autoscaling.TagDescriptio
 	return &autoscaling.TagDescription{ResourceId: &g.Name, ResourceType: new("auto-scaling-group"), Key: &t.Key, Value: &t.Value, PropagateAtLaunch: &t.Propagate}
 }
 
-// tagFilter is what a request's filters leave of groups.
+// tagFilter returns a predicate on groups for a request's filters.
 func tagFilter(filters []*autoscaling.Filter) (func(*model.ScalingGroup) bool, error) {
 	for _, f := range filters {
 		if name := ptr.Val(f.Name); name != "tag-key" && name != "tag-value" && !strings.HasPrefix(name, "tag:") {

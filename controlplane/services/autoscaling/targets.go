@@ -15,7 +15,7 @@ import (
 
 const (
 	maxTargetGroups = 50
-	sourceType      = "elbv2" // the one sort of traffic source
+	sourceType      = "elbv2" // the only supported type of traffic source
 )
 
 func (a *API) registerTargets(r *registry) {
@@ -34,7 +34,7 @@ func (a *API) registerTargets(r *registry) {
 	wire.Handle(r, reads("DescribeTrafficSources", groupResource), describeSources)
 	wire.Handle(r, reads("DescribeLoadBalancerTargetGroups", groupResource), describeTargetGroups)
 	wire.Handle(r, reads("DescribeLoadBalancers", groupResource), func(c *action.Call, in *autoscaling.DescribeLoadBalancersRequest) (*autoscaling.DescribeLoadBalancersResponse, error) {
-		_, err := groupNamed(c, *in.AutoScalingGroupName) // these would be Classic ones
+		_, err := groupNamed(c, *in.AutoScalingGroupName) // this action is for Classic Load Balancers
 		return &autoscaling.DescribeLoadBalancersResponse{LoadBalancers: []*autoscaling.LoadBalancerState{}}, err
 	})
 }

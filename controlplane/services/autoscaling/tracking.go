@@ -15,10 +15,11 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// A policy that tracks a target adds instances after three periods above it, and removes some after fifteen below nine tenths of it.
+// A target tracking policy scales out after three periods above the target, and scales in after fifteen periods below
+// 90% of the target.
 const periodsHigh, periodsLow, lowShare = 3, 15, 0.9
 
-// track makes the alarms of such a policy.
+// track creates the alarms of a target tracking policy.
 func track(c *action.Call, g *model.ScalingGroup, p *model.ScalingPolicy, in *autoscaling.TargetTrackingConfiguration) (err error) {
 	if in == nil || ptr.Val(in.TargetValue) <= 0 || (in.PredefinedMetricSpecification == nil) == (in.CustomizedMetricSpecification == nil) {
 		return invalid("Target tracking requires a positive TargetValue and either a predefined or a customized metric.")
@@ -47,7 +48,8 @@ func removeAlarms(tx *store.Tx, g *model.ScalingGroup, p model.ScalingPolicy) er
 	return errors.Join(alarm.Remove(tx, g.Owned, p.High), alarm.Remove(tx, g.Owned, p.Low))
 }
 
-// trackedNeed returns how far a group may shrink: only when all of its targets are undershot, and no further than any of them needs.
+// trackedNeed returns the capacity to which a group may scale in. A group scales in only when all tracked metrics are
+// below their targets, and never below the capacity that any policy needs.
 func trackedNeed(r store.Reader, g *model.ScalingGroup) (need int64) {
 	state := func(name string) string { return ptr.Val(alarm.Get(r, g.Owned, name)).State }
 	for _, p := range g.Policies {
@@ -75,7 +77,7 @@ func predefined(g *model.ScalingGroup, in *autoscaling.PredefinedMetricSpecifica
 	return []model.MetricQuery{{Metric: metric.Named("AWS/ApplicationELB", "RequestCountPerTarget", "LoadBalancer", of, "TargetGroup", "targetgroup/"+group), Stat: "Sum", Period: 60}}, nil
 }
 
-// customized returns the queries of a user's metric, and the id of the one that is tracked.
+// customized returns the queries of a customized metric, and the ID of the tracked query.
 func customized(c *action.Call, in *autoscaling.CustomizedMetricSpecification) (out []model.MetricQuery, tracked string, err error) {
 	queries, shown := in.Metrics, 0
 	if len(queries) == 0 {

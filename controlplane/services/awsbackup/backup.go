@@ -170,8 +170,8 @@ func adoptSnapshots(tx *store.Tx, p *model.RecoveryPoint, x *resource) error {
 	return nil
 }
 
-// stateSurvives reports whether the backups or a server on another machine have the state, without which the snapshots
-// cannot be read.
+// stateSurvives reports whether the cluster's state is also in the backups or on a server on another machine. The
+// snapshots cannot be read without that state.
 func stateSurvives(r store.Reader, host string) bool {
 	h := store.Hosts.Get(r, host)
 	if h == nil || ptr.Val(store.BackupPlans.Get(r, model.BackupPlanID)).Enabled {

@@ -192,7 +192,8 @@ func (r *restore) fileSystem() (id string, err error) {
 	return efs.Restore(c, r.limits.Cloud, x, zone, token, r.tags())
 }
 
-// markVolumes has the new volumes loaded at once and with their UEFI variables and TPM, and returns their IDs.
+// markVolumes marks the new volumes to be loaded at once, with their UEFI variables and TPM state. It returns their
+// IDs.
 func (r *restore) markVolumes(x *resource) (marked []string, err error) {
 	volumes := []*model.Volume{x.volume}
 	if x.kind == typeInstance {

@@ -86,8 +86,8 @@ type assignment struct {
 	actsFor model.Delegation
 }
 
-// selected returns a plan's resources, and the ARNs in its selections that name no resource. It leaves out the volumes that
-// the backup of their instance has.
+// selected returns a plan's resources, and the ARNs in its selections that name no resource. It omits volumes that are
+// already included in their instance's backup.
 func selected(r store.Reader, p *model.VaultPlan) (out []assignment, missing []string) {
 	selections, taken, known := slices.Collect(store.VaultSelectionsByPlan.All(r, p.ID)), map[string]bool{}, map[string]bool{}
 	criteria := kit.Map(selections, criteriaOf)

@@ -69,7 +69,7 @@ func resourcesOf(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	return all
 }
 
-// delegate records whom a stack acts for from now on: the given role, its earlier role, or the caller.
+// delegate records the identity that a stack acts as from now on: the given role, its earlier role, or the caller.
 func (s *Service) delegate(c *action.Call, stack *model.Stack, role string) (err error) {
 	stack.Origin = c.Identity.Origin
 	if parent := parentOf(c); parent != nil {

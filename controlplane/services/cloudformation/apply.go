@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// aim is what a version wants of one resource. StackResource.Before has it as JSON.
+// aim is the desired state of one resource in a stack version. StackResource.Before has it as JSON.
 type aim struct {
 	Definition          provider.Definition
 	Needs               []string
@@ -31,7 +31,7 @@ func aimOf(row *model.StackResource) aim {
 	return aim{recordOf(row).Definition, row.Needs, row.OnDelete, row.OnReplace}
 }
 
-// remember keeps what a rollback returns a resource to.
+// remember saves the state that a rollback restores for a resource.
 func remember(row *model.StackResource) {
 	if row.Before == nil && !row.New {
 		row.Before = encode(aimOf(row))
@@ -50,7 +50,7 @@ func (p *pass) apply() {
 		return
 	}
 
-	// Without a rollback ahead, the resources that do not depend on a failed one are finished.
+	// If no rollback will follow, the resources that do not depend on a failed resource are still completed.
 	persists := reverts || op.OnFailure == doNothing
 	stopped, working := !persists && p.failures() != "", false
 	done := map[string]bool{}

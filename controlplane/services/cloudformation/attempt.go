@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// patience is how long an operation is repeated after an error that may pass.
+// patience is how long an operation is retried after a transient error.
 const patience = 2 * time.Minute
 
 // longestWait is how long a resource may wait without progress, for example for a host that is down.
@@ -107,7 +107,8 @@ func (s *Service) try(
 	return a
 }
 
-// mayPass reports whether an error can go away by itself. A deleted resource may use another one for a little longer.
+// mayPass reports whether an error may be transient. For example, a deleted resource may keep using another resource
+// for a short time.
 func mayPass(err error, row *model.StackResource) bool {
 	e := apierr.From(err)
 	inUse := e.Code == "DependencyViolation" || strings.Contains(e.Code, "InUse")

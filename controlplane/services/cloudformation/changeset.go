@@ -114,7 +114,8 @@ func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) 
 	return &api.CreateChangeSetOutput{Id: &set.ID, StackId: &stack.ID}, err
 }
 
-// makeRoom prepares for a new change set. Pipelines leave an empty one behind with each run, so those give way.
+// makeRoom prepares for a new change set. Empty change sets are deleted to make room, because pipelines leave one
+// behind with each run.
 func makeRoom(c *action.Call, stack *model.Stack, name string) error {
 	all := slices.Collect(store.ChangeSetsByStack.All(c, stack.ID))
 	slices.SortFunc(all, func(a, b *model.ChangeSet) int { return a.Created.Compare(b.Created) })

@@ -21,7 +21,7 @@ const jobStep = "run"
 // jobData is the plan of a stack's job. The progress is in the rows of the stack.
 type jobData struct{ Stack string }
 
-// A transaction works on at most so many resources, and begins no further one after portionTime.
+// A transaction works on a limited number of resources, and starts no further resource after portionTime.
 const (
 	portion     = 50
 	portionTime = 20 * time.Millisecond
@@ -30,7 +30,7 @@ const (
 	lookMemory = 4 << 20
 )
 
-// outlook is what look has found out for work.
+// outlook holds the results that look passes to work.
 type outlook struct {
 	phase   int
 	version string // of plan
@@ -42,9 +42,9 @@ type outlook struct {
 	// loaded has copies of the resources. It saves reading them again if the table still has that edition.
 	loaded  []*model.StackResource
 	edition store.Edition
-	// due has the waiting resources that can go on, by their keys, with the results of their work outside the transaction.
+	// due has the waiting resources that can continue, by key, with the results of their work outside the transaction.
 	due map[string]map[string]provider.Fetched
-	// waiting describes one of the others.
+	// waiting describes a resource that must keep waiting.
 	waiting string
 }
 

@@ -245,9 +245,10 @@ func (w *world) arguments(t *template.Template, in input, old map[string]templat
 	return all, nil
 }
 
-// checkReferences refuses a dynamic reference in an argument, unless whoever wrote it could also have written the template's
-// references. That holds for a parent stack, whose evaluator has checked the argument, and for a user whose own permissions
-// resolve the reference. It does not hold for a stack with a role, or for a service, which may pass on anybody's data.
+// checkReferences refuses a dynamic reference in an argument, unless the argument's author could also have written the
+// template's references. This is true of a parent stack, whose evaluator has checked the argument, and of a user whose
+// own permissions resolve the reference. It is not true of a stack with a role, or of a service, which may pass on
+// anybody's data.
 func checkReferences(c *action.Call, stack *model.Stack, t *template.Template, all, old map[string]template.Argument) error {
 	isUser := c.Actor == c.Identity.ARN()
 	if parentOf(c) != nil || (isUser && stack.Role == "") {

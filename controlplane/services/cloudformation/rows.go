@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// What is kept of the past.
+// The limits on retained history.
 const (
 	keptEvents          = 2500
 	keptEventsOfDeleted = 200

@@ -15,7 +15,7 @@ const principal = "cloudtrail.amazonaws.com"
 // trailARN returns the ARN of a trail.
 func trailARN(t *model.Trail) string { return t.ARNOf("cloudtrail", "trail/"+t.Name) }
 
-// trails returns what policies see of some names or ARNs.
+// trails returns the resources that policies evaluate for some trail names or ARNs.
 func trails(c *action.Call, references ...string) (out []wire.Resource) {
 	for _, reference := range references {
 		if !arn.Is(reference) {

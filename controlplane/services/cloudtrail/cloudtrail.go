@@ -1,5 +1,4 @@
-// Package cloudtrail has the actions of CloudTrail: who asked what of the API, and trails that
-// have it written into a bucket.
+// Package cloudtrail implements CloudTrail: the history of API calls, and trails that deliver it to a bucket.
 package cloudtrail
 
 import (

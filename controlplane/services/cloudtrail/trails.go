@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxTrails is how many an account may have in a region.
+// maxTrails is the maximum number of trails of an account in a region.
 const maxTrails = 5
 
 var (
@@ -67,7 +67,7 @@ func (a *API) place(c *action.Call, t *model.Trail, bucket, prefix *string) (err
 	return err
 }
 
-// bucketErrors has CloudTrail's codes for those of S3.
+// bucketErrors maps S3's error codes to CloudTrail's.
 var bucketErrors = map[string]string{
 	"AccessDenied":    "InsufficientS3BucketPolicyException",
 	"NoSuchBucket":    "S3BucketDoesNotExistException",
@@ -120,7 +120,7 @@ func (a *API) logTo(c *action.Call, t *model.Trail, group, role *string) error {
 	return a.requireLogAccess(c, t)
 }
 
-// refuse names what a trail cannot do here.
+// refuse returns an error for the trail options that Mica does not support.
 func refuse(topic, key string, digests, organization bool) error {
 	switch {
 	case topic != "":
@@ -176,7 +176,7 @@ func toTrail(t *model.Trail) *cloudtrail.Trail {
 	return out
 }
 
-// toSaved returns the answer of CreateTrail. That of UpdateTrail has the same members.
+// toSaved returns the response of CreateTrail. UpdateTrail's response has the same members.
 func toSaved(t *model.Trail) *cloudtrail.CreateTrailResponse {
 	s := toTrail(t)
 	return &cloudtrail.CreateTrailResponse{

@@ -31,7 +31,7 @@ func (a *api) registerAlarms(r *wire.Registry[*action.Call]) {
 	})
 }
 
-// alarmNamed returns the caller's alarm of a name.
+// alarmNamed returns the caller's alarm with the given name.
 func alarmNamed(c *action.Call, name string) (*model.Alarm, error) {
 	a := alarm.Get(c, c.Owner(), name)
 	if a == nil {
@@ -50,7 +50,7 @@ func deleteAlarms(c *action.Call, in *cloudwatch.DeleteAlarmsInput) (*cloudwatch
 	return nil, nil
 }
 
-// setAlarmState sets a state until the next evaluation. What the alarm does in it is done.
+// setAlarmState sets an alarm's state until the next evaluation, and runs the alarm's actions for that state.
 func (a *api) setAlarmState(c *action.Call, in *cloudwatch.SetAlarmStateInput) (*cloudwatch.SetAlarmStateResult, error) {
 	if data := ptr.Val(in.StateReasonData); data != "" && !json.Valid([]byte(data)) {
 		return nil, apierr.New("InvalidFormat", "StateReasonData must be valid JSON.")
@@ -62,7 +62,7 @@ func (a *api) setAlarmState(c *action.Call, in *cloudwatch.SetAlarmStateInput) (
 	return nil, a.Alarms.Set(c, c.Tx, row, alarm.State{Value: *in.StateValue, Reason: *in.StateReason, Data: ptr.Val(in.StateReasonData)})
 }
 
-// quiet turns the actions of alarms off or on. Names that are not there are passed over, as CloudWatch does.
+// quiet disables or enables the actions of alarms. It ignores names that do not exist, as CloudWatch does.
 func quiet(c *action.Call, names []string, off bool) error {
 	for _, name := range names {
 		row := alarm.Get(c, c.Owner(), name)

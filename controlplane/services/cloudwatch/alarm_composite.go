@@ -43,7 +43,7 @@ func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarm
 	return nil, a.keep(c, row, in.RequestTags())
 }
 
-// leads returns how an alarm depends on another, or nil.
+// leads returns the chain of alarm names through which from depends on to, or nil.
 func leads(c *action.Call, of model.Owned, from, to string, seen map[string]bool) []string {
 	if from == to {
 		return []string{to}

@@ -74,8 +74,8 @@ func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudw
 	return out, err
 }
 
-// relatives are the alarms that a composite one's rule names, or the composite ones whose rules name an alarm; nil if the request
-// asks for neither.
+// relatives returns the children of a composite alarm, or the composite parents of an alarm. It returns nil if the
+// request asks for neither.
 func relatives(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (map[string]bool, error) {
 	if in.ChildrenOfAlarmName == nil && in.ParentsOfAlarmName == nil {
 		return nil, nil
@@ -181,7 +181,7 @@ func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInp
 			rows = append(rows, h)
 		}
 	}
-	// The newest come first unless the request says otherwise, while a page's keys go up.
+	// The default order is newest first, but page keys must ascend.
 	newestFirst := ptr.Val(in.ScanBy) != "TimestampAscending"
 	if newestFirst {
 		slices.Reverse(rows)
@@ -204,7 +204,7 @@ func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInp
 	return out, err
 }
 
-// inverted is a key of ASCII in the order of the newest first.
+// inverted maps an ASCII key to a key that sorts in the opposite order, so that the newest comes first.
 func inverted(key string) string {
 	b := []byte(key)
 	for i := range b {

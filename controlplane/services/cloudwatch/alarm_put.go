@@ -20,7 +20,7 @@ func invalid(format string, args ...any) error { return apierr.New("ValidationEr
 // The limits on alarms.
 const (
 	maxDay        = 86400  // seconds that an alarm with periods under an hour looks back
-	maxWeek       = 604800 // and one with longer periods
+	maxWeek       = 604800 // the same for an alarm with longer periods
 	maxOfAlarm    = 20     // queries
 	maxExpression = 2048
 )
@@ -141,7 +141,8 @@ func goodPeriod(p int) bool {
 	return slices.Contains([]int{1, 5, 10, 20, 30}, p) || (p > 0 && p%60 == 0)
 }
 
-// watchedQueries are those of an alarm with Metrics, and the one that is compared.
+// watchedQueries returns the queries of an alarm with Metrics, and identifies the query that is compared with the
+// threshold.
 func watchedQueries(in *cloudwatch.PutMetricAlarmInput) (out []model.MetricQuery, of string, err error) {
 	if in.MetricName != nil || in.Namespace != nil || in.Statistic != nil || in.ExtendedStatistic != nil || in.Period != nil || len(in.Dimensions) > 0 || in.Unit != nil {
 		return nil, "", invalid("Specify either Metrics or a single metric, not both.")
@@ -165,7 +166,7 @@ func watchedQueries(in *cloudwatch.PutMetricAlarmInput) (out []model.MetricQuery
 	return out, of, nil
 }
 
-// queries checks those of a request.
+// queries validates and converts a request's metric queries.
 func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuery, err error) {
 	if len(in) == 0 || len(in) > most {
 		return nil, invalid("A request must have 1 to %d metric queries, but this request has %d.", most, len(in))

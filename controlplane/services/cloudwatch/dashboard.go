@@ -74,7 +74,7 @@ func putDashboard(c *action.Call, in *cloudwatch.PutDashboardInput) (*cloudwatch
 	return &cloudwatch.PutDashboardOutput{DashboardValidationMessages: []*cloudwatch.DashboardValidationMessage{}}, store.Dashboards.Put(c.Tx, row)
 }
 
-// find returns the caller's dashboard of a name.
+// find returns the caller's dashboard with the given name.
 func find(c *action.Call, name string) (*model.Dashboard, error) {
 	row := store.Dashboards.Get(c, store.Key(c.Account, name))
 	if row == nil {
@@ -105,7 +105,7 @@ func listDashboards(c *action.Call, in *cloudwatch.ListDashboardsInput) (*cloudw
 	return out, err
 }
 
-// deleteDashboards deletes all that it is given, or none if one is not there.
+// deleteDashboards deletes all of the named dashboards, or none if any of them does not exist.
 func deleteDashboards(c *action.Call, in *cloudwatch.DeleteDashboardsInput) (*cloudwatch.DeleteDashboardsOutput, error) {
 	for _, name := range in.DashboardNames {
 		row, err := find(c, name)

@@ -12,8 +12,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// addInstanceActions has alarms stop, terminate, reboot and recover the instance that their metric is of: arn:aws:automate:REGION:ec2:stop,
-// and the older arn:aws:swf:REGION:ACCOUNT:action/actions/AWS_EC2.InstanceId.Stop/1.0.
+// addInstanceActions registers the alarm actions that stop, terminate, reboot or recover the instance in an alarm's
+// metric. Their ARNs have the form arn:aws:automate:REGION:ec2:stop, or the older form
+// arn:aws:swf:REGION:ACCOUNT:action/actions/AWS_EC2.InstanceId.Stop/1.0.
 func (s *api) addInstanceActions() {
 	do := alarm.Action{
 		Check: func(_ store.Reader, a *model.Alarm, arn string) error {
@@ -61,7 +62,7 @@ func instanceRequest(a *model.Alarm, arn string) (name string, in wire.Input) {
 	return "ec2:RebootInstances", &gen.RebootInstancesRequest{InstanceIds: ids}
 }
 
-// verb is what an ARN has alarms do with an instance; empty if it is none of what they can.
+// verb returns the instance action that an ARN names, or "" if it names no supported action.
 func verb(arn string) string {
 	for _, v := range []string{"stop", "terminate", "reboot", "recover"} {
 		if strings.HasSuffix(arn, ":ec2:"+v) || strings.HasSuffix(strings.ToLower(arn), "aws_ec2.instanceid."+v+"/1.0") {
@@ -71,7 +72,7 @@ func verb(arn string) string {
 	return ""
 }
 
-// instanceOf is the instance that an alarm's metric is of.
+// instanceOf returns the ID of the instance in an alarm's metric.
 func instanceOf(a *model.Alarm) string {
 	for _, q := range a.Queries {
 		for _, d := range q.Metric.Dimensions {

@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// What one request may ask for.
+// The limits of one request.
 const (
 	maxStatistics = 1440
 	maxQueries    = 500
@@ -28,7 +28,7 @@ const (
 	metricsAPage  = 500
 )
 
-// None of these changes the state: any server answers, from its own copy.
+// These actions do not change the state, so any server answers them from its own copy.
 func (a *api) registerMetrics(r *wire.Registry[*action.Call]) {
 	const service, resource = "cloudwatch", "metric"
 	wire.Handle(r, wire.Spec{Service: service, Name: "PutMetricData", Resource: resource}, a.putMetricData)

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// What one PutMetricData may have.
+// The limits of one PutMetricData request.
 const (
 	maxData      = 1000
 	maxValues    = 150
@@ -104,7 +104,7 @@ func checkMetric(m model.Metric) error {
 	return nil
 }
 
-// samplesOf checks a datum, which a message calls by its place.
+// samplesOf validates a datum and returns its samples. place identifies the datum in error messages.
 func samplesOf(d *cloudwatch.MetricDatum, place string, now time.Time) (out []metric.Sample, err error) {
 	at := cmp.Or(ptr.Val(d.Timestamp), now)
 	switch resolution := cmp.Or(ptr.Val(d.StorageResolution), 60); {
@@ -130,7 +130,7 @@ func samplesOf(d *cloudwatch.MetricDatum, place string, now time.Time) (out []me
 			out = append(out, s)
 		}
 	}
-	// The CloudWatch agent sends values and their summary together. The values say more.
+	// The CloudWatch agent sends both values and their summary. The values are more detailed, so they take precedence.
 	if s := d.StatisticValues; s != nil && len(d.Values) == 0 {
 		out = append(out, metric.Sample{At: at.UnixMilli(), Count: *s.SampleCount, Sum: *s.Sum, Min: *s.Minimum, Max: *s.Maximum})
 	} else if d.Value != nil {

@@ -28,7 +28,7 @@ func recorderOf(r store.Reader, o model.Owned) *model.Recorder {
 	return new(ptr.Or(store.Recorders.Get(r, under(o)), model.Recorder{Owned: o}))
 }
 
-// revise stores new settings, and has everything read again.
+// revise stores new settings, and makes the recorder read all resources again.
 func revise(tx *store.Tx, r *model.Recorder) error {
 	if !tx.Knows(schema.Config) {
 		return store.ErrUpgrading

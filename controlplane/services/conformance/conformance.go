@@ -1,6 +1,5 @@
-// Package conformance holds what must be true of every action of the API, and tests it
-// for whatever is registered: nobody has to remember to write these tests for a new
-// action, nor to list it in the documentation.
+// Package conformance tests the invariants that every API action must meet. It covers all registered actions, so nobody
+// has to remember to write these tests for a new action, or to list the action in the documentation.
 package conformance
 
 import (
@@ -24,26 +23,25 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Subject is an assembled API to hold to the laws.
+// Subject is the assembled API under test.
 type Subject struct {
 	Registry *wire.Registry[*action.Call]
-	// DB makes a state in which the account has what it starts with.
+	// DB creates a state in which the account has its default resources.
 	DB              func(testing.TB) store.DB
 	Account, Region string
-	// Effects has, for every action with a client token, a request that makes something
-	// in such a state.
+	// Effects has, for every action with a client token, a request that creates a resource in such a state.
 	Effects map[string]func(store.View) url.Values
 	// PreparedEffects is like Effects, for requests that need other resources first. Each returns a query string.
 	PreparedEffects map[string]func(Setup) string
-	// Plausible has values, by the last name of a parameter, that exist in such a state: random
-	// requests with them get past the first look-up. Those with a service's name before theirs,
-	// as ssm.Name, are that service's alone; one that speaks in documents has no others.
+	// Plausible returns values that exist in such a state, keyed by the last part of a parameter's name, so that random
+	// requests get past the first lookup. A key with a service prefix, such as ssm.Name, applies only to that service.
+	// Services that do not use forms get only prefixed keys.
 	Plausible func(store.View) map[string]string
-	// Things has, by service, requests that make something of each kind, for all services but
-	// EC2. Another account must see none of it.
+	// Things has, for each service except EC2, requests that create a resource of each kind. Another account must not
+	// see any of these resources.
 	Things map[string][]Request
-	// Foreign makes a second account in such a state, and a world of the two. call makes
-	// calls as an account.
+	// Foreign creates a second account in such a state, and returns a World with both accounts. call makes calls as an
+	// account.
 	Foreign func(t testing.TB, db store.DB, call func(account string) func(string, url.Values) Answer) World
 }
 
@@ -54,10 +52,10 @@ type Setup struct {
 	Call func(action string, form url.Values) Answer // as the subject's account
 }
 
-// Request is an action with its parameters, a form or JSON as the service has them.
+// Request is an action with its parameters, as a form or as JSON depending on the service's protocol.
 type Request struct{ Action, Parameters string }
 
-// Check tests all laws.
+// Check tests all invariants.
 func Check(t *testing.T, s Subject) {
 	t.Run("names", s.names)
 	t.Run("anonymous", s.anonymous)
@@ -70,7 +68,7 @@ func Check(t *testing.T, s Subject) {
 	t.Run("access", s.access)
 }
 
-// access: every service says what its requests are about, so that policies can look at it.
+// access checks that every service reports the resources of its requests, so that policies can evaluate them.
 func (s Subject) access(t *testing.T) {
 	for service := range s.Registry.Services() {
 		if !s.Registry.SaysResources(service) {
@@ -79,7 +77,7 @@ func (s Subject) access(t *testing.T) {
 	}
 }
 
-// anotherAccount: what is another account's is as if it were not there.
+// anotherAccount checks that another account's resources appear not to exist.
 func (s Subject) anotherAccount(t *testing.T) {
 	b := s.bench(t)
 	CheckForeign(t, s.Registry, s.Foreign(t, b.db, b.caller))
@@ -92,7 +90,8 @@ func (b *bench) caller(account string) func(string, url.Values) Answer {
 	actions := slices.Collect(b.Registry.Actions())
 	return func(name string, form url.Values) Answer {
 		for _, a := range actions {
-			if a.Name == name && (a.Of == wire.EC2 || !strings.HasSuffix(name, "Tags")) { // other services have such too
+			// Other services have tag actions with the same names.
+			if a.Name == name && (a.Of == wire.EC2 || !strings.HasSuffix(name, "Tags")) {
 				got := b.send(a, &auth.Signer{AccessKey: accessKey + account, Secret: secret, Region: b.Region, Service: a.Of.Signs}, form)
 				return Answer{got.status, got.code, got.text}
 			}
@@ -102,8 +101,7 @@ func (b *bench) caller(account string) func(string, url.Values) Answer {
 	}
 }
 
-// nameless: actions that Foreign says take nothing of an account's have no parameter
-// that looks like an id.
+// nameless checks that the actions with an empty entry in Foreign have no parameter that looks like an ID.
 func (s Subject) nameless(t *testing.T) {
 	for service := range s.Registry.Services() {
 		if !ofEC2(service) {
@@ -127,13 +125,13 @@ func (s Subject) nameless(t *testing.T) {
 	}
 }
 
-// names: reading actions are those that AWS names so. Their handlers get a transaction
-// that cannot write.
+// names checks that an action is read-only exactly if its name has one of AWS's verbs for reading. The handlers of
+// these actions get a read-only transaction.
 func (s Subject) names(t *testing.T) {
 	reading := []string{"Describe", "Get", "Head", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Filter", "Test", "ExportClientVpn", "BatchGet", "Validate", "Plan"}
 	for a := range s.Registry.Actions() {
 		reads := slices.ContainsFunc(reading, func(p string) bool { return strings.HasPrefix(a.Name, p) })
-		if a.Name == "GetSessionToken" || a.Name == "GetFederationToken" { // the first one makes the key that seals them
+		if a.Name == "GetSessionToken" || a.Name == "GetFederationToken" { // the first call creates the key that seals the tokens
 			reads = false
 		}
 		if slices.Contains([]string{"PutSnapshotBlock", "PutMetricData", "PutLogEvents"}, a.Name) { // their data are kept outside of the state
@@ -151,12 +149,12 @@ func (s Subject) names(t *testing.T) {
 	}
 }
 
-// anonymous: no signature, one by a key that is not there, and one by a wrong secret
-// are refused before anything else is looked at.
+// anonymous checks that a request with no signature, an unknown access key or a wrong secret is refused before any
+// other check.
 func (s Subject) anonymous(t *testing.T) {
 	b := s.bench(t)
 	for a := range s.Registry.Actions() {
-		if a.Name == "AssumeRoleWithWebIdentity" { // a token is what it asks for
+		if a.Name == "AssumeRoleWithWebIdentity" { // it takes a token instead of a signature
 			continue
 		}
 		// Without a signature or a known bucket, nothing shows that a request is for S3.
@@ -193,7 +191,7 @@ func (s Subject) missingParameter(t *testing.T) {
 	for a := range s.Registry.Actions() {
 		for _, top := range smallest(a).tops() {
 			if a.Of.Protocols[0].IsREST() && strings.Contains(route(a).Path, "{"+top+"}") {
-				continue // without it the request is another
+				continue // without this parameter, it is a different request
 			}
 			q, want := smallest(a).without(top), says(a, "MissingParameter")
 			if a.Name == "TerminateInstances" {
@@ -210,8 +208,8 @@ func (s Subject) missingParameter(t *testing.T) {
 	b.unchanged()
 }
 
-// dryRun: answered before any look whether what is named exists, except actions that say
-// otherwise, and nothing changes.
+// dryRun checks that a dry run changes nothing. Unless the action declares otherwise, the dry run must be answered
+// before any check that the named resources exist.
 func (s Subject) dryRun(t *testing.T) {
 	b := s.bench(t)
 	for a := range s.Registry.Actions() {
@@ -245,12 +243,12 @@ func (s Subject) dryRun(t *testing.T) {
 	b.unchanged()
 }
 
-// clientToken: the same request twice makes one thing and gives its name twice; another
-// request with the token is refused.
+// clientToken checks idempotency: a repeated request creates one resource and returns the same ID, and a different
+// request with the same token is refused.
 func (s Subject) clientToken(t *testing.T) {
 	for a := range s.Registry.Actions() {
 		if !a.HasToken() || !a.Mutates || !speaksForms(a.Of) {
-			continue // services of documents test their own
+			continue // services with document protocols have their own tests
 		}
 		b := s.bench(t)
 		form := b.effect(a.Name)
@@ -276,7 +274,7 @@ func (s Subject) clientToken(t *testing.T) {
 			t.Errorf("%s answered\n%s\nand then\n%s", a.Name, x, y)
 		}
 		form.Set("ClientToken", "another")
-		changes := strings.HasPrefix(a.Name, "Modify") // what is so already looks the same
+		changes := strings.HasPrefix(a.Name, "Modify") // repeating a modification gives the same response
 		if third := b.signed(a, form); third.status == http.StatusOK && third.withoutID() == first.withoutID() && !changes {
 			t.Errorf("%s: another token gave the first one's answer", a.Name)
 		}
@@ -284,7 +282,7 @@ func (s Subject) clientToken(t *testing.T) {
 		form.Set("TagSpecification.1.ResourceType", "instance")
 		form.Set("TagSpecification.1.Tag.1.Key", "other")
 		if _, err := a.Decode(form); err != nil {
-			continue // an action that cannot be asked differently in this way
+			continue // the action does not accept these tags, so the request cannot be varied
 		}
 		if got := b.signed(a, form); got.code != "IdempotentParameterMismatch" {
 			t.Errorf("%s with other parameters: %d %s", a.Name, got.status, got.code)
@@ -313,8 +311,8 @@ func parseQuery(t *testing.T, query string) url.Values {
 	return form
 }
 
-// anyRequest: whatever a client sends that its own library lets it send, the answer is
-// never the server's fault, and what was refused changed nothing.
+// anyRequest checks that no request which a client's SDK can send causes a server error, and that a refused request
+// changes nothing.
 func (s Subject) anyRequest(t *testing.T) {
 	const rounds = 10
 	r := rand.New(rand.NewPCG(7, 7))
@@ -346,7 +344,7 @@ func (s Subject) anyRequest(t *testing.T) {
 	}
 }
 
-// any makes a request of one that a client sends.
+// any derives a random request from a sample that a client sent.
 func (s Subject) any(r *rand.Rand, of *wire.Service, sent wiretest.Sample, v store.View) request {
 	if !speaksForms(of) {
 		q := sampled(of, sent)
@@ -374,8 +372,8 @@ func (s Subject) any(r *rand.Rand, of *wire.Service, sent wiretest.Sample, v sto
 	return request{form: form}
 }
 
-// thin drops a random part of a request, and gives names of things that exist to a
-// random part of the rest, so that many requests get far.
+// thin drops random parameters of a request, and sets some of the others to the names of existing resources, so that
+// many requests get past validation.
 func (s Subject) thin(r *rand.Rand, of *wire.Service, form url.Values, v store.View) {
 	keep := r.Float64()
 	plausible := s.Plausible(v)
@@ -403,7 +401,7 @@ func minimal(a *wire.Action[*action.Call]) url.Values {
 	return form
 }
 
-// bench is a server over a state of its own.
+// bench is a server with its own state.
 type bench struct {
 	Subject
 	t       *testing.T
@@ -425,7 +423,7 @@ func (s Subject) bench(t *testing.T) *bench {
 	return b
 }
 
-// The access key of the subject's account; with an account's id after it, of that one.
+// The access key of the subject's account. With an account ID appended, it is the access key of that account.
 const accessKey, secret = "AKIALAW", "law"
 
 func (s Subject) lookup(_ context.Context, key string) (*auth.Key, error) {
@@ -452,7 +450,7 @@ type answer struct {
 	code, text, id string
 }
 
-// withoutID is the answer's text without what differs from request to request.
+// withoutID returns the answer's text without the request ID.
 func (a answer) withoutID() string { return strings.ReplaceAll(a.text, a.id, "") }
 
 func (b *bench) signed(a *wire.Action[*action.Call], form url.Values) answer {

@@ -13,16 +13,16 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 )
 
-// World is a cloud in which two accounts have an instance each, with all that it needs.
+// World is a cloud with two accounts. Each has an instance and the resources that the instance needs.
 type World struct {
 	// First and Second make a call as one account or the other.
 	First, Second func(action string, form url.Values) Answer
-	// Changes differs once anything was written.
+	// Changes returns a value that changes with every write.
 	Changes func() string
-	// Private is an image of the first account, Shared one that all may launch.
+	// Private is an image of the first account, and Shared is an image that all accounts may launch.
 	Private, Shared string
-	// KeyName is a key pair of the first account's, GroupName a security group; the
-	// second has none of these names.
+	// KeyName and GroupName name a key pair and a security group of the first account. The second account has neither
+	// name.
 	KeyName, GroupName string
 }
 
@@ -35,10 +35,10 @@ type Answer struct {
 // KMSKey is a key of KMS that the first account has.
 const KMSKey = "01234567-89ab-4cde-8f01-23456789abcd"
 
-// Foreign says for every action what it answers to an account that names what belongs to
-// another: a code and a request a line. In a request {sg} is an id of the other account's
-// of that prefix, {own:sg} one of the caller's own. The code OK is for what EC2 answers
-// so although there is nothing; it must neither change nor tell anything. An action of
+// Foreign lists, for every action, the expected response when a request names another account's resource. Each line has
+// an error code and a request. In a request, {sg} is the other account's ID with that prefix, and {own:sg} is the
+// caller's own. The code OK marks requests that succeed at EC2 even if the resource does not exist; they must not
+// change or reveal anything. An action whose parameters name no resources has an empty entry.
 // which no parameter names an account's things has an empty entry.
 var Foreign = map[string][]string{
 	"CreateKeyPair": {}, "ImportKeyPair": {}, "GetCallerIdentity": {},
@@ -96,7 +96,8 @@ var Foreign = map[string][]string{
 	"EnableImage": {"InvalidAMIID.NotFound ImageId={ami}", "AuthFailure ImageId={shared}"}, "DisableImage": {"InvalidAMIID.NotFound ImageId={ami}", "AuthFailure ImageId={shared}"},
 	"ImportImage": {"InvalidSnapshot.NotFound DiskContainer.1.SnapshotId={private-snap}"}, "ImportSnapshot": {"InvalidParameterValue DiskContainer.Url=https://example.com/disk.raw&Encrypted=true&KmsKeyId=" + KMSKey},
 	"DescribeImportImageTasks": {"OK Filters.1.Name=task-state&Filters.1.Value.1=active"}, "DescribeImportSnapshotTasks": {"OK Filters.1.Name=task-state&Filters.1.Value.1=active"},
-	"CancelImportTask":         {"InvalidConversionTaskId ImportTaskId=import-ami-0123456789abcdef0"}, // tasks are not among the things
+	// The world has no import tasks.
+	"CancelImportTask":         {"InvalidConversionTaskId ImportTaskId=import-ami-0123456789abcdef0"},
 	"ExportImage":              {"InvalidAMIID.NotFound ImageId={ami}&DiskImageFormat=VMDK&S3ExportLocation.S3Bucket=x"},
 	"DescribeExportImageTasks": {"OK Filter.1.Name=task-state&Filter.1.Value.1=active"}, "CancelExportTask": {"InvalidExportTaskID.NotFound ExportTaskId=export-ami-0123456789abcdef0"},
 	"EnableImageDeprecation": {"InvalidAMIID.NotFound ImageId={ami}&DeprecateAt=2030-01-01T00:00:00Z"}, "DisableImageDeprecation": {"InvalidAMIID.NotFound ImageId={ami}"},
@@ -205,7 +206,7 @@ const (
 	oneInstance   = "InstanceType=t3.nano&MinCount=1&MaxCount=1"
 )
 
-// tagged are the requests of an action on tags, for each kind of resource.
+// tagged returns the requests of a tag action for each kind of resource.
 func tagged(tag string) []string {
 	out := []string{"InvalidInstanceID.NotFound ResourceId.1={own:i}&ResourceId.2={i}" + tag, "InvalidPlacementGroup.Unknown ResourceId.1={pg}" + tag}
 	for prefix, code := range map[string]string{
@@ -218,7 +219,7 @@ func tagged(tag string) []string {
 	return out
 }
 
-// someID finds ids in answers; the lists of what an account has are searched for them.
+// someID matches IDs in responses. The responses that list an account's resources are searched for these IDs.
 var (
 	someID = regexp.MustCompile(`\b([a-z]+(?:-attach)?)-(?:[0-9a-f]{17}|[0-9a-f]{8}-[-0-9a-f]{27})\b`)
 	lists  = []string{
@@ -231,8 +232,8 @@ var (
 	accountID   = regexp.MustCompile(`<Account>([0-9]{12})</Account>`)
 )
 
-// CheckForeign checks every action of a registry against Foreign: an account that names what
-// is another's gets, word for word, what it gets for what nobody has, and changes nothing.
+// CheckForeign checks every action of a registry against Foreign. A request that names another account's resource must
+// get exactly the same response as for a nonexistent resource, and must change nothing.
 func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) {
 	t.Helper()
 	refused := w.full(t)
@@ -259,7 +260,7 @@ func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) 
 		if !known {
 			t.Errorf("%s is not in Foreign: say there what it answers to an account that names another's things", a.Name)
 		}
-		if !a.Mutates { // a list of everything has nothing of the other account's
+		if !a.Mutates { // an unfiltered list must not include the other account's resources
 			form, err := url.ParseQuery(a.Of.Minimal[a.Name])
 			if err != nil {
 				t.Fatal(err)
@@ -292,7 +293,7 @@ func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) 
 	}
 }
 
-// placementGroup is the name of the first account's.
+// placementGroup is the name of the first account's placement group.
 const placementGroup = "close"
 
 var zoneName = regexp.MustCompile(`<availabilityZone>([^<]*)</availabilityZone>`)
@@ -319,7 +320,7 @@ func (w World) place(t *testing.T) {
 	t.Fatal(last.Text)
 }
 
-// quiet checks that an answer says nothing of the other account's except what the request named.
+// quiet checks that a response reveals none of the other account's resources, except those that the request named.
 func quiet(t *testing.T, asked string, got Answer, foreign map[string]bool) {
 	t.Helper()
 	for _, id := range someID.FindAllString(got.Text, -1) {
@@ -330,7 +331,7 @@ func quiet(t *testing.T, asked string, got Answer, foreign map[string]bool) {
 	}
 }
 
-// things are the values of placeholders, and all ids of the first account's.
+// things returns the values of the placeholders, and all resource IDs of the first account.
 func (w World) things(t *testing.T) (map[string]string, map[string]bool) {
 	t.Helper()
 	things, foreign := map[string]string{"{ami}": w.Private, "{shared}": w.Shared, "{key-name}": w.KeyName, "{group-name}": w.GroupName, "{placement-group}": placementGroup}, map[string]bool{w.Private: true}

@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// foreignFilter is the part of Foreign on what VPCs give to guests and write down of
-// them.
+// foreignFilter is the part of Foreign for VPC features such as DHCP options, Reachability Analyzer and flow logs.
 var foreignFilter = map[string][]string{
 	"CreateDhcpOptions":               {},
 	"AssociateDhcpOptions":            {"InvalidDhcpOptionID.NotFound DhcpOptionsId={dopt}&VpcId={own:vpc}", "InvalidVpcID.NotFound DhcpOptionsId=default&VpcId={vpc}"},
@@ -26,7 +25,7 @@ var foreignFilter = map[string][]string{
 
 func init() { maps.Copy(Foreign, foreignFilter) }
 
-// filter gives the first account what filters packets and no account has at first.
+// filter gives the first account the resources for foreignFilter, which a new account does not have.
 func (w World) filter(t *testing.T) {
 	t.Helper()
 	subnet := someID.FindString(w.First("DescribeSubnets", url.Values{}).Text)

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// foreignProfile is the part of Foreign on what guests have their roles by.
+// foreignProfile is the part of Foreign for instance profiles.
 var foreignProfile = map[string][]string{
 	"AssociateIamInstanceProfile": {
 		"InvalidInstanceID.NotFound InstanceId={i}&IamInstanceProfile.Name=" + profileName,
@@ -21,7 +21,7 @@ var foreignProfile = map[string][]string{
 
 func init() { maps.Copy(Foreign, foreignProfile) }
 
-// profileName is what the first account calls its role and its instance profile.
+// profileName is the name of the first account's role and instance profile.
 const profileName = "keeper"
 
 // profile gives an instance of the first account a role.

@@ -2,7 +2,7 @@ package conformance
 
 import "maps"
 
-// foreignSnapshot is the part of Foreign on who may use snapshots, and how long they are kept.
+// foreignSnapshot is the part of Foreign for the sharing and retention of snapshots.
 var foreignSnapshot = map[string][]string{
 	"ModifySnapshotAttribute":   {"InvalidSnapshot.NotFound SnapshotId={private-snap}&Attribute=createVolumePermission&OperationType=add&UserId.1={own:account}"},
 	"DescribeSnapshotAttribute": {"InvalidSnapshot.NotFound SnapshotId={private-snap}&Attribute=createVolumePermission"},

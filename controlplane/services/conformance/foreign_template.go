@@ -7,7 +7,7 @@ const templateName = "web-server"
 
 // foreignTemplate is the part of Foreign on launch templates.
 var foreignTemplate = map[string][]string{
-	// What a template names is looked up by launches alone, so here the name is what is wrong.
+	// Only a launch looks up the resources that a template names, so this request fails for its malformed name instead.
 	"CreateLaunchTemplate":           {"InvalidLaunchTemplateName.MalformedException LaunchTemplateName=a+b&LaunchTemplateData.ImageId={ami}"},
 	"CreateLaunchTemplateVersion":    {"InvalidLaunchTemplateId.NotFound LaunchTemplateId={lt}&LaunchTemplateData.InstanceType=t3.nano"},
 	"ModifyLaunchTemplate":           {"InvalidLaunchTemplateId.NotFound LaunchTemplateId={lt}&SetDefaultVersion=1"},

@@ -23,10 +23,11 @@ var foreignVPC = map[string][]string{
 	"DisassociateSubnetCidrBlock": {"InvalidSubnetCidrBlockAssociationID.NotFound AssociationId=subnet-cidr-{assoc}"},
 	"AssignIpv6Addresses":         {"InvalidNetworkInterfaceID.NotFound NetworkInterfaceId={eni}&Ipv6AddressCount=1"},
 	"UnassignIpv6Addresses":       {"InvalidNetworkInterfaceID.NotFound NetworkInterfaceId={eni}&Ipv6Addresses.1=2001:db8::5"},
-	"DescribeIpv6Pools":           {"InvalidIpv6PoolID.NotFound PoolId.1=ipv6pool-ec2-0123456789abcdef0"}, // the pool is no account's
-	"GetAssociatedIpv6PoolCidrs":  {"InvalidIpv6PoolID.NotFound PoolId=ipv6pool-ec2-0123456789abcdef0"},
-	"DeleteSubnet":                {"InvalidSubnetID.NotFound SubnetId={subnet}"},
-	"ModifySubnetAttribute":       {"InvalidSubnetID.NotFound SubnetId={subnet}&MapPublicIpOnLaunch.Value=false"},
+	// The pool belongs to no account.
+	"DescribeIpv6Pools":          {"InvalidIpv6PoolID.NotFound PoolId.1=ipv6pool-ec2-0123456789abcdef0"},
+	"GetAssociatedIpv6PoolCidrs": {"InvalidIpv6PoolID.NotFound PoolId=ipv6pool-ec2-0123456789abcdef0"},
+	"DeleteSubnet":               {"InvalidSubnetID.NotFound SubnetId={subnet}"},
+	"ModifySubnetAttribute":      {"InvalidSubnetID.NotFound SubnetId={subnet}&MapPublicIpOnLaunch.Value=false"},
 
 	"CreateRouteTable":             {"InvalidVpcID.NotFound VpcId={vpc}"},
 	"DeleteRouteTable":             {"InvalidRouteTableID.NotFound RouteTableId={rtb}"},
@@ -103,7 +104,7 @@ func init() {
 	lists = append(lists, "DescribeVpcEndpoints")
 }
 
-// routesTo are the requests of a route to each of the other account's things.
+// routesTo returns requests for a route to each of the other account's resources.
 func routesTo(route string) (out []string) {
 	for target, code := range map[string]string{
 		"NatGatewayId={nat}": "InvalidNatGatewayID", "VpcPeeringConnectionId={pcx}": "InvalidVpcPeeringConnectionID",
@@ -115,7 +116,7 @@ func routesTo(route string) (out []string) {
 	return out
 }
 
-// idIn finds an id of a prefix in an answer.
+// idIn returns an ID with the given prefix from a response.
 func idIn(t *testing.T, prefix string, got Answer) string {
 	t.Helper()
 	id := regexp.MustCompile(`\b` + prefix + `-[0-9a-f]{17}\b`).FindString(got.Text)
@@ -125,8 +126,8 @@ func idIn(t *testing.T, prefix string, got Answer) string {
 	return id
 }
 
-// network gives the first account what an account does not have from the start, and the
-// second an Elastic IP.
+// network gives the first account the network resources that a new account lacks, and gives the second account an
+// Elastic IP.
 func (w World) network(t *testing.T) {
 	t.Helper()
 	usual := url.Values{"Filter.1.Name": {"is-default"}, "Filter.1.Value.1": {"true"}}
@@ -137,7 +138,8 @@ func (w World) network(t *testing.T) {
 	idIn(t, "nat", w.First("CreateNatGateway", url.Values{"SubnetId": {subnet}, "AllocationId": {address}}))
 	idIn(t, "eice", w.First("CreateInstanceConnectEndpoint", url.Values{"SubnetId": {subnet}}))
 	idIn(t, "vpce", w.First("CreateVpcEndpoint", url.Values{"VpcId": {vpc}, "ServiceName": {"com.amazonaws.iam"}}))
-	idIn(t, "scr", w.First("CreateSubnetCidrReservation", url.Values{"SubnetId": {subnet}, "Cidr": {"172.31.0.16/28"}, "ReservationType": {"explicit"}, // its list wants a subnet: it is found by its tag
+	// Listing these requires a subnet, so it is found by its tag.
+	idIn(t, "scr", w.First("CreateSubnetCidrReservation", url.Values{"SubnetId": {subnet}, "Cidr": {"172.31.0.16/28"}, "ReservationType": {"explicit"},
 		"TagSpecification.1.ResourceType": {"subnet-cidr-reservation"}, "TagSpecification.1.Tag.1.Key": {"a"}, "TagSpecification.1.Tag.1.Value": {"b"}}))
 	table := idIn(t, "rtb", w.First("CreateRouteTable", url.Values{"VpcId": {vpc}}))
 	idIn(t, "rtbassoc", w.First("AssociateRouteTable", url.Values{"RouteTableId": {table}, "SubnetId": {subnet}}))

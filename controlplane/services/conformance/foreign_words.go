@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// fill puts things in the places of a request.
+// fill replaces the placeholders in a request with their values in things.
 func fill(t *testing.T, request string, things map[string]string) url.Values {
 	t.Helper()
 	form, err := url.ParseQuery(placeholder.ReplaceAllStringFunc(request, func(p string) string {
@@ -26,8 +26,8 @@ func fill(t *testing.T, request string, things map[string]string) url.Values {
 	return form
 }
 
-// unowned are things with the other account's replaced by some that nobody has: ids of the
-// same kind, names, an account. What is shared with the caller stays.
+// unowned returns things with the other account's values replaced by nonexistent IDs, names and an account of the same
+// form. Resources that are shared with the caller stay.
 func unowned(things map[string]string) map[string]string {
 	out := maps.Clone(things)
 	for p, thing := range things {
@@ -56,8 +56,8 @@ func cutLast(s, sep string) (before, after string, found bool) {
 
 var requestID = regexp.MustCompile(`(?i)<requestid>[^<]*</requestid>`)
 
-// words are an answer without its request's id, and with the values that it was asked for
-// replaced by the names of their parameters.
+// words returns a response's text without its request ID, and with the request's values replaced by their parameter
+// names.
 func words(a Answer, form url.Values) string {
 	text := requestID.ReplaceAllString(a.Text, "")
 	names := slices.SortedFunc(maps.Keys(form), func(a, b string) int { // longest value first: one may be in another
@@ -71,7 +71,7 @@ func words(a Answer, form url.Values) string {
 	return text
 }
 
-// full are the second account's refusals for want of room: more than any host has.
+// full returns the insufficient capacity errors that the second account gets when it asks for more than any host has.
 func (w World) full(t *testing.T) (out []string) {
 	t.Helper()
 	zone := zoneName.FindStringSubmatch(w.Second("DescribeSubnets", url.Values{}).Text)[1]
@@ -90,7 +90,8 @@ func (w World) full(t *testing.T) (out []string) {
 	return out
 }
 
-// sharing: who may launch an image is not told to the others who may.
+// sharing checks that an account with launch permission on an image cannot see which other accounts have that
+// permission.
 func (w World) sharing(t *testing.T) {
 	t.Helper()
 	const third = "333333333333"

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// malformed is what actions answer to text that is no id, by the prefix of what they want.
-// EC2 makes no difference for some kinds between that and an id that nothing has.
+// malformed has the error code for a malformed ID, by the expected ID prefix. For some kinds, EC2 uses the same code as
+// for an ID that does not exist.
 var malformed = map[string]string{
 	"i": "InvalidInstanceID.Malformed", "ami": "InvalidAMIID.Malformed", "vol": "InvalidVolumeID.Malformed", "key": "InvalidKeyPair.NotFound",
 	"vpc": "InvalidVpcID.NotFound", "subnet": "InvalidSubnetID.NotFound", "sg": "InvalidGroupId.Malformed", "sgr": "InvalidSecurityGroupRuleId.Malformed",
@@ -21,8 +21,8 @@ var malformed = map[string]string{
 	"h":    "InvalidHostID.Malformed", "pg": "InvalidPlacementGroupId.Malformed", "cr": "InvalidCapacityReservationId.Malformed",
 }
 
-// malformedFor has the actions that answer something else, by name and prefix, or by name for
-// all that they take.
+// malformedFor has the exceptions to malformed. A key is an action's name and a prefix, or only the name if the code
+// applies to all of the action's IDs.
 var malformedFor = map[string]string{
 	"CreateLaunchTemplate": "InvalidLaunchTemplateName.MalformedException",
 	"CreateTags":           "InvalidID", "DeleteTags": "InvalidID", "CreateNetworkInsightsPath": "InvalidParameterValue",
@@ -32,8 +32,8 @@ var malformedFor = map[string]string{
 	"ReplaceRoute igw": "InvalidGatewayID.NotFound", "ReplaceRoute nat": "InvalidNatGatewayID.Malformed",
 }
 
-// checkMalformed puts text that is no id in the place of the first id of another's in a
-// request of Foreign.
+// checkMalformed replaces the first ID of the other account in a request from Foreign with a malformed ID, and checks
+// the error.
 func (w World) checkMalformed(t *testing.T, action, request string, things map[string]string) {
 	t.Helper()
 	for _, p := range placeholder.FindAllString(request, -1) {

@@ -20,8 +20,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// request has the parameters of a call, in a form or in a JSON document, as the service has
-// them.
+// request has the parameters of a call, as a form or as a JSON document depending on the service's protocol.
 type request struct {
 	form url.Values
 	doc  map[string]any
@@ -35,7 +34,7 @@ func smallest(a *wire.Action[*action.Call]) request {
 	return document(a.Of.Minimal[a.Name])
 }
 
-// speaksForms reports whether a service's first protocol is one of forms.
+// speaksForms reports whether a service's first protocol is form-encoded.
 func speaksForms(s *wire.Service) bool { return s.Protocols[0] <= protocol.AWSQuery }
 
 // written reads a request that a test has as text: a form, or JSON.
@@ -58,7 +57,7 @@ func document(text string) request {
 	return q
 }
 
-// tops are the first parts of the parameters' names.
+// tops returns the top-level parameter names.
 func (q request) tops() []string {
 	names := map[string]bool{}
 	for name := range q.form {
@@ -71,7 +70,7 @@ func (q request) tops() []string {
 	return slices.Sorted(maps.Keys(names))
 }
 
-// without returns the request without a parameter and what is below it.
+// without returns the request without a parameter and its nested members.
 func (q request) without(top string) request {
 	out := request{maps.Clone(q.form), maps.Clone(q.doc)}
 	delete(out.doc, top)
@@ -99,13 +98,13 @@ func (q request) String() string {
 	return string(text)
 }
 
-// route is how REST calls an action.
+// route returns an action's REST route.
 func route(a *wire.Action[*action.Call]) protocol.Route {
 	return a.Of.Routes[slices.IndexFunc(a.Of.Routes, func(x protocol.Route) bool { return x.Action == a.Name })]
 }
 
-// rest is the request as REST has it. What has no place of its own is in the body, or in the query string of what has
-// no body, or a member as its body.
+// rest encodes the request for a REST protocol. Parameters without a location in the route go into the body. They go
+// into the query string instead if the route has no body, or if one member is the whole body.
 func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body string) {
 	way, path, rest, query, head := route(a), []string{}, maps.Clone(q.doc), url.Values{}, http.Header{}
 	take := func(name string) string {
@@ -169,7 +168,7 @@ func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body strin
 	return r, body
 }
 
-// sampled reads what a client sends to a service of documents.
+// sampled parses a client's sample request for a service with a document protocol.
 func sampled(of *wire.Service, sent wiretest.Sample) request {
 	if !of.Protocols[0].IsREST() {
 		return document(string(sent.Body))
@@ -198,12 +197,12 @@ func sampled(of *wire.Service, sent wiretest.Sample) request {
 	return q
 }
 
-// says is the code that a service has for what EC2 refuses with code.
+// says returns a service's equivalent of an EC2 error code.
 func says(a *wire.Action[*action.Call], code string) string {
 	return a.Of.Refusal(apierr.New(code, "")).Code
 }
 
-// ask sends a request, signed if as is there.
+// ask sends a request, which is signed unless as is nil.
 func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) answer {
 	b.t.Helper()
 	body := q.String()

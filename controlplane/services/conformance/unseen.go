@@ -11,10 +11,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/wiretest"
 )
 
-// ofEC2 reports whether a service's things have EC2's ids: Foreign knows them by their kinds.
+// ofEC2 reports whether a service's resources have EC2's IDs, which Foreign covers by their prefixes.
 func ofEC2(s *wire.Service) bool { return s.Protocols[0] == protocol.EC2Query }
 
-// furnish makes the subject's things of a service.
+// furnish creates the resources that Subject.Things lists for a service.
 func (b *bench) furnish(service *wire.Service) {
 	b.t.Helper()
 	for _, thing := range b.Things[service.Name] {
@@ -31,8 +31,8 @@ func (b *bench) furnish(service *wire.Service) {
 	}
 }
 
-// unseen: whatever another account asks a service, it gets the same answer whether the first
-// account has things there or none. EC2's own form of this law is CheckForeign.
+// unseen checks that another account gets the same responses from a service whether or not the first account has
+// resources there. CheckForeign is the equivalent for EC2.
 func (s Subject) unseen(t *testing.T) {
 	const stranger, rounds = "999999999999", 20
 	for service := range s.Registry.Services() {
@@ -48,12 +48,12 @@ func (s Subject) unseen(t *testing.T) {
 		}
 		client, r := wiretest.Start(t, service, "11"), rand.New(rand.NewPCG(11, 11))
 		full, empty := s.bench(t), s.bench(t)
-		for other := range s.Registry.Services() { // roles are IAM's, and asked for at STS
+		for other := range s.Registry.Services() { // roles are created in IAM but assumed through STS
 			full.furnish(other)
 		}
 		for a := range s.Registry.Actions() {
 			if a.Of != service || strings.HasPrefix(a.Name, "Put") || strings.HasPrefix(a.Name, "Create") || strings.HasPrefix(a.Name, "Request") || a.Name == "StartSnapshot" || a.Name == "GetSessionToken" || a.Name == "GetFederationToken" || a.Name == "GenerateRandom" || a.Name == "GetRandomPassword" {
-				continue // what the stranger gets has a time or a secret of its own
+				continue // the response has a time or a secret that differs in each call
 			}
 			as := &auth.Signer{AccessKey: accessKey + stranger, Secret: secret, Region: s.Region, Service: service.Signs}
 			for i := range rounds {

@@ -1,5 +1,5 @@
-// Package dlm has Data Lifecycle Manager: policies that make snapshots and images by schedules, and delete old ones.
-// Runner carries them out, by EC2's own actions.
+// Package dlm implements Data Lifecycle Manager: policies that create snapshots and images on a schedule, and delete
+// old ones. Runner runs the policies through EC2's actions.
 package dlm
 
 import (
@@ -57,7 +57,7 @@ const (
 
 func policyARN(owner model.Owned, id string) string { return owner.ARNOf("dlm", "policy/"+id) }
 
-// idOf returns the id of a policy by its ARN, or something that none has.
+// idOf returns the policy ID in an ARN, or a value that matches no policy.
 func idOf(c *action.Call, name string) string {
 	return strings.TrimPrefix(name, policyARN(c.Owner(), ""))
 }
@@ -73,13 +73,13 @@ func find(c *action.Call, id string) (*model.LifecyclePolicy, error) {
 	return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFoundException", "The lifecycle policy '%.100s' does not exist.", id)
 }
 
-// Details reads what a policy does.
+// Details decodes a policy's details.
 func Details(p *model.LifecyclePolicy) (*dlm.PolicyDetails, error) {
 	out := new(dlm.PolicyDetails)
 	return out, json.Unmarshal(p.Details, out)
 }
 
-// set writes what a policy is to do, and when it begins.
+// set stores a policy's details, and schedules its first runs.
 func set(c *action.Call, p *model.LifecyclePolicy, d *dlm.PolicyDetails) (err error) {
 	if err := check(d, p.Default != ""); err != nil {
 		return err
@@ -124,7 +124,7 @@ func (a api) createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) 
 	return &dlm.CreateLifecyclePolicyResponse{PolicyId: &p.ID}, store.LifecyclePolicies.Put(c.Tx, p)
 }
 
-// simplified takes what requests say of default policies beside their details.
+// simplified applies the default policy parameters that a request can have outside of its details.
 func simplified(d *dlm.PolicyDetails, create, retain *int64, copyTags, extend *bool, without *dlm.Exclusions) {
 	d.CreateInterval, d.RetainInterval = cmp.Or(create, d.CreateInterval), cmp.Or(retain, d.RetainInterval)
 	d.CopyTags, d.ExtendDeletion, d.Exclusions = cmp.Or(copyTags, d.CopyTags), cmp.Or(extend, d.ExtendDeletion), cmp.Or(without, d.Exclusions)
@@ -171,7 +171,7 @@ func getPolicies(c *action.Call, in *dlm.GetLifecyclePoliciesRequest) (*dlm.GetL
 	return out, nil
 }
 
-// wanted reports whether a policy is among those that a request asks for.
+// wanted reports whether a policy matches a request's filters.
 func wanted(p *model.LifecyclePolicy, d *dlm.PolicyDetails, in *dlm.GetLifecyclePoliciesRequest) bool {
 	among := func(tags []*dlm.Tag) func(string) bool {
 		return func(pair string) bool {
@@ -225,7 +225,7 @@ func (a api) updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) 
 		return nil, err
 	}
 	if string(next.Details) == string(p.Details) && p.Enabled {
-		next.Runs = p.Runs // it goes on
+		next.Runs = p.Runs // the schedules continue
 	}
 	// Changing what a policy does uses its role as much as naming the role does.
 	if in.ExecutionRoleArn != nil || string(next.Details) != string(p.Details) || (next.Enabled && !p.Enabled) {
@@ -237,7 +237,7 @@ func (a api) updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) 
 	return &dlm.UpdateLifecyclePolicyResponse{}, store.LifecyclePolicies.Put(c.Tx, &next)
 }
 
-// deletePolicy leaves what the policy made.
+// deletePolicy keeps the snapshots and images that the policy created.
 func deletePolicy(c *action.Call, in *dlm.DeleteLifecyclePolicyRequest) (*dlm.DeleteLifecyclePolicyResponse, error) {
 	p, err := find(c, *in.PolicyId)
 	if err != nil {

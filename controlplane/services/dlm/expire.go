@@ -12,15 +12,15 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// made is something that a schedule made: a snapshot of a volume, or an image of an instance.
+// made is a snapshot or an image that a schedule created.
 type made struct {
 	id, of string
 	model.Owned
 	at    time.Time
-	alone bool // what it was made of is gone
+	alone bool // its source volume or instance no longer exists
 }
 
-// expired returns what a schedule made and no longer keeps, the oldest first.
+// expired returns a schedule's snapshots or images that are past their retention, oldest first.
 func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, now time.Time) (out []made) {
 	all := map[string][]made{}
 	note := func(tags model.Tags, m made) {
@@ -45,7 +45,7 @@ func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, 
 		slices.SortFunc(some, func(a, b made) int { return cmp.Or(b.at.Compare(a.at), cmp.Compare(a.id, b.id)) }) // the newest first
 		for n, m := range some {
 			at, byAge := s.expires(m.at)
-			// The last one of a volume that is gone stays: there will be no other.
+			// The last snapshot of a deleted volume is kept, because no newer snapshot will replace it.
 			if (byAge && !at.After(now) && !(m.alone && n == 0)) || (!byAge && n >= int(ptr.Val(s.RetainRule.Count))) {
 				out = append(out, m)
 			}
@@ -55,8 +55,8 @@ func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, 
 	return out
 }
 
-// expire deletes what a policy made and no longer keeps. What cannot be deleted, such as a snapshot that is in use, is
-// tried again the next time.
+// expire deletes a policy's snapshots and images that are past their retention. A deletion that fails, for example
+// because the snapshot is in use, is retried the next time.
 func (r *Runner) expire(ctx context.Context, db store.DB, id string, now time.Time) error {
 	v := db.Stale()
 	p := store.LifecyclePolicies.Get(v, id)

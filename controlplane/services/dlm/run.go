@@ -19,22 +19,22 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// What policies make has these tags, by which they find it again.
+// Policies put these tags on the resources that they create, and find the resources by them.
 const (
 	TagPolicy   = "aws:dlm:lifecycle-policy-id"
 	TagSchedule = "aws:dlm:lifecycle-schedule-name"
 	TagManaged  = "dlm:managed"
-	TagSource   = "aws:dlm:source" // of an image, its instance
+	TagSource   = "aws:dlm:source" // on an image, the source instance
 )
 
-// Runner carries policies out. How far a policy is stands in its row, and is written together with what was made: so
-// each thing is made once, whoever leads.
+// Runner runs policies. A policy's progress is stored in its row, in the same transaction as each created resource.
+// Each resource is therefore created only once, even if the leader changes.
 type Runner struct{ *kit.Env }
 
-// lookEvery is how often a policy looks for what is too old.
+// lookEvery is how often a policy checks for expired resources.
 const lookEvery = time.Hour
 
-// Keys yields the policies that are to be carried out.
+// Keys yields the policies that must run.
 func (r *Runner) Keys(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for p := range store.LifecyclePolicies.List(v) {
@@ -46,14 +46,14 @@ func (r *Runner) Keys(v store.View) iter.Seq[string] {
 	}
 }
 
-// Hint passes on a policy that was written.
+// Hint reports a policy that was written.
 func (r *Runner) Hint(_ store.View, w store.Write, hint func(string)) {
 	if _, p, _ := store.LifecyclePolicies.In(w); p != nil {
 		hint(p.ID)
 	}
 }
 
-// Do carries out what is due of a policy, and returns when there is more to do.
+// Do runs a policy's due work, and returns when more work is due.
 func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	meta := store.Meta{Action: "RunLifecyclePolicy", Actor: "control"}
 	for more := dueNow(db.Stale(), id, now); more; {
@@ -62,7 +62,7 @@ func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) 
 			more, err = r.step(ctx, tx, id, now)
 			return err
 		})
-		if errors.As(err, &failed) { // nothing of it was done: go on with the next
+		if errors.As(err, &failed) { // the step was rolled back; continue with the next target
 			r.Log.Warn("lifecycle policy failed for a target", "policy", id, "target", failed.target, "err", failed.err)
 			more = true
 			err = db.Update(ctx, meta, func(tx *store.Tx) error { return skip(tx, id, failed) })
@@ -90,7 +90,7 @@ func dueNow(r store.Reader, id string, now time.Time) bool {
 	return p != nil && slices.ContainsFunc(p.Runs, func(x model.PolicyRun) bool { return !x.Due.IsZero() && !x.Due.After(now) })
 }
 
-// targetError says that something could not be made of a target.
+// targetError says that the snapshot or image of a target could not be created.
 type targetError struct {
 	run    int
 	target string
@@ -100,7 +100,7 @@ type targetError struct {
 // Error implements error.
 func (e *targetError) Error() string { return e.target + ": " + e.err.Error() }
 
-// skip passes over a target, and says why.
+// skip skips a target, and records the reason.
 func skip(tx *store.Tx, id string, f *targetError) error {
 	p := store.LifecyclePolicies.Get(tx, id)
 	if p == nil || f.run >= len(p.Runs) {
@@ -112,7 +112,7 @@ func skip(tx *store.Tx, id string, f *targetError) error {
 	return store.LifecyclePolicies.Put(tx, &next)
 }
 
-// step makes one thing that is due, or finds that all of a schedule are made.
+// step creates one snapshot or image that is due, or finishes a schedule's run if no target is left.
 func (r *Runner) step(ctx context.Context, tx *store.Tx, id string, now time.Time) (more bool, err error) {
 	p := store.LifecyclePolicies.Get(tx, id)
 	if p == nil || !p.Enabled {
@@ -145,14 +145,14 @@ func (r *Runner) step(ctx context.Context, tx *store.Tx, id string, now time.Tim
 	return false, nil
 }
 
-// target is a volume or an instance that a policy is for.
+// target is a volume or an instance that a policy applies to.
 type target struct {
 	id string
 	model.Owned
 	tags model.Tags
 }
 
-// targets returns the first of a policy's after another in the order of their ids, or nil.
+// targets returns a policy's next target after the given ID, in the order of IDs, or nil.
 func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, after string) (first *target) {
 	kind := cmp.Or(p.Default, "VOLUME")
 	if len(d.ResourceTypes) > 0 {
@@ -188,7 +188,7 @@ func rowsOf[R any](r store.Reader, byAccount *store.Index[*R], account string) i
 	return byAccount.All(r, account)
 }
 
-// tagged reports whether something has one of some tags.
+// tagged reports whether tags contains any of the wanted tags.
 func tagged(tags model.Tags, wanted []*dlm.Tag) bool {
 	return slices.ContainsFunc(wanted, func(t *dlm.Tag) bool {
 		v, ok := tags[ptr.Val(t.Key)]
@@ -196,13 +196,13 @@ func tagged(tags model.Tags, wanted []*dlm.Tag) bool {
 	})
 }
 
-// excluded reports whether a default policy passes something over.
+// excluded reports whether a default policy excludes a resource.
 func excluded(d *dlm.PolicyDetails, tags model.Tags, volumeType string, root bool) bool {
 	e := d.Exclusions
 	return e != nil && (tagged(tags, e.ExcludeTags) || (root && ptr.Val(e.ExcludeBootVolumes)) || slices.Contains(e.ExcludeVolumeTypes, volumeType))
 }
 
-// run is what a policy does in a transaction.
+// run is the context of a policy's work in one transaction.
 type run struct {
 	ctx    context.Context
 	tx     *store.Tx
@@ -211,7 +211,7 @@ type run struct {
 	s      schedule
 }
 
-// call calls an action of EC2's, as the policy's role.
+// call calls an EC2 action as the policy's role.
 func call[Out any](r *Runner, x *run, of model.Owned, name string, in wire.Input) (*Out, error) {
 	c, err := r.actFor(x.ctx, x.tx, x.policy, of)
 	if err != nil {
@@ -220,7 +220,7 @@ func call[Out any](r *Runner, x *run, of model.Owned, name string, in wire.Input
 	return kit.Do[Out](r.Env, c, "ec2:"+name, in)
 }
 
-// make makes what a schedule says of one target.
+// make creates a schedule's snapshots or image for one target.
 func (r *Runner) make(x *run, of *target) error {
 	tags := x.s.tagsFor(of.id, x.tx.Now())
 	if ptr.Val(x.s.CopyTags) && (len(x.d.ResourceTypes) == 0 || x.d.ResourceTypes[0] == "VOLUME" || *x.d.PolicyType == ofImages) {
@@ -250,7 +250,7 @@ func (r *Runner) make(x *run, of *target) error {
 	return r.finish(x, of.Owned, *out.SnapshotId)
 }
 
-// makeOfInstance makes snapshots of an instance's volumes at one moment.
+// makeOfInstance creates snapshots of an instance's volumes at the same point in time.
 func (r *Runner) makeOfInstance(x *run, of *target, words string, tags model.Tags) error {
 	in := &gen.CreateSnapshotsRequest{InstanceSpecification: &gen.InstanceSpecification{InstanceId: &of.id}, Description: &words, TagSpecifications: specs("snapshot", tags)}
 	if ptr.Val(x.s.CopyTags) {
@@ -297,7 +297,7 @@ func (r *Runner) finish(x *run, of model.Owned, snapshot string) error {
 	return nil
 }
 
-// mark gives what was made the tags by which the policy finds it again.
+// mark gives a created resource the tags by which the policy finds it later.
 func (x *run) mark(id, source string) error {
 	with := func(tags model.Tags) model.Tags {
 		tags = tags.Clone()

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// The kinds of policies that are carried out.
+// The supported policy types.
 const (
 	ofSnapshots = "EBS_SNAPSHOT_MANAGEMENT"
 	ofImages    = "IMAGE_MANAGEMENT"
@@ -26,7 +26,7 @@ const (
 	defaultRetain = 7
 )
 
-// check refuses what a policy cannot be, and fills in what it is if its maker did not say.
+// check validates a policy's details, and fills in the defaults.
 func check(d *dlm.PolicyDetails, simple bool) error {
 	d.PolicyType = cmp.Or(d.PolicyType, new(ofSnapshots))
 	switch {
@@ -102,7 +102,7 @@ func checkSchedule(s *dlm.Schedule, on string) error {
 	return nil
 }
 
-// next returns when a rule next makes something; zero: never again.
+// next returns the next time at which a rule runs, or zero if it never runs again.
 func next(r *dlm.CreateRule, after time.Time) (time.Time, error) {
 	if r.CronExpression != nil {
 		if r.Interval != nil || r.IntervalUnit != nil || len(r.Times) > 0 {
@@ -129,13 +129,13 @@ func next(r *dlm.CreateRule, after time.Time) (time.Time, error) {
 	return cron.Every(time.Duration(hours)*time.Hour, begins, after), nil
 }
 
-// schedule is one of a policy's, as it is carried out.
+// schedule is a policy's schedule in the form that Runner uses.
 type schedule struct {
 	*dlm.Schedule
 	days int // a default policy's interval
 }
 
-// schedules returns a policy's. A default policy has one.
+// schedules returns a policy's schedules. A default policy has exactly one.
 func schedules(d *dlm.PolicyDetails) []schedule {
 	if d.ResourceType == nil {
 		return kit.Map(d.Schedules, func(s *dlm.Schedule) schedule { return schedule{Schedule: s} })
@@ -146,7 +146,7 @@ func schedules(d *dlm.PolicyDetails) []schedule {
 	}}}
 }
 
-// due returns when the schedule next makes something.
+// due returns the time of the schedule's next run.
 func (s schedule) due(after time.Time) (time.Time, error) {
 	if s.days > 1 {
 		after = after.AddDate(0, 0, s.days-1)
@@ -167,7 +167,8 @@ func Begin(d *dlm.PolicyDetails, now time.Time) ([]model.PolicyRun, error) {
 	return out, nil
 }
 
-// expires returns when something that a schedule made is deleted for its age; ok is false where the count decides.
+// expires returns when a resource that the schedule created expires. ok is false if retention is by count instead of
+// age.
 func (s schedule) expires(made time.Time) (at time.Time, ok bool) {
 	n := int(ptr.Val(s.RetainRule.Interval))
 	switch ptr.Val(s.RetainRule.IntervalUnit) {
@@ -183,7 +184,7 @@ func (s schedule) expires(made time.Time) (at time.Time, ok bool) {
 	return time.Time{}, false
 }
 
-// tagsFor are those that a schedule gives to what it makes.
+// tagsFor returns the tags that a schedule gives to the resources it creates.
 func (s schedule) tagsFor(instance string, now time.Time) model.Tags {
 	out := model.Tags{}
 	for _, t := range s.TagsToAdd {

@@ -50,7 +50,7 @@ func visible(c *action.Call, id string) *model.Snapshot {
 	return nil
 }
 
-// existing returns what policies see of a snapshot's id.
+// existing returns the resource that policies evaluate for a snapshot ID.
 func existing(c *action.Call, id string) wire.Resource {
 	s := visible(c, id)
 	if s == nil {

@@ -1,5 +1,5 @@
-// Package ebsdirect has the EBS direct APIs: snapshots read and written block by block. The blocks are those of the hosts'
-// repository, one to one, and go by way of a host that reaches it.
+// Package ebsdirect implements the EBS direct APIs, which read and write snapshots block by block. The blocks map one
+// to one to the blocks in the hosts' repository, and pass through a host that can reach the repository.
 package ebsdirect
 
 import (
@@ -16,10 +16,10 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// blockSize is that of all blocks, in bytes.
+// blockSize is the size of every block, in bytes.
 const blockSize = 512 << 10
 
-// blocksPerGiB is how many of them a GiB of a volume has.
+// blocksPerGiB is the number of blocks in a GiB.
 const blocksPerGiB = 1 << 30 / blockSize
 
 type api struct {
@@ -56,7 +56,7 @@ func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
 }
 
-// unavailable is for what a host could not do: clients try again.
+// unavailable returns a retryable error for an operation that failed on a host.
 func unavailable(id string, err error) error {
 	return apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailableException", "Cannot access the blocks of the snapshot '%s': %v", id, err)
 }
@@ -85,8 +85,8 @@ func readable(c *action.Call, id string) (*model.Snapshot, error) {
 	return s, nil
 }
 
-// tokenLife is how long the tokens of blocks are good.
+// tokenLife is how long block tokens are valid.
 const tokenLife = 7 * 24 * time.Hour
 
-// expiry is when tokens end that are given out now.
+// expiry returns the expiry time of tokens that are issued now.
 func expiry(c *action.Call) *time.Time { return new(c.Now().Add(tokenLife).Truncate(time.Second)) }

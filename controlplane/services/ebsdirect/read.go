@@ -83,7 +83,7 @@ func (a *api) blocks(c *action.Call, first, s *model.Snapshot, p page) (*agentpb
 	return out, nil
 }
 
-// key returns what the blocks of a snapshot are sealed with.
+// key returns the key that encrypts a snapshot's blocks.
 func (a *api) key(c *action.Call, s *model.Snapshot) ([]byte, error) {
 	if s.KMSKey == "" {
 		return s.Key, nil
@@ -95,7 +95,7 @@ func (a *api) key(c *action.Call, s *model.Snapshot) ([]byte, error) {
 	return key, err
 }
 
-// ask has a host that reaches a snapshot's repository do something.
+// ask sends a command to a host that can reach a snapshot's repository.
 func (a *api) ask(c *action.Call, s *model.Snapshot, command *agentpb.Command) ([]byte, error) {
 	if a.env.Command == nil {
 		return nil, invalid("This server cannot access snapshots on the hosts.")
@@ -159,7 +159,8 @@ func (a *api) listChangedBlocks(c *action.Call, in *ebs.ListChangedBlocksRequest
 	return out, nil
 }
 
-// blockToken lets a block of a snapshot be read for a while. It begins with its end.
+// blockToken returns a token that allows reading a snapshot's block for a limited time. The token begins with its
+// expiry time.
 func blockToken(s *model.Snapshot, index int64, ends time.Time) *string {
 	b := binary.BigEndian.AppendUint64(nil, uint64(ends.Unix()))
 	m := hmac.New(sha256.New, s.Key)

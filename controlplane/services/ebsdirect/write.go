@@ -24,7 +24,7 @@ import (
 
 const (
 	maxSize  = 64 << 10 // GiB
-	maxOpen  = 100      // snapshots that an account sends at once
+	maxOpen  = 100      // concurrent snapshot uploads of an account
 	patience = 60       // minutes, if the request has no Timeout
 )
 
@@ -86,7 +86,7 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 	return out, nil
 }
 
-// open returns a snapshot of the caller's that takes blocks.
+// open returns one of the caller's snapshots that still accepts blocks.
 func open(c *action.Call, id string) (*model.Snapshot, error) {
 	if !ids.Valid(ids.Snapshot, id) {
 		return nil, invalid("The snapshot ID '%.100s' is not valid.", id)

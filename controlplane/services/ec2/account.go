@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// accountAttribute is a thing that EC2 says of an account in a region.
+// accountAttribute is an EC2 attribute of an account in a region.
 type accountAttribute struct {
 	name  string
 	value func(*API, *action.Call) string
@@ -27,8 +27,8 @@ func limitOf(q quota.Quota) func(*API, *action.Call) string {
 	return func(a *API, c *action.Call) string { return strconv.Itoa(a.cloud.Limit(c, q)) }
 }
 
-// accountAttributes are all that EC2 has. max-instances is of EC2-Classic and says
-// nothing about what a cluster can hold.
+// accountAttributes lists all of EC2's account attributes. max-instances is from EC2-Classic, and does not reflect the
+// cluster's capacity.
 var accountAttributes = []accountAttribute{
 	{"supported-platforms", fixed("VPC")},
 	{"default-vpc", func(_ *API, c *action.Call) string {

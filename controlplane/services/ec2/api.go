@@ -34,28 +34,26 @@ type Deps struct {
 	PublicPool netip.Prefix
 	// IPv6Pool is where the IPv6 blocks of VPCs come from. If it is zero, they are unique local addresses.
 	IPv6Pool netip.Prefix
-	// Quotas raise or lower what an account may have of things, by their names; those
-	// without one are EC2's. See QuotaNames.
+	// Quotas override the default quotas of accounts, by name. Other quotas have EC2's values. See QuotaNames.
 	Quotas map[string]int
-	// RequireTokens has new instances take version 2 of the metadata service alone, unless
-	// their account or their launch says otherwise.
+	// RequireTokens makes new instances require IMDSv2, unless their account or their launch request overrides that.
 	RequireTokens bool
 	// Placement is the operator's policy.
 	Placement scheduler.Policy
-	// ImageBuckets are those that accounts import images from and export them to, with where each is: a folder's path, or a URL such
-	// as s3://bucket?endpoint=https://host. One account's alone is named ACCOUNT/NAME.
+	// ImageBuckets maps the buckets for image imports and exports to their locations: a folder's path, or a URL such as
+	// s3://bucket?endpoint=https://host. A bucket that is only for one account is named ACCOUNT/NAME.
 	ImageBuckets map[string]string
 	// ImageReach has networks that accounts may import images from, besides the internet.
 	ImageReach []netip.Prefix
 	// Catalog reads the images that accounts can import by name. Nil is an empty catalog.
 	Catalog func() (catalog.Catalog, error)
-	// Console asks an instance's host for what its guest wrote to the serial console,
-	// and for when that was: the newest if latest, else the last that was kept. The
-	// instance may have no host; then data is empty. Nil answers Unsupported.
+	// Console asks an instance's host for the guest's serial console output and its time. It returns the newest output
+	// if latest is set, and otherwise the last saved output. If the instance has no host, data is empty. If Console is
+	// nil, the action returns Unsupported.
 	Console func(ctx context.Context, hostID, instanceID string, latest bool) (data []byte, at time.Time, err error)
 	// Screenshot asks an instance's host for a JPEG of its screen. Nil is for a cloud without hosts.
 	Screenshot func(ctx context.Context, hostID, instanceID string) ([]byte, error)
-	// Variables asks an instance's host for those of its firmware, in EC2's form. Nil is for a cloud without hosts.
+	// Variables asks an instance's host for its UEFI variables, in EC2's format. It is nil in a cloud without hosts.
 	Variables func(ctx context.Context, hostID, instanceID string) ([]byte, error)
 }
 

@@ -21,7 +21,7 @@ const (
 	tpm20 = "v2.0"
 )
 
-// firmwareOf is what an image's guests start by on a type of instance, of what hosts have.
+// firmwareOf returns the firmware that hosts must provide to boot an image on an instance type.
 func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error) {
 	supported := slices.Contains(bootModes(instanceType), bootUEFI)
 	switch {
@@ -45,7 +45,7 @@ func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error
 	return out, nil
 }
 
-// checkBootMode refuses what an image cannot say of how its guests start.
+// checkBootMode validates an image's boot mode, TPM and Secure Boot settings.
 func checkBootMode(mode, tpm string, secure bool) error {
 	invalid := func(value, parameter, expected string) error {
 		return apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting %s.", apierr.Clip(value), parameter, expected)
@@ -62,8 +62,8 @@ func checkBootMode(mode, tpm string, secure bool) error {
 	return nil
 }
 
-// placeByFirmware places a launch on hosts that have what its image's guests start by. Where
-// UEFI is only preferred and no host has room and UEFI, they start by a BIOS.
+// placeByFirmware places a launch on hosts that have the firmware for its image. If UEFI is only preferred, and no host
+// with UEFI has capacity, the instances boot with BIOS.
 func (a *API) placeByFirmware(c *action.Call, l *launch, r scheduler.Request) (scheduler.Placement, scheduler.Explanation) {
 	view := lifecycle.View(c, c.Region, a.deps.Placement)
 	r.Firmware = l.firmware
@@ -75,7 +75,7 @@ func (a *API) placeByFirmware(c *action.Call, l *launch, r scheduler.Request) (s
 	return place, why
 }
 
-// noFirmware is the error for a request that no host can do, as none has the firmware.
+// noFirmware returns the error for a request whose firmware no host has.
 func noFirmware(zones []string) error {
 	return apierr.New("Unsupported",
 		"The requested configuration is currently not supported: the image requires UEFI, "+
@@ -84,7 +84,7 @@ func noFirmware(zones []string) error {
 			"For a TPM, also install swtpm and swtpm-tools.", strings.Join(zones, ", "))
 }
 
-// currentBootMode is how an instance's guests start.
+// currentBootMode returns the boot mode that an instance uses.
 func currentBootMode(i *model.Instance) string {
 	if slices.Contains(i.Firmware, model.FirmwareUEFI) {
 		return bootUEFI
@@ -92,7 +92,7 @@ func currentBootMode(i *model.Instance) string {
 	return bootBIOS
 }
 
-// tpmSupport is EC2's word for the TPM that an instance's guests have.
+// tpmSupport returns an instance's TpmSupport value.
 func tpmSupport(i *model.Instance) *string {
 	if slices.Contains(i.Firmware, model.FirmwareTPM) {
 		return new(tpm20)

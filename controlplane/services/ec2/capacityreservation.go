@@ -21,11 +21,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// The platforms of capacity reservations. An instance matches only those of its own.
+// The platforms of capacity reservations. An instance matches only reservations for its own platform.
 const linux, windows = "Linux/UNIX", "Windows"
 
-// The criteria by which instances match capacity reservations, and the kinds of their
-// end.
+// The instance match criteria and the end date types of capacity reservations.
 const (
 	matchOpen     = "open"
 	matchTargeted = "targeted"
@@ -146,7 +145,7 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 	return &gen.CreateCapacityReservationResult{CapacityReservation: toCapacityReservation(store.CapacityReservations.Get(c, row.ID))}, nil
 }
 
-// addSlots finds room for n more instances of a reservation: for all of them or none.
+// addSlots reserves capacity for n more instances in a reservation. It reserves all of them or none.
 func (a *API) addSlots(c *action.Call, row *model.CapacityReservation, n int) error {
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), lifecycle.SlotRequest(row, n, n))
 	if len(place.Assignments) == 0 {
@@ -242,7 +241,8 @@ func (a *API) describeCapacityReservations(c *action.Call, in *gen.DescribeCapac
 	return &gen.DescribeCapacityReservationsResult{CapacityReservations: kit.Map(rows, toCapacityReservation), NextToken: next}, err
 }
 
-// getCapacityUsage says who uses a reservation: its owner alone, as none are shared.
+// getCapacityUsage lists the accounts that use a reservation. This is only the owner, because reservations cannot be
+// shared.
 func (a *API) getCapacityUsage(c *action.Call, in *gen.GetCapacityReservationUsageRequest) (*gen.GetCapacityReservationUsageResult, error) {
 	row, err := resource.CapacityReservations.Require(c, *in.CapacityReservationId)
 	if err != nil {
@@ -353,7 +353,7 @@ func reservationExceeded(id string) error {
 	return apierr.New("ReservationCapacityExceeded", "The targeted Capacity Reservation '%s' does not have enough available instance capacity to fulfill your request.", id)
 }
 
-// inReservation is the reservation that an instance runs in, empty if that has ended.
+// inReservation returns the reservation that an instance runs in, or "" if the reservation has ended.
 func inReservation(i *instanceRow) string {
 	if i.boot == nil || i.boot.Phase >= model.PhaseEnded {
 		return ""

@@ -54,7 +54,7 @@ func (a *API) modifyDefaultKey(c *action.Call, in *gen.ModifyEbsDefaultKmsKeyIdR
 	return &gen.ModifyEbsDefaultKmsKeyIdResult{KmsKeyId: new(cmp.Or(arn, envelope.EBSAlias))}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.KMSKey = arn })
 }
 
-// ebsDefaults are the caller's for new volumes in the region.
+// ebsDefaults returns the caller's defaults for new volumes in the region.
 func ebsDefaults(c *action.Call) model.EBSDefaults {
 	return callersAccount(c).EBS[c.Region]
 }
@@ -78,7 +78,7 @@ func changeEBSDefaults(c *action.Call, change func(*model.EBSDefaults)) error {
 	return store.Accounts.Put(c.Tx, &next)
 }
 
-// encryption is what a request says of a new volume or snapshot.
+// encryption has a request's encryption parameters for a new volume or snapshot.
 type encryption struct {
 	on  bool
 	key string // an id, an ARN or an alias; empty: the default
@@ -86,7 +86,7 @@ type encryption struct {
 
 func encryptionOf(on *bool, key *string) encryption { return encryption{ptr.Val(on), ptr.Val(key)} }
 
-// checkEncryption refuses a key for nothing.
+// checkEncryption refuses a KMS key in a request that does not enable encryption.
 func checkEncryption(on *bool, key *string) error {
 	if ptr.Val(key) != "" && !ptr.Val(on) {
 		return apierr.New("InvalidParameterDependency", "The parameter KmsKeyId requires the parameter Encrypted to be set.")
@@ -94,13 +94,14 @@ func checkEncryption(on *bool, key *string) error {
 	return nil
 }
 
-// encrypts reports whether something new is to be encrypted that begins as a snapshot; nil: as none.
+// encrypts reports whether a new volume or snapshot must be encrypted. from is its source snapshot, or nil.
 func (e encryption) encrypts(c *action.Call, from *model.Snapshot) bool {
 	return e.on || (from != nil && from.KMSKey != "") || ebsDefaults(c).Encrypted
 }
 
-// under returns the key that something new is to be encrypted under, nil for none. What is made of an encrypted snapshot
-// keeps its key unless another is asked for; a copy of one does not.
+// under returns the KMS key for a new volume or snapshot, or nil if it is not encrypted. A resource created from an
+// encrypted snapshot inherits the snapshot's key unless the request names another. A copy of a snapshot does not
+// inherit the key.
 func (a *API) under(c *action.Call, e encryption, from *model.Snapshot, copied bool) (*model.KMSKey, error) {
 	switch {
 	case !e.encrypts(c, from):
@@ -118,11 +119,11 @@ func (a *API) under(c *action.Call, e encryption, from *model.Snapshot, copied b
 	return k, noSecrets(err)
 }
 
-// dataKey returns what something new is encrypted with, encrypted under its key. Where the snapshot that it begins as
-// has the same key they share it, and so their blocks.
+// dataKey returns the data key for a new volume or snapshot, encrypted under its KMS key. If the source snapshot has
+// the same KMS key, both share the data key, and can therefore share blocks.
 func (a *API) dataKey(c *action.Call, k *model.KMSKey, from *model.Snapshot) ([]byte, error) {
 	if from != nil && from.KMSKey != "" {
-		if _, err := keyOf(c, from.KMSKey); err != nil { // it has to be read
+		if _, err := keyOf(c, from.KMSKey); err != nil { // the source must be readable
 			return nil, err
 		}
 	}
@@ -136,14 +137,14 @@ func (a *API) dataKey(c *action.Call, k *model.KMSKey, from *model.Snapshot) ([]
 	return made, noSecrets(err)
 }
 
-// SnapshotKey returns how a new snapshot of the caller's is encrypted that is made of no volume: the KMS key's ARN, and what its
-// blocks are sealed with, encrypted under that key. Both are empty if it is not.
+// SnapshotKey returns the KMS key's ARN and the encrypted data key for a new snapshot of the caller that has no source
+// volume. Both are empty if the snapshot is not encrypted.
 func SnapshotKey(c *action.Call, keys *seal.Keyring, on *bool, key *string) (arn string, data []byte, err error) {
 	a := &API{env: &kit.Env{Keys: keys}}
 	return a.newKey(c, encryptionOf(on, key), nil, false)
 }
 
-// namedKey returns a key of the caller's that encrypts.
+// namedKey returns one of the caller's KMS keys that can be used for encryption.
 func namedKey(c *action.Call, said string) (*model.KMSKey, error) {
 	k := envelope.Find(c, c.Account, c.Region, said)
 	if k == nil {
@@ -179,7 +180,7 @@ func opensVolume(c *action.Call, v *model.Volume) error {
 	return err
 }
 
-// noSecrets says what a caller is to know of servers that have no key to seal with.
+// noSecrets translates the error of a server that has no sealing key into an error for the caller.
 func noSecrets(err error) error {
 	if errors.Is(err, seal.ErrNoKey) {
 		return apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable",

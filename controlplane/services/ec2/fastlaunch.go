@@ -16,7 +16,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// Each host boots each template once, beside its guests, and keeps its memory on disk. Hence these bounds.
+// These limits exist because each host boots each template once, next to its guests, and stores the template's memory
+// on disk.
 const (
 	maxFastLaunches  = 5 // of an account in a region
 	maxFastLaunchMiB = 16 << 10
@@ -42,7 +43,7 @@ func fastLaunchOf(c *action.Call, image string) *model.FastLaunch {
 	return nil
 }
 
-// template names the saved guest that a launch's guests continue from; empty if they boot.
+// template returns the saved guest that a launch's instances resume from, or "" if they boot normally.
 func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
@@ -72,7 +73,8 @@ func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) 
 		return nil, apierr.New("ResourceLimitExceeded",
 			"Fast launch is already enabled for the maximum of %d images. Disable it for another image first.", maxFastLaunches)
 	case old == nil:
-	case old.State != model.FastLaunchFailed && old.Type == f.Type && old.RootGiB == f.RootGiB: // the hosts keep what they have
+	// The hosts keep their saved guests.
+	case old.State != model.FastLaunchFailed && old.Type == f.Type && old.RootGiB == f.RootGiB:
 		f.ID, f.State, f.Changed = old.ID, old.State, old.Changed
 	default:
 		if err := store.FastLaunches.Delete(c.Tx, old.ID); err != nil {
@@ -82,7 +84,7 @@ func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) 
 	return (*gen.EnableFastLaunchResult)(toFastLaunch(f)), store.FastLaunches.Put(c.Tx, f)
 }
 
-// newFastLaunch works out the guest that is saved: a launch template says its type and the size of its root.
+// newFastLaunch determines the guest to save. A launch template gives its instance type and root volume size.
 func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLaunchLaunchTemplateSpecificationRequest) (*model.FastLaunch, error) {
 	run := &gen.RunInstancesRequest{ImageId: &image.ID, MinCount: new(int64(1)), MaxCount: new(int64(1))}
 	if from != nil {
@@ -151,7 +153,7 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 }
 
 func (a *API) disableFastLaunch(c *action.Call, in *gen.DisableFastLaunchRequest) (*gen.DisableFastLaunchResult, error) {
-	f := fastLaunchOf(c, ptr.Val(in.ImageId)) // first: the image may not be shared any more
+	f := fastLaunchOf(c, ptr.Val(in.ImageId)) // look this up first, because the image may no longer be shared
 	if f == nil {
 		if _, err := getImage(c, ptr.Val(in.ImageId)); err != nil {
 			return nil, err

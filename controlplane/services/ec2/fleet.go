@@ -25,7 +25,7 @@ const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
 // fleetEnding is the least time for which a deleted fleet is in a state before "deleted".
 const fleetEnding = time.Second
 
-// fleetTags name the fleet of an instance, by whether that is a Spot fleet.
+// fleetTags has the tag key that names an instance's fleet. The map's key is true for a Spot Fleet.
 var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
 
 func (a *API) registerFleets(r *wire.Registry[*action.Call]) {
@@ -40,7 +40,7 @@ func requestOf(f *model.Fleet) *gen.CreateFleetRequest {
 	return unpacked[gen.CreateFleetRequest](f.Request)
 }
 
-// setFleet checks a fleet's request, fills in its defaults, and keeps it.
+// setFleet validates a fleet's request, fills in its defaults, and stores it in the fleet.
 func (a *API) setFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) (err error) {
 	spot, onDemand, size, options := ptr.Val(in.SpotOptions), ptr.Val(in.OnDemandOptions), ptr.Val(in.TargetCapacitySpecification), optionsOf(f, in)
 	switch {
@@ -99,7 +99,7 @@ func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen
 	return out, store.Fleets.Put(c.Tx, f)
 }
 
-// fleetInstances returns those of an instant fleet, by what they were launched from.
+// fleetInstances returns the instances of an instant fleet, grouped by launch template and overrides.
 func fleetInstances(r store.Reader, f *model.Fleet, in *gen.CreateFleetRequest) []*gen.CreateFleetInstance {
 	type kind struct {
 		option               int
@@ -126,7 +126,7 @@ func fleetInstances(r store.Reader, f *model.Fleet, in *gen.CreateFleetRequest) 
 	return out
 }
 
-// getFleet returns a copy of one of the caller's.
+// getFleet returns a copy of one of the caller's fleets.
 func getFleet(c *action.Call, id string) (*model.Fleet, error) {
 	if f, ok := resource.OwnedByID(store.Fleets)(c, id); ok {
 		return new(*f), nil
@@ -210,7 +210,7 @@ func toFleet(r store.Reader, f *model.Fleet) *gen.FleetData {
 	return out
 }
 
-// describeFleets shows instant fleets only to who names them.
+// describeFleets lists an instant fleet only if the request names it.
 func describeFleets(c *action.Call, in *gen.DescribeFleetsRequest) (*gen.DescribeFleetsResult, error) {
 	list := resource.Fleets.Listing("DescribeFleets", wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.Fleet]{
 		"fleet-state":     func(f *model.Fleet) []string { return resource.StringValue(fleetState(c, f)) },

@@ -24,7 +24,7 @@ import (
 
 var markets = map[bool]string{true: "spot", false: "on-demand"}
 
-// fleetOption is one sort of instance that a fleet may launch.
+// fleetOption is one launch configuration that a fleet may use.
 type fleetOption struct {
 	template gen.FleetLaunchTemplateSpecificationRequest
 	inline   *gen.RunInstancesRequest // instead of a template, in a Spot fleet
@@ -53,7 +53,7 @@ func fleetOptions(configs []*gen.FleetLaunchTemplateConfigRequest) (out []fleetO
 	return out
 }
 
-// optionsOf returns a fleet's. Its members name them by their numbers.
+// optionsOf returns a fleet's launch options. Fleet members refer to the options by number.
 func optionsOf(f *model.Fleet, in *gen.CreateFleetRequest) []fleetOption {
 	if isSpotFleet(f.ID) {
 		return spotFleetOptions(unpacked[gen.SpotFleetRequestConfigData](f.Config))
@@ -89,7 +89,7 @@ func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, er
 	return l, err
 }
 
-// fleetTarget returns the capacity that a fleet wants of a market.
+// fleetTarget returns a fleet's target capacity for Spot or for On-Demand.
 func fleetTarget(in *gen.CreateFleetRequest, spot bool) float64 {
 	s := in.TargetCapacitySpecification
 	named := map[bool]int64{true: ptr.Val(s.SpotTargetCapacity), false: ptr.Val(s.OnDemandTargetCapacity)}
@@ -116,7 +116,8 @@ func living(r store.Reader, f *model.Fleet) []model.FleetMember {
 	})
 }
 
-// fillFleet launches what a fleet lacks, each time by its best option that has not been refused. It returns the refusals.
+// fillFleet launches a fleet's missing capacity. Each launch uses the best option that has not been refused. It returns
+// the refusals.
 func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) ([]*gen.CreateFleetError, error) {
 	refusals, options := []*gen.CreateFleetError{}, []fleetOption(nil)
 	tags, _ := resource.ParseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface") // they were checked
@@ -157,7 +158,8 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 			}
 			l.tags["instance"] = l.tags["instance"].Clone() // it is nil for a launch without tags or a template
 			l.tags["instance"][fleetTags[isSpotFleet(f.ID)]] = f.ID
-			if err := a.launchForMarket(new(*c), l, place); err != nil { // what the call has made is the fleet
+			// The call's created resource is the fleet, not the instance.
+			if err := a.launchForMarket(new(*c), l, place); err != nil {
 				return nil, err
 			}
 			f.Members = append(slices.Clip(f.Members), model.FleetMember{
@@ -171,7 +173,8 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 	return refusals, nil
 }
 
-// fleetCost says how much a strategy dislikes an option. A zone's price follows its use, so the cheapest also has most room.
+// fleetCost returns an option's cost under an allocation strategy; lower is better. A zone's price follows its
+// utilization, so the cheapest zone also has the most free capacity.
 func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, strategy string, spot bool) float64 {
 	switch l, err := a.fleetLaunch(c, o, spot); {
 	case strings.HasSuffix(strategy, "prioritized"), err != nil:
@@ -234,8 +237,8 @@ func (a *API) fillAsAuthor(c *action.Call, f *model.Fleet, in *gen.CreateFleetRe
 	return err
 }
 
-// trimFleet drops instances that have ended, and ends those that are too many or unhealthy. One that did not last a
-// minute counts until that is over, so that a broken image is not launched without a pause.
+// trimFleet drops instances that have ended, and terminates surplus or unhealthy instances. An instance that ended
+// within a minute counts until that minute is over, so that a broken image is not relaunched in a tight loop.
 func (a *API) trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error {
 	alive := living(c, f)
 	have := map[bool]float64{true: capacityOf(alive, true), false: capacityOf(alive, false)}

@@ -15,7 +15,8 @@ import (
 // maxHibernatedMiB is EC2's bound on the memory of a Linux instance that hibernates.
 const maxHibernatedMiB = 150 << 10
 
-// hibernates reports whether instances of a type can. An instance store would be empty under a guest that has it mounted.
+// hibernates reports whether instances of a type can hibernate. Types with an instance store cannot, because the store
+// would be empty when a guest that has it mounted resumes.
 func (t *InstanceType) hibernates() bool {
 	return t.MemoryMiB <= maxHibernatedMiB && t.Store.Disks == 0 && len(t.Devices) == 0
 }
@@ -35,7 +36,7 @@ func checkFeatures(c *action.Call, t *InstanceType, hibernation bool) error {
 	return checkCoresKnown(c, t)
 }
 
-// settledGuest reports whether an instance's guest runs, and is to keep its host and all of its devices.
+// settledGuest reports whether an instance's guest is running, with no pending change of its host or devices.
 func settledGuest(c *action.Call, i *model.Instance) bool {
 	b := lifecycle.Boot(c, i)
 	if b == nil || b.Phase != model.PhaseRunning || lifecycle.IncomingMigration(c, i.ID) != nil || lifecycle.ReplacingRoot(c, i.ID) != nil {

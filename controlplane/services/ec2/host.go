@@ -71,7 +71,7 @@ func (a *API) hostConfiguration(c *action.Call, typ, family string) (*InstanceTy
 	return least, nil
 }
 
-// allocateHosts gives the caller whole hosts, with nothing on them.
+// allocateHosts allocates empty hosts to the caller as Dedicated Hosts.
 func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.AllocateHostsResult, error) {
 	instanceType, err := a.hostConfiguration(c, ptr.Val(in.InstanceType), ptr.Val(in.InstanceFamily))
 	if err != nil {
@@ -134,12 +134,12 @@ func hostState(r store.Reader, d *model.DedicatedHost) string {
 	return "available"
 }
 
-// boots yields what is on a Dedicated Host.
+// boots yields the boots on a Dedicated Host.
 func boots(r store.Reader, d *model.DedicatedHost) iter.Seq[*model.Boot] {
 	return resource.Where(store.BootsByHost.All(r, d.Host), func(b *model.Boot) bool { return d.Host != "" && b.Phase < model.PhaseEnded })
 }
 
-// each does something to each of some Dedicated Hosts, and says how it went.
+// each calls do for each of the given Dedicated Hosts, and reports the result for each.
 func each(c *action.Call, hostIDs []string, do func(*model.DedicatedHost) error) (done []string, failed []*gen.UnsuccessfulItem, err error) {
 	done, failed = []string{}, []*gen.UnsuccessfulItem{}
 	for _, id := range hostIDs {
@@ -212,7 +212,7 @@ func supports(d *model.DedicatedHost, t *InstanceType) bool {
 	return t != nil && (d.InstanceType == t.Name || (d.InstanceFamily != "" && d.InstanceFamily == t.family()))
 }
 
-// hostsFor returns the hosts on which an instance with the tenancy host may be.
+// hostsFor returns the hosts on which an instance with host tenancy may run.
 func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []string {
 	out := []string{}
 	for d := range resource.OwnedRows(store.DedicatedHostsByAccount)(c) {

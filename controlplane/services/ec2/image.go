@@ -52,15 +52,15 @@ type LocalImage struct {
 	Name         string // 3 to 128 characters
 	Description  string
 	Digest       string // sha256 of the qcow2 in hex
-	Source       string // digest of the file that it was made of, such as sha256:..., if known
+	Source       string // digest of the source file, such as sha256:..., if known
 	SizeBytes    int64
 	VirtualBytes int64
 	RootGiB      int    // default size of the root volume; a larger disk keeps its own size
 	Arch         string // x86_64 if empty
 	RootDevice   string // /dev/xvda if empty
 	BootMode     string // legacy-bios if empty
-	SecureBoot   bool   // with UEFI alone
-	TPM          string // v2.0 or empty; with UEFI alone
+	SecureBoot   bool   // requires UEFI
+	TPM          string // v2.0 or empty; requires UEFI
 	Public       bool
 	ISO          bool // the file is a CD; RootGiB is then the size of the empty root volume
 	Tags         model.Tags
@@ -72,8 +72,8 @@ type LocalImage struct {
 	Requirements requirements.Set
 }
 
-// RegisterLocalImage makes an image of a file in the image store. The same file under
-// the same name again is the image that is there. Errors are EC2's: InvalidAMIName.*.
+// RegisterLocalImage creates an image from a file in the image store. Registering the same file under the same name
+// again returns the existing image. Errors are EC2's: InvalidAMIName.*.
 func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	if err := checkImageName(in.Name); err != nil {
 		return nil, err
@@ -124,7 +124,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	return i, store.Images.Put(tx, i)
 }
 
-// imageNameIsFree refuses the name of another image of the caller's.
+// imageNameIsFree returns an error if the caller already has an image with the name.
 func imageNameIsFree(c *action.Call, name string) error {
 	for i := range store.ImagesByName.All(c, store.Key(c.Account, c.Region, name)) {
 		if i.State != imageDeregistered {
@@ -143,7 +143,7 @@ func checkImageName(name string) error {
 	return nil
 }
 
-// notInImageName holds for characters that an image's name must not have.
+// notInImageName reports whether a character is forbidden in an image's name.
 func notInImageName(r rune) bool {
 	return (r < '0' || r > '9') && (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && !strings.ContainsRune("()[] ./-'@_", r)
 }
@@ -291,7 +291,7 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 	for _, id := range in.ImageIds {
 		_, err := getImage(c, id)
 		if i := store.Images.Get(c.Tx, id); i != nil && i.Account == c.Account && i.State != imageDeregistered {
-			err = nil // one that is being made, too
+			err = nil // include an image that is still being created
 		}
 		switch {
 		case apierr.Is(err, "InvalidAMIID.NotFound"):
@@ -320,8 +320,8 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 	return &gen.DescribeImagesResult{Images: kit.Map(rows, toImage), NextToken: next}, err
 }
 
-// executableByAny reports whether one of the users has launch permission by name, or
-// all have for the user "all".
+// executableByAny reports whether one of the users has an explicit launch permission. The user "all" matches a public
+// image.
 func executableByAny(c *action.Call, i *imageRow, users []string) bool {
 	return len(users) == 0 || slices.ContainsFunc(users, func(u string) bool {
 		switch u {
@@ -330,7 +330,8 @@ func executableByAny(c *action.Call, i *imageRow, users []string) bool {
 		case "self":
 			u = c.Account
 		}
-		// With whom an image is shared is known to its owner, and to each for itself.
+		// The owner can see all accounts that an image is shared with. Any other account can see only its own
+		// permission.
 		return i.Account == u || ((i.Account == c.Account || u == c.Account) && org.ImageSharedWith(c, i.Image, u))
 	})
 }
@@ -358,7 +359,7 @@ func imageMapping(i *model.Image) []*gen.BlockDeviceMapping {
 	return out
 }
 
-// ofMappings gives a filter's values on the volumes that an image's instances get.
+// ofMappings returns a filter field over the EBS volumes in an image's block device mappings.
 func ofMappings(get func(e *gen.EbsBlockDevice, device string) []string) func(*imageRow) []string {
 	return func(i *imageRow) (out []string) {
 		for _, m := range imageMapping(i.Image) {
@@ -388,7 +389,7 @@ func toImage(i *imageRow) *gen.Image {
 func (a *API) deregisterImage(c *action.Call, in *gen.DeregisterImageRequest) (*gen.DeregisterImageResult, error) {
 	i, err := ownImage(c, in.ImageId)
 	if made := store.Images.Get(c.Tx, ptr.Val(in.ImageId)); made != nil && made.OwnedBy(c.Account, c.Region) && made.State != imageDeregistered {
-		i, err = made, nil // one that is not available yet, too
+		i, err = made, nil // include an image that is not available yet
 	}
 	if err != nil {
 		return nil, err

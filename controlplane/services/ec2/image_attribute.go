@@ -59,7 +59,7 @@ func (a *API) describeImageAttribute(c *action.Call, in *gen.DescribeImageAttrib
 	return out, nil
 }
 
-// noAttribute is EC2's answer to the name of an attribute that there is not.
+// noAttribute returns EC2's error for an unknown attribute name.
 func noAttribute(name string) error {
 	return apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", apierr.Clip(name))
 }

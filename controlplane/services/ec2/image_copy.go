@@ -29,8 +29,8 @@ func checkCopyImage(in *gen.CopyImageRequest) error {
 	return cmp.Or(checkEncryption(in.Encrypted, in.KmsKeyId), resource.CheckTagSpecs(in.TagSpecifications, "image", "snapshot"))
 }
 
-// copyImage makes an image like another one that the caller may launch, which may be in another region. It has
-// snapshots of its own: what becomes of the source's is nothing to it. An imported image's file is there already.
+// copyImage copies an image that the caller may launch, which may be in another region. The copy has its own snapshots,
+// so it does not depend on the source's snapshots. An imported image's file is not copied, because it already exists.
 func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImageResult, error) {
 	if err := checkCopyImage(in); err != nil {
 		return nil, err

@@ -26,7 +26,7 @@ func (a *API) registerCreateImage(r *wire.Registry[*action.Call]) {
 			return true
 		}
 		s := store.Snapshots.Get(c, i.SnapshotID)
-		return s == nil || s.Rebooted || allBegun(c, s.ID) // one for which the guest reboots has its moment then
+		return s == nil || s.Rebooted || allBegun(c, s.ID) // if the guest reboots, the snapshot is taken during the reboot
 	})
 }
 
@@ -43,8 +43,8 @@ func checkCreateImage(in *gen.CreateImageRequest) error {
 	return cmp.Or(checkMappings(in.BlockDeviceMappings), resource.CheckTagSpecs(in.TagSpecifications, "image", "snapshot"))
 }
 
-// createImage makes an image of an instance's volumes, all as they are at one moment. The instance is rebooted for it, unless that
-// is not wanted: its file systems are whole between shutting down and starting again.
+// createImage creates an image from all of an instance's volumes at the same point in time. Unless NoReboot is set, the
+// instance is rebooted, because its file systems are consistent while it is shut down.
 func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.CreateImageResult, error) {
 	if err := checkCreateImage(in); err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ type imageMaker struct {
 	api      *API
 	c        *action.Call
 	image    *model.Image
-	snapshot model.Snapshot // what all have
+	snapshot model.Snapshot // the fields that all of the snapshots share
 }
 
 func (m *imageMaker) of(v *model.Volume) (*model.Snapshot, error) {
@@ -125,7 +125,8 @@ func (m *imageMaker) of(v *model.Volume) (*model.Snapshot, error) {
 	return beginSnapshot(m.c, v, s)
 }
 
-// volumes takes all but CDs and those that the mappings leave out, with what they say of these, and what they add.
+// volumes snapshots all volumes except CDs and those that the mappings omit. It applies the mappings' settings, and
+// includes the volumes that the mappings add.
 func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*gen.BlockDeviceMapping) error {
 	said := map[string]*gen.BlockDeviceMapping{}
 	for _, x := range mappings {

@@ -34,7 +34,7 @@ func checkExportImage(in *gen.ExportImageRequest) error {
 	return resource.CheckTagSpecs(in.TagSpecifications, "export-image-task")
 }
 
-// exportImage has a host write an image into a bucket.
+// exportImage makes a host write an image to a bucket.
 func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.ExportImageResult, error) {
 	if err := checkExportImage(in); err != nil {
 		return nil, err

@@ -20,7 +20,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// importFormats are those that a request may name, and what the disk must then be. An OVA is an archive with any disk.
+// importFormats maps the formats that a request may name to the required disk format. An OVA is an archive with a disk
+// of any format.
 var importFormats = map[string]string{"": "", "OVA": "", "RAW": "raw", "VMDK": "vmdk", "VHD": "vhd", "VHDX": "vhdx", "QCOW2": "qcow2", "VDI": "vdi", "ISO": "iso"}
 
 const (
@@ -28,7 +29,7 @@ const (
 	maxContainer = 26 // disks of one image
 )
 
-// checkDisk refuses what a request cannot say of where a disk's file is.
+// checkDisk validates the format and location of a disk's file in a request.
 func checkDisk(format, address *string, in *gen.UserBucket) error {
 	if _, ok := importFormats[strings.ToUpper(ptr.Val(format))]; !ok {
 		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Format is invalid. Expecting OVA, RAW, VMDK, VHD, VHDX, QCOW2, VDI or ISO.", apierr.Clip(*format))
@@ -53,7 +54,7 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 	return nil
 }
 
-// disk returns where a disk is that a request names, and how its task shows that.
+// disk returns the location of a disk that a request names, and the description of that location for its task.
 func (a *API) disk(c *action.Call, role, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
 	shown = model.TaskDisk{Format: strings.ToUpper(ptr.Val(format)), URL: ptr.Val(address)}
 	from.Format = importFormats[shown.Format]
@@ -95,7 +96,7 @@ func checkImportSnapshot(in *gen.ImportSnapshotRequest) error {
 	return cmp.Or(checkEncryption(in.Encrypted, in.KmsKeyId), resource.CheckTagSpecs(in.TagSpecifications, "import-snapshot-task"))
 }
 
-// importSnapshot has a host make a snapshot of a disk in a file.
+// importSnapshot makes a host create a snapshot from a disk image file.
 func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*gen.ImportSnapshotResult, error) {
 	if err := checkImportSnapshot(in); err != nil {
 		return nil, err
@@ -126,7 +127,7 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 	return &gen.ImportSnapshotResult{ImportTaskId: out.ImportTaskId, Description: out.Description, SnapshotTaskDetail: out.SnapshotTaskDetail, Tags: out.Tags}, nil
 }
 
-// imported has a host make a snapshot for the caller.
+// imported starts the import of a snapshot for the caller on a host.
 func (a *API) imported(c *action.Call, e encryption, s model.Snapshot) (*model.Snapshot, error) {
 	if err := a.moreSnapshots(c, leastImportGiB); err != nil {
 		return nil, err
@@ -199,7 +200,7 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 	)
 }
 
-// importedDevice is what a disk of an imported image is called.
+// importedDevice returns the device name of an imported image's disk.
 func importedDevice(i int, d *gen.ImageDiskContainer) string {
 	if ptr.Val(d.DeviceName) != "" {
 		return *d.DeviceName
@@ -207,7 +208,7 @@ func importedDevice(i int, d *gen.ImageDiskContainer) string {
 	return "/dev/sd" + string(rune('a'+i)) + map[bool]string{true: "1"}[i == 0]
 }
 
-// importImage has hosts make snapshots of disks in files, and then makes an image of these.
+// importImage makes hosts create snapshots from disk image files, and then creates an image from the snapshots.
 func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.ImportImageResult, error) {
 	if err := checkImportImage(in); err != nil {
 		return nil, err
@@ -233,7 +234,7 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 	if err := store.ImageTasks.Put(c.Tx, t); err != nil {
 		return nil, err
 	}
-	if err := lifecycle.SettleTask(c.Tx, t.Disks[0].Snapshot); err != nil { // all may be there
+	if err := lifecycle.SettleTask(c.Tx, t.Disks[0].Snapshot); err != nil { // all snapshots may exist already
 		return nil, err
 	}
 	return toImportImageResult(c, store.ImageTasks.Get(c, t.ID)), nil
@@ -280,7 +281,7 @@ func toImportImageResult(r store.Reader, t *model.ImageTask) *gen.ImportImageRes
 	}
 }
 
-// givenDisk is a disk that is a snapshot of the caller's already.
+// givenDisk returns a task's disk for an existing snapshot of the caller.
 func givenDisk(c *action.Call, id string) (model.TaskDisk, error) {
 	s, err := ownStoredSnapshot(c, &id)
 	if err == nil && s.State != model.SnapshotCompleted {
@@ -308,7 +309,7 @@ func toUserBucket(d model.TaskDisk) *gen.UserBucketDetails {
 	return &gen.UserBucketDetails{S3Bucket: &d.Bucket, S3Key: &d.Key}
 }
 
-// shownSnapshot is the id of a disk's snapshot, once that is there. Of a task that failed there is none.
+// shownSnapshot returns the ID of a disk's snapshot once the snapshot exists. A failed task has no snapshot.
 func shownSnapshot(r store.Reader, d model.TaskDisk) (id *string, s *model.Snapshot) {
 	s = store.Snapshots.Get(r, d.Snapshot)
 	if s != nil && s.State == model.SnapshotCompleted {

@@ -20,7 +20,8 @@ import (
 	"github.com/micacloud/mica/internal/net/upload"
 )
 
-// These tags of an ImportImage request ask for what EC2 has no parameter for. They are read only when the task is created.
+// These tags of an ImportImage request set options for which EC2 has no parameter. They are read only when the task is
+// created.
 const (
 	tagCatalog   = "mica:catalog"
 	tagUpload    = "mica:upload"
@@ -91,7 +92,7 @@ func (a *API) planImport(c *action.Call, in *gen.ImportImageRequest, t *model.Im
 		return plan, err
 	case !c.Knows(schema.ImportOptions):
 		return plan, store.ErrUpgrading
-	case o.upload != "" && upload.Owner(o.upload) != c.Account: // whoever can list an account's tasks sees its IDs
+	case o.upload != "" && upload.Owner(o.upload) != c.Account: // anyone who can list an account's tasks can see its upload IDs
 		return plan, invalidTag(tagUpload, o.upload, "Your account has no such upload. Only the web console sets this tag.")
 	case o.public && (c.Account != a.env.Operator || !c.Identity.IsRoot()):
 		return plan, apierr.WithStatus(403, "UnauthorizedOperation",

@@ -19,7 +19,7 @@ func (a *API) registerRegisterImage(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "RegisterImage", Resource: "+image snapshot", Mutates: true}, a.registerImage)
 }
 
-// registerImage makes an image of another one's content, to start otherwise.
+// registerImage creates an image from another image's content, with different boot settings.
 func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.RegisterImageResult, error) {
 	if err := refuseRegister(in); err != nil {
 		return nil, err
@@ -80,12 +80,12 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 		return nil, err
 	}
 	next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
-	// Terraform replaces an image that shows anything else than it asked for.
+	// Terraform replaces an image whose attributes differ from its request.
 	next.ENASupport, next.BootMode = ptr.Or(in.EnaSupport, true), mode
 	return &gen.RegisterImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)
 }
 
-// refuseRegister refuses what images cannot have here.
+// refuseRegister refuses the image options that Mica does not support.
 func refuseRegister(in *gen.RegisterImageRequest) error {
 	unsupported := func(what string) error {
 		return apierr.New("UnsupportedOperation", "%s not supported.", what)
@@ -110,7 +110,7 @@ func refuseRegister(in *gen.RegisterImageRequest) error {
 	return nil
 }
 
-// contentOf returns the image whose snapshot the root device is to be made of.
+// contentOf returns the image whose snapshot the request uses for the root device.
 func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, error) {
 	root, snapshot := cmp.Or(ptr.Val(in.RootDeviceName), "/dev/xvda"), ""
 	if m := rootMapping(in.BlockDeviceMappings, root, nil); m != nil && m.NoDevice == nil && m.VirtualName == nil && m.Ebs != nil {

@@ -12,10 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// An image that its owner disabled: nobody starts anything of it, and lists pass it over unless asked.
+// imageDisabled is the state of an image that its owner has disabled. Nobody can launch the image, and lists omit it by
+// default.
 const imageDisabled = "disabled"
 
-// How an image is kept from being deregistered, as EC2 has it.
+// EC2's values for an image's deregistration protection.
 const (
 	unprotected       = "disabled"
 	protected         = "enabled-without-cooldown"
@@ -94,7 +95,7 @@ func changeImage(c *action.Call, id *string, change func(*model.Image) error) er
 	return store.Images.Put(c.Tx, &next)
 }
 
-// mayDeregister refuses what is protected, or was until lately.
+// mayDeregister returns an error if an image has deregistration protection, or is in its cooldown period.
 func mayDeregister(c *action.Call, i *model.Image) error {
 	switch {
 	case i.Protection != "":
@@ -107,7 +108,7 @@ func mayDeregister(c *action.Call, i *model.Image) error {
 	return notInVault(c, i.ID, "deregistered")
 }
 
-// deprecationTime is when lists of others begin to pass an image over.
+// deprecationTime returns the time after which other accounts' lists omit an image.
 func deprecationTime(i *model.Image) *string {
 	if i.Deprecated.IsZero() {
 		return nil

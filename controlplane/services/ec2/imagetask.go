@@ -47,8 +47,8 @@ var (
 	exportImageTasks    = taskListing("DescribeExportImageTasks", resource.ExportImageTasks)
 )
 
-// taskStatus is a task's state as EC2 shows it: of the three kinds only imports of snapshots can be in error. The others that
-// fail are deleted, and say why.
+// taskStatus returns a task's state as EC2 shows it. Only snapshot imports have an error state. The other two kinds of
+// task are shown as deleted when they fail, with the reason.
 func taskStatus(t *model.ImageTask) string {
 	if t.State == model.TaskFailed && !ids.Valid(ids.ImportSnapshot, t.ID) {
 		return model.TaskDeleted
@@ -56,8 +56,8 @@ func taskStatus(t *model.ImageTask) string {
 	return t.State
 }
 
-// taskProgress returns how far an active task is, in percent, and what it is at. Of one that is over it is no progress, and why
-// it ended.
+// taskProgress returns an active task's progress in percent, and its current stage. For a finished task, it returns no
+// progress, and the reason why the task ended.
 func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string) {
 	if t.State != model.TaskActive {
 		return nil, ptr.NonZero(t.Message)

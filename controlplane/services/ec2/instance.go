@@ -45,7 +45,7 @@ func newInstanceRow(r store.Reader, i *model.Instance) *instanceRow {
 	return &instanceRow{Instance: i, r: r, boot: b, state: model.StateOf(i, b)}
 }
 
-// interfaces yields what the instance has of interfaces, primary first.
+// interfaces yields the instance's network interfaces, primary first.
 func (i *instanceRow) interfaces() iter.Seq[*model.Interface] {
 	return func(yield func(*model.Interface) bool) {
 		for _, id := range i.Interfaces {
@@ -121,7 +121,7 @@ func (a *API) describeInstances(c *action.Call, in *gen.DescribeInstancesRequest
 		}
 		res.Instances = append(res.Instances, a.toInstance(i))
 	}
-	for _, res := range out.Reservations { // the ids of older ones are in no order
+	for _, res := range out.Reservations { // the IDs of older instances are not ordered
 		slices.SortFunc(res.Instances, byLaunchIndex)
 	}
 	return out, nil
@@ -129,7 +129,7 @@ func (a *API) describeInstances(c *action.Call, in *gen.DescribeInstancesRequest
 
 func byLaunchIndex(x, y *gen.Instance) int { return int(*x.AmiLaunchIndex - *y.AmiLaunchIndex) }
 
-// What every instance shows alike. Answers only point to it, and nobody changes it.
+// Values that are the same for every instance. Responses share pointers to them, so they must not be modified.
 var (
 	empty             = new("")
 	yes, no           = new(true), new(false)
@@ -145,8 +145,8 @@ var (
 	noEnclave        = &gen.EnclaveOptions{Enabled: no}
 )
 
-// toInstance shows an instance as EC2 does. What has no address any more has no
-// network either, but empty names.
+// toInstance describes an instance as EC2 does. An instance that no longer has an address shows no network, and empty
+// DNS names.
 func (a *API) toInstance(i *instanceRow) *gen.Instance {
 	out := &gen.Instance{
 		AmiLaunchIndex: new(int64(i.LaunchIndex)), ImageId: &i.ImageID, InstanceId: &i.ID, InstanceType: &i.Type,
@@ -217,7 +217,7 @@ func monitoringState(i *instanceRow) string {
 	return "disabled"
 }
 
-// bootMode is the image's: none if its row is gone.
+// bootMode returns the boot mode of an instance's image, or nothing if the image's row no longer exists.
 func bootMode(i *instanceRow) []string {
 	if img := store.Images.Get(i.r, i.ImageID); img != nil {
 		return resource.StringValue(img.BootMode)
@@ -234,13 +234,13 @@ func metadataOptions(i *model.Instance, state string) *gen.InstanceMetadataOptio
 	}
 }
 
-// stateReason is why the instance is as it is; a running one needs no reason.
+// stateReason returns the reason for an instance's state. A running instance has none.
 func stateReason(i *instanceRow) *gen.StateReason {
 	r := reasonOf(i)
 	if r.Code == "" {
 		return nil
 	}
-	if r.Message != r.Code { // "pending" is all that there is to say
+	if r.Message != r.Code { // "pending" has no further message
 		r = model.ReasonFor(r.Code, r.Message) // rows of earlier versions may have the code twice
 	}
 	return &gen.StateReason{Code: &r.Code, Message: &r.Message}
@@ -317,8 +317,8 @@ var creditFilters = wire.FilterTable[*instanceRow]{Fields: map[string]func(*inst
 	"instance-id": func(i *instanceRow) []string { return resource.StringValue(i.ID) },
 }}
 
-// describeCredits shows the credit option of burstable instances: of the named ones, or
-// of those that differ from the usual.
+// describeCredits shows the credit option of the named burstable instances, or else of the instances whose option is
+// unlimited.
 func (a *API) describeCredits(c *action.Call, in *gen.DescribeInstanceCreditSpecificationsRequest) (*gen.DescribeInstanceCreditSpecificationsResult, error) {
 	l := instanceListing.Where(func(i *instanceRow) bool { return i.CreditSpec == creditUnlimited && i.state != model.StateTerminated })
 	l.Action, l.Filters, l.Limits.NotWithIDs = "DescribeInstanceCreditSpecifications", creditFilters, "instanceIds"

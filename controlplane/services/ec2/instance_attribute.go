@@ -218,7 +218,7 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 	return out, nil
 }
 
-// setType changes the type of a stopped instance. The next start finds it room.
+// setType changes the type of a stopped instance. The next start finds capacity for it.
 func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 	t, err := a.instanceType(c, name)
 	if err != nil {
@@ -247,8 +247,7 @@ func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 	return store.Instances.Put(c.Tx, &next)
 }
 
-// onlyInterface returns the interface of an instance that has one, as the attributes of
-// interfaces need.
+// onlyInterface returns the interface of an instance that has exactly one. Interface attributes require that.
 func onlyInterface(i *instanceRow) (*model.Interface, error) {
 	eni := i.primary()
 	if eni == nil || len(i.Interfaces) > 1 {
@@ -279,7 +278,7 @@ func (a *API) setGroups(c *action.Call, i *instanceRow, groups []string) error {
 	return store.Interfaces.Put(c.Tx, &next)
 }
 
-// setMappings changes what becomes of volumes when the instance is terminated.
+// setMappings changes whether volumes are deleted when the instance is terminated.
 func setMappings(c *action.Call, i *instanceRow, all []*gen.InstanceBlockDeviceMappingSpecification) error {
 	for _, m := range all {
 		if m == nil || ptr.Val(m.DeviceName) == "" {
@@ -322,7 +321,7 @@ func (a *API) resetInstanceAttribute(c *action.Call, in *gen.ResetInstanceAttrib
 		if i.state != model.StateStopped {
 			return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'stopped' state.", i.ID)
 		}
-		return &gen.ResetInstanceAttributeResult{}, nil // it has the image's own, always
+		return &gen.ResetInstanceAttributeResult{}, nil // an instance always has its image's value
 	}
 	return nil, noAttribute(*in.Attribute)
 }

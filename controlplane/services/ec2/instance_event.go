@@ -35,7 +35,7 @@ func eventsOf(i *instanceRow) []*gen.InstanceStatusEvent {
 		if i.r.Now().Sub(b.LastChange) > eventShown {
 			return out
 		}
-		text, e.NotAfter = "[Completed] "+text, &b.LastChange // tools pass over those that begin so
+		text, e.NotAfter = "[Completed] "+text, &b.LastChange // tools skip events with this prefix
 	}
 	return append(out, e)
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// instanceFilters has every filter of DescribeInstances that the EC2 API reference
-// documents. Those on what Mica does not have match nothing.
+// instanceFilters has every filter of DescribeInstances that the EC2 API reference documents. Filters on features that
+// Mica lacks match nothing.
 var instanceFilters = wire.FilterTable[*instanceRow]{
 	Tags:   func(i *instanceRow) map[string]string { return i.Tags },
 	Fields: instanceFields(),
@@ -111,7 +111,7 @@ func instanceFields() map[string]instanceField {
 	return all
 }
 
-// whileNetworked is for what a terminated instance no longer shows.
+// whileNetworked wraps a filter field that a terminated instance no longer shows.
 func whileNetworked(field instanceField) instanceField {
 	return resource.When(func(i *instanceRow) bool { return i.state != model.StateTerminated }, field)
 }

@@ -20,7 +20,7 @@ func (a *API) registerInstanceMonitoring(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetPasswordData", Resource: "instance"}, getPasswordData)
 }
 
-// setMonitoring keeps what instances are to have, and answers as EC2 does while it sets about it.
+// setMonitoring stores the monitoring setting of instances, and returns the transitional state, as EC2 does.
 func setMonitoring(c *action.Call, wanted []string, on bool) ([]*gen.InstanceMonitoring, error) {
 	if len(wanted) == 0 {
 		return nil, resource.MissingParameter("InstanceId")

@@ -21,7 +21,7 @@ func (a *API) registerInstanceNames(r *wire.Registry[*action.Call]) {
 	})
 }
 
-// checkNames refuses what a launch cannot be named.
+// checkNames validates the private DNS name options of a launch.
 func checkNames(p *gen.PrivateDnsNameOptionsRequest) error {
 	if p == nil {
 		return nil
@@ -29,7 +29,7 @@ func checkNames(p *gen.PrivateDnsNameOptionsRequest) error {
 	return resource.CheckOneOf("hostnameType", p.HostnameType, model.NameByAddress, model.NameByResource)
 }
 
-// named gives a new instance its names: as asked, else as its primary interface's subnet has it.
+// named sets a new instance's DNS name options from the request, or else from the subnet of its primary interface.
 func named(i *model.Instance, eni *model.Interface, s *model.Subnet, asked *gen.PrivateDnsNameOptionsRequest) {
 	i.Hostname = model.NameByAddress
 	if s != nil {
@@ -59,7 +59,7 @@ func instanceName(i *instanceRow) string {
 	return privateLabel(i.Instance, primary) + "." + model.PrivateDomain(i.Region)
 }
 
-// privateNames are how an instance is named, with what rows of before have of their subnet.
+// privateNames returns an instance's DNS name options. Rows from earlier releases get them from their subnet.
 func privateNames(i *instanceRow) (kind string, record bool) {
 	if i.primary().IPv6Only() { // also if it was adopted without these options
 		return model.NameByResource, false
@@ -76,8 +76,8 @@ func toPrivateNames(i *instanceRow) *gen.PrivateDnsNameOptionsResponse {
 	return &gen.PrivateDnsNameOptionsResponse{HostnameType: &kind, EnableResourceNameDnsARecord: &record, EnableResourceNameDnsAAAARecord: &i.AAAARecord}
 }
 
-// modifyPrivateNames changes what an instance is called. Its guest takes its host name when it
-// boots, so that kind is changed of a stopped one alone.
+// modifyPrivateNames changes an instance's private DNS name options. The hostname type can change only while the
+// instance is stopped, because the guest sets its hostname at boot.
 func (a *API) modifyPrivateNames(c *action.Call, in *gen.ModifyPrivateDnsNameOptionsRequest) (*gen.ModifyPrivateDnsNameOptionsResult, error) {
 	i, err := getInstance(c, in.InstanceId)
 	if err != nil {

@@ -46,7 +46,7 @@ func (a *API) modifyMaintenance(c *action.Call, in *gen.ModifyInstanceMaintenanc
 	return &gen.ModifyInstanceMaintenanceOptionsResult{InstanceId: &i.ID, AutoRecovery: in.AutoRecovery}, store.Instances.Put(c.Tx, &next)
 }
 
-// modifyCredits changes each instance that it can, and says why of the others.
+// modifyCredits changes each instance that it can, and reports an error for each of the others.
 func (a *API) modifyCredits(c *action.Call, in *gen.ModifyInstanceCreditSpecificationRequest) (*gen.ModifyInstanceCreditSpecificationResult, error) {
 	out := &gen.ModifyInstanceCreditSpecificationResult{
 		SuccessfulInstanceCreditSpecifications:   []*gen.SuccessfulInstanceCreditSpecificationItem{},

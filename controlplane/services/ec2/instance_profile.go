@@ -23,8 +23,8 @@ func (a *API) registerInstanceProfiles(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeIamInstanceProfileAssociations"}, describeProfiles)
 }
 
-// askedProfile returns the instance profile that a request names, or nil if it names none. It
-// must have a role: a guest would get nothing by it.
+// askedProfile returns the instance profile that a request names, or nil if it names none. The profile must have a
+// role, because the guest would otherwise get no credentials.
 func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSpecification) (*model.InstanceProfile, error) {
 	if spec == nil || (ptr.Val(spec.Name) == "" && ptr.Val(spec.Arn) == "") {
 		return nil, nil
@@ -49,7 +49,7 @@ func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSp
 	return p, nil
 }
 
-// withProfile is what an instance has of a profile from now on.
+// withProfile returns a new association of an instance with a profile.
 func withProfile(c *action.Call, p *model.InstanceProfile) model.ProfileAssociation {
 	if p == nil {
 		return model.ProfileAssociation{}
@@ -146,7 +146,7 @@ func toProfileAssociation(i *model.Instance, state string) *gen.IamInstanceProfi
 	return &gen.IamInstanceProfileAssociation{AssociationId: &i.Profile.ID, InstanceId: &i.ID, IamInstanceProfile: toProfile(i), State: &state, Timestamp: &i.Profile.Since}
 }
 
-// toProfile shows the instance's profile; nil is none.
+// toProfile describes the instance's profile, or returns nil if it has none.
 func toProfile(i *model.Instance) *gen.IamInstanceProfile {
 	if i.Profile.ID == "" {
 		return nil

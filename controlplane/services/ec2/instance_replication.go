@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// checkReplicationTag validates the tag that has an instance replicated.
+// checkReplicationTag validates the tag that enables an instance's replication.
 func checkReplicationTag(c *action.Call, tags model.Tags) error {
 	text, tagged := tags[model.TagReplicate]
 	if !tagged {

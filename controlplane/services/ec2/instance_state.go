@@ -37,8 +37,8 @@ func (a *API) registerInstanceStates(r *wire.Registry[*action.Call]) {
 	})
 }
 
-// changeStates moves instances to another state. All of them are checked before the
-// first is touched, so that an error means that nothing was.
+// changeStates moves instances to another state. It checks all instances before it changes any, so an error means that
+// nothing has changed.
 func changeStates(c *action.Call, wanted []string, check func(*model.Instance, model.State) error, change func(*model.Instance, model.State) error) ([]*gen.InstanceStateChange, error) {
 	if len(wanted) == 0 {
 		return nil, resource.MissingParameter("InstanceId")
@@ -154,9 +154,8 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	return a.begin(c, &next, instanceType, assignment)
 }
 
-// placeStart finds room for a start where the instance's volumes are, or else where they can be
-// brought. A reservation that the instance matches counts it even if the slot is on another host: that
-// one is let go of.
+// placeStart places a start on a host that has the instance's volumes, or else on a host to which they can move. The
+// instance counts against a matching reservation even if the slot is on another host; that slot is then released.
 func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *InstanceType) (scheduler.Assignment, error) {
 	zones := []string{i.Zone}
 	request, err := a.placementRequest(c, i.Placement, instanceType, i.Platform, zones)
@@ -198,8 +197,8 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	return assignment, nil
 }
 
-// placeNearVolumes places a start as near to the instance's volumes as there is room. Why there is
-// none is reported for the hosts that have all of them.
+// placeNearVolumes places a start as close to the instance's volumes as capacity allows. If that fails, it reports the
+// reason for the hosts that have all of the volumes.
 func (a *API) placeNearVolumes(c *action.Call, i *model.Instance, request scheduler.Request) (place scheduler.Placement, why scheduler.Explanation) {
 	among := request.Hosts
 	for n, hosts := range lifecycle.HostsToStart(c, i) {

@@ -118,7 +118,7 @@ func ebsRate(v func(EBSRate) float64) typeField {
 	return resource.When(func(t *InstanceType) bool { return t.EBS != EBSRate{} }, decimal(func(t *InstanceType) float64 { return v(t.EBS) }))
 }
 
-// ebsOptimized says whether the type has a rate for volumes of its own.
+// ebsOptimized says whether the type has dedicated EBS bandwidth.
 func ebsOptimized(t *InstanceType) string {
 	if t.EBS == (EBSRate{}) {
 		return "unsupported"
@@ -158,7 +158,7 @@ func bootModes(t *InstanceType) []string {
 	return bootModesNitro
 }
 
-// tpmOfType reports, in EC2's word, whether a type's guests can have a TPM: it comes with UEFI.
+// tpmOfType returns EC2's value for whether a type supports a TPM, which requires UEFI.
 func tpmOfType(t *InstanceType) string {
 	if len(tpmVersions(t)) == 0 {
 		return "unsupported"
@@ -205,8 +205,7 @@ func (a *API) describeInstanceTypes(c *action.Call, in *gen.DescribeInstanceType
 	return &gen.DescribeInstanceTypesResult{InstanceTypes: kit.Map(rows, toType), NextToken: next}, nil
 }
 
-// toType shows a type with every structure filled in: clients look into them without
-// asking whether they are there.
+// toType describes a type with every structure filled in, because clients read the structures without checking for nil.
 func toType(t *InstanceType) *gen.InstanceTypeInfo {
 	return &gen.InstanceTypeInfo{
 		InstanceType: &t.Name, CurrentGeneration: new(!t.Previous), FreeTierEligible: &t.FreeTier,

@@ -44,8 +44,8 @@ func inBounds[T int64 | float64](v T, least, most *T) bool {
 	return (least == nil || v >= *least) && (most == nil || v <= *most)
 }
 
-// allows reports whether a requirement (included, excluded or required; without one the usual word
-// counts) allows a type that has a property, or lacks it.
+// allows reports whether a requirement (included, excluded or required) allows a type that has or lacks a property.
+// usual is the default if word is nil.
 func allows(word *string, usual string, has bool) bool {
 	switch ptr.Or(word, usual) {
 	case "required":
@@ -56,7 +56,7 @@ func allows(word *string, usual string, has bool) bool {
 	return true
 }
 
-// namedLike reports whether a type's name is one of several, in which * is any characters.
+// namedLike reports whether a type's name matches one of the patterns, in which * is a wildcard.
 func namedLike(name string, patterns []string) bool {
 	literal := strings.NewReplacer(`\`, `\\`, "?", `\?`, "[", `\[`)
 	return slices.ContainsFunc(patterns, func(p string) bool {

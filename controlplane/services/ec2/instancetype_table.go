@@ -21,7 +21,7 @@ type InstanceType struct {
 	MemoryMiB    int     `json:"memory_mib"`
 	ThreadsPer   int     `json:"threads_per_core"` // 2 if zero and VCPUs is even, else 1
 	Arch         string  `json:"arch"`             // x86_64 if empty
-	Accel        string  `json:"acceleration"`     // kvm or tcg, that hosts must have; empty is any
+	Accel        string  `json:"acceleration"`     // kvm or tcg, which hosts must support; empty means either
 	ClockGHz     float64 `json:"clock_ghz"`
 	Manufacturer string  `json:"manufacturer"` // of the processor; if empty, Intel, or AWS for arm64
 	Burstable    bool    `json:"burstable"`
@@ -42,8 +42,8 @@ type InstanceType struct {
 	GPU     GPU            `json:"gpu"`
 }
 
-// EBSRate is what a type may move to and from volumes, in megabits and operations a
-// second. Zero says that EC2 has no such bound.
+// EBSRate has a type's EBS bandwidth and IOPS limits, in megabits and operations per second. Zero means that EC2 has no
+// such limit.
 type EBSRate struct {
 	BaselineMbps int `json:"baseline_mbps"`
 	MaximumMbps  int `json:"maximum_mbps"`
@@ -51,10 +51,10 @@ type EBSRate struct {
 	MaximumIOPS  int `json:"maximum_iops"`
 }
 
-// cores returns how many cores the type's vCPUs are threads of.
+// cores returns the type's number of CPU cores.
 func (t *InstanceType) cores() int { return t.VCPUs / t.ThreadsPer }
 
-// size is what an instance of the type takes of its host.
+// size returns the host resources that an instance of the type uses.
 func (t *InstanceType) size() lifecycle.Size {
 	mbps := func(gbps float64) int { return int(math.Round(gbps * 1000)) }
 	return lifecycle.Size{VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Network: model.NetworkSize{
@@ -94,8 +94,8 @@ func (t *TypeTable) All() []*InstanceType {
 	return out
 }
 
-// usual returns the type of launches that name none: EC2's m1.small, or what comes next to it,
-// the smallest with as much memory, burstable if there is a tie. Nil says that none is of the architecture.
+// usual returns the default instance type: EC2's m1.small, or else the smallest type with as much memory, preferring a
+// burstable type in a tie. It returns nil if no type has the architecture.
 func (t *TypeTable) usual(arch string) (best *InstanceType) {
 	const classic, mib = "m1.small", 1740
 	if it := t.Get(classic); it != nil && it.Arch == arch {
@@ -117,7 +117,7 @@ func (t *TypeTable) usual(arch string) (best *InstanceType) {
 // typeName is what EC2's names look like.
 var typeName = regexp.MustCompile(`^[a-z][a-z0-9-]*\.[a-z0-9-]+$`)
 
-// Add adds a type, or replaces the one of its name. Zero fields get what is usual.
+// Add adds a type, or replaces the type with the same name. Zero fields get their defaults.
 func (t *TypeTable) Add(it InstanceType) error {
 	switch {
 	case !typeName.MatchString(it.Name):
@@ -257,7 +257,7 @@ var m5EBS = map[string]EBSRate{
 	"16xlarge": {13600, 13600, 60000, 60000}, "24xlarge": {19000, 19000, 80000, 80000},
 }
 
-// m5Sizes are the sizes of m5 and r5: they differ in memory a vCPU.
+// m5Sizes returns the sizes of m5 and r5, which differ in memory per vCPU.
 func m5Sizes(mibPerVCPU int) []size {
 	out := []size{
 		{"large", 2, 0, 3, 10, upTo10, 0.75, 10, EBSRate{}},

@@ -21,8 +21,7 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// keyMaterial is a fresh key pair: what is stored, and the private half, which is
-// only ever in the answer.
+// keyMaterial is a new key pair. The private key is only returned in the response, and never stored.
 type keyMaterial struct {
 	public      string // authorized_keys form
 	fingerprint string
@@ -229,8 +228,7 @@ func rfc4716(s string) (body string, ok bool) {
 	return body, true
 }
 
-// imported says what of a public key is stored: its type, and the fingerprint that EC2
-// gives imported keys.
+// imported returns the type of a public key, and the fingerprint that EC2 gives imported keys.
 func imported(pub ssh.PublicKey) (kind, fingerprint string, err error) {
 	crypto, ok := pub.(ssh.CryptoPublicKey)
 	if !ok {

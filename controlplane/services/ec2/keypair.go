@@ -95,7 +95,7 @@ func putKeyPair(c *action.Call, name string, specs []*gen.TagSpecification, k mo
 	return &k, err
 }
 
-// keyPairNamed returns the caller's key pair of a name, or nil.
+// keyPairNamed returns the caller's key pair with the given name, or nil.
 func keyPairNamed(c *action.Call, name string) *model.KeyPair {
 	return store.KeyPairsByName.First(c.Tx, store.Key(c.Account, c.Region, name))
 }
@@ -159,7 +159,7 @@ func noKeyPair(name string) error {
 	return apierr.New("InvalidKeyPair.NotFound", "The key pair '%s' does not exist", apierr.Clip(name))
 }
 
-// deleteKeyPair succeeds for a key pair that is not there, as EC2's does.
+// deleteKeyPair succeeds if the key pair does not exist, as at EC2.
 func (a *API) deleteKeyPair(c *action.Call, in *gen.DeleteKeyPairRequest) (*gen.DeleteKeyPairResult, error) {
 	var k *model.KeyPair
 	switch {

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// The versions that a template always has, by other names than their numbers.
+// The version aliases that every template has.
 const (
 	latestVersion  = "$Latest"
 	defaultVersion = "$Default"
@@ -51,7 +51,7 @@ func noTemplateNamed(name string) error {
 	return apierr.New("InvalidLaunchTemplateName.NotFoundException", "The specified launch template, with template name %s, does not exist.", apierr.Clip(name))
 }
 
-// templateNamed returns the caller's template of a name, or nil.
+// templateNamed returns the caller's template with the given name, or nil.
 func templateNamed(c *action.Call, name string) *model.LaunchTemplate {
 	return store.LaunchTemplatesByName.First(c, store.Key(c.Account, c.Region, name))
 }
@@ -72,7 +72,7 @@ func findTemplate(c *action.Call, id, name *string) (*model.LaunchTemplate, erro
 	return nil, apierr.New("MissingParameter", "Either the launch template ID or the launch template name must be specified.")
 }
 
-// findVersion returns a version by its number, $Latest or $Default, which is what none says.
+// findVersion returns a version by its number, $Latest or $Default. No version means $Default.
 func findVersion(c *action.Call, t *model.LaunchTemplate, said *string) (*model.LaunchTemplateVersion, error) {
 	number := t.Default
 	switch name := ptr.Val(said); name {
@@ -91,7 +91,7 @@ func findVersion(c *action.Call, t *model.LaunchTemplate, said *string) (*model.
 	return nil, apierr.New("InvalidLaunchTemplateId.VersionNotFound", "Could not find the specified version %d for the launch template with ID %s.", number, t.ID)
 }
 
-// templateName is EC2's rule.
+// templateName is EC2's pattern for template names.
 var templateName = lazy.Regexp(`^[a-zA-Z0-9().\-/_]{3,128}$`)
 
 func checkCreateLaunchTemplate(in *gen.CreateLaunchTemplateRequest) error {

@@ -20,11 +20,11 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// A version's parameters are kept as JSON by the names of the API's members. The API has one
-// structure for who writes them, one for who reads them and one for RunInstances, whose members
-// have the same names except those in withTemplate: so each is read from the same bytes.
+// A version's parameters are stored as JSON with the API's member names. The API has separate structures for requests,
+// responses and RunInstances. Their members have the same names, except those handled in withTemplate, so all three are
+// decoded from the same JSON.
 
-// packParameters leaves out what was not given.
+// packParameters encodes a template's parameters, and omits those that are not set.
 func packParameters(data *gen.RequestLaunchTemplateData) ([]byte, error) {
 	all, err := json.Marshal(data)
 	if err != nil {
@@ -82,7 +82,7 @@ func moveGroupsToInterfaces(merged, request *gen.RunInstancesRequest) {
 	merged.SecurityGroupIds = nil
 }
 
-// overlay sets each member of a structure that another one of its type has.
+// overlay copies each member that is set in over to under.
 func overlay[T any](under, over *T) {
 	u, o := reflect.ValueOf(under).Elem(), reflect.ValueOf(over).Elem()
 	for i := range o.NumField() {
@@ -92,8 +92,8 @@ func overlay[T any](under, over *T) {
 	}
 }
 
-// checkTemplate holds against their rules what is wrong in every launch. All else may be mended
-// by the launch, and is looked at there.
+// checkTemplate rejects the parameters that would be invalid in every launch. A launch can override the other
+// parameters, so they are checked at launch.
 func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) error {
 	if len(ptr.Val(description)) > 255 {
 		return apierr.New("InvalidParameterValue", "The version description is longer than 255 characters.")
@@ -122,8 +122,8 @@ func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) err
 	return nil
 }
 
-// withTemplate is a request with what its launch template says besides. What the request has itself
-// counts, each parameter as a whole.
+// withTemplate merges a request with its launch template. A parameter in the request replaces the template's parameter
+// as a whole.
 func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.RunInstancesRequest, error) {
 	if in.LaunchTemplate == nil {
 		return in, nil
@@ -140,7 +140,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 	if err := unpackParameters(v, out); err != nil {
 		return nil, err
 	}
-	data := new(gen.RequestLaunchTemplateData) // for what RunInstances has under another name, or not at all
+	data := new(gen.RequestLaunchTemplateData) // for the members that RunInstances names differently or lacks
 	if err := unpackParameters(v, data); err != nil {
 		return nil, err
 	}
@@ -160,7 +160,8 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
 		onDemand := cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil
-		return (ptr.Val(s.ResourceType) == resource.SpotRequests.Name && onDemand) || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
+		// No such resource will be created.
+		return (ptr.Val(s.ResourceType) == resource.SpotRequests.Name && onDemand) || ptr.Val(s.ResourceType) == "elastic-gpu"
 	})
 	overlay(out, in)
 	moveGroupsToInterfaces(out, in)
@@ -173,7 +174,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 	return out, nil
 }
 
-// The tags by which an instance says what it was launched from.
+// The tags that name an instance's launch template and version.
 const (
 	templateTag        = "aws:ec2launchtemplate:id"
 	templateVersionTag = "aws:ec2launchtemplate:version"
@@ -189,7 +190,7 @@ func fromTemplate(tags model.Tags, from *gen.LaunchTemplateSpecification) model.
 	return out
 }
 
-// getLaunchTemplateData makes of an instance what a template for others like it would have.
+// getLaunchTemplateData returns the launch template data for launching more instances like the given instance.
 func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDataRequest) (*gen.GetLaunchTemplateDataResult, error) {
 	i, err := getInstance(c, in.InstanceId)
 	if err != nil {

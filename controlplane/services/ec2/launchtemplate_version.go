@@ -38,7 +38,7 @@ var versionFilters = wire.FilterTable[versionRow]{Fields: map[string]func(versio
 	"ebs-optimized": func(r versionRow) []string { return resource.BoolValue(ptr.Val(r.data.EbsOptimized)) },
 	"http-endpoint": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string { return m.HttpEndpoint }),
 	"http-protocol-ipv4": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string {
-		return m.HttpEndpoint // the IPv4 endpoint is on where any is
+		return m.HttpEndpoint // the IPv4 endpoint is enabled whenever the metadata service is
 	}),
 	"http-tokens": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string { return m.HttpTokens }),
 	"iam-instance-profile": func(r versionRow) []string {
@@ -105,8 +105,8 @@ func (a *API) describeLaunchTemplateVersions(c *action.Call, in *gen.DescribeLau
 	return out, nil
 }
 
-// selectVersions yields the versions that a request is about in the order of their keys: those of
-// one template, or the latest or default ones of all.
+// selectVersions yields the requested versions in key order: the versions of one template, or the latest or default
+// versions of all templates.
 func selectVersions(c *action.Call, in *gen.DescribeLaunchTemplateVersionsRequest) (all iter.Seq[versionRow], scope string, err error) {
 	if in.LaunchTemplateId == nil && in.LaunchTemplateName == nil {
 		return versionsOfAll(c, in.Versions)
@@ -179,7 +179,7 @@ func inOrder(rows map[string]versionRow) iter.Seq[versionRow] {
 	return slices.Values(slices.SortedFunc(maps.Values(rows), func(x, y versionRow) int { return cmp.Compare(x.ID, y.ID) }))
 }
 
-// toVersion shows a version, if asked with the image that a parameter stands for today.
+// toVersion describes a version. On request, it resolves an SSM parameter to its current image ID.
 func (a *API) toVersion(c *action.Call, t *model.LaunchTemplate, v *model.LaunchTemplateVersion, resolve bool) (*gen.LaunchTemplateVersion, error) {
 	row, err := newVersionRow(t, v)
 	if err != nil {
@@ -198,7 +198,7 @@ func (a *API) toVersion(c *action.Call, t *model.LaunchTemplate, v *model.Launch
 	}, nil
 }
 
-// deleteLaunchTemplateVersions deletes what can be deleted, and says of each why it was not.
+// deleteLaunchTemplateVersions deletes the versions that it can, and reports an error for each of the others.
 func (a *API) deleteLaunchTemplateVersions(c *action.Call, in *gen.DeleteLaunchTemplateVersionsRequest) (*gen.DeleteLaunchTemplateVersionsResult, error) {
 	t, err := findTemplate(c, in.LaunchTemplateId, in.LaunchTemplateName)
 	if err != nil {

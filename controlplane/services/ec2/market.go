@@ -27,13 +27,13 @@ import (
 type Market struct{ api *API }
 
 const (
-	// marketEvery is how often room and prices are looked at, and what found no room tries again.
+	// marketEvery is how often capacity and prices are checked, and launches that found no capacity are retried.
 	marketEvery = 10 * time.Second
 	// endedShown is how long requests and fleets are shown after their end.
 	endedShown = 4 * time.Hour
 )
 
-// Keys yields all.
+// Keys yields all of the loop's keys.
 func (m Market) Keys(v store.View) iter.Seq[string] {
 	keys := map[string]bool{}
 	for r := range store.SpotRequests.List(v) {
@@ -75,7 +75,7 @@ func (m Market) Hint(_ store.View, w store.Write, hint func(string)) {
 	}
 }
 
-// Do does what is due of a key. A launch that is refused is undone, and noted afterwards.
+// Do runs the due work for a key. A refused launch is rolled back, and the refusal is recorded afterwards.
 func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (again time.Duration, err error) {
 	meta := store.Meta{Action: "SpotMarket", Actor: "spot.amazonaws.com"}
 	err = db.Update(ctx, meta, func(tx *store.Tx) (err error) {
@@ -134,10 +134,10 @@ func (a *API) reconcileZones(c *action.Call) error {
 	return errors.Join(errs...)
 }
 
-// reconcileRequest takes one step, and returns when to look again. What it writes brings the next look by itself.
+// reconcileRequest takes one step, and returns when to run again. Any write that it makes triggers the next run.
 func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Duration, error) {
 	i, ended := store.Instances.Get(c, r.Instance), r.State == model.SpotClosed || r.State == model.SpotCancelled
-	status := func(state, code string) error { // one that has ended stays so
+	status := func(state, code string) error { // a request that has ended keeps its state
 		return setSpotStatus(c.Tx, r, map[bool]string{true: r.State, false: state}[ended], code, "")
 	}
 	why, left := cmp.Or(ptr.Val(i).Spot.Why, "by-user"), func(t time.Time) time.Duration { return max(0, t.Sub(c.Now())) }
@@ -150,7 +150,7 @@ func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Durat
 		return 0, a.launchRequest(c, r)
 	case i == nil || i.Effective() == model.WantTerminated:
 		switch {
-		case r.Persistent && !ended: // not at once: its image may be broken
+		case r.Persistent && !ended: // wait before relaunching, because its image may be broken
 			if wait := left(ptr.Val(i).Created.Add(time.Minute)); wait > 0 {
 				return wait, status(r.State, "instance-terminated-"+why)
 			}

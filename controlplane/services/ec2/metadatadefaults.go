@@ -22,9 +22,8 @@ func (a *API) registerMetadataDefaults(r *wire.Registry[*action.Call]) {
 	wire.Check(r, "ModifyInstanceMetadataDefaults", checkMetadataDefaults)
 }
 
-// launchMetadata returns the options of the metadata service for an instance whose launch
-// says nothing of them. What the account prefers comes before what the image is marked for,
-// as on EC2, and both before the operator's.
+// launchMetadata returns the default metadata options for a launch. As on EC2, the account's defaults take precedence
+// over the image's setting. Both take precedence over the operator's default.
 func (a *API) launchMetadata(c *action.Call, image *model.Image) model.MetadataOptions {
 	o := model.MetadataOptions{HTTPTokens: "optional", HopLimit: 1, HTTPEndpoint: "enabled", InstanceTags: "disabled", HTTPIPv6: "disabled"}
 	if a.deps.RequireTokens || image.IMDSSupport == "v2.0" {
@@ -36,7 +35,7 @@ func (a *API) launchMetadata(c *action.Call, image *model.Image) model.MetadataO
 	return o
 }
 
-// metadataDefaults are what the caller's account prefers in the region.
+// metadataDefaults returns the caller's account-level metadata defaults in the region.
 func metadataDefaults(c *action.Call) model.MetadataDefaults {
 	return callersAccount(c).Metadata[c.Region]
 }

@@ -27,7 +27,7 @@ func (a *API) registerPlacement(r *wire.Registry[*action.Call]) {
 func tenancy(p model.Placement) string  { return cmp.Or(p.Tenancy, resource.TenancyDefault) }
 func affinity(p model.Placement) string { return cmp.Or(p.Affinity, "default") }
 
-// resolvePlacement reads what a launch asks of the hosts.
+// resolvePlacement returns the placement constraints of a launch.
 func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, err error) {
 	if in := l.in.Placement; in != nil {
 		if in.HostResourceGroupArn != nil || in.SpreadDomain != nil {
@@ -124,8 +124,8 @@ func noRoom(p model.Placement, instanceType string, zones []string, why schedule
 	return noCapacity(instanceType, zones, why)
 }
 
-// modifyInstancePlacement changes what a stopped instance asks of the hosts. The next
-// start finds it room; the root volume stays where it is.
+// modifyInstancePlacement changes a stopped instance's placement constraints. The next start finds a host for it. The
+// root volume is not moved.
 func (a *API) modifyInstancePlacement(c *action.Call, in *gen.ModifyInstancePlacementRequest) (*gen.ModifyInstancePlacementResult, error) {
 	i, err := getInstance(c, in.InstanceId)
 	if err != nil {
@@ -188,7 +188,7 @@ func regroup(c *action.Call, p *model.Placement, in *gen.ModifyInstancePlacement
 	return nil
 }
 
-// settled is a placement after the scheduler's decision.
+// settled returns a placement updated with the scheduler's decision.
 func settled(c *action.Call, p model.Placement, instanceType *InstanceType, assignment scheduler.Assignment) model.Placement {
 	p.Accel = instanceType.Accel
 	if p.Partition == 0 || p.Chosen {
@@ -230,7 +230,7 @@ func onDedicatedHost(i *instanceRow) string {
 	return i.Placement.HostID
 }
 
-// placementFields are the filters of DescribeInstances on all this.
+// placementFields returns the DescribeInstances filters for placement.
 func placementFields() map[string]instanceField {
 	hosted := func(v func(*instanceRow) string) instanceField {
 		onHost := func(i *instanceRow) bool { return i.Placement.Tenancy == resource.TenancyHost }
@@ -263,7 +263,7 @@ func placementFields() map[string]instanceField {
 	}
 }
 
-// both are the hosts that are in two lists; a nil one is all.
+// both returns the intersection of two lists of hosts. A nil list means all hosts.
 func both(a, b []string) []string {
 	switch {
 	case a == nil:

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// The strategies of placement groups, and the levels of those that spread.
+// The strategies of placement groups, and the spread levels.
 const (
 	groupCluster   = "cluster"
 	groupSpread    = "spread"
@@ -27,8 +27,7 @@ const (
 	levelHost      = "host"
 )
 
-// maxPartitions of a placement group, and how many it has if nobody says (EC2 user
-// guide, "Placement strategies").
+// The maximum and default number of partitions in a placement group (EC2 user guide, "Placement strategies").
 const (
 	maxPartitions     = 7
 	defaultPartitions = 2
@@ -88,7 +87,7 @@ func noGroup(name string) error {
 	return apierr.New("InvalidPlacementGroup.Unknown", "The Placement Group '%s' is unknown.", apierr.Clip(name))
 }
 
-// findGroup returns the caller's placement group of a name or an id.
+// findGroup returns the caller's placement group with the given name or ID.
 func findGroup(c *action.Call, name, id string) (*model.PlacementGroup, error) {
 	if name != "" {
 		g := store.PlacementGroupsByName.First(c, store.Key(c.Account, c.Region, name))

@@ -15,9 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// What an account that is not the operator's may take of the hosts, unless it is granted more. EC2
-// begins with 5 vCPUs and 50 TiB of each type of volume; clouds like this one have less of the one
-// to give away, and guests more of the other to run.
+// The default capacity quotas of accounts other than the operator's. EC2 starts with 5 vCPUs and 50 TiB for each volume
+// type. A private cloud has less storage to give away, and its users need more vCPUs.
 const (
 	someVCPUs = 32
 	someGiB   = 1024
@@ -27,12 +26,12 @@ const (
 // "Amazon EC2 instance type quotas").
 type vcpuClass struct {
 	name     string
-	families []string // what they begin with
+	families []string // name prefixes
 	code     string
 	title    string
 }
 
-// vcpuClasses has standard instances last: those are all others.
+// vcpuClasses lists the standard class last, because it matches all remaining families.
 var vcpuClasses = []vcpuClass{
 	{"hpc", []string{"hpc"}, "L-F7808C92", "Running On-Demand HPC instances"},
 	{"inf", []string{"inf"}, "L-1945791B", "Running On-Demand Inf instances"},
@@ -56,7 +55,7 @@ func classOf(instanceType string) *vcpuClass {
 			return &vcpuClasses[i]
 		}
 	}
-	return nil // never: the last has all
+	return nil // unreachable: the last class matches every family
 }
 
 func (k *vcpuClass) quota() quota.Quota {
@@ -71,7 +70,7 @@ var (
 	}, resource.Total(store.DedicatedHostsByAccount, func(d *model.DedicatedHost) bool { return d.Released.IsZero() }))
 )
 
-// volumeCodes are Service Quotas' for the storage of each type of volume.
+// volumeCodes has the Service Quotas code for the storage of each volume type.
 var volumeCodes = []struct{ kind, code, title string }{
 	{"gp2", "L-D18FCD1D", "General Purpose SSD (gp2)"},
 	{"gp3", "L-7A658B76", "General Purpose SSD (gp3)"},
@@ -133,7 +132,7 @@ type instanceRoom struct {
 
 var unlimitedRoom = instanceRoom{total: math.MaxInt, unreserved: math.MaxInt}
 
-// roomFor divides what running instances leave of a quota among instances that each need the same amount.
+// roomFor returns how many instances of the same size fit into the quota that running instances leave.
 func roomFor(each, left, reserved int, exceeded error) instanceRoom {
 	return instanceRoom{total: left / max(each, 1), unreserved: (left - reserved) / max(each, 1), exceeded: exceeded}
 }
@@ -179,8 +178,8 @@ func (a *API) affordable(c *action.Call, l *launch, least, most int) (int, error
 	return a.withinDeviceQuota(c, l.instanceType, least, most)
 }
 
-// paid drops the places that the account's quota does not allow. Those in its reservations are
-// counted already.
+// paid drops the assignments that exceed the account's quota. Assignments in the account's reservations are already
+// counted in the quota.
 func (a *API) paid(c *action.Call, l *launch, assignments []scheduler.Assignment) ([]scheduler.Assignment, error) {
 	for _, room := range a.instanceRooms(c, l.instanceType.Name, l.instanceType.size()) {
 		if room.unreserved >= len(assignments) {

@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// The rules that put things into the recycle bin are another service's: package rbin.
+// The Recycle Bin's retention rules are a separate service, in package rbin.
 func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ListSnapshotsInRecycleBin"}, listBinnedSnapshots)
 	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotFromRecycleBin", Resource: "snapshot", Mutates: true}, restoreBinnedSnapshot)
@@ -25,7 +25,7 @@ func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "RestoreVolumeFromRecycleBin", Resource: "volume", Mutates: true}, restoreBinnedVolume)
 }
 
-// binListing lists the caller's things that are in the recycle bin.
+// binListing lists the caller's resources in the Recycle Bin.
 func binListing[R any](listed string, kind resource.IDKind, binned *store.Index[*R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *resource.Listing[*R] {
 	own := func(c *action.Call, r *R) bool {
 		return r != nil && bin(r).Holds() && owned(r).OwnedBy(c.Account, c.Region)

@@ -18,7 +18,7 @@ func (a *API) registerRegions(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeAccountAttributes"}, a.describeAccountAttributes)
 }
 
-// notOptIn is the opt-in status of everything here.
+// notOptIn is the opt-in status of all regions and zones.
 const notOptIn = "opt-in-not-required"
 
 var regionFilters = wire.FilterTable[Region]{

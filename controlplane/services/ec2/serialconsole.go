@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// registerSerialConsole adds what an account says of its instances' serial consoles. SSH, the web console and `mica console`
-// go by it.
+// registerSerialConsole adds the actions for an account's serial console access setting. SSH, the web console and `mica
+// console` all obey that setting.
 func (a *API) registerSerialConsole(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetSerialConsoleAccessStatus"}, func(c *action.Call, _ *gen.GetSerialConsoleAccessStatusRequest) (*gen.GetSerialConsoleAccessStatusResult, error) {
 		return &gen.GetSerialConsoleAccessStatusResult{SerialConsoleAccessEnabled: new(store.Accounts.Get(c, c.Account).SerialConsole(c.Region))}, nil

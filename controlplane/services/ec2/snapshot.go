@@ -82,12 +82,12 @@ func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*ge
 	return out, nil
 }
 
-// begun holds for a snapshot of which nothing that is written from now on is a part.
+// begun reports whether a snapshot's point in time has passed, so that later writes are not part of it.
 func begun(s *model.Snapshot) bool {
 	return s == nil || s.Begun || s.State != model.SnapshotPending
 }
 
-// beginSnapshot has a volume's host make one for the caller.
+// beginSnapshot makes a volume's host create a snapshot for the caller.
 func beginSnapshot(c *action.Call, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
 	if v.State != model.VolumeInUse && v.State != model.VolumeAvailable {
 		return nil, apierr.New("IncorrectState", "The volume '%s' is %s. It must be 'available' or 'in-use' to create a snapshot.", v.ID, v.State)
@@ -137,7 +137,7 @@ func notInVault(r store.Reader, id, change string) error {
 	return nil
 }
 
-// ownSnapshot returns one of the caller's, or says that there is none.
+// ownSnapshot returns one of the caller's snapshots, or a not-found error.
 func ownSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
 	if id == nil {
 		return nil, resource.MissingParameter("snapshotId")
@@ -152,7 +152,7 @@ func ownSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
 	return s, nil
 }
 
-// ownStoredSnapshot is ownSnapshot without those that stand for imported images' files.
+// ownStoredSnapshot is like ownSnapshot, but excludes the snapshots that represent imported images' files.
 func ownStoredSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
 	s, err := ownSnapshot(c, id)
 	if err == nil && store.Snapshots.Get(c, s.ID) == nil {
@@ -162,7 +162,7 @@ func ownStoredSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
 	return s, err
 }
 
-// imageWith returns an image that has a snapshot, whoever's, or nil.
+// imageWith returns an image of any account that uses a snapshot, or nil.
 func imageWith(r store.Reader, snapshot string) *model.Image {
 	for i := range store.Images.List(r) {
 		if i.State != imageDeregistered && slices.Contains(i.Snapshots(), snapshot) {
@@ -180,7 +180,7 @@ func snapshotInUse(c *action.Call, s *model.Snapshot, by *model.Image) error {
 	return apierr.New("InvalidSnapshot.InUse", "The snapshot %s is currently in use by %s", s.ID, user)
 }
 
-// deleteWithImage deletes the snapshots of an image that was deregistered, unless others have them.
+// deleteWithImage deletes the snapshots of a deregistered image, unless other images use them.
 func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotReturnCode, error) {
 	out := []*gen.DeleteSnapshotReturnCode{}
 	for _, id := range i.Snapshots() {
@@ -226,7 +226,7 @@ var snapshotListing = &resource.Listing[*model.Snapshot]{
 	},
 }
 
-// snapshots yields the caller's, with those that imported images have: these are no rows.
+// snapshots yields the caller's snapshots, including those of imported images, which have no rows.
 func snapshots(c *action.Call) iter.Seq[*model.Snapshot] {
 	var all []*model.Snapshot
 	all = slices.AppendSeq(all, resource.OwnedRows(store.SnapshotsByAccount)(c))
@@ -253,7 +253,7 @@ func snapshotByID(c *action.Call, id string) (*model.Snapshot, bool) {
 	return nil, false
 }
 
-// importedSnapshot is the one that an image has whose file was imported, or nil.
+// importedSnapshot returns the snapshot that represents an imported image's file, or nil.
 func importedSnapshot(r store.Reader, i *model.Image) *model.Snapshot {
 	if i.State != imageAvailable || i.Digest == "" || store.Snapshots.Get(r, i.SnapshotID) != nil {
 		return nil

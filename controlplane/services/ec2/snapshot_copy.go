@@ -29,7 +29,7 @@ func checkCopySnapshot(in *gen.CopySnapshotRequest) error {
 	return cmp.Or(checkEncryption(in.Encrypted, in.KmsKeyId), resource.CheckTagSpecs(in.TagSpecifications, "snapshot"))
 }
 
-// copySnapshot makes a snapshot of another one that the account may use, which may be in another region.
+// copySnapshot copies a snapshot that the account may use, which may be in another region.
 func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.CopySnapshotResult, error) {
 	if err := checkCopySnapshot(in); err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 	return &gen.CopySnapshotResult{SnapshotId: &s.ID, Tags: resource.ToTags(s.Tags)}, nil
 }
 
-// copyOf has a copy made for the caller. One under another key than its source's has blocks of its own.
+// copyOf starts a copy of a snapshot for the caller. A copy under a different key does not share the source's blocks.
 func (a *API) copyOf(c *action.Call, of *model.Snapshot, e encryption, s model.Snapshot) (*model.Snapshot, error) {
 	var err error
 	if s.KMSKey, s.Key, err = a.newKey(c, e, of, true); err != nil {

@@ -17,7 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// Fast restores are kept and shown. Nothing is loaded ahead: every volume of a snapshot can be used at once.
+// Fast snapshot restore settings are only stored and described. Nothing is preloaded, because every volume created from
+// a snapshot is usable at once.
 func (a *API) registerFastRestores(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "EnableFastSnapshotRestores", Resource: "snapshot", Mutates: true}, a.enableFastRestores)
 	wire.Check(r, "EnableFastSnapshotRestores", func(in *gen.EnableFastSnapshotRestoresRequest) error {
@@ -152,7 +153,7 @@ func (a *API) disableFastRestores(c *action.Call, in *gen.DisableFastSnapshotRes
 	return out, nil
 }
 
-// fastRestore is a snapshot's in one zone.
+// fastRestore is a snapshot's fast restore state in one zone.
 type fastRestore struct {
 	*model.Snapshot
 	zone string

@@ -183,7 +183,7 @@ func readNotifications(r *provider.Resource) Map {
 		types[n.Text("TopicARN")] = append(types[n.Text("TopicARN")], n["NotificationType"])
 	}
 
-	// The list gets all topics but that of the older property, which has room for only one.
+	// The list gets all topics except the topic of the older property, which holds only one.
 	found, single := Map{}, r.Props.Text("NotificationConfiguration.TopicARN")
 	for _, topic := range slices.Sorted(maps.Keys(types)) {
 		actual := Map{"TopicARN": topic, "NotificationTypes": types[topic]}

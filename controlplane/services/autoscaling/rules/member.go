@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// members moves each instance on through its lifecycle, and counts them.
+// members advances each instance through its lifecycle, and counts the instances.
 func (p *pass) members() {
 	for i := range p.Members {
 		m := &p.Members[i]
@@ -80,13 +80,14 @@ func (p *pass) ending(m *Member) {
 	}
 }
 
-// Hooks returns those that hold an instance on the way that it is on. One that is attached, or comes back from standby, is not held.
+// Hooks returns the lifecycle hooks that apply to an instance's current transition. No hook applies to an instance that
+// is being attached or is returning from standby.
 func Hooks(g *model.ScalingGroup, m *model.ScalingInstance) []model.LifecycleHook {
 	leaves := m.Origin == model.PlaceGroup || m.State.Ending()
 	return slices.DeleteFunc(slices.Clone(g.Hooks), func(h model.LifecycleHook) bool { return h.Launching == leaves || (leaves && m.State.Counts()) })
 }
 
-// sick says why an instance is to be replaced, or nothing.
+// sick returns the reason to replace an instance, or "".
 func (p *pass) sick(m *Member) string {
 	rests := (m.State == model.WarmedStopped || m.State == model.WarmedHibernated) && (m.EC2 == model.StateStopping || m.EC2 == model.StateStopped)
 	switch {
@@ -101,7 +102,7 @@ func (p *pass) sick(m *Member) string {
 	return ""
 }
 
-// serves reports whether an instance takes its share of the work.
+// serves reports whether an instance is serving its share of the load.
 func (m *Member) serves() bool {
 	return m.State == model.MemberInService && m.Unhealthy == "" && !m.Unchecked && !m.Failing
 }

@@ -7,18 +7,19 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Cooling reports whether a group's simple policies have to wait.
+// Cooling reports whether a group is in the cooldown of its simple scaling policies.
 func Cooling(g *model.ScalingGroup, now time.Time) bool { return g.Cooling > 0 || now.Before(g.Cooled) }
 
-// Cooldown is for how many seconds they wait after one of them has done its work.
+// Cooldown returns how many seconds simple scaling policies wait after the policy p has scaled the group.
 func Cooldown(g *model.ScalingGroup, p *model.ScalingPolicy) int64 {
 	return given(p.Cooldown, g.Cooldown)
 }
 
-// Wanted returns the capacity that a policy wants when its metric has a value, and its alarm a threshold.
+// Wanted returns the capacity that a policy asks for, given its metric's value and its alarm's threshold.
 //
-// Instances that warm up have not shown in the metric yet. So a policy works from the others, which keeps an alarm that goes on
-// firing from adding the same again, and does not scale in meanwhile.
+// Instances that are warming up do not show in the metric yet, so the policy starts from the other instances. This
+// keeps an alarm that stays in ALARM from adding the same capacity again. The policy does not scale in during the
+// warm-up.
 func Wanted(g *Group, p *model.ScalingPolicy, value, threshold float64, now time.Time) int64 {
 	measured := After(now, -2*p.Period) // the newest value of an alarm may be this old
 	warm, settled := int64(0), !measured.Before(g.Scaled)

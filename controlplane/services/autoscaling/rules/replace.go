@@ -8,16 +8,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// stalled is how long a refresh may come no further before it fails.
+// stalled is how long a refresh may make no progress before it fails.
 const stalled = time.Hour
 
-// Unless a group says otherwise, a tenth of it is replaced at a time.
+// By default, a tenth of a group is replaced at a time.
 var (
 	TerminateFirst = model.HealthyRange{Min: 90, Max: 100}
 	launchFirst    = model.HealthyRange{Min: 100, Max: 110}
 )
 
-// replace works on the most urgent reason to replace instances that are healthy.
+// replace handles the most urgent reason to replace healthy instances.
 func (p *pass) replace() {
 	if r := p.Refreshing(); r != nil {
 		p.refresh(*r)
@@ -39,7 +39,8 @@ func (p *pass) replace() {
 	}
 }
 
-// RefreshWarmup is for how many seconds a successor has to serve before it counts, unless a refresh says so itself.
+// RefreshWarmup returns the default number of seconds that a replacement must serve before it counts as ready. A
+// refresh can override it.
 func RefreshWarmup(g *model.ScalingGroup) int64 { return given(g.Warmup, g.Grace) }
 
 // given returns the first value that is not -1.
@@ -47,14 +48,14 @@ func given(values ...int64) int64 {
 	return values[max(0, slices.IndexFunc(values, func(v int64) bool { return v >= 0 }))]
 }
 
-// ready returns the capacity that serves: of old instances, and of others that have warmed up.
+// ready returns the capacity in service: the old instances, and the other instances that have warmed up.
 func (p *pass) ready(old []*Member, warmup int64) int {
 	warm := func(m *Member) bool { return p.due(After(m.Since, warmup)) }
 	return size(among(p.left, func(m *Member) bool { return m.serves() && warm(m) })) + size(among(old, func(m *Member) bool { return m.serves() && !warm(m) }))
 }
 
-// roll ends as many old instances as the healthy range allows, and makes room for successors beside the rest.
-// A range that is too narrow for one instance is widened by one.
+// roll terminates as many old instances as the healthy range allows, and makes room for replacements next to the
+// remaining instances. A range that is too narrow for one instance is widened by one instance.
 func (p *pass) roll(old []*Member, ready int, healthy model.HealthyRange, why string) {
 	if !p.Does("Launch") || !p.Does("Terminate") || len(old) == 0 {
 		return
@@ -142,7 +143,8 @@ func (p *pass) finish(r *model.Refresh, status, ofRollback string) {
 	r.Status, r.Ended, r.Old = status, p.now, nil
 }
 
-// RollBack turns a refresh around: the instances that have come since it began are replaced by such as the group had.
+// RollBack reverses a refresh. The instances launched since it began are replaced with instances of the group's
+// previous configuration.
 func RollBack(g *Group, r *model.Refresh, now time.Time) {
 	var since []string
 	for _, m := range g.Members {

@@ -1,5 +1,6 @@
-// Package rules decides what an Auto Scaling group does next. Next is a function of a group's state and the time, so that what
-// the guide promises can be tested as a table, and a week of a thousand groups takes seconds.
+// Package rules decides what an Auto Scaling group does next. Next is a pure function of a group's state and the time.
+// Table tests can therefore check the behavior in AWS's guide, and simulating a thousand groups for a week takes
+// seconds.
 package rules
 
 import (
@@ -10,33 +11,33 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Group is a group as it stands.
+// Group is the current state of a group.
 type Group struct {
 	*model.ScalingGroup
 	Members []Member
-	// Zones are those in which it may launch.
+	// Zones are the zones in which the group may launch.
 	Zones []string
-	// Alarmed is the name of an alarm of its refresh that fires.
+	// Alarmed is the name of an alarm of the group's refresh that is in the ALARM state.
 	Alarmed string
 }
 
 // Member is an instance of a group.
 type Member struct {
 	*model.ScalingInstance
-	EC2      model.State // terminated if it is gone altogether
+	EC2      model.State // terminated if the instance no longer exists
 	Launched time.Time
-	// Source is when the launch configuration or the version of the template that it was made from was made; zero if that
-	// is gone.
+	// Source is the creation time of the instance's launch configuration or template version. It is zero if that source
+	// was deleted.
 	Source time.Time
-	// Ended says that it was somebody's wish that the instance stopped.
+	// Ended says that a user stopped or terminated the instance.
 	Ended bool
 	// Impaired is the time at which it began to fail a status check, or zero. An instance that is initializing does not fail.
 	Impaired time.Time
-	// Lost says that its host is down, so that nobody can confirm its end.
+	// Lost says that the instance's host is down, so its termination cannot be confirmed.
 	Lost bool
 	// Spot instances are AtRisk when an interruption is near.
 	Spot, AtRisk bool
-	// What load balancers say: it has not passed a check yet, it fails them, or it finishes its requests.
+	// The target health from load balancers: initial, unhealthy or draining.
 	Unchecked, Failing, Draining bool
 }
 
@@ -45,20 +46,20 @@ type Kind string
 
 // The steps.
 const (
-	Launch     Kind = "launch"      // Count instances in Zone, which begin in the state To
+	Launch     Kind = "launch"      // launch Count instances in Zone, with the initial state To
 	Wake       Kind = "wake"        // the instance leaves the warm pool for the group
-	Move       Kind = "move"        // the instance comes into the state To
-	Expire     Kind = "expire"      // the hook Name has waited long enough for the instance
-	Condemn    Kind = "condemn"     // the instance is unhealthy, for Why
-	Terminate  Kind = "terminate"   // the instance, for Why
-	End        Kind = "end"         // what Terminate began goes on: the instance is ended
+	Move       Kind = "move"        // the instance enters the state To
+	Expire     Kind = "expire"      // the instance's wait for the hook Name has timed out
+	Condemn    Kind = "condemn"     // mark the instance unhealthy, with the reason Why
+	Terminate  Kind = "terminate"   // begin to terminate the instance, with the reason Why
+	End        Kind = "end"         // finish the termination that Terminate began
 	Forget     Kind = "forget"      // the instance is gone, or detached
-	Recover    Kind = "recover"     // launches in Zone last again
+	Recover    Kind = "recover"     // launches in Zone succeed again
 	Cool       Kind = "cool"        // the cooldown begins
 	Schedule   Kind = "schedule"    // the action Name is due
-	Progress   Kind = "progress"    // the refresh is now Refresh
-	RemovePool Kind = "remove pool" // which has no instance left
-	Remove     Kind = "remove"      // the group itself, likewise
+	Progress   Kind = "progress"    // set the group's refresh to Refresh
+	RemovePool Kind = "remove pool" // delete the warm pool, which is now empty
+	Remove     Kind = "remove"      // delete the group, which is now empty
 )
 
 // Step is one thing to do.
@@ -74,14 +75,14 @@ type Step struct {
 }
 
 const (
-	// patience is how long a failed status check is given to mend itself.
+	// patience is how long an instance has to recover from a failed status check.
 	patience = 3 * time.Minute
 	// AtOnce is the most instances that one step launches.
 	AtOnce = 50
 )
 
-// Next returns what a group does now, and when it is to be looked at again without a change; zero is never.
-// It stops at the first stage that has steps, so each stage can count on those before it being done.
+// Next returns a group's next steps, and when to evaluate the group again if nothing changes (zero means never). It
+// stops at the first stage that has steps, so each stage can assume that the earlier stages are done.
 func Next(g *Group, now time.Time) (steps []Step, again time.Time) {
 	p := &pass{Group: g, now: now, target: int(g.Desired), most: int(g.Max), zones: map[string]int{}}
 	stages := []func(){p.members, p.schedules, p.recovered, p.replace, p.shrink, p.grow, p.rebalance, p.pool, p.cool}
@@ -97,16 +98,16 @@ func Next(g *Group, now time.Time) (steps []Step, again time.Time) {
 	return p.steps, p.again
 }
 
-// pass is one look at a group. Sizes are in units of capacity.
+// pass is one evaluation of a group. Sizes are in capacity units.
 type pass struct {
 	*Group
 	now   time.Time
 	steps []Step
 	again time.Time
-	left  []*Member      // those that count for the capacity
-	warm  []*Member      // those of the pool that stay
-	zones map[string]int // the size of left in each
-	alive int            // left, and those that are still being terminated
+	left  []*Member      // the members that count toward the capacity
+	warm  []*Member      // the members that stay in the warm pool
+	zones map[string]int // the size of left in each zone
+	alive int            // the size of left, plus the members that are still terminating
 	// target and most are the desired and the maximum size, which are larger while instances are replaced.
 	target, most int
 }
@@ -117,7 +118,7 @@ func (p *pass) move(m *Member, to model.LifecycleState) { p.do(Step{Do: Move, In
 
 func (p *pass) terminate(m *Member, why string) { p.do(Step{Do: Terminate, Instance: m.ID, Why: why}) }
 
-// due reports whether a time has come, and else asks for another look then.
+// due reports whether t has been reached. If not, it schedules another evaluation at t.
 func (p *pass) due(t time.Time) bool {
 	if !p.now.Before(t) {
 		return true
@@ -151,7 +152,7 @@ func (p *pass) remove() {
 	}
 }
 
-// schedules does the earliest action that is due.
+// schedules runs the earliest scheduled action that is due.
 func (p *pass) schedules() {
 	if len(p.Schedules) == 0 {
 		return
@@ -161,7 +162,7 @@ func (p *pass) schedules() {
 	}
 }
 
-// steady reports whether no instance is on its way into service or out of it.
+// steady reports whether no instance is entering or leaving service.
 func (p *pass) steady() bool {
 	return p.alive == size(among(p.left, func(m *Member) bool { return m.State == model.MemberInService }))
 }

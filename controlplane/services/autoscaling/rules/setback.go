@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// firstPause is how long a zone is left alone after a launch there failed; it doubles up to longestPause.
+	// firstPause is the backoff for a zone after a failed launch. It doubles up to longestPause.
 	firstPause, longestPause = 15 * time.Second, time.Hour
-	// settled is how long an instance has to last for its launch to count as a success.
+	// settled is how long an instance must survive for its launch to count as a success.
 	settled = 10 * time.Minute
 )
 
@@ -25,8 +25,8 @@ func Failing(g *model.ScalingGroup, zone string) *model.Setback {
 	return nil
 }
 
-// Failed returns a group's setbacks after a launch failed in a zone; died says that there was an instance, which did not last.
-// What fails while the zone is left alone anyway counts once.
+// Failed returns a group's setbacks after a launch failed in a zone. died says that the instance launched but did not
+// survive. Further failures during the zone's backoff do not extend it.
 func Failed(g *model.ScalingGroup, zone string, died bool, now time.Time) []model.Setback {
 	s := model.Setback{Zone: zone, First: now}
 	if old := Failing(g, zone); old != nil && now.Before(old.Until.Add(2*longestPause)) {
@@ -45,10 +45,11 @@ func Recovered(g *model.ScalingGroup, zone string) []model.Setback {
 	return slices.DeleteFunc(slices.Clone(g.Setbacks), func(s model.Setback) bool { return s.Zone == zone })
 }
 
-// Short reports whether an instance that has to go did not last: its group should wait before it makes another like it.
+// Short reports whether an instance that must be replaced was short-lived. Its group should then back off before it
+// launches another.
 func Short(m *Member, now time.Time) bool { return now.Sub(m.Joined) < settled && !m.Ended }
 
-// recovered finds zones where instances last again.
+// recovered finds the zones in which launches succeed again.
 func (p *pass) recovered() {
 	for _, s := range p.Setbacks {
 		for _, m := range p.left {

@@ -10,7 +10,7 @@ import (
 // Difference is the usual reason for a launch or a termination.
 const Difference = "a difference between desired and actual capacity"
 
-// shrink ends what is too much, or returns it to the warm pool.
+// shrink terminates surplus instances, or returns them to the warm pool.
 func (p *pass) shrink() {
 	for room := PoolSize(p.ScalingGroup) - len(p.warm); size(p.left) > p.target && p.Does("Terminate") && len(p.steps) < AtOnce; room-- {
 		m := p.surplus()
@@ -27,7 +27,7 @@ func (p *pass) shrink() {
 	}
 }
 
-// grow takes what is missing from the warm pool, or launches it.
+// grow adds the missing capacity from the warm pool, or by launching instances.
 func (p *pass) grow() {
 	missing := min(p.target-size(p.left), p.most-p.alive)
 	if missing <= 0 || !p.Does("Launch") {
@@ -44,7 +44,7 @@ func (p *pass) grow() {
 	p.launch(missing, p.zones, model.MemberPending, Difference)
 }
 
-// launch launches the emptiest zone's share of some instances. The other zones get theirs at the next look.
+// launch launches the emptiest zone's share of n instances. The other zones get their shares in later passes.
 func (p *pass) launch(n int, sizes map[string]int, to model.LifecycleState, why string) {
 	s := Step{Do: Launch, Zone: p.emptiest(sizes), To: to, Why: why}
 	if s.Zone == "" {
@@ -63,11 +63,11 @@ func (p *pass) launch(n int, sizes map[string]int, to model.LifecycleState, why 
 	p.do(s)
 }
 
-// onDemandOver returns by how much a mixed group has more capacity on demand than its share, which is rounded up.
+// onDemandOver returns by how much a mixed group's On-Demand capacity exceeds its share. The share is rounded up.
 func (p *pass) onDemandOver() int {
 	mix := p.Launching().Mixed
 	wanted := max(p.target, 1)
-	if mix.Percent == 100 || mix.Base >= wanted { // also what is launched beyond the target
+	if mix.Percent == 100 || mix.Base >= wanted { // instances launched beyond the target are On-Demand too
 		return -1
 	}
 	return size(among(p.left, func(m *Member) bool { return !m.Spot })) - mix.Base - percentUp(wanted-mix.Base, int64(mix.Percent))
@@ -81,7 +81,7 @@ func (p *pass) open(zone string) bool {
 	return slices.Contains(p.Group.Zones, zone) && (s == nil || p.due(s.Until))
 }
 
-// emptiest returns the open zone with the least in it, or nothing.
+// emptiest returns the open zone with the least capacity, or "".
 func (p *pass) emptiest(sizes map[string]int) (best string) {
 	for _, zone := range p.Group.Zones {
 		if p.open(zone) && (best == "" || sizes[zone] < sizes[best]) {
@@ -94,8 +94,9 @@ func (p *pass) emptiest(sizes map[string]int) (best string) {
 	return best
 }
 
-// rebalance launches one instance too many in the emptiest zone; when that serves, shrink ends one in the fullest.
-// Mixed groups are left alone: there shrink may choose by market or weight, and undo it.
+// rebalance launches one extra instance in the emptiest zone. Once that instance is in service, shrink terminates an
+// instance in the fullest zone. Mixed groups are not rebalanced, because shrink may choose by market or weight and undo
+// the launch.
 func (p *pass) rebalance() {
 	if !p.Does("AZRebalance") || !p.Does("Launch") || p.Mixed.Request != "" || p.Refreshing() != nil || !p.steady() || p.alive != int(p.Desired) {
 		return
@@ -106,7 +107,7 @@ func (p *pass) rebalance() {
 	}
 }
 
-// PoolSize is how many instances a group's warm pool is to have.
+// PoolSize returns the desired number of instances in a group's warm pool.
 func PoolSize(g *model.ScalingGroup) int {
 	switch {
 	case g.Pool.State == "" || g.Pool.Deleting:

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// policy keeps of some instances those that are to go first.
+// policy narrows a list of instances down to the instances to terminate first.
 type policy func(g *model.ScalingGroup, of []*Member, now time.Time) []*Member
 
 // policies are the termination policies by their names.
@@ -32,10 +32,10 @@ func init() {
 	}
 }
 
-// TerminationPolicies returns the names of all.
+// TerminationPolicies returns the names of all termination policies.
 func TerminationPolicies() []string { return slices.Sorted(maps.Keys(policies)) }
 
-// by keeps those with the lowest value.
+// by returns a policy that selects the instances with the lowest value.
 func by(value func(*Member, time.Time) int64) policy {
 	return func(_ *model.ScalingGroup, of []*Member, now time.Time) (out []*Member) {
 		least := int64(0)
@@ -58,7 +58,7 @@ var oldestSource = by(func(m *Member, _ time.Time) int64 {
 	return m.Source.UnixNano()
 })
 
-// ofConfigurations keeps those of the oldest launch configuration, if there are any.
+// ofConfigurations selects the instances with the oldest launch configuration, if there are any.
 func ofConfigurations(g *model.ScalingGroup, of []*Member, now time.Time) []*Member {
 	if some := among(of, func(m *Member) bool { return m.Launch.Configuration != "" }); some != nil {
 		return oldestSource(g, some, now)
@@ -66,7 +66,7 @@ func ofConfigurations(g *model.ScalingGroup, of []*Member, now time.Time) []*Mem
 	return of
 }
 
-// ofTemplates keeps those of another template than the group's, else those of the oldest version.
+// ofTemplates selects the instances whose template is not the group's, or else the instances with the oldest version.
 func ofTemplates(g *model.ScalingGroup, of []*Member, now time.Time) []*Member {
 	if some := among(of, func(m *Member) bool { return m.Launch.Template != g.Launch.Template }); some != nil {
 		of = some
@@ -74,7 +74,7 @@ func ofTemplates(g *model.ScalingGroup, of []*Member, now time.Time) []*Member {
 	return oldestSource(g, of, now)
 }
 
-// among returns those for which something holds, nil if there are none.
+// among returns the members that meet a condition, or nil.
 func among(of []*Member, holds func(*Member) bool) (out []*Member) {
 	for _, m := range of {
 		if holds(m) {
@@ -84,8 +84,8 @@ func among(of []*Member, holds func(*Member) bool) (out []*Member) {
 	return out
 }
 
-// surplus returns the instance that goes when there are too many, or nil if none may go yet. A mixed group chooses the market
-// first; then the zones are balanced, then the termination policies choose.
+// surplus returns the instance to terminate when the group is too large, or nil if no instance may be terminated yet.
+// It chooses by market in a mixed group, then by zone balance, and then by the termination policies.
 func (p *pass) surplus() *Member {
 	over := size(p.left) - p.target
 	of := among(p.left, func(m *Member) bool { return !m.Protected && m.Units() <= over })
@@ -115,7 +115,7 @@ func (p *pass) surplus() *Member {
 		return m.serves() || (m.State == model.MemberInService && !m.Unchecked && p.due(After(m.Since, p.Grace)))
 	}
 	if arrived(m) && size(among(p.left, arrived))-m.Units() < int(p.Desired) {
-		return nil // the others are still on their way
+		return nil // the other instances are not in service yet
 	}
 	return m
 }

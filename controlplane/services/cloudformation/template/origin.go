@@ -158,8 +158,8 @@ func asData(v any, authored func(reference string) bool) any {
 // allAuthored is for asData on a value whose references have been checked.
 func allAuthored(string) bool { return true }
 
-// plain returns a value without the origins of its texts. It fails if data has formed a reference, because whoever gets the
-// value could no longer tell that reference from the author's.
+// plain returns a value without the origins of its texts. It fails if data has formed a reference, because the receiver
+// of the value could not tell that reference from a reference by the template's author.
 func (e *Evaluator) plain(at *node, v any) any {
 	switch v := v.(type) {
 	case []any:

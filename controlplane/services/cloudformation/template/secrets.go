@@ -158,7 +158,8 @@ type Revealer struct {
 // maxReferences is AWS's limit for a template. Here it applies to each resource.
 const maxReferences = 60
 
-// Reveal returns a copy of some properties with the values of secrets. A reference that fails stays as it is.
+// Reveal returns a copy of some properties with the values of secrets. A reference that cannot be resolved is left
+// unchanged.
 func (r *Revealer) Reveal(properties value.Map) (_ value.Map, failure error) {
 	if r.References == nil {
 		r.References = map[string]string{}
