@@ -16,8 +16,8 @@ const (
 	Patience = time.Hour
 	// confirmedPatience replaces Patience if several machines or a time service confirm the difference.
 	confirmedPatience = 10 * time.Second
-	// slowdown: while the cloud's time is ahead, it loses one second in this many. It never goes back, because
-	// everything that is due would then wait for the whole difference.
+	// slowdown sets how fast the cloud's time is corrected while it is ahead: it loses one second in every slowdown
+	// seconds. It never goes back, because everything that is due would then wait for the whole difference.
 	slowdown = 10
 )
 
@@ -42,7 +42,7 @@ type Clock struct {
 
 	mu   sync.Mutex
 	now  time.Time // the cloud's time at the last reading; it has no monotonic part
-	wall time.Time // the wall clock at the last reading; the same
+	wall time.Time // the wall clock at the last reading; it has no monotonic part either
 	read time.Time // the monotonic clock at the last reading
 
 	others map[string]reading // by machine

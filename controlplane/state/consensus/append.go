@@ -2,14 +2,13 @@ package consensus
 
 import "github.com/hashicorp/raft"
 
-// maxAppend bounds the entries of one request to a follower, in bytes. Raft counts entries
-// alone: 64 large ones would not reach a follower within the time that a request has, and the
-// next try would be the same.
+// maxAppend limits the size in bytes of the entries in one request to a follower. Raft limits only their number. 64
+// large entries would not reach a follower before the request times out, and every retry would fail in the same way.
 const maxAppend = 4 << 20
 
-// AppendEntries implements raft.Transport. It sends large requests in parts, one after the
-// other, each of which is a whole request to the follower. What a part changed there stays if
-// a later one fails: Raft sends all of them again, and the follower knows them.
+// AppendEntries implements raft.Transport. It splits a large request into consecutive parts, each of which is a
+// complete request. If a part fails, the follower keeps the earlier parts. Raft then sends all entries again, and the
+// follower recognizes the duplicates.
 func (t inOrder) AppendEntries(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	return inParts(req, resp, func(part *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 		return t.NetworkTransport.AppendEntries(id, to, part, resp)

@@ -11,19 +11,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Raw is Raft alone on the log store that a Node has: a state machine that does nothing,
-// entries of any bytes. It is the baseline that updates are measured against.
+// Raw is plain Raft on the same log store as a Node. Its entries are arbitrary bytes, and its state machine does
+// nothing. It is the baseline that updates are measured against.
 type Raw struct {
 	leader  *raft.Raft
 	servers []*raft.Raft
 	disks   []*disk
 }
 
-// OpenRaw starts a Raw of one voter in an empty folder and waits until it leads.
+// OpenRaw starts a Raw with one voter in an empty folder, and waits until that voter is the leader.
 func OpenRaw(dir string) (*Raw, error) { return OpenRawCluster([]string{dir}, nil) }
 
-// OpenRawCluster starts a Raw with a voter in each of some empty folders, which reach each
-// other by streams as Nodes do, and waits for a leader. One alone needs no stream.
+// OpenRawCluster starts a Raw with one voter in each of the empty folders, and waits for a leader. The voters connect
+// through streams, as Nodes do. A single voter needs no stream.
 func OpenRawCluster(dirs []string, streams []*Stream) (*Raw, error) {
 	r := &Raw{}
 	err := r.open(dirs, streams)
@@ -69,7 +69,7 @@ func (r *Raw) open(dirs []string, streams []*Stream) error {
 	return nil
 }
 
-// await waits until one leads and the others follow.
+// await waits until one voter is the leader and the others follow it.
 func (r *Raw) await(limit time.Duration) error {
 	for deadline := time.Now().Add(limit); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
 		for _, s := range r.servers {
@@ -82,10 +82,10 @@ func (r *Raw) await(limit time.Duration) error {
 	return errors.New("no leader")
 }
 
-// Apply commits data and returns when the state machine has it.
+// Apply commits data and returns when the state machine has applied it.
 func (r *Raw) Apply(data []byte) error { return r.leader.Apply(data, 0).Error() }
 
-// Close ends it.
+// Close stops all voters.
 func (r *Raw) Close() (err error) {
 	for _, s := range r.servers {
 		err = errors.Join(err, s.Shutdown().Error())

@@ -6,8 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// timeOfNewEpoch returns the time with which this server begins to lead. It can never be taken back, so a time that
-// is far ahead of the state is first compared with other clocks.
+// timeOfNewEpoch returns the time with which this server begins to lead. The stored time never goes back, so a time
+// that is far ahead of the state is first compared with other clocks.
 func (n *Node) timeOfNewEpoch() time.Time {
 	v := n.replica.View()
 	if (n.begins && v.Version() == (store.Version{})) || v.Clock().IsPlausible(v.Time()) {

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Config says how a Node runs. Zero values are replaced by defaults.
+// Config configures a Node. Zero values are replaced by defaults.
 type Config struct {
 	// ID names this server among the voters; it never changes. Required.
 	ID string
@@ -22,22 +22,22 @@ type Config struct {
 	Dir string
 	// Storage is used instead of files in Dir, for simulations.
 	Storage *Storage
-	// Clock gives updates their time. The default knows only time.Now.
+	// Clock provides the time of updates. The default uses only time.Now.
 	Clock *clock.Clock
-	// Bootstrap starts a new cluster of this server alone if Dir has no state yet. A
-	// server without it waits to be added to a cluster.
+	// Bootstrap starts a new cluster with only this server if Dir has no state yet. Without Bootstrap, the server waits
+	// to be added to a cluster.
 	Bootstrap bool
-	// Stream is how servers reach each other; without one this server stays alone.
+	// Stream connects this server to the others. If it is nil, the cluster can have only this server.
 	Stream *Stream
-	// Resolve returns the address that a server has now, for servers that moved. Without
-	// one, or for a server that it does not know, Raft's configuration has the address.
+	// Resolve returns the current address of a server, which may have moved. If Resolve is nil or does not know the
+	// server, the address in Raft's configuration is used.
 	Resolve func(id string) (address string, ok bool)
 	// Keys seal the secrets of the state; nil leaves them readable.
 	Keys store.Keys
-	// Logger gets what Raft has to say, too. Default: slog.Default().
+	// Logger also receives Raft's messages. Default: slog.Default().
 	Logger *slog.Logger
-	// Fatal ends the program when this server cannot go on: a write to disk failed, or
-	// the log has what this program does not know. It must not return. Default: exit 1.
+	// Fatal ends the program when this server cannot continue: a write to disk failed, or the log has an entry that
+	// this release does not understand. It must not return. Default: exit 1.
 	Fatal func(error)
 	// AskLeader returns the leader's ReadIndex, over the network, for Reads on a follower.
 	AskLeader func(ctx context.Context, leader Server) (rev int64, err error)
@@ -49,21 +49,20 @@ type Config struct {
 	Depth int
 	// MaxSets and MaxBytes bound one entry. Default: 512 updates, 1 MiB.
 	MaxSets, MaxBytes int
-	// Verdict is how long callers wait to learn the fate of their updates when leadership
-	// is lost, before they get the answer that it is unknown. An election takes some seconds on a busy
-	// machine, and its end tells. Default: 10 seconds.
+	// Verdict is how long callers wait for the outcome of their updates after leadership is lost. They then get
+	// store.ErrUnknownOutcome. The next election decides the outcome, and takes a few seconds on a busy machine.
+	// Default: 10 seconds.
 	Verdict time.Duration
-	// SnapshotEvery and KeepEntries say after how many entries a snapshot is taken and
-	// how many older entries stay in the log, for followers and for the audit trail.
-	// Default: 16,384 and 32,768.
+	// SnapshotEvery is the number of entries between snapshots. KeepEntries is the number of older entries that stay in
+	// the log, for followers and for the audit trail. Default: 16,384 and 32,768.
 	SnapshotEvery, KeepEntries uint64
 
-	disk  *disk          // instead of one in Dir, for tests
-	trans raft.Transport // instead of one over Stream, for tests
+	disk  *disk          // replaces the disk in Dir, for tests
+	trans raft.Transport // replaces the transport over Stream, for tests
 	tune  func(*raft.Config)
 }
 
-// Storage is what a server keeps: its log, its vote and its snapshots.
+// Storage is a server's persistent data: its log, its vote and its snapshots.
 type Storage struct {
 	Logs   raft.LogStore
 	Stable raft.StableStore
@@ -73,8 +72,8 @@ type Storage struct {
 // Server is a member of the cluster.
 type Server struct {
 	ID, Address string
-	// Voter says that it takes part in elections, and that commits wait for a majority
-	// with it. Others are given the log alone.
+	// Voter means that the server takes part in elections and counts toward the quorum for commits. A non-voter only
+	// receives the log.
 	Voter bool
 }
 
@@ -123,7 +122,7 @@ func (c Config) raftConfig() *raft.Config {
 	rc.LeaderLeaseTimeout = c.lease()
 	rc.CommitTimeout = min(rc.CommitTimeout, c.Heartbeat/10)
 	rc.SnapshotThreshold, rc.TrailingLogs = c.SnapshotEvery, c.KeepEntries
-	rc.BatchApplyCh = true // else handing an entry to Raft waits for the disk
+	rc.BatchApplyCh = true // otherwise submitting an entry to Raft waits for the disk
 	rc.MaxAppendEntries = 64
 	rc.NoLegacyTelemetry = true
 	if c.tune != nil {

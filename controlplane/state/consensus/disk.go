@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/base/filelock"
 )
 
-// disk is what a node keeps: its log, its vote and its snapshots.
+// disk is a node's persistent data: its log, its vote and its snapshots.
 type disk struct {
 	logs   raft.LogStore
 	stable raft.StableStore
@@ -70,11 +70,11 @@ type walStore struct {
 	meta metadb.BoltMetaDB
 }
 
-// Close closes both.
+// Close closes the log and the catalogue.
 func (w *walStore) Close() error { return errors.Join(w.WAL.Close(), w.meta.Close()) }
 
-// watchedMeta tells of a failed write of the catalogue: when a segment is full raft-wal
-// writes it in the background, and only logs the error.
+// watchedMeta reports a failed write of the catalogue. When a segment is full, raft-wal writes the catalogue in the
+// background and only logs any error.
 type watchedMeta struct {
 	types.MetaStore
 	fatal func(error)
@@ -105,8 +105,8 @@ func openWAL(dir string, log hclog.Logger, fatal func(error)) (*walStore, error)
 	return w, nil
 }
 
-// lock keeps other processes out of dir: the log has no lock that says so instead of
-// waiting for ever.
+// lock keeps other processes out of dir. It returns ErrInUse if dir is locked, whereas the log's own lock would block
+// forever.
 func lock(dir string) (unlock func() error, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
@@ -121,9 +121,8 @@ func lock(dir string) (unlock func() error, err error) {
 	return held.Close, nil
 }
 
-// oneChance is a log and stable store whose first failed write is its last: what a failed
-// fsync should have written is lost, though a second one would report success. Raft itself
-// would step down, be elected again and go on.
+// oneChance is a log and stable store that treats its first failed write as fatal. The data of a failed fsync is lost,
+// although a second fsync would report success. Raft itself would step down, be elected again and continue.
 type oneChance struct {
 	raft.LogStore
 	raft.StableStore
@@ -168,7 +167,7 @@ func (o *oneChance) SetUint64(k []byte, v uint64) error {
 	return o.write("set "+string(k), func() error { return o.StableStore.SetUint64(k, v) })
 }
 
-// IsMonotonic implements raft.MonotonicLogStore as the store below does.
+// IsMonotonic implements raft.MonotonicLogStore by asking the underlying store.
 func (o *oneChance) IsMonotonic() bool {
 	m, ok := o.LogStore.(raft.MonotonicLogStore)
 	return ok && m.IsMonotonic()

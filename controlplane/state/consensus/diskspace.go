@@ -5,15 +5,15 @@ import (
 )
 
 const (
-	// scarce is how little free space makes this server part with old entries: a new segment of
-	// the log takes 64 MiB at once, and so does each change of the leader that others did not follow.
+	// scarce is the free space below which this server deletes old entries. Each new log segment preallocates 64 MiB,
+	// and each leader change that discards unreplicated entries starts a segment.
 	scarce = 192 << 20
-	// keepScarce is how many entries stay then, for followers that are a little behind.
+	// keepScarce is the number of entries that are kept when space is low, for followers that are slightly behind.
 	keepScarce = 1 << 10
 	lookEvery  = 5 * time.Second
 )
 
-// watchRoom makes room on the log's disk while there is some left: a server whose log finds none ends.
+// watchRoom frees space on the log's disk before the disk is full, because a failed write to the log stops the server.
 func (n *Node) watchRoom() {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
@@ -33,7 +33,7 @@ func (n *Node) watchRoom() {
 	}
 }
 
-// makeRoom takes a snapshot and drops all entries before it but some, unless there are only few.
+// makeRoom takes a snapshot and deletes all but the last keep entries. It does nothing if the log is already short.
 func (n *Node) makeRoom(keep uint64) error {
 	first, err := n.disk.logs.FirstIndex()
 	if err != nil || n.raft.AppliedIndex() < first+2*keep {
@@ -45,11 +45,11 @@ func (n *Node) makeRoom(keep uint64) error {
 	if err := n.raft.ReloadConfig(less); err != nil {
 		return err
 	}
-	defer func() { _ = n.raft.ReloadConfig(usual) }() // which was valid before
+	defer func() { _ = n.raft.ReloadConfig(usual) }() // this configuration was valid before
 	if err := n.Snapshot(); err != nil {
 		return err
 	}
-	// Nothing goes while nothing was written since the last snapshot.
+	// No entries are deleted if nothing was written since the last snapshot.
 	if now, err := n.disk.logs.FirstIndex(); err != nil || now == first {
 		return err
 	}

@@ -46,7 +46,8 @@ func (n *Node) patience(leader Server) time.Duration {
 	return wait
 }
 
-// refusesConnections is false for a server that is only slow or unreachable, because its kernel still accepts or says nothing.
+// refusesConnections is false for a server that is only slow or unreachable, because the connection then succeeds or
+// times out.
 func (n *Node) refusesConnections(s Server) bool {
 	conn, err := n.cfg.Stream.DialPeer(s.Address, n.cfg.Heartbeat/4)
 	if err == nil {

@@ -9,13 +9,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// fsm is the node as Raft sees it: what every server does by the log alone.
+// fsm is the node's Raft state machine. It runs on every server, with the log as its only input.
 type fsm struct{ *Node }
 
-// errStopped is the answer of a server that cannot go on, to what it was still given.
+// errStopped is the result of every entry that reaches a server after a fatal error.
 var errStopped = errors.New("this server has stopped")
 
-// Apply implements raft.FSM. Its answer is nil, store.ErrRefused or errStopped.
+// Apply implements raft.FSM. It returns nil, store.ErrRefused or errStopped.
 func (f fsm) Apply(l *raft.Log) any {
 	if f.dead.Load() != nil {
 		return errStopped
@@ -35,7 +35,7 @@ func (f fsm) Apply(l *raft.Log) any {
 	return nil
 }
 
-// ownBatch returns the batch that an entry was made of, if that was here and lately.
+// ownBatch returns the local batch that an entry was created from, or nil if this server has no such batch pending.
 func (n *Node) ownBatch(e *store.Entry) *store.Batch {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -45,15 +45,14 @@ func (n *Node) ownBatch(e *store.Entry) *store.Batch {
 	return nil
 }
 
-// settle tells the callers of what was sent from here, as far as the newest version
-// decides it.
+// settle answers the callers of this server's pending batches whose outcome follows from the newest version.
 func (n *Node) settle(restored bool) {
 	now := n.replica.Version()
 	type told struct {
 		*batch
 		fate error
 	}
-	var room [4]told // as many as are in flight by default
+	var room [4]told // the default of Config.Depth
 	fates := room[:0]
 	n.mu.Lock()
 	for v, b := range n.own {
@@ -61,9 +60,9 @@ func (n *Node) settle(restored bool) {
 		case v.Epoch == now.Epoch && v.Rev <= now.Rev:
 			fates = append(fates, told{b, nil})
 		case v.Epoch == now.Epoch: // comes later in the log
-		case restored: // a snapshot does not tell
+		case restored: // a snapshot does not show whether the batch was applied
 			fates = append(fates, told{b, store.ErrUnknownOutcome})
-		default: // another epoch is open: it will be refused, if it comes at all
+		default: // another epoch is open, so the batch will be refused if it is ever committed
 			fates = append(fates, told{b, errAgain})
 		}
 	}
@@ -76,8 +75,8 @@ func (n *Node) settle(restored bool) {
 // Snapshot implements raft.FSM.
 func (f fsm) Snapshot() (raft.FSMSnapshot, error) { return snapshot{f.replica.Snapshot()}, nil }
 
-// Restore implements raft.FSM. A snapshot that cannot be read stops this server: Raft
-// would go on with an older one.
+// Restore implements raft.FSM. An unreadable snapshot stops this server, because Raft would otherwise continue with an
+// older snapshot.
 func (f fsm) Restore(in io.ReadCloser) error {
 	err := errors.Join(f.replica.Restore(in), in.Close())
 	if err != nil {

@@ -13,9 +13,9 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-// largeFiler is raft-wal's own files, except that entries above segment.MaxEntrySize can be
-// read, too. raft-wal 0.4.1 writes them like any other, and then takes the log for damaged.
-// We write none any more (store.MaxEntry); logs of earlier versions have them.
+// largeFiler wraps raft-wal's segment files so that entries above segment.MaxEntrySize can be read. raft-wal 0.4.1
+// writes such entries, but then reports them as corrupt. Mica no longer writes them (see store.MaxUpdate), but the logs
+// of earlier releases can have them.
 type largeFiler struct {
 	*segment.Filer
 	dir string
@@ -58,7 +58,7 @@ func (f largeFiler) path(info types.SegmentInfo) string {
 	return filepath.Join(f.dir, segment.FileName(info))
 }
 
-// sealedSegment is one that was full when the log was opened: where its entries are stands
+// sealedSegment is a segment that was already full when the log was opened. The offsets of its entries are in the index
 // at its end.
 type sealedSegment struct {
 	types.SegmentReader
@@ -79,7 +79,7 @@ func (s sealedSegment) GetLog(index uint64) (*types.PooledBuffer, error) {
 	})
 }
 
-// openSegment is the one that is written, or was since the log was opened.
+// openSegment is a segment that is being written, or has been written since the log was opened.
 type openSegment struct {
 	*segment.Writer
 	path string
@@ -94,7 +94,7 @@ func (s openSegment) GetLog(index uint64) (*types.PooledBuffer, error) {
 	return largeEntry(s.path, err, func(*os.File) (uint32, error) { return s.OffsetForFrame(index) })
 }
 
-// largeEntry reads an entry that was refused, if it was so for its length alone.
+// largeEntry reads an entry that raft-wal refused only because of its length. Otherwise it returns the error refused.
 func largeEntry(path string, refused error, offset func(*os.File) (uint32, error)) (*types.PooledBuffer, error) {
 	f, err := os.Open(path)
 	if err != nil {

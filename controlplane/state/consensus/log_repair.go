@@ -15,10 +15,9 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-// finishRotation mends a log whose newest segment was filled when the program ended, most
-// of all because the disk was full: segments are allocated beforehand, so it is the entry
-// that ends one that finds no space. raft-wal 0.4.1 opens such a log, takes the segment for
-// sealed, and refuses every entry at this and each later start.
+// finishRotation repairs a log whose newest segment became full just as the program ended. The usual cause is a full
+// disk: segments are preallocated, so the write that fails is the last entry of a segment. raft-wal 0.4.1 opens such a
+// log, treats the segment as sealed, and refuses every entry, even after a restart.
 func finishRotation(path string) error {
 	var meta metadb.BoltMetaDB
 	state, err := meta.Load(path)
@@ -28,14 +27,14 @@ func finishRotation(path string) error {
 			err = noteSeal(path, &meta, state)
 		}
 		if errors.Is(err, os.ErrNotExist) {
-			err = nil // it is noted, and made when the log is opened
+			err = nil // the segment is in the catalogue, and its file is created when the log is opened
 		}
 	}
 	return errors.Join(err, meta.Close())
 }
 
-// noteSeal writes into the catalogue that the newest segment is sealed, if it is, and where
-// the next one begins.
+// noteSeal updates the catalogue if the newest segment's file is sealed. It marks that segment as sealed, and adds the
+// next segment.
 func noteSeal(path string, meta *metadb.BoltMetaDB, state types.PersistentState) error {
 	tail := &state.Segments[len(state.Segments)-1]
 	w, err := segment.NewFiler(path, walfs.New()).RecoverTail(*tail)
@@ -56,8 +55,8 @@ func noteSeal(path string, meta *metadb.BoltMetaDB, state types.PersistentState)
 	return meta.CommitState(state) // in one transaction
 }
 
-// Frames of raft-wal's segments: a header of 8 bytes with the type and the length (of a
-// commit: the checksum), and the payload, filled up to a multiple of 8.
+// A frame in a raft-wal segment is an 8-byte header and a payload that is padded to a multiple of 8 bytes. The header
+// has the type and the length. In a commit frame, the checksum replaces the length.
 const (
 	segmentHeader = 32
 	frameHeader   = 8
@@ -66,8 +65,8 @@ const (
 	frameCommit   = 3
 )
 
-// dropTornSeal forgets an index that was not written as a whole: it wipes its batch, which
-// nothing refers to, and the header of its first frame last.
+// dropTornSeal removes a partly written segment index by zeroing its batch, which nothing refers to. The header of the
+// batch's first frame is zeroed last.
 func dropTornSeal(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
@@ -99,7 +98,7 @@ func wipe(f *os.File, at int64) error {
 	return nil
 }
 
-// tornSeal returns where the last batch begins if it has an index and is not whole, or 0.
+// tornSeal returns the offset of the last batch if that batch has an index and is incomplete. Otherwise it returns 0.
 func tornSeal(f io.ReaderAt) (int64, error) {
 	begin, crcFrom := int64(segmentHeader), int64(0) // of the batch being read
 	var torn int64

@@ -19,7 +19,7 @@ var levels = map[hclog.Level]slog.Level{
 // Accept implements hclog.SinkAdapter.
 func (s sink) Accept(_ string, level hclog.Level, msg string, args ...any) {
 	if msg == "unable to get address for server, using fallback address" {
-		return // that is what the fallback is for, see Config.Resolve
+		return // the fallback is expected; see Config.Resolve
 	}
 	s.to.Log(context.Background(), levels[level], msg, args...)
 }

@@ -13,7 +13,7 @@ type Transaction struct {
 	Took time.Duration
 }
 
-// longestPeriod is how long a transaction stays the longest at least. It stays at most twice as long.
+// longestPeriod is the minimum time for which the longest transaction is remembered. The maximum is twice as long.
 const longestPeriod = 5 * time.Minute
 
 // longest remembers the longest transaction of this period and of the one before.

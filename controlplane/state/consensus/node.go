@@ -14,34 +14,34 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Node is this server's replica of the state, and its part in the log.
+// Node is this server's replica of the state, and its member of the Raft cluster.
 type Node struct {
 	cfg     Config
 	replica *store.Replica
 	raft    *raft.Raft
 	disk    *disk
 	trans   raft.Transport
-	begins  bool // this start made the log
+	begins  bool // this start created the log
 
 	queue chan *call
 	stop  chan struct{}
 	wg    sync.WaitGroup
-	once  sync.Once // closing
+	once  sync.Once // for Close
 
 	longest longest
 
-	leads atomic.Bool           // an epoch of ours is open
-	dead  atomic.Pointer[error] // why this server cannot go on
+	leads atomic.Bool           // this server has opened the current epoch
+	dead  atomic.Pointer[error] // why this server cannot continue
 
 	mu     sync.Mutex
-	own    map[store.Version]*batch // sent from here and of unknown fate
-	turned chan struct{}            // closed when leads changes, if anybody waits for that
-	moved  chan struct{}            // closed when the known leader changes, likewise
+	own    map[store.Version]*batch // batches sent by this server whose outcome is not known yet
+	turned chan struct{}            // closed when leads changes; nil if nobody is waiting
+	moved  chan struct{}            // closed when the known leader changes; nil if nobody is waiting
 }
 
 var _ store.DB = (*Node)(nil)
 
-// Open starts a node with what Dir has. It returns before there is a leader.
+// Open starts a node from the state in Dir. It returns before there is a leader.
 func Open(cfg Config) (*Node, error) {
 	if cfg.ID == "" || (cfg.Dir == "" && cfg.disk == nil && cfg.Storage == nil) {
 		return nil, errors.New("consensus: a server requires an ID and a directory")
@@ -66,7 +66,7 @@ func Open(cfg Config) (*Node, error) {
 	if cfg.Stream != nil {
 		n.wg.Go(n.watchLeader)
 	}
-	if cfg.disk == nil { // it has files
+	if cfg.disk == nil { // the log is in Dir
 		n.wg.Go(n.watchRoom)
 	}
 	return n, nil
@@ -88,13 +88,13 @@ func (n *Node) startRaft(rc *raft.Config) error {
 	if n.cfg.Bootstrap {
 		self := raft.Configuration{Servers: []raft.Server{{ID: rc.LocalID, Address: n.trans.LocalAddr()}}}
 		err := raft.BootstrapCluster(rc, chance, chance, n.disk.snaps, n.trans, self)
-		if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // it has state: nothing to do
+		if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // ErrCantBootstrap means that the node already has state
 			return err
 		}
 		n.begins = err == nil
 	}
-	// Raft looks at its timer again only when the timeout gets shorter. A sole voter has
-	// nobody to wait for, so its is shortened at once.
+	// Raft checks its timer again only when the timeout gets shorter. A sole voter need not wait for a leader, so the
+	// timeout is raised here and lowered again below.
 	rc.HeartbeatTimeout += time.Millisecond
 	rc.ElectionTimeout += time.Millisecond
 	r, err := raft.NewRaft(rc, fsm{n}, chance, chance, n.disk.snaps, n.trans)
@@ -116,8 +116,7 @@ func (n *Node) startRaft(rc *raft.Config) error {
 	return nil
 }
 
-// fail stops this server for good: it takes part in nothing any more, and the program is
-// ended by the configured Fatal.
+// fail stops this server permanently, and calls Config.Fatal to end the program.
 func (n *Node) fail(err error) {
 	if n.dead.CompareAndSwap(nil, &err) {
 		n.cfg.Logger.Error("this server cannot continue", "error", err)
@@ -125,7 +124,7 @@ func (n *Node) fail(err error) {
 	}
 }
 
-// Err returns why this server cannot go on, nil while it can.
+// Err returns the error that has stopped this server, or nil.
 func (n *Node) Err() error {
 	if err := n.dead.Load(); err != nil {
 		return *err
@@ -133,12 +132,11 @@ func (n *Node) Err() error {
 	return nil
 }
 
-// Close stops the node. Updates that are under way are answered with
-// store.ErrUnknownOutcome, so stop what makes them first.
+// Close stops the node. Updates in progress fail with store.ErrUnknownOutcome, so stop their callers first.
 func (n *Node) Close() error {
 	var err error
 	n.once.Do(func() {
-		// Before Raft is shut down: after that some of its futures never return.
+		// This must come before Raft's shutdown, after which some of Raft's futures never return.
 		close(n.stop)
 		n.wg.Wait()
 		err = n.raft.Shutdown().Error()
@@ -153,8 +151,8 @@ func (n *Node) Close() error {
 // Leader reports whether this server serves updates.
 func (n *Node) Leader() bool { return n.leads.Load() }
 
-// LeaderChanged returns a channel that is closed when Leader changes from what it is now.
-// Ask for it before asking for Leader, or a change may be missed.
+// LeaderChanged returns a channel that is closed when the result of Leader changes. Call it before Leader, or you may
+// miss a change.
 func (n *Node) LeaderChanged() <-chan struct{} {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -176,8 +174,8 @@ func (n *Node) setLeads(leads bool) {
 	}
 }
 
-// LeaderMoved returns a channel that is closed when what LeaderServer says may have
-// changed. Ask for it before asking for the leader, or a change may be missed.
+// LeaderMoved returns a channel that is closed when the result of LeaderServer may have changed. Call it before
+// LeaderServer, or you may miss a change.
 func (n *Node) LeaderMoved() <-chan struct{} {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -187,7 +185,7 @@ func (n *Node) LeaderMoved() <-chan struct{} {
 	return n.moved
 }
 
-// observe receives what happens from Raft; it must not block.
+// observe receives Raft's observations. It must not block.
 func (n *Node) observe(o *raft.Observation) bool {
 	if _, ok := o.Data.(raft.LeaderObservation); ok {
 		n.mu.Lock()
@@ -218,13 +216,13 @@ func (n *Node) AwaitLeader(ctx context.Context) error {
 	}
 }
 
-// LeaderServer returns who leads, as far as this server knows; nobody has no ID.
+// LeaderServer returns the leader that this server knows of. The ID is empty if it knows of no leader.
 func (n *Node) LeaderServer() Server {
 	addr, id := n.raft.LeaderWithID()
 	return Server{ID: string(id), Address: n.address(string(id), string(addr)), Voter: true}
 }
 
-// address returns where a server is now; configured is where Raft's configuration has it.
+// address returns a server's current address. configured is its address in Raft's configuration.
 func (n *Node) address(id, configured string) string {
 	if n.cfg.Resolve != nil {
 		if a, ok := n.cfg.Resolve(id); ok {
@@ -235,7 +233,7 @@ func (n *Node) address(id, configured string) string {
 }
 
 func (n *Node) network(rc *raft.Config) inOrder {
-	if n.cfg.Resolve == nil { // Raft logs each time that it does not know
+	if n.cfg.Resolve == nil { // Raft logs every failed lookup
 		return network(n.cfg.Stream, rc.Logger, nil)
 	}
 	return network(n.cfg.Stream, rc.Logger, resolver{n})
@@ -245,17 +243,17 @@ func (n *Node) network(rc *raft.Config) inOrder {
 func network(stream *Stream, logger hclog.Logger, addresses raft.ServerAddressProvider) inOrder {
 	return inOrder{raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: stream, MaxPool: 3, Timeout: 10 * time.Second, Logger: logger, ServerAddressProvider: addresses,
-		// One at a time: with more, Raft sends by a pipeline. When a follower refuses what comes
-		// by it, sending and reading answers may wait for each other for ever; the follower gets
-		// heartbeats and never an entry again, and Shutdown never returns.
+		// With more than one RPC in flight, Raft uses a pipeline. If a follower refuses pipelined entries, sending
+		// requests and reading responses can deadlock. The follower then gets heartbeats but no more entries, and
+		// Shutdown never returns.
 		MaxRPCsInFlight: 1,
 	})}
 }
 
-// inOrder gives heartbeats to Raft's own thread as any other request. By their way around
-// it one of an old leader, whose term is slow to be written, could put that term in the
-// place of a newer one in which this server has voted meanwhile; it then took entries of
-// the old leader, which called them committed, and the new one had never seen them.
+// inOrder disables the transport's fast path for heartbeats, so that Raft's main thread handles them like any other
+// request. On the fast path, a slow write of an old leader's term could overwrite a newer term in which this server has
+// since voted. The server would then accept entries from the old leader, which would report them as committed although
+// the new leader never saw them.
 type inOrder struct{ *raft.NetworkTransport }
 
 // SetHeartbeatHandler implements raft.Transport.
@@ -277,14 +275,14 @@ func (r resolver) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
 	return "", errUnplaced
 }
 
-// Status is what this server knows of itself and the cluster.
+// Status is this server's view of itself and the cluster.
 type Status struct {
 	ID      string
 	State   string // Leader, Follower, Candidate or Shutdown
 	Leader  Server
 	Servers []Server // of the latest configuration, committed or not
 	Term    uint64
-	Last    uint64 // index of the newest entry here
+	Last    uint64 // index of this server's newest entry
 	Commit  uint64
 	Applied uint64
 	Version store.Version
@@ -303,7 +301,7 @@ func (n *Node) Status() Status {
 	}
 }
 
-// Servers returns the latest configuration's, committed or not.
+// Servers returns the servers of the latest configuration, whether or not it is committed.
 func (n *Node) Servers() []Server {
 	var out []Server
 	for _, s := range n.raft.GetConfiguration().Configuration().Servers {
@@ -312,8 +310,8 @@ func (n *Node) Servers() []Server {
 	return out
 }
 
-// soleVoter reports whether nobody but this server can be elected. When another joins it
-// is false before that one hears of it.
+// soleVoter reports whether only this server can be elected. When another voter joins, the result becomes false before
+// that voter learns that it has joined.
 func (n *Node) soleVoter() bool {
 	voters, self := 0, false
 	for _, s := range n.raft.GetConfiguration().Configuration().Servers {
@@ -324,8 +322,8 @@ func (n *Node) soleVoter() bool {
 	return voters == 1 && self
 }
 
-// AddServer lets another server join, changes its address, or makes one that is there a
-// voter or none. This server must lead.
+// AddServer adds a server to the cluster as a voter or a non-voter, or updates an existing member. This server must be
+// the leader.
 func (n *Node) AddServer(s Server) error {
 	add := n.raft.AddNonvoter
 	if s.Voter {
@@ -349,7 +347,7 @@ func notLeader(err error) error {
 // TransferLeadership asks another server to lead, for a shutdown without a gap.
 func (n *Node) TransferLeadership() error { return n.awaitTransfer(n.raft.LeadershipTransfer()) }
 
-// TransferLeadershipTo asks a certain voter to lead.
+// TransferLeadershipTo transfers leadership to the given voter.
 func (n *Node) TransferLeadershipTo(s Server) error {
 	return n.awaitTransfer(n.raft.LeadershipTransferToServer(raft.ServerID(s.ID), raft.ServerAddress(s.Address)))
 }

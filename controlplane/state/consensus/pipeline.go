@@ -12,17 +12,17 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// errAgain says that nothing was done, and that the queue is to be tried again.
+// errAgain means that a call had no effect, and must be queued again.
 var errAgain = errors.New("again")
 
-// call is an Update on its way.
+// call is an Update in progress.
 type call struct {
 	meta  store.Meta
 	fn    func(*store.Tx) error
-	err   error      // fn's answer
-	done  chan error // with room for one answer
-	mu    sync.Mutex // held while fn runs: it never does after Update has returned
-	taken bool       // by the loop to run it, or by the caller who gives up
+	err   error      // fn's result
+	done  chan error // has a buffer for one result
+	mu    sync.Mutex // held while fn runs, so that fn never runs after Update has returned
+	taken bool       // set by the loop when it runs the call, or by the caller when it gives up
 }
 
 func (c *call) take() bool {
@@ -33,25 +33,25 @@ func (c *call) take() bool {
 	return !was
 }
 
-// riders are calls without effect. Their answers rest on writes that may be lost, or on a
-// leadership that may be over: they are true only if an entry sent later is applied.
+// riders are calls that wrote nothing. Their results may depend on uncommitted writes, or come from a leader that has
+// been deposed. The results are therefore valid only if an entry that is sent later is applied.
 type riders []*call
 
-// batch is an entry in flight with those who wait for it.
+// batch is an entry in flight, with the calls that wait for it.
 type batch struct {
 	*store.Batch
-	calls  []*call // with a change set each
+	calls  []*call // each has one change set
 	riders riders
-	known  bool // its fate is, and the callers have their answers; guarded by Node.mu
-	gone   bool // the line knows that it is in flight no more; guarded by Node.mu
+	known  bool // the outcome is known and the callers are answered; guarded by Node.mu
+	gone   bool // the line was told that the batch is no longer in flight; guarded by Node.mu
 	ended  chan<- landing
-	// Of the line's goroutine alone.
+	// Only the line's goroutine uses the following fields.
 	future  raft.ApplyFuture
 	watched bool
-	seen    bool // in flight at the last look
+	seen    bool // it was already in flight at the last call of watch
 }
 
-// Update implements store.DB. It serves on the leader only.
+// Update implements store.DB. It works only on the leader.
 func (n *Node) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
 	return store.RunUpdate(fn, func(fn func(*store.Tx) error) error { return n.update(ctx, m, fn) })
 }
@@ -83,7 +83,7 @@ func (n *Node) update(ctx context.Context, m store.Meta, fn func(*store.Tx) erro
 	}
 }
 
-// run answers the queue until the node is closed.
+// run serves the queue of updates until the node is closed.
 func (n *Node) run() {
 	for {
 		select {
@@ -98,12 +98,12 @@ func (n *Node) run() {
 	}
 }
 
-// openEpoch commits the entry that opens an epoch. It is the new leader's barrier, and
-// tells all servers that nothing more will come of earlier epochs.
+// openEpoch commits the entry that opens an epoch. That entry is the new leader's barrier, and makes all servers refuse
+// further entries from earlier epochs.
 func (n *Node) openEpoch() bool {
 	for n.raft.State() == raft.Leader && n.dead.Load() == nil {
 		open := store.ReopenEntry
-		if n.begins && n.replica.Version() == (store.Version{}) { // no older program has a part in this log
+		if n.begins && n.replica.Version() == (store.Version{}) { // no older release shares this log
 			open = store.OpenEntry
 		}
 		f := n.raft.Apply(open(n.timeOfNewEpoch()), 0)
@@ -119,7 +119,7 @@ func (n *Node) openEpoch() bool {
 	return false
 }
 
-// landing says that a batch is in flight no more, and what Raft or the log said of it.
+// landing reports that a batch is no longer in flight, with its result from Raft or the state machine.
 type landing struct {
 	*batch
 	err error
@@ -132,17 +132,17 @@ type line struct {
 	calls  []*call // of the batch being filled
 	riders riders
 	flight []*batch
-	ended  chan landing // with room for all that is in flight
-	look   *time.Timer  // at the futures of what is in flight; set while look is due
+	ended  chan landing // has a buffer for all batches in flight
+	look   *time.Timer  // triggers the next watch of the batches in flight; due is true while it is set
 	due    bool
 }
 
-// lookAfter is how long the state machine has to tell of an entry before Raft's future of
-// it is called. Nearly always it tells at once, and to wait for the future as well would
-// cost each update a goroutine that stands in the way of those who wait.
+// lookAfter is how long the state machine has to report an entry's outcome before the line also waits for Raft's
+// future. The state machine nearly always reports at once. Always waiting for the future would cost each update a
+// goroutine, which would delay the waiting callers.
 const lookAfter = 50 * time.Millisecond
 
-// serve runs calls until leadership changes or a batch fails, or returns false to stop.
+// serve runs calls until leadership changes or a batch fails. It returns false if the node is closing.
 func (n *Node) serve() bool {
 	l := &line{Node: n, work: n.replica.NewLine(), ended: make(chan landing, n.cfg.Depth), look: time.NewTimer(lookAfter), due: true}
 	defer l.look.Stop()
@@ -172,7 +172,7 @@ func (n *Node) serve() bool {
 		case <-l.look.C:
 			l.due = false
 			l.watch(false)
-		case <-n.raft.LeaderCh(): // lost, or lost and won again
+		case <-n.raft.LeaderCh(): // leadership was lost, and perhaps won again
 			broken = true
 		case <-n.stop:
 			return false
@@ -209,8 +209,8 @@ func (l *line) exec(c *call) {
 	}
 }
 
-// send hands the filled batch to Raft. Its fate is decided by the FSM, which sees what the
-// log came to be, or by an error that says that the log never had it.
+// send submits the current batch to Raft. The state machine decides its outcome from the committed log, unless Raft
+// returns an error which proves that the entry never entered the log.
 func (l *line) send() {
 	b := &batch{Batch: l.work.Cut(), calls: l.calls, riders: l.riders, ended: l.ended}
 	l.calls, l.riders = nil, nil
@@ -229,7 +229,8 @@ func (l *line) lookLater() {
 	}
 }
 
-// watch waits for the futures of what has been in flight for long, or of all.
+// watch starts to wait for the futures of the batches that were already in flight at its last call. If all is true, it
+// does so for every batch in flight.
 func (l *line) watch(all bool) {
 	for _, b := range l.flight {
 		if (all || b.seen) && !b.watched {
@@ -243,14 +244,14 @@ func (l *line) watch(all bool) {
 	}
 }
 
-// await tells what Raft says of an entry, where the state machine does not.
+// await waits for a batch's future, and handles the outcomes that the state machine does not report.
 func (n *Node) await(b *batch) {
 	err := b.future.Error()
 	if err == nil {
 		err, _ = b.future.Response().(error)
 	}
 	switch {
-	case err == nil: // the state machine has told
+	case err == nil: // the state machine has reported the outcome
 	case err == store.ErrRefused, err == raft.ErrNotLeader, err == raft.ErrLeadershipTransferInProgress:
 		n.decide(b, errAgain)
 	default:
@@ -259,7 +260,7 @@ func (n *Node) await(b *batch) {
 	n.leave(b, err)
 }
 
-// leave tells the line, once, that a batch is in flight no more.
+// leave tells the line, once, that a batch is no longer in flight.
 func (n *Node) leave(b *batch, err error) {
 	n.mu.Lock()
 	was := b.gone
@@ -270,8 +271,8 @@ func (n *Node) leave(b *batch, err error) {
 	}
 }
 
-// doubt lets go of the riders, who need not know what becomes of a batch, and gives the
-// log some time to tell the rest.
+// doubt handles a batch whose outcome is unknown. Its riders do not need the outcome, and are retried at once. The
+// other calls wait up to Config.Verdict for the log to decide it.
 func (n *Node) doubt(b *batch) {
 	n.mu.Lock()
 	var free riders
@@ -283,7 +284,7 @@ func (n *Node) doubt(b *batch) {
 	time.AfterFunc(n.cfg.Verdict, func() { n.decide(b, store.ErrUnknownOutcome) })
 }
 
-// decide tells the callers of b, if they do not know yet, what became of it.
+// decide reports a batch's outcome to its callers, unless they have already been answered.
 func (n *Node) decide(b *batch, fate error) {
 	n.mu.Lock()
 	was, free := b.known, b.riders
@@ -293,7 +294,7 @@ func (n *Node) decide(b *batch, fate error) {
 	if was {
 		return
 	}
-	n.leave(b, fate) // before the callers, so that the scheduler runs them first
+	n.leave(b, fate) // wake the line before the callers, so that the scheduler runs the callers first
 	answer(b.calls, fate)
 	if fate != nil {
 		answer(free, errAgain)

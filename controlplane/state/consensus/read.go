@@ -7,24 +7,23 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ReadIndex returns, on the leader, the number of a version as new as all updates that were
-// answered anywhere before the call. A sole voter knows: nobody else can have committed
-// anything. Another leader cannot trust that it still leads (an answer to an old heartbeat
-// proves nothing), so the question rides on the next entry, if need be an empty one, and
-// all that wait share it.
+// ReadIndex returns a revision that includes every update that any server acknowledged before the call. It works only
+// on the leader. A sole voter answers at once, because no other server can have committed anything. Any other leader
+// must confirm that it still leads, and a response to an old heartbeat does not prove that. The call therefore waits
+// for the next entry, which is empty if necessary and is shared by all concurrent calls.
 func (n *Node) ReadIndex(ctx context.Context) (int64, error) {
 	if n.leads.Load() && n.soleVoter() {
 		return n.replica.Version().Rev, nil
 	}
 	err := n.Update(ctx, store.Meta{}, func(*store.Tx) error { return nil })
 	if errors.Is(err, store.ErrUnknownOutcome) {
-		err = errors.Join(store.ErrNotLeader, ctx.Err()) // a question has no outcome
+		err = errors.Join(store.ErrNotLeader, ctx.Err()) // a read changes nothing, so it can be retried
 	}
 	return n.replica.Version().Rev, err
 }
 
-// Read implements store.DB. On a follower it asks the leader for its ReadIndex and waits
-// until that version is here.
+// Read implements store.DB. On a follower, it asks the leader for its ReadIndex, and waits until this server has
+// applied that version.
 func (n *Node) Read(ctx context.Context) (store.View, error) {
 	rev, err := n.ReadIndex(ctx)
 	if errors.Is(err, store.ErrNotLeader) && n.cfg.AskLeader != nil && ctx.Err() == nil {
@@ -38,7 +37,7 @@ func (n *Node) Read(ctx context.Context) (store.View, error) {
 	return n.viewAt(ctx, rev)
 }
 
-// viewAt returns a view as new as rev, when there is one.
+// viewAt waits for revision rev, and returns a view that is at least as new.
 func (n *Node) viewAt(ctx context.Context, rev int64) (store.View, error) {
 	for {
 		changed := n.replica.Changed()

@@ -19,10 +19,10 @@ import (
 type LogRecord struct {
 	Index, Term uint64
 	Time        time.Time     // of the entry, by its leader's clock
-	Version     store.Version // that the entry made, or would have
+	Version     store.Version // the version that the entry produced, or would have produced
 	Epoch       bool          // opens an epoch; there are no rows
-	// Refused says that the entry was built on a version that was not the last: no
-	// server applied it. Its updates were run again and stand in a later entry.
+	// Refused means that the entry was not built on the newest version, so no server applied it. Its updates were run
+	// again, and are in a later entry.
 	Refused bool
 	store.Meta
 	Rows []LogRow
@@ -35,13 +35,12 @@ type LogRow struct {
 	Row       any // a pointer to the table's row type; nil if deleted
 }
 
-// ReadLog gives every change set in the log of a stopped node to fn, oldest first, until fn
-// returns an error. The log begins some way behind the last snapshot. Its last entries may
-// be uncommitted if the node was one of several. A running node's folder is ErrInUse: ask
-// the Node.
+// ReadLog passes every change set in the log of a stopped node to fn, oldest first, until fn returns an error. The log
+// begins some entries before the last snapshot. Its last entries may be uncommitted if the cluster had several nodes.
+// For a running node's folder, it returns ErrInUse; use Node.ReadLog instead.
 func ReadLog(dir string, fn func(LogRecord) error) error {
 	if _, err := os.Stat(filepath.Join(dir, "wal")); err != nil {
-		return fmt.Errorf("no log in %s: %w", dir, err) // opening would make one
+		return fmt.Errorf("no log in %s: %w", dir, err) // opening would create a log
 	}
 	unlock, err := lock(dir)
 	if err != nil {
@@ -96,11 +95,11 @@ func readLog(logs raft.LogStore, from, last uint64, fn func(LogRecord) error) er
 	if err != nil {
 		return err
 	}
-	var at store.Version // as far as the log tells: where it begins, nobody knows
+	var at store.Version // the current version; zero until the log shows it
 	for i := max(first, from, 1); i <= last; i++ {
 		var l raft.Log
 		if err := logs.GetLog(i, &l); err != nil {
-			// A running node may have cut the log behind a snapshot by now.
+			// A running node may have truncated the log after a snapshot in the meantime.
 			if now, ferr := logs.FirstIndex(); ferr == nil && now > i {
 				i, at = now-1, store.Version{}
 				continue
@@ -123,7 +122,7 @@ func readLog(logs raft.LogStore, from, last uint64, fn func(LogRecord) error) er
 	return nil
 }
 
-// logRecords reads one entry and moves at on to the version that it made.
+// logRecords decodes one entry, and advances at to the version that the entry produced.
 func logRecords(l *raft.Log, at *store.Version) ([]LogRecord, error) {
 	e, err := store.DecodeEntry(l.Data)
 	if err != nil {
@@ -136,7 +135,8 @@ func logRecords(l *raft.Log, at *store.Version) ([]LogRecord, error) {
 	case *at != (store.Version{}) && *at != e.Parent():
 		head.Refused = true
 	}
-	if begins := e.Open && *at == (store.Version{}); !head.Refused && !begins { // an epoch says nothing of the version before
+	// An entry that opens an epoch does not name the previous version.
+	if begins := e.Open && *at == (store.Version{}); !head.Refused && !begins {
 		*at = head.Version
 	}
 	if e.Open {

@@ -13,22 +13,21 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// WriteState writes the newest state that is here, as a snapshot. For all that was
-// answered before, Read first.
+// WriteState writes this server's newest state as a snapshot. Call Read first to include all acknowledged updates.
 func (n *Node) WriteState(w io.Writer) (store.Version, error) {
 	s := n.replica.Snapshot()
 	_, err := s.WriteTo(w)
 	return s.Version, err
 }
 
-// currentTerm is where Raft keeps its term.
+// currentTerm is the key of Raft's term in the stable store.
 var currentTerm = []byte("CurrentTerm")
 
-// firstTerm is the term of a state that was restored: it begins a log of its own.
+// firstTerm is the term of a restored state, which begins a new log.
 const firstTerm = 1
 
-// Restore makes a server of its own, in a Dir without state, that begins with a state of
-// WriteState. address is where the others will reach it.
+// Restore creates a new single-server cluster from a state that WriteState wrote. Dir must not have any state. address
+// is where other servers will reach this server.
 func Restore(cfg Config, address string, state io.Reader) error {
 	cfg = cfg.withDefaults()
 	if cfg.Storage != nil {
@@ -53,7 +52,7 @@ func restoreTo(d *disk, rc *raft.Config, address string, state io.Reader) error 
 	if err := replica.Restore(state); err != nil {
 		return err
 	}
-	// The index goes on from the epochs that the state has seen: those are indexes.
+	// Epochs are log indexes, so the new log's index must exceed every epoch that the state has seen.
 	index := uint64(max(replica.Version().Epoch, replica.Version().Rev)) + store.Generation
 	_, trans := raft.NewInmemTransport(raft.ServerAddress(address))
 	self := raft.Configuration{Servers: []raft.Server{{ID: rc.LocalID, Address: raft.ServerAddress(address)}}}
@@ -67,9 +66,9 @@ func restoreTo(d *disk, rc *raft.Config, address string, state io.Reader) error 
 	return snapshot{replica.Snapshot()}.Persist(sink)
 }
 
-// Recover makes this server the only one of its cluster, with all that is in its log,
-// committed or not. The other servers must never run again: they could be a majority of
-// what was, and take changes that this one knows nothing of.
+// Recover makes this server the only member of its cluster. It keeps all entries in its log, committed or not. The
+// other servers must never run again, because they could form a quorum of the old configuration and accept changes that
+// this server does not know.
 func Recover(cfg Config, address string) error {
 	cfg = cfg.withDefaults()
 	if _, err := os.Stat(filepath.Join(cfg.Dir, "wal")); err != nil {
@@ -92,7 +91,8 @@ func Recover(cfg Config, address string) error {
 	return errors.Join(err, d.close())
 }
 
-// beginGeneration puts the state, which is in the newest snapshot, beyond what others have seen.
+// beginGeneration saves the newest snapshot again with store.Generation added to its index, so that the state is newer
+// than any that others have seen.
 func (n *Node) beginGeneration(d *disk, self raft.Configuration, trans raft.Transport) error {
 	all, err := d.snaps.List()
 	if err != nil || len(all) == 0 {
@@ -106,8 +106,8 @@ func (n *Node) beginGeneration(d *disk, self raft.Configuration, trans raft.Tran
 	return snapshot{n.replica.Snapshot()}.Persist(sink)
 }
 
-// ReadState returns the state of a stopped server, without changing it. It includes the changes at the end of the log that a
-// cluster may not have committed. A running node's folder is ErrInUse.
+// ReadState returns the state of a stopped server, without changing it. It includes the changes at the end of the log
+// that a cluster may not have committed. For a running node's folder, it returns ErrInUse.
 func ReadState(dir string, keys store.Keys) (_ store.View, err error) {
 	if _, err := os.Stat(filepath.Join(dir, "wal")); err != nil {
 		return store.View{}, fmt.Errorf("no state in %s: %w", dir, err) // opening would create one

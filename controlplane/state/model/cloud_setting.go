@@ -10,7 +10,8 @@ type CloudSetting struct {
 // CloudOption describes a setting that the operator can choose for the whole cloud.
 type CloudOption struct {
 	Name, About string
-	// Values are the allowed values. The first applies without a row, so it is the behaviour from before the option.
+	// Values are the allowed values. The first value applies if no row exists, so it must be the behaviour from before
+	// the option was added.
 	Values []string
 	// ForNewClouds is stored when a cloud is created, unless it is empty. Upgraded and restored clouds do not get it.
 	ForNewClouds string

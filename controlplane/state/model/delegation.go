@@ -15,7 +15,7 @@ type Delegation struct {
 	Passed bool
 
 	Session string // the name of a role's session
-	// Person has signed in with single sign-on. The audit trail names that person.
+	// Person is the user who signed in with single sign-on. The audit trail names that person.
 	Person string `since:"24,optional"`
 
 	// Issued is when the user's temporary credentials were issued. It is zero if the user signed with an access key.
@@ -32,7 +32,8 @@ type Delegation struct {
 
 	// Saved is when the user has saved the resource. The delegation covers the resource's inputs as they were then.
 	Saved time.Time `since:"24,optional"`
-	// Editors have changed an input later. Each must have a permission too. They are delegations as JSON.
+	// Editors are the users who changed an input later, as delegations in JSON. Each of them must also have the
+	// required permission.
 	Editors []string `since:"24,optional"`
 }
 

@@ -2,8 +2,8 @@ package model
 
 import "time"
 
-// DeletedResource is an EC2 resource that is still listed after its deletion. It is in its own table, so nothing but
-// the Describe actions can take it for a resource: it counts for no quota, and blocks no other deletion.
+// DeletedResource is an EC2 resource that is still listed after its deletion. It is in its own table, so only the
+// Describe actions see it. It counts against no quota, and blocks no other deletion.
 type DeletedResource struct {
 	ID string // of the resource
 	Owned

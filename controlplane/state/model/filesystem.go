@@ -46,7 +46,8 @@ type FileServer struct {
 	Serving bool
 	Guarded bool // the host's guardian kills the server when the lease expires
 	Problem string
-	// Ticket is the host's request to start the server. Its return in the assignment proves that the host still has the volume.
+	// Ticket identifies the host's request to start the server. Getting it back in the assignment proves that the host
+	// still has the volume.
 	Ticket    int64
 	UsedBytes int64
 }

@@ -2,13 +2,15 @@ package model
 
 import "time"
 
-// FeatureGuardRelease is the feature of an agent that follows a Guard: it marks and unmarks guests and file servers that run.
+// FeatureGuardRelease is the feature of an agent that follows a Guard: it marks and unmarks running guests and file
+// servers.
 const FeatureGuardRelease = "guard-release"
 
-// Guard tells a host whether to keep a guest or a file server out of its guardian's hands. The zero value leaves the
-// host to mark whatever is recoverable. Lifecycle's guard.go writes it.
+// Guard tells a host whether to exempt a guest or a file server from its guardian. With the zero value, the host marks
+// everything that is recoverable. Lifecycle's guard.go writes it.
 type Guard struct {
-	// Round increases with each change of Released. Only a report with this round can make the state count on the guardian.
+	// Round increases with each change of Released. The servers rely on the guardian only after a report with this
+	// round.
 	Round int64
 	// Released lets the host remove the mark. The same transaction clears Guarded.
 	Released bool

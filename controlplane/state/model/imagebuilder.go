@@ -13,7 +13,8 @@ type BuilderResource struct {
 	Tags Tags
 	// Uses has the ARNs of the resources that cannot be deleted before this one.
 	Uses []string
-	// Edit is its creation. It matters for components and images, because a recipe can select their newest version.
+	// Edit records who created the resource. It matters for components and images, because a recipe can select their
+	// newest version.
 	Edit Edit `since:"24,optional"`
 
 	// The remaining fields are for pipelines.

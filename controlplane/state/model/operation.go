@@ -133,6 +133,6 @@ func (j *BucketJob) Interrupt(reason string, now time.Time) {
 	j.Ended = now
 }
 
-// Ending implements Operation. A move or a failover cannot stop halfway, because the bucket may be closed to writes. The stores
-// refuse its requests if a later attempt has been there.
+// Ending implements Operation. A move or a failover cannot stop halfway, because the bucket may be closed to writes. A
+// store refuses the job's requests once it has seen a later attempt.
 func (j *BucketJob) Ending() bool { return !j.Restores() }

@@ -36,7 +36,7 @@ type PeerCopy struct {
 
 	Saved    time.Time // when the last complete copy began; zero if the copy cannot be used
 	Verified time.Time // when all of it was last read
-	Next     time.Time // before which a bucket or the state is not copied again
+	Next     time.Time // the earliest time at which a bucket or the state is copied again
 	Problem  string    // why the last attempt failed
 	Full     bool      // the Problem is a lack of space
 	Removing bool

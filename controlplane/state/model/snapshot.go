@@ -45,7 +45,8 @@ type Snapshot struct {
 	Rebooted bool
 	// Repository is the ID of the repository that stores its blocks.
 	Repository string
-	// PeerCopy is another host's repository that has all its blocks too. The snapshots of a line that have one have the same.
+	// PeerCopy is another host's repository that also has all its blocks. All snapshots of a line that have a peer copy
+	// use the same repository.
 	PeerCopy string `since:"18"`
 
 	// Users are the accounts that may create volumes from the snapshot, sorted. Public allows all accounts.
@@ -74,7 +75,7 @@ type Snapshot struct {
 	// Held is set if a replica's snapshot is created from the disk that its volume has left on Host.
 	Held HeldDisk `since:"23,optional" json:",omitzero"`
 
-	// FileSystem is that of its volume. Like the volume, such a snapshot is hidden from its account.
+	// FileSystem is the file system of the source volume. Like the volume, such a snapshot is hidden from its account.
 	FileSystem string `since:"18"`
 
 	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.

@@ -57,7 +57,8 @@ type StackOperation struct {
 	Held bool
 	// Cause is the first failure.
 	Cause string
-	// Editors have changed a parameter that the operation reads. They are as in Delegation, but do not limit a rollback.
+	// Editors are the users who changed a parameter that the operation reads. They are as in Delegation, but do not
+	// limit a rollback.
 	Editors []string `since:"24,optional"`
 }
 
@@ -113,7 +114,7 @@ func (s StackStatus) Stopped() StackStatus {
 	return StackStatus(strings.TrimSuffix(strings.TrimSuffix(string(s), "_IN_PROGRESS"), "_COMPLETE_CLEANUP") + "_FAILED")
 }
 
-// StackTemplate is the text of a template. An account has each text once.
+// StackTemplate is the text of a template. Each distinct text is stored once for each account.
 type StackTemplate struct {
 	ID string // the account and the text's SHA-256
 	Owned
@@ -133,7 +134,7 @@ type StackVersion struct {
 	Capabilities []string
 	Topics       []string
 	Imports      []string
-	// YAML11 says that the unquoted words yes, no, on and off are booleans. All versions of a stack agree in it.
+	// YAML11 means that the unquoted words yes, no, on and off are booleans. It is the same in all versions of a stack.
 	YAML11 bool `since:"24"`
 
 	// Nested has the StackTemplate that each URL named when the version was proposed, for the nested stacks of all levels.
@@ -218,6 +219,7 @@ type ChangeSet struct {
 	Failure string
 	// Changes is JSON: its changes and those of nested stacks. Secrets are masked.
 	Changes []byte
-	// Editors have changed a parameter whose value its version has. They become the Editors of its operation.
+	// Editors are the users who changed a parameter whose value is in the change set's version. They become the Editors
+	// of its operation.
 	Editors []string `since:"24,optional"`
 }

@@ -56,7 +56,7 @@ type VaultSelection struct {
 	Created  time.Time
 }
 
-// VaultSource says what a job or a recovery point is about.
+// VaultSource describes the resource, vault and plan of a job or a recovery point.
 type VaultSource struct {
 	Vault, Resource, Role string // ARNs
 	Type                  string // EC2, EBS or EFS
@@ -81,7 +81,7 @@ type VaultJob struct {
 	KeepDays int64
 	Tags     Tags
 	StartBy  time.Time
-	Patience time.Duration // from the start to the end
+	Patience time.Duration // the time limit from the job's start to its end
 
 	State, Message string
 	Created, Ended time.Time
@@ -94,7 +94,8 @@ type RecoveryPoint struct {
 	Source    VaultSource
 	Image     string
 	Snapshots []string
-	// Host had the resource's data. The recovery point is complete only when it would survive that host.
+	// Host is the host that had the resource's data. The recovery point is complete only when it would survive the loss
+	// of that host.
 	Host string
 	// Metadata has the settings for a restore, as GetRecoveryPointRestoreMetadata shows them.
 	Metadata         map[string]string

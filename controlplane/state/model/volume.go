@@ -101,8 +101,8 @@ type Volume struct {
 	Renames     string `since:"17"`
 	EncryptedAs string `since:"17"`
 
-	// FileSystem is the EFS file system whose data the volume is. A host's kernel mounts such a volume, so its account must never get
-	// at its blocks.
+	// FileSystem is the EFS file system whose data the volume holds. A host's kernel mounts such a volume, so its
+	// account must never have access to its blocks.
 	FileSystem string `since:"18"`
 }
 

@@ -8,9 +8,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Index finds the rows of a table by other keys than their own. A row without keys is not in the index.
+// Index finds the rows of a table by secondary keys. A row without such keys is not in the index.
 //
-// Like Table, it is only a typed surface. See "Compile time" in DESIGN.md.
+// Like Table, it is only a typed wrapper. See "Compile time" in DESIGN.md.
 type Index[R any] struct {
 	table *Table[R]
 	index *index

@@ -27,7 +27,7 @@ func (t *table) first(r Reader, x *index, key string) any {
 	return nil
 }
 
-// firstID returns the own key of the first row with a key, or "".
+// firstID returns the primary key of the first row with an index key, or "".
 func (x *index) firstID(r Reader, key string) string {
 	under := entryKey(key, "")
 	r.saw(x.slot, under)

@@ -5,8 +5,8 @@ import "iter"
 // Table holds rows of one type in the order of their keys. R is a pointer to a struct. A row that was read from a table
 // must not be changed: copy it, change the copy and Put that.
 //
-// Table is only a typed surface over table. Go compiles its methods again in every package that mentions a table, so keep
-// them few and short, and keep them from being inlined. See "Compile time" in DESIGN.md.
+// Table is only a typed wrapper around table. Go compiles its methods again in every package that mentions a table, so
+// keep them few and short, and keep them from being inlined. See "Compile time" in DESIGN.md.
 type Table[R any] struct{ table *table }
 
 // Since records the schema that added the table, if that was not the first.

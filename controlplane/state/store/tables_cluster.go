@@ -87,11 +87,11 @@ var (
 	PeerCopiesOf = by(PeerCopies, "subject", func(r *model.PeerCopy) string { return r.Kind.Key(r.Subject) })
 )
 
-// RoomKey returns the key in the indexes of HostUsage at which the hosts of a region, zone, architecture and owner begin
-// that have at least a figure.
+// RoomKey returns a start key in the indexes of HostUsage. It selects the hosts of a region, zone, architecture and
+// owner whose indexed value (free memory or load) is at least from.
 func RoomKey(region, zone, arch, owner string, from int) string {
 	digits := strconv.Itoa(1_000_000_000 + min(max(0, from), 999_999_999))
-	return Key(region, zone, arch, owner, digits[1:]) // they sort as the numbers do
+	return Key(region, zone, arch, owner, digits[1:]) // zero-padded, so that the keys sort numerically
 }
 
 func roomKey(r *model.HostUsage, figure int) string {
@@ -101,7 +101,7 @@ func roomKey(r *model.HostUsage, figure int) string {
 	return RoomKey(r.Room.Region, r.Room.Zone, r.Room.Arch, r.Owner, figure)
 }
 
-// PoolKey is what precedes a RoomKey in the device indexes of HostUsage.
+// PoolKey returns the prefix that precedes a RoomKey in the device indexes of HostUsage.
 func PoolKey(p model.DevicePool) string {
 	if p.Granted {
 		return Key(p.Class, p.Account, "granted", "")

@@ -2,7 +2,7 @@ package store
 
 import "github.com/micacloud/mica/controlplane/state/model"
 
-// The tables of the ways into and out of a VPC.
+// The tables of a VPC's gateways and endpoints.
 var (
 	InternetGateways = Define("internet_gateways", byQuota,
 		func(r *model.InternetGateway) string { return r.ID })

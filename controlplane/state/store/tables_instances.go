@@ -43,7 +43,7 @@ var (
 		}
 		return ""
 	})
-	BootsBySpot = by(Boots, "spot", func(r *model.Boot) string { // by host, while they hold room
+	BootsBySpot = by(Boots, "spot", func(r *model.Boot) string { // by host, while they hold capacity
 		if !r.Spot || r.Phase >= model.PhaseEnded {
 			return ""
 		}
@@ -96,7 +96,7 @@ var (
 	GroupHosts        = Define("group_hosts", onePerResource, func(r *model.GroupHost) string { return r.ID })
 	GroupHostsByGroup = by(GroupHosts, "group", func(r *model.GroupHost) string { return r.Group })
 
-	// The slots of CapacityReservations are the hosts on which they keep room.
+	// The slots of CapacityReservations are the hosts on which they reserve capacity.
 	CapacityReservations = Define("capacity_reservations", byQuota,
 		func(r *model.CapacityReservation) string { return r.ID })
 	CapacityReservationsByAccount = byAccount(CapacityReservations)
@@ -124,7 +124,7 @@ var (
 	SpotFleetsByAccount = byAccount(SpotFleets)
 )
 
-// TemplateVersion is the key of a version of a launch template. The newest is the first in order.
+// TemplateVersion returns the key of a version of a launch template. The newest version sorts first.
 func TemplateVersion(template string, number int64) string {
 	return Key(template, fmt.Sprintf("%010d", 9_999_999_999-number))
 }

@@ -94,7 +94,8 @@ var (
 		}
 		return r.Replica
 	})
-	// InstancesByReplicated has the instances that package replication must look at without a default for the cluster.
+	// InstancesByReplicated has the instances that package replication must check even if the cluster has no default
+	// interval.
 	InstancesByReplicated = by(Instances, "replicated", func(r *model.Instance) string {
 		if _, tagged := r.Tags[model.TagReplicate]; !tagged && !r.ReplicaLate {
 			return ""

@@ -20,7 +20,8 @@ func ValidName(s string) bool {
 	return s != "" && s == strings.TrimSpace(s) && utf8.RuneCountInString(s) <= 50 && !strings.ContainsFunc(s, unprintable)
 }
 
-// CheckNameFree returns an error if a name leads to an account. Names are unique, so a repeated request creates no second account.
+// CheckNameFree returns an error if a name already resolves to an account. Names are unique, so a repeated request
+// creates no second account.
 func CheckNameFree(r store.Reader, name string) error {
 	for other := range store.Accounts.List(r) {
 		if other.Name == name {

@@ -9,10 +9,10 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A reset or deletion overrides locks that not even the account's root user can. Only the operator may do that.
+// A reset or deletion overrides locks that not even the account's root user can remove. Only the operator may do that.
 
-// lockedBuckets returns the buckets that can have locked versions. Only their stores know whether they have any, and
-// a version could be locked after the question.
+// lockedBuckets returns the buckets that can have locked versions. Only their stores know whether they have any, and a
+// version could be locked right after such a check.
 func lockedBuckets(r store.Reader, account string) (names []string) {
 	for b := range store.BucketsByAccount.All(r, account) {
 		if b.Lock.Enabled {

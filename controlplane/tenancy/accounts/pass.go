@@ -68,9 +68,9 @@ type kind[R any] struct {
 	table *store.Table[R]
 	find  finder[R]
 	label string // in the inventory; empty if the rows are not listed
-	// ended tells rows that only record a past resource. The inventory leaves them out.
+	// ended reports whether a row only records a past resource. The inventory omits such rows.
 	ended func(R) bool
-	// kept tells the rows that a reset keeps.
+	// kept reports whether a reset keeps a row.
 	kept func(store.Reader, *model.Account, R) bool
 	// remove replaces the plain deletion of a row.
 	remove func(*pass, R) error

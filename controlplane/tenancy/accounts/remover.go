@@ -138,7 +138,7 @@ func (r *Remover) finish(tx *store.Tx, a *model.Account) error {
 func (r *Remover) removeBucket(ctx context.Context, db store.DB, b *model.Bucket) error {
 	gone, err := r.emptyBucket(ctx, objects.Bucket{Bucket: b, Stores: r.Objects})
 	switch {
-	case apierr.Is(err, "NoSuchBucket"): // an earlier attempt did not get to the row
+	case apierr.Is(err, "NoSuchBucket"): // an earlier attempt deleted the bucket but not its row
 	case err != nil:
 		return fmt.Errorf("delete the bucket %s: %w", b.Name, err)
 	case !gone:

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// endInstance terminates an instance, and deletes its rows as soon as no host has anything of it.
+// endInstance terminates an instance, and deletes its rows as soon as all hosts have released it.
 func endInstance(p *pass, i *model.Instance) error {
 	if i.Effective() != model.WantTerminated {
 		if err := p.change(func() error { return lifecycle.Terminate(p.Tx, i, true) }); err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// steps is the order of a removal. A row goes before the rows that it refers to, because other loops read the state
-// between two batches. TestDeletionCoversEveryTable fails for a table that is missing here and declares no phase.
+// steps is the order of a removal. A row is deleted before the rows that it refers to, because other loops read the
+// state between two batches. TestDeletionCoversEveryTable fails for a table that is missing here and declares no phase.
 var steps = slices.Concat(automation, onHosts, storage, services, network, access, records)
 
 // automation could launch, replace or retain the resources of later steps, or report their end.
@@ -35,7 +35,7 @@ var automation = []step{
 	indexed(store.CommitmentsByAccount, "Reserved Instances and Savings Plans").resetKeeps(commitmentEnded).removedBy(endCommitment),
 }
 
-// onHosts keep their rows until their hosts confirm that nothing of them is left.
+// onHosts removes the resources that are on hosts. Their rows stay until the hosts confirm the removal.
 var onHosts = []step{
 	indexed(store.PeeringsByAccount, "VPC peering connections"),
 	indexed(store.InstancesByAccount, "Instances").removedBy(endInstance).
@@ -58,7 +58,7 @@ var onHosts = []step{
 	indexed(store.PlacementGroupsByAccount, "Placement groups"),
 }
 
-// storage goes before the KMS keys, which hosts need to remove encrypted snapshots.
+// storage is removed before the KMS keys, which hosts need to remove encrypted snapshots.
 var storage = []step{
 	indexed(store.ImagesByAccount, "Images").removedBy(endImage).
 		unlistedIf(func(i *model.Image) bool { return i.State == lifecycle.ImageDeregistered && !i.Bin.Holds() }),
@@ -108,7 +108,7 @@ var services = []step{
 	keyed(store.ACMEAccounts, ""),
 }
 
-// network is no longer on any host when its turn comes.
+// network removes the network resources. By then, no host uses them.
 var network = []step{
 	indexed(store.InsightsAnalysesByAccount, ""),
 	indexed(store.InsightsPathsByAccount, "Reachability Analyzer paths"),
@@ -153,7 +153,8 @@ var access = []step{
 	keyed(store.ClientTokens, ""),
 }
 
-// records are the operator's. The ledger comes last, because it records the end of each resource.
+// records removes the operator's records of the account. The ledger comes last, because it records the end of each
+// resource.
 var records = []step{
 	prefixed(store.QuotaRequestsByQuota, ""),
 	keyed(store.Quotas, "").resetKeepsAll(),
@@ -164,7 +165,7 @@ var records = []step{
 	keyed(store.UsageMarks, "").resetKeepsAll(),
 }
 
-// unlessReset is a step that only a deletion takes.
+// unlessReset returns a step that runs in a deletion but not in a reset.
 func unlessReset(run stepFunc) step {
 	return stepFunc(func(p *pass) error {
 		if p.account.Removal.Reset {

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/base/units"
 )
 
-// wait is a sort of resource that a host still has. Buckets have no host.
+// wait is a type of resource that a host still has. Buckets have no host.
 type wait struct{ host, noun string }
 
 // The nouns of waits.
@@ -40,7 +40,7 @@ func barrier(p *pass) error {
 	return nil
 }
 
-// awaitStray leaves a guest that the state does not know to the operator. Until then, the guest needs its network.
+// awaitStray waits for the operator to deal with a stray guest. Until then, the guest needs its network.
 func awaitStray(p *pass, s *model.Stray) error {
 	p.await(s.Host, waitStray)
 	return nil

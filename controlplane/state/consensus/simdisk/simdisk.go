@@ -1,6 +1,6 @@
-// Package simdisk is a server's disk in memory, for whole clusters in a synctest bubble:
-// it outlives the server, takes its time, and forgets what was not written when the
-// server was killed. It refuses what raft-wal refuses.
+// Package simdisk simulates a server's disk in memory, for whole clusters in a synctest bubble. The disk outlives the
+// server, delays writes, and loses the writes that are in progress when the server is killed. It refuses the same
+// operations as raft-wal.
 package simdisk
 
 import (
@@ -17,17 +17,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
-// ErrDead is the answer to what a killed server still tries.
+// ErrDead is the error for a write by a server that has been killed.
 var ErrDead = errors.New("the server was killed")
 
-// Disk is one server's. The zero value is empty and fast.
+// Disk is one server's disk. The zero value is empty and has no delay.
 type Disk struct {
-	// Delay is asked for each write, how long it takes; nil is no time. It is set before
-	// the disk is used.
+	// Delay returns the duration of each write. Nil means no delay. Set it before the disk is used.
 	Delay func() time.Duration
 
 	mu     sync.Mutex
-	opened int // the handle that may write; older ones are of killed servers
+	opened int // the handle that may write; older handles belong to killed servers
 	logs   map[uint64]raft.Log
 	first  uint64
 	last   uint64
@@ -36,7 +35,7 @@ type Disk struct {
 	writes int
 }
 
-// Open returns what a server is started with. What an earlier one still writes is lost.
+// Open returns the storage for a new run of the server. Any further writes from earlier runs are lost.
 func (d *Disk) Open() *consensus.Storage {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -48,8 +47,7 @@ func (d *Disk) Open() *consensus.Storage {
 	return &consensus.Storage{Logs: h, Stable: h, Snaps: snapshots{h}}
 }
 
-// Kill loses what is being written, as when the server's process is killed before the
-// write reached the disk.
+// Kill discards the writes in progress, as when the server's process is killed before they reach the disk.
 func (d *Disk) Kill() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -63,7 +61,7 @@ func (d *Disk) Writes() int {
 	return d.writes
 }
 
-// handle is the disk as one run of the server has it.
+// handle is the disk as one run of the server sees it.
 type handle struct {
 	d *Disk
 	n int
@@ -121,7 +119,7 @@ func (h *handle) GetLog(index uint64, log *raft.Log) (err error) {
 // StoreLog implements raft.LogStore.
 func (h *handle) StoreLog(l *raft.Log) error { return h.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs implements raft.LogStore: all of them or none.
+// StoreLogs implements raft.LogStore. It is atomic.
 func (h *handle) StoreLogs(ls []*raft.Log) error {
 	return h.write(func() error {
 		d := h.d
@@ -144,7 +142,7 @@ func (h *handle) StoreLogs(ls []*raft.Log) error {
 	})
 }
 
-// DeleteRange implements raft.LogStore: from one of the log's ends.
+// DeleteRange implements raft.LogStore. The range must be at the start or the end of the log.
 func (h *handle) DeleteRange(from, to uint64) error {
 	return h.write(func() error {
 		d := h.d
@@ -164,8 +162,8 @@ func (h *handle) DeleteRange(from, to uint64) error {
 	})
 }
 
-// Set implements raft.StableStore. Raft panics when it cannot write these; a killed server
-// is not told that it could not, and nobody hears what it makes of it.
+// Set implements raft.StableStore. Raft panics if such a write fails, so Set returns no error to a killed server. That
+// is safe, because no other server hears from a killed server.
 func (h *handle) Set(key, val []byte) error {
 	err := h.write(func() error { h.d.keys[string(key)] = bytes.Clone(val); return nil })
 	if errors.Is(err, ErrDead) {
@@ -194,13 +192,13 @@ func (h *handle) GetUint64(key []byte) (v uint64, err error) {
 	return v, err
 }
 
-// snapshot is one that is whole.
+// snapshot is a completely written snapshot.
 type snapshot struct {
 	meta raft.SnapshotMeta
 	data []byte
 }
 
-// snapshots keeps the newest snapshot. One that is being written counts when it is closed.
+// snapshots keeps only the newest snapshot. A new snapshot replaces it when its sink is closed.
 type snapshots struct{ *handle }
 
 // Create implements raft.SnapshotStore.
@@ -232,7 +230,7 @@ func (s snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return &meta, io.NopCloser(bytes.NewReader(have.data)), nil
 }
 
-// sink takes a snapshot.
+// sink receives a snapshot that is being written.
 type sink struct {
 	*handle
 	snap snapshot

@@ -114,8 +114,8 @@ func (s Status) compared(t model.BudgetThreshold) (amount, threshold float64) {
 	return amount, threshold
 }
 
-// Crossed reports whether a notification's condition holds. An amount passes through a value between two evaluations,
-// so EQUAL_TO holds from that value on.
+// Crossed reports whether a notification's condition holds. An amount can pass the exact value between two evaluations,
+// so EQUAL_TO also holds above that value.
 func (s Status) Crossed(t model.BudgetThreshold) bool {
 	if !s.Period.Contains(s.Scope.Now) {
 		return false

@@ -1,5 +1,5 @@
-// Package commitment has what Reserved Instances and Savings Plans share: the operator's offerings, and their purchase.
-// Package ledger applies commitments to usage.
+// Package commitment has the code that Reserved Instances and Savings Plans share: the operator's offerings, and their
+// purchase. Package ledger applies commitments to usage.
 package commitment
 
 import (

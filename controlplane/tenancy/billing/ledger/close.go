@@ -76,11 +76,12 @@ func downSince(r store.Reader, host string) time.Time {
 	return time.Time{}
 }
 
-// unconfirmed is the longest time that a guest is assumed to have run since it was last charged. If that is longer ago,
-// the servers were down, and perhaps the guest was too.
+// unconfirmed is the longest time that a guest is assumed to have run since it was last charged. A longer gap means
+// that the servers were down, and perhaps the guest was too.
 const unconfirmed = time.Hour + 10*time.Minute
 
-// assumedEnd returns up to when a guest is assumed to have run. It is charged up to `from`.
+// assumedEnd returns the time until which a guest is assumed to have run. The guest has already been charged up to
+// from.
 func (s *sheet) assumedEnd(guest *resource, from time.Time) time.Time {
 	if h := store.Hosts.Get(s.r, guest.host); h != nil && h.Up && from.Before(s.through) && !guest.lost {
 		from = s.through // its host was down for a while, and still has the guest
