@@ -16,15 +16,15 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// Question is who wants to do what to which resource.
+// Question is a principal, an action and a resource for Explain to evaluate.
 type Question struct {
-	Who      string              // an ARN, an access key's id, or a name that one user or role has
+	Who      string              // an ARN, an access key id, or a unique user or role name
 	Action   string              // such as ec2:StopInstances; the service may be left out
-	Resource string              // an ARN or an id; empty is none in particular
+	Resource string              // an ARN or an id; empty for no specific resource
 	Given    map[string][]string // condition keys of the request, such as aws:SourceIp
 }
 
-// Explain says what decides a call, by the code that decides real ones.
+// Explain reports which policies allow or deny a call. It uses the code that authorizes real calls.
 func Explain(env *kit.Env, v store.View, regions []string, q Question) (*iam.Explanation, error) {
 	name, err := actionNamed(env.Registry, q.Action)
 	if err != nil {
@@ -48,7 +48,7 @@ func Explain(env *kit.Env, v store.View, regions []string, q Question) (*iam.Exp
 	return e, nil
 }
 
-// byOthers are permissions that belong to no action of their own.
+// byOthers are permissions that have no API action of the same name.
 var byOthers = []string{"iam:PassRole", "sts:TagSession", "sts:SetSourceIdentity"}
 
 // actionNamed returns an action as policies write it.
@@ -73,7 +73,7 @@ func actionNamed(r *wire.Registry[*action.Call], name string) (string, error) {
 	return "", apierr.New("InvalidParameterValue", "several services have the action %s: choose one of %s", name, strings.Join(found, ", "))
 }
 
-// resourceNamed returns what policies see of a resource.
+// resourceNamed returns a resource as policies see it.
 func resourceNamed(c *action.Call, regions []string, name string) (wire.Resource, error) {
 	if name == "" || name == "*" {
 		return wire.Resource{ARN: "*"}, nil

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Preview tells what a call in a Query protocol means, and what it would do. It checks no rights.
+// Preview decodes a call in a Query protocol, and predicts its effect. It checks no permissions.
 type Preview struct {
 	Registry *wire.Registry[*action.Call]
 }
@@ -84,7 +84,7 @@ func (p Preview) Read(signs string, r *http.Request, body []byte) (name string, 
 	return a.Name, members, err
 }
 
-// Launch returns the rows that a RunInstances would write, by the code that launches.
+// Launch returns the rows that a RunInstances call would write. It uses the real launch code.
 func (p Preview) Launch(ctx context.Context, v store.View, who action.Identity, form url.Values) ([]store.Change, error) {
 	a, in, err := p.read(wire.EC2.Signs, form)
 	if err != nil {

@@ -83,7 +83,8 @@ func visibleSnapshot(c *action.Call, id string) (*model.Snapshot, bool) {
 	return nil, false
 }
 
-// asShared is a snapshot as others see it: tags are its owner's alone, and so is with whom it is shared.
+// asShared returns a snapshot as other accounts see it. Only the owner sees its tags and the accounts that it is shared
+// with.
 func asShared(s *model.Snapshot) *model.Snapshot {
 	out := *s
 	out.Tags, out.Users = nil, nil
@@ -95,7 +96,8 @@ func ownedByAny(c *action.Call, account string, owners []string) bool {
 	return len(owners) == 0 || slices.Contains(owners, account) || (account == c.Account && slices.Contains(owners, "self"))
 }
 
-// restorableByOne reports whether one of some accounts may make volumes of a snapshot, as far as the caller is to know.
+// restorableByOne reports whether any of the accounts may create volumes from a snapshot, as far as the caller is
+// allowed to know.
 func restorableByOne(c *action.Call, s *model.Snapshot, accounts []string) bool {
 	return len(accounts) == 0 || slices.ContainsFunc(accounts, func(a string) bool {
 		if a == "all" {
@@ -104,7 +106,7 @@ func restorableByOne(c *action.Call, s *model.Snapshot, accounts []string) bool 
 		if a == "self" {
 			a = c.Account
 		}
-		// What the caller sees of others and is not public is shared with it by name.
+		// If the caller can see another account's private snapshot, it is shared with the caller explicitly.
 		return a == s.Account || slices.Contains(s.Users, a) || (a == c.Account && !s.Public)
 	})
 }
@@ -152,10 +154,10 @@ func share(public *bool, users *[]string, group, account *string, grant bool) {
 	}
 }
 
-// maxShares is with how many accounts a snapshot can be shared.
+// maxShares is the maximum number of accounts that a snapshot can be shared with.
 const maxShares = 1000
 
-// mayShare refuses to share what cannot be shared, or not with all.
+// mayShare returns an error if a snapshot cannot be shared or, with withAll, cannot be made public.
 func mayShare(c *action.Call, s *model.Snapshot, withAll bool) error {
 	if k := envelope.ByARN(c, s.KMSKey); s.KMSKey != "" && (k == nil || k.Managed) {
 		return apierr.New("OperationNotPermitted",
@@ -173,7 +175,7 @@ func mayShare(c *action.Call, s *model.Snapshot, withAll bool) error {
 	return nil
 }
 
-// volumePermissions reads whom a request adds and removes, in its new form or its old one.
+// volumePermissions returns the permissions that a request adds and removes, from its current or its legacy parameters.
 func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*gen.CreateVolumePermission, err error) {
 	if p := in.CreateVolumePermission; p != nil {
 		add, remove = p.Add, p.Remove

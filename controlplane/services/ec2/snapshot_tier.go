@@ -20,14 +20,14 @@ func (a *API) registerSnapshotTiers(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeSnapshotTierStatus"}, describeSnapshotTiers)
 }
 
-// What can last have become of a snapshot's tier.
+// The statuses of a snapshot's last tiering operation.
 const (
 	tierArchived  = "archival-completed"
 	tierRestored  = "permanent-restore-completed"
 	tierTemporary = "temporary-restore-completed"
 )
 
-// longestRestore is for how many days a snapshot can be restored from the archive.
+// longestRestore is the maximum number of days for a temporary restore from the archive.
 const longestRestore = 180
 
 func storageTier(s *model.Snapshot) string {
@@ -112,7 +112,7 @@ func describeSnapshotTiers(c *action.Call, in *gen.DescribeSnapshotTierStatusReq
 	}), NextToken: next}, err
 }
 
-// restoreEnds is when an archived snapshot that can be used no longer can.
+// restoreEnds returns the time at which the temporary restore of an archived snapshot expires.
 func restoreEnds(s *model.Snapshot, now time.Time) *time.Time {
 	if !now.Before(s.Tier.Until) {
 		return nil

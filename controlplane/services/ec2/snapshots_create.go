@@ -24,7 +24,8 @@ func (a *API) registerCreateSnapshots(r *wire.Registry[*action.Call]) {
 	wire.Awaits(r, "CreateSnapshots", allBegun)
 }
 
-// allBegun reports whether the moment is fixed that a snapshot and others are of.
+// allBegun reports whether a snapshot and all snapshots taken together with it have begun, which fixes their point in
+// time.
 func allBegun(c *action.Call, made string) bool {
 	s := store.Snapshots.Get(c, made)
 	if s == nil || s.Moment == "" {
@@ -54,7 +55,7 @@ func checkCreateSnapshots(in *gen.CreateSnapshotsRequest) error {
 	return resource.CheckTagSpecs(in.TagSpecifications, "snapshot")
 }
 
-// createSnapshots makes snapshots of an instance's volumes, all of one moment.
+// createSnapshots takes snapshots of an instance's volumes at the same point in time.
 func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*gen.CreateSnapshotsResult, error) {
 	if err := checkCreateSnapshots(in); err != nil {
 		return nil, err

@@ -36,7 +36,8 @@ func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory"}, a.describeSpotPrices)
 }
 
-// alike copies a value of the API into another type that has members of the same names. Those of other types stay empty.
+// alike converts an API value to another type by copying the members with the same names. Members whose types differ
+// stay empty.
 func alike[T any](from any) *T {
 	text, _ := json.Marshal(from)
 	return unpacked[T](text)
@@ -89,7 +90,8 @@ func (a *API) resolveMarket(c *action.Call, l *launch) (err error) {
 	return cmp.Or(err, resource.CheckOneOf("spotInstanceType", o.SpotInstanceType, "one-time", "persistent"), resource.CheckOneOf("instanceInterruptionBehavior", &r.Action, "terminate", "stop"))
 }
 
-// spareRoom returns for how many Spot instances there is room, in those of some zones that have enough at the request's price.
+// spareRoom returns how many Spot instances fit in each zone. It omits zones that fit fewer than least, or cost more
+// than the maximum price.
 func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, instanceType *InstanceType, zones []string, least int) (map[string]int, error) {
 	if err := refuseDedicated(instanceType, "Spot Instances"); err != nil {
 		return nil, err
@@ -116,7 +118,7 @@ func pays(r *model.SpotRequest, price float64) bool {
 	return r == nil || r.MaxPrice == 0 || price <= r.MaxPrice
 }
 
-// fulfil makes an instance that is being launched the one of a request, if there is any.
+// fulfil links a launching instance to its Spot request, if it has one.
 func fulfil(c *action.Call, request *model.SpotRequest, i *model.Instance) error {
 	if request == nil {
 		return nil
@@ -130,7 +132,7 @@ func fulfil(c *action.Call, request *model.SpotRequest, i *model.Instance) error
 	return setSpotStatus(c.Tx, &r, model.SpotActive, "fulfilled", "")
 }
 
-// spotAgain checks the start of an instance that is a Spot instance.
+// spotAgain checks that a Spot instance may be started again.
 func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *InstanceType) error {
 	if i.Spot.Request == "" {
 		return nil
@@ -250,7 +252,8 @@ func cancelSpotRequests(c *action.Call, in *gen.CancelSpotInstanceRequestsReques
 	return out, nil
 }
 
-// cancelSpot lets an instance that runs go on. One that is stopped could never start again, and is terminated, as on EC2.
+// cancelSpot leaves a running instance running. A stopped instance could never start again, so it is terminated, as on
+// EC2.
 func cancelSpot(tx *store.Tx, r *model.SpotRequest, code string) error {
 	switch i := store.Instances.Get(tx, r.Instance); {
 	case r.State == model.SpotClosed || r.State == model.SpotCancelled:

@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// spotFilters says where in the answer each filter finds its values.
+// spotFilters maps each filter to the path of its values in the response.
 var spotFilters = map[string]string{
 	"spot-instance-request-id": "SpotInstanceRequestId", "instance-id": "InstanceId", "state": "State", "status-code": "Status.Code", "status-message": "Status.Message", "type": "Type",
 	"create-time": "CreateTime", "valid-from": "ValidFrom", "valid-until": "ValidUntil", "spot-price": "SpotPrice", "product-description": "ProductDescription",
@@ -84,7 +84,7 @@ func toSpotRequest(r *model.SpotRequest) *gen.SpotInstanceRequest {
 	stored := unpacked[storedLaunch](r.Launch)
 	run := &stored.RunInstancesRequest
 	names := run.SecurityGroups
-	run.UserData, run.SecurityGroups = nil, nil // to read user data takes a right of its own
+	run.UserData, run.SecurityGroups = nil, nil // reading user data needs a separate permission
 	out := &gen.SpotInstanceRequest{
 		SpotInstanceRequestId: &r.ID, CreateTime: &r.Created, State: &r.State, Status: &gen.SpotInstanceStatus{Code: &r.Code, Message: &r.Message, UpdateTime: &r.Updated},
 		Type: new(map[bool]string{true: "persistent", false: "one-time"}[r.Persistent]), InstanceInterruptionBehavior: &r.Action,

@@ -17,7 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// A Spot fleet is a fleet by an older API. This file translates, and the same control loop keeps both.
+// A Spot Fleet is an EC2 Fleet with an older API. This file translates the requests, and one control loop maintains
+// both kinds.
 
 func (a *API) registerSpotFleets(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "RequestSpotFleet", Resource: "+spot-fleet-request", Mutates: true,
@@ -67,7 +68,7 @@ func spotFleetOptions(in *gen.SpotFleetRequestConfigData) (out []fleetOption) {
 	return out
 }
 
-// setSpotFleet fills in a request's defaults, and makes the fleet's of it.
+// setSpotFleet fills in the defaults of a Spot Fleet request, and converts it to the fleet's configuration.
 func (a *API) setSpotFleet(c *action.Call, f *model.Fleet, in *gen.SpotFleetRequestConfigData) (err error) {
 	in.AllocationStrategy, in.OnDemandAllocationStrategy = cmp.Or(in.AllocationStrategy, new("lowestPrice")), cmp.Or(in.OnDemandAllocationStrategy, new("lowestPrice"))
 	in.Type, in.InstanceInterruptionBehavior, in.ExcessCapacityTerminationPolicy = cmp.Or(in.Type, new("maintain")), cmp.Or(in.InstanceInterruptionBehavior, new("terminate")), cmp.Or(in.ExcessCapacityTerminationPolicy, new("Default"))
@@ -104,7 +105,8 @@ func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequ
 	if err := cmp.Or(err, a.setSpotFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
 	}
-	for other := range resource.OwnedRows(store.SpotFleetsByAccount)(c) { // this action has its client token inside, where the front does not look
+	// This action's client token is nested, so the front end does not see it.
+	for other := range resource.OwnedRows(store.SpotFleetsByAccount)(c) {
 		if ptr.Val(in.ClientToken) != "" && ptr.Val(unpacked[gen.SpotFleetRequestConfigData](other.Config).ClientToken) == *in.ClientToken {
 			return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &other.ID}, nil
 		}
@@ -116,7 +118,7 @@ func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequ
 	return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &f.ID}, store.SpotFleets.Put(c.Tx, f)
 }
 
-// getSpotFleet returns a copy of one of the caller's.
+// getSpotFleet returns a copy of one of the caller's Spot Fleets.
 func getSpotFleet(c *action.Call, id string) (*model.Fleet, error) {
 	if f, ok := resource.OwnedByID(store.SpotFleets)(c, id); ok {
 		return new(*f), nil
@@ -180,7 +182,7 @@ func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest
 		config, fleet := unpacked[gen.SpotFleetRequestConfigData](f.Config), toFleet(c, f)
 		config.FulfilledCapacity, config.OnDemandFulfilledCapacity, config.TagSpecifications = fleet.FulfilledCapacity, fleet.FulfilledOnDemandCapacity, nil
 		for _, s := range config.LaunchSpecifications {
-			s.SpotPrice = new(ptr.Val(s.SpotPrice)) // Terraform's provider ends without it
+			s.SpotPrice = new(ptr.Val(s.SpotPrice)) // Terraform's provider crashes without it
 		}
 		config.InstancePoolsToUseCount = cmp.Or(config.InstancePoolsToUseCount, new(int64(1)))
 		return &gen.SpotFleetRequestConfig{SpotFleetRequestId: &f.ID, SpotFleetRequestState: spotFleetState(c, f), ActivityStatus: fleet.ActivityStatus, CreateTime: &f.Created, SpotFleetRequestConfig: config, Tags: fleet.Tags}

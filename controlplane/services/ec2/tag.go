@@ -20,7 +20,7 @@ import (
 // Limits on tags (EC2 user guide, "Tag your resources").
 const (
 	maxTaggedResources  = 1000   // of one request
-	tagResourceKeySplit = "\x1f" // sorts before what ids and keys are made of
+	tagResourceKeySplit = "\x1f" // sorts before all characters of ids and keys
 )
 
 func (a *API) registerTags(r *wire.Registry[*action.Call]) {

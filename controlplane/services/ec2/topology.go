@@ -42,15 +42,15 @@ func describeTopology(c *action.Call, in *gen.DescribeInstanceTopologyRequest) (
 		return i.state == model.StateRunning && (groups == nil || slices.Contains(groups, i.Placement.GroupID))
 	}
 	if in.MaxResults == nil && len(in.InstanceIds) == 0 {
-		in.MaxResults = new(int64(20)) // EC2's
+		in.MaxResults = new(int64(20)) // EC2's default
 	}
 	rows, next, err := topologyListing.Where(wanted).Page(c, in.InstanceIds, in.Filters, in.MaxResults, in.NextToken)
 	rows = slices.DeleteFunc(rows, func(i *instanceRow) bool { return !wanted(i) })
 	return &gen.DescribeInstanceTopologyResult{NextToken: next, Instances: kit.Map(rows, toTopology)}, err
 }
 
-// toTopology shows where an instance is, from the top: its zone, rack and host. The nodes have names
-// of the account's own, so that nobody learns of others' neighbours.
+// toTopology returns an instance's network nodes from the top down: zone, rack and host. Node names differ for each
+// account, so that accounts cannot discover that they are neighbours.
 func toTopology(i *instanceRow) *gen.InstanceTopology {
 	rack := ""
 	if h := store.Hosts.Get(i.r, i.boot.Host); h != nil {

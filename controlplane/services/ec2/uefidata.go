@@ -18,7 +18,7 @@ func (a *API) registerUefiData(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetInstanceUefiData", Resource: "instance", Hosts: true}, a.getInstanceUefiData)
 }
 
-// uefiData reads what the variables of an image's guests are to begin as.
+// uefiData parses the initial UEFI variables for an image's instances.
 func uefiData(c *action.Call, encoded *string, bootMode string) ([]byte, error) {
 	if ptr.Val(encoded) == "" {
 		return nil, nil

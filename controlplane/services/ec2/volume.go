@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// defaultVolumeType is what launches make by default.
+// defaultVolumeType is the default type of the volumes that a launch creates.
 const defaultVolumeType = "gp3"
 
 func (a *API) registerVolumes(r *wire.Registry[*action.Call]) {

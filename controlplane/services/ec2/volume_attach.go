@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxAttachments is how many volumes and network interfaces an instance has at most, as most
-// types of EC2 (EC2 user guide, "Amazon EBS volume limits for Amazon EC2 instances").
+// maxAttachments is the maximum number of volumes and network interfaces of an instance, as for most EC2 instance types
+// (EC2 user guide, "Amazon EBS volume limits for Amazon EC2 instances").
 const maxAttachments = 28
 
 func (a *API) registerVolumeAttachments(r *wire.Registry[*action.Call]) {
@@ -74,7 +74,7 @@ func (i *instanceRow) hasAt(v *model.Volume, device string) bool {
 	return attachmentPoint(v.Device) == attachmentPoint(device) || (v.ID == i.RootVolume && namesRoot(device, v.Device))
 }
 
-// takesVolume refuses a volume that an instance cannot have at a device.
+// takesVolume returns an error if the volume cannot be attached to the instance at the device name.
 func (a *API) takesVolume(i *instanceRow, v *model.Volume, device string) error {
 	have := slices.Collect(i.volumes())
 	for _, other := range have {
@@ -103,7 +103,7 @@ func (a *API) takesVolume(i *instanceRow, v *model.Volume, device string) error 
 	return nil
 }
 
-// startsWith refuses a volume with which a stopped instance could start nowhere.
+// startsWith returns an error if no host could start a stopped instance with the volume attached.
 func (a *API) startsWith(i *instanceRow, v *model.Volume) error {
 	for _, hosts := range lifecycle.HostsToStart(i.r, i.Instance) {
 		if hosts == nil || slices.ContainsFunc(hosts, func(h string) bool { return lifecycle.CanBring(i.r, v, h) }) {

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// oldVolumeType is what CreateVolume makes by default; launches make gp3.
+// oldVolumeType is CreateVolume's default type. Launches default to gp3.
 const oldVolumeType = "gp2"
 
 func (a *API) registerVolumeChanges(r *wire.Registry[*action.Call]) {
@@ -25,7 +25,7 @@ func (a *API) registerVolumeChanges(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DeleteVolume", Resource: "volume", Mutates: true}, a.deleteVolume)
 }
 
-// checkCreateVolume looks at all that a request says by itself.
+// checkCreateVolume runs the checks that do not depend on the state.
 func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	kind := ptr.Or(in.VolumeType, oldVolumeType)
 	switch {
@@ -60,14 +60,14 @@ func noMultiAttach() error {
 			"Attach the volume to one instance, and share it from that instance over NFS or iSCSI.")
 }
 
-// content is what a volume begins as.
+// content is the initial content of a volume.
 type content struct {
 	snapshot string
 	digest   string // of the image whose root the snapshot stands for
 	sizeGiB  int
 }
 
-// snapshotContent returns what a snapshot that the caller may use has.
+// snapshotContent returns the content of a snapshot that the caller may use.
 func snapshotContent(c *action.Call, id string) (content, error) {
 	if err := resource.Snapshots.Kind.Check(id); err != nil {
 		return content{}, err
@@ -93,7 +93,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	if err := checkCreateVolume(in); err != nil {
 		return nil, err
 	}
-	if !c.Knows(schema.Volumes) { // servers of before would take it for a root without an image
+	if !c.Knows(schema.Volumes) { // older servers would mistake it for a root volume without an image
 		return nil, store.ErrUpgrading
 	}
 	var from content
@@ -134,7 +134,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	}
 	c.Made = v.ID
 	out := toVolume(v)
-	out.State = new(string(model.VolumeCreating)) // as EC2 answers, whatever it is a moment later
+	out.State = new(string(model.VolumeCreating)) // EC2 always returns this state, whatever the actual state is
 	out.Tags = resource.TagsOrEmpty(v.Tags)       // only descriptions omit an empty list
 	return out, nil
 }

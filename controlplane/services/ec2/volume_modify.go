@@ -79,8 +79,8 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	return &gen.ModifyVolumeResult{VolumeModification: out}, nil
 }
 
-// modifiedShape is a volume's shape with what a request says of it. Rates that the request does
-// not name stay, where the new type has them too.
+// modifiedShape returns a volume's shape with a request's changes. IOPS and throughput that the request omits are kept
+// if the new type supports them.
 func modifiedShape(v *model.Volume, size int64, in *gen.ModifyVolumeRequest) (model.VolumeShape, error) {
 	kind, rates := ptr.Or(in.VolumeType, v.Type), shapeRequest{in.Iops, in.Throughput}
 	if t := volumeTypes[kind]; kind == v.Type || (t.required && volumeTypes[v.Type].required) {
@@ -95,7 +95,7 @@ func modifiedShape(v *model.Volume, size int64, in *gen.ModifyVolumeRequest) (mo
 	return shapeOf(kind, size, rates)
 }
 
-// ofChange gives a filter's value on a volume's last change.
+// ofChange builds a filter on a volume's last modification.
 func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume) []string {
 	return func(v *model.Volume) []string {
 		switch x := any(get(v.Change)).(type) {

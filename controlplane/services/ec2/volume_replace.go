@@ -82,11 +82,11 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 		return nil, err
 	}
 	out := toRootTask(made)
-	out.TaskState = new(string(model.RootTaskPending)) // as EC2 answers, whatever it is a moment later
+	out.TaskState = new(string(model.RootTaskPending)) // EC2 always returns this state, whatever the actual state is
 	return &gen.CreateReplaceRootVolumeTaskResult{ReplaceRootVolumeTask: out}, nil
 }
 
-// newRoot finds what an instance's new root volume is to begin as.
+// newRoot finds the initial content of an instance's new root volume.
 func newRoot(c *action.Call, i *model.Instance, old *model.Volume, t *model.RootTask) (content, error) {
 	roots := append([]string{old.ID}, copies.Ancestors(c, old)...)
 	t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
@@ -142,7 +142,7 @@ func rootOfImage(c *action.Call, i *model.Instance, id string) (content, error) 
 	return content{image.SnapshotID, image.Digest, sizeGiB(image)}, nil
 }
 
-// rootLike describes a volume that is as another, and begins as something else.
+// rootLike describes a volume with the settings of old and the initial content from.
 func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.Volume, error) {
 	v := &model.Volume{ID: ids.New(ids.Volume), Owned: old.Owned, Zone: old.Zone, ImageDigest: from.digest, SnapshotID: from.snapshot}
 	shape := old.Shape()

@@ -26,8 +26,8 @@ func (a *API) registerVolumeStatus(r *wire.Registry[*action.Call]) {
 // volumeCheck is one of the checks that a volume's status is made of.
 type volumeCheck struct{ name, status string }
 
-// volumeChecks are a volume's checks. Whether its I/O is as fast as it should be EC2 tells of
-// types with provisioned rates alone, and Mica of none.
+// volumeChecks returns a volume's status checks. EC2 reports I/O performance only for types with provisioned IOPS, and
+// Mica never reports it.
 func volumeChecks(v *model.Volume) []volumeCheck {
 	io := "passed"
 	if v.Fault != "" {
@@ -43,7 +43,7 @@ func volumeChecks(v *model.Volume) []volumeCheck {
 	return append(out, volumeCheck{initializationState, "completed"})
 }
 
-// initializationState is the check that tells whether all of a volume's snapshot is on its host.
+// initializationState is the check that reports whether a volume's snapshot has been fully copied to its host.
 const initializationState = "initialization-state"
 
 func volumeHealth(v *model.Volume) string {
@@ -53,10 +53,10 @@ func volumeHealth(v *model.Volume) string {
 	return gen.VolumeStatusInfoStatusOk
 }
 
-// faultEvent is EC2's type of the event that tells what is wrong with a volume.
+// faultEvent is EC2's event type for a volume fault.
 const faultEvent = "io-enabled"
 
-// eventOf gives a filter's value on a volume's event, which there is while something is wrong.
+// eventOf builds a filter on a volume's event. The event exists only while the volume has a fault.
 func eventOf(get func(*model.Volume) []string) func(*model.Volume) []string {
 	return resource.When(func(v *model.Volume) bool { return v.Fault != "" }, get)
 }
@@ -83,7 +83,8 @@ func (a *API) describeVolumeStatus(c *action.Call, in *gen.DescribeVolumeStatusR
 	return &gen.DescribeVolumeStatusResult{VolumeStatuses: kit.Map(rows, toVolumeStatus), NextToken: next}, err
 }
 
-// withCephOutage gives the volumes in a Ceph that is down a fault. Their hosts report none, because their I/O only waits.
+// withCephOutage marks the volumes of an unavailable Ceph cluster as faulty. Their hosts report no fault, because their
+// I/O only blocks.
 func withCephOutage(c *action.Call, l resource.Listing[*model.Volume]) *resource.Listing[*model.Volume] {
 	storage, reason := lifecycle.CephOutage(c)
 	if reason == "" {

@@ -6,14 +6,14 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// volumeType is what EC2 takes of a type of volumes: EC2 API reference, CreateVolume.
+// volumeType has EC2's limits for a volume type (EC2 API reference, CreateVolume).
 type volumeType struct {
 	minGiB, maxGiB   int64
 	minIOPS, maxIOPS int64 // both 0: they cannot be chosen
-	perGiB           int64 // IOPS that a GiB may have
+	perGiB           int64 // maximum IOPS per GiB
 	required         bool  // IOPS must be chosen
 	throughput       bool  // can be chosen
-	boots            bool  // it can be a root
+	boots            bool  // it can be a root volume
 }
 
 var volumeTypes = map[string]volumeType{
@@ -28,16 +28,16 @@ var volumeTypes = map[string]volumeType{
 
 const (
 	maxThroughputMiB  = 2000 // of gp3
-	iopsPerThroughput = 4    // gp3 has at most a MiB/s for so many IOPS
+	iopsPerThroughput = 4    // gp3 allows at most 1 MiB/s for this many IOPS
 )
 
-// shapeRequest is what a request says of a volume's shape; nil is nothing.
+// shapeRequest is the part of a request that sets a volume's shape. A nil field was omitted.
 type shapeRequest struct {
 	iops, throughput *int64
 }
 
-// checkRates refuses rates that a type does not have at all, whatever its size. All of EC2's
-// clients know these codes.
+// checkRates rejects IOPS or throughput settings that a volume type does not support at any size. All EC2 clients know
+// these error codes.
 func checkRates(kind string, in shapeRequest) error {
 	t := volumeTypes[kind]
 	switch {
@@ -86,7 +86,7 @@ func shapeOf(kind string, sizeGiB int64, in shapeRequest) (model.VolumeShape, er
 		return model.VolumeShape{}, err
 	}
 	s := model.VolumeShape{Type: kind, SizeGiB: int(sizeGiB), IOPS: int(ptr.Val(in.iops)), ThroughputMiB: int(ptr.Val(in.throughput))}
-	if volumeTypes[kind].throughput { // gp3 has a base of both
+	if volumeTypes[kind].throughput { // gp3 has a baseline for both IOPS and throughput
 		s.IOPS, s.ThroughputMiB = int(ptr.Or(in.iops, model.GP3IOPS)), int(ptr.Or(in.throughput, model.GP3ThroughputMiB))
 	}
 	return s, checkShape(s)

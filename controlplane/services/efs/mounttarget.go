@@ -97,7 +97,7 @@ func subnetFor(c *action.Call, f *model.FileSystem, id string) (*model.Subnet, e
 	return subnet, nil
 }
 
-// fromEC2 gives an error about an address EFS's code.
+// fromEC2 converts an EC2 error about an address to EFS's error code.
 func fromEC2(err error) error {
 	switch e, isRefusal := errors.AsType[*apierr.Error](err); {
 	case !isRefusal:

@@ -62,7 +62,7 @@ func backupsAreOn(c *action.Call) bool {
 	return ptr.Val(store.BackupPlans.Get(c, model.BackupPlanID)).Enabled
 }
 
-// setBackup refuses to promise backups that nobody makes.
+// setBackup refuses to enable automatic backups, because Mica would not take them.
 func setBackup(c *action.Call, f *model.FileSystem, on bool) error {
 	f.Backup = on
 	if on && !backupsAreOn(c) {

@@ -19,7 +19,8 @@ func invalidAction(format string, args ...any) error {
 	return apierr.New("InvalidLoadBalancerAction", format, args...)
 }
 
-// actionsOf reads what a listener or a rule does. Only the last of its actions can be carried out: others would ask who the user is.
+// actionsOf parses the actions of a listener or a rule. It accepts exactly one, because any others would be
+// authentication actions, which are unsupported.
 func actionsOf(c *action.Call, b *model.LoadBalancer, in []*elb.Action) ([]model.ListenerAction, error) {
 	if len(in) != 1 {
 		return nil, invalidAction("You must specify exactly one forward, redirect or fixed-response action, but the request has %d", len(in))

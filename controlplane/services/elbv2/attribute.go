@@ -70,7 +70,7 @@ const (
 	attrPrivateLink = model.AttributePrivateLinkRules
 )
 
-// balancerAttributes are what load balancers can be set to, by their type.
+// balancerAttributes are the attributes of each type of load balancer.
 var balancerAttributes = map[string]map[string]attribute{
 	model.BalancerApplication: {
 		attrProtection: flag("false"), attrCrossZone: fixed("true"),

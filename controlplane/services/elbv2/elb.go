@@ -1,5 +1,5 @@
-// Package elbv2 has the actions of Elastic Load Balancing, version 2: application and network
-// load balancers, their listeners and rules, and target groups. What becomes of targets is in package balancing.
+// Package elbv2 has the actions of Elastic Load Balancing, version 2: application and network load balancers, their
+// listeners and rules, and target groups. Package balancing manages the state of targets.
 package elbv2
 
 import (

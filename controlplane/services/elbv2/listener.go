@@ -42,7 +42,7 @@ func findListener(c *action.Call, id string) (*model.Listener, error) {
 	return nil, notFound("ListenerNotFound", "One or more listeners")
 }
 
-// protocols are what listeners of each type of load balancer speak.
+// protocols are the listener protocols of each type of load balancer.
 var protocols = map[string][]string{
 	model.BalancerApplication: {"HTTP", "HTTPS"},
 	model.BalancerNetwork:     {"TCP", "UDP", "TCP_UDP", "TLS"},
@@ -87,7 +87,7 @@ func identicalListener(c *action.Call, b *model.LoadBalancer, in *elb.ModifyList
 	return nil
 }
 
-// shape gives a listener what a request says, and checks the whole.
+// shape applies a request to a listener, and validates the result.
 func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.ModifyListenerInput) error {
 	ptr.Assign(&l.Protocol, in.Protocol)
 	l.Settings = maps.Clone(l.Settings)
@@ -139,7 +139,7 @@ func canForward(listener, group string) bool {
 
 func isTLS(protocol string) bool { return protocol == "HTTPS" || protocol == "TLS" }
 
-// shapeTLS takes a listener's certificates and policy.
+// shapeTLS sets a listener's certificates and security policy from a request.
 func shapeTLS(c *action.Call, l *model.Listener, in *elb.ModifyListenerInput) error {
 	if !isTLS(l.Protocol) {
 		if len(in.Certificates) > 0 || in.SslPolicy != nil {

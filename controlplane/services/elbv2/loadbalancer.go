@@ -147,7 +147,7 @@ func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []stri
 	return out, nil
 }
 
-// checkMapping takes the addresses that a user chose for a subnet.
+// checkMapping validates and records the addresses that a user chose for a subnet.
 func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb.SubnetMapping, x *model.BalancerSubnet) error {
 	switch {
 	case b.Type == model.BalancerApplication && (m.AllocationId != nil || m.PrivateIPv4Address != nil):
@@ -253,7 +253,7 @@ func zones(b *model.LoadBalancer) (out []*elb.AvailabilityZone) {
 	return out
 }
 
-// deleteLoadBalancer succeeds for one that is gone, too.
+// deleteLoadBalancer also succeeds if the load balancer does not exist.
 func deleteLoadBalancer(c *action.Call, in *elb.DeleteLoadBalancerInput) (*elb.DeleteLoadBalancerOutput, error) {
 	b, err := findBalancer(c, *in.LoadBalancerArn)
 	switch {
@@ -365,7 +365,7 @@ func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.Set
 	return &elb.SetSubnetsOutput{AvailabilityZones: zones(&next), IpAddressType: addressType(&next)}, nodes.put(c.Tx, &next)
 }
 
-// describeReservation finds none. Terraform asks whenever it reads a load balancer.
+// describeReservation reports that no capacity is reserved. Terraform calls it whenever it reads a load balancer.
 func describeReservation(c *action.Call, in *elb.DescribeCapacityReservationRequest) (*elb.DescribeCapacityReservationResult, error) {
 	_, err := findBalancer(c, *in.LoadBalancerArn)
 	return nil, err

@@ -25,7 +25,8 @@ type Nodes struct {
 	Regions    []ec2.Region
 }
 
-// oneZone reports whether a region has no more. There an application load balancer has one subnet, with two nodes in it.
+// oneZone reports whether a region has only one zone. In such a region, an application load balancer has one subnet
+// with two nodes.
 func (nodes Nodes) oneZone(region string) bool {
 	return slices.ContainsFunc(nodes.Regions, func(r ec2.Region) bool { return r.Name == region && len(r.Zones) == 1 })
 }
@@ -93,7 +94,7 @@ func (Nodes) Keys(v store.View) iter.Seq[string] {
 	})
 }
 
-// Do gives one of them its nodes.
+// Do creates the nodes of a load balancer that Keys yielded.
 func (nodes Nodes) Do(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 	return 0, db.Update(ctx, store.Meta{Action: "AddBalancerNodes", Actor: "control"}, func(tx *store.Tx) error {
 		if b := store.LoadBalancers.Get(tx, id); b != nil {

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	maxRules     = 100   // of a load balancer, without those of listeners themselves
+	maxRules     = 100   // per load balancer, not counting default rules
 	maxPriority  = 50000 // of a rule
 	maxValues    = 5     // of a rule's conditions, together
 	defaultOrder = "default"
@@ -35,7 +35,7 @@ func registerRules(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, spec("SetRulePriorities", rule, true), setRulePriorities)
 }
 
-// defaultRule is the ARN of the rule that a listener itself is.
+// defaultRule returns the ARN of a listener's default rule.
 func defaultRule(l *model.Listener) string {
 	return strings.Replace(l.ID, ":listener/", ":listener-rule/", 1) + l.ID[strings.LastIndexByte(l.ID, '/'):]
 }
@@ -120,7 +120,7 @@ var (
 	methodForm  = regexp.MustCompile(`^[A-Z_-]{1,40}$`)
 )
 
-// conditionsOf reads what requests a rule is for.
+// conditionsOf parses a rule's conditions.
 func conditionsOf(in []*elb.RuleCondition) ([]model.RuleCondition, error) {
 	var out []model.RuleCondition
 	values := 0
@@ -231,7 +231,7 @@ func toRule(r *model.ListenerRule) *elb.Rule {
 	}
 }
 
-// toDefault is the rule that a listener itself is.
+// toDefault returns a listener's default rule for a response.
 func toDefault(l *model.Listener) *elb.Rule {
 	return &elb.Rule{
 		RuleArn: new(defaultRule(l)), Priority: new(defaultOrder), IsDefault: new(true),
@@ -312,7 +312,7 @@ func deleteRule(c *action.Call, in *elb.DeleteRuleInput) (*elb.DeleteRuleOutput,
 	return nil, store.ListenerRules.Delete(c.Tx, r.ID)
 }
 
-// setRulePriorities changes all at once, so that two rules can change places.
+// setRulePriorities changes all priorities at once, so that two rules can be swapped.
 func setRulePriorities(c *action.Call, in *elb.SetRulePrioritiesInput) (*elb.SetRulePrioritiesOutput, error) {
 	var changed []*model.ListenerRule
 	for _, p := range in.RulePriorities {

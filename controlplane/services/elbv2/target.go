@@ -89,7 +89,7 @@ func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription)
 	return nil
 }
 
-// deregisterTargets takes targets away: all with an id if the request names no port.
+// deregisterTargets removes targets. A target without a port in the request is removed on all ports.
 func deregisterTargets(c *action.Call, in *elb.DeregisterTargetsInput) (*elb.DeregisterTargetsOutput, error) {
 	g, err := findGroup(c, *in.TargetGroupArn)
 	if err != nil {

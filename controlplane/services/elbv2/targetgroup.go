@@ -124,7 +124,7 @@ func checkGroup(c *action.Call, g *model.TargetGroup) error {
 	return nil
 }
 
-// defaultCheck is how targets are looked at unless their owner says otherwise.
+// defaultCheck returns a target group's default health check.
 func defaultCheck(g *model.TargetGroup) model.HealthCheck {
 	h := model.HealthCheck{Protocol: "TCP", Port: "traffic-port", Interval: 30, Timeout: 10, Healthy: 5, Unhealthy: 2}
 	if isHTTP(g.Protocol) {
@@ -136,7 +136,7 @@ func defaultCheck(g *model.TargetGroup) model.HealthCheck {
 	return h
 }
 
-// healthCheck returns a health check with what a request changes.
+// healthCheck returns h with a request's changes.
 func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTargetGroupInput) (model.HealthCheck, error) {
 	if p := in.HealthCheckProtocol; p != nil && *p != h.Protocol {
 		if !slices.Contains([]string{"HTTP", "HTTPS", "TCP"}, *p) || (*p == "TCP" && isHTTP(g.Protocol)) {
@@ -268,7 +268,7 @@ func modifyTargetGroup(c *action.Call, in *elb.ModifyTargetGroupInput) (*elb.Mod
 	return &elb.ModifyTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, g)}}, store.TargetGroups.Put(c.Tx, g)
 }
 
-// deleteTargetGroup succeeds for one that is gone, too.
+// deleteTargetGroup also succeeds if the target group does not exist.
 func deleteTargetGroup(c *action.Call, in *elb.DeleteTargetGroupInput) (*elb.DeleteTargetGroupOutput, error) {
 	g, err := findGroup(c, *in.TargetGroupArn)
 	if apierr.Is(err, "TargetGroupNotFound") {

@@ -129,7 +129,7 @@ func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.C
 	return &elb.CreateTrustStoreOutput{TrustStores: []*elb.TrustStore{toTrustStore(s)}}, store.TrustStores.Put(c.Tx, s)
 }
 
-// findTrustStore returns a copy of one of the caller's.
+// findTrustStore returns a copy of one of the caller's trust stores.
 func findTrustStore(c *action.Call, id string) (*model.TrustStore, error) {
 	if s := store.TrustStores.Get(c, id); s != nil && s.OwnedBy(c.Account, c.Region) {
 		return new(*s), nil
@@ -194,7 +194,7 @@ func deleteTrustStore(c *action.Call, in *elb.DeleteTrustStoreInput) (*elb.Delet
 	return &elb.DeleteTrustStoreOutput{}, store.TrustStores.Delete(c.Tx, s.ID)
 }
 
-// shapeMutual takes what a listener does with the certificates of clients.
+// shapeMutual sets a listener's mutual TLS authentication from a request.
 func shapeMutual(c *action.Call, l *model.Listener, in *elb.MutualAuthenticationAttributes) error {
 	mode, trusted := ptr.Val(ptr.Val(in).Mode), ptr.Val(ptr.Val(in).TrustStoreArn)
 	switch {

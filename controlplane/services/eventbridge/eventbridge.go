@@ -1,5 +1,5 @@
-// Package eventbridge has the actions of EventBridge: rules, and where they send what happens. Package
-// eventbus does the work.
+// Package eventbridge has the actions of EventBridge, which manage rules and their targets. Package eventbus matches
+// and delivers the events.
 package eventbridge
 
 import (
@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// API answers the actions.
+// API implements the actions.
 type API struct {
 	env       *kit.Env
 	ownEvents func() []pattern.Outline
@@ -70,7 +70,7 @@ func ruleARN(c *action.Call, name string) string {
 	return c.ARN("events", "rule/"+name)
 }
 
-// onDefault refuses other buses than the one that there is.
+// onDefault rejects any event bus other than the default bus, which is the only one.
 func onDefault(c *action.Call, bus *string) error {
 	if name := ptr.Val(bus); name != "" && name != "default" && name != c.ARN("events", "event-bus/default") {
 		return apierr.New("ResourceNotFoundException", "Event bus %s does not exist. Only the default event bus is supported.", apierr.Clip(name))
@@ -90,7 +90,7 @@ func listBuses(c *action.Call, in *events.ListEventBusesRequest) (*events.ListEv
 	return &events.ListEventBusesResponse{EventBuses: buses, NextToken: next}, err
 }
 
-// rule returns a copy of the caller's rule of a name, to be changed and put.
+// rule returns a copy of the caller's rule with a name. The copy can be changed and stored.
 func rule(c *action.Call, name string, bus *string) (*model.EventRule, error) {
 	if err := onDefault(c, bus); err != nil {
 		return nil, err

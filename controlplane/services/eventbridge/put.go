@@ -13,10 +13,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxEvents is how large the events of one request are together, in bytes.
+// maxEvents is the maximum total size of the events of one request, in bytes.
 const maxEvents = 256 << 10
 
-// putEvents takes events of the account's own. Each is taken or refused by itself.
+// putEvents accepts an account's custom events. Each event succeeds or fails separately.
 func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.PutEventsResponse, error) {
 	size := 0
 	for _, e := range in.Entries {
@@ -45,7 +45,7 @@ func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.Pu
 	return out, nil
 }
 
-// refuse says what is wrong with an event; an empty code is nothing.
+// refuse returns the error code and message for an invalid event. The code is empty if the event is valid.
 func refuse(c *action.Call, e *events.PutEventsRequestEntry) (code, why string) {
 	switch {
 	case ptr.Val(e.Source) == "":

@@ -30,8 +30,7 @@ func badPattern(err error) error {
 	return apierr.New("InvalidEventPatternException", "Event pattern is not valid. Reason: %s", apierr.Clip(err.Error()))
 }
 
-// putRule makes a rule, or changes one. What the request leaves out is as for a new one, except its
-// targets and tags.
+// putRule creates or updates a rule. Omitted settings get their defaults, but the rule keeps its targets and tags.
 func (a *API) putRule(c *action.Call, in *events.PutRuleRequest) (*events.PutRuleResponse, error) {
 	if !nameForm.MatchString(*in.Name) {
 		return nil, invalid("The name %q is not valid. It must consist of 1 to 64 letters, digits, dots, hyphens and underscores.", apierr.Clip(*in.Name))

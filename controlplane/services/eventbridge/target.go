@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// What targets that say nothing get, as at AWS.
+// The defaults for targets, as at AWS.
 const (
 	usualRetries = 185
 	usualAge     = 24 * time.Hour
@@ -73,7 +73,7 @@ func (a *API) target(c *action.Call, in *events.Target) (*model.EventTarget, err
 	return out, input(in, out)
 }
 
-// input checks what is to be sent instead of the event.
+// input validates the input that a target receives instead of the event.
 func input(in *events.Target, out *model.EventTarget) error {
 	ways := 0
 	if out.Input != "" {

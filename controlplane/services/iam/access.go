@@ -30,7 +30,7 @@ type Access struct {
 	levels levelCache
 }
 
-// editions say which state the policies that are kept were made of.
+// editions identifies the state from which the cached policies were built.
 type editions struct {
 	identities, managed store.Edition
 	documents           int64 // stored.resets, so that this cache does not keep old documents in memory
@@ -39,7 +39,7 @@ type editions struct {
 // wanted is the key of the policy cache. It includes the texts of a session's policies.
 type wanted struct{ identity, session, action string }
 
-// cachedPolicies limits the bytes of each cache of policies, which then begins again.
+// cachedPolicies is the maximum size of each policy cache, in bytes. A full cache is cleared.
 const cachedPolicies = 8 << 20
 
 // entrySize estimates the bytes of an entry in a cache of policies. The statements themselves belong to the cache of documents.
@@ -116,7 +116,7 @@ func ownPassword(c *action.Call, who *caller, name string) bool {
 	return p != nil && p.UsersChange
 }
 
-// verdict is what was decided of a call, and on which of its resources.
+// verdict is the decision on a call, and the resource that it applies to.
 type verdict struct {
 	policy.Decision
 	about   wire.Resource
@@ -125,7 +125,7 @@ type verdict struct {
 	policies *policy.Policies
 }
 
-// decide returns the decision on that of a call's resources which is allowed least.
+// decide returns the most restrictive decision among a call's resources.
 func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst verdict, err error) {
 	about := want.Resources()
 	if len(about) == 0 {
@@ -186,8 +186,8 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 	return worst, nil
 }
 
-// stands refuses a call whose access key has ended, which the server that checked the signature may not know yet. It also
-// refuses a session of a user who was renamed: the name in its token may now be another user's.
+// stands rejects a call whose access key is no longer valid, which the server that checked the signature may not know
+// yet. It also rejects a session of a renamed user, because the name in its token may now belong to another user.
 func stands(c *action.Call) error {
 	id := c.Identity.AccessKey
 	if s := c.Identity.Session; s != nil {
@@ -202,16 +202,16 @@ func stands(c *action.Call) error {
 	return nil
 }
 
-// unasked are actions that policies do not decide here. AssumeRole looks at the role's trust policy, too,
-// and the others are for everybody.
+// unasked are the actions that Authorize does not evaluate. AssumeRole also depends on the role's trust policy, and
+// everybody may call the others.
 var unasked = map[string]bool{"sts:AssumeRole": true, "sts:AssumeRoleWithWebIdentity": true, "sts:GetCallerIdentity": true, "sts:GetSessionToken": true}
 
-// asksForItself begins the actions of jobs. They require the permissions for the EC2 actions that they stand for, so a policy that
-// allows those actions needs no further statement.
+// asksForItself is the prefix of the jobs actions. They require the permissions for the EC2 actions that they perform,
+// so a policy that allows those actions needs no further statement.
 const asksForItself = "jobs:"
 
-// caller is the sender of a request, with the identity whose policies count: a user, or the role of a session.
-// Of an account's root there is none.
+// caller is the sender of a request, with the identity whose policies apply: a user, or the role of a session. An
+// account's root has no such identity.
 type caller struct {
 	policy.Principal
 	*model.Identity
@@ -237,7 +237,7 @@ func callerOf(c *action.Call) (*caller, error) {
 			out.Identity = nil // the session belongs to an earlier user of that name
 		}
 	}
-	if out.Identity == nil { // it is gone, and what was signed with it ends
+	if out.Identity == nil { // the identity was deleted, so its credentials are invalid
 		return nil, apierr.WithStatus(403, "InvalidClientTokenId", "The security token included in the request is invalid.")
 	}
 	out.Principal = principalOf(out.Identity)
@@ -250,12 +250,12 @@ func callerOf(c *action.Call) (*caller, error) {
 	return out, nil
 }
 
-// policies returns all that says what a caller may do.
+// policies returns all policies that apply to a caller.
 func (who *caller) policies(r store.Reader) (*policy.Policies, error) {
 	out, err := new(policy.Policies), error(nil)
 	if who.Identity != nil {
 		out, err = stored.of(r, who.Identity)
-	} else if who.session != nil && who.session.Federated != "" { // by the account's root, who may do everything
+	} else if who.session != nil && who.session.Federated != "" { // federated by the account's root, who may do everything
 		all, err := stored.managed(r, who.Principal.Account, arn.IAM(everyAccount, "policy/AdministratorAccess"))
 		if err != nil {
 			return nil, err
@@ -265,7 +265,7 @@ func (who *caller) policies(r store.Reader) (*policy.Policies, error) {
 	if err != nil || who.session == nil {
 		return out, err
 	}
-	if who.session.Federated != "" { // who gets no policies may do nothing
+	if who.session.Federated != "" { // a federated user without session policies has no permissions
 		out.Session = []policy.Attached{}
 	}
 	for i, text := range who.session.Policies {
@@ -284,7 +284,7 @@ func (who *caller) policies(r store.Reader) (*policy.Policies, error) {
 	return out, nil
 }
 
-// refusal says who may not do what, to which resource, and why.
+// refusal returns the error for a denied call. It names the principal, the action, the resource and the reason.
 func refusal(code string, p policy.Principal, r wire.Resource, d policy.Decision) error {
 	because := "no " + string(d.Missing) + " allows the " + r.Action + " action"
 	if d.Effect == policy.ExplicitDeny {
@@ -293,8 +293,7 @@ func refusal(code string, p policy.Principal, r wire.Resource, d policy.Decision
 	return apierr.WithStatus(403, code, "You are not authorized to perform this operation. User: %s is not authorized to perform: %s on resource: %s because %s", p.SessionARN(), r.Action, r.ARN, because)
 }
 
-// policies returns what an identity's policies say of an action. They are made once for each
-// state of IAM's tables.
+// policies returns an identity's statements about an action. The result is cached until IAM's tables change.
 func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Policies, error) {
 	now := editions{store.Identities.Edition(c.Tx), store.ManagedPolicies.Edition(c.Tx), stored.resets.Load()}
 	key := wanted{identity: who.Principal.Account, action: name}
@@ -302,7 +301,7 @@ func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Pol
 		key.identity = who.Identity.ID
 	}
 	if who.session != nil && (len(who.session.Policies) > 0 || who.session.Federated != "") {
-		// Not the access key: a session that a service acts in has none.
+		// The access key cannot be the cache key, because a service's session has none.
 		key.session = fmt.Sprintf("%t %q", who.session.Federated != "", who.session.Policies)
 	}
 	a.mu.Lock()
@@ -328,12 +327,12 @@ func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Pol
 	return p, nil
 }
 
-// maxCases bounds what one resource's keys are judged as.
+// maxCases limits the number of contexts that casesOf builds for one resource.
 const maxCases = 81
 
-// casesOf makes contexts of a resource's keys. Tags may differ in case alone, and condition keys then
-// mean each of them: there is a context with each, and one with none, and all must allow. So nobody
-// passes a condition, nor a denial, by adding a tag.
+// casesOf builds the contexts for a resource's condition keys. Condition keys ignore case, so one key can match several
+// tags. There is one context for each such tag and one with none, and all must allow the call. Adding a tag therefore
+// cannot satisfy a condition or avoid a denial.
 func casesOf(keys map[string][]string) (cases []policy.Context, ok bool) {
 	plain := contextOf(keys)
 	cases = []policy.Context{plain}

@@ -25,10 +25,10 @@ func registerAccessKeys(r *registry) {
 	wire.Handle(r, writes("DeleteAccessKey", "user"), deleteAccessKey)
 }
 
-// root is the name under which an account's own keys are kept.
+// root is the user name under which the root user's access keys are stored.
 const root = "root"
 
-// holder returns whose keys a request is about: the caller's, if it names nobody.
+// holder returns the user whose keys a request is about. The default is the caller.
 func holder(c *action.Call, name *string) (string, error) {
 	i, err := userOrSelf(c, name)
 	if i == nil {
@@ -54,7 +54,7 @@ func statusOf(k *model.AccessKey) *string {
 	return new("Active")
 }
 
-// keyUser is a key's user as answers have it: the account's own have none.
+// keyUser returns a key's user name for a response. Root keys have none.
 func keyUser(k *model.AccessKey) *string {
 	if k.User == root {
 		return nil
@@ -75,7 +75,7 @@ func createAccessKey(c *action.Call, in *iam.CreateAccessKeyRequest) (*iam.Creat
 	if err := store.AccessKeys.Put(c.Tx, &k); err != nil {
 		return nil, err
 	}
-	if user != root { // there can be refusals from now on, and they have a sealed part
+	if user != root { // requests can be denied from now on, and a denial has an encrypted message
 		if err := auth.EnsureSeal(c.Tx); err != nil {
 			return nil, err
 		}
@@ -98,7 +98,7 @@ func listAccessKeys(c *action.Call, in *iam.ListAccessKeysRequest) (*iam.ListAcc
 // findKey returns the key that a request names. If the request ends the key's use, the key must not be the last active
 // key of the account's root, because nobody could undo that.
 func findKey(c *action.Call, name *string, id string, ending bool) (*model.AccessKey, error) {
-	if !c.Knows(schema.KeyStates) { // older servers take inactive keys for active ones
+	if !c.Knows(schema.KeyStates) { // older servers treat inactive keys as active
 		return nil, store.ErrUpgrading
 	}
 	user, err := holder(c, name)

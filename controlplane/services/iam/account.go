@@ -104,7 +104,7 @@ func policyDetails(i *model.Identity) []*iam.PolicyDetail {
 	})
 }
 
-// getAuthorizationDetails shows all that policies depend on, an identity or policy after the other.
+// getAuthorizationDetails lists an account's identities and policies with everything that affects authorization.
 func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDetailsRequest) (*iam.GetAccountAuthorizationDetailsResponse, error) {
 	type entry struct {
 		key      string

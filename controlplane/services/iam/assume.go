@@ -87,8 +87,8 @@ func assumable(c *action.Call, who *caller, permissions []wire.Resource) (*model
 	return role, v, nil
 }
 
-// GuestRole returns the role that an instance's guests have by its profile, or nil. allowed says that
-// the role trusts EC2, which takes it on for them.
+// GuestRole returns the role of an instance's profile, or nil. allowed reports whether the role trusts EC2, which
+// assumes it for the guest.
 func GuestRole(r store.Reader, i *model.Instance) (role *model.Identity, allowed bool, err error) {
 	p := store.InstanceProfiles.Get(r, i.Profile.Profile)
 	if p == nil {
@@ -116,7 +116,7 @@ func (*Access) Trusts(r store.Reader, role *model.Identity, service, source stri
 	return policy.Decide(request, &policy.Policies{Resource: &trust, Required: true}).Effect == policy.Allowed, nil
 }
 
-// CheckSession refuses policies that a session in an account cannot have.
+// CheckSession validates the session policies for a session in an account.
 func CheckSession(c *action.Call, account, document string, arns []string) error {
 	if document != "" {
 		if err := checkDocument(policy.Identity, document, "The session policy's size", maxUserSize); err != nil {

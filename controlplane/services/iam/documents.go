@@ -10,20 +10,20 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// documents keeps parsed documents by their text. They are a few per account, and asked for by
-// every call.
+// documents caches parsed policy documents by their text. An account has only a few, and every call needs them.
 type documents struct {
 	mu     sync.Mutex
 	parsed map[string]*policy.Policy
 	size   int          // of the texts
-	resets atomic.Int64 // how often the cache has begun again
+	resets atomic.Int64 // how often the cache has been cleared
 }
 
-// cachedBytes limits the texts in the cache, which then begins again. A parsed document takes several times as much.
+// cachedBytes limits the total size of the cached texts. A full cache is cleared. A parsed document is several times as
+// large as its text.
 const cachedBytes = 8 << 20
 
-// read parses a stored document. It was checked when it was stored, so an error is a fault of the
-// program: nobody may be let in or out by what is left of the policies.
+// read parses a stored document. It was validated when it was stored, so an error is a bug. The call must then fail
+// instead of being decided by the remaining policies.
 func (d *documents) read(kind policy.Kind, name, document string) (policy.Attached, error) {
 	key := string(rune('0'+kind)) + document
 	d.mu.Lock()
@@ -46,7 +46,7 @@ func (d *documents) read(kind policy.Kind, name, document string) (policy.Attach
 	return policy.Attached{Name: name, Policy: p}, nil
 }
 
-// managed returns the document of a managed policy that counts.
+// managed returns the default version of a managed policy.
 func (d *documents) managed(r store.Reader, account, arn string) (policy.Attached, error) {
 	p := policyNamed(r, account, arn)
 	if p == nil || p.Version(p.Default) == nil {
@@ -55,7 +55,7 @@ func (d *documents) managed(r store.Reader, account, arn string) (policy.Attache
 	return d.read(policy.Identity, arn, p.Version(p.Default).Document)
 }
 
-// own returns what is attached to an identity itself.
+// own returns the policies that are attached directly to an identity.
 func (d *documents) own(r store.Reader, i *model.Identity) (out []policy.Attached, err error) {
 	for _, in := range i.Inline {
 		p, err := d.read(policy.Identity, fmt.Sprintf("%s of the %s %s", in.Name, i.Kind, i.Name), in.Document)
@@ -74,7 +74,8 @@ func (d *documents) own(r store.Reader, i *model.Identity) (out []policy.Attache
 	return out, nil
 }
 
-// of returns all policies that say what an identity may do: its own, its groups' and its boundary.
+// of returns all policies that apply to an identity: its own policies, its groups' policies and its permissions
+// boundary.
 func (d *documents) of(r store.Reader, i *model.Identity) (*policy.Policies, error) {
 	var out policy.Policies
 	for _, one := range append([]*model.Identity{i}, groupsOf(r, i)...) {

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// Explanation says what was decided of somebody's call, and by what.
+// Explanation is the decision on a call, with the statements that caused it.
 type Explanation struct {
 	Who        string              `json:"who"` // an ARN
 	Action     string              `json:"action"`
@@ -24,14 +24,14 @@ type Explanation struct {
 	Decision   string              `json:"decision"` // allowed, implicitDeny or explicitDeny
 	Because    string              `json:"because"`
 	Statements []ExplainedPart     `json:"statements"` // that decided
-	Conditions map[string][]string `json:"conditions"` // what policies could look at
+	Conditions map[string][]string `json:"conditions"` // the condition keys of the request
 	// Warnings are about condition keys that Mica never sets. The caller of Explain adds them.
 	Warnings []string `json:"warnings,omitempty"`
 	// Policies are those whose statements about the action use condition keys.
 	Policies []PolicyKeys `json:"-"`
 }
 
-// ExplainedPart is a statement that had a part in a decision.
+// ExplainedPart is a statement that contributed to a decision.
 type ExplainedPart struct {
 	Policy    string `json:"policy"`
 	Sort      string `json:"sort"`      // such as identity-based policy
@@ -41,9 +41,9 @@ type ExplainedPart struct {
 	Effect    string `json:"effect"`
 }
 
-// Explain decides a call that nobody makes, by the code that decides real ones. The call has the state and the
-// region; who is an ARN, an access key's id or a name; resource finds what the call is about, once the caller's
-// account is known, and names the action in it.
+// Explain evaluates a hypothetical call with the code that authorizes real calls. c supplies the state and the region.
+// who is an ARN, an access key id or a name. resource is called once the caller's account is known, and returns the
+// resource with its action set.
 func (a *Access) Explain(c *action.Call, who string, resource func(*action.Call) (wire.Resource, error)) (*Explanation, error) {
 	id, err := callerNamed(c.Tx, who)
 	if err != nil {
@@ -95,7 +95,7 @@ func effectOf(e policy.Effect) string {
 	return "Deny"
 }
 
-// callerNamed finds somebody by an ARN, an access key's id, or a name that one user or role alone has.
+// callerNamed finds a caller by an ARN, an access key id, or a unique user or role name.
 func callerNamed(r store.Reader, name string) (*action.Identity, error) {
 	if k := store.AccessKeys.Get(r, name); k != nil {
 		return &action.Identity{Account: k.Account, User: k.User, AccessKey: k.ID}, nil
@@ -137,12 +137,12 @@ func callerNamed(r store.Reader, name string) (*action.Identity, error) {
 	return &action.Identity{Account: found[0].Account, User: found[0].Name}, nil
 }
 
-// roleIdentity is a session of a role, which need not be there.
+// roleIdentity returns the identity of a role session. The session need not exist.
 func roleIdentity(i *model.Identity, session string) *action.Identity {
 	return &action.Identity{Account: i.Account, Session: &action.Session{Role: i.ID, RoleName: i.Name, Name: cmp.Or(session, "explained")}}
 }
 
-// ResourceNamed returns something of IAM as policies see it.
+// ResourceNamed returns an IAM resource as policies see it.
 func ResourceNamed(c *action.Call, name string) wire.Resource {
 	out := wire.Resource{ARN: name, Keys: map[string][]string{}}
 	a, _ := arn.Parse(name)

@@ -1,5 +1,5 @@
-// Package iam has the actions of AWS IAM: who there is in an account, and the policies that say
-// what they may do. How policies are read and decided by is package policy's.
+// Package iam has the actions of AWS IAM, which manage an account's identities and their policies. Package policy
+// parses and evaluates the policies.
 package iam
 
 import (
@@ -66,7 +66,7 @@ func register(r *kit.Registry) {
 	r.ResourcesOf(iam.Service.Name, resources(of))
 }
 
-// reads and writes describe an action that is about a sort of resource.
+// reads and writes describe an action on a type of resource.
 func reads(name, resource string) wire.Spec {
 	return wire.Spec{Service: iam.Service.Name, Name: name, Resource: resource}
 }
@@ -77,7 +77,7 @@ func writes(name, resource string) wire.Spec {
 	return s
 }
 
-// newID returns a unique id: four letters for what it names, and 17 more characters.
+// newID returns a unique id: a four-letter prefix for the resource type, and 17 more characters.
 func newID(prefix string) string {
 	var raw [11]byte
 	_, _ = rand.Read(raw[:]) // it never fails: it ends the program instead
@@ -98,7 +98,7 @@ func conflict(format string, args ...any) error {
 
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
-// limit refuses what would be one too many.
+// limit returns an error if one more resource would exceed a quota.
 func limit(what string, have, most int) error {
 	if have >= most {
 		return apierr.WithStatus(http.StatusConflict, "LimitExceeded", "Cannot exceed quota for %s: %d", what, most)
@@ -106,7 +106,7 @@ func limit(what string, have, most int) error {
 	return nil
 }
 
-// Quotas, as IAM has them by default; a role's trust policy may have what AWS grants on request.
+// IAM's default quotas. The size limit of a trust policy is the higher value that AWS grants on request.
 const (
 	maxUsers, maxGroups, maxRoles, maxProfiles, maxPolicies = 5000, 300, 1000, 1000, 1500
 
@@ -166,5 +166,5 @@ func page[T any](c *action.Call, name string, marker *string, items *int64, all 
 
 func same(s string) string { return s }
 
-// folded is how names are compared.
+// folded returns a name in the form used for case-insensitive comparison.
 func folded(s string) string { return strings.ToLower(s) }

@@ -19,8 +19,8 @@ type kind struct {
 	name     string // as in the row, in ARNs and in messages
 	prefix   string // of unique ids
 	quota    string
-	most     int // of them in an account
-	mostText int // characters of all inline policies of one
+	most     int // maximum number per account
+	mostText int // maximum total characters of an identity's inline policies
 }
 
 var (
@@ -29,7 +29,7 @@ var (
 	roles  = kind{model.IAMRole, "AROA", "RolesPerAccount", maxRoles, maxRoleSize}
 )
 
-// get returns an identity by its name, which must be there.
+// get returns an identity by name, or an error if it does not exist.
 func (k kind) get(c *action.Call, name string) (*model.Identity, error) {
 	i := store.IdentitiesByName.First(c.Tx, store.IAMName(c.Account, k.name, name))
 	if i == nil {
@@ -61,7 +61,7 @@ func (k kind) list(c *action.Call, path *string) (out []*model.Identity) {
 
 func nameOf(i *model.Identity) string { return folded(i.Name) }
 
-// create puts a new identity. more adds what its kind has besides.
+// create stores a new identity. more sets the fields that are specific to its kind.
 func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []wire.Tag, more func(*model.Identity) error) (*model.Identity, error) {
 	at, storedTags, err := checkNew(k.name+"Name", *name, path, tags)
 	count := store.IdentitiesByName.Count(c.Tx, store.IAMName(c.Account, k.name, ""))
@@ -123,7 +123,7 @@ func (k kind) rename(c *action.Call, name string, newName, newPath *string) erro
 	return k.put(c, &i)
 }
 
-// remove deletes an identity that nothing hangs on any more.
+// remove deletes an identity if nothing depends on it.
 func (k kind) remove(c *action.Call, name string, inUse func(*model.Identity) error) error {
 	i, err := k.get(c, name)
 	if err != nil {
@@ -146,7 +146,7 @@ func (k kind) remove(c *action.Call, name string, inUse func(*model.Identity) er
 	return store.Identities.Delete(c.Tx, i.ID)
 }
 
-// added and without return a sorted list with or without a text. The old one stays as it is.
+// added and without return a sorted list with or without a string. They do not modify the original list.
 func added(list []string, s string) []string {
 	at, found := slices.BinarySearch(list, s)
 	if found {
@@ -174,8 +174,8 @@ func userOrSelf(c *action.Call, name *string) (*model.Identity, error) {
 	return self(c)
 }
 
-// self returns the user who calls, for actions that are about oneself if they name nobody; nil
-// is the account's root.
+// self returns the calling user, for actions whose user name defaults to the caller. It returns nil for the account's
+// root.
 func self(c *action.Call) (*model.Identity, error) {
 	if c.Identity.IsRoot() {
 		return nil, nil

@@ -61,7 +61,7 @@ func registerInline(r *registry) {
 	})
 }
 
-// checkDocument refuses a document that is too long, or no policy, and says where.
+// checkDocument rejects a document that is too long or is not a valid policy. The error gives the position.
 func checkDocument(kind policy.Kind, document, what string, most int) error {
 	if policy.Size(document) > most {
 		return apierr.WithStatus(409, "LimitExceeded", "%s exceeds the maximum of %d characters, excluding whitespace", what, most)
@@ -73,7 +73,7 @@ func checkDocument(kind policy.Kind, document, what string, most int) error {
 	return err
 }
 
-// encoded writes a document as IAM's answers have it: percent-encoded. Earlier versions stored byte order marks.
+// encoded percent-encodes a document, as IAM's responses do. Earlier versions stored byte order marks.
 func encoded(document string) *string {
 	return new(strings.ReplaceAll(url.QueryEscape(policy.TrimBOM(document)), "+", "%20"))
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// keyOf returns the KMS key that something is to be done to, or nil.
+// keyOf returns the KMS key that a request acts on, or nil.
 func keyOf(r store.Reader, about wire.Resource) *model.KMSKey {
 	if !strings.HasPrefix(about.Action, "kms:") {
 		return nil
@@ -36,8 +36,8 @@ func keyLimitsRoot(c *action.Call, about wire.Resource) bool {
 	return k != nil && k.BindsRoot && (k.Account != c.Identity.Account || !strings.HasSuffix(about.Action, "KeyPolicy"))
 }
 
-// underKey adds a key's own policy, which must allow in every case. Earlier releases took documents that are no policies:
-// with those the account's policies decide, as they did then.
+// underKey adds a key's own policy, which must always allow the call. Earlier releases accepted documents that are not
+// valid policies. For such a key, the account's policies decide, as they did then.
 func underKey(r store.Reader, p *policy.Policies, k *model.KMSKey) *policy.Policies {
 	own, err := stored.read(policy.Resource, "of the key "+k.ID, ShowPolicy(r, policy.Resource, k.Policy))
 	if err != nil {
@@ -96,8 +96,8 @@ func grantOf(r store.Reader, k *model.KMSKey, who policy.Principal, about wire.R
 	return nil
 }
 
-// constraintsMet says whether a request keeps to what a grant wants of it. A grant passes on no more than it gives, and
-// one with constraints nothing.
+// constraintsMet reports whether a request meets a grant's constraints. A grant can delegate only its own operations,
+// and a grant with constraints cannot delegate.
 func constraintsMet(g *model.KMSGrant, operation string, keys map[string][]string) bool {
 	switch operation {
 	case "DescribeKey", "RetireGrant":

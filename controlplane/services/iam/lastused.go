@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Used writes down that a key or a role was used.
+// Used records that a key or a role was used.
 func Used(tx *store.Tx, who action.Identity, at time.Time) error {
 	if !tx.Knows(schema.KeyStates) {
 		return nil

@@ -41,11 +41,11 @@ func registerLogins(r *registry) {
 // freshPassword is a new password that was checked and hashed before the transaction.
 type freshPassword struct {
 	hash string
-	over string // the hash whose place it takes
+	over string // the hash that it replaces
 }
 
-// holderID returns by what a user's password and devices are kept, and the user's name: the caller's if none
-// is given.
+// holderID returns the id under which a user's password and MFA devices are stored, and the user's name. The default
+// user is the caller.
 func holderID(c *action.Call, name *string) (id, called string, err error) {
 	if ptr.Val(name) == root && c.Identity.IsRoot() {
 		return root, root, nil
@@ -78,7 +78,7 @@ func prepareLogin(ctx context.Context, name *string, password string) (*freshPas
 	return newPassword(ctx, passwordPolicy(c.Tx, c.Account), loginOf(c.Tx, c.Account, id), password)
 }
 
-// newPassword hashes a password, unless the account's policy refuses it in the place of an old one.
+// newPassword hashes a password, unless the account's password policy rejects it as a replacement for old.
 func newPassword(ctx context.Context, p *model.PasswordPolicy, old *model.Login, password string) (*freshPassword, error) {
 	if err := checkPassword(p, password); err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func newPassword(ctx context.Context, p *model.PasswordPolicy, old *model.Login,
 	return out, err
 }
 
-// maxRemembered is how many earlier passwords a policy can have looked at.
+// maxRemembered is the maximum number of previous passwords that a policy can prevent from being reused.
 const maxRemembered = 24
 
 // setPassword gives a login a new password, which the user does not have to reset. The caller stores the login.
@@ -230,7 +230,7 @@ func getPasswordPolicy(c *action.Call, _ *iam.GetAccountPasswordPolicyRequest) (
 	}}, nil
 }
 
-// updatePasswordPolicy sets the whole policy: what a request leaves out gets IAM's default.
+// updatePasswordPolicy replaces the whole policy. Omitted settings get IAM's defaults.
 func updatePasswordPolicy(c *action.Call, in *iam.UpdateAccountPasswordPolicyRequest) (*iam.UpdateAccountPasswordPolicyResult, error) {
 	p := model.PasswordPolicy{
 		Length: int(ptr.Or(in.MinimumPasswordLength, 6)), Symbols: ptr.Val(in.RequireSymbols), Numbers: ptr.Val(in.RequireNumbers),

@@ -91,7 +91,8 @@ func findVersion(c *action.Call, arn, version string) (*model.ManagedPolicy, *mo
 	return nil, nil, noSuchEntity("Policy %s version %s does not exist or is not attachable.", arn, version)
 }
 
-// attachments counts what a policy is attached to, and whose boundary it is, in an account.
+// attachments counts an account's identities that have a policy attached, and those that use it as their permissions
+// boundary.
 func attachments(c *action.Call, arn string) (attached, boundaries int64) {
 	for i := range store.IdentitiesByPolicy.All(c.Tx, arn) {
 		if i.Account == c.Account {
@@ -162,7 +163,7 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 			take(p)
 		}
 	}
-	// One's own come first, so the key of a page has the account before the name.
+	// The account's own policies come first, so the page key has the account before the name.
 	key := func(p *iam.Policy) string {
 		return fmt.Sprint(strings.HasPrefix(*p.Arn, arn.IAM(everyAccount, "")), folded(*p.PolicyName))
 	}

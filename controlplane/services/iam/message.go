@@ -25,14 +25,14 @@ type value struct {
 	Value string `json:"value"`
 }
 
-// statement is one that had a part in a refusal.
+// statement is a policy statement that contributed to a denial.
 type statement struct {
 	ID     string `json:"statementId"`
 	Effect string `json:"effect"`
 	Policy string `json:"policy"`
 }
 
-// explained is a refusal in full, in the form of STS's documentation.
+// explained returns the details of a denial in the format of STS's documentation.
 func explained(who *caller, r wire.Resource, ctx policy.Context, d policy.Decision) []byte {
 	var out struct {
 		Allowed      bool             `json:"allowed"`
@@ -66,6 +66,6 @@ func explained(who *caller, r wire.Resource, ctx policy.Context, d policy.Decisi
 		}
 		out.Context.Conditions.Items = append(out.Context.Conditions.Items, c)
 	}
-	b, _ := json.Marshal(out) // it is made of texts
+	b, _ := json.Marshal(out) // strings always encode
 	return b
 }

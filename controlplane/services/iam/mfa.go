@@ -70,7 +70,7 @@ func devicesOf(r store.Reader, account, holder string) []*model.MFADevice {
 	return slices.Collect(store.MFADevicesByHolder.All(r, store.Key(account, holder)))
 }
 
-// freshDevice is a seed with its picture, made before the transaction.
+// freshDevice is a seed with its QR code, generated before the transaction.
 type freshDevice struct{ seed, text, picture []byte }
 
 func prepareDevice(ctx context.Context, in *iam.CreateVirtualMFADeviceRequest) (any, error) {
@@ -136,7 +136,7 @@ func listVirtualDevices(c *action.Call, in *iam.ListVirtualMFADevicesRequest) (*
 	return &iam.ListVirtualMFADevicesResponse{VirtualMFADevices: shown, IsTruncated: truncated, Marker: next}, err
 }
 
-// errCode is the answer to codes that a device did not make, or that were used.
+// errCode returns the error for a code that is wrong or was already used.
 func errCode() error {
 	return apierr.WithStatus(http.StatusForbidden, "InvalidAuthenticationCode", "Authentication code for device is not valid.")
 }
@@ -222,7 +222,7 @@ func getDevice(c *action.Call, in *iam.GetMFADeviceRequest) (*iam.GetMFADeviceRe
 	return &iam.GetMFADeviceResponse{UserName: &name, SerialNumber: &d.ID, EnableDate: &d.Enabled}, nil
 }
 
-// UseCode checks a code of one of the caller's devices, which is used up with it.
+// UseCode checks and consumes a code from one of the caller's devices.
 func UseCode(c *action.Call, id, code string) error {
 	wrong := func(text string) error {
 		return apierr.WithStatus(http.StatusForbidden, "AccessDenied", "MultiFactorAuthentication failed%s", text)
@@ -244,7 +244,7 @@ func UseCode(c *action.Call, id, code string) error {
 
 var errWrongCode = errors.New("the MFA code is incorrect or was already used")
 
-// useCode uses up a code of any one of some devices. Without devices, no code is needed.
+// useCode consumes a code from any of the given devices. Without devices, no code is needed.
 func useCode(tx *store.Tx, held []*model.MFADevice, code string) error {
 	if len(held) == 0 {
 		return nil

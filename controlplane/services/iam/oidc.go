@@ -18,7 +18,7 @@ import (
 
 const maxIssuers, maxClients, maxThumbprints = 100, 100, 5
 
-// issuer is a request's provider, which must be there.
+// issuer returns the OIDC provider that a request names, or an error if it does not exist.
 func issuer(c *action.Call, arn string) (*model.OIDCProvider, error) {
 	p := store.OIDCProviders.Get(c.Tx, arn)
 	if p == nil || p.Account != c.Account {
@@ -89,7 +89,7 @@ func issuersOf(c *action.Call) []*model.OIDCProvider {
 // listed is a list that is never nil.
 func listed(s []string) []string { return kit.Map(s, same) }
 
-// issuerARN names an account's provider of an issuer, whose URL is without https://.
+// issuerARN returns the ARN of an account's OIDC provider. issuer is the URL without https://.
 func issuerARN(account, issuer string) string {
 	return arn.IAM(account, "oidc-provider/"+issuer)
 }
@@ -99,8 +99,8 @@ func issuerName(url string) string {
 	return strings.TrimSuffix(strings.TrimPrefix(url, "https://"), "/")
 }
 
-// IssuerOf returns what an account has of the issuer of a token, by the URL that the token names; nil if it does
-// not trust it.
+// IssuerOf returns an account's OIDC provider for the issuer URL in a token, or nil if the account does not trust the
+// issuer.
 func IssuerOf(r store.Reader, account, issuer string) *model.OIDCProvider {
 	if !strings.HasPrefix(issuer, "https://") {
 		return nil
@@ -133,7 +133,7 @@ func createIssuer(c *action.Call, in *iam.CreateOpenIDConnectProviderRequest) (*
 	return &iam.CreateOpenIDConnectProviderResponse{OpenIDConnectProviderArn: &p.ID, Tags: tagsOf(p.Tags)}, store.OIDCProviders.Put(c.Tx, p)
 }
 
-// clients returns audiences, each once.
+// clients returns the audiences without duplicates.
 func clients(all []string) (out []string, err error) {
 	for _, id := range all {
 		if id == "" || len(id) > 255 {

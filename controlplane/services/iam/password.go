@@ -16,8 +16,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Passwords are hashed by Argon2id, with the least parameters that OWASP's cheat sheet on password storage
-// recommends: about 30 ms and 19 MiB. A hash says with which ones it was made.
+// Passwords are hashed with Argon2id and the minimum parameters in OWASP's password storage cheat sheet: about 30 ms
+// and 19 MiB. Each hash records its parameters.
 const (
 	hashPasses = 2
 	hashKiB    = 19 << 10
@@ -38,7 +38,7 @@ func hashed(ctx context.Context, password string, salt []byte, passes, kib uint3
 	return argon2.IDKey([]byte(password), salt, passes, kib, 1, hashBytes), nil
 }
 
-// hashPassword returns what is kept of a password.
+// hashPassword returns the hash to store for a password.
 func hashPassword(ctx context.Context, password string) (string, error) {
 	var salt [16]byte
 	_, _ = rand.Read(salt[:]) // it never fails: it ends the program instead
@@ -46,10 +46,10 @@ func hashPassword(ctx context.Context, password string) (string, error) {
 	return fmt.Sprintf(hashForm, hashKiB, hashPasses, base64.RawStdEncoding.EncodeToString(salt[:]), base64.RawStdEncoding.EncodeToString(sum)), err
 }
 
-// nobodysHash is compared with where there is no password, so that time tells nothing.
+// nobodysHash is checked when there is no password, so that the response time reveals nothing.
 const nobodysHash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
 
-// hasHash reports whether a hash was made of a password.
+// hasHash reports whether a password matches a hash.
 func hasHash(ctx context.Context, hash, password string) (bool, error) {
 	var passes, kib uint32
 	f := strings.Split(hash, "$")
@@ -77,8 +77,8 @@ func violation(format string, args ...any) error {
 	return apierr.WithStatus(http.StatusBadRequest, "PasswordPolicyViolation", format, args...)
 }
 
-// checkPassword checks a new password against an account's policy; nil is IAM's default, which wants three of
-// the four kinds of characters.
+// checkPassword checks a new password against an account's policy. A nil policy means IAM's default, which requires
+// three of the four character classes.
 func checkPassword(p *model.PasswordPolicy, password string) error {
 	var upper, lower, number, symbol bool
 	for _, r := range password {

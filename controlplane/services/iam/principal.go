@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// principalOf returns an identity as policies see it. A group is nobody, and seen as a user.
+// principalOf returns an identity as policies see it. A group is not a principal, so it is treated as a user.
 func principalOf(i *model.Identity) policy.Principal {
 	p := policy.Principal{Kind: policy.User, Account: i.Account, Name: i.Name, Path: i.Path, ID: i.ID}
 	if i.Kind == model.IAMRole {
@@ -58,7 +58,7 @@ func keysOfPrincipal(p policy.Principal) policy.Context {
 		return c
 	}
 	if p.Kind != policy.Root && p.Name == "" {
-		return c // the simulator's nobody
+		return c // a simulation without a caller
 	}
 	c.Set("aws:PrincipalArn", p.ARN())
 	switch p.Kind {

@@ -84,7 +84,7 @@ func listRoles(c *action.Call, in *iam.ListRolesRequest) (*iam.ListRolesResponse
 	return &iam.ListRolesResponse{Roles: listed, IsTruncated: truncated, Marker: next}, err
 }
 
-// describeRole changes what a role has besides other identities.
+// describeRole changes the settings that only roles have.
 func describeRole(c *action.Call, name string, fn func(*model.RoleDescription)) error {
 	return roles.change(c, name, func(i *model.Identity) error {
 		fn(&i.Role)

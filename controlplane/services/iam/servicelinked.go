@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// servicePath is where roles of services are. Nobody but their service changes what they may do.
+// servicePath is the path of service-linked roles. Only their service can change their permissions.
 const servicePath = "/aws-service-role/"
 
 // serviceNames has the irregular names of the roles of EC2 and of absent services. Others set kit.Service.LinkedRole.
@@ -38,7 +38,7 @@ func registerServiceLinked(r *registry) {
 	wire.Handle(r, reads("GetServiceLinkedRoleDeletionStatus", "role"), serviceLinkedRoleDeletionStatus)
 }
 
-// serviceRoleName is what the role of a service is called.
+// serviceRoleName returns the name of a service's service-linked role.
 func serviceRoleName(service, suffix string) string {
 	short, _, _ := strings.Cut(service, ".")
 	name := cmp.Or(serviceNames[short], awsPolicies().linkedRole(short))
@@ -53,7 +53,7 @@ func serviceRoleName(service, suffix string) string {
 	return "AWSServiceRoleFor" + name
 }
 
-// linked reports whether a role is a service's.
+// linked reports whether a role is a service-linked role.
 func linked(i *model.Identity) bool {
 	return i.Kind == model.IAMRole && strings.HasPrefix(i.Path, servicePath)
 }
@@ -62,7 +62,7 @@ func errProtected(name string) error {
 	return apierr.New("UnmodifiableEntity", "Cannot perform the operation on the protected role '%s' - this role is only modifiable by AWS", name)
 }
 
-// checkLinked refuses changes of a service's role but those of its description and tags.
+// checkLinked rejects changes to a service-linked role, except to its description and tags.
 func checkLinked(was, is *model.Identity) error {
 	if !linked(was) {
 		return nil
@@ -114,7 +114,7 @@ func deleteServiceLinkedRole(c *action.Call, in *iam.DeleteServiceLinkedRoleRequ
 
 var taskForm = regexp.MustCompile(`^task` + servicePath + `[a-z0-9.-]+/[\w+=,.@-]+/[0-9a-f]{32}$`)
 
-// serviceLinkedRoleDeletionStatus: a task that was given out is done.
+// serviceLinkedRoleDeletionStatus reports success, because a deletion is complete when its task id is returned.
 func serviceLinkedRoleDeletionStatus(_ *action.Call, in *iam.GetServiceLinkedRoleDeletionStatusRequest) (*iam.GetServiceLinkedRoleDeletionStatusResponse, error) {
 	if !taskForm.MatchString(*in.DeletionTaskId) {
 		return nil, noSuchEntity("The deletion task %s cannot be found.", *in.DeletionTaskId)

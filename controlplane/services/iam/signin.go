@@ -19,28 +19,29 @@ import (
 // guessing counts the wrong passwords and codes of all accounts.
 var guessing proof.Throttle
 
-// SignIn is what somebody enters the web console with.
+// SignIn has the credentials for signing in to the web console.
 type SignIn struct {
 	Account  string // its ID, alias or name
 	User     string // root is the account itself
 	Password string
 	Code     string // of one of the user's MFA devices, if there are any
-	// NewPassword takes the place of Password, where that has to be changed or somebody wants to.
+	// NewPassword replaces Password, if a change is required or the user wants one.
 	NewPassword string
 }
 
 // ConsoleSession is how long a sign-in lasts.
 const ConsoleSession = 12 * time.Hour
 
-// Errors of EnterConsole that ask for more. All others than these and Throttling say nothing of what was wrong.
+// The error codes with which EnterConsole asks for more input. Its other errors, except Throttling, do not reveal what
+// was wrong.
 const (
 	CodeWanted     = "MFARequired"            // Code is missing
-	PasswordWanted = "PasswordChangeRequired" // NewPassword is
+	PasswordWanted = "PasswordChangeRequired" // NewPassword is missing
 )
 
-// EnterConsole checks who signs in to the web console, and returns whose calls may follow: the identity has a
-// session, for auth.NewSession or for calls in this process. It writes, so it is for the server that leads: that
-// one counts the wrong guesses, and sees to it that a code is good once.
+// EnterConsole authenticates a sign-in to the web console. The returned identity has a session, for auth.NewSession or
+// for calls in this process. It writes, so it must run on the leader, which counts failed attempts and ensures that an
+// MFA code is used only once.
 func EnterConsole(ctx context.Context, db store.DB, in SignIn) (*action.Identity, error) {
 	wrong := apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Your authentication information is incorrect. Please try again.")
 	v, now := db.Stale(), db.Stale().Now()

@@ -74,14 +74,14 @@ func keysIn(all []policy.Attached) []string {
 	return slices.Compact(out)
 }
 
-// simulation is what both actions of the simulator ask.
+// simulation has the inputs that both simulator actions share.
 type simulation struct {
 	policies  policy.Policies
 	levels    policy.Levels
 	principal policy.Principal
 	owner     string // the request's ResourceOwner, or empty
 	context   policy.Context
-	keys      []string // that the policies look at
+	keys      []string // the condition keys that the policies use
 }
 
 func simulateCustom(c *action.Call, in *iam.SimulateCustomPolicyRequest) (*iam.SimulatePolicyResponse, error) {
@@ -127,7 +127,7 @@ func simulatePrincipal(c *action.Call, in *iam.SimulatePrincipalPolicyRequest) (
 	return s.run(c, in)
 }
 
-// run decides each action on each resource, by the code that real calls go through.
+// run evaluates each action on each resource, with the code that authorizes real calls.
 func (s *simulation) run(c *action.Call, in *iam.SimulatePrincipalPolicyRequest) (*iam.SimulatePolicyResponse, error) {
 	if err := s.prepare(in); err != nil {
 		return nil, err
@@ -151,7 +151,7 @@ func (s *simulation) run(c *action.Call, in *iam.SimulatePrincipalPolicyRequest)
 	return &iam.SimulatePolicyResponse{EvaluationResults: results, IsTruncated: truncated, Marker: next}, err
 }
 
-// prepare reads what a request says besides its own policies.
+// prepare parses a request's parameters other than its own policies.
 func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
 	boundary, err := inputs("PermissionsBoundaryPolicyInputList", in.PermissionsBoundaryPolicyInputList)
 	if err != nil {

@@ -76,7 +76,7 @@ func (e editor[R]) listTags(c *action.Call, reference string, marker *string, it
 // In IAM, keys that differ only in case are the same key.
 var tagRule = kit.TagRule{Invalid: "InvalidInput", TooMany: "LimitExceeded", FoldCase: true}
 
-// withTags returns tags with more.
+// withTags returns have with the tags in more added.
 func withTags(have model.Tags, more []wire.Tag) (model.Tags, error) {
 	out, err := tagRule.Add(have, more)
 	if apierr.Is(err, tagRule.TooMany) {

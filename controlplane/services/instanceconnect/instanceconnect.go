@@ -1,5 +1,5 @@
-// Package instanceconnect is EC2 Instance Connect: SSH keys that let somebody into a guest, or to its serial console, for
-// a minute. A guest's sshd reads its keys from the metadata service.
+// Package instanceconnect implements EC2 Instance Connect: SSH keys that give access to a guest or its serial console
+// for one minute. A guest's sshd reads the keys from the metadata service.
 package instanceconnect
 
 import (
@@ -24,7 +24,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Life is how long a key lets its owner in. A connection that began within it goes on.
+// Life is how long a key is valid. A connection that opened in that time stays open.
 const Life = time.Minute
 
 // New returns the service.
@@ -52,7 +52,7 @@ func instance(c *action.Call, id string) wire.Resource {
 	return about
 }
 
-// osUser has the names that the service takes: Linux's, and those of a directory.
+// osUser matches the user names that the service accepts: Linux names and directory service names.
 var osUser = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9@._-]{0,30}[A-Za-z0-9$_-]?$`)
 
 func sendKey(c *action.Call, in *instanceconnect.SendSSHPublicKeyRequest) (*instanceconnect.SendSSHPublicKeyResponse, error) {
@@ -82,7 +82,7 @@ func sendSerialKey(c *action.Call, in *instanceconnect.SendSerialConsoleSSHPubli
 	return &instanceconnect.SendSerialConsoleSSHPublicKeyResponse{RequestId: &c.RequestID, Success: new(true)}, send(c, i, "", *in.SSHPublicKey)
 }
 
-// running returns an instance of the caller's that takes keys.
+// running returns one of the caller's instances, if it can accept keys.
 func running(c *action.Call, id string) (*model.Instance, error) {
 	i := store.Instances.Get(c, id)
 	if i == nil || i.Account != c.Account || i.Region != c.Region {
@@ -94,7 +94,7 @@ func running(c *action.Call, id string) (*model.Instance, error) {
 	return i, nil
 }
 
-// send stores a key. Those that have ended go then: nothing reads them any more.
+// send stores a key, and deletes the expired keys.
 func send(c *action.Call, i *model.Instance, user, key string) error {
 	if !c.Knows(schema.InstanceConnect) {
 		return store.ErrUpgrading

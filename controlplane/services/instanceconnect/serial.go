@@ -16,21 +16,22 @@ import (
 )
 
 const (
-	// port0 ends the name that somebody logs in with: an instance's id with its only serial port.
+	// port0 is the suffix of the SSH user name, which is an instance id followed by its only serial port.
 	port0 = ".port0"
-	// mostVisitors are connections at once, of strangers too.
+	// mostVisitors limits concurrent connections, including unauthenticated connections.
 	mostVisitors = 64
-	// welcome is how long somebody may take to log in.
+	// welcome is the time limit for logging in.
 	welcome = 20 * time.Second
 )
 
-// SerialConsole lets whoever has a key that was sent to an instance's serial console join it by SSH.
+// SerialConsole is an SSH server for the serial consoles of instances. It admits clients whose key was sent to the
+// instance's serial console.
 type SerialConsole struct {
 	DB      store.DB
 	HostKey ssh.Signer
 	Now     func() time.Time
 	Log     *slog.Logger
-	// Open joins an instance's serial port.
+	// Open connects to an instance's serial port.
 	Open func(ctx context.Context, instance string) (io.ReadWriteCloser, error)
 
 	busy sync.Map // the ids of the instances whose console is in use: as on EC2, only one session may use it

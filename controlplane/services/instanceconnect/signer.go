@@ -15,10 +15,10 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// signerLife is how long a signer's certificate is good. Another takes its place at half of it.
+// signerLife is how long a signer's certificate is valid. The signer is replaced after half of that time.
 const signerLife = 24 * time.Hour
 
-// Signer signs keys as guests with the package ec2-instance-connect check them.
+// Signer signs keys in the format that the ec2-instance-connect package verifies in guests.
 type Signer struct {
 	Authority *pki.Authority
 	Domain    string // that guests find in services/domain
@@ -41,7 +41,7 @@ type ForGuest struct {
 	Staples map[string][]byte // by the certificate's SHA-1
 }
 
-// ForGuest returns the keys that are good for an instance now.
+// ForGuest returns the keys that are currently valid for an instance.
 func (s *Signer) ForGuest(r store.Reader, i *model.Instance, now time.Time) (*ForGuest, error) {
 	out := &ForGuest{Keys: map[string]string{}}
 	var by *signing
@@ -86,10 +86,10 @@ func (s *Signer) signing(region string) (*signing, error) {
 	return s.regions[region], nil
 }
 
-// mostBlocks is up to how many signed keys are kept for the next question.
+// mostBlocks is the maximum number of cached signed keys.
 const mostBlocks = 1000
 
-// block is a key with who sent it, as comments for sshd, and a signature over all of it.
+// block returns a key with its sender, in comments for sshd, and a signature over both.
 func (s *Signer) block(by *signing, k *model.ConnectKey) (string, error) {
 	said := fmt.Sprintf("#Timestamp=%d\n#Instance=%s\n#Caller=%s\n#Request=%s\n%s\n", k.Ends.Unix(), k.Instance, k.By, k.Request, k.Line)
 	s.mu.Lock()

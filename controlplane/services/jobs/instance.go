@@ -107,7 +107,8 @@ func attachedTo(r store.Reader, instance string) []*model.Volume {
 	})
 }
 
-// userTags returns the tags that a copy of a resource can have: not EC2's own, and not the state of an earlier release's rollback.
+// userTags returns the tags that a copy of a resource can have. It omits EC2's reserved tags and the rollback state of
+// earlier releases.
 func userTags(all model.Tags, without ...string) model.Tags {
 	out := model.Tags{}
 	for key, value := range all {

@@ -72,7 +72,7 @@ type rollbackPlan struct {
 	effects  []string
 }
 
-// id changes whenever the plan's effects or the volumes that it replaces do.
+// id returns an id that changes whenever the plan's effects or the volumes to replace change.
 func (p *rollbackPlan) id() string {
 	all, _ := json.Marshal([]any{p.Data, p.effects}) // plain values
 	return fmt.Sprintf("%.16x", sha256.Sum256(all))

@@ -42,7 +42,7 @@ func alias(c *action.Call, name string) (*model.KMSAlias, error) {
 	return a, nil
 }
 
-// target returns the key that an alias is to name.
+// target returns the key that an alias will point to.
 func target(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	if strings.Contains(ptr.Val(keyID), "alias/") {
 		return nil, invalid("Aliases must refer to keys, not aliases")

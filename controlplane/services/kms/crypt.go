@@ -50,7 +50,7 @@ func (a *API) encrypted(c *action.Call, keyID *string, plain []byte, context map
 	return k.ARN(), blob, nil
 }
 
-// opened decrypts something. keyID is the key that the caller expects it to be encrypted under, if any.
+// opened decrypts a ciphertext blob. If keyID is set, the blob must be encrypted under that key.
 func (a *API) opened(c *action.Call, blob []byte, keyID *string, context map[string]string) (*model.KMSKey, []byte, error) {
 	k := envelope.Of(c, blob)
 	if k == nil || !k.OwnedBy(c.Account, c.Region) {
@@ -104,7 +104,7 @@ func (a *API) reEncrypt(c *action.Call, in *kms.ReEncryptRequest) (*kms.ReEncryp
 	}, nil
 }
 
-// dataKey makes a key of the size that a request wants, and encrypts it.
+// dataKey generates a data key of the requested size, and encrypts it.
 func (a *API) dataKey(c *action.Call, keyID, spec *string, size *int64, context map[string]string) (keyARN string, plain, blob []byte, err error) {
 	n := ptr.Val(size)
 	switch {

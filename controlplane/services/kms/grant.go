@@ -35,7 +35,7 @@ func (a *API) createGrant(c *action.Call, in *kms.CreateGrantRequest) (*kms.Crea
 	if in.Constraints != nil {
 		row.Equals, row.Subset = in.Constraints.EncryptionContextEquals, in.Constraints.EncryptionContextSubset
 	}
-	if row.Name != "" { // the same again makes no second one
+	if row.Name != "" { // repeating a named grant does not create a duplicate
 		same := func(a, b string) bool { return iam.ShowPrincipal(c, a) == iam.ShowPrincipal(c, b) }
 		for g := range store.KMSGrantsByKey.All(c, k.ID) {
 			if g.Name == row.Name && same(g.Grantee, row.Grantee) && same(g.Retiring, row.Retiring) &&

@@ -19,8 +19,8 @@ import (
 const (
 	maxKeys      = 100_000 // of an account in a region
 	maxOnDemand  = 25      // rotations of a key
-	firstWindow  = 30      // days until a deletion, unless the caller says another number from 7 on
-	defaultCycle = 365     // days between rotations, unless the caller says another number from 90 to 2560
+	firstWindow  = 30      // default days until deletion; the minimum is 7
+	defaultCycle = 365     // default days between rotations; the range is 90 to 2560
 )
 
 func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKeyResponse, error) {
@@ -47,7 +47,7 @@ func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKe
 	return &kms.CreateKeyResponse{KeyMetadata: metadata(k)}, nil
 }
 
-// unsupported refuses all keys but symmetric ones of the cloud's own making.
+// unsupported rejects all keys except symmetric keys whose key material the cloud generates.
 func unsupported(in *kms.CreateKeyRequest) error {
 	spec := cmp.Or(ptr.Val(in.KeySpec), ptr.Val(in.CustomerMasterKeySpec), kms.KeySpecSYMMETRICDEFAULT)
 	no := func(format string, args ...any) error {
@@ -68,7 +68,7 @@ func unsupported(in *kms.CreateKeyRequest) error {
 	return nil
 }
 
-// unsealed says what a caller is to know of a server that cannot seal keys; its operator gets the cause.
+// unsealed returns the client's error for a server that cannot seal keys. Only the operator sees the cause.
 func unsealed(err error) error {
 	if apierr.From(err).Status < 500 {
 		return err

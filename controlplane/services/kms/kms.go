@@ -1,5 +1,5 @@
-// Package kms has the symmetric keys of AWS' Key Management Service: their life, their names, and what is encrypted
-// under them. What a key is, and how it encrypts, is package envelope's.
+// Package kms implements the symmetric keys of AWS Key Management Service: their lifecycle, aliases and cryptographic
+// operations. Package envelope has the key format and the encryption.
 package kms
 
 import (
@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// API answers the actions.
+// API implements the actions.
 type API struct{ keys *seal.Keyring }
 
 // New returns the service.
@@ -103,7 +103,7 @@ func own(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	return new(*k), nil
 }
 
-// lasting is own for a change that a key which is about to be deleted does not take.
+// lasting is like own, but also rejects a key that is pending deletion.
 func lasting(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	k, err := own(c, keyID)
 	if err == nil && !k.Deletion.IsZero() {

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// policyName is what the one policy of a key is called.
+// policyName is the name of a key's only policy.
 const policyName = "default"
 
 // maxPolicy is how many bytes a policy may have.

@@ -21,7 +21,8 @@ const (
 	maxBytes  = 1 << 20 // of an answer
 	maxAge    = 14 * 24 * time.Hour
 	maxAhead  = 2 * time.Hour
-	// A page reads events so many at a time, so often at most. One that found nothing by then is empty, and has a token.
+	// A page makes at most readsAPage reads of eventsARead events each. If none matches, the page is empty but has a
+	// token.
 	eventsARead, readsAPage = 1000, 50
 )
 
@@ -58,7 +59,8 @@ func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.Put
 			return nil, err
 		}
 	}
-	out := &logs.PutLogEventsResponse{NextSequenceToken: new(fmt.Sprint(now.UnixMilli()))} // any token is taken, but agents look for one
+	// Any token is accepted, but agents expect one.
+	out := &logs.PutLogEventsResponse{NextSequenceToken: new(fmt.Sprint(now.UnixMilli()))}
 	if len(events) < len(in.LogEvents) {
 		out.RejectedLogEventsInfo = &rejected
 	}
@@ -89,7 +91,7 @@ func (a *api) ingest(c *action.Call, g *model.LogGroup, s *model.LogStream, even
 	return nil
 }
 
-// token is a direction and the id of the last event that was looked at.
+// token matches a page token: a direction and the id of the last event examined.
 var token = lazy.Regexp(`^[fb]/[0-9]{1,60}$`)
 
 func query(g *model.LogGroup, from, to, limit *int64, next *string) (model.LogQuery, error) {
@@ -103,8 +105,8 @@ func query(g *model.LogGroup, from, to, limit *int64, next *string) (model.LogQu
 	return q, nil
 }
 
-// read returns a page of the events that match, and the id after which to go on unless that is all. A page ends
-// before an event that cannot be decrypted, so that the readable events are not lost. The next page then fails.
+// read returns a page of matching events, and the id to continue after if there are more. A page ends before an event
+// that cannot be decrypted, so that the readable events are not lost. The next page then fails.
 func (a *api) read(c *action.Call, g *model.LogGroup, q model.LogQuery, match func(model.LogEvent) bool) (
 	out []model.LogEvent, next string, err error,
 ) {
@@ -153,7 +155,7 @@ func (a *api) getEvents(c *action.Call, in *logs.GetLogEventsRequest) (*logs.Get
 	if q.Backward {
 		slices.Reverse(events)
 	}
-	first, last := cmp.Or(q.Beyond, "0"), cmp.Or(q.Beyond, "0") // at an end the token stays the same, by which clients know it
+	first, last := cmp.Or(q.Beyond, "0"), cmp.Or(q.Beyond, "0") // an unchanged token tells clients that they have reached the end
 	if len(events) > 0 {
 		first, last = events[0].ID, events[len(events)-1].ID
 	}
@@ -188,7 +190,7 @@ func (a *api) filterEvents(c *action.Call, in *logs.FilterLogEventsRequest) (*lo
 	}
 	q.Contains = p.contains
 	if len(q.Streams) > 100 {
-		q.Streams = nil // too many to name: they are sorted out below
+		q.Streams = nil // too many to list, so they are filtered below
 	}
 	events, next, err := a.read(c, g, q, func(e model.LogEvent) bool { return names[e.Stream] != nil && p.matches(e.Message) })
 	out := &logs.FilterLogEventsResponse{Events: []*logs.FilteredLogEvent{}, SearchedLogStreams: []*logs.SearchedLogStream{}}

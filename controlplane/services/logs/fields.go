@@ -21,10 +21,10 @@ var (
 // gap stands for any number of fields.
 const gap = "..."
 
-// maxFields is how many fields of a message are told apart.
+// maxFields is the maximum number of fields that a message is split into.
 const maxFields = 2000
 
-// parseFieldPattern reads one such as [ip, ..., status = 4*, bytes > 1000].
+// parseFieldPattern parses a space-delimited pattern such as [ip, ..., status = 4*, bytes > 1000].
 func parseFieldPattern(text string) (pattern, error) {
 	inner, closed := strings.CutSuffix(text[1:], "]")
 	if !closed {
@@ -65,7 +65,8 @@ func parseFieldPattern(text string) (pattern, error) {
 	return out, nil
 }
 
-// split names the fields of a message; nil if it has too few. Those of the gap get their numbers. Without a gap the last name takes the rest.
+// split returns a message's fields by name, or nil if it has too few. Fields in the gap are named by their numbers.
+// Without a gap, the last name gets the rest of the message.
 func split(names []string, message string) map[string]string {
 	places, at := messageField.FindAllStringIndex(message, maxFields), slices.Index(names, gap)
 	if len(names) == 0 {

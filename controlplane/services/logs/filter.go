@@ -159,13 +159,13 @@ func testMetricFilter(_ *action.Call, in *logs.TestMetricFilterRequest) (*logs.T
 	return out, nil
 }
 
-// subscriptionsOf returns a group's. It has none as long as the key is missing that sealed them.
+// subscriptionsOf returns a group's subscriptions. It returns none while the key that sealed them is missing.
 func subscriptionsOf(g *model.LogGroup) (out []model.LogSubscription) {
 	_ = json.Unmarshal(g.Subscriptions, &out)
 	return out
 }
 
-// setSubscription writes a group without the subscription of a name, and with others.
+// setSubscription stores a group after removing the named subscription and adding the given subscriptions.
 func setSubscription(c *action.Call, g *model.LogGroup, name string, add ...model.LogSubscription) (err error) {
 	all := append(slices.DeleteFunc(subscriptionsOf(g), func(s model.LogSubscription) bool { return s.Name == name }), add...)
 	if len(all) > maxSubscriptions {

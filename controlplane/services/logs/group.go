@@ -136,7 +136,7 @@ var taggable = kit.Taggable[model.LogGroup]{
 	Tags: func(row *model.LogGroup) *model.Tags { return &row.Tags },
 }
 
-// streamsOf returns those of a group whose names begin with a text, by name.
+// streamsOf returns a group's streams whose names begin with prefix, sorted by name.
 func streamsOf(c *action.Call, g *model.LogGroup, prefix string) []*model.LogStream {
 	return slices.Collect(store.LogStreamsByName.Prefix(c, store.Key(g.ID, prefix)))
 }

@@ -21,11 +21,11 @@ import (
 
 // Events keeps log events.
 type Events interface {
-	// Put returns when events, which are in the order of their times, are on disk.
+	// Put stores events, which must be sorted by time, and returns when they are on disk.
 	Put(events []model.LogEvent) error
-	// Read returns none only if there are no more.
+	// Read returns an empty result only if there are no more events.
 	Read(ctx context.Context, q model.LogQuery) ([]model.LogEvent, error)
-	// Extents returns what the streams of a group have, by their IDs.
+	// Extents returns the extent of each of a group's streams, by stream ID.
 	Extents(ctx context.Context, group string) (map[string]model.LogExtent, error)
 }
 
@@ -104,7 +104,8 @@ func (a *api) register(r *kit.Registry) {
 	r.ResourcesOf("logs", resources)
 }
 
-// Oldest returns the time of the oldest event that a stream keeps, in milliseconds; one that is gone keeps none.
+// Oldest returns the time of the oldest event that a stream retains, in milliseconds. A deleted stream retains no
+// events.
 func Oldest(r store.Reader, stream string, now time.Time) int64 {
 	s := store.LogStreams.Get(r, stream)
 	if s == nil {

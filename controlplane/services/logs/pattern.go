@@ -12,11 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/base/bounded"
 )
 
-// pattern is a filter pattern: terms, a condition on JSON, or fields between spaces.
+// pattern is a filter pattern: terms, a condition on JSON, or space-delimited fields.
 type pattern struct {
 	matches  func(message string) bool
-	contains []string // what every match has, which the store can look for
-	// fields returns a message's fields by their names, such as $status. It is nil unless they are between spaces.
+	contains []string // substrings of every match, which the store can search for
+	// fields returns a message's fields by name, such as $status. It is nil unless the pattern is space-delimited.
 	fields func(message string) map[string]string
 }
 
@@ -82,7 +82,7 @@ func unquote(s string) (text string, isRegexp bool) {
 
 type condition func(document any) bool
 
-// jsonParser keeps its first error, and has no more text then.
+// jsonParser keeps its first error, and then behaves as if the input had ended.
 type jsonParser struct {
 	rest string
 	err  error

@@ -42,7 +42,7 @@ type Writer struct {
 	usage  usage
 
 	mu     sync.Mutex
-	queues map[string][][]byte // by subscription; one goroutine sends while there is any
+	queues map[string][][]byte // by subscription; one goroutine sends each queue until it is empty
 	unsent map[string]int      // bytes, by account
 }
 
@@ -50,10 +50,10 @@ type Writer struct {
 // 200,000 streams.
 const maxStreamBytes = 64 << 20
 
-// maxUnsent bounds what waits in memory for an account's webhooks.
+// maxUnsent limits the bytes that are queued in memory for an account's webhooks.
 const maxUnsent = 32 << 20
 
-// eventsOf gives lines, which are in the order of their times, their ids in a stream.
+// eventsOf assigns event ids in a stream to lines, which must be sorted by time.
 func eventsOf(s *model.LogStream, lines []model.LogEvent) []model.LogEvent {
 	now, batch := time.Now(), mathrand.IntN(1e6)
 	for i := range lines {
@@ -63,9 +63,9 @@ func eventsOf(s *model.LogStream, lines []model.LogEvent) []model.LogEvent {
 	return lines
 }
 
-// Write adds what the cloud itself has to say to a stream, which is made if it is new. Lines have a time and a message, and are
-// in order. It does nothing if the owner has no such group, and drops the lines if the account has no room for them or the
-// group's KMS key cannot be used.
+// Write appends the cloud's own log lines to a stream, and creates the stream if needed. Lines have a time and a
+// message, and are in order. It does nothing if the owner has no such group. It drops the lines if the account has no
+// room for them or the group's KMS key cannot be used.
 func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error {
 	find := func(r store.Reader) (*model.LogGroup, *model.LogStream) {
 		g := store.LogGroupsByName.First(r, store.Key(owner.Account, owner.Region, group))
@@ -159,7 +159,8 @@ func number(text string) (float64, bool) {
 	return n, err == nil && inRange(n)
 }
 
-// samples returns one for each event that matches and has the fields that the filter names. first is the time of the batch.
+// samples returns a sample for each event that matches and has the fields that the filter names. first is the time of
+// the batch.
 func samples(g *model.LogGroup, f model.MetricFilter, events iter.Seq[model.LogEvent], first int64) (out []metric.Series) {
 	p, err := parsePattern(f.Pattern)
 	if err != nil {
@@ -210,13 +211,14 @@ func subscribed(g *model.LogGroup, s *model.LogStream, to model.LogSubscription,
 	if matches == nil {
 		return nil
 	}
-	document, _ := json.Marshal(map[string]any{ // of texts and whole numbers
+	document, _ := json.Marshal(map[string]any{ // strings and integers always encode
 		"messageType": "DATA_MESSAGE", "owner": g.Account, "logGroup": g.Name, "logStream": s.Name, "subscriptionFilters": []string{to.Name}, "logEvents": matches,
 	})
 	return document
 }
 
-// enqueue has a document sent after those before it. Log events never enter the replicated log, so this is from memory.
+// enqueue queues a document for delivery in order. The queue is in memory, because log events never enter the
+// replicated log.
 func (w *Writer) enqueue(g *model.LogGroup, to model.LogSubscription, document []byte) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

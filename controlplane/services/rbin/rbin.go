@@ -1,5 +1,5 @@
-// Package rbin has Recycle Bin: rules that keep deleted snapshots and images for some days. What is in the bin is
-// listed and restored by EC2's own actions.
+// Package rbin implements Recycle Bin: rules that retain deleted snapshots and images for some days. EC2's own actions
+// list and restore the retained resources.
 package rbin
 
 import (
@@ -97,7 +97,7 @@ func find(c *action.Call, id string) (*model.RetentionRule, error) {
 	return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFoundException", "The retention rule '%.100s' does not exist.", id)
 }
 
-// lockState returns the state of a rule's lock, and when it ends if it is about to.
+// lockState returns the state of a rule's lock, and its end time if an unlock is pending.
 func lockState(x *model.RetentionRule, now time.Time) (state string, ends *time.Time) {
 	switch {
 	case x.UnlockDays == 0:
@@ -173,7 +173,7 @@ func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleRes
 	}, store.RetentionRules.Put(c.Tx, x)
 }
 
-// show is a rule as answers have it.
+// show converts a rule for a response.
 func show(c *action.Call, x *model.RetentionRule) *rbin.GetRuleResponse {
 	out := &rbin.GetRuleResponse{
 		Identifier: &x.ID, Description: &x.Description, ResourceType: &x.ResourceType, RetentionPeriod: period(x), ResourceTags: []*rbin.ResourceTag{},

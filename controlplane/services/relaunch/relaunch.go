@@ -125,7 +125,8 @@ func Interface(n *model.Interface) *gen.InstanceNetworkInterfaceSpecification {
 	return spec
 }
 
-// Rates returns the IOPS and the throughput of a request for a volume like another. Other types than these refuse them.
+// Rates returns the IOPS and the throughput to request for a copy of a volume. Each is set only for the volume types
+// that accept it.
 func Rates(like model.VolumeShape) (iops, throughput *int64) {
 	switch like.Type {
 	case "gp3":

@@ -86,7 +86,7 @@ type replica struct {
 	withoutTags bool
 }
 
-// copyReplica returns nil if the replica is done, or no longer wanted. It applies the rules and policies of the present.
+// copyReplica returns nil if the replica is done, or no longer wanted. It applies the current rules and policies.
 func (a *API) copyReplica(ctx context.Context, db store.DB, p *model.PendingReplica) (err error) {
 	v := db.Stale()
 	r := replica{env: a.env, from: a.bucketNamed(v, p.Bucket), to: a.bucketNamed(v, p.Destination)}

@@ -45,7 +45,7 @@ func (a *API) list(c *action.Call, l listing) ([]*servicequotas.ServiceQuota, *s
 	return kit.Map(rows, func(q *quota.Quota) *servicequotas.ServiceQuota { return a.show(c, q, l.limit(q)) }), next, err
 }
 
-// applied is what a quota is for the caller.
+// applied returns a function that gives the caller's applied value of a quota.
 func (a *API) applied(c *action.Call) func(*quota.Quota) int {
 	return func(q *quota.Quota) int { return a.limits.Of(c, c.Account, c.Region, q) }
 }

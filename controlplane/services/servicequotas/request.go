@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// requestIncrease writes down what an account asks for, until the operator answers.
+// requestIncrease records an account's quota increase request for the operator to decide.
 func (a *API) requestIncrease(c *action.Call, in *servicequotas.RequestServiceQuotaIncreaseRequest) (*servicequotas.RequestServiceQuotaIncreaseResponse, error) {
 	q, err := a.find(*in.ServiceCode, *in.QuotaCode)
 	if err != nil {

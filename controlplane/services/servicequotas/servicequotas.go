@@ -1,5 +1,5 @@
-// Package servicequotas has the actions of Service Quotas: what an account may have, and its
-// requests for more, which the operator answers.
+// Package servicequotas has the actions of Service Quotas: an account's quotas, and its increase requests, which the
+// operator decides.
 package servicequotas
 
 import (
@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// API answers the actions.
+// API implements the actions.
 type API struct {
 	env    *kit.Env
 	limits *quota.Limits
@@ -113,7 +113,7 @@ func (a *API) of(service string) ([]*quota.Quota, error) {
 	return out, nil
 }
 
-// find returns the quota of a service's and its own code.
+// find returns a quota by its service code and quota code.
 func (a *API) find(service, code string) (*quota.Quota, error) {
 	all, err := a.of(service)
 	if err != nil {
@@ -131,7 +131,7 @@ func quotaARN(c *action.Call, q *quota.Quota) string {
 	return c.ARN("servicequotas", q.Service()+"/"+q.Code())
 }
 
-// show is a quota with a limit, as the service answers.
+// show converts a quota and its limit for a response.
 func (a *API) show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
 	return &servicequotas.ServiceQuota{
 		ServiceCode: new(q.Service()), ServiceName: new(a.title(q.Service())), QuotaArn: new(quotaARN(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,

@@ -1,5 +1,5 @@
-// Package servicetest serves all services over a state in memory, for the tests of one of them
-// with Amazon's own clients.
+// Package servicetest serves all services over an in-memory state, so that a service can be tested with Amazon's own
+// clients.
 package servicetest
 
 import (
@@ -24,8 +24,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// What there is in a Cloud from the start. Account is limited in what it may take of the hosts,
-// Operator is not.
+// The fixtures of a new Cloud. Account has limits on its use of host resources, and Operator has none.
 const (
 	Region   = "eu-central-1"
 	Zone     = "eu-central-1a"
@@ -35,7 +34,7 @@ const (
 	secret   = "secret"
 )
 
-// Cloud is the API of all services, with a host that the test speaks for.
+// Cloud is the API of all services, with a host that the test simulates.
 type Cloud struct {
 	DB  *store.Memory
 	URL string
@@ -61,8 +60,8 @@ func NewDB(t testing.TB) *store.Memory {
 	return db
 }
 
-// New serves a cloud until the test ends. Change, unless it is nil, may set what the services and
-// the front need; through has the front use another DB over the cloud's.
+// New serves a cloud until the test ends. change, if not nil, adjusts the configuration of the services and the front
+// end. through wraps the DB that the front end uses.
 func New(t testing.TB, change func(*services.Config, *server.Config), through ...func(store.DB) store.DB) *Cloud {
 	t.Helper()
 	db := NewDB(t)

@@ -26,7 +26,7 @@ import (
 // maxMessage is SNS's limit, with the attributes.
 const maxMessage = 256 << 10
 
-// refusal is what a client gets for an error of package eventbus.
+// refusal converts an error of package eventbus to the client's error.
 func refusal(err error) error {
 	if errors.Is(err, eventbus.ErrBacklog) {
 		return apierr.WithStatus(429, "Throttled", "%s.", err)
@@ -95,7 +95,8 @@ func addAlarmActions(to *alarm.Actions) {
 	})
 }
 
-// ofAlarm is an alarm's change in the form that CloudWatch publishes, which chat and paging services read.
+// ofAlarm returns an alarm's state change in the format that CloudWatch publishes, which chat and paging services
+// parse.
 func ofAlarm(h alarm.Happened) []byte {
 	a := h.Alarm
 	out := map[string]any{
@@ -119,6 +120,6 @@ func ofAlarm(h alarm.Happened) []byte {
 	} else {
 		out["Trigger"] = trigger
 	}
-	text, _ := json.Marshal(out) // of texts and finite numbers
+	text, _ := json.Marshal(out) // strings and finite numbers always encode
 	return text
 }

@@ -1,5 +1,5 @@
-// Package sns has the part of Simple Notification Service that tells people and programs of alarms and events: topics, with
-// subscriptions by mail, webhook and queue. Package eventbus sends the messages.
+// Package sns has the part of Simple Notification Service that delivers alarms and events: topics with email, webhook
+// and queue subscriptions. Package eventbus sends the messages.
 package sns
 
 import (
@@ -224,7 +224,7 @@ func setTopicAttribute(c *action.Call, in *sns.SetTopicAttributesInput) (*sns.Se
 	return nil, store.Topics.Put(c.Tx, t)
 }
 
-// tagged is findTopic with the code that the actions on tags have.
+// tagged is findTopic with the error code of the tag actions.
 func tagged(c *action.Call, id string) (*model.Topic, error) {
 	t, err := findTopic(c, id)
 	if err != nil {

@@ -50,8 +50,9 @@ func (d api) checkEndpoint(r store.Reader, protocol, endpoint string) error {
 	return nil
 }
 
-// subscribe asks an address before it sends mail there, or any account could write to anybody from the operator's server.
-// A webhook is not asked, as with rules of EventBridge. A queue's policy must allow each message.
+// subscribe requires confirmation of an email address. Otherwise any account could send mail to anybody from the
+// operator's server. A webhook needs no confirmation, as with EventBridge rules. A queue's policy must allow each
+// message.
 func (d api) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeResponse, error) {
 	t, err := findTopic(c, *in.TopicArn)
 	if err == nil {
@@ -120,7 +121,7 @@ func confirm(c *action.Call, in *sns.ConfirmSubscriptionInput) (*sns.ConfirmSubs
 	return nil, invalid("Token")
 }
 
-// findSubscription returns a copy of one of the caller's.
+// findSubscription returns a copy of one of the caller's subscriptions.
 func findSubscription(c *action.Call, arn string) (*model.Subscription, error) {
 	if s := store.Subscriptions.Get(c, arn); s != nil && s.Owned == c.Owner() {
 		return new(*s), nil

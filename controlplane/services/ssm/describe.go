@@ -18,7 +18,7 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 	if len(in.Filters) > 0 && len(filters) > 0 {
 		return nil, invalid("You can use either Filters or ParameterFilters in a single request.")
 	}
-	for _, f := range in.Filters { // the older form, which finds beginnings of names
+	for _, f := range in.Filters { // the legacy form, which matches name prefixes
 		option := "Equals"
 		if *f.Key == ssm.ParametersFilterKeyName {
 			option = "BeginsWith"
@@ -45,11 +45,11 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 	return out, err
 }
 
-// filter returns the version of a parameter that a request's filters choose, or nil if they do
-// not match. That is the newest one, unless they ask for a label.
+// filter returns the parameter version that a request's filters select, or nil if they do not match. It is the newest
+// version unless the filters name a label.
 type filter func(*model.Parameter) *model.ParameterVersion
 
-// compile makes one condition of filters, of which only some keys are known to an action.
+// compile combines filters into one condition. Each action supports only some filter keys.
 func compile(c *action.Call, filters []*ssm.ParameterStringFilter, known ...string) (filter, error) {
 	var conditions []func(*model.Parameter, *model.ParameterVersion) bool
 	var labels []string
@@ -117,7 +117,7 @@ func comparison(c *action.Call, key, option string, values []string) (func(have,
 	}
 	switch {
 	case (option == "Equals" || option == "") && key == "Name":
-		return func(have, want string) bool { // the other spelling matches unless it is a parameter of its own
+		return func(have, want string) bool { // the other spelling matches unless it is a separate parameter
 			return have == want || (sameName(have, want) && findExact(c, want) == nil)
 		}, nil
 	case option == "Equals" || option == "":

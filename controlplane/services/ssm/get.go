@@ -33,7 +33,7 @@ func (a *API) Value(c *action.Call, reference string) (string, error) {
 	return *p.Value, nil
 }
 
-// get returns a parameter as answers have it.
+// get returns a parameter in the form of a response.
 func (a *API) get(c *action.Call, reference string, decrypt bool) (*ssm.Parameter, error) {
 	name, selector := split(c, reference)
 	if strings.HasPrefix(name, publicRoot) {
@@ -132,8 +132,8 @@ func pager(most int64) kit.Pager {
 	return kit.Pager{Max: most, Invalid: "ValidationException", BadToken: "InvalidNextToken"}
 }
 
-// under reports whether a name is below a path, which ends in a slash; without recursion, right
-// below it.
+// under reports whether a name is below a path, which ends in a slash. Unless recursive is set, the name must be
+// directly below it.
 func under(path, name string, recursive bool) bool {
 	rest, ok := strings.CutPrefix(name, path)
 	return (ok || path == "/") && (recursive || !strings.Contains(strings.TrimPrefix(rest, "/"), "/"))
@@ -212,5 +212,5 @@ func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryReq
 	return out, err
 }
 
-// versions is how the keys of a parameter's versions begin.
+// versions returns the key prefix of a parameter's versions.
 func versions(p *model.Parameter) string { return store.Key(p.ID, "") }

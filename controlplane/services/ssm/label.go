@@ -15,10 +15,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxLabels is how many a version may have.
+// maxLabels is the maximum number of labels of a version.
 const maxLabels = 10
 
-// labelForm is what labels are; they do not begin with a number, aws or ssm.
+// labelForm matches valid labels. A label must not begin with a digit, "aws" or "ssm".
 var labelForm = lazy.Regexp(`^[a-zA-Z_.\-][a-zA-Z0-9_.\-]{0,99}$`)
 
 func validLabel(l string) bool {
@@ -55,7 +55,7 @@ func relabel(c *action.Call, p *model.Parameter, v *model.ParameterVersion, labe
 	return store.ParameterVersions.Put(c.Tx, &next)
 }
 
-// labelParameterVersion gives labels to a version, and takes them from others of the parameter.
+// labelParameterVersion attaches labels to a version, and removes them from the parameter's other versions.
 func (a *API) labelParameterVersion(c *action.Call, in *ssm.LabelParameterVersionRequest) (*ssm.LabelParameterVersionResult, error) {
 	p, v, err := versionOf(c, *in.Name, in.ParameterVersion)
 	if err != nil {

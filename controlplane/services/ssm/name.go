@@ -57,8 +57,8 @@ func parameterARN(account, region, name string) string {
 	return arn.Of("ssm", region, account, "parameter/"+strings.TrimPrefix(name, "/"))
 }
 
-// split takes the version or label off what a client calls a parameter, and makes a name of an
-// ARN. Another account's parameter has no name here.
+// split separates a parameter reference into a name and a version or label. It converts an ARN to a name. The ARN of
+// another account's parameter has no name here.
 func split(c *action.Call, reference string) (name, selector string) {
 	reference = strings.Trim(reference, " ")
 	if rest, ok := strings.CutPrefix(reference, parameterARN(c.Account, c.Region, "")); ok {
@@ -119,8 +119,7 @@ func notFound(reference string) error {
 	return apierr.New("ParameterNotFound", "Parameter %s not found.", apierr.Clip(reference))
 }
 
-// version returns a parameter's version by its number or label; without a selector that is the
-// newest.
+// version returns a parameter's version by number or label. Without a selector, it returns the newest version.
 func version(c *action.Call, p *model.Parameter, selector string) (*model.ParameterVersion, error) {
 	number := p.Newest
 	if selector != "" {

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// publicRoot is where public parameters are. Nobody writes them: they follow from the images.
+// publicRoot is the path of the public parameters. They are read-only, and derived from the images.
 const publicRoot = publisher.ParameterRoot
 
 // validFamily matches the image names that can be part of a parameter's name.

@@ -109,7 +109,7 @@ func recordType(c *action.Call, p *model.Parameter) error {
 	return nil
 }
 
-// unsupported refuses what would be kept otherwise than the caller trusts it to be.
+// unsupported rejects settings that Mica would not honor although the caller relies on them.
 func unsupported(in *ssm.PutParameterRequest, kind string) error {
 	switch {
 	case in.KeyId != nil && kind != ssm.ParameterTypeSecureString:
@@ -124,7 +124,7 @@ func hasPolicies(in *ssm.PutParameterRequest) bool {
 	return in.Policies != nil && *in.Policies != "[]" && *in.Policies != "{}"
 }
 
-// newVersion makes the row of a value. What the request leaves out is as it was.
+// newVersion builds the row of a new version. Omitted settings keep their previous values.
 func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.ParameterVersion, number int) (*model.ParameterVersion, error) {
 	v := &model.ParameterVersion{
 		Number: number, Value: *in.Value, Written: c.Now(), By: c.Actor,
@@ -196,7 +196,7 @@ const maxPatternSize = 10_000
 
 var recentMatches = bounded.Memo[bool]{Bytes: 1 << 20}
 
-// forget removes the oldest version when there would be too many.
+// forget deletes the oldest version if the parameter would exceed its limit of versions.
 func forget(c *action.Call, p *model.Parameter) error {
 	oldest := store.ParameterVersions.Get(c, versionID(p, p.Newest-maxVersions))
 	switch {

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// API answers the actions.
+// API implements the actions.
 type API struct{ env *kit.Env }
 
 // New returns the service with only the Parameter Store. See With.

@@ -16,8 +16,8 @@ import (
 
 var federatedName = regexp.MustCompile(`^[A-Za-z0-9_+=,.@-]{2,32}$`)
 
-// getFederationToken gives out credentials for somebody whom the caller knows. They may do what both the caller's
-// policies and those of the request allow.
+// getFederationToken issues credentials for a federated user. Their permissions are the intersection of the caller's
+// policies and the request's session policies.
 func getFederationToken(c *action.Call, in *sts.GetFederationTokenRequest) (*sts.GetFederationTokenResponse, error) {
 	if c.Identity.Session != nil {
 		return nil, apierr.WithStatus(403, "AccessDenied", "Cannot call GetFederationToken with session credentials")
@@ -43,7 +43,7 @@ func invalidToken(format string, args ...any) error {
 	return apierr.New("InvalidIdentityToken", format, args...)
 }
 
-// vouch verifies a request's token, by what the account of the role says of its issuer.
+// vouch verifies a request's token against the OIDC provider in the role's account.
 func vouch(ctx context.Context, issuers *issuer.Verifier, in *sts.AssumeRoleWithWebIdentityRequest) (any, error) {
 	if in.ProviderId != nil {
 		return nil, invalid("ProviderId is for OAuth 2.0 access tokens, which are not supported. Send an OpenID Connect ID token without it.")

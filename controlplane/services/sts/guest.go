@@ -10,17 +10,17 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// guestSession is how long a guest's credentials last. They are asked for again long before.
+// guestSession is how long a guest's credentials last. They are refreshed long before they expire.
 const guestSession = 6 * time.Hour
 
-// Guest is what an instance's guests have by its profile.
+// Guest has the role and the credentials that a guest gets from its instance profile.
 type Guest struct {
-	Role string // its name; empty: the profile has none
+	Role string // the role's name; empty if the profile has no role
 	*auth.Temporary
-	Session action.Session // without Temporary there is none: the role does not trust EC2
+	Session action.Session // has no Temporary if the role does not trust EC2
 }
 
-// ForGuest gives out credentials of an instance's role.
+// ForGuest issues credentials for an instance's role.
 func ForGuest(tx *store.Tx, i *model.Instance) (*Guest, error) {
 	role, allowed, err := iam.GuestRole(tx, i)
 	if err != nil || role == nil {

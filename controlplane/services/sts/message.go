@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// decodeMessage opens what a refusal of EC2's has besides its text. It is of the caller's account.
+// decodeMessage decrypts the encoded message of an EC2 authorization failure. The message must belong to the caller's
+// account.
 func decodeMessage(c *action.Call, in *sts.DecodeAuthorizationMessageRequest) (*sts.DecodeAuthorizationMessageResponse, error) {
 	plain, ok := auth.OpenMessage(c.Tx, c.Account, *in.EncodedMessage)
 	if !ok {
@@ -17,7 +18,7 @@ func decodeMessage(c *action.Call, in *sts.DecodeAuthorizationMessageRequest) (*
 	return &sts.DecodeAuthorizationMessageResponse{DecodedMessage: new(string(plain))}, nil
 }
 
-// getKeyInfo says whose account a key is of. Temporary ones are not kept, so nobody knows them.
+// getKeyInfo returns the account that owns an access key. Temporary keys are not stored, so they are unknown.
 func getKeyInfo(c *action.Call, in *sts.GetAccessKeyInfoRequest) (*sts.GetAccessKeyInfoResponse, error) {
 	k := store.AccessKeys.Get(c.Tx, *in.AccessKeyId)
 	if k == nil {

@@ -19,7 +19,7 @@ import (
 const (
 	leastSession   = 900
 	defaultSession = 3600
-	chainedSession = 3600 // of a role that another role's session takes on, at most
+	chainedSession = 3600 // the maximum for role chaining
 	defaultToken   = 43200
 	maxToken       = 129600
 	maxRootToken   = 3600
@@ -27,7 +27,7 @@ const (
 
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
-// assumeRole gives out credentials of a role, to whom it trusts.
+// assumeRole issues a role's credentials to a principal that the role trusts.
 func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleResponse, error) {
 	if len(in.ProvidedContexts) > 0 {
 		return nil, apierr.New("InvalidParameterValue", "Provided contexts are not supported. Omit ProvidedContexts.")
@@ -83,7 +83,7 @@ func issueForCaller(c *action.Call, s action.Session, seconds *int64) (*sts.Cred
 	return issue(c, who, ptr.Or(seconds, defaultToken), maxToken)
 }
 
-// limit gives a session policies of its own.
+// limit attaches session policies to a session.
 func limit(c *action.Call, s *action.Session, account string, document *string, named []*sts.PolicyDescriptorType) error {
 	var arns []string
 	for _, p := range named {
@@ -101,7 +101,7 @@ func limit(c *action.Call, s *action.Session, account string, document *string, 
 	return nil
 }
 
-// givenCode uses up the code of an MFA device that a request may have, and reports whether it has one.
+// givenCode consumes the request's MFA code, and reports whether the request has one.
 func givenCode(c *action.Call, serial, code *string) (bool, error) {
 	switch {
 	case serial == nil && code == nil:
@@ -131,7 +131,7 @@ func issue(c *action.Call, who action.Identity, seconds int64, most int) (*sts.C
 	return &sts.Credentials{AccessKeyId: &t.AccessKey, SecretAccessKey: &t.Secret, SessionToken: &t.Token, Expiration: &expiration}, nil
 }
 
-// getSessionToken gives out credentials that may do what the caller may, for a time.
+// getSessionToken issues temporary credentials with the caller's permissions.
 func getSessionToken(c *action.Call, in *sts.GetSessionTokenRequest) (*sts.GetSessionTokenResponse, error) {
 	if c.Identity.Session != nil {
 		return nil, apierr.WithStatus(403, "AccessDenied", "Cannot call GetSessionToken with session credentials")

@@ -1,4 +1,4 @@
-// Package sts has the actions of AWS STS: who somebody is, and temporary credentials.
+// Package sts has the actions of AWS STS, which identify callers and issue temporary credentials.
 package sts
 
 import (
@@ -36,8 +36,7 @@ func register(r *kit.Registry, issuers *issuer.Verifier) {
 	r.ResourcesOf(sts.Service.Name, resources)
 }
 
-// getCallerIdentity names the caller. The user id of an account's root is the account's own, as
-// at AWS. Everybody may ask.
+// getCallerIdentity identifies the caller, and needs no permission. As at AWS, the root's user id is the account id.
 func getCallerIdentity(c *action.Call, _ *sts.GetCallerIdentityRequest) (*sts.GetCallerIdentityResponse, error) {
 	arn, id := iam.WhoAmI(c)
 	return &sts.GetCallerIdentityResponse{Account: &c.Account, Arn: &arn, UserId: &id}, nil

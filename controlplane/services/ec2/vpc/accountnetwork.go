@@ -23,11 +23,10 @@ var (
 // defaultSubnetBits is the size of a default subnet: /20, sixteen in the VPC.
 const defaultSubnetBits = 20
 
-// EnsureAccountNetwork makes what EC2 gives an account in a region: a default VPC with
-// a default subnet in each zone, its main route table and an internet gateway that the
-// route table leads to, its default security group, network ACL and set of DHCP
-// options. What is there already stays as it is, and what was deleted does not come
-// back, so it may run at any time; a zone that is new gets its subnet.
+// EnsureAccountNetwork creates an account's default network in a region, as EC2 does: a default VPC, a default subnet
+// in each zone, the main route table with a route to an internet gateway, and the default security group, network ACL
+// and DHCP option set. It does not change existing resources or recreate deleted ones, so it can run at any time. A new
+// zone gets its subnet.
 func EnsureAccountNetwork(tx *store.Tx, account, region string, zones []string) error {
 	n := accountNetwork{tx: tx, owner: model.Owned{Account: account, Region: region}}
 	n.vpc = FindDefaultVPC(tx, account, region)
@@ -95,8 +94,8 @@ func (n *accountNetwork) makeVPC(block netip.Prefix, tenancy string, tags model.
 	return store.VPCs.Put(n.tx, n.vpc)
 }
 
-// defaultOptions returns the set of DHCP options that new VPCs have: the one that EC2
-// gives an account in a region. It is made again if it is gone.
+// defaultOptions returns the account's default DHCP option set in the region, which new VPCs use. It recreates the set
+// if it was deleted.
 func (n *accountNetwork) defaultOptions() (string, error) {
 	values := map[string][]string{
 		"domain-name":         {model.PrivateDomain(n.owner.Region)},
@@ -111,8 +110,7 @@ func (n *accountNetwork) defaultOptions() (string, error) {
 	return options.ID, store.DHCPOptions.Put(n.tx, options)
 }
 
-// localTarget is the target of routes to the VPC's own blocks, localOrigin is how those
-// came to be.
+// localTarget and localOrigin are the target and the origin of the routes to the VPC's own CIDR blocks.
 const (
 	localTarget = "local"
 	localOrigin = "CreateRouteTable"
@@ -139,7 +137,7 @@ func (n *accountNetwork) makeMainTable() error {
 	})
 }
 
-// makeGateway makes an internet gateway, to which the main route table leads.
+// makeGateway creates an internet gateway and a route to it in the main route table.
 func (n *accountNetwork) makeGateway() error {
 	gateway := &model.InternetGateway{ID: ids.New(ids.InternetGateway), Owned: n.owner, VPC: n.vpc.ID, Tags: model.Tags{}}
 	if err := store.InternetGateways.Put(n.tx, gateway); err != nil {
@@ -234,7 +232,7 @@ func putSubnet(tx *store.Tx, s *model.Subnet) error {
 	return nil
 }
 
-// giveVNIs gives the account's subnets of before there were VNIs theirs.
+// giveVNIs assigns VNIs to the account's subnets that were created before VNIs existed.
 func (n *accountNetwork) giveVNIs() error {
 	for s := range store.SubnetsByAccount.All(n.tx, n.owner.Account) {
 		if s.VNI == 0 {
@@ -246,7 +244,7 @@ func (n *accountNetwork) giveVNIs() error {
 	return nil
 }
 
-// firstVNI leaves the lowest identifiers, which people give by hand, to others.
+// firstVNI leaves the lowest VNIs free, because administrators assign those by hand.
 const firstVNI, endVNI = 4096, 1 << 24
 
 // giveVNI writes a subnet with a free VXLAN network identifier, unless it has one.

@@ -41,7 +41,7 @@ func (a *API) registerAddresses(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ResetAddressAttribute", Resource: "elastic-ip", Mutates: true}, a.resetAddressAttribute)
 }
 
-// byIDAlone refuses what names an address by itself: in a VPC, EC2 wants ids.
+// byIDAlone rejects a request that identifies an Elastic IP by its address. In a VPC, EC2 requires ids.
 func byIDAlone(id, address *string, says string) error {
 	switch {
 	case id == nil && address == nil:
@@ -114,7 +114,7 @@ func checkAssociateAddress(in *gen.AssociateAddressRequest) error {
 	return CheckPrivateAddress(in.PrivateIpAddress)
 }
 
-// addressOf finds the Elastic IP of a request by either of its names.
+// addressOf finds the Elastic IP of a request by allocation id or by public address.
 func addressOf(c *action.Call, id, public *string) (*model.ElasticIP, error) {
 	if id != nil {
 		return resource.ElasticIPs.Require(c, *id)
@@ -130,7 +130,7 @@ func noAddress(public string) error {
 	return apierr.New("InvalidAddress.NotFound", "Address '%s' not found.", apierr.Clip(public))
 }
 
-// addressTarget finds the interface that an Elastic IP is to go to.
+// addressTarget finds the interface to associate an Elastic IP with.
 func addressTarget(c *action.Call, in *gen.AssociateAddressRequest) (*model.Interface, error) {
 	if in.NetworkInterfaceId != nil {
 		return changeable(c, in.NetworkInterfaceId)
@@ -187,7 +187,7 @@ func (a *API) associateAddress(c *action.Call, in *gen.AssociateAddressRequest) 
 	return &gen.AssociateAddressResult{AssociationId: &id}, err
 }
 
-// ofGateway reports whether an Elastic IP is a NAT gateway's, who alone may change it.
+// ofGateway reports whether an Elastic IP belongs to a NAT gateway. Only that gateway may change it.
 func ofGateway(r store.Reader, e *model.ElasticIP) bool {
 	i := store.Interfaces.Get(r, e.Interface)
 	return i != nil && IsRequesterManaged(i)
@@ -274,7 +274,7 @@ func toAddress(row addressRow) *gen.Address {
 	return out
 }
 
-// describeAddressesAttribute shows what names Elastic IP addresses have in reverse DNS.
+// describeAddressesAttribute returns the reverse DNS names of Elastic IP addresses.
 func (a *API) describeAddressesAttribute(c *action.Call, in *gen.DescribeAddressesAttributeRequest) (*gen.DescribeAddressesAttributeResult, error) {
 	if err := resource.CheckOneOf("attribute", in.Attribute, "domain-name"); err != nil {
 		return nil, err

@@ -17,7 +17,7 @@ const (
 	smallestBlock = 28
 )
 
-// parseBlock reads an IPv4 network. As EC2 does, it takes any address of the network.
+// parseBlock parses an IPv4 CIDR block. Like EC2, it accepts a block whose host bits are set.
 func parseBlock(parameter, s string) (netip.Prefix, error) {
 	p, err := netip.ParsePrefix(s)
 	if err != nil || !p.Addr().Is4() {
@@ -32,12 +32,12 @@ func sized(p netip.Prefix) bool { return p.Bits() >= largestBlock && p.Bits() <=
 func prefixes(all ...string) []netip.Prefix { return kit.Map(all, netip.MustParsePrefix) }
 
 var (
-	// noVPC are the ranges that no VPC can be in: they mean something else to every host.
+	// noVPC are the ranges that a VPC cannot use, because they have a special meaning on every host.
 	noVPC = prefixes("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4", "240.0.0.0/4")
-	// families are the ranges of private use. The blocks of one VPC are of one of them,
-	// or of none (Amazon VPC user guide, "CIDR block association restrictions").
+	// families are the private address ranges. A VPC's blocks are all in the same range, or in none (Amazon VPC user
+	// guide, "CIDR block association restrictions").
 	families = prefixes("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")
-	// neverAdded are the ranges of which no block can be added to a VPC.
+	// neverAdded are the ranges that cannot contain a VPC's secondary CIDR block.
 	neverAdded     = prefixes("198.19.0.0/16")
 	defaultNetwork = netip.MustParsePrefix("172.31.0.0/16")
 	lowTens        = netip.MustParsePrefix("10.0.0.0/15")
@@ -60,10 +60,10 @@ func parseVPCBlock(s string) (netip.Prefix, error) {
 	return p, nil
 }
 
-// family returns which range of private use a block is in, -1 for none.
+// family returns the index of the private range that contains a block, or -1.
 func family(p netip.Prefix) int { return slices.IndexFunc(families, p.Overlaps) }
 
-// checkAddedBlock refuses a block that a VPC cannot have beside those that it has.
+// checkAddedBlock rejects a block that cannot be combined with a VPC's existing blocks.
 func checkAddedBlock(have []netip.Prefix, p netip.Prefix) error {
 	restricted := func() error {
 		return apierr.New("InvalidVpc.Range", "The CIDR '%s' is restricted. Use a CIDR from the same private address range as the current VPC CIDR, or use a publicly-routable CIDR.", p)
@@ -86,7 +86,7 @@ func checkAddedBlock(have []netip.Prefix, p netip.Prefix) error {
 	return nil
 }
 
-// checkBlockRoutes refuses a block that routes or peerings of the VPC lead elsewhere.
+// checkBlockRoutes rejects a block that conflicts with the VPC's routes or peering connections.
 func checkBlockRoutes(c *action.Call, v *model.VPC, p netip.Prefix) error {
 	for t := range store.RouteTablesByVPC.All(c, v.ID) {
 		for _, r := range t.Routes {

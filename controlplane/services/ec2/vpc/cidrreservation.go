@@ -106,7 +106,8 @@ func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {
 	}
 }
 
-// keptBack returns the parts of a subnet of which no address is given out by itself. Who names one gets it.
+// keptBack returns the ranges of a subnet whose addresses are not assigned automatically. They can still be requested
+// explicitly.
 func keptBack(r store.Reader, subnet string) (out []netip.Prefix) {
 	for x := range store.CIDRReservationsBySubnet.All(r, subnet) {
 		out = append(out, x.CIDR)

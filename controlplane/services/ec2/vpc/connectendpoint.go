@@ -114,7 +114,7 @@ func (a *API) toConnectEndpoint(row natRow) *gen.Ec2InstanceConnectEndpoint {
 	if eni := store.Interfaces.Get(row.Reader, e.Interface); eni != nil {
 		out.SecurityGroupIds = eni.Groups
 	}
-	// Clients open tunnels at port 443 of this name. Where the API has another port, what leads there is the operator's.
+	// Clients open tunnels to port 443 of this name. If the API uses another port, the operator must forward 443 to it.
 	if r := a.cloud.Region(e.Region); r != nil {
 		host, _, err := net.SplitHostPort(r.Endpoint)
 		if err != nil {

@@ -30,10 +30,10 @@ func (a *API) registerDHCPChanges(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "AssociateDhcpOptions", Resource: "dhcp-options vpc", Mutates: true}, a.associateDhcpOptions)
 }
 
-// noDHCPOptions is what a VPC has instead of a set.
+// noDHCPOptions is the DHCP options id of a VPC that has no option set.
 const noDHCPOptions = "default"
 
-// amazonDNS stands for the resolver of the VPC among name servers.
+// amazonDNS stands for the VPC's resolver in a list of name servers.
 const amazonDNS = "AmazonProvidedDNS"
 
 // dhcpOption says which values an option takes.
@@ -42,8 +42,7 @@ type dhcpOption struct {
 	valid func(string) bool
 }
 
-// values are an option's values as a request has them. Several servers may be one value,
-// with commas between them.
+// values returns an option's values from a request. One value may list several servers, separated by commas.
 func (o dhcpOption) values(said []string) (out []string) {
 	for _, v := range said {
 		if o.most == 1 {
@@ -78,11 +77,11 @@ func validServer6(s string) bool {
 	return err == nil && a.Is6() && !a.Is4In6() && a.Zone() == "" && a.IsGlobalUnicast()
 }
 
-// maxDHCPText is what the length of a DHCP option can be.
+// maxDHCPText is the maximum length of a DHCP option.
 const maxDHCPText = 255
 
-// validDomains takes domain names, several with spaces between them: guests that can
-// search several take the option so.
+// validDomains accepts domain names separated by spaces. Guests that support several search domains read the option
+// that way.
 func validDomains(s string) bool {
 	invalid := func(name string) bool { return !validDomain(name) }
 	return s != "" && len(s) <= maxDHCPText && !slices.ContainsFunc(strings.Split(s, " "), invalid)
@@ -166,7 +165,7 @@ func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest
 	return &gen.DeleteDhcpOptionsResult{}, store.DHCPOptions.Delete(c.Tx, d.ID)
 }
 
-// associateDhcpOptions gives a VPC a set, or none. Guests take it when they renew.
+// associateDhcpOptions sets or removes a VPC's DHCP option set. Guests get the change when they renew their leases.
 func (a *API) associateDhcpOptions(c *action.Call, in *gen.AssociateDhcpOptionsRequest) (*gen.AssociateDhcpOptionsResult, error) {
 	set := ptr.Val(in.DhcpOptionsId)
 	if set != noDHCPOptions {

@@ -74,13 +74,13 @@ var interfaceListing = resource.Interfaces.ListingWithReader("DescribeNetworkInt
 		"operator.principal":          resource.NoValue[InterfaceRow],
 	})
 
-// poolOwner owns the public addresses that are nobody's Elastic IP, as EC2 names it.
+// poolOwner is EC2's name for the owner of public addresses that are not Elastic IPs.
 const poolOwner = "amazon"
 
 // serviceAttachment is the prefix of attachments that services make.
 const serviceAttachment = "ela-attach"
 
-// natOwner is who EC2 says has the interfaces of NAT gateways attached.
+// natOwner is the owner that EC2 reports for the attachment of a NAT gateway's interface.
 const natOwner = "amazon-aws"
 
 // heldAddress is a private address of an interface with what is bound to it.
@@ -90,7 +90,7 @@ type heldAddress struct {
 	region          string
 	domain          *model.CloudDomain
 	named           bool            // its VPC has enableDnsHostnames: the public address has a name
-	elastic         model.ElasticIP // the zero row if the public address is none
+	elastic         model.ElasticIP // the zero row if the public address is not an Elastic IP
 }
 
 // heldAddresses are an interface's IPv4 addresses, the primary one first.
@@ -116,7 +116,7 @@ func heldAddresses(r store.Reader, i *model.Interface) []heldAddress {
 	return out
 }
 
-// owner is who the public address belongs to, empty without one.
+// owner returns the owner of the public address, or "" if there is no public address.
 func (x heldAddress) owner() string {
 	switch {
 	case !x.public.IsValid():
@@ -272,7 +272,7 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 	return out
 }
 
-// toAttachment shows what an interface is attached to, nil if to nothing.
+// toAttachment converts an interface's attachment for a response. It returns nil if the interface is detached.
 func toAttachment(i *model.Interface) *gen.NetworkInterfaceAttachment {
 	switch {
 	case IsRequesterManaged(i):
@@ -343,8 +343,8 @@ type InterfaceSpec struct {
 	ID                  string // empty: a new one
 	Subnet              *model.Subnet
 	PrivateIP           netip.Addr   // the zero Addr: any free one
-	Secondary           []netip.Addr // wanted ones
-	SecondaryCount      int          // and how many more of any
+	Secondary           []netip.Addr // explicitly requested
+	SecondaryCount      int          // how many more to assign automatically
 	IPv6                IPv6Request  // after InSubnet, if the subnet's default is to apply
 	Groups              []string     // ids, from ResolveGroups
 	Description         string

@@ -18,8 +18,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxAddressesUnattached bounds the addresses of an interface that no instance has yet:
-// what EC2's largest types may have.
+// maxAddressesUnattached limits the addresses of an unattached interface. It is the limit of EC2's largest instance
+// types.
 const maxAddressesUnattached = 50
 
 func (a *API) registerInterfaceAddresses(r *wire.Registry[*action.Call]) {
@@ -32,7 +32,7 @@ func (a *API) registerInterfaceAddresses(r *wire.Registry[*action.Call]) {
 type AddressRequest struct {
 	Primary        netip.Addr // the zero Addr: any free one
 	Secondary      []netip.Addr
-	SecondaryCount int // secondary ones of any kind
+	SecondaryCount int // how many secondary addresses to assign automatically
 }
 
 // Total returns the number of addresses, including the primary address.
@@ -107,8 +107,8 @@ func AddressLimitExceeded() error {
 	return apierr.New("PrivateIpAddressLimitExceeded", "Number of private addresses will exceed limit.")
 }
 
-// addSecondary gives an interface more addresses of its subnet: those wanted, and some
-// of any.
+// addSecondary adds secondary addresses from the subnet to an interface: the requested addresses, and a number of
+// automatically chosen ones.
 func addSecondary(tx *store.Tx, subnet *model.Subnet, i *model.Interface, wanted []netip.Addr, more int) (*model.Interface, error) {
 	if len(wanted)+more == 0 {
 		return i, nil
@@ -124,7 +124,7 @@ func addSecondary(tx *store.Tx, subnet *model.Subnet, i *model.Interface, wanted
 			return nil, err
 		}
 		next.Secondary = append(slices.Clip(next.Secondary), model.PrivateAddress{IP: a})
-		row := next // the row that is put must not change any more
+		row := next // a row must not change after Put
 		if err := store.Interfaces.Put(tx, &row); err != nil {
 			return nil, err
 		}
@@ -222,7 +222,7 @@ func (a *API) assignPrivateIPAddresses(c *action.Call, in *gen.AssignPrivateIpAd
 	return out, nil
 }
 
-// addressesOf is how many addresses an interface may have.
+// addressesOf returns the maximum number of addresses of an interface.
 func (a *API) addressesOf(r store.Reader, i *model.Interface) int {
 	if instance := store.Instances.Get(r, i.Instance); i.Instance != "" && instance != nil {
 		if t := a.deps.InstanceLimits(instance.Type); t != nil {
@@ -237,8 +237,8 @@ func primaryAddress(a netip.Addr, eni string) error {
 		"The address %s is the primary address of network interface '%s' and cannot be moved or unassigned.", a, eni)
 }
 
-// takeAddress takes a secondary address away from who holds it, for another interface,
-// and returns it with its public one. An Elastic IP moves with its private address.
+// takeAddress removes a secondary address from its current interface so that it can be reassigned, and returns it with
+// its public address. An Elastic IP moves with its private address.
 func takeAddress(c *action.Call, holder *model.Interface, a netip.Addr, to string) (model.PrivateAddress, error) {
 	k := slices.IndexFunc(holder.Secondary, func(s model.PrivateAddress) bool { return s.IP == a })
 	switch {
@@ -262,7 +262,7 @@ func takeAddress(c *action.Call, holder *model.Interface, a netip.Addr, to strin
 	return taken, store.Interfaces.Put(c.Tx, &next)
 }
 
-// withPublics writes the public addresses that came along with moved ones.
+// withPublics stores the public addresses that moved with reassigned private addresses.
 func withPublics(c *action.Call, i *model.Interface, moved map[netip.Addr]model.PrivateAddress) (*model.Interface, error) {
 	if len(moved) == 0 {
 		return i, nil

@@ -26,7 +26,7 @@ func (a *API) registerInterfaceAttributes(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ResetNetworkInterfaceAttribute", Resource: "network-interface", Mutates: true}, a.resetNetworkInterfaceAttribute)
 }
 
-// checkModifyInterface wants exactly one attribute in a request.
+// checkModifyInterface requires exactly one attribute in a request.
 func checkModifyInterface(in *gen.ModifyNetworkInterfaceAttributeRequest) error {
 	n := countTrue(
 		in.Attachment != nil, in.Description != nil, in.Groups != nil, in.SourceDestCheck != nil, in.AssociatePublicIpAddress != nil,
@@ -141,7 +141,7 @@ func (a *API) describeNetworkInterfaceAttribute(c *action.Call, in *gen.Describe
 	return out, nil
 }
 
-// resetNetworkInterfaceAttribute sets the only attribute that has a value to go back to.
+// resetNetworkInterfaceAttribute resets the only attribute that can be reset.
 func (a *API) resetNetworkInterfaceAttribute(c *action.Call, in *gen.ResetNetworkInterfaceAttributeRequest) (*gen.ResetNetworkInterfaceAttributeResult, error) {
 	if in.SourceDestCheck == nil {
 		return nil, resource.MissingParameter("sourceDestCheck")

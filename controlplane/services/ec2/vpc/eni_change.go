@@ -97,7 +97,7 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 		Subnet: subnet, PrivateIP: wanted.Primary, Secondary: wanted.Secondary, SecondaryCount: wanted.SecondaryCount, IPv6: ipv6,
 		Groups: groups, Description: ptr.Val(in.Description), SourceDestCheck: true, Tags: tags, Tracking: in.ConnectionTrackingSpecification,
 	})
-	if apierr.Is(err, "InvalidIPAddress.InUse") { // which a launch says in other words
+	if apierr.Is(err, "InvalidIPAddress.InUse") { // a launch reports this error differently
 		return nil, apierr.New("InvalidIPAddress.InUse", "The specified address is already in use.")
 	}
 	if err != nil {
@@ -162,12 +162,12 @@ func (a *API) attachNetworkInterface(c *action.Call, in *gen.AttachNetworkInterf
 	return &gen.AttachNetworkInterfaceResult{AttachmentId: &next.AttachmentID, NetworkCardIndex: new(int64(0))}, err
 }
 
-// fits refuses an interface that an instance cannot take at a device index.
+// fits returns an error if an interface cannot be attached to an instance at a device index.
 func (a *API) fits(c *action.Call, i *instanceRow, eni *model.Interface, index int) error {
 	if eni.Zone != i.Zone {
 		return apierr.New("InvalidParameterCombination", "You may not attach a network interface to an instance if they are not in the same availability zone")
 	}
-	if eni.VPC != i.VPCID { // all that an instance has on a host is in one VPC's namespace
+	if eni.VPC != i.VPCID { // on a host, all of an instance's interfaces are in one VPC's namespace
 		return apierr.New("InvalidParameterCombination", "You may not attach a network interface to an instance if they are not in the same VPC")
 	}
 	for _, id := range i.Interfaces {
@@ -226,7 +226,7 @@ func (a *API) detachNetworkInterface(c *action.Call, in *gen.DetachNetworkInterf
 	return &gen.DetachNetworkInterfaceResult{}, lifecycle.Detach(c.Tx, eni.ID, ptr.Val(in.Force))
 }
 
-// attachedBy finds the caller's interface with an attachment's id.
+// attachedBy finds the caller's interface by its attachment id.
 func attachedBy(c *action.Call, attachment string) (*model.Interface, error) {
 	if !ids.Valid(ids.Attachment, attachment) && !ids.Valid(serviceAttachment, attachment) {
 		return nil, apierr.New("InvalidNetworkInterfaceAttachmentId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", apierr.Clip(attachment), ids.Attachment)
@@ -248,7 +248,7 @@ func RequesterManagedError() error {
 	return apierr.New("AuthFailure", "You do not have permission to access the specified resource.")
 }
 
-// changeable returns the caller's interface, unless it is a service's.
+// changeable returns the caller's interface, or an error if a service manages it.
 func changeable(c *action.Call, id *string) (*model.Interface, error) {
 	i, err := resource.Interfaces.Require(c, ptr.Val(id))
 	if err == nil && IsRequesterManaged(i) {
@@ -268,8 +268,7 @@ func (a *API) deleteNetworkInterface(c *action.Call, in *gen.DeleteNetworkInterf
 	return &gen.DeleteNetworkInterfaceResult{}, deleteInterface(c.Tx, i.ID)
 }
 
-// deleteInterface removes an interface; its addresses are free at once, its Elastic IPs
-// stay their owner's.
+// deleteInterface deletes an interface and frees its addresses at once. Its Elastic IPs stay allocated to their owner.
 func deleteInterface(tx *store.Tx, id string) error {
 	if err := errors.Join(lifecycle.LooseElasticIPs(tx, id, nil), lifecycle.EndMirrorSessions(tx, id)); err != nil {
 		return err

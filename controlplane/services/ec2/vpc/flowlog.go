@@ -37,8 +37,7 @@ const (
 	toBucket   = "s3"
 )
 
-// flowFields are all fields that EC2 has for records. Those about what Mica lacks are
-// written as "-", as EC2 does.
+// flowFields are all of EC2's flow log fields. Fields for features that Mica lacks are written as "-", as EC2 does.
 var flowFields = strings.Fields(`version account-id interface-id srcaddr dstaddr srcport dstport protocol packets bytes
 	start end action log-status vpc-id subnet-id instance-id tcp-flags type pkt-srcaddr pkt-dstaddr region az-id
 	sublocation-type sublocation-id pkt-src-aws-service pkt-dst-aws-service flow-direction traffic-path
@@ -57,7 +56,7 @@ func checkFlowFormat(format string) error {
 	return nil
 }
 
-// What a log group and a bucket with a folder may be called. All of it is a path on hosts.
+// The valid names of a log group and of a bucket with a folder. These names become paths on hosts.
 var (
 	logGroupName = lazy.Regexp(`^[A-Za-z0-9_./#-]{1,512}$`)
 	bucketPath   = lazy.Regexp(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/[A-Za-z0-9_.!'()=-]+)*/?$`)
@@ -212,8 +211,8 @@ func (a *API) createFlowLogs(c *action.Call, in *gen.CreateFlowLogsRequest) (*ge
 	return out, nil
 }
 
-// mayLog refuses a flow log of a resource that is not there, or that has the same one, or
-// as many as it may have.
+// mayLog returns an error if the resource does not exist, already has an identical flow log, or has reached its limit
+// of flow logs.
 func (a *API) mayLog(c *action.Call, kind, id string, f model.FlowLog) (err error) {
 	switch kind {
 	case "VPC":

@@ -20,7 +20,7 @@ func (a *API) registerGroupReferences(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetSecurityGroupsForVpc", Resource: "vpc"}, a.getSecurityGroupsForVpc)
 }
 
-// describeSecurityGroupReferences shows in which peered VPCs rules name the caller's groups.
+// describeSecurityGroupReferences lists the peered VPCs whose rules reference the caller's groups.
 func (a *API) describeSecurityGroupReferences(c *action.Call, in *gen.DescribeSecurityGroupReferencesRequest) (*gen.DescribeSecurityGroupReferencesResult, error) {
 	out := &gen.DescribeSecurityGroupReferencesResult{SecurityGroupReferenceSet: []*gen.SecurityGroupReference{}}
 	groups, err := groupListing.ByIDs(c, in.GroupId)
@@ -48,8 +48,7 @@ func (a *API) describeSecurityGroupReferences(c *action.Call, in *gen.DescribeSe
 	return out, nil
 }
 
-// stale reports whether a rule names a group that is gone, or in a VPC that no peering
-// leads to any more.
+// stale reports whether a rule references a deleted group, or a group in a VPC that is no longer peered.
 func stale(r store.Reader, g *model.SecurityGroup, rule *model.SecurityRule) bool {
 	if rule.SourceVPC == "" {
 		return false
@@ -100,7 +99,7 @@ var groupsForVPC = wire.FilterTable[*model.SecurityGroup]{
 	},
 }
 
-// getSecurityGroupsForVpc shows the groups that interfaces in a VPC may have: its own.
+// getSecurityGroupsForVpc lists the groups that a VPC's interfaces can use, which are the VPC's own groups.
 func (a *API) getSecurityGroupsForVpc(c *action.Call, in *gen.GetSecurityGroupsForVpcRequest) (*gen.GetSecurityGroupsForVpcResult, error) {
 	match, err := groupsForVPC.Compile(in.Filters)
 	if err != nil {

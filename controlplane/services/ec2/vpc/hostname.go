@@ -10,10 +10,10 @@ import (
 // label is a part of a host name (RFC 1123, 2.1).
 var label = lazy.Regexp(`^[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?$`)
 
-// maxHostName is the length of a name in DNS without its last dot.
+// maxHostName is the maximum length of a DNS name without the trailing dot.
 const maxHostName = 253
 
-// hostName reads a full domain name, and returns it with its last dot.
+// hostName parses a fully qualified domain name, and returns it with a trailing dot.
 func hostName(s string) (string, error) {
 	name := strings.TrimSuffix(s, ".")
 	labels := strings.Split(name, ".")

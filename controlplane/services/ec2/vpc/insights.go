@@ -35,7 +35,7 @@ func (a *API) registerInsights(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInsightsAnalyses"}, a.describeNetworkInsightsAnalyses)
 }
 
-// insightsEnd is the id that a request names as an end of a path, by id or by ARN.
+// insightsEnd returns the id of a path's source or destination, which a request gives as an id or an ARN.
 func insightsEnd(parameter, s string) (string, error) {
 	id := s
 	if arn.Is(s) {
@@ -115,7 +115,7 @@ func insightsPort(r *gen.RequestFilterPortRange) (int, error) {
 	return int(*r.FromPort), nil
 }
 
-// ownEnd refuses an end that is not the caller's.
+// ownEnd rejects a source or destination that does not belong to the caller.
 func ownEnd(c *action.Call, id string) (err error) {
 	switch {
 	case id == "":
@@ -250,7 +250,7 @@ func checkStartAnalysis(in *gen.StartNetworkInsightsAnalysisRequest) error {
 	return resource.CheckTagSpecs(in.TagSpecifications, "network-insights-analysis")
 }
 
-// startNetworkInsightsAnalysis answers at once: the walk is short.
+// startNetworkInsightsAnalysis runs the analysis synchronously, because it is fast.
 func (a *API) startNetworkInsightsAnalysis(c *action.Call, in *gen.StartNetworkInsightsAnalysisRequest) (*gen.StartNetworkInsightsAnalysisResult, error) {
 	if err := checkStartAnalysis(in); err != nil {
 		return nil, err
@@ -282,7 +282,7 @@ func queryHeader(p *model.InsightsPath) model.Header {
 	return h
 }
 
-// withFilters checks a walk against what the path says of the packet at its destination.
+// withFilters checks an analysis result against the path's filter at the destination.
 func withFilters(p *model.InsightsPath, got model.Reachability) model.Reachability {
 	if !got.Found || len(got.Forward) == 0 {
 		return got

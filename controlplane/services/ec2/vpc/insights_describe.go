@@ -76,7 +76,7 @@ func toAnalysisHeader(h model.Header) *gen.AnalysisPacketHeader {
 	return out
 }
 
-// aclNumber is a protocol's number, where that is known by name.
+// aclNumber converts a protocol's name to its number.
 func aclNumber(protocol string) *string {
 	if n, err := parseACLProtocol(protocol); err == nil {
 		return &n
@@ -95,7 +95,7 @@ func toAnalysisEntry(e model.ACLEntry) *gen.AnalysisAclRule {
 	return out
 }
 
-// protocolText is "all" for all protocols, as analyses have it.
+// protocolText returns a protocol as analyses show it, with "all" for all protocols.
 func protocolText(p string) *string {
 	if p == protoAll {
 		return new("all")

@@ -83,13 +83,13 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 	}
 	c.Made = n.ID
 	out := toNatGateway(natRow{Row: n, Reader: c})
-	// EC2 looks after it has answered, so that one that has failed shows that later.
+	// EC2 validates asynchronously, so a failure appears only in later descriptions.
 	out.State, out.FailureCode, out.FailureMessage, out.DeleteTime = new(model.NATPending), nil, nil, nil
 	return &gen.CreateNatGatewayResult{NatGateway: out, ClientToken: in.ClientToken}, lifecycle.ReconcileNAT(c.Tx, n.ID)
 }
 
-// equipNAT writes a new NAT gateway with its interface and address. What EC2 finds out
-// only after it has answered makes a gateway that has failed.
+// equipNAT stores a new NAT gateway with its interface and address. A problem that EC2 detects asynchronously puts the
+// gateway in the failed state.
 func equipNAT(c *action.Call, n *model.NetworkNode, s *model.Subnet, e *model.ElasticIP, at netip.Addr) error {
 	if why := natFailure(c, n, e); why.Code != "" {
 		return putFailed(c, n, why)
@@ -115,7 +115,7 @@ func equipNAT(c *action.Call, n *model.NetworkNode, s *model.Subnet, e *model.El
 	return store.NATGateways.Put(c.Tx, n)
 }
 
-// natFailure says why a NAT gateway cannot work where it is to be.
+// natFailure returns the reason why a NAT gateway cannot work in its subnet.
 func natFailure(c *action.Call, n *model.NetworkNode, e *model.ElasticIP) model.Reason {
 	switch {
 	case n.Private:

@@ -45,8 +45,8 @@ var networkACLListing = resource.NetworkACLs.ListingWithReader("DescribeNetworkA
 // has a second pair for ::/0.
 const lastACLEntry, lastIPv6ACLEntry = 32767, 32768
 
-// shownEntries are an ACL's entries as EC2 lists them: egress first, by number, with the
-// last one of each direction.
+// shownEntries returns an ACL's entries in EC2's order: egress first, then by number. It includes the final deny entry
+// of each direction.
 func shownEntries(n aclRow) []model.ACLEntry {
 	out, dualStack := ownEntries(n.Row), store.VPCs.Get(n.Reader, n.Row.VPC).DualStack()
 	for _, egress := range []bool{true, false} {
@@ -64,12 +64,12 @@ func shownEntries(n aclRow) []model.ACLEntry {
 	return out
 }
 
-// ownEntries are a copy of an ACL's entries, without the last ones that rows had at first.
+// ownEntries returns a copy of an ACL's entries, without the final deny entries that older rows stored.
 func ownEntries(n *model.NetworkACL) []model.ACLEntry {
 	return slices.DeleteFunc(slices.Clone(n.Entries), func(e model.ACLEntry) bool { return e.Number >= lastACLEntry })
 }
 
-// The protocols that ACL entries have ports or types of, by number.
+// The numbers of the protocols for which ACL entries have ports or ICMP types.
 const (
 	numberICMP   = "1"
 	numberTCP    = "6"

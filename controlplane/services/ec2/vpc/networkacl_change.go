@@ -111,7 +111,7 @@ func parseACLEntry(in *gen.ReplaceNetworkAclEntryRequest) (e model.ACLEntry, err
 		}
 		return withACLTypes(e, in.IcmpTypeCode)
 	}
-	return e, nil // EC2 takes ports and types with other protocols, and drops them
+	return e, nil // EC2 accepts and ignores ports and types for other protocols
 }
 
 // parseACLProtocol returns a protocol's number.
@@ -129,7 +129,7 @@ func parseACLProtocol(s string) (string, error) {
 		return numberICMPv6, nil
 	}
 	n, err := strconv.ParseUint(s, 10, 8)
-	if err != nil || n == 0 { // iptables takes 0 for all protocols
+	if err != nil || n == 0 { // iptables treats 0 as all protocols
 		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Unknown protocol.", apierr.Clip(s))
 	}
 	return strconv.FormatUint(n, 10), nil

@@ -30,18 +30,18 @@ func (a *API) registerPeerings(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcPeeringConnections"}, a.describePeerings)
 }
 
-// seesPeering reports whether one side of a peering is the caller's.
+// seesPeering reports whether the caller owns either side of a peering connection.
 func seesPeering(c *action.Call, p *model.Peering) bool {
 	return p.Requester.OwnedBy(c.Account, c.Region) || p.Accepter.OwnedBy(c.Account, c.Region)
 }
 
-// getPeering returns a peering of which one side is the caller's.
+// getPeering returns a peering connection if the caller owns either side.
 func getPeering(c *action.Call, id string) (*model.Peering, error) {
 	p, err := peeringListing.One(c, id)
 	return p.Row, err
 }
 
-// endPeering puts a peering into a state from which it does not come back.
+// endPeering puts a peering connection into a terminal state.
 func endPeering(c *action.Call, p *model.Peering, state, message string) error {
 	next := *p
 	next.State, next.Message, next.Changed = state, message, c.Now()
@@ -55,7 +55,7 @@ func checkCreatePeering(in *gen.CreateVpcPeeringConnectionRequest) error {
 	return resource.CheckTagSpecs(in.TagSpecifications, "vpc-peering-connection")
 }
 
-// peeringFailed is EC2's message of a request that cannot come to anything.
+// peeringFailed is EC2's status message for a failed peering request.
 const peeringFailed = "Failed due to incorrect VPC-ID, Account ID, or overlapping CIDR range"
 
 func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRequest) (*gen.CreateVpcPeeringConnectionResult, error) {
@@ -102,7 +102,7 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	}
 	c.Made = p.ID
 	out := toPeering(peeringRow{Row: p, Reader: c})
-	// EC2 looks whether it can be after it has answered.
+	// EC2 validates the request asynchronously, after it responds.
 	out.Status = &gen.VpcPeeringConnectionStateReason{Code: new("initiating-request"), Message: new("Initiating Request to " + to.Account)}
 	return &gen.CreateVpcPeeringConnectionResult{VpcPeeringConnection: out}, store.Peerings.Put(c.Tx, p)
 }
@@ -114,12 +114,12 @@ func vpcsOverlap(x, y *model.VPC) bool {
 	return slices.ContainsFunc(x.CIDRs(), func(block netip.Prefix) bool { return overlapsAny(y.CIDRs(), block) })
 }
 
-// notIn is the answer to an operation on a peering in a state that it is not for.
+// notIn returns the error for an operation that the peering connection's state does not allow.
 func notIn(p *model.Peering, to string) error {
 	return apierr.New("InvalidStateTransition", "Invalid state transition for %s, attempted to transition from %s to %s", p.ID, p.State, to)
 }
 
-// toAccept returns a peering whose request is the caller's to answer.
+// toAccept returns a peering connection that the caller can accept or reject.
 func toAccept(c *action.Call, id, to string) (*model.Peering, error) {
 	p, err := getPeering(c, id)
 	switch {
@@ -142,7 +142,7 @@ func (a *API) acceptPeering(c *action.Call, in *gen.AcceptVpcPeeringConnectionRe
 	next := *p
 	next.State, next.Message, next.Changed = model.PeeringActive, "Active", c.Now()
 	from, to := store.VPCs.Get(c, p.Requester.VPC), store.VPCs.Get(c, p.Accepter.VPC)
-	if from == nil || to == nil || vpcsOverlap(from, to) { // since the request
+	if from == nil || to == nil || vpcsOverlap(from, to) { // a VPC has changed since the request
 		next.State, next.Message = model.PeeringFailed, peeringFailed
 	} else {
 		for _, v := range []string{from.ID, to.ID} {
@@ -162,8 +162,8 @@ func (a *API) rejectPeering(c *action.Call, in *gen.RejectVpcPeeringConnectionRe
 	return &gen.RejectVpcPeeringConnectionResult{Return: new(true)}, endPeering(c, p, model.PeeringRejected, "Rejected by "+c.Account)
 }
 
-// deletePeering ends a peering. Routes to it stay, as blackholes; so do rules that name
-// the other side's groups.
+// deletePeering deletes a peering connection. Routes to it remain as blackholes, and rules that reference the other
+// side's groups remain too.
 func (a *API) deletePeering(c *action.Call, in *gen.DeleteVpcPeeringConnectionRequest) (*gen.DeleteVpcPeeringConnectionResult, error) {
 	p, err := getPeering(c, *in.VpcPeeringConnectionId)
 	switch {
@@ -252,8 +252,8 @@ func (a *API) describePeerings(c *action.Call, in *gen.DescribeVpcPeeringConnect
 	return &gen.DescribeVpcPeeringConnectionsResult{VpcPeeringConnections: kit.Map(rows, toPeering), NextToken: next}, err
 }
 
-// toPeering shows a peering. What blocks the accepter's VPC has, the requester learns when
-// it is accepted.
+// toPeering converts a peering connection for a response. The requester sees the accepter's CIDR blocks only after
+// acceptance.
 func toPeering(row peeringRow) *gen.VpcPeeringConnection {
 	p := row.Row
 	out := &gen.VpcPeeringConnection{

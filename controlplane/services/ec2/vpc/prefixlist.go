@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// keptVersions is how many earlier versions of a prefix list are kept: its row has them all.
+// keptVersions is how many earlier versions of a prefix list are kept. All of them are stored in its row.
 const keptVersions = 100
 
 // maxEntriesChanged is how many entries one request may add, and how many remove.
@@ -68,7 +68,7 @@ func checkCreatePrefixList(in *gen.CreateManagedPrefixListRequest) error {
 	return resource.CheckTagSpecs(in.TagSpecifications, "prefix-list")
 }
 
-// parsePrefixEntries checks the entries of a request, each block once.
+// parsePrefixEntries checks the entries of a request. A CIDR block may appear only once.
 func parsePrefixEntries(in []*gen.AddPrefixListEntry) ([]model.PrefixEntry, error) {
 	if len(in) > maxEntriesChanged {
 		return nil, apierr.New("InvalidParameterValue", "The request adds %d entries; the limit is %d per request.", len(in), maxEntriesChanged)
@@ -255,7 +255,7 @@ func changedEntries(l *model.PrefixList, in *gen.ModifyManagedPrefixListRequest)
 	return out, nil
 }
 
-// newVersion is a list with other entries; those that it had go into its history.
+// newVersion returns a list with new entries, and moves the previous entries to its history.
 func newVersion(l *model.PrefixList, entries []model.PrefixEntry) model.PrefixList {
 	next := *l
 	next.History = map[int64][]model.PrefixEntry{l.Version: l.Entries}
@@ -268,8 +268,8 @@ func newVersion(l *model.PrefixList, entries []model.PrefixEntry) model.PrefixLi
 	return next
 }
 
-// checkUsers checks what names a list against the quotas, in which it counts with as many
-// entries as it may have.
+// checkUsers checks the quotas of the resources that reference a list. The list counts as its maximum number of
+// entries.
 func (a *API) checkUsers(c *action.Call, l *model.PrefixList) error {
 	for rule := range store.SecurityRulesByPrefixList.All(c, l.ID) {
 		count := countRules(c, rule.Group, rule.Egress)
@@ -352,7 +352,7 @@ func (a *API) describeManagedPrefixLists(c *action.Call, in *gen.DescribeManaged
 	return &gen.DescribeManagedPrefixListsResult{PrefixLists: kit.Map(rows, toPrefixList), NextToken: next}, err
 }
 
-// The states of prefix lists: what was done last, and at once.
+// The states of prefix lists. Operations complete at once, so the state names the last operation.
 const (
 	listCreated  = "create-complete"
 	listModified = "modify-complete"

@@ -31,7 +31,7 @@ func (a *API) registerRoutes(r *wire.Registry[*action.Call]) {
 	})
 }
 
-// destination is where a request's route leads.
+// destination is the destination parameters of a route request.
 type destination struct{ cidr, ipv6, list *string }
 
 func (d destination) check() error {
@@ -50,7 +50,7 @@ func (d destination) check() error {
 	return nil
 }
 
-// where is the destination as a route has it.
+// where returns a route with only the destination set.
 func (d destination) where() (r model.Route, err error) {
 	if d.list != nil {
 		r.PrefixList = *d.list
@@ -72,7 +72,7 @@ func shown(r model.Route) string {
 	return cmp.Or(r.Destination, r.IPv6Destination).String()
 }
 
-// find returns the place of the route with a destination, -1 if there is none.
+// findRoute returns the index of the route with a destination, or -1.
 func findRoute(t *model.RouteTable, to model.Route) int {
 	return slices.IndexFunc(t.Routes, func(r model.Route) bool {
 		return r.Destination == to.Destination && r.IPv6Destination == to.IPv6Destination && r.PrefixList == to.PrefixList
@@ -110,7 +110,7 @@ func askedOfReplace(in *gen.ReplaceRouteRequest) routeRequest {
 	}}
 }
 
-// one returns the target that a request names; the local one has no parameter.
+// one returns the target that a request names. The local target has no parameter.
 func (q routeRequest) one() (out routeTarget, n int) {
 	for _, t := range q.targets {
 		if t.id != nil {
@@ -168,7 +168,8 @@ func (a *API) createRoute(c *action.Call, in *gen.CreateRouteRequest) (*gen.Crea
 	return &gen.CreateRouteResult{Return: new(true)}, store.RouteTables.Put(c.Tx, &next)
 }
 
-// routesCounted is how many of a table's routes of one address family count for its quota: not the local ones.
+// routesCounted returns how many of a table's routes of one address family count against its quota. Local routes do not
+// count.
 func routesCounted(r store.Reader, t *model.RouteTable, ipv6 bool) (n int) {
 	for _, x := range t.Routes {
 		if x.Origin != localOrigin && (x.IPv6Only() || isIPv6List(r, x.PrefixList)) == ipv6 {
@@ -178,10 +179,10 @@ func routesCounted(r store.Reader, t *model.RouteTable, ipv6 bool) (n int) {
 	return n
 }
 
-// linkLocal is where metadata, DNS and time are, whatever the routes say.
+// linkLocal is the range of the metadata, DNS and time services. Routes do not affect it.
 var linkLocal = netip.MustParsePrefix("169.254.0.0/16")
 
-// resolveRoute makes the route that a request asks for, of things that exist.
+// resolveRoute builds the route that a request asks for, and checks that the resources it references exist.
 func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) (model.Route, error) {
 	r, err := q.to.where()
 	if err != nil {
@@ -224,8 +225,8 @@ func isLocal(r store.Reader, t *model.RouteTable, x model.Route) bool {
 	return v != nil && x.PrefixList == "" && slices.Contains(allBlocks(v), cmp.Or(x.Destination, x.IPv6Destination))
 }
 
-// checkInside refuses routes within the VPC that EC2 does: a more specific route than the
-// local one is for a whole subnet, and leads to an interface or a NAT gateway.
+// checkInside applies EC2's rule for routes within the VPC: a route that is more specific than the local route must
+// cover a whole subnet, and target an interface or a NAT gateway.
 func checkInside(r store.Reader, t *model.RouteTable, x model.Route) error {
 	v := store.VPCs.Get(r, t.VPC)
 	if v == nil || x.PrefixList != "" {
@@ -250,7 +251,7 @@ func checkInside(r store.Reader, t *model.RouteTable, x model.Route) error {
 	return apierr.New("InvalidParameterValue", "Route destination doesn't match any subnet CIDR blocks.")
 }
 
-// resolveTarget finds what a route leads to, in the table's VPC.
+// resolveTarget finds a route's target in the table's VPC.
 func resolveTarget(c *action.Call, t *model.RouteTable, named routeTarget) (string, error) {
 	id, table := *named.id, "route table "+t.ID
 	switch named.parameter {
@@ -312,7 +313,7 @@ func routeGatewayVPC(c *action.Call, id string) (string, error) {
 	return "", apierr.New("InvalidGatewayID.NotFound", "The gateway ID '%s' does not exist", apierr.Clip(id))
 }
 
-// soleInterface returns the interface of an instance that has one.
+// soleInterface returns the interface of an instance that has exactly one.
 func soleInterface(c *action.Call, instance string) (*model.Interface, error) {
 	i, err := resource.Instances.Require(c, instance)
 	if err != nil {
@@ -409,8 +410,8 @@ func toRoute(r store.Reader, t *model.RouteTable, x model.Route) *gen.Route {
 	return out
 }
 
-// routeWorks reports whether a route's target is there and in a state to take packets: if
-// not, EC2 calls the route a blackhole.
+// routeWorks reports whether a route's target exists and can receive packets. Otherwise EC2 calls the route a
+// blackhole.
 func routeWorks(r store.Reader, t *model.RouteTable, target string) bool {
 	kind, _, _ := strings.Cut(target, "-")
 	switch kind {
@@ -433,7 +434,7 @@ func routeWorks(r store.Reader, t *model.RouteTable, target string) bool {
 	case ids.Interface:
 		i := store.Interfaces.Get(r, target)
 		if i == nil || i.Instance == "" {
-			return i != nil && i.Kind != "" && i.Kind != "interface" // a gateway's own
+			return i != nil && i.Kind != "" && i.Kind != "interface" // the interface belongs to a gateway
 		}
 		instance := store.Instances.Get(r, i.Instance)
 		if instance == nil {

@@ -67,7 +67,7 @@ func routeTableAssociated(t routeTableRow) []string {
 	return nil
 }
 
-// eachRoute is for filters on what the answer shows of routes.
+// eachRoute builds a filter on a field of the routes in the response.
 func eachRoute(of func(*gen.Route) *string) func(routeTableRow) []string {
 	return func(t routeTableRow) (out []string) {
 		for _, r := range t.Row.Routes {

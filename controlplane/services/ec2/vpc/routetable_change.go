@@ -55,8 +55,8 @@ func (a *API) deleteRouteTable(c *action.Call, in *gen.DeleteRouteTableRequest) 
 	return &gen.DeleteRouteTableResult{}, store.RouteTables.Delete(c.Tx, t.ID)
 }
 
-// tableOfSubnet returns the table that a subnet is associated with and the association's
-// id; nil if the main one serves it.
+// tableOfSubnet returns a subnet's explicitly associated route table and the association id. It returns nil if the
+// subnet uses the main route table.
 func tableOfSubnet(r store.Reader, s *model.Subnet) (*model.RouteTable, string) {
 	for t := range store.RouteTablesByVPC.All(r, s.VPC) {
 		if id := t.Subnets[s.ID]; id != "" {
@@ -73,7 +73,7 @@ func withoutSubnet(t *model.RouteTable, subnet string) *model.RouteTable {
 	return &next
 }
 
-// withSubnet is a table with an association more, under a new id.
+// withSubnet returns a table with a new association for the subnet, and the association's id.
 func withSubnet(t *model.RouteTable, subnet string) (*model.RouteTable, string) {
 	next, id := *t, ids.New(ids.RouteTableAssoc)
 	next.Subnets = model.Tags(t.Subnets).Clone()
@@ -154,7 +154,7 @@ func (a *API) disassociateRouteTable(c *action.Call, in *gen.DisassociateRouteTa
 	return &gen.DisassociateRouteTableResult{}, store.RouteTables.Put(c.Tx, withoutSubnet(t, subnet))
 }
 
-// replaceRouteTableAssociation gives a subnet another table, or a VPC another main one.
+// replaceRouteTableAssociation changes a subnet's route table, or a VPC's main route table.
 func (a *API) replaceRouteTableAssociation(c *action.Call, in *gen.ReplaceRouteTableAssociationRequest) (*gen.ReplaceRouteTableAssociationResult, error) {
 	old, subnet, err := FindRouteTableAssociation(c, *in.AssociationId)
 	if err != nil {

@@ -199,8 +199,7 @@ func rulesOf(r store.Reader, group string, egress bool) []*model.SecurityRule {
 	})
 }
 
-// toPermissions shows rules as DescribeSecurityGroups does: those with the same
-// protocol and ports together.
+// toPermissions converts rules for DescribeSecurityGroups, which groups them by protocol and ports.
 func toPermissions(reader store.Reader, rules []*model.SecurityRule) []*gen.IpPermission {
 	out := []*gen.IpPermission{}
 	byPorts := map[permission]*gen.IpPermission{}
@@ -235,10 +234,10 @@ func toPermissions(reader store.Reader, rules []*model.SecurityRule) []*gen.IpPe
 	return out
 }
 
-// sourceAccount is whose the source group of a rule is.
+// sourceAccount returns the account that owns a rule's source group.
 func sourceAccount(r *model.SecurityRule) string { return cmp.Or(r.SourceAccount, r.Account) }
 
-// pairOf shows a rule's source group; of one in another VPC also how that is reached.
+// pairOf converts a rule's source group for a response. For a group in another VPC, it includes the peering connection.
 func pairOf(reader store.Reader, r *model.SecurityRule) *gen.UserIdGroupPair {
 	out := &gen.UserIdGroupPair{GroupId: &r.Source, UserId: new(sourceAccount(r)), Description: ptr.NonZero(r.Description)}
 	if r.SourceVPC == "" {
@@ -262,8 +261,7 @@ func groupNameNotFound(name, vpc string) error {
 	return apierr.New("InvalidGroup.NotFound", "The security group '%s' does not exist in VPC '%s'", apierr.Clip(name), vpc)
 }
 
-// groupByIDOrName finds the group that a request is about; names are those of the
-// default VPC.
+// groupByIDOrName finds the group that a request names. A name is looked up in the default VPC.
 func groupByIDOrName(c *action.Call, id, name *string) (*model.SecurityGroup, error) {
 	switch {
 	case id != nil && name != nil:

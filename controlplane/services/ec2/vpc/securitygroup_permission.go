@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// permission is what makes two rules of a group and direction the same.
+// permission identifies a rule within a group and direction. Rules with equal permissions are duplicates.
 type permission struct {
 	protocol string // as model.SecurityRule has it
 	from, to int
@@ -51,13 +51,12 @@ func (p permission) String() string {
 	return fmt.Sprintf("peer: %s, protocol: %s, ALLOW", peer, p.protocol)
 }
 
-// statedRule is a rule as a request states it, its values checked. Until resolve has
-// looked for it, a source group is only named.
+// statedRule is a validated rule from a request. Its source group is only a reference until resolveSources looks it up.
 type statedRule struct {
 	permission
 	description string
 	pair        *gen.UserIdGroupPair
-	// account and vpc are the source group's if that is in another VPC.
+	// account and vpc are set if the source group is in another VPC.
 	account, vpc string
 }
 
@@ -88,19 +87,18 @@ func parseProtocol(s string) (string, error) {
 	if err != nil {
 		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Unknown protocol.", apierr.Clip(s))
 	}
-	if n == 0 { // iptables takes 0 for all protocols
+	if n == 0 { // iptables treats 0 as all protocols
 		return "", apierr.New("InvalidParameterValue",
 			"Invalid value '%s' for IP protocol. Protocol 0 is not supported; use -1 for all protocols.", apierr.Clip(s))
 	}
 	return strconv.FormatUint(n, 10), nil
 }
 
-// maxICMPType is the highest type that a rule can have: IANA reserves 255, and iptables
-// takes it for any type.
+// maxICMPType is the highest ICMP type in a rule. IANA reserves 255, and iptables treats it as any type.
 const maxICMPType = 254
 
-// parsePorts checks ports, or an ICMP type and code. Protocols without ports have -1,
-// whatever was said.
+// parsePorts checks ports, or an ICMP type and code. It returns -1 for protocols without ports, whatever the request
+// has.
 func parsePorts(protocol string, from, to *int64) (int, int, error) {
 	switch protocol {
 	case protoTCP, protoUDP:
@@ -151,8 +149,8 @@ func parseCIDR(s string) (netip.Prefix, error) {
 	return p.Masked(), nil
 }
 
-// EC2's characters of names and descriptions of groups, and of rules' descriptions
-// (CreateSecurityGroup and IpRange in the EC2 API reference).
+// The characters that EC2 allows in group names, group descriptions and rule descriptions (CreateSecurityGroup and
+// IpRange in the EC2 API reference).
 const (
 	groupTextMax   = 255
 	groupTextChars = " ._-:/()#,@[]+=&;{}!$*"
@@ -171,8 +169,7 @@ func checkRuleDescription(s *string) error {
 	return nil
 }
 
-// parsePermissions checks all values of a request's permissions, without a look at what
-// exists. Each source makes a rule.
+// parsePermissions validates a request's permissions without reading the state. It returns one rule for each source.
 func parsePermissions(perms []*gen.IpPermission) ([]statedRule, error) {
 	var out []statedRule
 	for _, p := range perms {
@@ -246,8 +243,7 @@ func parseSources(p *gen.IpPermission) ([]statedRule, error) {
 	return out, nil
 }
 
-// resolveSources puts ids in place of the source groups that rules for a group name,
-// and refuses a rule that comes twice.
+// resolveSources replaces the source group references in a group's rules with ids, and rejects duplicate rules.
 func resolveSources(c *action.Call, group *model.SecurityGroup, rules []statedRule) error {
 	seen := map[permission]bool{}
 	for i := range rules {
@@ -282,7 +278,7 @@ func sourceGroup(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGro
 		return source, nil
 	}
 	if user := ptr.Val(pair.UserId); user != "" && user != c.Account {
-		return nil, otherNetwork() // of another account, only the id says which VPC's it is
+		return nil, otherNetwork() // a group name in another account does not identify the VPC
 	}
 	source := store.SecurityGroupsByName.First(c, store.Key(group.VPC, *pair.GroupName))
 	if source == nil {
@@ -308,9 +304,8 @@ func otherNetwork() error {
 	return apierr.New("InvalidGroup.NotFound", "You have specified two resources that belong to different networks.")
 }
 
-// sourceByID finds the group that a rule of another is to name: one of the same VPC, or
-// of one to which there is an active peering. Groups of another account are named with
-// that account's id.
+// sourceByID finds the source group of a rule. It must be in the same VPC or in a VPC with an active peering
+// connection. A group of another account must be given with that account's id.
 func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGroupPair) (*model.SecurityGroup, error) {
 	user := ptr.Val(pair.UserId)
 	if user == "" || user == c.Account {
@@ -364,13 +359,13 @@ func listWeight(r store.Reader, list string) int {
 	return 1
 }
 
-// flatPermission is the older form of a request, of one rule.
+// flatPermission is the legacy form of a request, which has a single rule.
 type flatPermission struct {
 	CIDR, Protocol, SourceName, SourceOwner *string
 	From, To                                *int64
 }
 
-// permissions returns what a request says in one form or the other.
+// permissions returns a request's permissions from either form.
 func (f flatPermission) permissions(perms []*gen.IpPermission) ([]*gen.IpPermission, error) {
 	if f == (flatPermission{}) {
 		return perms, nil
@@ -391,7 +386,7 @@ func (f flatPermission) permissions(perms []*gen.IpPermission) ([]*gen.IpPermiss
 	if f.CIDR != nil || f.Protocol != nil || f.From != nil || f.To != nil {
 		return nil, apierr.New("InvalidParameterCombination", "The parameter sourceSecurityGroupName may not be used together with cidrIp, ipProtocol, fromPort or toPort")
 	}
-	// A source group alone means all of ICMP, UDP and TCP.
+	// A source group without other parameters means all ICMP, UDP and TCP traffic.
 	pairs := []*gen.UserIdGroupPair{{GroupName: f.SourceName, UserId: f.SourceOwner}}
 	return []*gen.IpPermission{
 		{IpProtocol: new(protoICMP), FromPort: new(int64(-1)), ToPort: new(int64(-1)), UserIdGroupPairs: pairs},

@@ -29,7 +29,7 @@ func (a *API) registerSecurityRules(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeSecurityGroupRules"}, a.describeSecurityGroupRules)
 }
 
-// newRules are the checked rules that a request wants added.
+// newRules are the validated rules that a request adds.
 type newRules struct {
 	stated []statedRule
 	tags   model.Tags
@@ -162,8 +162,7 @@ func (a *API) revokeEgress(c *action.Call, in *gen.RevokeSecurityGroupEgressRequ
 	return &gen.RevokeSecurityGroupEgressResult{Return: new(true)}, err
 }
 
-// revoke removes rules of a group, named by what they permit or by id: all of them, or
-// none.
+// revoke atomically removes a group's rules, which are identified by permission or by id.
 func revoke(c *action.Call, g *model.SecurityGroup, egress bool, perms []*gen.IpPermission, flat flatPermission, ruleIDs []string) error {
 	perms, err := flat.permissions(perms)
 	if err != nil {
@@ -191,8 +190,8 @@ func revoke(c *action.Call, g *model.SecurityGroup, egress bool, perms []*gen.Ip
 	return nil
 }
 
-// rulesByPermission finds the rules of a group that a request states; stated, if not
-// nil, gets what the request says of each.
+// rulesByPermission finds the group's rules that match a request's permissions. If stated is not nil, it receives the
+// request's version of each rule.
 func rulesByPermission(c *action.Call, g *model.SecurityGroup, egress bool, perms []*gen.IpPermission, stated *[]statedRule) ([]*model.SecurityRule, error) {
 	wanted, err := parsePermissions(perms)
 	if err != nil {
@@ -216,8 +215,8 @@ func rulesByPermission(c *action.Call, g *model.SecurityGroup, egress bool, perm
 	return out, nil
 }
 
-// resolveStale is resolveSources for rules that are there already: they may name groups
-// that are gone, or out of reach, since a peering has ended.
+// resolveStale is resolveSources for existing rules. These may reference groups that were deleted, or that are
+// unreachable because a peering connection has ended.
 func resolveStale(c *action.Call, g *model.SecurityGroup, wanted []statedRule, existing map[permission]*model.SecurityRule) error {
 	for i := range wanted {
 		w := &wanted[i]
@@ -267,8 +266,8 @@ func (a *API) updateDescriptionsEgress(c *action.Call, in *gen.UpdateSecurityGro
 	return &gen.UpdateSecurityGroupRuleDescriptionsEgressResult{Return: new(true)}, err
 }
 
-// updateDescriptions writes the descriptions of rules, named by what they permit or by
-// id. A description that was not sent is removed.
+// updateDescriptions sets the descriptions of rules, which are identified by permission or by id. An omitted
+// description is removed.
 func updateDescriptions(c *action.Call, g *model.SecurityGroup, egress bool, perms []*gen.IpPermission, named []*gen.SecurityGroupRuleDescription) error {
 	var rules []*model.SecurityRule
 	var texts []string
@@ -340,7 +339,7 @@ func (a *API) modifySecurityGroupRules(c *action.Call, in *gen.ModifySecurityGro
 			return nil, err
 		}
 	}
-	// Only the end counts: two rules may change places.
+	// Only the final result is checked, so that two rules can be swapped.
 	for _, egress := range []bool{false, true} {
 		permits := map[permission]bool{}
 		for _, r := range rulesOf(c, g.ID, egress) {
@@ -357,8 +356,8 @@ func (a *API) modifySecurityGroupRules(c *action.Call, in *gen.ModifySecurityGro
 	return &gen.ModifySecurityGroupRulesResult{Return: new(true)}, nil
 }
 
-// modifiedRule returns a rule as a request wants it. The request states the whole rule;
-// a description that it lacks is removed.
+// modifiedRule returns a rule with a request's changes. The request replaces the whole rule, so an omitted description
+// is removed.
 func modifiedRule(c *action.Call, g *model.SecurityGroup, rule *model.SecurityRule, want *gen.SecurityGroupRuleRequest) (*model.SecurityRule, error) {
 	if want == nil {
 		return nil, apierr.New("MissingParameter", "The request must contain the parameter securityGroupRule")
@@ -422,7 +421,7 @@ func (a *API) describeSecurityGroupRules(c *action.Call, in *gen.DescribeSecurit
 	return &gen.DescribeSecurityGroupRulesResult{SecurityGroupRules: kit.Map(rows, ruleIn(c)), NextToken: next}, err
 }
 
-// checkGroupPatterns refuses what can match no group's id: this filter alone does so.
+// checkGroupPatterns rejects patterns that cannot match any group id. No other filter does this.
 func checkGroupPatterns(values []string) error {
 	for _, v := range values {
 		if !strings.HasPrefix(v, ids.SecurityGroup+"-") && !strings.ContainsAny(v, "*?") {
@@ -432,7 +431,7 @@ func checkGroupPatterns(values []string) error {
 	return nil
 }
 
-// ruleIn shows rules as their own API does.
+// ruleIn converts rules to the API's SecurityGroupRule type.
 func ruleIn(r store.Reader) func(*model.SecurityRule) *gen.SecurityGroupRule {
 	return func(rule *model.SecurityRule) *gen.SecurityGroupRule { return toRule(r, rule) }
 }

@@ -116,7 +116,7 @@ func addressAt(cidr netip.Prefix, n uint32) netip.Addr {
 	return netip.AddrFrom4(b)
 }
 
-// reserved reports whether an address of a subnet is one of EC2's own.
+// reserved reports whether EC2 reserves an address of a subnet.
 func reserved(cidr netip.Prefix, a netip.Addr) bool {
 	b, base := a.As4(), cidr.Masked().Addr().As4()
 	n := binary.BigEndian.Uint32(b[:]) - binary.BigEndian.Uint32(base[:])
@@ -132,9 +132,8 @@ func CountFreeAddresses(r store.Reader, s *model.Subnet) int {
 	return max(free-store.InterfacesByAddress.Count(r, store.Key(s.ID, "")), 0)
 }
 
-// pickAddress returns a free address of a subnet: the wanted one, or if wanted is the
-// zero Addr the first free one from a random place on, so that an address just given
-// back is not soon another's.
+// pickAddress returns wanted if it is free in the subnet. If wanted is the zero Addr, it returns the first free address
+// after a random offset, so that a released address is not reused soon.
 func pickAddress(tx *store.Tx, s *model.Subnet, wanted netip.Addr) (netip.Addr, error) {
 	if wanted.IsValid() {
 		switch {
@@ -165,7 +164,7 @@ func pickAddress(tx *store.Tx, s *model.Subnet, wanted netip.Addr) (netip.Addr, 
 	return netip.Addr{}, apierr.New("InsufficientFreeAddressesInSubnet", "The specified subnet does not have enough free addresses to satisfy the request.")
 }
 
-// blockTaken reports whether interfaces have all 256 addresses from one on that ends in .0.
+// blockTaken reports whether interfaces use all 256 addresses of the /24 that begins at first.
 func blockTaken(tx *store.Tx, s *model.Subnet, first netip.Addr) bool {
 	return store.InterfacesByAddress.Count(tx, store.Key(s.ID, strings.TrimSuffix(first.String(), "0"))) == 256
 }

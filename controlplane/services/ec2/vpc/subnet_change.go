@@ -98,8 +98,8 @@ func newIPv4Block(v *model.VPC, others []*model.Subnet, cidr string) (netip.Pref
 	return block, nil
 }
 
-// subnetZone is the zone of a new subnet: the one that the request names, or the one in
-// which the VPC has fewest.
+// subnetZone returns the zone of a new subnet: the requested zone, or else the zone in which the VPC has the fewest
+// subnets.
 func (a *API) subnetZone(c *action.Call, in *gen.CreateSubnetRequest, others []*model.Subnet) (string, error) {
 	if in.AvailabilityZone != nil || in.AvailabilityZoneId != nil {
 		if zone, err := a.cloud.ZoneName(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId)); err == nil {

@@ -91,7 +91,7 @@ func dependency(noun, id string) error {
 	return apierr.New("DependencyViolation", "The %s '%s' has dependencies and cannot be deleted.", noun, id)
 }
 
-// vpcInUse reports whether a VPC has anything that is not its own from the start.
+// vpcInUse reports whether a VPC has resources other than those that were created with it.
 func vpcInUse(r store.Reader, v *model.VPC) bool {
 	if store.SubnetsByVPC.Has(r, v.ID) || store.InterfacesByVPC.Has(r, v.ID) || store.VPCEndpointsByVPC.Has(r, v.ID) ||
 		store.ClientVPNEndpointsByVPC.Has(r, v.ID) ||
@@ -105,7 +105,7 @@ func vpcInUse(r store.Reader, v *model.VPC) bool {
 		resource.Count(store.PeeringsByVPC.All(r, v.ID), func(p *model.Peering) bool { return p.State == model.PeeringActive }) > 0
 }
 
-// natLives reports whether a NAT gateway counts: it works, or is to.
+// natLives reports whether a NAT gateway is pending, available or still being deleted.
 func natLives(n *model.NetworkNode) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable || n.State == model.NATDeleting
 }

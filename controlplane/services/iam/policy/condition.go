@@ -24,11 +24,11 @@ type condition struct {
 	narrow bool
 }
 
-// operator is a way to compare. One that is negated holds if the plain one does not.
+// operator is a condition operator. A negated operator holds if its plain form does not.
 type operator struct {
 	family  family
 	negated bool
-	order   func(int) bool // of numbers and times: what Compare must give
+	order   func(int) bool // for numbers and times: tests the result of Compare
 }
 
 // family is how an operator reads its values.
@@ -39,10 +39,10 @@ type family struct {
 	wants           string // for messages
 }
 
-// value is what a policy compares with: a text that may have variables, or what was read of it.
+// value is a condition's value in a policy: its text, which may have variables, and its parsed form.
 type value struct {
 	text pattern
-	read any // nil if the family reads nothing, or if the text could not be read
+	read any // nil if the family does not parse values, or if the text is invalid
 }
 
 func equal(n int) bool   { return n == 0 }
@@ -122,7 +122,7 @@ func (p *parser) condition(s *Statement, _ *node, in map[string]*node) error {
 	return nil
 }
 
-// operator reads an operator's name with what may stand before and after it.
+// operator parses an operator's name with its optional prefix and suffix.
 func (p *parser) operator(name string) (c condition, ok bool) {
 	name, c.all = strings.CutPrefix(name, "ForAllValues:")
 	if !c.all {
@@ -147,7 +147,7 @@ func (p *parser) values(c *condition, n *node) error {
 		v := value{text: compile(item.text, c.family.wild, c.family.variables && p.variables)}
 		if c.family.read != nil {
 			read, ok := c.family.read(item.text)
-			// Variables mean nothing here; what was saved with one stays, and matches nothing.
+			// Variables are not supported here. A stored value with a variable stays valid, and matches nothing.
 			if !ok && !strings.Contains(item.text, "${") {
 				return p.about(item, "%q is not %s", item.text, c.family.wants)
 			}
@@ -174,7 +174,7 @@ func (c *condition) holds(ctx Context) bool {
 		return true
 	case c.all:
 		for _, s := range in {
-			// An empty text is no value to it.
+			// An empty string does not count as a value here.
 			if s != "" && c.one(ctx, s) == c.negated {
 				return false
 			}
@@ -266,7 +266,7 @@ func matchBinary(_ operator, v *value, _ Context, in string) bool {
 	return ok && bytes.Equal(b.([]byte), want)
 }
 
-// readNetwork takes a range, or an address, which stands for itself alone.
+// readNetwork parses a CIDR range or a single address.
 func readNetwork(s string) (any, bool) {
 	if p, err := netip.ParsePrefix(s); err == nil {
 		return p.Masked(), true

@@ -6,15 +6,14 @@ import (
 	"strings"
 )
 
-// Context has a request's condition keys, by name in lower case: names are compared without
-// regard to case. Set and Tags write them so.
+// Context has a request's condition keys. Names are case-insensitive, so Set and Tags store them in lower case.
 type Context map[string][]string
 
 // Set gives a key its values. Binary values are in base64, and times in RFC 3339.
 func (c Context) Set(key string, values ...string) { c[strings.ToLower(key)] = values }
 
-// Tags sets prefix + "/" + key for each tag. Of tags whose keys differ in nothing but case none
-// is there: nobody can pass a condition by adding a second one.
+// Tags sets prefix + "/" + key for each tag. It omits all tags whose keys differ only in case, so that adding a second
+// tag cannot satisfy a condition.
 func (c Context) Tags(prefix string, tags map[string]string) {
 	times := map[string]int{}
 	for k := range tags {
@@ -27,7 +26,7 @@ func (c Context) Tags(prefix string, tags map[string]string) {
 	}
 }
 
-// With returns a context that has another's keys besides. Neither changes.
+// With returns a context with the keys of both c and more. It modifies neither.
 func (c Context) With(more Context) Context {
 	out := make(Context, len(c)+len(more))
 	maps.Copy(out, c)
@@ -35,8 +34,7 @@ func (c Context) With(more Context) Context {
 	return out
 }
 
-// Keys returns the condition keys that a policy looks at, as it writes them, in the order of
-// their names.
+// Keys returns the sorted condition keys that a policy uses, as the policy spells them.
 func (p *Policy) Keys() []string {
 	names := map[string]string{}
 	for _, s := range p.Statements {

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Effect is what is decided of a request.
+// Effect is the outcome of evaluating a request.
 type Effect int
 
-// The effects, in the order of their weight: of several the greatest counts.
+// The effects, in ascending order of precedence.
 const (
 	Allowed Effect = iota
 	ImplicitDeny
@@ -23,32 +23,32 @@ func (e Effect) String() string { return [...]string{"allowed", "implicitDeny", 
 type Request struct {
 	Principal Principal
 	Action    string // such as ec2:StopInstances
-	Resource  string // an ARN, or * where the action knows none. What is about to be made has * for an id
-	// Owner is the account of the resource; empty is the ARN's, or the principal's where that has none.
+	Resource  string // an ARN, or * if the action has no resource; a resource that is being created has * as its id
+	// Owner is the resource's account. If it is empty, the account in the ARN is used, or else the principal's account.
 	Owner   string
 	Context Context
 }
 
-// Attached is a policy with the name by which answers call it.
+// Attached is a policy with the name that decisions use for it.
 type Attached struct {
 	Name string
 	*Policy
 }
 
-// Policies are all that apply to a request. What is nil is not there, which is not the same
-// as an empty list of session policies or a policy that allows nothing.
+// Policies are all the policies that apply to a request. A nil field means no such policy, which differs from an empty
+// list of session policies or a policy that allows nothing.
 type Policies struct {
 	Identity []Attached // the caller's own, and its groups'
 	Boundary *Attached
 	Session  []Attached // given when the session was made
-	Resource *Attached  // the resource's, or the trust policy of a role that is to be taken on
+	Resource *Attached  // the resource policy, or the trust policy of the role to assume
 	// Required says that a resource's policy must allow, too, as that of a role or a key does.
 	Required bool
 
-	only string // For's: all statements are about this action, in lower case
+	only string // set by For: all statements are about this action, in lower case
 }
 
-// Sort says where a statement was found.
+// Sort is the type of policy that contains a statement.
 type Sort string
 
 // The sorts of policies, as messages name them.
@@ -60,7 +60,7 @@ const (
 	OfControl  Sort = "service control policy"
 )
 
-// Match is a statement that had a part in a decision.
+// Match is a statement that contributed to a decision.
 type Match struct {
 	Sort      Sort
 	Policy    string
@@ -81,13 +81,13 @@ type Decision struct {
 	Effect Effect
 	// By has the statements that decided: the one that denies, or those that together allow.
 	By []Match
-	// Missing is the sort of policy that did not allow, of an implicit denial.
+	// Missing is the type of policy that lacked an Allow, in an implicit denial.
 	Missing Sort
 	// Level names the level of the organization that refused, if one did.
 	Level string
 }
 
-// String says why, as the end of a sentence about the request.
+// String returns the reason for the decision, as the end of a sentence about the request.
 func (d Decision) String() string {
 	var by []string
 	for _, m := range d.By {
@@ -106,16 +106,15 @@ func (d Decision) String() string {
 	return "allowed by " + strings.Join(by, " and ")
 }
 
-// found is what one sort of policies says of a request.
+// found is the result of evaluating one type of policy for a request.
 type found struct {
 	allow, deny *Match
-	grant       grant // of a resource's policy, how directly it allows
+	grant       grant // for a resource policy: how directly it names the principal
 }
 
-// Decide returns what a request may do by the policies that apply. All denials are looked for
-// first. Then, in the resource's own account, an allowance by the caller's policies or by the
-// resource's is enough; in another account it takes both. A boundary and session policies
-// limit what they are named in, and give nothing.
+// Decide evaluates a request against the policies that apply. It checks for explicit denials first. Then, within the
+// resource's account, an Allow in either the identity policies or the resource policy is enough. Cross-account access
+// needs both. A permissions boundary and session policies only limit permissions, and never grant any.
 func Decide(r *Request, p *Policies) Decision {
 	e := evaluation{Request: r, action: strings.ToLower(r.Action)}
 	e.known = p.only != "" && p.only == e.action
@@ -123,7 +122,7 @@ func Decide(r *Request, p *Policies) Decision {
 		return Decision{Effect: ImplicitDeny, Missing: OfIdentity}
 	}
 	var own, boundary, session, resource found
-	if r.Principal.Kind != Root { // nothing can be attached to it
+	if r.Principal.Kind != Root { // the root user has no identity policies
 		own = e.look(OfIdentity, p.Identity...)
 		if p.Boundary != nil {
 			boundary = e.look(OfBoundary, *p.Boundary)
@@ -139,7 +138,7 @@ func Decide(r *Request, p *Policies) Decision {
 			return Decision{Effect: ExplicitDeny, By: []Match{*f.deny}}
 		}
 	}
-	if r.Principal.Kind == Root && e.action == "sts:assumerole" { // roles are for others
+	if r.Principal.Kind == Root && e.action == "sts:assumerole" { // the root user cannot assume roles
 		return Decision{Effect: ImplicitDeny, Missing: OfIdentity}
 	}
 	local := r.Principal.Account != "" && r.owner() == r.Principal.Account
@@ -174,8 +173,8 @@ func Decide(r *Request, p *Policies) Decision {
 	return allowedBy("", append(by, resource)...)
 }
 
-// For returns the policies with what they say of one action alone. Decide gives the same effect
-// by them, sooner: whoever decides often keeps them.
+// For returns the policies with only their statements about one action. Decide gives the same effect with the result,
+// but faster, so frequent callers should cache it.
 func (p *Policies) For(action string) *Policies {
 	action = strings.ToLower(action)
 	out := *p
@@ -190,7 +189,7 @@ func (p *Policies) For(action string) *Policies {
 	return &out
 }
 
-// Under returns the policies with that of a resource, which must allow, too.
+// Under returns the policies with a resource policy that must also allow the request.
 func (p *Policies) Under(resource Attached) *Policies {
 	out := *p
 	if p.only != "" {
@@ -214,12 +213,13 @@ func narrow(all []Attached, action string) []Attached {
 		}
 		slices.SortStableFunc(out[i].Statements, func(a, b *Statement) int { return b.breadth() - a.breadth() })
 	}
-	// One that allows is enough: the statements that allow most are looked at first, and then no other that allows.
+	// One Allow is enough, so the broadest statements come first. After a match, the other Allow statements are
+	// skipped.
 	slices.SortStableFunc(out, func(a, b Attached) int { return b.breadth() - a.breadth() })
 	return out
 }
 
-// breadth is that of the policy's first statement.
+// breadth returns the breadth of the policy's first statement.
 func (p *Policy) breadth() int {
 	if len(p.Statements) == 0 {
 		return 0
@@ -240,8 +240,8 @@ func (s *Statement) breadth() int {
 	return 0
 }
 
-// allowedBy returns an allowance by all that were found. If needed names a sort, one of it must
-// be there.
+// allowedBy returns an Allow decision from all the matches. If needed is set and nothing allows, it returns an implicit
+// denial for that type of policy.
 func allowedBy(needed Sort, all ...found) Decision {
 	d := Decision{Effect: Allowed}
 	for _, f := range all {
@@ -266,16 +266,16 @@ func (r *Request) owner() string {
 	return r.Principal.Account
 }
 
-// evaluation is one request on its way through the policies.
+// evaluation is the state of evaluating one request.
 type evaluation struct {
 	*Request
 	action  string // in lower case
-	known   bool   // that all statements are about the action
+	known   bool   // all statements are known to be about the action
 	bounded bool
 }
 
-// look goes through policies of one sort until a statement denies. Of those that allow it keeps
-// the one that speaks of the caller most directly.
+// look evaluates policies of one type until a statement denies. Of the Allow statements, it keeps the statement that
+// names the caller most directly.
 func (e *evaluation) look(sort Sort, all ...Attached) (f found) {
 	for _, p := range all {
 		for _, s := range p.Statements {
@@ -314,7 +314,7 @@ func (s *Statement) applies(e *evaluation) bool {
 func (s *Statement) matchesAction(action string) bool {
 	for _, a := range s.actions {
 		if a[0] < anyChar && a[0] != action[0] {
-			continue // most are of another service
+			continue // most patterns are for another service
 		}
 		if like(a, action) {
 			return true
@@ -335,6 +335,7 @@ func (s *Statement) matchesResource(e *evaluation) bool {
 			return !s.notResources
 		}
 	}
-	// What a variable without a value would have taken out is not given away.
+	// An Allow does not apply if a NotResource pattern has an unresolved variable, because the pattern might have
+	// excluded the resource.
 	return s.notResources && (s.deny || !unsure)
 }

@@ -1,6 +1,5 @@
-// Package policy reads IAM's policy documents and decides by them. It is pure: no store, no
-// network, no clock. Whoever asks gathers the policies that apply and the request's context;
-// the answer names the statement that decided.
+// Package policy parses and evaluates IAM policy documents. It is pure: no store, no network, no clock. The caller
+// gathers the applicable policies and the request's context, and the decision names the statement that caused it.
 //
-// DESIGN.md has what AWS's documentation leaves open, and what was chosen.
+// DESIGN.md lists the choices made where AWS's documentation is silent.
 package policy

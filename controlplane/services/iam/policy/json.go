@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-// MaxBytes bounds what Parse looks at. It is IAM's own bound of a document in a request; what
-// may be stored is less, see Size.
+// MaxBytes limits the input of Parse. It is IAM's limit for a document in a request. The limits for stored documents
+// are lower; see Size.
 const MaxBytes = 128 << 10
 
 // maxDepth is more than any document needs: a condition's value is the sixth level.
@@ -35,10 +35,10 @@ func (e *SyntaxError) Error() string {
 	return where + ": " + e.Text
 }
 
-// Position is a place in a document, from 1.
+// Position is a line and a column in a document, both counted from 1.
 type Position struct{ Line, Column int }
 
-// node is a JSON value with its place. Of text, numbers and booleans, text is the value.
+// node is a JSON value with its position. For strings, numbers and booleans, text holds the value.
 type node struct {
 	kind       byte // { [ " 0 t n
 	text       string
@@ -61,7 +61,7 @@ func (n *node) path() string {
 	return strings.TrimPrefix(n.parent.path()+"."+n.name, ".")
 }
 
-// reader makes nodes of a document.
+// reader parses a document into nodes.
 type reader struct {
 	doc    string
 	dec    *json.Decoder
@@ -158,7 +158,7 @@ func (r *reader) inside(n *node, depth int) error {
 			if err != nil {
 				return r.fail(at, n.path(), "invalid JSON: %v", err)
 			}
-			name, _ := t.(string) // the decoder takes nothing else here
+			name, _ := t.(string) // the decoder accepts only a string here
 			if seen[name] {
 				return r.fail(at, n.path(), "duplicate key %q", name)
 			}

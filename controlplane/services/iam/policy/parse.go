@@ -7,14 +7,14 @@ import (
 	"unicode"
 )
 
-// Kind says what a document is for: what it must and must not say depends on it.
+// Kind is the purpose of a document. It determines which elements are required or forbidden.
 type Kind int
 
 // The kinds of policies.
 const (
-	Identity   Kind = iota // of users, groups and roles; boundaries and session policies are written alike
-	Resource               // on a resource, and says who
-	Trust                  // of a role: who may take it on
+	Identity   Kind = iota // for users, groups and roles; also for boundaries and session policies
+	Resource               // attached to a resource; names principals
+	Trust                  // says who may assume a role
 	FileSystem             // like Resource, but a statement may omit its resource
 )
 
@@ -57,9 +57,8 @@ const byteOrderMark = '\uFEFF'
 // TrimBOM removes a byte order mark from the start of a document. JSON parsers refuse a text that has one.
 func TrimBOM(document string) string { return strings.TrimPrefix(document, string(byteOrderMark)) }
 
-// Parse reads a document strictly: what no rule of IAM's grammar knows is an error, a
-// *SyntaxError, and so is what could never match. A byte order mark and white space around
-// the document are not looked at.
+// Parse parses a document strictly. It returns a *SyntaxError for anything outside IAM's grammar, and for anything that
+// could never match. It ignores a byte order mark and surrounding white space.
 func Parse(kind Kind, document string) (*Policy, error) {
 	document = TrimBOM(document)
 	if len(document) > MaxBytes {
@@ -186,7 +185,7 @@ func (p *parser) sid(s *Statement, n *node) error {
 	return nil
 }
 
-// either returns the one of two elements that a statement has.
+// either returns whichever of two alternative elements a statement has, such as Action or NotAction.
 func (p *parser) either(n *node, in map[string]*node, name string) (list []*node, not bool, err error) {
 	plain, negated := in[name], in["Not"+name]
 	switch {
@@ -268,7 +267,7 @@ func (p *parser) resource(s *Statement, n *node, in map[string]*node) error {
 	return nil
 }
 
-// resourceForm takes a star, and ARNs whose last parts may be left out after a star.
+// resourceForm accepts "*" and ARNs. An ARN may omit its last parts after a "*".
 func resourceForm(s string) bool {
 	if s == "*" {
 		return true
@@ -276,7 +275,7 @@ func resourceForm(s string) bool {
 	return strings.HasPrefix(s, "arn:") && (strings.Count(s, ":") >= 5 || strings.HasSuffix(s, "*"))
 }
 
-// compileARN reads an ARN with wildcards. Variables mean something in its last part alone.
+// compileARN compiles an ARN with wildcards. Variables are substituted only in its last part.
 func (p *parser) compileARN(s string) pattern {
 	at := 0
 	for range 5 {

@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// In a compiled text these bytes, which UTF-8 does not use, stand for the wildcards. So a star that
-// is meant as a star needs no escape.
+// In a compiled pattern, these bytes stand for the wildcards. UTF-8 does not use them, so a literal "*" needs no
+// escape.
 const (
 	anyText = '\xff' // *
 	anyChar = '\xfe' // ?
@@ -28,8 +28,8 @@ type variable struct {
 	hasDefault bool
 }
 
-// compile reads a text. wild says whether * and ? are wildcards, and variables whether ${...}
-// means anything: it does since version 2012-10-17.
+// compile compiles a pattern. wild enables the wildcards * and ?. variables enables ${...}, which policies support
+// since version 2012-10-17.
 func compile(text string, wild, variables bool) pattern {
 	var p pattern
 	var b strings.Builder
@@ -42,7 +42,7 @@ func compile(text string, wild, variables bool) pattern {
 		case variables && c == '$' && strings.HasPrefix(text[i:], "${") && strings.IndexByte(text[i:], '}') > 0:
 			end := i + strings.IndexByte(text[i:], '}')
 			inner := text[i+2 : end]
-			if inner == "*" || inner == "?" || inner == "$" { // as themselves
+			if inner == "*" || inner == "?" || inner == "$" { // these stand for the literal characters
 				b.WriteString(inner)
 			} else {
 				p.parts = append(p.parts, b.String())
@@ -68,8 +68,7 @@ func newVariable(inner string) variable {
 	return v
 }
 
-// text puts values in the place of variables. ok is false if one has none: then the pattern
-// matches nothing.
+// text substitutes the variables. ok is false if a variable has no value, and the pattern then matches nothing.
 func (p *pattern) text(c Context) (s string, ok bool) {
 	if len(p.variables) == 0 {
 		return p.parts[0], true
@@ -79,7 +78,7 @@ func (p *pattern) text(c Context) (s string, ok bool) {
 		b.WriteString(p.parts[i])
 		values, known := c[v.key]
 		switch {
-		case known && len(values) == 1: // a key of several values cannot stand in a text
+		case known && len(values) == 1: // a multivalued key cannot be substituted
 			b.WriteString(strings.ToValidUTF8(values[0], "\uFFFD")) // or its bytes could be wildcards
 		case !known && v.hasDefault:
 			b.WriteString(v.otherwise)
@@ -111,9 +110,8 @@ func (p *pattern) matches(c Context, value string, match func(pattern, value str
 	return known && match(text, value), known
 }
 
-// like reports whether a compiled text matches a whole string. No pattern takes more than the
-// product of both lengths, and by far most of them much less: each text between two stars is
-// looked for once.
+// like reports whether a compiled pattern matches a whole string. The worst-case cost is the product of both lengths.
+// Most patterns cost much less, because each segment between two stars is searched for once.
 func like(pattern, s string) bool {
 	star := strings.IndexByte(pattern, anyText)
 	if star < 0 {
@@ -130,15 +128,15 @@ func like(pattern, s string) bool {
 		if star < 0 {
 			return suffix(pattern, s)
 		}
-		if s, ok = after(pattern[:star], s); !ok { // the leftmost place leaves most for the rest
+		if s, ok = after(pattern[:star], s); !ok { // the leftmost match leaves the most input for the rest
 			return false
 		}
 		pattern = pattern[star+1:]
 	}
 }
 
-// prefix reports whether s begins with a text that may have question marks, and how many of
-// its bytes that takes.
+// prefix reports whether s begins with text, which may contain ? wildcards, and returns the length of the match in
+// bytes.
 func prefix(text, s string) (n int, ok bool) {
 	if strings.IndexByte(text, anyChar) < 0 {
 		return len(text), strings.HasPrefix(s, text)
@@ -179,8 +177,7 @@ func suffix(text, s string) bool {
 	return true
 }
 
-// after finds the first place of a text that may have question marks, and returns what
-// follows it.
+// after finds the first match of text, which may contain ? wildcards, and returns the rest of s.
 func after(text, s string) (string, bool) {
 	if strings.IndexByte(text, anyChar) < 0 {
 		i := strings.Index(s, text)
@@ -221,7 +218,7 @@ func afterLong(text, s string) (string, bool) {
 		i += size
 	}
 	words := (len(want) + 63) / 64
-	others := make([]uint64, words) // where a character that text has not may stand
+	others := make([]uint64, words) // the positions that match a character which text does not contain
 	masks := map[rune][]uint64{}
 	for _, r := range want {
 		if r >= 0 && masks[r] == nil {
@@ -266,8 +263,8 @@ func afterLong(text, s string) (string, bool) {
 	return "", false
 }
 
-// likeARN compares each of the six parts of an ARN by itself, so that a star goes past no colon. A
-// pattern of fewer parts must end in a star, which then stands for all the rest, too.
+// likeARN compares the six parts of an ARN separately, so that a star does not match across a colon. A pattern with
+// fewer parts must end in a star, which also matches the remaining parts.
 func likeARN(pattern, arn string) bool {
 	for part := 1; part < 6; part++ {
 		p, rest, more := strings.Cut(pattern, ":")

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// PrincipalKind says what sort of caller one is.
+// PrincipalKind is the type of a caller.
 type PrincipalKind int
 
 // The kinds of principals.
@@ -16,7 +16,7 @@ const (
 	Session                        // of a role
 	Root                           // an account's root user
 	Service                        // such as ec2.amazonaws.com
-	Federated                      // somebody whom an identity provider vouches for
+	Federated                      // a user authenticated by an identity provider
 )
 
 // Principal is the caller.
@@ -27,11 +27,12 @@ type Principal struct {
 	Path    string // of the user or role; empty is /
 	Session string // the session's name
 	ID      string // the user's or role's unique id
-	// Federated is the name for which a user, or the root, asked for credentials; empty: they call themselves.
+	// Federated is the name of the federated user for whom a user or the root requested credentials. It is empty for a
+	// direct call.
 	Federated string
 }
 
-// ARN names the principal as aws:PrincipalArn does: of a session that is its role.
+// ARN returns the principal's aws:PrincipalArn. For a session, that is the ARN of its role.
 func (p Principal) ARN() string {
 	if p.Federated != "" {
 		return arn.Of("sts", "", p.Account, "federated-user/"+p.Federated)
@@ -148,18 +149,18 @@ func (p *parser) onePrincipal(kind string, item *node) (principal, error) {
 	return one, nil
 }
 
-// grant is how directly a resource's policy speaks of a principal. In the principal's own
-// account that decides what can still limit it.
+// grant is how directly a resource policy names a principal. Within the principal's account, this determines which
+// other policies can still limit the permission.
 type grant int
 
 const (
 	nobody    grant = iota
-	byAccount       // what the account's own policies allow
+	byAccount       // the account's identity policies must allow it too
 	byRole          // limited by a boundary and a session's policies
-	directly        // limited by nothing but a denial
+	directly        // limited only by an explicit denial
 )
 
-// of returns how an entry speaks of a principal.
+// of returns how directly an entry names a principal.
 func (e principal) of(p *Principal) grant {
 	switch {
 	case e.kind == "":
@@ -184,7 +185,7 @@ func (e principal) of(p *Principal) grant {
 	return nobody
 }
 
-// speaksOf returns how a statement speaks of a principal.
+// speaksOf returns how directly a statement names a principal.
 func (s *Statement) speaksOf(p *Principal, bounded bool) grant {
 	best := nobody
 	account := false
@@ -196,8 +197,8 @@ func (s *Statement) speaksOf(p *Principal, bounded bool) grant {
 	if !s.notPrincipal {
 		return best
 	}
-	// It denies all but those that are named, together with their account; a boundary takes
-	// that exception away. An account alone stands for all who are in it.
+	// A Deny with NotPrincipal exempts only the principals that are listed together with their account, and that have
+	// no permissions boundary. An account that is listed without any of its principals exempts all of them.
 	spared := account && (best > byAccount || !s.namesWithin(p.Account))
 	if spared && !bounded {
 		return nobody

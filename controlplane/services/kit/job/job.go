@@ -131,7 +131,7 @@ func (w *waiting) Error() string { return w.why }
 // Wait returns the error with which a step asks to be run again. The text is shown as its progress.
 func Wait(format string, args ...any) error { return &waiting{why: fmt.Sprintf(format, args...)} }
 
-// Trouble is Wait for something that is wrong but may pass. The step fails when it has been troubled for limit.
+// Trouble is Wait for a problem that may be temporary. The step fails if the problem lasts for limit.
 func Trouble(limit time.Duration, format string, args ...any) error {
 	return &waiting{fmt.Sprintf(format, args...), limit}
 }

@@ -130,8 +130,8 @@ func (db cleanupDB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx)
 	})
 }
 
-// Poll returns the time until the next look at something that has been waited for since began. Short work is seen to end soon,
-// and long work costs few looks.
+// Poll returns the delay until the next check of work that started at began. The delay grows, so the end of short work
+// is noticed soon and long work needs few checks.
 func Poll(began, now time.Time) time.Duration {
 	return min(max(now.Sub(began)/10, 250*time.Millisecond), 10*time.Second)
 }

@@ -133,8 +133,8 @@ func (s *service) taskAutomation(c *action.Call, t *model.WindowTask, instances 
 	return r, s.require(c, "ssm:StartAutomationExecution", runbookResources(c, r.document, r.version)...)
 }
 
-// checkTask finds now what would otherwise fail in the night. The task's role may get its policies later, so the document and its
-// parameters are checked with the caller's permissions.
+// checkTask finds errors now, before the task runs unattended. The task's role may get its policies later, so the
+// document and its parameters are checked with the caller's permissions.
 func (s *service) checkTask(c *action.Call, w *model.MaintenanceWindow, t *model.WindowTask) error {
 	example, given := []string{"i-00000000000000000"}, ptr.Val(taskOf(t).TaskInvocationParameters)
 	_, err := taskInstances(c, w, t)

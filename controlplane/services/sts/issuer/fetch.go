@@ -63,7 +63,8 @@ func (v *Verifier) logRefusal(issuer string, err error) {
 	}
 }
 
-// known checks a server's certificates: by the machine's authorities, or by one of the chain that has a thumbprint.
+// known verifies a server's certificate chain against the system's CAs, or against a certificate in the chain that
+// matches a thumbprint.
 func known(chain []*x509.Certificate, name string, thumbprints []string) error {
 	if len(chain) == 0 {
 		return errors.New("the issuer's server has no certificate")

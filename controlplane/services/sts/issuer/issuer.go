@@ -1,5 +1,5 @@
-// Package issuer verifies tokens of OpenID Connect issuers by the keys that these publish. What it fetches is
-// bounded in time and size, and kept for a while.
+// Package issuer verifies OpenID Connect tokens with the keys that their issuers publish. Fetches are limited in time
+// and size, and their results are cached.
 package issuer
 
 import (
@@ -27,7 +27,7 @@ type Claims struct {
 	Methods  texts        `json:"amr"`
 }
 
-// texts is a list of texts, or one.
+// texts is a JSON string or a list of strings.
 type texts []string
 
 // UnmarshalJSON implements json.Unmarshaler.
@@ -40,23 +40,23 @@ func (t *texts) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(b, (*[]string)(t))
 }
 
-// Errors of Verify, which come wrapped.
+// The errors that Verify wraps.
 var (
 	ErrInvalid     = errors.New("the token is not valid")
 	ErrExpired     = errors.New("the token has expired")
 	ErrUnreachable = errors.New("cannot fetch the issuer's keys")
 )
 
-// algorithms are those that tokens may be signed by; none without a key pair.
+// algorithms are the accepted signature algorithms. All of them are asymmetric.
 var algorithms = []jose.SignatureAlgorithm{jose.RS256, jose.ES256}
 
 const (
 	maxToken  = 20000
 	skew      = 5 * time.Minute
 	keepKeys  = time.Hour
-	askAgain  = time.Minute // at the soonest, for a key that was not there
-	maxKept   = 1000        // issuers whose keys are kept
-	askedOnce = 16          // issuers that are asked at one time
+	askAgain  = time.Minute // minimum time before fetching again for an unknown key
+	maxKept   = 1000        // issuers whose keys are cached
+	askedOnce = 16          // maximum concurrent fetches
 )
 
 // Verifier has the keys of issuers.
@@ -68,20 +68,20 @@ type Verifier struct {
 
 	mu   sync.Mutex
 	kept map[string]*keys
-	busy chan struct{} // has a place for each issuer that is being asked
+	busy chan struct{} // a semaphore for the fetches in progress
 }
 
-// keys are an issuer's, for those who know its servers by the same certificates.
+// keys is the cached key set of an issuer, shared by the callers that use the same thumbprints.
 type keys struct {
-	mu  sync.Mutex // held while the issuer is asked: others wait for the answer
+	mu  sync.Mutex // held during a fetch, so that other callers wait for its result
 	at  time.Time
 	set jose.JSONWebKeySet
 	err error
-	// signIn is where people sign in; empty: the issuer vouches for programs alone.
+	// signIn is the issuer's authorization endpoint. It is empty if the issuer has tokens only for programs.
 	signIn string
 }
 
-// Named returns the issuer that a token says it is of, which is not proven.
+// Named returns the issuer that a token claims, without verifying the token.
 func Named(token string) (string, error) {
 	parsed, err := parse(token)
 	if err != nil {
@@ -108,9 +108,9 @@ func parse(token string) (*jwt.JSONWebToken, error) {
 	return parsed, nil
 }
 
-// Verify returns what a token says, if its issuer signed it and its time is now. thumbprints are SHA-1 digests of
-// certificates by which the issuer's servers are known, beside the machine's authorities. Whom the token is for the
-// caller has to look at.
+// Verify returns a token's claims if its issuer signed it and it is currently valid. thumbprints are SHA-1 digests of
+// certificates that are trusted for the issuer's servers, in addition to the system's CAs. The caller must check the
+// audience.
 func (v *Verifier) Verify(ctx context.Context, token string, thumbprints []string) (*Claims, error) {
 	parsed, err := parse(token)
 	if err != nil {
@@ -163,7 +163,7 @@ func (v *Verifier) checkTime(c *jwt.Claims) error {
 	return nil
 }
 
-// keysOf returns an issuer's keys: those that are kept, unless they are old or lack the one that is wanted.
+// keysOf returns an issuer's keys. It uses the cached keys unless they are stale or lack the wanted key.
 func (v *Verifier) keysOf(ctx context.Context, issuer string, thumbprints []string, want string) (*jose.JSONWebKeySet, error) {
 	k := v.entry(issuer + " " + strings.Join(thumbprints, " "))
 	k.mu.Lock()
@@ -179,7 +179,7 @@ func (v *Verifier) keysOf(ctx context.Context, issuer string, thumbprints []stri
 		set, signIn, err := v.fetch(ctx, issuer, thumbprints)
 		<-v.busy
 		if ctx.Err() != nil {
-			return nil, ctx.Err() // the caller's time was over: that says nothing of the issuer
+			return nil, ctx.Err() // the caller's context ended, which is not a failure of the issuer
 		}
 		k.at, k.err = v.now(), err
 		v.logRefusal(issuer, err)
@@ -208,7 +208,7 @@ func (v *Verifier) entry(name string) *keys {
 	return v.kept[name]
 }
 
-// SignInAt returns the address at which an issuer has people sign in.
+// SignInAt returns an issuer's authorization endpoint, where users sign in.
 func (v *Verifier) SignInAt(ctx context.Context, issuer string, thumbprints []string) (string, error) {
 	if _, err := v.keysOf(ctx, issuer, thumbprints, ""); err != nil {
 		return "", err
@@ -222,7 +222,7 @@ func (v *Verifier) SignInAt(ctx context.Context, issuer string, thumbprints []st
 	return k.signIn, nil
 }
 
-// fetch asks an issuer where its keys are and where people sign in, and then for the keys.
+// fetch reads an issuer's discovery document, and then its keys.
 func (v *Verifier) fetch(ctx context.Context, issuer string, thumbprints []string) (*jose.JSONWebKeySet, string, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTime)
 	defer cancel()

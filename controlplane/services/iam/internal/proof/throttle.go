@@ -17,17 +17,17 @@ type Throttle struct {
 
 type guessed struct {
 	wrong int
-	until time.Time // before that nothing is checked
+	until time.Time // attempts before this time are rejected unchecked
 }
 
 const (
 	freeGuesses   = 5
 	firstPause    = 10 * time.Second
 	longestPause  = 15 * time.Minute
-	guessesOfMany = 10000 // whose guesses are remembered
+	guessesOfMany = 10000 // maximum number of principals that are tracked
 )
 
-// Begin counts a guess as a wrong one until Right takes it back, so that guesses at one moment count, too.
+// Begin counts an attempt as failed until Right is called, so that concurrent attempts count too.
 func (g *Throttle) Begin(whose string, now time.Time) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -48,7 +48,7 @@ func (g *Throttle) Begin(whose string, now time.Time) error {
 	return nil
 }
 
-// forget makes room for one more.
+// forget makes room for another entry.
 func (g *Throttle) forget(now time.Time) {
 	if g.by == nil {
 		g.by = map[string]*guessed{}

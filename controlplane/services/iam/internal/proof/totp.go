@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Codes are those of RFC 6238 as all apps make them: SHA-1, 30 seconds, six digits.
+// Codes follow RFC 6238 with the parameters that all authenticator apps use: SHA-1, 30 seconds, six digits.
 const codeSeconds = 30
 
 // Code returns the code that a device with a seed shows in a step of 30 seconds.
@@ -30,8 +30,8 @@ func isCode(seed []byte, step int64, code string) bool {
 	return subtle.ConstantTimeCompare([]byte(Code(seed, step)), []byte(code)) == 1
 }
 
-// UseCode returns the device after a code of it was used: none counts twice, and none from before it. A device's
-// clock may be a step off from what it was last.
+// UseCode checks a code and returns the updated device. The code and all earlier codes cannot be used again. The
+// device's clock may drift by one step from its last known offset.
 func UseCode(d *model.MFADevice, code string, now time.Time) (*model.MFADevice, bool) {
 	expected := stepAt(now) + d.Drift
 	for _, step := range []int64{expected, expected - 1, expected + 1} {
@@ -47,7 +47,7 @@ func UseCode(d *model.MFADevice, code string, now time.Time) (*model.MFADevice, 
 // syncSteps is how far a device's clock may be off when it is enabled or synchronised: ten minutes.
 const syncSteps = 20
 
-// Synchronise returns the device after two codes of it, one right after the other.
+// Synchronise checks two consecutive codes and returns the updated device.
 func Synchronise(d *model.MFADevice, first, second string, now time.Time) (*model.MFADevice, bool) {
 	for step := stepAt(now) - syncSteps; step <= stepAt(now)+syncSteps; step++ {
 		if step > d.Step && isCode(d.Seed, step, first) && isCode(d.Seed, step+1, second) {
