@@ -84,7 +84,7 @@ func TestFileServerStartsBeforeAnInterruptedSnapshot(t *testing.T) {
 	if s.take(v.Id) {
 		t.Fatal("the snapshot began again before the server started")
 	}
-	err := a.fileSystems.start(t.Context(), v, new(fileState))
+	err = a.fileSystems.start(t.Context(), v, new(fileState))
 	if servers.starts != 1 {
 		t.Fatalf("the server was not started: %v", err)
 	}
