@@ -54,10 +54,9 @@ func (i Image) script() (string, error) {
 	return script, nil
 }
 
-// BuildImage builds an image from the machine's own package
-// sources into the qcow2 file out, and tells progress what it does. It needs the image tools of dev/packages/demo.txt
-// and test.txt, and for debian what mmdebstrap needs, which is root at best. out appears only
-// when it is whole; cancelling ctx lets the script clean up after itself.
+// BuildImage builds an image from the machine's package sources into the qcow2 file out, and reports its steps to
+// progress. It needs the image tools of dev/packages/demo.txt and test.txt. A debian image also needs mmdebstrap, which
+// works best as root. The file out appears only when it is complete. Canceling ctx lets the script clean up.
 func BuildImage(ctx context.Context, image Image, out string, progress io.Writer) error {
 	script, err := image.script()
 	if err != nil {
@@ -96,12 +95,11 @@ func BuildImage(ctx context.Context, image Image, out string, progress io.Writer
 	return nil
 }
 
-// terminate tells a whole process group to end, until it has: a shell that waits for a
-// program does not hear, and mmdebstrap loses a signal that comes while it sets up.
-// Killed, the script could not undo its mounts.
+// terminate sends SIGTERM to a process group repeatedly until it exits. A shell ignores the signal while it waits for a
+// program, and mmdebstrap loses a signal during its setup. SIGKILL would keep the script from undoing its mounts.
 func terminate(group int, ended <-chan struct{}) {
 	for again := time.NewTicker(time.Second); ; {
-		_ = syscall.Kill(-group, syscall.SIGTERM) // none left is what is wanted
+		_ = syscall.Kill(-group, syscall.SIGTERM) // fails only if the group has already exited
 		select {
 		case <-ended:
 			again.Stop()

@@ -100,9 +100,9 @@ func snippets(name, text string) []snippet {
 }
 
 var (
-	// separators part the commands of a line; what a comment says is read too.
+	// separators split a line into commands. The text of a comment is checked too.
 	separators = regexp.MustCompile(`;|&&|\|\||\||&|\$\(|\)|#|\bor:`)
-	// before may stand before a command.
+	// before matches the words that can precede a command.
 	before = regexp.MustCompile(`^(sudo|nohup|time|exec|\$|[A-Z_]+=\S*)$`)
 )
 
@@ -129,7 +129,7 @@ func documentedRoot() *cobra.Command {
 	return r
 }
 
-// checkCommand says what a call of mica names that is not there.
+// checkCommand returns an error if a call of mica names a command or flag that does not exist.
 func checkCommand(r *cobra.Command, args []string) error {
 	c := r
 	for len(args) > 0 {
@@ -174,7 +174,7 @@ func checkFlag(c *cobra.Command, arg string) error {
 	return nil
 }
 
-// TestDocumentedCommandsExist: what the documentation tells people to type is there.
+// TestDocumentedCommandsExist: every command in the documentation exists.
 func TestDocumentedCommandsExist(t *testing.T) {
 	code, _ := userDocs(t)
 	r := documentedRoot()
@@ -192,14 +192,14 @@ func TestDocumentedCommandsExist(t *testing.T) {
 	}
 }
 
-// notMica are flags and variables in the documentation that are others'.
+// notMica lists the documented flags and variables that belong to other programs.
 var notMica = []string{"--endpoint-url", "--group-names", "--resource-tags", "--wait-time-seconds", "--notification-target-arn",
 	"--capabilities", "--disable-rollback", "--import-existing-resources", "--include-nested-stacks", "--no-notices",
 	"--resources-to-skip", "--retain-resources", "--role-arn", "--url",
 	"MICA_UPDATE", "MICA_SEED", "MICA_SEEDS", "MICA_TEST_STRICT", "MICA_TERRAFORM_MIRROR", "MICA_CI_BASE", "MICA_CACHE", "MICA_AWS_EXAMPLES"}
 
-// TestDocumentedSettingsExist: a flag that is named alone belongs to some command, and a
-// variable MICA_X to the flag --x.
+// TestDocumentedSettingsExist: a flag that is mentioned without a command belongs to some command, and each variable
+// MICA_X has a flag --x.
 func TestDocumentedSettingsExist(t *testing.T) {
 	r := documentedRoot()
 	code, _ := userDocs(t)
@@ -231,7 +231,7 @@ func anyHasFlag(c *cobra.Command, name string) bool {
 	return slices.ContainsFunc(allCommands(c), func(c *cobra.Command) bool { return checkFlag(c, name) == nil })
 }
 
-// TestTheLabsPageHasItsCommands: docs/lab.md says of each what it does.
+// TestTheLabsPageHasItsCommands: docs/lab.md describes each lab command.
 func TestTheLabsPageHasItsCommands(t *testing.T) {
 	_, text := userDocs(t)
 	page := text[filepath.Join("docs", "lab.md")]
@@ -332,7 +332,7 @@ func TestDocumentedMetrics(t *testing.T) {
 	}
 }
 
-// hostMetrics are those of what hosts answer to real guests.
+// hostMetrics returns the metrics of the services that hosts provide to real guests.
 func hostMetrics(t *testing.T) []string {
 	t.Helper()
 	reg := prometheus.NewRegistry()

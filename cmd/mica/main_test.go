@@ -21,8 +21,8 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 )
 
-// TestToolsReadTheSameConfig: what `mica up` reads of sockets and names in a file or the
-// environment, the other commands read there too, whatever else is in there.
+// TestToolsReadTheSameConfig: the other commands read the same sockets and names from a file or the environment as
+// `mica up`, and ignore the other settings.
 func TestToolsReadTheSameConfig(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "mica.yaml")
 	if err := os.WriteFile(file, []byte("region: [eu-west-1]\nrun-dir: /from-file\nname-prefix: fromfile\n"),
@@ -53,8 +53,8 @@ func TestToolsReadTheSameConfig(t *testing.T) {
 	}
 }
 
-// TestFlagsNameTheirValues: what stands in backquotes in a flag's text is the name of its value
-// in --help, so a command there reads oddly.
+// TestFlagsNameTheirValues: --help uses the backquoted text in a flag's usage as the name of its value, so it must not
+// be a command.
 func TestFlagsNameTheirValues(t *testing.T) {
 	for _, c := range allCommands(root()) {
 		for line := range strings.Lines(c.Flags().FlagUsages()) {
@@ -66,8 +66,7 @@ func TestFlagsNameTheirValues(t *testing.T) {
 	}
 }
 
-// Every command that has others below it refuses what it does not know, with what may have
-// been meant.
+// Every command with subcommands refuses an unknown subcommand, and suggests similar names.
 func TestMistypedCommandsAreErrors(t *testing.T) {
 	groups := 0
 	for _, c := range allCommands(root()) {

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// bench is the operator's API over a state of its own.
+// bench returns the operator's API with its own state.
 func bench(t *testing.T, a *API) func(method, path, body string) (int, string) {
 	t.Helper()
 	a.Log = slog.New(slog.DiscardHandler)
@@ -45,7 +45,7 @@ func TestAccounts(t *testing.T) {
 	if len(ensured) != 1 || ensured[0] != made.ID || store.VPCs.Get(db.Stale(), "vpc-"+made.ID) == nil {
 		t.Errorf("what an account has from the start was made for %q", ensured)
 	}
-	// What it signs is known at once.
+	// The new key is valid immediately.
 	key, err := auth.FromStore(db)(t.Context(), made.AccessKey)
 	if err != nil || key == nil || key.Account != made.ID || key.Secret != made.SecretKey || key.ARN != "arn:aws:iam::"+made.ID+":root" {
 		t.Errorf("the key is %+v, %v", key, err)

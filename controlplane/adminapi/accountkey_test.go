@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestReplaceKey: a new root key takes the place of the old ones, at once or after a while, and the
-// server's configuration brings none of them back.
+// TestReplaceKey: a new root key replaces the old keys, immediately or after a grace period. The server's configuration
+// does not restore them.
 func TestReplaceKey(t *testing.T) {
 	const me = "000000000001"
 	db := store.NewMemory()

@@ -63,7 +63,7 @@ func TestSnapshotsAreUselessWithoutTheState(t *testing.T) {
 		Commands: []string{"mica backup restore", "mica host remove a --lost"}}, other)
 }
 
-// What a failover has kept is no reason to remove a machine, but the machine's own list must name it.
+// Data that a failover has kept is no reason to remove a machine, but the machine's own list must name it.
 func TestKeptDataIsListedButNotCounted(t *testing.T) {
 	a := &API{DB: store.NewMemory(), KeepsQuorum: func(string) bool { return true }}
 	require.NoError(t, a.DB.Update(t.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error {

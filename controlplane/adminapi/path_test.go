@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Two interfaces of a subnet, one of which lets in HTTPS alone.
+// Two interfaces share a subnet, and one of them allows only HTTPS.
 func TestPath(t *testing.T) {
 	db := store.NewMemory()
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {

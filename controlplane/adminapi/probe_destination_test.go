@@ -16,8 +16,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The host of the destination begins to watch before the packet is sent, and what it saw
-// makes the verdict.
+// The destination's host starts watching before the packet is sent, and its observation decides the verdict.
 func TestLiveAsksTheOtherHost(t *testing.T) {
 	hosts := &prober{}
 	call := bench(t, &API{DB: probeWorld(t), Hosts: hosts})
@@ -62,8 +61,8 @@ func TestLiveAsksTheOtherHost(t *testing.T) {
 	}
 }
 
-// Whatever keeps the other host from watching, the source's is asked, and nobody hears
-// that the packet got there.
+// If the destination's host cannot watch, the source's host is still asked, and the result does not claim that the
+// packet arrived.
 func TestLiveWithoutTheOtherHost(t *testing.T) {
 	hosts := &prober{}
 	call := bench(t, &API{DB: probeWorld(t), Hosts: hosts})
@@ -91,7 +90,7 @@ func TestLiveWithoutTheOtherHost(t *testing.T) {
 			t.Errorf("%s: %q", name, hosts.calls)
 		}
 	}
-	// What was sent nowhere, or failed, leaves no watch.
+	// A probe that failed or sent no packet leaves no watch behind.
 	for name, p := range map[string]prober{
 		"nothing to send":  {did: &agentpb.ProbeResult{Unsent: "nobody answers"}, saw: &agentpb.WatchResult{}},
 		"the probe failed": {err: errors.New("no such link"), saw: &agentpb.WatchResult{}},
@@ -105,7 +104,7 @@ func TestLiveWithoutTheOtherHost(t *testing.T) {
 			t.Errorf("%s: %d %+v", name, status, l)
 		}
 	}
-	synctest.Test(t, func(t *testing.T) { // an agent that hangs costs its time, and no more
+	synctest.Test(t, func(t *testing.T) { // a hung agent costs only its timeout
 		hosts := &prober{did: passed(), hang: true}
 		a := &API{Hosts: hosts}
 		_, far, err := a.probe(t.Context(), "h1", &agentpb.Probe{}, &station{eni: &model.Interface{ID: "eni-c"}, host: "h2"})

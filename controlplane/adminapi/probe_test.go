@@ -18,9 +18,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// prober stands for hosts: it notes who was asked for what, in order.
+// prober is a fake Hosts that records each request and its host, in order.
 type prober struct {
-	Hosts // what is not asked of it
+	Hosts // for the methods that the tests do not call
 	host  string
 	asked *agentpb.Probe
 	did   *agentpb.ProbeResult
@@ -72,7 +72,7 @@ func (*prober) OpenScreen(context.Context, string, string) (io.ReadWriteCloser, 
 	panic("not asked for")
 }
 
-// a and b are on one host, c is on another, d nowhere. b and c let in HTTPS alone.
+// a and b are on one host, c is on another, and d has no host. b and c allow only HTTPS.
 func probeWorld(t *testing.T) store.DB {
 	t.Helper()
 	db := store.NewMemory()
@@ -157,7 +157,7 @@ func TestLivePath(t *testing.T) {
 	}
 }
 
-// What lies between a source and a destination that are in two VPCs, or outside.
+// The verdicts for a destination in another VPC, or outside the cloud.
 func TestProbeVerdict(t *testing.T) {
 	header := model.Header{Destination: netip.MustParseAddr("10.2.0.5")}
 	from := &model.Interface{VPC: "vpc-1"}

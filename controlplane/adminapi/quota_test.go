@@ -55,7 +55,7 @@ func TestQuotas(t *testing.T) {
 		t.Errorf("granted 64, and it is %+v", now)
 	}
 
-	// A request is answered once, and a lower one takes nothing away.
+	// A request can be decided only once, and a lower request does not reduce the quota.
 	var account string
 	for row := range store.Accounts.List(db.Stale()) {
 		account = row.ID

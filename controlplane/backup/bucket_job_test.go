@@ -133,7 +133,7 @@ func TestMoveSurvivesTheLossOfTheLeaderAtEachStep(t *testing.T) {
 func TestMoveKeepsEveryAcknowledgedWrite(t *testing.T) {
 	withBucket(t, func(t *testing.T, c *cloud, own, _ *realStore) {
 		c.put("deleted", "x")
-		old := c.bucket() // as a server sees it that does not learn of the move
+		old := c.bucket() // the view of a server that does not learn of the move
 		c.stop()
 		c.move(own.Second)
 

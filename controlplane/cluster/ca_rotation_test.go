@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestReplayedReplacementsChangeNothing: a server that starts sees every replacement of the authority
-// in its log again. It used to fetch a dropped authority from a server that lagged, and trust it.
+// TestReplayedReplacementsChangeNothing: a starting server replays every CA rotation in its log. It used to fetch a
+// dropped CA from a lagging server, and trust it.
 func TestReplayedReplacementsChangeNothing(t *testing.T) {
 	ca := authority(t)
 	c := &Cluster{cfg: Config{CA: ca, Member: memberOf(t, ca, pki.RoleServer, "server-1"), CertificateLife: time.Hour, Log: slog.New(slog.DiscardHandler)}}
@@ -38,8 +38,8 @@ func TestReplayedReplacementsChangeNothing(t *testing.T) {
 	}
 }
 
-// TestOnlyACurrentServerHearsOfAnAdoption: a host says once that it has its new certificate. A server that may be behind must not
-// answer that no replacement is under way, or the host stays missing for good.
+// TestOnlyACurrentServerHearsOfAnAdoption: a host reports its new certificate only once. A server that may be lagging
+// must not answer that no rotation is in progress, or the host's report is lost forever.
 func TestOnlyACurrentServerHearsOfAnAdoption(t *testing.T) {
 	n, err := raftbench.OpenNode(t.TempDir())
 	require.NoError(t, err)

@@ -16,7 +16,7 @@ func TestClocksAreComparedWithMost(t *testing.T) {
 		{"of two the asking one counts", []time.Duration{0, -10 * m}, []time.Duration{0, -10 * m}},
 		{"four", []time.Duration{0, 0, 0, -10 * m}, []time.Duration{0, 0, 0, -10 * m}},
 	} {
-		// An old server does not say what time it has, and a silent one said it long ago.
+		// An old server does not report its time, and an unresponsive server's report is stale.
 		servers := []Seen{{Healthy: true, mute: true}, {Clock: 99 * m}}
 		for _, a := range c.ahead {
 			servers = append(servers, Seen{Healthy: true, Clock: a})

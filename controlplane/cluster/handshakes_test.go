@@ -15,8 +15,8 @@ type caller struct {
 func (c *caller) RemoteAddr() net.Addr { return advertised(c.from) }
 func (c *caller) Close() error         { c.closed = true; return nil }
 
-// A stranger that holds all places for handshakes gives them up to other addresses, as
-// long as it has more than they.
+// An unknown address that holds all handshake slots loses slots to other addresses, as long as it has more slots than
+// they do.
 func TestStrangersMakeRoom(t *testing.T) {
 	g := &greetings{places: 4}
 	var strangers []*caller

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
-// rumour is who leads as a test says.
+// rumour is a fake source of the current leader.
 type rumour struct {
 	mu    sync.Mutex
 	id    string
@@ -35,8 +35,8 @@ func (r *rumour) set(id string) {
 	r.id, r.moved = id, make(chan struct{})
 }
 
-// TestACallWaitsForItsLeader: a server that missed heartbeats leaves its calls with the leader, which goes on with
-// them; one that was replaced can say what became of them; none is waited for without end.
+// TestACallWaitsForItsLeader: a server that missed heartbeats keeps waiting for its forwarded calls, which the leader
+// continues. A replaced leader can still report their results. No call waits forever.
 func TestACallWaitsForItsLeader(t *testing.T) {
 	type says struct {
 		after time.Duration

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// place is a data directory, and what happens to it.
+// place is a data directory, with methods that simulate its history.
 type place struct {
 	t         *testing.T
 	data, log string
@@ -27,7 +27,7 @@ func (p place) begin() {
 	p.do(os.WriteFile(filepath.Join(p.log, "wal", "wal-meta.db"), nil, 0o600))
 }
 
-// run is a start of the server that got as far as having a log.
+// run simulates a server start that got as far as creating a log.
 func (p place) run() {
 	m, err := FindLog(p.data, p.log, func() bool { return false })
 	p.do(err)
@@ -46,7 +46,7 @@ func TestFindLog(t *testing.T) {
 	}{
 		{name: "the first start", world: func(place) {}, begin: true},
 		{name: "killed before the log began", world: func(p place) { p.do(os.MkdirAll(filepath.Join(p.log, "wal"), 0o700)) }, begin: true},
-		{name: "killed before the log was marked", world: place.begin, begin: true}, // nothing happens to one that has entries
+		{name: "killed before the log was marked", world: place.begin, begin: true}, // a log that has entries is not affected
 		{name: "killed between the two marks", world: func(p place) {
 			p.run()
 			p.do(os.Remove(filepath.Join(p.data, markFile)))

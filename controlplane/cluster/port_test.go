@@ -39,7 +39,7 @@ func memberOf(t *testing.T, a *pki.Authority, role pki.Role, id string) *pki.Mem
 	return m
 }
 
-// outcasts are those whom a test's port refuses.
+// outcasts are the members that a test's port refuses.
 type outcasts struct{ sync.Map }
 
 func (o *outcasts) Stays(who pki.Identity) bool { _, out := o.Load(who.ID); return !out }
@@ -56,7 +56,7 @@ func testPort(t *testing.T, m *pki.Member, gate Gate) *Port {
 	p, err := OpenPort("127.0.0.1:0", "server.example:7443", m, gate, slog.New(slog.DiscardHandler))
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = p.Close() })
-	// Whatever comes in is answered with one byte, and kept.
+	// Every connection gets one byte, and stays open.
 	for _, proto := range []string{join.ProtoRaft, join.ProtoGRPC, join.ProtoHTTP} {
 		go func() {
 			for {
@@ -73,7 +73,7 @@ func testPort(t *testing.T, m *pki.Member, gate Gate) *Port {
 
 // call connects as a member and reads the byte.
 func call(p *Port, m *pki.Member, proto string) (net.Conn, error) {
-	c := &Cluster{cfg: Config{Member: m}} // which knows nobody yet, and takes them as they are
+	c := &Cluster{cfg: Config{Member: m}} // it knows no members yet, and accepts any
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	conn, err := c.dial(ctx, p.tcp.Addr().String(), proto)
@@ -87,7 +87,7 @@ func call(p *Port, m *pki.Member, proto string) (net.Conn, error) {
 	return conn, nil
 }
 
-// TestPortAdmitsByRole: who may speak what.
+// TestPortAdmitsByRole checks which role may use which protocol.
 func TestPortAdmitsByRole(t *testing.T) {
 	a := authority(t)
 	server, host, stranger := memberOf(t, a, pki.RoleServer, "server-1"), memberOf(t, a, pki.RoleHost, "host-1"), memberOf(t, authority(t), pki.RoleServer, "server-1")
@@ -114,7 +114,7 @@ func TestPortAdmitsByRole(t *testing.T) {
 	}
 }
 
-// TestRemovedMemberLosesOpenConnections: at once, and can make no new ones.
+// TestRemovedMemberLosesOpenConnections: a removed member is disconnected immediately, and cannot reconnect.
 func TestRemovedMemberLosesOpenConnections(t *testing.T) {
 	a := authority(t)
 	var out outcasts
@@ -150,14 +150,14 @@ func TestRemovedMemberLosesOpenConnections(t *testing.T) {
 	} else {
 		conn.Close()
 	}
-	p.Sweep(time.Now().Add(2 * time.Hour)) // its certificate has ended by then
+	p.Sweep(time.Now().Add(2 * time.Hour)) // its certificate has expired by then
 	_ = other.SetReadDeadline(time.Now().Add(30 * time.Second))
 	if _, err := other.Read(make([]byte, 1)); err == nil {
 		t.Error("a certificate that has ended keeps its connection")
 	}
 }
 
-// TestPathsSayWhoMay: what a caller of each kind gets from each path.
+// TestPathsSayWhoMay checks each path's response to each kind of caller.
 func TestPathsSayWhoMay(t *testing.T) {
 	ok := func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }
 	c := &Cluster{mux: http.NewServeMux()}
@@ -187,13 +187,13 @@ func (a *answer) Header() http.Header         { return http.Header{} }
 func (a *answer) Write(b []byte) (int, error) { return len(b), nil }
 func (a *answer) WriteHeader(s int)           { a.status = s }
 
-// TestQuestionsAreShared: many askers, few questions, and no answer to a question that
-// was sent before one asked.
+// TestQuestionsAreShared: many callers share few requests to the leader, and no caller gets the response to a request
+// that was sent before its call.
 func TestQuestionsAreShared(t *testing.T) {
 	var sent, clock atomic.Int64
 	release := make(chan struct{})
 	a := &asker{ask: func(context.Context, consensus.Server) (int64, error) {
-		at := clock.Load() // what the leader has when it is asked
+		at := clock.Load() // the leader's value at the time of the request
 		sent.Add(1)
 		<-release
 		return at, nil

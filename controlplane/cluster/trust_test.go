@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestWhoIsListed: what a server makes of each kind of caller whose certificate is the authority's.
+// TestWhoIsListed checks how a server classifies each kind of caller that has a certificate from the CA.
 func TestWhoIsListed(t *testing.T) {
 	db := store.NewMemory()
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
@@ -46,15 +46,15 @@ func TestWhoIsListed(t *testing.T) {
 		if got := judge(db.Stale(), who); got != c.want {
 			t.Errorf("%v with the key %q: %d, not %d", who, c.key, got, c.want)
 		}
-		// Servers of the old program write no keys, and take whom they took.
+		// Servers of the old release record no keys, and accept the same callers as before.
 		if got := judge(store.NewReplica().View(), who); got != listed {
 			t.Errorf("%v during an upgrade: %d", who, got)
 		}
 	}
 }
 
-// TestKeysOfAMember: the first that it shows is written down; a later one only if it comes with
-// one that is known, or from the server beside which the host runs.
+// TestKeysOfAMember: a member's first key is recorded. A later key is recorded only if it comes with a known key, or
+// from the server on the host's machine.
 func TestKeysOfAMember(t *testing.T) {
 	db, c := store.NewMemory(), &Cluster{cfg: Config{CA: authority(t)}}
 	for i, s := range []struct {
@@ -88,7 +88,8 @@ func TestKeysOfAMember(t *testing.T) {
 	}
 }
 
-// TestAServerWithoutAStateKnowsTheOthers by the roster that it kept, and no host yet.
+// TestAServerWithoutAStateKnowsTheOthers: such a server knows the other servers from its saved roster, but no hosts
+// yet.
 func TestAServerWithoutAStateKnowsTheOthers(t *testing.T) {
 	dir := t.TempDir()
 	c := &Cluster{cfg: Config{DataDir: dir, Log: slog.New(slog.DiscardHandler)}}

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The time of the first start counts, until a program comes that knows more.
+// The time of the first start is kept until a release with a newer schema starts.
 func TestUsedSince(t *testing.T) {
 	dir, first := t.TempDir(), time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
 	for _, c := range []struct {

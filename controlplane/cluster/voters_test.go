@@ -10,9 +10,9 @@ import (
 
 var now = time.Date(2026, 11, 21, 12, 0, 0, 0, time.UTC)
 
-// servers reads a picture: L leader, V voter, S standby with the log, s one without,
-// J joined and not yet sent the log; a - after it says that it was silent for an hour, a ~
-// for a second, an x that it was shut out, a b that only it has a bucket.
+// servers parses a description of a cluster. L is the leader, V a voter, S a standby with the log, s a standby without
+// it, and J a server that has joined but was not yet sent the log. The suffix - means silent for an hour, ~ silent for
+// a second, x shut out, and b the only server with a bucket.
 func servers(picture string) (out []Seen) {
 	for _, r := range picture {
 		last := len(out) - 1
@@ -73,8 +73,8 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-// TestDecideKeepsTheQuorum: from wherever it begins, following Decide ends, and on the way
-// the voters that answer stay a majority if they were one.
+// TestDecideKeepsTheQuorum: following Decide terminates from any initial state, and never loses an existing quorum of
+// responsive voters.
 func TestDecideKeepsTheQuorum(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		picture := "L"

@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Browsers that want a page get the console, and clients of the API the API, at the same addresses.
+// The same addresses serve the console to browsers and the API to API clients.
 func TestWhoGetsWhat(t *testing.T) {
 	c := New(Config{
 		API: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) }),
@@ -64,7 +64,7 @@ func TestWhoGetsWhat(t *testing.T) {
 	}
 }
 
-// What a browser loads before it shows anything stays small; the rest is loaded when it is used.
+// The assets for the first view stay small. The rest is loaded on demand.
 func TestFirstViewIsSmall(t *testing.T) {
 	const most = 60 << 10
 	all := assets()
@@ -88,7 +88,8 @@ func TestFirstViewIsSmall(t *testing.T) {
 	t.Logf("%d bytes in %d files", sum, len(seen))
 }
 
-// A page hears of its own account, and of all at once where too much happened.
+// A page is notified only of its own account's changes. After too many changes, it gets one notice that covers
+// everything.
 func TestNewsOfAnAccount(t *testing.T) {
 	db := store.NewMemory()
 	follow := db.Follow()
@@ -126,7 +127,7 @@ func TestNewsOfAnAccount(t *testing.T) {
 	}
 }
 
-// A link signs in once, and not for ever.
+// A sign-in link works once, and expires.
 func TestCodes(t *testing.T) {
 	var c codes
 	now := time.Now()
@@ -139,7 +140,8 @@ func TestCodes(t *testing.T) {
 	}
 }
 
-// Somebody ends a session of their own elsewhere; others cannot. Its credentials are refused at once.
+// A user can end their own other sessions, but other users cannot. An ended session's credentials are refused
+// immediately.
 func TestSessionsEnd(t *testing.T) {
 	db := store.NewMemory()
 	c := New(Config{DB: db, Regions: []string{"r"}, Until: t.Context(), Log: slog.New(slog.DiscardHandler)})
@@ -173,7 +175,7 @@ func TestSessionsEnd(t *testing.T) {
 	}
 }
 
-// Who may not look at instances hears of none.
+// A user without permission to describe instances gets no updates about them.
 func TestLiveIsForWhoMayLook(t *testing.T) {
 	db := store.NewMemory()
 	var key *auth.Temporary
@@ -188,7 +190,7 @@ func TestLiveIsForWhoMayLook(t *testing.T) {
 	text, _ := json.Marshal(key)
 	for status, want := range map[int]int{http.StatusForbidden: http.StatusForbidden, http.StatusOK: http.StatusOK} {
 		until, end := context.WithCancel(t.Context())
-		end() // a stream that is let in ends at once
+		end() // an accepted stream ends immediately
 		c := New(Config{
 			API: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 				http.Error(w, "<Response/>", status)

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Instances that no rule tells apart share a line; one that a rule names has its own.
+// Instances that match the same rules share a line. An instance that a rule names gets its own line.
 func TestWhoReachesWhom(t *testing.T) {
 	db := store.NewMemory()
 	own := model.Owned{Account: "000000000001", Region: "r"}

@@ -8,9 +8,8 @@ import (
 	"strings"
 )
 
-// Partition cuts the wires between each node of a and each of b, in both directions or
-// only from a to b. The switch drops the frames, so that nothing in a node knows of it.
-// Machine is an end like any other.
+// Partition blocks traffic between each node of a and each node of b, in both directions or only from a to b. The
+// switch drops the frames, so the nodes get no notification. Machine can be used like a node's name.
 func (l *Lab) Partition(a, b []string, oneWay bool) error {
 	for _, name := range slices.Concat(a, b) {
 		if _, err := l.node(name); err != nil && name != Machine {
@@ -43,12 +42,12 @@ func (l *Lab) cut(from, to string) error {
 	return l.do(l.enter(Switch, "ebtables", "-A", "FORWARD", "-i", from, "-o", to, "-j", "DROP"))
 }
 
-// Cut is one direction between two ports that is cut.
+// Cut is a blocked direction between two ports.
 type Cut struct{ From, To string }
 
 var cutRule = regexp.MustCompile(`-i (\S+) -o (\S+) -j DROP`)
 
-// Cuts lists what is partitioned.
+// Cuts lists the blocked directions.
 func (l *Lab) Cuts() ([]Cut, error) {
 	if l.init(Switch) == 0 {
 		return nil, nil
@@ -64,15 +63,15 @@ func (l *Lab) Cuts() ([]Cut, error) {
 	return cuts, nil
 }
 
-// Slow bounds what a node can send and receive, such as "1mbit"; "off" takes it back.
-// A queue in front of the wire holds up to half a second of it; more is dropped.
+// Slow limits a node's bandwidth in both directions to a rate such as "1mbit". The rate "off" removes the limit. Up to
+// half a second of traffic is queued, and the rest is dropped.
 func (l *Lab) Slow(node, rate string) error {
 	if _, err := l.node(node); err != nil {
 		return err
 	}
 	for _, end := range []struct{ in, dev string }{{node, "eth0"}, {Switch, node}} {
 		if rate == "off" {
-			_ = l.enter(end.in, "tc", "qdisc", "del", "dev", end.dev, "root").Run() // fails where there is none
+			_ = l.enter(end.in, "tc", "qdisc", "del", "dev", end.dev, "root").Run() // fails if the device has no qdisc
 			continue
 		}
 		err := l.do(l.enter(end.in, "tc", "qdisc", "replace", "dev", end.dev, "root", "tbf", "rate", rate, "burst", "16kb", "latency", "500ms"))
@@ -83,7 +82,7 @@ func (l *Lab) Slow(node, rate string) error {
 	return nil
 }
 
-// slowness returns the rate that a node is bound to, empty for none.
+// slowness returns a node's rate limit, or "" if it has none.
 func (l *Lab) slowness(node string) string {
 	out, _ := l.enter(Switch, "tc", "qdisc", "show", "dev", node).Output()
 	f := strings.Fields(string(out))
@@ -93,7 +92,7 @@ func (l *Lab) slowness(node string) string {
 	return ""
 }
 
-// Heal takes back all partitions and slow wires. What was killed or paused stays so.
+// Heal removes all partitions and rate limits. It does not restart or resume processes.
 func (l *Lab) Heal() error {
 	errs := []error{l.do(l.enter(Switch, "ebtables", "-F", "FORWARD"))}
 	for _, n := range l.Spec.Nodes() {

@@ -32,8 +32,8 @@ type nodeSpec struct {
 	Binary  string
 }
 
-// RunNode is a node's init: process 1 of its namespaces. It makes the machine, starts
-// the units, and starts again what ends. It ends when it is killed, and all with it.
+// RunNode is a node's init, PID 1 of its namespaces. It sets up the node, starts the units, and restarts them when they
+// exit. Killing it kills all of the node's processes.
 func RunNode(ctx context.Context, dir string, leash bool) error {
 	if os.Getpid() != 1 {
 		return errors.New("this command is internal; `mica lab up` runs it in the node's namespaces")
@@ -42,7 +42,7 @@ func RunNode(ctx context.Context, dir string, leash bool) error {
 		pipe := os.NewFile(3, "leash")
 		syscall.CloseOnExec(3)
 		go func() {
-			_, _ = pipe.Read(make([]byte, 1)) // nobody writes: it ends when the other end is gone
+			_, _ = pipe.Read(make([]byte, 1)) // nothing writes to the pipe, so this returns when the write end is closed
 			os.Exit(0)
 		}()
 	}
@@ -77,7 +77,7 @@ func RunNode(ctx context.Context, dir string, leash bool) error {
 
 // mounts gives the node its own view of what must not be shared with the machine.
 func mounts(dir string, n nodeSpec) error {
-	// A slave hears of what is unmounted on the machine, so that nothing is kept busy.
+	// A slave mount receives the machine's unmounts, so the node keeps no file system busy.
 	if err := syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_SLAVE, ""); err != nil {
 		return fmt.Errorf("make mounts private: %w", err)
 	}
@@ -104,7 +104,7 @@ func mounts(dir string, n nodeSpec) error {
 	}
 	todo := []mount{
 		{"proc", "/proc", "proc", "", 0},
-		{"sysfs", "/sys", "sysfs", "", 0}, // without cgroups: libvirt then leaves those of the machine alone
+		{"sysfs", "/sys", "sysfs", "", 0}, // without cgroups, so that libvirt does not touch the machine's cgroups
 		{"tmpfs", "/run", "tmpfs", "mode=755", 0},
 		{filepath.Join(dir, "hosts"), "/etc/hosts", "", "", syscall.MS_BIND},
 	}
@@ -183,8 +183,8 @@ func mountsBelow(at, below string) ([]string, error) {
 	return out, nil
 }
 
-// libvirtConfig copies the machine's configuration of libvirt, but no domain, network or
-// pool of the machine's; and what it knows about QEMU, which takes it seconds to ask.
+// libvirtConfig copies the machine's libvirt configuration, without its domains, networks and pools. It also copies the
+// cache of QEMU's capabilities, which take seconds to probe.
 func libvirtConfig(dir, node string) error {
 	done := filepath.Join(dir, "etc", ".copied")
 	if _, err := os.Stat(done); err == nil {
@@ -200,11 +200,11 @@ func libvirtConfig(dir, node string) error {
 			return err
 		}
 		if filepath.Base(f) == "qemu.conf" {
-			// Labels of AppArmor and SELinux are the machine's, where other libvirtds use them too.
+			// AppArmor and SELinux labels are global to the machine, where other libvirtds use them too.
 			b = append(b, "\nsecurity_driver = \"none\"\n"...)
 		}
 		if filepath.Base(f) == "libvirtd.conf" {
-			// No guest moves between what libvirt takes for one machine.
+			// libvirt refuses to migrate a guest between hosts with the same UUID.
 			b = fmt.Appendf(b, "\nhost_uuid = %q\n", hostUUID(dir+node))
 		}
 		if err := os.WriteFile(filepath.Join(dir, "etc", filepath.Base(f)), b, 0o600); err != nil {
@@ -230,17 +230,17 @@ func libvirtConfig(dir, node string) error {
 	return os.WriteFile(done, nil, 0o600)
 }
 
-// hostUUID makes a UUID of a name. libvirt refuses those whose digits are all the same.
+// hostUUID derives a UUID from a name. libvirt refuses a UUID whose digits are all the same.
 func hostUUID(name string) string {
 	h := sha256.Sum256([]byte(name))
 	return fmt.Sprintf("%x-%x-%x-%x-%x", h[:4], h[4:6], h[6:8], h[8:10], h[10:16])
 }
 
-// makeSwitch makes a bridge that lets frames pass without asking iptables.
+// makeSwitch creates a bridge whose frames bypass iptables.
 func makeSwitch() error {
 	for _, name := range []string{"iptables", "ip6tables", "arptables"} {
 		err := os.WriteFile("/proc/sys/net/bridge/bridge-nf-call-"+name, []byte("0"), 0)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) { // without br_netfilter nobody asks
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // without br_netfilter, they bypass it anyway
 			return err
 		}
 	}
@@ -274,12 +274,12 @@ func makeNetwork(ctx context.Context, n nodeSpec) error {
 		fmt.Sprintf("addr add %s dev eth0", netip.PrefixFrom(n.Address, n.Prefix.Bits())),
 		"link set eth0 up",
 		fmt.Sprintf("route add default via %s", n.Gateway),
-		// Other hosts' guests are on the wire too.
+		// The guests of other hosts are on-link too.
 		fmt.Sprintf("route add %s dev eth0", n.Pool))
 }
 
-// quickNeighbours has a link notice within seconds that an address is with another node:
-// guests' public addresses move when their host is lost, and nobody announces that.
+// quickNeighbours makes a link's ARP entries expire within seconds. Guests' public addresses move to another node when
+// their host fails, and the move is not announced.
 func quickNeighbours(link string) error {
 	for name, value := range map[string]string{"base_reachable_time_ms": "1000", "delay_first_probe_time": "1", "ucast_solicit": "1", "retrans_time_ms": "200"} {
 		if err := os.WriteFile("/proc/sys/net/ipv4/neigh/"+link+"/"+name, []byte(value), 0); err != nil {

@@ -16,11 +16,11 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// upLimit is how long a cluster may take to be whole: libvirt's first start asks QEMU
-// what it can do, and the agents measure KVM.
+// upLimit is how long a cluster may take to become ready. At its first start, libvirt probes QEMU's capabilities, and
+// the agents measure KVM.
 const upLimit = 3 * time.Minute
 
-// join makes the tokens that nodes wait for. A node that has joined needs none any more.
+// join creates the join tokens that nodes wait for. A node that has already joined needs no token.
 func (l *Lab) join(ctx context.Context) error {
 	if err := os.MkdirAll(filepath.Join(l.Dir, "tokens"), 0o700); err != nil {
 		return err
@@ -77,7 +77,7 @@ func (l *Lab) whole(ctx context.Context) error {
 func up(table, host string) bool {
 	for line := range strings.Lines(table) {
 		if f := strings.Fields(strings.ReplaceAll(line, "│", " ")); len(f) > 3 && f[1] == host {
-			return slices.Contains(f[2:], "up") // behind the zone, and the rack if there is one
+			return slices.Contains(f[2:], "up") // the state follows the zone and the optional rack
 		}
 	}
 	return false

@@ -1,13 +1,11 @@
-// Package lab makes a cluster on one machine, for learning and for tests: nodes that are
-// machines to each other, with real guests, joined by a switch that can be cut.
+// Package lab runs a cluster on one machine, for learning and for tests. Its nodes see each other as separate machines,
+// run real guests, and are connected by a switch that can be partitioned.
 //
-// A node is a set of namespaces (mount, network, process, host name, IPC) with an init
-// of its own. The init holds them: killing it is a power cut, and what a node had
-// mounted, linked or running is gone with it. Nothing of a node has a name on the
-// machine but one folder and the processes; the whole lab has one link.
+// A node is a set of namespaces (mount, network, PID, UTS, IPC) with its own init. Killing the init simulates a power
+// cut: the node's mounts, links and processes disappear. The machine sees only one folder and the processes of each
+// node, and one link for the whole lab.
 //
-// The package decides nothing about Mica: a node's units are commands to be kept
-// running, as an init system would.
+// The package has no logic of Mica's. Like an init system, it only keeps a node's units running.
 package lab
 
 import (
@@ -34,16 +32,16 @@ import (
 // Switch is the name of the node that the others are wired to.
 const Switch = "switch"
 
-// Machine is the machine's own name as an end of a partition.
+// Machine is the name of the machine itself in a partition.
 const Machine = "machine"
 
 // Lab is one cluster on this machine.
 type Lab struct {
-	Dir  string // its state; a node's is a folder below
+	Dir  string // the lab's state, with a subfolder for each node
 	Spec Spec
-	Log  io.Writer // the commands that change the machine, a line each; nil for none
-	// Leash, if it is not nil, is the reading end of a pipe: nodes end when nobody has the
-	// other end any more, such as a test that was killed.
+	Log  io.Writer // receives each command that changes the machine, one per line; may be nil
+	// Leash is the read end of a pipe, or nil. The nodes exit when the write end is closed, for example because a test
+	// was killed.
 	Leash *os.File
 }
 
@@ -63,7 +61,7 @@ func Open(dir string, log io.Writer) (*Lab, error) {
 	return l, json.Unmarshal(b, &l.Spec)
 }
 
-// Create notes a new lab; nothing runs yet.
+// Create records a new lab, but does not start it.
 func Create(dir string, s Spec, log io.Writer) (*Lab, error) {
 	if err := s.check(dir); err != nil {
 		return nil, err
@@ -81,7 +79,7 @@ func Create(dir string, s Spec, log io.Writer) (*Lab, error) {
 	return &Lab{Dir: dir, Spec: s, Log: log}, atomicfile.Write(filepath.Join(dir, "lab.json"), b, 0o600)
 }
 
-// vacant refuses a range that the machine has a way to already.
+// vacant returns an error if the machine already has a route to the lab's range.
 func vacant(s Spec) error {
 	out, err := exec.Command("ip", "-j", "route", "show", "table", "all").Output()
 	if err != nil {
@@ -126,8 +124,7 @@ func (l *Lab) removeLink() error {
 	return nil
 }
 
-// Up powers every node on that is off, and returns when the cluster is whole. What runs
-// is left alone.
+// Up powers on every node that is off, and waits until the cluster is ready. It does not touch running nodes.
 func (l *Lab) Up(ctx context.Context) error {
 	for _, n := range append([]Node{{Name: Switch}}, l.Spec.Nodes()...) {
 		if err := l.PowerOn(ctx, n.Name); err != nil {
@@ -170,7 +167,7 @@ func (l *Lab) PowerOn(ctx context.Context, name string) error {
 	return l.ready(ctx, name)
 }
 
-// prepare makes a node's folders, and its disk if it has one of its own.
+// prepare creates a node's folders, and its disk if it has its own.
 func (l *Lab) prepare(n Node) error {
 	dir := l.dir(n.Name)
 	if err := os.MkdirAll(filepath.Join(dir, "log"), 0o711); err != nil {
@@ -204,11 +201,11 @@ func (l *Lab) prepare(n Node) error {
 	return atomicfile.Write(filepath.Join(dir, "node.json"), b, 0o600)
 }
 
-// disk makes a small filesystem in a file, to be filled up.
+// disk creates a small file system in a file, so that a test can fill it.
 func (l *Lab) disk(dir string, mib int) error {
 	file := filepath.Join(dir, "disk.img")
 	if _, err := os.Stat(file); err == nil {
-		return nil // what is on it is the node's
+		return nil // keep the node's data
 	}
 	if err := l.run("truncate", "-s", strconv.Itoa(mib)+"M", file+".new"); err != nil {
 		return err
@@ -219,7 +216,7 @@ func (l *Lab) disk(dir string, mib int) error {
 	return os.Rename(file+".new", file)
 }
 
-// boot starts a node's init in namespaces of its own.
+// boot starts a node's init in new namespaces.
 func (l *Lab) boot(ctx context.Context, name string) error {
 	dir := l.dir(name)
 	log, err := os.OpenFile(filepath.Join(dir, "log", "init.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
@@ -243,7 +240,7 @@ func (l *Lab) boot(ctx context.Context, name string) error {
 	}
 	ctx, ended := context.WithCancelCause(ctx)
 	defer ended(nil)
-	go func() { // it outlives us, or is reaped here
+	go func() { // reaps the init, unless it outlives this process
 		_ = c.Wait()
 		ended(errors.New("its init process exited"))
 	}()
@@ -294,7 +291,7 @@ func (l *Lab) wire(_ context.Context, n Node) error {
 	} else if pid == "0" {
 		return errors.New("its init process exited")
 	}
-	_ = l.enter(Switch, "ip", "link", "del", n.Name).Run() // of before a power cut that has not been cleaned up yet
+	_ = l.enter(Switch, "ip", "link", "del", n.Name).Run() // may remain from before a power cut
 	if err := l.run("ip", "link", "add", n.Name, "netns", port, "type", "veth", "peer", "name", "eth0", "netns", pid); err != nil {
 		return err
 	}
@@ -305,7 +302,7 @@ func (l *Lab) plug(port string) error {
 	return l.do(l.enter(Switch, "ip", "link", "set", port, "master", "br0", "up"))
 }
 
-// ready waits until a node's init has made its machine and started its units.
+// ready waits until a node's init has set up the node and started its units.
 func (l *Lab) ready(ctx context.Context, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -322,8 +319,7 @@ func (l *Lab) ready(ctx context.Context, name string) error {
 	}
 }
 
-// Down ends every node and removes the lab's state. It goes on after an error, and may be
-// called again.
+// Down stops every node and removes the lab's state. It continues after an error, and can be called again.
 func (l *Lab) Down(ctx context.Context) error {
 	var errs []error
 	for _, n := range append(l.Spec.Nodes(), Node{Name: Switch}) {
@@ -361,7 +357,7 @@ func (l *Lab) PowerOff(ctx context.Context, name string) error {
 	return nil
 }
 
-// attached says whether the kernel still has the node's disk.
+// attached reports whether the node's disk is still attached in the kernel.
 func (l *Lab) attached(name string) bool {
 	file := filepath.Join(l.dir(name), "disk.img")
 	backing, _ := filepath.Glob("/sys/block/loop*/loop/backing_file")
@@ -384,14 +380,14 @@ func (l *Lab) node(name string) (Node, error) {
 	return Node{}, fmt.Errorf("node %q does not exist; the nodes are %s", name, strings.Join(names, ", "))
 }
 
-// init returns the pid of a node's init as the machine has it, 0 if the node is off.
+// init returns the PID of a node's init in the machine's namespace, or 0 if the node is off.
 func (l *Lab) init(name string) int {
 	b, err := os.ReadFile(filepath.Join(l.dir(name), "init.pid"))
 	if err != nil {
 		return 0
 	}
 	pid, _ := strconv.Atoi(strings.TrimSpace(string(b)))
-	// A pid is used again; a process with this folder in its command line is ours.
+	// PIDs are reused, so check that the command line contains the node's folder.
 	line, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
 	if err != nil || !slices.Contains(strings.Split(string(line), "\x00"), l.dir(name)) {
 		return 0
@@ -434,7 +430,7 @@ func (l *Lab) Command(ctx context.Context, node string, argv ...string) (*exec.C
 	}
 	in := l.enter(node, argv...)
 	c := exec.CommandContext(ctx, in.Path, in.Args[1:]...)
-	c.WaitDelay = time.Second // what nsenter started in the node outlives it, and has its output
+	c.WaitDelay = time.Second // a process that nsenter started can outlive it and hold the output open
 	return c, nil
 }
 

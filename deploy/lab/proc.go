@@ -18,13 +18,13 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Process is one that runs in a node.
+// Process is a process in a node.
 type Process struct {
-	Pid   int    // as the machine counts
-	Inner int    // as the node counts
+	Pid   int    // in the machine's PID namespace
+	Inner int    // in the node's PID namespace
 	State byte   // R, S, T, ... as in proc(5)
 	Args  string // its command line
-	Unit  string // the unit that it is; empty for others
+	Unit  string // the unit's name; empty if the process is not a unit
 	Guest string // the instance, if it is a QEMU of Mica's
 
 	// Killed means that it has received SIGKILL. It runs no more code, but may wait in the kernel, as for a FUSE file system.
@@ -100,13 +100,13 @@ func readProcess(dir string) (p Process, err error) {
 	return p, err
 }
 
-// is says whether a person who says what means this process.
+// is reports whether the process matches the selector what. See Find.
 func (p Process) is(what string) bool {
 	return (what == "all" && p.Inner != 1) || (p.Unit == what && what != "") || (p.Guest == what && what != "") || (what == "qemu" && p.Guest != "")
 }
 
-// Find returns the processes of a node that what means: a unit, an instance, "qemu" for
-// all guests, or "all".
+// Find returns the processes of a node that match the selector what: a unit, an instance, "qemu" for all guests, or
+// "all".
 func (l *Lab) Find(node, what string) ([]Process, error) {
 	if node != Switch {
 		if _, err := l.node(node); err != nil {
@@ -138,7 +138,7 @@ func (l *Lab) Kill(node, what string) error { return l.signal(node, what, syscal
 // Pause stops processes of a node; they notice nothing but a jump of the clock.
 func (l *Lab) Pause(node, what string) error { return l.signal(node, what, syscall.SIGSTOP) }
 
-// Resume lets paused processes go on.
+// Resume resumes paused processes.
 func (l *Lab) Resume(node, what string) error { return l.signal(node, what, syscall.SIGCONT) }
 
 func (l *Lab) signal(node, what string, sig syscall.Signal) error {
@@ -183,12 +183,12 @@ func (l *Lab) Restart(ctx context.Context, node, unit string) error {
 	}
 }
 
-// Hold keeps a unit of a node down once it ends.
+// Hold prevents a node's unit from being restarted after it exits.
 func (l *Lab) Hold(node, unit string) error {
 	return os.WriteFile(filepath.Join(l.dir(node), "units", unit+".hold"), nil, 0o600)
 }
 
-// Release lets a node's units start that were held down, all if unit is empty.
+// Release undoes Hold for a unit, or for all of the node's units if unit is empty.
 func (l *Lab) Release(node, unit string) error {
 	held, err := filepath.Glob(filepath.Join(l.dir(node), "units", "*.hold"))
 	for _, h := range held {
@@ -199,7 +199,7 @@ func (l *Lab) Release(node, unit string) error {
 	return err
 }
 
-// processFD names a process without fear that its pid is used again.
+// processFD is a pidfd, which is safe against PID reuse.
 type processFD int
 
 func pidfd(pid int) (processFD, error) {
@@ -207,7 +207,7 @@ func pidfd(pid int) (processFD, error) {
 	return processFD(fd), err
 }
 
-// kill ends the process and waits until it has: an init, until all of its namespace have.
+// kill kills the process and waits for its exit. An init exits only after all processes in its namespace.
 func (p processFD) kill() error {
 	if err := unix.PidfdSendSignal(int(p), unix.SIGKILL, nil, 0); err != nil && !errors.Is(err, unix.ESRCH) {
 		return err

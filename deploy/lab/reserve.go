@@ -19,7 +19,7 @@ func (s *Spec) Reserve() (reservation io.Closer, err error) {
 	return s.reserveFirst(rand.Perm(reservable)[:100])
 }
 
-// reserveFirst reserves the first free range of some, which are given by their numbers.
+// reserveFirst reserves the first free range among those with the given numbers.
 func (s *Spec) reserveFirst(numbers []int) (_ io.Closer, err error) {
 	for _, n := range numbers {
 		s.Name = "t" + strconv.Itoa(n)

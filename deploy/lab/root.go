@@ -101,7 +101,7 @@ func copyRoot(root, copies string) error {
 	return os.WriteFile(copies+"/etc/hosts", nil, 0o644)
 }
 
-// openHidden opens those of some directories that another root would hide.
+// openHidden opens the directories in dirs that another root file system would hide.
 func openHidden(dirs []string) (hidden []*os.File, err error) {
 	for _, dir := range dirs {
 		if !isBelow(dir, "/var") && !isBelow(dir, "/usr") {

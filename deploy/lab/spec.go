@@ -12,16 +12,16 @@ import (
 	"time"
 )
 
-// Spec is what a lab is to be.
+// Spec is the configuration of a lab.
 type Spec struct {
-	Name    string       // ends the name of its one link on the machine
+	Name    string       // the suffix of the lab's link on the machine
 	Binary  string       // the mica that nodes run
 	Hosts   int          // h1, h2, ...: hypervisor hosts with an agent
 	Servers int          // s1, s2, ...: control plane
 	Range   netip.Prefix // the lower half is the underlay's, the upper half guests' public addresses
 	DiskMiB int          // size of each server's disk; 0 for a folder on the machine's
 	Region  string
-	Shared  bool          // hosts share a storage, so that instances of a lost host are started elsewhere
+	Shared  bool          // hosts share storage, so a failed host's instances restart elsewhere
 	Lease   time.Duration // of hosts; 0 is Mica's default
 	Accel   string        // of guests; empty: measured
 	Flags   []string      // further flags of every server
@@ -50,17 +50,17 @@ type Node struct {
 type Unit struct {
 	Name string
 	Argv []string
-	Wait string // a file that must be there first
+	Wait string // a file that must exist before the unit starts
 }
 
-// Addresses of the underlay, by their place in it.
+// Offsets of addresses in the underlay.
 const (
 	machineIndex = 1
 	serverIndex  = 10 // s1 is 11
 	hostIndex    = 20 // h1 is 21
 )
 
-// Most nodes of a kind; the places of their addresses are this far apart.
+// The maximum numbers of servers and hosts, so that their addresses do not overlap.
 const mostServers, mostHosts = 9, 64
 
 var labName = regexp.MustCompile(`^[a-z][a-z0-9]{0,6}$`)
@@ -93,8 +93,7 @@ func (s Spec) Underlay() netip.Prefix {
 	return netip.PrefixFrom(s.Range.Addr(), s.Range.Bits()+1)
 }
 
-// Pool is the network of guests' public addresses. Hosts answer for what their guests
-// have, by proxy ARP.
+// Pool is the network of guests' public addresses. Each host answers for its guests' addresses by proxy ARP.
 func (s Spec) Pool() netip.Prefix {
 	b := s.Range.Addr().As4()
 	bit := s.Range.Bits()
@@ -108,8 +107,8 @@ func (s Spec) addr(index int) netip.Addr {
 	return netip.AddrFrom4(b)
 }
 
-// names is the nodes' /etc/hosts. libvirt asks for its own host's name at each start of a
-// guest, and waits long for a name server that no node reaches.
+// names returns the nodes' /etc/hosts. libvirt resolves its host's name whenever a guest starts, and would wait a long
+// time for a name server that the nodes cannot reach.
 func (s Spec) names() string {
 	out := "127.0.0.1 localhost\n" + s.addr(machineIndex).String() + " " + Machine + "\n"
 	for _, n := range s.Nodes() {
@@ -125,7 +124,7 @@ func (s Spec) Link() string { return "micalab_" + s.Name }
 // links are the names that the link can have. A lab that an older release powered on has the second name.
 func (s Spec) links() []string { return []string{s.Link(), "mica-" + s.Name} }
 
-// Nodes are all but the switch, servers first. The first node creates the cluster.
+// Nodes returns all nodes except the switch, servers first. The first node creates the cluster.
 func (s Spec) Nodes() []Node {
 	var out []Node
 	for i := 1; i <= s.Servers; i++ {

@@ -10,19 +10,19 @@ import (
 type NodeStatus struct {
 	Node
 	Pid    int    // of its init; 0 if it is off
-	Slow   string // the rate that it is bound to
+	Slow   string // its rate limit
 	Units  []UnitStatus
 	Guests []Process
 }
 
-// UnitStatus is one unit's.
+// UnitStatus is the observed state of a unit.
 type UnitStatus struct {
 	Name string
 	Pid  int    // 0 if it is down
 	What string // running, paused, held or down
 }
 
-// Status looks at all nodes.
+// Status returns the state of all nodes.
 func (l *Lab) Status() ([]NodeStatus, error) {
 	var out []NodeStatus
 	for _, n := range l.Spec.Nodes() {

@@ -18,13 +18,12 @@ import (
 // restart is how long a unit that ended stays down, as in Mica's systemd units.
 const restart = time.Second
 
-// supervisor keeps a node's units running. A file NAME.hold in the node's folder units
-// keeps one down; NAME.pid has the pid of one that runs, as the node counts; NAME.restart
-// has one that ends started again at once.
+// supervisor keeps a node's units running. It uses files in the node's units folder: NAME.hold keeps a unit down,
+// NAME.pid has its PID inside the node, and NAME.restart restarts it without delay when it exits.
 type supervisor struct {
 	dir   string
 	units []Unit
-	pids  map[int]int // of units that run: index by pid
+	pids  map[int]int // the index of each running unit, by PID
 	next  []time.Time // when each may be started
 }
 
@@ -51,7 +50,7 @@ func (s *supervisor) run(ctx context.Context) error {
 	}
 }
 
-// reap collects what ended: units, and daemons that lost their parent.
+// reap reaps exited units and orphaned daemons.
 func (s *supervisor) reap() {
 	for {
 		var status syscall.WaitStatus
@@ -69,7 +68,7 @@ func (s *supervisor) reap() {
 		delete(s.pids, pid)
 		_ = os.Remove(s.file(i, ".pid"))
 		s.next[i] = time.Now().Add(restart)
-		if os.Remove(s.file(i, ".restart")) == nil { // somebody asked for it
+		if os.Remove(s.file(i, ".restart")) == nil { // a restart was requested
 			s.next[i] = time.Time{}
 		}
 		how := fmt.Sprintf("exit code %d", status.ExitStatus())
@@ -113,7 +112,7 @@ func (s *supervisor) start(i int) error {
 		return err
 	}
 	defer null.Close()
-	// Not exec.Cmd: only one may wait for children, and here that is reap.
+	// exec.Cmd is not used, because only reap may wait for children.
 	pid, err := syscall.ForkExec(path, u.Argv, &syscall.ProcAttr{
 		Dir: "/", Env: os.Environ(), Files: []uintptr{null.Fd(), log.Fd(), log.Fd()}, Sys: &syscall.SysProcAttr{Setsid: true},
 	})

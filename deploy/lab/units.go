@@ -18,12 +18,12 @@ func at(a netip.Addr, port uint16) string { return netip.AddrPortFrom(a, port).S
 // Endpoint is the URL of a server's API.
 func (s Spec) Endpoint(n Node) string { return "http://" + at(n.Address, portHTTP) }
 
-// tokenFile is what a node joins with. The first server begins the cluster and needs none.
+// tokenFile returns the path of a node's join token. The first server creates the cluster and needs no token.
 func tokenFile(lab string, n Node) string {
 	return filepath.Join(lab, "tokens", n.Name)
 }
 
-// Units are what runs on a node of the lab in dir.
+// Units returns the units of a node of the lab in dir.
 func (s Spec) Units(n Node, dir string) []Unit {
 	switch {
 	case n.Server && n.Host:

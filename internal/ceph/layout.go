@@ -64,7 +64,7 @@ type Member struct {
 	Monitor     bool // it runs a monitor, a manager, a metadata server and a gateway
 	Maintenance bool // Mica has set noout for it
 	Leaving     bool
-	Lost        bool // it leaves without its help
+	Lost        bool // it is removed without its cooperation
 }
 
 // Disk is the disk of an OSD.

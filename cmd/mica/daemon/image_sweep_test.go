@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestFilesOfDeregisteredImages: a file goes when its image is deregistered, no volume is made of it, and it is not in the recycle
-// bin. One that has just come stays: its image follows.
+// TestFilesOfDeregisteredImages: a file is deleted when its image is deregistered, no volume was created from it, and
+// it is not in the recycle bin. A new file is kept, because its image is not registered yet.
 func TestFilesOfDeregisteredImages(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	images, err := imagestore.Open(t.TempDir())
@@ -56,7 +56,7 @@ func TestFilesOfDeregisteredImages(t *testing.T) {
 	if err != nil || !slices.Equal(gone, []string{digest["gone"]}) {
 		t.Errorf("gone are %v, %v; want %s alone", gone, err, digest["gone"])
 	}
-	// A host that is no server keeps what its volumes are made of.
+	// A host that is not a server keeps the images that its volumes were created from.
 	if _, err := dropCopies(images, time.Now().Add(2*copiesStay)); err != nil {
 		t.Error(err)
 	}

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The operator's account gets a key when it is made, and never another by itself; what an earlier program kept in a file goes on.
+// The operator's account gets a key automatically only when it is created. A key that an earlier release stored in a
+// file stays valid.
 func TestRootKeyIsMadeOnce(t *testing.T) {
 	c := &settings.Config{Common: settings.Common{DataDir: t.TempDir()}}
 	if id, secret, err := c.RootCredentials(); id != "" || secret != "" || err != nil {

@@ -91,7 +91,7 @@ func received(t testing.TB, method string, a botoAnswer, body string) *http.Requ
 	return r
 }
 
-// Whatever botocore signs we take, and a change in any part we refuse.
+// Every request that botocore signs is accepted, and a change in any part is refused.
 func TestBotocoreSignaturesAreTaken(t *testing.T) {
 	boto := startBotocore(t)
 	rng := rand.New(rand.NewPCG(1, 2))
@@ -153,7 +153,7 @@ func TestBotocoreSignaturesAreTaken(t *testing.T) {
 	}
 }
 
-// What is signed is taken, and what differs in its meaning is not, however odd the query.
+// A signed request is accepted and a request with a different meaning is refused, however odd the query.
 func FuzzSignVerify(f *testing.F) {
 	for _, q := range []string{"", "a=b", "a=b&a=a", "a&b=&=c", "a=%2B+%20", "%zz", "a=b;c=d", "é=世"} {
 		f.Add(q, "/", "x y", "body")
@@ -174,7 +174,7 @@ func FuzzSignVerify(f *testing.F) {
 		}
 		r := request(query)
 		if err := signer.Sign(r, []byte(body), noon); err != nil {
-			return // a query that no decoder takes
+			return // no decoder accepts this query
 		}
 		if _, err := verifier().Verify(r, []byte(body)); err != nil {
 			t.Fatalf("own signature refused: %v", err)

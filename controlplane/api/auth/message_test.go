@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// A message is opened by the account that it was sealed for, and is no token, nor a token a message.
+// Only the account that a message was sealed for can open it. Messages and tokens are not interchangeable.
 func TestMessagesAndTokensAreApart(t *testing.T) {
 	const account, other = "111111111111", "222222222222"
 	db := store.NewMemory()

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Temporary credentials are good until their end, with their own token alone.
+// Temporary credentials are valid until they expire, and only with their own token.
 func TestSessions(t *testing.T) {
 	db := store.NewMemory()
 	give := func(account string) (out *Temporary) {

@@ -95,7 +95,7 @@ func TestGoodRequests(t *testing.T) {
 	}
 }
 
-// edit changes one thing of a good request.
+// edit changes one header of a valid request.
 func edit(header, from, to string) func(*http.Request) {
 	return func(r *http.Request) { r.Header.Set(header, strings.Replace(r.Header.Get(header), from, to, 1)) }
 }
@@ -181,7 +181,7 @@ func TestBadRequests(t *testing.T) {
 	unsigned.Header.Set("X-Amz-Content-Sha256", "UNSIGNED-PAYLOAD")
 	expectError(t, "signed unsigned payload", signed(t, signer, noon, unsigned, body), body, "AuthFailure", 401)
 
-	// Blocks for snapshots come so, with a signed checksum.
+	// Snapshot blocks are uploaded this way, with a signed checksum.
 	blocks := signer
 	blocks.Service = "ebs"
 	expectError(t, "a block without a checksum", signed(t, blocks, noon, unsigned, body), body, "SignatureDoesNotMatch", 403)
@@ -248,8 +248,7 @@ func TestUnknownKeyLooksLikeABadSignature(t *testing.T) {
 	}
 }
 
-// A right signature that leaves out what it must cover is refused, and each that covers it
-// is taken.
+// A correct signature is accepted only if it covers all required headers.
 func TestWhatMustBeSigned(t *testing.T) {
 	for _, c := range []struct {
 		signed []string
@@ -281,7 +280,7 @@ func TestWhatMustBeSigned(t *testing.T) {
 	}
 }
 
-// Nobody gets in by the secret that stands for unknown keys.
+// The placeholder secret for unknown keys cannot authenticate a request.
 func TestUnknownKeysHaveNoSecret(t *testing.T) {
 	for _, secret := range []string{unknownSecret, ""} {
 		s := Signer{"AKIDNOBODY", secret, "r1", "ec2"}
@@ -289,7 +288,7 @@ func TestUnknownKeysHaveNoSecret(t *testing.T) {
 	}
 }
 
-// A key that changed its secret is not remembered with the old one.
+// After a key's secret changes, the old secret is not cached.
 func TestChangedSecret(t *testing.T) {
 	v, secret := verifier(), signer.Secret
 	v.Lookup = func(context.Context, string) (*Key, error) { return &Key{Secret: secret}, nil }

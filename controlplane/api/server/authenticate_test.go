@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 )
 
-// One action needs no signature, and a request that speaks of it twice gets nobody any further.
+// One action needs no signature. A request cannot reach another action by naming the action twice.
 func TestUnsignedRequests(t *testing.T) {
 	f := newFixture(t, Config{})
 	f.Server.auth = Signed(&auth.Verifier{Lookup: auth.FromStore(f.db)})

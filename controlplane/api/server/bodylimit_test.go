@@ -31,7 +31,7 @@ func signing(t *testing.T, cfg Config) (*fixture, auth.Signer) {
 	return f, auth.Signer{AccessKey: "AKIAEXAMPLE", Secret: "secret", Region: "eu-central-1", Service: "ec2"}
 }
 
-// begin sends the head of a request, which announces a body of size, and what there is of it.
+// begin sends a request's headers, which announce a body of size bytes, and the given part of the body.
 func begin(t *testing.T, to string, head http.Header, size int, body []byte) net.Conn {
 	t.Helper()
 	c, err := net.Dial("tcp", to)
@@ -48,7 +48,7 @@ func begin(t *testing.T, to string, head http.Header, size int, body []byte) net
 	return c
 }
 
-// What the head shows to be wrong is answered although no body ever comes.
+// An error in the headers is reported even if the body never arrives.
 func TestHeadIsCheckedFirst(t *testing.T) {
 	f, key := signing(t, Config{})
 	l := listenLocal(t)
@@ -65,8 +65,8 @@ func TestHeadIsCheckedFirst(t *testing.T) {
 	}
 }
 
-// Requests with a key that nobody has, each a byte short of its end, hold no more memory
-// than an address may, and a user at the same address is answered as ever.
+// Requests with an unknown key, each one byte short of complete, hold no more memory than the limit for one address. A
+// user at the same address is served normally.
 func TestFloodBesideAUser(t *testing.T) {
 	const size, flood = 64 << 10, 20
 	f, key := signing(t, Config{MaxBody: size})
@@ -108,7 +108,7 @@ func TestFloodBesideAUser(t *testing.T) {
 	}
 }
 
-// slowReader is a client that does not take its answer.
+// slowReader is a client that does not read its response.
 type slowReader struct {
 	*httptest.ResponseRecorder
 	taken, resume chan struct{}
@@ -120,7 +120,7 @@ func (s slowReader) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// An account that does not read its answers keeps out itself alone.
+// An account that does not read its responses blocks only itself.
 func TestSlowReadersKeepNobodyOut(t *testing.T) {
 	f := newFixture(t, Config{MaxInFlight: 2})
 	slow := slowReader{httptest.NewRecorder(), make(chan struct{}), make(chan struct{})}
@@ -139,7 +139,7 @@ func TestSlowReadersKeepNobodyOut(t *testing.T) {
 	}
 }
 
-// All connections of one guest are from one place, and guests with the same address in two VPCs are two.
+// All connections of a guest have the same origin. Guests with the same address in two VPCs have different origins.
 func TestOrigin(t *testing.T) {
 	for remote, want := range map[string]string{
 		"192.88.99.1:1000": "192.88.99.1", "[::ffff:192.88.99.1]:1000": "192.88.99.1", "[2001:db8:1:2:3::4]:1": "2001:db8:1:2::/64", "[fe80::1%eth0]:1": "fe80::/64",

@@ -36,7 +36,7 @@ func endpoints(t *testing.T) (plain, secure, bundle string) {
 	return "http://" + h.Addr().String(), "https://" + s.Addr().String(), ca.File()
 }
 
-// client runs a program as an AWS client with keys of its own, and returns its output.
+// client runs a program as an AWS client with its own keys, and returns its output.
 func client(t *testing.T, bundle, name string, args ...string) (string, error) {
 	t.Helper()
 	cmd := exec.Command(name, args...)

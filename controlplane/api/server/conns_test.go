@@ -22,9 +22,8 @@ func from(t *testing.T, address, to string) net.Conn {
 	return c
 }
 
-// A client opens five times the connections that there are places for. On some it says
-// nothing, on some it asks without a signature, on some it begins a request and does not end
-// it. A user at another address, and one at the same, notice nothing.
+// A client opens five times the connection limit. Its connections are silent, send unsigned requests, or leave a
+// request unfinished. Users at another address and at the same address are not affected.
 func TestConnectionsBesideAUser(t *testing.T) {
 	const places = 40
 	f, key := signing(t, Config{MaxConns: places})
@@ -82,7 +81,7 @@ func TestConnectionsBesideAUser(t *testing.T) {
 	}
 }
 
-// fakeConn is a connection that notes its end.
+// fakeConn is a connection that records when it is closed.
 type fakeConn struct {
 	net.Conn
 	name, address string

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// The use of a key is written down once an hour, however many calls it signs.
+// A key's last use is recorded once an hour, however many calls it signs.
 func TestUsesAreWrittenOnceAnHour(t *testing.T) {
 	written := make(chan Use, 100)
 	s := &Server{db: store.NewMemory(), log: slog.New(slog.DiscardHandler), cfg: Config{Used: func(_ *store.Tx, all []Use) error {
@@ -31,7 +31,7 @@ func TestUsesAreWrittenOnceAnHour(t *testing.T) {
 		{key, 0, true},
 		{key, time.Minute, false},
 		{session("ASIA1", "AROA1"), time.Minute, true},
-		{session("ASIA2", "AROA1"), 2 * time.Minute, false}, // the role is what is noted
+		{session("ASIA2", "AROA1"), 2 * time.Minute, false}, // the use is recorded for the role
 		{session("ASIA3", ""), 2 * time.Minute, false},
 		{key, usesEvery, true},
 	} {

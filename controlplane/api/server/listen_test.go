@@ -26,8 +26,7 @@ func listenLocal(t *testing.T) net.Listener {
 	return l
 }
 
-// serving runs Serve until the test ends, or until stop is called, which returns
-// what Serve did.
+// serving runs Serve until the test ends or stop is called. stop returns Serve's error.
 func serving(t *testing.T, s *Server, listeners ...net.Listener) (stop func() error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -167,7 +166,7 @@ func TestAdmin(t *testing.T) {
 	}
 }
 
-// The socket's mode keeps others out already; this is the second lock.
+// The socket's mode already keeps other users out. This check is a second defense.
 func TestAdminRefusesOtherUsers(t *testing.T) {
 	a := NewAdmin(slog.New(slog.DiscardHandler))
 	for _, c := range []struct {

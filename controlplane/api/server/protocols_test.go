@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// scoped believes the scope of a signature.
+// scoped trusts the scope of a signature without verifying it.
 type scoped struct{ trust }
 
 func (scoped) Authenticate(r *http.Request, _ []byte) (action.Identity, error) {
@@ -24,7 +24,7 @@ func (scoped) Authenticate(r *http.Request, _ []byte) (action.Identity, error) {
 	return action.Identity{Account: account, User: "root", Region: scope[2], Service: scope[3]}, nil
 }
 
-// follower has all changes made by another server, as the cluster's do: as JSON.
+// follower forwards all changes to another server as JSON, as a cluster's followers do.
 type follower struct {
 	t      *testing.T
 	leader *Server
@@ -41,8 +41,8 @@ func (f follower) Forward(ctx context.Context, call Forwarded) ([]byte, error) {
 	return f.leader.Run(ctx, there)
 }
 
-// REST's members are all over a message, and stay where they belong when another server gives
-// the answer.
+// REST binds members to different parts of an HTTP message. They keep their locations when another server produces the
+// response.
 func TestREST(t *testing.T) {
 	blocks := map[string]string{}
 	registry := wire.NewRegistry[*action.Call](wire.EC2, ebs.Service)

@@ -36,8 +36,7 @@ import (
 
 const account = "123456789012"
 
-// trust believes what a request says of itself: "account region service" in the
-// Authorization header.
+// trust accepts an unverified Authorization header of the form "account region service".
 type trust struct{}
 
 func (trust) Head(*http.Request) (string, error) { return account, nil }
@@ -50,7 +49,7 @@ func (trust) Authenticate(r *http.Request, _ []byte) (action.Identity, error) {
 	return action.Identity{Account: f[0], User: "root", Region: f[1], Service: f[2]}, nil
 }
 
-// fixture is a server over a database in memory, with a few actions of its own.
+// fixture is a server with an in-memory database and a few test actions.
 type fixture struct {
 	*Server
 	db   store.DB
@@ -245,7 +244,7 @@ func TestRequestForms(t *testing.T) {
 func TestErrorsSpeakTheServicesProtocol(t *testing.T) {
 	f := newFixture(t, Config{})
 	r := httptest.NewRequest(http.MethodPost, "/", nil)
-	// The signature is bad, but its scope says who will have to read the answer.
+	// The signature is invalid, but its scope selects the format of the response.
 	r.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential=AK/20261121/eu-central-1/sts/aws4_request, SignedHeaders=host, Signature=0")
 	if a := f.do(r); !strings.Contains(a.text, "<ErrorResponse") {
 		t.Error(a.text)
@@ -333,8 +332,8 @@ func TestStoreErrors(t *testing.T) {
 	}
 }
 
-// What is only late or lost its leader may be tried again, and the answer says so, whichever server got the call:
-// a launch has a client token, as EC2's clients send one by themselves.
+// A call that timed out or lost its leader can be retried, and the response says so on every server. A launch has a
+// client token, because EC2's clients send one automatically.
 func TestALateLaunchMayBeTriedAgain(t *testing.T) {
 	const run = "Action=RunInstances&ImageId=ami-1&MinCount=1&MaxCount=1&ClientToken=t"
 	for err, code := range map[error]string{
@@ -455,7 +454,7 @@ func TestInFlightLimit(t *testing.T) {
 	}
 }
 
-// noKeys lets an account's root import no keys.
+// noKeys denies an account's root user the import of key pairs.
 type noKeys struct{}
 
 func (noKeys) Authorize(c *action.Call, want wire.Access) error {
@@ -552,8 +551,7 @@ type noReads struct{ store.DB }
 
 func (noReads) Read(context.Context) (store.View, error) { return store.View{}, store.ErrNotLeader }
 
-// FuzzRequest sends anything: the answer is always XML with a request id, and never
-// the server's own fault.
+// FuzzRequest sends arbitrary requests. The response is always XML with a request ID, and never an internal error.
 func FuzzRequest(f *testing.F) {
 	f.Add("POST", "/", importA, "application/x-www-form-urlencoded")
 	f.Add("GET", "/?Action=DescribeKeyPairs&Filter.1.Name=a", "", "")
@@ -602,7 +600,7 @@ func (l *lagging) Read(ctx context.Context) (store.View, error) {
 	return v, l.err
 }
 
-// TestKeysAfterARestart: a key that is in the log and not here yet is no bad key.
+// TestKeysAfterARestart: a key that is in the log but not yet applied is not refused as invalid.
 func TestKeysAfterARestart(t *testing.T) {
 	f := newFixture(t, Config{})
 	err := f.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {

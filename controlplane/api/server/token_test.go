@@ -8,8 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Rows that older servers left have no service's name in their keys. They count for as long as
-// any token does.
+// The keys of rows from older servers have no service name. These rows stay valid as long as any other token.
 func TestTokensThatOlderServersKept(t *testing.T) {
 	const run = "Action=RunInstances&ImageId=ami-1&MinCount=1&MaxCount=1&ClientToken=t"
 	f := newFixture(t, Config{})

@@ -27,7 +27,7 @@ import (
 
 var begin = time.Date(2026, 3, 1, 23, 59, 0, 0, time.UTC)
 
-// clock is a journal's, which the test moves.
+// clock is the journal's fake clock.
 type clock struct{ at time.Time }
 
 func (c *clock) now() time.Time { return c.at }
@@ -46,8 +46,8 @@ func call(account, name string, form map[string][]string) Call {
 	return Call{Who: action.Identity{Account: account, User: "amy", AccessKey: "AK1", Region: "us-east-1", From: "192.88.99.1"}, Signs: "ec2", Action: name, ID: "r", Request: &protocol.Request{Form: form}}
 }
 
-// All pages together are all records, newest first, over midnight and whatever others asked; also
-// of files that are longer than what is read at once.
+// The pages together have all records, newest first, across midnight and regardless of other callers' requests. This
+// includes files that are larger than one read.
 func TestPages(t *testing.T) {
 	c := &clock{begin}
 	j := newJournal(t, c, 0)
@@ -83,8 +83,8 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// Every attribute finds its calls alone. Secrets are nowhere on the disk, and a line that a crash cut
-// off costs no other.
+// Each lookup attribute finds only its own calls. No secret is written to disk, and a line that a crash truncated does
+// not damage other lines.
 func TestAttributesAndSecrets(t *testing.T) {
 	c := &clock{begin}
 	j := newJournal(t, c, 0)
@@ -143,7 +143,7 @@ func TestOldDaysGo(t *testing.T) {
 	}
 }
 
-// What several servers found is one answer; what one of them has not looked at yet comes later.
+// The results of several servers are merged. Records that one server has not scanned yet come on a later page.
 func TestMerge(t *testing.T) {
 	e := func(all ...int64) (out []Entry) {
 		for _, at := range all {
@@ -161,7 +161,7 @@ func TestMerge(t *testing.T) {
 	}
 }
 
-// A trail gets each call once while its bucket takes them, and what it did not take later.
+// A trail delivers each call once while its bucket accepts writes, and delivers the rejected calls later.
 func TestTrailsAreDelivered(t *testing.T) {
 	c, db := &clock{begin}, store.NewMemory()
 	j := newJournal(t, c, 0)
@@ -218,7 +218,7 @@ func TestTrailsAreDelivered(t *testing.T) {
 	}
 }
 
-// TestIDsAreFound as the expression finds them in the whole text.
+// TestIDsAreFound compares the IDs that are found with the regular expression's matches in the whole text.
 func TestIDsAreFound(t *testing.T) {
 	parts := []string{"i", "eni", "vpc-peering", "-", "-", "0123456789abcdef0", "fffffffffffffffff", "0123", "_", " ", "<", "X", "ä", "/"}
 	rapid.Check(t, func(t *rapid.T) {

@@ -56,7 +56,7 @@ func TestPageErrors(t *testing.T) {
 	}
 }
 
-// TestEveryByteOfATokenCounts: no changed token is taken.
+// TestEveryByteOfATokenCounts: every modified token is refused.
 func TestEveryByteOfATokenCounts(t *testing.T) {
 	token := sealToken("scope", "i-0123456789abcdef0")
 	for i := range token {

@@ -182,7 +182,7 @@ func TestCoverage(t *testing.T) {
 			t.Errorf("not one row %q", row)
 		}
 	}
-	if rows := strings.Count(page, "\n| "); rows != ec2+sts+1+2+2 { // and the heads of three tables, and two rows of sums
+	if rows := strings.Count(page, "\n| "); rows != ec2+sts+1+2+2 { // plus the headers of three tables, and two rows of totals
 		t.Errorf("%d rows", rows)
 	}
 }

@@ -23,8 +23,8 @@ func update(t *testing.T, db store.DB, fn func(*store.Tx) error) {
 	require.NoError(t, db.Update(context.Background(), store.Meta{Action: "test"}, fn))
 }
 
-// TestTimeAlone: what no call and no report brings about, time does: a launch that its
-// host never mentions again fails with a reason, is shown for an hour, and is gone.
+// TestTimeAlone: timeouts work without any call or report. A launch that its host never reports on fails with a reason,
+// stays visible for an hour, and is then deleted.
 func TestTimeAlone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := store.NewMemory()
@@ -76,12 +76,12 @@ func TestTimeAlone(t *testing.T) {
 	})
 }
 
-// TestTokensExpire a day after their first use, by the log's clock.
+// TestTokensExpire: tokens expire a day after their first use, by the log's clock.
 func TestTokensExpire(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := store.NewMemory()
 		update(t, db, func(tx *store.Tx) error {
-			for i := range forgetAtOnce { // more than one update takes
+			for i := range forgetAtOnce { // more than fit into one update
 				if err := store.ClientTokens.Put(tx, &model.ClientToken{ID: fmt.Sprint("a/r/CreateVpc/", i), At: tx.Now()}); err != nil {
 					return err
 				}
@@ -119,8 +119,8 @@ func TestRootAccount(t *testing.T) {
 	}
 }
 
-// TestReservedCapacity: the loops end a reservation when its time has come, forget it an
-// hour later, move slots off a host that closed, and keep the index of hosts.
+// TestReservedCapacity: the loops expire a reservation on time, delete it an hour later, move slots off a closed host,
+// and maintain the index of hosts.
 func TestReservedCapacity(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := store.NewMemory()

@@ -15,9 +15,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// TestNetworksLive: NAT gateways get a host, and another when theirs is lost; what ended
-// is shown for its time and is then forgotten; requests for peerings expire. Where nothing
-// is due, nothing is written.
+// TestNetworksLive: NAT gateways get a host, and a new host when it fails. Deleted resources stay visible for a while,
+// and peering requests expire. Nothing is written while nothing is due.
 func TestNetworksLive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := store.NewMemory()

@@ -20,7 +20,7 @@ import (
 // forms are how hosts take interfaces; others do with their VPCs.
 var forms = map[string]form{"host-1": flat, "host-2": alone}
 
-// fleet are hosts that are sent what a store's changes make of their sets.
+// fleet is a set of fake hosts that receive the updates that a store's changes cause.
 type fleet struct {
 	testing interface {
 		Helper()
@@ -45,7 +45,7 @@ func newFleet(t interface {
 	return f
 }
 
-// send applies what a host is to be sent, and compares that with a full look at the state.
+// send applies a host's pending update, and compares the result with a full computation from the state.
 func (f *fleet) send(host string) *agentpb.Update {
 	f.testing.Helper()
 	f.woken(host)
@@ -94,7 +94,7 @@ func (f *fleet) compare(host string) {
 	}
 }
 
-// some returns one of a few ids, so that rows name each other, and often what is not there.
+// some returns one of a few IDs, so that rows refer to each other, and often to missing rows.
 func some(t *rapid.T, kind string) string {
 	return fmt.Sprint(kind, "-", rapid.IntRange(1, 3).Draw(t, kind))
 }
@@ -110,7 +110,7 @@ func maybe[T any](t *rapid.T, v T) (out T) {
 	return out
 }
 
-// anyWrite writes or deletes a row of a table that hosts' sets are made of.
+// anyWrite writes or deletes a row in a table that hosts' sets are computed from.
 func anyWrite(t *rapid.T, tx *store.Tx) error {
 	block := netip.MustParsePrefix("10.0.0.0/16")
 	i, host, vpc, subnet, group, eni := some(t, "i"), some(t, "host"), some(t, "vpc"), some(t, "subnet"), some(t, "sg"), some(t, "eni")
@@ -166,7 +166,7 @@ func anyWrite(t *rapid.T, tx *store.Tx) error {
 	)
 }
 
-// write writes a row, unless another has a unique key of its.
+// write writes a row, unless that would violate a unique key.
 func write[R any](tx *store.Tx, table *store.Table[*R], gone bool, id string, row *R) error {
 	if gone {
 		return table.Delete(tx, id)
@@ -177,8 +177,8 @@ func write[R any](tx *store.Tx, table *store.Table[*R], gone bool, id string, ro
 	return nil
 }
 
-// TestSetsFollowTheState: after whatever was written, each host has by its updates what a full
-// look at the state gives it, and one that is not woken has it without any.
+// TestSetsFollowTheState: after any writes, each host's incremental updates equal a full computation from the state. A
+// host that is not woken needs no update.
 func TestSetsFollowTheState(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		db := store.NewMemory()

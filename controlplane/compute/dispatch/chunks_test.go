@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestLargeSetsComeInParts: what a host is to have may be more than a message can be. It gets
-// all of it, and hosts of earlier versions get one message as ever.
+// TestLargeSetsComeInParts: a host receives its whole set even if it exceeds the message size limit. Hosts of earlier
+// versions still get one message.
 func TestLargeSetsComeInParts(t *testing.T) {
 	db := store.NewMemory()
 	world(t, db)
@@ -36,7 +36,7 @@ func TestLargeSetsComeInParts(t *testing.T) {
 		})
 	}
 	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Name: "s", Lease: time.Minute}
-	conn := dial(t, s) // takes 4 MiB at once, gRPC's default
+	conn := dial(t, s) // accepts messages of 4 MiB, gRPC's default
 	stream := openAs(t, conn, &agentpb.Hello{HostId: hostA, Name: "a", Region: owner.Region, Zone: "eu-central-1a", Arch: "x86_64", Vcpus: 4, MemoryMib: 4096, Parts: true})
 	got, parts := map[string]bool{}, 0
 	for last := false; !last; parts++ {

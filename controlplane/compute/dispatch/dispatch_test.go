@@ -93,7 +93,7 @@ func TestAssignments(t *testing.T) {
 			t.Errorf("%s has a public route: %v", s.Id, s.PublicRoute)
 		}
 	}
-	// Rules of groups that interfaces here are in; members alone of those they name.
+	// Groups of local interfaces come with their rules. Groups that those rules refer to come with only their members.
 	if g := got["group/sg-web"].GetGroup(); len(g.GetRules()) != 1 || len(g.Members) != 1 {
 		t.Errorf("web: %v", g)
 	}
@@ -153,8 +153,8 @@ func TestWantFollowsTheInstance(t *testing.T) {
 	}
 }
 
-// TestAnOldBootDoesNotComeBack: a host began an instance's second boot when it was done with the
-// first, of which it says nothing more. When the second is over, nothing is assigned.
+// TestAnOldBootDoesNotComeBack: a host starts an instance's second boot after finishing the first, and no longer
+// reports on the first. When the second boot ends, nothing is assigned.
 func TestAnOldBootDoesNotComeBack(t *testing.T) {
 	db := store.NewMemory()
 	world(t, db)
@@ -253,7 +253,7 @@ func TestSession(t *testing.T) {
 	if u := recv(t, stream).GetUpdate(); len(u.GetPut()) != 1 || !u.Put[0].GetVolume().GetExists() {
 		t.Fatalf("the host must learn that the root volume was written: %v", u)
 	}
-	report(0, model.PhaseEnded) // of no boot that is known
+	report(0, model.PhaseEnded) // matches no known boot
 	update(t, db, func(tx *store.Tx) error { return lifecycle.Stop(tx, store.Instances.Get(tx, instance), false) })
 	next := recv(t, stream).GetUpdate()
 	if next.GetComplete() || next.Seq != 4 || len(next.Put) != 1 || next.Put[0].GetBoot().GetWant() != agentpb.Boot_WANT_ENDED {
@@ -272,7 +272,7 @@ func TestSession(t *testing.T) {
 	}
 }
 
-// A host is asked for an interface by its attachment, and ends that by its word.
+// An attachment assigns an interface to a host, and ends when the host reports the detachment.
 func TestAnAttachmentEndsByTheHostsWord(t *testing.T) {
 	db := store.NewMemory()
 	world(t, db)
@@ -311,7 +311,7 @@ func TestAnAttachmentEndsByTheHostsWord(t *testing.T) {
 	}
 }
 
-// TestCommand: a reply finds who asked; a host that is away is said at once.
+// TestCommand: a reply reaches its caller, and a command to a disconnected host fails immediately.
 func TestCommand(t *testing.T) {
 	s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Name: "s", Lease: time.Minute}
 	if _, _, err := s.Console(t.Context(), hostA, instance, false); err == nil {
@@ -378,8 +378,7 @@ func TestCommand(t *testing.T) {
 	}
 }
 
-// TestLease: a host without a word is down when its lease is over, and up again when it
-// is back.
+// TestLease: a silent host is marked as down when its lease expires, and as up when it returns.
 func TestLease(t *testing.T) {
 	db := store.NewMemory()
 	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Name: "s", Lease: 200 * time.Millisecond}
@@ -394,8 +393,8 @@ func TestLease(t *testing.T) {
 	testkit.Wait(t, 5*time.Second, "the host to be up", up)
 }
 
-// TestNewerSession: a host that comes again is served there, and its older session ends
-// although nothing of its connection shows.
+// TestNewerSession: a host that reconnects is served on the new session. Its old session ends although that connection
+// shows no error.
 func TestNewerSession(t *testing.T) {
 	s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Name: "s", Lease: time.Minute}
 	client := dial(t, s)
@@ -417,8 +416,7 @@ func TestNewerSession(t *testing.T) {
 	}
 }
 
-// TestARemovedHostHearsItAtOnce: its session ends with the reason, though the host says
-// nothing meanwhile.
+// TestARemovedHostHearsItAtOnce: a removed host's session ends with the reason, even if the host sends nothing.
 func TestARemovedHostHearsItAtOnce(t *testing.T) {
 	db := store.NewMemory()
 	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Name: "s", Lease: time.Minute}
@@ -435,8 +433,7 @@ func TestARemovedHostHearsItAtOnce(t *testing.T) {
 	}
 }
 
-// TestHostsHearOfMembers: what there is to say of the cluster's members goes to hosts at once, whichever
-// table it is in.
+// TestHostsHearOfMembers: changes to the cluster's membership reach hosts immediately, whichever table they are in.
 func TestHostsHearOfMembers(t *testing.T) {
 	db := store.NewMemory()
 	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Name: "s", Lease: time.Minute}
@@ -457,7 +454,7 @@ func TestHostsHearOfMembers(t *testing.T) {
 	t.Error("a new authority is not told")
 }
 
-// moving is a store of a server that leads no more when it is written to.
+// moving is the store of a server that loses its leadership during a write.
 type moving struct {
 	store.DB
 	moved func()
@@ -490,8 +487,7 @@ func TestLeadershipMovesBeforeTheWelcome(t *testing.T) {
 	}
 }
 
-// TestOnlyWhomItConcerns: a host is not woken by what another does, and what did not change
-// keeps its pointer.
+// TestOnlyWhomItConcerns: one host's changes do not wake another host, and unchanged items keep their pointers.
 func TestOnlyWhomItConcerns(t *testing.T) {
 	db := store.NewMemory()
 	world(t, db)
@@ -539,8 +535,7 @@ func TestOnlyWhomItConcerns(t *testing.T) {
 	}
 }
 
-// Hosts with an address among the others learn where the VPC's other interfaces are,
-// and only they.
+// Only hosts that have a tunnel address learn where the VPC's other interfaces are.
 func TestRemotes(t *testing.T) {
 	const hostB, second = "host-0000000000000000b", "i-00000000000000002"
 	db := store.NewMemory()

@@ -20,7 +20,7 @@ func change[T any](tx *store.Tx, table *store.Table[*T], id string, f func(*T)) 
 	return table.Put(tx, &row)
 }
 
-// told is what a VPC's resolver receives, a name a line.
+// told returns the names that a VPC's resolver receives, one per line.
 func told(v *agentpb.VPC) string {
 	var out []string
 	for _, n := range v.GetNames() {
@@ -30,7 +30,7 @@ func told(v *agentpb.VPC) string {
 	return strings.Join(out, "\n")
 }
 
-// What a VPC's resolver knows follows its attributes, its subnets' and its peerings'.
+// A VPC's resolver follows the attributes of the VPC, its subnets and its peerings.
 func TestNamesAndOptions(t *testing.T) {
 	db := store.NewMemory()
 	world(t, db)
@@ -65,7 +65,7 @@ func TestNamesAndOptions(t *testing.T) {
 	if got := told(vpc()); got != own {
 		t.Errorf("with hostnames and resource names:\n%s\nwant:\n%s", got, own)
 	}
-	// An instance's own options go before its subnet's, and decide what it is called.
+	// An instance's own options override its subnet's options, and decide its name.
 	naming := func(kind, label string, record bool) string {
 		update(t, db, func(tx *store.Tx) error {
 			return change(tx, store.Instances, instance, func(i *model.Instance) { i.Hostname, i.ARecord, i.HostPrivateDNS = kind, record, label })

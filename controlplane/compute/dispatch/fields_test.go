@@ -29,7 +29,7 @@ func TestEveryFieldOfAnInterfaceIsSent(t *testing.T) {
 	}
 }
 
-// fill sets all that a value is made of to something other than zero.
+// fill sets every part of a value to a non-zero value.
 func fill(v reflect.Value) {
 	switch {
 	case !v.CanSet():

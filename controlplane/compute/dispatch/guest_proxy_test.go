@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A guest's connection comes with its address and VPC, if the host that brings it runs the guest. Each
-// side hears that the other has ended.
+// A proxied connection carries its guest's address and VPC, if the forwarding host runs that guest. Each side sees when
+// the other closes.
 func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 	db, who := store.NewMemory(), hostA
 	world(t, db)

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// TestLeasesRestOnLeadership: a heartbeat is answered only after a question that was asked
-// after it; without leadership it is not answered, and the next is.
+// TestLeasesRestOnLeadership: a heartbeat is answered only after a leadership check that started after it. If the check
+// fails, that heartbeat gets no answer, but the next one does.
 func TestLeasesRestOnLeadership(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var questions atomic.Int32
@@ -32,7 +32,7 @@ func TestLeasesRestOnLeadership(t *testing.T) {
 		other := newSession("", t.Context().Done())
 		s.askLease(ses, 1)
 		synctest.Wait()
-		// These come while a question is on its way: it must not answer them.
+		// These heartbeats arrive during a leadership check, which must not count for them.
 		s.askLease(ses, 2)
 		s.askLease(other, 7)
 		release <- struct{}{}
@@ -55,7 +55,7 @@ func TestLeasesRestOnLeadership(t *testing.T) {
 	})
 }
 
-// TestFenced: after the lease and the margin, all of which this server watched.
+// TestFenced: a host is fenced only after this server has observed the whole lease and the margin.
 func TestFenced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 20 * time.Second}
@@ -88,8 +88,8 @@ func TestFenced(t *testing.T) {
 	})
 }
 
-// TestAQuestionWithoutAnswerIsAskedAgain: while this server leads, a host gets its lease
-// from the next question and not from its next heartbeat.
+// TestAQuestionWithoutAnswerIsAskedAgain: the leader retries a failed leadership check, so a host gets its lease
+// without waiting for its next heartbeat.
 func TestAQuestionWithoutAnswerIsAskedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		questions, here := 0, true
@@ -107,7 +107,7 @@ func TestAQuestionWithoutAnswerIsAskedAgain(t *testing.T) {
 		if len(ses.out) != 1 || (<-ses.out).GetLease().GetNumber() != 4 || questions != 3 {
 			t.Errorf("%d leases after %d questions", len(ses.out), questions)
 		}
-		// One that leads no more gives none, and asks no more.
+		// A deposed leader grants no lease, and stops retrying.
 		questions, here = 0, false
 		s.askLease(ses, 5)
 		time.Sleep(time.Second)

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestWhatHostsAreToldOfMembers: who serves, by which keys, who was removed, and which authorities
-// are good. Nothing is made again while that stays as it is.
+// TestWhatHostsAreToldOfMembers: hosts receive the servers, their keys, the removed members and the trusted CAs. The
+// message is not rebuilt while these stay the same.
 func TestWhatHostsAreToldOfMembers(t *testing.T) {
 	db, s := store.NewMemory(), new(Server)
 	write := func(fn func(tx *store.Tx) error) {

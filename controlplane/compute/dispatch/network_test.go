@@ -12,8 +12,8 @@ import (
 
 const hostB = "host-0000000000000000b"
 
-// peered adds to world a second VPC that is peered with the first, a NAT gateway of the
-// first on host B, and what routes, rules and ACLs can name.
+// peered adds to world a second VPC that is peered with the first, a NAT gateway of the first on host B, and resources
+// that routes, rules and ACLs can refer to.
 func peered(t *testing.T, db store.DB) {
 	t.Helper()
 	block := netip.MustParsePrefix
@@ -93,7 +93,7 @@ func TestNetworkOfAHost(t *testing.T) {
 	}
 	want := []string{
 		"0.0.0.0/0 eni-nat", "192.88.99.0/24 pcx-1", "203.0.113.0/24 blackhole", "203.0.112.0/24 blackhole",
-		"192.88.99.0/24 igw", "198.51.100.0/24 igw", // of the list: the route to the block goes before
+		"192.88.99.0/24 igw", "198.51.100.0/24 igw", // from the prefix list; the route to the CIDR block takes precedence
 	}
 	if !slices.Equal(routes, want) {
 		t.Errorf("routes %q, want %q", routes, want)

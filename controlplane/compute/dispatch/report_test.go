@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestAReportIsOneUpdate, unless a status of it is refused: the others are written all the same.
+// TestAReportIsOneUpdate: a report is written in one update. If one status is refused, the others are still written.
 func TestAReportIsOneUpdate(t *testing.T) {
 	for _, refused := range []bool{false, true} {
 		db := store.NewMemory()

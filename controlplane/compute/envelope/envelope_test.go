@@ -66,7 +66,7 @@ func TestWhatIsEncryptedOpensWithItsContextAlone(t *testing.T) {
 	}
 }
 
-// What time brings: keys are deleted, rotated, and sealed by the servers' newest key.
+// Over time, keys are deleted, rotated, and sealed again with the servers' newest key.
 func TestTend(t *testing.T) {
 	w := newWorld(t)
 	long := w.Stale().Time()

@@ -24,7 +24,7 @@ func (w *world) detach(eni string, force bool) {
 	w.update(func(tx *store.Tx) error { return Detach(tx, eni, force) })
 }
 
-// says reports of a boot with attachments; one after a minus is gone.
+// says reports a boot with its attachments. A leading minus marks an attachment as gone.
 func (w *world) says(host, id string, epoch int64, phase model.Phase, cause model.EndCause, attachments ...string) error {
 	st := BootReport{Instance: id, Epoch: epoch, Phase: phase, Cause: cause}
 	for _, a := range attachments {
@@ -41,8 +41,7 @@ func (w *world) attachment(eni string) string {
 	return i.AttachmentState()
 }
 
-// Each line is what happens in turn to an instance with a second interface, and what its
-// attachment is after that.
+// Each case is a sequence of events for an instance with a second interface, and the resulting state of its attachment.
 func TestAttachmentsFollowTheHostsWord(t *testing.T) {
 	type w = world
 	running := func(w *w) { w.reported("i", 1, model.PhaseRunning, "") }
@@ -78,7 +77,7 @@ func TestAttachmentsFollowTheHostsWord(t *testing.T) {
 		{"it is terminated while it leaves", []step{{attach, "attaching"}, {says("at-eni-2"), "attached"}, {func(w *w) {
 			w.update(func(tx *store.Tx) error {
 				row := *store.Interfaces.Get(tx, "eni-2")
-				row.DeleteOnTermination = true // what was detached before is not deleted with it
+				row.DeleteOnTermination = true // an interface that was detached earlier is not deleted with the instance
 				return store.Interfaces.Put(tx, &row)
 			})
 		}, "attached"}, {detach, "detaching"}, {func(w *w) { w.terminate("i") }, "detaching"}, {ends(model.EndAsked), ""}}},
@@ -106,7 +105,7 @@ func TestAttachmentsFollowTheHostsWord(t *testing.T) {
 	}
 }
 
-// A host that is not the guest's, and one of an older boot, have no say.
+// Reports from another host, or about an older boot, are ignored.
 func TestOnlyTheGuestsHostSpeaksOfItsAttachments(t *testing.T) {
 	w := newWorld(t)
 	w.launch("i", nil)
@@ -121,7 +120,7 @@ func TestOnlyTheGuestsHostSpeaksOfItsAttachments(t *testing.T) {
 	w.plugged("j", "eni-3")
 	w.detach("eni-3", false)
 	w.reported("j", 1, model.PhaseRunning, "")
-	if err := w.says("host-1", "i", 1, model.PhaseStopping, "", "-at-eni-3"); err != nil { // of another's guest
+	if err := w.says("host-1", "i", 1, model.PhaseStopping, "", "-at-eni-3"); err != nil { // belongs to another host's guest
 		t.Fatal(err)
 	}
 	if a, b := w.attachment("eni-2"), w.attachment("eni-3"); a != "detaching" || b != "detaching" {

@@ -38,9 +38,8 @@ func fleet(t fataler, n int, policy scheduler.Policy) *store.Memory {
 	return db
 }
 
-// TestIndexIsWhatHostsAre changes hosts and what they hold at random. Once hosts whose
-// rows changed are indexed again, the index has each host that can take anything once, in
-// its order, and nothing else; what boots hold is never more than a host gives out.
+// TestIndexIsWhatHostsAre changes hosts and their boots at random. After the changed hosts are reindexed, the index has
+// exactly the hosts with free capacity, each once and in order. Boots never reserve more than a host offers.
 func TestIndexIsWhatHostsAre(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		policy := scheduler.Policy{VCPURatio: 2, Strategy: rapid.SampledFrom([]scheduler.Strategy{scheduler.Spread, scheduler.Pack}).Draw(t, "strategy")}
@@ -113,7 +112,7 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 				if left < 0 || h.UsedVCPUs > policy.VCPUs(&h) {
 					t.Fatalf("over capacity: %+v", h)
 				}
-				// One without memory may be among those that spread, and is passed over.
+				// A host without free memory can be in the index for spreading, and is skipped.
 				if want := h.Zone == zone && !h.Closed && left >= 512 && h.UsedVCPUs < policy.VCPUs(&h); want && !seen[h.ID] {
 					t.Fatalf("%s by %s lacks %+v", zone, s, h)
 				}
@@ -122,8 +121,8 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 	}
 }
 
-// TestFewHostsAreAllNamed: a small cloud's explanation has every host, a large one's says
-// that it has not.
+// TestFewHostsAreAllNamed: a small cloud's explanation lists every host. A large cloud's explanation says that it is
+// incomplete.
 func TestFewHostsAreAllNamed(t *testing.T) {
 	for n, want := range map[int]string{
 		few:     "0 of 64 hosts have capacity: 32 in other zones, 32 with insufficient memory",
@@ -138,8 +137,8 @@ func TestFewHostsAreAllNamed(t *testing.T) {
 	}
 }
 
-// TestSlots: reserved room is kept from others, used by those who may, given back, and
-// found again elsewhere when its host closes.
+// TestSlots: reserved capacity is usable only by eligible instances, is returned after use, and moves when its host
+// closes.
 func TestSlots(t *testing.T) {
 	policy := scheduler.Policy{}
 	db := fleet(t, 4, policy) // 4, 6, 8, 10 GiB

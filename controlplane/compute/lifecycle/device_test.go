@@ -84,7 +84,8 @@ func TestDeviceIsFreeWhenItsGuestIsGone(t *testing.T) {
 	}
 }
 
-// Recovery ends a boot without its host's word. The device must wait for that word, however far the instance has moved on.
+// Recovery ends a boot without its host's confirmation. The device stays reserved until the host confirms, whatever the
+// instance has done since.
 func TestDeviceOfAFencedHost(t *testing.T) {
 	w := shared(t, nil)
 	w.stop("i", true)

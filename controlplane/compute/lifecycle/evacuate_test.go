@@ -18,8 +18,7 @@ func (w *world) evacuate(host string) (out Evacuated) {
 	return out
 }
 
-// TestEvacuate: a drained host's guests leave two at a time, and what cannot move is
-// stopped and says why.
+// TestEvacuate: a drained host's guests migrate two at a time. A guest that cannot migrate is stopped with a reason.
 func TestEvacuate(t *testing.T) {
 	w := movers(t)
 	ids := []string{"i", "j", "k", "new"}
@@ -37,7 +36,7 @@ func TestEvacuate(t *testing.T) {
 	if h := store.Hosts.Get(w.view(), "host-1"); !h.Cordoned || !h.Draining || !Leaving(w.view(), h) {
 		t.Errorf("the host is %+v", h)
 	}
-	// One has moved: the next one's turn.
+	// When one guest has migrated, the next starts.
 	first := out.Moving[0]
 	w.update(func(tx *store.Tx) error {
 		return ReportBoot(tx, "host-1", BootReport{Instance: first, Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndMoved})
@@ -46,7 +45,7 @@ func TestEvacuate(t *testing.T) {
 	if len(again.Moving) != 1 || !slices.Equal(again.Moving, out.Waiting) || !slices.Equal(again.Waiting, []string{"new"}) {
 		t.Fatalf("after the first: %+v", again)
 	}
-	// One that does not come through twice is stopped, and its user told why.
+	// A guest whose migration fails twice is stopped, and its user is told why.
 	stubborn := again.Moving[0]
 	for range leavingTries {
 		b := IncomingMigration(w.view(), stubborn)
@@ -95,7 +94,7 @@ func TestEvacuateWithNowhereToGo(t *testing.T) {
 	}
 }
 
-// TestEvacuateWaits: nothing is stopped while a host that could take it is away.
+// TestEvacuateWaits: no guest is stopped while a possible destination is disconnected.
 func TestEvacuateWaits(t *testing.T) {
 	w := movers(t)
 	up := func(is bool) {

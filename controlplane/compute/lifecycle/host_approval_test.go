@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestWhatAHostMaySayOfItself: what the operator fixed stays until the host's word is approved.
+// TestWhatAHostMaySayOfItself: values that the operator has set stay until the host's reported values are approved.
 func TestWhatAHostMaySayOfItself(t *testing.T) {
 	now := time.Unix(1000, 0)
 	said := model.Claims{Zone: "r1a", Storage: "nfs", VCPUs: 8, MemoryMiB: 1000}

@@ -71,8 +71,7 @@ func TestDrain(t *testing.T) {
 	}
 }
 
-// TestGiveUp: a host that is down is given up with all that is on it, and one that is up
-// is not.
+// TestGiveUp: a host that is down can be abandoned with all its resources. A host that is up cannot.
 func TestGiveUp(t *testing.T) {
 	w := newWorld(t)
 	w.launch("i", nil)

@@ -19,8 +19,8 @@ func (w *world) hostSays(host string, r HostReport) {
 	})
 }
 
-// TestFullDiskTakesNothing: a host says what its disk has, and gets no volumes for which it
-// has no room; one that cannot begin a boot gets none. The index leaves out both.
+// TestFullDiskTakesNothing: a host reports its disk space, and gets no volumes that do not fit. A host that cannot
+// start a boot gets no boots. The index omits both.
 func TestFullDiskTakesNothing(t *testing.T) {
 	w := several(t, nil)
 	for _, c := range []struct {
@@ -50,8 +50,7 @@ func TestFullDiskTakesNothing(t *testing.T) {
 	}
 }
 
-// TestRoomAgain: a host that failed launches as its disk was full is trusted as soon as it
-// says that there is room.
+// TestRoomAgain: a host whose launches failed because its disk was full is used again as soon as it reports free space.
 func TestRoomAgain(t *testing.T) {
 	w := several(t, nil)
 	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 100})
@@ -69,8 +68,8 @@ func TestRoomAgain(t *testing.T) {
 	}
 }
 
-// TestMachines: new guests get the newest machine type that all hosts of the zone have, and
-// a guest moves only to where its own is known, and its processor.
+// TestMachines: new guests get the newest machine type that all hosts of the zone support. A guest migrates only to a
+// host that supports its machine type and processor.
 func TestMachines(t *testing.T) {
 	w := several(t, func(h *model.Host) { h.Migration = "10.0.0.1:7446" })
 	choose := func(want string) {
@@ -91,7 +90,7 @@ func TestMachines(t *testing.T) {
 	say("host-3", "", "pc-q35-7.2", "pc-q35-9.1")
 	choose("pc-q35-9.1")
 
-	w.update(func(tx *store.Tx) error { // i was started before anybody chose
+	w.update(func(tx *store.Tx) error { // i was started before a machine type was chosen
 		return ReportBoot(tx, "host-1", BootReport{Instance: "i", Epoch: 1, Phase: model.PhaseRunning, Machine: "pc-q35-10.0"})
 	})
 	w.launch("j", inZone)

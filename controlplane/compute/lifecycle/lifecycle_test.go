@@ -227,7 +227,7 @@ func TestStopAskedWhileGuestPowersOff(t *testing.T) {
 	w.reported("i", 1, model.PhaseRunning, "")
 	w.stop("i", false)
 	w.reported("i", 1, model.PhaseEnded, model.EndPoweroff)
-	w.wantState("i", "stopped") // the user's word came first
+	w.wantState("i", "stopped") // the user's request came first
 }
 
 func TestReportsAreChecked(t *testing.T) {
@@ -468,8 +468,8 @@ func TestDeadlines(t *testing.T) {
 	})
 }
 
-// TestEveryStateHasADeadline walks all situations: what is not final is settled at once
-// or has a time at which something happens, unless its host was already complained of.
+// TestEveryStateHasADeadline covers all states. Each non-final state is settled immediately or has a deadline, unless
+// its host was already reported as faulty.
 func TestEveryStateHasADeadline(t *testing.T) {
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	for _, want := range []model.Desired{model.WantRunning, model.WantStopped, model.WantTerminated} {
@@ -552,9 +552,9 @@ func TestViewIsOfOneRegion(t *testing.T) {
 	}
 }
 
-// TestAnyOrder throws users' wishes and hosts' reports at instances in any order. After
-// each, the host's usage is what its boots hold, no address is taken twice or kept by a
-// guest that is gone, phases have not gone back, and nothing is left to settle.
+// TestAnyOrder applies users' requests and hosts' reports in random order. After each step, the host's usage matches
+// its boots, no address is allocated twice or kept by a deleted guest, no phase has gone backwards, and nothing is left
+// to settle.
 func TestAnyOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(t)

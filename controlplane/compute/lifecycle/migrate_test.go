@@ -11,8 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// movers is a world whose instance i runs on host-1, which shares storage with host-2,
-// and with none that host-3 has.
+// movers is a world whose instance i runs on host-1, which shares storage with host-2 but not with host-3.
 func movers(t *testing.T) *world {
 	w := shared(t, nil)
 	for _, id := range []string{"host-1", "host-2", "host-3"} {
@@ -49,9 +48,8 @@ func (w *world) held(host string) int {
 	return u.MemoryMiB
 }
 
-// TestMigrate: until the source has let go the instance is its boot, and capacity is held
-// on both; after that it is the destination's, with the volume, and the source's word of
-// it counts no more.
+// TestMigrate: until the source releases the guest, the instance keeps the source's boot and reserves capacity on both
+// hosts. After that, the instance and its volume belong to the destination, and the source's reports are ignored.
 func TestMigrate(t *testing.T) {
 	w := movers(t)
 	address := store.Interfaces.Get(w.view(), "eni-i").PublicIP
@@ -98,8 +96,7 @@ func TestMigrate(t *testing.T) {
 	}
 }
 
-// TestMigrationFails: the instance is where it was, and the epoch that it did not become
-// is never given out again.
+// TestMigrationFails: the instance stays on its host, and the failed attempt's epoch is never reused.
 func TestMigrationFails(t *testing.T) {
 	for name, fail := range map[string]func(w *world) error{
 		"the source says that it stays": func(w *world) error {
@@ -126,7 +123,7 @@ func TestMigrationFails(t *testing.T) {
 			if again.Epoch != 3 {
 				t.Errorf("the next migration is to boot %d", again.Epoch)
 			}
-			// A late word of the first attempt means nothing to the second.
+			// A late report about the first attempt does not affect the second.
 			w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, Stays: 2}))
 			if err := w.say("host-2", BootReport{Epoch: 2, Phase: model.PhaseReleased}); err != nil && !errors.Is(err, ErrStale) {
 				t.Error(err)
@@ -151,8 +148,8 @@ func TestAFailedMigrationIsReleasedWithALaterOne(t *testing.T) {
 	}
 }
 
-// TestMovedToNobody: a source that let go when the destination had let go too has lost the guest. It starts again
-// where its disk can be reached for sure; else the user hears why it does not.
+// TestMovedToNobody: the guest is lost if both the destination and the source have released it. It restarts on a host
+// that can certainly reach its disk. Otherwise the user is told why it cannot.
 func TestMovedToNobody(t *testing.T) {
 	for _, storage := range []string{"", "shared"} {
 		w := movers(t)
@@ -180,8 +177,8 @@ func TestMovedToNobody(t *testing.T) {
 	}
 }
 
-// TestMoveDiesWithTheGuest: a guest that ends at the source moves nowhere, and a host that
-// is lost is recovered from, with an epoch of its own.
+// TestMoveDiesWithTheGuest: the migration ends if the guest exits at the source. Recovery from a failed host uses a new
+// epoch.
 func TestMoveDiesWithTheGuest(t *testing.T) {
 	w := movers(t)
 	_, err := w.migrate("host-2")
@@ -201,7 +198,7 @@ func TestMoveDiesWithTheGuest(t *testing.T) {
 	}
 }
 
-// TestCancelMove: it is asked for, and decided by the source.
+// TestCancelMove: canceling is a request, and the source decides the outcome.
 func TestCancelMove(t *testing.T) {
 	w := movers(t)
 	_, err := w.migrate("host-2")

@@ -92,7 +92,7 @@ func TestRecover(t *testing.T) {
 	if again := w.recover(true); again.Epoch != 2 {
 		t.Errorf("recovered twice: %+v", again)
 	}
-	// The old host is back: its word about the old boot changes nothing but that boot.
+	// The old host returns. Its report about the old boot changes only that boot.
 	w.reported("i", 1, model.PhaseReleased, model.EndFenced)
 	if u := usage(w.view(), "host-1"); u.Boots != 0 {
 		t.Errorf("host-1 holds %+v", u)
@@ -102,7 +102,7 @@ func TestRecover(t *testing.T) {
 	}
 }
 
-// TestAGuestThatItsGuardianEnded is started again although its host is back in time.
+// TestAGuestThatItsGuardianEnded: the guest is restarted although its host returns in time.
 func TestAGuestThatItsGuardianEnded(t *testing.T) {
 	w := shared(t, nil)
 	address := store.Interfaces.Get(w.view(), "eni-i").PublicIP

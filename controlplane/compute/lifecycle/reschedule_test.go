@@ -32,8 +32,7 @@ func several(t *testing.T, change func(*model.Host)) *world {
 
 func inZone(i *model.Instance, _ *model.Interface, _ *model.Volume) { i.Zone, i.Arch = "ra", "x86_64" }
 
-// failed reports the end of the instance's boot, which its host could not begin, and returns
-// the boot that it has then.
+// failed reports that the host could not start the instance's boot, and returns the instance's boot after that report.
 func (w *world) failed(id string, why model.Reason) *model.Boot {
 	w.update(func(tx *store.Tx) error {
 		b := Boot(tx, store.Instances.Get(tx, id))
@@ -100,8 +99,8 @@ func TestPlacedAnew(t *testing.T) {
 	}
 }
 
-// TestNotForEver: a launch that fails on as many hosts as are tried is terminated, with the
-// last one's reason, as one that failed on its first.
+// TestNotForEver: a launch that fails on the maximum number of hosts is terminated with the last host's reason, like a
+// launch that failed on its first host.
 func TestNotForEver(t *testing.T) {
 	w := several(t, nil)
 	reason := model.Reason{Code: "Server.InternalError", Message: "no good"}
@@ -125,8 +124,8 @@ func TestNotForEver(t *testing.T) {
 	}
 }
 
-// TestNowhereElse: without room on another host the launch fails, and says both why it
-// failed and why it went nowhere. A host that was just lost is waited for.
+// TestNowhereElse: without capacity on another host, the launch fails, and says both why it failed and why it was not
+// rescheduled. It waits for a host that has just gone down.
 func TestNowhereElse(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := several(t, func(h *model.Host) {
@@ -153,8 +152,8 @@ func TestNowhereElse(t *testing.T) {
 	})
 }
 
-// TestStartStaysWithItsVolume: a stopped instance's disk is on one host, which alone can
-// start it, unless others have its storage.
+// TestStartStaysWithItsVolume: a stopped instance can start only on the host that has its disk, unless other hosts
+// share that storage.
 func TestStartStaysWithItsVolume(t *testing.T) {
 	for _, storage := range []string{"", "nfs"} {
 		w := several(t, func(h *model.Host) { h.Storage = storage })
@@ -177,8 +176,8 @@ func TestStartStaysWithItsVolume(t *testing.T) {
 	}
 }
 
-// TestStoppedWhileItWaits: who stops or ends an instance that waits for another host ends
-// the wait, and the address is free.
+// TestStoppedWhileItWaits: stopping or terminating an instance that waits for another host ends the wait and frees the
+// address.
 func TestStoppedWhileItWaits(t *testing.T) {
 	w := several(t, nil)
 	w.update(func(tx *store.Tx) error {

@@ -18,7 +18,7 @@ func (w *world) running(id string, change func(*model.Instance, *model.Interface
 	w.reported(id, 1, model.PhaseRunning, "")
 }
 
-// died reports the end of an instance's present guest, which nobody asked for.
+// died reports the unexpected exit of an instance's current guest.
 func (w *world) died(id string, byHost bool) {
 	w.update(func(tx *store.Tx) error {
 		b := Boot(tx, store.Instances.Get(tx, id))
@@ -51,8 +51,8 @@ func (w *world) begun() (ids []string) {
 
 func (w *world) present(id string) *model.Boot { return Boot(w.view(), w.instance(id)) }
 
-// TestWhatRanRunsAgain: after a restart of its host an instance is what it was, whatever its
-// owner said of recovery; one that was to stop is not started.
+// TestWhatRanRunsAgain: after its host restarts, an instance returns to its previous state, regardless of its recovery
+// setting. An instance that was stopping is not started.
 func TestWhatRanRunsAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -117,15 +117,15 @@ func TestNotAllAtOnce(t *testing.T) {
 			return ReportBoot(tx, "host-1", BootReport{Instance: "i3", Epoch: 2, Phase: model.PhaseRunning, Steps: []model.BootEvent{{Name: bootedStep, At: tx.Now()}}})
 		})
 		want("i0", "i1")
-		w.reported("i0", 2, model.PhaseRunning, "") // it says nothing: it counts for a minute
+		w.reported("i0", 2, model.PhaseRunning, "") // a guest that reports nothing counts as starting for a minute
 		want("i1")
 		time.Sleep(bootingFor)
 		want("i1", "i2")
 	})
 }
 
-// TestCrashLoopEnds: pauses grow from crash to crash, and after the last the instance is
-// stopped and says so. One that ran for long begins to count again.
+// TestCrashLoopEnds: the delay grows with each crash, and after the last crash the instance is stopped with a reason. A
+// long run resets the count.
 func TestCrashLoopEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -167,8 +167,8 @@ func TestCrashLoopEnds(t *testing.T) {
 	})
 }
 
-// TestPowerCutDuringTheRecovery: whatever is under way when the host ends again is begun again
-// when it is back, however long that takes; a start that fails is tried again.
+// TestPowerCutDuringTheRecovery: restarts that a second power cut interrupts begin again when the host returns, however
+// long that takes. A failed start is retried.
 func TestPowerCutDuringTheRecovery(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -201,7 +201,7 @@ func TestPowerCutDuringTheRecovery(t *testing.T) {
 	})
 }
 
-// TestStoppedBeforeItsTurn: a user may stop what waits for its turn, and the host receives that.
+// TestStoppedBeforeItsTurn: a user can stop an instance that waits for its restart, and the host receives the stop.
 func TestStoppedBeforeItsTurn(t *testing.T) {
 	w := newWorld(t)
 	w.running("i", nil)
@@ -216,8 +216,8 @@ func TestStoppedBeforeItsTurn(t *testing.T) {
 	w.wantUsage()
 }
 
-// TestRecoveredFromTheRecovery: what was to start again on a host that is lost once more starts
-// elsewhere, whether it waited for its turn or was on its way.
+// TestRecoveredFromTheRecovery: if a host fails again, the instances that it was restarting start elsewhere, whether
+// they were queued or already starting.
 func TestRecoveredFromTheRecovery(t *testing.T) {
 	for _, sent := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A host says of a boot that it ended as it was asked to, and the state, a backup's, has asked
-// for nothing: the instance is what its user made of it, and is not started again.
+// A host reports that a boot ended on request, but the state was restored from a backup and has no such request. The
+// instance follows the user's request, and is not restarted.
 func TestEndedByACallThatIsForgotten(t *testing.T) {
 	w := newWorld(t)
 	for id, deleted := range map[string]bool{"stopped": false, "terminated": true} {

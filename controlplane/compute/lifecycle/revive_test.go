@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// TestRevive: of a host that is lost comes back what another one reaches snapshots of, as of the last ones; the rest is gone.
+// TestRevive: after a host is lost, resources are restored from their last snapshots if another host can reach them.
+// The rest is lost.
 func TestRevive(t *testing.T) {
 	w := newWorld(t)
 	for _, id := range []string{"host-1", "host-2"} {
@@ -42,7 +43,7 @@ func TestRevive(t *testing.T) {
 		_, err := RemoveLost(tx, "host-1", scheduler.Policy{})
 		return err
 	})
-	w.wantState("ran", "running") // as instances show that are started again
+	w.wantState("ran", "running") // restarting instances are shown as running
 	w.wantState("off", "stopped")
 	w.wantState("gone", "terminated")
 	if b := w.present("ran"); b.Host != "host-2" || b.Epoch != 2 {

@@ -28,7 +28,8 @@ func (w *world) rootIs(t *testing.T, volume string, state model.RootTaskState) {
 	w.wantState("i", "running")
 }
 
-// TestReplaceRoot: the guest is asked to shut down, and the next one has the new volume, and the address. The old one is free, or goes.
+// TestReplaceRoot: the guest is asked to shut down, and the next guest has the new volume and the same address. The old
+// volume is detached or deleted.
 func TestReplaceRoot(t *testing.T) {
 	for _, deletes := range []bool{false, true} {
 		w := replacing(t, deletes)
@@ -71,7 +72,7 @@ func TestNoGuestOfTheNewRoot(t *testing.T) {
 	w.reported("i", 3, model.PhaseRunning, "")
 }
 
-// TestStoppedWhileReplacing: what its user wants last counts.
+// TestStoppedWhileReplacing: the user's last request wins.
 func TestStoppedWhileReplacing(t *testing.T) {
 	w := replacing(t, true)
 	w.stop("i", false)
@@ -82,7 +83,7 @@ func TestStoppedWhileReplacing(t *testing.T) {
 	}
 }
 
-// TestASnapshotStaysWhileAVolumeLoads: and the instance where it is.
+// TestASnapshotStaysWhileAVolumeLoads: the snapshot is kept, and the instance stays on its host.
 func TestASnapshotStaysWhileAVolumeLoads(t *testing.T) {
 	w := newWorld(t)
 	w.update(func(tx *store.Tx) error { return tx.Raise(3) })

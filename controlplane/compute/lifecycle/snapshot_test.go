@@ -11,7 +11,7 @@ import (
 
 func (w *world) snapshot(id string) *model.Snapshot { return store.Snapshots.Get(w.view(), id) }
 
-// hostWith adds one with a repository and a storage.
+// hostWith adds a host with a repository and a storage.
 func (w *world) hostWith(id, repository, storage string) {
 	w.update(func(tx *store.Tx) error {
 		return store.Hosts.Put(tx, &model.Host{ID: id, Region: "r", Zone: "ra", Up: true, Repository: repository, Storage: storage})
@@ -27,8 +27,8 @@ func (w *world) snapshots(all ...model.Snapshot) {
 	})
 }
 
-// TestSnapshotsOfALostHost: what was being made there failed, with its image, and another host removes what
-// was deleted.
+// TestSnapshotsOfALostHost: the host's pending snapshots fail together with their images, and another host removes its
+// deleted snapshots.
 func TestSnapshotsOfALostHost(t *testing.T) {
 	w := newWorld(t)
 	w.hostWith("host-1", "repo-1", "")
@@ -57,7 +57,7 @@ func TestSnapshotsOfALostHost(t *testing.T) {
 	if s := w.snapshot("whole"); s.State != model.SnapshotCompleted || w.snapshot("out of reach") != nil {
 		t.Errorf("%+v, and one that nobody can remove is there: %v", s, w.snapshot("out of reach") != nil)
 	}
-	// The last host with a repository is not removed in passing.
+	// The last host with a repository cannot be removed by accident.
 	w.update(func(tx *store.Tx) error { return Cordon(tx, "host-2", true) })
 	remove := func(tx *store.Tx) error { return Remove(tx, "host-2") }
 	if err := w.try(remove); err == nil || !strings.Contains(err.Error(), "whole") {
@@ -67,7 +67,7 @@ func TestSnapshotsOfALostHost(t *testing.T) {
 	w.update(remove)
 }
 
-// TestSnapshotsGoWithTheirVolume: where hosts have the same storage, the one that has the guest makes them.
+// TestSnapshotsGoWithTheirVolume: with shared storage, the guest's host creates the snapshots.
 func TestSnapshotsGoWithTheirVolume(t *testing.T) {
 	for repository, want := range map[string]model.SnapshotState{"repo-1": model.SnapshotPending, "repo-2": model.SnapshotError} {
 		w := newWorld(t)

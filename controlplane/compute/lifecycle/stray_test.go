@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// TestStrays: a guest that the state does not know holds its room and its addresses while it
-// runs, and once, however often it is reported; an instance of it holds them from there on.
+// TestStrays: a guest that is missing from the state reserves its capacity and addresses while it runs, once however
+// often it is reported. After adoption, its instance holds them.
 func TestStrays(t *testing.T) {
 	w := newWorld(t)
 	w.update(func(tx *store.Tx) error { return tx.Raise(2) })
@@ -35,7 +35,7 @@ func TestStrays(t *testing.T) {
 	ended := *s
 	ended.Phase = model.PhaseReleased
 	w.update(func(tx *store.Tx) error { return KeepStray(tx, &ended) })
-	holds(0, 0, false) // it may be adopted with its address still
+	holds(0, 0, false) // it can still be adopted with its address
 	w.update(func(tx *store.Tx) error { return KeepStray(tx, s) })
 
 	adoption := func() *Adoption {

@@ -22,13 +22,13 @@ func (w *world) attach(id, host string) {
 	})
 }
 
-// has reports as a host that the guest of a boot has a volume, or no more.
+// has reports, as a host, that a boot's guest has a volume or no longer has it.
 func (w *world) has(host string, epoch int64, volume string, gone bool) {
 	w.must(w.say(host, BootReport{Epoch: epoch, Phase: model.PhaseRunning, Attachments: []AttachmentReport{{ID: w.volume(volume).Attachment, Gone: gone}}}))
 }
 
-// TestVolumesGoAlong: a guest that moves has its volumes with it. One that is attached meanwhile
-// waits until it has moved, and none is on its way when it begins to.
+// TestVolumesGoAlong: a migrating guest keeps its volumes. A volume that is attached during the migration waits until
+// it ends, and no migration starts while an attachment is in progress.
 func TestVolumesGoAlong(t *testing.T) {
 	w := movers(t)
 	w.attach("f", "")
@@ -62,7 +62,7 @@ func TestVolumesGoAlong(t *testing.T) {
 	}
 }
 
-// TestALostVolumeIsShown: what was to stay is not silently gone with its host.
+// TestALostVolumeIsShown: a volume that should have been kept does not silently disappear with its host.
 func TestALostVolumeIsShown(t *testing.T) {
 	w := newWorld(t)
 	w.launch("i", nil)

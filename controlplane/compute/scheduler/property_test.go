@@ -47,7 +47,7 @@ func drawHost(t *rapid.T, i int, p Policy) Host {
 		VCPUs:     rapid.IntRange(1, 16).Draw(t, "vcpus"),
 		MemoryMiB: rapid.IntRange(256, 8192).Draw(t, "mem"),
 		VCPURatio: rapid.SampledFrom([]int{0, 0, 1, 8}).Draw(t, "own ratio"),
-		// Memory promised twice, too.
+		// Include memory overcommit.
 		MemoryPercent: rapid.SampledFrom([]int{0, 0, 80, 150}).Draw(t, "own percent"),
 		Trust:         rapid.SampledFrom([]Trust{Trusted, Trusted, Trusted, Failing, OnTrial}).Draw(t, "trust"),
 		Unready:       rapid.IntRange(0, 9).Draw(t, "unready") == 0,
@@ -85,7 +85,7 @@ func drawGroup(t *rapid.T, hosts List) *Group {
 		g.Partition = rapid.IntRange(0, g.Partitions).Draw(t, "partition")
 	}
 	m := g.members()
-	for _, h := range hosts { // some that keep to the group's rules already
+	for _, h := range hosts { // existing members that satisfy the group's rules
 		partition := 0
 		if g.Strategy == Partition {
 			partition = rapid.IntRange(1, g.Partitions).Draw(t, "member's")
@@ -205,12 +205,12 @@ func mostIn(hosts List, policy Policy, r Request) int {
 
 func (p Policy) left(h Host) int { return p.MemoryMiB(&h) - h.UsedMemoryMiB }
 
-// grows says whether the disk of a host may have one more volume of a request.
+// grows reports whether a host's disk has space for one more of the request's volumes.
 func (p Policy) grows(h Host, r Request) bool {
 	return r.DiskMiB == 0 || h.DiskMiB == 0 || h.GrowthMiB+r.DiskMiB <= p.PoolMiB(h.defaultPool())
 }
 
-// may says in other words than the program whether a host may have a boot of a request.
+// may reports whether a host is eligible for a request. It is written independently of the scheduler.
 func may(h Host, r Request) bool {
 	if !h.Up || h.Closed || h.Unready || h.Trust == Failing || slices.Contains(r.Avoid, h.ID) || h.Arch != r.Arch || (r.Accel != "" && h.Accel != r.Accel) || r.VCPUs > max(h.VCPUs, 2) ||
 		(len(r.Zones) > 0 && !slices.Contains(r.Zones, h.Zone)) || (r.Hosts != nil && !slices.Contains(r.Hosts, h.ID)) {

@@ -37,8 +37,8 @@ func TestPlaceSpreadAndPack(t *testing.T) {
 	}
 }
 
-// Boots go only where there is what their guests start by, and a refusal for want of that is
-// told from one for want of room.
+// Boots are placed only on hosts that have their firmware. The error distinguishes missing firmware from insufficient
+// capacity.
 func TestPlaceByFirmware(t *testing.T) {
 	hosts := List{host("h1", "a", 8, 8192), host("h2", "a", 8, 2048), host("h3", "a", 8, 8192)}
 	hosts[1].Firmware = []string{"tpm", "uefi"}

@@ -39,8 +39,7 @@ func rule(name, pattern string, targets ...string) *model.EventRule {
 	return r
 }
 
-// Each change of an instance's state is one event, whichever row it came from; what changes no
-// state is none.
+// Each change of an instance's state causes one event, whichever row it came from. Other changes cause no event.
 func TestStatesOfInstances(t *testing.T) {
 	db := Wrap(store.NewMemory())
 	seen, stop := db.Watch()
@@ -89,8 +88,8 @@ func TestStatesOfInstances(t *testing.T) {
 	}
 }
 
-// An event that one leader took is delivered by the next, and a target that fails does not have
-// the others get it twice.
+// An event that one leader accepted is delivered by the next leader. A failing target does not cause duplicates for the
+// other targets.
 func TestAtLeastOnceOverLeaders(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, dir := Wrap(store.NewMemory()), t.TempDir()
@@ -107,7 +106,7 @@ func TestAtLeastOnceOverLeaders(t *testing.T) {
 			return &Bus{DB: db, Targets: &Targets{Operator: operator, Commands: map[string]string{"once": program}, Dir: dir}, Log: slog.New(slog.DiscardHandler)}
 		}
 		ctx, lost := context.WithCancel(t.Context())
-		if _, err := leader().match(ctx, db.Stale()); err != nil { // and then it is lost
+		if _, err := leader().match(ctx, db.Stale()); err != nil { // the leader then fails
 			t.Fatal(err)
 		}
 		lost()
@@ -132,7 +131,7 @@ func TestAtLeastOnceOverLeaders(t *testing.T) {
 	})
 }
 
-// A schedule is due again and again, and once for all the time that nobody led.
+// A schedule fires repeatedly, but only once for a period without a leader.
 func TestSchedules(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, dir := Wrap(store.NewMemory()), t.TempDir()
@@ -158,7 +157,7 @@ func TestSchedules(t *testing.T) {
 	})
 }
 
-// Webhooks are URLs; files and commands are the operator's.
+// Webhook targets are URLs. Only the operator can use files and commands.
 func TestTargets(t *testing.T) {
 	targets := &Targets{}
 	for arn, fine := range map[string]bool{

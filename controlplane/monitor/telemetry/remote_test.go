@@ -17,7 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestRemoteWrite is read by another's decoder. Samples wait while the receiver is away, and go on after one that it refuses.
+// TestRemoteWrite reads the output with a third-party decoder. Samples are queued while the receiver is down, and
+// sending continues after it refuses a sample.
 func TestRemoteWrite(t *testing.T) {
 	status, got := make(chan int, 1), make(chan string, 10)
 	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

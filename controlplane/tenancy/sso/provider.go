@@ -176,7 +176,8 @@ type Answer struct {
 	UserInfo map[string]any // nil if the ID token had everything
 }
 
-// Finish trades the code of an attempt for the person. The caller must have compared the attempt's State.
+// Finish exchanges an attempt's authorization code for the user's identity. The caller must have compared the attempt's
+// State.
 func (p *Provider) Finish(ctx context.Context, a Attempt, code string) (Answer, error) {
 	ctx = oidc.ClientContext(ctx, p.web)
 	tokens, err := p.client(a).Exchange(ctx, code, oauth2.VerifierOption(a.Verifier))
@@ -222,7 +223,7 @@ func (p *Provider) person(subject string, sources []claims) Person {
 		who.Groups = append(who.Groups, c.texts(p.settings.GroupsClaim)...)
 	}
 
-	// Users can often choose their user name, so it does not stand without the subject.
+	// Users can often choose their user name, so it is never shown without the subject.
 	who.Name = cmp.Or(who.Email, subject)
 	if who.Email == "" && username != "" {
 		who.Name = fmt.Sprintf("%.64s (%s)", username, subject)

@@ -25,7 +25,7 @@ func Settings(r store.Reader) *model.SingleSignOn {
 	return store.SingleSignOn.Get(r, model.SingleSignOnID)
 }
 
-// Person is who the provider has signed in.
+// Person is a user whom the provider has signed in.
 type Person struct {
 	Subject string // the issuer and the subject, as in model.ClassMember
 	Name    string // for the audit trail
@@ -90,7 +90,7 @@ func Role(r store.Reader, account, name string) *model.Identity {
 	return role
 }
 
-// PathClaim is where the leader takes a ClaimRequest.
+// PathClaim is the leader's endpoint for a ClaimRequest.
 const PathClaim = "/v1/sso/student"
 
 // ClaimRequest has the arguments of Claim.
@@ -112,7 +112,7 @@ func Claim(tx *store.Tx, p Person, account string) error {
 	return store.ClassMembers.Put(tx, &next)
 }
 
-// Set stores a provider. Another issuer starts without groups, because its groups are other people.
+// Set stores a provider. Changing the issuer removes the groups, because the new issuer's groups have other members.
 func Set(tx *store.Tx, next model.SingleSignOn) error {
 	if !tx.Knows(schema.SingleSignOn) || (len(next.TrustedDomains) > 0 && !tx.Knows(schema.TrustedAddresses)) {
 		return store.ErrUpgrading
@@ -153,7 +153,7 @@ func Delete(tx *store.Tx) error {
 	return store.SingleSignOn.Delete(tx, model.SingleSignOnID)
 }
 
-// AddGroup lets a group into an account.
+// AddGroup gives a group access to an account.
 func AddGroup(tx *store.Tx, g model.SignOnGroup) error {
 	s := Settings(tx)
 	switch {
@@ -171,7 +171,8 @@ func AddGroup(tx *store.Tx, g model.SignOnGroup) error {
 	return store.SingleSignOn.Put(tx, &next)
 }
 
-// DeleteGroup takes an account from a group, or all its accounts if account is empty. It ends the sessions in those accounts.
+// DeleteGroup revokes a group's access to an account, or to all accounts if account is empty. It ends the sessions in
+// those accounts.
 func DeleteGroup(tx *store.Tx, group, account string) error {
 	s := Settings(tx)
 	if s == nil {

@@ -20,7 +20,7 @@ const (
 	maxTrials   = 16
 )
 
-// PathTrialCallback is where the leader takes the Callback of a trial, and answers with a TrialStep.
+// PathTrialCallback is the leader's endpoint for the Callback of a trial. The response is a TrialStep.
 const PathTrialCallback = "/v1/sso/tests/callback"
 
 // Callback has the parameters with which the provider sends a browser back.

@@ -11,8 +11,8 @@ var (
 	seccompOff = regexp.MustCompile(`(?m)^\s*seccomp_sandbox\s*=\s*0\b`)
 )
 
-// confinement says what holds a guest that broke out of its QEMU. libvirt tells which
-// security driver it uses, whatever the kernel has.
+// confinement reports what confines a guest that escapes from QEMU. It asks libvirt for its security driver, which can
+// differ from what the kernel supports.
 func (h *host) confinement(ctx context.Context, _ Config) Check {
 	c := Check{Name: "confinement"}
 	out, err := h.run(ctx, "virsh", "-c", "qemu:///system", "capabilities")

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// owner tells whose the guests and networks of the name prefix are.
+// owner checks which cloud owns the guests and networks with the name prefix.
 func (h *host) owner(ctx context.Context, cfg Config) Check {
 	c := Check{Name: "name prefix", Status: Pass, Detail: fmt.Sprintf("%q is not in use on this host", cfg.Prefix)}
 	if o, ok := kernel.HostOwner(cfg.Prefix); ok {
@@ -26,7 +26,7 @@ func (h *host) owner(ctx context.Context, cfg Config) Check {
 		return c
 	}
 
-	// This is no failure, because doctor may only lack the settings of the cloud that is meant.
+	// This is not a failure, because doctor may just have been run without that cloud's settings.
 	if err := cfg.OtherCloud(ctx); err != nil && !errors.Is(err, fs.ErrPermission) { // another check says that doctor needs root
 		c.Status = Warn
 		c.Detail = "Mica would not start with these settings: " + strings.Join(strings.Fields(err.Error()), " ")
@@ -35,8 +35,8 @@ func (h *host) owner(ctx context.Context, cfg Config) Check {
 	return c
 }
 
-// otherFirewalls looks for chains of other tables that drop what is forwarded for guests. An
-// accept in one of nftables' tables says nothing in another: every one has to let a packet pass.
+// otherFirewalls looks for chains in other tables that drop guests' forwarded packets. In nftables, every table must
+// accept a packet: an accept in one table does not override another table.
 func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 	c := Check{Name: "other firewalls", Status: Pass, Detail: "no chain outside iptables drops forwarded guest traffic"}
 	names, err := h.closedChains(&c, cfg.Prefix, func(f kernel.FilterChain) bool {
@@ -59,7 +59,7 @@ func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 	return c
 }
 
-// closedChains names the selected chains that drop what is forwarded for guests, and suggests the commands that open them.
+// closedChains names the selected chains that drop guests' forwarded packets, and suggests the commands that open them.
 func (h *host) closedChains(c *Check, prefix string, selected func(kernel.FilterChain) bool) (names []string, err error) {
 	chains, err := h.filterChains(prefix)
 
@@ -81,7 +81,7 @@ func (h *host) closedChains(c *Check, prefix string, selected func(kernel.Filter
 // carrierGrade is the range that Tailscale has for its machines.
 var carrierGrade = netip.MustParsePrefix("100.64.0.0/10")
 
-// tailscale looks for Tailscale's rule that drops what comes from its range by any other link.
+// tailscale looks for Tailscale's rule that drops packets from its range on all other links.
 func (h *host) tailscale(ctx context.Context, cfg Config) Check {
 	c := Check{Name: "Tailscale", Status: Pass, Detail: "the public address pool does not overlap Tailscale's range"}
 	if !cfg.PublicPool.IsValid() || !carrierGrade.Overlaps(cfg.PublicPool) {
@@ -105,7 +105,7 @@ func (h *host) tailscale(ctx context.Context, cfg Config) Check {
 	return c
 }
 
-// wayOut looks where packets to the internet go.
+// wayOut checks the route to the internet.
 func (h *host) wayOut(ctx context.Context, _ Config) Check {
 	c := Check{Name: "way out", Status: Pass}
 	device := h.deviceTo(ctx, somewhere)
@@ -125,7 +125,7 @@ func (h *host) wayOut(ctx context.Context, _ Config) Check {
 	return c
 }
 
-// tunnelPort looks who else has the port of the tunnels to other hosts.
+// tunnelPort checks whether another program uses the port of the tunnels to other hosts.
 func (h *host) tunnelPort(ctx context.Context, cfg Config) Check {
 	port := cfg.TunnelPort
 	if port == 0 {
@@ -158,7 +158,7 @@ func (h *host) tunnelPort(ctx context.Context, cfg Config) Check {
 		c.Detail = fmt.Sprintf("UDP %d is in use by %s (process %s): tunnels to other hosts cannot be created", port, who[1], who[2])
 		return c
 	}
-	// A tunnel's own socket belongs to no process, and stays here when its device moves on.
+	// A tunnel's socket belongs to no process, and stays in this namespace when its device moves to another.
 	c.Detail = fmt.Sprintf("UDP %d is in use by kernel tunnels", port)
 	if h.exists("/run/docker/netns") {
 		c.Status, c.Fix = Warn, fix
@@ -187,7 +187,7 @@ func (h *host) seLinux(ctx context.Context, cfg Config) Check {
 // libvirtGuests looks at the service that ends all guests when the host shuts down.
 func (h *host) libvirtGuests(ctx context.Context, _ Config) Check {
 	c := Check{Name: "libvirt-guests", Status: Pass, Detail: "not enabled"}
-	if !h.exists("/run/systemd/system") { // nobody would run it
+	if !h.exists("/run/systemd/system") { // without systemd, the service never runs
 		return c
 	}
 	if out, err := h.run(ctx, "systemctl", "is-enabled", "libvirt-guests.service"); err != nil || out != "enabled" {
@@ -210,8 +210,8 @@ func (h *host) libvirtGuests(ctx context.Context, _ Config) Check {
 	return c
 }
 
-// guestsAtShutdown is what libvirt-guests does with guests: shutdown or suspend. Its script has
-// a default, which distributions and versions differ in.
+// guestsAtShutdown returns libvirt-guests' action: shutdown or suspend. The default is in its script, and differs
+// between distributions and versions.
 func (h *host) guestsAtShutdown() (what string) {
 	for _, path := range []string{"/usr/libexec/libvirt-guests.sh", "/usr/lib/libvirt/libvirt-guests.sh", "/etc/sysconfig/libvirt-guests", "/etc/default/libvirt-guests"} {
 		if m := onShutdown.FindStringSubmatch(h.read(path)); m != nil {

@@ -93,7 +93,7 @@ func (h *host) dedicatedCores(_ context.Context, cfg Config) Check {
 	return c
 }
 
-// cpuWeight says whether burstable instances yield to other instances.
+// cpuWeight checks whether burstable instances yield to other instances.
 func (h *host) cpuWeight(context.Context, Config) Check {
 	if host, _ := topology.Read(h.root + "/sys"); host.DefaultShares > 0 { // dedicatedCores reports an error that matters
 		return Check{Name: "cpu weight", Status: Pass, Detail: "the cpu cgroup controller is available, so burstable instances get a lower weight"}

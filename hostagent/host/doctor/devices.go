@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/hostagent/host/hostdev"
 )
 
-// hostDevices says what guests could be given. Most hosts give out nothing, so a missing IOMMU is no warning.
-// A setting that weakens the IOMMU's isolation is.
+// hostDevices lists the devices that can be passed through to guests. Most hosts pass none through, so it does not warn
+// of a missing IOMMU. It does warn of settings that weaken the IOMMU's isolation.
 func (h *host) hostDevices(context.Context, Config) Check {
 	c := Check{Name: "host devices", Status: Pass}
 	all, err := hostdev.Linux{Root: h.root}.List()

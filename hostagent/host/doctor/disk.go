@@ -23,7 +23,7 @@ const (
 	fsyncCount = 20
 )
 
-// existing is dir or the nearest folder above that exists.
+// existing returns dir, or its nearest ancestor that exists.
 func existing(dir string) string {
 	for dir != "/" {
 		if info, err := os.Stat(dir); err == nil && info.IsDir() {
@@ -34,7 +34,7 @@ func existing(dir string) string {
 	return dir
 }
 
-// dataDirPath checks that QEMU's user may pass every folder down to the data directory.
+// dataDirPath checks that QEMU's user can traverse every folder on the path to the data directory.
 func (h *host) dataDirPath(_ context.Context, cfg Config) Check {
 	c := Check{Name: "data directory", Status: Pass, Detail: cfg.DataDir + " is accessible to the QEMU user"}
 	u, err := h.qemuUser()
@@ -72,7 +72,7 @@ func mayPass(u user, uid, gid uint32, mode os.FileMode) bool {
 	return mode&0o001 != 0
 }
 
-// freeDisk looks at each place where guests' disks or the state are.
+// freeDisk checks the free space for guests' disks and for the state.
 func (h *host) freeDisk(_ context.Context, cfg Config) Check {
 	c := Check{Name: "free disk", Status: Pass}
 	var found []string

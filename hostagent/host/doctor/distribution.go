@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// distribution says whether Mica supports the host's system. It only warns, because Mica may work on other systems.
+// distribution checks whether Mica supports the host's system. It only warns, because Mica may work on other systems.
 func (h *host) distribution(context.Context, Config) Check {
 	release := map[string]string{}
 	for line := range strings.Lines(cmp.Or(h.read("/etc/os-release"), h.read("/usr/lib/os-release"))) {

@@ -1,5 +1,5 @@
-// Package doctor finds out whether a host can run guests well, and says what to do
-// where it can't. Apart from loading kernel modules, it changes nothing unless a check's Apply is called.
+// Package doctor checks whether a host can run guests well, and suggests fixes. Apart from loading kernel modules, it
+// changes nothing unless a check's Apply is called.
 package doctor
 
 import (
@@ -26,7 +26,7 @@ const (
 	Fail Status = "FAIL"
 )
 
-// Check is one thing looked at.
+// Check is the result of one check.
 type Check struct {
 	Name   string `json:"name"` // a few stable words, such as "libvirt socket"
 	Status Status `json:"status"`
@@ -34,7 +34,7 @@ type Check struct {
 	Fix    string `json:"fix,omitempty"` // what the operator does about it
 	// Commands are the shell commands in Fix. A fix without any is advice.
 	Commands []Command `json:"commands,omitempty"`
-	// Fixable says that Apply may do it: it is harmless, and takes no decision away from the operator.
+	// Fixable means that Apply can run the fix, because it is harmless and needs no decision by the operator.
 	Fixable bool `json:"fixable"`
 
 	notes []string // of the commands
@@ -52,7 +52,7 @@ func (c Check) FixKind() string {
 // Apply does what Fix says. Only a Fixable check may be applied.
 func (c Check) Apply(ctx context.Context) error { return c.apply(ctx) }
 
-// Config says which host is looked at, and for what.
+// Config describes the host to check and its settings.
 type Config struct {
 	DataDir string
 	RunDir  string // a Mica that runs here already may hold the ports
@@ -64,7 +64,7 @@ type Config struct {
 	Cores string       // the setting for cores.Choose
 	QEMU  string       // default the usual name for Arch
 	Accel accel.Mode   // default accel.Auto
-	// AccelCache is where a slow measurement is remembered; empty for nowhere.
+	// AccelCache is the path of the cache for the slow acceleration measurement. Empty disables the cache.
 	AccelCache string
 	// DedicatedCPUs is the setting dedicated-cpus; empty uses the setting that the agent last ran with.
 	DedicatedCPUs string
@@ -75,21 +75,20 @@ type Config struct {
 	PoolOnLAN  bool         // it is a range of a network of this host
 	BGP        bool         // the host has BGP peers
 
-	// Outside6 applies the settings for IPv6 to the outside to what the host has; nil means off.
+	// Outside6 applies the settings for external IPv6 to the host's uplink. Nil means off.
 	Outside6   func(kernel.Uplink6) (plan.Outside6, error)
 	VPCs       []netip.Prefix // ranges of VPCs that guests will be in
 	TunnelPort int            // UDP port of tunnels from other hosts; 0 is VXLAN's own
 	StorageDir string         // where images and volumes are, if not in DataDir
 
-	// Server says that this machine is a cluster's server and no host: what guests need is not
-	// looked at.
+	// Server means that this machine is only a server and not a host, so the checks for guests are skipped.
 	Server bool
 }
 
-// checkLimit bounds each check: one that hangs must not keep the others from speaking.
+// checkLimit bounds each check, so that a hung check does not block the others.
 const checkLimit = 30 * time.Second
 
-// Run makes all checks, in an order in which a later one rests on the earlier.
+// Run runs all checks, each after the checks that it depends on.
 func Run(ctx context.Context, cfg Config) []Check {
 	return run(ctx, cfg, &host{run: command})
 }
@@ -138,7 +137,7 @@ func runCheck(ctx context.Context, cfg Config, check func(context.Context, Confi
 	return c
 }
 
-// server says why so little is looked at.
+// server explains why most checks are skipped on a server.
 func (h *host) server(_ context.Context, cfg Config) Check {
 	return Check{Name: "server", Status: Pass, Detail: "the data directory " + cfg.DataDir +
 		" belongs to a cluster server, which runs no guests, so the guest checks are skipped"}
@@ -159,7 +158,7 @@ func (c *Config) setDefaults() {
 	}
 }
 
-// Worst is the gravest status among the checks.
+// Worst returns the most severe status among the checks.
 func Worst(checks []Check) Status {
 	worst := Pass
 	for _, c := range checks {

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-// uefi looks for what starts guests of images that want UEFI.
+// uefi checks that the host has firmware for images that boot with UEFI.
 func (h *host) uefi(_ context.Context, cfg Config) Check {
 	c := Check{Name: "uefi", Status: Pass, Detail: "guests can boot with UEFI"}
 	installed := firmware.Host{Root: h.root, Arch: cfg.arch()}

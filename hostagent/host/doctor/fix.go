@@ -242,7 +242,7 @@ func forwardInFirewalld(prefix string) Command {
 
 const permanent = "firewall-cmd --permanent"
 
-// closeTrusted takes back what older releases advised for firewalld. forwardInFirewalld must follow it.
+// closeTrusted undoes what older releases advised for firewalld. forwardInFirewalld must follow it.
 func closeTrusted(prefix string) Command {
 	return firewalldTrusted.command("%[1]s --delete-policy=to-guests; %[1]s --zone=trusted --remove-interface=%[2]s+",
 		permanent, plan.GatewayPattern(prefix))
@@ -282,7 +282,7 @@ func openPorts(f hostfirewall.Firewall, at hostfirewall.Interface, ports []hostf
 
 var plainWord = regexp.MustCompile(`^[\w./=:-]+$`)
 
-// quote returns a word as a shell must be given it.
+// quote quotes a word for the shell.
 func quote(word string) string {
 	if plainWord.MatchString(word) {
 		return word

@@ -108,7 +108,7 @@ func parseVersion(s string) version {
 	return v
 }
 
-// Tried with these; older ones may work.
+// The versions that Mica was tested with. Older versions may work.
 var (
 	wantQEMU    = version{7, 2}
 	wantLibvirt = version{9, 0}

@@ -17,9 +17,9 @@ import (
 
 // host is the machine as the checks see it; tests give it another root and commands.
 type host struct {
-	root string // prefix of every path that is looked at; "" is the real one
+	root string // prefix of every path that is read; "" for the real root
 	run  func(ctx context.Context, name string, args ...string) (string, error)
-	// locks says whether bridges lock their ports; nil asks this kernel.
+	// locks reports whether bridges can lock their ports; nil asks this kernel.
 	locks func() (bool, error)
 	// chains are nf_tables' chains that packets must pass; nil asks this kernel.
 	chains func(prefix string) ([]kernel.FilterChain, error)
@@ -31,15 +31,15 @@ type host struct {
 	loadBridgeFilter func() error
 	// supportsIPv6 tries the filters of a dual-stack VPC; nil asks this kernel.
 	supportsIPv6 func() error
-	// uplink6 is what the host has of IPv6; nil asks this kernel.
+	// uplink6 is the host's IPv6 uplink; nil asks this kernel.
 	uplink6 *kernel.Uplink6
-	// synchronized says whether something keeps the clock; nil asks this kernel.
+	// synchronized reports whether the clock is synchronized; nil asks this kernel.
 	synchronized func() (bool, error)
 	// log is the kernel's log; nil until a check has read it.
 	log *kernelLog
 }
 
-// command runs a program and returns what it printed, on both outputs.
+// command runs a program and returns its combined stdout and stderr.
 func command(ctx context.Context, name string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Env = append(os.Environ(), "LC_ALL=C")
@@ -91,14 +91,14 @@ func missing(err error) bool {
 	return errors.Is(err, exec.ErrNotFound) || (exited && exit.ExitCode() == 127)
 }
 
-// user is whom QEMU runs as under libvirt.
+// user is the user that libvirt runs QEMU as.
 type user struct {
 	name   string
 	uid    uint32
 	groups []uint32
 }
 
-// qemuUser finds it in libvirt's configuration, or the distributions' defaults.
+// qemuUser finds QEMU's user in libvirt's configuration, or among the distributions' defaults.
 func (h *host) qemuUser() (user, error) {
 	names := []string{"libvirt-qemu", "qemu"}
 	for line := range strings.Lines(h.read("/etc/libvirt/qemu.conf")) {

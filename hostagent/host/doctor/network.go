@@ -17,9 +17,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// probe tries something in a network namespace of its own, which is gone when the
-// command ends: whether a kernel can do a thing is best asked by doing it. Modules
-// may be built in, or loaded by the attempt itself.
+// probe runs a script in a temporary network namespace. Trying a feature is the most reliable test of the kernel,
+// because a module may be built in or loaded on demand.
 func (h *host) probe(ctx context.Context, name, script string, programs software, needed modules) Check {
 	out, err := h.run(ctx, "unshare", "--net", "sh", "-ec", script)
 	if err != nil {
@@ -55,7 +54,7 @@ func (h *host) bridges(ctx context.Context, _ Config) Check {
 func (h *host) tunnels(ctx context.Context, _ Config) Check {
 	c := h.probe(ctx, "vxlan", "ip link add vxlan0 type vxlan id 7 dstport 4789 nolearning", iproutePackages, vxlanModules)
 	if c.Status == Fail {
-		c.Status = Warn // one host alone needs none
+		c.Status = Warn // a single host does not need them
 		c.Detail += "; only clusters with more than one host need VXLAN"
 	}
 	return c
@@ -218,8 +217,8 @@ func hexAddr(s string) (netip.Addr, bool) {
 	return netip.AddrFrom4(b), true
 }
 
-// overlaps lists the host's networks that share addresses with p, except Mica's own:
-// its links, and the route without a link (*) that swallows addresses not in use.
+// overlaps lists the host's networks that overlap p. It skips Mica's links, and Mica's route without a device (*),
+// which discards traffic to unused addresses.
 func (h *host) overlaps(p netip.Prefix, prefix string) (names []string) {
 	for _, r := range h.routes() {
 		if r.dst.Overlaps(p) && r.link != "*" && !strings.HasPrefix(r.link, plan.GatewayPattern(prefix)) {
@@ -245,7 +244,8 @@ func (h *host) publicPool(ctx context.Context, cfg Config) Check {
 		c.Fix = "choose an unused range in the uplink's network, or remove --public-pool-on-lan"
 		return c
 	}
-	if own := fmt.Sprintf("%v on ", cfg.PublicPool); len(used) == 1 && strings.HasPrefix(used[0], own) { // somebody made a route for just this
+	// The operator added a route for exactly this range.
+	if own := fmt.Sprintf("%v on ", cfg.PublicPool); len(used) == 1 && strings.HasPrefix(used[0], own) {
 		c.Detail = fmt.Sprintf("%v is routed via %s to guests on other hosts", cfg.PublicPool, strings.TrimPrefix(used[0], own))
 		return c
 	}
@@ -256,7 +256,7 @@ func (h *host) publicPool(ctx context.Context, cfg Config) Check {
 		c.Fix = "choose another range with --public-pool"
 		return c
 	}
-	// VPNs have routing tables of their own, which are consulted before the one above.
+	// VPNs have their own routing tables, which take precedence over the table that was checked above.
 	to, outside := h.deviceTo(ctx, cfg.PublicPool.Addr().Next()), h.deviceTo(ctx, somewhere)
 	ours := slices.ContainsFunc(h.routes(), func(r route) bool { return r.dst == cfg.PublicPool.Masked() })
 	if to != "" && !strings.HasPrefix(to, plan.GatewayPattern(cfg.Prefix)) && (to != outside || ours) {
@@ -268,11 +268,10 @@ func (h *host) publicPool(ctx context.Context, cfg Config) Check {
 	return c
 }
 
-// somewhere is an address for documentation: the way there is that to the internet.
+// somewhere is a documentation address, used to look up the route to the internet.
 var somewhere = netip.MustParseAddr("203.0.113.1")
 
-// deviceTo asks the kernel by which link packets to an address would leave; "" is by none.
-// Nothing is sent.
+// deviceTo returns the outgoing link for an address, or "" if there is no route. It sends no packets.
 func (h *host) deviceTo(ctx context.Context, a netip.Addr) string {
 	out, err := h.run(ctx, "ip", "-4", "-o", "route", "get", a.String())
 	if m := linkOfRoute.FindStringSubmatch(out); err == nil && m != nil {
@@ -283,7 +282,7 @@ func (h *host) deviceTo(ctx context.Context, a netip.Addr) string {
 
 var linkOfRoute = regexp.MustCompile(` dev (\S+)`)
 
-// contains says whether p is a part of one of the host's networks.
+// contains reports whether p is inside one of the host's networks.
 func (h *host) contains(p netip.Prefix) bool {
 	return slices.ContainsFunc(h.routes(), func(r route) bool {
 		return r.link != "*" && r.dst.Bits() < p.Bits() && r.dst.Contains(p.Addr())

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// portLock asks whether bridges hold guests to their MACs by themselves.
+// portLock checks whether bridges can lock a guest's port to its MAC address.
 func (h *host) portLock(_ context.Context, _ Config) Check {
 	c := Check{Name: "locked bridge ports", Status: Pass, Detail: "works in a test namespace"}
 	try := h.locks

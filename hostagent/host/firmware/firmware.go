@@ -1,9 +1,8 @@
-// Package firmware finds what a host's guests can start by beside a BIOS: the builds of UEFI
-// that the distributions' packages describe for QEMU.
+// Package firmware finds the UEFI builds that the distribution's packages provide for QEMU.
 //
-// The descriptions are those of QEMU's docs/interop/firmware.json. libvirt chooses a build by
-// them too, but not in all versions where the variables may be in a place of our choice, so the
-// choice is made here and libvirt is given paths.
+// The descriptors follow QEMU's docs/interop/firmware.json. libvirt can select a build from them too, but some versions
+// then do not let Mica choose where the variables are stored. So this package selects the build, and libvirt gets its
+// paths.
 package firmware
 
 import (
@@ -19,21 +18,21 @@ import (
 	"github.com/micacloud/mica/internal/guest/uefivars"
 )
 
-// What guests can have beside a BIOS, as agent.proto names it.
+// The firmware features other than BIOS, as agent.proto names them.
 const (
 	UEFI       = "uefi"
-	SecureBoot = "secure-boot" // with the keys by which the distributions' boot loaders are signed
+	SecureBoot = "secure-boot" // with the keys that verify the distributions' boot loaders
 	TPM        = "tpm-2.0"
-	Variables  = "uefi-variables" // UEFI whose variables begin as an image says
+	Variables  = "uefi-variables" // UEFI with initial variables from an image
 )
 
 // Build is a build of UEFI.
 type Build struct {
 	Code      string // file that all guests read
-	Variables string // file that a guest's variables begin as
+	Variables string // template for a guest's variables
 	Size      int64  // bytes of the variables
 	SMM       bool   // it needs system management mode
-	Secure    bool   // it starts only what is signed, once it has a platform key
+	Secure    bool   // it boots only signed code, once it has a platform key
 }
 
 // Defaults returns the variables with which a new guest starts, if they differ from the template's. The distributions'
@@ -44,13 +43,13 @@ func (b Build) Defaults() (all []uefivars.Variable, differ bool) {
 	return uefivars.AddMicrosoft2023(all)
 }
 
-// Host is where to look.
+// Host specifies where to search for firmware.
 type Host struct {
 	Root string       // of the file system; empty is the real one
 	Arch cpuarch.Arch // of the guests
 }
 
-// Kinds returns what guests can have here beside a BIOS, sorted.
+// Kinds returns the host's firmware features other than BIOS, sorted.
 func (h Host) Kinds() []string {
 	var out []string
 	if len(h.Builds(true)) > 0 {
@@ -65,14 +64,13 @@ func (h Host) Kinds() []string {
 	return out
 }
 
-// program reports whether the host has a program of its distribution's.
+// program reports whether a program from the distribution is installed.
 func (h Host) program(name string) bool {
 	_, err := os.Stat(filepath.Join(h.Root+"/", "usr/bin", name))
 	return err == nil
 }
 
-// Builds returns the builds that start only what is signed, or those that start everything, the
-// best first.
+// Builds returns the builds with or without Secure Boot, the best first.
 func (h Host) Builds(secure bool) []Build {
 	var plain, smm []Build
 	for _, d := range h.descriptions() {
@@ -115,7 +113,7 @@ func blank(path string) bool {
 	return err == nil && uefivars.Blank(head)
 }
 
-// description is a file of a firmware's package, as far as it matters here.
+// description has the fields of a firmware descriptor that this package uses.
 type description struct {
 	Interfaces []string `json:"interface-types"`
 	Mapping    struct {
@@ -136,8 +134,8 @@ type file struct {
 	Format string `json:"format"`
 }
 
-// descriptions returns all that there are, the preferred ones first. A file of the host's own
-// folder stands for one of the same name of a package.
+// descriptions returns all descriptors, the preferred first. A file in the host's own folder overrides a package's file
+// of the same name.
 func (h Host) descriptions() []description {
 	found := map[string]string{}
 	for _, dir := range []string{"/usr/share/qemu/firmware", "/etc/qemu/firmware"} {
@@ -150,15 +148,15 @@ func (h Host) descriptions() []description {
 	for _, name := range slices.Sorted(maps.Keys(found)) {
 		text, err := os.ReadFile(found[name])
 		var d description
-		if err == nil && json.Unmarshal(text, &d) == nil { // an empty one says that there is none
+		if err == nil && json.Unmarshal(text, &d) == nil { // an empty file masks the descriptor
 			out = append(out, d)
 		}
 	}
 	return out
 }
 
-// build returns what a description is of, if guests here can have it: code and variables are
-// files of their own, and raw, as the guest writes the latter.
+// build returns a descriptor's build, if guests can use it. The code and the variables must be separate raw files,
+// because the guest writes to the variables.
 func (h Host) build(d description) (Build, bool) {
 	m := d.Mapping
 	if !slices.Contains(d.Interfaces, "uefi") || m.Device != "flash" || (m.Mode != "" && m.Mode != "split") || m.Executable.Format != "raw" || m.Variables.Format != "raw" || !d.suits(h.Arch) {
@@ -177,7 +175,7 @@ func (h Host) build(d description) (Build, bool) {
 	return b, true
 }
 
-// suits reports whether the build is for the machine that guests see.
+// suits reports whether the build supports the guests' machine type.
 func (d *description) suits(arch cpuarch.Arch) bool {
 	for _, t := range d.Targets {
 		for _, pattern := range t.Machines {

@@ -31,7 +31,7 @@ type Device struct {
 	// Guest is what the hypervisor needs to pass the device to a guest.
 	Guest hypervisor.HostDevice
 
-	disks []string // the block devices that the host loses with it, such as /dev/sdb
+	disks []string // the block devices that the host loses when a guest takes it, such as /dev/sdb
 }
 
 // Source is the hardware of a host: Linux, or Simulated.

@@ -166,7 +166,7 @@ func (l Linux) mdevUnits() ([]*unit, error) {
 				Description: text(cmp.Or(read(e.dir, "mdev_type", "name"), kind), "on", parent.address),
 				NumaNode:    int32(readInt(-1, parent.dir, "numa_node")), Gpu: parent.gpu(),
 			},
-			// A part is no larger than its card.
+			// A mediated device is no larger than its parent card.
 			Guest: hypervisor.HostDevice{MDev: e.name, MMIOMiB: parent.memoryMiB(), AddressBits: parent.addressBits()},
 		}}
 		if api := text(read(e.dir, "mdev_type", "device_api")); api != "vfio-pci" {

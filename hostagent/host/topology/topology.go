@@ -76,7 +76,7 @@ func (h Host) DedicatedCores(n Node) []cpuset.Set {
 	return slices.DeleteFunc(slices.Clone(n.Cores), func(core cpuset.Set) bool { return !core.Overlaps(h.Dedicated) })
 }
 
-// WholeCores returns some CPUs together with their sibling threads.
+// WholeCores returns cpus together with their sibling threads.
 func (h Host) WholeCores(cpus cpuset.Set) cpuset.Set {
 	whole := slices.Clone(cpus)
 	for _, n := range h.Nodes {
@@ -107,7 +107,7 @@ func (h Host) Only(cpus cpuset.Set) Host {
 	return h
 }
 
-// Dedicate returns the host with the whole cores among some CPUs set aside. A wrong list is not an error, because a BIOS
+// Dedicate returns the host with the whole cores in wanted set aside. A wrong list is not an error, because a BIOS
 // setting can make it wrong at any boot, and the agent must still serve the host's other guests.
 func (h Host) Dedicate(wanted cpuset.Set) Host {
 	h.Dedicated, h.Problems = nil, nil

@@ -1,6 +1,5 @@
-// Package nstest makes network namespaces for tests and benchmarks of what guests see:
-// a stand-in for a VPC's namespace and for the guests on it. It uses the ip program
-// alone, so that it shares nothing with the code under test.
+// Package nstest creates network namespaces that stand in for a VPC and its guests in tests and benchmarks. It uses
+// only the ip program, so that it shares no code with the code under test.
 package nstest
 
 import (
@@ -34,7 +33,7 @@ func Open(name string) (*NS, error) {
 	return n, nil
 }
 
-// New is Open for a test: the namespace goes with it.
+// New is like Open, but removes the namespace when the test ends.
 func New(t testing.TB, name string) *NS {
 	t.Helper()
 	n, err := Open(name)
@@ -50,7 +49,7 @@ func New(t testing.TB, name string) *NS {
 // Close removes the namespace with all that is in it.
 func (n *NS) Close() error { return run("ip", "netns", "del", n.Name) }
 
-// IP runs the ip program inside, with the words of args; the first that fails ends it.
+// IP runs ip in the namespace once for each of args, split into words. It stops at the first failure.
 func (n *NS) IP(args ...string) error {
 	for _, a := range args {
 		if err := run("ip", append([]string{"-n", n.Name}, strings.Fields(a)...)...); err != nil {
@@ -66,12 +65,12 @@ func (n *NS) MustIP(t testing.TB, args ...string) {
 	require.NoError(t, n.IP(args...))
 }
 
-// Command is a program to be run inside.
+// Command returns a command that runs in the namespace.
 func (n *NS) Command(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, "ip", append([]string{"netns", "exec", n.Name}, args...)...)
 }
 
-// Do runs fn on a thread inside; sockets that it makes stay there.
+// Do runs fn on a thread in the namespace. Sockets that fn creates stay in the namespace.
 func (n *NS) Do(fn func() error) error {
 	runtime.LockOSThread()
 	self, err := os.Open("/proc/thread-self/ns/net")
@@ -98,8 +97,8 @@ func (n *NS) Do(fn func() error) error {
 	return err
 }
 
-// Dial is a net.Dialer's DialContext from inside, for numeric addresses, from the
-// local address if it is not nil.
+// Dial returns a DialContext function that dials numeric addresses from the namespace. It binds to local, unless local
+// is nil.
 func (n *NS) Dial(local net.Addr) func(ctx context.Context, network, addr string) (net.Conn, error) {
 	return func(ctx context.Context, network, addr string) (c net.Conn, err error) {
 		d := net.Dialer{LocalAddr: local}
@@ -109,8 +108,8 @@ func (n *NS) Dial(local net.Addr) func(ctx context.Context, network, addr string
 	}
 }
 
-// Join links a guest's namespace to a host's with a veth: eth0 in the guest, port in
-// the host, both up; the guest's has the MAC.
+// Join connects a guest's namespace to a host's with a veth pair, and brings both ends up. The guest's end is eth0,
+// with the address mac. The host's end is named port.
 func Join(host *NS, port string, guest *NS, mac string) error {
 	if err := host.IP("link add " + port + " type veth peer name eth0 netns " + guest.Name); err != nil {
 		return err

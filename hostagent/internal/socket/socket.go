@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Admit lets every user connect to our socket. Its folder belongs to QEMU's user, who may have
-// put something else in its place: a link there must not make root open another file to all.
+// Admit lets every user connect to a socket. QEMU's user owns the folder and could replace the socket with a link,
+// which must not trick root into making another file world-writable.
 func Admit(path string) error {
 	fd, err := unix.Open(path, unix.O_PATH|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if err != nil {

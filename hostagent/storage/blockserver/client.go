@@ -23,25 +23,25 @@ type Client struct {
 	mu   sync.Mutex
 	conn net.Conn
 	in   *json.Decoder
-	have map[string]bool // disks that this connection's server serves
+	have map[string]bool // the disks that the connected server serves
 }
 
 // startLimit is how long a server may take to listen.
 const startLimit = 10 * time.Second
 
-// answerLimit is how long it may take to answer: it opens snapshots, which may be in a far bucket.
+// answerLimit is how long the server may take to respond. It opens snapshots, which may be in a remote bucket.
 const answerLimit = time.Minute
 
-// Socket is where programs of this host's root find a disk.
+// Socket returns the socket at which root's programs on this host read a disk.
 func (c *Client) Socket(disk string) string { return filepath.Join(c.Folder, disk) }
 
-// URL is the disk's for QEMU's programs.
+// URL returns a disk's NBD URL for QEMU's tools.
 func (c *Client) URL(disk string) string {
 	return "nbd+unix:///" + disk + "?" + url.Values{"socket": {c.Socket(disk)}}.Encode()
 }
 
-// Serve has a disk served. It may be called again and again: the server may be another one by now. Problem is what is wrong
-// with reading it at present.
+// Serve asks the server to serve a disk. It can be called repeatedly, because the server may have restarted. problem
+// says why reads currently fail.
 func (c *Client) Serve(ctx context.Context, d Disk) (problem string, err error) {
 	a, err := c.call(ctx, request{Serve: &d, Environment: keysOfBuckets()})
 	if err != nil {
@@ -50,7 +50,7 @@ func (c *Client) Serve(ctx context.Context, d Disk) (problem string, err error) 
 	return a.Problem, nil
 }
 
-// Drop ends that. With the last disk the connection is closed, and the server may end.
+// Drop stops serving a disk. After the last disk it closes the connection, so that the server can exit.
 func (c *Client) Drop(ctx context.Context, disk string) error {
 	c.mu.Lock()
 	had := c.have[disk]
@@ -62,7 +62,7 @@ func (c *Client) Drop(ctx context.Context, disk string) error {
 	return err
 }
 
-// keysOfBuckets are the variables that the repository's package reads.
+// keysOfBuckets returns the environment variables with bucket credentials that package repository reads.
 func keysOfBuckets() (out []string) {
 	for _, v := range os.Environ() {
 		if strings.HasPrefix(v, "AWS_") {
@@ -80,7 +80,7 @@ func (c *Client) call(ctx context.Context, r request) (a answer, err error) {
 			return a, err
 		}
 	}
-	if r.Serve == nil { // the server that had it is gone
+	if r.Serve == nil { // the server that served the disk has exited
 		return a, nil
 	}
 	if err := c.connect(ctx); err != nil {

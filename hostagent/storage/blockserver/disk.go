@@ -23,7 +23,7 @@ type disk struct {
 	what    Disk
 	from    *repository.Disk
 	end     context.CancelFunc // ends the reads of from
-	away    string             // why reads wait at present
+	away    string             // why reads are currently blocked
 	damaged string             // the last damage that was found
 }
 
@@ -31,7 +31,7 @@ func newDisk(log *slog.Logger) *disk {
 	return &disk{log: log, sockets: map[string]context.CancelFunc{}, end: func() {}}
 }
 
-// is reports whether the disk is of the same snapshot, read in the same place.
+// is reports whether the disk has the same snapshot and location as want.
 func (d *disk) is(want Disk) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -56,7 +56,7 @@ func (d *disk) close() {
 	d.end()
 }
 
-// leave stops serving at all sockets but some.
+// leave stops serving on all sockets except those in but.
 func (d *disk) leave(but []string) {
 	for path, end := range d.sockets {
 		if !slices.Contains(but, path) {
@@ -82,10 +82,11 @@ func (d *disk) source() *repository.Disk {
 	return d.from
 }
 
-// pause is how long a read waits for a repository that is away, before it is tried again.
+// pause is the delay before a read is retried while the repository is unavailable.
 const pause = time.Second
 
-// try reads until the repository is there. Only what is damaged is an error for the guest, and the end of ctx.
+// try retries a read until the repository is available. The guest gets an error only for damaged data, or when ctx
+// ends.
 func (d *disk) try(ctx context.Context, read func(*repository.Disk) error) error {
 	for {
 		err := read(d.source())

@@ -1,18 +1,18 @@
-// Package blockserver is a process of its own that serves snapshots to the guests of its host, by NBD, as long as their
-// volumes' files do not have all of them yet. See DESIGN.md.
+// Package blockserver is a separate process that serves snapshots to a host's guests over NBD, until their volumes'
+// files have all the data. See DESIGN.md.
 package blockserver
 
-// Disk is a snapshot that is served in the place of what a volume's file still lacks.
+// Disk is a snapshot that supplies the blocks that a volume's file still lacks.
 type Disk struct {
 	Name    string   // the volume's id
 	Sockets []string // where it is served
-	// Open are those of Sockets that a guest's QEMU connects to, which is another user's.
+	// Open lists the Sockets that a guest's QEMU connects to. QEMU runs as another user.
 	Open []string
 
 	Location   string // of the repository, as the agent has it
 	Repository string // its id
 	Snapshot   string
-	Key        []byte // that the snapshot's blocks are sealed with
+	Key        []byte // encrypts the snapshot's blocks
 }
 
 // request is what the agent sends, one at a time.
@@ -22,8 +22,8 @@ type request struct {
 	Drop        string // a disk's name
 }
 
-// answer is the server's.
+// answer is the server's response.
 type answer struct {
-	Error   string // why it could not be done
-	Problem string // what is wrong with the reads of the disk now, such as that the repository is away
+	Error   string // why the request failed
+	Problem string // why reads of the disk currently fail, such as an unavailable repository
 }

@@ -30,7 +30,7 @@ const CacheBytes = 64 << 20
 type Server struct {
 	Folder string
 	Log    *slog.Logger
-	Idle   time.Duration // for which it stays without any connection; 5 s
+	Idle   time.Duration // how long it runs without any connection; default 5 s
 
 	cache   *repository.Cache
 	clients atomic.Int64 // connections of agents and of guests
@@ -132,7 +132,7 @@ func (s *Server) agent(ctx context.Context, c net.Conn) {
 	}
 }
 
-// serve has a disk served as it is described now.
+// serve starts serving a disk, or updates it to match want.
 func (s *Server) serve(ctx context.Context, want Disk) (problem string, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -164,7 +164,7 @@ func (s *Server) serve(ctx context.Context, want Disk) (problem string, err erro
 	return d.problem(), nil
 }
 
-// open opens a snapshot in its repository, which is not to be another one by now.
+// open opens a snapshot, and checks that the repository's ID has not changed.
 func (s *Server) open(ctx context.Context, want Disk) (*repository.Disk, error) {
 	r := s.repositories[want.Location+" "+want.Repository]
 	if r == nil {
@@ -184,7 +184,7 @@ func (s *Server) open(ctx context.Context, want Disk) (*repository.Disk, error) 
 	return line.Disk(ctx, want.Snapshot, s.cache)
 }
 
-// listen has a disk served at a socket, if it is not.
+// listen serves a disk on a socket, unless it is already served there.
 func (s *Server) listen(ctx context.Context, d *disk, path string, open bool) error {
 	if d.sockets[path] != nil {
 		return nil

@@ -77,7 +77,7 @@ func mountUsers() []process {
 
 var guestName = regexp.MustCompile(`guest=\w[\w-]*-(i-[0-9a-f]+)`)
 
-// namesOf names those of some processes that still run, for the operator.
+// namesOf returns the names of the given processes that still run, for the operator.
 func namesOf(processes []process) (names []string) {
 	for _, p := range processes {
 		dir := "/proc/" + p.PID

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/ceph"
 )
 
-// settings are a new cluster's. The operator can change them.
+// settings are the initial settings of a new cluster. The operator can change them.
 const settings = `[global]
 osd_pool_default_size = 3
 osd_pool_default_min_size = 2

@@ -57,7 +57,7 @@ type Node struct {
 	system system
 	log    *slog.Logger
 
-	busy    sync.Mutex // held by whoever changes anything
+	busy    sync.Mutex // held during every change
 	state   atomic.Pointer[state]
 	problem atomic.Pointer[string]
 	probing atomic.Pointer[time.Time] // since when; nil between probes

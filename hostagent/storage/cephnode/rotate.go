@@ -184,7 +184,7 @@ func isBack(ctx context.Context, d daemon) bool {
 				return osd.Up
 			}
 		}
-	case "mds": // another one has taken over, and must not be restarted before it has finished that
+	case "mds": // another MDS is taking over, and must not be restarted until it has finished
 		return serverKeepsUp(ctx)
 	}
 

@@ -11,9 +11,9 @@ import (
 
 // The names of a backup's parts in QEMU.
 const (
-	view          = "view"    // the node, the job and the export that keep and serve the moment
-	changedBitmap = "changed" // has what changed between the earlier moment and this one
-	nextBitmap    = "next"    // has what changed since; it gets the backup's name if the backup is used
+	view          = "view"    // the node, job and export of the point-in-time view
+	changedBitmap = "changed" // the changes between the previous backup and this backup
+	nextBitmap    = "next"    // the changes since this backup; gets the backup's name if the backup is used
 
 	queryNodes = "query-named-block-nodes"
 )

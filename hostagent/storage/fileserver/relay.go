@@ -36,7 +36,7 @@ func (r *relay) close() {
 	_ = r.ganesha.Close()
 }
 
-// listen accepts clients in those of the namespaces that exist, and disconnects the clients of all others.
+// listen accepts clients in the given namespaces that exist, and disconnects the clients of all other namespaces.
 func (r *relay) listen(namespaces []string) (err error) {
 	before := r.targets
 	r.targets = map[uint64]func(){}

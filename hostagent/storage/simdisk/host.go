@@ -8,17 +8,17 @@ import (
 	"strings"
 )
 
-// What the names of a simulated host's files begin with. Each goes on with an id, or with a tap's name.
+// The prefixes of a simulated host's file names. Each is followed by an ID or a tap's name.
 const (
 	Guests   = "guests/"   // as the hypervisor has them
 	Boots    = "boots/"    // records of the instances' boots
-	Consoles = "consoles/" // what guests have said
+	Consoles = "consoles/" // guests' console output
 	Deleted  = "deleted/"  // instances whose root volume was deleted
 	Taps     = "taps/"     // where each tap is
-	Volumes  = "volumes/"  // that are here: they have no content
+	Volumes  = "volumes/"  // the volumes on this host; the files are empty
 )
 
-// earlier says where a host's data folder had these files in earlier versions, each a file of its own.
+// earlier lists where earlier versions stored these entries, as separate files in the host's data folder.
 var earlier = []struct{ pattern, name string }{
 	{"guests/*.json", Guests},
 	{"instances/*/boot.json", Boots},
@@ -27,8 +27,8 @@ var earlier = []struct{ pattern, name string }{
 	{"taps/*", Taps},
 }
 
-// OpenHost returns the disk of the simulated host whose data is in a folder. What an earlier version has left there
-// is taken over: it is newer than what this one knows.
+// OpenHost returns the disk of the simulated host whose data is in a folder. It imports the files that an earlier
+// version left there, because they are newer than the disk's content.
 func OpenHost(dir string) (*Disk, error) {
 	d, err := Open(filepath.Join(dir, "disk"))
 	if err != nil {

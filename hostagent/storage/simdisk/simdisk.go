@@ -1,6 +1,6 @@
-// Package simdisk is the disk of a simulated host: small files in memory, and every change added to one real file,
-// so that the next process finds them. A launch on such a host writes a few hundred bytes to an open file, where a real
-// one makes files, renames and syncs them. What a power cut takes is no loss: nothing of a simulated guest is real.
+// Package simdisk is the disk of a simulated host. It keeps small files in memory, and appends every change to one real
+// file for the next process. A launch therefore writes a few hundred bytes to an open file, instead of creating,
+// renaming and syncing files. A power cut can lose data, which is acceptable for simulated guests.
 package simdisk
 
 import (
@@ -19,30 +19,30 @@ import (
 	"time"
 )
 
-// Disk has files by name. Make it with Open.
+// Disk stores files by name. Create it with Open.
 type Disk struct {
-	path string // of the real file; empty: there is none
+	path string // of the real file; empty for a disk that is only in memory
 
 	mu    sync.Mutex
 	files map[string]File
-	live  int64 // bytes that the files take in the real one
+	live  int64 // bytes of current data in the real file
 	size  int64 // of the real file
 	real  *os.File
 	holds int
-	late  []change // that are in memory alone while somebody holds the disk
+	late  []change // changes that are buffered in memory during a Hold
 }
 
-// File is a file's content and when it was written. Nobody changes the content.
+// File is a file's content and modification time. The content must not be modified.
 type File struct {
 	Content []byte
 	Changed time.Time
 }
 
-// least is how large the real file gets before it is written again without what has been replaced.
+// least is the minimum size at which the real file is compacted.
 const least = 1 << 20
 
-// Open returns the disk that is kept in the file path, which is made by the first change. An empty path is a disk that
-// is forgotten with the process.
+// Open returns the disk that is stored in the file at path. The first change creates that file. With an empty path, the
+// disk is only in memory.
 func Open(path string) (*Disk, error) {
 	d := &Disk{path: path, files: map[string]File{}}
 	if path == "" {
@@ -54,7 +54,7 @@ func Open(path string) (*Disk, error) {
 	}
 	for {
 		c, n := parse(b[d.size:])
-		if n == 0 { // the end, or what a process that was killed had begun
+		if n == 0 { // the end, or a partial write of a killed process
 			return d, nil
 		}
 		d.apply(c)
@@ -62,7 +62,7 @@ func Open(path string) (*Disk, error) {
 	}
 }
 
-// Read returns a file, and whether there is one.
+// Read returns a file, and whether it exists.
 func (d *Disk) Read(name string) (File, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -70,7 +70,7 @@ func (d *Disk) Read(name string) (File, bool) {
 	return f, ok
 }
 
-// Names returns the names that begin so, without that beginning, in order.
+// Names returns the names with a prefix, sorted and without the prefix.
 func (d *Disk) Names(beginning string) []string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -89,7 +89,7 @@ func (d *Disk) Write(name string, content []byte) error {
 	return d.change(change{name: name, file: File{content, time.Now()}})
 }
 
-// Remove removes files; one that is not there is no error.
+// Remove removes files. It ignores files that do not exist.
 func (d *Disk) Remove(names ...string) error {
 	for _, name := range names {
 		if _, ok := d.Read(name); !ok {
@@ -102,8 +102,8 @@ func (d *Disk) Remove(names ...string) error {
 	return nil
 }
 
-// Hold has changes gather in memory until the first that holds the disk lets go of it: all that were made by then
-// are one write. Of a file that was changed again and again the last content is written.
+// Hold buffers changes in memory. When any holder calls letGo, all changes so far are flushed in one write. Only the
+// last content of each file is written.
 func (d *Disk) Hold() (letGo func() error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -119,7 +119,7 @@ func (d *Disk) Hold() (letGo func() error) {
 	}
 }
 
-// flush writes what waits. It still does if that fails.
+// flush writes the buffered changes. After a failure, they stay buffered.
 func (d *Disk) flush() error {
 	if len(d.late) == 0 {
 		return nil
@@ -132,7 +132,7 @@ func (d *Disk) flush() error {
 	return nil
 }
 
-// Close gives back what the disk has open. A later change opens it again.
+// Close closes the real file. A later change reopens it.
 func (d *Disk) Close() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -151,7 +151,7 @@ type change struct {
 	gone bool
 }
 
-// length is what a change takes in the real file, except its numbers.
+// length returns a change's size in the real file, without its numeric fields.
 func (c change) length() int64 { return int64(len(c.name) + len(c.file.Content)) }
 
 func (d *Disk) change(c change) error {
@@ -173,7 +173,7 @@ func (d *Disk) change(c change) error {
 	return nil
 }
 
-// apply has the files in memory follow a change.
+// apply applies a change to the files in memory.
 func (d *Disk) apply(c change) {
 	if old, ok := d.files[c.name]; ok {
 		d.live -= change{name: c.name, file: old}.length()
@@ -186,7 +186,7 @@ func (d *Disk) apply(c change) {
 	d.live += c.length()
 }
 
-// add writes changes behind the others, which are written again when most of them say nothing any more.
+// add appends changes to the real file, and compacts it when most of its records are obsolete.
 func (d *Disk) add(all ...change) error {
 	if d.real == nil {
 		if err := os.MkdirAll(filepath.Dir(d.path), 0o711); err != nil {
@@ -196,7 +196,7 @@ func (d *Disk) add(all ...change) error {
 		if err != nil {
 			return err
 		}
-		if err := f.Truncate(d.size); err != nil { // what a killed process had begun
+		if err := f.Truncate(d.size); err != nil { // drop a killed process's partial write
 			return errors.Join(err, f.Close())
 		}
 		d.real = f
@@ -210,14 +210,14 @@ func (d *Disk) add(all ...change) error {
 	for _, c := range all {
 		b = c.append(b)
 	}
-	n, err := d.real.WriteAt(b, d.size) // over what a failed one has left
+	n, err := d.real.WriteAt(b, d.size) // overwrites the remains of a failed write
 	if err == nil {
 		d.size += int64(n)
 	}
 	return err
 }
 
-// shrink replaces the real file by one that has each file once.
+// shrink compacts the real file to one record for each file.
 func (d *Disk) shrink() error {
 	var all []byte
 	for name, f := range d.files {
@@ -242,8 +242,7 @@ func (d *Disk) shrink() error {
 	return old.Close()
 }
 
-// append adds the change as the real file has it: its length and checksum, whether the file is gone, when it was
-// written, and its name and content.
+// append encodes a change as a record of the real file: length, checksum, deletion flag, time, name and content.
 func (c change) append(b []byte) []byte {
 	const head = 8
 	at := len(b)
@@ -261,7 +260,7 @@ func (c change) append(b []byte) []byte {
 	return b
 }
 
-// parse returns the first change of b and the bytes that it takes: 0 if there is no whole one.
+// parse decodes the first change in b, and returns its size in bytes. The size is 0 if b has no complete record.
 func parse(b []byte) (change, int) {
 	if len(b) < 8 {
 		return change{}, 0

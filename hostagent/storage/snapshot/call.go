@@ -23,7 +23,7 @@ type Caller struct {
 
 // Call performs one operation.
 func (c Caller) Call(ctx context.Context, call *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error) {
-	brief := repository.WithShortRetries(ctx) // the caller reports a repository that is away, and tries again
+	brief := repository.WithShortRetries(ctx) // the caller reports an unavailable repository, and retries
 	r, err := openAt(brief, call.Place, call.Id, call.GetInspect().GetCreate())
 	if err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (c Caller) change(ctx context.Context, r *repository.Repository, call *agen
 // stores has the Blobs of each place, so that the calls of a backup share the connections to a bucket.
 var stores sync.Map
 
-// openAt opens a repository, and so checks that it is still there.
+// openAt opens a repository, which also checks that it still exists.
 func openAt(ctx context.Context, place, id string, create bool) (_ *repository.Repository, err error) {
 	blobs, err := repository.At(place)
 	if err != nil {
@@ -238,7 +238,7 @@ func readImage(ctx context.Context, line *repository.Line, folder string) (io.Re
 	return io.NewSectionReader(disk, 0, disk.Size()), nil
 }
 
-// wholeFile is a file as a disk of which everything has changed.
+// wholeFile presents a file as a disk in which every block has changed.
 type wholeFile struct{ io.ReaderAt }
 
 func (wholeFile) Changes(_ context.Context, off, length int64) ([]repository.Extent, error) {

@@ -11,12 +11,12 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// moment is what is known of a volume's last snapshot.
+// moment is the record of a volume's last snapshot.
 type moment struct {
-	Snapshot   string // a bitmap in the volume's file has what changed since this one
-	Checkpoint string // the bitmap's name; volumes of one guest that had snapshots at one moment have the same
-	Definition string // libvirt's, by which it knows the bitmap again
-	Stored     int64  // by the snapshot, for who has not heard of its end
+	Snapshot   string // a bitmap in the volume's file tracks the changes since this snapshot
+	Checkpoint string // the bitmap's name; shared by a guest's volumes that were snapshotted together
+	Definition string // libvirt's checkpoint definition, with which it recognizes the bitmap again
+	Stored     int64  // the snapshot's stored bytes, for a caller that missed its completion
 }
 
 const momentSuffix = ".json"
@@ -57,7 +57,7 @@ func (m *Maker) remember(volume string, last moment) error {
 	return atomicfile.Write(m.file(volume), b, 0o600)
 }
 
-// Forget drops what is known of a volume that is gone.
+// Forget deletes the records of a deleted volume.
 func (m *Maker) Forget(volume string) error {
 	return errors.Join(m.forget(volume), m.forget(volume+replicaSuffix))
 }
@@ -69,7 +69,7 @@ func (m *Maker) forget(volume string) error {
 	return nil
 }
 
-// of returns the volumes whose last snapshots were of a checkpoint.
+// of returns the volumes whose last snapshots belong to a checkpoint.
 func (m *Maker) of(checkpoint string) (volumes []string, err error) {
 	all, err := os.ReadDir(m.Dir)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -120,7 +120,8 @@ func (p *Place) answering(ctx context.Context) (*repository.Repository, error) {
 	}
 }
 
-// settle makes a claim last. The claim file alone decides, so that a crash leaves either the old or the new repository.
+// settle persists a claim. Only the claim file selects the repository, so a crash leaves either the old or the new
+// repository in use.
 func (p *Place) settle(c claim, r *repository.Repository) error {
 	b, err := json.Marshal(c)
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Collect removes what the deleted snapshots of a line alone have, and returns those of which nothing
-// is left. The line's blocks are sealed with the key.
+// Collect removes the blocks that only a line's deleted snapshots use, and returns the snapshots that are now
+// completely removed. key is the key of the line's blocks.
 func (m *Maker) Collect(ctx context.Context, l *agentpb.Line, key []byte) (gone []string, err error) {
 	r, err := m.Place.forDeleting(ctx)
 	if err != nil {
@@ -36,8 +36,8 @@ func CollectIn(ctx context.Context, r *repository.Repository, l *agentpb.Line, k
 	return gone, nil
 }
 
-// Discard removes all that is in the folders of a line's deleted snapshots. Others may refer to it: it is for a line that nobody
-// has the key of any more.
+// Discard removes everything in the folders of a line's deleted snapshots, even blocks that other snapshots refer to.
+// Use it only for a line whose key is gone.
 func (m *Maker) Discard(ctx context.Context, l *agentpb.Line) error {
 	r, err := m.Place.forDeleting(ctx)
 	if err != nil {

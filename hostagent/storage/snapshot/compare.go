@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// Compare reads all of a snapshot, and of a volume's file that was made of it, and returns how many bytes are the same
-// from the beginning. It is an error if that is not all.
+// Compare compares a snapshot with a volume's file that was restored from it, and returns how many leading bytes match.
+// Any difference is an error.
 func Compare(ctx context.Context, disk *repository.Disk, path string) (same int64, err error) {
 	v, stop, err := serve(ctx, imagestore.Location{Path: path}, "restored", "")
 	if err != nil {
@@ -45,7 +45,7 @@ func Compare(ctx context.Context, disk *repository.Disk, path string) (same int6
 	return same, nil
 }
 
-// Read reads all of a snapshot, which checks each of its blocks, and returns how many bytes that was.
+// Read reads a whole snapshot, which verifies each block, and returns the number of bytes.
 func Read(ctx context.Context, disk *repository.Disk) (n int64, err error) {
 	b := make([]byte, repository.BlockSize)
 	for n < disk.Size() && ctx.Err() == nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Copy makes a snapshot that has what its parent has. They share the blocks, and the key that these are sealed with.
+// Copy creates a snapshot with the same content as its parent. The two share their blocks and their encryption key.
 func (m *Maker) Copy(ctx context.Context, s *agentpb.Snapshot, key []byte) (stored int64, err error) {
 	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
 		of, err := line.Manifest(ctx, s.Parent)
@@ -20,7 +20,7 @@ func (m *Maker) Copy(ctx context.Context, s *agentpb.Snapshot, key []byte) (stor
 	})
 }
 
-// copyCache is for the blocks of a snapshot that is copied: each is read once.
+// copyCache is the size of the block cache for a copy, which reads each block only once.
 const copyCache = 16 << 20
 
 // Reencrypt copies all blocks of a snapshot from another line, which may be on another host.
@@ -34,7 +34,7 @@ func (m *Maker) Reencrypt(ctx context.Context, s *agentpb.Snapshot, key []byte, 
 	})
 }
 
-// copied makes a snapshot that has no volume, unless it is there.
+// copied creates a snapshot without a source volume, unless it already exists.
 func (m *Maker) copied(ctx context.Context, id string, key []byte, write func(*repository.Line) (*repository.Manifest, error)) (stored int64, err error) {
 	r, err := m.reach(ctx)
 	if err != nil {
@@ -59,14 +59,14 @@ func (m *Maker) copied(ctx context.Context, id string, key []byte, write func(*r
 	return made.Stored, nil
 }
 
-// whole is a snapshot as a disk of which all has changed.
+// whole presents a snapshot as a disk in which every block has changed.
 type whole struct{ *repository.Disk }
 
 func (w whole) Changes(_ context.Context, off, length int64) ([]repository.Extent, error) {
 	return w.Extents(off, length)
 }
 
-// unchanged is a disk of which nothing is to be read.
+// unchanged is a disk without changed blocks.
 type unchanged struct{}
 
 func (unchanged) ReadAt([]byte, int64) (int, error) { return 0, io.EOF }

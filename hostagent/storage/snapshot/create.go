@@ -17,27 +17,27 @@ type Maker struct {
 	Place   *Place
 	Backups hypervisor.Backuper
 	Disks   Disks
-	Dir     string // where it remembers the moments of volumes' last snapshots
+	Dir     string // stores the record of each volume's last snapshot
 	Log     *slog.Logger
 }
 
-// Guest is one that has not ended. Its zero value is none: what volumes have does not change.
+// Guest is a guest that has not exited. The zero value means no guest, so the volumes do not change.
 type Guest struct {
 	Instance string
 	Epoch    int64
 }
 
-// Job is a snapshot that is to be made. Its functions return at once.
+// Job describes a snapshot to create. Its callbacks do not block.
 type Job struct {
 	*agentpb.Snapshot
-	LineKey             []byte // that the blocks of its line are sealed with
+	LineKey             []byte // encrypts the blocks of the snapshot's line
 	imagestore.Location        // of the volume
-	// Passphrase is that of the file; empty: it is not encrypted.
+	// Passphrase decrypts the volume's file. It is empty if the file is not encrypted.
 	Passphrase hypervisor.Passphrase
-	Scratch    string // path for what the guest overwrites meanwhile
+	Scratch    string // path for the data that the guest overwrites during the snapshot
 	// Files are stored with the snapshot: the UEFI variables and the TPM state.
 	Files map[string][]byte
-	// Written says that the guest may have written since the moment that the snapshot is of.
+	// Written means that the guest may have written since the snapshot's point in time.
 	Written bool
 	// Repository gets the snapshot. Nil is the host's own.
 	Repository *repository.Repository
@@ -48,9 +48,9 @@ type Job struct {
 	Checkpoint func(stored int64)
 	Pace       func(ctx context.Context, bytes int) error
 
-	Begun    func() // the moment is fixed: what is written from now on is not in the snapshot
+	Begun    func() // called when the point in time is fixed; later writes are not in the snapshot
 	Progress func(percent int)
-	Wanted   func() bool                   // is called now and then
+	Wanted   func() bool                   // polled periodically
 	Done     func(stored int64, err error) // is called once
 
 	data int64 // the bytes that checkRoom has measured, or 0
@@ -60,16 +60,17 @@ type Job struct {
 }
 
 var (
-	// ErrTooLate says that the moment of a snapshot is gone: the guest has gone on, and nobody kept what it overwrote.
+	// ErrTooLate means that a snapshot's point in time is lost: the guest kept writing, and the overwritten data was
+	// not saved.
 	ErrTooLate = errors.New("the snapshot was interrupted, and the guest has written to the volume since: create a new snapshot")
 	// ErrUnwanted ends a snapshot that is not wanted any more.
 	ErrUnwanted = errors.New("the snapshot is no longer needed")
-	// ErrLater says that the guest's disks are read of an earlier moment still.
+	// ErrLater means that an earlier snapshot is still reading the guest's disks.
 	ErrLater = errors.New("another snapshot of the guest is in progress")
 )
 
-// Make makes snapshots of volumes, each of another one, as they all are at one moment. It may be called again
-// for those that were not finished, or whose end nobody heard of.
+// Make creates snapshots of distinct volumes at one point in time. It can be called again for jobs that did not finish,
+// or whose result was lost.
 func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 	jobs = m.unfinished(jobs)
 	if len(jobs) == 0 {
@@ -104,7 +105,7 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 		m.settleMarks(ctx, j, made[i] != nil, err != nil)
 		if i < len(jobs)-1 {
 			j.Done(stored, err)
-		} else { // after the backup's end: an agent that is killed before is asked for this one again, and ends it then
+		} else { // report the last job after the backup ends, so that an agent killed earlier gets the job again and ends the backup
 			defer j.Done(stored, err)
 		}
 	}
@@ -115,7 +116,7 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 	}
 }
 
-// unfinished readies the jobs that were not finished, as far as is remembered, and ends the others.
+// unfinished prepares and returns the jobs that are not recorded as finished. It calls Done for the others.
 func (m *Maker) unfinished(jobs []*Job) (out []*Job) {
 	for _, j := range jobs {
 		j.last = m.last(j.chain())
@@ -123,7 +124,7 @@ func (m *Maker) unfinished(jobs []*Job) (out []*Job) {
 			j.Done(j.last.Stored, nil)
 			continue
 		}
-		if j.last.Snapshot != j.Parent { // it began after that, or long before
+		if j.last.Snapshot != j.Parent { // the bitmap began after the parent, or long before it
 			j.last.Snapshot = ""
 		}
 		out = append(out, j)
@@ -131,8 +132,8 @@ func (m *Maker) unfinished(jobs []*Job) (out []*Job) {
 	return out
 }
 
-// one makes a snapshot. It returns no manifest of one that was there: that was made at another moment, maybe, and
-// what changed since is not known.
+// one creates a snapshot. It returns no manifest if the snapshot already existed, because it may be from another point
+// in time, and the changes since then are unknown.
 func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hypervisor.View, func(), error)) (made *repository.Manifest, stored int64, err error) {
 	if !j.Wanted() {
 		return nil, 0, ErrUnwanted
@@ -163,7 +164,7 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 	if j.Resumable && j.Written { // the next replica reuses what is in the folder
 		return nil, 0, ErrTooLate
 	}
-	if err := r.Remove(ctx, j.Id); err != nil { // of an attempt that this host has ended
+	if err := r.Remove(ctx, j.Id); err != nil { // remove the remains of this host's aborted attempt
 		return nil, 0, err
 	}
 	v, stop, err := open(ctx)
@@ -175,7 +176,7 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 		return nil, 0, ErrTooLate
 	}
 	if v.Resumed {
-		j.mark = "" // it is later than the moment
+		j.mark = "" // the mark is newer than the snapshot's point in time
 	}
 
 	made, err = m.write(ctx, r, line, j, v)
@@ -226,7 +227,8 @@ func (m *Maker) writeDisk(ctx context.Context, line *repository.Line, j *Job, pa
 	defer func() { _ = disk.Close() }()
 	size := disk.Size()
 	return line.Write(ctx, repository.New{
-		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "", // a bitmap has blocks that were written as they were, too
+		// A bitmap also marks blocks that were rewritten with the same data.
+		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "",
 		Progress: j.progressOf(size),
 		Reuses:   j.Reuses, Checkpoint: j.Checkpoint, Pace: j.Pace,
 	}, m.withDiff(ctx, j, parent, disk))

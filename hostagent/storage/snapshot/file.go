@@ -18,8 +18,8 @@ import (
 	"github.com/micacloud/mica/internal/child"
 )
 
-// serve has qemu-nbd show a volume that no guest has, with more arguments of its. While it does, no
-// guest can take it.
+// serve exports a volume that no guest uses with qemu-nbd, which gets the extra arguments. No guest can open the volume
+// meanwhile.
 func serve(ctx context.Context, at imagestore.Location, export string, passphrase hypervisor.Passphrase, args ...string) (v hypervisor.View, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-volume-")
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Made returns what a snapshot has that was made before, or nil.
+// Made returns the manifest of an existing snapshot, or nil.
 func (m *Maker) Made(ctx context.Context, id string, key []byte) (*repository.Manifest, error) {
 	r, err := m.reach(ctx)
 	if err != nil {
@@ -27,7 +27,7 @@ func (m *Maker) Made(ctx context.Context, id string, key []byte) (*repository.Ma
 	return made, err
 }
 
-// Import makes a snapshot of a disk in a qcow2 file that refers to no other.
+// Import creates a snapshot from a standalone qcow2 file.
 func (m *Maker) Import(ctx context.Context, s *agentpb.Snapshot, key []byte, path string, progress func(percent int)) (stored int64, err error) {
 	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
 		v, stop, err := serve(ctx, imagestore.Location{Path: path}, "imported", "")
@@ -40,12 +40,12 @@ func (m *Maker) Import(ctx context.Context, s *agentpb.Snapshot, key []byte, pat
 			return nil, err
 		}
 		defer func() { _ = disk.Close() }()
-		size := (disk.Size() + 1<<30 - 1) >> 30 << 30 // volumes have whole GiB, and so have what they are made of
+		size := (disk.Size() + 1<<30 - 1) >> 30 << 30 // volumes, and therefore their snapshots, are whole GiB
 		return line.Write(ctx, repository.New{Snapshot: s.Id, Size: size, Progress: func(at int64) { progress(int(at * 100 / size)) }}, &padded{disk, disk.Size()})
 	})
 }
 
-// padded is a disk with zeros behind its end.
+// padded extends a disk with zeros.
 type padded struct {
 	repository.Source
 	size int64

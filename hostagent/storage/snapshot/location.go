@@ -1,5 +1,5 @@
-// Package snapshot makes snapshots of a host's volumes in its repository. A running guest's disk is
-// read as QEMU shows it of one moment, any other by qemu-nbd.
+// Package snapshot stores snapshots of a host's volumes in its repository. It reads a running guest's disk from QEMU's
+// point-in-time view, and any other disk with qemu-nbd.
 package snapshot
 
 import (
@@ -15,12 +15,12 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Place is where a host's repository is. It is opened when it is first in reach.
+// Place is the location of a host's repository. The repository is opened when it first becomes reachable.
 type Place struct {
 	Location string // a folder's path, or a bucket's URL; read it with Where
-	Known    string // file that remembers which repository was there
-	Moved    string // file that has the place to which the repository was moved; it counts before Location
-	Claim    string // file that names the repository of the backups; it counts before all others
+	Known    string // file with the ID of the repository that was found there
+	Moved    string // file with the repository's location after a move; overrides Location
+	Claim    string // file that names the backup repository; overrides all others
 	DataDir  string // of the host
 
 	using sync.Mutex // is held during Use
@@ -36,7 +36,7 @@ func (p *Place) Where() string {
 	return p.Location
 }
 
-// Repository returns the repository, or says what is the matter with it.
+// Repository returns the repository, or an error that says why it is unavailable.
 func (p *Place) Repository(ctx context.Context) (*repository.Repository, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -77,11 +77,11 @@ func (p *Place) Repository(ctx context.Context) (*repository.Repository, error) 
 	return r, nil
 }
 
-// patience is how long a moment is held for a repository that is away. What the guest overwrites
-// meanwhile takes room on the host.
+// patience is how long a snapshot keeps its point in time while the repository is unavailable. The data that the guest
+// overwrites meanwhile takes space on the host.
 const patience = 5 * time.Minute
 
-// reach returns the repository for adding a snapshot. It waits for one that is away.
+// reach returns the repository for adding a snapshot. It waits if the repository is unavailable.
 func (p *Place) reach(ctx context.Context) (*repository.Repository, error) {
 	for begun := time.Now(); ; {
 		r, err := p.Repository(ctx)
@@ -100,8 +100,8 @@ func (p *Place) reach(ctx context.Context) (*repository.Repository, error) {
 	}
 }
 
-// Move copies the repository to another place, and uses that from now on. Hold stops what writes to the repository, for the
-// time of the last look.
+// Move copies the repository to a new location, and switches to it. hold pauses writes to the repository during the
+// final copy pass.
 func (p *Place) Move(ctx context.Context, location string, hold func() (release func())) (id string, err error) {
 	from, err := p.Repository(ctx)
 	if err != nil {
@@ -124,7 +124,8 @@ func (p *Place) Move(ctx context.Context, location string, hold func() (release 
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	// Without Known whatever is at the place is taken: stopping between these leads to either.
+	// Without Known, any repository at the location is accepted, so a crash between these steps leaves the old or the
+	// new repository in use.
 	if err := errors.Join(os.Remove(p.Known), atomicfile.Write(p.Moved, []byte(location), 0o600), atomicfile.Write(p.Known, []byte(to.ID), 0o600)); err != nil {
 		return "", err
 	}

@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// source shows the volumes of some jobs, by their number, as they were at one moment.
+// source provides point-in-time views of the jobs' volumes, by job index.
 type source struct {
 	has  func(i int) bool
 	open func(ctx context.Context, i int) (v hypervisor.View, stop func(), err error)
-	// end remembers the moment for the volumes that snapshots were made of.
+	// end records the point in time for the volumes whose snapshots were created.
 	end func(ctx context.Context, made []*repository.Manifest) error
 }
 
@@ -30,7 +30,7 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 				if made[i] == nil || j.last.Snapshot == "" {
 					continue
 				}
-				next := j.last // nothing was written since: the bitmap has what changes from here on, too
+				next := j.last // nothing was written since, so the same bitmap also tracks the changes from this snapshot on
 				next.Snapshot, next.Stored = j.Id, made[i].Stored
 				if err := m.remember(j.chain(), next); err != nil {
 					return err
@@ -41,11 +41,11 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 	}
 }
 
-// fromGuest fixes the moment.
+// fromGuest fixes the point in time for a running guest's volumes.
 func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, error) {
 	b := hypervisor.Backup{Name: jobs[0].Id, Unfrozen: jobs[0].Replica}
 	b.InFirmware = slices.ContainsFunc(jobs, func(j *Job) bool { return j.Rebooted })
-	old, err := m.of(b.Name) // the name may be that of an earlier moment, of which this snapshot was not finished
+	old, err := m.of(b.Name) // an earlier, unfinished attempt at this snapshot may have used the name
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 			return err
 		}
 		if slices.ContainsFunc(with, func(v string) bool { return !slices.Contains(volumes, v) }) {
-			earlier[i] = "" // another volume's next snapshot has use for it
+			earlier[i] = "" // another volume's next snapshot still needs it
 		}
 	}
 	earlier = slices.DeleteFunc(earlier, func(checkpoint string) bool { return checkpoint == "" || checkpoint == name })

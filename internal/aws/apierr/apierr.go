@@ -1,5 +1,5 @@
-// Package apierr holds the errors that a client of the API may see: EC2's own
-// codes with a message that says what, why and what to do.
+// Package apierr has the errors that API clients may see. Each has EC2's code, and a message that says what failed,
+// why, and what to do.
 package apierr
 
 import (
@@ -9,13 +9,13 @@ import (
 	"strings"
 )
 
-// Error is an answer to a client. Code is EC2's, Status the HTTP status that EC2 sends with it.
+// Error is an error response. Code is EC2's error code, and Status is the HTTP status that EC2 sends with it.
 type Error struct {
 	Code    string
 	Message string
 	Status  int
-	// Cause is what the operator's log has besides, and clients must not see: what an
-	// account's call met of others' things. An error that has one is logged.
+	// Cause has details for the operator's log that clients must not see, such as other accounts' resources. An error
+	// with a Cause is logged.
 	Cause string
 	// Denied says that a permission was missing, where AWS reports that with the code of an invalid value.
 	Denied bool `json:"-"`

@@ -30,7 +30,7 @@ const (
 	Interface         = "eni"
 	Attachment        = "eni-attach"
 	Volume            = "vol"
-	VolumeAttach      = "vol-attach" // of Mica alone
+	VolumeAttach      = "vol-attach" // Mica only
 	Snapshot          = "snap"
 	RootTask          = "replacevol"
 	DHCPOptions       = "dopt"
@@ -80,8 +80,8 @@ const (
 	Cloud             = "cloud" // the owner of a repository
 )
 
-// digits is how many hexadecimal digits follow the dash, and shared how many of them an
-// id has of the one that it was made Beside.
+// digits is the number of hexadecimal digits after the dash. shared is how many of them Beside copies from the other
+// ID.
 const (
 	digits = 17
 	shared = 8
@@ -95,10 +95,9 @@ func New(prefix string) string {
 	return prefix + "-" + hex.EncodeToString(b[:])[:digits]
 }
 
-// Beside returns a fresh random id that begins as another resource's does, after the
-// prefixes: tables are in the order of ids, so who reads many resources of one kind in that
-// order, and with each the one beside it, finds both side by side. Ids Beside one and the
-// same differ in 36 random bits. Beside no id it is New.
+// Beside returns a new random ID whose first digits are those of another resource's ID. Tables are sorted by ID, so a
+// scan of one table then reads the related rows of the other table in order. IDs derived from the same ID differ in 36
+// random bits. If id is not a full-length ID, Beside is the same as New.
 func Beside(prefix, id string) string {
 	fresh := New(prefix)
 	_, rest, _ := strings.Cut(id, "-")
@@ -125,7 +124,7 @@ func Valid(prefix, s string) bool {
 	return true
 }
 
-// UUID returns a random one, as other services than EC2 have for ids.
+// UUID returns a random UUID, which services other than EC2 use as IDs.
 func UUID() string {
 	b := make([]byte, 16)
 	_, _ = rand.Read(b) // crypto/rand.Read never fails: it ends the program instead

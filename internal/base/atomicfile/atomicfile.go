@@ -1,5 +1,4 @@
-// Package atomicfile replaces files so that after a crash either the old or the new
-// content is there, whole.
+// Package atomicfile replaces files so that a crash leaves either the complete old content or the complete new content.
 package atomicfile
 
 import (
@@ -17,7 +16,7 @@ func Write(path string, data []byte, mode os.FileMode) error {
 	return SyncDir(filepath.Dir(path))
 }
 
-// Replace is Write for what need not outlive a power cut: it waits for no disk.
+// Replace is like Write, but does not sync, so the change may not survive a power cut.
 func Replace(path string, data []byte, mode os.FileMode) error {
 	return write(path, data, mode, func(*os.File) error { return nil })
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// point and armed are of MICA_FAILPOINT=NAME@FILE: the point counts once FILE is there,
-// so that starting up does not set it off. Without a NAME, the file's content is one.
+// point and armed come from MICA_FAILPOINT=NAME@FILE. The failpoint fires only once FILE exists, so that startup does
+// not trigger it. If NAME is empty, the file contains the name.
 var point, armed, _ = strings.Cut(os.Getenv("MICA_FAILPOINT"), "@")
 
 // Hit kills this process with SIGKILL if MICA_FAILPOINT names this point.
@@ -21,10 +21,10 @@ func Hit(name string) {
 		return
 	}
 	if point == "" {
-		_ = os.Remove(armed) // the process that is started next goes past it
+		_ = os.Remove(armed) // so that the restarted process does not fail here again
 	}
 	if self, err := os.FindProcess(os.Getpid()); err == nil {
 		_ = self.Kill()
 	}
-	select {} // the signal is on its way: nothing more is done here
+	select {} // wait for the signal
 }

@@ -2,7 +2,8 @@ package longlock
 
 import "sync"
 
-// Keyed has a separate Mutex for each key, so a slow holder delays only those who need the same key. The zero value is ready to use.
+// Keyed has a separate Mutex for each key, so a slow holder delays only callers that need the same key. The zero value
+// is ready to use.
 type Keyed struct {
 	mu    sync.Mutex
 	inUse map[string]*keyLock
@@ -10,7 +11,7 @@ type Keyed struct {
 
 type keyLock struct {
 	Mutex
-	users int // the holder, and those who wait
+	users int // the holder and the waiters
 }
 
 // Lock waits until a key is free, and takes it.

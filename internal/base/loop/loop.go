@@ -1,7 +1,5 @@
-// Package loop runs level-triggered reconciliation. A loop receives hints which key may be
-// wrong, never what happened to it; it looks, and makes it right. Hints only cut
-// latency: a resync walks every key, desired or observed, so what no hint told is
-// found by the same path.
+// Package loop runs level-triggered reconciliation. A hint names a key that may need work, but never says what changed.
+// Hints only reduce latency: a periodic resync reconciles every desired or observed key through the same code path.
 package loop
 
 import (
@@ -17,8 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Func makes one key right. It must be idempotent and safe to stop anywhere. A
-// positive again asks to be called for the key after that time.
+// Func reconciles one key. It must be idempotent and safe to interrupt anywhere. A positive again requeues the key
+// after that time.
 type Func[K comparable] func(ctx context.Context, key K) (again time.Duration, err error)
 
 // Loop drives a Func. The exported fields are set before Run and not changed.
@@ -31,8 +29,8 @@ type Loop[K comparable] struct {
 	Timeout time.Duration      // for one Do; 0 is none, and Do may then start goroutines that use its context
 	Workers int                // how many keys at once
 	Log     *slog.Logger
-	// Share says whose a key is. Shares take turns, and a share that runs nothing need not wait for the others' workers.
-	// Nil puts all keys into one share.
+	// Share returns the share that a key belongs to. Shares take turns, and an idle share need not wait for the other
+	// shares' workers. Nil puts all keys into one share.
 	Share func(K) string
 	// Delay says how long a share's next key must wait. If it returns zero, that key starts. It may be nil.
 	Delay func(share string) time.Duration
@@ -41,9 +39,9 @@ type Loop[K comparable] struct {
 
 	mu      sync.Mutex
 	wake    chan struct{}
-	due     queue[K]         // the first first
+	due     queue[K]         // earliest first
 	dirty   map[K]*entry[K]  // those in due
-	running map[K]*time.Time // when the key is due again; nil: it is not
+	running map[K]*time.Time // when each running key is due again; nil if it is not
 	fails   map[K]failure
 	turns   turns[K] // the keys that are due and wait for a worker
 }
@@ -54,7 +52,7 @@ type failure struct {
 	text  string // of the last error
 }
 
-// Hint marks key as perhaps wrong. It never blocks and carries no payload.
+// Hint queues a key for reconciliation. It never blocks and carries no payload.
 func (l *Loop[K]) Hint(key K) { l.at(key, time.Now()) }
 
 // HintAll marks every key.
@@ -68,7 +66,7 @@ func (l *Loop[K]) at(key K, t time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.init()
-	if again, ok := l.running[key]; ok { // its end puts it in line
+	if again, ok := l.running[key]; ok { // the key is queued when its run ends
 		if again == nil || t.Before(*again) {
 			l.running[key] = &t
 		}
@@ -80,7 +78,7 @@ func (l *Loop[K]) at(key K, t time.Time) {
 	}
 }
 
-// put has a key due at a time, if it is not before; the caller holds mu.
+// put schedules a key for a time, unless it is already due earlier. The caller holds mu.
 func (l *Loop[K]) put(key K, t time.Time) {
 	switch e := l.dirty[key]; {
 	case e == nil:

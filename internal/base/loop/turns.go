@@ -2,8 +2,8 @@ package loop
 
 import "slices"
 
-// turns decides which waiting key runs next. A share that is alone can use all workers. Its keys may then block for long, so
-// other shares can use as many workers again, each up to a quarter of them.
+// turns decides which waiting key runs next. A single share can use all workers. Its keys may block for a long time, so
+// other shares can use the same number of extra workers, each share up to a quarter of that number.
 type turns[K comparable] struct {
 	order   []string // the shares with waiting keys; the first has waited longest for its turn
 	waiting map[string][]K

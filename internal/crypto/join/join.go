@@ -1,5 +1,5 @@
-// Package join is how servers and hosts become members of a cluster, as both ends of
-// the wire see it: the one port's protocols, the request with its token, and the answer.
+// Package join is the protocol by which servers and hosts join a cluster. It defines the protocols of the cluster port,
+// the request with its token, and the response.
 package join
 
 import (
@@ -34,7 +34,7 @@ const DefaultPort = "7443"
 const (
 	PathJoin  = "/v1/join"
 	PathRenew = "/v1/renew"
-	// PathAdopted is where a member says that it has a certificate by the next authority.
+	// PathAdopted is where a member reports that it has a certificate from the next CA.
 	PathAdopted = "/v1/adopted"
 )
 
@@ -43,23 +43,23 @@ type Request struct {
 	Token  string // its id
 	Secret string
 	Role   pki.Role
-	// ID is the joiner's, chosen by itself and kept for good.
+	// ID is the joining machine's permanent ID, which it chooses itself.
 	ID  string
 	CSR []byte // DER
 	// Address is where other servers reach this one.
 	Address string
-	Name    string // for people; no two hosts have one
-	// New says that the machine has nothing of an earlier host, not even an id: it becomes the
-	// host that its token is for.
+	Name    string // for display; unique among hosts
+	// New means that the machine has no state from an earlier host, not even an ID. It becomes the host that its token
+	// was created for.
 	New     bool `json:",omitempty"`
 	Version string
-	Schema  int // the newest that it reads
+	Schema  int // the newest schema that it can read
 	// Witness says that the server only votes. Instance is its instance ID, if it is a guest of any cloud.
 	Witness  bool   `json:",omitempty"`
 	Instance string `json:",omitempty"`
 }
 
-// Server is where a server is.
+// Server is a server's identity and address.
 type Server struct {
 	ID      string
 	Address string
@@ -67,13 +67,13 @@ type Server struct {
 	Next    string   `json:",omitempty"` // the address to which it is about to move
 }
 
-// Roster says who the servers are, and of which version of the state that is.
+// Roster lists the servers as of one version of the state.
 type Roster struct {
 	Epoch, Rev int64
 	Servers    []Server
 }
 
-// Answer makes the joiner a member.
+// Answer is the response to an accepted Request.
 type Answer struct {
 	Certificate  []byte // DER
 	Authority    []byte // PEM
@@ -81,19 +81,19 @@ type Answer struct {
 	Servers      []Server
 	// Roster is for a server, which has no state yet. A cluster that is being upgraded has none.
 	Roster *Roster `json:",omitempty"`
-	// Settings are what all servers have in common.
+	// Settings are the settings that all servers share.
 	Settings json.RawMessage
 }
 
 // Renewal is both the request (a CSR) and the answer (a certificate), DER.
 type Renewal struct {
 	DER []byte
-	// Authority is the digest of the one that is to sign; empty: the one in force.
+	// Authority is the digest of the CA that must sign. Empty means the current CA.
 	Authority string `json:",omitempty"`
-	Root      []byte `json:",omitempty"` // its certificate, in the answer
+	Root      []byte `json:",omitempty"` // that CA's certificate, in the response
 }
 
-// Refusal is an answer of a server that says no; asking again changes nothing.
+// Refusal is a server's final rejection. Retrying does not help.
 type Refusal struct {
 	Status  int
 	Message string
@@ -102,7 +102,7 @@ type Refusal struct {
 // Error implements error.
 func (r *Refusal) Error() string { return r.Message }
 
-// Address makes host:port of what an operator gave: a URL, a host, or both.
+// Address converts an operator's input (a URL, a host, or host:port) to host:port.
 func Address(s string) (string, error) {
 	s = strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(s), "https://"), "/")
 	if s == "" || strings.Contains(s, "/") {
@@ -117,8 +117,7 @@ func Address(s string) (string, error) {
 // trying is how long Do waits for a server to answer.
 const trying = 2 * time.Minute
 
-// Do asks servers one after the other, again and again, until one answers. A refusal is an
-// answer.
+// Do tries the servers in turn until one responds. A Refusal counts as a response.
 func Do(ctx context.Context, addresses []string, token pki.Token, r Request) (*Answer, error) {
 	r.Token, r.Secret = token.ID, token.Secret
 	client := anonymous(token.Digest, func(tls.ConnectionState) error { return nil })
@@ -139,7 +138,7 @@ func Do(ctx context.Context, addresses []string, token pki.Token, r Request) (*A
 func anonymous(digest string, check func(tls.ConnectionState) error) *http.Client {
 	cfg := &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{ProtoHTTP, pki.Trusting(digest)},
-		InsecureSkipVerify: true, // the digest says who it must be
+		InsecureSkipVerify: true, // the server is verified against the digest instead
 		VerifyConnection: func(cs tls.ConnectionState) error {
 			if err := pki.VerifyByDigest(digest)(cs); err != nil {
 				return err

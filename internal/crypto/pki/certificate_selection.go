@@ -7,15 +7,15 @@ import (
 	"slices"
 )
 
-// While one authority takes another's place some members know the old one alone, some both, and
-// at last some only the new one. Each end says whom it trusts, and the other shows a certificate by
-// that one: a server says so in its request for a certificate, as TLS has it; a client has no such
-// field in Go's TLS, and names the authorities among its protocols (ALPN).
+// During a CA rotation, some members trust only the old CA, some trust both, and finally some trust only the new CA.
+// Each side therefore announces the CAs that it trusts, and its peer presents a matching certificate. A server
+// announces them in its TLS certificate request. Go's TLS has no such field for a client, so a client lists them among
+// its ALPN protocols.
 
-// Trusting returns the protocol by which a client says that it trusts an authority.
+// Trusting returns the ALPN protocol with which a client announces that it trusts a CA.
 func Trusting(authority string) string { return "mica-ca-" + authority[:16] }
 
-// both returns the certificates that this member has, the one in force first.
+// both returns this member's certificates, the current one first.
 func (m *Member) both() []*membership {
 	out := []*membership{m.now.Load()}
 	if n := m.next.Load(); n != nil {
@@ -32,7 +32,7 @@ func (m *Member) roots() *x509.CertPool {
 	return p
 }
 
-// accepting is for the end that was dialed.
+// accepting returns the TLS configuration for the server side.
 func (m *Member) accepting(protos []string) *tls.Config {
 	cfg := &tls.Config{MinVersion: tls.VersionTLS13, NextProtos: protos, SessionTicketsDisabled: true}
 	cfg.GetCertificate = func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
@@ -51,8 +51,8 @@ func (m *Member) accepting(protos []string) *tls.Config {
 	return cfg
 }
 
-// dialing is for the end that dials. Whom it reaches is checked by VerifyConnection, and not by
-// host name.
+// dialing returns the TLS configuration for the client side. VerifyConnection checks the peer, instead of its host
+// name.
 func (m *Member) dialing(proto string) *tls.Config {
 	cfg := &tls.Config{MinVersion: tls.VersionTLS13, NextProtos: []string{proto}, SessionTicketsDisabled: true, InsecureSkipVerify: true}
 	for _, c := range m.both() {

@@ -16,18 +16,17 @@ import (
 // Role is what a member of the cluster is.
 type Role string
 
-// The roles. A server's certificate is for both ends of a connection, a host's for
-// the dialing end alone.
+// The roles. A server's certificate is for both TLS clients and servers. A host's certificate is only for TLS clients.
 const (
 	RoleServer Role = "server"
 	RoleHost   Role = "host"
 )
 
-// Identity is whom a certificate speaks for.
+// Identity is the member that a certificate identifies.
 type Identity struct {
 	Role Role
 	ID   string // such as host-0123456789abcdef0
-	Key  string // digest of the certificate's public key; signing has no use for it
+	Key  string // digest of the certificate's public key; ignored when signing
 }
 
 // String implements fmt.Stringer.
@@ -46,7 +45,7 @@ func IdentityOf(c *x509.Certificate) (Identity, error) {
 	return who, nil
 }
 
-// keyDigest is how the cluster writes down which key a member has: SHA-256 in hex.
+// keyDigest returns the digest under which the cluster records a member's key: SHA-256 in hex.
 func keyDigest(publicKeyInfo []byte) string {
 	sum := sha256.Sum256(publicKeyInfo)
 	return hex.EncodeToString(sum[:])
@@ -62,8 +61,7 @@ func RequestKey(request []byte) (string, error) {
 	return keyDigest(csr.RawSubjectPublicKeyInfo), nil
 }
 
-// Digest returns the SHA-256 of the root's certificate, in hex: a joiner knows the
-// cluster by it.
+// Digest returns the SHA-256 of the root certificate, in hex. A joining machine uses it to authenticate the cluster.
 func (a *Authority) Digest() string { return a.now.Load().digest() }
 
 func digestOf(c *x509.Certificate) string {
@@ -71,7 +69,7 @@ func digestOf(c *x509.Certificate) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// newRequest asks for a certificate for a key. Who it is for is the signer's to say.
+// newRequest returns a certificate request for a key. The signer chooses the subject.
 func newRequest(key *ecdsa.PrivateKey) ([]byte, error) {
 	return x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{}, key)
 }
@@ -104,7 +102,7 @@ func (r *root) signFor(request []byte, who Identity, life time.Duration) ([]byte
 // ExportKey returns the authority's key in PEM form, for another server of the cluster.
 func (a *Authority) ExportKey() ([]byte, error) { return encodeKey(a.now.Load().key) }
 
-// Install writes another server's authority into dir, which must have none or this one.
+// Install writes a CA from another server into dir. dir must have no CA, or the same CA.
 func Install(dir string, cert, key []byte) (*Authority, error) {
 	r, err := parseRoot(cert, key)
 	if err != nil {

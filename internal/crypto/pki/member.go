@@ -23,13 +23,12 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Member is this server's or host's own certificate, with its key and the cluster's
-// root, kept in one file of a folder. While another authority takes the old one's place it has a
-// certificate by each, and shows the one that the other end knows.
+// Member is this server's or host's certificate, with its key and the cluster's root certificate, stored in one file.
+// During a CA rotation it has a certificate from each CA, and presents the certificate that its peer trusts.
 type Member struct {
 	file string
 	now  atomic.Pointer[membership]
-	next atomic.Pointer[membership] // by the next authority
+	next atomic.Pointer[membership] // from the next CA
 }
 
 type membership struct {
@@ -80,17 +79,17 @@ func (m *Member) load(text []byte) error {
 	return nil
 }
 
-// Identity returns who this is. Role and ID never change, and of a server the key neither.
+// Identity returns this member's identity. Role and ID never change, and neither does a server's key.
 func (m *Member) Identity() Identity { return m.now.Load().who }
 
 // Digest returns the digest of the cluster's root.
 func (m *Member) Digest() string { return digestOf(m.now.Load().root) }
 
-// Expires returns when the certificate ends.
+// Expires returns when the certificate expires.
 func (m *Member) Expires() time.Time { return m.now.Load().cert.Leaf.NotAfter }
 
-// Join asks for a first certificate. The key is in dir until it has one, so that
-// asking again is the same request.
+// Join requests the first certificate. The key is stored in dir until it is certified, so that a retry sends the same
+// request.
 func Join(dir string, sign func(request []byte) (leaf, root []byte, err error)) (*Member, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
@@ -129,11 +128,11 @@ func Join(dir string, sign func(request []byte) (leaf, root []byte, err error)) 
 	return m, os.Remove(pending)
 }
 
-// install checks and keeps a certificate. leaf and root are DER.
+// install verifies and stores a certificate. leaf and root are DER.
 func (m *Member) install(leaf, root []byte, key *ecdsa.PrivateKey) error {
 	var text bytes.Buffer
 	for _, der := range [][]byte{leaf, root} {
-		_ = pem.Encode(&text, &pem.Block{Type: "CERTIFICATE", Bytes: der}) // a buffer takes all
+		_ = pem.Encode(&text, &pem.Block{Type: "CERTIFICATE", Bytes: der}) // writing to a buffer cannot fail
 	}
 	b, err := encodeKey(key)
 	if err != nil {
@@ -151,12 +150,11 @@ func (m *Member) install(leaf, root []byte, key *ecdsa.PrivateKey) error {
 	return nil
 }
 
-// Renew gets a new certificate: a host's for a new key, a server's for the key that it has.
-// Servers that were off meanwhile must still know each other when nobody leads who could tell
-// them of a new one. sign returns the leaf (DER).
+// Renew gets a new certificate. A host gets a new key, but a server keeps its key: servers that were offline must still
+// recognize each other when there is no leader to tell them of a new key. sign returns the leaf (DER).
 func (m *Member) Renew(sign func(request []byte) ([]byte, error)) error {
 	key, ok := m.now.Load().cert.PrivateKey.(*ecdsa.PrivateKey)
-	if !ok || (m.Identity().Role != RoleServer && m.next.Load() == nil) { // of both certificates the key is one
+	if !ok || (m.Identity().Role != RoleServer && m.next.Load() == nil) { // during a CA rotation, both certificates share one key
 		var err error
 		if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
 			return err
@@ -179,10 +177,9 @@ const (
 	retryMost  = 5 * time.Minute
 )
 
-// KeepFresh renews the certificate whenever a third of its life is left, until ctx
-// ends: at once if that is so, as after a long time without power. It looks again and again
-// instead of waiting, since clocks may be wrong for a while after that. What fails is tried
-// again.
+// KeepFresh renews the certificate whenever a third or less of its lifetime is left, until ctx ends. After a long power
+// outage, that may be immediately. It polls instead of setting a timer, because clocks can be wrong for a while after
+// an outage. It retries failures.
 func (m *Member) KeepFresh(ctx context.Context, log *slog.Logger, sign func(ctx context.Context, request []byte) ([]byte, error)) {
 	failures := 0
 	for {
@@ -208,26 +205,25 @@ func (m *Member) KeepFresh(ctx context.Context, log *slog.Logger, sign func(ctx 
 	}
 }
 
-// Ended reports whether the certificate has ended, by this machine's clock.
+// Ended reports whether the certificate has expired, by this machine's clock.
 func (m *Member) Ended() bool { return time.Now().After(m.Expires()) }
 
-// ProtoRenew is the protocol (ALPN) over which a member gets its next certificate when the one
-// that it has is over: both ends take one that has ended, and nothing else is spoken. Who was
-// removed from the cluster is for the server to refuse.
+// ProtoRenew is the ALPN protocol for renewing an expired certificate. Both sides accept expired certificates, and the
+// protocol allows only renewal. The server must refuse members that were removed from the cluster.
 const ProtoRenew = "mica-renew"
 
 // ErrRevoked says that a member was removed from the cluster.
 var ErrRevoked = errors.New("this member was removed from the cluster, and its certificate is rejected")
 
-// Refused reports whether an error says that the other end did not take this member's
-// certificate: it has ended, or the member was removed. TLS has no type for what the other end
-// says, and gRPC passes on the text alone.
+// Refused reports whether an error means that the peer rejected this member's certificate, because it expired or the
+// member was removed. It matches text, because TLS has no error type for a peer's alert, and gRPC passes on only the
+// text.
 func Refused(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "tls: bad certificate")
 }
 
-// ServerConfig is for accepting connections with any of protos. Callers may come without
-// a certificate; one that they show must be the cluster's and pass admit.
+// ServerConfig is for accepting connections with any of protos. A client certificate is optional. If present, it must
+// be from the cluster's CA and pass admit.
 func (m *Member) ServerConfig(protos []string, admit func(protocol string, who *Identity) error) *tls.Config {
 	cfg := m.accepting(protos)
 	cfg.ClientAuth = tls.RequestClientCert
@@ -263,9 +259,9 @@ func (m *Member) ClientConfig(proto string, accept func(Identity) error) *tls.Co
 	return cfg
 }
 
-// verify checks a chain against the cluster's root; ended lets a certificate pass that has.
-// One that is not good yet passes always: this machine's clock is behind, as clocks are that
-// lost their battery, and the certificate's signer knew the time.
+// verify checks a chain against the cluster's root. If ended is set, it accepts an expired certificate. It always
+// accepts a certificate that is not yet valid, because the signer knew the time and this machine's clock must be
+// behind, as after a dead battery.
 func (m *Member) verify(chain []*x509.Certificate, usage x509.ExtKeyUsage, ended bool) (Identity, error) {
 	if len(chain) == 0 {
 		return Identity{}, errors.New("pki: the peer presented no certificate")
@@ -283,11 +279,11 @@ func (m *Member) verify(chain []*x509.Certificate, usage x509.ExtKeyUsage, ended
 	return IdentityOf(chain[0])
 }
 
-// ErrAnotherCluster says that a server is not of the cluster that a token is for.
+// ErrAnotherCluster means that a server does not belong to the token's cluster.
 var ErrAnotherCluster = errors.New("the token is for a different cluster: the server's CA does not match the digest in the token")
 
-// VerifyByDigest is for a joiner's tls.Config: it knows the cluster by the digest of its
-// root alone, which the server must show with its own certificate.
+// VerifyByDigest is for the tls.Config of a joining machine, which knows only the digest of the cluster's root. The
+// server must send that root with its own certificate.
 func VerifyByDigest(digest string) func(tls.ConnectionState) error {
 	return func(cs tls.ConnectionState) error {
 		for _, c := range cs.PeerCertificates[1:] {

@@ -22,7 +22,7 @@ func (m *Member) PeerClientConfig(proto string, accept func(Identity) error) *tl
 	return cfg
 }
 
-// verifyPeer knows members by what all of them can prove: that they are clients.
+// verifyPeer verifies a peer for client authentication, the only usage that all members' certificates have.
 func (m *Member) verifyPeer(proto string, accept func(Identity) error) func(tls.ConnectionState) error {
 	return func(cs tls.ConnectionState) error {
 		who, err := m.verify(cs.PeerCertificates, x509.ExtKeyUsageClientAuth, false)

@@ -33,8 +33,8 @@ const (
 	backdate = time.Hour
 )
 
-// Authority signs certificates. While another one is to take its place (Next), both are in its
-// folder; it becomes that one when the old one is dropped.
+// Authority is a CA. During a rotation, its folder also has the next CA (see Next), which replaces it when the old CA
+// is dropped.
 type Authority struct {
 	dir string
 
@@ -55,8 +55,8 @@ const (
 	nextName = "next-ca"
 )
 
-// Open returns the authority in dir, which it makes if there is none. Half of one is
-// an error: a new root would lock out every client that trusts the old one.
+// Open returns the CA in dir, and creates one if none exists. An incomplete CA is an error, because a new root would
+// lock out every client that trusts the old root.
 func Open(dir string) (*Authority, error) {
 	a, err := OpenExisting(dir)
 	if err != nil || a != nil {
@@ -93,7 +93,7 @@ func OpenExisting(dir string) (*Authority, error) {
 	}
 	a := &Authority{dir: dir}
 	a.now.Store(now)
-	if next, err := readRoot(dir, nextName); err == nil && next != nil { // half of one was never in force
+	if next, err := readRoot(dir, nextName); err == nil && next != nil { // an incomplete next CA was never in use
 		return a, a.setNext(next)
 	}
 	return a, nil
@@ -104,7 +104,7 @@ var errNotItsKey = errors.New("the key does not match the certificate")
 // readRoot returns nil if there is none.
 func readRoot(dir, name string) (*root, error) {
 	_, certErr := os.Stat(filepath.Join(dir, name+".pem"))
-	// The key is written first, so a key alone is what a crash left.
+	// The key is written first, so a key without a certificate is left from a crash.
 	if errors.Is(certErr, fs.ErrNotExist) {
 		if _, err := os.Stat(filepath.Join(dir, name+".key")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
@@ -127,7 +127,7 @@ func rootOf(dir, certName, keyName string) (*root, error) {
 	return r, nil
 }
 
-// parseRoot reads an authority; text may have others' certificates behind its own.
+// parseRoot parses a CA. Other certificates may follow its certificate in text.
 func parseRoot(text, key []byte) (*root, error) {
 	r := new(root)
 	var err error
@@ -148,7 +148,7 @@ func (r *root) text() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: r.cert.Raw})
 }
 
-// write keeps the authority in a folder. The key comes first: alone it is nothing.
+// write stores the CA in a folder. It writes the key first, because a key without a certificate is ignored.
 func (r *root) write(dir, name string) error {
 	key, err := encodeKey(r.key)
 	if err != nil {
@@ -189,11 +189,10 @@ func newRoot() (*root, error) {
 // PEM returns the root's certificate.
 func (a *Authority) PEM() []byte { return a.now.Load().text() }
 
-// File returns the name of the file with what clients must trust: the root's certificate, and
-// the next one's, if there is one.
+// File returns the path of the clients' CA bundle: the root certificate, and the next CA's certificate if there is one.
 func (a *Authority) File() string { return filepath.Join(a.dir, nowName+".pem") }
 
-// Pool returns a pool with the root alone.
+// Pool returns a pool that contains only the root.
 func (a *Authority) Pool() *x509.CertPool {
 	p := x509.NewCertPool()
 	p.AddCert(a.now.Load().cert)
@@ -203,7 +202,7 @@ func (a *Authority) Pool() *x509.CertPool {
 // Usage says what a certificate is good for.
 type Usage int
 
-// The usages. A peer is both, as servers are among each other.
+// The usages. A peer is both a client and a server, as Mica's servers are to each other.
 const (
 	ForServer Usage = iota
 	ForClient

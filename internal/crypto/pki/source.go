@@ -28,9 +28,8 @@ type Source struct {
 	cert *tls.Certificate
 }
 
-// Server returns the certificate of this server for its host names and addresses. It
-// is kept in dir beside the authority, and made again when it is near its end, when
-// names were added, or when the authority is another one.
+// Server returns this server's certificate for its host names and addresses. It is stored in the CA's folder, and
+// reissued when it is about to expire, when names were added, or when the CA has changed.
 func (a *Authority) Server(names ...string) (*Source, error) {
 	s := &Source{ca: a, file: filepath.Join(a.dir, "server.pem"), names: slices.Clone(names)}
 	if len(names) == 0 {
@@ -53,11 +52,11 @@ func (a *Authority) InMemory(names ...string) *Source {
 	return &Source{ca: a, names: slices.Clone(names)}
 }
 
-// load returns the stored certificate if it is still what is wanted.
+// load returns the stored certificate if it is still suitable.
 func (s *Source) load(text []byte) *tls.Certificate {
 	cert, err := tls.X509KeyPair(text, text)
 	if err != nil {
-		return nil // cut short or of another kind: a new one costs nothing
+		return nil // truncated or of another kind, so issue a new one
 	}
 	if !s.ca.now.Load().signed(cert.Leaf) {
 		return nil
@@ -87,7 +86,7 @@ func (s *Source) current(now time.Time) (*tls.Certificate, error) {
 	}
 	if err != nil {
 		if s.cert != nil && now.Before(s.cert.Leaf.NotAfter) {
-			return s.cert, nil // good enough until the disk is
+			return s.cert, nil // keep using the valid certificate until the disk works again
 		}
 		return nil, fmt.Errorf("pki: renew the server's certificate: %w", err)
 	}
@@ -105,7 +104,7 @@ func (s *Source) save(cert *tls.Certificate) error {
 	return atomicfile.Write(s.file, text, 0o600)
 }
 
-// signed reports whether a certificate is this authority's, going by the name, which no other has.
+// signed reports whether this CA issued a certificate. It compares the CA's name, which is unique.
 func (r *root) signed(c *x509.Certificate) bool { return bytes.Equal(c.RawIssuer, r.cert.RawSubject) }
 
 // nearEnd reports whether less than a third of a certificate's life is left.

@@ -12,8 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// Next returns the digest of the authority that is to take this one's place; empty if there is
-// none.
+// Next returns the digest of the next CA, or "" if no rotation is in progress.
 func (a *Authority) Next() string {
 	if r := a.next.Load(); r != nil {
 		return r.digest()
@@ -21,7 +20,7 @@ func (a *Authority) Next() string {
 	return ""
 }
 
-// MakeNext makes an authority that is to take this one's place. It returns its certificate (PEM).
+// MakeNext creates the next CA, and returns its certificate (PEM).
 func (a *Authority) MakeNext() ([]byte, error) {
 	r, err := newRoot()
 	if err != nil {
@@ -30,7 +29,7 @@ func (a *Authority) MakeNext() ([]byte, error) {
 	return r.text(), a.setNext(r)
 }
 
-// InstallNext takes the next authority from another server.
+// InstallNext installs the next CA, received from another server.
 func (a *Authority) InstallNext(cert, key []byte) error {
 	r, err := parseRoot(cert, key)
 	if err != nil {
@@ -50,8 +49,7 @@ func (a *Authority) setNext(r *root) error {
 	return atomicfile.Write(a.File(), a.Trusted(), 0o644)
 }
 
-// Trusted returns the certificates that clients are to trust (PEM): one, or two while one takes the
-// other's place.
+// Trusted returns the CA certificates that clients must trust (PEM): one, or two during a rotation.
 func (a *Authority) Trusted() []byte {
 	out := a.PEM()
 	if r := a.next.Load(); r != nil {
@@ -70,7 +68,7 @@ func (a *Authority) ExportNext() (cert, key []byte, err error) {
 	return r.text(), key, err
 }
 
-// SignNext is Sign by the next authority. It returns that one's certificate (DER), too.
+// SignNext is like Sign, but signs with the next CA. It also returns that CA's certificate (DER).
 func (a *Authority) SignNext(request []byte, who Identity, life time.Duration) (leaf, authority []byte, err error) {
 	r := a.next.Load()
 	if r == nil {
@@ -80,8 +78,7 @@ func (a *Authority) SignNext(request []byte, who Identity, life time.Duration) (
 	return leaf, r.cert.Raw, err
 }
 
-// Succeed drops this authority: the next one is in its place from now on. What a crash leaves
-// half done, opening the folder finishes.
+// Succeed replaces this CA with the next CA. After a crash, opening the folder completes the replacement.
 func (a *Authority) Succeed() error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -99,13 +96,13 @@ func (a *Authority) Succeed() error {
 	return nil
 }
 
-// nextMember is the file with a member's certificate by the next authority.
+// nextMember is the file with a member's certificate from the next CA.
 const nextMember = "next-member.pem"
 
 func (m *Member) nextFile() string { return filepath.Join(filepath.Dir(m.file), nextMember) }
 
-// Authorities returns the digests of those that this member trusts, each of which signed a
-// certificate for it: one, or two while one takes the other's place.
+// Authorities returns the digests of the CAs that this member trusts and has a certificate from: one, or two during a
+// rotation.
 func (m *Member) Authorities() []string {
 	out := []string{m.Digest()}
 	if n := m.next.Load(); n != nil {
@@ -114,15 +111,14 @@ func (m *Member) Authorities() []string {
 	return out
 }
 
-// Adopted reports whether this member has a certificate by an authority which is good for long
-// enough.
+// Adopted reports whether a CA is this member's current CA, or has issued it a certificate that is not about to expire.
 func (m *Member) Adopted(authority string) bool {
 	n := m.next.Load()
 	return m.Digest() == authority || (n != nil && digestOf(n.root) == authority && !nearEnd(n.cert.Leaf, time.Now()))
 }
 
-// Adopt gets a certificate by the next authority for the key that this member has, and trusts that
-// authority beside the old one. sign returns the leaf and the authority's own certificate (DER).
+// Adopt gets a certificate from the next CA for this member's key, and trusts that CA in addition to the old CA. sign
+// returns the leaf and the CA's certificate (DER).
 func (m *Member) Adopt(sign func(request []byte) (leaf, authority []byte, err error)) error {
 	key, ok := m.now.Load().cert.PrivateKey.(*ecdsa.PrivateKey)
 	if !ok {
@@ -147,7 +143,7 @@ func (m *Member) Adopt(sign func(request []byte) (leaf, authority []byte, err er
 	return nil
 }
 
-// Drop forgets the old authority, if this member has a certificate by the one that is in its place.
+// Drop removes the old CA, if this member has a certificate from its successor.
 func (m *Member) Drop(authority string) error {
 	n := m.next.Load()
 	if n == nil || digestOf(n.root) != authority {
@@ -161,7 +157,7 @@ func (m *Member) Drop(authority string) error {
 	return nil
 }
 
-// openNext reads the certificate by the next authority, if there is one.
+// openNext reads the certificate from the next CA, if it exists.
 func (m *Member) openNext() error {
 	own := &Member{file: m.nextFile()}
 	text, err := os.ReadFile(own.file)

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Token lets its holder join a cluster: it names the cluster's authority by digest, so
-// that the joiner is not fooled, and has a secret, so that the cluster is not.
+// Token lets its holder join a cluster. The CA's digest authenticates the cluster, and the secret authenticates the
+// joining machine.
 type Token struct {
 	ID     string
 	Secret string
@@ -23,19 +23,19 @@ func NewToken(digest string) Token {
 	return Token{ID: "token-" + strings.ToLower(rand.Text()[:10]), Secret: rand.Text() + rand.Text(), Digest: digest}
 }
 
-// String is what an operator hands on.
+// String returns the token in the form that an operator copies.
 func (t Token) String() string {
 	return strings.Join([]string{tokenMark, t.ID, t.Secret, t.Digest}, ".")
 }
 
-// Hash is what the cluster keeps of the secret. It has 256 bits of chance, so that it
-// needs no salt and no stretching.
+// Hash returns the hash of the secret that the cluster stores. The secret has 256 random bits, so it needs no salt or
+// stretching.
 func (t Token) Hash() string {
 	sum := sha256.Sum256([]byte(t.Secret))
 	return hex.EncodeToString(sum[:])
 }
 
-// ParseToken reads what an operator was given.
+// ParseToken parses the result of String.
 func ParseToken(s string) (Token, error) {
 	p := strings.Split(strings.TrimSpace(s), ".")
 	if len(p) != 4 || p[0] != tokenMark || p[1] == "" || p[2] == "" || len(p[3]) != 64 {

@@ -13,15 +13,15 @@ import (
 	"golang.org/x/crypto/ocsp"
 )
 
-// Voucher lets others check signatures who know nothing but the authority, and cannot ask it.
+// Voucher lets a third party verify signatures when it has only the CA's certificate and cannot contact the CA.
 type Voucher struct {
 	Leaf   *x509.Certificate
 	Chain  []byte // PEM: the leaf and the authority
 	Print  string // the leaf's SHA-1 in upper case hex, by which the staple is found
-	Staple []byte // an OCSP answer (DER): the leaf is good until it ends
+	Staple []byte // an OCSP response (DER): the leaf is good until it expires
 }
 
-// Vouch signs a certificate for a key of any kind that signs under a name, and is for nothing else.
+// Vouch issues a signing-only certificate for a name and a key of any type.
 func (a *Authority) Vouch(name string, key crypto.PublicKey, life time.Duration) (*Voucher, error) {
 	r := a.now.Load()
 	leaf := template(pkix.Name{CommonName: name}, ForClient, life)

@@ -9,13 +9,13 @@ import (
 	"sync"
 )
 
-// same seals by a nonce that follows from what is sealed.
+// same encrypts with a nonce that is derived from the plaintext.
 type same struct {
 	aead   cipher.AEAD
-	nonces []byte // key of the digests that are nonces
+	nonces []byte // the HMAC key that derives nonces
 }
 
-var sames sync.Map // of *same by the ids of keys
+var sames sync.Map // *same by key ID
 
 func (k *key) same() (*same, error) {
 	if s, ok := sames.Load(k.id); ok {
@@ -35,8 +35,8 @@ func (k *key) same() (*same, error) {
 	return s.(*same), nil
 }
 
-// SealSame is Seal, but makes the same of one secret in one place each time, as long as the key does not change. It tells
-// who sees two sealed secrets of a place whether they are equal, and nothing else. Open opens both.
+// SealSame is a deterministic Seal: the same secret, place and key always give the same result. It reveals only whether
+// two sealed secrets of one place are equal. Open decrypts the results of both functions.
 func (r *Keyring) SealSame(secret []byte, place string) ([]byte, error) {
 	k, err := r.sealing()
 	if err != nil {

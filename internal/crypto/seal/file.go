@@ -13,13 +13,13 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// The key file is text: a line a key, with its id and the key, the oldest first.
+// The key file is text. Each line has a key's ID and the key, oldest first.
 const heading = `# These keys protect this cluster's secrets and its encrypted volumes and snapshots. All servers have the same keys.
 # Keep a copy apart from your backups of the data directory. Without this file, the secrets in those backups are lost.
 # Anyone who has both can read the secrets.
 `
 
-// Load reads a key file. If there is none the ring is empty, and Make begins the file.
+// Load reads a key file. If the file does not exist, the keyring is empty, and Make creates the file.
 func Load(path string) (*Keyring, error) {
 	r := &Keyring{path: path}
 	info, err := os.Stat(path)
@@ -50,7 +50,7 @@ func parse(text []byte) (out []*key, err error) {
 		}
 		name, secret, _ := strings.Cut(line, " ")
 		b, err := base64.StdEncoding.DecodeString(strings.TrimSpace(secret))
-		if err != nil { // its text has a part of the key
+		if err != nil { // the error's text contains part of the key
 			return nil, fmt.Errorf("line %d: expected a key ID and a key", i+1)
 		}
 		k, err := newKey(b)
@@ -74,10 +74,11 @@ func fileText(keys []*key) []byte {
 	return b.Bytes()
 }
 
-// File is where the keys are; empty if they are in no file.
+// File returns the path of the key file, or "" if there is none.
 func (r *Keyring) File() string { return r.path }
 
-// Make adds a new key, and returns its id when it is on disk. Unless Use names another it seals from now on.
+// Make adds a new key, and returns its ID once it is on disk. The key encrypts from now on, unless Use names another
+// key.
 func (r *Keyring) Make() (string, error) {
 	k := random()
 	return k.name(), r.add(k)

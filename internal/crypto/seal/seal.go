@@ -1,20 +1,19 @@
-// Package seal keeps secrets unreadable at rest. What is to be secret in the state, in backups and on
-// disks is sealed by a key that is in none of them: in a file of its own, the key file, of which the
-// operator keeps a copy.
+// Package seal encrypts secrets at rest. The key for the secrets in the state, in backups and on disks is stored in
+// none of those places. It is in a separate key file, of which the operator keeps a copy.
 //
-// All servers of a cluster have the same keys. A server has one Keyring, which cmd/mica/daemon opens and gives
-// to what needs it (kit.Env.Keys, for actions). Its owner does this:
+// All servers of a cluster have the same keys. A server has one Keyring, which cmd/mica/daemon opens and passes to its
+// users (kit.Env.Keys, for actions). Use it like this:
 //
 //	row.Secret, err = keys.Seal([]byte(secret), "access-key/"+row.ID) // within a transaction, too
 //	secret, err := keys.Open(row.Secret, "access-key/"+row.ID)
 //	if keys.Old(row.Secret) { ... }                                  // seal it again, by the newest key
 //
-// The second argument names the one place that the secret is for: moved to another row it does not open.
-// It is authenticated and not kept, so it must be known when the secret is opened, and never change.
+// The second argument binds the secret to one place, so it cannot be opened after a move to another row. The argument
+// is authenticated but not stored. It must be known when the secret is opened, and must never change.
 //
-// Before a key is there, or if the file lacks one that was used, Seal and Open return an error that says
-// what to do. Store nothing readable in that case. Fields that older servers know stay readable until
-// the schema that came with the sealed ones is in force (store.View.Knows).
+// If no key exists yet, or the file lacks a key that was used, Seal and Open return an error that says what to do.
+// Never store plaintext in that case. Fields that older servers know stay in plaintext until the schema that added the
+// sealed fields is in force (store.View.Knows).
 //
 // Tests make a keyring with New, which has a key and no file.
 package seal
@@ -32,9 +31,9 @@ import (
 
 // Errors of Seal and Open. They come wrapped, with the file's name and what to do.
 var (
-	// ErrNoKey says that the key file lacks the key, or is not there at all.
+	// ErrNoKey means that the key file lacks the key, or does not exist.
 	ErrNoKey = errors.New("the key that encrypts this cluster's secrets is missing")
-	// ErrDamaged says that something was sealed for another place, or is not as it was sealed.
+	// ErrDamaged means that the data was sealed for another place, or was modified.
 	ErrDamaged = errors.New("the data was modified, or was encrypted for a different resource")
 )
 
@@ -46,7 +45,7 @@ const (
 	overhead = 1 + idSize
 )
 
-// key is one key of a ring. Its id is a digest of it, so that no id ever stands for another key.
+// key is one key of a keyring. Its ID is a digest of the key, so an ID never names two keys.
 type key struct {
 	id     [idSize]byte
 	secret [keySize]byte
@@ -69,23 +68,23 @@ func newKey(secret []byte) (*key, error) {
 
 func (k *key) name() string { return hex.EncodeToString(k.id[:]) }
 
-// Keyring has the keys of a cluster. Its methods may be called at once. A nil one lacks every key.
+// Keyring has the keys of a cluster. It is safe for concurrent use. A nil Keyring has no keys.
 type Keyring struct {
 	path string // of the key file; empty: there is none
 
 	mu   sync.RWMutex
 	keys []*key // the oldest first
-	use  string // the name of the one that seals; empty: the newest
+	use  string // the ID of the key that encrypts; empty for the newest
 }
 
 // New returns a keyring with a key, and without a file.
 func New() *Keyring {
 	r := new(Keyring)
-	_, _ = r.Make() // fails with files alone
+	_, _ = r.Make() // only writing a file can fail
 	return r
 }
 
-// Seal makes a secret unreadable for all who lack the key file. Place is where it will be kept.
+// Seal encrypts a secret. place names where the result will be stored.
 func (r *Keyring) Seal(secret []byte, place string) ([]byte, error) {
 	k, err := r.sealing()
 	if err != nil {
@@ -111,13 +110,13 @@ func (r *Keyring) Open(sealed []byte, place string) ([]byte, error) {
 	return secret, nil
 }
 
-// Old reports whether something was sealed by another key than the one that seals now.
+// Old reports whether data was sealed with a key other than the current key.
 func (r *Keyring) Old(sealed []byte) bool {
 	k, err := r.sealing()
 	return err == nil && len(sealed) >= overhead && [idSize]byte(sealed[1:overhead]) != k.id
 }
 
-// Names returns the ids of all keys, which are no secret, the oldest first.
+// Names returns the IDs of all keys, oldest first. The IDs are not secret.
 func (r *Keyring) Names() (out []string) {
 	if r == nil {
 		return nil

@@ -1,5 +1,4 @@
-// Package catalog knows where distributions publish images for clouds, and what digests they
-// publish with them.
+// Package catalog lists where distributions publish their cloud images and checksums.
 package catalog
 
 import (
@@ -32,7 +31,7 @@ type Image struct {
 	User      string            `json:"user"`
 	URL       string            `json:"url"`
 	Checksums string            `json:"checksums"`
-	Arch      map[string]string `json:"arch"` // the site's words for Mica's: x86_64, arm64
+	Arch      map[string]string `json:"arch"` // the site's names for x86_64 and arm64
 	Note      string            `json:"note"`
 	// Requirements are in the text form of package requirements.
 	Requirements string `json:"requirements"`
@@ -41,14 +40,14 @@ type Image struct {
 // A Catalog lists images.
 type Catalog []Image
 
-// file is what a catalogue's file has.
+// file is the content of a catalogue file.
 type file struct {
-	Replace bool    `json:"replace"` // nothing but what is here
+	Replace bool    `json:"replace"` // drop all earlier entries
 	Images  []Image `json:"images"`
 }
 
-// Load returns Mica's own catalogue with what files add to it. An entry of a later file wins
-// over one of the same name, and comes before those that were there.
+// Load returns the built-in catalogue, extended by files. An entry of a later file replaces an entry of the same name,
+// and is listed before the earlier entries.
 func Load(files ...string) (Catalog, error) {
 	c, err := Catalog(nil).add("the built-in catalogue", own)
 	for _, name := range files {
@@ -127,7 +126,7 @@ func (i Image) check() error {
 	return err
 }
 
-// Find returns the image of a name. A system alone is its first one.
+// Find returns the image with a name. A system's name without a version selects its first entry.
 func (c Catalog) Find(name string) (Image, error) {
 	name = strings.ToLower(name)
 	for _, i := range c {
@@ -169,7 +168,7 @@ type Source struct {
 	Checksums string
 }
 
-// For returns where the image is for an architecture, by Mica's word for it.
+// For returns the image's source for an architecture, given by Mica's name for it.
 func (i Image) For(arch string) (Source, error) {
 	word := i.Arch[arch]
 	if i.Arch == nil {
@@ -196,9 +195,8 @@ var (
 	bareLine = lazy.Regexp(`^([0-9a-fA-F]{64}|[0-9a-fA-F]{128})$`)
 )
 
-// Digest finds the image's digest in the published list, the longest if there are several.
-// Lists are those of sha256sum and of BSD, also signed, and a digest alone if the list is
-// named after the file.
+// Digest finds the image's digest in the published list, and prefers the longest. It accepts the formats of sha256sum
+// and BSD, signed or not, and a bare digest if the list is named after the file.
 func (s Source) Digest(list []byte) (download.Digest, error) {
 	file, about := name(s.URL), name(s.Checksums)
 	var best download.Digest

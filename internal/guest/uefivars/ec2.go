@@ -1,5 +1,5 @@
-// Package uefivars reads and writes the variables of UEFI: as EC2 has them in UefiData, and as the
-// firmware of QEMU's guests keeps them in its flash.
+// Package uefivars reads and writes UEFI variables in EC2's UefiData format, and in the flash format of QEMU's
+// firmware.
 package uefivars
 
 import (
@@ -13,26 +13,26 @@ import (
 	"io"
 )
 
-// Variable is one that outlives a restart of its machine.
+// Variable is a non-volatile UEFI variable.
 type Variable struct {
 	Name       string
-	Vendor     [16]byte // whose it is: a GUID, in the order that UEFI has it in memory
+	Vendor     [16]byte // the vendor's GUID, in UEFI's byte order
 	Attributes uint32
 	Data       []byte
-	Time       [16]byte // of an Authenticated one: when it was signed, as an EFI_TIME
-	Digest     []byte   // of an Authenticated one, where EC2's data has it; not needed
+	Time       [16]byte // when an Authenticated variable was signed, as an EFI_TIME
+	Digest     []byte   // of an Authenticated variable, if EC2's data has it; optional
 }
 
 // Attributes of variables, by the UEFI specification.
 const (
 	NonVolatile   = 0x01
-	Authenticated = 0x20 // by time
+	Authenticated = 0x20 // time-based authentication
 )
 
-// PlatformKey is the variable that has Secure Boot enforced.
+// PlatformKey is the variable that turns on Secure Boot enforcement.
 const PlatformKey = "PK"
 
-// HasPlatformKey reports whether a machine with these variables starts only what is signed.
+// HasPlatformKey reports whether a machine with these variables enforces Secure Boot.
 func HasPlatformKey(all []Variable) bool {
 	for _, v := range all {
 		if v.Name == PlatformKey && len(v.Data) > 0 {
@@ -44,23 +44,23 @@ func HasPlatformKey(all []Variable) bool {
 
 const (
 	magic    = "AMZNUEFI"
-	ec2Head  = len(magic) + 4 + 4 // then a checksum of all behind it, and the version, which is 0
+	ec2Head  = len(magic) + 4 + 4 // the magic, a checksum of the rest, and the version, which is 0
 	noDigest = 32                 // zeros where a digest would be
 
-	// maxPacked is how much EC2 takes, before base64, and maxPlain what that may be when it is unpacked.
+	// maxPacked is EC2's size limit before base64 encoding. maxPlain limits the decompressed size.
 	maxPacked = 64000 / 4 * 3
 	maxPlain  = 1 << 20
 )
 
-// dictionary is what EC2's data is compressed with, a part of the format. It is as Amazon publishes it with
-// its program uefivars: NOTICE has its licence.
+// dictionary is the compression dictionary of EC2's format. Amazon publishes it with its program uefivars. NOTICE has
+// its licence.
 //
 //go:embed dictionary
 var dictionary []byte
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Unpack reads EC2's data, which is not in base64 any more. Its errors are for whoever sent it.
+// Unpack parses EC2's data after base64 decoding. Its errors are written for the user.
 func Unpack(data []byte) ([]Variable, error) {
 	if len(data) > maxPacked {
 		return nil, fmt.Errorf("the data has %d bytes, and the maximum is %d", len(data), maxPacked)
@@ -104,7 +104,7 @@ func UnpackAnySize(data []byte) ([]Variable, error) {
 	return out, nil
 }
 
-// Pack writes variables as EC2 has them.
+// Pack encodes variables in EC2's format.
 func Pack(all []Variable) ([]byte, error) {
 	field := func(b, content []byte) []byte {
 		return append(binary.LittleEndian.AppendUint64(b, uint64(len(content))), content...)
@@ -135,7 +135,7 @@ func Pack(all []Variable) ([]byte, error) {
 	return append(out, behind.Bytes()...), nil
 }
 
-// reader takes what comes next. Behind the end there are zeros, and short says so.
+// reader reads consecutive fields. Past the end, it returns zeros and sets short.
 type reader struct {
 	rest  []byte
 	short bool
@@ -157,7 +157,7 @@ func (r *reader) number(size int) uint64 {
 	return binary.LittleEndian.Uint64(b[:])
 }
 
-// field has its length before it.
+// field reads a length-prefixed field.
 func (r *reader) field() []byte {
 	n := r.number(8)
 	if n > uint64(len(r.rest)) {

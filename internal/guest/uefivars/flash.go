@@ -8,12 +8,12 @@ import (
 	"unicode/utf16"
 )
 
-// The flash is a firmware volume (UEFI Platform Initialization, volume 3) with a store of variables, as EDK II's
-// MdeModulePkg/Include/Guid/VariableFormat.h has it: all numbers little-endian, each variable at a multiple of four.
+// The flash is a firmware volume (UEFI Platform Initialization, volume 3) with a variable store, as defined in EDK II's
+// MdeModulePkg/Include/Guid/VariableFormat.h. Numbers are little-endian, and each variable is aligned to four bytes.
 const (
 	volumeSignature = "_FVH"
-	volumeSignedAt  = 40 // in the volume's head
-	volumeHeadAt    = 48 // the length of that head
+	volumeSignedAt  = 40 // in the volume's header
+	volumeHeadAt    = 48 // the length of that header
 
 	storeHead     = 28
 	storeSizeAt   = 16
@@ -22,13 +22,13 @@ const (
 	variableStart = 0x55AA
 
 	added      = 0x3F
-	beingMoved = 0xFE // cleared in the state of one whose next content is being written
+	beingMoved = 0xFE // cleared in a variable's state while its replacement is being written
 )
 
 // authenticated is the GUID of a store whose variables may be signed.
 var authenticated = []byte{0x78, 0x2c, 0xf3, 0xaa, 0x7b, 0x94, 0x9a, 0x43, 0xa1, 0x80, 0x2e, 0x14, 0x4e, 0xc3, 0x77, 0x92}
 
-// storeIn returns the store of variables that is in a flash: its head and all behind it.
+// storeIn returns a flash's variable store, from its header on.
 func storeIn(flash []byte) ([]byte, error) {
 	if len(flash) < volumeHeadAt+2 || string(flash[volumeSignedAt:volumeSignedAt+4]) != volumeSignature {
 		return nil, errors.New("not a UEFI variable store: no firmware volume found")
@@ -77,7 +77,7 @@ func ReadFlash(flash []byte) ([]Variable, error) {
 			i := slices.IndexFunc(out, func(o Variable) bool { return o.Name == v.Name && o.Vendor == v.Vendor })
 			if i < 0 {
 				out = append(out, v)
-			} else { // the one before was being replaced by it
+			} else { // this variable was replacing the earlier copy
 				out[i] = v
 			}
 		}
@@ -86,7 +86,7 @@ func ReadFlash(flash []byte) ([]Variable, error) {
 	return out, nil
 }
 
-// length is 0 where it was not written before the power went.
+// length returns 0 for a length that a power cut left unwritten.
 func length(b []byte) int {
 	n := binary.LittleEndian.Uint32(b)
 	if n == 0xFFFFFFFF {
@@ -95,7 +95,7 @@ func length(b []byte) int {
 	return int(n)
 }
 
-// WriteFlash returns a flash as it is made for new guests, with these variables alone.
+// WriteFlash returns a new guest's flash that contains only these variables.
 func WriteFlash(empty []byte, all []Variable) ([]byte, error) {
 	out := slices.Clone(empty)
 	store, err := storeIn(out)
@@ -104,11 +104,11 @@ func WriteFlash(empty []byte, all []Variable) ([]byte, error) {
 	}
 	at := storeHead
 	for i := range store[at:] {
-		store[at+i] = 0xFF // as flash is that was erased
+		store[at+i] = 0xFF // the value of erased flash
 	}
 	for _, v := range all {
 		if v.Attributes&NonVolatile == 0 {
-			continue // it would not outlive a restart
+			continue // a volatile variable
 		}
 		name := wide(v.Name)
 		if len(store)-at < variableHead+len(name)+len(v.Data) {
@@ -133,7 +133,7 @@ func WriteFlash(empty []byte, all []Variable) ([]byte, error) {
 	return out, nil
 }
 
-// text reads a name, which is UTF-16 with a zero behind it.
+// text decodes a zero-terminated UTF-16 name.
 func text(b []byte) string {
 	var units []uint16
 	for ; len(b) >= 2; b = b[2:] {

@@ -12,11 +12,11 @@ import (
 	"strings"
 )
 
-// A Digest is a file's SHA-256 or SHA-512 in lower-case hexadecimal, after its name and a
-// colon: "sha256:...". The zero value is none.
+// A Digest is a file's SHA-256 or SHA-512 in lower-case hexadecimal, prefixed with the algorithm, as in "sha256:...".
+// The zero value means no digest.
 type Digest string
 
-// ParseDigest makes a digest of its hexadecimal digits.
+// ParseDigest parses a digest from its hexadecimal digits.
 func ParseDigest(digits string) (Digest, error) {
 	digits = strings.ToLower(digits)
 	if _, err := hex.DecodeString(digits); err == nil {
@@ -37,7 +37,7 @@ func (d Digest) Hex() string {
 	return digits
 }
 
-// SHA256 returns the digits if it is one.
+// SHA256 returns the digits if the digest is a SHA-256.
 func (d Digest) SHA256() string {
 	digits, _ := strings.CutPrefix(string(d), "sha256:")
 	if digits == string(d) {
@@ -49,8 +49,8 @@ func (d Digest) SHA256() string {
 // ErrDigest says that a file is not the one that the digest names.
 var ErrDigest = errors.New("the file does not match the published checksum")
 
-// Verify returns what r has, and keeps its end back unless all of it has the digest: who
-// waits for the whole file never gets a wrong one.
+// Verify returns a reader of r that withholds the last bytes unless the content matches the digest. A caller that waits
+// for the whole file therefore never gets a wrong file.
 func (d Digest) Verify(r io.Reader) io.Reader {
 	var h hash.Hash = sha256.New()
 	if strings.HasPrefix(string(d), "sha512:") {
@@ -73,7 +73,7 @@ func (v *verified) Read(p []byte) (int, error) {
 	n, err := v.in.Read(p)
 	v.hash.Write(p[:n])
 	if err == nil {
-		_, err = v.in.Peek(1) // the end is known before its last bytes go out
+		_, err = v.in.Peek(1) // detect the end before returning the last bytes
 	}
 	v.err = err
 	if errors.Is(err, io.EOF) {

@@ -1,5 +1,5 @@
-// Package download reads large files from web servers that are slow, fall silent, or break
-// off: it goes on where it was. What comes can be held to a digest before its end is passed on.
+// Package download reads large files from slow or unreliable web servers, and resumes interrupted transfers. It can
+// verify a digest before it returns the end of a file.
 package download
 
 import (
@@ -23,14 +23,14 @@ import (
 // A Getter says how files are fetched.
 type Getter struct {
 	Client  *http.Client
-	Silence time.Duration // a server that sends nothing for so long is given up
-	Pause   time.Duration // before the first new try; each further one waits twice as long
-	Tries   int           // in a row that bring nothing
-	Say     func(string)  // called when a file breaks off
+	Silence time.Duration // idle timeout of a connection
+	Pause   time.Duration // before the first retry; doubles for each further retry
+	Tries   int           // limit of consecutive attempts without progress
+	Say     func(string)  // called when a transfer is interrupted
 }
 
-// New returns a Getter with the usual patience. It goes through the proxy that the
-// environment names (HTTPS_PROXY, HTTP_PROXY, NO_PROXY). It refuses a redirect from HTTPS to HTTP.
+// New returns a Getter with the default timeouts and retries. It uses the proxy from the environment (HTTPS_PROXY,
+// HTTP_PROXY, NO_PROXY). It refuses a redirect from HTTPS to HTTP.
 func New(say func(string)) *Getter {
 	t := http.DefaultTransport.(*http.Transport).Clone()
 	proxy := httpproxy.FromEnvironment().ProxyFunc()
@@ -65,30 +65,30 @@ func (g *Getter) Small(ctx context.Context, source string, limit time.Duration) 
 	return b, err
 }
 
-// A File is what a URL has, from its beginning to its end, however often it breaks off.
+// A File reads the content of a URL from start to end, and resumes after interruptions.
 type File struct {
 	Size int64 // in bytes; -1 if the server does not say
 
 	get       *Getter
 	ctx       context.Context
-	source    string // as it was asked for
-	mirror    string // where that led
-	validator string // tells whether the file is still the same one
+	source    string // the requested URL
+	mirror    string // the URL after redirects
+	validator string // detects whether the file has changed
 	at        int64  // bytes that were read
-	skip      int64  // bytes that come again, and were read already
+	skip      int64  // bytes to discard because they were already read
 	failures  int    // in a row
 	body      io.ReadCloser
 	conn      context.Context // of the present connection
 	cancel    context.CancelCauseFunc
-	err       error // of the last read, which had bytes too
+	err       error // from the last read, which also returned data
 }
 
-// errFinal is an answer that another try does not change.
+// errFinal is an error that retrying cannot fix.
 type errFinal struct{ error }
 
 func (e errFinal) Unwrap() error { return e.error }
 
-// Open asks for a file. Only its beginning must succeed at once.
+// Open starts a download. The first request is not retried.
 func (g *Getter) Open(ctx context.Context, source string) (*File, error) {
 	f := &File{get: g, ctx: ctx, source: source, mirror: source, Size: -1}
 	if err := f.connect(source); err != nil {
@@ -126,7 +126,7 @@ func (f *File) Read(p []byte) (int, error) {
 	}
 }
 
-// readOnce reads from the present connection, without what was read before.
+// readOnce reads from the current connection, and skips bytes that were already read.
 func (f *File) readOnce(p []byte) (int, error) {
 	if f.skip > 0 {
 		p = p[:min(int64(len(p)), f.skip)]
@@ -145,13 +145,13 @@ func (f *File) readOnce(p []byte) (int, error) {
 	return n, err
 }
 
-// patience ends the present connection when it stays silent.
+// patience returns a timer that closes the current connection when it stays idle.
 func (f *File) patience() *time.Timer {
 	return time.AfterFunc(f.get.Silence, func() { f.cancel(fmt.Errorf("no data received for %v", f.get.Silence)) })
 }
 
-// resume connects again after an error, to where the file came from or, in turn, to where it
-// was asked for: links to mirrors go stale.
+// resume reconnects after an error. It alternates between the mirror and the original URL, because links to mirrors
+// expire.
 func (f *File) resume(err error) error {
 	f.Close()
 	for attempts := 1; ; attempts++ {
@@ -181,7 +181,7 @@ func (f *File) resume(err error) error {
 	}
 }
 
-// connect asks for what is missing of the file.
+// connect requests the rest of the file.
 func (f *File) connect(source string) error {
 	ctx, cancel := context.WithCancelCause(f.ctx)
 	f.conn, f.cancel, f.body = ctx, cancel, http.NoBody
@@ -217,8 +217,8 @@ func (f *File) connect(source string) error {
 	return nil
 }
 
-// accept looks at an answer's head. A server that has no ranges, or another idea of the
-// file's validator, as mirrors do, sends all of it: the digest tells if it was the same.
+// accept checks a response's headers. A server sends the whole file if it does not support ranges or has a different
+// validator, as mirrors do. The digest then shows whether it was the same file.
 func (f *File) accept(a *http.Response) error {
 	size := a.ContentLength
 	switch {
@@ -263,7 +263,7 @@ func contentRange(s string) (from, total int64) {
 	return from, total
 }
 
-// reason puts a broken connection into words.
+// reason describes why a connection broke.
 func (f *File) reason(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return errors.New("the connection was interrupted")
@@ -271,7 +271,7 @@ func (f *File) reason(err error) error {
 	return err
 }
 
-// explain prefers why the caller gave up.
+// explain returns the cause of the caller's cancellation, if any, instead of err.
 func (f *File) explain(err error) error {
 	if cause := context.Cause(f.ctx); cause != nil {
 		return cause

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Every hop is printed with what decides, and with a command that names the host's objects
-// as the network plan does.
+// Every hop is printed with the rule that decides it, and with a command that uses the network plan's names for the
+// host's objects.
 func TestPrintPath(t *testing.T) {
 	const vpc, subnet, eni = "vpc-0123456789abcdef0", "subnet-0123456789abcdef0", "eni-0123456789abcdef0"
 	h := model.Header{Source: netip.MustParseAddr("10.0.0.5"), Destination: netip.MustParseAddr("10.0.1.7"),
@@ -66,8 +66,7 @@ func TestPrintPath(t *testing.T) {
 	}
 }
 
-// What the kernel did is printed under the walk, and the command fails where that is not
-// what the model says.
+// The kernel's result is printed below the path, and the command fails if it differs from the model.
 func TestPrintLive(t *testing.T) {
 	const vpc = "vpc-0123456789abcdef0"
 	h := model.Header{Source: netip.MustParseAddr("10.0.0.5"), Destination: netip.MustParseAddr("10.0.1.7"),

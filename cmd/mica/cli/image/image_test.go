@@ -57,7 +57,7 @@ func command(t *testing.T, args ...string) (out string, err error) {
 	return strings.TrimSpace(said.String()), err
 }
 
-// An image may be gigabytes: whatever is wrong without it is said before a byte is asked for.
+// An image can be gigabytes, so all other errors are reported before the download starts.
 func TestImportChecksBeforeItFetches(t *testing.T) {
 	fetched := 0
 	web := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { fetched++ }))
@@ -120,7 +120,7 @@ func TestImportStopsWhenTheServerRefuses(t *testing.T) {
 		w.Header().Set("Content-Length", "1099511627776")
 		w.WriteHeader(http.StatusOK)
 		w.(http.Flusher).Flush()
-		<-r.Context().Done() // who waits for the body waits for ever
+		<-r.Context().Done() // a server that waits for the body would block forever
 	}))
 	defer web.Close()
 	run := admin(t, func(w http.ResponseWriter, r *http.Request) {
@@ -139,8 +139,8 @@ func TestImportStopsWhenTheServerRefuses(t *testing.T) {
 	}
 }
 
-// What a broken download has already is in the server's hands, and the rest follows. A wrong
-// file never gets there whole, whatever it was published with.
+// An interrupted download resumes without resending what the server already has. A file with a wrong checksum never
+// reaches the server completely.
 func TestImportResumesAndVerifies(t *testing.T) {
 	file := bytes.Repeat([]byte("image"), 200_000)
 	var parts atomic.Int64
@@ -202,7 +202,7 @@ func TestImportResumesAndVerifies(t *testing.T) {
 	}
 }
 
-// An image is fetched once, verified, and found again; a newer one gets a name beside it.
+// An image is fetched once, verified, and reused. A newer image gets a different name.
 func TestImageGet(t *testing.T) {
 	release, fetched := "first", 0
 	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -92,7 +92,7 @@ func TestExecTakesOverFromAConfinedAgent(t *testing.T) {
 	g := newLocalGuest(t, "")
 	g.wantOneRun(g.exec(true))
 
-	// The command has Run Command's ID, so whoever comes second finds the result instead of running it again.
+	// The command has Run Command's ID, so the second attempt finds the result instead of running it again.
 	g.wantOneRun(g.exec(true))
 }
 

@@ -238,7 +238,7 @@ func TestEscapeLeavesTheConsole(t *testing.T) {
 	}
 }
 
-// An address that has a new guest is no reason to refuse, and a key that is not the console's is.
+// SSH accepts a new guest at a known address, but refuses a host key that differs from the key on the console.
 func TestSSHKnowsInstances(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "known_hosts_mica")
 	for _, step := range []struct {

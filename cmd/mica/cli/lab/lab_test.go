@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestLabShellStaysInItsFolder: relative paths mean in a node what they mean here.
+// TestLabShellStaysInItsFolder: relative paths resolve in a node as they do on the machine.
 func TestLabShellStaysInItsFolder(t *testing.T) {
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Documents are read as strictly as forms. What each refusal says names the place.
+// Documents are parsed as strictly as forms. Each error names the location of the mistake.
 func TestDocuments(t *testing.T) {
 	for text, says := range map[string]string{
 		`{"Name":"n","Value":"v"}`:                            "",

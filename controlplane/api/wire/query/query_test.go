@@ -114,8 +114,8 @@ func TestDecodeRefuses(t *testing.T) {
 	}
 }
 
-// Clients other than Amazon's number lists from 0, give the only item of one no number,
-// or number what is no list (fog, libcloud, boto 2).
+// Third-party clients (fog, libcloud, boto 2) number lists from 0, omit the number of a single item, or number a value
+// that is not a list.
 func TestDecodeNumbers(t *testing.T) {
 	filtered := &gen.DescribeInstancesRequest{Filters: []*gen.Filter{{Name: new("vpc-id"), Values: []string{"vpc-1"}}}}
 	for text, want := range map[string]query.Decodable{
@@ -136,7 +136,7 @@ func TestDecodeNumbers(t *testing.T) {
 	}
 }
 
-// An empty value is that of a setting that was left out (Packer), unless it can be one.
+// An empty value counts as omitted (Packer), unless it is a valid value.
 func TestDecodeEmpty(t *testing.T) {
 	for text, want := range map[string]query.Decodable{
 		"MinCount=1&MaxCount=1&SubnetId=&ImageId=&InstanceType=&UserData=&DryRun=&IamInstanceProfile.Name=&IamInstanceProfile.Arn=" +
@@ -216,8 +216,7 @@ func instanceTypes(n int) string {
 	return b.String()
 }
 
-// Whatever comes in, decoding ends with a request or a client's error, and the same
-// input always with the same one.
+// Decoding any input returns a request or a client error, and is deterministic.
 func FuzzDecode(f *testing.F) {
 	for _, seed := range []string{
 		"MinCount=1&MaxCount=1&ImageId=ami-1&TagSpecification.1.Tag.1.Key=a&TagSpecification.1.ResourceType=instance",

@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// What is escaped must come back from a real XML parser as it was, except what XML
-// cannot carry at all.
+// Escaped text must survive a real XML parser unchanged, except for characters that XML cannot represent.
 func FuzzEscape(f *testing.F) {
 	for _, s := range []string{"", "plain", "<&>\"'", "a\r\nb\tc", "\x00\x1f\x7f", "é€😀", "\xff\xfe", "\uFFFE", "]]>"} {
 		f.Add(s)
@@ -26,7 +25,7 @@ func FuzzEscape(f *testing.F) {
 	})
 }
 
-// carried replaces what XML 1.0 has no way to carry.
+// carried replaces the characters that XML 1.0 cannot represent.
 func carried(s string) string {
 	var out []rune
 	for _, r := range s { // a bad byte is U+FFFD already

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// What is committed is what the generator writes.
+// The committed code matches the generator's output.
 func TestCommittedCodeIsCurrent(t *testing.T) {
 	const committed = "../../gen"
 	out := t.TempDir()
@@ -81,7 +81,7 @@ func TestListsAreChecked(t *testing.T) {
 	}
 }
 
-// An action without input gets an empty one; one that AWS does not have stops the generator.
+// An action without input gets an empty input. An action that AWS does not have stops the generator.
 func TestInputs(t *testing.T) {
 	m := &model{Operations: map[string]*operation{"A": {}}, Shapes: map[string]*shape{"ARequest": {Type: "string"}}}
 	m.complete()
