@@ -171,7 +171,7 @@ func (g *guest) tellPeers() {
 	}()
 }
 
-// patient is how long an answer that should come may take, and brief how long one that should not come is awaited.
+// patient is the timeout for an expected answer, and brief is the wait for an answer that must not come.
 const patient, brief = 20 * time.Second, time.Second
 
 // open connects from a guest with the protocol tcp, udp or tls. It returns nil if that fails.

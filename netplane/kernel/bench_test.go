@@ -21,7 +21,7 @@ func (w *world) many(n int) *plan.VPC {
 	return v
 }
 
-// BenchmarkApplyAtRest is what looking costs when there is nothing to do, with 100 taps.
+// BenchmarkApplyAtRest measures an Apply that has nothing to change, with 100 taps.
 func BenchmarkApplyAtRest(b *testing.B) {
 	w := newWorld(b)
 	v := w.many(100)

@@ -29,7 +29,7 @@ func (s *site) iface(id string) *plan.Interface {
 	return nil
 }
 
-// by is the guest that has an address in a VPC.
+// by returns the guest that has an address in a VPC.
 func (s *site) by(vpc int, ip string) *guest {
 	for _, i := range s.vpc(vpcID(vpc)).Interfaces {
 		if i.PrivateIP == addr(ip) {
@@ -52,9 +52,9 @@ func (g *guest) open(to string) net.Conn {
 	return c
 }
 
-// TestNATGatewayKeepsConnections: what was begun by a NAT gateway on another host lives
-// through changes of rules, of other VPCs and of its host's agent, and ends with the route.
-// Nothing comes in by it.
+// TestNATGatewayKeepsConnections opens a connection through a NAT gateway on another host. The connection survives
+// changes of rules and of other VPCs, and a restart of that host's agent, and ends when the route is removed. The
+// gateway admits no inbound connection.
 func TestNATGatewayKeepsConnections(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -82,7 +82,7 @@ func TestNATGatewayKeepsConnections(t *testing.T) {
 		t.Error("the connection ended with changes that are not its own")
 	}
 
-	// From outside: no new connection, by whatever protocol, and none to what is behind it.
+	// The outside cannot open a connection with any protocol, to the gateway or to the guests behind it.
 	wires := []*wire{g.listenRaw(), s.by(vpcA, "10.1.2.11").listenRaw()}
 	var inNAT *wire
 	box := &guest{w: s.hosts[1], name: plan.NATName(s.hosts[1].host.Prefix, eniID(natENI))}
@@ -108,14 +108,14 @@ func TestNATGatewayKeepsConnections(t *testing.T) {
 		}
 	}
 
-	// The route away, and the connection with it.
+	// Removing the route ends the connection.
 	s.vpc(vpcID(vpcA)).Subnets[1].Routes = nil
 	s.apply()
 	if talks(c) {
 		t.Error("the connection outlives its route")
 	}
 
-	// What is said of the gateway is where it is.
+	// The gateway's reported status must match its actual location.
 	wantNAT := func(host int, works, gone bool) {
 		t.Helper()
 		if w, g := s.hosts[host].k.NATState(vpcID(vpcA), eniID(natENI)); w != works || g != gone {
@@ -134,8 +134,8 @@ func TestNATGatewayKeepsConnections(t *testing.T) {
 	wantNAT(1, false, true)
 }
 
-// TestConnectEndpoint: from an instance connect endpoint both hosts' guests can be reached as their groups allow, and it
-// takes no connections itself.
+// TestConnectEndpoint checks that an instance connect endpoint reaches both hosts' guests as their groups allow, and
+// accepts no connections itself.
 func TestConnectEndpoint(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -182,8 +182,8 @@ func TestConnectEndpoint(t *testing.T) {
 	}
 }
 
-// TestMovedElasticIPEndsConnections: what was connected to an address by its old interface
-// ends, and the new one answers.
+// TestMovedElasticIPEndsConnections checks that moving an address ends the old interface's connections, and that the
+// new interface answers.
 func TestMovedElasticIPEndsConnections(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -223,8 +223,8 @@ func first(m map[cell]string) string {
 	return ""
 }
 
-// TestACLHasNoMemory: an ACL judges each packet at its subnet's border, whatever is tracked,
-// and none within the subnet.
+// TestACLHasNoMemory checks that an ACL filters each packet at its subnet's border regardless of connection tracking,
+// and filters nothing within the subnet.
 func TestACLHasNoMemory(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -258,8 +258,8 @@ func TestACLHasNoMemory(t *testing.T) {
 	}
 }
 
-// TestForgeriesAcrossPeeringAndNAT: nobody poses as a peer, uses a peer as a way to a third
-// network, or gets the NAT gateway to carry what was not routed to it.
+// TestForgeriesAcrossPeeringAndNAT checks that a guest cannot impersonate a peer, reach a third network through a peer,
+// or make the NAT gateway forward packets that were not routed to it.
 func TestForgeriesAcrossPeeringAndNAT(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -272,7 +272,7 @@ func TestForgeriesAcrossPeeringAndNAT(t *testing.T) {
 		}
 	}
 	s.vpc(vpcID(vpcA)).Subnets[2].ACL = ""
-	// A router in C, which may send what it likes, and a table that sends all to the peering.
+	// C has a router, which may send from any address, and a route table that sends everything to the peering.
 	c := s.vpc(vpcID(vpcC))
 	c.Subnets[0].Routes = []plan.SubnetRoute{to("0.0.0.0/0", pcxID(0xac))}
 	for n := range c.Interfaces {
@@ -318,12 +318,12 @@ func TestForgeriesAcrossPeeringAndNAT(t *testing.T) {
 			}
 		})
 	}
-	// A neighbour of the NAT gateway gives it frames by its MAC: it carries only what was routed.
+	// A neighbour sends frames directly to the NAT gateway's MAC. The gateway must forward only routed packets.
 	neighbour := s.by(vpcA, "10.1.1.11") // on the gateway's host
 	send(neighbour, s.iface(eniID(natENI)).MAC, "10.1.1.11", outsideIP, 0, "by-its-mac")
 	send(a1g, s.iface(eniID(natENI)).MAC, "10.1.1.10", outsideIP, 0, "by-its-mac")
 	send(a2g, router(a2g), "10.1.1.99", outsideIP, 0, "as-the-gateway")
-	// What is right gets through, after all that was forged.
+	// Legitimate packets still pass after the forgeries.
 	send(rogue, r, "10.2.1.10", "10.11.3.10", 0, "rightful")
 	ears["a3"].await("rightful")
 	send(a2g, router(a2g), "10.1.2.10", outsideIP, 0, "translated")
@@ -335,8 +335,8 @@ func TestForgeriesAcrossPeeringAndNAT(t *testing.T) {
 	}
 }
 
-// TestLargestPacket: over an underlay of 1500 bytes a packet of the guests' MTU passes with
-// DF set, and one of a byte more does not.
+// TestLargestPacket checks that a packet of the guests' MTU with DF set passes an underlay of 1500 bytes, and that a
+// packet one byte larger does not.
 func TestLargestPacket(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -365,8 +365,8 @@ func TestLargestPacket(t *testing.T) {
 	}
 }
 
-// TestDeletedByHand: routes, rules of routing, links and namespaces that somebody deletes or
-// adds are as planned after one Apply, and wire and model agree again.
+// TestDeletedByHand deletes and adds routes, routing rules, links and namespaces by hand. One Apply must restore the
+// plan, so that real traffic agrees with the model again.
 func TestDeletedByHand(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -420,7 +420,7 @@ func TestDeletedByHand(t *testing.T) {
 	}
 }
 
-// enter opens a namespace that somebody else made.
+// enter opens an existing namespace.
 func (g *guest) enter() {
 	ns, err := netns.GetFromName(g.name)
 	require.NoError(g.w.t, err)

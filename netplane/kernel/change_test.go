@@ -32,7 +32,7 @@ func TestLaunchWithKnownGroupsRunsNoProcess(t *testing.T) {
 		t.Error("the new guest does not reach what its group may")
 	}
 
-	// Membership too is a matter of sets alone: e leaves web for db.
+	// A change of membership also touches only sets: e moves from web to db.
 	before = w.k.Counts()
 	c, err := e.dial("10.7.1.6:80")
 	require.NoError(t, err)
@@ -93,7 +93,7 @@ func TestRevokedRuleEndsOpenConnections(t *testing.T) {
 	if !strings.Contains(steps, "filter/"+sgID(2)+"-in") || strings.Contains(steps, "filter/FORWARD") {
 		t.Errorf("a rule change should swap its one chain:\n%s", steps)
 	}
-	// Nor may the server's side bring it back by going on talking.
+	// The server must not revive the connection by continuing to send.
 	db.Ingress = nil
 	w.apply()
 	for _, c := range kept {
@@ -152,8 +152,8 @@ func TestGoneInterfaceLeavesNoOpenDoor(t *testing.T) {
 	}
 }
 
-// TestAddressIsReused: the private address of a gone interface goes to another with
-// another MAC, whose neighbours find it at once.
+// TestAddressIsReused gives a deleted interface's private address to an interface with another MAC. Its neighbours must
+// find it immediately.
 func TestAddressIsReused(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -245,8 +245,8 @@ func TestWhatIsDeletedByHandIsPutBack(t *testing.T) {
 	}
 }
 
-// snapshot is the whole state that Apply is responsible for, as the system's own
-// programs print it, without what changes by itself.
+// snapshot returns all state that Apply manages, as the system's tools print it, without the values that change by
+// themselves.
 func (w *world) snapshot(vpc string) string {
 	w.t.Helper()
 	ns := plan.NamespaceName(w.host.Prefix, vpc)
@@ -266,7 +266,7 @@ iptables-save | grep -i PREFIX | sort | sed "s/\[.*\]//"; ip route | grep -e POO
 	if err != nil {
 		w.t.Fatalf("snapshot: %v: %s", err, out)
 	}
-	// An empty table of iptables' is as good as none.
+	// An empty iptables table is equivalent to no table.
 	return dropEmptyTables(string(out))
 }
 
@@ -291,7 +291,7 @@ func TestCleanupLeavesNothing(t *testing.T) {
 	v.Interfaces[0].PublicIP = w.host.PublicPool.Addr().Next()
 	w.boot()
 	tap := plan.TapName(w.host.Prefix, eniID(0xff))
-	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // which nobody moves
+	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // this tap is never moved
 	if during := hostState(t, own) + hostState(t, gw); during == before {
 		t.Fatal("nothing of ours to be seen while it runs")
 	}
@@ -311,7 +311,7 @@ func TestCleanupLeavesNothing(t *testing.T) {
 	}
 }
 
-// TestTwoMicasOnOneHost: one whose prefix begins as the other's does leaves it alone.
+// TestTwoMicasOnOneHost checks that two Micas do not touch each other when one's prefix begins with the other's.
 func TestTwoMicasOnOneHost(t *testing.T) {
 	one := newWorld(t)
 	one.twins()
@@ -364,8 +364,8 @@ func TestOrphansOfAnEarlierRunAreRemoved(t *testing.T) {
 	}
 }
 
-// TestForeignSetGivesWay: a set with the name of one of ours and of another kind is made
-// again, so that it keeps no change of the VPC from being made.
+// TestForeignSetGivesWay checks that a set with one of Mica's names but another type is recreated, so that it does not
+// block changes of the VPC.
 func TestForeignSetGivesWay(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()

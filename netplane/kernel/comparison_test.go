@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestEveryFieldIsCompared changes each field of what Update compares. One that is new in the plan and forgotten here would
-// reach the kernel only with the next look at everything.
+// TestEveryFieldIsCompared changes each field that Update must compare. A new field of the plan that Update forgets
+// would reach the kernel only with the next full Apply.
 func TestEveryFieldIsCompared(t *testing.T) {
 	t.Run("neighbours", func(t *testing.T) { eachField(t, sameNeighbour) })
 	t.Run("entries of tunnels", func(t *testing.T) { eachField(t, sameFDBEntry) })
@@ -30,7 +30,7 @@ func eachField[T any](t *testing.T, same func(a, b T) bool) {
 	}
 }
 
-// other sets a value to something that is not its zero.
+// other sets v to a non-zero value.
 func other(t *testing.T, v reflect.Value) {
 	t.Helper()
 	switch v.Interface().(type) {

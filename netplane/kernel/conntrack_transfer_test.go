@@ -12,9 +12,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TestCarriedConnectionsGoOn: connections of a guest that the host's tracking has never
-// seen do not pass, and do once they were carried there: those from outside to its public
-// address, its own to the outside, and those to a neighbour. Those of others are not carried.
+// TestCarriedConnectionsGoOn checks that a guest's connections that the host's conntrack has never seen are blocked
+// until Carry transfers them. That covers inbound connections to its public address, outbound connections, and
+// connections to a neighbour. Other guests' connections are not transferred.
 func TestCarriedConnectionsGoOn(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
@@ -57,7 +57,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	w.sh(vpcID(1), "conntrack", "-F")
 
 	kept := dial()
-	alien, err := b.dial("10.9.0.11:23") // of the neighbour alone
+	alien, err := b.dial("10.9.0.11:23") // involves only the neighbour
 	if err == nil {
 		defer alien.Close()
 	}
@@ -71,7 +71,8 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	stranger.From = netip.MustParseAddrPort("192.88.99.1:1000")
 	stranger.To, stranger.ReplyFrom, stranger.ReplyTo = netip.MustParseAddrPort("192.88.99.2:1"), netip.MustParseAddrPort("192.88.99.2:1"), stranger.From
 	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, append(flows, stranger)))
-	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), []netip.Addr{b.iface.PrivateIP}, flows)) // the flush has taken the neighbour's too
+	// The flush also removed the neighbour's entries.
+	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), []netip.Addr{b.iface.PrivateIP}, flows))
 	for name, c := range kept {
 		if !talks(c) {
 			t.Errorf("%s: it was carried and does not pass:\n%s", name, w.sh(vpcID(1), "conntrack", "-L"))
@@ -81,7 +82,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	if err != nil || len(again) != 0 {
 		t.Errorf("a connection of others was taken: %+v, %v", again, err)
 	}
-	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, flows)) // known already: nothing happens
+	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, flows)) // the entries exist, so nothing changes
 	w.apply()
 	for name, c := range kept {
 		if !talks(c) {

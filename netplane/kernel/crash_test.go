@@ -12,8 +12,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TestCrashAfterAnyStep stops Apply after each of its steps, on the way up and on the
-// way down, and has a new process go on.
+// TestCrashAfterAnyStep stops Apply after each step of setup and teardown, and has a new process continue.
 func TestCrashAfterAnyStep(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -52,7 +51,7 @@ func TestCrashAfterAnyStep(t *testing.T) {
 			err := w.k.Apply(t.Context(), way.to)
 			if err == nil {
 				t.Logf("%s: %d steps", way.name, n)
-				w.again() // one that is cleaned up with does not crash
+				w.again() // the cleanup needs a Kernel that does not crash
 				break
 			}
 			if !errors.Is(err, kernel.ErrCrash) {
@@ -75,8 +74,8 @@ func TestCrashAfterAnyStep(t *testing.T) {
 	}
 }
 
-// TestUplink has a host of its own: FORWARD's policy is DROP there as Docker leaves
-// it, and beside the uplink there is a network of containers.
+// TestUplink uses its own host, whose FORWARD policy is DROP as with Docker, and which has a container network beside
+// the uplink.
 func TestUplink(t *testing.T) {
 	w := newWorld(t)
 	w.twins()

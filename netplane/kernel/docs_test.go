@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TestPacketWalks runs every command of the documented walks where there is everything that
-// they speak of: each must print something.
+// TestPacketWalks runs every command of the documented packet walks on a site that has everything they mention. Each
+// command must print something.
 func TestPacketWalks(t *testing.T) {
 	page, err := os.ReadFile("../../docs/concepts/networking.md")
 	require.NoError(t, err)
@@ -25,7 +25,7 @@ func TestPacketWalks(t *testing.T) {
 	s.threeVPCs()
 	s.boot()
 	s.outside.listen(7)
-	s.by(vpcA, "10.1.2.10").open(outsideIP + ":7") // by the NAT gateway, so that something is tracked
+	s.by(vpcA, "10.1.2.10").open(outsideIP + ":7") // through the NAT gateway, so that a connection is tracked
 	w := s.hosts[1]
 	p := w.host.Prefix
 	env := append(os.Environ(),

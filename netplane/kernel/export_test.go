@@ -2,13 +2,13 @@ package kernel
 
 import "errors"
 
-// ErrCrash is what a Kernel of CrashAfter dies of.
+// ErrCrash is the simulated crash of CrashAfter.
 var ErrCrash = errors.New("crash")
 
 // BucketOf is the queue that the kernel is given for a rate.
 var BucketOf = bucketOf
 
-// CrashAfter has the Kernel do n more steps and no other.
+// CrashAfter makes the Kernel crash after n more steps.
 func (k *Kernel) CrashAfter(n int) {
 	k.crash = func() error {
 		if n == 0 {
@@ -19,5 +19,5 @@ func (k *Kernel) CrashAfter(n int) {
 	}
 }
 
-// Old has bridges lock no ports and say nothing, as those of Linux before 5.18.
+// Old makes bridges silently ignore port locking, as Linux did before 5.18.
 func (k *Kernel) Old() { k.old = true }

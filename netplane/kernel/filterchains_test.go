@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// Firewalls as people have them, each beside Mica's own in a namespace of the test's.
+// Each case runs a typical firewall beside Mica's, in a test namespace.
 func TestFilterChains(t *testing.T) {
 	testkit.NeedRoot(t)
 	drop := nftables.ChainPolicyDrop

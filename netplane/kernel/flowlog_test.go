@@ -45,7 +45,7 @@ func (s *seen) count(match func(conntrack.Reject) bool) (n int) {
 	return n
 }
 
-// TestFlowsAreSeen has real packets pass and be dropped, and reads what the kernel tells.
+// TestFlowsAreSeen sends real packets that pass or are dropped, and checks the kernel's reports.
 func TestFlowsAreSeen(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()
@@ -74,7 +74,7 @@ func TestFlowsAreSeen(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	// An accepted connection has counters that grow, and ends with its last ones.
+	// An accepted connection's counters grow, and its end reports the final values.
 	b.listen(7)
 	var c net.Conn
 	a.in(func() {
@@ -109,7 +109,7 @@ func TestFlowsAreSeen(t *testing.T) {
 		t.Errorf("the flow later: %+v, before %+v", second, first)
 	}
 
-	// What no rule lets pass is shown, packet by packet, with what it is.
+	// Each packet that no rule allows is reported with its details.
 	a.in(func() {
 		u, err := net.Dial("udp4", netip.AddrPortFrom(b.iface.PrivateIP, 53).String())
 		require.NoError(t, err)
@@ -138,7 +138,7 @@ func TestFlowsAreSeen(t *testing.T) {
 		t.Errorf("%d packets of the accepted connection were taken for rejected", n)
 	}
 
-	// Its rule goes, and with it the connection: that is its end.
+	// Removing the rule ends the connection, and that end is reported.
 	v.Groups[0].Ingress = nil
 	w.apply()
 	testkit.Wait(t, 10*time.Second, "the connection's end", func() bool {
@@ -148,7 +148,7 @@ func TestFlowsAreSeen(t *testing.T) {
 	})
 	c.Close()
 
-	// Without logs nobody pays.
+	// Disabled flow logs have no overhead.
 	v.LogFlows = false
 	w.apply()
 	d, err := plan.Build(w.host)

@@ -45,7 +45,7 @@ func (w *world) twins() {
 	}
 }
 
-// hostReaches is reaches from the host itself.
+// hostReaches is like reaches, but connects from the host itself.
 func hostReaches(to string) bool {
 	c, err := dialHere(to)
 	if err != nil {
@@ -85,15 +85,15 @@ func TestPublicAddresses(t *testing.T) {
 	if hostReaches(w.pool(5).String() + ":22") {
 		t.Error("an address of nobody answers")
 	}
-	// Between VPCs there is only the outside, for those who have an address there.
+	// VPCs reach each other only through the outside, and only with public addresses.
 	if !a1.reaches(pub2 + ":22") {
 		t.Error("one VPC does not reach the other's public address")
 	}
 	if b1.reaches(pub2 + ":22") {
 		t.Error("a guest without a public address got out")
 	}
-	// A neighbour's public address is an outside address too: rules that name a
-	// group do not apply there, and it sees the public address of the sender.
+	// A neighbour's public address is an outside address too. Rules that name a group do not apply, and the neighbour
+	// sees the sender's public address.
 	if !a1.reaches("10.9.0.11:23") || a1.reaches(pub1+":23") {
 		t.Error("the rule that names the group must hold for private addresses and for them only")
 	}
@@ -101,7 +101,7 @@ func TestPublicAddresses(t *testing.T) {
 		t.Error("a guest does not reach its own public address")
 	}
 
-	// Each side's own addresses mean its own neighbour, though the numbers are equal.
+	// Both VPCs use the same private addresses, but each guest reaches the neighbour in its own VPC.
 	for _, from := range []*guest{a1, a2} {
 		c, err := from.dial("10.9.0.11:22")
 		require.NoError(t, err)
@@ -112,7 +112,7 @@ func TestPublicAddresses(t *testing.T) {
 		t.Errorf("want a connection in either VPC:\n%s", out)
 	}
 
-	// Taken away, the address is nobody's, and who was connected by it no longer is.
+	// A removed address reaches no guest, and its connections end.
 	c, err := dialHere(pub1 + ":22")
 	require.NoError(t, err)
 	defer c.Close()
@@ -153,8 +153,8 @@ func TestSourceOfTheHostIsItsAddress(t *testing.T) {
 	}
 }
 
-// TestOutsideCannotPoseAsInside: by the link from the host come only packets for
-// public addresses, and never with a source of the VPC's own.
+// TestOutsideCannotPoseAsInside checks that the link from the host admits only packets for public addresses, and never
+// a source address of the VPC.
 func TestOutsideCannotPoseAsInside(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
@@ -164,7 +164,7 @@ func TestOutsideCannotPoseAsInside(t *testing.T) {
 	a.listen(22)
 	a.listen(23)
 	gw := link(t, plan.GatewayName(w.host.Prefix, vpcID(1)))
-	// A host that lies, in a namespace of its own: its only way is our link.
+	// A malicious host in its own namespace, whose only link is the gateway's.
 	liar := &guest{w: w, name: w.host.Prefix + "-liar"}
 	liar.create()
 	require.NoError(t, netlink.LinkSetNsFd(gw, int(liar.ns)))
@@ -210,7 +210,7 @@ func TestOutsideCannotPoseAsInside(t *testing.T) {
 		t.Error("a packet from outside passed as one of a group's member")
 	}
 
-	// The other way: only who has a public address gets out, and by that alone.
+	// In the other direction, only a guest with a public address gets out, and only with that address.
 	outside := liar.listenOn(gw.Attrs().Name)
 	stranger := addr("203.0.113.5")
 	b := w.guests[eniID(0x1b)]
@@ -228,8 +228,8 @@ func TestOutsideCannotPoseAsInside(t *testing.T) {
 	}
 }
 
-// TestRevokedConnectionStaysEnded: the guest's side may open connections to anywhere,
-// and still cannot take up one that was ended by talking on in it.
+// TestRevokedConnectionStaysEnded checks that a guest that may connect anywhere still cannot revive a revoked
+// connection by continuing to send.
 func TestRevokedConnectionStaysEnded(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
@@ -316,7 +316,7 @@ func TestServicesOfTheNamespace(t *testing.T) {
 	if !a.reaches("169.254.169.254:80") {
 		t.Error("metadata cannot be reached by an on-link route")
 	}
-	// Nobody's link-local address leads to a neighbour.
+	// A guest cannot reach a neighbour at a link-local address.
 	b.in(func() { require.NoError(t, run("ip", "addr", "add", "169.254.7.7/16", "dev", "eth0")) })
 	b.listen(24)
 	if a.reaches("169.254.7.7:24") {
@@ -341,7 +341,7 @@ func TestNamespaceConnectsToAGuest(t *testing.T) {
 	}
 }
 
-// dhcpServer hears DHCP requests in the VPC's namespace.
+// dhcpServer listens for DHCP requests in the VPC's namespace.
 func (w *world) dhcpServer(vpc string) *net.UDPConn {
 	var c *net.UDPConn
 	require.NoError(w.t, w.k.InNamespace(vpc, func() error {
@@ -400,7 +400,7 @@ func TestSourceDestCheckLiftsTheAddressAlone(t *testing.T) {
 			t.Errorf("%s: %d frames reached b", f.name, got)
 		}
 	}
-	// The namespace's services know their caller by the address: they take none but its own.
+	// The namespace's services identify a caller by its address, so they accept only the guest's own address.
 	server := w.dhcpServer(vpcID(1))
 	var dns *net.UDPConn
 	require.NoError(t, w.k.InNamespace(vpcID(1), func() (err error) {

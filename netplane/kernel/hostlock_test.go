@@ -38,11 +38,11 @@ func TestMain(m *testing.M) {
 	_, _ = io.Copy(io.Discard, os.Stdin) // until the test has ended, in whatever way
 }
 
-// held returns who has the lock's prefix, as an attempt to take it says.
+// held tries to take a prefix's lock, and returns the error that names its holder.
 func held(t *testing.T, prefix string) *kernel.InUseError {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
-	cancel() // one look, no waiting
+	cancel() // try once, without waiting
 	l, err := kernel.LockHost(ctx, prefix)
 	if err == nil {
 		require.NoError(t, l.Close())
@@ -95,7 +95,7 @@ func TestHostLock(t *testing.T) {
 	})
 
 	require.NoError(t, other.Process.Kill())
-	l, err := kernel.LockHost(t.Context(), prefix) // while the kernel is still at it
+	l, err := kernel.LockHost(t.Context(), prefix) // the kernel may still be releasing the lock
 	if err != nil {
 		t.Fatalf("after the owner was killed: %v", err)
 	}
@@ -118,7 +118,7 @@ func TestHostLockOfAnotherUser(t *testing.T) {
 	}
 }
 
-// Releases without the lock are known by what they serve.
+// Releases without the lock are detected by the services that they run for guests.
 func TestHostLockSeesWhoServesGuests(t *testing.T) {
 	w := newWorld(t)
 	w.pair()

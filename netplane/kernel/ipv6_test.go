@@ -60,7 +60,7 @@ func (w *world) atRest(when string) {
 	}
 }
 
-// namespace stands for a namespace of Mica's as a guest, so that a test can listen and connect in it.
+// namespace wraps one of Mica's namespaces as a guest, so that a test can listen and connect in it.
 func (w *world) namespace(name string, i plan.Interface) *guest {
 	ns, err := netns.GetFromName(name)
 	require.NoError(w.t, err)

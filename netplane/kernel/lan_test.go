@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// TestPoolOnTheLAN: neighbours of the host reach a guest's public address with no route to
-// it, see the guest with that address, and get no answer for one that nobody has.
+// TestPoolOnTheLAN checks that the host's neighbours reach a guest's public address without a route, see the guest's
+// traffic from that address, and get no answer for an unassigned address.
 func TestPoolOnTheLAN(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
@@ -65,8 +65,8 @@ func TestPoolOnTheLAN(t *testing.T) {
 	}
 }
 
-// TestPoolOnTheLANOfTwoHosts: each host answers for the addresses that it has, and guests on
-// one reach those of the other by them, with nobody told where they are.
+// TestPoolOnTheLANOfTwoHosts checks that each host answers for its own public addresses, and that guests reach the
+// other host's guests at those addresses without configured routes.
 func TestPoolOnTheLANOfTwoHosts(t *testing.T) {
 	one := newWorld(t)
 	two := newWorldOf(t, one.host.Prefix+"-2")
@@ -115,7 +115,7 @@ func TestPoolOnTheLANOfTwoHosts(t *testing.T) {
 			t.Errorf("%s: reaches %s is %v, want %v", tt.name, tt.to, got, tt.want)
 		}
 	}
-	// The address goes to the other host: neighbours hear of it when that announces it.
+	// The address moves to the other host, whose announcement updates the neighbours.
 	two.host.VPCs[0].Interfaces[0].PublicIP, one.host.VPCs[0].Interfaces[0].PublicIP = one.pool(1), netip.Addr{}
 	one.onHost(one.update)
 	two.onHost(func() {

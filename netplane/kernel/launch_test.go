@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// flood writes frames to a tap all the time, until what it returns is called.
+// flood keeps writing frames to a tap until stop is called.
 func flood(f *os.File, frames [][]byte) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
@@ -47,10 +47,9 @@ func heard(t *testing.T, c *net.UDPConn) func() int {
 	return func() int { stop(); return n }
 }
 
-// TestFloodThroughAKilledLaunch: a guest floods from the moment that its tap is there, while
-// its network is made, by agents that are killed after each step and come again. Nothing
-// forged and nothing that its groups do not let out gets to a neighbour, to the services of its
-// VPC, or to the host. What is right does, once it is launched.
+// TestFloodThroughAKilledLaunch has a guest flood its tap from the moment that the tap exists. Meanwhile the agent
+// builds the network, and is killed and restarted after each step. No forged packet, and no packet that the guest's
+// groups block, may reach a neighbour, the VPC's services or the host. Legitimate packets pass after the launch.
 func TestFloodThroughAKilledLaunch(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()
@@ -86,13 +85,13 @@ func TestFloodThroughAKilledLaunch(t *testing.T) {
 	own, alien := [6]byte(mine.MAC), [6]byte(mac(0x77))
 	plain := ip(own, "10.7.0.10", bIP.String(), 10, b.iface.MAC)
 	frames := [][]byte{
-		ip(alien, "10.7.0.10", bIP.String(), 10, b.iface.MAC),               // another's MAC
-		ip(own, "10.7.0.13", bIP.String(), 10, b.iface.MAC),                 // another's address
-		ip(own, "10.7.0.10", bIP.String(), 11, b.iface.MAC),                 // what its group does not let out
-		ip(own, "10.7.2.12", bIP.String(), 10, router),                      // another's, routed
+		ip(alien, "10.7.0.10", bIP.String(), 10, b.iface.MAC),               // another guest's MAC
+		ip(own, "10.7.0.13", bIP.String(), 10, b.iface.MAC),                 // another guest's address
+		ip(own, "10.7.0.10", bIP.String(), 11, b.iface.MAC),                 // blocked by its group's egress rules
+		ip(own, "10.7.2.12", bIP.String(), 10, router),                      // another guest's address, routed
 		ip(own, bIP.String(), plan.DNSAddress.String(), 53, router),         // to the resolver, as a neighbour
 		ip(own, "10.7.0.10", "169.254.0.1", hostPort, router),               // to the host
-		ip(own, "10.7.0.10", w.host.PublicPool.Addr().String(), 10, router), // and by its pool
+		ip(own, "10.7.0.10", w.host.PublicPool.Addr().String(), 10, router), // to the host, at an address of the public pool
 		frame(everybody, mine.MAC, 0x806, arp(2, mine.MAC, addr("10.7.0.1"), b.iface.MAC, bIP, "flood")),
 		frame(everybody, mine.MAC, 0x86dd, routerAdvertisement("flood")),
 		frame(b.iface.MAC, mine.MAC, 0x800, ipv4(17, addr("10.7.0.10"), bIP, 0, udp(67, 68, "flood"))),

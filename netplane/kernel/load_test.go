@@ -24,7 +24,7 @@ func genRule(t *rapid.T) plan.Rule {
 	}
 	r.ToPort = rapid.OneOf(rapid.Just(r.FromPort), rapid.IntRange(max(r.FromPort, 0), 65535), rapid.Just(65535)).Draw(t, "to")
 	if rapid.Bool().Draw(t, "by group") {
-		r.Group = sgID(rapid.IntRange(1, 4).Draw(t, "group")) // some that nobody describes
+		r.Group = sgID(rapid.IntRange(1, 4).Draw(t, "group")) // including groups that do not exist
 		return r
 	}
 	var a [4]byte
@@ -35,8 +35,8 @@ func genRule(t *rapid.T) plan.Rule {
 	return r
 }
 
-// TestEveryRuleSetLoads: whatever the rules are, the kernel takes what the plan makes
-// of them, prints back what was meant, and is at rest after one Apply.
+// TestEveryRuleSetLoads checks that the kernel loads the plan of any rule set, prints the intended rules back, and
+// needs no change after one Apply.
 func TestEveryRuleSetLoads(t *testing.T) {
 	w := newWorld(t)
 	w.pair()
@@ -79,13 +79,13 @@ func TestOneChainIsSwappedAmongMany(t *testing.T) {
 	if want := fmt.Sprintf("iptables-restore filter/%s-in in", sgID(1)); len(steps) != 1 || !strings.HasPrefix(steps[0], want) {
 		t.Errorf("steps %q, want one: %s", steps, want)
 	}
-	if n := execs(before, w.k.Counts()); n != 1 { // what is there is known, and is not read
+	if n := execs(before, w.k.Counts()); n != 1 { // the current rules are cached, so they are not read
 		t.Errorf("%d processes for one rule", n)
 	}
 }
 
-// TestBrokenVPCDoesNotKeepOthers: a row that makes no sense leaves its own VPC as it
-// is and everybody else's in the care of Apply.
+// TestBrokenVPCDoesNotKeepOthers checks that an invalid row leaves its own VPC unchanged, and that Apply still updates
+// the other VPCs.
 func TestBrokenVPCDoesNotKeepOthers(t *testing.T) {
 	w := newWorld(t)
 	w.twins()

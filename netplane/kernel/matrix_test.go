@@ -32,8 +32,8 @@ func udpFrom(port int, cidr netip.Prefix) plan.Rule {
 	return plan.Rule{ID: "sgr-udp", Protocol: plan.ProtocolUDP, FromPort: port, ToPort: port, CIDR: cidr}
 }
 
-// threeVPCs: A has a public subnet with a NAT gateway, a private one that goes out by it and
-// is peered with B, and one with an ACL that is peered with C. B and C have the same CIDR.
+// threeVPCs creates the VPCs A, B and C. A has a public subnet with a NAT gateway, a private subnet that uses the
+// gateway and is peered with B, and a subnet with an ACL that is peered with C. B and C have the same CIDR.
 func (s *site) threeVPCs() {
 	cidrA, cidrBC := []netip.Prefix{prefix("10.1.0.0/16"), prefix("10.11.0.0/20")}, []netip.Prefix{prefix("10.2.0.0/16")}
 	ab, ac := pcxID(0xab), pcxID(0xac)
@@ -101,7 +101,7 @@ func (s *site) threeVPCs() {
 	nat.ID, nat.NAT, nat.Groups, nat.SourceDestCheck, nat.PublicIP = eniID(natENI), true, nil, false, s.public(7)
 }
 
-// TestMatrix compares wire and model for every pair of ends.
+// TestMatrix compares real traffic with the model for every pair of endpoints.
 func TestMatrix(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()

@@ -13,9 +13,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TestGuestsDoNotPassForTheirHost: guests leave with their host's address, so they reach none of
-// the machines that know hosts by it: neither services, nor the tunnels of other VPCs. The world
-// beside these is open, answers are, and what the operator lets them reach.
+// TestGuestsDoNotPassForTheirHost covers guests whose traffic leaves with their host's address. They must not reach the
+// machines that identify hosts by that address, neither their services nor other VPCs' tunnels. Other destinations,
+// replies, and destinations that the operator allows stay open.
 func TestGuestsDoNotPassForTheirHost(t *testing.T) {
 	s := newSite(t)
 	all := []plan.Rule{allowAll()}
@@ -24,7 +24,7 @@ func TestGuestsDoNotPassForTheirHost(t *testing.T) {
 		Subnets:    []plan.Subnet{{ID: subnetID(0x81), CIDR: prefix("10.8.0.0/24"), VNI: 8001, Routes: []plan.SubnetRoute{plan.ToInternet()}}},
 		Interfaces: []plan.Interface{{ID: eniID(20), SubnetID: subnetID(0x81), MAC: mac(20), PrivateIP: addr("10.8.0.20"), PublicIP: s.public(5), Groups: []string{sgID(2)}, SourceDestCheck: true}},
 	}}
-	const second = "192.168.7.77" // of the other host's
+	const second = "192.168.7.77" // a second address of the other host
 	a, b := s.hosts[0], &guest{w: s.hosts[1], name: "", ns: *s.hosts[1].home}
 	b.in(func() { require.NoError(t, run("ip", "addr", "add", second+"/24", "dev", "eth0")) })
 	a.host.Members = []netip.Addr{addr(hostA), addr(hostB), addr(second)}
@@ -63,7 +63,7 @@ func TestGuestsDoNotPassForTheirHost(t *testing.T) {
 	if !g.reaches(second+":2049") || g.reaches(hostB+":2049") {
 		t.Error("a guest does not reach what the operator lets it reach, or more")
 	}
-	if into() > 0 { // what was sent before a connection that worked
+	if into() > 0 { // the working connection shows that earlier packets have had time to arrive
 		t.Error("a guest got into another host's tunnels")
 	}
 }
@@ -104,8 +104,7 @@ func TestTunnelPorts(t *testing.T) {
 	}
 }
 
-// TestTunnelsOfOthers: what other software sends to VXLAN's port gets there, with and without
-// tunnels of ours.
+// TestTunnelsOfOthers checks that other software's packets to the VXLAN port arrive, with and without Mica's tunnels.
 func TestTunnelsOfOthers(t *testing.T) {
 	if !kernel.ReadsVNI() {
 		testkit.Skip(t, "needs the kernel module xt_u32")

@@ -23,7 +23,7 @@ func six(a netip.Addr) netip.Addr {
 	return netip.AddrFrom16([16]byte{0x20, 0x01, 0x0d, 0xb8, 5: b[1], 7: b[2], 14: 1, 15: b[3]})
 }
 
-// sixBlock is the block that contains what six makes of the block's addresses. A /24 becomes a /64.
+// sixBlock returns the IPv6 block that contains six(a) for each address a of an IPv4 block. A /24 becomes a /64.
 func sixBlock(p netip.Prefix) netip.Prefix {
 	bits := p.Bits()
 	switch {

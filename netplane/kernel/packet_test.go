@@ -92,7 +92,7 @@ func (g *guest) send(frames ...[]byte) {
 	})
 }
 
-// wire is what arrives at a guest.
+// wire records the frames that arrive at a guest.
 type wire struct {
 	t      testing.TB
 	mu     sync.Mutex

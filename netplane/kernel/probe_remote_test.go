@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// watched sends a probe from a guest, and has it watched on the host of who is to get it.
+// watched sends a probe from a guest, and watches for it on the destination's host.
 func (g *guest) watched(far *world, vpc, eni string, protocol int, to netip.Addr, port int) (probe.Result, probe.WatchResult) {
 	t := g.w.t
 	t.Helper()
@@ -31,8 +31,7 @@ func movedAt(r probe.WatchResult, part string) bool {
 	return slices.ContainsFunc(r.Moved, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
 }
 
-// On another host a probe is seen to come, to be judged and to be delivered, whatever keeps
-// it from that.
+// The destination's host reports whether a probe arrived, was filtered and was delivered, whatever blocks it.
 func TestProbeWatchedOnAnotherHost(t *testing.T) {
 	l := newLab(t)
 	from, same, routed, deaf := l.put(l.a, 10, 0, client), l.put(l.b, 20, 0, server), l.put(l.b, 21, 1, server), l.put(l.b, 22, 0, other)
@@ -52,7 +51,7 @@ func TestProbeWatchedOnAnotherHost(t *testing.T) {
 		port                       int
 		arrived, passed, delivered bool
 		answered                   bool
-		rule                       string // of the other host whose counter moved, among others
+		rule                       string // one of the other host's rules whose counter increased
 		first                      func()
 	}{
 		{"let in", plan.ProtocolTCP, same, 22, true, true, true, true, "-A " + sgID(server) + "-in", nil},
@@ -87,7 +86,7 @@ func TestProbeWatchedOnAnotherHost(t *testing.T) {
 		}
 		if tt.first != nil {
 			l.b.sh(vpcID(7), "tc", "qdisc", "replace", "dev", tap, "root", "pfifo")
-			l.apply() // puts all else back
+			l.apply() // restores everything else
 		}
 	}
 	if _, saw := a.watched(l.b, vpcID(7), same.ID, plan.ProtocolTCP, same.PrivateIP, 22); !saw.Delivered {
@@ -98,7 +97,7 @@ func TestProbeWatchedOnAnotherHost(t *testing.T) {
 	}
 }
 
-// Probes from both hosts at once, each watched by the other, find their own.
+// Both hosts send probes at once, and each watcher finds only the probe that it watches for.
 func TestProbesAtOnce(t *testing.T) {
 	l := newLab(t)
 	ia, ib, ib2 := l.put(l.a, 10, 0, other), l.put(l.b, 20, 0, other), l.put(l.b, 21, 1, other)
@@ -126,7 +125,7 @@ func TestProbesAtOnce(t *testing.T) {
 	wg.Wait()
 }
 
-// By a NAT gateway on another host, and to a peered VPC there.
+// Probes go through a NAT gateway on another host, and to a peered VPC there.
 func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
@@ -148,7 +147,7 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	if saw.Arrived == "" || saw.Passed || !movedAt(saw, "-A ingress -j DROP") {
 		t.Errorf("to a peer that does not let it in: %+v", saw)
 	}
-	// By public addresses, where the source is not known there.
+	// Between public addresses, the destination's host does not know the source address.
 	one, two := add(vpcA, "10.1.1.10"), add(vpcA, "10.1.1.11")
 	public := two.iface.PublicIP
 	for port, open := range map[int]bool{22: true, 81: false} {

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// probe sends one from a guest, in its place.
+// probe sends a probe on behalf of a guest.
 func (g *guest) probe(protocol int, to string, port int) probe.Result {
 	g.w.t.Helper()
 	r, err := g.w.k.Probe(g.w.t.Context(), probe.Packet{
@@ -27,8 +27,8 @@ func (g *guest) probe(protocol int, to string, port int) probe.Result {
 	return r
 }
 
-// sent counts the IPv4 packets of a protocol that came to a guest from an address and a
-// port, as they are: one whose checksum is wrong does not count.
+// sent counts the IPv4 packets of a protocol that a guest received from an address and port. Packets with a wrong
+// checksum do not count.
 func (w *wire) sent(protocol byte, from netip.Addr, port int) (n int) {
 	for _, f := range w.ofType(0x0800) {
 		ip := f[14:]
@@ -76,7 +76,7 @@ func TestProbe(t *testing.T) {
 		port     int
 		pass     bool
 		answered bool
-		rule     string // whose counter moved, among others
+		rule     string // one of the rules whose counter increased
 	}{
 		{"bridged, refused by the guest itself", plan.ProtocolTCP, "10.7.1.6", 80, true, true, "-A " + sgID(2) + "-in"},
 		{"routed, refused by the guest itself", plan.ProtocolTCP, "10.7.2.5", 80, true, true, "-A " + sgID(2) + "-in"},
@@ -125,8 +125,8 @@ func TestProbe(t *testing.T) {
 	}
 }
 
-// A port that a guest's connection has is not taken, and what an agent left that was
-// killed is taken away by the next probe, and by Apply.
+// A probe does not use the port of a guest's connection. The next probe and Apply both remove the leftovers of a killed
+// agent.
 func TestProbeBesideOthers(t *testing.T) {
 	w := newWorld(t)
 	w.pair()
@@ -167,7 +167,7 @@ func TestProbeBesideOthers(t *testing.T) {
 	}
 }
 
-// A rule that somebody put in by hand is what the kernel goes by, whatever the model says.
+// A probe follows the kernel's rules, including a rule that was added by hand and that the model does not know.
 func TestProbeFindsAForeignRule(t *testing.T) {
 	w := newWorld(t)
 	w.pair()
@@ -179,7 +179,7 @@ func TestProbeFindsAForeignRule(t *testing.T) {
 	}
 }
 
-// Of a destination on another host an answer tells; what that host drops is not seen here.
+// For a destination on another host, only a reply shows success. That host's drops are not visible here.
 func TestProbeToAnotherHost(t *testing.T) {
 	l := newLab(t)
 	from, to := l.put(l.a, 10, 0, client), l.put(l.b, 20, 1, server)
@@ -194,7 +194,7 @@ func TestProbeToAnotherHost(t *testing.T) {
 	}
 }
 
-// A probe that goes by a peering is judged by both VPCs.
+// A probe across a peering is filtered by both VPCs.
 func TestProbeByPeering(t *testing.T) {
 	w := newWorld(t)
 	pcx := pcxID(0x12)

@@ -13,16 +13,16 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// change is something that a user does to a site, drawn by chance.
+// change is a random change that a user makes to a site.
 type change struct {
 	name string
 	do   func(s *site, r *rand.Rand) string
 }
 
-// pick draws one of a list.
+// pick returns a random item of a list.
 func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }
 
-// some draws a part of a list, in its order.
+// some returns a random subset of a list, in order.
 func some[T any](r *rand.Rand, list ...T) []T {
 	return slices.DeleteFunc(slices.Clone(list), func(T) bool { return r.IntN(2) == 0 })
 }
@@ -39,7 +39,7 @@ func ownGroups(v *plan.VPC) (out []int) {
 	return out
 }
 
-// guestOf draws an interface of the VPC that is no NAT gateway's.
+// guestOf returns a random interface of the VPC that does not belong to a NAT gateway.
 func guestOf(v *plan.VPC, r *rand.Rand) *plan.Interface {
 	for {
 		if i := &v.Interfaces[r.IntN(len(v.Interfaces))]; !i.NAT {
@@ -176,8 +176,8 @@ var changes = []change{
 	}},
 }
 
-// TestMatrixAfterChanges makes random changes, and compares wire and model in the whole
-// matrix again and again. MICA_SEED repeats a run, MICA_CHANGES makes a longer one.
+// TestMatrixAfterChanges makes random changes, and repeatedly compares real traffic with the model for the whole
+// matrix. MICA_SEED repeats a run, and MICA_CHANGES makes it longer.
 func TestMatrixAfterChanges(t *testing.T) {
 	seed, count := testkit.Seed(t), 200
 	if n, err := strconv.Atoi(os.Getenv("MICA_CHANGES")); err == nil {
@@ -189,11 +189,11 @@ func TestMatrixAfterChanges(t *testing.T) {
 	matrixAfter(t, seed, count, true)
 }
 
-// TestAnswersLeaveAsTheyCame has changes after which a guest with a public address answers by way of a NAT gateway on another
-// host, by which the caller came too: on EC2 such answers are lost.
+// TestAnswersLeaveAsTheyCame replays changes after which a guest with a public address replies through a NAT gateway on
+// another host, which the request also came through. EC2 drops such replies.
 func TestAnswersLeaveAsTheyCame(t *testing.T) { matrixAfter(t, 1797618172078325808, 100, false) }
 
-// matrixAfter compares the whole matrix after every twentieth of so many changes.
+// matrixAfter makes count changes, and compares the whole matrix after every twentieth change.
 func matrixAfter(t *testing.T, seed uint64, count int, dualStack bool) {
 	t.Logf("to run it again: MICA_SEED=%d", seed)
 	r := rand.New(rand.NewPCG(seed, 0))

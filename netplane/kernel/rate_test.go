@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// sink is a guest that reads all that comes to a TCP port.
+// sink makes the guest read and discard all data on a TCP port.
 func (g *guest) sink(port int) {
 	var l net.Listener
 	g.in(func() {
@@ -44,7 +44,7 @@ func (g *guest) sink(port int) {
 	}()
 }
 
-// transfer sends so many bytes to another guest's sink and returns the bytes a second.
+// transfer sends n bytes to another guest's sink, and returns the rate in bytes per second.
 func (g *guest) transfer(to *guest, port, n int) float64 {
 	g.w.t.Helper()
 	var c net.Conn
@@ -134,8 +134,8 @@ func bucketOf(t *testing.T, ns, device string) (b bucket) {
 	return b
 }
 
-// Bounds are kept as they are when nothing changed, come back when somebody deletes them,
-// also under a new agent, and leave nothing behind.
+// Rate limits stay untouched if nothing has changed. They are restored after a manual deletion, also by a new agent,
+// and their removal leaves nothing behind.
 func TestRatesAreKept(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()
@@ -176,7 +176,7 @@ func TestRatesAreKept(t *testing.T) {
 		unchanged("put back")
 	}
 	tc("filter", "del", "dev", tap, "ingress")
-	w.again() // filters are looked for once a process
+	w.again() // each process checks the filters only once
 	w.apply()
 	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.RateName(a.iface.ID)) {
 		t.Errorf("the filter was not put back: %s", show)
@@ -205,8 +205,8 @@ func ipLink(t *testing.T, ns string) string {
 	return string(out)
 }
 
-// TestInterfacesOfAnInstanceShareItsRate: two of one instance together are as fast as one
-// alone, in either direction; two of two instances are twice as fast.
+// TestInterfacesOfAnInstanceShareItsRate checks both directions. Two interfaces of one instance are together as fast as
+// a single interface, and interfaces of two instances are twice as fast.
 func TestInterfacesOfAnInstanceShareItsRate(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()
@@ -246,7 +246,7 @@ func TestInterfacesOfAnInstanceShareItsRate(t *testing.T) {
 	if sharedOut < 1.55 || sharedIn < 1.55 {
 		t.Errorf("with one rate two transfers take %.2f and %.2f times as long as one, want twice", sharedOut, sharedIn)
 	}
-	// What TCP makes of two bounds is not all of two measurements.
+	// Over two limits, TCP does not reach the full sum of two separate measurements.
 	if out, in := sharedOut/min(freeOut, againOut), sharedIn/min(freeIn, againIn); out < 1.15 || in < 1.15 {
 		t.Errorf("with one rate two transfers take %.2f and %.2f times as long as with two", out, in)
 	}
@@ -269,7 +269,7 @@ func TestInterfacesOfAnInstanceShareItsRate(t *testing.T) {
 	}
 }
 
-// TestCreditLastsAMinuteAtAnyRate: the fastest types have as long as the slowest.
+// TestCreditLastsAMinuteAtAnyRate checks that the fastest types can burst as long as the slowest.
 func TestCreditLastsAMinuteAtAnyRate(t *testing.T) {
 	const minute = 60 * 1e9 / 64 // in the kernel's ticks
 	for _, mbps := range []int{64, 2400, 2500, 5000, 25_000, 200_000} {

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// spoil puts a rule that no kernel takes into a chain, at a place.
+// spoil inserts a rule that every kernel rejects at a position of a chain.
 func spoil(t *testing.T, d plan.Desired, chain string, at int) string {
 	t.Helper()
 	const bad = "-p tcp -m tcp --dport 65537 -j ACCEPT"
@@ -27,8 +27,8 @@ func spoil(t *testing.T, d plan.Desired, chain string, at int) string {
 	return ""
 }
 
-// TestARefusedRuleKeepsNoOther: a rule that the kernel does not take is named, and every
-// other is in force: those of its own group, changes of others', and what is launched.
+// TestARefusedRuleKeepsNoOther checks that a rule that the kernel rejects is reported and blocks nothing else: the
+// group's other rules, changes of other groups, and launches all take effect.
 func TestARefusedRuleKeepsNoOther(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -53,7 +53,7 @@ func TestARefusedRuleKeepsNoOther(t *testing.T) {
 			t.Errorf("%q is not named: %v", rule, err)
 		}
 	}
-	// One of db's rules cannot be, with another of its own and with web's that change now.
+	// One of db's rules is invalid, while another rule of db and web's rules change.
 	v.Groups[1].Ingress = append(slices.Clone(v.Groups[1].Ingress), tcpFrom(81, sgID(1)))
 	v.Groups[0].Egress = append(slices.Clone(v.Groups[0].Egress), tcp(83, everywhere), tcp(81, everywhere))
 	v.Interfaces = append(v.Interfaces, plan.Interface{ID: eniID(0xe), SubnetID: subnetID(1), MAC: mac(0xe), PrivateIP: addr("10.7.1.9"), Groups: []string{sgID(1)}, SourceDestCheck: true})
@@ -76,13 +76,13 @@ func TestARefusedRuleKeepsNoOther(t *testing.T) {
 	if out := w.sh(v.ID, "iptables-save"); strings.Contains(out, "try") {
 		t.Errorf("the trial is still there: %s", out)
 	}
-	// An agent that comes again finds the same.
+	// A restarted agent gets the same result.
 	w.again()
 	fails(w.k.Apply(t.Context(), d), rule)
 	if !a.reaches("10.7.1.6:81") {
 		t.Error("a new agent took the rules away")
 	}
-	// An ACL's entry might be there to deny: what comes after it is denied.
+	// A rejected ACL entry might be a deny entry, so all traffic that reaches it is denied.
 	v.Subnets[1].ACL = aclID(1)
 	d = build()
 	spoil(t, d, aclID(1)+"-in", 1)
@@ -90,7 +90,7 @@ func TestARefusedRuleKeepsNoOther(t *testing.T) {
 	if !a.reaches("10.7.2.5:80") || a.reaches("10.7.2.5:81") || c.pings("10.7.1.5") {
 		t.Errorf("not what comes before the entry, and that alone, passes: %s", w.sh(v.ID, "iptables", "-S", aclID(1)+"-in"))
 	}
-	// When it is put right nothing is left of it.
+	// Fixing the rule leaves no trace of the failure.
 	w.apply()
 	if got := w.sh(v.ID, "iptables", "-S", aclID(1)+"-in"); strings.Count(got, "-A ") != 4 {
 		t.Errorf("the ACL is not whole again: %s", got)
@@ -101,7 +101,7 @@ func TestARefusedRuleKeepsNoOther(t *testing.T) {
 	}
 }
 
-// TestARefusedRuleIsTriedAgain, since what it lacked may be there by then.
+// TestARefusedRuleIsTriedAgain checks the retry, because the rule's missing prerequisite may exist by then.
 func TestARefusedRuleIsTriedAgain(t *testing.T) {
 	w := newWorld(t)
 	w.pair()

@@ -33,7 +33,7 @@ type stream struct {
 
 const streamPace = 2 * time.Millisecond
 
-// newStream sends from a guest to an address, where a listener hears it.
+// newStream sends datagrams from a guest to a listener at an address.
 func newStream(t *testing.T, name string, from *guest, to netip.AddrPort, at *guest, local netip.Addr) *stream {
 	t.Helper()
 	s := &stream{name: name, stop: make(chan struct{}), got: map[uint64]bool{}}
@@ -41,7 +41,7 @@ func newStream(t *testing.T, name string, from *guest, to netip.AddrPort, at *gu
 		var err error
 		s.in, err = net.ListenUDP("udp4", &net.UDPAddr{IP: local.AsSlice(), Port: int(to.Port())})
 		require.NoError(t, err)
-		require.NoError(t, s.in.SetReadBuffer(4<<20)) // what waits for a busy processor is not lost
+		require.NoError(t, s.in.SetReadBuffer(4<<20)) // so that a busy CPU causes no drops
 	})
 	from.in(func() {
 		var err error
@@ -61,7 +61,7 @@ func newStream(t *testing.T, name string, from *guest, to netip.AddrPort, at *gu
 			s.sent++
 			n := s.sent
 			s.mu.Unlock()
-			_, _ = s.out.Write(binary.BigEndian.AppendUint64(nil, n)) // what cannot be sent does not arrive either
+			_, _ = s.out.Write(binary.BigEndian.AppendUint64(nil, n)) // a failed write counts as a lost datagram
 		}
 	})
 	s.wg.Go(func() {
@@ -99,8 +99,8 @@ func (s *stream) number() uint64 {
 	return s.sent
 }
 
-// goesOn waits until what is sent from now on arrives, and returns how many of those after a
-// number did not, and how many at most of them in a row.
+// goesOn waits until newly sent datagrams arrive. It returns how many datagrams after a sequence number were lost, and
+// the longest run of losses.
 func (s *stream) goesOn(t *testing.T, after uint64) (lost, row int) {
 	t.Helper()
 	from := s.number()
@@ -129,7 +129,7 @@ func (s *stream) goesOn(t *testing.T, after uint64) (lost, row int) {
 	return lost, row
 }
 
-// restartable is a site with streams over each kind of way, and one that is not let in.
+// restartable returns a site with a stream over each kind of path, and one stream that is blocked.
 func restartable(t *testing.T) (s *site, open []*stream, shut *stream) {
 	s = newSite(t)
 	s.threeVPCs()
@@ -166,8 +166,8 @@ func restartable(t *testing.T) (s *site, open []*stream, shut *stream) {
 	return s, open, shut
 }
 
-// made is what hosts' namespaces have that rebuilt ones would have again: links' numbers and
-// tracked connections' ids.
+// made returns the link indexes and conntrack IDs in the hosts' namespaces. They would change if anything were
+// recreated.
 func (s *site) made() string {
 	var out strings.Builder
 	for n, w := range s.hosts {
@@ -189,9 +189,8 @@ func (s *site) made() string {
 	return out.String()
 }
 
-// TestRestartKeepsPacketsFlowing: agents are killed and come again under streams of packets,
-// with nothing to do and in the midst of changes, after any step. Nothing is made again that
-// is there, nothing is lost where nothing was to be done, and what is let in by nobody stays out.
+// TestRestartKeepsPacketsFlowing kills and restarts agents while packets flow, when they are idle and after each step
+// of a change. Nothing that exists is recreated, an idle restart loses no packet, and blocked traffic stays blocked.
 func TestRestartKeepsPacketsFlowing(t *testing.T) {
 	s, open, shut := restartable(t)
 	mark := func() (out []uint64) {
@@ -219,7 +218,7 @@ func TestRestartKeepsPacketsFlowing(t *testing.T) {
 		t.Errorf("something was made again:\n%s\nbefore:\n%s", after, before)
 	}
 
-	// Killed after each step of a change, now here, now there.
+	// Kill an agent after each step of a change, on either host.
 	begun = mark()
 	v := s.vpc(vpcID(vpcA))
 	rules, acl, kills := v.Groups[0].Ingress, v.ACLs[0].Ingress, 0

@@ -11,9 +11,9 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TestConnectionsOutliveTheirRule: as on EC2, a connection that is tracked goes on when its rule
-// is changed, under a new agent too, and nothing new begins. It ends when one of its
-// interfaces leaves the group.
+// TestConnectionsOutliveTheirRule checks that, as on EC2, a tracked connection survives a change of its rule, also
+// under a new agent, while new connections are blocked. The connection ends when one of its interfaces leaves the
+// group.
 func TestConnectionsOutliveTheirRule(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -64,8 +64,9 @@ func TestConnectionsOutliveTheirRule(t *testing.T) {
 	}
 }
 
-// TestUntrackedConnectionsWaitForTheirRule: what anybody may do EC2 does not track. It stops at
-// once with its rule, and goes on with an equal one, unless the address is another's by then.
+// TestUntrackedConnectionsWaitForTheirRule covers traffic that is open to all addresses, which EC2 does not track. It
+// stops as soon as its rule is removed, and resumes with an equal rule, unless another interface has the address by
+// then.
 func TestUntrackedConnectionsWaitForTheirRule(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()

@@ -24,9 +24,8 @@ const (
 	vpcP, p1, ofP = 0xe, 0xe1, 0xe1 // the peer, its subnet and its group
 )
 
-// routers: a VPC with a router on each host, a public and a private NAT gateway on host 1, and
-// a peer. Everybody's groups allow all but the peer's, which takes the
-// private NAT gateway alone.
+// routers creates a VPC with a router on each host, a public and a private NAT gateway on host 1, and a peer VPC. All
+// groups allow everything, except the peer's group, which admits only the private NAT gateway.
 func (s *site) routers() {
 	all, pcx := []plan.Rule{allowAll()}, pcxID(0xde)
 	s.vpcs = []plan.VPC{{
@@ -66,8 +65,7 @@ func (s *site) routers() {
 	s.iface(eniID(natPub)).PublicIP = s.public(3)
 }
 
-// forward makes a guest a router that has an address beyond it, and translates to its own
-// what goes to the world.
+// forward makes a guest a router with an address behind it. The router masquerades traffic to the outside.
 func (g *guest) forward(beyond string) {
 	g.in(func() {
 		require.NoError(g.w.t, run("sh", "-c", "set -e; sysctl -qw net.ipv4.ip_forward=1; ip addr add "+beyond+"/32 dev lo; "+
@@ -99,7 +97,7 @@ func (g *guest) mirror(port string) {
 	g.w.t.Cleanup(func() { l.Close(); <-done })
 }
 
-// seenAs is the address by which a mirror sees the guest, "" if it does not see it.
+// seenAs returns the source address that a mirror sees for the guest, or "" if the guest does not reach it.
 func (g *guest) seenAs(mirror string) string {
 	c, err := g.dial(mirror)
 	if err != nil {
@@ -112,13 +110,12 @@ func (g *guest) seenAs(mirror string) string {
 	return string(buf[:n])
 }
 
-// TestRoutersAndGateways: routes lead to routers that are instances, to NAT gateways with and
-// without an Elastic IP, on the same host and on the other; the longest prefix decides among
-// them, and one whose target is gone leads nowhere.
+// TestRoutersAndGateways covers routes to router instances and to NAT gateways with and without an Elastic IP, on the
+// same host and on another. The longest prefix wins, and a route whose target is gone is a blackhole.
 func TestRoutersAndGateways(t *testing.T) {
 	s := newSite(t)
 	for _, w := range s.hosts {
-		w.host.PoolLink = "eth0" // so that the world sees who it is
+		w.host.PoolLink = "eth0" // so that the outside sees the public address
 	}
 	s.routers()
 	s.boot()
@@ -154,7 +151,7 @@ func TestRoutersAndGateways(t *testing.T) {
 	want("what has no route", c.reaches("172.21.0.5:7"), false)
 	want("from a subnet without the route", s.by(vpcR, "10.1.3.10").reaches("172.20.0.5:7"), false)
 	kept := []net.Conn{c.open("172.20.0.5:7"), c.open("172.20.1.5:7")}
-	// Their source/destination check, on.
+	// Turn on the routers' source/destination check.
 	for n, id := range []string{eniID(r0), eniID(r1)} {
 		to, wire := []string{"172.20.0.5:7", "172.20.1.5:7"}[n], routers[n].listenRaw()
 		before := len(wire.ofType(0x800))
@@ -174,7 +171,7 @@ func TestRoutersAndGateways(t *testing.T) {
 	s.apply()
 	want("with the check off again", c.reaches("172.20.1.5:7"), true)
 
-	// Longest prefix among an instance that translates, here and there, and NAT gateways.
+	// The longest prefix decides between NAT instances on both hosts and NAT gateways.
 	one, two, three := to("0.0.0.0/0", eniID(r0)), to("192.168.0.0/16", eniID(r1)), to("192.168.7.0/24", eniID(natPub))
 	routes(one)
 	want("by a NAT instance", c.seenAs(world), s.public(1).String())
@@ -185,7 +182,7 @@ func TestRoutersAndGateways(t *testing.T) {
 	routes(one, two, three, to(outsideIP+"/32", eniID(natPriv)))
 	want("by a private NAT gateway", c.seenAs(world), "")
 
-	// One that is gone, though shorter ones would lead there.
+	// A route whose target is gone drops traffic, although shorter prefixes also match.
 	routes(one, two)
 	lost := c.open(outsideIP + ":7")
 	at := slices.IndexFunc(v.Interfaces, func(i plan.Interface) bool { return i.ID == eniID(r1) })
@@ -203,7 +200,7 @@ func TestRoutersAndGateways(t *testing.T) {
 	want("without that route", c.seenAs(world), s.public(1).String())
 	v.Interfaces = append(v.Interfaces, gone)
 
-	// A private NAT gateway: to a peer with its own address, and to nobody else.
+	// A private NAT gateway reaches a peer with its own address, and reaches nothing else.
 	routes(to("10.2.0.0/16", eniID(natPriv)))
 	want("a peer by a private NAT gateway", c.seenAs("10.2.1.10:9"), "10.1.2.99")
 	s.at[eniID(natPriv)] = 0
@@ -223,16 +220,16 @@ func TestRoutersAndGateways(t *testing.T) {
 	want("a connection after its route", talks(conn), false)
 }
 
-// peerRouter is the MAC that a guest on host 0 sends to its router.
+// peerRouter returns the MAC at which a guest on host 0 reaches its router.
 func peerRouter(s *site, g *guest) net.HardwareAddr {
 	mac, err := net.ParseMAC(s.hosts[s.at[g.iface.ID]].routerMAC(g.vpc, g.iface.SubnetID))
 	require.NoError(s.t, err)
 	return mac
 }
 
-// TestFragmentsAndTagsAcrossAPeering: a datagram in fragments gets to a peer whole, here and
-// on the other host, if the ports of its first fragment are allowed; frames with a VLAN tag do
-// not, nor do fragments whose first is missing.
+// TestFragmentsAndTagsAcrossAPeering checks that a fragmented datagram reaches a peer on either host if its first
+// fragment's ports are allowed. Frames with a VLAN tag are dropped, and so are fragments whose first fragment is
+// missing.
 func TestFragmentsAndTagsAcrossAPeering(t *testing.T) {
 	s := newSite(t)
 	s.routers()

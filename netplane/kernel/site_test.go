@@ -47,14 +47,14 @@ func newSite(t *testing.T) *site {
 	return s
 }
 
-// model is what Reach judges by.
+// model returns the input for Reach.
 func (s *site) model() plan.Site { return plan.Site{VPCs: s.vpcs, Pool: s.pool} }
 
 func (s *site) vpc(id string) *plan.VPC {
 	return &s.vpcs[slices.IndexFunc(s.vpcs, func(v plan.VPC) bool { return v.ID == id })]
 }
 
-// view is what of the site one host receives.
+// view returns the part of the site that one host receives.
 func (s *site) view(host int) []plan.VPC {
 	needed := map[string]bool{}
 	for _, v := range s.vpcs {
@@ -96,7 +96,7 @@ func (s *site) view(host int) []plan.VPC {
 	return out
 }
 
-// members are the addresses of a group's interfaces, whichever VPC it is of.
+// members returns the addresses of a group's interfaces, in whichever VPC the group is.
 func (s *site) members(group string) (out []netip.Addr, delegated []netip.Prefix) {
 	for _, v := range s.vpcs {
 		for _, i := range v.Interfaces {
@@ -172,7 +172,7 @@ func (s *site) public(n int) netip.Addr {
 	return a
 }
 
-// boot makes guests of all interfaces but those of NAT gateways, each with services.
+// boot creates a guest with services for each interface that does not belong to a NAT gateway.
 func (s *site) boot() {
 	s.t.Helper()
 	s.apply()
@@ -227,7 +227,7 @@ func (g *guest) serve(name string) {
 			})
 		}
 		ips := []netip.Addr{{}}
-		if g.iface.PrivateIP.IsValid() { // answers by UDP bear the address that was asked
+		if g.iface.PrivateIP.IsValid() { // a UDP reply must come from the address that the request went to
 			ips = []netip.Addr{g.iface.PrivateIP, secondary(g.iface)}
 			require.NoError(g.w.t, run("ip", "addr", "add", ips[1].String()+"/32", "dev", "eth0"))
 		}
@@ -260,7 +260,7 @@ func secondary(i plan.Interface) netip.Addr {
 	return netip.AddrFrom4(a)
 }
 
-// cell is one square of the matrix: who asks whom for what.
+// cell is one entry of the matrix: a source, a destination and a service.
 type cell struct {
 	from     string // an interface's id, or "" for the outside
 	vpc      string
@@ -278,7 +278,7 @@ func (c cell) probe() plan.Probe {
 	return plan.Probe{VPC: c.vpc, Src: c.src, Dst: c.dst, Protocol: c.protocol, SrcPort: 40000, DstPort: c.port, ICMPType: echoRequest(c.dst)}
 }
 
-// cells are all of a site: every interface, and the outside, asks every address.
+// cells returns the whole matrix: each interface, and the outside, sends to every address.
 func (s *site) cells() []cell {
 	var out []cell
 	targets := map[netip.Addr]bool{addr(outsideIP): true}
@@ -315,8 +315,8 @@ func (s *site) cells() []cell {
 	return append(out, s.cells6()...)
 }
 
-// ask sends all of the cells' packets at once, a thread a source address, and returns who answered:
-// "" for nobody, "?" where an answer tells no name.
+// ask sends all cells' packets at once, with one thread for each source address, and returns the name of each
+// responder. It is "" without an answer, and "?" for an answer without a name.
 func (s *site) ask(cells []cell, patience time.Duration) map[cell]string {
 	type sender struct {
 		id  string
@@ -346,7 +346,7 @@ func (s *site) ask(cells []cell, patience time.Duration) map[cell]string {
 type pending struct {
 	cell cell
 	fd   int
-	at   int // how far a TCP connection is: 0 connects, 1 reads
+	at   int // the TCP connection's phase: 0 is connecting, 1 is reading
 }
 
 // askHere asks in the calling thread's namespace. All cells have the same source.
@@ -437,13 +437,13 @@ func askHere(t testing.TB, cells []cell, patience time.Duration) map[cell]string
 	return out
 }
 
-// check compares wire and model in every cell, and returns how many cells said yes and no.
+// check compares real traffic with the model in every cell, and returns the numbers of allowed and denied cells.
 func (s *site) check(when string) (allowed, denied int) {
 	s.t.Helper()
 	cells, model := s.cells(), s.model()
 	got := s.ask(cells, 1200*time.Millisecond)
 	wrong := s.compare(model, cells, got)
-	if len(wrong) > 0 { // busy cores lose time, not packets: once more, with patience
+	if len(wrong) > 0 { // a busy CPU delays packets but does not drop them, so retry with a longer timeout
 		again := s.ask(wrong, 5*time.Second)
 		for _, c := range wrong {
 			got[c] = again[c]
@@ -469,13 +469,13 @@ func (s *site) check(when string) (allowed, denied int) {
 	return allowed, denied
 }
 
-// compare are the cells in which wire and model disagree.
+// compare returns the cells in which real traffic and the model disagree.
 func (s *site) compare(model plan.Site, cells []cell, got map[cell]string) (wrong []cell) {
 	for _, c := range cells {
 		r := model.Reach(c.probe())
 		want := ""
 		switch {
-		case r.Allowed && r.Interface == "" && c.dst != addr(outsideIP): // outside, where nobody has it
+		case r.Allowed && r.Interface == "" && c.dst != addr(outsideIP): // an outside address that no machine has
 		case r.Allowed && c.protocol == plan.FamilyOf(c.dst).ICMP():
 			want = "?"
 		case r.Allowed && r.Interface == "":

@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// open is a VPC whose groups allow everything: what is dropped there is dropped for
-// being forged. Guests a, b and d are in one subnet, c in another.
+// open returns a VPC whose groups allow everything, so only forged packets are dropped. Guests a, b and d are in one
+// subnet, and c is in another.
 func (w *world) open() *plan.VPC {
 	all := []plan.Rule{allowAll()}
 	w.host.VPCs = []plan.VPC{{
@@ -170,8 +170,8 @@ func TestForgedFramesReachNobody(t *testing.T) {
 	})
 }
 
-// TestNoPortWithoutItsGuard: where bridges ignore the lock, and no rules were planned in its
-// place, a guest gets no link.
+// TestNoPortWithoutItsGuard checks that a guest gets no link if bridges ignore port locking and the plan has no
+// substitute rules.
 func TestNoPortWithoutItsGuard(t *testing.T) {
 	if locks, err := kernel.LocksPorts(); err != nil || !locks {
 		testkit.Skip(t, fmt.Sprintf("needs a kernel that can lock bridge ports (error: %v)", err))
@@ -211,7 +211,7 @@ func forgedFramesReachNobody(t *testing.T, w *world) {
 			}
 		}
 	}
-	// All ARP that anybody heard are true answers to what they asked themselves.
+	// Every ARP packet that a guest received must be a correct reply to its own request.
 	truth := map[string]string{"10.7.0.1": a.router().String(), "10.7.2.1": a.router().String()}
 	for _, g := range w.guests {
 		truth[g.iface.PrivateIP.String()] = g.iface.MAC.String()
@@ -226,9 +226,8 @@ func forgedFramesReachNobody(t *testing.T, w *world) {
 	}
 }
 
-// trueFrames sends each of the others an honest datagram and waits for it: what was
-// sent before it has then arrived or been dropped. It also shows that the listeners
-// hear anything at all.
+// trueFrames sends each other guest a legitimate datagram and waits for it. All earlier frames have then arrived or
+// been dropped. It also proves that the listeners work.
 func (a *guest) trueFrames(b, c, d *guest) func(mark string, wires map[string]*wire) {
 	return func(mark string, wires map[string]*wire) {
 		from := a.iface

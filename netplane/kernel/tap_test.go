@@ -27,7 +27,7 @@ func TestRealTap(t *testing.T) {
 	}
 	is(kernel.TapAbsent)
 	require.NoError(t, w.k.CreateTap(t.Context(), tap))
-	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // an idle one is made again
+	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // an idle tap is recreated
 	is(kernel.TapInHost)
 	if err := w.k.MoveTap(t.Context(), tap, vpcID(7)); !errors.Is(err, kernel.ErrNotPlanned) {
 		t.Errorf("moved to a VPC of no plan: %v", err)
@@ -42,7 +42,7 @@ func TestRealTap(t *testing.T) {
 	}
 	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 	is(kernel.TapAttached)
-	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID)) // again is fine
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID)) // the call is idempotent
 	if steps := w.k.LastSteps(); len(steps) > 0 {
 		t.Errorf("moving it again did %q", steps)
 	}
@@ -79,8 +79,7 @@ func TestRealTap(t *testing.T) {
 	}
 }
 
-// A tap of no plan is deleted, except one that a guest still has open: that one is cut off
-// until the guest lets go.
+// A tap that is not in the plan is deleted. If a guest still has it open, it is disconnected until the guest closes it.
 func TestATapInUseIsCutOffFirst(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()
@@ -112,7 +111,7 @@ func TestATapInUseIsCutOffFirst(t *testing.T) {
 	if got, err := w.k.TapState(t.Context(), tap, v.ID); err != nil || got != kernel.TapAttached {
 		t.Fatalf("the tap is %v (%v)", got, err)
 	}
-	require.NoError(t, w.k.DeleteTap(t.Context(), tap)) // as the boot does, when the guest let go
+	require.NoError(t, w.k.DeleteTap(t.Context(), tap)) // as the boot does after the guest has closed the tap
 	if got, err := w.k.TapState(t.Context(), tap, v.ID); err != nil || got != kernel.TapAbsent {
 		t.Fatalf("the tap is %v (%v)", got, err)
 	}

@@ -91,8 +91,8 @@ func (l *lab) guest(w *world, i plan.Interface) (g *guest) {
 	return g
 }
 
-// Real packets between two hosts: the groups of both ends decide, in the same subnet and
-// routed, and what is on another host changes no rule here.
+// Real packets pass between two hosts as the groups of both ends allow, within a subnet and routed. Interfaces on
+// another host change no local rule.
 func TestTwoHosts(t *testing.T) {
 	l := newLab(t)
 	ia, ix, ib, ib2 := l.put(l.a, 10, 0, client), l.put(l.a, 11, 0, other), l.put(l.b, 20, 0, server), l.put(l.b, 21, 1, server)
@@ -124,7 +124,7 @@ func TestTwoHosts(t *testing.T) {
 	}
 	l.stream(c, "10.7.1.21:22")
 
-	// A rule that goes ends what it allowed, on the host of the destination.
+	// Removing a rule ends the connections that it allowed, on the destination's host.
 	conn, err := c.dial("10.7.0.20:22")
 	require.NoError(t, err)
 	defer conn.Close()
@@ -138,7 +138,7 @@ func TestTwoHosts(t *testing.T) {
 		t.Error("the revoked rule still lets packets in")
 	}
 
-	// Another guest on the other host: entries and set members, no process.
+	// Another guest on the other host adds only entries and set members, and starts no process.
 	l.put(l.b, 22, 0, server)
 	l.a.onHost(l.a.apply)
 	if n := l.a.k.Counts().Execs - before; n != 0 {
@@ -150,7 +150,7 @@ func TestTwoHosts(t *testing.T) {
 	}
 }
 
-// stream sends more than fits a packet and wants it back whole.
+// stream sends more than fits into one packet, and expects all of it back.
 func (l *lab) stream(g *guest, to string) {
 	conn, err := g.dial(to)
 	require.NoError(l.t, err)
@@ -164,8 +164,8 @@ func (l *lab) stream(g *guest, to string) {
 	}
 }
 
-// Who is not a member of the VPC's hosts delivers nothing, and who is cannot pose as what
-// is here.
+// A machine that is not one of the VPC's hosts cannot deliver packets, and a member host cannot impersonate a local
+// interface.
 func TestTunnelsTrustMembersAlone(t *testing.T) {
 	l := newLab(t)
 	victim, mate := l.put(l.a, 10, 0, other), l.put(l.a, 11, 0, other)
@@ -208,7 +208,7 @@ ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent`, hw, hostA, ip, victi
 	if hears() {
 		t.Fatal("a host that is no member delivered a packet")
 	}
-	// The same as a member, so that the test is known to be able to fail.
+	// Send the same packet as a member, to prove that the test can fail.
 	remote := &l.a.host.VPCs[0].Remotes[slices.IndexFunc(l.a.host.VPCs[0].Remotes, func(r plan.Remote) bool { return r.ID == far.ID })]
 	remote.Host = addr(strangerIP)
 	l.a.onHost(l.a.apply)
@@ -220,7 +220,7 @@ ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent`, hw, hostA, ip, victi
 	if hears() {
 		t.Error("another host posed as a guest that is here")
 	}
-	// The host's services are not for other hosts' guests: each asks its own.
+	// A host's services do not serve other hosts' guests. Each guest uses its own host's services.
 	pose(far.PrivateIP, far.MAC.String())
 	l.stranger.in(func() {
 		require.NoError(t, run("sh", "-c", "ip route replace 169.254.169.254 via 10.7.0.1 dev vx; ip neigh replace 10.7.0.1 lladdr "+router+" dev vx nud permanent"))
@@ -240,8 +240,8 @@ func (w *world) routerMAC(vpc, subnet string) (mac string) {
 	return mac
 }
 
-// TestMovedAddressIsOneEntry: among 1,000 interfaces on other hosts, one that is on another
-// of those hosts now costs one entry and no process, and so does its way back.
+// TestMovedAddressIsOneEntry moves one of 1,000 remote interfaces to another remote host and back. Each move must
+// change one entry and start no process.
 func TestMovedAddressIsOneEntry(t *testing.T) {
 	l := newLab(t)
 	v := &l.a.host.VPCs[0]

@@ -66,7 +66,7 @@ func draw(v *plan.VPC, r *rand.Rand, public func(int) netip.Addr) string {
 	case kind == 8 && len(v.Remotes) > 0:
 		v.Remotes = slices.Delete(v.Remotes, 0, 1)
 		return "terminate elsewhere"
-	case kind == 9 && len(v.Remotes) > 0: // it comes to this host
+	case kind == 9 && len(v.Remotes) > 0: // a remote interface moves to this host
 		m := v.Remotes[0]
 		v.Remotes = v.Remotes[1:]
 		v.Interfaces = append(v.Interfaces, plan.Interface{ID: m.ID, SubnetID: m.SubnetID, MAC: m.MAC, PrivateIP: m.PrivateIP, Groups: []string{group()}, SourceDestCheck: true})
@@ -101,14 +101,14 @@ func draw(v *plan.VPC, r *rand.Rand, public func(int) netip.Addr) string {
 		} else if r.IntN(2) == 0 {
 			i.Secondary = nil
 		} else {
-			i.MAC = mac(0x1000 + r.IntN(0x1000)) // an heir with its id
+			i.MAC = mac(0x1000 + r.IntN(0x1000)) // a new interface with the same ID
 		}
 		return "secondary address"
 	}
 }
 
-// TestUpdateLeavesNothingForApply: whatever changes, a look at everything finds nothing that
-// Update has not done. Now and then it is broken off by a crash. MICA_SEED repeats a run.
+// TestUpdateLeavesNothingForApply checks that after any change and an Update, a full Apply finds nothing to do. Some
+// updates are interrupted by a crash. MICA_SEED repeats a run.
 func TestUpdateLeavesNothingForApply(t *testing.T) {
 	seed := testkit.Seed(t)
 	r := rand.New(rand.NewPCG(seed, 0))
@@ -123,7 +123,7 @@ func TestUpdateLeavesNothingForApply(t *testing.T) {
 	for n := range 150 {
 		what := draw(&w.host.VPCs[0], r, w.pool)
 		kinds = append(kinds, what)
-		for range r.IntN(3) { // some come together
+		for range r.IntN(3) { // some changes arrive together
 			what += ", " + draw(&w.host.VPCs[0], r, w.pool)
 		}
 		d, err := plan.Build(w.host)
@@ -147,8 +147,8 @@ func TestUpdateLeavesNothingForApply(t *testing.T) {
 	}
 }
 
-// TestPublicAddressTakesNoProcess: an instance with a public address comes and goes without
-// one; what is written is what iptables reads, and works.
+// TestPublicAddressTakesNoProcess checks that adding and removing an instance with a public address starts no process.
+// The written rules must work, and iptables must be able to read them.
 func TestPublicAddressTakesNoProcess(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -193,8 +193,8 @@ func TestPublicAddressTakesNoProcess(t *testing.T) {
 	}
 }
 
-// TestManyPublicAddressesTakeNoProcess: however many public addresses a VPC has here, one more
-// is written without a process, and iptables reads them all.
+// TestManyPublicAddressesTakeNoProcess checks that adding a public address starts no process, however many the VPC has
+// on this host, and that iptables reads them all.
 func TestManyPublicAddressesTakeNoProcess(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -223,8 +223,8 @@ func TestManyPublicAddressesTakeNoProcess(t *testing.T) {
 	}
 }
 
-// TestUpdateTrusts: what a change doesn't touch is not looked at; what it stumbles over is
-// looked at as a whole; and the rest is for the next Apply.
+// TestUpdateTrusts checks that Update inspects only what a change touches, and compares everything if it hits an error.
+// Other differences wait for the next Apply.
 func TestUpdateTrusts(t *testing.T) {
 	w := newWorld(t)
 	v := w.pair()
@@ -236,14 +236,14 @@ func TestUpdateTrusts(t *testing.T) {
 	if steps := w.k.LastSteps(); len(steps) != 2 || !strings.HasPrefix(steps[0], "add 10.7.1.5 to set "+sgID(2)) || !strings.HasPrefix(steps[1], "remove 10.7.1.5 from set "+sgID(1)) {
 		t.Errorf("a change of groups did %q", steps)
 	}
-	w.sh(v.ID, "ipset", "del", sgID(2), "10.7.1.5") // which the next change wants to do
+	w.sh(v.ID, "ipset", "del", sgID(2), "10.7.1.5") // the next change deletes this entry too
 	v.Interfaces[0].Groups = []string{sgID(1)}
 	w.update()
 	if got := w.snapshot(v.ID); got != want {
 		t.Errorf("after a step that failed: got\n%s\nwant\n%s\nsteps\n%s", got, want, strings.Join(w.k.LastSteps(), "\n"))
 	}
 	w.sh(v.ID, "iptables", "-I", "FORWARD", "-j", "ACCEPT")
-	w.update() // asks whether anybody wrote rules, always
+	w.update() // always checks whether another program has written rules
 	if got := w.snapshot(v.ID); got != want {
 		t.Errorf("a foreign rule stayed: got\n%s\nwant\n%s", got, want)
 	}

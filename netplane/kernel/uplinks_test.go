@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// TestUplinks: a VPN that takes the default route, as the usual programs have it do so, leaves
-// the network below it an uplink, and the host's address there is the one that guests see.
+// TestUplinks covers a VPN that takes over the default route, as common VPN programs do. The underlying network remains
+// an uplink, and guests see the host's address on that network.
 func TestUplinks(t *testing.T) {
 	w := newWorld(t)
 	host := &guest{w: w, name: w.host.Prefix + "-host"}
@@ -58,9 +58,9 @@ ip tuntap add vpn mode tun; ip addr add 10.99.0.2/24 dev vpn; ip link set vpn up
 	})
 }
 
-// TestOtherNetworksOfTheHost: whoever reaches a guest is answered, by whatever network of the host,
-// with a default route, with one that a VPN has taken, and without any. Guests begin
-// nothing there unless the operator lets them.
+// TestOtherNetworksOfTheHost checks that a guest can reply to clients on any of the host's networks: with a default
+// route, with a VPN's default route, and with none. Guests cannot open connections to those networks unless the
+// operator allows it.
 func TestOtherNetworksOfTheHost(t *testing.T) {
 	w := newWorld(t)
 	w.twins()

@@ -39,8 +39,7 @@ type world struct {
 	home   *netns.NsHandle // of a host that is a namespace of the test's; nil is this machine
 }
 
-// guest stands for a virtual machine: its eth0 is the other end of what stands for
-// the tap.
+// guest simulates a virtual machine. Its eth0 is one end of a veth pair, and the other end replaces the tap.
 type guest struct {
 	w     *world
 	name  string // of its namespace
@@ -50,7 +49,7 @@ type guest struct {
 	once  sync.Once
 }
 
-// newWorld makes a world of its own names and takes everything of it away at the end.
+// newWorld creates a world with unique names, and removes it when the test ends.
 func newWorld(t testing.TB) *world {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", t.Name(), os.Getpid()))
 	return newWorldOf(t, "mt-np-"+hex.EncodeToString(sum[:])[:5])
@@ -96,14 +95,14 @@ func (w *world) onHost(fn func()) {
 	inside(w.t, *w.home, fn)
 }
 
-// again makes a Kernel that knows nothing, as a restarted agent does.
+// again creates a Kernel without cached state, as a restarted agent does.
 func (w *world) again() {
 	k, err := kernel.New(kernel.Config{Prefix: w.host.Prefix, StateDir: w.state, EndRevoked: w.strict})
 	require.NoError(w.t, err)
 	w.k = k
 }
 
-// endRevoked has connections end with their rules, so that what is allowed shows at once.
+// endRevoked makes connections end when their rules are removed, so that a change takes effect immediately.
 func (w *world) endRevoked() {
 	w.strict = true
 	w.again()
@@ -131,8 +130,8 @@ func (w *world) update() {
 	}
 }
 
-// execs are the processes that were started for VPCs. The host's own chains are looked at
-// whenever anybody on this machine changes its rules, as other tests do.
+// execs counts the processes that were started for VPCs. It leaves out the checks of the host's own chains, which run
+// whenever any program changes the machine's rules, as other tests do.
 func execs(before, after kernel.Counts) int {
 	return after.Execs - before.Execs - (after.HostExecs - before.HostExecs)
 }
@@ -161,8 +160,8 @@ func tcpFrom(port int, group string) plan.Rule {
 	return plan.Rule{ID: fmt.Sprint("sgr-tcp-", port), Protocol: plan.ProtocolTCP, FromPort: port, ToPort: port, Group: group}
 }
 
-// addGuest makes a guest's namespace, the pair that stands for its tap, and moves the
-// host's end as the agent moves a tap. The interface must be in the host and applied.
+// addGuest creates a guest's namespace and the veth pair that replaces its tap, and moves the host's end as the agent
+// moves a tap. The interface must be in the host and applied.
 func (w *world) addGuest(vpc string, i plan.Interface) *guest {
 	w.t.Helper()
 	g := &guest{w: w, vpc: vpc, iface: i, name: fmt.Sprintf("%s-g%s", w.host.Prefix, i.ID[len(i.ID)-4:])}
@@ -183,7 +182,7 @@ func (w *world) addGuest(vpc string, i plan.Interface) *guest {
 		g.setIPv6()
 	})
 	require.NoError(w.t, w.k.MoveTap(w.t.Context(), tap, vpc))
-	// The kernel looks at carriers once a second, and drops what is sent before.
+	// The kernel checks carriers once a second, and drops packets until then.
 	bridge := plan.BridgeName(i.SubnetID)
 	testkit.Wait(w.t, 5*time.Second, "carrier of "+tap, func() (up bool) {
 		require.NoError(w.t, w.k.InNamespace(vpc, func() error {
@@ -255,7 +254,7 @@ func (g *guest) remove() {
 	})
 }
 
-// in runs fn on a thread that is in the guest. What fn starts is not.
+// in runs fn on a thread in the guest's namespace. Goroutines that fn starts run outside it.
 func (g *guest) in(fn func()) { inside(g.w.t, g.ns, fn) }
 
 func inside(t testing.TB, ns netns.NsHandle, fn func()) {
@@ -265,7 +264,7 @@ func inside(t testing.TB, ns netns.NsHandle, fn func()) {
 	})
 }
 
-// onThread brings the thread home after fn.
+// onThread runs fn, and then returns the thread to its original namespace.
 func onThread(t testing.TB, fn func()) {
 	t.Helper()
 	runtime.LockOSThread()
@@ -327,8 +326,8 @@ func echoAll(t testing.TB, l net.Listener) {
 	t.Cleanup(func() { l.Close(); wg.Wait() })
 }
 
-// short is how long a packet that is dropped is waited for: everything is on one
-// machine, where one that passes takes well below a millisecond.
+// short is how long a test waits for a packet that should be dropped. Everything is on one machine, so an allowed
+// packet takes well below a millisecond.
 const short = 400 * time.Millisecond
 
 // dial connects from the guest.
@@ -374,7 +373,7 @@ func talks(c net.Conn) bool {
 	return err == nil && string(buf[:n]) == string(word)
 }
 
-// reaches tells whether a new connection works both ways.
+// reaches reports whether a new connection works both ways.
 func (g *guest) reaches(to string) bool {
 	c, err := g.dial(to)
 	if err != nil {
@@ -410,7 +409,7 @@ func (w *world) sh(vpc string, args ...string) string {
 	return string(out)
 }
 
-// hostState is everything of the host's that Cleanup must leave as it was.
+// hostState returns the host's state that Cleanup must leave unchanged.
 func hostState(t testing.TB, own string) string {
 	t.Helper()
 	var b strings.Builder
@@ -418,7 +417,7 @@ func hostState(t testing.TB, own string) string {
 		out, err := exec.Command(c[0], c[1:]...).Output()
 		require.NoError(t, err)
 		for line := range strings.Lines(string(out)) {
-			// Only what can be ours: other tests change the host at the same time.
+			// Keep only this test's lines, because other tests change the host at the same time.
 			if strings.Contains(strings.ToLower(line), own) {
 				b.WriteString(line)
 			}

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// genVPC draws a VPC that makes sense, with rules that may make none.
+// genVPC draws a valid VPC, whose rules may be invalid.
 func genVPC(t *rapid.T) plan.VPC {
 	v := plan.VPC{
 		ID: "vpc-0000000000000000a", CIDRs: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/16")},
@@ -36,7 +36,7 @@ func genVPC(t *rapid.T) plan.VPC {
 			ID: fmt.Sprintf("eni-%017x", n+1), SubnetID: v.Subnets[subnet].ID,
 			MAC:       net.HardwareAddr{2, 0, 0, 0, 0, byte(n + 1)},
 			PrivateIP: netip.AddrFrom4([4]byte{10, 0, byte(subnet), byte(10 + n)}),
-			// Without the check an interface has no one address to judge by.
+			// Without the check, an interface can send from any address, so its address does not identify it.
 			SourceDestCheck: true,
 		}
 		if rapid.Bool().Draw(t, "haspublic") {
@@ -85,7 +85,7 @@ const (
 
 var peerCIDR = netip.MustParsePrefix("10.1.0.0/16")
 
-// host is the VPC with the one that it may be peered with.
+// host returns a host with the VPC and its possible peer.
 func host(v plan.VPC) plan.Host {
 	peer := plan.VPC{ID: "vpc-0000000000000000b", CIDRs: []netip.Prefix{peerCIDR}, Peerings: []plan.Peering{{ID: peeringID, VPC: v.ID, CIDRs: v.CIDRs}}}
 	return plan.Host{Underlay: underlay, VPCs: []plan.VPC{v, peer}}

@@ -76,7 +76,7 @@ func TestGolden(t *testing.T) {
 		plan.Rule{ID: "sgr-8", Protocol: plan.ProtocolICMP, ICMPType: 255, ICMPCode: -1, CIDR: prefix("0.0.0.0/0")},
 		plan.Rule{ID: "sgr-9", Protocol: plan.ProtocolAll, CIDR: prefix("::/0")})
 	broken.VPCs = append(broken.VPCs, other)
-	beside := joined() // other software's tunnels, with a VPN, and by a kernel of 5.15
+	beside := joined() // with other software's tunnels, a VPN, and Linux 5.15
 	beside.TunnelPort, beside.Uplinks, beside.GuestReach, beside.Unlocked = 8472, []string{"eth0", "wg0"}, []netip.Prefix{prefix("192.168.7.9/32")}, true
 	beside.Members = []netip.Addr{addr("192.168.7.1"), addr("192.168.7.2"), addr("192.168.7.3"), addr("192.168.8.1")}
 	beside.MixedTunnels = true

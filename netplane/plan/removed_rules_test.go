@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// TestLapsedRules: which connections EC2 would track, and so let go on without their rule.
+// TestLapsedRules checks which connections EC2 would track, and therefore keep after their rule is removed.
 func TestLapsedRules(t *testing.T) {
 	rule := func(protocol, port int, from string) plan.Rule {
 		return plan.Rule{ID: "sgr-1", Protocol: protocol, FromPort: port, ToPort: port, ICMPType: -1, ICMPCode: -1, CIDR: prefix(from)}
@@ -50,7 +50,8 @@ func TestLapsedRules(t *testing.T) {
 	}
 }
 
-// TestLapsedRuleKnowsItsGroup: whom a rule named is remembered when nothing names that group any more.
+// TestLapsedRuleKnowsItsGroup checks that a removed rule remembers the members of its group after nothing refers to
+// that group any more.
 func TestLapsedRuleKnowsItsGroup(t *testing.T) {
 	v := shop().VPCs[0]
 	const web, db = 0, 1

@@ -18,13 +18,13 @@ import (
 type packet struct {
 	plan.Flow
 	in, out string
-	port    string // of the bridge by which it came
+	port    string // the bridge port on which it arrived
 	dnat    bool
 	realm   int // of the route that it takes; for IPv6, the mark of its next hop
 }
 
-// walker reads chains as netfilter does, as far as plans use its matches. It knows
-// nothing of the model: what it says and what Allows says are two ways to one truth.
+// walker evaluates chains as netfilter does, for the matches that plans use. It is independent of the model, so its
+// verdicts can be compared with those of Allows.
 type walker struct {
 	t      *rapid.T
 	chains map[string]plan.Chain
@@ -62,11 +62,11 @@ func (w walker) walk(chain string, p packet) string {
 		switch {
 		case target == "ACCEPT" || target == "DROP":
 			return target
-		case target == "CT": // goes on
+		case target == "CT": // not a terminating target
 			continue
 		case target == "RETURN":
 			return ""
-		case verb == "-g": // its end is this chain's end
+		case verb == "-g": // a goto does not return to this chain
 			return w.walk(target, p)
 		}
 		if v := w.walk(target, p); v != "" {
@@ -90,7 +90,7 @@ func (w walker) rule(rule string, p packet) (matched bool, verb, target string) 
 		case "-j", "-g":
 			return matched, f[i], f[i+1]
 		case "-m":
-			ok = arg() != "physdev" || p.port != "" // ports of guests are not in this walk, those of tunnels are
+			ok = arg() != "physdev" || p.port != "" // the walk covers tunnel ports, but not guest ports
 		case "-s":
 			ok = netip.MustParsePrefix(arg()).Contains(p.Src)
 		case "-d":
@@ -223,7 +223,7 @@ func TestChainsAndModelAgree(t *testing.T) {
 	}
 }
 
-// arriving completes a flow from outside, which comes by a public address or not at all.
+// arriving completes a flow from outside, which can arrive only at a public address.
 func arriving(v plan.VPC, f plan.Flow) (plan.Flow, bool) {
 	if side(v, f.Src) != "gw" {
 		return f, true
@@ -239,8 +239,8 @@ func arriving(v plan.VPC, f plan.Flow) (plan.Flow, bool) {
 	return f, false
 }
 
-// route looks a packet's way up as the kernel does: in the table of the link by which it
-// came, or in the main one, which has the subnets and the way out.
+// route looks up a packet's route as the kernel does: in the table of its incoming link, or in the main table, which
+// has the subnets and the route to the outside.
 func route(n plan.Namespace, in string, to netip.Addr) (out string, realm int) {
 	table := 0
 	for _, p := range n.RoutingRules {
@@ -272,7 +272,7 @@ func route(n plan.Namespace, in string, to netip.Addr) (out string, realm int) {
 	return out, realm
 }
 
-// bridges is the subnet whose packets are bridged.
+// bridges returns the subnet whose packets a link bridges.
 func bridges(n plan.Namespace, link string) netip.Prefix {
 	for _, a := range n.Addresses {
 		if a.Link == link {
@@ -299,7 +299,7 @@ func side(v plan.VPC, a netip.Addr) string {
 	return "gw"
 }
 
-// TestOrderOfInputDoesNotMatter: equal sets of things make equal plans.
+// TestOrderOfInputDoesNotMatter checks that the same input in another order gives the same plan.
 func TestOrderOfInputDoesNotMatter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := genVPC(t)

@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestConsole: sign in, launch, watch, terminate, as a person does it in a browser. What others do shows by itself,
-// names stay text, and who may not do a thing is told so.
+// TestConsole signs in, and launches, watches and terminates an instance in a browser. Other users' changes appear
+// without a reload, names are never rendered as HTML, and a user without a permission sees the refusal.
 func TestConsole(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
@@ -61,7 +61,7 @@ func TestConsole(t *testing.T) {
 		t.Error("a name became markup")
 	}
 
-	// A user who may look, and not launch.
+	// This user may read, but may not launch.
 	m.MustAWS(nil, "iam", "create-user", "--user-name", "amy")
 	m.MustAWS(nil, "iam", "attach-user-policy", "--user-name", "amy", "--policy-arn", "arn:aws:iam::aws:policy/AmazonEC2ReadOnlyAccess")
 	b.open("Users")
@@ -89,7 +89,7 @@ func TestConsole(t *testing.T) {
 	b.m = m
 	b.allows("amy")
 
-	// By password, which has to be changed first.
+	// Sign in with a password that must be changed first.
 	m.MustAWS(nil, "iam", "create-login-profile", "--user-name", "amy", "--password", "Correct-horse-1", "--password-reset-required")
 	b.Fill("Account", m.Keys.Account)
 	b.Fill("User", "amy")
@@ -100,7 +100,7 @@ func TestConsole(t *testing.T) {
 	b.Do(chromedp.WaitVisible("#page"))
 	b.SignOut()
 
-	// The link that the host prints, once.
+	// Sign in with the one-time link that `mica console-login` prints.
 	_, code, ok := strings.Cut(strings.TrimSpace(m.CLI("console-login")), "/#code=")
 	if !ok {
 		t.Fatalf("console-login printed %q", code)
@@ -114,7 +114,7 @@ func TestConsole(t *testing.T) {
 		t.Error(s)
 	}
 
-	// What another site's page could send is refused, with or without a session.
+	// A cross-site request is refused, with or without a session.
 	resp, err := http.Post("http://"+m.HTTP+"/console/api/"+Region+"/ec2/", "application/x-www-form-urlencoded", strings.NewReader("Action=DescribeVpcs&Version=2016-11-15"))
 	require.NoError(t, err)
 	resp.Body.Close()
@@ -123,7 +123,7 @@ func TestConsole(t *testing.T) {
 	}
 }
 
-// allows gives a user a policy, which is first written wrongly.
+// allows gives a user a policy. The first attempt has a mistake in the policy.
 func (b *Browser) allows(user string) {
 	b.m.t.Helper()
 	b.SignIn()
@@ -141,7 +141,7 @@ func (b *Browser) allows(user string) {
 	b.SignOut()
 }
 
-// knowsKey: the private key that the browser saved is that of the key pair which the cloud has.
+// knowsKey checks that the private key that the browser saved belongs to the cloud's key pair.
 func (m *Mica) knowsKey(dir string) {
 	m.t.Helper()
 	var files []string
@@ -157,7 +157,7 @@ func (m *Mica) knowsKey(dir string) {
 	}
 }
 
-// opensAPort: a packet is stopped, the reason is there, and a port that is opened lets it through.
+// opensAPort checks that a packet is blocked with a reason, and passes after its port is opened.
 func (b *Browser) opensAPort() {
 	b.m.t.Helper()
 	b.Click("Test reachability")
@@ -171,7 +171,7 @@ func (b *Browser) opensAPort() {
 	b.Sees("Reachable")
 }
 
-// hasDisks: a volume is added, and enlarged.
+// hasDisks adds a volume and enlarges it.
 func (b *Browser) hasDisks(m *Mica, id string) {
 	b.m.t.Helper()
 	b.Click("Add volume…")
@@ -186,7 +186,7 @@ func (b *Browser) hasDisks(m *Mica, id string) {
 	}
 }
 
-// network: who reaches whom, and a rule that adds nothing to another is marked.
+// network checks that the console shows which instances reach each other, and marks a redundant rule.
 func (b *Browser) network() {
 	b.m.t.Helper()
 	b.open("Reachability")
@@ -198,7 +198,7 @@ func (b *Browser) network() {
 	b.Do(chromedp.Click(`//a[contains(@href, "/network/rules")]`))
 }
 
-// lists: what there is besides instances, and a snapshot that is made and deleted there.
+// lists checks the lists of resources other than instances, and creates and deletes a snapshot there.
 func (b *Browser) lists(id string) {
 	b.m.t.Helper()
 	b.open("Network map")
@@ -217,7 +217,7 @@ func (b *Browser) lists(id string) {
 	b.Click("Create snapshot")
 	b.Sees("create-snapshot")
 	b.open("Volume snapshots")
-	snapshots(2) // with the image's
+	snapshots(2) // including the image's snapshot
 	b.Do(chromedp.Click(rows+`[not(.//*[starts-with(@title, "Imported")])]//button[starts-with(., "Delete")]`), chromedp.Click("dialog .danger"))
 	snapshots(1)
 	b.open("Event history")
@@ -227,7 +227,7 @@ func (b *Browser) lists(id string) {
 	b.Do(chromedp.Navigate(b.At("/instances/" + id)))
 }
 
-// TestConsoleByKeyboard: who has no pointer signs in, launches, finds an instance, opens a port and terminates.
+// TestConsoleByKeyboard signs in, launches, finds an instance, opens a port and terminates, all without a mouse.
 func TestConsoleByKeyboard(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
@@ -237,7 +237,7 @@ func TestConsoleByKeyboard(t *testing.T) {
 	b.Sees("Sign in")
 	b.Tab("Access key")
 	b.Keys("\r")
-	b.Tab("Access key") // the field's
+	b.Tab("Access key") // the input field
 	b.Keys(m.Keys.Access)
 	b.Tab("Secret key")
 	b.Keys(m.Keys.Secret + "\r")
@@ -272,7 +272,7 @@ func TestConsoleByKeyboard(t *testing.T) {
 	}
 }
 
-// TestConsoleTypes into a real guest's serial console.
+// TestConsoleTypes types into a real guest's serial console.
 func TestConsoleTypes(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := real(t)
@@ -285,7 +285,8 @@ func TestConsoleTypes(t *testing.T) {
 	b.Do(chromedp.Click(".term .xterm"), chromedp.KeyEvent("echo $((6*7))-typed\r"))
 	b.Sees("42-typed")
 
-	// Its screen has a keyboard of its own: what is typed there is read by a program that was begun here.
+	// The screen has its own keyboard. A program started on the serial console reads the text that is typed on the
+	// screen.
 	b.Do(chromedp.KeyEvent("read -r line </dev/tty1; echo \"screen: $line\"\r"))
 	b.Click("Screen")
 	b.Do(chromedp.Poll(`(document.querySelector(".screen canvas")?.width ?? 0) > 100`, nil, chromedp.WithPollingTimeout(0)))
@@ -299,7 +300,7 @@ func TestConsoleTypes(t *testing.T) {
 	}
 	b.Click("Serial console")
 	b.Sees("screen: Hello, World! {42} ~/a_B")
-	b.Sees("peak ") // of its graphs
+	b.Sees("peak ") // in the instance's graphs
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
 		b.Do(chromedp.Sleep(50 * time.Second))
 		b.Shot(filepath.Join(dir, "graphs.png"), 1440, 900, false)

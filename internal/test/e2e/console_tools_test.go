@@ -24,7 +24,7 @@ func (b *Browser) stayedText() {
 	}
 }
 
-// did returns what was last done as a tool writes it, once the foot of the page names the action.
+// did waits until the page's footer names the action, and returns the last action as code for a tool.
 func (b *Browser) did(action, tool string) (code string) {
 	b.m.t.Helper()
 	b.Sees(action)
@@ -33,8 +33,8 @@ func (b *Browser) did(action, tool string) (code string) {
 	return code
 }
 
-// TestConsoleTools: the search finds anything, lists behave like a spreadsheet, the launch form warns ahead, and the commands
-// that the console shows for a click do the same.
+// TestConsoleTools checks the search, the spreadsheet behavior of lists and the launch form's warnings. It also checks
+// that the command shown for a click has the same effect as the click.
 //
 //testrun:covers controlplane/compute/reach
 func TestConsoleTools(t *testing.T) {
@@ -128,7 +128,7 @@ cw.put_dashboard(DashboardName="jobs", DashboardBody=json.dumps({"widgets": [{"t
 `, image, markup))
 }
 
-// TestConsoleScales: groups, targets, alarms and dashboards are shown, and a group is made larger.
+// TestConsoleScales checks that the console shows groups, targets, alarms and dashboards, and enlarges a group.
 //
 //testrun:covers controlplane/services/autoscaling
 func TestConsoleScales(t *testing.T) {

@@ -32,17 +32,16 @@ var (
 	alwaysTested = []string{"server.committed.RunInstances", "boot.after.start", "boot.after.destroy", "volume.before"}
 )
 
-// TestKilledAtEveryPoint ends mica with SIGKILL at 28 points of launching and terminating.
-// Each time the next mica finishes the work: one reservation for one token, one guest
-// that ever ran, and in the end nothing left.
+// TestKilledAtEveryPoint ends mica with SIGKILL at 28 points of launching and terminating. After each restart, mica
+// must finish the work: a token has one reservation, only one guest ever runs, and nothing is left behind.
 //
 //testrun:takes 5m
 //testrun:covers hostagent/agent/assigned internal/base/failpoint internal/base/filelock
 func TestKilledAtEveryPoint(t *testing.T) {
 	m := real(t)
 	ami := m.ImportTiny()
-	// Another instance keeps the VPC on the host, so that what is left of the one under
-	// test is not swept away with its namespace.
+	// Another instance keeps the VPC on the host. Otherwise, deleting the namespace would hide the tested instance's
+	// leftovers.
 	other := m.Run("--image-id", ami, "--instance-type", "t3.nano")
 	m.WaitState(other, "running")
 	for _, point := range launchPoints {
@@ -101,8 +100,8 @@ func TestKilledAtEveryPoint(t *testing.T) {
 	}
 }
 
-// TestKilledWhileAnInterfaceComesAndGoes ends mica at points of attaching and detaching. Each
-// time the next mica tells what became of it.
+// TestKilledWhileAnInterfaceComesAndGoes kills mica at points of attaching and detaching an interface. After each
+// restart, mica must report the outcome.
 func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
@@ -125,7 +124,7 @@ func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 		_, err := m.Call(action, params...) // its answer may be lost
 		m.WaitDeath()
 		m.disarm(t)
-		if err != nil && !strings.HasPrefix(point, "server.committed") { // it may have ended before it was asked
+		if err != nil && !strings.HasPrefix(point, "server.committed") { // mica may have died before it received the call
 			_, _ = m.Call(action, params...)
 		}
 	}
@@ -145,7 +144,7 @@ func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 	}
 }
 
-// diesFirst waits until mica has ended itself or an instance is terminated, and says whether it was the former.
+// diesFirst waits until mica has killed itself or an instance is terminated, and reports whether mica died first.
 func (m *Mica) diesFirst(t *testing.T, id string) (died bool) {
 	t.Helper()
 	testkit.Wait(t, patience, "mica to end itself, or "+id+" to be terminated", func() bool {
@@ -158,7 +157,7 @@ func (m *Mica) diesFirst(t *testing.T, id string) (died bool) {
 	return died
 }
 
-// arm starts mica so that it kills itself the next time it comes to a point.
+// arm starts mica so that it kills itself the next time it reaches a failpoint.
 func (m *Mica) arm(t *testing.T, point string) {
 	t.Helper()
 	file := filepath.Join(m.Dir, "armed")
@@ -167,7 +166,7 @@ func (m *Mica) arm(t *testing.T, point string) {
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 }
 
-// disarm starts mica again as it should be.
+// disarm restarts mica without a failpoint.
 func (m *Mica) disarm(t *testing.T) {
 	t.Helper()
 	delete(m.Extra, "MICA_FAILPOINT")
@@ -213,7 +212,7 @@ func (m *Mica) gone(t *testing.T, id string) {
 		taps := 0
 		for _, line := range HostObjects(t) {
 			if strings.HasPrefix(line, "ip: "+m.Prefix+"t") {
-				taps++ // in the host's namespace, where a tap is only until it moves
+				taps++ // a tap is in the host's namespace only until it is moved
 			}
 		}
 		for _, i := range before {
@@ -225,7 +224,7 @@ func (m *Mica) gone(t *testing.T, id string) {
 	})
 }
 
-// knows says whether an address is still a member of any set of this Mica's.
+// knows reports whether an address is still a member of any of this Mica's ipsets.
 func (m *Mica) knows(t *testing.T, ip string) bool {
 	t.Helper()
 	spaces, err := os.ReadDir("/run/netns")

@@ -29,7 +29,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// The operator's keys in tests, and where the tests' cloud says it is.
+// The operator's keys and the cloud's location in tests.
 const (
 	AccessKey = "AKIAMICATESTMICATEST"
 	SecretKey = "mica/test/secret/mica/test/secret/mica00"
@@ -41,7 +41,7 @@ const (
 type Options struct {
 	Sim    bool
 	Socket string   // of libvirtd; empty is the machine's own
-	Flags  []string // further ones
+	Flags  []string // additional flags
 	// Binary is the program that starts first. Empty means today's.
 	Binary string
 	// BeforeUp can create the data directory before the first start.
@@ -52,14 +52,14 @@ type Options struct {
 type Mica struct {
 	t       testing.TB
 	opt     Options
-	Dir     string // data, run and log are below
+	Dir     string // contains data, run and log
 	Bin     string
 	Prefix  string // of its names on the host
 	pool    string // of public addresses; empty for simulated hosts
 	HTTP    string // address
 	HTTPS   string
 	Extra   map[string]string // further environment of `mica up`
-	Keys    Keys              // who calls
+	Keys    Keys              // the caller's credentials
 	process *harness.Process  // nil while it is not started
 }
 
@@ -70,8 +70,8 @@ type Keys struct {
 	Secret  string `json:"secret_key"`
 }
 
-// NewAccount makes an account and returns the same Mica as that one's user sees it: for
-// calls, not to start or stop it.
+// NewAccount creates an account, and returns a copy of the Mica with that account's keys. Use the copy only for API
+// calls, not to start or stop the process.
 func (m *Mica) NewAccount(name string) *Mica {
 	m.t.Helper()
 	other := *m
@@ -86,7 +86,7 @@ func Main(m *testing.M) {
 	os.Exit(code)
 }
 
-// Start runs a Mica until the test ends. Whatever it has on the host goes with it.
+// Start runs a Mica until the test ends, and then removes everything that it created on the host.
 func Start(t testing.TB, opt Options) *Mica {
 	t.Helper()
 	bin, err := harness.Shared()
@@ -122,7 +122,7 @@ func (m *Mica) common() []string {
 	return []string{"--data-dir", filepath.Join(m.Dir, "data"), "--run-dir", filepath.Join(m.Dir, "run"), "--name-prefix", m.Prefix}
 }
 
-// libvirt are the flags that say where libvirtd is.
+// libvirt returns the flags for libvirtd's socket.
 func (m *Mica) libvirt() []string {
 	if m.opt.Socket == "" {
 		return nil
@@ -130,7 +130,7 @@ func (m *Mica) libvirt() []string {
 	return []string{"--libvirt-socket", m.opt.Socket}
 }
 
-// command makes a call of the mica binary for this Mica.
+// command returns a command that runs the mica binary for this Mica.
 func (m *Mica) command(ctx context.Context, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, m.Bin, append(append([]string{name}, m.common()...), args...)...)
 	cmd.Env = append(os.Environ(), "HOME="+m.Dir)
@@ -164,7 +164,7 @@ func (m *Mica) Up(flags ...string) {
 // Kill ends the process as a power cut would.
 func (m *Mica) Kill() { m.end(syscall.SIGKILL) }
 
-// Stop asks it to end.
+// Stop ends the process with SIGTERM.
 func (m *Mica) Stop() { m.end(syscall.SIGTERM) }
 
 func (m *Mica) end(sig syscall.Signal) {
@@ -196,7 +196,7 @@ func (m *Mica) Call(action string, params ...string) ([]byte, error) {
 	return []byte(response), err
 }
 
-// Post makes a signed call of any service's action and returns whatever is answered.
+// Post sends a signed request for any service's action, and returns the response whatever its status is.
 func (m *Mica) Post(service, version, action string, form url.Values) (status int, body []byte, err error) {
 	form = maps.Clone(form)
 	form.Set("Action", action)
@@ -204,7 +204,7 @@ func (m *Mica) Post(service, version, action string, form url.Values) (status in
 	return harness.Query(service, form).Send(context.Background(), m.API())
 }
 
-// Admin asks the admin socket, as the mica command does.
+// Admin sends a request to the admin socket, as the mica command does.
 func (m *Mica) Admin(path string) ([]byte, error) {
 	client := &http.Client{Timeout: time.Minute, Transport: &http.Transport{DisableKeepAlives: true, DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
 		return new(net.Dialer).DialContext(ctx, "unix", filepath.Join(m.Dir, "run", "mica.sock"))
@@ -275,7 +275,7 @@ func (m *Mica) MustAWS(out any, args ...string) string {
 	return s
 }
 
-// Python runs a boto3 script against this cloud. `ec2` and `boto3` are there already.
+// Python runs a boto3 script against this cloud. `ec2` and `boto3` are predefined.
 func (m *Mica) Python(script string) string {
 	m.t.Helper()
 	testkit.NeedProgram(m.t, "/usr/bin/python3")

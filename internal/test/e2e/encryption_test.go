@@ -12,8 +12,9 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// What guests write to encrypted volumes is in no file of the host in clear, and is there after a detach, on another guest,
-// and in a volume that is made of a snapshot. A disabled key stops new attachments and nothing that runs.
+// Data on encrypted volumes never appears as plaintext in a file of the host. It is readable after a detach, on another
+// guest, and in a volume created from a snapshot. A disabled key blocks new attachments, but does not affect running
+// guests.
 //
 //testrun:covers controlplane/compute/envelope controlplane/services/kms
 func TestEncryptedVolumes(t *testing.T) {
@@ -46,7 +47,7 @@ func TestEncryptedVolumes(t *testing.T) {
 		m.MustAWS(nil, "ec2", "detach-volume", "--volume-id", id)
 		m.MustAWS(nil, "ec2", "wait", "volume-available", "--volume-ids", id)
 	}
-	// The words come about in the guest: what is typed is in its console's log.
+	// The guest generates the text itself, because typed input appears in the console log.
 	disk := func(id string) string {
 		return "/dev/$(cd /sys/class/block && grep -l '^" + strings.ReplaceAll(id, "-", "") + "' */serial | cut -d/ -f1)"
 	}
@@ -99,7 +100,7 @@ func TestEncryptedVolumes(t *testing.T) {
 		t.Error("a volume of an encrypted snapshot is in clear")
 	}
 
-	// The host's own part of the key is nowhere: after a restart the server is asked again.
+	// The host does not store its part of the key, so it asks the server again after a restart.
 	m.Kill()
 	m.Up()
 	detach(again)
@@ -112,7 +113,7 @@ func TestEncryptedVolumes(t *testing.T) {
 	attach(again, a, "/dev/sdf")
 	read(a, again)
 
-	// An encrypted root starts again.
+	// An instance with an encrypted root volume can start again.
 	m.MustAWS(nil, "ec2", "stop-instances", "--instance-ids", a)
 	m.WaitState(a, "stopped")
 	m.MustAWS(nil, "ec2", "start-instances", "--instance-ids", a)

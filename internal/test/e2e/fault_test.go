@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestFullDisk: with no space left an import and a launch fail clearly and leave nothing
-// half made; with space again both work, and nothing that was acknowledged is lost.
+// TestFullDisk checks that an import and a launch fail clearly on a full disk, and leave no partial result. Both work
+// again when there is space, and no acknowledged change is lost.
 func TestFullDisk(t *testing.T) {
 	testkit.NeedRoot(t)
 	m := real(t)
@@ -39,7 +39,7 @@ func TestFullDisk(t *testing.T) {
 	m.Up()
 	ami := m.ImportTiny()
 	fill := filepath.Join(data, "fill")
-	// dd ends when the disk is full: that is what is wanted of it.
+	// dd is expected to fail when the disk is full.
 	_ = exec.Command("dd", "if=/dev/zero", "of="+fill, "bs=4k").Run()
 
 	before := files(t, filepath.Join(data, "images"))
@@ -61,7 +61,7 @@ func TestFullDisk(t *testing.T) {
 			t.Errorf("why it was terminated: %+v", g.Reason)
 		}
 	} else {
-		t.Logf("the launch was refused: %v", err) // the log's own disk is full: that is said at once
+		t.Logf("the launch was refused: %v", err) // the log's own disk is full, which is reported immediately
 	}
 
 	require.NoError(t, os.Remove(fill))
@@ -92,8 +92,8 @@ func files(t *testing.T, dir string) string {
 	return fmt.Sprint(out)
 }
 
-// TestHandDeletedThings: a domain that somebody removes ends its instance with a reason;
-// a network that somebody takes apart is put back.
+// TestHandDeletedThings checks that deleting a domain by hand ends its instance with a reason, and that Mica rebuilds a
+// network that was dismantled by hand.
 func TestHandDeletedThings(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m := real(t)
@@ -127,7 +127,7 @@ func TestHandDeletedThings(t *testing.T) {
 	}
 }
 
-// TestRefusedCallsChangeNothing: each gets EC2's code, and the log stays as it was.
+// TestRefusedCallsChangeNothing checks that each refused call gets EC2's error code and leaves the log unchanged.
 func TestRefusedCallsChangeNothing(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-vcpus", "2", "--sim-memory", "4G", "--cpu-overcommit", "1"}})
 	ami := m.ImportTiny()
@@ -167,7 +167,8 @@ func TestRefusedCallsChangeNothing(t *testing.T) {
 	}
 }
 
-// TestManyClientsOneToken: whoever is first makes the reservation; all hear of that one.
+// TestManyClientsOneToken checks that the first client creates the reservation, and that all clients get that
+// reservation.
 func TestManyClientsOneToken(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "10"}})
 	ami := m.ImportTiny()

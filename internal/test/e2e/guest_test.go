@@ -30,15 +30,14 @@ func realOptions(t *testing.T, flags ...string) Options {
 	return Options{Flags: append([]string{"--accel", guestimg.Accel(t)}, flags...)}
 }
 
-// ssh returns a call of ssh into a guest as Debian's user.
+// ssh returns an ssh command that logs in to a guest as Debian's user.
 func ssh(key, address string, args ...string) *exec.Cmd {
 	return exec.Command("ssh", append([]string{"-i", key, "-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null", "-o", "LogLevel=ERROR",
 		"-o", "ConnectTimeout=60", "-o", "BatchMode=yes", "debian@" + address}, args...)...)
 }
 
-// TestDebianGuest is what the whole is for: a stock cloud image with its own, unmodified
-// cloud-init, configured by user data through IMDSv2 and reached by SSH through a
-// security group that is then closed.
+// TestDebianGuest covers the main use case: a stock cloud image with unmodified cloud-init is configured by user data
+// through IMDSv2. SSH reaches it through a security group, which is then closed.
 func TestDebianGuest(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := real(t)
@@ -78,7 +77,7 @@ func TestDebianGuest(t *testing.T) {
 	m.callsByRole(key, g)
 	web.logInOnSerialConsole(id, key, g.PublicIP)
 
-	// `mica ssh` has the guest's keys from its console, all of them; ssh would learn the one it uses.
+	// `mica ssh` reads all of the guest's host keys from its console. Plain ssh would learn only the key that it uses.
 	if out := m.CLI("ssh", id, "-i", key, "--", "hostname"); strings.TrimSpace(out) != lines[2] {
 		t.Errorf("mica ssh: %q", out)
 	}
@@ -87,7 +86,7 @@ func TestDebianGuest(t *testing.T) {
 		t.Errorf("%v: known are %q", err, known)
 	}
 
-	// A connection that is open when its rule goes ends; a new one is not let in.
+	// Removing the rule ends an open connection and blocks new connections.
 	open := ssh(key, g.PublicIP, "while echo tick; do sleep 1; done")
 	pipe, err := open.StdoutPipe()
 	require.NoError(t, err)
@@ -136,8 +135,8 @@ func hostName(ip string) string {
 	return "ip-" + strings.ReplaceAll(ip, ".", "-") + "." + Region + ".compute.internal"
 }
 
-// TestTwoGuestsAndTheirGroups: what the groups allow passes between two guests, what
-// they do not doesn't, and a guest without a rule is reached by nobody.
+// TestTwoGuestsAndTheirGroups checks that only the traffic that the security groups allow passes between two guests,
+// and that a guest without rules is unreachable.
 func TestTwoGuestsAndTheirGroups(t *testing.T) {
 	m := real(t)
 	ami := m.ImportTiny()
@@ -168,16 +167,16 @@ echo PROBE done`, s.PrivateIP, "169.254.169.254", Region)
 			t.Errorf("no %q from the guest", want)
 		}
 	}
-	// From the host: port 80 of the server is open to all, port 7 to the group alone,
-	// and the client, which has no rule, is not reached at all.
+	// From the host: the server's port 80 is open to all, and its port 7 only to the group. The client has no rule, so
+	// it is unreachable.
 	if !Reachable(s.PublicIP, 80) || Reachable(s.PublicIP, 7) || Reachable(o.PublicIP, 80) || Reachable(o.PublicIP, 7) {
 		t.Errorf("from the host: server 80 %v, server 7 %v, client 80 %v, client 7 %v", Reachable(s.PublicIP, 80), Reachable(s.PublicIP, 7), Reachable(o.PublicIP, 80), Reachable(o.PublicIP, 7))
 	}
 	m.livePaths(other, server, web)
 }
 
-// livePaths compares the model's verdict on what passes between the two guests with a
-// kernel's, and against that of one where somebody added a rule.
+// livePaths compares the model's verdict on traffic between the two guests with the kernel's verdict, also after a rule
+// was added to the kernel by hand.
 func (m *Mica) livePaths(client, server, group string) {
 	m.t.Helper()
 	for _, tt := range []struct{ port, model, verdict string }{
@@ -190,7 +189,7 @@ func (m *Mica) livePaths(client, server, group string) {
 	}
 	vpc := m.made("SecurityGroups[0].VpcId", "describe-security-groups", "--group-ids", group)
 	rule := []string{"netns", "exec", plan.NamespaceName(m.Prefix, vpc), "iptables", "-I", "FORWARD", "-p", "tcp", "--dport", "7", "-j", "DROP"}
-	// The agent takes the rule away soon, and maybe before the probe.
+	// The agent soon removes the rule, possibly before the probe.
 	said := ""
 	testkit.Wait(m.t, time.Minute, "the kernel to disagree", func() bool {
 		if out, err := exec.Command("ip", rule...).CombinedOutput(); err != nil {
@@ -205,8 +204,8 @@ func (m *Mica) livePaths(client, server, group string) {
 	}
 }
 
-// TestLifeOfAGuest: stop and start keep address and disk; a reboot, a power-off and a
-// crash of the guest itself are seen; mica and libvirtd may be restarted meanwhile.
+// TestLifeOfAGuest checks that a stop and start keep the address and the disk, and that Mica notices a guest's reboot,
+// power-off and crash. mica and libvirtd can be restarted meanwhile.
 func TestLifeOfAGuest(t *testing.T) {
 	m := real(t)
 	ami := m.ImportTiny()
@@ -262,8 +261,8 @@ func TestLifeOfAGuest(t *testing.T) {
 		t.Errorf("the guest booted %d times, want 3", n)
 	}
 
-	// The guest's own end: power-off stops it, and with terminate it is gone. Mica was away a moment
-	// ago, when somebody may have pressed the guest's button: for now it terminates nothing by that.
+	// A guest that powers itself off is stopped or terminated, according to its shutdown behavior. Mica has just been
+	// down, and someone may have pressed the guest's power button meanwhile, so for now it only stops the instance.
 	m.MustAWS(nil, "ec2", "modify-instance-attribute", "--instance-id", id, "--instance-initiated-shutdown-behavior", "terminate")
 	m.console(t, id, "poweroff -f\n")
 	if g := m.WaitState(id, "stopped"); g.Reason.Code != "Server.HostInitiatedShutdown" {
@@ -281,8 +280,7 @@ func TestLifeOfAGuest(t *testing.T) {
 	})
 }
 
-// plugs attaches an interface to a guest that runs, and takes it away again: EC2's states say
-// what is so in the guest.
+// plugs attaches an interface to a running guest and detaches it again. EC2's states must match what the guest sees.
 func (m *Mica) plugs(id, group, subnet string) {
 	m.t.Helper()
 	eni := m.made("NetworkInterface.NetworkInterfaceId", "create-network-interface", "--subnet-id", subnet, "--groups", group)
@@ -321,7 +319,7 @@ func (m *Mica) console(t *testing.T, id, text string) {
 	require.NoError(t, err)
 	require.NoError(t, cmd.Start())
 	buf := make([]byte, 1)
-	if _, err := io.ReadFull(out, buf); err != nil { // scrollback comes first: it is joined
+	if _, err := io.ReadFull(out, buf); err != nil { // the scrollback arrives first, and shows that the console is connected
 		t.Fatalf("console: %v", err)
 	}
 	go io.Copy(io.Discard, out)

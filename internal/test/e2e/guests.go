@@ -17,10 +17,10 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// patience bounds waits for what is to come: a machine may be slow, and busy with other tests.
+// patience is the timeout for expected events. The machine may be slow, and busy with other tests.
 const patience = 5 * time.Minute
 
-// Guest is an instance as tests look at it.
+// Guest has the fields of an instance that tests check.
 type Guest struct {
 	InstanceID string `json:"InstanceId"`
 	PrivateIP  string `json:"PrivateIpAddress"`
@@ -72,14 +72,13 @@ func (m *Mica) describe(t testing.TB, ids ...string) []harness.Instance {
 	return all
 }
 
-// Console returns what a guest has said, over all its boots.
+// Console returns a guest's console output from all its boots.
 func (m *Mica) Console(id string) string {
 	b, _ := os.ReadFile(filepath.Join(m.Dir, "data", "instances", id, "console.log"))
 	return string(b)
 }
 
-// WaitConsole waits until a guest has said what pattern matches, and returns the match
-// and its groups.
+// WaitConsole waits until a guest's console output matches pattern, and returns the match and its groups.
 func (m *Mica) WaitConsole(id, pattern string, limit time.Duration) []string {
 	m.t.Helper()
 	re := regexp.MustCompile(pattern)
@@ -98,7 +97,7 @@ func (m *Mica) WaitConsole(id, pattern string, limit time.Duration) []string {
 	}
 }
 
-// processors shows twice what a guest's processors do, for one that stands still.
+// processors samples the state of a guest's vCPUs twice, to diagnose a guest that hangs.
 func (m *Mica) processors(id string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
@@ -124,7 +123,7 @@ func TCP(port int) string {
 	return fmt.Sprintf("IpProtocol=tcp,FromPort=%d,ToPort=%d,IpRanges=[{CidrIp=0.0.0.0/0}]", port, port)
 }
 
-// Reachable says whether a TCP connection opens within some seconds.
+// Reachable reports whether a TCP connection opens within a few seconds.
 func Reachable(address string, port int) bool {
 	c, err := net.DialTimeout("tcp", fmt.Sprintf("%s:%d", address, port), 5*time.Second)
 	if err != nil {
@@ -155,7 +154,7 @@ func HostObjects(t interface {
 			t.Fatalf("%v: %v", c, err)
 		}
 		for line := range strings.Lines(string(b)) {
-			// Counters and times differ without anything being left.
+			// Counters and times change even if nothing is left behind.
 			line = regexp.MustCompile(`\[\d+:\d+\]|^#.*|\s+$`).ReplaceAllString(line, "")
 			if line != "" {
 				out = append(out, c[0]+": "+line)

@@ -44,7 +44,7 @@ func (m *Mica) hostRows() map[string]hostRow {
 	return out
 }
 
-// busy is the one host with guests.
+// busy returns the only host that has guests.
 func (m *Mica) busy() hostRow {
 	m.t.Helper()
 	for _, h := range m.hostRows() {
@@ -56,9 +56,8 @@ func (m *Mica) busy() hostRow {
 	return hostRow{}
 }
 
-// TestHostIsDrainedAndRemoved empties a host as an operator does. Its instance is
-// stopped with the reason, starts again when the host is open, and keeps the host from
-// being removed until it is gone.
+// TestHostIsDrainedAndRemoved drains a host as an operator does. The instance is stopped with a reason, and starts
+// again when the host is uncordoned. The host cannot be removed until the instance is gone.
 func TestHostIsDrainedAndRemoved(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "2"}})
 	id := m.query("Instances[0].InstanceId", "ec2", "run-instances", "--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
@@ -111,8 +110,8 @@ func TestHostIsDrainedAndRemoved(t *testing.T) {
 	}
 }
 
-// TestPlacementWithAWSCLI calls each action on hosts, placement groups and reserved
-// capacity once with the AWS CLI; what they do is shown by the tests of package ec2.
+// TestPlacementWithAWSCLI calls each action on hosts, placement groups and reserved capacity once with the AWS CLI. The
+// tests of package ec2 check their behavior.
 func TestPlacementWithAWSCLI(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "8"}})
 	zone := m.query("AvailabilityZones[?ends_with(ZoneName, `a`)].ZoneName", "ec2", "describe-availability-zones")

@@ -24,14 +24,14 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A guestDisk is a disk to put into files, and what it says on its console when it is up.
+// A guestDisk is a disk to pack into image files, and the text that it prints on its console when it has booted.
 type guestDisk struct {
 	name, path, up string
 	instanceType   string
 }
 
-// guestDisks returns the tiny guest, or those that MICA_IMAGE_GUESTS names: tiny, releases of
-// Debian, or files with a disk of Debian's.
+// guestDisks returns the tiny guest, or the guests that MICA_IMAGE_GUESTS names: tiny, Debian releases, or files with a
+// Debian disk.
 func guestDisks(t *testing.T) (disks []guestDisk) {
 	for _, name := range strings.Fields(cmp.Or(os.Getenv("MICA_IMAGE_GUESTS"), "tiny")) {
 		path := name
@@ -49,8 +49,8 @@ func guestDisks(t *testing.T) (disks []guestDisk) {
 	return disks
 }
 
-// starts starts a guest of an image by a BIOS, and another by UEFI from a second image of the same
-// disk, and returns them.
+// starts boots one guest of an image with BIOS, and another with UEFI from a second image of the same disk. It returns
+// both.
 func (m *Mica) starts(ami string, d guestDisk) (guests []string) {
 	m.t.Helper()
 	var described struct {
@@ -68,10 +68,9 @@ func (m *Mica) starts(ami string, d guestDisk) (guests []string) {
 	return guests
 }
 
-// TestImageFormats imports a real disk in the files that people have, from the file and from a
-// URL that breaks off once. What became of each is compared with the disk, bit for bit, and booted once by a
-// BIOS and once by UEFI. Each format and each packing is tried once, and with MICA_IMAGE_ALL=1 each format in
-// each packing.
+// TestImageFormats imports a real disk in the common formats, from a file and from a URL whose first download is
+// interrupted. Each result is compared with the disk bit for bit, and booted with BIOS and with UEFI. Each format and
+// each packing is tried once. MICA_IMAGE_ALL=1 tries all combinations.
 //
 //testrun:covers cmd/mica/cli/image internal/net/upload internal/test/diskfile
 func TestImageFormats(t *testing.T) {
@@ -131,8 +130,8 @@ func TestImageFormats(t *testing.T) {
 	}
 }
 
-// compare fails unless an image has the content of a disk. Where the image is longer, as some formats know
-// only whole cylinders, the rest is empty.
+// compare fails unless an image has the content of a disk. Some formats round up to whole cylinders, so the image may
+// be longer, but the rest must be empty.
 func (m *Mica) compare(disk, digest string) {
 	m.t.Helper()
 	image := filepath.Join(m.Dir, "data", "images", digest+".qcow2")
@@ -170,15 +169,15 @@ func digestOf(t *testing.T, file string) string {
 	return fmt.Sprintf("%x", h.Sum(nil))
 }
 
-// breaking is a web server that ends each file's first download in its middle.
+// breaking is a web server that interrupts each file's first download halfway.
 type breaking struct {
 	files  http.Dir
 	mu     sync.Mutex
 	broke  map[string]bool
-	lately int // broken off since brokeOff was called
+	lately int // downloads interrupted since brokeOff was called
 }
 
-// brokeOff returns how many downloads broke off since the last time.
+// brokeOff returns how many downloads were interrupted since its last call.
 func (s *breaking) brokeOff() (n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -215,7 +214,7 @@ func (s *breaking) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	http.ServeContent(w, r, "", stat.ModTime(), f)
 }
 
-// TestImageGet takes an image from a site that is laid out as a distribution's.
+// TestImageGet downloads an image from a site with the layout of a distribution's site.
 //
 //testrun:covers cmd/mica/cli/ami cmd/mica/cli/image internal/guest/catalog internal/net/download
 //testrun:covers internal/net/redirect

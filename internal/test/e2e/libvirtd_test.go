@@ -38,7 +38,7 @@ func (m *Mica) launch(t *testing.T, ami string, more ...string) string {
 	return launched.Instances[0]
 }
 
-// soon waits closely: for a moment that a fault is to be put into.
+// soon polls rapidly, to catch the moment at which a fault is to be injected.
 func soon(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); !ok(); <-time.After(200 * time.Microsecond) {
@@ -48,8 +48,8 @@ func soon(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// left lists what a host has of an instance: QEMU processes, domains and volumes; and
-// taps that no namespace has taken in.
+// left lists an instance's QEMU processes, domains and volumes on the host, and the taps that were not moved into a
+// namespace.
 func (m *Mica) left(t *testing.T, id string) []string {
 	t.Helper()
 	var out []string
@@ -110,9 +110,8 @@ func (e *echo) say(s string) {
 	}
 }
 
-// TestLibvirtdKilled ends libvirtd with SIGKILL while one guest runs and another is
-// launched or terminated, at several moments of that. The one that runs hears nothing
-// of it; the launch is finished, or fails with a reason; what is terminated is gone.
+// TestLibvirtdKilled kills libvirtd with SIGKILL at several points of a launch or termination, while another guest
+// runs. The running guest is unaffected, the launch finishes or fails with a reason, and the terminated guest is gone.
 func TestLibvirtdKilled(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m, d := ownLibvirtd(t)
@@ -159,7 +158,7 @@ func TestLibvirtdKilled(t *testing.T) {
 				t.Errorf("%d QEMU processes for one instance", n)
 			}
 			m.in(t).must("TerminateInstances", "InstanceId.1", id)
-			if at.name == "process" { // one kill a little later than at once
+			if at.name == "process" { // one kill is slightly delayed
 				soon(t, "the guest to be on its way down", func() bool { return m.describe(t, id)[0].State == "shutting-down" || m.processes(t, id) == 0 })
 			}
 			d.Kill()
@@ -175,8 +174,8 @@ func TestLibvirtdKilled(t *testing.T) {
 	}
 }
 
-// TestHypervisorAway: calls are taken while the hypervisor does not answer, and done when
-// it does again; a mica that is killed and restarted meanwhile forgets none of them.
+// TestHypervisorAway checks that Mica accepts calls while the hypervisor does not respond, and carries them out when it
+// returns, even if mica is killed and restarted meanwhile.
 func TestHypervisorAway(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m, d := ownLibvirtd(t)
@@ -208,7 +207,7 @@ func TestHypervisorAway(t *testing.T) {
 	}
 	m.Kill()
 	d.Kill()
-	m.Up() // without any libvirtd: it comes up, says what it knows, and takes calls
+	m.Up() // without libvirtd, Mica still starts, reports its state and accepts calls
 	call("RebootInstances", "reboots")
 	call("TerminateInstances", "new")
 	if g := m.describe(t, ids["stays"])[0]; g.State != "running" {

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A guest reads a large volume as soon as it is made of a snapshot, whatever of it is on the host by then. The snapshot can be deleted
-// meanwhile, and what serves it be killed. In the end the volume needs neither.
+// A guest can read a large volume as soon as it is created from a snapshot, however little has been loaded. Meanwhile
+// the snapshot can be deleted, and the process that serves it can be killed. In the end the volume needs neither.
 func TestVolumeIsUsedBeforeItIsLoaded(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	m := real(t)
@@ -30,7 +30,7 @@ func TestVolumeIsUsedBeforeItIsLoaded(t *testing.T) {
 		})
 	}
 	said := 0
-	ask := func(command, want string) { // what is typed is in the console's log, too
+	ask := func(command, want string) { // typed input appears in the console log too
 		t.Helper()
 		said++
 		word := "answer-" + strings.Repeat("i", said)

@@ -19,7 +19,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 )
 
-// codes gives Python the codes of an MFA device. The first two are of the past, so that the next ones need no waiting.
+// codes defines the codes of an MFA device for Python. The first two are from the past, so that the next codes need no
+// waiting.
 const codes = `
 import base64, hashlib, hmac, struct
 def code(seed, step):
@@ -32,8 +33,8 @@ def as_(key, service):
     return boto3.client(service, endpoint_url=os.environ["MICA_ENDPOINT"], aws_access_key_id=key["AccessKeyId"], aws_secret_access_key=key["SecretAccessKey"], aws_session_token=key.get("SessionToken"))
 `
 
-// TestMFA: a user who gave a code of a device may do what policies allow after one alone; boto3 makes the device, the
-// password and the sessions.
+// TestMFA checks that a user who has entered an MFA code may do what policies allow only with MFA. boto3 creates the
+// device, the password and the sessions.
 func TestMFA(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	m.Python(codes + `
@@ -70,7 +71,8 @@ fails("MissingAuthenticationToken", boto3.client("sts", **nobody).get_caller_ide
 	}
 }
 
-// TestReplacedKeys: the operator gives an account another root key, and the old one ends for clients that are connected, too.
+// TestReplacedKeys replaces an account's root key as the operator. The old key must stop working, also for connected
+// clients.
 func TestReplacedKeys(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	team := m.NewAccount("team")

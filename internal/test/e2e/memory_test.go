@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A hibernated guest wakes up with what it had in memory alone, whenever Mica is killed meanwhile.
+// A hibernated guest resumes with the data that it had only in memory, at whatever point Mica is killed.
 func TestHibernation(t *testing.T) {
 	m := real(t)
 	id := m.launch(t, m.ImportTiny(), m.withShell("HibernationOptions.Configured", "true",
@@ -71,7 +71,7 @@ func TestHibernation(t *testing.T) {
 	}
 }
 
-// An instance store lasts over a reboot, is empty after a start, and takes no room while the instance is stopped.
+// An instance store survives a reboot, is empty after a start, and takes no space while the instance is stopped.
 //
 //testrun:covers internal/aws/customtype
 func TestInstanceStore(t *testing.T) {
@@ -97,7 +97,8 @@ func TestInstanceStore(t *testing.T) {
 	}
 }
 
-// Two guests continue from one saved Debian, and each is itself. As they have qemu-guest-agent, what needs that is tried too.
+// Two guests resume from one saved Debian, each with its own identity. They have qemu-guest-agent, so the features that
+// need it are tested too.
 //
 //testrun:takes 11m
 func TestFastLaunch(t *testing.T) {
@@ -155,7 +156,8 @@ func TestFastLaunch(t *testing.T) {
 		t.Errorf("two guests have %s", m.stored("volumes/*"))
 	}
 
-	// What the guest has not flushed is in a snapshot, and it is thawed though Mica dies while it is frozen.
+	// A snapshot includes data that the guest has not flushed. The guest is thawed even if Mica dies while it is
+	// frozen.
 	volume := m.attachNew(id, "/dev/sdf", "Size", "1")
 	device := func(volume string) string { return "/dev/disk/by-id/virtio-" + strings.ReplaceAll(volume, "-", "") }
 	in(id, "sudo sh -c 'echo 0 > /proc/sys/vm/dirty_writeback_centisecs && mkfs.ext2 -q "+device(volume)+" && mount "+device(volume)+" /mnt && echo unflushed > /mnt/file'")

@@ -21,7 +21,8 @@ def stat(namespace, name, statistic, **dimensions):
         Dimensions=[{"Name": k, "Value": v} for k, v in dimensions.items()])["Datapoints"]]
 `
 
-// TestMetricsAndLogsLast: what was acknowledged right before a kill is there once, sets off alarms, and is no other account's to see.
+// TestMetricsAndLogsLast checks that data acknowledged just before a kill is stored once, triggers alarms, and is
+// hidden from other accounts.
 func TestMetricsAndLogsLast(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	m.Python(watching + `

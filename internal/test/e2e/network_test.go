@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// made runs a call that makes something and returns what query finds in the answer.
+// made runs a call that creates a resource, and returns the result of query on the response.
 func (m *Mica) made(query string, args ...string) string {
 	m.t.Helper()
 	return strings.TrimSpace(m.MustAWS(nil, append([]string{"--output", "text", "--query", query, "ec2"}, args...)...))
@@ -43,9 +43,8 @@ func (m *Mica) groupIn(vpc, name string, ingress ...string) string {
 	return id
 }
 
-// TestANetworkOfOnesOwn: two VPCs made by calls, joined by a peering; a private subnet
-// behind a NAT gateway; Elastic IPs; groups that name a group of the other VPC; and a
-// network ACL. Real guests say what passes.
+// TestANetworkOfOnesOwn uses real guests to check two peered VPCs, a private subnet behind a NAT gateway, Elastic IPs,
+// security groups that refer to a group of the other VPC, and a network ACL.
 func TestANetworkOfOnesOwn(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m := real(t)
@@ -76,8 +75,8 @@ func TestANetworkOfOnesOwn(t *testing.T) {
 	m.MustAWS(nil, "ec2", "create-route", "--route-table-id", insideTable, "--destination-cidr-block", "10.30.0.0/16", "--vpc-peering-connection-id", peering)
 	m.MustAWS(nil, "ec2", "create-route", "--route-table-id", b.table, "--destination-cidr-block", "10.20.0.0/16", "--vpc-peering-connection-id", peering)
 
-	// The web server takes port 80 from the NAT gateway's address alone, and port 7 from
-	// anywhere. The one across the peering takes port 7 from a group of this VPC.
+	// The web server accepts port 80 only from the NAT gateway's address, and port 7 from anywhere. The guest across
+	// the peering accepts port 7 from a group of this VPC.
 	clients := m.groupIn(a.vpc, "clients")
 	web := m.groupIn(a.vpc, "web", "IpProtocol=tcp,FromPort=80,ToPort=80,IpRanges=[{CidrIp="+natIP+"/32}]", TCP(7))
 	across := m.groupIn(b.vpc, "across", fmt.Sprintf("IpProtocol=tcp,FromPort=7,ToPort=7,UserIdGroupPairs=[{GroupId=%s}]", clients))
@@ -112,7 +111,7 @@ echo PROBE done`, webIP, s.PrivateIP, p.PrivateIP)
 		}
 	}
 
-	// A network ACL of its own denies port 7 at the public subnet's border, and nothing else.
+	// The public subnet gets its own network ACL, which denies only port 7.
 	acl := m.made("NetworkAcl.NetworkAclId", "create-network-acl", "--vpc-id", a.vpc)
 	entry := func(direction, number, action, ports string) {
 		args := []string{"ec2", "create-network-acl-entry", "--network-acl-id", acl, direction, "--rule-number", number, "--rule-action", action, "--cidr-block", "0.0.0.0/0"}

@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// Packer changes a real Debian over SSH and makes an image of it. An instance of that image boots, and has the change.
+// Packer changes a real Debian over SSH and creates an image from it. An instance of that image boots, and has the
+// change.
 func TestPackerBuildsDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupPacker)
 	testkit.NeedProgram(t, "packer")

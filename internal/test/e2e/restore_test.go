@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestRootComesBack: what a guest wrote to its root and then overwrote is there again when the root is replaced from a snapshot,
-// and in a copy of that snapshot that went to another region and back.
+// TestRootComesBack checks that overwritten data returns when the root volume is replaced from a snapshot. The data is
+// also in a copy of that snapshot that went to another region and back.
 func TestRootComesBack(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	const elsewhere = "us-west-2"

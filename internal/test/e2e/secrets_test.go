@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestPlantedSecrets: secrets are in no file of a server but the key file's, in no backup, no log and no program's arguments, and
-// are good after a restart.
+// TestPlantedSecrets checks that no secret appears in a server's files other than the key file, in a backup, in a log
+// or in a program's arguments. The secrets must still work after a restart.
 func TestPlantedSecrets(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", testkit.FreeAddress(t)}})
 	m.Extra["AMI"] = m.ImportTiny()

@@ -19,8 +19,9 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestEveryServiceByCLI calls every action of the services besides EC2 with the AWS CLI, and looks at the answers. Whoever
-// adds an action adds its command to testdata/services-SERVICE.txt if that file exists, and otherwise to testdata/services.txt.
+// TestEveryServiceByCLI calls every action of the services other than EC2 with the AWS CLI, and checks the responses.
+// When you add an action, add its command to testdata/services-SERVICE.txt if that file exists, and otherwise to
+// testdata/services.txt.
 func TestEveryServiceByCLI(t *testing.T) {
 	testkit.NotShort(t)
 	scripts, _ := filepath.Glob("testdata/services-*.txt")

@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// withShell are parameters of a launch whose tiny guest runs what sh sends it.
+// withShell returns the launch parameters for a tiny guest that runs the commands that sh sends.
 func (m *Mica) withShell(more ...string) []string {
 	m.must("AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "tcp", "FromPort", "2323", "ToPort", "2323", "CidrIp", "0.0.0.0/0")
 	return append(more, "UserData", base64.StdEncoding.EncodeToString([]byte(UserData("nc -ll -p 2323 -e /bin/sh &\n"))))

@@ -26,8 +26,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// awkwardProvider signs in whoever comes. Like authentik, its issuer ends with a slash. Like Keycloak, it lists the scope groups
-// and refuses it.
+// awkwardProvider signs in any user. Like authentik, its issuer ends with a slash. Like Keycloak, it lists the scope
+// groups and refuses it.
 type awkwardProvider struct {
 	*httptest.Server
 	issuer string

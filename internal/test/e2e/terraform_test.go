@@ -12,11 +12,12 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// changes finds what Terraform makes, changes and takes away in the modules where one thing alone may change.
+// changes matches the resources that Terraform creates, modifies or destroys in the modules where only one resource may
+// change.
 var changes = regexp.MustCompile(`(?m)^module\.((?:instance|volume|placement)\.\S+: (?:Creating|Modifying|Destroying))\.\.\.`)
 
-// TestTerraform applies what users write, changes and destroys it. What Terraform reads back is what it
-// asked for: each apply leaves nothing to do, and the end nothing at all.
+// TestTerraform applies, changes and destroys a typical configuration. Terraform must read back what it asked for: the
+// plan is empty after each apply, and nothing is left at the end.
 //
 //testrun:takes 7m
 //testrun:covers internal/aws/ids
@@ -51,7 +52,7 @@ func TestTerraform(t *testing.T) {
 		`vpc = "attached true active true 2"`,
 		`access = "arn:aws:iam::` + Account + `:root"`,
 		`snapshot = "2 true 4"`,
-		`filter = false`, // the groups let nothing through to the second interface but its own group
+		`filter = false`, // the security groups admit only the second interface's own group to it
 	}
 	says(run("apply", "-auto-approve"), append(same,
 		`instance = "/dev/xvda 2 1024 eu-central-1a,eu-central-1b running 10 true 2"`,
@@ -74,8 +75,8 @@ func TestTerraform(t *testing.T) {
 	}
 	run("plan", "-detailed-exitcode", "-var", "changed=true")
 
-	// The provider waits two and a half minutes for an attachment to be "detached", as on
-	// AWS (its issue 45835), where it is gone at once. So the instance's end detaches it.
+	// An attachment disappears immediately, as on AWS, but the provider waits two and a half minutes for the state
+	// "detached" (its issue 45835). The test therefore lets the instance's termination detach the interface.
 	run("state", "rm", "module.vpc.aws_network_interface_attachment.second")
 	run("destroy", "-auto-approve")
 	for _, left := range []struct{ what, want string }{

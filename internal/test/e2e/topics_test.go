@@ -18,11 +18,11 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// inbox has what a mail server and a webhook were sent, a line each.
+// inbox has one line for each message that a mail server or a webhook has received.
 type inbox struct {
 	mu   sync.Mutex
 	text string
-	away bool // the mail server asks to come again later
+	away bool // the mail server responds with a temporary failure
 }
 
 func (b *inbox) add(parts ...string) {
@@ -75,7 +75,8 @@ func (b *inbox) serveMail(l net.Listener) {
 	}
 }
 
-// TestPeopleAreNotified: a line of a log becomes a metric, an alarm and a mail, though the mail server is away and Mica is killed meanwhile.
+// TestPeopleAreNotified checks that a log line leads to a metric, an alarm and a mail, although the mail server is
+// unavailable and Mica is killed meanwhile.
 func TestPeopleAreNotified(t *testing.T) {
 	b := new(inbox)
 	site := httptest.NewServer(b)

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// upgrade runs in the guest. It waits for an interface that is plugged in, then gets another kernel and GRUB again, as
-// apt does it: by the hooks of the kernel's package and the triggers of GRUB's.
+// upgrade runs in the guest. It waits for a hot-plugged interface, and then installs another kernel and reinstalls GRUB
+// as apt does, through the kernel package's hooks and GRUB's triggers.
 const upgrade = `exec > /dev/ttyS0 2>&1
 set -ex
 echo "MICA-TEST: plug"
@@ -31,8 +31,8 @@ echo "MICA-TEST: upgraded"
 exit 0
 `
 
-// One image boots by BIOS and by UEFI, gives interfaces their addresses when they are plugged, and takes upgrades of its
-// kernel and of GRUB. cloud-init, which the tests of package e2e have, is left out: it takes most of a boot.
+// One image boots with BIOS and with UEFI, configures hot-plugged interfaces, and survives upgrades of its kernel and
+// of GRUB. cloud-init is left out because it takes most of a boot, and package e2e tests it.
 func TestDebianBootsAndUpgrades(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	image := Debian(t)
@@ -57,7 +57,7 @@ func TestDebianBootsAndUpgrades(t *testing.T) {
 		g.command("quit")
 	}
 
-	// The same kernel is started with other words, to do the upgrade alone.
+	// Start the same kernel with another command line, so that it only runs the upgrade.
 	run("qemu-img", "convert", "-O", "raw", image, file("disk"))
 	root := file("disk") + "?offset=134217728"
 	for _, line := range strings.Split(run("debugfs", "-R", "ls -p /boot", root), "\n") {

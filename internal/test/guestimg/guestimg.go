@@ -22,12 +22,12 @@ var (
 	official = sync.OnceValues(func() (string, error) { return cached("debian-official") })
 )
 
-// Tiny returns the path of the tiny guest's qcow2 image: Debian's cloud kernel and a
-// busybox initramfs, 64 MiB. It takes its address by DHCP, asks IMDSv2, runs user
-// data that starts with "#!", does DHCP on interfaces that are plugged in whenever they are, echoes on TCP port 7, serves HTTP on port 80, powers
-// off on the ACPI power button, counts its boots on the root volume, and says all of
-// this on ttyS0 in lines that start with "MICA-TINY: ", of which the last is
-// "MICA-TINY: ready". The image is shared: boot an overlay of it, never itself.
+// Tiny returns the path of the tiny guest's qcow2 image: Debian's cloud kernel and a busybox initramfs, 64 MiB. The
+// guest uses DHCP, also on hot-plugged interfaces, queries IMDSv2, and runs user data that starts with "#!". It echoes
+// on TCP port 7, serves HTTP on port 80, powers off on the ACPI power button, and counts its boots on the root volume.
+// It logs all of this on ttyS0 in lines that start with "MICA-TINY: ", and the last line is "MICA-TINY: ready".
+//
+// The image is shared, so boot only overlays of it.
 func Tiny(t testing.TB) string {
 	t.Helper()
 	return need(t, tiny)
@@ -85,7 +85,7 @@ func cached(name string) (string, error) {
 	return strings.TrimSpace(stdout.String()), nil
 }
 
-// buildError carries what the script said: without it the exit status says nothing.
+// buildError includes the script's output, because the exit status does not explain a failure.
 type buildError struct {
 	name, output string
 	err          error

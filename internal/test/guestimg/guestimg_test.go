@@ -18,7 +18,7 @@ import (
 
 const qemu = "qemu-system-x86_64"
 
-// guest is a QEMU process with what it says on its serial port.
+// guest is a QEMU process and its serial output.
 type guest struct {
 	t       *testing.T
 	console string
@@ -124,9 +124,9 @@ func TestTinyBootsAndPowersOff(t *testing.T) {
 	}
 }
 
-// The tests of lost hosts end QEMU at any moment and look for the count on the disk. So when
-// the guest has said it, all that it wrote is flushed: QEMU keeps the tables of a qcow2 in
-// its memory until then, and what a new cluster holds is lost with them.
+// The tests of lost hosts kill QEMU at any moment, and then read the boot count from the disk. The guest must therefore
+// flush before it prints the count. Until a flush, QEMU keeps the qcow2 tables in memory, and a kill loses the newly
+// allocated clusters.
 func TestTinyHasWrittenWhatItSays(t *testing.T) {
 	trace := filepath.Join(t.TempDir(), "trace")
 	g := boot(t, Tiny(t), "-D", trace, "-trace", "virtio_blk_handle_write", "-trace", "qcow2_cache_flush")
@@ -139,8 +139,8 @@ func TestTinyHasWrittenWhatItSays(t *testing.T) {
 	}
 }
 
-// Callers that ask at once must not build twice, nor get a half-made image: the
-// script's lock is for that. A cache of its own makes it build for real.
+// The script's lock must keep concurrent callers from building twice or getting an incomplete image. The test uses its
+// own cache to force a build.
 func TestManyAskAtOnce(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "grub-mkimage", "sfdisk", "mke2fs", "qemu-img", "cpio", "busybox")

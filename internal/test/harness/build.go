@@ -1,5 +1,5 @@
-// Package harness builds, starts, calls and ends mica, for all tests and benchmarks that run the real
-// program. They add only what their cloud is made of: one host, several processes, or a lab.
+// Package harness builds, starts, calls and stops mica for all tests and benchmarks that run the real program. They add
+// only the layout of their cloud: one host, several processes, or a lab.
 package harness
 
 import (

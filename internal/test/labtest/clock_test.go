@@ -11,10 +11,9 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestWrongClock: the clock of a server is ten minutes fast, in `make soak` then ten minutes slow,
-// and it leads. What was acknowledged stays, hosts keep their leases and guests are not touched; new
-// ones start. Asked itself, it refuses signatures of the right time, as EC2 does: who asks the
-// others is served.
+// TestWrongClock sets the leader's clock ten minutes ahead, and in `make soak` also ten minutes back. Acknowledged
+// writes survive, hosts keep their leases, running guests are unaffected and new guests start. Like EC2, that server
+// refuses requests that are signed with the correct time, but the other servers accept them.
 //
 //testrun:takes 5m
 func TestWrongClock(t *testing.T) {
@@ -43,7 +42,7 @@ func TestWrongClock(t *testing.T) {
 		testkit.Wait(t, 2*deadline, wrong+" to lead", func() bool {
 			leader := c.lead(t)
 			if leader != wrong {
-				_ = c.Restart(t.Context(), leader, "server") // which passes leadership on
+				_ = c.Restart(t.Context(), leader, "server") // this passes the leadership on
 				c.answering(t, 3)
 			}
 			return leader == wrong
@@ -57,7 +56,7 @@ func TestWrongClock(t *testing.T) {
 			}
 			return strings.Contains(err.Error(), "RequestExpired")
 		})
-		r.again(t) // by the others, which pass it on
+		r.again(t) // through the other servers, which forward the writes
 		out := c.askOf(t, "s1", "RunInstances", "ImageId", c.ami, "InstanceType", smallest, "MinCount", "1", "MaxCount", "1",
 			"SecurityGroupId.1", c.group, "ClientToken", fmt.Sprint(time.Now().UnixNano()))
 		id := ids(out)[0]
@@ -70,7 +69,7 @@ func TestWrongClock(t *testing.T) {
 	}
 }
 
-// answering waits until so many voters answer, as one of the servers says.
+// answering waits until one of the servers reports that n voters respond.
 func (c *cluster) answering(t *testing.T, n int) {
 	t.Helper()
 	want := fmt.Sprintf("%d of 3 voters are reachable", n)

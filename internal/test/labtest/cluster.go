@@ -1,6 +1,5 @@
-// Package labtest breaks a real cluster of the lab in the ways that clusters break, and
-// looks whether what was acknowledged is still there and guests went on. Most of its tests
-// share one lab, and each leaves it in working order.
+// Package labtest injects faults into a real cluster of the lab, and checks that acknowledged writes survive and that
+// guests keep running. Most of its tests share one lab, and each leaves it in working order.
 package labtest
 
 import (
@@ -30,8 +29,8 @@ const (
 	accessKey = "AKIAMICALABMICALAB00"
 	secretKey = "mica/lab/secret/mica/lab/secret/mica0000"
 	region    = "eu-central-1"
-	smallest  = "lab.tiny" // an instance type of the lab's own
-	// shell is user data that gives whoever connects a shell.
+	smallest  = "lab.tiny" // the lab's own instance type
+	// shell is user data that serves a shell to any client.
 	shell = "#!/bin/sh\nnc -ll -p 2323 -e /bin/sh &\n"
 )
 
@@ -43,11 +42,11 @@ type cluster struct {
 	*lab.Lab
 	tmp        string // its folder
 	ami, group string
-	// Guests were launched first, one on each host, as they were when the test began. The
-	// first may be started elsewhere when its host is lost, the others never.
+	// Guests are the initial guests, one on each host, as they were when the test began. Only the first guest may be
+	// recovered on another host when its host is lost.
 	Guests []guest
 	marks  map[string]int64 // sizes of the logs when the test began
-	// leash is held for as long as this process lives: the lab's nodes end when it does.
+	// leash stays open while this process lives. The lab's nodes end when it closes.
 	leash *os.File
 	// reservation keeps other labs from using the name and the range.
 	reservation io.Closer
@@ -55,13 +54,13 @@ type cluster struct {
 	beforeGuests func()
 }
 
-// guest is an instance as it was when all was well.
+// guest describes an instance at a time when it was healthy.
 type guest struct {
 	ID, Host, Address string
 	Pid               int
 }
 
-// raise makes the cluster: what was made is in c, whatever comes of it, for the caller to end.
+// raise creates the cluster. Even after a failure, c records everything that was created, and the caller must end it.
 func (c *cluster) raise(t testing.TB, hosts int, lease time.Duration, change ...func(*lab.Spec)) error {
 	if err := c.raiseEmpty(t, hosts, lease, change...); err != nil {
 		return err
@@ -79,7 +78,7 @@ func (c *cluster) raiseEmpty(t testing.TB, hosts int, lease time.Duration, chang
 		return err
 	}
 	c.tmp = dir
-	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user goes through it
+	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user must traverse it
 		return err
 	}
 	binary, err := harness.Shared()
@@ -124,7 +123,7 @@ func (c *cluster) end() error {
 	return errors.Join(down, os.RemoveAll(c.tmp))
 }
 
-// populate imports the tiny guest and runs one on each host, by the AWS CLI.
+// populate imports the tiny guest and launches one instance on each host with the AWS CLI.
 func (c *cluster) populate(t testing.TB) error {
 	ctx := context.Background()
 	ami, err := c.Mica(ctx, c.Spec.Nodes()[0].Name, "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
@@ -154,8 +153,8 @@ func (c *cluster) populate(t testing.TB) error {
 	return c.begin(t)
 }
 
-// begin notes how guests and logs are when a test begins: what an earlier test did to them is
-// not this one's fault.
+// begin records the state of the guests and the logs at the start of a test, so that the test is not blamed for an
+// earlier test's effects.
 func (c *cluster) begin(t testing.TB) error {
 	t.Helper()
 	c.mark()
@@ -222,12 +221,13 @@ func (c *cluster) servers() (names []string) {
 	return names
 }
 
-// ask makes a call that may be repeated to whichever server answers.
+// ask sends an idempotent call to any server that responds.
 func (c *cluster) ask(t testing.TB, action string, params ...string) string {
 	t.Helper()
 	said := map[string]error{}
 	until, limit := time.Now().Add(deadline), 10*time.Second
-	if action == "CreateSnapshot" { // it answers once the host has fixed the moment, and each call makes another snapshot
+	// It responds only after the host has fixed the point in time, and each call creates another snapshot.
+	if action == "CreateSnapshot" {
 		limit = deadline
 	}
 	for try := 0; ; try++ {
@@ -246,7 +246,8 @@ func (c *cluster) ask(t testing.TB, action string, params ...string) string {
 	}
 }
 
-// leader asks a server, or any if that is empty, who leads; empty if it does not know.
+// leader asks a server for the leader's name, or any server if the argument is empty. It returns "" if the leader is
+// unknown.
 func (c *cluster) leader(server string) string {
 	for _, s := range c.servers() {
 		if server != "" && s != server {
@@ -314,7 +315,7 @@ func (c *cluster) settled(t testing.TB, id string) guest {
 	return g
 }
 
-// answers says whether the guest serves its own id at its public address.
+// answers checks that the guest serves its own ID at its public address.
 func (g guest) answers() error {
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 20 * time.Second}
 	resp, err := client.Get("http://" + g.Address + "/")
@@ -329,8 +330,7 @@ func (g guest) answers() error {
 	return err
 }
 
-// untouched fails unless the guests that were launched first are the processes that they
-// were when the test began, and answer.
+// untouched fails unless the initial guests still have the same processes as at the start of the test, and respond.
 func (c *cluster) untouched(t testing.TB) {
 	t.Helper()
 	for _, g := range c.Guests {

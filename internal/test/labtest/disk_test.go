@@ -18,14 +18,13 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// data is a node's data directory as this machine sees it: what is mounted there is in the
-// node alone.
+// data returns a node's data directory as this machine sees it. The mounts on it are visible only inside the node.
 func (c *cluster) data(node string) string {
 	init, _ := os.ReadFile(filepath.Join(c.Dir, node, "init.pid"))
 	return fmt.Sprintf("/proc/%s/root%s", strings.TrimSpace(string(init)), filepath.Join(c.Dir, node, "data"))
 }
 
-// fill leaves no space on a node's disk, and returns how to give it back.
+// fill fills a node's disk, and returns a function that frees the space.
 func (c *cluster) fill(t *testing.T, node string) (free func()) {
 	t.Helper()
 	free = func() { _ = os.Remove(filepath.Join(c.data(node), "fill")) }
@@ -34,7 +33,7 @@ func (c *cluster) fill(t *testing.T, node string) (free func()) {
 	return free
 }
 
-// fillUp takes what room there is by now.
+// fillUp uses up any space that has become free.
 func (c *cluster) fillUp(t *testing.T, node string) {
 	t.Helper()
 	f, err := os.OpenFile(filepath.Join(c.data(node), "fill"), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
@@ -54,8 +53,8 @@ func (c *cluster) fillUp(t *testing.T, node string) {
 	}
 }
 
-// stuff writes until ok: a log takes the space for some tens of MiB in advance. Each call writes less than what the log would
-// compress.
+// stuff writes until ok returns true, because the log preallocates some tens of MiB. Each call is too small for the log
+// to compress it.
 func (c *cluster) stuff(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	const keys, tags = 5, 45
@@ -83,7 +82,7 @@ func (c *cluster) stuff(t *testing.T, what string, ok func() bool) {
 	t.Logf("%s after %d MiB", what, size>>20)
 }
 
-// pid is that of a node's unit, 0 if it does not run.
+// pid returns the process ID of a node's unit, or 0 if the unit does not run.
 func (c *cluster) pid(node, unit string) int {
 	found, err := c.Find(node, unit)
 	if err != nil {
@@ -92,8 +91,8 @@ func (c *cluster) pid(node, unit string) int {
 	return found[0].Pid
 }
 
-// TestFullDiskUnderTheLog of the leader, and of a follower: that server ends when its log
-// needs space, the others go on, and with space again it is back, and nothing is lost.
+// TestFullDiskUnderTheLog fills the disk of the leader, and of a follower. The server exits when its log needs space,
+// and the others continue. It returns when there is space again, and nothing is lost.
 func TestFullDiskUnderTheLog(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	for _, which := range []string{"leader", "follower"} {
@@ -121,8 +120,8 @@ func TestFullDiskUnderTheLog(t *testing.T) {
 	}
 }
 
-// TestFullImageStore: an import onto a full disk fails, says why, and leaves nothing; with
-// space again the same import works.
+// TestFullImageStore checks that an import onto a full disk fails with a reason and leaves nothing behind. The same
+// import works when there is space again.
 func TestFullImageStore(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -131,7 +130,7 @@ func TestFullImageStore(t *testing.T) {
 		return strings.Join(files, "\n")
 	}
 	server, before := "s2", store("s2")
-	image := filepath.Join(c.Dir, "other.qcow2") // of another digest than the one that is there
+	image := filepath.Join(c.Dir, "other.qcow2") // its digest differs from the existing image's
 	b, err := os.ReadFile(guestimg.Tiny(t))
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(image, append(b, make([]byte, 64<<10)...), 0o644))
@@ -150,9 +149,8 @@ func TestFullImageStore(t *testing.T) {
 	c.untouched(t)
 }
 
-// TestBrokenDisk: one write or sync that fails ends the server at once, as what it did not
-// write may be lost whatever a second try says. It starts again, and nothing acknowledged is
-// lost.
+// TestBrokenDisk checks that one failed write or sync ends the server immediately, because the data may be lost even if
+// a retry succeeds. The server restarts, and no acknowledged write is lost.
 func TestBrokenDisk(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	testkit.NeedProgram(t, "strace")

@@ -19,8 +19,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestKillItWhileItScales: a group behind a load balancer follows its load out and in without a failed request. In between a guest, a node,
-// a host and the leader are killed, and what that costs is counted.
+// TestKillItWhileItScales checks that a group behind a load balancer scales out and in without a failed request. In
+// between, it kills a guest, a node, a host and the leader, and counts the requests that fail.
 //
 //testrun:takes 13m
 func TestKillItWhileItScales(t *testing.T) {
@@ -143,7 +143,7 @@ func newLoad(t *testing.T, addresses []string) *load {
 	return l
 }
 
-// goesOn waits for more answers than come in the time that a request may take.
+// goesOn waits for more responses than can arrive within one request's timeout.
 func (l *load) goesOn(t *testing.T) {
 	before := l.good.Load()
 	testkit.Wait(t, deadline, "more answers", func() bool { return l.good.Load() > before+320 })

@@ -53,7 +53,7 @@ func TestKillAFollower(t *testing.T) {
 	c.untouched(t)
 }
 
-// TestPowerOfTheLeader: its machine is gone and comes back with its disk.
+// TestPowerOfTheLeader cuts the power of the leader's machine, which then returns with its disk.
 func TestPowerOfTheLeader(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -67,8 +67,8 @@ func TestPowerOfTheLeader(t *testing.T) {
 	c.untouched(t)
 }
 
-// TestPauseTheLeader for ten seconds: the others go on, and when it is back it does not
-// answer from the past.
+// TestPauseTheLeader pauses the leader for ten seconds. The other servers continue, and the old leader serves no stale
+// data when it resumes.
 func TestPauseTheLeader(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -83,7 +83,7 @@ func TestPauseTheLeader(t *testing.T) {
 	c.askOthers(t, old, "CreateKeyPair", "KeyName", name, "KeyType", "ed25519")
 	testkit.Wait(t, deadline, "ten seconds to pass", func() bool { return time.Now().After(resume) })
 	require.NoError(t, c.Resume(old, "server"))
-	// Its first answers are right, or none.
+	// Its first responses must be correct, if it responds at all.
 	for range 20 {
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
 		out, err := c.call(ctx, old, "DescribeKeyPairs")
@@ -96,7 +96,7 @@ func TestPauseTheLeader(t *testing.T) {
 	c.untouched(t)
 }
 
-// askOthers makes a call to the servers but one.
+// askOthers sends a call to any server except one.
 func (c *cluster) askOthers(t *testing.T, but, action string, params ...string) {
 	t.Helper()
 	others := slices.DeleteFunc(c.servers(), func(s string) bool { return s == but })
@@ -106,12 +106,12 @@ func (c *cluster) askOthers(t *testing.T, but, action string, params ...string) 
 		defer cancel()
 		n++
 		_, err := c.call(ctx, others[n%2], action, params...)
-		return err == nil || strings.Contains(err.Error(), "Duplicate") // of a try whose answer was lost
+		return err == nil || strings.Contains(err.Error(), "Duplicate") // an earlier attempt succeeded, but its response was lost
 	})
 }
 
-// TestPartitionTheLeader from the other servers and the hosts, but not from its clients: it
-// answers nothing rather than something wrong.
+// TestPartitionTheLeader cuts the leader off from the other servers and the hosts, but not from its clients. It must
+// not respond with wrong data.
 func TestPartitionTheLeader(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -145,7 +145,7 @@ func TestPartitionTheLeader(t *testing.T) {
 	c.untouched(t)
 }
 
-// TestKillTheAgentAndLibvirtd of a host: its guest goes on, and the host takes new ones.
+// TestKillTheAgentAndLibvirtd kills both on one host. The host's guest keeps running, and the host accepts new guests.
 func TestKillTheAgentAndLibvirtd(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -170,7 +170,7 @@ func TestKillTheAgentAndLibvirtd(t *testing.T) {
 	}
 }
 
-// ids are the instances that an answer of RunInstances speaks of.
+// ids returns the instance IDs in a RunInstances response.
 func ids(out string) (all []string) {
 	for _, part := range strings.Split(out, "<instanceId>")[1:] {
 		id, _, _ := strings.Cut(part, "<")
@@ -185,7 +185,7 @@ func (c *cluster) terminate(t *testing.T, id string) {
 	testkit.Wait(t, deadline, id+" to be gone", func() bool { _, pid := c.find(t, id); return pid == 0 })
 }
 
-// TestKillQEMU: the instance starts again by itself, as it was.
+// TestKillQEMU checks that the instance restarts automatically and unchanged.
 func TestKillQEMU(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// aHostIsDestroyed for good, with its disks. One command brings back on another what was backed
-// up: the instance that ran, with its root volume and the one beside it, as of the last backup.
+// aHostIsDestroyed destroys a host together with its disks. One command restores its running instance on another host,
+// with the root volume and the data volume as of the last backup.
 func (c *cluster) aHostIsDestroyed(t *testing.T) {
 	g := c.settled(t, c.Guests[0].ID)
 	v := c.volume(t, g)
@@ -28,7 +28,7 @@ func (c *cluster) aHostIsDestroyed(t *testing.T) {
 		t.Fatalf("mica backup now: %q, %v", said, err)
 	}
 	kept := v.written
-	v.write(t, g) // is lost
+	v.write(t, g) // this write will be lost
 	v.written = kept
 
 	host := c.hostID(t, g.Host)

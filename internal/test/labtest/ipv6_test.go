@@ -24,7 +24,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// The lab's switch is the IPv6 router of the hosts' LAN, and also the only machine outside. It has no IPv6 route of its own.
+// The lab's switch is the IPv6 router of the hosts' LAN, and also the only machine outside. It has no IPv6 route to
+// anywhere else.
 const lanPrefix6, outside6 = "2001:db8:f::", "2001:db8:beef::1"
 
 // ipv6Lab is a lab with two hosts on a LAN with IPv6, and a dual-stack default VPC that has a route to the outside.

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// soaking says whether this is `make soak`, which has the time.
+// soaking reports whether the test runs under `make soak`, which allows more time.
 func soaking() bool { return os.Getenv("MICA_ISOLATED_RUNS") != "" }
 
 // runs is how often a host is isolated: once in the group lab, a hundred times in `make soak`.
@@ -31,13 +31,13 @@ func runs(t *testing.T) int {
 	return n
 }
 
-// isolatedLease is short, as each run waits for it. A machine that stands still for longer
-// loses the guest to its guardian before the run has begun; that run is done again.
+// isolatedLease is short, because each run waits for it to expire. If the machine stalls for longer, the guardian kills
+// the guest before the run has begun, and the run is repeated.
 const isolatedLease = 10 * time.Second
 
-// TestHostIsolated: the host of a guest loses touch with all servers and nothing else. Its
-// guardian ends the guest, and only then it is started on another host, from its disk: by
-// the clocks of both, in every run. The lab is of its own, for its lease.
+// TestHostIsolated cuts a guest's host off from all servers, and from nothing else. The guardian must kill the guest
+// before another host starts it from its disk, according to both hosts' clocks and in every run. The test has its own
+// lab because of the short lease.
 //
 //testrun:covers controlplane/compute/lifecycle
 func TestHostIsolated(t *testing.T) {
@@ -66,7 +66,7 @@ func TestHostIsolated(t *testing.T) {
 			}
 			continue
 		}
-		// The other ran on while its host was cut off: nobody may start it elsewhere.
+		// The other guest kept running while its host was cut off, because it must not be started elsewhere.
 		if other := c.Guests[1]; !alive(other.Pid, other.ID) {
 			t.Fatalf("in run %d: %s was process %d on %s, which is gone", len(apart)+1, other.ID, other.Pid, other.Host)
 		}
@@ -121,7 +121,7 @@ func (c *cluster) isolate(t *testing.T, old guest) (apart time.Duration, ok bool
 	}
 	require.NoError(t, c.Heal())
 	c.whole(t)
-	// The host that is back has nothing of it any more.
+	// The reconnected host has nothing left of the guest.
 	testkit.Wait(t, deadline, "the old host to be clean", func() bool {
 		list, err := c.Command(context.Background(), old.Host, "virsh", "-c", "qemu:///system", "list", "--all", "--name")
 		if err != nil {
@@ -133,7 +133,7 @@ func (c *cluster) isolate(t *testing.T, old guest) (apart time.Duration, ok bool
 	return apart, true
 }
 
-// ended waits until the guardian has ended a guest, whose pid is inner as its host counts.
+// ended waits until the guardian has killed a guest. inner is the guest's PID in its host's PID namespace.
 func (c *cluster) ended(t *testing.T, g guest, inner int) (end guardian.Ended) {
 	t.Helper()
 	file := c.guardianFile(g.Host, "ended/"+g.ID)
@@ -144,7 +144,7 @@ func (c *cluster) ended(t *testing.T, g guest, inner int) (end guardian.Ended) {
 	return end
 }
 
-// inner is a guest's pid as its host counts, 0 if it has ended.
+// inner returns a guest's PID in its host's PID namespace, or 0 if the guest has ended.
 func (c *cluster) inner(g guest) int {
 	all, _ := c.Processes(g.Host)
 	for _, p := range all {
@@ -157,7 +157,7 @@ func (c *cluster) inner(g guest) int {
 
 var bootsLine = regexp.MustCompile(`disk boots=(\d+) `)
 
-// boots is how often a guest's disk says that it was booted: the newest on its console.
+// boots returns the latest boot count that a guest has read from its disk and printed on its console.
 func (c *cluster) boots(g guest) (n int) {
 	said, _ := os.ReadFile(filepath.Join(c.Dir, g.Host, "data", "instances", g.ID, "console.log"))
 	if all := bootsLine.FindAllSubmatch(said, -1); len(all) > 0 {
@@ -177,7 +177,7 @@ func startOf(t *testing.T, pid int) time.Duration {
 	return time.Duration(ticks) * 10 * time.Millisecond // USER_HZ is 100
 }
 
-// alive says whether a process is still a guest's QEMU.
+// alive reports whether a process is still a guest's QEMU.
 func alive(pid int, id string) bool {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
 	return err == nil && strings.Contains(string(b), id)

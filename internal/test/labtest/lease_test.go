@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// leases watches how long each host is without a new lease.
+// leases measures the time between each host's lease renewals.
 type leases struct {
 	cancel context.CancelFunc
 	done   chan struct{}
@@ -27,12 +27,12 @@ type leases struct {
 	hosts map[string]*held
 }
 
-// held is what was seen of a host's lease.
+// held has the observations of one host's lease.
 type held struct {
 	until   time.Duration // of guardian.Now's clock
 	since   time.Duration // when that was first seen
-	longest time.Duration // between two leases
-	least   time.Duration // that was left of one
+	longest time.Duration // the longest time between two leases
+	least   time.Duration // the least time that was left of a lease
 }
 
 // watchLeases watches the hosts' leases until the test ends, and fails the test if one ran out.

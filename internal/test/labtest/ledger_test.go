@@ -15,24 +15,24 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// ledgerBlocks are how many blocks of a volume the ledger keeps, a MiB apart.
+// ledgerBlocks is the number of a volume's blocks that the ledger tracks. They are 1 MiB apart.
 const ledgerBlocks = 64
 
-// ledger has what a volume's guest flushed last to each block: a number that grows with each write.
+// ledger records the last value that a guest flushed to each block of a volume. The value grows with each write.
 type ledger struct {
 	*volume
 	mu     sync.Mutex
 	random *rand.Rand
 	last   int
 	acked  [ledgerBlocks]int // the newest number whose flush was answered
-	tried  [ledgerBlocks]int // the newest number that was sent; it may be there or not
+	tried  [ledgerBlocks]int // the newest number that was sent; it may not have been written
 }
 
 func newLedger(t *testing.T, v *volume) *ledger {
 	return &ledger{volume: v, random: rand.New(rand.NewPCG(testkit.Seed(t), 0))}
 }
 
-// some are blocks to write to next.
+// some returns the blocks to write next.
 func (l *ledger) some() (at []int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -54,7 +54,7 @@ func (l *ledger) put(from guest, at []int) {
 	list := strings.Trim(fmt.Sprint(at), "[]")
 	out, err := from.sh(l.in("for at in " + list + "; do echo " + number + " | dd of=$d bs=4096 seek=$((at*256)) conv=fsync,notrunc 2>/dev/null && echo $at; done"))
 	if err != nil {
-		return // its guest was killed: some of it may be there
+		return // the guest was killed, so the write may be partial
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -72,8 +72,7 @@ func (l *ledger) flushed() [ledgerBlocks]int {
 	return l.acked
 }
 
-// compare reads a volume with the ledger's blocks from the disk. Each has what was flushed last by then, or
-// what was written later.
+// compare reads the ledger's blocks from a volume's disk. Each block must have its value in flushed, or a later value.
 func (l *ledger) compare(t *testing.T, of *volume, from guest, flushed [ledgerBlocks]int) {
 	t.Helper()
 	out, err := from.sh(of.in("echo 3 >/proc/sys/vm/drop_caches; at=0; while [ $at -lt " + strconv.Itoa(ledgerBlocks) +
@@ -108,7 +107,7 @@ func (l *ledger) whileWriting(by guest, do func()) {
 	do()
 }
 
-// TestVolumesLast on hosts that share no storage, whatever is killed, and when a host is lost.
+// TestVolumesLast checks that volumes on hosts without shared storage survive killed processes and the loss of a host.
 //
 //testrun:takes 4m
 func TestVolumesLast(t *testing.T) {
@@ -136,9 +135,9 @@ func TestVolumesLast(t *testing.T) {
 	t.Run("a destroyed host", c.aHostIsDestroyed)
 }
 
-// killsBesideVolumes: a guest writes to a volume and counts what was flushed, while the volume is saved,
-// restored, grown and given to another host, and something is killed each time. Nothing that was flushed is
-// lost, a snapshot has what was flushed before it, and no file is left over.
+// killsBesideVolumes has a guest write to a volume while the volume is saved, restored, grown and moved to another
+// host. A process is killed during each operation. No flushed write may be lost, a snapshot must have all writes that
+// were flushed before it, and no file may be left over.
 func (c *cluster) killsBesideVolumes(t *testing.T) {
 	l := newLedger(t, c.volume(t, c.Guests[0]))
 	all := make([]int, ledgerBlocks)
@@ -157,7 +156,7 @@ func (c *cluster) killsBesideVolumes(t *testing.T) {
 		by := c.settled(t, c.Guests[has].ID)
 		victim := []string{by.ID, "agent", "libvirtd", "server"}[(round+round/4)%4]
 		kill := func() {
-			<-time.After(time.Duration(moments.IntN(1500)) * time.Millisecond) // at any moment of what is going on
+			<-time.After(time.Duration(moments.IntN(1500)) * time.Millisecond) // at a random point of the operation
 			node := by.Host
 			if victim == "server" {
 				node = c.lead(t)
@@ -213,7 +212,7 @@ func (c *cluster) killsBesideVolumes(t *testing.T) {
 	c.ask(t, "DeleteVolume", "VolumeId", l.id)
 }
 
-// restored makes a volume of a snapshot once it is there, compares it, and deletes both.
+// restored waits for a snapshot, creates a volume from it, compares the volume, and deletes both.
 func (c *cluster) restored(t *testing.T, l *ledger, snapshot string, in guest, flushed [ledgerBlocks]int) {
 	t.Helper()
 	testkit.Wait(t, deadline, snapshot+" to be complete", func() bool {

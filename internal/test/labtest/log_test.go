@@ -14,11 +14,10 @@ import (
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
-// most is how much of one log a failed test shows: its beginning, where things went wrong,
-// and its end.
+// most limits how much of each log a failed test shows. It shows the beginning, where the failure started, and the end.
 const most = 12 << 10
 
-// logsOf shows, if the test fails, how the lab is and what its logs say since begin.
+// logsOf prints the lab's state and its logs since begin, if the test fails.
 func (c *cluster) logsOf(t *testing.T) {
 	t.Helper()
 	t.Cleanup(func() {

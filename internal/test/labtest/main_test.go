@@ -54,7 +54,7 @@ func shared(t *testing.T) *cluster {
 	return one
 }
 
-// need skips the test where a lab cannot be.
+// need skips the test on a machine that cannot run a lab.
 func need(t *testing.T) {
 	t.Helper()
 	testkit.NeedRoot(t)

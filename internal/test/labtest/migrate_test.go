@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// other returns the node that is not h, of two.
+// other returns the host that is not h, in a lab with two hosts.
 func (c *cluster) other(h string) string {
 	if h == "h1" {
 		return "h2"
@@ -24,7 +24,7 @@ func (c *cluster) other(h string) string {
 	return "h1"
 }
 
-// migrate moves a guest with the operator's command, and returns what it said.
+// migrate moves a guest with the operator's command, and returns the command's output.
 func (c *cluster) migrate(t testing.TB, id, to string) string {
 	t.Helper()
 	out, err := c.tryMigrate(id, to)
@@ -76,8 +76,8 @@ func (s *stream) say() error {
 	return nil
 }
 
-// A guest moves between hosts that share their storage: it is the same guest, its
-// connections go on, and nothing of it is left behind.
+// A guest migrates between hosts with shared storage. It keeps running, its connections survive, and nothing is left on
+// the source.
 func TestMigrateOnSharedStorage(t *testing.T) {
 	c := shared(t)
 	g := c.settled(t, c.launch(t, c.group, ""))
@@ -111,8 +111,8 @@ func (c *cluster) moves(t *testing.T, g guest) {
 	}
 }
 
-// apart is a lab whose hosts have their volumes on their own disks. Its agents end
-// themselves at the point that is named in the file.
+// apart returns a lab whose hosts keep volumes on local disks. Its agents kill themselves at the failpoint that the
+// file names.
 func apart(t *testing.T) (c *cluster, point string) {
 	t.Helper()
 	need(t)
@@ -130,10 +130,9 @@ func apart(t *testing.T) (c *cluster, point string) {
 	return c, point
 }
 
-// With volumes on the hosts' own disks these move too: what the guest wrote is there, and
-// the host that it left keeps nothing. Whatever ends on the way, at whatever step, one
-// guest runs: the source's, as long as that has not written down that it let go, and from
-// then on the destination's.
+// Volumes on local disks migrate with their guest. The guest's writes survive, and the source keeps nothing. Whichever
+// process dies at whichever step, exactly one guest runs: on the source until the source has recorded the handover, and
+// on the destination afterwards.
 //
 //testrun:takes 8m
 func TestMigrateWithItsDisk(t *testing.T) {
@@ -182,7 +181,7 @@ func TestMigrateWithItsDisk(t *testing.T) {
 	}
 	v.changesHands(t, c.settled(t, g.ID), c.Guests[1], point)
 	require.NoError(t, c.stopAndStart(t, g.ID))
-	// Its second boot finds the count of its first, which was on whichever host.
+	// The second boot finds the count of the first boot, whichever host that was on.
 	testkit.Wait(t, deadline, "the guest to have counted its boots", func() bool {
 		return strings.Contains(c.console(t, g.ID), "MICA-TINY: disk boots=2 ")
 	})
@@ -198,7 +197,7 @@ func (c *cluster) stopAndStart(t *testing.T, id string) error {
 	return nil
 }
 
-// onlyOn returns the one node with a process of a guest, or nothing.
+// onlyOn returns the only node that has a process of a guest, or "".
 func (c *cluster) onlyOn(t testing.TB, id string) (node string) {
 	for name, pids := range c.processes(t, id) {
 		if node != "" || len(pids) != 1 {
@@ -209,7 +208,7 @@ func (c *cluster) onlyOn(t testing.TB, id string) (node string) {
 	return node
 }
 
-// onlyVolume waits until the guest's host alone has its volume's file.
+// onlyVolume waits until only the guest's host has the volume's file.
 func (c *cluster) onlyVolume(t *testing.T, id string) {
 	t.Helper()
 	testkit.Wait(t, deadline, "one host to have the volume", func() bool {

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A moveFault is what goes wrong while a guest's memory is on its way.
+// A moveFault is a fault that occurs while a guest's memory is being transferred.
 type moveFault struct {
 	name string
 	do   func(t *testing.T, c *cluster, from, to, id string)
@@ -65,10 +65,9 @@ var moveFaults = []moveFault{
 	{"the guest of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(from, id)) }, "ends"},
 }
 
-// TestMoveUnderFault: whatever goes while a guest's memory is on its way, at the end one
-// host runs it, with the epoch that the servers know, or it is stopped and says why; at no
-// time two do. Where it goes on, it is the process that it was or the one that it moved to,
-// and its connections go on.
+// TestMoveUnderFault injects faults while a guest's memory is being transferred. Afterwards, one host runs the guest
+// with the epoch that the servers know, or the instance is stopped with a reason. Two hosts never run it at once. A
+// surviving guest is the source's or the destination's process, and keeps its connections.
 func TestMoveUnderFault(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	c := shared(t)
@@ -81,7 +80,7 @@ func TestMoveUnderFault(t *testing.T) {
 	}
 }
 
-// moveUnder does one move and what goes wrong in it, and returns the guest as it is then.
+// moveUnder runs one migration with a fault, and returns the guest's resulting state.
 func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 	t.Helper()
 	from, to := g.Host, c.other(g.Host)
@@ -133,8 +132,8 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 	return now
 }
 
-// TestDrainMovesGuests: a host is drained, and the leader goes meanwhile. All of its guests
-// are on the other then, none was started again, and their connections go on.
+// TestDrainMovesGuests drains a host, and loses the leader meanwhile. All guests must reach the other host without a
+// restart, and keep their connections.
 //
 //testrun:covers controlplane/adminapi controlplane/compute/copies controlplane/compute/retire
 //testrun:covers controlplane/compute/scheduler cmd/mica/cli/host
@@ -160,7 +159,7 @@ func TestDrainMovesGuests(t *testing.T) {
 		if _, err := c.Mica(context.Background(), c.lead(t), "host", "uncordon", id); err != nil {
 			t.Error(err)
 		}
-		c.migrate(t, c.Guests[0].ID, here) // one on each host, as others want it
+		c.migrate(t, c.Guests[0].ID, here) // other tests expect one guest on each host
 	})
 	out, err := c.Mica(t.Context(), c.follower(t), "host", "drain", id)
 	require.NoError(t, err)
@@ -191,11 +190,10 @@ func TestDrainMovesGuests(t *testing.T) {
 	}
 }
 
-// slowly is a wire on which a tiny guest's memory takes half a minute.
+// slowly is a bandwidth at which a tiny guest's memory takes half a minute to transfer.
 const slowly = "16mbit"
 
-// underWay waits until some of a guest's memory has been sent, and returns the process that
-// it comes to.
+// underWay waits until some of a guest's memory has been sent, and returns the destination's process.
 func (c *cluster) underWay(t *testing.T, g guest, to string) (pid int) {
 	t.Helper()
 	testkit.Wait(t, deadline, "memory of "+g.ID+" to be on its way", func() bool {
@@ -211,10 +209,10 @@ func (c *cluster) underWay(t *testing.T, g guest, to string) (pid int) {
 	return pid
 }
 
-// jobOf is what libvirt of a host says of a guest's migration.
+// jobOf returns what a host's libvirt reports about a guest's migration.
 func (c *cluster) jobOf(host, id string) string { return c.virsh(host, "domjobinfo", "mica-"+id) }
 
-// virsh asks a node's libvirt; empty where it does not answer.
+// virsh runs virsh on a node. It returns "" if libvirt does not respond.
 func (c *cluster) virsh(node string, args ...string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
@@ -229,8 +227,7 @@ func (c *cluster) virsh(node string, args ...string) string {
 	return string(out)
 }
 
-// neverTwice looks all the time whether the host that a guest moves to runs it, and if so,
-// whether the one that it leaves still does: it may not from then on.
+// neverTwice continuously checks that the source no longer runs a guest once the destination runs it.
 func (c *cluster) neverTwice(t *testing.T, id, from, to string) (stop func()) {
 	done := make(chan struct{})
 	var wg sync.WaitGroup
@@ -259,7 +256,7 @@ func (c *cluster) neverTwice(t *testing.T, id, from, to string) (stop func()) {
 
 var bootNumber = regexp.MustCompile(`\bboot (\d+)`)
 
-// epochs waits until the servers and the host name one boot of an instance, and returns it.
+// epochs waits until the servers and the host agree on an instance's epoch, and returns it.
 func (c *cluster) epochs(t *testing.T, id string) (epoch int) {
 	t.Helper()
 	var last string

@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// One subnet over all hosts: a guest reaches those on its own host and on the others, with
-// packets of every size, and none whose group does not let it in.
+// One subnet spans all hosts. A guest reaches guests on its own host and on other hosts with packets of every size,
+// unless their security groups block it.
 func TestGuestsReachEachOtherOverHosts(t *testing.T) {
 	c := shared(t)
 	shut := c.ask(t, "CreateSecurityGroup", "GroupName", "shut", "GroupDescription", "nobody comes in")
@@ -59,8 +59,7 @@ func TestGuestsReachEachOtherOverHosts(t *testing.T) {
 	c.ask(t, "DeleteSecurityGroup", "GroupId", closed)
 }
 
-// livePaths sends probes to guests on other hosts than their sender's. hidden is one that
-// lets nobody in.
+// livePaths sends probes to guests on other hosts than the sender's. hidden is a guest that admits no traffic.
 func (c *cluster) livePaths(t *testing.T, hidden string) {
 	t.Helper()
 	home, _ := c.find(t, hidden)
@@ -88,7 +87,7 @@ func (c *cluster) livePaths(t *testing.T, hidden string) {
 		t.Errorf("to a guest on %s: %v\n%s", to.Host, err, out)
 	}
 	vpc := member(c.ask(t, "DescribeInstances", "InstanceId.1", to.ID), "vpcId")
-	// The agent there takes the rule away soon, and maybe before the probe.
+	// That host's agent soon removes the rule, possibly before the probe.
 	var found error
 	testkit.Wait(t, deadline, "the kernel of the other host to disagree", func() bool {
 		cmd, err := c.Command(t.Context(), to.Host, "ip", "netns", "exec", plan.NamespaceName("", vpc), "iptables", "-I", "FORWARD", "-p", "tcp", "--dport", "7", "-j", "DROP")
@@ -123,7 +122,7 @@ func (c *cluster) privateIP(t *testing.T, id string) string {
 	return member(c.ask(t, "DescribeInstances", "InstanceId.1", id), "privateIpAddress")
 }
 
-// console is what a guest has said so far.
+// console returns a guest's console output so far.
 func (c *cluster) console(t *testing.T, id string) string {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)

@@ -14,8 +14,8 @@ import (
 
 var countedBoots = regexp.MustCompile(`MICA-TINY: disk boots=(\d+) `)
 
-// TestPowerCuts: nodes lose power and get it back, and again while they come back. Everything
-// that ran runs, once, with its address and its disk, and nobody asks for that.
+// TestPowerCuts cuts the power of nodes, and cuts it again while they boot. Every guest that was running must restart
+// automatically, exactly once, with its address and its disk.
 //
 //testrun:covers hostagent/agent/assigned internal/base/atomicfile
 func TestPowerCuts(t *testing.T) {
@@ -25,7 +25,7 @@ func TestPowerCuts(t *testing.T) {
 	cuts := []struct {
 		name  string
 		nodes []string
-		again []string // cut once more when they are on their way
+		again []string // nodes that lose power again while they boot
 		long  bool
 	}{
 		{"one host", []string{"h1"}, nil, true},
@@ -64,7 +64,7 @@ func TestPowerCuts(t *testing.T) {
 	require.NoError(t, c.begin(t))
 }
 
-// cut takes nodes' power away, all of them, and gives it back.
+// cut turns all the given nodes off, and on again.
 func (c *cluster) cut(t *testing.T, nodes []string) {
 	t.Helper()
 	for _, off := range []bool{true, false} {
@@ -84,16 +84,16 @@ func (c *cluster) cut(t *testing.T, nodes []string) {
 	}
 }
 
-// counted is how often a guest has counted on its disk that it booted.
+// counted returns the boot count that a guest keeps on its disk.
 func (c *cluster) counted(g guest) (n int) {
 	for _, m := range countedBoots.FindAllStringSubmatch(c.consoleOf(g), -1) {
-		_, _ = fmt.Sscan(m[1], &n) // the last counts
+		_, _ = fmt.Sscan(m[1], &n) // the last match is the current count
 	}
 	return n
 }
 
-// runsAgain waits until a guest that ended is there as it was: at its address, with the disk
-// on which it had counted so many boots.
+// runsAgain waits until a guest that ended runs again at its old address, with the disk on which it had counted the
+// given boots.
 func (c *cluster) runsAgain(t *testing.T, was guest, boots int) {
 	t.Helper()
 	var now guest
@@ -106,7 +106,7 @@ func (c *cluster) runsAgain(t *testing.T, was guest, boots int) {
 	}
 }
 
-// onceAtMost looks all the time whether two processes are of one instance.
+// onceAtMost continuously checks that no instance has two processes.
 func (c *cluster) onceAtMost(t *testing.T, guests []guest) (stop func()) {
 	done := make(chan struct{})
 	var wg sync.WaitGroup
@@ -114,7 +114,7 @@ func (c *cluster) onceAtMost(t *testing.T, guests []guest) (stop func()) {
 		for {
 			on := map[string][]string{}
 			for _, n := range c.Spec.Nodes() {
-				all, _ := c.Processes(n.Name) // of a node that loses power meanwhile nothing runs
+				all, _ := c.Processes(n.Name) // a node that has just lost power has no processes
 				for _, p := range all {
 					if !p.Killed {
 						on[p.Guest] = append(on[p.Guest], n.Name)

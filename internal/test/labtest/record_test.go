@@ -11,8 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// recorder writes all the time, to one server after the other, and remembers what was
-// acknowledged.
+// recorder writes continuously to the servers in turn, and records the acknowledged writes.
 type recorder struct {
 	c      *cluster
 	cancel context.CancelFunc
@@ -20,8 +19,8 @@ type recorder struct {
 
 	mu    sync.Mutex
 	acked []string
-	last  time.Time     // of an acknowledgement
-	gap   time.Duration // the longest between two
+	last  time.Time     // the time of the last acknowledgement
+	gap   time.Duration // the longest time between two acknowledgements
 }
 
 // record starts a recorder, which has written once when it returns.
@@ -49,7 +48,7 @@ func (r *recorder) write(ctx context.Context, server, name string) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
 	if _, err := r.c.call(ctx, server, "CreateKeyPair", "KeyName", name, "KeyType", "ed25519"); err != nil {
-		return // what became of it is not known, and may be either
+		return // the outcome is unknown, and either outcome is valid
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -71,8 +70,8 @@ func (r *recorder) again(t *testing.T) {
 	testkit.Wait(t, deadline, "a write to be acknowledged", func() bool { return r.count() > before })
 }
 
-// stop ends the writes, and fails the test if any server misses an acknowledged one. It
-// tells how long nothing was acknowledged at most.
+// stop ends the writes, and fails the test if any server lacks an acknowledged write. It logs the longest time without
+// an acknowledgement.
 func (r *recorder) stop(t *testing.T) {
 	t.Helper()
 	r.cancel()

@@ -17,11 +17,10 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestRestartWithManyGuests: agents and libvirtds are restarted while guests run, a few in
-// the group lab, MICA_LAB_GUESTS in `make soak`. None of them is touched. What their groups let
-// in goes on to get in and nothing else does, and their metadata is away for less than a
-// second: that is measured, and checked only where the number of guests was given, as a
-// machine may be busy.
+// TestRestartWithManyGuests restarts agents and libvirtds while guests run: a few in the group lab, and MICA_LAB_GUESTS
+// in `make soak`. No guest is affected, and the security groups stay enforced. The metadata service must be unavailable
+// for less than a second. Because the machine may be busy, that limit is checked only if the number of guests was
+// given.
 func TestRestartWithManyGuests(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	n, err := strconv.Atoi(os.Getenv("MICA_LAB_GUESTS"))
@@ -31,7 +30,7 @@ func TestRestartWithManyGuests(t *testing.T) {
 	}
 	c := shared(t)
 	shut := member(c.ask(t, "CreateSecurityGroup", "GroupName", "shut-"+t.Name(), "GroupDescription", "nobody comes in"), "groupId")
-	open := c.many(t, 4, c.group, probe) // those that ask all the time are few: they keep a processor busy
+	open := c.many(t, 4, c.group, probe) // only a few guests poll the metadata, because each keeps a CPU busy
 	closed := c.many(t, 2, shut, "")
 	all := slices.Concat(open, closed, c.many(t, n-6, c.group, ""))
 	t.Cleanup(func() {
@@ -103,7 +102,7 @@ func (c *cluster) restartAll(t *testing.T, unit string, open, closed []guest, st
 	}
 }
 
-// many launches so many guests of the smallest type, a few at a time.
+// many launches n guests of the smallest type, a few at a time.
 func (c *cluster) many(t *testing.T, n int, group, userData string) (out []guest) {
 	t.Helper()
 	for len(out) < n {
@@ -126,13 +125,13 @@ func (c *cluster) many(t *testing.T, n int, group, userData string) (out []guest
 	return out
 }
 
-// consoleOf is what a guest has said so far, from its host's file.
+// consoleOf reads a guest's console output from its host's file.
 func (c *cluster) consoleOf(g guest) string {
 	b, _ := os.ReadFile(filepath.Join(c.Dir, g.Host, "data", "instances", g.ID, "console.log"))
 	return string(b)
 }
 
-// watchPorts connects to port 80 of guests all the time, until what it returns is called.
+// watchPorts keeps connecting to port 80 of guests until stop is called.
 func watchPorts(open, closed []guest) (stop func() []gap) {
 	all := append(open[:len(open):len(open)], closed...)
 	gaps, done := make([]gap, len(all)), make(chan struct{})
@@ -157,8 +156,8 @@ func watchPorts(open, closed []guest) (stop func() []gap) {
 	return func() []gap { close(done); wg.Wait(); return gaps }
 }
 
-// gap is how long something was away: the longest time between two successes with a failure
-// between them. What is slow, as all is on a busy machine, is not away.
+// gap measures an outage: the longest time between two successes with a failure between them. Slow responses do not
+// count, because everything is slow on a busy machine.
 type gap struct {
 	last, away, slow time.Duration
 	tries, failed    int
@@ -185,8 +184,8 @@ func (g gap) String() string {
 	return fmt.Sprintf("away for %v (%d failed, %d did not, at most %v apart)", g.away.Round(time.Millisecond), g.failed, g.tries-g.failed, g.slow.Round(time.Millisecond))
 }
 
-// probe is user data that asks for metadata all the time and says, in the guest's own
-// seconds since its start, when an answer came and when none did.
+// probe is user data that polls the metadata service, and prints the guest's uptime in seconds for successes and
+// failures.
 const probe = `#!/bin/sh
 t=$(cat /run/imds-token)
 while :; do
@@ -196,7 +195,7 @@ while :; do
 done &
 `
 
-// metadataGap reads what a probe said between two marks on its console.
+// metadataGap parses a probe's output between two marks on its console.
 func metadataGap(console string) (g gap) {
 	for line := range strings.Lines(console) {
 		var what string

@@ -10,10 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestStandStill: an agent, a libvirtd and a guest's QEMU stand still for ten seconds, at
-// once and each on its own host as far as there are hosts. Guests and the network go on
-// without agent and libvirtd; what was asked for meanwhile is done afterwards, and nothing is
-// taken for ended.
+// TestStandStill pauses an agent, a libvirtd and a guest's QEMU together for ten seconds, on different hosts if there
+// are enough. Guests and the network keep working without the agent and libvirtd. Requests made meanwhile are carried
+// out afterwards, and nothing is mistaken for dead.
 func TestStandStill(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -51,8 +50,8 @@ func TestStandStill(t *testing.T) {
 	c.untouched(t)
 }
 
-// TestRollingRestartWithGuests of all servers, then of agents and libvirtds, under load and with real
-// guests: what was acknowledged is there, and guests are not touched.
+// TestRollingRestartWithGuests restarts all servers, and then the agents and libvirtds, under load and with real
+// guests. Acknowledged writes survive, and the guests are unaffected.
 func TestRollingRestartWithGuests(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
@@ -74,7 +73,7 @@ func TestRollingRestartWithGuests(t *testing.T) {
 	r.stop(t)
 	out := c.ask(t, "RunInstances", "ImageId", c.ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "SecurityGroupId.1", c.group, "ClientToken", fmt.Sprint(time.Now().UnixNano()))
 	id := ids(out)[0]
-	c.settled(t, id) // hosts take new ones
+	c.settled(t, id) // the hosts accept new guests
 	c.terminate(t, id)
 	c.untouched(t)
 }

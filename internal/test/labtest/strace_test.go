@@ -13,14 +13,14 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// dead says whether a process has ended, though its tracer may still keep what is left of it.
+// dead reports whether a process has exited, even if its tracer has not reaped it yet.
 func dead(pid int) bool {
 	b, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")
 	return err != nil || strings.Contains(string(b), "State:\tZ")
 }
 
-// inject has system calls of a process fail, as strace's -e inject= says. What it returns
-// ends that, and tells what strace saw.
+// inject makes a process's system calls fail, as specified for strace's -e inject=. The returned function stops the
+// injection and returns strace's output.
 func (c *cluster) inject(t *testing.T, pid int, how string) (said func() string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "trace")
@@ -37,7 +37,7 @@ func (c *cluster) inject(t *testing.T, pid int, how string) (said func() string)
 	testkit.Wait(t, deadline, "strace to be attached", func() bool {
 		select {
 		case <-ended:
-			return true // the process may have ended by now, as it is to
+			return true // the process may already have exited, as expected
 		default:
 		}
 		b, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")

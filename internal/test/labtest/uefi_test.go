@@ -16,8 +16,8 @@ func TestMigrateByUEFIOnSharedStorage(t *testing.T) {
 	shared(t).movesByUEFI(t)
 }
 
-// movesByUEFI moves a guest that has UEFI and a TPM there and back, and boots it again: its
-// firmware's variables and its TPM are where its disk is.
+// movesByUEFI migrates a guest with UEFI and a TPM to the other host and back, and boots it again. Its UEFI variables
+// and its TPM must follow its disk.
 func (c *cluster) movesByUEFI(t *testing.T) {
 	testkit.NeedProgram(t, "swtpm", "swtpm_setup")
 	ami, err := c.Mica(t.Context(), "s1", "image", "import", guestimg.Tiny(t), "--name", "uefi", "--root-size", "1", "--boot-mode", "uefi", "--tpm", "v2.0")

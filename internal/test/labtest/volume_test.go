@@ -44,14 +44,14 @@ func (g guest) sh(command string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// volume is a volume besides the root that a guest has, with a line that was written to it last.
+// volume is a guest's data volume, and the last line that was written to it.
 type volume struct {
 	c       *cluster
 	id      string
 	written string
 }
 
-// volume makes one and gives it to a guest.
+// volume creates a volume and attaches it to a guest.
 func (c *cluster) volume(t *testing.T, to guest) *volume {
 	t.Helper()
 	zone := member(c.ask(t, "DescribeInstances", "InstanceId.1", to.ID), "availabilityZone")
@@ -78,8 +78,8 @@ func (v *volume) attach(t *testing.T, to guest) {
 	testkit.Wait(t, deadline, v.id+" to be attached", func() bool { return v.state(t) == "attached" })
 }
 
-// in is a command for the guest's shell, in which $d is the volume's disk. One that was just attached
-// is there when the guest's kernel has looked at it.
+// in returns a guest command in which $d is the volume's disk. A newly attached disk appears only after the guest's
+// kernel has probed it.
 func (v *volume) in(command string) string {
 	serial := strings.ReplaceAll(v.id, "-", "")
 	return "for i in $(seq 300); do d=$(cd /sys/class/block && grep -l '^" + serial + "' */serial 2>/dev/null | cut -d/ -f1); [ -b \"/dev/$d\" ] && break; usleep 100000; done; d=/dev/$d; " + command
@@ -95,7 +95,7 @@ func (v *volume) write(t *testing.T, from guest) {
 	}
 }
 
-// read fails unless what was written last is there.
+// read fails unless the volume has the last line that was written.
 func (v *volume) read(t *testing.T, from guest) {
 	t.Helper()
 	out, err := from.sh(v.in("for at in 0 262143; do dd if=$d bs=4096 count=1 skip=$at 2>/dev/null | head -n 1; done"))
@@ -104,7 +104,7 @@ func (v *volume) read(t *testing.T, from guest) {
 	}
 }
 
-// hosts are those that have a file of the volume.
+// hosts returns the hosts that have a file of the volume.
 func (v *volume) hosts() (names []string) {
 	files, _ := filepath.Glob(filepath.Join(v.c.Dir, "h*", "data", "volumes", v.id+".qcow2"))
 	for _, f := range files {
@@ -113,8 +113,7 @@ func (v *volume) hosts() (names []string) {
 	return names
 }
 
-// changesHands gives the volume from one guest to another on the other host, whose agents are
-// killed on the way.
+// changesHands moves the volume from one guest to a guest on the other host, and kills the agents meanwhile.
 func (v *volume) changesHands(t *testing.T, from, to guest, point string) {
 	if from.Host == to.Host {
 		v.c.migrate(t, from.ID, v.c.other(to.Host))

@@ -220,7 +220,7 @@ func (h *host) startAgent() {
 	}
 }
 
-// stopAgent ends only the agent. Nobody hears from it any more.
+// stopAgent ends only the agent, which sends no further messages.
 func (h *host) stopAgent() {
 	if h.stop != nil {
 		h.c.net.Kill(h.name)

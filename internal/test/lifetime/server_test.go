@@ -270,7 +270,7 @@ func (s *server) stop() {
 // s3Authorization marks a request as a signed one for S3.
 const s3Authorization = "AWS root:unchecked"
 
-// root takes every request for one from the account's root.
+// root authenticates every request as the account's root user.
 type root struct{}
 
 // Head implements the front's Authenticator.

@@ -26,10 +26,10 @@ func (c *cluster) client(name string) *client {
 	return &client{c: c, name: name, http: c.httpClient(name)}
 }
 
-// answer is what came of a call.
+// answer is the result of a call.
 type answer struct {
-	code    string // EC2's; empty is success
-	unknown bool   // whether anything was done is not known
+	code    string // EC2's error code; empty on success
+	unknown bool   // the call may or may not have taken effect
 	message string
 	body    []byte
 }
@@ -37,7 +37,7 @@ type answer struct {
 // ok reports success.
 func (a answer) ok() bool { return a.code == "" && !a.unknown }
 
-// again reports that nothing was done and that asking again may help.
+// again reports whether the call had no effect and can be retried.
 func (a answer) again() bool { return a.code == "Unavailable" }
 
 // call asks a server for an action.
@@ -79,7 +79,7 @@ func (k *client) parse(a answer, into any) {
 	}
 }
 
-// run asks for n instances under a token.
+// run launches n instances with a client token.
 func (k *client) run(ctx context.Context, server, token string, n int, kind string) (answer, string, []*gen.Instance) {
 	count := fmt.Sprint(n)
 	a := k.call(ctx, server, "RunInstances", "ImageId", k.c.image, "InstanceType", kind,
@@ -89,7 +89,7 @@ func (k *client) run(ctx context.Context, server, token string, n int, kind stri
 	return a, ptr.Val(out.ReservationId), out.Instances
 }
 
-// describe asks for instances; with no ids, for all.
+// describe describes some instances, or all instances if there are no IDs.
 func (k *client) describe(ctx context.Context, server string, ids ...string) (a answer, all []*gen.Instance) {
 	a = k.call(ctx, server, "DescribeInstances", list("InstanceId", ids)...)
 	var out gen.DescribeInstancesResult
@@ -108,7 +108,7 @@ func (k *client) change(ctx context.Context, server, action string, ids ...strin
 	return a, out.StoppingInstances
 }
 
-// list names the items of a list as parameters.
+// list converts the items of a list to query parameters.
 func list(name string, items []string) (params []string) {
 	for n, item := range items {
 		params = append(params, fmt.Sprintf("%s.%d", name, n+1), item)
@@ -116,8 +116,8 @@ func list(name string, items []string) (params []string) {
 	return params
 }
 
-// persist calls until there is an answer that is neither unknown nor asks for another
-// try. It is for what must succeed in the end.
+// persist repeats a call until its result is neither unknown nor retryable. Use it for calls that must eventually
+// succeed.
 func (k *client) persist(limit time.Duration, try func(ctx context.Context, server string) answer) answer {
 	var a answer
 	for end, n := time.Now().Add(limit), 0; time.Now().Before(end); n++ {

@@ -39,7 +39,7 @@ type size struct {
 	memory         int64 // of a host, in MiB
 	gpus           int   // of a host
 	pool           string
-	storage        string // that all hosts have; then instances are recovered
+	storage        string // shared by all hosts; enables the recovery of instances
 	keep           uint64 // entries that stay in the log behind a snapshot
 }
 
@@ -62,10 +62,10 @@ type cluster struct {
 	timekeeper *timekeeper
 	killed     sync.Map // the instances that had a QEMU killed
 
-	garbled [3]atomic.Int64 // updates that were lost, came twice, or late
+	garbled [3]atomic.Int64 // counts of lost, duplicated and reordered updates
 
 	mu     sync.Mutex
-	rng    *rand.Rand // of slow disks
+	rng    *rand.Rand // for the delays of slow disks
 	lines  bytes.Buffer
 	failed int
 }
@@ -132,7 +132,7 @@ func (c *cluster) form() {
 	}))
 }
 
-// ensure makes what is to be there before the first call.
+// ensure creates the rows that must exist before the first call.
 func (c *cluster) ensure(tx *store.Tx) error {
 	if err := control.RootAccount(tx, account, "key", "secret"); err != nil {
 		return err
@@ -151,7 +151,7 @@ func (c *cluster) writeTime(s *server) time.Duration {
 	return time.Duration(c.rng.Int64N(most))
 }
 
-// tempDir is in memory where that can be: hosts write a great many small files durably.
+// tempDir returns a directory in memory if possible, because hosts sync very many small files.
 func tempDir(t testing.TB) string {
 	if dir, err := os.MkdirTemp("/dev/shm", "mica-nemesis-"); err == nil {
 		t.Cleanup(func() { _ = os.RemoveAll(dir) })
@@ -160,7 +160,7 @@ func tempDir(t testing.TB) string {
 	return t.TempDir()
 }
 
-// close ends everything, so that the bubble can.
+// close stops everything, so that the synctest bubble can end.
 func (c *cluster) close() {
 	c.timekeeper.stop()
 	for _, h := range c.hosts {
@@ -170,7 +170,7 @@ func (c *cluster) close() {
 		s.stop()
 	}
 	c.net.Close()
-	time.Sleep(time.Minute) // what Raft still waits for times out
+	time.Sleep(time.Minute) // lets Raft's pending waits time out
 }
 
 // leader waits for a server that leads.
@@ -183,8 +183,7 @@ func (c *cluster) leader() *server {
 	return leader
 }
 
-// leading returns a server that leads, by its own word: the one of the newest term; or
-// nil.
+// leading returns the server that claims to be the leader in the newest term, or nil.
 func (c *cluster) leading() *server {
 	var best *server
 	var term uint64
@@ -196,8 +195,7 @@ func (c *cluster) leading() *server {
 	return best
 }
 
-// until waits for a condition. The last servers to see it may be late: it asks again and
-// again.
+// until polls a condition, because some servers may see a change late.
 func (c *cluster) until(limit time.Duration, what string, ok func() bool) bool {
 	c.t.Helper()
 	for end := time.Now().Add(limit); !ok(); time.Sleep(50 * time.Millisecond) {
@@ -209,7 +207,7 @@ func (c *cluster) until(limit time.Duration, what string, ok func() bool) bool {
 	return true
 }
 
-// httpClient is a node's.
+// httpClient returns a client that connects from a node.
 func (c *cluster) httpClient(from string) *http.Client {
 	return &http.Client{Transport: &http.Transport{
 		DialContext: func(ctx context.Context, _, address string) (net.Conn, error) {
@@ -231,7 +229,7 @@ func (c *cluster) must(err error) {
 	}
 }
 
-// fail reports what must not be. The first few say all there is to say.
+// fail reports a violation. The first few violations are enough to explain a failure.
 func (c *cluster) fail(format string, args ...any) {
 	c.t.Helper()
 	c.mu.Lock()
@@ -245,7 +243,7 @@ func (c *cluster) fail(format string, args ...any) {
 	}
 }
 
-// note writes what the harness does among the lines of the log.
+// note writes an action of the harness to the log.
 func (c *cluster) note(format string, args ...any) {
 	c.log.Info(">>> " + fmt.Sprintf(format, args...))
 }
@@ -270,7 +268,7 @@ func (c *cluster) sinceBeginning(_ []string, a slog.Attr) slog.Attr {
 	return a
 }
 
-// keepLog writes the log of a failed run where it can be read.
+// keepLog saves the log of a failed run.
 func (c *cluster) keepLog() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

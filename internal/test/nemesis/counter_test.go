@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// counter is one row that many count up, straight on the store: a lost, a repeated and a
-// half-done update each leave it at a wrong number.
+// counter is a row that many writers increment directly in the store. A lost, repeated or partial update leaves it at a
+// wrong value.
 type counter struct {
 	c             *cluster
 	wg            sync.WaitGroup

@@ -1,5 +1,4 @@
-// Package nemesis tests the whole control plane with its hosts in synctest bubbles: real
-// Raft, store, actions, dispatch, control loops and agents, on simulated disks,
-// hypervisors, clocks and a simulated network, under faults that follow from a seed, and
-// in scenarios that people can read. It has tests alone; DESIGN.md says how they work.
+// Package nemesis tests the whole control plane and its hosts in synctest bubbles. Raft, the store, actions, dispatch,
+// control loops and agents are real. Disks, hypervisors, clocks and the network are simulated. Faults come from a seed
+// or from readable scenarios. The package contains only tests, which DESIGN.md describes.
 package nemesis

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// nemesis makes trouble: what, when and where follows from the seed alone.
+// nemesis injects faults. Their kind, time and target depend only on the seed.
 type nemesis struct {
 	c       *cluster
-	rest    time.Duration // the longest between two faults
+	rest    time.Duration // the longest pause between two faults
 	all     []fault
 	counter *counter
 	rng     *rand.Rand
@@ -18,7 +18,7 @@ type nemesis struct {
 	seen    map[string]int
 }
 
-// fault is one kind of trouble. It may do nothing where there is nothing to break.
+// fault is one kind of fault. It may do nothing if it has no target.
 type fault struct {
 	name string
 	do   func(*nemesis)
@@ -50,8 +50,8 @@ var faults = []fault{
 	{"migrate a guest", (*nemesis).migrate}, {"migrate a guest", (*nemesis).migrate}, {"migrate a guest", (*nemesis).migrate},
 }
 
-// storms are what a leader with many calls in flight is to stand: it is asked to hand over
-// again and again, to servers that cannot take over.
+// storms are faults that a leader with many calls in flight must survive: repeated leadership transfers to servers that
+// cannot take over.
 var storms = []fault{
 	{"transfer leadership", (*nemesis).transfer}, {"transfer leadership", (*nemesis).transfer}, {"transfer leadership", (*nemesis).transfer},
 	{"hand over to the dead", (*nemesis).handOver}, {"hand over to the dead", (*nemesis).handOver}, {"hand over to the dead", (*nemesis).handOver},
@@ -65,7 +65,7 @@ func newNemesis(c *cluster) *nemesis {
 	return &nemesis{c: c, rest: 3 * time.Second, all: faults, counter: newCounter(c), rng: rand.New(rand.NewPCG(c.seed, 0x6e656d65)), down: map[*server]bool{}, off: map[*host]bool{}, seen: map[string]int{}}
 }
 
-// rage makes trouble for some time.
+// rage injects faults for some time.
 func (n *nemesis) rage(d time.Duration) {
 	for end := time.Now().Add(d); ; {
 		time.Sleep(time.Duration(n.rng.Int64N(int64(n.rest))))
@@ -79,7 +79,7 @@ func (n *nemesis) rage(d time.Duration) {
 	}
 }
 
-// calm ends all trouble.
+// calm ends all faults.
 func (n *nemesis) calm() {
 	n.c.note("calm")
 	n.heal()
@@ -91,7 +91,7 @@ func (n *nemesis) calm() {
 	}
 	for _, h := range n.c.hosts {
 		h.repeat.Store(0)
-		if h.garble.Swap(0) > 0 { // no connection that has lost something lives on
+		if h.garble.Swap(0) > 0 { // reset every connection that may have lost a message
 			n.reset(h)
 		}
 		h.libvirt(true)
@@ -101,16 +101,16 @@ func (n *nemesis) calm() {
 func (n *nemesis) server() *server { return n.c.servers[n.rng.IntN(len(n.c.servers))] }
 func (n *nemesis) host() *host     { return n.c.hosts[n.rng.IntN(len(n.c.hosts))] }
 
-// leader is who leads now, or any server.
+// leader returns the current leader, or else any server.
 func (n *nemesis) leader() *server {
-	any := n.server() // whoever leads: what comes next does not depend on it
+	any := n.server() // always drawn, so that later random choices do not depend on the leader
 	if s := n.c.leading(); s != nil {
 		return s
 	}
 	return any
 }
 
-// nodes are all that are on the network.
+// nodes returns all nodes of the network.
 func (n *nemesis) nodes() (all []string) {
 	for _, s := range n.c.servers {
 		all = append(all, s.name)
@@ -205,13 +205,12 @@ func (n *nemesis) transfer() {
 	}
 }
 
-// handOver kills a follower, and asks the leader at once to hand over, to that one.
-// For the moment that it takes to find out, Raft takes no entry; those sent after it are
-// built on what was not taken.
+// handOver kills a follower, and immediately asks the leader to transfer its leadership to that follower. Raft rejects
+// entries until the transfer fails, so the entries sent afterwards are based on rejected entries.
 func (n *nemesis) handOver() {
 	for _, s := range n.c.servers {
 		if s != n.c.leading() && !n.down[s] {
-			n.crash(s) // Raft hands over to the first that has everything
+			n.crash(s) // Raft transfers to the first follower that is up to date
 			break
 		}
 	}
@@ -271,7 +270,7 @@ func (n *nemesis) restartAgent() {
 	h.startAgent()
 }
 
-// guest picks one of a host.
+// guest picks one of a host's guests.
 func (n *nemesis) guest() (*machine, string) {
 	h, pick := n.host(), n.rng.IntN(1000)
 	m, all := h.on(), h.guests()

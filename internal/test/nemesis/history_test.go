@@ -10,11 +10,10 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// What users see is compared with a model, by porcupine: each token is an object of its
-// own, with the instances that it made. An instance is in one of EC2's states and moves by
-// itself along paths that EC2 documents; a call moves it too, and says where it was and
-// where it is. The model keeps the set of states that an instance may be in: an answer
-// narrows it, an unknown outcome widens it.
+// porcupine compares the users' observations with a model. Each token is a separate object, with the instances that it
+// launched. An instance is in one of EC2's states, and changes state by itself along the transitions that EC2
+// documents. A call can change the state too, and reports the previous and the current state. The model keeps the set
+// of each instance's possible states: a response narrows it, and an unknown outcome widens it.
 
 // possible is a set of states of one instance.
 type possible uint8
@@ -33,15 +32,14 @@ var stateBits = map[string]possible{
 	"pending": pending, "running": running, "stopping": stopping, "stopped": stopped, "shutting-down": shuttingDown, "terminated": terminated,
 }
 
-// moves are what happens by itself: a launch works or fails, a guest ends, a host
-// confirms an end.
+// moves are the transitions that need no call: a launch succeeds or fails, a guest ends, or a host confirms its end.
 var moves = []struct{ from, to possible }{
 	{pending, running}, {pending, stopping}, {pending, shuttingDown},
 	{running, stopping}, {running, shuttingDown}, {stopping, stopped}, {shuttingDown, terminated},
 	{running, pending}, // its host was lost: it is started elsewhere
 }
 
-// later returns the states that an instance may have come to meanwhile.
+// later returns the states that an instance may have reached meanwhile.
 func (p possible) later() possible {
 	for before := possible(0); before != p; {
 		before = p
@@ -54,29 +52,28 @@ func (p possible) later() possible {
 	return p
 }
 
-// most is how many instances a token makes at most.
+// most is the maximum number of instances that a token launches.
 const most = 3
 
-// object is what a token made.
+// object is the set of instances that a token launched.
 type object struct {
 	reservation string
-	ids         string // joined by spaces; empty until an answer has told
+	ids         string // joined by spaces; empty until a response has named them
 	of          [most]possible
 }
 
-// opIn is a call. Calls are about all instances of a token except change, which is about
-// one.
+// opIn is a call. A change concerns one instance, and all other calls concern all instances of a token.
 type opIn struct {
 	token  string
 	action string // RunInstances, DescribeInstances, StartInstances, ...
 	n      int    // how many instances the token makes
-	which  int    // of change
+	which  int    // the instance that a change concerns
 }
 
-// opOut is its answer.
+// opOut is the response to an opIn.
 type opOut struct {
 	unknown       bool
-	code          string // of an error that says something of the state
+	code          string // of an error that reveals something about the state
 	reservation   string
 	ids           []string
 	states        []string
@@ -109,7 +106,7 @@ var cloudModel = porcupine.Model{
 	DescribeOperation: func(input, output any) string { return fmt.Sprintf("%+v -> %+v", input, output) },
 }
 
-// step moves the object by a call, and reports whether its answer can be.
+// step applies a call to the object, and reports whether its response is possible.
 func (o *object) step(in opIn, out opOut) bool {
 	for j := range in.n {
 		o.of[j] = o.of[j].later()
@@ -132,7 +129,7 @@ func (o *object) step(in opIn, out opOut) bool {
 	return changed(in.action, stateBits[out.before])&stateBits[out.after] != 0
 }
 
-// keep narrows what an instance may be in, and reports whether anything is left.
+// keep narrows an instance's possible states, and reports whether any remain.
 func (o *object) keep(which int, to possible) bool {
 	o.of[which] &= to
 	return o.of[which] != 0
@@ -213,7 +210,7 @@ type history struct {
 	mu    sync.Mutex
 	began time.Time
 	ops   []porcupine.Operation
-	count map[string]int // answers, by what they were
+	count map[string]int // the number of responses of each kind
 }
 
 func newHistory() *history { return &history{began: time.Now(), count: map[string]int{}} }
@@ -224,12 +221,12 @@ func (h *history) add(client int, began time.Time, in opIn, out opOut) {
 	defer h.mu.Unlock()
 	ret := int64(time.Since(h.began))
 	if out.unknown {
-		ret = 1 << 62 // it may happen at any time from its beginning on
+		ret = 1 << 62 // it may take effect at any time after it began
 	}
 	h.ops = append(h.ops, porcupine.Operation{ClientId: client, Input: in, Call: int64(began.Sub(h.began)), Output: out, Return: ret})
 }
 
-// tally counts what calls came to.
+// tally counts the outcome of a call.
 func (h *history) tally(a answer) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -243,8 +240,7 @@ func (h *history) tally(a answer) {
 	}
 }
 
-// check finds an order of all calls that explains all answers, or tells of the tokens
-// that have none.
+// check searches for an order of all calls that explains all responses, and reports the tokens that have no such order.
 func (h *history) check(c *cluster) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

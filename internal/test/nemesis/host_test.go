@@ -28,7 +28,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// host is a machine with guests: what it keeps, and the agent that runs or does not.
+// host is a machine with guests: its persistent state, and its agent, which may be stopped.
 type host struct {
 	c       *cluster
 	name    string
@@ -38,8 +38,8 @@ type host struct {
 	memory  int64
 	devices *hostdev.Simulated
 	storage string       // shared by all hosts; empty: each has its own
-	repeat  atomic.Int64 // of a hundred reports, how many are followed by an older one
-	garble  atomic.Int64 // of a hundred updates, how many are lost, come twice, or after the next one
+	repeat  atomic.Int64 // the percentage of reports that are followed by an older report
+	garble  atomic.Int64 // the percentage of updates that are lost, duplicated or reordered
 
 	mu       sync.Mutex
 	machine  *machine     // nil: no power
@@ -57,9 +57,9 @@ type host struct {
 type machine struct {
 	*sim.Hypervisor
 	h    *host
-	end  func()      // of its guardian; nil: it has none
+	end  func()      // stops its guardian; nil without a guardian
 	run  string      // its name
-	away atomic.Bool // libvirtd does not answer; or there is no power any more
+	away atomic.Bool // libvirtd does not respond, or the power is off
 }
 
 // Observe implements hypervisor.Hypervisor.
@@ -101,7 +101,7 @@ func (m *machine) Signal(ctx context.Context, instance string, epoch int64, s hy
 	return err
 }
 
-// guests returns those with processes.
+// guests returns the guests that have processes.
 func (h *host) guests() []hypervisor.Guest {
 	m := h.on()
 	if m == nil {
@@ -138,7 +138,7 @@ func (h *host) powerOn() {
 
 func (h *host) runDir() string { return filepath.Join(h.dir, "run") }
 
-// guardian is where agent and guardian meet; nothing without storage that others have.
+// guardian returns the folder that the agent and the guardian share. It is empty without shared storage.
 func (h *host) guardian() guardian.Folder {
 	if h.storage == "" {
 		return ""
@@ -152,7 +152,7 @@ type processes struct{ *machine }
 // Guests implements guardian.Processes.
 func (p processes) Guests() (map[string][]int, error) {
 	out := map[string][]int{}
-	all, err := p.Hypervisor.Observe(context.Background(), "") // whatever libvirtd does
+	all, err := p.Hypervisor.Observe(context.Background(), "") // also while libvirtd is down
 	for _, g := range all {
 		if active(g) {
 			out[g.Instance] = append(out[g.Instance], int(g.Epoch))
@@ -211,7 +211,7 @@ func (h *host) startAgent() {
 	h.mu.Unlock()
 }
 
-// stopAgent ends the agent alone, as when its process is killed.
+// stopAgent ends only the agent, as if its process were killed.
 func (h *host) stopAgent() {
 	h.mu.Lock()
 	stop := h.stop
@@ -241,7 +241,7 @@ func (h *host) dial(to string) (*grpc.ClientConn, error) {
 		grpc.WithStreamInterceptor(h.listen))
 }
 
-// listen lets the harness hear a session, and say things again.
+// listen intercepts a session, so that the harness can observe and replay its messages.
 func (h *host) listen(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.ClientConn, method string, next grpc.Streamer, opts ...grpc.CallOption) (grpc.ClientStream, error) {
 	s, err := next(ctx, desc, cc, method, opts...)
 	return &heard{ClientStream: s, h: h}, err
@@ -250,7 +250,7 @@ func (h *host) listen(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.Clien
 type heard struct {
 	grpc.ClientStream
 	h     *host
-	later *agentpb.ToAgent // comes next, if not nil
+	later *agentpb.ToAgent // the next message to deliver, or nil
 }
 
 // SendMsg sends, and now and then sends an older report again.
@@ -271,7 +271,7 @@ func (h *host) remember(r *agentpb.Report) *agentpb.Report {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	said := proto.CloneOf(r)
-	said.Host = nil // a stream keeps its order: what is free now cannot be followed by what was free before
+	said.Host = nil // a stream is ordered, so old free capacity cannot follow newer free capacity
 	h.told = append(h.told, said)
 	if h.rng.IntN(100) >= int(h.repeat.Load()) {
 		return nil
@@ -279,7 +279,7 @@ func (h *host) remember(r *agentpb.Report) *agentpb.Report {
 	return h.told[h.rng.IntN(len(h.told))]
 }
 
-// next receives a message, and now and then loses an update, has it come again, or after the next message.
+// next receives a message, and sometimes drops, duplicates or reorders an update.
 func (s *heard) next(m *agentpb.ToAgent) error {
 	if s.later != nil {
 		proto.Reset(m)
@@ -304,7 +304,7 @@ func (s *heard) next(m *agentpb.ToAgent) error {
 	}
 }
 
-// garbles says what becomes of an update.
+// garbles chooses the fault, if any, for an update.
 func (h *host) garbles() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -316,7 +316,7 @@ func (h *host) garbles() string {
 	return []string{"lost", "twice", "late"}[how]
 }
 
-// RecvMsg receives, and keeps what the host is to run.
+// RecvMsg receives a message, and records the host's assignments.
 func (s *heard) RecvMsg(m any) error {
 	if err := s.next(m.(*agentpb.ToAgent)); err != nil {
 		return err
@@ -361,7 +361,7 @@ func (h *host) on() *machine {
 	return h.machine
 }
 
-// libvirt lets libvirtd answer, or not.
+// libvirt sets whether libvirtd responds.
 func (h *host) libvirt(answers bool) {
 	if m := h.on(); m != nil {
 		m.away.Store(!answers)

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 )
 
-// maxMemory ends a run that grows without bound: in a bubble a loop that never rests lets
-// no time pass, so no deadline of the bubble's would end it.
+// maxMemory ends a run whose memory grows without bound. In a bubble, time stands still during a busy loop, so no
+// deadline would end the run.
 const maxMemory = 3 << 30
 
 func TestMain(m *testing.M) {
@@ -21,7 +21,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// guard runs outside of all bubbles, on the machine's own time.
+// guard runs outside all bubbles, in real time.
 func guard() {
 	sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}}
 	for range time.Tick(100 * time.Millisecond) {

@@ -22,8 +22,8 @@ func (m *machine) Send(ctx context.Context, instance string, epoch int64, route 
 	return m.Hypervisor.Send(ctx, instance, epoch, route, slowly{m, to})
 }
 
-// slowly takes the time in which things go wrong: two seconds of copying, and one in which
-// the guest is paused on both hosts.
+// slowly delays a migration so that faults can strike it: two seconds of copying, and one second in which the guest is
+// paused on both hosts.
 type slowly struct {
 	m  *machine
 	to hypervisor.Receiver
@@ -71,8 +71,8 @@ func (m *machine) Receive(ctx context.Context, spec hypervisor.Spec, route hyper
 	return a, err
 }
 
-// arrives is called with each guest that begins to come from another host. It is paused, so
-// that it may be there beside the one that runs.
+// arrives is called for each guest that begins to migrate in. That guest is paused, so it may coexist with the running
+// guest.
 func (w *witness) arrives(h *host, spec hypervisor.Spec) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -82,7 +82,7 @@ func (w *witness) arrives(h *host, spec hypervisor.Spec) {
 	}
 }
 
-// alone checks that nobody else runs a guest of an instance that is let run.
+// alone checks that no other guest of an instance runs when one of its guests is resumed.
 func (w *witness) alone(h *host, instance string, epoch int64) {
 	for _, o := range w.c.hosts {
 		for _, g := range o.guests() {
@@ -93,8 +93,7 @@ func (w *witness) alone(h *host, instance string, epoch int64) {
 	}
 }
 
-// migrate is a command: migrate web [to=h2] [fails]. It asks for each of a run's guests
-// to be moved.
+// migrate implements the command `migrate web [to=h2] [fails]`, which migrates each guest of a launch.
 func (s *script) migrate(a words) error {
 	to := a.text("to", "")
 	if to != "" {
@@ -124,14 +123,14 @@ func (c *cluster) migrate(id, to string) error {
 	})
 }
 
-// migrate is a fault: any guest is to be anywhere else.
+// migrate is a fault that migrates a random guest to any other host.
 func (n *nemesis) migrate() {
 	if m, i := n.guest(); m != nil {
 		go func() { _ = n.c.migrate(i, "") }()
 	}
 }
 
-// drain is a command: drain h1.
+// drain implements the command `drain h1`.
 func (s *script) drain(a words) error {
 	h := s.host(a.word(0))
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)

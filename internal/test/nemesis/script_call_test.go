@@ -13,10 +13,10 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// asked is what a script asks of the API.
+// asked has the options of a script's API call.
 type asked struct {
 	via   string // a server; empty is any that answers
-	fails string // the error that is to come
+	fails string // the expected error code
 }
 
 func (s *script) asks(a *words) asked {
@@ -27,7 +27,7 @@ func (s *script) asks(a *words) asked {
 	return asked{via, a.text("fails", "")}
 }
 
-// ask calls until there is an answer, and checks whether it is the one that is to come.
+// ask repeats a call until it gets a response, and checks that the response is the expected one.
 func (s *script) ask(q asked, call func(ctx context.Context, server string) answer) (answer, error) {
 	out := s.k.persist(time.Minute, func(ctx context.Context, server string) answer {
 		if q.via != "" {
@@ -41,7 +41,7 @@ func (s *script) ask(q asked, call func(ctx context.Context, server string) answ
 	return out, nil
 }
 
-// launch: run web 3 type=t3.micro via=s2 fails=CODE. The name is the token, too.
+// launch implements `run web 3 type=t3.micro via=s2 fails=CODE`. The name is also the client token.
 func (s *script) launch(a words) error {
 	token, q := a.word(0), s.asks(&a)
 	in := opIn{token: token, action: "RunInstances", n: a.number(1)}
@@ -62,7 +62,7 @@ func (s *script) launch(a words) error {
 	return err
 }
 
-// told notes the answer to a launch.
+// told records the response to a launch.
 func (s *script) told(token string, in opIn, began time.Time, reservation string, all []*gen.Instance) {
 	out := opOut{reservation: reservation, ids: ids(all)}
 	for _, i := range all {
@@ -79,8 +79,7 @@ func ids(all []*gen.Instance) (out []string) {
 	return out
 }
 
-// again: the same launch under the same token, through every server that is up; each must
-// give the first answer.
+// again repeats a launch with the same token through every running server. Each server must return the first response.
 func (s *script) again(a words) error {
 	token := a.word(0)
 	m := s.w.of(token)
@@ -102,7 +101,7 @@ func (s *script) again(a words) error {
 	return a.err
 }
 
-// race: race 16 web 2, so many clients at once with one token. All must get one answer.
+// race implements `race 16 web 2`, in which 16 clients launch at once with one token. All must get the same response.
 func (s *script) race(a words) error {
 	clients, token, n := a.number(0), a.word(1), a.number(2)
 	if a.err != nil {
@@ -144,7 +143,7 @@ func (s *script) race(a words) error {
 	return nil
 }
 
-// changing asks for another state of all instances of a run: stop web via=s1 fails=CODE
+// changing returns a command that changes the state of all instances of a launch, such as `stop web via=s1 fails=CODE`.
 func changing(action string) command {
 	return func(s *script, a words) error {
 		token, q := a.word(0), s.asks(&a)
@@ -170,8 +169,8 @@ func changing(action string) command {
 	}
 }
 
-// expect: expect web running within 10s; expect host h1 down; expect no h1 guests; expect
-// leader not s1.
+// expect implements commands such as `expect web running within 10s`, `expect host h1 down`, `expect no h1 guests` and
+// `expect leader not s1`.
 func (s *script) expect(a words) error {
 	limit := a.within()
 	var why string
@@ -241,7 +240,7 @@ func (s *script) expect(a words) error {
 	return nil
 }
 
-// reasons are why a run's instances are as they are, for people.
+// reasons returns the state reasons of a launch's instances, for error messages.
 func (s *script) reasons(token string) (out []string) {
 	if l := s.c.leading(); l != nil {
 		for _, id := range s.w.of(token).ids {
@@ -253,7 +252,7 @@ func (s *script) reasons(token string) (out []string) {
 	return out
 }
 
-// states are those of a run's instances, by a linearizable read.
+// states returns the states of a launch's instances, from a linearizable read.
 func (s *script) states(token, via string) []string {
 	m := s.w.of(token)
 	began := time.Now()

@@ -22,8 +22,8 @@ func second(v store.View, instance string) *model.Interface {
 	return nil
 }
 
-// insist calls until it is done, by this call or by one before whose answer was lost: then
-// the error is the other one.
+// insist repeats a call until it succeeds. The error code done also counts as success, because it means that an earlier
+// attempt succeeded and its response was lost.
 func (s *script) insist(done string, action string, params ...string) (answer, error) {
 	out := s.k.persist(time.Minute, func(ctx context.Context, server string) answer {
 		return s.k.call(ctx, server, action, params...)
@@ -34,7 +34,8 @@ func (s *script) insist(done string, action string, params ...string) (answer, e
 	return out, nil
 }
 
-// plug: plug web attaches to each instance of a run a second interface, always the same.
+// plug implements `plug web`, which attaches a second interface to each instance of a launch. An instance always gets
+// the same interface.
 func (s *script) plug(a words) error {
 	for _, id := range s.w.of(a.word(0)).ids {
 		i := store.Instances.Get(s.c.leader().node().Stale(), id)
@@ -53,7 +54,7 @@ func (s *script) plug(a words) error {
 	return a.err
 }
 
-// unplug: unplug web, unplug web force.
+// unplug implements `unplug web [force]`.
 func (s *script) unplug(a words) error {
 	force := fmt.Sprint(slices.Contains(a.all, "force"))
 	for _, id := range s.w.of(a.word(0)).ids {
@@ -68,7 +69,7 @@ func (s *script) unplug(a words) error {
 	return a.err
 }
 
-// attachment: attachment web attached within 1m; none is none.
+// attachment implements `attachment web attached within 1m`. The state "none" means that there is no attachment.
 func (s *script) attachment(a words) error {
 	limit, want := a.within(), a.word(1)
 	if a.err != nil {

@@ -19,10 +19,9 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// A scenario is a txtar file whose comment is the script: a command a line, # for words to
-// the reader. DESIGN.md lists the commands. A line that ends in & goes on in the
-// background, until `wait`. When the script is over all faults end, and the cloud must
-// settle as after a random run.
+// A scenario is a txtar file whose comment is the script. Each line is a command, and # begins a comment. DESIGN.md
+// lists the commands. A line that ends in & runs in the background until `wait`. When the script ends, all faults end,
+// and the cloud must settle as after a random run.
 
 // script runs one scenario.
 type script struct {
@@ -34,7 +33,7 @@ type script struct {
 	bg    sync.WaitGroup
 }
 
-// command is one kind of line; it gets the line's words after its own.
+// command implements one kind of line. It gets the words after the command's name.
 type command func(s *script, args words) error
 
 var commands = map[string]command{
@@ -137,7 +136,7 @@ func play(t *testing.T, text string) {
 	s.c.close()
 }
 
-// line does one line.
+// line runs one line.
 func (s *script) line(t *testing.T, fields []string) error {
 	if s.c == nil {
 		return s.start(t, fields)
@@ -181,7 +180,7 @@ func (s *script) start(t *testing.T, fields []string) error {
 	return nil
 }
 
-// words are a line's. The first mistake is kept in err.
+// words are the arguments of a line. err keeps the first parse error.
 type words struct {
 	all []string
 	err error
@@ -233,7 +232,7 @@ func (a *words) option(name string, otherwise int) int {
 	return n
 }
 
-// within returns the time in `within 10s`, or how long one waits else.
+// within returns the duration in `within 10s`, or the default timeout.
 func (a *words) within() time.Duration {
 	if at := slices.Index(a.all, "within"); at >= 0 {
 		return a.duration(at + 1)
@@ -241,7 +240,7 @@ func (a *words) within() time.Duration {
 	return 30 * time.Second
 }
 
-// name is what a word stands for now: leader and follower are servers.
+// name resolves a word. "leader" and "follower" stand for a server that has that role now.
 func (s *script) name(word string) string {
 	switch word {
 	case "leader":
@@ -326,7 +325,7 @@ func (s *script) restart(a words) error {
 	return nil
 }
 
-// partition: s1 h1 | s2 s3. Who is not named reaches all.
+// partition implements `partition s1 h1 | s2 s3`. Nodes that are not named reach all nodes.
 func (s *script) partition(a words) error {
 	side := 0
 	of := map[string]int{}
@@ -361,7 +360,7 @@ func (s *script) settle(words) error {
 	return nil
 }
 
-// unanswered: that server tells a user nothing.
+// unanswered checks that a server does not answer a user's call.
 func (s *script) unanswered(a words) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()

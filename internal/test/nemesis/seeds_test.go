@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// plan is which seeds a test runs: MICA_SEED=n that one alone, MICA_SEEDS=n so many from
-// MICA_FIRST on, MICA_MINUTES=m until so much time is over.
+// plan returns the seeds that a test runs. MICA_SEED=n runs only seed n, MICA_SEEDS=n runs n seeds from MICA_FIRST on,
+// and MICA_MINUTES=m runs seeds for m minutes.
 func plan(t *testing.T, usual int) (seeds []uint64, until time.Time) {
 	number := func(name string, otherwise uint64) uint64 {
 		text := os.Getenv(name)
@@ -36,8 +36,8 @@ func plan(t *testing.T, usual int) (seeds []uint64, until time.Time) {
 	return seeds, until
 }
 
-// TestSeeds: users work on a cluster under all faults at once; every answer, every guest
-// and every version of the state is checked, and when the faults end all is well again.
+// TestSeeds runs a workload on a cluster under all faults at once. It checks every response, every guest and every
+// version of the state, and that the cloud recovers when the faults end.
 func TestSeeds(t *testing.T) {
 	seeds, until := plan(t, 12)
 	for _, seed := range seeds {
@@ -72,7 +72,7 @@ func oneSeed(t *testing.T, seed uint64) {
 	if storm {
 		n.all, n.rest = storms, 600*time.Millisecond
 	}
-	for _, h := range c.hosts { // all hosts lose, repeat and swap some of what they hear, and some more when the nemesis says so
+	for _, h := range c.hosts { // all hosts drop, duplicate and reorder some updates, and the nemesis can raise that rate
 		h.garble.Store(int64(n.rng.IntN(25)))
 	}
 	n.rage(rage)

@@ -31,16 +31,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// server is one `mica server`: what it keeps, and the process that runs or does not.
+// server is one `mica server`: its persistent state, and its process, which may be down.
 type server struct {
 	c    *cluster
 	name string
 	disk simdisk.Disk
 	slow atomic.Int64 // the longest that a write takes
-	skew atomic.Int64 // what its wall clock is ahead of the others
+	skew atomic.Int64 // how far its wall clock is ahead of the others
 
-	// empty is what it runs on while it has lost its log, and leads an empty cloud of its own;
-	// nil while it has it.
+	// empty is the disk that the server uses while it has lost its log and leads its own empty cloud. Otherwise it is
+	// nil.
 	empty *simdisk.Disk
 
 	mu  sync.Mutex
@@ -60,12 +60,12 @@ type process struct {
 	hosts    *dispatch.Server
 }
 
-// hostLease is the product's.
+// hostLease is the same as in the product.
 const hostLease = 30 * time.Second
 
 func (s *server) now() time.Time { return time.Now().Add(time.Duration(s.skew.Load())) }
 
-// process returns what runs, or nil.
+// process returns the running process, or nil.
 func (s *server) process() *process {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -80,7 +80,7 @@ func (s *server) node() *consensus.Node {
 	return nil
 }
 
-// start runs the server on what its disk has.
+// start runs the server from the state on its disk.
 func (s *server) start(bootstrap bool) {
 	if s.empty != nil {
 		s.stop()
@@ -89,8 +89,7 @@ func (s *server) start(bootstrap bool) {
 	s.begin(&s.disk, bootstrap)
 }
 
-// forget runs the server without its log, as one of an older program that is started to begin a
-// cluster does.
+// forget runs the server without its log, like an older release that is started to bootstrap a cluster.
 func (s *server) forget() {
 	s.stop()
 	s.empty = new(simdisk.Disk)
@@ -152,7 +151,7 @@ func (s *server) assemble(p *process) {
 	}
 }
 
-// leader says where agents are served: by the leader alone.
+// leader reports where agents are served. Only the leader serves them.
 func (p *process) leader() (here bool, leader string, changed <-chan struct{}) {
 	soon := make(chan struct{})
 	time.AfterFunc(50*time.Millisecond, func() { close(soon) })
@@ -170,7 +169,7 @@ func (p *process) transfer() {
 	p.wg.Go(func() { _ = p.node.TransferLeadership() }) // the server stops only after it
 }
 
-// stop ends the process in order.
+// stop shuts the process down gracefully.
 func (s *server) stop() {
 	s.mu.Lock()
 	p := s.run
@@ -193,18 +192,17 @@ func (s *server) stop() {
 	p.peers.CloseIdleConnections()
 }
 
-// stopLimit is more than any answer that a stopping server still waits for.
+// stopLimit is longer than a stopping server waits for any response.
 const stopLimit = 2 * time.Minute
 
-// crash ends the process at once: what it had not written is lost, and nobody hears of it
-// what it does from now on.
+// crash ends the process immediately. Unwritten data is lost, and no further message leaves the process.
 func (s *server) crash() {
 	s.disk.Kill()
 	s.c.net.Kill(s.name)
 	s.stop()
 }
 
-// anyone lets every request in, as the operator's own.
+// anyone authenticates every request as the operator.
 type anyone struct{}
 
 // Authenticate implements the front's Authenticator.
@@ -214,7 +212,7 @@ func (anyone) Authenticate(*http.Request, []byte) (action.Identity, error) {
 	return action.Identity{Account: account, User: "root", Region: region, Service: "ec2"}, nil
 }
 
-// forwarded marks a request that a follower has passed on: it goes no further.
+// forwarded marks a request that a follower has forwarded, so that it is not forwarded again.
 const forwarded = "X-Mica-Forwarded"
 
 func (p *process) serveAPI() func(net.Listener) error {
@@ -246,7 +244,7 @@ func (p *process) api(w http.ResponseWriter, r *http.Request) {
 		req.Header.Set(forwarded, "1")
 		var answer *http.Response
 		if answer, err = p.peers.Do(req); err == nil {
-			whole, readErr := io.ReadAll(answer.Body) // as servers do: half of it is no answer
+			whole, readErr := io.ReadAll(answer.Body) // like real servers, treat a partial response as no response
 			answer.Body.Close()
 			if err = readErr; err == nil {
 				w.WriteHeader(answer.StatusCode)
@@ -268,7 +266,7 @@ func (p *process) readIndex(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(rev)
 }
 
-// askLeader is the network path of a follower's question.
+// askLeader sends a follower's request to the leader over the network.
 func (p *process) askLeader(ctx context.Context, leader string) (rev int64, err error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+leader+"/read-index", nil)
 	if err != nil {

@@ -19,12 +19,11 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// settleLimit is how long a cloud without faults may take to what it should be: an agent
-// that gave up on its server for a while has to be back, and a guest that was asked to
-// shut down has two minutes.
+// settleLimit is how long a cloud without faults may take to converge. An agent that has backed off must reconnect, and
+// a guest has two minutes to shut down.
 const settleLimit = 5 * time.Minute
 
-// settle waits until the cloud is what it should be, everywhere.
+// settle waits until the cloud has converged on all servers and hosts.
 func (c *cluster) settle(w *workload) {
 	why := ""
 	limit := time.Now().Add(settleLimit)
@@ -42,7 +41,7 @@ func (c *cluster) settle(w *workload) {
 	c.witness.addresses()
 }
 
-// unsettled says what is not as it should be, or nothing.
+// unsettled describes what has not converged yet, or returns "".
 func (c *cluster) unsettled() string {
 	leader := c.leading()
 	if leader == nil {
@@ -103,8 +102,8 @@ func (c *cluster) unsettled() string {
 	return strings.Join(slices.Concat(why, unfreedDevices(v), c.unequal(), c.untold(v)), "; ")
 }
 
-// untold compares what hosts have saved, by all the updates that they were sent, with what a full
-// look at the state gives them.
+// untold compares the assignments that hosts have accumulated from updates with assignments computed from the whole
+// state.
 func (c *cluster) untold(v store.View) (why []string) {
 	for _, h := range c.hosts {
 		have, err := assigned.Saved(h.dir)
@@ -126,7 +125,7 @@ func (c *cluster) untold(v store.View) (why []string) {
 	return why
 }
 
-// room says that some host has room for a lost instance.
+// room reports whether any host has capacity for a lost instance.
 func room(v store.Reader, i *model.Instance, b *model.Boot) bool {
 	place, _ := scheduler.Place(lifecycle.View(v, i.Region, scheduler.Policy{}), scheduler.Request{
 		Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: b.VCPUs, MemoryMiB: b.MemoryMiB, Min: 1, Max: 1,
@@ -135,7 +134,7 @@ func room(v store.Reader, i *model.Instance, b *model.Boot) bool {
 	return len(place.Assignments) > 0
 }
 
-// unequal compares all servers' bytes.
+// unequal compares the states of all servers byte for byte.
 func (c *cluster) unequal() (why []string) {
 	var first []byte
 	var version store.Version
@@ -158,7 +157,7 @@ func (c *cluster) unequal() (why []string) {
 	return why
 }
 
-// acknowledged: whatever an answer has named is there.
+// acknowledged checks that everything that a response has named exists.
 func (c *cluster) acknowledged(w *workload) {
 	leader := c.leader()
 	if leader == nil {

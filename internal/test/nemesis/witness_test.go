@@ -26,7 +26,7 @@ type witness struct {
 	sawDevice atomic.Bool // some guest had a host device
 }
 
-// started is called with each guest that was not there before.
+// started is called for each new guest.
 func (w *witness) started(h *host, spec hypervisor.Spec) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -91,7 +91,7 @@ type states struct {
 	mu     sync.Mutex
 	newest int64
 	at     time.Time
-	phases map[string]model.Phase // the furthest that boots were, as of newest
+	phases map[string]model.Phase // the furthest phase that each boot has reached, as of newest
 	hashes map[int64][32]byte     // of some versions, by their number
 	seen   atomic.Int64
 }
@@ -109,7 +109,7 @@ func (c *cluster) follow(ctx context.Context, name string, node *consensus.Node)
 	}
 }
 
-// check checks one version against what must always be so.
+// check checks the invariants of one version.
 func (s *states) check(server string, v store.View) {
 	bad := func(format string, args ...any) {
 		s.c.fail("%s at version %d: %s", server, v.Version().Rev, fmt.Sprintf(format, args...))
@@ -117,7 +117,7 @@ func (s *states) check(server string, v store.View) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.seen.Add(1)
-	if v.Version().Rev%64 == 0 { // it is slow, and what differs once goes on to differ
+	if v.Version().Rev%64 == 0 { // the comparison is slow, and a difference persists in later versions
 		s.same(server, v)
 	}
 	if v.Version().Rev <= s.newest {
@@ -155,7 +155,7 @@ func stateBytes(c *cluster, v store.View) []byte {
 	return b.Bytes()
 }
 
-// capacity: what boots hold is what is written down, and never more than there is.
+// capacity checks that each host's recorded usage matches its boots, and never exceeds its capacity.
 func capacity(v store.View, bad func(string, ...any)) {
 	held := map[string]model.HostUsage{}
 	for b := range store.Boots.List(v) {
@@ -168,7 +168,7 @@ func capacity(v store.View, bad func(string, ...any)) {
 	for h := range store.Hosts.List(v) {
 		u, written := held[h.ID], model.HostUsage{}
 		if w := store.HostUsage.Get(v, h.ID); w != nil {
-			// What boots hold; the room that is left is the scheduler's to test.
+			// Compare only what the boots use. The scheduler's tests cover the remaining capacity.
 			written = model.HostUsage{ID: w.ID, Boots: w.Boots, VCPUs: w.VCPUs, MemoryMiB: w.MemoryMiB}
 		}
 		u.ID = written.ID
@@ -181,7 +181,7 @@ func capacity(v store.View, bad func(string, ...any)) {
 	}
 }
 
-// tokens: all instances of a token are of one reservation.
+// tokens checks that all instances of a token belong to one reservation.
 func tokens(v store.View, bad func(string, ...any)) {
 	of := map[string]string{}
 	for i := range store.Instances.List(v) {
@@ -192,7 +192,7 @@ func tokens(v store.View, bad func(string, ...any)) {
 	}
 }
 
-// boots: they only move forward, and an instance has one at a time.
+// boots checks that boots only move forward, and that an instance has one boot at a time.
 func (s *states) boots(v store.View, bad func(string, ...any)) {
 	alive := map[string]string{}
 	for b := range store.Boots.List(v) {
@@ -210,7 +210,7 @@ func (s *states) boots(v store.View, bad func(string, ...any)) {
 	}
 }
 
-// memoryOf is what a guest was given.
+// memoryOf returns the memory that a guest was given.
 func (h *host) memoryOf(g hypervisor.Guest) int64 {
 	return h.boot(g.Instance, g.Epoch).GetMemoryMib()
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 )
 
-// workload is users who launch, stop, start, terminate and look, each from a place of
-// their own on the network.
+// workload is a set of users who launch, stop, start, terminate and describe instances. Each user has its own network
+// node.
 type workload struct {
 	c    *cluster
 	h    *history
@@ -24,14 +24,14 @@ type workload struct {
 	mu    sync.Mutex
 	made  map[string]*made
 	order []string // tokens with an answer, oldest first
-	fresh int      // numbers tokens
+	fresh int      // the counter for new tokens
 }
 
-// made is what a token was answered with.
+// made is the response to a token's launch.
 type made struct {
 	reservation string
 	ids         []string
-	gone        bool // somebody asked for its end
+	gone        bool // a user has requested its termination
 }
 
 // startWorkload lets some users work until finish is called.
@@ -50,7 +50,7 @@ func (w *workload) finish() {
 	w.wg.Wait()
 }
 
-// user is one of them.
+// user is one user of a workload.
 type user struct {
 	*client
 	w   *workload
@@ -75,7 +75,7 @@ func (u *user) work() {
 	}
 }
 
-// use does something with what a token made.
+// use runs an operation on a token's instances.
 func (u *user) use(token string) {
 	switch n := u.rng.IntN(100); {
 	case n < 10:
@@ -91,7 +91,7 @@ func (u *user) use(token string) {
 	}
 }
 
-// somewhere makes one call of any server, with a patience of its own.
+// somewhere sends one call to a random server, with its own timeout.
 func (u *user) somewhere(call func(ctx context.Context, server string) answer) answer {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(500+u.rng.IntN(8000))*time.Millisecond)
 	defer cancel()
@@ -100,8 +100,7 @@ func (u *user) somewhere(call func(ctx context.Context, server string) answer) a
 	return a
 }
 
-// launch runs a token's instances, and asks again as long as the outcome is unknown; or
-// gives up, as users do.
+// launch launches a token's instances. While the outcome is unknown, it retries or gives up, as users do.
 func (u *user) launch(token string) {
 	in := opIn{token: token, action: "RunInstances", n: count(token)}
 	for tries := 1 + u.rng.IntN(6); tries > 0; tries-- {
@@ -182,7 +181,7 @@ func (u *user) move(token, action string) {
 	}
 }
 
-// count and kind are what a token asks for: the same whoever uses it.
+// count and kind derive a launch's parameters from its token, so that they are the same for every user.
 func count(token string) int { return 1 + int(hash(token)%most) }
 
 func kind(token string) string {
@@ -219,7 +218,7 @@ func (w *workload) pick(rng *rand.Rand) string {
 	return w.order[rng.IntN(len(w.order))]
 }
 
-// appetite is how often of a hundred times a user launches: seldom when there is much.
+// appetite returns the percentage of operations that are launches. It is low when there are many instances.
 func (w *workload) appetite() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -1,6 +1,5 @@
-// Package ruleconformance holds the API and the hosts' network to each other: no rule that the one
-// accepts is left out by the other, on its way by server, agent and plan into the kernel.
-// Neither imports the other.
+// Package ruleconformance checks the API against the hosts' network: every rule that the API accepts must reach the
+// kernel through the server, the agent and the plan. Neither side imports the other.
 package ruleconformance
 
 import (
@@ -35,7 +34,7 @@ import (
 
 const account, region, zone = "111111111111", "eu-central-1", "eu-central-1a"
 
-// cloud takes calls of the API as a server does.
+// cloud handles API calls as a server does.
 type cloud struct {
 	db  *store.Memory
 	reg *wire.Registry[*action.Call]
@@ -78,7 +77,7 @@ var (
 		}))
 )
 
-// loader is a kernel that plans are loaded into, on a machine where that can be.
+// loader loads plans into a kernel, if this machine allows that.
 type loader struct {
 	k      *kernel.Kernel
 	prefix string
@@ -103,7 +102,7 @@ func newLoader(t testing.TB) *loader {
 	return l
 }
 
-// load has the kernel take a plan. After it there is nothing more to do.
+// load applies a plan to the kernel, and checks that no work remains afterwards.
 func (l *loader) load(t *rapid.T, d plan.Desired) {
 	if l.k == nil {
 		return
@@ -116,8 +115,8 @@ func (l *loader) load(t *rapid.T, d plan.Desired) {
 	}
 }
 
-// accepted makes a property of calls that the API takes or refuses: whatever it took, the plan
-// of a host that has it leaves nothing out, and the kernel takes the plan.
+// accepted returns a property over random API calls. A host's plan must include every rule that the API accepted, and
+// the kernel must load the plan.
 func accepted(l *loader, took *atomic.Int64) func(*rapid.T) {
 	return func(t *rapid.T) {
 		c := newCloud(t)
@@ -134,7 +133,7 @@ func accepted(l *loader, took *atomic.Int64) func(*rapid.T) {
 			for e := range rapid.IntRange(0, 5).Draw(t, "entries") {
 				form.Set(fmt.Sprintf("Entry.%d.Cidr", e+1), blocks.Draw(t, "entry"))
 			}
-			_ = c.call("CreateManagedPrefixList", form) // one that is refused has bad entries
+			_ = c.call("CreateManagedPrefixList", form) // the API refuses a list with invalid entries
 		}
 		lists := []string{"pl-0123456789abcdef0"}
 		for list := range store.PrefixLists.List(c.db.Stale()) {
@@ -179,8 +178,7 @@ func accepted(l *loader, took *atomic.Int64) func(*rapid.T) {
 	}
 }
 
-// TestAcceptedRulesLoad: whatever rules, entries and prefix lists the API takes, hosts' kernels
-// take.
+// TestAcceptedRulesLoad checks that the hosts' kernels load all rules, entries and prefix lists that the API accepts.
 func TestAcceptedRulesLoad(t *testing.T) {
 	var took atomic.Int64
 	rapid.Check(t, accepted(newLoader(t), &took))
@@ -189,8 +187,8 @@ func TestAcceptedRulesLoad(t *testing.T) {
 	}
 }
 
-// FuzzAcceptedRules is the same, with draws that the fuzzer makes. Each is loaded, so that
-// to make one smaller takes long: -fuzzminimizetime 1x.
+// FuzzAcceptedRules is TestAcceptedRulesLoad with inputs from the fuzzer. Each input is loaded into the kernel, so
+// minimizing is slow. Use -fuzzminimizetime 1x.
 func FuzzAcceptedRules(f *testing.F) {
 	for seed := range 4 {
 		r := rand.New(rand.NewPCG(uint64(seed), 0))
@@ -204,8 +202,8 @@ func FuzzAcceptedRules(f *testing.F) {
 	f.Fuzz(rapid.MakeFuzz(accepted(newLoader(f), &took)))
 }
 
-// host is one that runs an instance in the default VPC's default group, by what servers send
-// it and what its agent reads of that.
+// host returns the plan's input for a host with one instance in the default VPC's default group. It is built from the
+// servers' messages, as the agent reads them.
 func (c *cloud) host(t *rapid.T, prefix, group string) plan.Host {
 	err := c.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
 		for s := range store.Subnets.List(tx) {

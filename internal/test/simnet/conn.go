@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// window is how many bytes may be under way before a writer waits.
+// window is how many bytes may be in flight before a writer blocks.
 const window = 1 << 20
 
 // segment is a part of what one end has sent to the other.
@@ -25,7 +25,7 @@ type end struct {
 	n             *Network
 	local, remote addr
 	peer          *end
-	cond          *sync.Cond // told when anything changes
+	cond          *sync.Cond // signaled on every change
 
 	in     []segment // sent to this end and not read
 	size   int       // bytes of in
@@ -66,7 +66,7 @@ func (e *end) wakeIn(d time.Duration) *time.Timer {
 	})
 }
 
-// state returns why neither reading nor writing is possible.
+// state returns the error that prevents both reading and writing, if any.
 func (e *end) state() error {
 	switch {
 	case e.closed:
@@ -150,7 +150,7 @@ func (e *end) Write(p []byte) (int, error) {
 	}
 	if e.peer.closed || e.peer.broken {
 		if !e.n.silent[e.remote.node()] {
-			e.receive(segment{reset: true}) // nobody is there any more
+			e.receive(segment{reset: true}) // the peer is gone
 		}
 		return len(p), nil
 	}
@@ -158,7 +158,7 @@ func (e *end) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// receive puts a segment on its way to this end.
+// receive queues a segment for delivery to this end.
 func (e *end) receive(s segment) {
 	s.due = time.Now().Add(e.n.latency())
 	if len(e.in) > 0 {
@@ -194,7 +194,7 @@ func (d *deadline) stop() {
 	}
 }
 
-// Close implements net.Conn. The other end reads what was sent, and then the end.
+// Close implements net.Conn. The other end reads the remaining data, and then EOF.
 func (e *end) Close() error {
 	e.n.mu.Lock()
 	defer e.n.mu.Unlock()

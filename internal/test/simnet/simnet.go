@@ -1,7 +1,6 @@
-// Package simnet is a network in memory, for whole clusters in a synctest bubble. It
-// behaves as TCP over links that fail: what is sent over a link that is cut waits, as
-// TCP sends it again until it arrives, or until somebody loses patience; a process that
-// dies resets its connections; a machine that dies says nothing at all.
+// Package simnet is an in-memory network for whole clusters in a synctest bubble. It behaves like TCP over links that
+// fail. Data on a cut link waits until the link is restored or the caller times out, as with TCP's retransmissions. A
+// process that dies resets its connections, and a machine that dies stays silent.
 //
 // An address is a node and a port: "s1:raft". Links have a direction.
 package simnet
@@ -53,7 +52,7 @@ func (a addr) node() string {
 	return node
 }
 
-// Cut loses what one node sends to another.
+// Cut blocks the traffic from one node to another.
 func (n *Network) Cut(from, to string) { n.set(func() { n.cut[link{from, to}] = true }) }
 
 // Restore ends a Cut.
@@ -62,7 +61,7 @@ func (n *Network) Restore(from, to string) { n.set(func() { delete(n.cut, link{f
 // Heal ends all Cuts.
 func (n *Network) Heal() { n.set(func() { clear(n.cut) }) }
 
-// set changes links, and wakes who waits for them.
+// set changes links, and wakes the goroutines that wait for them.
 func (n *Network) set(change func()) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -79,7 +78,7 @@ func (n *Network) open(from, to string) bool {
 	return !n.cut[link{from, to}] && !n.silent[from] && !n.silent[to]
 }
 
-// latency is one packet's; the caller holds mu.
+// latency returns the latency of one packet. The caller holds mu.
 func (n *Network) latency() time.Duration {
 	return time.Duration(100+n.rng.IntN(900)) * time.Microsecond
 }
@@ -95,7 +94,7 @@ func (n *Network) Reset(a, b string) {
 	}
 }
 
-// Kill is the end of a node's process: nobody listens there, and its peers notice it.
+// Kill simulates the death of a node's process. Its listeners close, and its peers notice.
 func (n *Network) Kill(node string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -108,8 +107,7 @@ func (n *Network) Kill(node string) {
 	}
 }
 
-// PowerOff is the end of a node's machine: its peers are not told, and hear nothing until
-// PowerOn.
+// PowerOff simulates a power loss of a node's machine. Its peers are not notified, and receive nothing until PowerOn.
 func (n *Network) PowerOff(node string) {
 	n.mu.Lock()
 	n.unlisten(node)
@@ -122,7 +120,7 @@ func (n *Network) PowerOff(node string) {
 	n.set(func() { n.silent[node] = true })
 }
 
-// PowerOn ends a PowerOff. Connections of before are reset when their peers use them.
+// PowerOn ends a PowerOff. Earlier connections are reset when their peers use them.
 func (n *Network) PowerOn(node string) {
 	n.set(func() {
 		delete(n.silent, node)

@@ -41,8 +41,8 @@ func TestConn(t *testing.T) {
 	})
 }
 
-// TestCutLinksHoldBack: what is sent over a cut link arrives when it is whole again, once
-// and in order; the other direction is not touched.
+// TestCutLinksHoldBack checks that data sent over a cut link arrives once and in order when the link is restored. The
+// other direction is unaffected.
 func TestCutLinksHoldBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := New(1)
@@ -73,8 +73,8 @@ func TestCutLinksHoldBack(t *testing.T) {
 	})
 }
 
-// TestDeaths: a killed process resets its connections; a machine without power says
-// nothing until it is back.
+// TestDeaths checks that a killed process resets its connections, and that a machine without power is silent until it
+// returns.
 func TestDeaths(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := New(1)
@@ -106,7 +106,7 @@ func TestDeaths(t *testing.T) {
 	})
 }
 
-// TestHTTP: net/http works over it, with its deadlines and its idle connections.
+// TestHTTP checks that net/http works over the network, including deadlines and idle connections.
 func TestHTTP(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := New(1)

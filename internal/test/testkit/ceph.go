@@ -13,8 +13,9 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Ceph prepares a cluster of one monitor and one OSD at an address of this machine. It has the pool
-// "volumes", which the user "mica" may use for RBD. It returns the path of its ceph.conf, and what runs it until the test ends.
+// Ceph prepares a cluster of one monitor and one OSD at an address of this machine. It has the pool "volumes", which
+// the user "mica" may use for RBD. It returns the path of its ceph.conf, and a function that runs the cluster until the
+// test ends.
 func Ceph(t testing.TB, address string) (config string, start func()) {
 	t.Helper()
 	NeedProgram(t, "ceph", "ceph-mon", "ceph-osd", "rbd")

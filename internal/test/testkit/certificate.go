@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Certificate returns one for a name that has signed itself, followed by its key, in PEM.
+// Certificate returns a self-signed certificate for a name, followed by its key, in PEM.
 func Certificate(t testing.TB, name string) []byte {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)

@@ -12,8 +12,8 @@ import (
 //go:embed cli.py
 var cliDriver string
 
-// CLIScript runs a file of AWS CLI commands with what their answers must be: cli.py says how it is written. Values are
-// NAME=VALUE. The result fails the test for an action that no command has called with success.
+// CLIScript runs a file of AWS CLI commands and their expected responses, in the format that cli.py describes. Values
+// are NAME=VALUE. The returned function fails the test for an action that no command has called successfully.
 func CLIScript(t testing.TB, env []string, endpoint, script string, values ...string) (wantCalled func(service, action string)) {
 	t.Helper()
 	cmd := exec.Command(pythonWithCLI(t), append([]string{"-c", preloadCLI + cliDriver, endpoint, script}, values...)...)

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Libvirtd is a libvirtd of a test's own, to stop and start: it has a mount namespace
-// with directories of its own, so the machine's libvirtd is not touched.
+// Libvirtd is a private libvirtd that a test can stop and start. It has its own mount namespace and directories, so the
+// machine's libvirtd is unaffected.
 type Libvirtd struct {
 	t        testing.TB
 	dir      string
@@ -22,8 +22,7 @@ type Libvirtd struct {
 	libvirtd *exec.Cmd
 }
 
-// NewLibvirtd starts one that lives until the test ends. Guests that are left then are
-// killed.
+// NewLibvirtd starts a Libvirtd that runs until the test ends. Any remaining guests are then killed.
 func NewLibvirtd(t testing.TB) *Libvirtd {
 	t.Helper()
 	NeedRoot(t)
@@ -55,12 +54,12 @@ func (d *Libvirtd) spawn(name string, args ...string) *exec.Cmd {
 	require.NoError(d.t, err)
 	defer log.Close()
 	c.Stdout, c.Stderr = log, log
-	c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM} // a test that is killed leaves none
+	c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM} // a killed test leaves no process behind
 	require.NoError(d.t, c.Start())
 	return c
 }
 
-// Start starts it again after Kill, and waits until it listens.
+// Start restarts libvirtd after Kill, and waits until it listens.
 func (d *Libvirtd) Start() {
 	d.t.Helper()
 	_ = os.Remove(d.Socket()) // so that Wait sees the new one
@@ -78,11 +77,10 @@ func (d *Libvirtd) Signal(sig syscall.Signal) {
 	require.NoError(d.t, d.libvirtd.Process.Signal(sig))
 }
 
-// Socket is where it listens.
+// Socket returns the path of libvirtd's socket.
 func (d *Libvirtd) Socket() string { return filepath.Join(d.dir, "run", "libvirt-sock") }
 
-// Guests returns the pids of its QEMUs by their domains' names, whatever libvirtd itself
-// knows of them.
+// Guests returns the PIDs of its QEMU processes by domain name, including those that libvirtd does not know.
 func (d *Libvirtd) Guests() map[string]int {
 	out := map[string]int{}
 	files, _ := filepath.Glob(filepath.Join(d.dir, "run", "qemu", "*.pid"))

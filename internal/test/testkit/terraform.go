@@ -32,13 +32,13 @@ func TerraformPrograms(t testing.TB) (terraform, provider string) {
 	return terraform, provider
 }
 
-// NewTerraform starts the provider that is on this machine, once for all commands: each would start
-// it several times, and that is most of what they cost. A test downloads nothing.
+// NewTerraform starts this machine's provider once for all commands. Otherwise each command would start it several
+// times, which is most of a command's cost. Tests download nothing.
 func NewTerraform(t testing.TB, dir string, env []string) *Terraform {
 	t.Helper()
 	terraform, program := TerraformPrograms(t)
 	t.Logf("%s with %s", terraform, program)
-	// Configured again, the provider would not find its way with a bundle; endpoints here are plain HTTP.
+	// The provider fails with a CA bundle when it is configured a second time. The endpoints here use plain HTTP.
 	env = slices.DeleteFunc(slices.Clone(env), func(v string) bool { return strings.HasPrefix(v, "AWS_CA_BUNDLE=") })
 	provider := exec.Command(program, "-debug")
 	provider.Env = env
