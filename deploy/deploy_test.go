@@ -27,7 +27,7 @@ func run(t *testing.T, name string, args ...string) string {
 	return string(out)
 }
 
-// TestScriptsParse reads every script with its own shell, and with shellcheck where it is.
+// TestScriptsParse parses every script with its own shell, and with shellcheck if it is installed.
 func TestScriptsParse(t *testing.T) {
 	var scripts []string
 	for _, pattern := range []string{"*/*.sh", "guests/tiny-guest/*", "guests/debian-guest/hotplugged-interface", "packaging/debian/p*", "../.ci/run"} {
@@ -57,8 +57,8 @@ func TestScriptsParse(t *testing.T) {
 	}
 }
 
-// TestNothingIsMissing says that the list can be read, and on a machine that is
-// prepared for the tests, that it has what they need.
+// TestNothingIsMissing checks that the package list can be read, and that a machine prepared for the tests has all the
+// packages.
 func TestNothingIsMissing(t *testing.T) {
 	testkit.NeedRoot(t)
 	if out := run(t, "./dev/install-packages.sh", "-n"); out != "" {
@@ -66,7 +66,7 @@ func TestNothingIsMissing(t *testing.T) {
 	}
 }
 
-// A fresh machine has none: the list must then come out whole, without comments.
+// A fresh machine has none of the packages, so the whole list must be printed, without comments.
 func TestAFreshMachineMissesEverything(t *testing.T) {
 	dir := t.TempDir()
 	stub := "#!/bin/sh\nexit 0\n"
@@ -187,7 +187,7 @@ func TestVersionsGrow(t *testing.T) {
 	}
 	git("2026-01-01 00:00:00", "init", "-q")
 	git("2026-01-01 00:00:00", "add", ".")
-	last := "0~git.ffffffff" // how the first packages were called
+	last := "0~git.ffffffff" // the version format of the first packages
 	// Several commits in a second, and one whose clock is behind.
 	for i, date := range []string{"2026-01-01 10:00:00", "2026-01-01 10:00:00", "2026-01-01 10:00:00", "2025-12-31 09:00:00", "2026-01-01 10:00:00", "2026-01-02 00:00:00"} {
 		git(date, "commit", "-q", "--allow-empty", "-m", "commit")
@@ -207,7 +207,7 @@ func TestVersionsGrow(t *testing.T) {
 	above(version(source), "0.1")
 }
 
-// A libvirtd in a namespace of its own, as a lab has, is not the host's: host-up.sh starts that one.
+// A libvirtd in another namespace, such as a lab's, is not the host's daemon. host-up.sh must still start the host's.
 func TestHostUpStartsItsOwnLibvirtd(t *testing.T) {
 	testkit.NeedRoot(t)
 	dir := t.TempDir()
@@ -221,12 +221,12 @@ func TestHostUpStartsItsOwnLibvirtd(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
 		require.NoError(t, os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o755))
 	}
-	other := filepath.Join(dir, "libvirtd") // its name is all that it has of one
+	other := filepath.Join(dir, "libvirtd") // only its name is that of libvirtd
 	run(t, "cp", "/bin/sleep", other)
 	lab := exec.Command(other, "600")
 	require.NoError(t, lab.Start())
 	t.Cleanup(func() { _, _ = lab.Process.Kill(), lab.Wait() })
-	// Its process is in a pid file that was left behind, too.
+	// A stale pid file also names that process.
 	run(t, "unshare", "-m", "sh", "-ec", fmt.Sprintf(`mount -t tmpfs none /run
 		echo %d > /run/libvirtd.pid
 		PATH=%s:$PATH ./host-up.sh`, lab.Process.Pid, bin))
@@ -272,7 +272,7 @@ func checkContents(t *testing.T, deb string) {
 	}
 }
 
-// TestUnits has systemd read the units; it only warns of what it does not know.
+// TestUnits has systemd verify the units. systemd only warns about unknown settings.
 func TestUnits(t *testing.T) {
 	testkit.NeedProgram(t, "systemd-analyze")
 	sources, err := filepath.Glob("packaging/systemd/*.service")
@@ -315,7 +315,7 @@ func TestBuildImage(t *testing.T) {
 	}
 }
 
-// A build that is called off must leave no mount, loop device or file.
+// A cancelled build must leave no mount, loop device or file.
 func TestBuildImageCleansUp(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	testkit.NeedRoot(t)
@@ -323,7 +323,7 @@ func TestBuildImageCleansUp(t *testing.T) {
 	dir := t.TempDir()
 	ctx, cancel := context.WithCancel(t.Context())
 	said := writerFunc(func(p []byte) (int, error) {
-		if bytes.Contains(p, []byte("installing")) { // it is in the middle of it
+		if bytes.Contains(p, []byte("installing")) { // the build is in progress
 			cancel()
 		}
 		return len(p), nil

@@ -15,7 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// pulls has QEMU bring a volume over from a server's socket, as it does while a guest has it, and kills it as soon as it is done.
+// pulls has QEMU stream a volume from a block server's socket, as it does under a running guest, and kills QEMU as soon
+// as it is done.
 func pulls(t *testing.T, path, socket string) {
 	t.Helper()
 	monitor := filepath.Join(t.TempDir(), "monitor")
@@ -57,8 +58,8 @@ func pulls(t *testing.T, path, socket string) {
 	testkit.Wait(t, time.Minute, "all to be here", func() bool { return ask(`{"execute": "query-jobs"}`) == "[]" })
 }
 
-// A volume whose QEMU was killed right after it had brought all over has lost nothing: QEMU forgets the source before it has
-// written down where the data is.
+// No data is lost if QEMU is killed right after streaming a volume, although QEMU drops the backing file before it has
+// flushed its metadata.
 func TestKilledAfterAllWasBroughtOver(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-io", "qemu-nbd", "qemu-storage-daemon")
 	s, dir := open(t), t.TempDir()

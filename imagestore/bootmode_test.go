@@ -58,7 +58,7 @@ func TestBootMode(t *testing.T) {
 	}
 }
 
-// A table that says nonsense of itself is no reason to fail.
+// A partition table with invalid header fields does not cause a failure.
 func TestBootModeOfNonsense(t *testing.T) {
 	disk := make([]byte, 8192)
 	copy(disk[510:], "\x55\xaa")

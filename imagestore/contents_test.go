@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// What a disk must have, and what people import by mistake, each as raw and as qcow2.
+// This test imports valid disks and files that people import by mistake, each as raw and as qcow2.
 func TestOnlyDisksAreImages(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "mke2fs", "sfdisk")
 	s, dir := open(t), t.TempDir()
@@ -42,7 +42,7 @@ func TestOnlyDisksAreImages(t *testing.T) {
 			}
 			packed := raw + ".qcow2"
 			run(t, "qemu-img", "convert", "-c", "-f", "raw", "-O", "qcow2", raw, packed)
-			for _, file := range []string{raw, packed, packed} { // the last one is there already, if it was taken
+			for _, file := range []string{raw, packed, packed} { // the last import is a duplicate, if the file was accepted
 				info, err := s.ImportFile(t.Context(), file, Options{Bootable: true})
 				refused, is := errors.AsType[*RefusedError](err)
 				switch {
@@ -54,7 +54,7 @@ func TestOnlyDisksAreImages(t *testing.T) {
 					t.Errorf("%s: got %v, want a refusal with %s", file, err, c.want)
 				}
 			}
-			if c.want != "" { // other servers' copies of what was let in earlier are kept
+			if c.want != "" { // copies of images that another server accepted earlier are kept
 				if _, err := s.ImportFile(t.Context(), packed, Options{}); err != nil {
 					t.Error(err)
 				}

@@ -102,8 +102,8 @@ func crash(t *testing.T, op, dir, arg string, k int) bool {
 	return false
 }
 
-// TestCrashAtEveryStep kills each operation before its k-th step, for every k, and
-// then asks for it again: it must end where an undisturbed one does.
+// TestCrashAtEveryStep kills each operation before its k-th step, for every k, and then retries it. The result must
+// equal that of an uninterrupted run.
 func TestCrashAtEveryStep(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	src := qcow2(t, "compat=1.1")

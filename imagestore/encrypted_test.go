@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// run is a program on an encrypted volume's file.
+// run runs a program on an encrypted volume's file.
 func (e *Encrypted) run(t *testing.T, program string, args ...string) string {
 	t.Helper()
 	c := exec.Command(program, args...)
@@ -26,7 +26,7 @@ func (e *Encrypted) run(t *testing.T, program string, args ...string) string {
 	return string(out)
 }
 
-// An encrypted volume is made, filled, enlarged and received as any other, and its file has nothing in clear.
+// An encrypted volume can be created, filled, enlarged and received like any other, and its file contains no plaintext.
 func TestEncryptedVolumes(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-io")
 	s, err := Open(t.TempDir())
@@ -34,7 +34,7 @@ func TestEncryptedVolumes(t *testing.T) {
 	defer s.Close()
 	const empty, filled = "vol-0123456789abcdef0", "vol-0123456789abcdef1"
 	e, other := s.Encrypted("0123456789abcdef"), s.Encrypted("another")
-	for range 2 { // what is there stays
+	for range 2 { // an existing volume is kept
 		if _, err := e.Create(t.Context(), empty, "", 1); err != nil {
 			t.Fatal(err)
 		}

@@ -81,7 +81,7 @@ func tarred(t testing.TB, members ...member) []byte {
 	return out.Bytes()
 }
 
-// disk makes a raw disk with a partition table's mark, data here and there and at its end.
+// disk creates a raw disk with a boot signature, scattered data, and data at its end.
 func disk(t testing.TB, size int64) string {
 	t.Helper()
 	b := make([]byte, size)
@@ -96,7 +96,7 @@ func disk(t testing.TB, size int64) string {
 	return path
 }
 
-// Every format in every packing becomes the disk that it was made of.
+// Every format, with every kind of compression or archive, is imported as the original disk.
 func TestEveryFormatInEveryPacking(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "xz", "bzip2")
 	raw := disk(t, 1<<20+512) // not a number of cylinders, blocks or clusters
@@ -138,7 +138,7 @@ func TestStreamOptimizedWithAFooter(t *testing.T) {
 	run(t, "qemu-img", "compare", "-f", "raw", "-F", "qcow2", raw, info.Path)
 }
 
-// What is packed in ways that we do not take, or is not one disk, is refused with a way out.
+// An unsupported archive, or one that does not contain exactly one disk, is refused with advice.
 func TestPackedFilesThatAreNoDisk(t *testing.T) {
 	raw, err := os.ReadFile(disk(t, 1<<20))
 	require.NoError(t, err)
@@ -185,7 +185,7 @@ func TestPackedFilesThatAreNoDisk(t *testing.T) {
 	}
 }
 
-// What is unpacked is bounded as what is sent.
+// The size limit for uploads also applies to unpacked data.
 func TestUnpackedSizeIsBounded(t *testing.T) {
 	raw, err := os.ReadFile(disk(t, 1<<20))
 	require.NoError(t, err)
@@ -195,7 +195,7 @@ func TestUnpackedSizeIsBounded(t *testing.T) {
 	}
 }
 
-// A source that breaks is no image, also without a digest.
+// A source that fails midway does not become an image, even if no digest was given.
 func TestABrokenSourceIsNoImage(t *testing.T) {
 	raw, err := os.ReadFile(disk(t, 1<<20))
 	require.NoError(t, err)

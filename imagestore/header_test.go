@@ -52,8 +52,7 @@ func backing(name string) func([]byte) []byte {
 	return both(patch(8, uint64(1024)), patch(16, uint32(len(name))), func(b []byte) []byte { copy(b[1024:], name); return b })
 }
 
-// hostile lists what an image may try, each by one change of a sound image of 64 MiB
-// with clusters of 64 KiB.
+// hostile lists malicious images. Each is one change to a valid image of 64 MiB with clusters of 64 KiB.
 var hostile = []struct {
 	name, rule string
 	change     func([]byte) []byte
@@ -126,8 +125,8 @@ var hostile = []struct {
 	{"empty", "size", func(b []byte) []byte { return nil }},
 }
 
-// TestHostileQcow2 counts on qemu-img not being there for whatever our own parser can
-// tell: a hostile file must not reach another program.
+// TestHostileQcow2 runs without qemu-img for the cases that Mica's parser can detect, because a hostile file must not
+// reach another program.
 func TestHostileQcow2(t *testing.T) {
 	sound, err := os.ReadFile(qcow2(t, "compat=1.1"))
 	require.NoError(t, err)
@@ -163,7 +162,7 @@ func TestRawThatIsSomethingElse(t *testing.T) {
 		copy(b[at:], s.magic)
 		foreign[s.name] = b
 	}
-	// And by the hand of those who make such files.
+	// Repeat with files that QEMU's own tools create.
 	for _, format := range []string{"qcow2", "qcow", "qed", "vmdk", "vpc", "vhdx", "vdi", "parallels"} {
 		path := filepath.Join(t.TempDir(), format)
 		run(t, "qemu-img", "create", "-q", "-f", format, path, "8M")
@@ -209,7 +208,7 @@ func refused(err error) bool {
 	return ok
 }
 
-// A qemu-img that a hostile file sends round in circles is stopped.
+// A qemu-img that loops on a hostile file is stopped.
 func TestQemuImgIsBounded(t *testing.T) {
 	s := open(t)
 	f, err := os.CreateTemp(t.TempDir(), "")

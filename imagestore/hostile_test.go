@@ -59,13 +59,13 @@ func resum(at, length, own int) func([]byte) []byte {
 	}
 }
 
-// vmdkText is a description that has its data in a file.
+// vmdkText returns a VMDK descriptor that refers to external data files.
 func vmdkText(kind, extents string) string {
 	return "# Disk DescriptorFile\nversion=1\nCID=12345678\nparentCID=ffffffff\ncreateType=\"" + kind + "\"\n" + extents + "\n"
 }
 
-// withFooter returns a stream-optimized VMDK as VMware writes it: where its tables are is only
-// said by a second header, at the end.
+// withFooter returns a stream-optimized VMDK as VMware writes it. Only a second header at the end gives the location of
+// its tables.
 func withFooter(stream []byte, changes ...func([]byte) []byte) []byte {
 	footer := make([]byte, 3*sector)
 	le32(12, 3)(footer) // a marker for what follows
@@ -82,7 +82,7 @@ func hostileFiles(t *testing.T, l lure) []hostileFile {
 		require.NoError(t, err)
 		return b
 	}
-	over := func(format, parent string) []byte { // QEMU's own file over another one
+	over := func(format, parent string) []byte { // an overlay that QEMU creates on a backing file
 		out := filepath.Join(t.TempDir(), "disk")
 		run(t, "qemu-img", "create", "-q", "-u", "-f", format, "-b", parent, "-F", "raw", out, "1M")
 		b, err := os.ReadFile(out)
@@ -214,8 +214,8 @@ func importAll(dir, files string) error {
 	return json.NewEncoder(os.Stdout).Encode(rules)
 }
 
-// Hostile files are refused, each by the rule that is meant for it, and while they were looked
-// at nothing was read but they, the store, and what programs read to start.
+// Each hostile file is refused by the intended rule. Meanwhile, nothing is read except those files, the store, and the
+// files that programs need to start.
 func TestHostileFilesReadNothingElse(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "strace", "xz")
 	base, err := filepath.EvalSymlinks(t.TempDir())
@@ -235,7 +235,7 @@ func TestHostileFilesReadNothingElse(t *testing.T) {
 		want[name] = f.rule
 		require.NoError(t, os.WriteFile(at("files/"+name), f.b, 0o600))
 	}
-	// Sound ones are among them, so that the trace sees the programs at work.
+	// Valid files are included, so that the trace shows the programs at work.
 	for _, f := range diskfile.Formats {
 		file, err := f.Make(disk(t, 1<<20), "raw", t.TempDir())
 		if err == nil {
@@ -286,8 +286,8 @@ var (
 	openedAs = regexp.MustCompile(`\) = \d+<(.*)>$`)
 )
 
-// openedFiles lists what a trace's processes opened: by its real name, or by the name that was
-// tried where that failed.
+// openedFiles lists the files that the traced processes opened, by their resolved paths, or by the requested path if
+// the open failed.
 func openedFiles(t *testing.T, dir string) []string {
 	t.Helper()
 	names, err := os.ReadDir(dir)

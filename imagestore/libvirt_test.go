@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// domain is as little of a guest as boots: the overlay of an image, both with their
-// formats, and a serial console in a file.
+// domain is a minimal bootable guest. It has an overlay and its image, both with explicit formats, and a serial console
+// that logs to a file.
 const domain = `<domain type='%[5]s'>
   <name>%[1]s</name>
   <memory unit='MiB'>256</memory>

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// What users of the machine can read of an image: members of QEMU's group do, others do not,
-// also in a store that an older program has left open to all.
+// Members of QEMU's group can read an image and other users cannot, even in a store that an older release left
+// world-readable.
 func TestImagesAreForQEMUAlone(t *testing.T) {
 	testkit.NeedRoot(t)
 	const qemu, other, stranger = 64055, 64056, 65534
@@ -37,7 +37,7 @@ func TestImagesAreForQEMUAlone(t *testing.T) {
 		"shared with another QEMU user": {open: shared("host-1"), before: func(d string) error { return os.Chown(d, 0, other) }, all: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dir, err := os.MkdirTemp("/var/tmp", "mt-readers-") // whose parents all may pass
+			dir, err := os.MkdirTemp("/var/tmp", "mt-readers-") // all users can traverse its parents
 			require.NoError(t, err)
 			t.Cleanup(func() { os.RemoveAll(dir) })
 			images := filepath.Join(dir, "images")
@@ -49,7 +49,7 @@ func TestImagesAreForQEMUAlone(t *testing.T) {
 			t.Cleanup(func() { s.Close() })
 			image := filepath.Join(images, "digest"+extension)
 			require.NoError(t, os.WriteFile(image, nil, 0o444))
-			for range 2 { // each start says it again
+			for range 2 { // each start applies the permissions again
 				require.NoError(t, s.AdmitReaders(qemu))
 			}
 			if !reads(image, qemu) {

@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A volume that rests on a server is used at once, and needs none once it was completed: encrypted or not.
+// A volume backed by a block server, encrypted or not, is usable at once, and needs no server after it is fully
+// populated.
 func TestBackedVolumes(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-io", "qemu-nbd")
 	s, dir := open(t), t.TempDir()

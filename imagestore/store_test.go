@@ -42,7 +42,7 @@ func run(t testing.TB, name string, args ...string) string {
 	return string(out)
 }
 
-// qcow2 makes an image of some MiB with data in it, by QEMU's own hand.
+// qcow2 uses QEMU's tools to create an image of a few MiB with some data.
 func qcow2(t testing.TB, options string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "image.qcow2")
@@ -59,7 +59,7 @@ func sum(t testing.TB, path string) string {
 	return hex.EncodeToString(s[:])
 }
 
-// leftovers returns the names in the store that are neither an image nor a volume, nor of one.
+// leftovers returns the files in the store that belong to no image or volume.
 func leftovers(t testing.TB, s *Store) []string {
 	t.Helper()
 	var odd []string

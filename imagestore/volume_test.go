@@ -40,7 +40,7 @@ func TestRootVolumeIsAnOverlayThatQEMUTakes(t *testing.T) {
 			if stat, _ := os.Stat(path); stat.Mode().Perm() != 0o600 {
 				t.Errorf("mode %v", stat.Mode())
 			}
-			// What the image has is read through, and what is written stays in the overlay.
+			// Reads fall through to the image, and writes stay in the overlay.
 			run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 0xab 1M 3M", "-c", "read -P 0 4M 1M", "-c", "write -P 0xcd 1M 64k", "-c", fmt.Sprintf("write -P 0xef %d 64k", want-64<<10), path)
 			run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 0xcd 1M 64k", "-c", fmt.Sprintf("read -P 0xef %d 64k", want-64<<10), path)
 			run(t, "qemu-img", "check", "-q", "-f", "qcow2", path)
@@ -132,8 +132,8 @@ func BenchmarkCreateRoot(b *testing.B) {
 	}
 }
 
-// Two hosts that share the folder make one volume: the slower finds it there, with what
-// the faster one's guest has written meanwhile.
+// Two hosts that share the directory create the same volume. The slower host must keep the existing file, with the data
+// that the faster host's guest has written.
 func TestASlowHostDoesNotReplaceAVolume(t *testing.T) {
 	dir := t.TempDir()
 	hosts := map[string]*Store{}
@@ -170,7 +170,7 @@ func TestASlowHostDoesNotReplaceAVolume(t *testing.T) {
 	}
 }
 
-// TestDeleteEmpty: a volume goes only if nothing was ever written to it.
+// TestDeleteEmpty checks that a volume is deleted only if it was never written to.
 func TestDeleteEmpty(t *testing.T) {
 	s := open(t)
 	image := imported(t, s)

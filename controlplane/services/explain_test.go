@@ -13,7 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestExplain: the answer names the statement that decided, by what the resource is now and what the request would say.
+// TestExplain checks that the response names the deciding statement, based on the resource's current state and the
+// request's context.
 func TestExplain(t *testing.T) {
 	const account, id = "111111111111", "vol-0123456789abcdef0"
 	r := New(Config{EC2: ec2.Deps{Regions: []ec2.Region{{Name: "north-1"}, {Name: "south-1"}}, PublicPool: netip.MustParsePrefix("198.19.0.0/16")}})

@@ -70,14 +70,14 @@ func reserve(t *testing.T, s *Spec) {
 	t.Cleanup(func() { _ = reservation.Close() })
 }
 
-// raise makes a lab, and ends it with the test.
+// raise creates a lab, which is torn down when the test ends.
 func raise(t *testing.T, s Spec) *Lab {
 	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "tc", "ebtables", "nsenter", "mkfs.ext4", "libvirtd", "virtlogd")
 	dir, err := os.MkdirTemp("", "mtlab")
 	require.NoError(t, err)
-	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user goes through it
+	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user must traverse it
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
@@ -108,12 +108,12 @@ func raise(t *testing.T, s Spec) *Lab {
 	return l
 }
 
-// sends says whether a datagram gets from one node to another: a listener there, a sender here.
+// sends reports whether a datagram gets from one node to another.
 func (l *Lab) sends(t *testing.T, from, to string) bool {
 	t.Helper()
 	n, err := l.node(to)
 	require.NoError(t, err)
-	// The neighbour is asked again each time: ARP is cut where all else is.
+	// Flush the neighbour cache each time, because a partition also blocks ARP.
 	_ = l.enter(from, "ip", "neigh", "flush", "dev", "eth0").Run()
 	_ = l.enter(from, "timeout", "0.3", "bash", "-c", "echo x > /dev/udp/"+n.Address.String()+"/9").Run()
 	out, err := l.enter(from, "ip", "neigh", "show", n.Address.String()).Output()
@@ -129,7 +129,7 @@ func (l *Lab) waitSends(t *testing.T, from, to string, want bool) {
 func TestNodes(t *testing.T) {
 	l := raise(t, Spec{Servers: 1, Hosts: 2, DiskMiB: 192})
 
-	// A node is a machine of its own.
+	// Each node behaves as a separate machine.
 	out, err := l.enter("h1", "hostname").Output()
 	if err != nil || string(out) != "h1\n" {
 		t.Errorf("hostname in h1: %q, %v", out, err)
@@ -143,7 +143,7 @@ func TestNodes(t *testing.T) {
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(l.dir("h1"), "data", "kept"), nil, 0o600))
 
-	// The wires.
+	// Network partitions.
 	l.waitSends(t, "h1", "h2", true)
 	require.NoError(t, l.Partition([]string{"h1"}, []string{"h2", "s1"}, false))
 	if err := l.Partition([]string{"h1"}, []string{"h2"}, true); err != nil { // again: changes nothing
@@ -294,7 +294,7 @@ func traces(t *testing.T, l *Lab, namespaces map[string]bool) (out []string) {
 	return out
 }
 
-// TestLeash: a lab whose test is gone ends by itself.
+// TestLeash checks that a lab shuts itself down when its test process is gone.
 func TestLeash(t *testing.T) {
 	l := raise(t, Spec{Servers: 1})
 	held := l.Leash

@@ -37,7 +37,7 @@ func volumeItem(deleted bool) *agentpb.Item {
 	return &agentpb.Item{Key: "volume/vol-1", Value: &agentpb.Item_Volume{Volume: &agentpb.Volume{Id: "vol-1", SizeGib: 1, InstanceId: instance, Deleted: deleted}}}
 }
 
-// servers stands for the control plane: it sends what a test says and keeps what it hears.
+// servers is a fake control plane. It sends a test's assignments, and records the agent's reports.
 type servers struct {
 	agentpb.UnimplementedControlServer
 	mu       sync.Mutex
@@ -93,7 +93,7 @@ func (s *servers) send(t *testing.T, seq uint64, complete bool, del []string, it
 	require.NoError(t, s.stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Update{Update: &agentpb.Update{Complete: complete, Seq: seq, Put: items, Del: del}}}))
 }
 
-// forget drops what was heard.
+// forget drops the recorded reports.
 func (s *servers) forget() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -174,8 +174,8 @@ func (w *world) start() {
 	w.stop = func() { cancel(); <-done }
 }
 
-// TestAgentFollowsItsAssignments: a boot runs, ends and is released, its volume goes only
-// after it, and a restarted agent goes on from what it saved.
+// TestAgentFollowsItsAssignments checks that a boot runs, ends and is released, that its volume is deleted only
+// afterwards, and that a restarted agent resumes from its saved state.
 func TestAgentFollowsItsAssignments(t *testing.T) {
 	w := newWorld(t)
 	w.servers.send(t, 1, true, nil, bootItem(1, agentpb.Boot_WANT_RUNNING), volumeItem(false))
@@ -186,7 +186,7 @@ func TestAgentFollowsItsAssignments(t *testing.T) {
 	w.servers.stream, w.servers.boots = nil, map[int64]*agentpb.BootStatus{}
 	w.servers.mu.Unlock()
 	w.start()
-	// Nothing was sent yet: what it reports rests on its own disk.
+	// The servers have sent nothing yet, so the report comes from the agent's saved state.
 	w.servers.waitPhase(t, 1, boot.PhaseRunning)
 	if guests, err := w.hyper.Observe(t.Context(), ""); err != nil || len(guests) != 1 {
 		t.Fatalf("guests after the restart: %v %v", guests, err)
@@ -225,8 +225,8 @@ func TestGapAsksForEverything(t *testing.T) {
 	}
 }
 
-// TestAnUnassignedGuestIsLeftAlone: only an explicit word ends a guest; the loss of its
-// assignment does not.
+// TestAnUnassignedGuestIsLeftAlone checks that only an explicit instruction stops a guest. Losing its assignment does
+// not.
 func TestAnUnassignedGuestIsLeftAlone(t *testing.T) {
 	w := newWorld(t)
 	w.servers.send(t, 1, true, nil, bootItem(1, agentpb.Boot_WANT_RUNNING), volumeItem(false))
@@ -240,13 +240,13 @@ func TestAnUnassignedGuestIsLeftAlone(t *testing.T) {
 	}
 }
 
-// TestAHostThatCannotWriteRefuses: a boot whose assignment cannot be written down is
-// reported as failed and never run; one that was taken on before stays.
+// TestAHostThatCannotWriteRefuses checks that a boot whose assignment cannot be saved is reported as failed and never
+// runs. A boot that was accepted earlier keeps running.
 func TestAHostThatCannotWriteRefuses(t *testing.T) {
 	w := newWorld(t)
 	w.servers.send(t, 1, true, nil, bootItem(1, agentpb.Boot_WANT_RUNNING), volumeItem(false))
 	w.servers.waitPhase(t, 1, boot.PhaseRunning)
-	// What stands where the file is to be renamed to stops every save, even root's.
+	// An obstacle at the target of the rename makes every save fail, even as root.
 	path := filepath.Join(w.dir, "agent", "assignments")
 	require.NoError(t, errors.Join(os.Remove(path), os.MkdirAll(filepath.Join(path, "in the way"), 0o700)))
 	other := bootItem(1, agentpb.Boot_WANT_RUNNING)

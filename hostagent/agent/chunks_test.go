@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Nothing of an update in parts is acted on before all of it is there.
+// An update that is sent in parts is applied only after all parts have arrived.
 func TestPartsMakeOneUpdate(t *testing.T) {
 	a, b, c := &agentpb.Item{Key: "boot/a"}, &agentpb.Item{Key: "boot/b"}, &agentpb.Item{Key: "boot/c"}
 	var g gathered

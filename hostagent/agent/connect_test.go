@@ -28,11 +28,11 @@ type voter struct {
 	name string
 }
 
-// voters stand for servers, of which the leader serves agents.
+// voters are fake servers. Only the leader serves agents.
 type voters struct {
 	mu       sync.Mutex
 	leader   string          // "" for none
-	mute     map[string]bool // those that answer nothing, on connections that stay
+	mute     map[string]bool // servers that keep connections open but do not respond
 	sessions map[string]int  // begun, by server
 	beats    map[string]int  // heartbeats heard, by server
 	open     map[string]int  // sessions
@@ -154,14 +154,14 @@ func (c *voters) serves(t *testing.T, name string) {
 	testkit.Wait(t, 30*time.Second, "heartbeats to "+name, func() bool { return c.count(c.beats, name) > before+2 })
 }
 
-// TestTheLeaderIsFound past a server that takes connections and says nothing, and one that
-// does not lead.
+// TestTheLeaderIsFound checks that the agent skips a follower, and a server that accepts connections but never
+// responds.
 func TestTheLeaderIsFound(t *testing.T) {
 	c := elect(t, "c", "a")
 	c.serves(t, "c")
 }
 
-// TestASilentLeaderIsLeft for the one that was elected, while its connection stays.
+// TestASilentLeaderIsLeft checks that the agent switches to the new leader although the old connection stays open.
 func TestASilentLeaderIsLeft(t *testing.T) {
 	c := elect(t, "a")
 	c.serves(t, "a")
@@ -171,7 +171,7 @@ func TestASilentLeaderIsLeft(t *testing.T) {
 	c.serves(t, "b")
 }
 
-// TestASlowLeaderIsKept: nobody else leads, so its session goes on when it answers again.
+// TestASlowLeaderIsKept checks that, without another leader, the session continues once the slow leader responds again.
 func TestASlowLeaderIsKept(t *testing.T) {
 	c := elect(t, "a")
 	c.serves(t, "a")
@@ -185,7 +185,7 @@ func TestASlowLeaderIsKept(t *testing.T) {
 	}
 }
 
-// TestPauses grow with the time without a server, and are bounded.
+// TestPauses checks that the reconnection delay grows with the time without a server, up to a limit.
 func TestPauses(t *testing.T) {
 	for _, c := range []struct{ away, least, most time.Duration }{
 		{0, 50 * time.Millisecond, 100 * time.Millisecond},
@@ -200,7 +200,7 @@ func TestPauses(t *testing.T) {
 	}
 }
 
-// TestARemovedHostAsksRarely, and says once that it was removed.
+// TestARemovedHostAsksRarely checks that a removed host retries rarely, and reports its removal only once.
 func TestARemovedHostAsksRarely(t *testing.T) {
 	var log bytes.Buffer
 	gone := errors.New("removed")

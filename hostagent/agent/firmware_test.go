@@ -19,8 +19,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The variables of a guest that starts by UEFI are made once and stay, whatever becomes of the
-// host's packages.
+// A guest's UEFI variables are created once, and survive changes to the host's packages.
 func TestVariablesStay(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	dir := t.TempDir()
@@ -89,8 +88,8 @@ func TestVariablesStay(t *testing.T) {
 	}
 }
 
-// TestVariablesOfTheImage are what a guest begins with, by a firmware that looks at its keys; the host
-// tells what is there now.
+// TestVariablesOfTheImage checks that a guest starts with its image's variables and a firmware that enforces their
+// keys. The host reports the current variables.
 func TestVariablesOfTheImage(t *testing.T) {
 	builds := firmware.Host{}.Builds(false)
 	if !slices.ContainsFunc(builds, func(b firmware.Build) bool { return b.Secure }) {
@@ -115,7 +114,7 @@ func TestVariablesOfTheImage(t *testing.T) {
 	if !slices.ContainsFunc(builds, func(b firmware.Build) bool { return b.Secure && b.Code == f.Code && b.SMM == f.SMM }) {
 		t.Errorf("%+v does not look at keys", f)
 	}
-	b.UefiData = nil // what is there counts
+	b.UefiData = nil // the existing variables take precedence
 	if again, err := a.exec.Volumes.UEFI(t.Context(), b); err != nil || *again != *f {
 		t.Errorf("then %+v, %v", again, err)
 	}

@@ -14,7 +14,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestOnlyWhatMattersIsTold: free space changes all the time, and each word is in the log.
+// TestOnlyWhatMattersIsTold checks that small changes are not reported. Free space changes constantly, and each report
+// is written to the log.
 func TestOnlyWhatMattersIsTold(t *testing.T) {
 	r := newReports()
 	told := func(free, growth int64, unready string, machines ...string) bool {
@@ -30,7 +31,7 @@ func TestOnlyWhatMattersIsTold(t *testing.T) {
 		{50000, 1000, "", "a", true},
 		{50000, 1000, "", "a", false},
 		{46000, 1050, "", "a", false},
-		{44000, 1000, "", "a", true}, // from 50000, not from what was not told
+		{44000, 1000, "", "a", true}, // compared with 50000, the last reported value
 		{44000, 2024, "", "a", true},
 		{44000, 2024, "full", "a", true},
 		{44000, 2024, "full", "b", true},
@@ -57,7 +58,7 @@ func TestOnlyChangedDrivesMatter(t *testing.T) {
 	}
 }
 
-// TestAHypervisorThatStaysAway: its restart does not matter, a longer absence does.
+// TestAHypervisorThatStaysAway checks that a longer outage of the hypervisor is reported, but a restart is not.
 func TestAHypervisorThatStaysAway(t *testing.T) {
 	var s hostStatus
 	now := time.Unix(1e9, 0)
@@ -76,8 +77,8 @@ func TestAHypervisorThatStaysAway(t *testing.T) {
 	}
 }
 
-// TestImagesAreFetchedOnce: all boots wait for one copy, for longer than a step of theirs may
-// take, and are given up when it does not come.
+// TestImagesAreFetchedOnce checks that all boots wait for one download, even beyond a step's timeout, and fail if the
+// image does not arrive.
 func TestImagesAreFetchedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var f fetches
@@ -120,7 +121,7 @@ func TestImagesAreFetchedOnce(t *testing.T) {
 			t.Errorf("when it comes again: %v", err)
 		}
 
-		// No server has it, as after a restore: who launched it hears so soon.
+		// No server has the image, as after a restore. The launch must fail quickly.
 		slow = func(context.Context, string) error { return fs.ErrNotExist }
 		_ = f.image(t.Context(), "c", get)
 		time.Sleep(nowherePatience)

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// What is said of NAT gateways is what the network has, once, and again in each session.
+// The agent reports the actual state of NAT gateways once, and again in each new session.
 func TestNATGatewaysAreTold(t *testing.T) {
 	a := &Agent{reports: newReports()}
 	nat := func(id string, deleted bool) *agentpb.NATGateway {

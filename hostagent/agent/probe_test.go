@@ -23,7 +23,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// probed is a host's network that notes what it was to send.
+// probed is a fake host network that records what it was asked to send.
 type probed struct {
 	*hostnet.Simulated
 	asked probe.Packet
@@ -84,7 +84,7 @@ func TestProbeCommand(t *testing.T) {
 	}
 }
 
-// looked is a watch of a host that notes how it ended.
+// looked is a fake watch that records how it ended.
 type looked struct {
 	of     probe.Watch
 	did    probe.WatchResult
@@ -206,7 +206,7 @@ func TestWatchCommands(t *testing.T) {
 	}
 }
 
-// A command of a newer server is refused in words, so that the server can say so.
+// An unknown command from a newer server is refused with a message that the server can pass on.
 func TestUnknownCommand(t *testing.T) {
 	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: hostnet.NewSimulated(hostnet.Config{}), replies: make(chan *agentpb.Reply, 1)}
 	newer := protowire.AppendVarint(protowire.AppendTag(nil, 1, protowire.VarintType), 7)

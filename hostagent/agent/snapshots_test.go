@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestSnapshotsWithoutAGuest: volumes that never were in a guest have snapshots, those of one moment together, and
-// one that nobody can read fails by itself.
+// TestSnapshotsWithoutAGuest takes snapshots of volumes that were never attached. Snapshots of one point in time are
+// taken together, and an unreadable volume fails only its own snapshot.
 func TestSnapshotsWithoutAGuest(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-nbd")
 	dir := t.TempDir()
@@ -51,8 +51,8 @@ func TestSnapshotsWithoutAGuest(t *testing.T) {
 	}
 }
 
-// TestASnapshotWhoseGuestDied is made again of what the disk has then, unless the guest has written since or other volumes
-// have the moment that is gone.
+// TestASnapshotWhoseGuestDied checks that the snapshot is retaken from the disk's current content, unless the guest has
+// written since or other volumes share the lost point in time.
 func TestASnapshotWhoseGuestDied(t *testing.T) {
 	for _, c := range []struct {
 		moment string

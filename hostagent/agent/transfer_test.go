@@ -22,8 +22,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestTransfers: a disk comes from a URL and from a bucket, goes out in each format, and is the same; what is refused says why,
-// and nothing of any stays in the image store.
+// TestTransfers imports a disk from a URL and from a bucket, exports it in each format, and compares the contents.
+// Refusals give a reason, and nothing is left in the image store.
 func TestTransfers(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-nbd")
 	dir, bucket := t.TempDir(), t.TempDir()
@@ -35,7 +35,7 @@ func TestTransfers(t *testing.T) {
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images, Hypervisor: none, Log: slog.New(slog.DiscardHandler), Repository: t.TempDir()})
 	require.NoError(t, err)
 	disk := make([]byte, 3<<20)
-	copy(disk[510:], "\x55\xaa") // something may boot from it
+	copy(disk[510:], "\x55\xaa") // a boot signature
 	copy(disk[2<<20:], "the content")
 	require.NoError(t, os.WriteFile(filepath.Join(bucket, "disk.raw"), disk, 0o600))
 	checksum := fmt.Sprintf("%x", sha256.Sum256(disk))
@@ -72,7 +72,7 @@ func TestTransfers(t *testing.T) {
 	}
 	for id, x := range map[string]struct {
 		from *agentpb.Import
-		says string // empty: it comes
+		says string // empty if the import succeeds
 	}{
 		"snap-url":      {&agentpb.Import{Url: web.URL + "/disk.raw", Reach: home, Bootable: true}, ""},
 		"snap-bucket":   {&agentpb.Import{Place: bucket, Object: "disk.raw", Format: "raw"}, ""},

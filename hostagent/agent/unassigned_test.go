@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// network is what a guest of bootItem needs besides its boot.
+// networkItems returns the items that a guest of bootItem needs besides its boot.
 func networkItems() []*agentpb.Item {
 	return []*agentpb.Item{
 		{Key: "vpc/vpc-1", Value: &agentpb.Item_Vpc{Vpc: &agentpb.VPC{Id: "vpc-1", Cidrs: []string{"10.0.0.0/16"}, Subnets: []*agentpb.Subnet{{Id: "subnet-1", Cidr: "10.0.0.0/24"}}}}},
@@ -44,15 +44,15 @@ func (w *world) reportedKept() []*agentpb.KeptGuest {
 	return w.servers.kept.GetGuests()
 }
 
-// TestAServerThatForgotTakesNothing: a server that knows of nothing leaves a running guest all
-// that it needs, the agent says so, and it ends by a word alone.
+// TestAServerThatForgotTakesNothing checks that a running guest keeps its resources when a server sends an empty
+// assignment. The agent reports the guest, and stops it only on an explicit instruction.
 func TestAServerThatForgotTakesNothing(t *testing.T) {
 	w := newWorld(t)
 	all := append(networkItems(), inGroup(), volumeItem(false))
 	w.servers.send(t, 1, true, nil, all...)
 	w.servers.waitPhase(t, 1, boot.PhaseRunning)
 
-	w.servers.send(t, 1, true, nil) // all there is: nothing
+	w.servers.send(t, 1, true, nil) // a full update with no items
 	runs := func() bool {
 		kept := w.reportedKept()
 		return len(kept) == 1 && kept[0].Boot.InstanceId == instance && kept[0].Phase == boot.PhaseRunning && kept[0].Volume.GetId() == "vol-1"
@@ -85,8 +85,8 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 	}
 }
 
-// TestWhatIsKept: only what has run and has not ended is, with what it needs; what is named
-// again is the servers'.
+// TestWhatIsKept checks that only guests that have run and not ended are kept, with the items that they need. The
+// servers take back any item that they assign again.
 func TestWhatIsKept(t *testing.T) {
 	runs := true
 	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir()), Runs: func(*agentpb.Boot) bool { return runs }})
@@ -126,15 +126,15 @@ func TestWhatIsKept(t *testing.T) {
 			t.Errorf("%s is kept, though it is assigned", key)
 		}
 	}
-	runs = false // it was ended, and that was heard
+	runs = false // the guest was stopped, and that was reported
 	apply(false, []string{"boot/" + instance, "volume/vol-1", "vpc/vpc-1", "group/sg-1", "group/sg-2", "remote/eni-2"})
 	if len(a.All()) != 0 {
 		t.Errorf("left: %v", a.All())
 	}
 }
 
-// TestWhoIsFollowed: a host follows who knows at least what it has received, who says nothing of
-// that, and, once, whomever the operator wants it to.
+// TestWhoIsFollowed checks that a host follows a server whose history is at least as new as its own, or that sends no
+// history. The operator can make it follow any server once.
 func TestWhoIsFollowed(t *testing.T) {
 	w := newWorld(t)
 	w.stop()

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A guest whose firmware finds nothing to start is impaired, and says so until its console goes on.
+// A guest whose firmware finds nothing to boot is reported as impaired until its console shows further output.
 func TestAGuestWithNothingToStartIsImpaired(t *testing.T) {
 	w := newWorld(t)
 	item := bootItem(1, agentpb.Boot_WANT_RUNNING)

@@ -21,7 +21,7 @@ import (
 type pipes struct {
 	host  string
 	all   map[string]chan net.Conn // by host
-	spoil func([]byte)             // what goes from host to host
+	spoil func([]byte)             // corrupts data in transit between hosts
 }
 
 // Serve implements migrate.Peers. The tests have one caller.
@@ -56,8 +56,8 @@ func (s spoiling) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// A volume's file goes to the host where it is attached: whole, and only if its host lets it go
-// there. No guest gets it while it moves, and a copy that an older move has left is replaced.
+// A volume's file moves intact to the host where it is attached, and only if its current host permits that destination.
+// No guest can use it during the move, and a copy left by an earlier move is replaced.
 func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-io")
 	const id = "vol-0123456789abcdef0"

@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A volume that was made once is never made again: where its file is missing, its storage
-// is not there, and an empty disk in its place would pass for the guest's.
+// A volume is never created twice. A missing file means that its storage is unavailable, and a new empty disk would be
+// mistaken for the guest's disk.
 func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	dir := t.TempDir()

@@ -17,8 +17,8 @@ func TestUUIDIsLowerCaseAndStartsWithEC2(t *testing.T) {
 	})
 }
 
-// A guest keeps its UUID over stop and start and over upgrades of Mica: licences and
-// cloud-init's notion of a new instance hang on it.
+// A guest keeps its UUID across stop, start and upgrades of Mica, because licences and cloud-init's detection of a new
+// instance depend on it.
 func TestUUIDNeverChanges(t *testing.T) {
 	if got, want := UUID("i-0123456789abcdef0"), "ec2bb8d0-e8c7-833b-9bdc-3eef7f125d96"; got != want {
 		t.Errorf("UUID = %s, want %s", got, want)

@@ -28,7 +28,7 @@ func run(t *testing.T, name string, args ...string) string {
 	return string(out)
 }
 
-// needs QEMU's programs, which hosts have.
+// needs requires QEMU's tools, which every host has.
 func needs(t *testing.T) {
 	t.Helper()
 	if _, err := exec.LookPath("qemu-nbd"); err != nil {
@@ -36,7 +36,7 @@ func needs(t *testing.T) {
 	}
 }
 
-// served opens a file that qemu-nbd serves. It is QEMU's until end is called.
+// served opens a file through qemu-nbd, which holds the file until end is called.
 func served(t *testing.T, file, bitmap string, args ...string) (n *Client, end func()) {
 	t.Helper()
 	socket := filepath.Join(t.TempDir(), "nbd")
@@ -107,7 +107,7 @@ func TestFromQEMUAndBack(t *testing.T) {
 	if out := run(t, "qemu-img", "compare", "-f", "raw", "-F", "qcow2", url, file); !strings.Contains(out, "identical") {
 		t.Error(out)
 	}
-	// Nothing is sent of what is zero, and an overlay works at once.
+	// Zero ranges are not transferred, and an overlay is usable at once.
 	if out := run(t, "qemu-img", "map", "-f", "raw", "--output", "json", url); !strings.Contains(out, `"zero": true`) {
 		t.Error(out)
 	}
@@ -129,7 +129,7 @@ func (b broken) Extents(off, length int64) ([]repository.Extent, error) {
 	return []repository.Extent{{Off: off, Len: length}}, nil
 }
 
-// TestErrors: what cannot be read is an error for the client, and the log says what it was.
+// TestErrors checks that a failed read returns an error to the client, and that the cause is logged.
 func TestErrors(t *testing.T) {
 	socket := filepath.Join(t.TempDir(), "s")
 	l, err := Listen(socket)
@@ -158,7 +158,7 @@ func TestErrors(t *testing.T) {
 	if _, err := c.ReadAt(make([]byte, 512), 0); err == nil || !strings.Contains(err.Error(), "error 5") {
 		t.Errorf("a damaged block: %v", err)
 	}
-	// What is no NBD ends the connection, and no other.
+	// Invalid NBD data closes only its own connection.
 	raw, err := net.Dial("unix", socket)
 	require.NoError(t, err)
 	_, _ = raw.Write(bytes.Repeat([]byte("no NBD"), 10))

@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// lineage is the table that hosts share, as the log has it: a snapshot that is being made pins its parent.
+// lineage models the snapshot table that hosts share through the log. A snapshot in progress pins its parent.
 type lineage struct {
 	mu   sync.Mutex
 	rows map[string]*snapshotRow
-	gone map[string]bool // deleted, and some of its blocks may still be an heir's
+	gone map[string]bool // deleted, but an heir may still use some of its blocks
 	made int
 }
 
@@ -66,7 +66,7 @@ func (g *lineage) write(t *testing.T, l *Line, r *rand.Rand) {
 	}
 }
 
-// collect deletes some, and collects what is left of them.
+// collect deletes some snapshots, and garbage-collects their blocks.
 func (g *lineage) collect(t *testing.T, l *Line, keep int, r *rand.Rand) {
 	g.mu.Lock()
 	var heirs, todo []string
@@ -98,8 +98,8 @@ func (g *lineage) collect(t *testing.T, l *Line, keep int, r *rand.Rand) {
 	}
 }
 
-// TestCollectWhileOthersWrite: hosts make snapshots of one line while others are deleted and
-// collected. What they share is the table alone: no clock, and no lock in the repository.
+// TestCollectWhileOthersWrite has hosts create snapshots of one line while other snapshots are deleted and collected.
+// The hosts share only the table, and use no clock and no lock in the repository.
 func TestCollectWhileOthersWrite(t *testing.T) {
 	dir := t.TempDir()
 	g := &lineage{rows: map[string]*snapshotRow{}, gone: map[string]bool{}}

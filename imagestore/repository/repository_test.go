@@ -59,12 +59,12 @@ func small(t *testing.T, location string) *Line {
 	return l
 }
 
-// unsyncedFolder spares tests the wait for all that this machine writes: none of them cuts its power.
+// unsyncedFolder skips the sync, which would wait for all of this machine's writes. No test here cuts the power.
 type unsyncedFolder struct{ Folder }
 
 func (unsyncedFolder) Sync(context.Context) error { return nil }
 
-// memory is a disk with what changed of it; without any it is all.
+// memory is an in-memory disk with a list of changed ranges. Without a list, the whole disk counts as changed.
 type memory struct {
 	*bytes.Reader
 	changed []Extent
@@ -117,7 +117,7 @@ func TestSnapshots(t *testing.T) {
 	for name, location := range places(t) {
 		t.Run(name, func(t *testing.T) {
 			l := small(t, location)
-			data := randomBytes(40*4096 + 100) // the last block is a part of one
+			data := randomBytes(40*4096 + 100) // the last block is partial
 			clear(data[8*4096 : 20*4096])
 			a := bytes.Clone(data)
 			if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(a))}, disk(a)); err != nil {
@@ -132,7 +132,7 @@ func TestSnapshots(t *testing.T) {
 			if m.Stored > 4*4400 {
 				t.Errorf("the second stored %d bytes", m.Stored)
 			}
-			// Nobody knows what changed: what is equal is not stored again.
+			// Without change tracking, unchanged blocks are still not stored again.
 			c := bytes.Clone(b)
 			copy(c[35*4096:], "changed, too")
 			m, err = l.Write(t.Context(), New{Snapshot: "c", Parent: "b", Size: int64(len(c)), Compare: true}, disk(c))
@@ -146,7 +146,7 @@ func TestSnapshots(t *testing.T) {
 			if _, err := l.Write(t.Context(), New{Snapshot: "d", Parent: "b", Size: int64(len(a))}, disk(a)); err == nil {
 				t.Error("a disk got smaller")
 			}
-			// The middle one goes, and what the last has of it stays.
+			// The middle snapshot is deleted, but the blocks that the last snapshot uses are kept.
 			for _, c := range []struct {
 				snapshot string
 				heirs    []string
@@ -175,7 +175,7 @@ func TestSnapshots(t *testing.T) {
 	}
 }
 
-// TestDamaged: a block that is not as it was written is named, and nothing of it is served.
+// TestDamaged checks that a corrupt block is reported by name and never served.
 func TestDamaged(t *testing.T) {
 	dir := t.TempDir()
 	l := small(t, dir)
@@ -211,7 +211,7 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-// failing stands for a place that fails after so many blobs.
+// failing is a store that fails after a number of blobs.
 type failing struct {
 	Blobs
 	mu   sync.Mutex
@@ -229,7 +229,8 @@ func (f *failing) Put(ctx context.Context, name string, b []byte) error {
 	return f.Blobs.Put(ctx, name, b)
 }
 
-// TestWriterDies: wherever a writer ends there is no snapshot, its parent is whole, and all of it can be removed.
+// TestWriterDies checks that a writer that dies at any point leaves no snapshot and an intact parent, and that its
+// leftovers can be removed.
 func TestWriterDies(t *testing.T) {
 	for after := 0; ; after++ {
 		dir := t.TempDir()
@@ -262,7 +263,7 @@ func TestWriterDies(t *testing.T) {
 	}
 }
 
-// TestAway: where nothing is mounted no repository is begun in place of the one that was there.
+// TestAway checks that no new repository is created in an empty mount point.
 func TestAway(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "mount")
 	l := small(t, dir)

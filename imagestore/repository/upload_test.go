@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// A snapshot that is put block by block reads as what was put over its parent, and a wrong sum makes none.
+// A snapshot uploaded block by block reads as those blocks over its parent. A wrong checksum creates no snapshot.
 func TestUpload(t *testing.T) {
 	for name, location := range places(t) {
 		t.Run(name, func(t *testing.T) {
@@ -80,7 +80,7 @@ func TestUpload(t *testing.T) {
 			if got := compare("first", 1); !slices.Equal(got, []Difference{{1, true, false}, {21, false, true}, {39, true, true}}) {
 				t.Errorf("what changed is %v", got)
 			}
-			// What it does not need was deleted, and it outlives its parent.
+			// The blocks that the snapshot does not need were deleted, and the snapshot outlives its parent.
 			for _, name := range []string{blockName("second", 0, 1), blockName("second", 1, 4)} {
 				if _, err := l.blobs.Get(t.Context(), name); !errors.Is(err, ErrNotFound) {
 					t.Errorf("%s is still there: %v", name, err)

@@ -81,7 +81,8 @@ func TestReadEachKeepsMetricsAndAccountsApart(t *testing.T) {
 	}
 }
 
-// TestPowerCut: of what was acknowledged only the journal has reached the disk, and its end is torn.
+// TestPowerCut simulates a crash after which acknowledged samples are only in the journal, and the journal's last write
+// is torn.
 func TestPowerCut(t *testing.T) {
 	m, after := metricsIn(t, t.TempDir()), t.TempDir()
 	put(t, m, "", metric.One(time.Now(), 1), metric.One(time.Now(), 2))

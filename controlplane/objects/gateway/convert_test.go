@@ -206,7 +206,7 @@ func TestPowerCutsDuringAConversion(t *testing.T) {
 			b, done := newOldBucket(t, store), make(chan struct{})
 			go func() {
 				defer close(done)
-				_, _ = b.Status(t.Context()) // it fails if the power does first
+				_, _ = b.Status(t.Context()) // fails if the power is cut first
 			}()
 
 			for ended := false; !ended; {

@@ -34,20 +34,20 @@ const (
 	zoneB  = region + "b"
 )
 
-// cloud has a host in each of two zones, which the test speaks for, and a launch template "web".
+// cloud has a simulated host in each of two zones, and a launch template "web".
 type cloud struct {
 	*autoscaling.Runner
 	t       *testing.T
 	db      *store.Memory
-	account string        // that calls
-	user    string        // that calls; empty is the root
+	account string        // the calling account
+	user    string        // the calling user; empty is the root user
 	image   string        // of the template
 	later   time.Duration // how far the groups' clock is ahead
-	// broken says that guests die instead of starting.
+	// broken makes guests die instead of starting.
 	broken bool
 	sick   string // an instance that fails the checks of load balancers
 	alarms *alarm.Actions
-	due    map[string]time.Time // when groups have asked for their next look
+	due    map[string]time.Time // when each group has asked to be reconciled next
 	watch  func()               // is called whenever groups have done something
 }
 
@@ -64,7 +64,7 @@ func newCloud(t *testing.T) *cloud {
 	return c
 }
 
-// become has a new account make the calls, with a network and a launch template of its own.
+// become switches the caller to a new account, which has its own network and launch template.
 func (c *cloud) become(account string) {
 	c.account = account
 	c.update(func(tx *store.Tx) error {
@@ -131,7 +131,7 @@ func (c *cloud) refused(code, text, name, form string) {
 	}
 }
 
-// settle has groups and hosts do what they have to, until nothing changes.
+// settle runs the groups and the hosts until nothing changes.
 func (c *cloud) settle() {
 	c.t.Helper()
 	for range 200 {
@@ -177,7 +177,7 @@ func (c *cloud) settle() {
 	c.t.Fatal("it never settles")
 }
 
-// checkTargets speaks for the nodes of load balancers.
+// checkTargets reports target health, as the load balancers' nodes would.
 func (c *cloud) checkTargets() {
 	seen := map[string]model.TargetSeen{}
 	for t := range store.Targets.List(c.db.Stale()) {
@@ -195,7 +195,7 @@ func (c *cloud) checkTargets() {
 	}
 }
 
-// pass lets simulated time go by. Groups are looked at only when they have asked for it.
+// pass advances simulated time. A group is reconciled only at the times that it has asked for.
 func (c *cloud) pass(d time.Duration) {
 	for end := time.Now().Add(d); ; c.settle() {
 		next := slices.MinFunc(slices.AppendSeq([]time.Time{end.Add(1)}, maps.Values(c.due)), time.Time.Compare)

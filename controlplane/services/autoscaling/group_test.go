@@ -13,7 +13,7 @@ import (
 
 const web = "AutoScalingGroupName=web&LaunchTemplate.LaunchTemplateName=web&AvailabilityZones.member.1=" + zoneA + "&AvailabilityZones.member.2=" + zoneB
 
-// shape is how many instances a group has in each zone, and how many of them serve.
+// shape returns how many instances a group has in each zone, and how many of them are in service.
 func (c *cloud) shape(name string) string {
 	c.t.Helper()
 	zones, serving := map[string]int{}, 0
@@ -34,7 +34,8 @@ func (c *cloud) want(shape string) {
 	}
 }
 
-// TestGroup: a group comes to its desired capacity, follows it, replaces what died, and goes.
+// TestGroup checks that a group reaches and follows its desired capacity, replaces failed instances, and can be
+// deleted.
 func TestGroup(t *testing.T) {
 	c := newCloud(t)
 	c.ok("autoscaling", "CreateAutoScalingGroup", web+"&MinSize=1&MaxSize=5&DesiredCapacity=4&Tags.member.1.Key=crew&Tags.member.1.Value=amber&Tags.member.1.PropagateAtLaunch=true&Tags.member.2.Key=note&Tags.member.2.Value=own")
@@ -81,7 +82,8 @@ func TestGroup(t *testing.T) {
 	}
 }
 
-// TestRoom: a zone without room is left alone for a while, the other takes its part, and the activity says why.
+// TestRoom checks that a zone without capacity is skipped for a while, the other zone takes its share, and the activity
+// gives the reason.
 func TestRoom(t *testing.T) {
 	c := newCloud(t)
 	c.host("host-b", zoneB, 0)
@@ -101,7 +103,8 @@ func TestRoom(t *testing.T) {
 	}
 }
 
-// TestBrokenImage: instances that never come up are never more than the maximum, and each attempt waits longer.
+// TestBrokenImage checks that instances that never start do not exceed the maximum size, and that the backoff grows
+// with each attempt.
 func TestBrokenImage(t *testing.T) {
 	c := newCloud(t)
 	c.broken = true

@@ -36,7 +36,7 @@ func TestScenarios(t *testing.T) {
 
 type scenario struct {
 	*cloud
-	made        []string // the group's instances, as they came
+	made        []string // the group's instances, in launch order
 	most, least int      // instances, and those in service, since the last call
 }
 

@@ -27,7 +27,8 @@ func (s *samples) Read(_ context.Context, _ model.Owned, _ model.Metric, from, t
 	return []metric.Series{{Samples: slices.DeleteFunc(slices.Clone((*s)[max(0, len(*s)-20):]), func(x metric.Sample) bool { return x.At < from.UnixMilli() || x.At >= to.UnixMilli() })}}, nil
 }
 
-// TestAWeek: under a daily curve with noise, a group follows its load by each type of policy, and real alarms. On the third day metrics are lost for two hours.
+// TestAWeek checks that a group follows a noisy daily load curve with each type of policy, using real alarms. On the
+// third day, metrics are lost for two hours.
 func TestAWeek(t *testing.T) {
 	const step = "PolicyType=StepScaling AdjustmentType=ChangeInCapacity StepAdjustments[1].ScalingAdjustment="
 	for name, policies := range map[string][]string{
@@ -89,7 +90,8 @@ func (s *scenario) week() {
 	s.t.Logf("%d instances were launched", len(s.made))
 }
 
-// days is the load of a group by the ten seconds, as hosts report it: nights need 2 instances at 50%, office hours 8.
+// days is a group's load at ten-second intervals, as hosts report it. At 50% utilization, nights need 2 instances and
+// office hours need 8.
 type days struct {
 	metric.Store
 	since time.Time
@@ -105,7 +107,8 @@ func (d days) Read(_ context.Context, _ model.Owned, _ model.Metric, from, to ti
 	return []metric.Series{out}, nil
 }
 
-// TestAWeekWithAForecast: the load jumps every morning. From the second day on, the instances are there before it, and target tracking takes them away after it.
+// TestAWeekWithAForecast uses a load that jumps every morning. From the second day on, instances are launched before
+// the peak, and target tracking removes them afterwards.
 func TestAWeekWithAForecast(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, cpu := newScenario(t), new(samples)
@@ -145,7 +148,7 @@ func TestAWeekWithAForecast(t *testing.T) {
 	})
 }
 
-// TestAThousandGroups of ten accounts grow and shrink at the same minute, by their schedules.
+// TestAThousandGroups scales the groups of ten accounts out and in by schedule, all in the same minute.
 func TestAThousandGroups(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCloud(t)

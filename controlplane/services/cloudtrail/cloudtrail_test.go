@@ -65,7 +65,7 @@ ct.delete_trail(Name="all")
 assert ct.describe_trails()["trailList"] == []
 `
 
-// Amazon's client finds what it called, and nobody else does.
+// With boto3, an account finds the events of its own calls, and other accounts do not.
 func TestByBoto(t *testing.T) {
 	j := trail.New(&trail.Journal{Dir: t.TempDir(), What: trail.What{Changes: true, Refused: true}, Log: slog.New(slog.DiscardHandler)})
 	ctx, cancel := context.WithCancel(context.Background())

@@ -37,8 +37,8 @@ func serve(t *testing.T) string {
 	return web.URL
 }
 
-// The same actions are answered as a form's, and as JSON's, whose errors have the class's name in
-// the body and Query's code in the head.
+// The same actions work in the Query and JSON protocols. A JSON error has the exception's name in the body and the
+// Query error code in a header.
 func TestDashboards(t *testing.T) {
 	at := serve(t)
 	send := func(target, body string) string {
@@ -106,7 +106,7 @@ print("fine by", cw.meta.service_model.metadata["protocol"])
 // Amazon's newer Python client speaks CBOR, and Debian's speaks Query.
 func TestAmazonsClients(t *testing.T) { clients(t, boto, serve) }
 
-// clients runs a script by the clients that are here, each against a server of its own.
+// clients runs a script with each installed client, against a separate server.
 func clients(t *testing.T, text string, serve func(*testing.T) string) {
 	t.Helper()
 	script := filepath.Join(t.TempDir(), "client.py")

@@ -4,7 +4,7 @@ import (
 	"net/url"
 )
 
-// What the account has in IAM: one thing of each kind, with the same name, that hang together.
+// The account has one IAM resource of each kind. They all have the same name, and are linked to each other.
 const (
 	keeperPolicy = "arn:aws:iam::" + account + ":policy/keeper"
 	keeperRole   = "arn:aws:iam::" + account + ":role/keeper"
@@ -32,7 +32,7 @@ var accessThings = []Request{
 	{"PutRolePolicy", "RoleName=keeper&PolicyName=keeper&PolicyDocument=" + url.QueryEscape(allowAll)},
 }
 
-// accessNames are the part of what plausible returns that is about IAM.
+// accessNames are the IAM entries of plausible's result.
 var accessNames = map[string]string{
 	"iam.UserName": "keeper", "iam.GroupName": "keeper", "iam.RoleName": "keeper", "iam.InstanceProfileName": "keeper", "iam.PolicyName": "keeper", "iam.AccountAlias": "keepers",
 	"iam.PolicyArn": keeperPolicy, "iam.PermissionsBoundary": keeperPolicy, "iam.PolicySourceArn": keeperRole, "iam.VersionId": "v1", "iam.PolicyDocument": allowAll, "iam.AssumeRolePolicyDocument": trustEC2,

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 )
 
-// TestEveryBulkActionHasALargestRequest: an action that takes a list or a number of things is
-// in the table, or is known to take few.
+// TestEveryBulkActionHasALargestRequest checks that each action that takes a list or a count is listed in largest or in
+// few.
 func TestEveryBulkActionHasALargestRequest(t *testing.T) {
 	there := map[string]bool{}
 	for _, step := range largest {
@@ -20,7 +20,8 @@ func TestEveryBulkActionHasALargestRequest(t *testing.T) {
 	}
 	for a := range registry().Actions() {
 		q := smallest(a)
-		in, _ := a.Read(&wire.Request{Protocol: a.Of.Protocols[0], Form: q.form, Document: []byte(q.String())}) // what it says of the values does not matter
+		// Validation errors do not matter here.
+		in, _ := a.Read(&wire.Request{Protocol: a.Of.Protocols[0], Form: q.form, Document: []byte(q.String())})
 		if !a.Mutates || in == nil || there[a.Name] || few[a.Name] != "" {
 			continue
 		}
@@ -30,7 +31,7 @@ func TestEveryBulkActionHasALargestRequest(t *testing.T) {
 	}
 }
 
-// bulk returns a parameter by which a request makes or names many things.
+// bulk returns a parameter with which a request creates or names many resources.
 func bulk(request reflect.Type) string {
 	for i := range request.NumField() {
 		f := request.Field(i)

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// cluster is servers with logs on a disk, and an API before the one that leads.
+// cluster is a set of servers with on-disk logs, and an API in front of the leader.
 type cluster struct {
 	dir     string
 	streams []*consensus.Stream
@@ -55,14 +55,14 @@ func (c *cluster) open(t *testing.T, i int) {
 	t.Helper()
 	n, err := consensus.Open(consensus.Config{
 		ID: fmt.Sprint("s", i), Dir: filepath.Join(c.dir, fmt.Sprint(i)), Bootstrap: i == 0, Stream: c.streams[i], Logger: slog.New(slog.DiscardHandler),
-		Heartbeat: 10 * time.Second, // a loaded machine is no reason for an election
+		Heartbeat: 10 * time.Second, // so that a busy machine does not cause an election
 		Fatal:     func(err error) { t.Errorf("server %d cannot go on: %v", i, err) },
 	})
 	require.NoError(t, err)
 	c.nodes = append(c.nodes, n)
 }
 
-// lead waits until a server leads, and puts the API before it.
+// lead waits until a leader is elected, and connects the API to it.
 func (c *cluster) lead(t *testing.T) {
 	t.Helper()
 	testkit.Wait(t, 3*time.Minute, "a leader", func() bool {
@@ -88,7 +88,7 @@ func (c *cluster) stop(t *testing.T) {
 	c.nodes = nil
 }
 
-// restart stops all servers and starts them with what they have on their disks.
+// restart stops all servers and starts them again from their disks.
 func (c *cluster) restart(t *testing.T) {
 	t.Helper()
 	c.stop(t)
@@ -101,7 +101,7 @@ func (c *cluster) restart(t *testing.T) {
 	c.lead(t)
 }
 
-// digests returns what each server's state is, without its version: a new leader makes one.
+// digests returns a hash of each server's state. It omits the version, which a new leader changes.
 func (c *cluster) digests(t *testing.T) (out [][sha256.Size]byte) {
 	t.Helper()
 	v, err := c.leader.Read(t.Context())
@@ -113,7 +113,7 @@ func (c *cluster) digests(t *testing.T) (out [][sha256.Size]byte) {
 			_, err := n.WriteState(w)
 			w.CloseWithError(err)
 		}()
-		var frame [8]byte // the first one has the version; its length comes first
+		var frame [8]byte // the first frame has the version, and begins with its length
 		if _, err := io.ReadFull(r, frame[:]); err != nil {
 			t.Fatal(err)
 		}

@@ -40,10 +40,10 @@ const (
 	launchTemplate = "lt-0123456789abcdef0" // with two versions
 	balancerARN    = "arn:aws:elasticloadbalancing:" + region + ":" + account + ":loadbalancer/net/offered/0123456789abcdef"
 	image          = "ami-0123456789abcdef0"
-	caretaker      = "arn:aws:iam::" + account + ":role/caretaker" // a role that is there from the start
+	caretaker      = "arn:aws:iam::" + account + ":role/caretaker" // a role that exists from the start
 )
 
-// registry has all that Mica answers.
+// registry returns all actions that Mica implements.
 func registry() *wire.Registry[*action.Call] {
 	return services.New(services.Config{EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}},
@@ -51,10 +51,10 @@ func registry() *wire.Registry[*action.Call] {
 	}, Env: kit.Env{Operator: account, CheckTarget: func(string, string) error { return nil }, Keys: sealing, Objects: servicetest.EmptyStore{}}}).Registry
 }
 
-// launcher fills each new state, of which there is one for each action.
+// launcher is the registry used to populate each new state. Each action gets its own state.
 var launcher = sync.OnceValue(registry)
 
-// sealing are the keys of all states here.
+// sealing has the seal keys of all states in these tests.
 var sealing = seal.New()
 
 func TestLaws(t *testing.T) {
@@ -135,7 +135,7 @@ func TestLaws(t *testing.T) {
 	})
 }
 
-// foreign makes another account, with an instance of an image that the first one shares.
+// foreign creates a second account, with an instance launched from an image that the first account shares.
 func foreign(t testing.TB, db store.DB, call func(string) func(string, url.Values) Answer) World {
 	t.Helper()
 	const other, shared = "210987654321", "ami-00000000000000001"
@@ -159,7 +159,7 @@ func foreign(t testing.TB, db store.DB, call func(string) func(string, url.Value
 	return w
 }
 
-// ofVPC is a request that names the account's VPC alone.
+// ofVPC returns a request that names only the account's VPC.
 func ofVPC(v store.View) url.Values {
 	for x := range store.VPCsByAccount.All(v, account) {
 		return url.Values{"VpcId": {x.ID}}
@@ -203,7 +203,7 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 		if _, err := envelope.NewKey(tx, sealing, model.KMSKey{ID: KMSKey, Owned: owned, Policy: "{}"}); err != nil {
 			return err
 		}
-		// Snapshots can be sent to it; no volume is there.
+		// This host accepts snapshots, but has no volumes.
 		if err := store.Hosts.Put(tx, &model.Host{ID: "host-repository", Region: region, Zone: "elsewhere", Name: "repository", Repository: "repo-1", Transfers: true, Up: true, UpChanged: tx.Now()}); err != nil {
 			return err
 		}
@@ -267,7 +267,7 @@ func launch(t testing.TB, db store.DB) {
 	require.NoError(t, err)
 }
 
-// TestCoveragePage keeps docs/reference/api.md as the registry says; MICA_UPDATE=1 writes it.
+// TestCoveragePage checks that docs/reference/api.md matches the registry. MICA_UPDATE=1 rewrites the page.
 func TestCoveragePage(t *testing.T) {
 	file := filepath.Join("..", "..", "..", "docs", "reference", "api.md")
 	want := wire.Coverage(registry())

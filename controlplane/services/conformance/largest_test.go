@@ -23,10 +23,9 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestTheLargestOfEverything makes the largest request of each action that takes a list or a
-// number of things. It is accepted, or refused in EC2's words; and after a restart all servers
-// have what was accepted, as it was. The group upgrade takes the full numbers with three
-// servers, too.
+// TestTheLargestOfEverything sends the largest request of each action that takes a list or a count. The request must be
+// accepted, or refused with an EC2 error. After a restart, all servers must have the accepted changes intact. The test
+// group upgrade also runs the full sizes with three servers.
 //
 //testrun:covers controlplane/api controlplane/compute/quota controlplane/services
 func TestTheLargestOfEverything(t *testing.T) {
@@ -56,7 +55,7 @@ func TestTheLargestOfEverything(t *testing.T) {
 	}
 }
 
-// step is the largest request of an action: form makes one for a number of things.
+// step is the largest request of an action. form builds the request for a given count.
 type step struct {
 	action string
 	form   func(v store.View, n int) url.Values
@@ -198,7 +197,7 @@ var largest = []step{
 	}, nil},
 }
 
-// fullTags adds as many tags as a resource may have, as long as they may be, for each type.
+// fullTags adds the maximum number of tags, each of the maximum length, for each resource type.
 func fullTags(form url.Values, types ...string) url.Values {
 	for i, resource := range types {
 		r := rand.New(rand.NewPCG(uint64(len(resource)), 1))
@@ -243,7 +242,7 @@ func instances(v store.View, n int) url.Values {
 	return named("InstanceId.%d", n, idsOf(store.Instances, v, func(i *model.Instance) string { return i.ID }))
 }
 
-// rules returns a request that names the group with most rules for incoming packets, and these.
+// rules returns a request that names the group with the most ingress rules, and the IDs of those rules.
 func rules(v store.View) (form url.Values, ids []string) {
 	for g := range store.SecurityGroups.List(v) {
 		var here []string
@@ -259,7 +258,7 @@ func rules(v store.View) (form url.Values, ids []string) {
 	return form, ids
 }
 
-// reported has the hosts say of all boots how far they are.
+// reported makes the hosts report a phase for all boots.
 func reported(phase model.Phase) func(testing.TB, store.DB) {
 	return func(t testing.TB, db store.DB) {
 		t.Helper()
@@ -278,7 +277,7 @@ func reported(phase model.Phase) func(testing.TB, store.DB) {
 
 var errorCode = regexp.MustCompile(`<Code>([^<]*)</Code><Message>([^<]*)`)
 
-// grow makes a request for as many things as the API takes: it asks for fewer until it does.
+// grow sends the largest request that the API accepts, by lowering the count until it succeeds.
 func (c *cluster) grow(t *testing.T, name string, most int, form func(store.View, int) url.Values) {
 	t.Helper()
 	a, err := registry().Find(wire.EC2, name)
@@ -319,8 +318,8 @@ func (c *cluster) send(t *testing.T, a *wire.Action[*action.Call], form url.Valu
 	return m[1], m[2]
 }
 
-// TestALaunchThatIsTooLargeIsRefusedAtOnce: by what it asks for, before there is a look at hosts,
-// which have no room for it here. The answer is EC2's code for that.
+// TestALaunchThatIsTooLargeIsRefusedAtOnce checks that the size of the request is refused with EC2's error code before
+// placement, which would find no capacity here.
 func TestALaunchThatIsTooLargeIsRefusedAtOnce(t *testing.T) {
 	b := Subject{Registry: registry(), DB: newDB, Account: account, Region: region}.bench(t)
 	a, err := b.Registry.Find(wire.EC2, "RunInstances")

@@ -41,7 +41,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		if got := b.ask(a, b.signer(a), written(service, c.violation)); got.status != http.StatusBadRequest || got.code != c.code {
 			t.Errorf("%s: got %d %s, want %s", service.Name, got.status, got.code, c.code)
 		}
-		// TestLaws holds every action to the codes that says returns.
+		// TestLaws checks every action against the codes that says returns.
 		unknown, missing := c.code, c.code
 		switch service.Name {
 		case "ec2", "sqs":

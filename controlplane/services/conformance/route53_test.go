@@ -11,7 +11,7 @@ var zoneThings = []Request{
 		{"Name": "db.corp.example", "Type": "A", "TTL": 60, "ResourceRecords": {"ResourceRecord": {"Value": "10.0.0.5"}}}}}}}`},
 }
 
-// addZoneNames adds the part of what plausible returns that is about Route 53. The names are those on the wire.
+// addZoneNames adds the Route 53 entries to plausible's result. The keys are the names used on the wire.
 func addZoneNames(v store.View, out map[string]string) {
 	out["route53.vpcid"], out["route53.vpcregion"], out["route53.maxitems"] = out["VpcId"], region, "5"
 	out["route53.recordname"], out["route53.Name"] = "db.corp.example", "new.example"

@@ -80,7 +80,7 @@ func (c *cloud) iam(name, form string) {
 	require.NoError(c.t, err)
 }
 
-// policy makes one of a schedule.
+// policy creates a lifecycle policy with a schedule.
 func (c *cloud) policy(schedule string) string {
 	c.t.Helper()
 	body := `{"ExecutionRoleArn": "` + role + `", "Description": "nightly", "State": "ENABLED", "PolicyDetails": {"ResourceTypes": ["VOLUME"], "TargetTags": [{"Key": "team", "Value": "a"}], "Schedules": [` + schedule + `]}}`
@@ -91,7 +91,7 @@ func (c *cloud) policy(schedule string) string {
 	return ""
 }
 
-// run has a policy do what is due at a time, and the host make the snapshots. Each is then as old as the time says.
+// run runs a policy at a given time, and lets the host complete the snapshots. The snapshots are dated to that time.
 func (c *cloud) run(id string, now time.Time) time.Duration {
 	c.t.Helper()
 	wait, err := c.Do(context.Background(), c.db, id, now)
@@ -115,7 +115,7 @@ func (c *cloud) run(id string, now time.Time) time.Duration {
 	return wait
 }
 
-// kept are the snapshots that there are, by the volume's last digit.
+// kept returns the existing snapshots, by the last digit of their volume's ID.
 func (c *cloud) kept() string {
 	var out []string
 	for s := range store.SnapshotsByAccount.All(c.db.Stale(), me) {
@@ -135,7 +135,7 @@ func TestPolicies(t *testing.T) {
 	if got := c.kept(); got != "" {
 		t.Fatalf("before its time it made %q", got)
 	}
-	// The role may do nothing yet: the policy says so, and goes on with its next run.
+	// The role has no permissions yet. The policy reports the error, and still runs next time.
 	c.run(id, due)
 	if p := store.LifecyclePolicies.Get(c.db.Stale(), id); c.kept() != "" || !strings.Contains(p.Message, "not authorized") || !p.Runs[0].Due.Equal(due.Add(time.Hour)) {
 		t.Fatalf("without rights: %q, %+v", c.kept(), p)
@@ -144,7 +144,7 @@ func TestPolicies(t *testing.T) {
 	for n, want := range []string{"12", "1122", "1122", "1122"} {
 		now := due.Add(time.Duration(n+1) * time.Hour)
 		c.run(id, now)
-		c.run(id, now) // another leader, or the same once more: nothing is made twice
+		c.run(id, now) // a repeated run, as by a new leader, creates no duplicates
 		if got := c.kept(); got != want {
 			t.Errorf("after %d runs there are snapshots of %q, and not of %q", n+1, got, want)
 		}
@@ -170,7 +170,7 @@ func TestRetentionByAge(t *testing.T) {
 			t.Errorf("on day %d there are snapshots of %q, and not of %q", n, got, want)
 		}
 	}
-	// The last one of a volume that is gone stays.
+	// The last snapshot of a deleted volume is kept.
 	c.update(func(tx *store.Tx) error {
 		return errors.Join(store.Volumes.Delete(tx, "vol-00000000000000001"), store.Volumes.Delete(tx, "vol-00000000000000002"))
 	})

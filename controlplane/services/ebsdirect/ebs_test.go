@@ -35,7 +35,7 @@ const (
 	host   = "host-1"
 )
 
-// agent stands for a host's: it has a real repository.
+// agent is a fake host agent with a real repository.
 type agent struct{ *snapshot.Place }
 
 func (a agent) command(ctx context.Context, at string, c *agentpb.Command) (*agentpb.Reply, error) {
@@ -58,7 +58,7 @@ func (a agent) command(ctx context.Context, at string, c *agentpb.Command) (*age
 	return out, err
 }
 
-// finish makes snapshots of what was sent, as the host does that they are assigned to.
+// finish turns the uploaded blocks into snapshots, as their assigned host would.
 func (a agent) finish(ctx context.Context, db store.DB) error {
 	for s := range store.SnapshotsByBusy.All(db.Stale(), host) {
 		if !s.Upload.Sent {
@@ -132,7 +132,7 @@ func TestBlocksWithBoto3(t *testing.T) {
 	}
 }
 
-// A snapshot for which no blocks come any more is given up, and one whose host is lost goes on by another.
+// A snapshot that stops receiving blocks is abandoned. A snapshot whose host is lost continues on another host.
 func TestAbandonedUploads(t *testing.T) {
 	db := store.NewMemory()
 	var id string

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// about returns what a request is about, as policies see it.
+// about returns the resources on which a request is authorized.
 func (c *cloud) about(name string, params ...string) []wire.Resource {
 	c.t.Helper()
 	a, err := c.reg.Find(wire.EC2, name)
@@ -72,7 +72,7 @@ func TestWhatRequestsAreAbout(t *testing.T) {
 		}
 	}
 
-	// A launch is about all that it touches, also what it does not name.
+	// A launch is authorized on all resources that it uses, including those that the request does not name.
 	launch := c.about("RunInstances", "ImageId", c.image, "MinCount", "1", "MaxCount", "1", "InstanceType", "t3.nano", "KeyName", "door", "Placement.AvailabilityZone", zoneA,
 		"TagSpecification.1.ResourceType", "volume", "TagSpecification.1.Tag.1.Key", "a", "TagSpecification.1.Tag.1.Value", "b")
 	got := arns(launch)

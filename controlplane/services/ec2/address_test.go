@@ -109,7 +109,7 @@ func TestElasticIPThroughALife(t *testing.T) {
 		t.Errorf("started, it has %s", got)
 	}
 
-	// Disassociated, it has none until it starts again.
+	// After disassociation, the instance has no public address until it starts again.
 	ok[gen.DisassociateAddressResult](c, "DisassociateAddress", "AssociationId", association)
 	c.fails("InvalidAssociationID.NotFound", "The association ID '"+association+"' does not exist", "DisassociateAddress", "AssociationId", association)
 	if got := c.describe(i).PublicIpAddress; got != nil {
@@ -123,7 +123,7 @@ func TestElasticIPThroughALife(t *testing.T) {
 		t.Errorf("started without an Elastic IP it has %s", text(got))
 	}
 
-	// It moves, unless it must not, and another takes its place.
+	// The address can be reassociated unless the request forbids it, and another address can replace it.
 	j := c.running()
 	ok[gen.AssociateAddressResult](c, "AssociateAddress", "PublicIp", ip, "InstanceId", j)
 	c.fails("Resource.AlreadyAssociated", "resource "+eip+" is already associated", "AssociateAddress", "AllocationId", eip, "InstanceId", i, "AllowReassociation", "false")
@@ -161,7 +161,7 @@ func TestAssociateAddressRefuses(t *testing.T) {
 	c.fails("InvalidParameterCombination", "", "AssociateAddress", append(in, "InstanceId", "i-0123456789abcdef0")...)
 	c.fails("InvalidParameterCombination", "", "AssociateAddress", append(in, "PublicIp", "100.127.0.5")...)
 
-	// A secondary address has one of its own.
+	// A secondary private address can have its own Elastic IP.
 	row := store.Interfaces.Get(c.db.Stale(), eni)
 	ok[gen.AssociateAddressResult](c, "AssociateAddress", append(in, "PrivateIpAddress", row.Secondary[0].IP.String())...)
 	two, ip := c.newAddress()

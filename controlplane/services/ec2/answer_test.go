@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 )
 
-// TestAnswersAsEC2: codes and words that clients and their tests know, where EC2 is not what
-// its other actions would let one expect.
+// TestAnswersAsEC2 checks error codes and messages that clients and their tests rely on, in cases where EC2 is
+// inconsistent with its other actions.
 func TestAnswersAsEC2(t *testing.T) {
 	c := newCloud(t)
 	vpc, group := c.defaultVPC(), c.group("web")
@@ -53,7 +53,7 @@ func TestAnswersAsEC2(t *testing.T) {
 	c.fails("CidrLimitExceeded", "This network "+mine+" has met its maximum number of allowed CIDRs: 5", "AssociateVpcCidrBlock", "VpcId", mine, "CidrBlock", "10.5.9.0/24")
 }
 
-// A flow log shows the roles that it was made with: Terraform replaces one that does not.
+// A flow log reports the roles that it was created with. Otherwise Terraform would replace it.
 func TestFlowLogShowsItsRoles(t *testing.T) {
 	c := newCloud(t)
 	role, cross := "arn:aws:iam::"+me+":role/logs", "arn:aws:iam::"+other+":role/logs"

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Images say how their guests start, and guests that need UEFI go where it is.
+// An image sets its instances' boot mode, and UEFI instances are placed on hosts that have UEFI firmware.
 func TestBootMode(t *testing.T) {
 	c := newCloud(t)
 	image := func(mode string) string {
@@ -59,7 +59,7 @@ func TestBootMode(t *testing.T) {
 	}
 }
 
-// The content of an image that one may launch can be registered again, to start otherwise.
+// An account that may launch an image can register its content again, with another boot mode.
 func TestRegisterImage(t *testing.T) {
 	c := newCloud(t)
 	snapshot := *ok[gen.DescribeImagesResult](c, "DescribeImages", "ImageId.1", c.image).Images[0].BlockDeviceMappings[0].Ebs.SnapshotId
@@ -83,7 +83,7 @@ func TestRegisterImage(t *testing.T) {
 	c.fails("UnsupportedOperation", "S3", "RegisterImage", "Name", "old", "ImageLocation", "bucket/manifest")
 }
 
-// A TPM and Secure Boot are UEFI's, and wanted of the hosts.
+// A TPM and Secure Boot require UEFI, and a host that supports them.
 func TestTPMAndSecureBoot(t *testing.T) {
 	c := newCloud(t)
 	in := ec2.LocalImage{Owner: model.Owned{Account: me, Region: region}, Name: "measured", Digest: strings.Repeat("c", 64), VirtualBytes: 1 << 30, SecureBoot: true, TPM: "v2.0"}

@@ -18,9 +18,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestEveryActionByCLI calls every action of EC2's with the AWS CLI, as
-// testdata/cli.txt says, and looks at the answers. An action that the script does not
-// call with success is a failure: whoever adds an action adds its command.
+// TestEveryActionByCLI runs the AWS CLI commands in testdata/cli.txt and checks the responses. It fails unless every
+// EC2 action is called successfully, so each new action needs a command there.
 func TestEveryActionByCLI(t *testing.T) {
 	testkit.NotShort(t)
 	t.Parallel()

@@ -34,8 +34,7 @@ const (
 	zoneB  = "eu-central-1b"
 )
 
-// cloud calls actions as a client does, with form parameters, on a store in memory with
-// hosts that the test speaks for.
+// cloud calls actions with form parameters, as a client does. It has an in-memory store and simulated hosts.
 type cloud struct {
 	t       testing.TB
 	db      *store.Memory
@@ -52,7 +51,7 @@ func newCloud(t testing.TB) *cloud { return newCloudWith(t, nil) }
 
 func newCloudWith(t testing.TB, types *ec2.TypeTable) *cloud { return makeCloud(t, types, nil) }
 
-// newCloudOf is a cloud with quotas of its own.
+// newCloudOf returns a cloud with custom quotas.
 func newCloudOf(t testing.TB, quotas map[string]int) *cloud { return makeCloud(t, nil, quotas) }
 
 func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int, changes ...func(*ec2.Deps)) *cloud {
@@ -117,7 +116,7 @@ func (c *cloud) host(id, zone string, vcpus, mib int) {
 	})
 }
 
-// form makes a form of names and values in turn.
+// form builds a form from alternating names and values.
 func form(params []string) url.Values {
 	v := url.Values{}
 	for n := 0; n < len(params); n += 2 {
@@ -126,8 +125,7 @@ func form(params []string) url.Values {
 	return v
 }
 
-// raw runs an action as the server's chain does, and returns its answer and the id
-// that it left for a repeated client token.
+// raw runs an action as the server does. It returns the response, and the ID recorded for replaying the client token.
 func (c *cloud) raw(name string, params ...string) (out xmlenc.Appender, made string, err error) {
 	a, err := c.reg.Find(wire.EC2, name)
 	if err != nil {
@@ -165,7 +163,7 @@ func ok[Out any](c *cloud, name string, params ...string) *Out {
 	return any(out).(*Out)
 }
 
-// fails calls an action that must answer with an error of EC2's, and change nothing.
+// fails calls an action that must return an EC2 error and change nothing.
 func (c *cloud) fails(code, says, name string, params ...string) {
 	c.t.Helper()
 	before := c.db.Stale().Version()
@@ -191,7 +189,7 @@ func (c *cloud) reserve(params ...string) *gen.Reservation {
 	return ok[gen.Reservation](c, "RunInstances", c.launch(params...)...)
 }
 
-// launch is a launch's parameters; those given come last and count.
+// launch returns the parameters of a launch. params override the defaults.
 func (c *cloud) launch(params ...string) []string {
 	return append([]string{"ImageId", c.image, "InstanceType", "t3.micro", "MinCount", "1", "MaxCount", "1"}, params...)
 }
@@ -205,8 +203,8 @@ func (c *cloud) row(id string) *model.Instance {
 	return i
 }
 
-// report says as the host of an instance's boot how far that is. The guest of one that runs
-// has the interfaces that it is to have, and no others.
+// report reports a boot's phase, as the instance's host would. A running guest is reported with exactly its desired
+// interfaces.
 func (c *cloud) report(id string, phase model.Phase, cause model.EndCause) {
 	c.t.Helper()
 	i := c.row(id)
@@ -219,8 +217,8 @@ func (c *cloud) report(id string, phase model.Phase, cause model.EndCause) {
 	})
 }
 
-// attachmentsNow is what the host of an instance says of its interfaces and disks when it has done
-// all that it was asked for.
+// attachmentsNow returns the interfaces and disks that an instance's host reports once it has reached the desired
+// state.
 func attachmentsNow(r store.Reader, i *model.Instance) (out []lifecycle.AttachmentReport) {
 	for _, id := range i.Interfaces {
 		eni := store.Interfaces.Get(r, id)
@@ -234,7 +232,7 @@ func attachmentsNow(r store.Reader, i *model.Instance) (out []lifecycle.Attachme
 	return out
 }
 
-// running launches an instance and says that it runs.
+// running launches an instance and reports it as running.
 func (c *cloud) running(params ...string) string {
 	c.t.Helper()
 	id := c.run(params...)
@@ -256,7 +254,7 @@ func (c *cloud) describe(id string) *gen.Instance {
 	return ok[gen.DescribeInstancesResult](c, "DescribeInstances", "InstanceId.1", id).Reservations[0].Instances[0]
 }
 
-// ids are those of the instances that DescribeInstances shows.
+// ids returns the IDs of the instances that DescribeInstances lists.
 func (c *cloud) ids(params ...string) (out []string) {
 	c.t.Helper()
 	for _, r := range ok[gen.DescribeInstancesResult](c, "DescribeInstances", params...).Reservations {
@@ -301,5 +299,5 @@ func list[T any](all []*T, of func(*T) string) string {
 	return strings.Join(out, " ")
 }
 
-// sealing are the keys of all clouds here.
+// sealing has the seal keys of all clouds in these tests.
 var sealing = seal.New()

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// playEndpoints is all hosts: their instance connect endpoints are as they are to be, and they say so.
+// playEndpoints simulates all hosts, and reports their Instance Connect Endpoints as being in the desired state.
 func playEndpoints(tx *store.Tx) error {
 	for e := range store.ConnectEndpoints.List(tx) {
 		if e.Host != "" {
@@ -23,7 +23,8 @@ func playEndpoints(tx *store.Tx) error {
 	return nil
 }
 
-// TestConnectEndpoint: an endpoint is an interface with security groups, which nobody takes away from it, and is gone with it.
+// TestConnectEndpoint checks that an endpoint has an interface with security groups. The interface cannot be removed
+// separately, and is deleted with the endpoint.
 func TestConnectEndpoint(t *testing.T) {
 	c := newCloud(t)
 	subnet, group := c.defaultSubnet(zoneA), c.group("door")
@@ -57,7 +58,7 @@ func TestConnectEndpoint(t *testing.T) {
 	ok[gen.DeleteSecurityGroupResult](c, "DeleteSecurityGroup", "GroupId", group)
 }
 
-// TestCIDRReservation: what is reserved is given to who names it, and to nobody else.
+// TestCIDRReservation checks that a reserved address is assigned only to a request that names it.
 func TestCIDRReservation(t *testing.T) {
 	c := newCloud(t)
 	v := c.vpc("10.0.0.0/16")

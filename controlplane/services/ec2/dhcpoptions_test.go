@@ -72,7 +72,7 @@ func TestDHCPServersWithIPv6(t *testing.T) {
 	c.fails("InvalidParameterValue", "Invalid netbios-name-servers", "CreateDhcpOptions", dhcp("netbios-name-servers", "2001:db8::1")...)
 }
 
-// No value gets into a guest's configuration that is not what its option takes.
+// Values that are invalid for their option never reach a guest's configuration.
 func TestDHCPOptionsErrors(t *testing.T) {
 	c := newCloud(t)
 	for _, tt := range []struct {

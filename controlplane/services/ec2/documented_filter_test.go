@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestDocumentedFilters: each filter that AWS documents for an action is known, with a value
-// that nothing has it finds nothing, and no other name is taken.
+// TestDocumentedFilters checks that each filter that AWS documents for an action is accepted, and finds nothing for an
+// unused value. Other filter names are refused.
 func TestDocumentedFilters(t *testing.T) {
 	c := newCloud(t)
 	c.running()

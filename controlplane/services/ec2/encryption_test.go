@@ -36,7 +36,7 @@ func (c *cloud) newVolume(params ...string) *model.Volume {
 	return store.Volumes.Get(c.db.Stale(), *v.VolumeId)
 }
 
-// Which key something new is encrypted under, and what shares a data key with what.
+// This test checks which KMS key encrypts each new resource, and which resources share a data key.
 func TestEncryptedVolumes(t *testing.T) {
 	c := newCloud(t)
 	c.keepsSnapshots()
@@ -62,7 +62,7 @@ func TestEncryptedVolumes(t *testing.T) {
 	if next := snap(b); next.Parent != s.ID || next.Line != s.Line {
 		t.Errorf("a snapshot of that volume shares nothing: %+v", next)
 	}
-	// Another key has another line: nothing is shared.
+	// Another KMS key starts a new lineage, which shares nothing.
 	other := c.newVolume("SnapshotId", s.ID, "Encrypted", "true", "KmsKeyId", envelope.EBSAlias)
 	if other.KMSKey == k.ARN() || bytes.Equal(other.DataKey, s.Key) || snap(other).Parent != "" {
 		t.Errorf("under another key: %+v", other)
@@ -114,7 +114,7 @@ func TestEncryptionByDefault(t *testing.T) {
 	}
 }
 
-// A key that is disabled stops what would need it, and nothing that runs.
+// Disabling a key blocks operations that need it, but does not affect running instances.
 func TestDisabledKey(t *testing.T) {
 	c := newCloud(t)
 	k := c.kmsKey()

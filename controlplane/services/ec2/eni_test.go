@@ -42,7 +42,7 @@ func (c *cloud) subnetAddress(subnet string, n int) string {
 	return a.String()
 }
 
-// natInterface makes an interface as NAT gateways have them.
+// natInterface creates an interface of the kind that NAT gateways use.
 func (c *cloud) natInterface(subnet string) string {
 	c.t.Helper()
 	id := *c.eni(subnet).NetworkInterfaceId
@@ -130,8 +130,7 @@ func TestInterfaceLife(t *testing.T) {
 	c.wantAttachment(*again.NetworkInterfaceId, "available")
 }
 
-// wantAttachment compares an interface's status and its attachment's with what they should
-// be, in every place that shows them.
+// wantAttachment checks the status of an interface and of its attachment, in every response that has them.
 func (c *cloud) wantAttachment(eni, want string) {
 	c.t.Helper()
 	shown := c.showENI(eni)
@@ -155,7 +154,7 @@ func (c *cloud) enis(params ...string) string {
 	return list(ok[gen.DescribeNetworkInterfacesResult](c, "DescribeNetworkInterfaces", params...).NetworkInterfaces, func(n *gen.NetworkInterface) string { return *n.NetworkInterfaceId })
 }
 
-// An instance's own interfaces are on their way as long as it is pending.
+// The interfaces of a launch are attaching while the instance is pending.
 func TestInterfacesOfALaunchArrive(t *testing.T) {
 	c := newCloud(t)
 	made := c.reserve().Instances[0]
@@ -379,8 +378,8 @@ func TestRunInstancesWithSeveralInterfaces(t *testing.T) {
 	}
 }
 
-// TestInterfaceFilters looks for each of a few interfaces by every filter, and wants that
-// one and no other where the value is its own.
+// TestInterfaceFilters searches for several interfaces with every filter. A value that is unique to an interface must
+// match only that interface.
 func TestInterfaceFilters(t *testing.T) {
 	c := newCloud(t)
 	subnet, web := c.defaultSubnet(zoneA), c.group("web")
@@ -389,7 +388,7 @@ func TestInterfaceFilters(t *testing.T) {
 	nat := c.natInterface(subnet)
 	free := c.eni(subnet, "Description", "alone", "SecurityGroupId.1", web, "SecondaryPrivateIpAddressCount", "1", "TagSpecification.1.ResourceType", "network-interface", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", "nic")
 	id, second := *free.NetworkInterfaceId, *free.PrivateIpAddresses[1].PrivateIpAddress
-	allocation := c.elastic(id, second, "100.126.0.200") // no address of the pool, which others take from
+	allocation := c.elastic(id, second, "100.126.0.200") // outside the pool, from which other addresses are allocated
 	free = c.showENI(id)
 	ok[gen.ModifyNetworkInterfaceAttributeResult](c, "ModifyNetworkInterfaceAttribute", "NetworkInterfaceId", id, "SourceDestCheck.Value", "false")
 	gateway := ""
@@ -424,8 +423,8 @@ func TestInterfaceFilters(t *testing.T) {
 	c.fails("InvalidParameterValue", "invalid", "DescribeNetworkInterfaces", "Filter.1.Name", "colour", "Filter.1.Value.1", "blue")
 }
 
-// TestAddressesHaveOneHolder does random things with interfaces: no two hold an address,
-// an attached one is in its instance's list, and a subnet's free addresses add up.
+// TestAddressesHaveOneHolder runs random operations on interfaces. No two interfaces may share an address, an attached
+// interface must be listed by its instance, and each subnet's count of free addresses must be correct.
 func TestAddressesHaveOneHolder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		c := newCloud(t)

@@ -7,9 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 )
 
-// TestErrorTexts compares messages that people and tools go by with EC2's own, as its users
-// have quoted them in public (issues of Terraform's AWS provider, Ansible, eksctl, Cilium, the
-// AWS CLI), word by word.
+// TestErrorTexts compares messages that people and tools rely on with EC2's, word for word. EC2's messages come from
+// public issues of Terraform's AWS provider, Ansible, eksctl, Cilium and the AWS CLI.
 func TestErrorTexts(t *testing.T) {
 	c := newCloudOf(t, map[string]int{"elastic-ips-per-region": 2, "nat-gateways-per-zone": 0, "rules-per-security-group": 2, "vpcs-per-region": 3})
 	v := c.vpc("10.0.0.0/16")

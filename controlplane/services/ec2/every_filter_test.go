@@ -11,9 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestEveryFilterWithBoto3 asks with Amazon's own client by every filter that a Describe of
-// the network has, with a value that one resource has and with one that none has. A filter
-// that the script has no value for fails it.
+// TestEveryFilterWithBoto3 tries every filter of the networking Describe actions, with a value that matches one
+// resource and a value that matches none. It fails if the script has no value for a filter.
 func TestEveryFilterWithBoto3(t *testing.T) {
 	names, err := json.Marshal(vpc.FilterNames())
 	require.NoError(t, err)

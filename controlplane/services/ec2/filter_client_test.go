@@ -20,7 +20,7 @@ func TestFiltersWithBoto3(t *testing.T) {
 	}
 }
 
-// TestFiltersWithAWSCLI goes through the forms that the command line has of its own.
+// TestFiltersWithAWSCLI tests the argument forms that are specific to the AWS CLI.
 func TestFiltersWithAWSCLI(t *testing.T) {
 	testkit.NotShort(t)
 	t.Parallel()

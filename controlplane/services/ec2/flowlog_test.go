@@ -54,7 +54,7 @@ func TestFlowLogLife(t *testing.T) {
 	c.fails("InvalidFlowLogId.NotFound", id, "DescribeFlowLogs", "FlowLogId.1", id)
 }
 
-// What a user calls a destination never leaves its folder, which is the account's own.
+// A destination name cannot escape the account's directory.
 func TestFlowLogErrors(t *testing.T) {
 	c := newCloudOf(t, map[string]int{"flow-logs-per-resource": 2})
 	request := func(params ...string) []string {

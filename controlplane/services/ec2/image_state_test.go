@@ -27,7 +27,7 @@ func TestDisabledImages(t *testing.T) {
 	ok[gen.Reservation](c, "RunInstances", launch...)
 }
 
-// What is deprecated goes from the lists of others, and stays in its owner's.
+// A deprecated image is hidden from other accounts' listings, but not from its owner's.
 func TestDeprecatedImages(t *testing.T) {
 	c := newCloud(t)
 	c.fails("InvalidParameterValue", "deprecateAt", "EnableImageDeprecation", "ImageId", c.image, "DeprecateAt", "2001-01-01T00:00:00Z")

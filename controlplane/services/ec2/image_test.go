@@ -82,7 +82,7 @@ func TestDescribeImages(t *testing.T) {
 		{"public", []string{"ExecutableBy.1", "all"}},
 		{"debian", []string{"Owner.1", "self", "Filter.1.Name", "image-id", "Filter.1.Value.1", c.image}},
 		{"", []string{"Owner.1", "amazon"}},
-		{"", []string{"Filter.1.Name", "tag:secret", "Filter.1.Value.1", "*"}}, // others' tags are theirs
+		{"", []string{"Filter.1.Name", "tag:secret", "Filter.1.Value.1", "*"}}, // another account's tags are not visible
 		{"", []string{"Filter.1.Name", "platform", "Filter.1.Value.1", "windows"}},
 	} {
 		if got := c.images(x.params...); got != x.want {

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// imports has all hosts import and export disks.
+// imports enables disk import and export on all hosts.
 func (c *cloud) imports() {
 	c.keepsSnapshots()
 	c.update(func(tx *store.Tx) error {
@@ -25,7 +25,7 @@ func (c *cloud) imports() {
 	})
 }
 
-// carries has a host report a snapshot that it imports, or an image that it exports.
+// carries simulates a host's report on a snapshot import or an image export.
 func (c *cloud) carries(r lifecycle.SnapshotReport) {
 	c.update(func(tx *store.Tx) error {
 		host := "host-a1"
@@ -75,13 +75,13 @@ func TestImportImage(t *testing.T) {
 	}
 	c.fails("IncorrectState", "completed", "CancelImportTask", "ImportTaskId", id)
 	ok[gen.Reservation](c, "RunInstances", "ImageId", *x.ImageId, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
-	// What is there already makes an image at once.
+	// Importing from an existing snapshot creates the image at once.
 	if x := ok[gen.ImportImageResult](c, "ImportImage", "DiskContainer.1.SnapshotId", root); *x.Status != "completed" || x.ImageId == nil {
 		t.Errorf("of a snapshot: %+v", x)
 	}
 }
 
-// What fails, is cancelled or loses its snapshot leaves nothing.
+// An import that fails, is cancelled or loses its snapshot leaves nothing behind.
 func TestImportsThatEnd(t *testing.T) {
 	c := newCloud(t)
 	c.imports()
@@ -144,7 +144,7 @@ func TestExportImage(t *testing.T) {
 	if got := ok[gen.DescribeExportImageTasksResult](c, "DescribeExportImageTasks", "Filter.1.Name", "task-state", "Filter.1.Value.1", "deleted").ExportImageTasks; len(got) != 2 {
 		t.Errorf("%d tasks are deleted", len(got))
 	}
-	// Its host is lost, and another one goes on.
+	// The task's host is lost, and another host takes over.
 	moved := *ok[gen.ExportImageResult](c, "ExportImage", export...).ExportImageTaskId
 	c.host("host-a2", zoneA, 64, 65536)
 	c.imports()
@@ -182,7 +182,7 @@ func TestImageTasksThatAreRefused(t *testing.T) {
 	} {
 		c.fails(x.code, x.says, x.action, x.params...)
 	}
-	// One account's bucket is no other's, and neither are its tasks.
+	// Buckets and tasks are private to their account.
 	mine := *ok[gen.ImportSnapshotResult](c, "ImportSnapshot", disk("DiskContainer.Url", "s3://own/x")...).ImportTaskId
 	c.as(other, region).fails("InvalidParameter", "--image-bucket", "ImportSnapshot", disk("DiskContainer.Url", "s3://own/x")...)
 	c.as(other, region).fails("InvalidConversionTaskId", "", "CancelImportTask", "ImportTaskId", mine)

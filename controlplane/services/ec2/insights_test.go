@@ -11,8 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// analyse asks whether one thing reaches another, and returns the analysis as it is
-// described later.
+// analyse runs a reachability analysis, and returns its description afterwards.
 func (c *cloud) analyse(params ...string) *gen.NetworkInsightsAnalysis {
 	c.t.Helper()
 	path := *ok[gen.CreateNetworkInsightsPathResult](c, "CreateNetworkInsightsPath", append(params, "ClientToken", "t")...).NetworkInsightsPath.NetworkInsightsPathId
@@ -52,7 +51,7 @@ func tcp(source, destination, port string) []string {
 	return []string{"Source", source, "Destination", destination, "Protocol", "tcp", "DestinationPort", port}
 }
 
-// aclDenies puts a subnet of the default VPC behind an ACL with the given entries.
+// newACL associates a subnet of the default VPC with a new ACL that has the given entries.
 func (c *cloud) newACL(subnet string, entries ...string) string {
 	c.t.Helper()
 	id := *ok[gen.CreateNetworkAclResult](c, "CreateNetworkAcl", "VpcId", c.defaultVPC()).NetworkAcl.NetworkAclId
@@ -164,8 +163,8 @@ func TestReachTheInternet(t *testing.T) {
 	c.wantCodes("the answer has no route", "false NO_ROUTE_TO_DESTINATION", tcp(gateway, public, "443")...)
 }
 
-// An instance without a public address reaches the internet through a NAT gateway, and one
-// in a peered VPC by routes of both sides alone.
+// An instance without a public address reaches the internet through a NAT gateway. It reaches an instance in a peered
+// VPC only if both sides have routes.
 func TestReachThroughGateways(t *testing.T) {
 	c := newCloud(t)
 	c.host("host-b1", zoneB, 64, 65536)

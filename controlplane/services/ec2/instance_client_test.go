@@ -22,8 +22,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// serveCloud answers the API of a cloud over HTTP, with hosts that do at once what they
-// are asked for.
+// serveCloud serves a cloud's API over HTTP, with simulated hosts that act immediately.
 func serveCloud(t *testing.T) (c *cloud, address string) {
 	t.Helper()
 	c = dualStackCloud(t, "2001:db8::/48", nil)
@@ -46,7 +45,7 @@ func serveCloud(t *testing.T) (c *cloud, address string) {
 	return c, front.URL
 }
 
-// play is all hosts: it brings boots and volumes to where they are wanted.
+// play simulates all hosts. It brings boots and volumes to their desired state.
 func (c *cloud) play(ctx context.Context) {
 	for {
 		changed := c.db.Changed()
@@ -72,7 +71,7 @@ func (c *cloud) play(ctx context.Context) {
 	}
 }
 
-// playVolumes deletes files, copies those that are to come from elsewhere, and lets them grow.
+// playVolumes simulates the deletion, copying and resizing of volume files.
 func playVolumes(tx *store.Tx) error {
 	for v := range store.Volumes.List(tx) {
 		for _, host := range v.Hosts() {
@@ -123,8 +122,7 @@ func playBoot(tx *store.Tx, b *model.Boot) error {
 	return lifecycle.ReportBoot(tx, b.Host, st)
 }
 
-// TestInstancesWithBoto3 does with Amazon's own client what its users do, every waiter
-// included.
+// TestInstancesWithBoto3 runs typical instance operations with boto3, including every waiter.
 func TestInstancesWithBoto3(t *testing.T) {
 	c, address := serveCloud(t)
 	c.host("host-b1", zoneB, 64, 65536)

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// names is what DescribeInstances says of an instance's names.
+// names returns an instance's host names from DescribeInstances.
 func (c *cloud) names(id string) string {
 	c.t.Helper()
 	i := c.describe(id)
@@ -27,7 +27,7 @@ func (c *cloud) wantNames(id, want string) {
 	}
 }
 
-// An instance is named as its subnet says, or its launch, until it is changed.
+// An instance takes its hostname type from its subnet or its launch request, until it is modified.
 func TestInstanceNames(t *testing.T) {
 	c := newCloud(t)
 	s := c.defaultSubnet(zoneA)
@@ -42,7 +42,7 @@ func TestInstanceNames(t *testing.T) {
 	}
 	modify("PrivateDnsHostnameTypeOnLaunch", "resource-name")
 	modify("EnableResourceNameDnsARecordOnLaunch.Value", "true")
-	c.wantNames(plain, "ip-name no "+byIP(plain)) // its launch was before
+	c.wantNames(plain, "ip-name no "+byIP(plain)) // it was launched before the change
 	id := c.running("SubnetId", s)
 	c.wantNames(id, "resource-name yes "+id+domain)
 	if got := c.row(id).HostPrivateDNS; got != id {
@@ -66,7 +66,8 @@ func TestInstanceNames(t *testing.T) {
 		t.Helper()
 		ok[gen.ModifyPrivateDnsNameOptionsResult](c, "ModifyPrivateDnsNameOptions", append([]string{"InstanceId", id}, params...)...)
 	}
-	change(plain, "PrivateDnsHostnameType", "ip-name", "EnableResourceNameDnsARecord", "true") // of one that runs, as its kind stays
+	// Allowed while running, because the hostname type stays the same.
+	change(plain, "PrivateDnsHostnameType", "ip-name", "EnableResourceNameDnsARecord", "true")
 	c.wantNames(plain, "ip-name yes "+byIP(plain))
 	ok[gen.StopInstancesResult](c, "StopInstances", "InstanceId.1", plain)
 	c.report(plain, model.PhaseReleased, model.EndAsked)
@@ -89,7 +90,7 @@ func (c *cloud) primaryOf(id string) *model.Interface {
 	return store.Interfaces.Get(c.db.Stale(), c.row(id).Interfaces[0])
 }
 
-// An instance of a program before this one has its subnet's A record, and its address's name.
+// An instance launched by an earlier release uses its subnet's A record setting and an IP-based name.
 func TestNamesOfAnOldRow(t *testing.T) {
 	c := newCloud(t)
 	id := c.running()
@@ -104,7 +105,7 @@ func TestNamesOfAnOldRow(t *testing.T) {
 	c.wantNames(id, "ip-name yes "+model.PrivateHostname(c.primaryOf(id).PrivateIP)+".eu-central-1.compute.internal")
 }
 
-// A public address has a name where its VPC gives names, and an empty one elsewhere.
+// A public address has a DNS name only if its VPC has DNS hostnames enabled.
 func TestPublicNamesAreTheVPCs(t *testing.T) {
 	c := newCloud(t)
 	id := c.running("NetworkInterface.1.DeviceIndex", "0", "NetworkInterface.1.AssociatePublicIpAddress", "true")

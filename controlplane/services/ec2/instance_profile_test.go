@@ -75,7 +75,7 @@ func TestInstanceProfiles(t *testing.T) {
 		t.Errorf("after its end: %v", got)
 	}
 
-	// Who hands a role to a guest needs iam:PassRole on it.
+	// Giving a role to an instance requires iam:PassRole on the role.
 	for name, params := range map[string][]string{
 		"RunInstances":                append(launch, "IamInstanceProfile.Name", "db"),
 		"AssociateIamInstanceProfile": {"InstanceId", second, "IamInstanceProfile.Arn", db},

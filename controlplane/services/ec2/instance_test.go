@@ -55,7 +55,7 @@ func TestStateChanges(t *testing.T) {
 	if i = c.describe(id); !i.LaunchTime.After(launched) || *i.StateReason.Code != "pending" || *i.StateTransitionReason != "" {
 		t.Errorf("after a start: %v %q %v", *i.StateReason.Code, *i.StateTransitionReason, *i.LaunchTime)
 	}
-	want(stop(), "pending to stopping") // a later start may be called off
+	want(stop(), "pending to stopping") // a later start can be cancelled
 	c.report(id, model.PhaseReleased, model.EndAsked)
 	want(start(), "stopped to pending")
 	c.report(id, model.PhaseRunning, "")
@@ -200,8 +200,7 @@ func TestDescribeInstancesPages(t *testing.T) {
 	}
 }
 
-// TestInstanceFilters has a value that matches the one instance, for every filter that
-// can match, and one that does not.
+// TestInstanceFilters tries a matching and a non-matching value for every filter that can match the instance.
 func TestInstanceFilters(t *testing.T) {
 	c := newCloud(t)
 	ok[gen.KeyPair](c, "CreateKeyPair", "KeyName", "k", "KeyType", "ed25519")
@@ -271,8 +270,8 @@ func TestInstanceFilters(t *testing.T) {
 	}
 }
 
-// TestRestartIsAnEvent: whoever looks at an instance whose host was restarted sees it running,
-// and the reboot as EC2's event, until it is over and after that.
+// TestRestartIsAnEvent checks that an instance whose host restarted is shown as running. The reboot is shown as an EC2
+// event, both while it is in progress and afterwards.
 func TestRestartIsAnEvent(t *testing.T) {
 	c := newCloud(t)
 	id := c.running()

@@ -99,11 +99,11 @@ func TestTypesFile(t *testing.T) {
 	}
 }
 
-// TestTypesAreComplete looks into every structure that clients look into without asking:
-// none is nil, and no scalar of them is missing.
+// TestTypesAreComplete checks the structures that clients read without a nil check. All of them, and all of their
+// scalar members, must be set.
 func TestTypesAreComplete(t *testing.T) {
 	c := newCloud(t)
-	absent := map[string]bool{ // what EC2 leaves out for types without the thing
+	absent := map[string]bool{ // members that EC2 omits for types without the feature
 		"InstanceStorageInfo": true, "GpuInfo": true, "FpgaInfo": true, "InferenceAcceleratorInfo": true, "MediaAcceleratorInfo": true, "NeuronInfo": true,
 		"EfaInfo": true, "SupportedFeatures": true,
 		// Mica does not report these members of newer models.

@@ -232,7 +232,7 @@ func TestKeyPairs(t *testing.T) {
 	c := newCloud(t)
 	k := ok[gen.KeyPair](c, "CreateKeyPair", "KeyName", "a", "KeyType", "ed25519", "TagSpecification.1.ResourceType", "key-pair", "TagSpecification.1.Tag.1.Key", "t", "TagSpecification.1.Tag.1.Value", "v")
 	ok[gen.KeyPair](c, "CreateKeyPair", "KeyName", "b", "KeyType", "ed25519")
-	ok[gen.KeyPair](c.as(other, region), "CreateKeyPair", "KeyName", "a", "KeyType", "ed25519") // names are an account's own
+	ok[gen.KeyPair](c.as(other, region), "CreateKeyPair", "KeyName", "a", "KeyType", "ed25519") // names are scoped to an account
 	ok[gen.KeyPair](c.as(me, "us-east-1"), "CreateKeyPair", "KeyName", "a", "KeyType", "ed25519")
 	names := func(params ...string) string {
 		return list(ok[gen.DescribeKeyPairsResult](c, "DescribeKeyPairs", params...).KeyPairs, func(k *gen.KeyPairInfo) string { return *k.KeyName })
@@ -270,7 +270,7 @@ func TestKeyPairs(t *testing.T) {
 	if out := ok[gen.DeleteKeyPairResult](c, "DeleteKeyPair", "KeyName", "a"); *out.KeyPairId != *k.KeyPairId {
 		t.Errorf("deleted %s", *out.KeyPairId)
 	}
-	ok[gen.DeleteKeyPairResult](c, "DeleteKeyPair", "KeyName", "a") // it is gone, and that is success
+	ok[gen.DeleteKeyPairResult](c, "DeleteKeyPair", "KeyName", "a") // deleting a missing key pair succeeds
 	ok[gen.DeleteKeyPairResult](c.as(other, region), "DeleteKeyPair", "KeyPairId", *ok[gen.DescribeKeyPairsResult](c, "DescribeKeyPairs").KeyPairs[0].KeyPairId)
 	if got := names(); got != "b" {
 		t.Errorf("left: %s", got)

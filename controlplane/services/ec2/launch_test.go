@@ -30,7 +30,7 @@ func TestLaunchOrder(t *testing.T) {
 	}
 }
 
-// A launch that names no type takes the one that comes next to EC2's m1.small.
+// A launch without an instance type gets the type closest to EC2's m1.small.
 func TestUsualType(t *testing.T) {
 	small := func(names ...string) *ec2.TypeTable {
 		types := &ec2.TypeTable{}
@@ -136,8 +136,8 @@ func TestRunInstancesDefaults(t *testing.T) {
 	}
 }
 
-// TestRunInstancesErrors has for each bad launch EC2's code, what its message must tell,
-// and that nothing is left of it.
+// TestRunInstancesErrors checks the EC2 error code and the message of each invalid launch, and that the launch leaves
+// nothing behind.
 func TestRunInstancesErrors(t *testing.T) {
 	c := newCloud(t)
 	foreign := c.as(other, region)
@@ -384,7 +384,7 @@ func TestNoDefaultVPC(t *testing.T) {
 	c.as("333333333333", region).fails("VPCIdNotSpecified", "No default VPC", "RunInstances", c.launch()...)
 }
 
-// TestReplayShowsTheReservationAsItIs is what a repeated client token gets.
+// TestReplayShowsTheReservationAsItIs checks that a repeated client token returns the reservation's current state.
 func TestReplayShowsTheReservationAsItIs(t *testing.T) {
 	c := newCloud(t)
 	out, made, err := c.raw("RunInstances", c.launch("ClientToken", "tok", "MinCount", "2", "MaxCount", "2")...)

@@ -100,7 +100,7 @@ func TestLaunchTemplateRefusals(t *testing.T) {
 	}
 }
 
-// A launch takes from its template what it does not say itself, and says where it came from.
+// A launch takes unspecified parameters from its template, and records which template it used.
 func TestLaunchFromTemplate(t *testing.T) {
 	c := newCloud(t)
 	hello := base64.StdEncoding.EncodeToString([]byte("#!/bin/sh\necho hello\n"))
@@ -124,7 +124,7 @@ func TestLaunchFromTemplate(t *testing.T) {
 	}
 	c.fails("OperationNotPermitted", "disableApiTermination", "TerminateInstances", "InstanceId.1", *i.InstanceId)
 
-	// What an instance has makes a template, from which another one like it starts.
+	// A template created from an instance launches an equivalent instance.
 	data := ok[gen.GetLaunchTemplateDataResult](c, "GetLaunchTemplateData", "InstanceId", *i.InstanceId).LaunchTemplateData
 	if *data.InstanceType != "t3.small" || *data.UserData != hello || len(data.BlockDeviceMappings) != 2 || len(data.NetworkInterfaces) != 1 || len(data.TagSpecifications[0].Tags) != 1 {
 		t.Errorf("its data: %+v", data)

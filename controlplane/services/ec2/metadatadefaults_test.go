@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// What a launch does not say is as the account prefers, then as the image is marked, and
-// each account and region has its own.
+// Metadata options that a launch omits come from the account's defaults, and then from the image. Defaults are per
+// account and region.
 func TestMetadataDefaults(t *testing.T) {
 	c := newCloud(t)
 	c.update(func(tx *store.Tx) error { return store.Accounts.Put(tx, &model.Account{ID: me}) })

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// nat makes a NAT gateway and shows it when its host has done what it is to.
+// nat creates a NAT gateway, and describes it after its host has set it up.
 func (c *cloud) nat(params ...string) *gen.NatGateway {
 	c.t.Helper()
 	id := *ok[gen.CreateNatGatewayResult](c, "CreateNatGateway", params...).NatGateway.NatGatewayId
@@ -19,7 +19,7 @@ func (c *cloud) nat(params ...string) *gen.NatGateway {
 	return c.natNow(id)
 }
 
-// playNATs is all hosts: their NAT gateways are as they are to be, and they say so.
+// playNATs simulates all hosts, and reports their NAT gateways as being in the desired state.
 func playNATs(tx *store.Tx) error {
 	for n := range store.NATGateways.List(tx) {
 		if n.Host == "" {
@@ -131,7 +131,7 @@ func TestNatGatewayFails(t *testing.T) {
 	}
 }
 
-// TestNatGatewayMoves: the work is a host's that can do it, in the zone.
+// TestNatGatewayMoves checks that a gateway is placed on a capable host in its zone.
 func TestNatGatewayMoves(t *testing.T) {
 	c := newCloud(t)
 	c.host("host-a2", zoneA, 4, 4096)
@@ -157,9 +157,9 @@ func TestNatGatewayMoves(t *testing.T) {
 		return c.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return lifecycle.ReportNAT(tx, host, id, gone) })
 	}
 	want(one, "host-a1", model.NATAvailable)
-	want(two, "host-a2", model.NATAvailable) // which has less of this to do
+	want(two, "host-a2", model.NATAvailable) // the host with fewer gateways
 	change("host-a1", func(h *model.Host) { h.Cordoned = true })
-	want(one, "host-a1", model.NATAvailable) // it takes nothing new, and keeps what it has
+	want(one, "host-a1", model.NATAvailable) // the host gets no new gateways, but keeps its existing ones
 	change("host-a1", func(h *model.Host) { h.Draining = true })
 	want(one, "host-a2", model.NATAvailable)
 	change("host-a2", func(h *model.Host) { h.Up = false })
@@ -177,12 +177,12 @@ func TestNatGatewayMoves(t *testing.T) {
 		t.Error(err)
 	}
 	want(three, "host-a1", model.NATAvailable)
-	if err := said("host-a1", three, true); err != nil { // of one that is to work
+	if err := said("host-a1", three, true); err != nil { // about a gateway that should be running
 		t.Error(err)
 	}
 	want(three, "host-a1", model.NATAvailable)
 
-	// What ends is its host's to end, be that down or draining, as long as there is one.
+	// A deleted gateway is removed by its own host as long as that host exists, even if it is down or draining.
 	ok[gen.DeleteNatGatewayResult](c, "DeleteNatGateway", "NatGatewayId", three)
 	change("host-a1", func(h *model.Host) { h.Draining = true })
 	want(three, "host-a1", model.NATDeleting)

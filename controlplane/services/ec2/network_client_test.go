@@ -73,7 +73,7 @@ func clientEnv(t *testing.T) []string {
 		"AWS_EC2_METADATA_DISABLED=true", "AWS_CONFIG_FILE="+filepath.Join(t.TempDir(), "none"))
 }
 
-// TestNetworkWithBoto3 does with Amazon's own client what its users do.
+// TestNetworkWithBoto3 runs typical networking operations with boto3.
 func TestNetworkWithBoto3(t *testing.T) {
 	cmd := exec.Command(python(t), filepath.Join("testdata", "network.py"), serve(t), botoAccount)
 	cmd.Env = append(clientEnv(t), "AWS_MAX_ATTEMPTS=1")
@@ -83,7 +83,7 @@ func TestNetworkWithBoto3(t *testing.T) {
 	}
 }
 
-// TestNetworkWithAWSCLI goes through the forms that the command line has of its own.
+// TestNetworkWithAWSCLI tests the argument forms that are specific to the AWS CLI.
 func TestNetworkWithAWSCLI(t *testing.T) {
 	testkit.NotShort(t)
 	t.Parallel()

@@ -161,11 +161,12 @@ func TestNetworkACLEntryErrors(t *testing.T) {
 		ok[gen.CreateNetworkAclEntryResult](c, "CreateNetworkAclEntry", entry("RuleNumber", strconv.Itoa(n+1))...)
 	}
 	c.fails("NetworkAclEntryLimitExceeded", "has been reached.", "CreateNetworkAclEntry", entry("RuleNumber", "99")...)
-	ok[gen.CreateNetworkAclEntryResult](c, "CreateNetworkAclEntry", entry("Egress", "true")...) // the other direction has its own
+	// Each direction has its own limit.
+	ok[gen.CreateNetworkAclEntryResult](c, "CreateNetworkAclEntry", entry("Egress", "true")...)
 	c.fails("InvalidVpcID.NotFound", "vpc-00000000000000000", "CreateNetworkAcl", "VpcId", "vpc-00000000000000000")
 }
 
-// Rows that were written when the last entries were stored show them once.
+// Old rows store the final default entries explicitly. Those entries must be listed only once.
 func TestOldRowsOfNetworkACLs(t *testing.T) {
 	c := newCloud(t)
 	id := *ok[gen.DescribeNetworkAclsResult](c, "DescribeNetworkAcls").NetworkAcls[0].NetworkAclId

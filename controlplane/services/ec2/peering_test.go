@@ -97,7 +97,7 @@ func TestPeeringThatCannotBe(t *testing.T) {
 		}
 		d.fails("InvalidStateTransition", "", "AcceptVpcPeeringConnection", "VpcPeeringConnectionId", *p.VpcPeeringConnectionId)
 	}
-	// What is true of a request may no longer be when it is accepted.
+	// A request that was valid when it was created may be invalid when it is accepted.
 	p := *c.peer(v, same, "PeerOwnerId", other).VpcPeeringConnectionId
 	ok[gen.AssociateVpcCidrBlockResult](c, "AssociateVpcCidrBlock", "VpcId", v, "CidrBlock", "10.2.0.0/24")
 	if got := ok[gen.AcceptVpcPeeringConnectionResult](d, "AcceptVpcPeeringConnection", "VpcPeeringConnectionId", p).VpcPeeringConnection; *got.Status.Code != "failed" {
@@ -119,7 +119,7 @@ func TestPeeringQuotas(t *testing.T) {
 	c.fails("ActiveVpcPeeringConnectionPerVpcLimitExceeded", "", "AcceptVpcPeeringConnection", "VpcPeeringConnectionId", two)
 }
 
-// TestPeeringInTime: a request waits a week, and what ended is shown for hours.
+// TestPeeringInTime checks that a request expires after a week, and that an ended peering stays visible for some hours.
 func TestPeeringInTime(t *testing.T) {
 	c := newCloud(t)
 	v, w := c.vpc("10.0.0.0/16"), c.vpc("10.1.0.0/16")

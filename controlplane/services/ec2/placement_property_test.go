@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// operators is what users and an operator do to a small cloud, at random.
+// operators runs random user and operator actions on a small cloud.
 type operators struct {
 	*cloud
 	t       *rapid.T
@@ -26,7 +26,7 @@ type operators struct {
 	own     []string // Dedicated Hosts
 }
 
-// do calls an action that may be refused, for a reason that EC2 has.
+// do calls an action, which may fail with an EC2 error.
 func (o *operators) do(name string, params ...string) any {
 	out, _, err := o.raw(name, params...)
 	if _, ours := errors.AsType[*apierr.Error](err); err != nil && !ours {
@@ -88,7 +88,7 @@ func (o *operators) end(action string) {
 	o.sort()
 }
 
-// sort looks again at what runs and what is stopped.
+// sort refreshes the lists of running and stopped instances.
 func (o *operators) sort() {
 	all := append(o.running, o.off...)
 	o.running, o.off = nil, nil
@@ -175,7 +175,7 @@ func (o *operators) step() {
 	}
 }
 
-// held is what boots and reservations hold of a host, counted from their rows.
+// held is the host capacity that boots and reservations use, computed from their rows.
 type held struct {
 	boots, vcpus, mib      int
 	slots, slotCPU, slotMB int
@@ -183,7 +183,7 @@ type held struct {
 	groups                 map[string]int
 }
 
-// check counts everything again, and compares the rows that are kept along with it.
+// check recomputes all totals, and compares them with the incrementally maintained rows.
 func (o *operators) check() {
 	v := o.db.Stale()
 	hosts, used := map[string]*held{}, map[string]int{}
@@ -249,9 +249,9 @@ func (o *operators) checkHost(v store.View, id string, h *held) {
 	}
 }
 
-// TestPlacementInAnyOrder: whatever users and the operator do, no host holds more than it
-// has, dedicated instances are alone, groups keep their rules, and what is kept of hosts and
-// reservations is what can be counted.
+// TestPlacementInAnyOrder checks invariants under random actions: no host is over capacity, dedicated instances do not
+// share a host with other tenants, placement groups keep their rules, and the stored totals of hosts and reservations
+// match a recount.
 func TestPlacementInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		o := &operators{cloud: newCloud(t), t: rt, groups: []string{"c", "s", "p"}}

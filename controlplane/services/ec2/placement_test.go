@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// fleet adds hosts to zone a: host-a2 to host-aN, each in a rack of its own.
+// fleet adds host-a2 to host-aN to zone a, each in its own rack.
 func (c *cloud) fleet(n int) {
 	c.t.Helper()
 	for i := 2; i <= n; i++ {
@@ -23,7 +23,7 @@ func (c *cloud) fleet(n int) {
 	}
 }
 
-// on is the host that an instance is on.
+// on returns an instance's host.
 func (c *cloud) on(id string) string {
 	c.t.Helper()
 	return lifecycle.Boot(c.db.Stale(), c.row(id)).Host
@@ -64,7 +64,7 @@ func TestDedicatedInstancesShareWithNobodyElse(t *testing.T) {
 	if got := c.ids("Filter.1.Name", "tenancy", "Filter.1.Value.1", "dedicated"); len(got) != 2 {
 		t.Errorf("the filter finds %v", got)
 	}
-	// When the last is gone, so is the dedication.
+	// The host stops being dedicated when its last dedicated instance is gone.
 	for _, id := range c.ids("Filter.1.Name", "tenancy", "Filter.1.Value.1", "dedicated") {
 		ok[gen.TerminateInstancesResult](c, "TerminateInstances", "InstanceId.1", id)
 		c.ended(id)
@@ -83,7 +83,7 @@ func TestDedicatedHosts(t *testing.T) {
 	if len(hosts) != 2 {
 		t.Fatalf("allocated %v", hosts)
 	}
-	// Nobody else's instance goes there, nor do ours without being named.
+	// Other accounts' instances are never placed there, and ours only if the launch names the host.
 	for range 5 {
 		if id := c.run(); c.on(id) != busy {
 			t.Errorf("an instance with default tenancy is on %s", c.on(id))
@@ -175,12 +175,12 @@ func TestSpreadGroup(t *testing.T) {
 		t.Errorf("%d instances in the zone, want 7, though there are 9 hosts", len(seen))
 	}
 	c.fails("InsufficientInstanceCapacity", "9 excluded by the placement group", "RunInstances", c.launch("Placement.GroupId", *g.GroupId, "Placement.AvailabilityZone", zoneA)...)
-	// On the host's level there are no seven, only hosts.
+	// At host level, the limit is the number of hosts instead of seven.
 	c.group2("h", "spread", "SpreadLevel", "host")
 	if n := len(c.reserve("Placement.GroupName", "h", "MinCount", "9", "MaxCount", "20").Instances); n != 9 {
 		t.Errorf("%d instances on 9 hosts", n)
 	}
-	// A stopped one makes room for another, and finds its own place taken.
+	// A stopped instance frees its slot for another instance, and then finds the slot taken.
 	id := *res.Instances[0].InstanceId
 	c.report(id, model.PhaseRunning, "")
 	ok[gen.StopInstancesResult](c, "StopInstances", "InstanceId.1", id)
@@ -334,7 +334,7 @@ func TestReservedCapacityIsHeld(t *testing.T) {
 	if *u.TotalInstanceCount != 1 || *u.AvailableInstanceCount != 0 || *u.InstanceUsages[0].UsedInstanceCount != 1 || *u.InstanceUsages[0].AccountId != me {
 		t.Errorf("usage %+v", u)
 	}
-	// What an instance leaves is reserved again; its own start takes it again.
+	// A stopped instance returns its capacity to the reservation, and takes it again when it starts.
 	ok[gen.StopInstancesResult](c, "StopInstances", "InstanceId.1", inside)
 	c.ended(inside)
 	if c.available(id) != 1 {
@@ -345,7 +345,7 @@ func TestReservedCapacityIsHeld(t *testing.T) {
 	if c.available(id) != 0 {
 		t.Errorf("%d available after the start", c.available(id))
 	}
-	// Cancelled: the instance goes on outside, and nothing is held.
+	// After cancellation, the instance keeps running outside the reservation, and no capacity stays reserved.
 	ok[gen.CancelCapacityReservationResult](c, "CancelCapacityReservation", "CapacityReservationId", id)
 	c.fails("InvalidCapacityReservationState", "cancelled", "CancelCapacityReservation", "CapacityReservationId", id)
 	if x := c.describe(inside); x.CapacityReservationId != nil || *x.State.Name != "pending" {
@@ -457,8 +457,8 @@ func TestStartWhereTheReservationIsNot(t *testing.T) {
 	}
 }
 
-// TestTypesMayNeedKVM: a type that says so goes to hosts with that acceleration, its
-// reserved capacity too.
+// TestTypesMayNeedKVM checks that instances and capacity reservations of a type that requires KVM are placed only on
+// KVM hosts.
 func TestTypesMayNeedKVM(t *testing.T) {
 	types := ec2.StandardTypes()
 	require.NoError(t, types.Add(ec2.InstanceType{Name: "fast.small", VCPUs: 1, MemoryMiB: 512, Accel: "kvm"}))

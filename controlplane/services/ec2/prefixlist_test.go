@@ -163,8 +163,7 @@ func TestPrefixListsCountForTheQuota(t *testing.T) {
 	ok[gen.AuthorizeSecurityGroupIngressResult](c, "AuthorizeSecurityGroupIngress", "GroupId", web, "IpProtocol", "tcp", "FromPort", "9", "ToPort", "9", "CidrIp", "10.0.0.0/8")
 }
 
-// TestPrefixListVersions changes a list at random: each version has, for good, the
-// entries that it had when it was made.
+// TestPrefixListVersions changes a list at random, and checks that each version keeps its original entries.
 func TestPrefixListVersions(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		c := newCloud(t)
@@ -213,7 +212,7 @@ func TestPrefixListVersions(t *testing.T) {
 	})
 }
 
-// peered makes a second VPC of an account, with a group of its own, peered with mine.
+// peered creates a second VPC with a security group in an account, and peers it with the caller's VPC.
 func (c *cloud) peered(account string) (vpc, group, peering string) {
 	c.t.Helper()
 	vpc, group, peering = "vpc-0123456789abcdef0", "sg-0123456789abcdef0", "pcx-0123456789abcdef0"

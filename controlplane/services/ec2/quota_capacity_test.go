@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// What is counted by indexes is what one finds by looking at each row.
+// Usage computed from indexes matches a scan of all rows.
 func TestUsageIsWhatThereIs(t *testing.T) {
 	db, r, types := store.NewMemory(), rand.New(rand.NewPCG(1, 2)), ec2.StandardTypes()
 	kinds := []string{"t3.nano", "t3.micro", "m5.large", "m5.24xlarge", "home.big"}
@@ -40,7 +40,7 @@ func TestUsageIsWhatThereIs(t *testing.T) {
 			if instanceType := types.Get(i.Type); instanceType != nil {
 				vcpus += instanceType.VCPUs
 			} else {
-				vcpus += 3 // its boot's: the type is not on offer
+				vcpus += 3 // from its boot, because the type is not offered
 			}
 		}
 	}
@@ -56,8 +56,8 @@ func TestUsageIsWhatThereIs(t *testing.T) {
 	}
 }
 
-// An account that was made before there were quotas of capacity keeps what it has, and is limited
-// when the operator says so: what runs goes on, and nothing more starts.
+// An account created before capacity quotas existed is limited only once the operator says so. Its running instances
+// then continue, but no more can start.
 func TestOldAccountsAreLimitedByWord(t *testing.T) {
 	c := newCloud(t)
 	id := c.reserve("InstanceType", "t3.nano", "MinCount", "20", "MaxCount", "20").Instances[0].InstanceId

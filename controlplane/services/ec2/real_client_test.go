@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// client runs a program of people's against a cloud with simulated hosts, with a home of its
-// own, and returns what it says.
+// client runs a third-party client, with its own home directory, against a cloud with simulated hosts. It returns the
+// output.
 func client(t *testing.T, home string, env []string, name string, args ...string) (string, error) {
 	t.Helper()
 	cmd := exec.Command(name, args...)
@@ -22,8 +22,7 @@ func client(t *testing.T, home string, env []string, name string, args ...string
 	return string(out), err
 }
 
-// leftovers wants that a client has taken away what it made: what it launched, and all key
-// pairs and groups but the default one.
+// leftovers checks that a client has cleaned up its instances, all key pairs, and all groups except the default group.
 func leftovers(t *testing.T, c *cloud) {
 	t.Helper()
 	launched := 0

@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// The root of a terminated instance is gone for its owner, and kept for its host, until its time in the bin is over.
+// A terminated instance's root volume is hidden from its owner, but stays on its host until the Recycle Bin's retention
+// period ends.
 func TestVolumesInTheRecycleBin(t *testing.T) {
 	c := newCloud(t)
 	c.retains(model.RetainVolumes, "keep")

@@ -63,7 +63,7 @@ func TestRoutes(t *testing.T) {
 	c.fails("InvalidRoute.NotFound", "no route with destination-cidr-block 10.0.1.0/24 in route table", "DeleteRoute", add("10.0.1.0/24")...)
 	c.fails("InvalidParameterValue", "cannot remove local route 10.0.0.0/16", "DeleteRoute", add("10.0.0.0/16")...)
 
-	// What a route leads to may go: the route stays, as a blackhole.
+	// When a route's target goes away, the route stays as a blackhole.
 	ok[gen.StopInstancesResult](c, "StopInstances", "InstanceId.1", i)
 	c.report(i, model.PhaseReleased, model.EndAsked)
 	if got := routes(c.table(table)); !strings.Contains(got, "192.168.1.0/24>i>blackhole") {
@@ -101,7 +101,7 @@ func TestRouteToPrefixList(t *testing.T) {
 	}
 	put(51)
 	in := []string{"RouteTableId", table, "DestinationPrefixListId", pl, "GatewayId", g}
-	c.fails("RouteLimitExceeded", "", "CreateRoute", in...) // it counts as all that it may hold
+	c.fails("RouteLimitExceeded", "", "CreateRoute", in...) // a prefix list counts as its maximum number of entries
 	put(5)
 	ok[gen.CreateRouteResult](c, "CreateRoute", in...)
 	c.fails("RouteAlreadyExists", pl, "CreateRoute", in...)

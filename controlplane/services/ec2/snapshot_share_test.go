@@ -26,7 +26,7 @@ func (c *cloud) stored(params ...string) string {
 	return id
 }
 
-// retains has the recycle bin keep what has a tag.
+// retains creates a Recycle Bin rule for resources with a tag.
 func (c *cloud) retains(resourceType, tag string) {
 	c.update(func(tx *store.Tx) error {
 		return store.RetentionRules.Put(tx, &model.RetentionRule{ID: ids.New("rule"), Owned: model.Owned{Account: me, Region: region}, ResourceType: resourceType, Days: 2, Of: []model.TagPair{{Key: tag, AnyValue: true}}})

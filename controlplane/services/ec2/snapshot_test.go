@@ -24,7 +24,7 @@ func (c *cloud) keepsSnapshots() {
 	})
 }
 
-// tells has a snapshot's host report it.
+// tells reports a snapshot's state, as its host would.
 func (c *cloud) tells(id string, state model.SnapshotState) {
 	c.update(func(tx *store.Tx) error {
 		return lifecycle.ReportSnapshot(tx, store.Snapshots.Get(tx, id).Host, lifecycle.SnapshotReport{ID: id, State: state, Progress: 40, Message: "why"})
@@ -57,7 +57,7 @@ func TestSnapshots(t *testing.T) {
 	if s := c.snapshot(first); *s.State != "completed" || *s.Progress != "100%" {
 		t.Errorf("a completed one: %s %s", *s.State, *s.Progress)
 	}
-	// The next one follows it, and it stays whole while that is made, though it was deleted.
+	// The next snapshot builds on the first. The first stays intact until the next completes, even if it is deleted.
 	second := create()
 	ok[gen.DeleteSnapshotResult](c, "DeleteSnapshot", "SnapshotId", first)
 	c.fails("InvalidSnapshot.NotFound", first, "DescribeSnapshots", "SnapshotId.1", first)
@@ -120,8 +120,8 @@ func TestCreateImage(t *testing.T) {
 	}
 }
 
-// TestOfAllVolumes: snapshots of an instance's volumes are of one moment, and an image of them makes instances with
-// the same.
+// TestOfAllVolumes checks that the snapshots of an instance's volumes are taken at one point in time, and that an image
+// created from them launches instances with the same volumes.
 func TestOfAllVolumes(t *testing.T) {
 	c := newCloud(t)
 	c.keepsSnapshots()
@@ -191,7 +191,7 @@ func TestOfAllVolumes(t *testing.T) {
 	run(registered)
 }
 
-// TestSnapshotOfANewVolume: one that never was in a guest has a host from then on.
+// TestSnapshotOfANewVolume checks that a snapshot assigns a host to a volume that was never attached.
 func TestSnapshotOfANewVolume(t *testing.T) {
 	c := newCloud(t)
 	c.keepsSnapshots()
@@ -203,7 +203,7 @@ func TestSnapshotOfANewVolume(t *testing.T) {
 	}
 }
 
-// TestLaunchesGoWhereTheirSnapshotIs: of two hosts one reaches it; later none does.
+// TestLaunchesGoWhereTheirSnapshotIs has two hosts. At first only one can reach the snapshot, and later neither can.
 func TestLaunchesGoWhereTheirSnapshotIs(t *testing.T) {
 	c := newCloud(t)
 	c.keepsSnapshots()

@@ -56,7 +56,7 @@ func (c *cloud) askSpot(params ...string) string {
 	return *ok[gen.RequestSpotInstancesResult](c, "RequestSpotInstances", params...).SpotInstanceRequests[0].SpotInstanceRequestId
 }
 
-// wantRequests counts them by status, after a time.
+// wantRequests lets some time pass, and checks the number of Spot requests in each status.
 func (c *cloud) wantRequests(after time.Duration, want string) {
 	c.t.Helper()
 	c.trade(after)

@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 )
 
-// Instances of one host share all nodes, those of a zone the first. Only what runs is shown.
+// Instances on one host share all network nodes, and instances in one zone share the first node. Only running instances
+// are listed.
 func TestTopology(t *testing.T) {
 	c := newCloud(t)
 	c.host("host-b1", zoneB, 64, 65536)

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// An image says what its guests' UEFI variables begin as, and an instance's host what they are.
+// An image supplies the initial UEFI variables, and an instance's host reports their current values.
 func TestUefiData(t *testing.T) {
 	c := newCloud(t)
 	packed, err := uefivars.Pack([]uefivars.Variable{{Name: uefivars.PlatformKey, Attributes: 0x27, Data: []byte("key")}})
@@ -39,7 +39,7 @@ func TestUefiData(t *testing.T) {
 			return store.Hosts.Put(tx, &h)
 		})
 	}
-	has(model.FirmwareUEFI) // of a version that would not look at it
+	has(model.FirmwareUEFI) // a host of a release that would ignore the data
 	c.fails("Unsupported", "UEFI", "RunInstances", launch(id)...)
 	has(model.FirmwareUEFI, model.FirmwareVariables)
 	instance := *ok[gen.Reservation](c, "RunInstances", launch(id)...).Instances[0].InstanceId

@@ -36,7 +36,7 @@ func (c *cloud) wantVolume(id, want string) {
 	}
 }
 
-// told reports as the host of an instance that its guest has the disks that it is to have.
+// told simulates the host's report that an instance has its desired disks attached.
 func (c *cloud) told(instance string) { c.report(instance, model.PhaseRunning, "") }
 
 func TestVolumeTypes(t *testing.T) {
@@ -90,7 +90,7 @@ func TestVolumeTypes(t *testing.T) {
 	few.fails("VolumeLimitExceeded", "volumes", "CreateVolume", "AvailabilityZone", zoneA, "Size", "1")
 }
 
-// A volume of an image's snapshot begins as that.
+// A volume created from an image's snapshot starts with the snapshot's content.
 func TestVolumeOfASnapshot(t *testing.T) {
 	c := newCloud(t)
 	image := store.Images.Get(c.db.Stale(), c.image)
@@ -162,7 +162,7 @@ func TestRootVolumeCanBeDetached(t *testing.T) {
 	c.wantState(i, "running")
 }
 
-// Volumes stay with a stopped instance, and survive its end unless they are to go with it.
+// Volumes stay attached to a stopped instance, and survive termination unless DeleteOnTermination is set.
 func TestVolumesOfAnInstancesLife(t *testing.T) {
 	c := newCloud(t)
 	c.host("host-a2", zoneA, 64, 65536)
@@ -188,7 +188,7 @@ func TestVolumesOfAnInstancesLife(t *testing.T) {
 		elsewhere = c.running()
 	}
 	c.fails("UnsupportedOperation", "different host", "AttachVolume", "VolumeId", kept, "InstanceId", elsewhere, "Device", "/dev/sdf")
-	c.update(func(tx *store.Tx) error { // now they have a way to each other
+	c.update(func(tx *store.Tx) error { // now the hosts can reach each other
 		for _, id := range []string{"host-a1", "host-a2"} {
 			h := *store.Hosts.Get(tx, id)
 			h.Migration = id + ":7780"
@@ -219,7 +219,7 @@ func TestVolumesOfAnInstancesLife(t *testing.T) {
 	}
 }
 
-// What a host says is wrong with a volume is its status.
+// A volume's status shows the problems that its host reports.
 func TestVolumeStatus(t *testing.T) {
 	c := newCloud(t)
 	i, v := c.running(), c.volume()
@@ -296,7 +296,7 @@ func TestModifyVolume(t *testing.T) {
 	c.fails("InvalidParameterValue", "boot volume", "ModifyVolume", "VolumeId", c.row(i).RootVolume, "VolumeType", "st1", "Size", "125")
 }
 
-// shown are the devices of an instance with their sizes, in the order in which it has them.
+// shown returns an instance's devices and their sizes, in the instance's order.
 func (c *cloud) shown(instance string) string {
 	c.t.Helper()
 	return list(c.describe(instance).BlockDeviceMappings, func(m *gen.InstanceBlockDeviceMapping) string {
@@ -304,7 +304,7 @@ func (c *cloud) shown(instance string) string {
 	})
 }
 
-// Volumes come with an instance as its image and its launch say.
+// A launch creates the volumes that the image and the request specify.
 func TestLaunchWithVolumes(t *testing.T) {
 	c := newCloud(t)
 	mapping := func(n int, device string, more ...string) []string {

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestVPCWithBoto3 makes with Amazon's own client, and its waiters, what its users do.
+// TestVPCWithBoto3 runs typical VPC operations with boto3 and its waiters.
 func TestVPCWithBoto3(t *testing.T) {
 	t.Parallel()
 	_, endpoint := serveCloud(t)
@@ -27,7 +27,7 @@ func aws(t *testing.T, endpoint, args string) (string, error) {
 	return testkit.AWS(t, env, append([]string{"--endpoint-url", endpoint, "--output", "text", "ec2"}, strings.Fields(args)...)...)
 }
 
-// TestVPCWithAWSCLI goes through what docs/how-to/networking.md shows of VPCs, word by word.
+// TestVPCWithAWSCLI runs the VPC commands of docs/how-to/networking.md verbatim.
 func TestVPCWithAWSCLI(t *testing.T) {
 	testkit.NotShort(t)
 	t.Parallel()

@@ -32,7 +32,7 @@ func rowIDs[R any](c *cloud, byAccount *store.Index[*R], id func(*R) string) (ou
 	return out
 }
 
-// someCall draws an action with parameters that mostly name what there is.
+// someCall draws an action with parameters that mostly name existing resources.
 func someCall(t *rapid.T, c *cloud) (string, []string) {
 	pick := func(all []string) string { return rapid.SampledFrom(append(all, "x-0123456789abcdef0")).Draw(t, "id") }
 	block := func() string {
@@ -151,8 +151,7 @@ func someCall(t *rapid.T, c *cloud) (string, []string) {
 	return rapid.SampledFrom([]string{"AcceptVpcPeeringConnection", "DeleteVpcPeeringConnection", "RejectVpcPeeringConnection"}).Draw(t, "answer"), []string{"VpcPeeringConnectionId", peering()}
 }
 
-// TestNetworkInvariants makes calls at random: each succeeds or fails with an error of
-// EC2's, and what is there afterwards fits together.
+// TestNetworkInvariants makes random calls. Each must succeed or return an EC2 error, and leave the state consistent.
 func TestNetworkInvariants(t *testing.T) {
 	done := map[string]int{}
 	rapid.Check(t, func(rt *rapid.T) {
@@ -181,7 +180,7 @@ func TestNetworkInvariants(t *testing.T) {
 	}
 }
 
-// settle lets hosts do at once what they are asked for.
+// settle makes the hosts reach the desired state immediately.
 func (c *cloud) settle() {
 	v := c.db.Stale()
 	for i := range store.Instances.List(v) {
@@ -245,8 +244,7 @@ func many[R any](rows iter.Seq[R], when func(R) bool) (n int) {
 	return n
 }
 
-// checkAddresses: an address has one holder; an Elastic IP is where its row says, and
-// nowhere else.
+// checkAddresses checks that each address has one holder, and that an Elastic IP is associated only where its row says.
 func checkAddresses(t *rapid.T, v store.View) {
 	elastic := map[netip.Addr]*model.ElasticIP{}
 	for e := range store.ElasticIPs.List(v) {
@@ -290,8 +288,8 @@ func checkAddresses(t *rapid.T, v store.View) {
 	}
 }
 
-// checkTables: each VPC has one main table, each subnet one table and one network ACL, of
-// its VPC; subnets do not overlap; all tables lead to all blocks.
+// checkTables checks that each VPC has one main route table, and each subnet has one route table and one network ACL
+// from its VPC. Subnets must not overlap, and every table must have routes to all CIDR blocks.
 func checkTables(t *rapid.T, v store.View) {
 	associations, tables := map[string]bool{}, map[string]string{}
 	once := func(id string) {
@@ -359,5 +357,5 @@ func checkTables(t *rapid.T, v store.View) {
 	}
 }
 
-// mainOfDefault is a table that came with a route of its own.
+// mainOfDefault reports whether x is the main table of a default VPC, which is created with an extra route.
 func mainOfDefault(v *model.VPC, x *model.RouteTable) bool { return v.Default && x.Main }

@@ -44,7 +44,7 @@ func (c *cloud) tableOf(vpc string) string {
 	return *ok[gen.CreateRouteTableResult](c, "CreateRouteTable", "VpcId", vpc).RouteTable.RouteTableId
 }
 
-// routes are a table's: destination, target and state of each.
+// routes returns the destination, target and state of each route in a table.
 func routes(t *gen.RouteTable) string {
 	return list(t.Routes, func(r *gen.Route) string {
 		for _, target := range []*string{r.NatGatewayId, r.VpcPeeringConnectionId, r.InstanceId, r.NetworkInterfaceId, r.EgressOnlyInternetGatewayId, r.GatewayId} {
@@ -272,8 +272,7 @@ func TestDeletesWithDependents(t *testing.T) {
 	}
 }
 
-// TestDefaultNetworkStaysDeleted: what an owner deletes of the default network does not
-// come back by itself, and is made again when asked for.
+// TestDefaultNetworkStaysDeleted checks that deleted parts of the default network are recreated only on request.
 func TestDefaultNetworkStaysDeleted(t *testing.T) {
 	c := newCloud(t)
 	ensure := func(zones ...string) {

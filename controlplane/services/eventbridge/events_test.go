@@ -65,8 +65,7 @@ assert ev.test_event_pattern(EventPattern='{"source": ["aws.ec2"]}', Event=event
 boto3.client("ec2").run_instances(ImageId="ami-0123456789abcdef0", InstanceType="t3.nano", MinCount=1, MaxCount=1)
 `
 
-// What an account puts and what becomes of its instances arrives at its webhook, also where that
-// fails at first.
+// An account's custom events and instance state changes reach its webhook, even if the first delivery fails.
 func TestByBoto(t *testing.T) {
 	var (
 		mu    sync.Mutex

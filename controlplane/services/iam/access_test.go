@@ -48,7 +48,7 @@ func TestAccess(t *testing.T) {
 	refused(may(w, a, amy, "ec2:StopInstances", on("amy")), "arn:aws:iam::111111111111:user/amy", "ec2:StopInstances", instance, "no identity-based policy allows")
 	w.does("PutUserPolicy", "UserName", "amy", "PolicyName", "own", "PolicyDocument",
 		`{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:StopInstances","Resource":"*","Condition":{"StringEquals":{"aws:ResourceTag/owner":"${aws:username}"}}},{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
-	for range 2 { // the second time from what was kept
+	for range 2 { // the second time from the cache
 		if err := may(w, a, amy, "ec2:StopInstances", on("amy")); err != nil {
 			t.Error(err)
 		}
@@ -66,7 +66,7 @@ func TestAccess(t *testing.T) {
 	w.does("PutUserPermissionsBoundary", "UserName", "amy", "PermissionsBoundary", "arn:aws:iam::aws:policy/IAMFullAccess")
 	refused(may(w, a, amy, "ec2:StopInstances", on("amy")), "no permissions boundary allows")
 
-	// A session has what its role has, and no more than its own policies.
+	// A session has its role's permissions, limited by its session policies.
 	w.does("CreateRole", "RoleName", "deploy", "AssumeRolePolicyDocument", trust)
 	w.does("AttachRolePolicy", "RoleName", "deploy", "PolicyArn", "arn:aws:iam::aws:policy/AmazonEC2FullAccess")
 	role := store.IdentitiesByName.First(w.db.Stale(), store.IAMName(me, "role", "deploy"))
@@ -79,8 +79,8 @@ func TestAccess(t *testing.T) {
 	refused(may(w, a, action.Identity{Session: &limited, AccessKey: "ASIA1"}, "ec2:StopInstances", on("x")), "assumed-role/deploy/s1", "no session policy allows")
 }
 
-// A call whose key has ended since its signature was checked is refused, and so are sessions that stand for the
-// key; a role's go on.
+// A call is refused if its access key was revoked after the signature check. So are sessions that represent the key,
+// but role sessions continue.
 func TestEndedKeys(t *testing.T) {
 	w, a := newWorld(t), &iam.Access{}
 	key := "AKIA" + me
@@ -105,7 +105,7 @@ func TestEndedKeys(t *testing.T) {
 	}
 }
 
-// A tag that differs from another in case alone takes nobody past a denial, nor to what is allowed.
+// A tag that differs from another only in case neither bypasses a Deny nor satisfies an Allow.
 func TestTagsThatDifferInCase(t *testing.T) {
 	w, a := newWorld(t), &iam.Access{}
 	w.does("CreateUser", "UserName", "amy")
@@ -137,7 +137,7 @@ func TestTagsThatDifferInCase(t *testing.T) {
 	}
 }
 
-// Each action says what it is about: something that there is, or nothing for those in general.
+// Each action declares its resources as well-formed ARNs. Actions without a specific resource declare none.
 func TestEveryActionSaysWhatItIsAbout(t *testing.T) {
 	w := newWorld(t)
 	w.does("CreateUser", "UserName", "amy", "Path", "/ops/", "Tags.member.1.Key", "a", "Tags.member.1.Value", "b")
@@ -181,7 +181,7 @@ func TestEveryActionSaysWhatItIsAbout(t *testing.T) {
 	}
 }
 
-// What was used last shows, and a call that comes late does not turn it back.
+// The last use is reported, and a delayed call does not move it backwards.
 func TestLastUsed(t *testing.T) {
 	w, noon := newWorld(t), time.Date(2026, 11, 21, 12, 0, 0, 0, time.UTC)
 	use := func(who action.Identity, at time.Time) {

@@ -14,8 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// crowded has the user amy with some policies of 20 statements each, and besides her others with as
-// many.
+// crowded returns a world with the user amy, who has some policies of 20 statements each, and other users with as many.
 func crowded(t testing.TB, own, others int) *world {
 	w := newWorld(t)
 	document := func(name string) string {
@@ -50,7 +49,7 @@ func stop(t testing.TB, w *world, a *iam.Access) {
 	require.NoError(t, err)
 }
 
-// What others have costs a caller nothing, nor does a change of theirs.
+// Other users' policies, and changes to them, add nothing to the cost of authorizing a caller.
 func TestOthersCostNothing(t *testing.T) {
 	cost := func(others int, change bool) float64 {
 		w, a := crowded(t, 2, others), &iam.Access{}
@@ -64,15 +63,15 @@ func TestOthersCostNothing(t *testing.T) {
 		})
 	}
 	for _, change := range []bool{false, true} {
-		// The tables' trees are deeper with more rows, which a change pays for by a few nodes.
+		// More rows make the tables' trees deeper, so a change costs a few more nodes.
 		if few, many := cost(1, change), cost(1000, change); many > few*1.5 {
 			t.Errorf("with 1 other user a call takes %v allocations, with 1000 %v (with a change before each: %v)", few, many, change)
 		}
 	}
 }
 
-// BenchmarkAccess is what the question costs: for the root, and for users with more and less of
-// their own and of others'.
+// BenchmarkAccess measures an authorization check for the root user, and for users with different numbers of policies
+// and of other users.
 func BenchmarkAccess(b *testing.B) {
 	b.Run("root", func(b *testing.B) {
 		w, a := crowded(b, 1, 0), &iam.Access{}

@@ -190,7 +190,7 @@ func TestAccessKeys(t *testing.T) {
 	}
 	w.does("DeleteUser", "UserName", "ann")
 
-	// The account's own key can be replaced, but never be without another.
+	// The root user's access key can be replaced, but its last key cannot be removed.
 	const old = "AKIA" + me
 	w.refuses("DeleteConflict", "last active access key", "DeleteAccessKey", "AccessKeyId", old)
 	w.refuses("DeleteConflict", "last active access key", "UpdateAccessKey", "AccessKeyId", old, "Status", "Inactive")
@@ -285,7 +285,8 @@ func TestSimulator(t *testing.T) {
 	}
 }
 
-// TestServiceLinkedRoles: a service's role is made by its service's name, changed in what people read alone, and goes by a task.
+// TestServiceLinkedRoles checks that such a role is created by service name, allows only descriptive changes, and is
+// deleted by a deletion task.
 func TestServiceLinkedRoles(t *testing.T) {
 	w := newWorld(t)
 	w.does("CreateServiceLinkedRole", "AWSServiceName", "autoscaling.amazonaws.com", "CustomSuffix", "web")

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// TestKeyPolicies: a key's policy and its grants decide with the policies of the caller, for calls of KMS and for those of
-// other services that use a key.
+// TestKeyPolicies checks that a key's policy and grants are evaluated with the caller's policies, for KMS calls and for
+// other services' calls that use the key.
 func TestKeyPolicies(t *testing.T) {
 	c := servicetest.New(t, func(d *services.Config, cfg *server.Config) {
 		d.Keys, cfg.Access = seal.New(), new(iam.Access)

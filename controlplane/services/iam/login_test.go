@@ -126,7 +126,7 @@ func TestMFADevices(t *testing.T) {
 	w.does("ResyncMFADevice", "UserName", "amy", "SerialNumber", serial, "AuthenticationCode1", next(), "AuthenticationCode2", next())
 	w.refuses("DeleteConflict", "MFA device", "DeleteUser", "UserName", "amy")
 
-	// A session with a code says so to policies.
+	// Policies can see that a session was authenticated with MFA.
 	w.does("PutUserPolicy", "UserName", "amy", "PolicyName", "own", "PolicyDocument",
 		`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"*","Resource":"*","Condition":{"Bool":{"aws:MultiFactorAuthPresent":"true"},"NumericLessThan":{"aws:MultiFactorAuthAge":"3600"}}}}`)
 	for at, allowed := range map[time.Time]bool{{}: false, time.Now(): true, time.Now().Add(-2 * time.Hour): false} {

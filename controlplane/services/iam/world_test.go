@@ -86,7 +86,7 @@ func ok[Out any](w *world, name string, params ...string) *Out {
 	return out.(*Out)
 }
 
-// does calls an action whose answer says nothing.
+// does calls an action that has an empty response.
 func (w *world) does(name string, params ...string) {
 	w.t.Helper()
 	if _, err := w.call(name, params...); err != nil {

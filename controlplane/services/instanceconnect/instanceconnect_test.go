@@ -39,8 +39,8 @@ func running(t *testing.T, c *servicetest.Cloud) string {
 	return id
 }
 
-// TestKeysReachTheGuest: what Amazon's client sends is what a guest finds, signed so that OpenSSL, as the guests' package
-// calls it, agrees to each step; and it is gone after a minute.
+// TestKeysReachTheGuest checks that a key sent by Amazon's client reaches the guest and expires after a minute. Its
+// signature must pass each OpenSSL step that the guest's package runs.
 func TestKeysReachTheGuest(t *testing.T) {
 	testkit.NeedProgram(t, "openssl")
 	c := servicetest.New(t, nil)
@@ -110,7 +110,7 @@ func pairs(s string) (out []string) {
 	return out
 }
 
-// TestRefusals: who is refused hears why, in the service's own words.
+// TestRefusals checks that each refusal gives its reason with the service's own error code.
 func TestRefusals(t *testing.T) {
 	c := servicetest.New(t, nil)
 	c.Boto(servicetest.Account, `

@@ -25,15 +25,15 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// echo is a guest that says all again.
+// echo returns a connection to a fake guest that echoes its input.
 func echo() net.Conn {
 	ours, theirs := net.Pipe()
 	go func() { _, _ = io.Copy(theirs, theirs); theirs.Close() }()
 	return ours
 }
 
-// TestTunnel: a presigned URL, as `aws ec2-instance-connect open-tunnel` makes it, leads to a guest; one that is not the
-// caller's, or signed for something else, does not.
+// TestTunnel checks that a presigned URL, like that of `aws ec2-instance-connect open-tunnel`, connects to a guest. A
+// URL that is not the caller's, or was signed for another request, is refused.
 func TestTunnel(t *testing.T) {
 	var asked string
 	c := servicetest.New(t, func(_ *services.Config, cfg *server.Config) {
@@ -80,7 +80,7 @@ func TestTunnel(t *testing.T) {
 	}
 }
 
-// TestSerialConsole: a key that was sent to the serial console opens it by SSH, one visitor at a time, and no other key does.
+// TestSerialConsole checks that only a key sent to the serial console opens it over SSH, for one session at a time.
 func TestSerialConsole(t *testing.T) {
 	c := servicetest.New(t, nil)
 	id := running(t, c)

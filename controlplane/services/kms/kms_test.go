@@ -77,7 +77,7 @@ func (c *cloud) call(action, body string) string {
 	return text.String()
 }
 
-// member returns one of an answer's.
+// member returns a member of a response.
 func (c *cloud) member(answer string, path ...string) string {
 	c.Helper()
 	var v any
@@ -97,7 +97,7 @@ func (c *cloud) member(answer string, path ...string) string {
 
 type step struct{ action, body, says string }
 
-// run makes calls whose answers must say something. $K is the key.
+// run makes calls and checks each response for an expected text. $K stands for the key.
 func (c *cloud) run(key string, steps []step) {
 	c.Helper()
 	for _, s := range steps {
@@ -108,7 +108,7 @@ func (c *cloud) run(key string, steps []step) {
 	}
 }
 
-// The life of a key, its names, and what is refused.
+// This test covers a key's lifecycle, its aliases, and invalid requests.
 func TestKeys(t *testing.T) {
 	c := newCloud(t)
 	key := c.member(c.call("CreateKey", `{"Description":"disks","Tags":[{"TagKey":"team","TagValue":"a"}]}`), "KeyMetadata", "KeyId")
@@ -157,7 +157,7 @@ func TestKeys(t *testing.T) {
 	c.run(key, []step{{"DescribeKey", `{"KeyId":"$K"}`, `"NotFoundException"`}, {"ListKeys", `{}`, `"Keys":[]`}})
 }
 
-// What a key encrypts comes back with the same context, and to nobody else.
+// A ciphertext can be decrypted only with the same encryption context, and not by another account.
 func TestEncrypt(t *testing.T) {
 	c := newCloud(t)
 	key, second := c.member(c.call("CreateKey", `{}`), "KeyMetadata", "KeyId"), c.member(c.call("CreateKey", `{}`), "KeyMetadata", "KeyId")

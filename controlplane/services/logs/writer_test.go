@@ -24,7 +24,8 @@ type kept struct {
 
 func (k *kept) Put(events []model.LogEvent) error { k.n += len(events); return nil }
 
-// TestASlowWebhook gets documents in order once it is back, and keeps no event from the group.
+// TestASlowWebhook checks that a webhook gets documents in order once it recovers, and does not block writes to the log
+// group.
 func TestASlowWebhook(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, owner, events := store.NewMemory(), model.Owned{Account: "1", Region: "r"}, new(kept)
@@ -77,7 +78,8 @@ func TestLogStorageQuota(t *testing.T) {
 		}
 		w := &Writer{Events: events, Log: slog.New(slog.DiscardHandler), region: "r"}
 		write := func() int {
-			_ = w.Write(t.Context(), db, owner, "web", "one", []model.LogEvent{{Message: strings.Repeat("x", 200)}}) // the count tells
+			// The event count shows the result.
+			_ = w.Write(t.Context(), db, owner, "web", "one", []model.LogEvent{{Message: strings.Repeat("x", 200)}})
 			synctest.Wait()
 			return events.n
 		}

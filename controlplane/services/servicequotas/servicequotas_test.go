@@ -77,8 +77,7 @@ else:
     assert len(more) == 16, len(more)
 `
 
-// An account gets what its quotas allow, asks for more by Amazon's client, and has it when the
-// operator grants it.
+// An account is limited by its quotas, requests an increase with boto3, and gets it once the operator approves.
 func TestQuotasByBoto(t *testing.T) {
 	c := servicetest.New(t, nil)
 	codes := map[string]bool{}

@@ -53,7 +53,7 @@ func newCloud(t *testing.T) *cloud {
 			{Owned: model.Owned{Account: operator}, Name: "debian-12", Public: true},
 			{Owned: model.Owned{Account: operator}, Name: "debian-12-0a1b2c3d", Public: true},
 			{Owned: model.Owned{Account: operator}, Name: "ubuntu-24.04"},
-			{Owned: model.Owned{Account: other}, Name: "debian-12", Public: true}, // the newest, and nobody's friend
+			{Owned: model.Owned{Account: other}, Name: "debian-12", Public: true}, // the newest, but from an untrusted account
 			{Owned: model.Owned{Account: me}, Name: "web"},
 		} {
 			i.ID, i.Region, i.State, i.Arch, i.Created = fmt.Sprintf("ami-%017d", n), region, "available", "x86_64", time.Unix(int64(n), 0)
@@ -175,7 +175,7 @@ func TestParameters(t *testing.T) {
 	}
 }
 
-// A parameter has 100 versions; the oldest goes, unless it has a label.
+// A parameter keeps 100 versions. The oldest version is deleted unless it has a label.
 func TestVersionsEnd(t *testing.T) {
 	c := newCloud(t)
 	c.call("PutParameter", `{"Name":"n","Value":"v","Type":"String"}`)
@@ -193,8 +193,8 @@ func TestVersionsEnd(t *testing.T) {
 	}
 }
 
-// Public parameters name the newest image of the operator's or the caller's own, and none that
-// another account has given the same name.
+// Public parameters resolve to the newest image of the operator or the caller, and never to another account's image
+// with the same name.
 func TestPublicParameters(t *testing.T) {
 	c := newCloud(t)
 	for name, says := range map[string]string{

@@ -31,11 +31,11 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// provider is an OpenID Connect issuer of the test's own.
+// provider is a local OpenID Connect issuer.
 type provider struct {
 	*httptest.Server
-	keys  map[string]any // private ones by their ids
-	asked int            // how often for keys
+	keys  map[string]any // private keys by ID
+	asked int            // the number of requests for keys
 }
 
 func newProvider(t *testing.T) *provider {
@@ -72,7 +72,7 @@ func (p *provider) thumbprint() string {
 	return hex.EncodeToString(sum[:])
 }
 
-// token signs claims with a key; what is not among them is as it should be.
+// token signs claims with a key. Omitted claims get valid defaults.
 func (p *provider) token(t *testing.T, alg jose.SignatureAlgorithm, id string, claims map[string]any) string {
 	t.Helper()
 	all := map[string]any{"iss": p.URL, "sub": "repo:north/app", "aud": "mica", "iat": time.Now().Unix(), "exp": time.Now().Add(time.Minute).Unix()}
@@ -86,8 +86,8 @@ func (p *provider) token(t *testing.T, alg jose.SignatureAlgorithm, id string, c
 	return out
 }
 
-// TestAssumeRoleWithWebIdentity: a token opens the role whose trust policy names its issuer, its audience and whom it
-// is about; nothing else does.
+// TestAssumeRoleWithWebIdentity checks that a token can assume a role only if the trust policy names its issuer,
+// audience and subject.
 func TestAssumeRoleWithWebIdentity(t *testing.T) {
 	p, db, issuers := newProvider(t), cloud(t), &issuer.Verifier{Reach: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}
 	name := strings.TrimPrefix(p.URL, "https://")
@@ -154,7 +154,7 @@ func TestAssumeRoleWithWebIdentity(t *testing.T) {
 	}
 }
 
-// TestGetFederationToken: a federated user may do what the caller may, as far as the session's policies go.
+// TestGetFederationToken checks that a federated user has the caller's permissions, limited by the session policies.
 func TestGetFederationToken(t *testing.T) {
 	db := cloud(t)
 	in := sts.GetFederationTokenRequest{Name: new("visitor"), Policy: new(`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}}`)}

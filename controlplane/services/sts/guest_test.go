@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// What a guest is given is taken by the API, as its role's.
+// The API accepts a guest's credentials as a session of its role.
 func TestForGuest(t *testing.T) {
 	db := cloud(t)
 	const trust = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}}`

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// TestLargeRequestsToFollowersGoInParts: each follows on what the follower has by then, no
-// part is larger than it must be, and the answer is the last one's.
+// TestLargeRequestsToFollowersGoInParts checks that each part continues from the follower's last entry, that no part is
+// larger than necessary, and that the last part's response is returned.
 func TestLargeRequestsToFollowersGoInParts(t *testing.T) {
 	sizes := []int{10, maxAppend - 10, 1, 3 * maxAppend, 5, 5}
 	req := &raft.AppendEntriesRequest{Term: 7, PrevLogEntry: 4, PrevLogTerm: 3, LeaderCommitIndex: 6}
@@ -17,7 +17,7 @@ func TestLargeRequestsToFollowersGoInParts(t *testing.T) {
 		req.Entries = append(req.Entries, &raft.Log{Index: uint64(5 + i), Term: 7, Data: make([]byte, n)})
 	}
 	for name, c := range map[string]struct {
-		refuse, fail int // which request, from 1 on
+		refuse, fail int // the number of the request, starting at 1
 		want         []int
 	}{
 		"all are taken": {want: []int{2, 1, 1, 2}},

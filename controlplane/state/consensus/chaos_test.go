@@ -85,7 +85,7 @@ func chaosRun(t *testing.T, seed, workers int, cfg func(*Config), work func(c *c
 	return c
 }
 
-// somewhere tries servers in turn while they say that they do not lead.
+// somewhere tries each server in turn while they return ErrNotLeader.
 func somewhere(ctx context.Context, c *cluster, rng *rand.Rand, try func(*Node) error) error {
 	err := store.ErrNotLeader
 	for i := rng.IntN(3); errors.Is(err, store.ErrNotLeader) && ctx.Err() == nil; i++ {
@@ -97,13 +97,13 @@ func somewhere(ctx context.Context, c *cluster, rng *rand.Rand, try func(*Node) 
 
 var errFull = errors.New("full")
 
-// fates is the answers that callers got to their updates.
+// fates records the outcomes that callers saw for their updates.
 type fates struct {
 	sync.Mutex
 	of map[string]error
 }
 
-// take takes a place and leaves a row with its number.
+// take claims a slot, and writes a row with its number.
 func (f *fates) take(c *cluster, w int, rng *rand.Rand) {
 	for i := range 100 {
 		id := fmt.Sprint(w, "-", i)
@@ -131,7 +131,7 @@ func (f *fates) take(c *cluster, w int, rng *rand.Rand) {
 
 const places = 2800
 
-// check compares the callers' answers with what is there.
+// check compares the recorded outcomes with the state.
 func (f *fates) check(t *testing.T, v store.View, total map[string]int) {
 	there := 0
 	seen := map[int64]bool{}
@@ -167,8 +167,8 @@ func (f *fates) check(t *testing.T, v store.View, total map[string]int) {
 	}
 }
 
-// Every update that was answered with success is there once; every one with ErrNotLeader or
-// an error of its own is not; capacity and uniqueness hold; servers are equal.
+// Every acknowledged update is applied exactly once. An update that returned ErrNotLeader or its own error is not
+// applied. Capacity and uniqueness invariants hold, and all servers have the same state.
 func TestLeadershipLoss(t *testing.T) {
 	total := map[string]int{}
 	for seed := range seeds() {
@@ -225,7 +225,7 @@ var register = porcupine.Model{
 		if i.read {
 			return o.val == state.(int64), state
 		}
-		return o.unknown || o.val == state.(int64), i.val // a write returns what was there
+		return o.unknown || o.val == state.(int64), i.val // a write returns the previous value
 	},
 }
 
@@ -304,9 +304,9 @@ func TestLinearizable(t *testing.T) {
 	}
 }
 
-// Raft's own VerifyLeader counts the answer to a heartbeat that was sent, and answered,
-// before it was called. After a leadership transfer, or a pause, an old leader may so be
-// told that it still leads when another has committed. Read must not be fooled by that.
+// Raft's VerifyLeader counts responses to heartbeats that were sent and answered before it was called. After a
+// leadership transfer or a pause, it can therefore confirm an old leader although a new leader has committed. Read must
+// not return stale data in that case.
 func TestReadIsNotFooledByOldHeartbeats(t *testing.T) {
 	fooled := 0
 	for range 20 {
@@ -316,7 +316,7 @@ func TestReadIsNotFooledByOldHeartbeats(t *testing.T) {
 			b, third := (a+1)%3, (a+2)%3
 			next := c.nodes[b]
 			require.NoError(t, old.Update(ctx, meta, func(tx *store.Tx) error { return counters.Put(tx, &row{ID: "x", N: 1}) }))
-			old.late.Store(c.nodes[third].tr.LocalAddr(), 300*time.Millisecond) // its way back is slow
+			old.late.Store(c.nodes[third].tr.LocalAddr(), 300*time.Millisecond) // its responses are delayed
 			next.tr.Disconnect(old.tr.LocalAddr())
 			time.Sleep(3 * time.Second)
 			go old.raft.LeadershipTransferToServer(raft.ServerID(next.name), next.tr.LocalAddr()).Error()
@@ -327,7 +327,7 @@ func TestReadIsNotFooledByOldHeartbeats(t *testing.T) {
 			for next.Update(ctx, meta, func(tx *store.Tx) error { return counters.Put(tx, &row{ID: "x", N: 2}) }) != nil {
 				time.Sleep(time.Millisecond)
 			}
-			// x is 2 now, and its writer has its answer.
+			// x is now 2, and the write has been acknowledged.
 			if old.raft.VerifyLeader().Error() == nil && counters.Get(old.Stale(), "x").N == 1 {
 				fooled++
 			}

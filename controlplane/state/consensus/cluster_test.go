@@ -43,7 +43,7 @@ var (
 	meta = store.Meta{Action: "Test", Actor: "tester", RequestID: "r"}
 )
 
-// add is a read, a change and a write.
+// add does a read-modify-write of a row.
 func add(tx *store.Tx, t *store.Table[*row], id string, n int64) int64 {
 	r := row{ID: id}
 	if old := t.Get(tx, id); old != nil {
@@ -66,7 +66,7 @@ type server struct {
 	late sync.Map
 }
 
-// slowLog is a disk that takes its time.
+// slowLog simulates a slow disk.
 type slowLog struct{ *raft.InmemStore }
 
 func (l slowLog) StoreLogs(logs []*raft.Log) error {
@@ -94,12 +94,12 @@ func (l lateTransport) AppendEntries(id raft.ServerID, to raft.ServerAddress, re
 type cluster struct {
 	t     testing.TB
 	cfg   func(*Config)
-	mu    sync.Mutex // for what chaos changes
+	mu    sync.Mutex // guards the fields that chaos changes
 	nodes []*server
 	cut   map[[2]int]bool
 }
 
-// node returns a server's node, of now.
+// node returns a server's current node.
 func (c *cluster) node(i int) *Node {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -132,7 +132,7 @@ func (c *cluster) start(i int) {
 	c.wire()
 }
 
-// ask is the network path of a follower's question.
+// ask carries a follower's request to the leader over the simulated network.
 func (c *cluster) ask(ctx context.Context, from int, leader Server) (int64, error) {
 	var to *Node
 	c.mu.Lock()
@@ -165,10 +165,10 @@ func (c *cluster) close() {
 			c.stop(i)
 		}
 	}
-	time.Sleep(time.Minute) // stragglers of Raft time out
+	time.Sleep(time.Minute) // lets Raft's remaining goroutines time out
 }
 
-// wire connects what is up and not cut.
+// wire connects the servers that are running and not partitioned.
 func (c *cluster) wire() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -243,7 +243,7 @@ func rowsOf(snapshot []byte) string {
 	return string(snapshot[8+binary.LittleEndian.Uint32(snapshot):])
 }
 
-// sameBytes waits until all servers have applied the same, and compares them.
+// sameBytes waits until all servers have applied the same entries, and compares their states.
 func (c *cluster) sameBytes() {
 	c.t.Helper()
 	for range 200 {

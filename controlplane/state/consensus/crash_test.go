@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// writeForEver puts rows from 8 goroutines and prints the key of each that was answered.
+// writeForEver puts rows from 8 goroutines, and prints the key of each acknowledged write.
 func writeForEver(dir string) error {
 	n, err := Open(Config{ID: "n1", Dir: dir, Bootstrap: true, SnapshotEvery: 200, KeepEntries: 100, Heartbeat: 200 * time.Millisecond,
 		Logger: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError})),
@@ -76,8 +76,8 @@ func writeForEver(dir string) error {
 	return <-failed
 }
 
-// writer starts the writer, maybe under another program, and collects what it prints until
-// it has printed enough; then it ends it, if asked to, with SIGKILL.
+// writer starts the writer process, optionally under another program, and collects its output. Once it has printed
+// enough, it is killed with SIGKILL if requested.
 func writer(t *testing.T, dir string, enough int, under ...string) (acked []string, stderr string, err error) {
 	t.Helper()
 	args := append(slices.Clone(under), os.Args[0])
@@ -96,12 +96,11 @@ func writer(t *testing.T, dir string, enough int, under ...string) (acked []stri
 			require.NoError(t, cmd.Process.Kill())
 		}
 	}
-	err = cmd.Wait() // and only then is stderr whole
+	err = cmd.Wait() // stderr is complete only after Wait
 	return acked, errs.String(), err
 }
 
-// expectThere opens the folder as a new server would, and compares it with what was
-// acknowledged by earlier ones.
+// expectThere opens the directory as a restarted server would, and checks that it has all acknowledged writes.
 func expectThere(t *testing.T, dir string, acked []string) {
 	t.Helper()
 	n := openAlone(t, dir, nil)
@@ -123,7 +122,7 @@ func expectThere(t *testing.T, dir string, acked []string) {
 	closeNode(t, n)
 }
 
-// Killed at any moment, again and again, a server has what it acknowledged.
+// A server that is repeatedly killed at arbitrary times keeps every acknowledged write.
 func TestKill9KeepsWhatWasAcknowledged(t *testing.T) {
 	dir := t.TempDir()
 	rng := rand.New(rand.NewPCG(1, testkit.Seed(t)))
@@ -142,8 +141,7 @@ func TestKill9KeepsWhatWasAcknowledged(t *testing.T) {
 	}
 }
 
-// A disk that fails to sync ends the server at once, and what it had acknowledged is there
-// when the disk is good again.
+// A failed sync stops the server immediately. Its acknowledged writes are intact once the disk works again.
 func TestFailedSyncEndsTheProgram(t *testing.T) {
 	testkit.NeedProgram(t, "strace")
 	if out, err := exec.Command("strace", "-f", "-o", "/dev/null", "true").CombinedOutput(); err != nil {
@@ -193,7 +191,7 @@ func (l *brokenLog) StoreLogs(logs []*raft.Log) error {
 
 func (l *brokenLog) StoreLog(log *raft.Log) error { return l.StoreLogs([]*raft.Log{log}) }
 
-// Once a write of any kind has failed the disk is not tried again.
+// After any write has failed, no further write is attempted.
 func TestDiskHasOneChance(t *testing.T) {
 	writes := map[string]func(*oneChance) error{
 		"append":     func(o *oneChance) error { return o.StoreLog(&raft.Log{Index: 1}) },
@@ -248,7 +246,7 @@ func TestFailedAppendStopsTheServer(t *testing.T) {
 		mem := raft.NewInmemStore()
 		broken := &brokenLog{InmemStore: mem}
 		fatal := make(chan error, 10)
-		// No election comes before the end: Raft panics when it cannot write its term.
+		// Prevent elections during the test, because Raft panics when it cannot write its term.
 		n, err := Open(Config{ID: "n1", Bootstrap: true, Heartbeat: time.Hour, Logger: slog.New(slog.DiscardHandler), Fatal: func(err error) { fatal <- err },
 			disk: &disk{logs: broken, stable: mem, snaps: raft.NewInmemSnapshotStore(), close: func() error { return nil }}})
 		require.NoError(t, err)

@@ -36,7 +36,7 @@ func closeNode(t testing.TB, n *Node) {
 	require.NoError(t, n.Close())
 }
 
-// count makes 1,000 updates of which each counts one and leaves a row.
+// count makes 1,000 updates. Each increments a counter and adds a row.
 func count(t *testing.T, n *Node) {
 	t.Helper()
 	var wg sync.WaitGroup
@@ -105,7 +105,7 @@ func TestRestartFromDisk(t *testing.T) {
 	closeNode(t, n)
 }
 
-// Where the disk gets full old entries go, and the usual ones stay from then on.
+// When the disk fills up, old log entries are deleted. The usual number of entries is retained from then on.
 func TestMakeRoom(t *testing.T) {
 	n := openAlone(t, t.TempDir(), nil)
 	defer closeNode(t, n)

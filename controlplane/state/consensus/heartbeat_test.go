@@ -33,9 +33,8 @@ func (s stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, er
 	return s.nw.Dial(ctx, s.name, string(to))
 }
 
-// TestAHeartbeatTakesNoTermBack: a server's disk is slow to write the term of a heartbeat,
-// and another server asks for its vote in the next term. Once it has voted it takes nothing
-// of the older term any more.
+// TestAHeartbeatTakesNoTermBack has a server that is slow to persist a heartbeat's term while another server requests
+// its vote for the next term. After it has voted, it must reject everything from the older term.
 func TestAHeartbeatTakesNoTermBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		nw := simnet.New(1)

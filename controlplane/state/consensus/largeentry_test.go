@@ -23,7 +23,7 @@ func TestEntriesThatWereWrittenTooLargeAreRead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			writePlain(t, dir+"/wal", size, entries)
-			for range 2 { // as it was found, and with what the first start has done
+			for range 2 { // first the original log, then the log that the first start left
 				w, err := openWAL(dir, hclog.NewNullLogger(), func(err error) { t.Error(err) })
 				require.NoError(t, err)
 				for i, want := range entries {
@@ -38,7 +38,7 @@ func TestEntriesThatWereWrittenTooLargeAreRead(t *testing.T) {
 	}
 }
 
-// writePlain makes a log as raft-wal alone does.
+// writePlain writes a log as unwrapped raft-wal does.
 func writePlain(t *testing.T, path string, segmentSize int, entries [][]byte) {
 	t.Helper()
 	require.NoError(t, os.MkdirAll(path, 0o700))

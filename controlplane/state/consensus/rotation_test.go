@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// brokenMeta cannot write the catalogue once it is to.
+// brokenMeta fails to write the catalogue, once the test tells it to.
 type brokenMeta struct {
 	types.MetaStore
 	broken *bool
@@ -31,9 +31,8 @@ func (m brokenMeta) CommitState(s types.PersistentState) error {
 	return m.MetaStore.CommitState(s)
 }
 
-// TestALogWhoseSegmentFilledWithTheDiskGoesOn: a segment is full, and the program ends before
-// that is noted, or before all of the last batch is on the disk. raft-wal 0.4.1 then took no
-// entry at any later start.
+// TestALogWhoseSegmentFilledWithTheDiskGoesOn simulates a crash after a segment fills, but before the catalogue records
+// that or the last batch is fully written. raft-wal 0.4.1 then refused all appends after every restart.
 func TestALogWhoseSegmentFilledWithTheDiskGoesOn(t *testing.T) {
 	for name, tear := range map[string]func(b []byte, commit int){
 		"not noted":                    func([]byte, int) {},
@@ -67,8 +66,8 @@ func TestALogWhoseSegmentFilledWithTheDiskGoesOn(t *testing.T) {
 	}
 }
 
-// fillSegment makes a log whose only segment is full, which its catalogue does not say, and
-// returns its last entry.
+// fillSegment creates a log whose only segment is full, although the catalogue does not record that. It returns the
+// last index.
 func fillSegment(t *testing.T, path string) uint64 {
 	t.Helper()
 	require.NoError(t, os.MkdirAll(path, 0o700))
@@ -86,7 +85,7 @@ func fillSegment(t *testing.T, path string) uint64 {
 	}
 }
 
-// goesOn: the log has its entries and takes more, at this start and the next.
+// goesOn checks that the log has its entries and accepts more, both now and after a restart.
 func goesOn(t *testing.T, dir string, last uint64) {
 	t.Helper()
 	for range 2 {

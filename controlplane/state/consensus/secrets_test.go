@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// Secrets are sealed alike on all servers, and open on each, also when another one leads and after a restart.
+// All servers store the same sealed secrets and can decrypt them, also after a leader change and a restart.
 func TestSecretsOfACluster(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		keys := seal.New()

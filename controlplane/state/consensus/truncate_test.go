@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestALogThatWasCutShortOpensAgain: an old leader gives up the entries that nobody else
-// has. raft-wal 0.4.0 then wrote a log that no later start could open.
+// TestALogThatWasCutShortOpensAgain has an old leader truncate its unreplicated entries. raft-wal 0.4.0 then wrote a
+// log that could not be opened again.
 func TestALogThatWasCutShortOpensAgain(t *testing.T) {
 	dir := t.TempDir()
 	open := func() *walStore {

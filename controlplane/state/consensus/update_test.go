@@ -20,13 +20,13 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// result is what one update saw; seq is its place among all, by its own reading.
+// result is what one update observed. seq is the position in the serial order that the update read.
 type result struct {
 	seq          int64
 	op, arg, saw string
 }
 
-// step is a random update, as a function of the state alone.
+// step is a random update that depends only on the state.
 func step(tx *store.Tx, op, arg string) (saw string, err error) {
 	switch op {
 	case "name":
@@ -61,7 +61,7 @@ func makeHosts(db store.DB) error {
 	})
 }
 
-// Whatever runs at once, each update sees what it would see if they ran one by one.
+// Concurrent updates observe the same results as if they ran serially.
 func TestSerialEquivalence(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 3, nil)
@@ -114,7 +114,7 @@ func TestSerialEquivalence(t *testing.T) {
 	})
 }
 
-// replay runs the updates one after the other, in the order of their places.
+// replay runs the updates serially, in the order of seq.
 func replay(t *testing.T, ok []result) {
 	slices.SortFunc(ok, func(a, b result) int { return int(a.seq - b.seq) })
 	alone := store.NewMemory()
@@ -171,7 +171,7 @@ func TestFailureLeavesNoTrace(t *testing.T) {
 	})
 }
 
-// An error is an answer about the state: it must not be given before the state is committed.
+// An error reveals the state that the update read, so it must not be returned before that state is committed.
 func TestErrorWaitsForWhatItSaw(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 3, func(cfg *Config) { cfg.Verdict = time.Hour })
@@ -206,7 +206,7 @@ func TestErrorWaitsForWhatItSaw(t *testing.T) {
 	})
 }
 
-// A cut-off leader says that it does not know, in time.
+// A partitioned leader reports an unknown outcome within the timeout.
 func TestUnknownOutcome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 3, nil)
@@ -255,7 +255,7 @@ func TestRefusedBatchesRunAgain(t *testing.T) {
 				}
 			})
 		}
-		for range 20 { // somebody else's epochs
+		for range 20 { // epochs of another leader
 			require.NoError(t, n.raft.Apply(store.OpenEntry(time.Now()), 0).Error())
 		}
 		wg.Wait()
@@ -280,8 +280,8 @@ func TestRefusedBatchesRunAgain(t *testing.T) {
 	})
 }
 
-// Three servers end with the same bytes after random batches. One is cut off, or down, for
-// a while, and comes back by a snapshot, over what it had, onto which it applies the rest.
+// Three servers have identical state after random batches. One server is partitioned or down for a while. It catches up
+// by installing a snapshot over its old state, and then applies the remaining entries.
 func TestEqualBytesAfterSnapshot(t *testing.T) {
 	for _, down := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
@@ -333,7 +333,7 @@ func churn(tx *store.Tx, rng *rand.Rand) error {
 	return nil
 }
 
-// A server that joins an alone one gets all there is, and takes over when asked.
+// A server that joins a single-server cluster receives the whole state, and accepts a leadership transfer.
 func TestAloneGrowsToThree(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, nil)

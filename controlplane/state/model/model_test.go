@@ -2,8 +2,8 @@ package model
 
 import "testing"
 
-// TestStateOfExhaustive walks every combination of what is wanted, what came of the
-// boot and how far it is, and checks the derived state against the rules in words.
+// TestStateOfExhaustive checks the derived state against the written rules, for every combination of desired state,
+// boot outcome and phase.
 func TestStateOfExhaustive(t *testing.T) {
 	wants := []Desired{WantRunning, WantStopped, WantTerminated}
 	outcomes := []Outcome{{}, {Epoch: 1, Desired: WantStopped}, {Epoch: 1, Desired: WantTerminated}, {Epoch: 2, Desired: WantStopped}, {Epoch: 2, Desired: WantTerminated}}

@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// cpu reports CPU time: on a shared machine the clock says little.
+// cpu reports CPU time, because wall time is unreliable on a shared machine.
 func cpu(b *testing.B) func() {
 	now := func() float64 {
 		var u syscall.Rusage
@@ -67,7 +67,7 @@ func BenchmarkReplay(b *testing.B) {
 	}
 }
 
-// BenchmarkRestore is of a snapshot of many rows, beside reading its bytes.
+// BenchmarkRestore compares restoring a snapshot of many rows with only reading its bytes.
 func BenchmarkRestore(b *testing.B) {
 	r := NewReplica()
 	l := r.NewLine()

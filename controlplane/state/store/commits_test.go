@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestCommits: a few commits are each seen at once, a flood in far fewer looks, and its last one is not missed.
+// TestCommits checks that occasional commits are seen immediately, that a burst is coalesced, and that the burst's last
+// commit is not missed.
 func TestCommits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, stop := NewMemory(), make(chan struct{})

@@ -33,7 +33,7 @@ func putTexts(rows int, text func(i int) string) func(*Tx) error {
 	}
 }
 
-// What a request repeats in many rows is in the log once, and every replica reads it.
+// Data that a request repeats in many rows is stored once in the log, and every replica can decode it.
 func TestLargeUpdatesArePacked(t *testing.T) {
 	leader, follower := NewReplica(), NewReplica()
 	open, err := DecodeEntry(OpenEntry(time.Unix(1, 0)))
@@ -74,7 +74,7 @@ func TestUpdatesThatAreTooLargeAreRefused(t *testing.T) {
 	same, mb := noise(1, 1<<20), 1<<20
 	for _, c := range []struct {
 		name  string
-		older bool // programs of schema 1 read the log
+		older bool // servers of schema 1 read the log
 		rows  int
 		text  func(i int) string
 		ok    bool

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// replicated is what every replica runs on the log alone.
+// replicated lists the code that every replica runs, with the log as its only input.
 var replicated = []string{
 	"store/entry.go", "store/compression.go", "store/replica.go", "store/snapshot.go", "store/schema_migration.go", "store/codec.go", "store/rowcodec.go", "store/rowdecode.go", "store/decoding.go", "store/schema.go", "store/schemas.go", "store/working_state.go",
 	"tree/tree.go", "tree/leaf.go", "tree/delta.go", "tree/cursor.go", "tree/pack.go",
@@ -26,8 +26,7 @@ var forbidden = map[string]string{
 	"net": "the network differs", "runtime": "the machine differs",
 }
 
-// offences returns what a file does that replicated code must not. maps tells whether an
-// expression is a map.
+// offences returns a file's violations of the rules for replicated code. isMap reports whether an expression is a map.
 func offences(f *ast.File, isMap func(ast.Expr) bool) []string {
 	var out []string
 	for _, imp := range f.Imports {
@@ -55,7 +54,7 @@ func offences(f *ast.File, isMap func(ast.Expr) bool) []string {
 	return out
 }
 
-// Replicated code reads no clock, no random, no map order.
+// Replicated code must not depend on the clock, random numbers or map iteration order.
 func TestReplicatedCodeIsDeterministic(t *testing.T) {
 	pkgs, err := packages.Load(&packages.Config{Mode: packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedFiles | packages.NeedImports | packages.NeedName}, ".", "./tree")
 	if err != nil || len(pkgs) != 2 || len(pkgs[0].Errors)+len(pkgs[1].Errors) > 0 {

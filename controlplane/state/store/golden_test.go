@@ -17,11 +17,10 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Golden files are a log and a snapshot as a program of a schema wrote them, with a row in
-// every table and a value in every field. They are never written again: what this program
-// cannot read of them, it could not read of a cloud that is in use. A test that fails here
-// after a change of a row says to raise Schema and to read the older one too.
-// MICA_UPDATE=1 writes those of a schema that has none yet.
+// goldenFile returns the path of a golden file: a log or a snapshot written under one schema, with a row in every table
+// and a value in every field. These files are never rewritten, because a release that cannot read them cannot read an
+// existing cloud either. If a test here fails after you change a row type, raise Schema and keep reading the older
+// schema. MICA_UPDATE=1 writes the files of a schema that has none yet.
 func goldenFile(kind string) string {
 	return filepath.Join("testdata", fmt.Sprintf("schema-%d.%s", Schema, kind))
 }
@@ -29,7 +28,7 @@ func goldenFile(kind string) string {
 // goldenTime is when everything in the files happened.
 var goldenTime = time.Date(2026, 11, 21, 12, 0, 0, 0, time.UTC)
 
-// fillRow gives every field below v a value of its own.
+// fillRow gives every field below v a distinct value.
 func fillRow(v reflect.Value, path string) {
 	switch v.Interface().(type) {
 	case time.Time:
@@ -78,7 +77,7 @@ func fillRow(v reflect.Value, path string) {
 	}
 }
 
-// ownTables are the program's, without those of tests.
+// ownTables returns Mica's tables, without those that tests define.
 func ownTables() []string {
 	return slices.DeleteFunc(Tables(), func(name string) bool { return strings.HasPrefix(name, "test_") })
 }
@@ -167,8 +166,8 @@ func replayGolden(t *testing.T, log [][]byte) *Replica {
 	return r
 }
 
-// TestGoldenFilesLoad: what programs of this schema and of older ones wrote is read, and
-// log and snapshot make the same state.
+// TestGoldenFilesLoad checks that the files of the current and all older schemas load, and that log and snapshot
+// produce the same state.
 func TestGoldenFilesLoad(t *testing.T) {
 	if _, err := os.Stat(goldenFile("log")); err != nil && os.Getenv("MICA_UPDATE") == "1" {
 		writeGolden(t)

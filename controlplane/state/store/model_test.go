@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// plain is a table as anybody would write one: what the store must agree with.
+// plain is a simple reference model of a table.
 type plain map[string]row
 
 func (p plain) where(keep func(row) bool) string {
@@ -29,7 +29,7 @@ func (p plain) where(keep func(row) bool) string {
 	return strings.Join(out, " ")
 }
 
-// named returns ids in the order of names, of rows that have one.
+// named returns the IDs of the rows that have a name, ordered by name.
 func (p plain) named(from, prefix string) string {
 	names, by := []string(nil), map[string]string{}
 	for id, r := range p {
@@ -94,8 +94,8 @@ func randomThing(r *rand.Rand, space int) row {
 	return x
 }
 
-// Thousands of rows through random batches are what a model says, on the leader, on a
-// follower and on one that is restored midway; views that were held stay as they were.
+// After random batches on thousands of rows, the leader, a follower and a replica restored midway all match the model.
+// Views opened earlier do not change.
 func TestStoreAgreesWithAModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		rng := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 1))

@@ -56,9 +56,9 @@ func randomUpdate(t *rapid.T) func(*Tx) error {
 	}
 }
 
-// Any sequence of batches on three replicas ends with equal bytes: one is the leader's, with
-// the rows its updates made; one decodes all; one is restored from a snapshot midway, over
-// what it had. Batches get lost: what was built on a lost one is refused by all alike.
+// Three replicas have identical bytes after any sequence of batches. The leader keeps the rows that its updates
+// created, the second replica decodes every entry, and the third is restored from a snapshot midway, over its old
+// state. Some batches are lost, and every replica must refuse a batch that was built on a lost batch.
 func TestReplicasEndEqual(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		leader, follower, restored := NewReplica(), NewReplica(), NewReplica()
@@ -130,8 +130,7 @@ func TestReplicasEndEqual(t *testing.T) {
 	})
 }
 
-// Updates in one batch see and answer what they would in batches of their own, those after
-// failed ones too.
+// Updates in one batch observe and return the same as they would in separate batches, even after a failed update.
 func TestBatchedUpdatesAreAsIfAlone(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		alone, line := NewMemory(), NewReplica().NewLine()
@@ -233,8 +232,8 @@ func fill(v reflect.Value, rng *rand.Rand) {
 	}
 }
 
-// A row of any table comes back from its encoding as it was, and is encoded to the same
-// bytes again: a leader has the one, its followers the other.
+// A row of any table survives encoding and decoding, and encodes to the same bytes again. This matters because the
+// leader has the original row, and followers have the decoded row.
 func TestRowsRoundTrip(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	for _, name := range Tables() {
@@ -260,7 +259,7 @@ func TestRowsRoundTrip(t *testing.T) {
 			if err != nil || !bytes.Equal(first, second) {
 				t.Fatalf("%s: %v\n%x\n%x", name, err, first, second)
 			}
-			for _, x := range tb.indexes { // and every index takes it
+			for _, x := range tb.indexes { // every index must accept the row
 				x.keys(got)
 			}
 		}
@@ -311,7 +310,7 @@ func TestNewerAndDamagedDataIsRefused(t *testing.T) {
 	if _, err := DecodeEntry([]byte("garbage")); err == nil {
 		t.Error("garbage was decoded")
 	}
-	// A field of an older schema that is gone since is skipped.
+	// A field of an older schema that has since been removed is skipped.
 	if err := apply(&Entry{Schema: Schema - 1, Epoch: 1, Rev: 1, Body: body(newOp{"test_things", "a", map[string]any{"ID": "a", "Gone": 1}})}); err != nil {
 		t.Error(err)
 	}
@@ -346,8 +345,7 @@ func TestDamagedSnapshotsChangeNothing(t *testing.T) {
 	}
 }
 
-// Whatever is in the log, an entry is applied, refused or an error: it never panics, and an
-// error changes nothing.
+// Any log entry is applied, is refused, or causes an error. It never causes a panic, and an error changes nothing.
 func FuzzApply(f *testing.F) {
 	l := NewReplica().NewLine()
 	if _, err := l.Exec(time.Now(), meta, func(tx *Tx) error { return things.Put(tx, &row{ID: "a", Name: "x", List: []string{"y"}}) }); err != nil {

@@ -38,7 +38,7 @@ type kinds struct {
 	M     netip.Prefix
 	N     int
 	O     uint64
-	inner // its fields stand among ours, from here on
+	inner // its fields are inlined at this position
 	Owned
 	Last string
 }
@@ -51,7 +51,7 @@ func decoded[T any](b []byte, lenient bool) (*T, error) {
 	return v, codecOf(reflect.TypeFor[T](), Schema).decode(&d, unsafe.Pointer(v))
 }
 
-// Values of every kind are written where they belong, and nothing beside them.
+// Values of every kind are decoded into their fields, without overwriting adjacent memory.
 func TestEveryKindIsDecoded(t *testing.T) {
 	want := kinds{
 		-128, 65535, 2.5, true, &inner{1, []int32{2, -3}}, [3]inner{{4, nil}, {}, {-5, []int32{}}}, []word{"a", "b", "c"}, map[word]word{"k": "v", "": "w"},
@@ -65,7 +65,7 @@ func TestEveryKindIsDecoded(t *testing.T) {
 	if d := cmp.Diff(&want, got, cmp.AllowUnexported(kinds{}), cmp.Comparer(func(a, b netip.Addr) bool { return a == b }), cmp.Comparer(func(a, b netip.Prefix) bool { return a == b })); d != "" {
 		t.Error(d)
 	}
-	// Who copies a row and appends to the copy's slice must not write into the row.
+	// Appending to a slice in a copy of the row must not modify the original row.
 	if cap(got.G) != 3 || cap(got.E.Y) != 2 {
 		t.Error("slices have room:", cap(got.G), cap(got.E.Y))
 	}
@@ -76,8 +76,8 @@ func TestEveryKindIsDecoded(t *testing.T) {
 	}
 }
 
-// What does not fit is refused, fields that we lack are skipped in old rows alone, and the
-// order of fields does not matter.
+// Values that do not fit are refused. Unknown fields are skipped only in old rows, and the order of fields does not
+// matter.
 func TestFieldsOfOthers(t *testing.T) {
 	type small struct{ A int8 }
 	type large struct{ A, Zz int }
@@ -102,7 +102,7 @@ func TestFieldsOfOthers(t *testing.T) {
 	}
 }
 
-// The row cache answers for the bytes that a row was made of, and no others.
+// The row cache returns a row only for the bytes that it was decoded from.
 func TestCacheAnswersForTheBytes(t *testing.T) {
 	closeSchema()
 	c, tb := new(cache), Boots.table

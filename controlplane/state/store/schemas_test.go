@@ -40,7 +40,7 @@ var (
 	newer         = Define("test_newer", byOperator, func(r *novelty) string { return r.ID }).Since(2)
 )
 
-// olderLog returns a replica of a log that programs of schema 1 have a part in.
+// olderLog returns a replica of a log that is shared with servers of schema 1.
 func olderLog(t *testing.T) *Replica {
 	t.Helper()
 	r := NewReplica()
@@ -73,8 +73,7 @@ func full() *grown {
 	return g
 }
 
-// While servers of an older program have a part in the log, nothing that they lack is
-// written to it; once all know more, it is.
+// Fields that older servers lack are not written to the log until all servers support them.
 func TestNewFieldsWaitForTheSchema(t *testing.T) {
 	r := olderLog(t)
 	e := commit(t, r, func(tx *Tx) error {
@@ -134,7 +133,7 @@ func TestANewSettingIsRefusedInsteadOfDropped(t *testing.T) {
 	})
 }
 
-// Raising fails for what this program does not know, and a failed update raises nothing.
+// Raising to a schema that this release does not know fails, and a failed update does not raise the schema.
 func TestRaise(t *testing.T) {
 	r := olderLog(t)
 	l := r.NewLine()
@@ -150,9 +149,8 @@ func TestRaise(t *testing.T) {
 	}
 }
 
-// Programs that were released lack every field that came after them, so it must say so. The
-// file of a schema has all its tables and fields, and is never written again once it was
-// released: raise Schema, and give what is new a `since` tag.
+// Released versions lack all fields added later, so such fields must be marked. A schema's file lists all its tables
+// and fields, and is never rewritten after release. Raise Schema instead, and give new fields a `since` tag.
 func TestReleasedSchemasStayAsTheyWere(t *testing.T) {
 	closeSchema()
 	for schema := 1; schema <= Schema; schema++ {

@@ -96,8 +96,8 @@ func put1(rows ...*safe) func(*Tx) error {
 	}
 }
 
-// Secrets are in no log and no snapshot, and open for all who have the key. Leader and followers have the same bytes, also
-// after updates that failed, and after a key was replaced.
+// Secrets never appear as plaintext in the log or a snapshot, and every server with the key can decrypt them. Leader
+// and followers have the same bytes, also after failed updates and after a key rotation.
 func TestSecretsAreSealed(t *testing.T) {
 	keys := seal.New()
 	p := newPair(t, keys, keys)
@@ -131,7 +131,7 @@ func TestSecretsAreSealed(t *testing.T) {
 	}
 }
 
-// A server that lacks the key keeps what it cannot open.
+// A server without the key preserves the secrets that it cannot decrypt.
 func TestClosedSecretsStay(t *testing.T) {
 	keys := seal.New()
 	p := newPair(t, keys, nil)
@@ -146,7 +146,7 @@ func TestClosedSecretsStay(t *testing.T) {
 		return safes.Put(tx, &row)
 	})
 	require.NoError(t, p.follower.Apply(p.index+1, e, nil))
-	p.follower.SealWith(keys) // it came
+	p.follower.SealWith(keys) // the key arrives
 	if got := safes.Get(p.follower.View(), "a"); got.N != 2 || got.Secret != "planted-one" || string(got.Data) != "planted-two" {
 		t.Errorf("after a change without the key: %+v", got)
 	}
@@ -167,8 +167,8 @@ func commitTo(t *testing.T, r *Replica, fn func(*Tx) error) *Entry {
 	return e
 }
 
-// What was written before there was a key opens, stays as it is while there is none, and is sealed on the way; so is what an old key
-// sealed.
+// Secrets written before a key existed stay readable, and are unchanged until there is a key. They are then resealed,
+// as are secrets sealed with an old key.
 func TestReseal(t *testing.T) {
 	p := newPair(t, nil, nil)
 	require.NoError(t, p.commit(put1(newSafe("a", 1), newSafe("b", 1))))
@@ -196,7 +196,7 @@ func TestReseal(t *testing.T) {
 	}
 }
 
-// What the first schema stored opens, and is sealed once all servers know how.
+// Secrets stored under the first schema are readable, and are sealed once all servers support sealing.
 func TestEarlierSecretsAreSealed(t *testing.T) {
 	b, err := os.ReadFile("testdata/schema-1.snapshot")
 	require.NoError(t, err)

@@ -29,7 +29,7 @@ func manyThings(t *testing.T, n int) *Replica {
 	return m.replica
 }
 
-// split returns the frames of a snapshot, and glue makes one of them.
+// split returns the frames of a snapshot, and glue joins frames into a snapshot.
 func split(t *testing.T, snapshot []byte) (out []string) {
 	t.Helper()
 	for in := bufio.NewReaderSize(bytes.NewReader(snapshot), peeked); ; {
@@ -86,7 +86,7 @@ func TestCorruptSnapshotsAreRefused(t *testing.T) {
 	}
 }
 
-// What another program made of rows or indexes is made again: the state is the same.
+// Rows and indexes that another release stored in a different shape are rebuilt, giving the same state.
 func TestSnapshotsOfOtherShapesAreMadeAnew(t *testing.T) {
 	from := manyThings(t, 700)
 	good := snapshotBytes(t, from)
@@ -103,7 +103,7 @@ func TestSnapshotsOfOtherShapesAreMadeAnew(t *testing.T) {
 	} {
 		r := NewReplica()
 		err := r.Restore(bytes.NewReader(reframe(t, good, change)))
-		r.committed.Load().schema = Schema // it is in the header, and the rest is to be the same
+		r.committed.Load().schema = Schema // the schema is in the header, and the rest must be identical
 		if err != nil {
 			t.Errorf("%s: %v", what, err)
 		} else if err := r.View().CheckIndexes(); err != nil {
@@ -117,7 +117,7 @@ func TestSnapshotsOfOtherShapesAreMadeAnew(t *testing.T) {
 	}
 }
 
-// An index that says to be ours and is not is seen by a sample of the rows.
+// Checking a sample of rows detects a stale index that claims to have the current shape.
 func TestStaleIndexesAreSeen(t *testing.T) {
 	from := manyThings(t, 700)
 	state := *from.committed.Load()
@@ -162,7 +162,7 @@ func TestShapesTellIndexesApart(t *testing.T) {
 	}
 }
 
-// Whatever is in a snapshot's frames, it is taken or refused, and never panics.
+// Arbitrary snapshot frames are accepted or refused, and never cause a panic.
 func FuzzRestoreFrames(f *testing.F) {
 	f.Add("\x01\x00\x01\x12a\xa1bIDaa", "\x00\x00\x04h\x00\x01a", true)
 	f.Fuzz(func(t *testing.T, rows, entries string, older bool) {

@@ -255,7 +255,7 @@ func TestTimeOfABatchIsOfItsFirstUpdate(t *testing.T) {
 	}
 }
 
-// After a leader whose clock was ahead, updates and views have the same time, and it passes at full speed.
+// After a leader whose clock was ahead, updates and views see the same time, which advances at the normal rate.
 func TestTimeGoesOnAfterAWrongClock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, ahead := NewReplica(), time.Now().Add(8*time.Hour)
@@ -304,7 +304,7 @@ func snapshotBytes(t interface{ Fatal(...any) }, r *Replica) []byte {
 	return b.Bytes()
 }
 
-// TestByFrom: the rows under a key from one of theirs on, and none of the next key.
+// TestByFrom lists the rows under an index key starting at a given row, without any rows of the next key.
 func TestByFrom(t *testing.T) {
 	db := NewMemory()
 	if err := db.Update(context.Background(), Meta{}, func(tx *Tx) error {
@@ -333,8 +333,8 @@ func TestByFrom(t *testing.T) {
 	}
 }
 
-// Who goes through rows while the transaction writes them sees those of the beginning, in
-// each of two that do so at once; who begins later sees the writes.
+// An iterator sees the rows as they were when it began, even while the transaction writes them or a second iterator
+// runs. An iterator that begins later sees the writes.
 func TestWritesWhileGoingThrough(t *testing.T) {
 	db := NewMemory()
 	update(t, db, func(tx *Tx) error {

@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// cloud has all services and a real object store. The test speaks for the hosts.
+// cloud has all services and a real object store. The test simulates the hosts.
 type cloud struct {
 	*servicetest.Caller
 	t       *testing.T

@@ -29,8 +29,8 @@ func sameItems(a, b map[string]*agentpb.Item) bool {
 	return maps.EqualFunc(a, b, func(x, y *agentpb.Item) bool { return proto.Equal(x, y) })
 }
 
-// TestUpdatesAddUp: whatever updates come, a host has what they say, hears which keys differ, and a
-// new agent reads the same.
+// TestUpdatesAddUp checks that any sequence of updates gives the expected assignments and changed keys, and that a
+// restarted agent loads the same state.
 func TestUpdatesAddUp(t *testing.T) {
 	dir := t.TempDir()
 	run := 0
@@ -85,8 +85,8 @@ func TestUpdatesAddUp(t *testing.T) {
 	})
 }
 
-// TestOneMoreNeighbour is written down in a few bytes however many there are, and a file that was cut
-// off there, or changed before, is not taken for whole.
+// TestOneMoreNeighbour checks that adding a neighbour appends only a few bytes, however many neighbours exist. A file
+// that is truncated there, or corrupted earlier, is not accepted as complete.
 func TestOneMoreNeighbour(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "assignments")
 	a := &Set{opts: Options{Path: path}}

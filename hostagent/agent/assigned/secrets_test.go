@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// User data is readable in none of the agent's files, and is there after a restart; what was saved before there was a key is read,
-// too.
+// User data is not stored as plaintext in any of the agent's files, and survives a restart. Data saved before a key
+// existed can still be read.
 func TestUserDataIsSealed(t *testing.T) {
 	dir, keys := t.TempDir(), seal.New()
 	item := func(epoch int64, data string) *agentpb.Item {

@@ -26,7 +26,7 @@ func volumeItem(deleted bool) *agentpb.Item {
 	return &agentpb.Item{Key: "volume/vol-1", Value: &agentpb.Item_Volume{Volume: &agentpb.Volume{Id: "vol-1", SizeGib: 1, InstanceId: instance, Deleted: deleted}}}
 }
 
-// TestDamagedAssignments are never half believed.
+// TestDamagedAssignments checks that a damaged file is never partly loaded.
 func TestDamagedAssignments(t *testing.T) {
 	a := &Set{opts: Options{Path: filepath.Join(t.TempDir(), "d", "assignments")}}
 	require.NoError(t, a.load())
@@ -46,7 +46,8 @@ func TestDamagedAssignments(t *testing.T) {
 	}
 }
 
-// TestApplySaysWhatChanged, keeps pointers of what did not, and refuses a gap.
+// TestApplySaysWhatChanged checks that Apply reports the changed items, keeps the pointers of unchanged items, and
+// refuses a gap.
 func TestApplySaysWhatChanged(t *testing.T) {
 	a := &Set{opts: Options{Path: filepath.Join(t.TempDir(), "assignments")}}
 	require.NoError(t, a.load())

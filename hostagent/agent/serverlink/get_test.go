@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// A file that all servers lack is known to be nowhere; one server that does not answer may have it.
+// A file is reported as missing only if all servers lack it. A server that does not respond may still have it.
 func TestGetSaysWhatIsNowhere(t *testing.T) {
 	server := func(status int) string {
 		s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestWhomAHostListensTo: nobody who was removed, and no server by another key than the cluster
-// says. What it has learned outlives its agent.
+// TestWhomAHostListensTo checks that a host rejects removed members, and servers whose key differs from the cluster's
+// record. This knowledge survives a restart of the agent.
 func TestWhomAHostListensTo(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
 	require.NoError(t, err)

@@ -14,7 +14,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestWhichErrorsSayRemoved: a certificate that has ended is refused too, and can be renewed.
+// TestWhichErrorsSayRemoved distinguishes removal from an expired certificate, which is also refused but can be
+// renewed.
 func TestWhichErrorsSayRemoved(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
 	require.NoError(t, err)

@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// What is reported of attachments is what the guest has: an interface is attached when it has its
-// link, and detached when the guest has let it go.
+// Attachment reports reflect the guest's actual state. An interface is attached once its link is up, and detached once
+// the guest has released it.
 func TestAttachmentsAreToldAsTheGuestHasThem(t *testing.T) {
 	w := newWorld(t.TempDir())
 	told := func(b *agentpb.Boot, want string) {
@@ -31,13 +31,13 @@ func TestAttachmentsAreToldAsTheGuestHasThem(t *testing.T) {
 	if w.guest().NICs["02:00:00:00:00:02"] != hypervisor.Gone || w.taps["eni-00000000002"] != TapAbsent {
 		t.Errorf("of what was detached there is %v, %v", w.guest().NICs, w.taps)
 	}
-	w.restart() // the word outlives who gave it
+	w.restart() // the report survives a restart of the agent
 	told(detaching(rewired(boot(1, running), 1, 2, 3), 1, agentpb.Interface_ASKED), "a1 attached, a2 detached, a3 attached")
 	told(detaching(rewired(boot(1, running), 1, 3, 4), 2, agentpb.Interface_ASKED), "a1 attached, a3 attached, a4 detached") // never plugged
 }
 
-// A guest that lets nothing go keeps its interface, and the address with it, until it is taken
-// by force: then the network serves it no more, and what is left in the guest leads nowhere.
+// A guest that ignores a detach request keeps the interface and its address until a forced detach. The network then
+// stops serving the interface, and the device left in the guest is disconnected.
 func TestAGuestThatLetsNothingGo(t *testing.T) {
 	w := newWorld(t.TempDir())
 	mustSettle(t, w, rewired(boot(1, running), 1, 2))
@@ -67,7 +67,7 @@ func TestAGuestThatLetsNothingGo(t *testing.T) {
 	if w.guest().NICs["02:00:00:00:00:02"] != hypervisor.Up || w.taps["eni-00000000002"] != TapAttached {
 		t.Errorf("the guest's own end is %v, %v", w.guest().NICs, w.taps)
 	}
-	// Attached again it has to leave first.
+	// Before the interface can be attached again, the old device must be removed.
 	again := rewired(boot(1, running), 1, 2)
 	again.Interfaces[1].Attachment = "b2"
 	if got := says(again, 20); got != "a1 attached" {
@@ -79,9 +79,9 @@ func TestAGuestThatLetsNothingGo(t *testing.T) {
 	}
 }
 
-// Volumes are reported as attached when the guest has them, and as detached when it has let them go;
-// or, by force, when what it still has leads to no file. Neither a volume that cannot be had nor a
-// guest that lets nothing go holds up another.
+// A volume is reported as attached once the guest has it, and as detached once the guest has released it. A forced
+// detach is complete once the device is cut off from its file. Neither an unavailable volume nor an unresponsive guest
+// blocks other volumes.
 func TestDisksAreToldAsTheGuestHasThem(t *testing.T) {
 	w := newWorld(t.TempDir())
 	told := func(b *agentpb.Boot, want string) {
@@ -115,8 +115,8 @@ func TestDisksAreToldAsTheGuestHasThem(t *testing.T) {
 	}
 }
 
-// A running guest gets another size and other limits of a volume when they are assigned, and after
-// a restart of the agent, which does not know what the guest was given.
+// A running guest gets a volume's new size and limits when they are assigned. They are applied again after a restart of
+// the agent, which does not know what the guest was given.
 func TestVolumesChangeTheirShapeUnderAGuest(t *testing.T) {
 	w := newWorld(t.TempDir())
 	b := disked(boot(1, running), 1)

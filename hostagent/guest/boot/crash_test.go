@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// story is a life of an instance: each line is reconciled until it settles.
+// story returns the assignments of an instance's lifecycle. Each is reconciled until it settles.
 func story() []*agentpb.Boot {
 	rebooted := boot(1, running)
 	rebooted.RebootCount = 1
@@ -28,7 +28,7 @@ func story() []*agentpb.Boot {
 	}
 }
 
-// diskStory is one of volumes that come and go.
+// diskStory attaches and detaches volumes.
 func diskStory() []*agentpb.Boot {
 	return []*agentpb.Boot{
 		disked(boot(1, running), 1), disked(boot(1, running), 2, 1), detachingDisk(disked(boot(1, running), 1, 2), agentpb.Interface_ASKED), disked(boot(1, running), 2),
@@ -51,13 +51,13 @@ func cdStory() []*agentpb.Boot {
 	}
 }
 
-// detachingDisk has an assignment ask the guest for its first disk.
+// detachingDisk makes an assignment request the detachment of its first disk.
 func detachingDisk(b *agentpb.Boot, how agentpb.Interface_Detach) *agentpb.Boot {
 	b.Disks[0].Detach = how
 	return b
 }
 
-// tell runs a story and returns what was so after each line.
+// tell runs a story, and returns the state after each assignment.
 func tell(w *world, story []*agentpb.Boot) ([]string, error) {
 	var so []string
 	for i, b := range story {
@@ -78,8 +78,8 @@ func tell(w *world, story []*agentpb.Boot) ([]string, error) {
 	return so, w.leftovers()
 }
 
-// The agent ends at each point around each effect, once and twice in a row: every
-// line of the story must end as it does undisturbed, and no boot may run twice.
+// The agent crashes before and after each side effect, once and then twice in a row. Each assignment must reach the
+// same state as without crashes, and no boot may run twice.
 func TestACrashAtAnyPointEndsInTheSamePlace(t *testing.T) {
 	t.Run("interfaces", func(t *testing.T) { crashes(t, story(), 80, false) })
 	t.Run("disks", func(t *testing.T) { crashes(t, diskStory(), 50, false) })
@@ -122,8 +122,8 @@ func crashes(t *testing.T, story []*agentpb.Boot, least int, simulated bool) {
 	}
 }
 
-// The guest dies while the agent is away, at each point of its launch. If it had been
-// resumed it has run, and is never started again; if not, it is.
+// The guest dies while the agent is down, at each point of its launch. It is started again only if it had never been
+// resumed.
 func TestAGuestThatDiedWhileTheAgentWasAwayNeverRunsAgain(t *testing.T) {
 	for k := 0; ; k++ {
 		w := newWorld(t.TempDir())
@@ -151,8 +151,7 @@ func TestAGuestThatDiedWhileTheAgentWasAwayNeverRunsAgain(t *testing.T) {
 	}
 }
 
-// Doing the first step of a plan leaves the rest of it: what people were shown is
-// what happens.
+// After a plan's first step, the new plan is the rest of the old plan. So the plan that users see is what happens.
 func TestThePlanIsWhatHappens(t *testing.T) {
 	w := newWorld(t.TempDir())
 	for _, b := range []*agentpb.Boot{boot(1, running), boot(2, running), rewired(boot(2, running), 1, 2, 3), disked(rewired(boot(2, running), 1, 2, 3), 1, 2), boot(2, destroyed)} {
@@ -183,9 +182,8 @@ func lines(steps []Step) []string {
 	return out
 }
 
-// Whatever happens to guest, agent and hypervisor in whatever order, no boot runs
-// twice, phases and epochs only grow, a cause never changes once told, and at the
-// end all is cleared away.
+// For any sequence of guest, agent and hypervisor events, no boot runs twice, phases and epochs only increase, a
+// reported cause never changes, and everything is cleaned up in the end.
 func TestAnyLifeEndsClean(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		dir, remove := tempDir(t)

@@ -73,7 +73,7 @@ func TestABootFromAssignmentToRelease(t *testing.T) {
 	if !exists(w.exec.ConsoleLog(testInstance)) {
 		t.Fatal("the console did not outlive the guest")
 	}
-	// The assignment goes: the console is kept for its time, then all is gone.
+	// After the assignment is removed, the console log is kept for its retention period. Then everything is deleted.
 	mustSettle(t, w, nil)
 	if exists(w.exec.Dir(testInstance)) {
 		t.Fatal("the directory was never discarded")
@@ -106,7 +106,7 @@ func TestTheGuestsOwnEndIsTold(t *testing.T) {
 			// It is not started again, also by an agent that was restarted.
 			w.restart()
 			wantStatus(t, mustSettle(t, w, boot(1, running)), 1, PhaseReleased, c.cause)
-			// Stopping what has ended changes no cause that was reported.
+			// Stopping a boot that has ended does not change its reported cause.
 			wantStatus(t, mustSettle(t, w, boot(1, ended)), 1, PhaseReleased, c.cause)
 		})
 	}
@@ -161,7 +161,7 @@ func TestADeafGuestIsEndedAtTheDeadline(t *testing.T) {
 func TestRebootsAreDoneOnceAndCounted(t *testing.T) {
 	w := newWorld(t.TempDir())
 	b := boot(1, running)
-	b.RebootCount = 3 // before this boot ran: not its business
+	b.RebootCount = 3 // requested before this boot ran, so they do not apply
 	mustSettle(t, w, b)
 	if g := w.guest(); g.Reboots != 0 {
 		t.Fatalf("rebooted %d times for counts from before", g.Reboots)
@@ -195,7 +195,7 @@ func TestWhatKeepsABootFromRunning(t *testing.T) {
 	for _, c := range []struct {
 		reason string
 		set    func(*world)
-		took   time.Duration // the least
+		took   time.Duration // the minimum
 		says   string
 	}{
 		{"an image that cannot be: told at once", func(w *world) { w.imageErr = &Failure{"Client.InvalidImage", "not a qcow2"} }, 0, "Client.InvalidImage: not a qcow2"},
@@ -247,7 +247,7 @@ func TestAHypervisorThatIsAwayFailsNothing(t *testing.T) {
 		if !errors.Is(err, hypervisor.ErrUnavailable) {
 			t.Fatalf("error %v", err)
 		}
-		wantStatus(t, s, 1, PhasePreparing, "") // and the record still speaks
+		wantStatus(t, s, 1, PhasePreparing, "") // the status still comes from the record
 	}
 	w.hyp.Fail(nil)
 	wantStatus(t, mustSettle(t, w, boot(1, running)), 1, PhaseRunning, "")

@@ -34,8 +34,8 @@ func guarded(t *testing.T) (*world, *lender) {
 	return w, l
 }
 
-// TestAMarkedGuestRunsUnderALease: it is marked before it is there, and does not begin to
-// run without a lease; one that is not recoverable does.
+// TestAMarkedGuestRunsUnderALease checks that a recoverable guest is marked before it is created, and does not start
+// running without a lease. Other guests need no lease.
 func TestAMarkedGuestRunsUnderALease(t *testing.T) {
 	w, l := guarded(t)
 	want := boot(1, running)
@@ -70,7 +70,7 @@ func TestAMarkedGuestRunsUnderALease(t *testing.T) {
 	}
 }
 
-// TestALeaseThatRunsOutBetweenStartAndResume: the guest is there, and does not run.
+// TestALeaseThatRunsOutBetweenStartAndResume checks that the guest then exists but does not run.
 func TestALeaseThatRunsOutBetweenStartAndResume(t *testing.T) {
 	w, l := guarded(t)
 	want := boot(1, running)
@@ -92,7 +92,7 @@ func TestALeaseThatRunsOutBetweenStartAndResume(t *testing.T) {
 	}
 }
 
-// TestWhatTheGuardianEndedIsToldApart from a crash.
+// TestWhatTheGuardianEndedIsToldApart checks that a guest killed by the guardian is not reported as crashed.
 func TestWhatTheGuardianEndedIsToldApart(t *testing.T) {
 	w, l := guarded(t)
 	want := boot(1, running)

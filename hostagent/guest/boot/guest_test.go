@@ -152,8 +152,7 @@ func (h *host) guest() *hypervisor.Guest {
 	return &g[0]
 }
 
-// reach reconciles until the boot is in a phase and at rest; with restarts, by a new
-// agent every third step.
+// reach reconciles until the boot has settled in a phase. With restarts, the agent is restarted at every third step.
 func (h *host) reach(b *agentpb.Boot, phase int32, restarts bool) *agentpb.BootStatus {
 	h.t.Helper()
 	var s *agentpb.BootStatus
@@ -165,7 +164,7 @@ func (h *host) reach(b *agentpb.Boot, phase int32, restarts bool) *agentpb.BootS
 			if steps > 1000 {
 				h.t.Fatalf("no progress: %v", s)
 			}
-			if restarts && steps%3 == 0 { // what was done is not on disk: start is the third step after a look
+			if restarts && steps%3 == 0 { // progress is not saved, and start is the third step after an observation
 				h.restart()
 			}
 			var err error
@@ -202,7 +201,7 @@ func TestARealGuestsLife(t *testing.T) {
 	wantStatus(t, s, 1, PhaseReleased, CauseAsked)
 	h.said("MICA-TINY: power button")
 
-	// The next boot finds the same disk, and this time the guest goes by itself.
+	// The next boot finds the same disk, and this time the guest shuts itself down.
 	h.reach(h.boot(2, running), PhaseRunning, true)
 	h.said("MICA-TINY: disk boots=2")
 	con, err := console.Attach(t.Context(), h.exec.ConsoleSocket(h.instance), h.exec.ConsoleLog(h.instance))

@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestHolder: whoever may have a volume open is known from the moment its boot is accepted until it is released, to this
-// process and to the next one.
+// TestHolder checks that a volume's holder is known from the acceptance of its boot until its release, also after a
+// restart of the agent.
 func TestHolder(t *testing.T) {
 	w := newWorld(t.TempDir())
 	want := &agentpb.Boot{InstanceId: testInstance, Epoch: 1, RootVolume: "vol-1", Vcpus: 1, MemoryMib: 64}

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Whoever ends a guest but the guest itself must not have it taken for the guest's own
-// shutdown, by which an instance may be terminated.
+// A guest that is stopped from its host must not be reported as having shut itself down, because that can terminate the
+// instance.
 func TestWhatEndsAGuestFromItsHost(t *testing.T) {
 	for _, c := range []struct {
 		reason string
@@ -42,7 +42,7 @@ func TestWhatEndsAGuestFromItsHost(t *testing.T) {
 	}
 }
 
-// A boot that a host is given while it shuts down begins when it is back, with all its time.
+// A boot assigned while the host shuts down starts after the host is back, with its full timeout.
 func TestAHostThatIsShutDownStartsNothing(t *testing.T) {
 	w := newWorld(t.TempDir())
 	w.down = true
@@ -58,7 +58,7 @@ func TestAHostThatIsShutDownStartsNothing(t *testing.T) {
 	}
 }
 
-// The host's end takes none of a boot's time: it may be off for days.
+// The host's downtime, which may last days, does not count against a boot's timeout.
 func TestABootThatItsHostInterruptedHasItsTimeAgain(t *testing.T) {
 	w := newWorld(t.TempDir())
 	w.imageErr = ErrNotYet
@@ -73,8 +73,8 @@ func TestABootThatItsHostInterruptedHasItsTimeAgain(t *testing.T) {
 	}
 }
 
-// libvirtd that is restarted, or a host that is busy, says nothing of the guest: the boot has
-// all of its time. What is wrong with the guest itself ends it soon.
+// Transient errors, such as a libvirtd restart or a busy host, are retried for the boot's whole timeout. An error in
+// the guest itself fails the boot quickly.
 func TestPassingErrorsEndNoBoot(t *testing.T) {
 	w := newWorld(t.TempDir())
 	busy := fmt.Errorf("%w: cannot acquire state change lock", hypervisor.ErrPassing)
@@ -97,8 +97,8 @@ func TestPassingErrorsEndNoBoot(t *testing.T) {
 	}
 }
 
-// A running guest whose tap was deleted is impaired until it has the interface again: at once,
-// or, if it does not listen, after a reboot.
+// A running guest whose tap was deleted is impaired until it has the interface again. That happens immediately, or
+// after a reboot if the guest ignores hot plugging.
 func TestAGuestGetsBackAnInterfaceWhoseTapWasDeleted(t *testing.T) {
 	w := newWorld(t.TempDir())
 	if s, err := w.settle(boot(1, running)); err != nil || s.GetImpaired() != "" {

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A machine that starts again has another first process, and so has a container or a node of a lab.
+// A restarted machine has a new init process, as does a restarted container or lab node.
 func TestHostRunIsAnotherOneAfterARestart(t *testing.T) {
 	const inner = "MICA_PRINT_HOST_RUN"
 	if os.Getenv(inner) != "" {

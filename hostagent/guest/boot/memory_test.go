@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// memories are a world's. Save and Restore run in the background, so the agent is not ended within them.
+// memories simulates saved guest memory. Save and Restore run in the background, so they have no crash points.
 type memories struct{ w *world }
 
 func (m memories) Save(_ context.Context, b *agentpb.Boot) error {

@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestPlanMove: what remains to be done for a guest that comes or goes, for each place in
-// which an agent can have died.
+// TestPlanMove checks the remaining steps of an incoming or outgoing migration, for each point at which the agent can
+// crash.
 func TestPlanMove(t *testing.T) {
 	const (
 		running    = agentpb.Boot_WANT_RUNNING
@@ -105,8 +105,8 @@ func TestPlanMove(t *testing.T) {
 	}
 }
 
-// A guest that moved here and was ended as it could not be made to run says so, whoever looks
-// next: it is not somebody's doing on the host.
+// A migrated guest that was destroyed because it could not be resumed is always reported with that cause, and not as
+// stopped by someone on the host.
 func TestLostOnArrivalSaysSo(t *testing.T) {
 	r := rec(3, func(r *Record) {
 		r.Incoming, r.Arrived, r.Resuming = &IncomingMigration{Host: "host-a", Epoch: 2, Shared: true}, at.Add(-time.Minute), true

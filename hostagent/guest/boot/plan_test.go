@@ -52,7 +52,8 @@ func wired(first, second hypervisor.DeviceState) *hypervisor.Guest {
 	return g
 }
 
-// leaving is a record whose second interface was asked to go, and was asked last, so long ago.
+// leaving returns a record whose second interface is being detached. first and last are the ages of the first and the
+// latest request.
 func leaving(first, last time.Duration) *Record {
 	return rec(3, func(r *Record) {
 		ran(r)
@@ -68,7 +69,7 @@ func attached() map[string]TapState {
 	return map[string]TapState{"eni-00000000001": TapAttached, "eni-00000000002": TapAttached}
 }
 
-// withDisk is the record of a guest that runs and has a volume, which it was asked for so long ago.
+// withDisk returns the record of a running guest with a volume. asked is the age of the request to detach it.
 func withDisk(asked time.Duration) *Record {
 	return rec(3, func(r *Record) {
 		ran(r)

@@ -18,7 +18,7 @@ import (
 // subnet is what the DHCP server on a test's bridge knows.
 type subnet struct {
 	vpc  *agentpb.VPC
-	boot *agentpb.Boot // with all interfaces that there ever are
+	boot *agentpb.Boot // has every interface that the test uses
 }
 
 func (s subnet) VPC(string) *agentpb.VPC { return s.vpc }
@@ -52,9 +52,8 @@ func echoes(ns *nstest.NS, ip string) bool {
 	return err == nil && string(got) == "mica\n"
 }
 
-// An interface is plugged into a guest that runs: its own kernel finds it, it gets its
-// address by DHCP, and traffic goes by it; until it is unplugged. A new agent takes over
-// every few steps.
+// An interface is hot-plugged into a running guest. The guest's kernel finds it, gets an address by DHCP, and passes
+// traffic until it is unplugged. The agent is restarted every few steps.
 func TestAnInterfaceIsPluggedIntoARealGuest(t *testing.T) {
 	h := newHost(t)
 	ns := &nstest.NS{Name: h.ns}
@@ -99,7 +98,7 @@ func TestAnInterfaceIsPluggedIntoARealGuest(t *testing.T) {
 		if !strings.Contains(h.sh("ip", "-n", h.ns, "neigh", "show", "10.9.0.6"), "02:00:00:00:00:02") {
 			t.Error("the answer did not come by the new interface")
 		}
-		if round == 0 { // somebody deletes its link on the host: the guest gets another in its place
+		if round == 0 { // the tap is deleted on the host, and the guest gets a replacement
 			h.sh("ip", "-n", h.ns, "link", "del", TapName(all.Interfaces[1].Id))
 			h.rewired(all, 2)
 			h.said("MICA-TINY: unplugged eth1")
@@ -119,8 +118,7 @@ func TestAnInterfaceIsPluggedIntoARealGuest(t *testing.T) {
 	wantStatus(t, s, 1, PhaseReleased, CauseAsked)
 }
 
-// rewired reconciles, by a new agent every second step, until the guest has so many
-// interfaces and all is at rest.
+// rewired reconciles until the guest has settled with n interfaces. It restarts the agent at every second step.
 func (h *host) rewired(b *agentpb.Boot, n int) {
 	h.t.Helper()
 	steps := 0

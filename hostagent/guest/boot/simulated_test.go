@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// fill gives everything in a value something, and returns where its parts are that can be changed through it.
+// fill populates every part of a value, and records the addresses of its mutable parts in places.
 func fill(v reflect.Value, places map[uintptr]string, name string) {
 	switch {
 	case v.Type() == reflect.TypeFor[time.Time]():
@@ -35,7 +35,7 @@ func fill(v reflect.Value, places map[uintptr]string, name string) {
 	}
 }
 
-// TestCloneSharesNothing holds clone to all fields that records get.
+// TestCloneSharesNothing checks that clone deep-copies every field of a record, including fields added later.
 func TestCloneSharesNothing(t *testing.T) {
 	r, had := new(Record), map[uintptr]string{}
 	fill(reflect.ValueOf(r), had, "Record")

@@ -20,11 +20,11 @@ import (
 
 const testInstance = "i-0123456789abcdef0"
 
-// world is a host: what outlives the agent. It can end the agent before or after any
-// of its effects, and watches that no boot runs twice.
+// world is the host state that outlives the agent. It can crash the agent before or after any side effect, and checks
+// that no boot runs twice.
 type world struct {
-	dropped   bool // the volume
-	abandoned bool // the same, never used
+	dropped   bool // the volume was dropped
+	abandoned bool // the volume was dropped without ever being used
 	dir       string
 	hyp       *sim.Hypervisor
 	now       time.Time
@@ -54,9 +54,9 @@ type world struct {
 	saveErr, restoreErr error
 
 	ran     map[int64]bool // epochs whose guest was resumed
-	highest int64          // epoch that was started
+	highest int64          // the highest epoch that was started
 	resumes int
-	breach  error // what must never happen
+	breach  error // a violated invariant
 }
 
 type crash struct{}
@@ -76,7 +76,8 @@ func (w *world) restart() {
 		HostRun: func() string { return fmt.Sprint(w.run) }, GoingDown: func(context.Context) bool { return w.down },
 		Offline: func(*agentpb.Boot) Offline { return w.offline },
 	}
-	w.exec.Records = &files{dir: filepath.Join(w.dir, "instances"), volatile: true, log: w.exec.Log} // the agent dies here, and no machine
+	// Only the agent crashes here, never the machine.
+	w.exec.Records = &files{dir: filepath.Join(w.dir, "instances"), volatile: true, log: w.exec.Log}
 	if w.simulated {
 		disk, err := simdisk.Open(filepath.Join(w.dir, "disk"))
 		if err != nil {
@@ -95,7 +96,7 @@ func (w *world) reboot() {
 	w.restart()
 }
 
-// effect does f, with a point before and a point after where the agent may end.
+// effect calls f, with a crash point before and after it.
 func (w *world) effect(f func() error) error {
 	w.point()
 	err := f()
@@ -132,8 +133,7 @@ func (w *world) step(want *agentpb.Boot) (s *agentpb.BootStatus, next time.Durat
 	return w.exec.Reconcile(context.Background(), want, testInstance)
 }
 
-// settle reconciles until nothing is left to do, letting time pass where the executor
-// waits, and errors be tried again.
+// settle reconciles until nothing is left to do. It advances time when the executor waits, and retries errors.
 func (w *world) settle(want *agentpb.Boot) (*agentpb.BootStatus, error) {
 	var last error
 	for range 500 {
@@ -164,7 +164,7 @@ func (w *world) guest() *hypervisor.Guest {
 	return &g[0]
 }
 
-// cd is how far the guest has a volume as the CD in a drive.
+// cd returns the state of a volume as the CD in one of the guest's drives.
 func (w *world) cd(drive, volume string) hypervisor.DeviceState {
 	if g := w.guest(); g != nil && w.media[drive] == volume {
 		return g.Disks[drive]
@@ -172,7 +172,7 @@ func (w *world) cd(drive, volume string) hypervisor.DeviceState {
 	return hypervisor.Gone
 }
 
-// disk is how far the guest has a volume.
+// disk returns a volume's device state in the guest.
 func (w *world) disk(volume string) hypervisor.DeviceState {
 	if g := w.guest(); g != nil {
 		return g.Disks[Serial(volume)]
@@ -180,7 +180,7 @@ func (w *world) disk(volume string) hypervisor.DeviceState {
 	return hypervisor.Gone
 }
 
-// leftovers says what of the instance is on the host, besides its directory.
+// leftovers returns an error if anything of the instance, except its directory, remains on the host.
 func (w *world) leftovers() error {
 	if g := w.guest(); g != nil {
 		return fmt.Errorf("left: guest %+v", *g)
@@ -263,7 +263,7 @@ func (w *world) RemoveTap(_ context.Context, n NIC) error {
 	})
 }
 
-// watchedHyp holds the executor to what it promises of guests.
+// watchedHyp is a hypervisor that checks the executor's invariants.
 type watchedHyp struct {
 	*sim.Hypervisor
 	w *world
@@ -339,7 +339,7 @@ func (h watchedHyp) Plug(ctx context.Context, id string, epoch int64, d hypervis
 	})
 }
 
-// plugDisk holds the executor to that a guest gets no file that another one may have.
+// plugDisk checks that a guest never gets a file that another guest may have open.
 func (h watchedHyp) plugDisk(ctx context.Context, id string, epoch int64, d hypervisor.Disk, want hypervisor.DeviceState) error {
 	if g := h.w.guest(); want == hypervisor.Up && d.Format == "" && (g == nil || g.Disks[d.Serial] == hypervisor.Gone) {
 		h.w.violated("%s was plugged without its file", d.Serial)
@@ -376,13 +376,13 @@ func disked(b *agentpb.Boot, numbers ...int) *agentpb.Boot {
 	return b
 }
 
-// detaching has an assignment ask the guest for its interface of that place.
+// detaching makes an assignment request the detachment of the interface at an index.
 func detaching(b *agentpb.Boot, at int, how agentpb.Interface_Detach) *agentpb.Boot {
 	b.Interfaces[at].Detach = how
 	return b
 }
 
-// attachments says what a status tells of attachments.
+// attachments formats the attachments in a status.
 func attachments(s *agentpb.BootStatus) string {
 	var out []string
 	for _, a := range s.GetAttachments() {
@@ -391,7 +391,7 @@ func attachments(s *agentpb.BootStatus) string {
 	return strings.Join(out, ", ")
 }
 
-// falselyTold says what a status tells of attachments that is not so.
+// falselyTold returns an error if a status misreports an attachment.
 func (w *world) falselyTold(b *agentpb.Boot, s *agentpb.BootStatus) error {
 	for _, a := range s.GetAttachments() {
 		for _, i := range b.Interfaces {

@@ -194,7 +194,7 @@ func TestASlowReaderIsDropped(t *testing.T) {
 	guest := p.accept(t)
 	chunk := bytes.Repeat([]byte("x"), 32<<10)
 	const chunks = backlog/(32<<10) + 2
-	for range chunks { // in step: on a busy machine a reader of its own pace is slow too
+	for range chunks { // in lockstep, because a free-running reader can also fall behind on a busy machine
 		say(t, guest, string(chunk))
 		if _, err := io.ReadFull(fast, make([]byte, len(chunk))); err != nil {
 			t.Fatalf("the fast reader: %v", err)
@@ -245,7 +245,7 @@ func TestManySessionsComeAndGo(t *testing.T) {
 	}
 }
 
-// TestFollow: each line comes once, when it is whole, as plain text.
+// TestFollow checks that each line is delivered once, when it is complete, as plain text.
 func TestFollow(t *testing.T) {
 	path, f := filepath.Join(t.TempDir(), "console.log"), new(Follower)
 	want := func(want string) {

@@ -54,7 +54,7 @@ func start(t *testing.T) Folder {
 	return f
 }
 
-// TestMarkedGuestsEndWithTheLease: those alone, and not before.
+// TestMarkedGuestsEndWithTheLease checks that only marked guests are killed, and only after the lease expires.
 func TestMarkedGuestsEndWithTheLease(t *testing.T) {
 	f := start(t)
 	until := Now() + 1500*time.Millisecond
@@ -100,8 +100,8 @@ func (f Folder) lastLook(t *testing.T) (last time.Duration) {
 	return last
 }
 
-// TestMay: without lease, without guardian, or with a lease of an earlier start of this
-// machine, no marked guest begins to run.
+// TestMay checks that no marked guest may start without a lease, without a guardian, or with a lease from before the
+// machine's last boot.
 func TestMay(t *testing.T) {
 	f := Folder(t.TempDir())
 	require.NoError(t, f.Make())

@@ -29,7 +29,7 @@ const (
 	guest = "i-0123456789abcdef0"
 )
 
-// carrier is a hypervisor whose guests are some bytes, which go by the route as QEMU's do.
+// carrier is a fake hypervisor whose guests are byte slices. They migrate over the same route as QEMU's guests.
 type carrier struct {
 	*sim.Hypervisor
 	memory   []byte
@@ -120,7 +120,7 @@ func member(t *testing.T, ca *pki.Authority, role pki.Role, id string) *pki.Memb
 	return m
 }
 
-// sockets names those of a host in a folder that is yet to be made.
+// sockets returns a function that names a host's sockets, in a directory that does not exist yet.
 func sockets(dir string) func(string, int64, string) string {
 	return func(instance string, epoch int64, stream string) string {
 		return fmt.Sprintf("%s/sockets/%s-%d.%s", dir, instance, epoch, stream)
@@ -159,7 +159,7 @@ func carry(t *testing.T) *carrier {
 	return &carrier{Hypervisor: h, memory: bytes.Repeat([]byte("memory"), 1<<18), received: make(chan []byte, 2)}
 }
 
-// expect has b take the guest.
+// expect tells host b to accept the guest.
 func (p *pair) expect(from string) {
 	p.b.Expect(hypervisor.Spec{Instance: guest, Epoch: 2, Disks: []hypervisor.Disk{{}}}, &agentpb.From{Host: from, Epoch: 1})
 }
@@ -174,8 +174,8 @@ func state(t *testing.T, h *carrier) string {
 	return all[0].State.String()
 }
 
-// TestGo: all of the guest arrives, paused on both hosts, and the source's ends when that
-// is asked to let go.
+// TestGo checks that the whole guest arrives and is paused on both hosts. The source's copy ends when the source is
+// told to release it.
 func TestGo(t *testing.T) {
 	p := newPair(t)
 	p.expect(hostA)
@@ -198,8 +198,8 @@ func TestGo(t *testing.T) {
 	}
 }
 
-// TestWhoMayBring: a destination takes what it expects, from whom it expects it, once; and
-// a source gives its guest to nobody else.
+// TestWhoMayBring checks that a destination accepts only the expected guest from the expected host, and only once. A
+// source sends its guest only to that destination.
 func TestWhoMayBring(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*pair)
@@ -248,8 +248,8 @@ func TestWhoMayBring(t *testing.T) {
 	}
 }
 
-// TestGivenUp: a source that gives up in the middle keeps its guest, and the destination
-// has nothing of it. So it is when the connection ends.
+// TestGivenUp checks that a source that aborts or loses the connection keeps its guest, and that nothing remains on the
+// destination.
 func TestGivenUp(t *testing.T) {
 	p := newPair(t)
 	p.expect(hostA)

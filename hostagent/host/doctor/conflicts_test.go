@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// expect compares a check's outcome with what it should be, and with having a fix or none.
+// expect checks a check's status, detail and fix.
 func expect(t *testing.T, got Check, want Status, detail, fix string) {
 	t.Helper()
 	if got.Status != want || !strings.Contains(got.Detail, detail) || !strings.Contains(got.Fix, fix) || (want == Pass) != (got.Fix == "") {
@@ -114,7 +114,7 @@ func TestTunnelPort(t *testing.T) {
 	require.NoError(t, ns.Do(func() (err error) { conn, err = net.ListenPacket("udp4", ":4789"); return err }))
 	look(Warn, fmt.Sprintf("(process %d)", os.Getpid()), "--tunnel-port")
 	conn.Close()
-	// As Calico's; Docker's end in namespaces of their own, and leave their socket.
+	// This device is like Calico's. Docker's devices move into their own namespaces, but leave their socket behind.
 	ns.MustIP(t, "link add vxlan.calico type vxlan id 4096 dstport 4789 nolearning", "link set vxlan.calico up")
 	look(Warn, "vxlan.calico", "--tunnel-port")
 	other := nstest.New(t, ns.Name+"o")
@@ -181,7 +181,7 @@ func TestClashesWithTheDistribution(t *testing.T) {
 	}
 }
 
-// A server of a cluster runs no guests: nothing that they need is missed there.
+// A cluster's server runs no guests, so doctor does not require their prerequisites there.
 func TestServersNeedNothingForGuests(t *testing.T) {
 	h := sick(t, map[string]string{"data/x": "", "etc/os-release": "ID=debian\nVERSION_ID=13"}, captured(t, "debian13"))
 	h.synchronized = func() (bool, error) { return true, nil }

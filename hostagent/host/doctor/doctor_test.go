@@ -24,7 +24,7 @@ type answer struct {
 	err error
 }
 
-// sick makes a host of files and of commands, by the beginning of their lines.
+// sick returns a fake host with some files and stubbed commands. Commands are matched by prefix.
 func sick(t *testing.T, files map[string]string, commands map[string]answer) *host {
 	t.Helper()
 	root := t.TempDir()
@@ -136,7 +136,7 @@ func TestSickHosts(t *testing.T) {
 	}
 }
 
-// Who may open /dev/kvm depends on libvirt's configuration, users, groups and modes.
+// Access to /dev/kvm depends on libvirt's configuration, users, groups and modes.
 func TestKVMGroup(t *testing.T) {
 	u := func(gid uint32) user { return user{name: "q", uid: 5, groups: []uint32{gid}} }
 	for _, c := range []struct {
@@ -150,7 +150,7 @@ func TestKVMGroup(t *testing.T) {
 		{u(107), 0, 107, 0o640, false},
 		{u(107), 0, 0, 0o666, true},
 		{u(107), 5, 0, 0o600, true},
-		{u(107), 5, 107, 0o060, false}, // the owner's bits count alone
+		{u(107), 5, 107, 0o060, false}, // only the owner's bits count
 		{user{uid: 0}, 9, 9, 0, true},
 	} {
 		if got := mayWrite(c.u, c.uid, c.gid, c.mode); got != c.want {
@@ -242,8 +242,8 @@ func TestSpace(t *testing.T) {
 	}
 }
 
-// TestThisHost runs everything for real. On a host that passes make test's own
-// preparation nothing may be a FAIL, and a second look must see the same.
+// TestThisHost runs all checks on the real machine. On a host prepared for make test, no check may fail, and a second
+// run must give the same results.
 func TestThisHost(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "qemu-system-x86_64", "qemu-img", "virsh", "iptables", "ipset", "ebtables", "arptables", "unshare")

@@ -129,7 +129,7 @@ func TestSlowResultsAreRemembered(t *testing.T) {
 			t.Errorf("after a change of %q: %+v, %v", name, r, err)
 		}
 	}
-	// A result that came quickly is not kept.
+	// A quickly obtained result is not cached.
 	require.NoError(t, os.Remove(file))
 	if _, err := Cached(t.Context(), file, program, Auto); err != nil {
 		t.Fatal(err)

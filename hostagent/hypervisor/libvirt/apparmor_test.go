@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// guestProfile asks libvirt's own helper what AppArmor lets the QEMU of a definition do with
-// files: expressions of paths, and the letters of what is allowed.
+// guestProfile asks libvirt's helper for a definition's AppArmor file rules. It returns path patterns with their
+// permission letters.
 func guestProfile(t *testing.T, definition string) map[*regexp.Regexp]string {
 	t.Helper()
 	const helper = "/usr/lib/libvirt/virt-aa-helper"
@@ -49,8 +49,8 @@ func allowed(rules map[*regexp.Regexp]string, path, what string) bool {
 	return false
 }
 
-// On Debian and Ubuntu, AppArmor confines each guest's QEMU to what libvirt has found in its
-// definition, and some fixed names. The kernel here need not have AppArmor for its rules to be read.
+// On Debian and Ubuntu, AppArmor confines each guest's QEMU to the paths that libvirt finds in its definition, and some
+// fixed paths. The test only reads the rules, so this kernel need not have AppArmor.
 func TestAppArmorLetsAGuestAtWhatItNeeds(t *testing.T) {
 	d := &Driver{opt: Options{}.withDefaults()}
 	s := goldenSpecs()["kvm-two-disks-two-nics-vnc"]

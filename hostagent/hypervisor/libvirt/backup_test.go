@@ -30,7 +30,7 @@ func (b *backupBench) write(word, dev string, mib int) {
 	testkit.Wait(b.t, time.Minute, "the guest to write "+word, func() bool { return strings.Contains(b.log(b.t), said) })
 }
 
-// disk is a data disk in a backup, 1 or 2.
+// disk returns data disk 1 or 2 as part of a backup.
 func (b *backupBench) disk(n int, since, moment string) hypervisor.BackupDisk {
 	path := b.spec.Disks[n].Path
 	return hypervisor.BackupDisk{Export: fmt.Sprint("snap-", n), Path: path, Scratch: path + ".scratch", Since: since, Moment: moment}
@@ -52,7 +52,7 @@ func (b *backupBench) end(name string, use bool, earlier ...string) string {
 	return moment
 }
 
-// shows wants a word at a MiB of a view, and some of its bytes at most to have changed.
+// shows checks that a view has a word at an offset in MiB, and that the number of changed bytes is within a limit.
 func (b *backupBench) shows(v hypervisor.View, word string, mib, most int64) {
 	b.t.Helper()
 	c, err := blocks.Dial(b.t.Context(), v.Socket, v.Export, v.Bitmap)
@@ -73,8 +73,8 @@ func (b *backupBench) shows(v hypervisor.View, word string, mib, most int64) {
 	}
 }
 
-// TestBackups reads disks of a guest as they were while it goes on to write, and finds what changed since, after
-// the guest began again too.
+// TestBackups reads point-in-time views of a guest's disks while the guest keeps writing. It checks the changed blocks,
+// also after the guest was restarted.
 func TestBackups(t *testing.T) {
 	r := newRig(t, Options{}) // its QEMU has this socket's folder
 	b := &backupBench{rig: r, t: t, spec: r.spec(1)}
@@ -90,7 +90,7 @@ func TestBackups(t *testing.T) {
 	b.shows(views[0], "first", 0, 1<<30)
 	b.shows(views[1], "second", 3, 1<<30)
 
-	// An agent that begins again goes on with it.
+	// A restarted agent continues the backup.
 	name, views := b.begin("other", b.disk(2, "", ""))
 	if name != "one" || !views[0].Resumed {
 		t.Errorf("%s goes on, with %+v", name, views)

@@ -12,8 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// ownRig is a rig on a libvirtd of its own. A libvirtd that starts first asks QEMU
-// what it can do, which takes seconds.
+// ownRig returns a rig with a private libvirtd. A new libvirtd first probes QEMU's capabilities, which takes seconds.
 func ownRig(t *testing.T) (*testkit.Libvirtd, *rig) {
 	t.Helper()
 	d := testkit.NewLibvirtd(t)
@@ -32,7 +31,7 @@ func (r *rig) run(t *testing.T, epoch int64) hypervisor.Spec {
 	return s
 }
 
-// guest looks at the guest, through losses of the connection.
+// guest returns the guest's state, retrying if the connection is lost.
 func (r *rig) guest(t *testing.T) hypervisor.Guest {
 	t.Helper()
 	var guests []hypervisor.Guest
@@ -77,8 +76,8 @@ func TestGuestsAndTheDriverOutliveLibvirtd(t *testing.T) {
 	r.shell(t, s, "reboot -f")
 	testkit.Wait(t, time.Minute, "the reboot to be counted", func() bool { return r.guest(t).Reboots == 1 })
 
-	// A guest that powers itself off while libvirtd is away waits, halted, for libvirtd to
-	// come. Whether it did so by itself, nobody heard.
+	// A guest that powers itself off while libvirtd is down stays halted until libvirtd returns. The event that gives
+	// the cause is lost.
 	r.ready(t, s)
 	d.Kill()
 	r.shell(t, s, "poweroff -f")
@@ -111,7 +110,7 @@ func TestAGuestKilledWhileLibvirtdIsAwayIsNotTakenForOneThatPoweredOff(t *testin
 func TestALibvirtdThatHangsCostsOneSession(t *testing.T) {
 	d, r := ownRig(t)
 	s := r.run(t, 1)
-	// A start takes as long as the machine is busy; what is asked for with a short limit is only a look.
+	// A start can take arbitrarily long on a busy machine, so the short timeout is used only for a query.
 	hasty := Open(options(d, 3*time.Second))
 	t.Cleanup(hasty.Close)
 	look := func() ([]hypervisor.Guest, error) { return hasty.Observe(t.Context(), s.Instance) }

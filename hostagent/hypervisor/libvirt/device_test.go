@@ -11,9 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A tap is made in the host's namespace, opened while the guest is paused, and moved
-// into another before it runs: its packets then come out there, and there alone, also
-// after a reboot, and libvirt leaves the tap to its owner.
+// A tap is created in the host's namespace, opened while the guest is paused, and moved into another namespace before
+// the guest runs. Its packets then appear only there, also after a reboot, and libvirt does not touch the tap.
 func TestATapCanBeMovedUnderAPausedGuest(t *testing.T) {
 	r := newRig(t, Options{})
 	testkit.NeedProgram(t, "ip")
@@ -48,7 +47,7 @@ func TestATapCanBeMovedUnderAPausedGuest(t *testing.T) {
 		t.Errorf("libvirt removed a tap that is not its own:\n%s", out)
 	}
 
-	// Without the tap, the start fails instead of making one that nobody guards.
+	// If the tap is missing, the start fails instead of creating an unfiltered tap.
 	s.NICs[0].Tap = "mttap" + ids.New("x")[2:9]
 	if err := r.Start(t.Context(), s); err == nil {
 		t.Error("a guest was started on a tap that is not there")
@@ -67,8 +66,7 @@ func TestADisplayIsOnASocketAlone(t *testing.T) {
 	}
 }
 
-// The running definition still has what the guest relies on, after libvirt has made it
-// its own.
+// After libvirt has normalized the definition, it still has everything that the guest relies on.
 func TestTheGuestSeesWhoItIs(t *testing.T) {
 	r := newRig(t, Options{})
 	s := r.run(t, 1)

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// A running guest gets a disk that it finds by its serial, sees it grow, is held to its limits,
-// lets it go, and finds what it wrote when it has it again.
+// A disk is hot-plugged into a running guest, which finds it by its serial. The disk is resized, throttled, detached
+// and reattached, and keeps its data.
 func TestADiskUnderARunningGuest(t *testing.T) {
 	_, r := ownRig(t)
 	s := r.spec(1)
@@ -60,8 +60,8 @@ func TestADiskUnderARunningGuest(t *testing.T) {
 	says("head -c 19 /dev/vdb", "kept-by-the-volume")
 }
 
-// A disk that is taken by force leaves its file free for others, whatever the guest does. That takes
-// no guest that runs, and neither do another size and other limits.
+// A forced detach frees the disk's file, whatever the guest does. Like changes of size and limits, it also works if the
+// guest is not running.
 func TestADiskIsCutOffFromItsFile(t *testing.T) {
 	_, r := ownRig(t)
 	s := r.spec(1)

@@ -124,8 +124,8 @@ func TestDomainXML(t *testing.T) {
 	}
 }
 
-// Whatever the chain, each of its files has a format and the last an empty
-// backingStore: a file without would be probed, and a guest could name any host file.
+// Every file of a backing chain has an explicit format, and the last has an empty backingStore. Otherwise libvirt would
+// probe the file, and a guest could make it open any host file.
 func TestNoDiskIsProbed(t *testing.T) {
 	spec := goldenSpecs()["tcg"]
 	spec.Disks[0].Backing.Backing = &hypervisor.Disk{Path: "/deeper", Format: "raw"}
@@ -171,8 +171,8 @@ func TestMetadataIsReadBack(t *testing.T) {
 	}
 }
 
-// TestRebootsAreBursts: resets that follow each other closely are one reboot, unless
-// another was asked for between them.
+// TestRebootsAreBursts checks that resets in quick succession count as one reboot, unless another reboot was requested
+// between them.
 func TestRebootsAreBursts(t *testing.T) {
 	at := func(s float64) time.Time { return time.Unix(1000, 0).Add(time.Duration(s * float64(time.Second))) }
 	var c rebootCount

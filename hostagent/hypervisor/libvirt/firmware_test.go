@@ -34,14 +34,14 @@ func (r *rig) uefi(t *testing.T, secure bool) *hypervisor.UEFI {
 	return u
 }
 
-// A guest starts by UEFI, and what it has written to its firmware and its TPM is there for the next.
+// A guest boots with UEFI, and its firmware variables and TPM state persist to the next boot.
 func TestAGuestStartsByUEFI(t *testing.T) {
 	d := testkit.NewLibvirtd(t)
 	opt := options(d, 30*time.Second)
 	opt.TPMs = filepath.Join(filepath.Dir(filepath.Dir(d.Socket())), "lib", "swtpm")
 	r := newRig(t, opt)
 	s := r.spec(1)
-	s.UEFI, s.MemoryMiB = r.uefi(t, false), 512 // GRUB takes more of it than for a BIOS
+	s.UEFI, s.MemoryMiB = r.uefi(t, false), 512 // GRUB needs more memory under UEFI than under BIOS
 	before, err := os.ReadFile(s.UEFI.Variables)
 	require.NoError(t, err)
 	var kept []byte
@@ -73,7 +73,7 @@ func TestAGuestStartsByUEFI(t *testing.T) {
 	}
 }
 
-// What firmware says of a disk with nothing to start is on the console.
+// The firmware's message about an unbootable disk appears on the console.
 func TestAnEmptyDiskIsSaidOnTheConsole(t *testing.T) {
 	_, r := ownRig(t)
 	sh(t, "qemu-img", "create", "-q", "-f", "qcow2", r.disk(), "64M")
@@ -86,7 +86,7 @@ func TestAnEmptyDiskIsSaidOnTheConsole(t *testing.T) {
 	})
 }
 
-// Secure Boot does not start what nobody has signed, such as the tiny guest, and says so.
+// Secure Boot refuses to boot unsigned code, such as the tiny guest, and prints a message.
 func TestSecureBootStartsWhatIsSigned(t *testing.T) {
 	_, r := ownRig(t)
 	s := r.spec(1)

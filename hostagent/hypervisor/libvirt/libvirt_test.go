@@ -70,7 +70,7 @@ func (r *rig) remove(t *testing.T) {
 				err = r.Signal(ctx, g.Instance, g.Epoch, hypervisor.Forget)
 			}
 		}
-		if err != nil && !errors.Is(err, hypervisor.ErrUnavailable) { // which is said of one that takes its time
+		if err != nil && !errors.Is(err, hypervisor.ErrUnavailable) { // which is returned for a slow domain
 			t.Errorf("cleaning up: %v", err)
 			return true
 		}
@@ -101,7 +101,7 @@ func (r *rig) log(t *testing.T) string {
 	return string(b)
 }
 
-// ready waits until the guest has come up as often as it was rebooted, and once more.
+// ready waits until the guest has booted once, plus once for each reboot.
 func (r *rig) ready(t *testing.T, s hypervisor.Spec) {
 	t.Helper()
 	g, err := r.Observe(t.Context(), s.Instance)
@@ -137,7 +137,7 @@ func (r *rig) shell(t *testing.T, s hypervisor.Spec, line string) {
 	}
 }
 
-// pid finds the guest's QEMU by the file that it alone was given.
+// pid finds the guest's QEMU by a file that only this process was given.
 func (r *rig) pid(t *testing.T) int {
 	t.Helper()
 	return pidOf(t, r.disk())
@@ -186,7 +186,7 @@ func sh(t *testing.T, name string, args ...string) string {
 	return string(out)
 }
 
-// nic returns what makes interfaces, each on a tap of its own.
+// nic returns a function that creates interfaces, each on its own tap.
 func (r *rig) nic() func(*testing.T) hypervisor.NIC {
 	made := 0
 	return func(t *testing.T) hypervisor.NIC {
@@ -198,7 +198,7 @@ func (r *rig) nic() func(*testing.T) hypervisor.NIC {
 	}
 }
 
-// newDisk returns what makes empty disks.
+// newDisk returns a function that creates empty disks.
 func (r *rig) newDisk() func(*testing.T) hypervisor.Disk {
 	made := 0
 	return func(t *testing.T) hypervisor.Disk {
@@ -227,7 +227,7 @@ func TestConformance(t *testing.T) {
 	})
 }
 
-// systemd ends what is left of a host's guests by SIGTERM, which QEMU takes for an orderly end.
+// systemd stops a host's remaining guests with SIGTERM, which QEMU treats as a clean shutdown.
 func TestAGuestWhoseProcessIsTerminatedDidNotPowerItselfOff(t *testing.T) {
 	r := newRig(t, Options{})
 	r.run(t, 1)
@@ -238,8 +238,7 @@ func TestAGuestWhoseProcessIsTerminatedDidNotPowerItselfOff(t *testing.T) {
 	}
 }
 
-// libvirt's own schema must know every word of what we write, also of what the
-// conformance guests do not use.
+// Every generated definition must pass libvirt's schema, including features that the conformance guests do not use.
 func TestGoldenDomainsPassLibvirtsSchema(t *testing.T) {
 	r := newRig(t, Options{})
 	for name, spec := range goldenSpecs() {

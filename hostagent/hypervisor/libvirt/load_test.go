@@ -85,8 +85,8 @@ func isClosed(c chan struct{}) bool {
 	}
 }
 
-// TestLoad: a guest uses a disk of which nothing is here, is paused while its server is away, has backups made of it, and needs no
-// server when all has come.
+// TestLoad boots a guest with a disk that has no local data yet. The guest pauses while the block server is down, can
+// be backed up meanwhile, and needs no server once the disk is loaded.
 func TestLoad(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	r := newRig(t, Options{})
@@ -116,7 +116,7 @@ func TestLoad(t *testing.T) {
 	load()
 	testkit.Wait(t, time.Minute, "some to be here", func() bool { percent, whole := load(); return percent > 0 && !whole })
 
-	// Of a moment while it loads: what the guest wrote, and what it never had.
+	// A backup during the load has both the guest's writes and the blocks that are not loaded yet.
 	r.shell(t, spec, "echo written|dd of=/dev/vdb bs=1M seek=3 conv=fsync;echo ok-$((40+2))")
 	testkit.Wait(t, time.Minute, "the guest to write", func() bool { return strings.Contains(r.log(t), "ok-42") })
 	b := hypervisor.BackupDisk{Export: "snap-1", Path: disk.Path, Scratch: disk.Path + ".scratch"}
@@ -136,7 +136,7 @@ func TestLoad(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	// Its server dies while the disk is brought over, and another comes.
+	// The block server dies during the load, and is replaced.
 	testkit.Wait(t, time.Minute, "it to load again", func() bool { percent, _ := load(); return percent > 0 })
 	end()
 	said := ask(30)

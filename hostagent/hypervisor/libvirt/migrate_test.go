@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestRehome: of the other host's definition the guest keeps what it has seen, and nothing
-// else is taken: what is the host's is this host's own.
+// TestRehome checks that a migrated guest keeps only the guest-visible parts of the source's definition. Host-specific
+// parts come from this host.
 func TestRehome(t *testing.T) {
 	theirs := hypervisor.Spec{
 		Instance: "i-0123456789abcdef0", Epoch: 1, VCPUs: 1, MemoryMiB: 128, Accel: hypervisor.TCG,

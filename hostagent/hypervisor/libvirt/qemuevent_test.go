@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// message is libvirt's RPC message with these words in its header.
+// message returns a libvirt RPC message with the given header fields.
 func message(program, procedure uint32, payload []byte) []byte {
 	var b []byte
 	for _, w := range []uint32{uint32(headerSize + len(payload)), program, 1, procedure, 2, 0, 0} {

@@ -34,8 +34,8 @@ func (r *rig) others(t *testing.T, n int) []hypervisor.Spec {
 	return all
 }
 
-// QEMU stands still while its storage does. libvirtd serves five calls of a client at a time:
-// that many such guests must not hide the others.
+// QEMU hangs while its storage hangs. libvirtd serves five calls per client at a time, so five hung guests must not
+// block access to the others.
 func TestGuestsThatStandStillHideNoOthers(t *testing.T) {
 	r := newRig(t, Options{GuestLimit: time.Second, CallLimit: 20 * time.Second})
 	still := r.others(t, 5)
@@ -62,7 +62,7 @@ func TestGuestsThatStandStillHideNoOthers(t *testing.T) {
 		t.Errorf("asked again: %v", err)
 	}
 
-	// One is ended for good, another goes on.
+	// One guest is destroyed, and another continues.
 	state := func(s hypervisor.Spec) hypervisor.State {
 		g, err := r.Observe(t.Context(), s.Instance)
 		if err != nil || len(g) != 1 {

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The state of a TPM outlives the folder that libvirt has it in, and what an earlier guest left
-// on another host does not replace it.
+// A TPM's state outlives libvirt's directory for it, and is not replaced by stale state from an earlier boot on another
+// host.
 func TestTPMIsKept(t *testing.T) {
 	dir := t.TempDir()
 	here, there, kept := filepath.Join(dir, "here", "tpm2"), filepath.Join(dir, "there", "tpm2"), filepath.Join(dir, "vol-1.tpm")

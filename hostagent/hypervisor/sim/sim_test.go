@@ -24,7 +24,7 @@ func spec(dir string, epoch int64) hypervisor.Spec {
 	}
 }
 
-// newNIC returns what makes interfaces, each with a MAC of its own.
+// newNIC returns a function that creates interfaces with distinct MAC addresses.
 func newNIC() func(*testing.T) hypervisor.NIC {
 	n := 0
 	return func(*testing.T) hypervisor.NIC {
@@ -33,7 +33,7 @@ func newNIC() func(*testing.T) hypervisor.NIC {
 	}
 }
 
-// newDisk returns what makes disks, each with a serial of its own.
+// newDisk returns a function that creates disks with distinct serials.
 func newDisk(dir string) func(*testing.T) hypervisor.Disk {
 	n := 0
 	return func(t *testing.T) hypervisor.Disk {

@@ -87,8 +87,8 @@ func newAgent() *agent {
 	}
 }
 
-// network is the planned network with its guest, whose group lets nothing in and
-// nothing out: the services must answer all the same.
+// network sets up the planned network and its guest. The guest's security group blocks all traffic, but the services
+// must still respond.
 func network(t *testing.T) (*kernel.Kernel, *nstest.NS) {
 	t.Helper()
 	testkit.NeedRoot(t)
@@ -121,8 +121,8 @@ func network(t *testing.T) (*kernel.Kernel, *nstest.NS) {
 	return k, guest
 }
 
-// TestServicesInAPlannedNetwork goes a guest's way: an address by DHCP, then names,
-// the time and metadata, through the real bridge, firewall and anti-spoofing.
+// TestServicesInAPlannedNetwork uses DHCP, DNS, NTP and metadata as a guest does, through the real bridge, firewall and
+// anti-spoofing rules.
 func TestServicesInAPlannedNetwork(t *testing.T) {
 	k, guest := network(t)
 	a := newAgent()

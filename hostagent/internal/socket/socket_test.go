@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// In the folder of QEMU's user root changes the mode of its own socket, and of nothing that
-// somebody has put in the socket's place.
+// In a directory owned by QEMU's user, root must change the mode only of its own socket, and not of a file that has
+// replaced the socket.
 func TestAdmitChangesOurSocketAlone(t *testing.T) {
 	dir := t.TempDir()
 	socket, file, link := filepath.Join(dir, "socket"), filepath.Join(dir, "file"), filepath.Join(dir, "link")

@@ -47,7 +47,7 @@ type site struct {
 	ns           *nstest.NS
 	dir          string
 	wanted       atomic.Pointer[agentpb.Balancer]
-	taken        atomic.Pointer[agentpb.Balancer] // the description that status is of
+	taken        atomic.Pointer[agentpb.Balancer] // the description that the status refers to
 	status       atomic.Pointer[agentpb.NodeStatus]
 	requests     atomic.Int64 // as measured
 	logged, sick sync.Map
@@ -194,7 +194,7 @@ func (s *site) ask(method, path string, header ...string) string {
 	return fmt.Sprint(answer.StatusCode, " ", answer.Header.Get("Location"), string(body))
 }
 
-// answers returns the different ones to 60 requests.
+// answers returns the distinct responses to 60 requests.
 func (s *site) answers(path string) string {
 	seen := map[string]bool{}
 	for range 60 {
@@ -286,7 +286,7 @@ func TestHealth(t *testing.T) {
 	s.change(func(b *agentpb.Balancer) {
 		b.Groups[0].Targets = []*agentpb.Balancer_Target{s.target("c"), s.target("d")}
 	})
-	s.client.CloseIdleConnections() // the worker of before the reload would answer once more
+	s.client.CloseIdleConnections() // the worker from before the reload would serve one more request
 	s.client.Jar, _ = cookiejar.New(nil)
 	if got := s.answers("/"); got != "200 c" && got != "200 d" {
 		t.Errorf("a sticky client got %s", got)
@@ -366,7 +366,8 @@ func TestTLSAndGRPC(t *testing.T) {
 	}
 }
 
-// TestResponseHeaders are on targets' answers and on the node's own, with the text that the user gave.
+// TestResponseHeaders checks that configured headers are added verbatim to the targets' responses and to the node's
+// own.
 func TestResponseHeaders(t *testing.T) {
 	s := newSite(t)
 	s.web("a")

@@ -162,8 +162,8 @@ func TestResolvers(t *testing.T) {
 		options *agentpb.DHCPOptions
 		want    string
 	}{
-		{nil, "172.31.0.2"}, // a server of an earlier version
-		{options(), ""},     // no options is no resolver
+		{nil, "172.31.0.2"}, // a server of an earlier release
+		{options(), ""},     // an empty option set gives no resolver
 		{options("AmazonProvidedDNS"), "172.31.0.2"},
 		{options("10.0.0.53", "10.0.1.53"), "10.0.0.53 10.0.1.53"},
 		{options("10.0.0.53", "AmazonProvidedDNS"), "10.0.0.53 172.31.0.2"},
@@ -179,7 +179,7 @@ func TestResolvers(t *testing.T) {
 	}
 }
 
-// A VPC's options are handed out as they are, and a change of them with the next renewal.
+// A VPC's DHCP options are served unchanged, and a change takes effect at the next renewal.
 func TestOptionsOfTheVPC(t *testing.T) {
 	guests := newGuests()
 	s := New(Config{Guests: guests})
@@ -218,7 +218,7 @@ func TestOptionsOfTheVPC(t *testing.T) {
 	if got := s.Lease(Segment{testVPC, testSubnet, "br0"}, mustMAC(t, macB)); !strings.HasPrefix(got, "no answer") {
 		t.Errorf("for people, of another segment's interface: %q", got)
 	}
-	rep = renew(&agentpb.DHCPOptions{NetbiosNodeType: 7}) // "default": no options; and a type that there is not
+	rep = renew(&agentpb.DHCPOptions{NetbiosNodeType: 7}) // the "default" set has no options, and this node type is invalid
 	for _, code := range []dhcpv4.OptionCode{
 		dhcpv4.OptionDomainName, dhcpv4.OptionDomainNameServer, dhcpv4.OptionNTPServers, dhcpv4.OptionNetBIOSOverTCPIPNameServer, dhcpv4.OptionNetBIOSOverTCPIPNodeType,
 	} {
@@ -242,7 +242,7 @@ func TestHostLabelIsPlain(t *testing.T) {
 	}
 }
 
-// An instance that is named by its id is, at its primary address; others have the VPC's names.
+// An instance with a resource-based name gets that name at its primary address. Other addresses get the VPC's names.
 func TestHostLabelOfAResourceName(t *testing.T) {
 	vpc := &agentpb.VPC{Names: []*agentpb.Name{{Host: "ip-10-0-0-5", Ip: "10.0.0.5"}, {Host: "ip-10-0-0-6", Ip: "10.0.0.6"}}}
 	b := &agentpb.Boot{

@@ -85,7 +85,7 @@ case "$1$reason" in
 esac
 `
 
-// clientDir has the script, and takes what it notes.
+// clientDir returns a directory that holds the script and its output.
 func clientDir(t *testing.T) (dir, path string) {
 	t.Helper()
 	dir = t.TempDir()
@@ -94,7 +94,7 @@ func clientDir(t *testing.T) (dir, path string) {
 	return dir, path
 }
 
-// noted is what the script received in the first event whose name ends so.
+// noted returns what the script received in the first event whose name has the given suffix.
 func noted(t *testing.T, dir, event string) map[string]string {
 	t.Helper()
 	var found []string
@@ -193,7 +193,7 @@ func TestDhclientGets(t *testing.T) {
 	}
 }
 
-// wire is a guest's own socket on its link, to send anything.
+// wire is a raw socket on the guest's link, for sending arbitrary frames.
 type wire struct {
 	*packet.Conn
 	t *testing.T
@@ -264,7 +264,7 @@ func TestHostileFrames(t *testing.T) {
 	relayed := request(t, dhcpv4.MessageTypeDiscover, dhcpv4.WithTransactionID(other.TransactionID), dhcpv4.WithGatewayIP(net.IPv4(172, 31, 16, 9)))
 	c.send(clientFrame(t, relayed, "0.0.0.0"))
 	good := clientFrame(t, request(t, dhcpv4.MessageTypeDiscover), "0.0.0.0")
-	for n := range len(good) { // cut anywhere, with lengths that lie
+	for n := range len(good) { // truncated at every offset, so the length fields are wrong
 		if n > 60 {
 			c.send(good[:n])
 		}

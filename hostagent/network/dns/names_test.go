@@ -30,8 +30,7 @@ func ask(h *handler, name string, kind uint16) string {
 	return strings.Join(got, " ")
 }
 
-// All names of an interface lead to its private address, and those of peered VPCs if they
-// let them.
+// All names of an interface resolve to its private address. So do names in peered VPCs that allow it.
 func TestNamesOfAnInterface(t *testing.T) {
 	const public = "eu-central-1.compute.amazonaws.com"
 	up := newResolver(t)
@@ -61,13 +60,14 @@ func TestNamesOfAnInterface(t *testing.T) {
 		{"ec2-100-127-0-9." + public + ".", dns.TypeA, "NOERROR 172.31.0.5"},
 		{"ec2-100-127-0-9." + public + ".", dns.TypeAAAA, "NOERROR"},
 		{"ec2-100-127-0-10." + public + ".", dns.TypeA, "NOERROR 10.200.0.9"},
-		{"ec2-100-127-0-77." + public + ".", dns.TypeA, "NOERROR 100.127.0.77"}, // somebody else's: where it is for all
+		// Another VPC's name resolves to the public address.
+		{"ec2-100-127-0-77." + public + ".", dns.TypeA, "NOERROR 100.127.0.77"},
 		{"ec2-100-127-0-77." + public + ".", dns.TypeMX, "NOERROR"},
 		{"ec2-100-127-0-777." + public + ".", dns.TypeA, "NXDOMAIN"},
 		{"ec2-100.127-0-7." + public + ".", dns.TypeA, "NXDOMAIN"},
 		{"5.0.31.172.in-addr.arpa.", dns.TypePTR, "NOERROR ip-172-31-0-5." + domain + "."},
 		{"6.0.31.172.in-addr.arpa.", dns.TypePTR, "NOERROR ip-172-31-0-6." + domain + "."},
-		{"9.0.200.10.in-addr.arpa.", dns.TypePTR, "NXDOMAIN"}, // private names of peers stay theirs
+		{"9.0.200.10.in-addr.arpa.", dns.TypePTR, "NXDOMAIN"}, // a peer's private names are not resolved
 		{"ip-10-200-0-9." + domain + ".", dns.TypeA, "NXDOMAIN"},
 	} {
 		if got := ask(h, c.name, c.kind); got != c.want {
@@ -88,8 +88,7 @@ func (q *questions) RemoteAddr() net.Addr {
 }
 func (q *questions) WriteMsg(*dns.Msg) error { q.answers++; return nil }
 
-// One interface's flood is dropped, from whichever of its addresses it comes, and takes
-// nothing from another.
+// A flood from one interface is dropped, whichever of its addresses sends it, and does not affect other interfaces.
 func TestQuestionsAreBounded(t *testing.T) {
 	h := newHandler(t, newVPC(testVPC, "ip-172-31-0-5."+domain, "172.31.0.5"))
 	now := time.Unix(1e9, 0)
@@ -125,7 +124,7 @@ func TestQuestionsAreBounded(t *testing.T) {
 	}
 }
 
-// Whatever names come and go one by one, the answers are those of a VPC that has what is left.
+// After any sequence of added and removed names, the answers equal those of a VPC built from the remaining names.
 func TestNamesComeAndGo(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(list ...string) string { return rapid.SampledFrom(list).Draw(t, "one") }

@@ -54,8 +54,8 @@ func want(t *testing.T, files []File, lines ...string) {
 	}
 }
 
-// Counters' growth is recorded once, from both interfaces' sides, in the interval in which it
-// was seen; what flowed before the log began is not.
+// A counter's increase is recorded once for each of the two interfaces, in the interval in which it was seen. Traffic
+// from before the log began is not recorded.
 func TestAcceptedIsWhatGrew(t *testing.T) {
 	r := NewRecorder()
 	r.Set([]Log{{ID: "fl-1", Folder: "a", Traffic: "ALL", Interval: time.Minute, Interfaces: []Interface{nic("eni-1", "10.0.0.5"), nic("eni-2", "10.0.0.6")}}}, in(0))
@@ -118,7 +118,7 @@ func TestLogsDiffer(t *testing.T) {
 	}
 }
 
-// A scan costs bounded memory and is said; so is what the kernel could not tell.
+// A scan uses bounded memory. Skipped records are reported, as are events that the kernel dropped.
 func TestSkippedIsSaid(t *testing.T) {
 	r := NewRecorder()
 	r.Set([]Log{{ID: "fl-1", Folder: "a", Traffic: "REJECT", Interval: time.Minute, Interfaces: []Interface{nic("eni-1", "10.0.0.5")}}}, in(0))

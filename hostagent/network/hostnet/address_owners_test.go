@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// An address that moves from one guest to another is nobody's until the kernel has it so: its
-// old owner can send from it until then, and would read what is the new one's.
+// An address that moves between guests has no owner until the kernel is updated. Until then, the old guest can still
+// send from it, and could read the new guest's data.
 func TestAMovedAddressIsNobodysForAWhile(t *testing.T) {
 	a := newSet(t)
 	h := holders{guests: guests{a}}

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestEveryFieldReachesThePlan names a field that the servers send and that makes no difference to the plan's
-// input. The fields that are listed are used elsewhere.
+// TestEveryFieldReachesThePlan fails for a field that the servers send but that does not affect the plan's input. The
+// listed fields are used elsewhere.
 func TestEveryFieldReachesThePlan(t *testing.T) {
 	var r reader
 	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan", "ipv6_lan_ids")

@@ -38,7 +38,7 @@ func inKernel(t testing.TB, members int) (*assigned.Set, *planner, *kernel.Kerne
 	return a, p, k
 }
 
-// TestDifferencesInTheKernel: after any change that is made by itself, a look at everything finds nothing to do.
+// TestDifferencesInTheKernel checks that a full resync finds nothing to do after any incremental change.
 func TestDifferencesInTheKernel(t *testing.T) {
 	a, p, k := inKernel(t, 30)
 	r := rand.New(rand.NewPCG(testkit.Seed(t), 0))

@@ -19,7 +19,7 @@ func bootItem(epoch int64, want agentpb.Boot_Want) *agentpb.Item {
 	}}}
 }
 
-// TestNetworkInput reads what is good and says what is not.
+// TestNetworkInput checks that valid items are read and invalid items are reported.
 func TestNetworkInput(t *testing.T) {
 	a := newSet(t)
 	put := []*agentpb.Item{
@@ -69,7 +69,7 @@ func TestNetworkInput(t *testing.T) {
 	}
 }
 
-// TestNetworkInputOfPeersAndGateways: what rules name is where plan looks for it.
+// TestNetworkInputOfPeersAndGateways checks that everything that rules refer to is where package plan looks for it.
 func TestNetworkInputOfPeersAndGateways(t *testing.T) {
 	a := newSet(t)
 	put := []*agentpb.Item{
@@ -101,7 +101,7 @@ func TestNetworkInputOfPeersAndGateways(t *testing.T) {
 		t.Fatalf("errors %v, VPCs %v", errs, host.VPCs)
 	}
 	v := host.VPCs[0]
-	if len(v.Interfaces) != 2 || v.Interfaces[0].ID != "eni-5" { // one that is asked for has traffic still
+	if len(v.Interfaces) != 2 || v.Interfaces[0].ID != "eni-5" { // an interface that is being detached still has traffic
 		t.Fatalf("interfaces: %+v", v.Interfaces)
 	}
 	if n := v.Interfaces[1]; !n.NAT || n.SourceDestCheck || n.Secondary[0].Public.String() != "100.127.0.1" {

@@ -18,7 +18,7 @@ import (
 const (
 	shareVPC    = "vpc-0123456789abcdef0"
 	shareSubnet = "subnet-0aaaaaaaaaaaaaaaa"
-	shareVNI    = 0x5a4e1 // of no other test, as the kernel has each once
+	shareVNI    = 0x5a4e1 // unique to this test, because the kernel allows each VNI only once
 )
 
 func shareGroup(n int) string { return fmt.Sprintf("sg-%017x", n) }
@@ -53,7 +53,7 @@ func guestHere(n, address int, public string) *agentpb.Item {
 
 func eniOf(n int) string { return fmt.Sprintf("eni-%017x", n) }
 
-// member is an interface as all hosts know it, and elsewhere is where it is, if that is not here.
+// member returns an interface as all hosts know it. elsewhere returns the location of an interface on another host.
 func member(n, address, group int) *agentpb.Item {
 	ip := shareAddress(address)
 	return &agentpb.Item{Key: "nic/" + eniOf(n), Value: &agentpb.Item_Neighbour{Neighbour: &agentpb.Neighbour{
@@ -101,8 +101,8 @@ func full(t testing.TB, a *assigned.Set, n int) {
 	update(t, a, u)
 }
 
-// TestOneMemberReadsNoWholeVPC: what is read of a VPC for one more member, for a route, for a guest of
-// this host, and for one that went, does not grow with it.
+// TestOneMemberReadsNoWholeVPC checks that the data read for a new member, a route, a local guest or a removal does not
+// grow with the size of the VPC.
 func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 	read := map[string][]int64{}
 	for _, n := range []int{100, 5000} {
@@ -141,8 +141,8 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 	}
 }
 
-// TestDifferencesAddUp: whatever comes, goes and gets in each other's way, all differences together make
-// the plan that the whole set makes.
+// TestDifferencesAddUp checks that, after any additions, removals and conflicts, the incremental changes add up to the
+// plan of the whole set.
 func TestDifferencesAddUp(t *testing.T) {
 	small, steps := 0, 0
 	rapid.Check(t, func(rt *rapid.T) {

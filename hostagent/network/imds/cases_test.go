@@ -171,7 +171,7 @@ var readCases = []imdsCase{
 	{"unknown method", optional, "FROBNICATE", idPath, "", nil, 405, "", 0},
 }
 
-// treeCases are the leaves: what each must say, and that others are not there.
+// treeCases checks the value of each leaf, and that other paths do not exist.
 func treeCases() []imdsCase {
 	var out []imdsCase
 	is := func(mode func(*agentpb.Metadata), path, body string) {

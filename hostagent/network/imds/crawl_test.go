@@ -113,7 +113,7 @@ func TestCloudInitsCrawlFindsEveryListedName(t *testing.T) {
 	}
 }
 
-// TestCrawlOfAnyTagsAndKeyName has names that cloud-init takes for something else.
+// TestCrawlOfAnyTagsAndKeyName uses names that cloud-init could misinterpret.
 func TestCrawlOfAnyTagsAndKeyName(t *testing.T) {
 	s, g := newServer(t)
 	rapid.Check(t, func(rt *rapid.T) {
@@ -151,7 +151,7 @@ func TestCrawledNetworkIsWhatCloudInitUses(t *testing.T) {
 	}
 }
 
-// TestEveryPathIsListed makes sure that nothing is served that no listing leads to.
+// TestEveryPathIsListed checks that every served path appears in a listing.
 func TestEveryPathIsListed(t *testing.T) {
 	s, _ := newServer(t)
 	_, tr := s.vpc(testVPC).caller(callerIPOf(addrA))

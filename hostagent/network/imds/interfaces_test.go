@@ -6,8 +6,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A guest with two interfaces, secondary addresses and Elastic IPs reads of each what is
-// that one's own.
+// A guest with two interfaces, secondary addresses and Elastic IPs reads the correct values for each interface.
 func TestInterfacesOfTheTree(t *testing.T) {
 	boot := bootA(func(m *agentpb.Metadata) {
 		m.Interfaces[0].Secondary = []*agentpb.AddressMeta{{PrivateIp: "172.31.0.7"}, {PrivateIp: "172.31.0.8", PublicIp: "100.127.0.10"}}

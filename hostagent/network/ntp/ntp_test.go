@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// What the kernel says of its clock becomes what NTP says.
+// The kernel's clock status is translated into NTP's fields.
 func TestClockOf(t *testing.T) {
 	for _, c := range []struct {
 		state  int
@@ -65,7 +65,7 @@ func TestOnlyClientsAreAnswered(t *testing.T) {
 	}
 }
 
-// TestGuestsAsk asks with a client of somebody else's, from a guest's namespace.
+// TestGuestsAsk queries the server with a third-party client, from a guest's namespace.
 func TestGuestsAsk(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip")

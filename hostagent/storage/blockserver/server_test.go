@@ -94,8 +94,8 @@ func (b *bench) reads(t *testing.T, block int64) (string, error) {
 	return strings.TrimRight(string(p), "\x00"), err
 }
 
-// A server is started when a disk needs it, serves it at all of its sockets, is another one when it has died, and ends when
-// nobody needs it.
+// A server starts when a disk needs it, serves the disk on all of its sockets, is restarted if it dies, and exits when
+// it is no longer needed.
 func TestServesAsLongAsSomebodyNeedsIt(t *testing.T) {
 	b := newBench(t, 200*time.Millisecond)
 	b.serve(t)
@@ -128,7 +128,8 @@ func TestServesAsLongAsSomebodyNeedsIt(t *testing.T) {
 	}
 }
 
-// A read waits for a repository that is away, and says so. A damaged block is named and never served.
+// A read waits for an unavailable repository, and the wait is reported. A damaged block is reported by name and never
+// served.
 func TestRepositoryAwayAndDamaged(t *testing.T) {
 	b := newBench(t, time.Minute)
 	b.serve(t)
@@ -170,7 +171,7 @@ func errText(err error) string {
 	return err.Error()
 }
 
-// What a server cannot open is an error of Serve's, and no reason to start another.
+// If the server cannot open a snapshot, Serve returns an error and does not start another server.
 func TestNoSuchSnapshot(t *testing.T) {
 	b := newBench(t, time.Minute)
 	b.disk.Snapshot = "snap-2"

@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestEarlierVersionsFilesAreTakenOver, again after such a version was put back for a while.
+// TestEarlierVersionsFilesAreTakenOver checks that an earlier release's files are imported, and imported again after a
+// temporary downgrade.
 func TestEarlierVersionsFilesAreTakenOver(t *testing.T) {
 	dir := t.TempDir()
 	for _, boot := range []string{"first", "second"} {

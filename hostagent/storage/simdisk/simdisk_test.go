@@ -18,7 +18,7 @@ func open(t *testing.T, path string) *Disk {
 	return d
 }
 
-// TestTheNextProcessFindsAll, whether the one before ended or was killed within a change.
+// TestTheNextProcessFindsAll checks that the data survives both a clean exit and a kill during a change.
 func TestTheNextProcessFindsAll(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "host", "disk")
 	d := open(t, path)
@@ -57,7 +57,7 @@ func TestTheNextProcessFindsAll(t *testing.T) {
 	}
 }
 
-// TestTheFileStaysSmall though files are replaced for ever.
+// TestTheFileStaysSmall checks that repeatedly replacing files does not grow the backing file without bound.
 func TestTheFileStaysSmall(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "disk")
 	d, content := open(t, path), make([]byte, 64<<10)
@@ -74,7 +74,7 @@ func TestTheFileStaysSmall(t *testing.T) {
 	}
 }
 
-// TestHeldChangesAreOneWrite, by the first that lets go.
+// TestHeldChangesAreOneWrite checks that held changes are written together when the first hold is released.
 func TestHeldChangesAreOneWrite(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "disk")
 	d := open(t, path)

@@ -19,14 +19,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guest stands for a running one: its disks are files that qemu-io writes, and its moments are
-// bitmaps in those, as libvirt's are. qemu-nbd shows them.
+// guest simulates a running guest. qemu-io writes its disks, its checkpoints are bitmaps in those files as with
+// libvirt, and qemu-nbd exports them.
 type guest struct {
 	t      *testing.T
 	began  []hypervisor.Backup
 	kept   map[string][]string // moments, and the disks that have them
 	served func()
-	away   int // so many calls of EndBackup find no hypervisor
+	away   int // the number of EndBackup calls that find no hypervisor
 	ended  int
 }
 
@@ -127,7 +127,7 @@ func (b *bench) write(pattern, at, length string) {
 
 var key = make([]byte, 32)
 
-// job is a snapshot of a volume, and result has what becomes of it.
+// job returns a snapshot job for a volume, and a function that returns its outcome.
 func (b *bench) job(id, parent, path string) (j *Job, result func() (int64, error)) {
 	var stored int64
 	err := errors.New("nothing was said of " + id)
@@ -170,8 +170,8 @@ func (b *bench) has(id string, at int64, want byte) {
 	}
 }
 
-// TestOfAGuest makes snapshots that follow each other: the guest's notes of what changed are used, and
-// forgotten where they are of another moment than the parent's.
+// TestOfAGuest takes consecutive snapshots. The guest's dirty bitmaps are used, and discarded if they do not start at
+// the parent snapshot.
 func TestOfAGuest(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
@@ -198,7 +198,7 @@ func TestOfAGuest(t *testing.T) {
 	}
 }
 
-// TestOfAFile makes snapshots of a volume that no guest has: its guest's notes stay of use.
+// TestOfAFile takes snapshots of a volume that no guest has open. The dirty bitmaps stay usable.
 func TestOfAFile(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
@@ -219,7 +219,7 @@ func TestOfAFile(t *testing.T) {
 	}
 }
 
-// TestInterrupted: one that was ended is made again, unless the guest has written since.
+// TestInterrupted checks that an interrupted snapshot is retaken, unless the guest has written since.
 func TestInterrupted(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
@@ -237,12 +237,13 @@ func TestInterrupted(t *testing.T) {
 		t.Errorf("too late: %v", err)
 	}
 	b.made("snap-2", "snap-1", running, 1)
-	if _, err := b.make("snap-2", "snap-1", running, true); err != nil { // nobody heard that it was
+	if _, err := b.make("snap-2", "snap-1", running, true); err != nil { // its completion was never reported
 		t.Error(err)
 	}
 }
 
-// TestOneMoment makes snapshots of two volumes at one moment. Each can be followed by itself.
+// TestOneMoment takes snapshots of two volumes at one point in time. Each can then have a separate incremental
+// snapshot.
 func TestOneMoment(t *testing.T) {
 	b := newBench(t)
 	other := filepath.Join(filepath.Dir(b.path), "vol-2.qcow2")
@@ -280,8 +281,8 @@ func TestOneMoment(t *testing.T) {
 	}
 }
 
-// TestFinishedAtAnotherMoment: a snapshot was whole when its host lost power. The next one has what was
-// written between that and when the host was back.
+// TestFinishedAtAnotherMoment has a snapshot that was complete when its host lost power. The next snapshot must include
+// the writes between that snapshot and the host's return.
 func TestFinishedAtAnotherMoment(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
@@ -293,7 +294,7 @@ func TestFinishedAtAnotherMoment(t *testing.T) {
 	b.has("snap-2", 1<<20, 2)
 }
 
-// TestDamagedParent: where the parent lacks something the next one has all of the disk.
+// TestDamagedParent checks that a snapshot is full instead of incremental if its parent is incomplete.
 func TestDamagedParent(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
@@ -305,12 +306,12 @@ func TestDamagedParent(t *testing.T) {
 	b.has("snap-2", 1<<20, 2)
 }
 
-// TestCopy: a copy has all of a snapshot, also when that is gone.
+// TestCopy checks that a copy is complete, even after the source snapshot is deleted.
 func TestCopy(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
 	b.made("snap-1", "", stopped, 16)
-	for range 2 { // nobody heard of the first
+	for range 2 { // the first result was never reported
 		if stored, err := b.Copy(t.Context(), &agentpb.Snapshot{Id: "snap-2", Parent: "snap-1"}, key); err != nil || stored != 0 {
 			t.Fatalf("%d bytes stored, %v", stored, err)
 		}
@@ -345,8 +346,8 @@ func TestCollect(t *testing.T) {
 	}
 }
 
-// TestBackupEndsFirst: nobody comes back to a snapshot that is done, so its backup has ended by then,
-// also if libvirtd was away for a moment.
+// TestBackupEndsFirst checks that the backup ends before the snapshot completes, even if libvirtd was briefly down. A
+// completed snapshot is never revisited.
 func TestBackupEndsFirst(t *testing.T) {
 	b := newBench(t)
 	b.guest.away = 2

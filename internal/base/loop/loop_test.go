@@ -64,7 +64,7 @@ func TestBackoffDoublesAndEnds(t *testing.T) {
 	})
 }
 
-// TestOneKeyIsNeverDoneTwiceAtOnce hints a key from many sides while it is worked on.
+// TestOneKeyIsNeverDoneTwiceAtOnce hints a key from many goroutines while it is being processed.
 func TestOneKeyIsNeverDoneTwiceAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var in, most, calls atomic.Int64

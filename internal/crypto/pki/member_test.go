@@ -28,7 +28,7 @@ func member(t *testing.T, a *Authority, who Identity, life time.Duration) *Membe
 	return m
 }
 
-// shake has two ends make a connection, and returns both ends' errors.
+// shake runs a TLS handshake, and returns the errors of both ends.
 func shake(t *testing.T, server, client *tls.Config) (atServer, atClient error) {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -80,7 +80,7 @@ func TestMembersKnowEachOther(t *testing.T) {
 			t.Errorf("%s: connected", name)
 		}
 	}
-	// The API's certificate is the authority's too, and no member's.
+	// The CA also issues the API's certificate, which must not be accepted as a member's.
 	api, err := a.Server("localhost")
 	require.NoError(t, err)
 	if e1, e2 := shake(t, &tls.Config{GetCertificate: api.GetCertificate, NextProtos: []string{"p"}}, host.ClientConfig("p", accept)); e1 == nil && e2 == nil {
@@ -202,8 +202,8 @@ func TestInstallRefusesAnotherCluster(t *testing.T) {
 	}
 }
 
-// TestEndedCertificateIsGoodForRenewalAlone: after months without power both ends' certificates
-// have ended. They may speak of renewal, and of nothing else.
+// TestEndedCertificateIsGoodForRenewalAlone simulates months without power, after which both ends' certificates have
+// expired. They are accepted only for renewal.
 func TestEndedCertificateIsGoodForRenewalAlone(t *testing.T) {
 	a, other := open(t, t.TempDir()), open(t, t.TempDir())
 	server := member(t, a, Identity{Role: RoleServer, ID: "server-1"}, time.Second)
@@ -227,8 +227,8 @@ func TestEndedCertificateIsGoodForRenewalAlone(t *testing.T) {
 	}
 }
 
-// TestClockThatIsBehind: a machine that came up in 1970 knows the others, whose certificates are
-// not good yet by its clock.
+// TestClockThatIsBehind checks that a machine whose clock says 1970 accepts the other members, although their
+// certificates are not yet valid by its clock.
 func TestClockThatIsBehind(t *testing.T) {
 	a := open(t, t.TempDir())
 	m := member(t, a, Identity{Role: RoleServer, ID: "server-1"}, time.Hour)

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestAnAuthorityTakesAnothersPlace: members know each other at every moment, however far each has
-// got, except one that missed it all.
+// TestAnAuthorityTakesAnothersPlace checks that members trust each other at every stage of a CA rotation, except for a
+// member that missed the whole rotation.
 func TestAnAuthorityTakesAnothersPlace(t *testing.T) {
 	dir := t.TempDir()
 	a := open(t, dir)
@@ -69,7 +69,8 @@ func TestAnAuthorityTakesAnothersPlace(t *testing.T) {
 	meet("everywhere", map[*Member]bool{host: true, late: false})
 }
 
-// TestSucceedingSurvivesACrash between its two steps, and while the next authority is written.
+// TestSucceedingSurvivesACrash simulates a crash between the two steps of a CA rotation, and while the next CA is
+// written.
 func TestSucceedingSurvivesACrash(t *testing.T) {
 	dir := t.TempDir()
 	a := open(t, dir)

@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// What is sealed the same opens like everything else, in its place alone, and is old once another key seals.
+// A deterministically sealed value opens like any other, and only in its own context. It counts as old after a key
+// rotation.
 func TestSealSame(t *testing.T) {
 	r := New()
 	seal := func(secret, place string) []byte {

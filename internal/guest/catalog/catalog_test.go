@@ -44,8 +44,8 @@ func site(host, file string, content []byte) (list string) {
 	return s256 + "  " + file + "\n" // of sha256sum
 }
 
-// Every image of the catalogue is found on a server of the distributions' layout, which all
-// their hosts are for this test, and what comes has the digest that its list says.
+// Every image of the catalogue is found on a test server that mimics the layout of each distribution's site, and each
+// download matches its listed digest.
 func TestCatalogOnTheSitesLayout(t *testing.T) {
 	images := map[string]string{} // the image that a list belongs to
 	web := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

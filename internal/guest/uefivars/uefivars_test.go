@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// emptyFlash is as a firmware's package has it, but small.
+// emptyFlash returns a small version of the empty variable store in a firmware package.
 func emptyFlash() []byte {
 	const head, size = 72, 4096
 	b := make([]byte, size)
@@ -54,7 +54,8 @@ func TestBothFormsKeepVariables(t *testing.T) {
 	}
 }
 
-// TestOlderContentsAreNotRead: the firmware writes a variable's next content behind all others, and marks the one before.
+// TestOlderContentsAreNotRead covers updates, for which the firmware appends the variable's new value and marks the
+// previous value as obsolete.
 func TestOlderContentsAreNotRead(t *testing.T) {
 	order := some[0]
 	next := order
@@ -79,7 +80,7 @@ func TestNoRoom(t *testing.T) {
 	}
 }
 
-// TestDamaged: whatever is sent is read or refused.
+// TestDamaged checks that any input is either parsed or refused.
 func TestDamaged(t *testing.T) {
 	packed, err := Pack(some)
 	require.NoError(t, err)
@@ -108,7 +109,8 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-// TestTheHostsFirmware's own flash with the distributions' keys can be read, and written with others.
+// TestTheHostsFirmware reads the installed firmware's variable store, which has the distribution's keys, and writes it
+// with other keys.
 func TestTheHostsFirmware(t *testing.T) {
 	flash, err := os.ReadFile("/usr/share/OVMF/OVMF_VARS_4M.ms.fd")
 	if err != nil {

@@ -56,14 +56,14 @@ func (c *cut) Write(b []byte) (int, error) {
 	panic(http.ErrAbortHandler)
 }
 
-// However often a file breaks off, it comes whole, and by parts where the server has those.
+// A download completes however often it is interrupted, using range requests if the server supports them.
 func TestResume(t *testing.T) {
 	file := content(3 << 20)
 	for name, c := range map[string]struct {
 		head    func(h http.Header, try int64) // validators
 		date    time.Time
 		ranges  bool
-		partial int64 // answers with a part
+		partial int64 // the number of partial responses
 	}{
 		"a strong tag":      {head: func(h http.Header, _ int64) { h.Set("ETag", `"a"`) }, ranges: true, partial: 3},
 		"a date":            {head: func(http.Header, int64) {}, date: time.Unix(1e9, 0), ranges: true, partial: 3},
@@ -146,7 +146,7 @@ func TestWhatIsNotResumed(t *testing.T) {
 	}
 }
 
-// The caller's end of patience is the reason that is given.
+// When the caller's context ends, its cause is the reported error.
 func TestSmall(t *testing.T) {
 	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
@@ -192,7 +192,7 @@ func TestErrorsHideCredentials(t *testing.T) {
 	}
 }
 
-// Hosts that nobody knows are reached by the proxy that the environment names.
+// Hosts that do not resolve are reached through the proxy that the environment names.
 func TestProxyOfTheEnvironment(t *testing.T) {
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, r.URL.String()) }))
 	defer proxy.Close()
@@ -204,7 +204,7 @@ func TestProxyOfTheEnvironment(t *testing.T) {
 	}
 }
 
-// A wrong file never comes to its end.
+// A file with the wrong digest returns an error instead of EOF.
 func TestVerify(t *testing.T) {
 	file := content(200_000)
 	sum := sha512.Sum512(file)

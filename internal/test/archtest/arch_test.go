@@ -54,7 +54,7 @@ func packages(t *testing.T) []pkg {
 	return all
 }
 
-// TestImports checks every import against the law.
+// TestImports checks every import against Rules.
 func TestImports(t *testing.T) {
 	for _, p := range packages(t) {
 		for _, imp := range p.Imports {
@@ -130,7 +130,7 @@ func TestPortableImports(t *testing.T) {
 	}
 }
 
-// TestLawBites proves that a breach is seen.
+// TestLawBites checks that a violation is detected.
 func TestLawBites(t *testing.T) {
 	for _, c := range []struct{ from, imp string }{
 		{"hostagent/agent", "controlplane/state/model"},
@@ -155,7 +155,7 @@ func TestLawBites(t *testing.T) {
 	}
 }
 
-// TestDocs: each package says what it is for, and each exported identifier too.
+// TestDocs checks that each package and each exported identifier has a doc comment.
 func TestDocs(t *testing.T) {
 	for _, p := range packages(t) {
 		rel := Relative(p.ImportPath)
@@ -201,8 +201,8 @@ func undocumented(t *testing.T, file string) (names []string) {
 	return names
 }
 
-// exportedReceiver: methods that satisfy well-known interfaces on unexported types
-// need no words.
+// exportedReceiver reports whether a method's receiver is exported. Methods of unexported types, which satisfy
+// well-known interfaces, need no doc comment.
 func exportedReceiver(d *ast.FuncDecl) bool {
 	if d.Recv == nil {
 		return true
@@ -224,8 +224,8 @@ func exportedReceiver(d *ast.FuncDecl) bool {
 	}
 }
 
-// TestNoSleepInTests: a test that sleeps outside a bubble guesses. Packages whose tests
-// have no bubble at all may not sleep; testkit.Wait is for them.
+// TestNoSleepInTests forbids sleeping in packages whose tests do not use synctest, because a real sleep only guesses at
+// timing. Those tests should use testkit.Wait.
 func TestNoSleepInTests(t *testing.T) {
 	sleeps, bubbles := map[string][]string{}, map[string]bool{}
 	root := repo(t)

@@ -1,6 +1,5 @@
-// Package archtest holds the architecture as rules with their reasons, and tests
-// that the code keeps them. A rule that stands in the way is changed here, with an
-// ADR, never worked around.
+// Package archtest defines the architecture's rules with their reasons, and tests that the code follows them. Never
+// work around a rule. Change it here, with an ADR.
 package archtest
 
 import (
@@ -10,11 +9,11 @@ import (
 // Module is this module's path.
 const Module = "github.com/micacloud/mica"
 
-// Rule forbids imports to the packages it speaks of. Patterns are relative to the
-// module, or whole import paths of other modules; "x/..." means x and all below it.
+// Rule forbids some packages to have certain imports. Patterns are relative to the module, or are full import paths of
+// other modules. "x/..." means x and all packages below it.
 type Rule struct {
-	From   []string // who is bound
-	Except []string // of these, who is not
+	From   []string // the packages that the rule applies to
+	Except []string // exceptions to From
 	Deny   []string // what they must not import
 	Allow  []string // exceptions to Deny
 	// Portable also binds all packages of this module that the bound packages import, even indirectly. It counts only
@@ -28,7 +27,7 @@ const layers = "the control plane's layers are state, monitor, compute, api and 
 // typeGenerator is a tool, and reads the types of all that the console receives as JSON.
 const typeGenerator = "controlplane/console/generate"
 
-// Rules is the import law.
+// Rules are the import rules.
 var Rules = []Rule{
 	{From: []string{"internal/..."}, Except: []string{"internal/test/..."},
 		Deny:   []string{"cmd/...", "controlplane/...", "deploy/...", "hostagent/...", "imagestore/...", "netplane/...", "proto/..."},
@@ -113,13 +112,12 @@ var Rules = []Rule{
 		Reason: "bbolt can crash on a damaged file, so only the object engine's process opens an index"},
 }
 
-// Bound says whether the rule speaks of the package pkg (relative to the module).
+// Bound reports whether the rule applies to the package pkg, which is relative to the module.
 func (r Rule) Bound(pkg string) bool {
 	return anyMatch(r.From, pkg) && !anyMatch(r.Except, pkg)
 }
 
-// Denies says whether the rule forbids the import path imp, relative for packages of
-// this module.
+// Denies reports whether the rule forbids the import path imp. Paths within this module are relative.
 func (r Rule) Denies(imp string) bool { return anyMatch(r.Deny, imp) && !anyMatch(r.Allow, imp) }
 
 func anyMatch(patterns []string, p string) bool {

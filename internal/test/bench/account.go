@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// parts are what a launch's processor time goes to, by what is on the stack. The first that is there counts.
+// parts are the categories of a launch's CPU time, identified by a function on the stack. The first match counts.
 var parts = []struct{ name, on string }{
 	{"simulated hosts: boots", "hostagent/guest/boot."},
 	{"simulated hosts: boots", "hostagent/hypervisor/sim."},
@@ -29,7 +29,7 @@ var parts = []struct{ name, on string }{
 	{"garbage collector", "runtime.bgsweep"},
 }
 
-// account says how a profile of the processor spreads over the parts.
+// account prints how a CPU profile is divided among the parts.
 func account(ctx context.Context, binary, profile string, to io.Writer) error {
 	out, err := exec.CommandContext(ctx, "go", "tool", "pprof", "-traces", binary, profile).Output()
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 // served is what wrk has seen, as medians of some rounds.
 type served struct{ rate, p99 float64 }
 
-// balanced is by way: "alb", "hand", "nlb" and "direct". It is measured once.
+// balanced has the results for each path: "alb", "hand", "nlb" and "direct". It is measured once.
 var balanced map[string]served
 
 func throughBalancer(ours, baseline string, of func(served) float64) func(context.Context, bool) (float64, float64, error) {
@@ -32,10 +32,11 @@ func throughBalancer(ours, baseline string, of func(served) float64) func(contex
 	}
 }
 
-// balancerNode is the first of a load balancer.
+// balancerNode is a load balancer's first node.
 type balancerNode struct{ ENI, Private, Public string }
 
-// balancer makes one that forwards to an address, or without one answers by itself: emulated guests would be the limit.
+// balancer creates a load balancer that forwards to an address. Without an address it responds by itself, because
+// emulated guests would be the bottleneck.
 func (c *cloud) balancer(ctx context.Context, name, kind, protocol, to string) (_ balancerNode, err error) {
 	call := func(action string, params ...string) string {
 		response, failed := harness.Call(ctx, c.api(), action, params...)

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestQuick runs every comparison that boots no guest, so that the program keeps working.
-// Whether a bar is met is `make bench`'s to say, on a quiet machine.
+// TestQuick runs every comparison that boots no guest, so that the program keeps working. Only `make bench` on a quiet
+// machine checks the targets.
 func TestQuick(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "qemu-img")
@@ -84,7 +84,7 @@ func TestMedian(t *testing.T) {
 	}
 }
 
-// TestTurns: each side goes first as often, and the first failure ends it.
+// TestTurns checks that each side goes first equally often, and that the first failure ends the run.
 func TestTurns(t *testing.T) {
 	order := ""
 	side := func(name string) func() (time.Duration, error) {
@@ -100,7 +100,7 @@ func TestTurns(t *testing.T) {
 	}
 }
 
-// TestOneBenchAtATime: a second would take the first one's guests for leftovers.
+// TestOneBenchAtATime checks the lock. A second run would mistake the first run's guests for leftovers.
 func TestOneBenchAtATime(t *testing.T) {
 	was := lockFile
 	lockFile = t.TempDir() + "/lock"

@@ -18,14 +18,14 @@ import (
 	"time"
 )
 
-// errLeftOut is the error of a bench whose other side is not on this machine.
+// errLeftOut is returned by a benchmark whose baseline is not installed on this machine.
 var errLeftOut = errors.New("left out")
 
-// botoPage and botoInstances are what a client describes: a page of that many, of so many.
+// botoPage is the page size of a Describe call, and botoInstances is the total number of instances.
 const botoPage, botoInstances = 1000, 2000
 
-// botoClient does a call some times, and prints the seconds that each took. What Python needs to begin is not counted. Of
-// "answer" only the time until the answer is there is: boto3 takes longer to read a page than Mica to make it.
+// botoClient repeats a call and prints the seconds that each took, excluding Python's startup. For "answer", it counts
+// only the time until the response arrives, because boto3 takes longer to parse a page than Mica takes to produce it.
 const botoClient = `
 import sys, time, boto3
 from botocore.config import Config
@@ -88,7 +88,7 @@ func (s *botoSide) client(ctx context.Context, call string, times, n int) (strin
 	return strings.TrimSpace(string(out)), nil
 }
 
-// hasPython says whether a module is here.
+// hasPython returns an error unless a Python module is installed.
 func hasPython(ctx context.Context, module string) error {
 	if exec.CommandContext(ctx, "python3", "-c", "import "+module).Run() != nil {
 		return fmt.Errorf("%w: python3 has no %s", errLeftOut, module)
@@ -110,8 +110,8 @@ func withBoto(ctx context.Context, fn func(*botoSide) error) error {
 	}, "--sim-vcpus", "4096", "--sim-memory", "8192G")
 }
 
-// botoAlone compares a client's calls of Mica with the same client's calls of a server that answers them at once: as many
-// a second as it can ask.
+// botoAlone compares a client's call rate against Mica with its maximum rate, measured against a server that responds
+// instantly.
 func botoAlone(call string, n int) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 		err = withBoto(ctx, func(mica *botoSide) error {
@@ -130,7 +130,7 @@ func botoAlone(call string, n int) func(context.Context, bool) (float64, float64
 	}
 }
 
-// fixedAnswers answers each action with what another server said to the first call of it.
+// fixedAnswers replays, for each action, another server's response to the first call.
 type fixedAnswers struct {
 	to    string
 	mu    sync.Mutex

@@ -27,7 +27,7 @@ const prefix = "mbench"
 
 var signer = auth.Signer{AccessKey: "AKIABENCHBENCHBENCH0", Secret: "bench", Region: "eu-central-1", Service: "ec2"}
 
-// cloud is a `mica up` of the bench's own.
+// cloud is a private `mica up` for the benchmarks.
 type cloud struct {
 	dir, bin, address string
 	process           *harness.Process
@@ -36,8 +36,8 @@ type cloud struct {
 	signer            auth.Signer
 }
 
-// lockFile is held by the one bench on the machine that boots guests: their names are
-// fixed, so that the next run finds what a killed one left.
+// lockFile ensures that only one benchmark run on the machine boots guests. The guests have fixed names, so that the
+// next run can find the leftovers of a killed run.
 var lockFile = filepath.Join(os.TempDir(), "mica-bench.lock")
 
 func lock() (unlock func(), err error) {
@@ -68,7 +68,7 @@ func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) e
 		if err := installMica(ctx, c.bin); err != nil {
 			return err
 		}
-		// What a bench that was killed left has the same names, and another directory.
+		// Leftovers of a killed run have the same names, but another directory.
 		if err := command(ctx, c.bin, append([]string{"down", "--other-clouds"}, c.flags()...)...); err != nil {
 			return err
 		}
@@ -122,7 +122,7 @@ func (c *cloud) stop() {
 	}
 }
 
-// down ends the cloud, its guests and its networks, whatever became of ctx.
+// down removes the cloud, its guests and its networks, even if the context was cancelled.
 func (c *cloud) down() error {
 	c.stop()
 	if c.sim != nil { // nothing of it is on the host

@@ -43,8 +43,7 @@ func scratch(fn func(dir string) error) error {
 // kit is one way to write to the log with a number of clients.
 type kit func(dir string) (raftbench.Result, error)
 
-// compare runs two kits by turns, each on a log of its own, and returns the medians of a
-// figure.
+// compare runs two kits alternately, each on its own log, and returns the medians of a figure.
 func compare(rounds int, ours, baseline kit, figure func(raftbench.Result) time.Duration) (float64, float64, error) {
 	measure := func(do kit) func() (time.Duration, error) {
 		return func() (d time.Duration, err error) {
@@ -63,18 +62,18 @@ func raw(clients int, span time.Duration) kit {
 	return func(dir string) (raftbench.Result, error) { return raftbench.RawApply(dir, clients, rowSize, span) }
 }
 
-// mutationLatency is one client's: signature, transaction, fsync, answer.
+// mutationLatency measures one client's latency, including the signature, transaction, fsync and response.
 func mutationLatency(_ context.Context, quick bool) (float64, float64, error) {
 	ours := func(dir string) (raftbench.Result, error) { return apibench.Mutations(dir, 1, pick(quick, 200, 6000)) }
 	return compare(pick(quick, 1, 7), ours, raw(1, pick(quick, 200*time.Millisecond, time.Second)), func(r raftbench.Result) time.Duration { return r.P50 })
 }
 
-// each is the time a client's call takes of the whole: the inverse of the rate.
+// each returns the mean time per call, which is the inverse of the rate.
 func each(r raftbench.Result) time.Duration {
 	return time.Duration(float64(time.Second) / max(r.Rate, 1e-9))
 }
 
-// mutationRate is of transactions in the store, 256 at once.
+// mutationRate measures the store's transaction rate with 256 concurrent transactions.
 func mutationRate(_ context.Context, quick bool) (float64, float64, error) {
 	span := pick(quick, 200*time.Millisecond, 2*time.Second)
 	ours := func(dir string) (raftbench.Result, error) { return raftbench.Updates(dir, 256, span) }

@@ -18,9 +18,8 @@ const leaderKills = 100
 // failoverTime is measured once in a run.
 var failoverTime float64
 
-// failover kills the leader of three servers, again and again, and returns how long it
-// took until a write was acknowledged: of 99 in 100 no longer. The servers are processes
-// on this machine with all that a server does; the clients ask both survivors.
+// failover repeatedly kills the leader of three servers, and returns the 99th percentile of the time until a write is
+// acknowledged. The servers are complete server processes on this machine, and the clients call both survivors.
 func failover(ctx context.Context, quick bool) (p99 float64, err error) {
 	if failoverTime > 0 {
 		return failoverTime, nil
@@ -53,7 +52,7 @@ func p99OfKills(took []time.Duration) float64 {
 	return percentile99(took)
 }
 
-// firstWrite returns when the first write was acknowledged by one of the servers but one.
+// firstWrite returns the time at which any server except without first acknowledged a write.
 func firstWrite(t testing.TB, c *clustertest.Cluster, without *clustertest.Process, name string) time.Time {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
@@ -69,7 +68,7 @@ func firstWrite(t testing.TB, c *clustertest.Cluster, without *clustertest.Proce
 				call, end := context.WithTimeout(ctx, 5*time.Second)
 				_, f := s.Call(call, "CreateKeyPair", "KeyName", name+"-"+s.Name, "KeyType", "ed25519")
 				end()
-				// A write whose fate was not known, and which is found to be done, is done.
+				// A duplicate means that an earlier write with an unknown outcome succeeded.
 				if f == nil || harness.Code(f) == "InvalidKeyPair.Duplicate" {
 					done <- nil
 					return
@@ -91,7 +90,7 @@ func firstWrite(t testing.TB, c *clustertest.Cluster, without *clustertest.Proce
 	return at
 }
 
-// withTesting runs fn with what tests' clusters report to, and returns what they reported.
+// withTesting runs fn with a testing.TB for clustertest, and returns the failures that were reported to it.
 func withTesting(fn func(testing.TB)) (err error) {
 	r := &reports{}
 	defer func() {
@@ -107,8 +106,8 @@ func withTesting(fn func(testing.TB)) (err error) {
 	return nil
 }
 
-// reports is a testing.TB outside of tests: what fails ends the bench. What it does not
-// have is not asked for by clustertest.
+// reports is a testing.TB for use outside tests. A failure ends the benchmark. It implements only the methods that
+// clustertest calls.
 type reports struct {
 	testing.TB
 	said     []error

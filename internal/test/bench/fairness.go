@@ -22,7 +22,7 @@ const (
 	ordinaryPause = 50 * time.Millisecond
 )
 
-// fairnessRun has figures beside the greedy account, each with its baseline.
+// fairnessRun has the figures measured while the greedy account runs, each with its baseline.
 type fairnessRun struct {
 	launch, describe, memory, kept [2]float64
 
@@ -32,7 +32,8 @@ type fairnessRun struct {
 
 var fair fairnessRun
 
-// fairness picks a comparison of those that one run measures. The run fails if any call of the ordinary account fails.
+// fairness selects one of the comparisons that a single run measures. The run fails if any call of the ordinary account
+// fails.
 func fairness(which func(*fairnessRun) [2]float64) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, _ bool) (float64, float64, error) {
 		fair.once.Do(func() {

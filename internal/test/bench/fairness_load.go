@@ -46,7 +46,7 @@ func worstRequests(ctx context.Context) (worst []costly, err error) {
 			}
 			var took time.Duration
 			took, err = timed(func() error { return c.send(ctx, r) })
-			if err == nil && took > 5*time.Millisecond { // it may have met something else that the server did
+			if err == nil && took > 5*time.Millisecond { // other work in the server may have delayed it
 				var again time.Duration
 				again, err = timed(func() error { return c.send(ctx, r) })
 				took = min(took, again)

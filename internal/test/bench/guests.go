@@ -40,9 +40,8 @@ func (c *cloud) importGuest(ctx context.Context, name string) (string, error) {
 	return c.mica(ctx, "image", "import", path, "--name", name+"-guest", "--root-size", "1")
 }
 
-// banner waits for an SSH server's first words. It gives up on a connection early: TCP
-// alone asks a guest that is not there yet again after a second, which is more than what
-// is to be told apart.
+// banner waits for an SSH server's banner. It retries connections quickly, because TCP retransmits a SYN only after a
+// second, which is longer than the differences being measured.
 func banner(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()

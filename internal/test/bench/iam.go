@@ -13,14 +13,15 @@ import (
 	"github.com/micacloud/mica/controlplane/client"
 )
 
-// A user of five groups has ten policies of each, and a policy 20 statements.
+// The user is in five groups. Each group has ten policies, and each policy has 20 statements.
 const (
 	rightsGroups     = 5
 	rightsPolicies   = 10
 	rightsStatements = 20
 )
 
-// rights launches an instance and describes it, as a user with 50 policies and as the account's root, who is asked for none.
+// rights launches and describes an instance as a user with 50 policies, and as the root user, for whom no policies are
+// evaluated.
 func rights(ctx context.Context, quick bool) (ours, baseline float64, err error) {
 	err = withSimulatedCloud(ctx, func(c *cloud) error {
 		root, err := newLauncher(ctx, c, 0)
@@ -36,7 +37,7 @@ func rights(ctx context.Context, quick bool) (ours, baseline float64, err error)
 		side := func(l *launcher) func() (time.Duration, error) {
 			return func() (time.Duration, error) { return l.pairs(ctx, span) }
 		}
-		if path := os.Getenv("MICA_PROFILE"); path != "" { // of both, for people
+		if path := os.Getenv("MICA_PROFILE"); path != "" { // a profile of both sides, for manual analysis
 			go func() { _ = root.profile(ctx, path) }()
 		}
 		userTakes, rootTakes, err := turns(rounds, side(user), side(root))
@@ -66,7 +67,8 @@ func (l *launcher) pairs(ctx context.Context, span time.Duration) (time.Duration
 	return took / time.Duration(len(all)), errors.Join(err, inParts(all, func(params ...string) error { return l.settle(ctx, params...) }))
 }
 
-// user makes a user who may do what the bench does by the last statement of the last policy, and has as sign for them.
+// user creates a user whose access comes from the last statement of the last policy, and gives that user's keys to the
+// client as.
 func (c *cloud) user(ctx context.Context, as *cloud) error {
 	api, amy := c.api(), new("amy")
 	if err := client.Call(ctx, api, &iam.CreateUserRequest{UserName: amy}); err != nil {
@@ -99,7 +101,7 @@ func (c *cloud) user(ctx context.Context, as *cloud) error {
 	return nil
 }
 
-// rightsDocument is a policy as people write them: for some actions, on things with a tag.
+// rightsDocument returns a typical policy, which covers some actions on resources with a tag.
 func rightsDocument(n int) string {
 	statements := make([]string, rightsStatements)
 	for s := range statements {

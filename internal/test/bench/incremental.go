@@ -18,7 +18,8 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// series is what 20 snapshots of a disk of 2 GiB took, of which 1% changed each time, in pieces of 1 MiB that compress to half.
+// series has the results of 20 snapshots of a 2 GiB disk. Before each snapshot, 1% of the disk changes, in 1 MiB pieces
+// that compress to half.
 type series struct {
 	stored, compressed float64 // bytes
 	took, read         []time.Duration
@@ -74,7 +75,7 @@ func snapshotSeries(ctx context.Context) (s series, err error) {
 	return s, err
 }
 
-// change writes to some MiB of a disk, whose bitmap then has these alone.
+// change writes to some MiB of a disk. Its bitmap then marks only those ranges.
 func (s *series) change(ctx context.Context, disk string, at []int) error {
 	data := make([]byte, 1<<20)
 	for page := 0; page < len(data); page += 4096 {

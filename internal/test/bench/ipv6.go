@@ -136,7 +136,7 @@ func (n *network) regrouping(ctx context.Context, all plan.VPC) (func() (time.Du
 		return h
 	}
 	n.host = with(all.Interfaces[local:])
-	for range 2 { // the second finds how the kernel prints what the first wrote
+	for range 2 { // the second pass learns how the kernel prints the rules that the first pass wrote
 		if err := n.apply(ctx); err != nil {
 			return nil, err
 		}

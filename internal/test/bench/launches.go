@@ -29,7 +29,7 @@ type launchRates struct {
 	err       error
 }
 
-// launches picks a comparison of those that one run measures.
+// launches selects one of the comparisons that a single run measures.
 func launches(which func(launchRates) [2]float64) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, quick bool) (float64, float64, error) {
 		f := launched(ctx, quick)
@@ -50,7 +50,7 @@ var launched = func() func(context.Context, bool) launchRates {
 	}
 }()
 
-// measure has two clouds of simulated hosts, each a process of its own, and launches by turns.
+// measure launches alternately in two clouds with simulated hosts, each in its own process.
 func (f *launchRates) measure(ctx context.Context, dir string, quick bool) (err error) {
 	bin := filepath.Join(dir, "mica")
 	if err := installMica(ctx, bin); err != nil {
@@ -80,7 +80,7 @@ func (f *launchRates) measure(ctx context.Context, dir string, quick bool) (err 
 		side := func(l *launcher) func() (time.Duration, error) {
 			return func() (time.Duration, error) { return l.round(ctx, m.clients, span) }
 		}
-		path := os.Getenv("MICA_PROFILE") // of the full cloud's server, for people
+		path := os.Getenv("MICA_PROFILE") // a profile of the full cloud's server, for manual analysis
 		if m.clients == 1 {
 			path = ""
 		}
@@ -110,12 +110,12 @@ type launcher struct {
 	subnets []string
 	next    atomic.Int64
 
-	worked   time.Duration // by its process while it launched
-	asked    time.Duration // by this one, the clients'
+	worked   time.Duration // the server's CPU time during launches
+	asked    time.Duration // the CPU time of this process, which runs the clients
 	launched int
 }
 
-// spent is the processor time a launch since the last call.
+// spent formats the CPU time per launch since the last call.
 func (l *launcher) spent() string {
 	defer func() { l.worked, l.asked, l.launched = 0, 0, 0 }()
 	each := func(d time.Duration) time.Duration {
@@ -195,7 +195,7 @@ func (l *launcher) launch(ctx context.Context, n int) ([]string, error) {
 	return ids, err
 }
 
-// settle waits until no instance of those that a call asks for is on its way to another state.
+// settle waits until none of the instances that params select is in a transitional state.
 func (l *launcher) settle(ctx context.Context, params ...string) error {
 	for {
 		var out struct {
@@ -213,7 +213,7 @@ func (l *launcher) settle(ctx context.Context, params ...string) error {
 	}
 }
 
-// inParts makes a call with the ids of instances, of some hundred at a time.
+// inParts calls call with the instance IDs, in batches of a few hundred.
 func inParts(ids []string, call func(params ...string) error) error {
 	for some := range slices.Chunk(ids, 500) {
 		var params []string
@@ -227,8 +227,8 @@ func inParts(ids []string, call func(params ...string) error) error {
 	return nil
 }
 
-// round has clients launch one instance after the other for a while, and returns the time that a
-// launch took of it. What was launched is gone when it returns.
+// round has each client launch instances sequentially for a span, and returns the elapsed time per launch. It
+// terminates the instances before it returns.
 func (l *launcher) round(ctx context.Context, clients int, span time.Duration) (time.Duration, error) {
 	var wg sync.WaitGroup
 	var mu sync.Mutex
@@ -250,7 +250,7 @@ func (l *launcher) round(ctx context.Context, clients int, span time.Duration) (
 		return 0, failed
 	}
 	settled := func(params ...string) error { return l.settle(ctx, params...) }
-	if err := inParts(all, settled); err != nil { // what hosts do for a launch is a part of it
+	if err := inParts(all, settled); err != nil { // the hosts' work counts as part of a launch
 		return 0, err
 	}
 	l.worked, l.launched = l.worked+l.processorTime()-before, l.launched+len(all)
@@ -258,7 +258,7 @@ func (l *launcher) round(ctx context.Context, clients int, span time.Duration) (
 	return took / time.Duration(max(len(all), 1)), errors.Join(err, inParts(all, settled))
 }
 
-// launchFor launches one instance after the other until a time, each by a call of its own.
+// launchFor launches instances sequentially, one per call, until end.
 func (l *launcher) launchFor(end time.Time, subnet string) (ids []string, err error) {
 	p, err := l.prepare("RunInstances", "MinCount", "1", "MaxCount", "1", "ImageId", l.image, "InstanceType", "t3.nano", "SubnetId", subnet)
 	if err != nil {

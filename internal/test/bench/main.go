@@ -1,5 +1,5 @@
-// Command bench measures Mica against baselines in the same run and prints a JSON line
-// for each: what is compared is a ratio, since absolute times are the machine's.
+// Command bench measures Mica against baselines in the same run, and prints a JSON line for each. It compares ratios,
+// because absolute times depend on the machine.
 package main
 
 import (
@@ -185,8 +185,8 @@ func timed(fn func() error) (time.Duration, error) {
 	return time.Since(began), err
 }
 
-// turns calls a and b by turns, the first in turn alternating, and returns each one's
-// median: what else the machine does meets both alike.
+// turns calls a and b alternately, swapping their order in each round, and returns the median of each. Other load on
+// the machine therefore affects both equally.
 func turns(rounds int, a, b func() (time.Duration, error)) (float64, float64, error) {
 	var as, bs []time.Duration
 	one := func(fn func() (time.Duration, error), to *[]time.Duration) error {
@@ -205,12 +205,12 @@ func turns(rounds int, a, b func() (time.Duration, error)) (float64, float64, er
 			}
 		}
 	}
-	// Rounds far apart say that the machine was busy, and the ratio worth little.
+	// A wide spread means that the machine was busy and the ratio is unreliable.
 	fmt.Fprintf(os.Stderr, "  ours     %s\n  baseline %s\n", spread(as), spread(bs))
 	return median(as), median(bs), nil
 }
 
-// spread is for people: the rounds in the order they were made, or of many their range.
+// spread formats the rounds' durations in order, or their range if there are many.
 func spread(d []time.Duration) string {
 	if len(d) <= 12 {
 		return fmt.Sprint(d)

@@ -15,9 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// migrationPause moves an idle guest of 256 MiB there and back between two hosts of a lab,
-// whose disks are their own, and returns the median of the longest times in which it did
-// not answer, and the bar. It is polled every five milliseconds, from outside.
+// migrationPause migrates an idle 256 MiB guest back and forth between two lab hosts with local disks. It returns the
+// median of each migration's longest pause. The guest is pinged from outside every five milliseconds.
 func migrationPause(ctx context.Context, _ bool) (seconds float64, err error) {
 	var pauses []time.Duration
 	err = withLab(ctx, func(l *lab.Lab) error {
@@ -61,7 +60,7 @@ func withLab(ctx context.Context, use func(*lab.Lab) error) (err error) {
 
 // moveLab makes a lab of a server and two hosts, with a reserved name and range.
 func moveLab(ctx context.Context, dir string, reserved lab.Spec) (*lab.Lab, error) {
-	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user goes through it
+	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user must traverse it
 		return nil, err
 	}
 	types := filepath.Join(dir, "types.yaml")
@@ -137,8 +136,7 @@ func launchIn(ctx context.Context, l *lab.Lab) (*moving, error) {
 	}
 }
 
-// pause moves the guest to where it is not, and returns the longest time between two
-// answers meanwhile.
+// pause migrates the guest to the other host, and returns the longest gap between two ping replies.
 func (g *moving) pause(ctx context.Context, hosts []string, n int) (time.Duration, error) {
 	type heard struct {
 		gap time.Duration
@@ -151,7 +149,7 @@ func (g *moving) pause(ctx context.Context, hosts []string, n int) (time.Duratio
 		gap, err := g.listen(ask, time.Hour)
 		done <- heard{gap, err}
 	}()
-	rest := func() { // answers before and after it are part of the measure
+	rest := func() { // the measurement includes replies before and after the migration
 		backoff.Sleep(ctx, time.Second)
 	}
 	rest()
@@ -165,8 +163,8 @@ func (g *moving) pause(ctx context.Context, hosts []string, n int) (time.Duratio
 	return h.gap, err
 }
 
-// listen asks the guest by ICMP every five milliseconds, and returns the longest time
-// between two answers; zero if there were not two.
+// listen pings the guest every five milliseconds. It returns the longest gap between two replies, or zero if there were
+// fewer than two.
 func (g *moving) listen(ctx context.Context, limit time.Duration) (worst time.Duration, err error) {
 	c, err := net.Dial("ip4:icmp", g.address)
 	if err != nil {
@@ -181,7 +179,7 @@ func (g *moving) listen(ctx context.Context, limit time.Duration) (worst time.Du
 		tick := time.NewTicker(5 * time.Millisecond)
 		defer tick.Stop()
 		for ctx.Err() == nil {
-			_, _ = c.Write(echoRequest) // one that is lost is what is measured
+			_, _ = c.Write(echoRequest) // lost packets are what this measures
 			<-tick.C
 		}
 	}()
@@ -193,7 +191,7 @@ func (g *moving) listen(ctx context.Context, limit time.Duration) (worst time.Du
 			return worst, nil
 		}
 		if err != nil {
-			continue // such as a host that says that the guest is not there
+			continue // for example, a host unreachable error
 		}
 		if head := int(buf[0]&15) * 4; n <= head || buf[head] != 0 {
 			continue // no answer
@@ -206,7 +204,7 @@ func (g *moving) listen(ctx context.Context, limit time.Duration) (worst time.Du
 	}
 }
 
-// echoRequest is ICMP's, with its checksum.
+// echoRequest is an ICMP echo request, with its checksum.
 var echoRequest = []byte{8, 0, 0xaa, 0xa9, 'M', 'V', 0, 0}
 
 // move has the guest moved to the other host.

@@ -18,7 +18,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// idleMetrics is the share of a core that Mica, libvirt and QEMU use more for each idle guest when it is measured.
+// idleMetrics returns the additional share of a core that Mica, libvirt and QEMU use to collect each idle guest's
+// metrics.
 func idleMetrics(ctx context.Context, _ bool) (share float64, err error) {
 	const guests, span = 4, time.Minute
 	err = withCloud(ctx, func(c *cloud) error {

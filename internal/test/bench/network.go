@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// netPrefix begins the names of all that the benches of the network make.
+// netPrefix is the prefix of everything that the network benchmarks create.
 const netPrefix = "mbnet"
 
 var anywhere = netip.MustParsePrefix("0.0.0.0/0")
@@ -32,8 +32,8 @@ func hexMAC(n int) net.HardwareAddr {
 	return net.HardwareAddr{2, 0, 0, byte(n >> 16), byte(n >> 8), byte(n)}
 }
 
-// crowd is a VPC of n interfaces, a hundred in each group. Each group takes a few things
-// from anywhere and one from the group before it.
+// crowd returns a VPC with n interfaces, a hundred in each security group. Each group has a few rules that allow any
+// source, and one that allows the previous group.
 func crowd(n int) plan.VPC {
 	v := plan.VPC{
 		ID: netID("vpc", 1), CIDRs: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/16")},
@@ -87,8 +87,8 @@ func (n *network) cleanup(ctx context.Context, err *error) {
 	*err = errors.Join(*err, n.k.Cleanup(context.WithoutCancel(ctx)))
 }
 
-// perInterface is the same filter as is usual without sets of members for dispatch: three
-// chains an interface (in, out and who may send), as OpenStack's iptables driver has them.
+// perInterface returns the same filter in the conventional form, without sets for dispatch. As in OpenStack's iptables
+// driver, each interface has three chains: ingress, egress and anti-spoofing.
 func perInterface(v plan.VPC) string {
 	var chains, rules strings.Builder
 	chains.WriteString("*filter\n:INPUT ACCEPT [0:0]\n:FORWARD DROP [0:0]\n:OUTPUT ACCEPT [0:0]\n")
@@ -123,7 +123,7 @@ func perInterface(v plan.VPC) string {
 	return chains.String() + rules.String() + "COMMIT\n"
 }
 
-// fullRestore loads that into a namespace of its own, where the sets that it names are.
+// fullRestore loads the rules of perInterface into a separate namespace, which has the sets that they refer to.
 func fullRestore(ctx context.Context, v plan.VPC) (side func() (time.Duration, error), done func(), err error) {
 	ns := netPrefix + "-full"
 	done = func() { _ = exec.Command("ip", "netns", "del", ns).Run() }
@@ -144,8 +144,8 @@ func fullRestore(ctx context.Context, v plan.VPC) (side func() (time.Duration, e
 	}, done, nil
 }
 
-// changes measures a change on a host of 1,000 interfaces against loading all rules again. With
-// ended it takes until those connections are ended that the change leaves no rule for.
+// changes compares a change on a host with 1,000 interfaces with a reload of all rules. If ended is set, the time
+// includes terminating the connections that no rule allows any more.
 func changes(change func(v *plan.VPC, round int), ended bool) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, quick bool) (ours, baseline float64, err error) {
 		v := crowd(pick(quick, 50, 1000))
@@ -154,7 +154,7 @@ func changes(change func(v *plan.VPC, round int), ended bool) func(context.Conte
 			return 0, 0, err
 		}
 		defer n.cleanup(ctx, &err)
-		for range 2 { // the second finds how the kernel prints what the first wrote
+		for range 2 { // the second pass learns how the kernel prints the rules that the first pass wrote
 			if err := n.apply(ctx); err != nil {
 				return 0, 0, err
 			}
@@ -179,7 +179,7 @@ func changes(change func(v *plan.VPC, round int), ended bool) func(context.Conte
 	}
 }
 
-// connect has a connection tracked from one interface to another, by a rule that stays.
+// connect creates a tracked connection between two interfaces, allowed by a rule that does not change.
 func (n *network) connect(ctx context.Context) error {
 	v := n.host.VPCs[0]
 	from, to := netip.AddrPortFrom(v.Interfaces[7].PrivateIP, 40000), netip.AddrPortFrom(v.Interfaces[8].PrivateIP, 80)
@@ -204,8 +204,8 @@ var ruleChange = changes(func(v *plan.VPC, round int) {
 	v.Groups[0].Ingress[0] = r
 }, false)
 
-// movedAddress is how long a host with 1,000 interfaces, 500 of them elsewhere, needs to know
-// that one of those is on another host now.
+// movedAddress measures how long a host takes to apply the move of a remote interface to another host. The host knows
+// 1,000 interfaces, of which 500 are remote.
 func movedAddress(ctx context.Context, quick bool) (seconds float64, err error) {
 	v := crowd(pick(quick, 50, 1000))
 	for _, i := range v.Interfaces[len(v.Interfaces)/2:] {
@@ -390,8 +390,8 @@ func connects(ctx context.Context, guest, to string, times int) (time.Duration, 
 	return time.Duration(median(took) * 1e9), err
 }
 
-// tunnelRate is what a TCP stream carries by a tunnel between guests of two hosts, which are
-// namespaces, against a bare veth between two namespaces: bytes a second.
+// tunnelRate compares TCP throughput, in bytes per second, through a tunnel between guests of two hosts with that of a
+// bare veth pair. The hosts are network namespaces.
 func tunnelRate(ctx context.Context, quick bool) (ours, baseline float64, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
-// prepared is a client that makes one call again and again over a connection of its own, and costs the machine next to nothing:
-// the request is encoded once and signed once a second, which its server cannot know.
+// prepared is a very cheap client that repeats one call over its own connection. It encodes the request once and signs
+// it once a second, which makes no difference to the server.
 type prepared struct {
 	c       *cloud
 	body    string
@@ -53,7 +53,7 @@ func (p *prepared) sign(now time.Time) error {
 	return nil
 }
 
-// call makes the call once. The answer is good until the next one.
+// call makes the call once. The response is valid until the next call.
 func (p *prepared) call() ([]byte, error) {
 	if now := time.Now(); now.After(p.until) {
 		if err := p.sign(now); err != nil {

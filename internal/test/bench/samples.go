@@ -26,7 +26,8 @@ func ofGuest(n int, name string) metric.Series {
 	return metric.Series{Owner: model.Owned{Account: "123456789012", Region: "eu-central-1"}, Metric: metric.Named("AWS/EC2", name, "InstanceId", id), Unit: "None", Source: id}
 }
 
-// samplesTakenIn has 5,000 series get a sample each, again and again. The engine's side has its names encoded before, as its own benchmark does.
+// samplesTakenIn repeatedly ingests one sample for each of 5,000 series. The baseline's names are encoded beforehand,
+// as in the engine's own benchmark.
 func samplesTakenIn(context.Context, bool) (ours, engine float64, err error) {
 	dir, err := os.MkdirTemp("", "samples")
 	if err != nil {
@@ -61,7 +62,8 @@ func samplesTakenIn(context.Context, bool) (ours, engine float64, err error) {
 	return float64(len(rows)) / median(took[0]), float64(len(rows)) / median(took[1]), err
 }
 
-// samplesOfADay is of busy guests, whose values are random: the processor every ten seconds, and twenty counts every minute.
+// samplesOfADay measures the storage for a day of busy guests with random values: CPU every ten seconds, and twenty
+// counters every minute.
 func samplesOfADay(context.Context, bool) (bytes float64, err error) {
 	const guests = 100
 	dir, err := os.MkdirTemp("", "samples")

@@ -14,8 +14,8 @@ import (
 
 const seed = 7
 
-// placements returns how many placements a second there are in clouds of two sizes, by
-// turns. Both begin as full, and both get the same calls.
+// placements alternately measures the placements per second in clouds of two sizes. Both start equally full, and get
+// the same calls.
 func placements(quick bool, hosts, others int) (ours, baseline float64, err error) {
 	clouds := make([]*placebench.Cloud, 2)
 	for i, n := range []int{hosts, others} {
@@ -49,7 +49,7 @@ func packing(_ context.Context, quick bool) (float64, float64, error) {
 // fleet is what a large number of instances costs.
 type fleet struct {
 	each          float64 // bytes of heap an instance
-	page, few     float64 // seconds: a page of it, and of a small number
+	page, few     float64 // seconds per page, in this fleet and in a small fleet
 	restore, read float64
 	err           error
 }
@@ -86,13 +86,12 @@ func measureInstances(few, many int) (f fleet, err error) {
 	})
 }
 
-// pages asks for pages of a large and of a small fleet by turns, so that what else the
-// machine does meets both, and many of them, since one takes no longer than the slice of
-// time that another process may take from it. The large fleet has as many pages as are
-// asked for, none twice; those of the small one come again, and find what the row cache has
-// kept of them, as they do on a server of that size. Both are in one heap: its collections
-// are rare and fall on either. A small fleet alone would be collected more often, which
-// makes its pages slower: the comparison is the harder one.
+// pages requests pages from a large and a small fleet alternately, so that other load on the machine affects both. It
+// requests many pages, because one page takes no longer than a scheduler time slice.
+//
+// No page of the large fleet is requested twice. The small fleet's pages repeat and hit the row cache, as they would on
+// a server of that size. Both fleets share one heap, so garbage collections are rare and can hit either side. In its
+// own heap, the small fleet would be collected more often and be slower, so this comparison is the stricter one.
 func pages(large *ec2bench.Cloud, many int, small *ec2bench.Cloud, few int) (page, fewer float64, err error) {
 	rounds := min(300, many/1000-1)
 	a, err := large.Pager(rounds)

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
-// fromSnapshot times how long it takes until a guest has read the end of a new volume, which is made of a snapshot of 100 GiB and of
-// one of 1 GiB by turns. Both have a line at their ends, and nothing else.
+// fromSnapshot measures the time until a guest has read the end of a new volume, created alternately from a 100 GiB and
+// a 1 GiB snapshot. Both snapshots contain only one line, at the end.
 func fromSnapshot(ctx context.Context, quick bool) (ours, baseline float64, err error) {
 	err = withCloud(ctx, func(c *cloud) error {
 		g, err := c.shellGuest(ctx)
@@ -41,7 +41,7 @@ type snapshotGuest struct {
 	instance
 }
 
-// volume makes one and gives it to the guest.
+// volume creates a volume and attaches it to the guest.
 func (g snapshotGuest) volume(ctx context.Context, params ...string) (id string, err error) {
 	id, err = g.get(ctx, "volumeId", "CreateVolume", append(params, "AvailabilityZone", g.signer.Region+"a")...)
 	if err != nil {
@@ -50,7 +50,7 @@ func (g snapshotGuest) volume(ctx context.Context, params ...string) (id string,
 	return id, g.call(ctx, nil, "AttachVolume", "VolumeId", id, "InstanceId", g.ID, "Device", "/dev/sdf")
 }
 
-// drop takes a volume from the guest and deletes it.
+// drop detaches a volume and deletes it.
 func (g snapshotGuest) drop(ctx context.Context, id string) error {
 	if err := g.call(ctx, nil, "DetachVolume", "VolumeId", id); err != nil {
 		return err
@@ -58,7 +58,7 @@ func (g snapshotGuest) drop(ctx context.Context, id string) error {
 	return g.until(ctx, "DescribeVolumes", "VolumeId.1", id, "<status>available</status>", func() error { return g.call(ctx, nil, "DeleteVolume", "VolumeId", id) })
 }
 
-// until asks until the answer has a word, and then does the rest.
+// until polls until the response contains a word, and then calls the function then.
 func (c *cloud) until(ctx context.Context, action, name, id, word string, then func() error) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
@@ -74,7 +74,7 @@ func (c *cloud) until(ctx context.Context, action, name, id, word string, then f
 	}
 }
 
-// snapshot makes one of a volume with a line at its end.
+// snapshot creates a snapshot of a volume that has a line at its end.
 func (g snapshotGuest) snapshot(ctx context.Context, gib int) (id string, err error) {
 	v, err := g.volume(ctx, "Size", strconv.Itoa(gib))
 	if err != nil {

@@ -105,7 +105,8 @@ func importTime(ctx context.Context, _ bool) (ours, baseline float64, err error)
 	return ours, baseline, err
 }
 
-// fastLaunch times RunInstances of Debian until sshd speaks: of the type that has a template, and of one as large that boots.
+// fastLaunch measures the time from RunInstances of Debian to the SSH banner, for a type that has a template and for a
+// type of the same size that boots normally.
 func fastLaunch(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 	err = withCloud(ctx, func(c *cloud) error {
 		ami, err := c.importGuest(ctx, "debian")

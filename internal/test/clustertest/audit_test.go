@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestEveryServerFindsAllCalls, whichever server answered them, also one that was killed since.
+// TestEveryServerFindsAllCalls checks that each server finds the events of calls handled by any server, including a
+// server that was later killed.
 func TestEveryServerFindsAllCalls(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)

@@ -9,9 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestALostAuthorityIsNotReplaced: a server of a cluster whose pki folder is gone, or whose
-// authority was removed to get a new one, does not start, until it has that of the others. The
-// only server gets a new one when it is made to go on alone.
+// TestALostAuthorityIsNotReplaced checks that a cluster's server whose pki directory or CA was removed does not start
+// until it has the other servers' CA. A single server gets a new CA when it is recovered as the only member.
 func TestALostAuthorityIsNotReplaced(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 0)
@@ -46,7 +45,7 @@ func TestALostAuthorityIsNotReplaced(t *testing.T) {
 	}
 	refuses("ca.pem", "ca.key")
 	comesBack()
-	refuses(".") // the whole folder, with its own key: now it could be anybody who has the authority's
+	refuses(".") // the whole directory with the server's key, so it is indistinguishable from anyone with the CA's key
 	other.MustCLI("cluster", "forget-key", id)
 	comesBack()
 	s.Says("mica cluster forget-key " + id)

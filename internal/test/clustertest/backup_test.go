@@ -12,8 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestRestoreOntoNewServers: a backup brings back the cloud on servers that never saw it,
-// and the hosts' guests run on.
+// TestRestoreOntoNewServers restores a backup on new servers, while the hosts' guests keep running.
 func TestRestoreOntoNewServers(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
@@ -53,7 +52,7 @@ func TestRestoreOntoNewServers(t *testing.T) {
 	if have := third.KeyNames(); !have["kept"] {
 		t.Fatalf("the key is not there: %v", have)
 	}
-	// The host knows the old authority: a new token brings it in, under its own id.
+	// The host trusts the old CA. A new token lets it rejoin with its existing ID.
 	host := c.Agents[0]
 	host.Stop()
 	host.Up("--join", fresh.Address, "--token", c.Token("agent"))
@@ -64,7 +63,7 @@ func TestRestoreOntoNewServers(t *testing.T) {
 	}
 }
 
-// hasKeysOf brings a server the operator's copy of the key file.
+// hasKeysOf gives a server the operator's copy of the key file.
 func (p *Process) hasKeysOf(t *testing.T, old *Process) {
 	t.Helper()
 	keys, err := os.ReadFile(old.Data() + ".key")
@@ -77,15 +76,15 @@ func (p *Process) hasKeysOf(t *testing.T, old *Process) {
 	require.NoError(t, err)
 }
 
-// TestRecoverLostQuorum: with two of three servers lost for good, the third goes on alone,
-// after a warning.
+// TestRecoverLostQuorum permanently loses two of three servers. After a warning, the third continues as the only
+// member.
 func TestRecoverLostQuorum(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
 	id := c.launch()
 	c.Servers[0].Must("CreateKeyPair", "KeyName", "kept", "KeyType", "ed25519")
 	left := c.Servers[2]
-	if have := left.KeyNames(); !have["kept"] { // so that it has it
+	if have := left.KeyNames(); !have["kept"] { // this read ensures that the server has the row
 		t.Fatalf("the key is not there: %v", have)
 	}
 	for _, s := range c.Servers {
@@ -105,8 +104,8 @@ func TestRecoverLostQuorum(t *testing.T) {
 	c.running(id)
 }
 
-// TestRestoreInPlace: the only server lost its log, and gets a backup in the same data directory.
-// Its host knows it again, and needs nothing.
+// TestRestoreInPlace restores a backup into the data directory of a single server that lost its log. Its host
+// reconnects without any manual step.
 func TestRestoreInPlace(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)

@@ -10,7 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestFollowerSendsEventsAndLogs checks the way of a change to the leader, and the delivery of an access log at shutdown.
+// TestFollowerSendsEventsAndLogs checks that a follower forwards change events to the leader, and delivers access logs
+// at shutdown.
 func TestFollowerSendsEventsAndLogs(t *testing.T) {
 	c := Start(t, 3, 0)
 	leader, follower := c.Leader()

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// authority asks how far the replacement of the authority is.
+// authority returns the progress of the CA rotation.
 func (c *Cluster) authority() (now cluster.Succession) {
 	out, err := c.live().CLI("cluster", "authority", "--json")
 	if err == nil {
@@ -26,8 +26,8 @@ func (c *Cluster) authority() (now cluster.Succession) {
 	return now
 }
 
-// ca reads a copy of a server's authority: opening the folder itself finishes what seems half done,
-// and the server may be doing it.
+// ca reads a copy of a server's CA. Opening the original directory would complete a rotation that the server may still
+// be working on.
 func (p *Process) ca(t *testing.T) (*pki.Authority, error) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join(p.Data(), "pki"))); err != nil {
@@ -40,9 +40,9 @@ func (p *Process) ca(t *testing.T) (*pki.Authority, error) {
 	return ca, err
 }
 
-// TestANewAuthorityUnderLoad: the authority is replaced while clients call, and no call fails; then
-// again while servers are killed, and nothing that was acknowledged is lost. A host that was off is named, and comes back by a
-// token; what the old authority signs is good for nothing.
+// TestANewAuthorityUnderLoad rotates the CA under load, and no call may fail. It rotates again while servers are
+// killed, and no acknowledged write may be lost. A host that was offline is reported, and rejoins with a token.
+// Certificates from the old CA are refused.
 func TestANewAuthorityUnderLoad(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 2)
@@ -76,7 +76,7 @@ func TestANewAuthorityUnderLoad(t *testing.T) {
 	l.passes(20)
 	leader, follower := c.Leader()
 	follower.MustCLI("cluster", "authority", "replace", "--keep-old", "1h")
-	again := func(p *Process) { // as a power cut, at whatever it was doing
+	again := func(p *Process) { // simulates a power cut at an arbitrary point
 		t.Helper()
 		p.Kill()
 		p.Up()
@@ -121,7 +121,7 @@ func TestANewAuthorityUnderLoad(t *testing.T) {
 			t.Errorf("the old authority's word for a %s is good", role)
 		}
 	}
-	// With the token that it joined with at first, which names the old authority.
+	// The host restarts with its original join token, which names the old CA.
 	again = func(p *Process) { t.Helper(); p.Stop(); p.Up() }
 	again(host)
 	was := late.ID()
@@ -137,20 +137,21 @@ func TestANewAuthorityUnderLoad(t *testing.T) {
 	}
 }
 
-// kept is what a host knows of its cluster.
+// kept returns what a host has saved about its cluster.
 func (p *Process) kept(t *testing.T) string {
 	b, err := os.ReadFile(filepath.Join(p.Data(), "agent", "cluster.json"))
 	require.NoError(t, err)
 	return string(b)
 }
 
-// TestAHostDoesNotListenToARemovedServer that was made to go on alone, when no other answers.
+// TestAHostDoesNotListenToARemovedServer checks that a host ignores a removed server that was recovered as a
+// single-member cluster, even when no other server responds.
 func TestAHostDoesNotListenToARemovedServer(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
 	host := c.Agents[0]
 	_, out := c.Leader()
-	out.Must("CreateKeyPair", "KeyName", "k", "KeyType", "ed25519") // so that it has all that the host has received
+	out.Must("CreateKeyPair", "KeyName", "k", "KeyType", "ed25519") // so that the server's state is at least as new as the host's
 	c.live().MustCLI("cluster", "remove", out.ID())
 	testkit.Wait(t, patience, "the host to hear of it", func() bool { return strings.Contains(host.kept(t), `"Removed":["`+out.ID()) })
 	out.Stop()

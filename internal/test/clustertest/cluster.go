@@ -1,6 +1,5 @@
-// Package clustertest runs servers and agents of one cluster as processes on this
-// machine, with simulated hosts, and does to them what happens to machines. Its tests are
-// what docs/how-to/cluster.md promises.
+// Package clustertest runs a cluster's servers and agents as local processes with simulated hosts, and injects machine
+// failures. Its tests verify the promises of docs/how-to/cluster.md.
 package clustertest
 
 import (
@@ -36,14 +35,14 @@ const (
 // patience bounds every wait: a machine may be slow, and busy with other tests.
 const patience = 5 * time.Minute
 
-// Cluster is servers and agents with directories of their own.
+// Cluster is a set of servers and agents, each with its own directories.
 type Cluster struct {
 	t       testing.TB
 	dir     string
 	bin     string
 	Servers []*Process
 	Agents  []*Process
-	all     []*Process // also those that are in neither list any more
+	all     []*Process // includes processes that were removed from both lists
 }
 
 // Process is a server or an agent; its directories outlive it.
@@ -60,8 +59,7 @@ type Process struct {
 	running *harness.Process // nil while it is not started
 }
 
-// Start begins a cluster and waits until all of it works. Without servers there is only
-// its folder.
+// Start starts a cluster and waits until it is ready. With no servers, it only creates the directory.
 func Start(t testing.TB, servers, agents int, flags ...string) *Cluster {
 	t.Helper()
 	bin, err := harness.Shared()
@@ -196,7 +194,7 @@ func (p *Process) log() string { return filepath.Join(p.c.dir, p.Name, "log") }
 // LogTail returns the end of the process's log.
 func (p *Process) LogTail(n int) string { return harness.Tail(p.log(), n) }
 
-// ID is a server's.
+// ID returns a server's ID.
 func (p *Process) ID() string {
 	for _, name := range []string{"server-id", "agent/host-id"} {
 		if b, err := os.ReadFile(filepath.Join(p.Data(), name)); err == nil {
@@ -221,7 +219,7 @@ func (p *Process) CLI(args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// MustCLI is CLI for what must work.
+// MustCLI is like CLI, but fails the test on an error.
 func (p *Process) MustCLI(args ...string) string {
 	p.t.Helper()
 	out, err := p.CLI(args...)
@@ -245,7 +243,8 @@ func (c *Cluster) live() *Process {
 	return nil
 }
 
-// Overview asks a server how the cluster is; nil if it knows no leader. It uses the socket, which is cheap enough for polling.
+// Overview returns a server's view of the cluster, or nil if it knows no leader. It uses the socket, which is cheap
+// enough for polling.
 func (p *Process) Overview() *cluster.Overview {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
@@ -257,7 +256,7 @@ func (p *Process) Overview() *cluster.Overview {
 	return o
 }
 
-// Wait waits for the cluster to be as is wanted.
+// Wait waits until ok accepts the cluster's overview.
 func (c *Cluster) Wait(what string, ok func(*cluster.Overview) bool) {
 	c.t.Helper()
 	testkit.Wait(c.t, patience, what, func() bool {
@@ -285,7 +284,7 @@ func (c *Cluster) Leader() (leader, follower *Process) {
 	return leader, follower
 }
 
-// Says fails the test unless the process's log has all of that.
+// Says fails the test unless the process's log contains all the texts.
 func (p *Process) Says(all ...string) {
 	p.t.Helper()
 	log := p.LogTail(1 << 20)

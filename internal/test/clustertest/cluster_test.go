@@ -33,8 +33,7 @@ func TestMain(m *testing.M) {
 
 var requestID = regexp.MustCompile(`<requestId>[^<]*</requestId>|<RequestID>[^<]*</RequestID>`)
 
-// load creates key pairs on all servers, one after the other in each of some workers, and
-// keeps what was answered.
+// load has several workers create key pairs on all servers, and records the outcomes.
 type load struct {
 	c       *Cluster
 	stop    context.CancelFunc
@@ -53,8 +52,7 @@ func (c *Cluster) load(workers int) *load {
 		l.wg.Go(func() {
 			for i := 0; ctx.Err() == nil; i++ {
 				name := fmt.Sprintf("key-%d-%d", w, i)
-				// Not under ctx: a call's answer is what the test is about. A server that stands
-				// still is given up.
+				// The call does not use ctx, because the test needs its outcome. It times out on a frozen server.
 				call, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 				_, f := c.Servers[(w+i)%len(c.Servers)].Call(call, "CreateKeyPair", "KeyName", name, "KeyType", "ed25519")
 				cancel()
@@ -83,7 +81,7 @@ func (l *load) passes(n int64) {
 	testkit.Wait(l.c.t, patience, "acknowledged calls", func() bool { return l.done.Load() >= until })
 }
 
-// check ends the load and compares what was said with what every server has.
+// check stops the load, and compares the recorded outcomes with every server's state.
 func (l *load) check() {
 	t := l.c.t
 	t.Helper()
@@ -117,8 +115,8 @@ func (l *load) check() {
 	}
 }
 
-// TestAnyServerTakesAnyCall: answers are the same wherever one asks, and a question sees
-// what was answered before it, on any server.
+// TestAnyServerTakesAnyCall checks that all servers give the same responses, and that a read on any server sees all
+// earlier acknowledged writes.
 func TestAnyServerTakesAnyCall(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
@@ -162,7 +160,7 @@ func TestAnyServerTakesAnyCall(t *testing.T) {
 func (c *Cluster) image(s *Process) string {
 	c.t.Helper()
 	disk := make([]byte, 1<<20)
-	copy(disk[510:], "\x55\xaa") // to a BIOS it has boot code
+	copy(disk[510:], "\x55\xaa") // the BIOS boot signature
 	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(disk))
 	}))
@@ -190,7 +188,7 @@ func (c *Cluster) running(id string) {
 	testkit.Wait(c.t, patience, id+" to run", func() bool { return c.live().Shows(id, "running") })
 }
 
-// TestKillLeaderUnderLoad: no acknowledged write is lost, and none that was refused is there.
+// TestKillLeaderUnderLoad checks that no acknowledged write is lost, and no refused write is applied.
 func TestKillLeaderUnderLoad(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 0)
@@ -207,8 +205,8 @@ func TestKillLeaderUnderLoad(t *testing.T) {
 	l.check()
 }
 
-// TestOneTokenDuringLeaderChange: many clients with one token, a leader that dies: one
-// reservation, and the same answer for all.
+// TestOneTokenDuringLeaderChange has many clients send one client token while the leader dies. All must get the same
+// single reservation.
 func TestOneTokenDuringLeaderChange(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 2)
@@ -257,8 +255,8 @@ func TestOneTokenDuringLeaderChange(t *testing.T) {
 	}
 }
 
-// TestRollingRestart: every server is restarted, one after the other, under load. Nothing
-// is lost, no answer is unknown to a client of a server that stays, and guests stay.
+// TestRollingRestart restarts each server in turn under load. No write is lost, clients of the running servers never
+// get an unknown outcome, and guests keep running.
 func TestRollingRestart(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 2)
@@ -285,8 +283,8 @@ func TestRollingRestart(t *testing.T) {
 	}
 }
 
-// TestLeaderPaused: a leader that stands still for ten seconds is replaced meanwhile, and
-// neither says nor does anything wrong when it goes on.
+// TestLeaderPaused freezes the leader for ten seconds. It is replaced meanwhile, and must not serve stale data or act
+// as leader when it resumes.
 func TestLeaderPaused(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
@@ -307,8 +305,7 @@ func TestLeaderPaused(t *testing.T) {
 	l.check()
 }
 
-// TestAgentsFollowTheLeader: when the leader dies, hosts are with the next one soon, and
-// get new work there.
+// TestAgentsFollowTheLeader checks that hosts quickly reconnect to a new leader, and get new work from it.
 func TestAgentsFollowTheLeader(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 2)
@@ -324,11 +321,11 @@ func TestAgentsFollowTheLeader(t *testing.T) {
 	t.Logf("running %v after the leader died", time.Since(began).Round(time.Millisecond))
 }
 
-// TestSilentHostIsImpaired: its instances say so, and stop saying so when it is back. A
-// host that merely beats adds nothing to the log.
+// TestSilentHostIsImpaired checks that a silent host's instances are reported as impaired until the host returns.
+// Heartbeats add nothing to the log.
 func TestSilentHostIsImpaired(t *testing.T) {
 	t.Parallel()
-	const lease = 8 * time.Second // longer than a busy machine stands still
+	const lease = 8 * time.Second // longer than a busy machine stalls
 	c := Start(t, 1, 1, "--host-lease", lease.String())
 	id := c.launch()
 	status := func() string { return c.live().Must("DescribeInstanceStatus", "InstanceId.1", id) }
@@ -349,8 +346,7 @@ func TestSilentHostIsImpaired(t *testing.T) {
 	c.running(id)
 }
 
-// TestUpTakesOthers: a server with its host in one process grows to three servers, and its
-// host is served by whichever leads.
+// TestUpTakesOthers grows a combined server and host to three servers. Whichever server leads then serves that host.
 func TestUpTakesOthers(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 0, 0)
@@ -386,7 +382,7 @@ func TestUpTakesOthers(t *testing.T) {
 	c.launch()
 }
 
-// TestTokens: what tokens are good for, and what not.
+// TestTokens checks which uses of join tokens are accepted and which are refused.
 func TestTokens(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)
@@ -439,7 +435,7 @@ func forge(token string) string {
 	return strings.Join(p, ".")
 }
 
-// lostCertificate gives an agent another's id and nothing else of it.
+// lostCertificate gives an agent another agent's ID, without its certificate.
 func lostCertificate(t *testing.T, of, to *Process) {
 	t.Helper()
 	dir := filepath.Join(to.Data(), "agent")
@@ -447,8 +443,8 @@ func lostCertificate(t *testing.T, of, to *Process) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "host-id"), []byte(of.ID()), 0o600))
 }
 
-// TestRemovedMembersAreRefused: a removed host and a removed server are out at once, on
-// connections that are open too.
+// TestRemovedMembersAreRefused checks that a removed host and a removed server are rejected immediately, even on open
+// connections.
 func TestRemovedMembersAreRefused(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
@@ -472,7 +468,7 @@ func TestRemovedMembersAreRefused(t *testing.T) {
 	testkit.Wait(t, patience, "the removed server to say so", func() bool {
 		return strings.Contains(follower.LogTail(1<<20), "this server was removed")
 	})
-	// Started again it knows of nobody but by its log, and must not advise to go on alone.
+	// After a restart, it knows the other members only from its log, and must not advise recovering as a single server.
 	follower.Kill()
 	follower.Up()
 	testkit.Wait(t, patience, "the removed server to say so again", func() bool {
@@ -480,7 +476,7 @@ func TestRemovedMembersAreRefused(t *testing.T) {
 		return err != nil && strings.Contains(fmt.Sprint(out, err), "this server was removed")
 	})
 	leader.Must("CreateKeyPair", "KeyName", "after", "KeyType", "ed25519")
-	// With one of two dead the other must stay: the quorum needs it.
+	// The leader can be removed after it transfers leadership, but the last server cannot.
 	for _, s := range c.Servers {
 		if s != leader && s != follower {
 			if out, err := leader.CLI("cluster", "remove", leader.ID()); err != nil {
@@ -500,7 +496,8 @@ func TestRemovedMembersAreRefused(t *testing.T) {
 	}
 }
 
-// TestCertificatesRenewInARunningCluster: with a life of seconds all go on.
+// TestCertificatesRenewInARunningCluster checks that the cluster keeps working with certificates that last only
+// seconds.
 func TestCertificatesRenewInARunningCluster(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1, "--certificate-life", "30s")
@@ -515,8 +512,8 @@ func TestCertificatesRenewInARunningCluster(t *testing.T) {
 	}
 }
 
-// TestBackAfterMonths: all machines were off for so long that every certificate has ended. They
-// are a cluster again by themselves, except a host that was removed meanwhile.
+// TestBackAfterMonths has all machines offline until every certificate has expired. The cluster recovers automatically,
+// except for a host that was removed meanwhile.
 func TestBackAfterMonths(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 2, "--certificate-life", "20s")
@@ -539,7 +536,7 @@ func TestBackAfterMonths(t *testing.T) {
 			return m.Ended()
 		})
 	}
-	for _, p := range append(c.Agents[:2:2], c.Servers...) { // hosts ask in vain for a while
+	for _, p := range append(c.Agents[:2:2], c.Servers...) { // the hosts start first, and retry for a while
 		p.Up()
 	}
 	c.Wait("all to be there", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 1 })
@@ -552,8 +549,8 @@ func TestBackAfterMonths(t *testing.T) {
 	c.Servers[0].Must("CreateKeyPair", "KeyName", "after", "KeyType", "ed25519")
 }
 
-// TestDeadServerIsReplaced: a standby gets the vote of a server that died, which is then
-// removed, and may not come back as it was.
+// TestDeadServerIsReplaced checks that a standby is promoted to replace a dead voter. The dead server is then removed,
+// and cannot return with its old identity.
 func TestDeadServerIsReplaced(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 0, "--remove-dead-after", "15s")

@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// forged makes a certificate as somebody can who took the authority's key along.
+// forged creates a certificate as someone with a copy of the CA's key could.
 func forged(t *testing.T, ca *pki.Authority, role pki.Role, id string) *pki.Member {
 	t.Helper()
 	m, err := pki.Join(t.TempDir(), func(csr []byte) (leaf, root []byte, err error) {
@@ -27,7 +27,7 @@ func forged(t *testing.T, ca *pki.Authority, role pki.Role, id string) *pki.Memb
 	return m
 }
 
-// status asks a server's port how it is, as a member.
+// status requests a server's status on its cluster port, as member m.
 func (p *Process) status(m *pki.Member) error {
 	client := &http.Client{Timeout: patience, Transport: &http.Transport{
 		TLSClientConfig: m.ClientConfig(join.ProtoHTTP, func(pki.Identity) error { return nil }), DisableKeepAlives: true,
@@ -39,8 +39,8 @@ func (p *Process) status(m *pki.Member) error {
 	return err
 }
 
-// TestTheAuthoritysWordIsNotEnough: whoever has its key, as a server that was removed does, gets in
-// neither as a new member nor as one that is listed.
+// TestTheAuthoritysWordIsNotEnough checks that the CA's key, which a removed server still has, is not enough to connect
+// as a new or an existing member.
 func TestTheAuthoritysWordIsNotEnough(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)
@@ -68,7 +68,8 @@ func TestTheAuthoritysWordIsNotEnough(t *testing.T) {
 	if log := s.LogTail(1 << 20); !strings.Contains(log, "mica cluster authority replace") {
 		t.Error("the operator does not hear of it")
 	}
-	// The real ones go on, and are known by what each server kept, when none has a state yet.
+	// The real members keep working. Before any server has loaded its state, they are recognized from each server's
+	// saved member list.
 	for _, p := range append(c.Servers[:3:3], host) {
 		p.Kill()
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// TestALostLogIsNoNewCloud: the only server still has --bootstrap, and its log is gone. It does
-// not start, until the log is there again or somebody says that it is gone for good.
+// TestALostLogIsNoNewCloud has a single server that still has --bootstrap and has lost its log. It refuses to start
+// until the log is back, or the operator confirms the loss.
 func TestALostLogIsNoNewCloud(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)
@@ -31,8 +31,8 @@ func TestALostLogIsNoNewCloud(t *testing.T) {
 	c.running(id)
 }
 
-// TestAServerThatLostItsLogComesBack: of three servers, the first still has --bootstrap, and its
-// log is gone. It comes back as a new member, which the old one's vote does not count for.
+// TestAServerThatLostItsLogComesBack has three servers. The first still has --bootstrap and has lost its log. It
+// rejoins as a new member, and does not inherit its old vote.
 func TestAServerThatLostItsLogComesBack(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 1)

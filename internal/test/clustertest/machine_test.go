@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestMachinesSayWhatTheyAre: a command that finds no server says what this machine is, and
-// nobody begins a second cloud on a host of a cluster.
+// TestMachinesSayWhatTheyAre checks that a command that finds no server reports the machine's role, and that a
+// cluster's host refuses to start a second cloud.
 func TestMachinesSayWhatTheyAre(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)

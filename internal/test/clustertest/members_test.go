@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestARemovedHostJoinsAnew: it says once what to do, and doing that in its old data directory
-// makes it a new host. The token that it joined with at first changes nothing.
+// TestARemovedHostJoinsAnew checks that a removed host logs instructions once. Following them in its old data directory
+// makes it a new host. Its original token has no effect.
 func TestARemovedHostJoinsAnew(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)
@@ -46,9 +46,8 @@ func TestARemovedHostJoinsAnew(t *testing.T) {
 	}
 }
 
-// TestAHostThatLostItsFolderComesBack with its id, its name and its instances, by a token that is
-// made for it. Any other token is refused, says which one is wanted, and stays good for another
-// machine.
+// TestAHostThatLostItsFolderComesBack checks that a token created for the host restores its ID, name and instances. Any
+// other token is refused with an error that names the required token, and stays valid for another machine.
 func TestAHostThatLostItsFolderComesBack(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 0)

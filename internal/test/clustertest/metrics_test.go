@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestEveryServerHasAllMetrics, also one that was killed and missed some.
+// TestEveryServerHasAllMetrics includes a server that was killed and missed some samples.
 func TestEveryServerHasAllMetrics(t *testing.T) {
 	t.Parallel()
 	c, now := Start(t, 3, 1), time.Now().Truncate(time.Second)

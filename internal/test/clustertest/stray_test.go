@@ -28,8 +28,8 @@ func (c *Cluster) restoreElsewhere(t *testing.T, lost *Process, file string) *Pr
 	return s
 }
 
-// TestEndedAfterTheBackup: what users ended after the backup is what they made of it when it is
-// restored, and nothing that ended by itself.
+// TestEndedAfterTheBackup checks that instances that users stopped or terminated after the backup keep that state after
+// a restore. This does not apply to guests that ended by themselves.
 func TestEndedAfterTheBackup(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)
@@ -61,8 +61,8 @@ func TestEndedAfterTheBackup(t *testing.T) {
 	c.running(stopped)
 }
 
-// TestYoungerThanTheBackup: guests that were launched after the backup run on when it is restored.
-// They are shown, hold their room, and are adopted or ended by a word.
+// TestYoungerThanTheBackup checks that guests launched after the backup keep running after a restore. They are listed,
+// use capacity, and are adopted or terminated only by a command.
 func TestYoungerThanTheBackup(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)
@@ -89,7 +89,7 @@ func TestYoungerThanTheBackup(t *testing.T) {
 					return false
 				}
 			}
-			return strings.Contains(list, " 3 ") == (len(ids) == 2) // guests: they hold their room
+			return strings.Contains(list, " 3 ") == (len(ids) == 2) // the guests still use capacity
 		}
 	}
 	testkit.Wait(t, patience, "the younger guests to be shown", shown(young, other))

@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestAnOperatorLooksAtTheCluster: an operator looks at a follower just when the leader stands
-// still, then when most servers do, and then when a clock is wrong.
+// TestAnOperatorLooksAtTheCluster checks a follower's status while the leader is frozen, then while a majority is
+// frozen, and then with a wrong clock.
 func TestAnOperatorLooksAtTheCluster(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 3, 0)
@@ -29,7 +29,7 @@ func TestAnOperatorLooksAtTheCluster(t *testing.T) {
 	}
 	second.Signal(syscall.SIGSTOP)
 	for _, args := range [][]string{{"cluster", "status"}, {"cluster", "status", "--json"}} {
-		testkit.Wait(t, patience, "the quorum to be missed", func() bool { // who leads notices after a moment
+		testkit.Wait(t, patience, "the quorum to be missed", func() bool { // the leader notices after a moment
 			_, err = asked.CLI(args...)
 			return err != nil
 		})
@@ -52,7 +52,7 @@ func TestAnOperatorLooksAtTheCluster(t *testing.T) {
 		out, err = asked.CLI("cluster", "status")
 		return err == nil && strings.Contains(out, "("+first.ID()+") is 10m0s ahead") && strings.Count(out, "(server-") == 1
 	})
-	out, _ = asked.CLI("doctor", "--hypervisor", "sim", "--json") // of this machine it may say what it wants
+	out, _ = asked.CLI("doctor", "--hypervisor", "sim", "--json") // checks of the test machine itself may fail
 	if !strings.Contains(out, "("+first.ID()+") is 10m0s ahead") {
 		t.Errorf("the doctor does not see it: %s", out)
 	}

@@ -15,8 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// releases are the commits of programs that this one must get on with: the last one of each
-// schema of the store.
+// releases are the commits that this version must be compatible with: the last commit of each store schema.
 var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443", "68648e0", "9240f03", "47684b0", "d9b6b57", "d32cf04", "19f6dab", "f52441d", "00949f2", "4cd4df6", "1d02cea", "bf29f07", "a8b884d", "b1e7be7"}
 
 // tooOld matches what any release logs when it reads a newer schema.
@@ -170,7 +169,8 @@ var cpuOptions = []string{"CpuOptions.CoreCount", "1", "CpuOptions.ThreadsPerCor
 
 // finishUpgrade raises the schema of a cluster that runs only today's program.
 func finishUpgrade(t *testing.T, server *Process, schema int, image string) {
-	testkit.Wait(t, patience, "the word that the old program can still come back", func() bool { // a server answers before its row says what it knows
+	// A server responds before its row has its supported schema.
+	testkit.Wait(t, patience, "the word that the old program can still come back", func() bool {
 		out, err := server.CLI("cluster", "upgrade")
 		return err == nil && strings.Contains(out, "You can roll back until")
 	})

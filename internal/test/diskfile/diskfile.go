@@ -1,5 +1,5 @@
-// Package diskfile makes, for tests, the files that people have disks in: each format as its
-// own hypervisor's tools write it, in whatever people pack it.
+// Package diskfile creates disk image files for tests. It writes each format as its hypervisor's tools do, in the
+// common archive and compression formats.
 package diskfile
 
 import (
@@ -35,8 +35,7 @@ var Formats = []Format{
 	{"OVA", ".ova", []string{"vmdk", "-o", "subformat=streamOptimized"}},
 }
 
-// Make writes a disk, which is a file of QEMU's format from, to dir/disk and the format's
-// extension.
+// Make converts the file disk, whose QEMU format is from, to dir/disk with this format's extension.
 func (f Format) Make(disk, from, dir string) (string, error) {
 	out := filepath.Join(dir, "disk"+f.Extension)
 	to := out
@@ -93,13 +92,13 @@ func addToTar(t *tar.Writer, file string) error {
 	return err
 }
 
-// A Packing is what a file is packed in; its name is what it adds to the file's.
+// A Packing is an archive or compression format, named by its file extension.
 type Packing string
 
 // Packings are those that Mica unpacks. The first is none.
 var Packings = []Packing{"", ".gz", ".xz", ".zst", ".bz2", ".zip", ".tar.gz"}
 
-// Pack packs a file beside it, and returns the new file.
+// Pack writes a packed copy next to a file, and returns the copy's path.
 func (p Packing) Pack(file string) (string, error) {
 	out := file + string(p)
 	switch p {
@@ -148,7 +147,7 @@ type nopCloser struct{ io.Writer }
 
 func (nopCloser) Close() error { return nil }
 
-// through writes a file to w and closes that.
+// through copies a file to w, and closes w.
 func through(w io.WriteCloser, file string) error {
 	in, err := os.Open(file)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 
 const ec2Trust = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}}`
 
-// TestAccess: users and roles may do what their policies say, and nothing from the moment that their
-// key ends.
+// TestAccess checks that users and roles have the permissions of their policies, and lose them as soon as their key is
+// revoked.
 func TestAccess(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	m.Extra["AMI"] = m.ImportTiny()
@@ -61,7 +61,7 @@ fails("UnauthorizedOperation", as_(session, "ec2").describe_instances)
 `)
 }
 
-// TestAGuestHasItsRole: what a guest finds in its metadata lets it call the API as its role.
+// TestAGuestHasItsRole checks that the credentials in a guest's metadata let it call the API as its role.
 func TestAGuestHasItsRole(t *testing.T) {
 	m := real(t)
 	ami := m.ImportTiny()
@@ -82,7 +82,7 @@ fails("UnauthorizedOperation", boto3.client("ec2", **guest).create_vpc, CidrBloc
 `)
 }
 
-// webRole makes a role for guests that look at things, and its instance profile.
+// webRole creates a read-only role for guests, and its instance profile.
 func (m *Mica) webRole() {
 	m.MustAWS(nil, "iam", "create-role", "--role-name", "web", "--assume-role-policy-document", ec2Trust)
 	m.MustAWS(nil, "iam", "attach-role-policy", "--role-name", "web", "--policy-arn", "arn:aws:iam::aws:policy/AmazonEC2ReadOnlyAccess")
@@ -90,9 +90,8 @@ func (m *Mica) webRole() {
 	m.MustAWS(nil, "iam", "add-role-to-instance-profile", "--instance-profile-name", "web", "--role-name", "web")
 }
 
-// callsByRole: Amazon's Python client in a guest without a key on its disk calls the API by the name that its
-// VPC has for it, checks its certificate, is refused what the role lacks, and goes on with new credentials
-// when the old ones end.
+// callsByRole runs boto3 in a guest that has no stored key. The client calls the API by its DNS name in the VPC,
+// verifies the certificate, is denied what the role lacks, and continues with new credentials when the old ones expire.
 func (m *Mica) callsByRole(key string, g Guest) {
 	m.t.Helper()
 	const from = "/usr/lib/python3/dist-packages"
@@ -163,7 +162,7 @@ print(session.get_credentials().access_key != before)
 			m.t.Errorf("the guest's client said %q, want %q: %v %s", lines.Text(), w, call.Wait(), &said)
 			return
 		}
-		if w == "again?" { // the metadata service asks for new credentials when it is new itself
+		if w == "again?" { // a restarted metadata service requests new credentials
 			m.Stop()
 			m.Up()
 			if _, err := in.Write([]byte("\n")); err != nil {

@@ -18,12 +18,13 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestAccountsAreApart: over the wire, for every action that there is, what is another
-// account's is as if it were not there, and nothing changes.
+// TestAccountsAreApart calls every action over the network with another account's resources. They must appear not to
+// exist, and nothing may change.
 func TestAccountsAreApart(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "6"}})
 	other := m.NewAccount("other")
-	m.CLI("quota", "set", other.Keys.Account, "vcpus-standard=unlimited", "dedicated-hosts-per-region=unlimited") // it asks for more than there is
+	// The test requests more than the cloud's capacity.
+	m.CLI("quota", "set", other.Keys.Account, "vcpus-standard=unlimited", "dedicated-hosts-per-region=unlimited")
 	if log := m.CLI("log", "show"); !strings.Contains(log, "CreateAccount by operator") || strings.Contains(m.CLI("log", "show", "--json"), other.Keys.Secret) {
 		t.Errorf("the log does not tell of the account, or tells its secret:\n%s", log)
 	}
@@ -39,7 +40,7 @@ func TestAccountsAreApart(t *testing.T) {
 			}
 			var said strings.Builder
 			for line := range strings.Lines(string(log)) {
-				if !strings.Contains(line, `"Actor":"control"`) { // what time brings is nobody's change
+				if !strings.Contains(line, `"Actor":"control"`) { // background changes by the control plane do not count
 					said.WriteString(line)
 				}
 			}
@@ -57,7 +58,7 @@ func TestAccountsAreApart(t *testing.T) {
 			t.Fatalf("%s: %s", call, got.Text)
 		}
 	}
-	// The same token of another account is another request.
+	// Another account's request with the same client token is a separate request.
 	got := w.Second("RunInstances", url.Values{"ImageId": {w.Shared}, "InstanceType": {"t3.nano"}, "MinCount": {"1"}, "MaxCount": {"1"}, "ClientToken": {"same"}})
 	if got.Status != 200 || strings.Contains(got.Text, w.Private) {
 		t.Fatalf("a token that another account has used: %s", got.Text)
@@ -97,9 +98,8 @@ func (m *Mica) only(t *testing.T) string {
 	return all[0].ID
 }
 
-// TestSharedImages: launch permission lets another account see and launch an image, to
-// change it never; without it the image is gone for that account, and what it launched
-// lives on.
+// TestSharedImages checks that launch permission lets another account see and launch an image, but never modify it.
+// Revoking it hides the image from that account, whose instances keep running.
 func TestSharedImages(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	other := m.NewAccount("other")
@@ -144,9 +144,8 @@ func TestSharedImages(t *testing.T) {
 	}
 }
 
-// TestSameAddressInTwoAccounts: default VPCs have the same addresses. Two guests with one
-// private address on one host do not hear of each other; each is who its own
-// neighbours meet there.
+// TestSameAddressInTwoAccounts uses default VPCs, which all have the same CIDR block. Two guests with the same private
+// address on one host are isolated, and each is reachable only from its own VPC.
 func TestSameAddressInTwoAccounts(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	first := real(t)
@@ -161,12 +160,11 @@ func TestSameAddressInTwoAccounts(t *testing.T) {
 	for _, id := range []string{a, b} {
 		first.WaitConsole(id, "MICA-TINY: ready", patience)
 	}
-	// Each metadata service says whose the address is.
+	// Each metadata service identifies its own instance at that address.
 	for _, id := range []string{a, b} {
 		first.WaitConsole(id, "metadata instance-id="+id+" local-ipv4="+same, time.Second)
 	}
-	// The second account's neighbour meets its own account's guest, and is not there for
-	// the first account.
+	// The second account's neighbour reaches its own account's guest, and is invisible to the first account.
 	probe := "timeout 5 wget -q -O - http://" + same + "/ | sed 's/^/PROBE neighbour /'; echo PROBE done"
 	c := run(second, elsewhere, "--security-group-ids", group[second], "--user-data", UserData(probe))
 	second.WaitConsole(c, "MICA-TINY: ready", patience)
@@ -189,7 +187,7 @@ func TestSameAddressInTwoAccounts(t *testing.T) {
 			return err == nil && strings.TrimSpace(string(out)) == g.InstanceID
 		})
 	}
-	// What one account takes away, the other keeps.
+	// One account's deletions do not affect the other account.
 	first.MustAWS(nil, "ec2", "terminate-instances", "--instance-ids", a)
 	first.WaitState(a, "terminated")
 	testkit.Wait(t, patience, "the first account's namespace to go", func() bool {

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestAnsible makes a VPC with all that belongs to it, a key pair, and an instance with a role. Run again,
-// the play changes nothing.
+// TestAnsible creates a VPC with its related resources, a key pair, and an instance with a role. A second run of the
+// play changes nothing.
 func TestAnsible(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	testkit.NotShort(t)

@@ -38,8 +38,8 @@ def health(group):
     return elb.describe_target_health(TargetGroupArn=group)["TargetHealthDescriptions"][0]["TargetHealth"]
 `
 
-// TestLoadBalancers: requests and connections reach a real guest, from outside and from itself, as far as security groups
-// let them, and also while Mica does not run.
+// TestLoadBalancers checks that requests and connections reach a real guest, from outside and from the guest itself, as
+// security groups allow. They also work while Mica is stopped.
 func TestLoadBalancers(t *testing.T) {
 	testkit.NeedProgram(t, "haproxy")
 	nameServer := testkit.FreeAddress(t)
@@ -115,7 +115,8 @@ until("their interfaces to go", lambda: len(ec2.describe_network_interfaces()["N
 	})
 }
 
-// datagramsReturn sends one to an address, and answers it in a namespace of the VPC. The tiny guest has no program for that.
+// datagramsReturn sends a datagram to an address, and answers it from a namespace of the VPC, because the tiny guest
+// has no program for that.
 func datagramsReturn(t *testing.T, namespace, address string) {
 	echo := exec.CommandContext(t.Context(), "ip", "netns", "exec", namespace, "/usr/bin/python3", "-c",
 		`import socket; s = socket.socket(type=socket.SOCK_DGRAM); s.bind(("", 5300)); s.sendto(*s.recvfrom(9))`)

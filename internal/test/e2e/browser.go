@@ -20,7 +20,7 @@ import (
 type Browser struct {
 	m       *Mica
 	ctx     context.Context
-	Trouble []string // what the page's script or its policy complained of
+	Trouble []string // errors from the page's scripts and its content security policy
 
 	inspected map[string]bool
 }
@@ -31,12 +31,13 @@ func (m *Mica) Browser() *Browser {
 	testkit.NeedProgram(m.t, "chromium")
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath("chromium"), chromedp.WindowSize(1440, 900), chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
-		chromedp.Flag("ignore-certificate-errors", true)) // tests have servers of their own
+		chromedp.Flag("ignore-certificate-errors", true)) // test servers use their own certificates
 	if os.Geteuid() == 0 { // Chromium does not start as root otherwise
 		options = append(options, chromedp.NoSandbox)
 	}
 	all, end := chromedp.NewExecAllocator(context.Background(), options...)
-	ctx, leave := chromedp.NewContext(all, chromedp.WithErrorf(func(string, ...any) {})) // of events that are newer than the library
+	// Ignores errors about events that the library does not know.
+	ctx, leave := chromedp.NewContext(all, chromedp.WithErrorf(func(string, ...any) {}))
 	m.t.Cleanup(func() { leave(); end() })
 	b := &Browser{m: m, ctx: ctx, inspected: map[string]bool{}}
 	chromedp.ListenTarget(ctx, func(event any) {
@@ -67,7 +68,8 @@ func (b *Browser) Do(actions ...chromedp.Action) {
 	ctx, cancel := context.WithTimeout(b.ctx, time.Minute)
 	defer cancel()
 	err := chromedp.Run(ctx, actions...)
-	for err != nil && strings.Contains(err.Error(), "ERR_NETWORK_CHANGED") { // another test made an interface: a page did not begin to load
+	// Another test created an interface, which aborted the page load.
+	for err != nil && strings.Contains(err.Error(), "ERR_NETWORK_CHANGED") {
 		err = chromedp.Run(ctx, actions...)
 	}
 	if err != nil {
@@ -78,7 +80,7 @@ func (b *Browser) Do(actions ...chromedp.Action) {
 func (b *Browser) text() (out string) {
 	ctx, cancel := context.WithTimeout(b.ctx, 10*time.Second)
 	defer cancel()
-	_ = chromedp.Run(ctx, chromedp.Evaluate("document.body.innerText", &out)) // it is for a message about something else
+	_ = chromedp.Run(ctx, chromedp.Evaluate("document.body.innerText", &out)) // only used in another error's message
 	return out
 }
 
@@ -88,7 +90,7 @@ func (b *Browser) Sees(text string) {
 	b.Do(chromedp.Poll(fmt.Sprintf("document.body.innerText.includes(%q)", text), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
 }
 
-// Click clicks a button or link by what it says, wherever the page moves it meanwhile.
+// Click clicks a button or link by its text, even if the page moves it meanwhile.
 func (b *Browser) Click(text string) {
 	b.m.t.Helper()
 	b.click(fmt.Sprintf(`(//button|//a|//summary)[not(@disabled)][normalize-space()=%q]`, text))
@@ -159,7 +161,7 @@ func (b *Browser) accessible(axe, path string) {
 	}
 }
 
-// Tab moves the keyboard's focus on until it is where a person who cannot see a pointer wants it: at what has this name.
+// Tab moves the keyboard focus until it reaches the element with this name.
 func (b *Browser) Tab(name string) {
 	b.m.t.Helper()
 	for range 150 {
@@ -172,13 +174,13 @@ func (b *Browser) Tab(name string) {
 	b.m.t.Fatalf("the keyboard does not get to %q on the page:\n%s", name, b.text())
 }
 
-// Keys types.
+// Keys types text.
 func (b *Browser) Keys(text string) {
 	b.m.t.Helper()
 	b.Do(chromedp.KeyEvent(text))
 }
 
-// Saves returns the folder where files land that pages have the browser save.
+// Saves returns the directory in which the browser saves downloads.
 func (b *Browser) Saves() string {
 	b.m.t.Helper()
 	dir := b.m.t.TempDir()

@@ -23,9 +23,9 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestManyClients has 32 clients launch, stop, start and terminate on 100 hosts that they
-// more than fill; once undisturbed, and once with mica killed in the middle and started
-// again, when every client asks again until it is answered.
+// TestManyClients has 32 clients launch, stop, start and terminate instances on 100 hosts, exceeding their capacity. It
+// runs once undisturbed, and once with mica killed and restarted midway, while each client retries until it gets a
+// response.
 func TestManyClients(t *testing.T) {
 	for name, kill := range map[string]bool{"undisturbed": false, "killed": true} {
 		t.Run(name, func(t *testing.T) {
@@ -36,7 +36,7 @@ func TestManyClients(t *testing.T) {
 	}
 }
 
-// What a crowd is made of: t3.nano has 2 vCPUs, so that a host of it has room for one.
+// The size of the test. A t3.nano has 2 vCPUs, so each host has capacity for one.
 const (
 	clients    = 32
 	rounds     = 16 // of each client
@@ -49,7 +49,7 @@ type crowd struct {
 	m      *Mica
 	killed bool
 	done   atomic.Int64 // calls that were answered
-	full   atomic.Int64 // of these, with no capacity
+	full   atomic.Int64 // the calls that failed for lack of capacity
 
 	mu    sync.Mutex
 	wants map[string]string // the state that an instance is to end in
@@ -130,7 +130,7 @@ func (w *crowd) want(state string, ids ...string) {
 	}
 }
 
-// launch asks for instances twice at once with one token: both hear of one reservation.
+// launch sends two concurrent requests with one client token. Both must return the same reservation.
 func (w *crowd) launch(token, ami string, count int) []string {
 	var answers [2]harness.Reservation
 	var codes [2]string
@@ -171,8 +171,8 @@ func (w *crowd) about(id, action string) (response, code string) {
 	return response, code
 }
 
-// call makes a call, again while mica is away, and returns the error's code. The only server error that it accepts is a
-// lack of capacity, for which EC2 sends status 500.
+// call makes a call, retrying while mica is down, and returns the error code. The only server error that it accepts is
+// insufficient capacity, for which EC2 sends status 500.
 func (w *crowd) call(try func() error) (code string) {
 	for deadline := time.Now().Add(patience); ; <-time.After(20 * time.Millisecond) {
 		err := try()
@@ -194,8 +194,7 @@ func (w *crowd) call(try func() error) (code string) {
 	}
 }
 
-// check holds what is so at any moment: no host has more than it can take, and no address
-// is held twice.
+// check verifies the invariants that always hold: no host is over capacity, and no address is assigned twice.
 func (w *crowd) check() {
 	body, err := w.m.Admin("/v1/hosts")
 	if err != nil {
@@ -228,8 +227,8 @@ func (w *crowd) check() {
 	}
 }
 
-// wrong lists the instances that are not what was acknowledged, and those of which nobody
-// was answered.
+// wrong lists the instances whose state differs from the acknowledged state, and those whose launch was never
+// acknowledged.
 func (w *crowd) wrong() []string {
 	left := maps.Clone(w.wants)
 	var out []string
@@ -249,7 +248,7 @@ func (w *crowd) wrong() []string {
 	return out
 }
 
-// held compares what hosts are said to hold with the guests that are placed on them.
+// held compares the hosts' reported usage with the guests that are placed on them.
 func (w *crowd) held() {
 	var hosts []struct {
 		ID                string

@@ -11,7 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// TestConsoleEdits: what the launch form shows for boto3 launches the same. Details are changed in place, and who comes second gets a message.
+// TestConsoleEdits checks that the launch form's boto3 code launches the same instance. Details are edited in place,
+// and the second of two conflicting edits gets a message.
 func TestConsoleEdits(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
@@ -53,7 +54,7 @@ func TestConsoleEdits(t *testing.T) {
 	b.Submit("Attach to", id)
 	b.Sees("/dev/sdf, 7 GiB")
 
-	// A form outlives its server.
+	// A form survives a restart of the server.
 	b.Click("Launch")
 	b.Fill("Name", "half filled")
 	m.Kill()

@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// issuer has an OpenID Connect issuer that takes everybody for amy.
+// issuer starts an OpenID Connect issuer that authenticates everyone as amy.
 func issuer(t *testing.T) *httptest.Server {
 	t.Helper()
 	private, err := rsa.GenerateKey(rand.Reader, 2048)
@@ -50,7 +50,8 @@ func issuer(t *testing.T) *httptest.Server {
 	return s
 }
 
-// TestConsoleByIssuer: somebody signs in by the issuer that an account trusts, and may do what the role may.
+// TestConsoleByIssuer signs in through an issuer that an account trusts, and checks that the session has the role's
+// permissions.
 //
 //testrun:covers controlplane/services/sts
 func TestConsoleByIssuer(t *testing.T) {

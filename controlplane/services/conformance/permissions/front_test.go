@@ -66,7 +66,7 @@ func newFront(t *testing.T, w *world, s kit.Service) *front {
 func (f *front) records() (text []byte) {
 	ended, cancel := context.WithCancel(context.Background())
 	cancel()
-	f.trail.Run(ended) // it writes what waits
+	f.trail.Run(ended) // flushes the pending records
 	files, _ := filepath.Glob(filepath.Join(f.trail.Dir, "*", "*"))
 	for _, file := range files {
 		content, err := os.ReadFile(file)

@@ -19,7 +19,7 @@ import (
 // lister calls a Describe and returns the ids that it shows and the next token.
 type lister func(w *world, ids []string, filters []*gen.Filter, max *int64, token *string) ([]string, *string, error)
 
-// describes has every paged Describe of this half, with the error codes for its ids.
+// describes has every paged Describe action of this package, with the error codes for its IDs.
 var describes = map[string]struct {
 	list    lister
 	kind    resource.IDKind
@@ -174,7 +174,7 @@ func TestDescribePages(t *testing.T) {
 	ec2test.WantCode(t, err, "InvalidNextToken", "a token of another account")
 }
 
-// copyRows makes one more row of each network table, for numbers only.
+// copyRows adds a row to each network table, only to increase the number of rows.
 func copyRows(tx *store.Tx, n int) error {
 	id := func(old string) string { return old[:len(old)-3] + fmt.Sprintf("%03x", n) }
 	v := *ec2test.First(store.VPCs.List(tx))
@@ -207,8 +207,7 @@ func copyRows(tx *store.Tx, n int) error {
 	return nil
 }
 
-// TestFilterValues gives each filter that can match a value that does, and one close to
-// it that does not.
+// TestFilterValues tries a matching value and a near miss for each filter that can match.
 func TestFilterValues(t *testing.T) {
 	w := newWorld(t)
 	vpc, subnet, group := w.DefaultVPC(), w.Subnet("eu-central-1a"), w.DefaultGroup()

@@ -96,7 +96,7 @@ func TestEnsureAccountNetworkAgainChangesNothing(t *testing.T) {
 	}
 }
 
-// Every subnet has a VXLAN identifier of its own, and one from before there were any gets one.
+// Every subnet has a unique VNI. A subnet created before VNIs existed is given one.
 func TestSubnetsHaveVNIs(t *testing.T) {
 	w := newWorld(t)
 	old := *w.Subnet("eu-central-1a")
@@ -266,7 +266,7 @@ func TestMACIsLocalAndUnicast(t *testing.T) {
 	}
 }
 
-// TestAssociationsAndDetachedGateways shows what the default network does not have.
+// TestAssociationsAndDetachedGateways covers states that do not occur in the default network.
 func TestAssociationsAndDetachedGateways(t *testing.T) {
 	w := newWorld(t)
 	subnet := w.Subnet("eu-central-1b").ID

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/ec2test"
 )
 
-// An operator's setting counts, and EC2's default where there is none.
+// The operator's setting overrides EC2's default quota.
 func TestQuotasCanBeRaised(t *testing.T) {
 	w := newWorld(t)
 	w.api.cloud.Quotas = map[string]int{"network-acls-per-vpc": 2}

@@ -22,7 +22,7 @@ import (
 type ruleMachine struct {
 	w      *world
 	groups []string
-	want   map[ruleSet]map[string]string // description by what is permitted
+	want   map[ruleSet]map[string]string // descriptions by permission
 }
 
 type ruleSet struct {
@@ -40,7 +40,7 @@ func newRuleMachine(t *rapid.T) *ruleMachine {
 	return m
 }
 
-// stated is a permission and what it comes to, worked out apart from the code.
+// stated is a permission and its expected result, computed independently of the code under test.
 type stated struct {
 	perm        *gen.IpPermission
 	text        string
@@ -170,10 +170,10 @@ func (m *ruleMachine) revoke(t *rapid.T) {
 	}
 }
 
-// revokeByID takes any rule there is, and tries it in both groups and directions.
+// revokeByID picks any existing rule, and tries to revoke it in both groups and both directions.
 func (m *ruleMachine) revokeByID(t *rapid.T) {
 	all := slices.Collect(store.SecurityRules.List(m.w.DB.Stale()))
-	slices.SortFunc(all, func(x, y *model.SecurityRule) int { // ids are random: draw from something that is not
+	slices.SortFunc(all, func(x, y *model.SecurityRule) int { // IDs are random, so sort by something deterministic
 		return slices.Compare([]string{x.Group, permissionOf(x).String()}, []string{y.Group, permissionOf(y).String()})
 	})
 	rule := rapid.SampledFrom(all).Draw(t, "rule")
@@ -252,7 +252,7 @@ func (m *ruleMachine) check(t *rapid.T) {
 	}
 }
 
-// TestRulesAgainstModel runs random sequences of what can be done to rules.
+// TestRulesAgainstModel runs random sequences of operations on rules.
 func TestRulesAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := newRuleMachine(t)
@@ -267,8 +267,8 @@ func TestRulesAgainstModel(t *testing.T) {
 	})
 }
 
-// TestAcceptedPermissionsAreSound: whatever a request states, what is taken of it is
-// within what a firewall can express, and every refusal is the client's fault.
+// TestAcceptedPermissionsAreSound checks that a firewall can express every accepted permission, and that every refusal
+// is a client error.
 func TestAcceptedPermissionsAreSound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := func(label string) *int64 {

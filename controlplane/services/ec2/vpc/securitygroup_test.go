@@ -80,7 +80,7 @@ func TestNewSecurityGroup(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-	// The first egress rule must be there as a rule too, or Terraform never comes to rest.
+	// The default egress rule must also be listed as a rule, or Terraform's plan never converges.
 	rules := ec2test.Must(w, ec2test.Look, w.api.describeSecurityGroupRules, &gen.DescribeSecurityGroupRulesRequest{Filters: ec2test.Filter("group-id", *out.GroupId)}).SecurityGroupRules
 	if len(rules) != 1 || !*rules[0].IsEgress || *rules[0].CidrIpv4 != "0.0.0.0/0" || *rules[0].IpProtocol != "-1" || *rules[0].FromPort != -1 || *rules[0].ToPort != -1 || rules[0].Tags == nil {
 		t.Errorf("rules %+v", rules)

@@ -70,7 +70,7 @@ func TestAuthorizeValues(t *testing.T) {
 	for n, tt := range []struct {
 		reason string
 		perm   *gen.IpPermission
-		rule   string // what comes of it, "" for an error
+		rule   string // the resulting rule, or "" for an error
 		code   string
 	}{
 		{"a port", perm("tcp", 22, 22, "10.0.0.0/8"), "peer: 10.0.0.0/8, TCP, from port: 22, to port: 22, ALLOW", ""},
@@ -170,7 +170,7 @@ func TestAuthorizeValues(t *testing.T) {
 			if len(set) != 1 || *set[0].IsEgress != egress || *set[0].GroupId != *g || *set[0].GroupOwnerId != ec2test.Account {
 				t.Errorf("%s: the answer has %+v", tt.reason, set)
 			}
-			// What was authorized can be revoked in the same words.
+			// A rule can be revoked with the same parameters that authorized it.
 			if egress {
 				_, err = ec2test.Do(w, w.api.revokeEgress, &gen.RevokeSecurityGroupEgressRequest{GroupId: g, IpPermissions: perms(tt.perm)})
 			} else {
@@ -338,7 +338,7 @@ func TestRevoke(t *testing.T) {
 	if got := w.rulesText(g, false); got != nil {
 		t.Errorf("left %v", got)
 	}
-	// What Terraform does with each new group.
+	// Terraform does this with each new group.
 	_, err := ec2test.Do(w, w.api.revokeEgress, &gen.RevokeSecurityGroupEgressRequest{GroupId: &g, IpPermissions: perms(perm("-1", 0, 0, "0.0.0.0/0"))})
 	ec2test.WantCode(t, err, "", "the first egress rule")
 	_, err = ec2test.Do(w, w.api.revokeEgress, &gen.RevokeSecurityGroupEgressRequest{GroupId: &g, IpPermissions: perms(all6)})

@@ -10,14 +10,14 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// largest is a managed policy as large as IAM takes it, all of it one sort of pattern.
+// largest returns a managed policy of the maximum size, filled with one kind of pattern.
 func largest(pattern string) string {
 	head, tail := `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"*","Resource":["`, `"]}]}`
 	return head + "arn:aws:ec2:*:*:" + pattern + strings.Repeat(`","arn:aws:ec2:*:*:`+pattern, (6144-len(head)-len(tail))/(len(pattern)+20)-1) + tail
 }
 
-// The patterns that cost most, in ten times the usual number of policies, over the longest ARN:
-// work that grows with a power of the length would not end.
+// This test matches the most expensive patterns, in ten times the usual number of policies, against the longest ARN. It
+// would not finish if the cost grew with a power of the length.
 func TestTheMostExpensivePatterns(t *testing.T) {
 	arn := "arn:aws:ec2:r:111111111111:" + strings.Repeat("a", 2000)
 	for _, pattern := range []string{strings.Repeat("*a", 2000) + "b", strings.Repeat("*?", 2000) + "b", "*" + strings.Repeat("?", 900) + "b*" + strings.Repeat("a?", 400) + "b", strings.Repeat("a*", 20) + "b", "*a?a?a?a?b*"} {
@@ -35,7 +35,7 @@ func TestTheMostExpensivePatterns(t *testing.T) {
 	}
 }
 
-// Long texts are searched in another way than short ones. Both find the same.
+// Long and short texts use different search algorithms, which must give the same results.
 func TestLongTextsAreSearchedAlike(t *testing.T) {
 	for seed := range 2000 {
 		g := generator{rand.New(rand.NewPCG(uint64(seed), 2))}

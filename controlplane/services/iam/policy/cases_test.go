@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// The rules here are those of the IAM User Guide's reference of policies, in our words. What is
-// expected is model-labelled.
+// These rules are paraphrased from the policy reference in the IAM User Guide. The expected results are model-labelled.
 
 func mustParse(t *testing.T, kind Kind, document string) *Policy {
 	t.Helper()
@@ -208,7 +207,7 @@ func TestActionsAndResources(t *testing.T) {
 	}
 }
 
-// What policies of several sorts make of a request together.
+// This test checks how policies of different types combine.
 func TestSorts(t *testing.T) {
 	const (
 		all, none = `{"Effect":"Allow","Action":"*","Resource":"*"}`, `{"Effect":"Allow","Action":"x:Y","Resource":"*"}`
@@ -307,7 +306,7 @@ func TestSorts(t *testing.T) {
 	}
 }
 
-// Who may take on a role. A trust policy must allow it, and names its principals alone.
+// A role can be assumed only if its trust policy allows it, and only by the principals that the policy names.
 func TestTrust(t *testing.T) {
 	const take = `{"Effect":"Allow","Action":"sts:AssumeRole","Resource":"arn:aws:iam::111111111111:role/deploy"}`
 	bob := Principal{Kind: User, Account: "222222222222", Name: "bob"}
@@ -360,7 +359,7 @@ func TestDecisionsNameTheirStatement(t *testing.T) {
 	}
 }
 
-// Tags that differ in nothing but case let nobody pass.
+// Tags that differ only in case cannot be used to gain access.
 func TestTagsThatDifferInCase(t *testing.T) {
 	c := Context{}
 	c.Tags("aws:ResourceTag", map[string]string{"owner": "bob", "Owner": "amy", "a": "x"})

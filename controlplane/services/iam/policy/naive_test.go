@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// A second implementation, as plain as the documentation reads: it looks at the JSON each time
-// and turns patterns into regular expressions. It shares nothing with the first.
+// This is an independent second implementation that follows the documentation literally. It reads the JSON on each
+// call, and turns patterns into regular expressions.
 
 type document = map[string]any
 
@@ -198,7 +198,7 @@ func naiveDecide(sorts [][]document, action, resource string, request map[string
 	return "allowed"
 }
 
-// generator makes policies and requests of so few words that they often meet.
+// generator creates policies and requests from a small vocabulary, so that they often match.
 type generator struct{ *rand.Rand }
 
 func of[T any](g generator, list ...T) T { return list[g.IntN(len(list))] }
@@ -272,7 +272,7 @@ func (g generator) policies(most int) []document {
 	return out
 }
 
-// Both implementations decide alike. MICA_DECISIONS says how many requests are made up.
+// Both implementations must reach the same decisions. MICA_DECISIONS sets the number of random requests.
 func TestTwoImplementationsAgree(t *testing.T) {
 	n := 2000
 	if s := os.Getenv("MICA_DECISIONS"); s != "" {

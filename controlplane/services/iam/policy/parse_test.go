@@ -57,7 +57,7 @@ func TestMalformedDocuments(t *testing.T) {
 	}
 }
 
-// What people save is taken.
+// Documents are accepted in the forms in which people save them.
 func TestDocumentsAsTheyAreSaved(t *testing.T) {
 	for _, document := range []string{
 		"\ufeff{\"Version\":\"2012-10-17\",\r\n\"Statement\":[{\"Sid\":\"\",\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"*\"},{\"Sid\":\"\",\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"*\"}]}\r\n\r\n",

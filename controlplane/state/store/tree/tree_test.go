@@ -85,7 +85,7 @@ func wellFormed(t interface{ Fatalf(string, ...any) }, tree Tree) {
 	}
 }
 
-// randomKey makes keys that share beginnings.
+// randomKey returns keys that share prefixes.
 func randomKey(r *rand.Rand, space int) string {
 	k := fmt.Sprintf("i-%017x", uint64(r.IntN(space))*0x9E3779B97F4A7C15>>4)
 	switch r.IntN(12) {
@@ -117,7 +117,7 @@ func randomValue(r *rand.Rand, n int) string {
 	return v
 }
 
-// Random edits make what they make of a map, and versions that are held stay as they were.
+// Random edits give the same result as on a map, and earlier versions of the tree do not change.
 func TestEditsAreAsOfAMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 1))
@@ -158,7 +158,7 @@ func TestEditsAreAsOfAMap(t *testing.T) {
 		}
 		loaded, leaves := pack(t, tree, values)
 		same(t, loaded, model)
-		// Another history of the same content packs the same.
+		// The same content packs to the same bytes, whatever the order of edits.
 		other := New(values).Edit(&w)
 		for k, v := range model { // in any order
 			other.Put(k, v)
@@ -187,7 +187,7 @@ func pack(t interface{ Fatalf(string, ...any) }, tree Tree, values bool) (Tree, 
 	return l.Tree(), leaves
 }
 
-// A cursor finds the first key from one on, wherever it was before.
+// A cursor finds the first key at or after a given key, from any previous position.
 func TestSeek(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	var w Scratch
@@ -238,7 +238,7 @@ func TestDelta(t *testing.T) {
 	})
 }
 
-// Whatever comes as a leaf is refused, or can be read to its end.
+// Any input is either refused as a leaf, or can be read to its end.
 func FuzzLoad(f *testing.F) {
 	var w scratch
 	f.Add(w.make(valued, []entry{{"i-1", "a value that is long"}, {"i-2", "a value that is longer"}}), true)

@@ -22,7 +22,7 @@ const (
 	day     = 24 * time.Hour
 )
 
-// A cloud has all services, and a host that the test speaks for.
+// A cloud has all services, and a simulated host.
 type cloud struct {
 	*servicetest.Caller
 	t     *testing.T

@@ -1,4 +1,4 @@
-// Package agentbench measures what a server spends on agents that do nothing but beat.
+// Package agentbench measures a server's cost for idle agents that only send heartbeats.
 package agentbench
 
 import (
@@ -32,11 +32,11 @@ type Result struct {
 	Beats   int64
 }
 
-// lease is a server's default; an agent beats four times in it.
+// lease is the server's default lease. An agent sends four heartbeats per lease.
 const lease = 30 * time.Second
 
-// Agents connects agents that only beat, each over a connection of its own in this
-// process's memory, to a server with a log in dir, and measures for a while.
+// Agents connects n idle agents to a server with a log in dir, each over its own in-memory connection, and measures for
+// the given span.
 func Agents(ctx context.Context, dir string, n int, span time.Duration) (Result, error) {
 	node, err := consensus.Open(consensus.Config{ID: "bench", Dir: dir, Bootstrap: true, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
@@ -90,7 +90,7 @@ func Agents(ctx context.Context, dir string, n int, span time.Duration) (Result,
 	return out, nil
 }
 
-// settle waits until all agents are written down and all they were sent is behind them.
+// settle waits until all agents are registered and have processed everything that was sent to them.
 func settle(ctx context.Context, node *consensus.Node, n int) error {
 	for {
 		changed := node.Changed()
@@ -120,7 +120,7 @@ func used() time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-// beater is an agent that has nothing to do.
+// beater is an agent that only sends heartbeats.
 type beater struct {
 	id, name string
 	after    time.Duration

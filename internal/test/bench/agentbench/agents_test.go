@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// TestAgents: the kit measures what it says, at a size that costs nothing. Heartbeats add
-// no entry to the log.
+// TestAgents runs the benchmark at a small size, and checks that heartbeats add no log entries.
 func TestAgents(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()

@@ -38,10 +38,9 @@ const (
 	publicK = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJmZx0Zc9Q6mS0o0c9VJ0Uj7YyqQwKcT1R5yGJ6mZl0w bench"
 )
 
-// Mutations has clients, each on a connection of its own, import n key pairs in all, and
-// returns how often and how fast they were answered. The server is one voter with its
-// log in dir, which must be empty. Requests are signed before the clock starts: the
-// clients' own work is not what is measured.
+// Mutations imports n key pairs in total from several clients, each with its own connection, and returns the throughput
+// and latency. The server is a single voter with its log in dir, which must be empty. Requests are signed beforehand,
+// so that the clients' work is not measured.
 func Mutations(dir string, clients, n int) (r raftbench.Result, err error) {
 	node, err := raftbench.OpenNode(dir)
 	if err != nil {
@@ -130,8 +129,7 @@ func measure(address string, work [][][]byte) (raftbench.Result, error) {
 	return raftbench.Result{Clients: len(work), Rate: float64(len(all)) / elapsed.Seconds(), P50: all[len(all)/2], P99: all[len(all)*99/100]}, nil
 }
 
-// ask is as little of an HTTP client as will do: it shares the machine's cores with
-// what is measured.
+// ask is a minimal HTTP client, because it shares the machine's cores with the server under test.
 func ask(c net.Conn, requests [][]byte) ([]time.Duration, error) {
 	took := make([]time.Duration, 0, len(requests))
 	r := bufio.NewReader(c)

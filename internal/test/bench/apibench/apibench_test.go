@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The bars themselves are `make bench`'s; this shows that both sides can be measured.
+// This test only checks that both sides can be measured. `make bench` checks the targets.
 func TestMutations(t *testing.T) {
 	for _, clients := range []int{1, 256} {
 		raw, err := raftbench.RawApply(t.TempDir(), clients, 512, 300*time.Millisecond)

@@ -42,8 +42,8 @@ type Cloud struct {
 // perEntry is how many instances an entry of the log makes.
 const perEntry = 1000
 
-// NewCloud launches one instance by RunInstances, and makes n of it: each with a row of
-// its own of everything that the first one has, under its own names.
+// NewCloud launches one instance with RunInstances, and copies it to get n instances. Each copy has its own rows and
+// IDs.
 func NewCloud(n int) (*Cloud, error) {
 	deps := ec2.Deps{PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "use1-az1"}}}}}
 	c := &Cloud{replica: store.NewReplica(), registry: kit.Install(kit.Env{}, iam.New, ec2.With(deps)).Registry}
@@ -135,7 +135,7 @@ func (c *Cloud) first() (*template, error) {
 	}, nil
 }
 
-// steps are those that a host reports of a launch.
+// steps returns the events that a host reports during a launch.
 func steps(at time.Time) (out []model.BootEvent) {
 	for _, name := range []string{"committed", "image-ready", "volume-ready", "domain-started", "network-ready", "resumed", "dhcp-answered", "first-token", "user-data-fetched"} {
 		out = append(out, model.BootEvent{Name: name, At: at})
@@ -143,8 +143,8 @@ func steps(at time.Time) (out []model.BootEvent) {
 	return out
 }
 
-// idOf is as RunInstances chooses ids: the first eight digits are the same for all that
-// belongs to one instance (ids.Beside), the others to one row each.
+// idOf chooses IDs as RunInstances does. All rows of one instance share the first eight digits (ids.Beside), and the
+// other digits are unique to each row.
 func idOf(prefix string, k int) string {
 	h := uint64(k) * 0x9E3779B97F4A7C15 // all different
 	own := h & math.MaxUint32 * 0xD6E8FEB86659FD93
@@ -154,8 +154,8 @@ func idOf(prefix string, k int) string {
 	return fmt.Sprintf("%s-%08x%09x", prefix, h>>32, own%(1<<36))
 }
 
-// copyTo writes the template's rows under other names. Addresses go through a network
-// larger than any subnet: nobody asks here whether they are in theirs.
+// copyTo writes the template's rows under new IDs. Addresses come from a range larger than any subnet, because nothing
+// here checks them.
 func (t *template) copyTo(tx *store.Tx, k int) error {
 	id := func(prefix string) string { return idOf(prefix, k) }
 	address := t.nic.PrivateIP.As4()
@@ -194,9 +194,8 @@ func Heap() uint64 {
 	return m.HeapAlloc
 }
 
-// Pager finds up to n pages of 1,000 instances that do not overlap, and returns a function
-// that asks for one after the other, and then again from the first, and tells how long each
-// took: the handler, and the answer's encoding.
+// Pager finds up to n disjoint pages of 1,000 instances. It returns a function that requests the next page, round
+// robin, and returns the time taken by the handler and by encoding the response.
 func (c *Cloud) Pager(n int) (func() (time.Duration, error), error) {
 	describe, err := c.registry.Find(wire.EC2, "DescribeInstances")
 	if err != nil {
@@ -226,8 +225,7 @@ func (c *Cloud) Pager(n int) (func() (time.Duration, error), error) {
 	}, nil
 }
 
-// tokens returns those of n pages that begin at even distances and do not overlap, as far
-// as there are as many.
+// tokens returns the tokens of up to n evenly spaced, disjoint pages.
 func tokens(r store.Reader, n int) (out []string, err error) {
 	p, err := wire.PageLimits{Min: 1, Max: 1}.Page(store.Key("DescribeInstances", account, region), 0, new(int64(1)), nil)
 	if err != nil {
@@ -267,8 +265,8 @@ func page(call *action.Call, describe *wire.Action[*action.Call], max int, token
 	return any(out).(*gen.DescribeInstancesResult), nil
 }
 
-// Restore writes a snapshot to a file, forgets the state, and returns how long reading it
-// into a new one takes, and how long reading the file alone. The cloud is of no use then.
+// Restore writes a snapshot to a file and discards the state. It returns the time to restore the snapshot, and the time
+// to only read the file. The cloud is unusable afterwards.
 func (c *Cloud) Restore(dir string) (ours, read time.Duration, bytes int64, err error) {
 	f, err := os.CreateTemp(dir, "snapshot-")
 	if err != nil {

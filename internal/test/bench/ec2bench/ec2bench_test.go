@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The bars themselves are `make bench`'s; this shows that all of it can be measured.
+// This test only checks that everything can be measured. `make bench` checks the targets.
 func TestMeasures(t *testing.T) {
 	n := 4000
 	if s := os.Getenv("MICA_BENCH_INSTANCES"); s != "" {
@@ -20,7 +20,7 @@ func TestMeasures(t *testing.T) {
 	t.Logf("%.2f KiB an instance", float64(Heap()-before)/1024/float64(n))
 	next, err := c.Pager(3)
 	require.NoError(t, err)
-	for range 4 { // the last is the first again
+	for range 4 { // the last call wraps around to the first page
 		took, err := next()
 		if err != nil || took <= 0 {
 			t.Fatal(took, err)

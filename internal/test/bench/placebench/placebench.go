@@ -1,5 +1,5 @@
-// Package placebench measures placements, for `make bench`: the scheduler in the leader's
-// transactions as they are, over clouds of any size. There is no disk and no network in it.
+// Package placebench measures placement for `make bench`. It runs the real scheduler in the leader's transactions, on
+// clouds of any size, without disk or network I/O.
 package placebench
 
 import (
@@ -64,12 +64,11 @@ func NewCloud(hosts int, seed uint64, policy scheduler.Policy) (*Cloud, error) {
 	return c, nil
 }
 
-// sizes are of t3, m5, c5 and r5, small ones more often.
+// sizes come from the t3, m5, c5 and r5 families. Small sizes appear more often.
 var sizes = []lifecycle.Size{{VCPUs: 2, MemoryMiB: 512}, {VCPUs: 2, MemoryMiB: 1024}, {VCPUs: 2, MemoryMiB: 2048}, {VCPUs: 2, MemoryMiB: 4096}, {VCPUs: 2, MemoryMiB: 8192}, {VCPUs: 4, MemoryMiB: 16384}, {VCPUs: 4, MemoryMiB: 8192}, {VCPUs: 8, MemoryMiB: 32768}}
 
-// Place starts n instances, one an update, half of them in a zone that they name, and
-// returns how many a second that were. An instance's boot, its host's capacity and the
-// index are written; its other rows are not the scheduler's.
+// Place starts n instances, one per update, and returns the placements per second. Half of the instances name a zone.
+// It writes only the scheduler's rows: the boot, the host's capacity and the index.
 func (c *Cloud) Place(n int) (float64, error) {
 	began := time.Now()
 	for i := range n {
@@ -102,18 +101,17 @@ func (c *Cloud) placeOne(n int, devices []model.DeviceNeed) (*model.Instance, er
 	})
 }
 
-// The trace's hosts: equal, and with as many vCPUs to give for their memory as instances
-// ask for on average, so that both run out.
+// The trace's hosts are identical. Their ratio of vCPUs to memory matches the instances' average, so that both
+// resources run out.
 const (
 	packVCPUs  = 32
 	packRatio  = 1
 	packMemory = 90112
 )
 
-// Packing starts instances of a seeded trace on empty hosts with the strategy pack, as
-// they come; after one in five another ends. It returns how many hosts are then in use,
-// and how many would be if nothing were left over on any: best-fit decreasing, which knows
-// all before it begins, needs as many or more.
+// Packing places a seeded trace of instances on empty hosts, in arrival order, with the strategy pack. After one launch
+// in five, another instance ends. It returns the number of hosts in use, and the lower bound for a packing without
+// waste. Even offline best-fit decreasing needs at least that many hosts.
 func Packing(instances int, seed uint64) (ours, bound float64, err error) {
 	c := &Cloud{line: store.NewReplica().NewLine(), rand: rand.New(rand.NewPCG(seed, seed)), policy: scheduler.Policy{Strategy: scheduler.Pack, VCPURatio: packRatio}}
 	for i := range instances/3 + 100 {
@@ -170,8 +168,8 @@ func end(tx *store.Tx, g trace) error {
 	return lifecycle.ReportBoot(tx, g.host, lifecycle.BootReport{Instance: g.id, Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndPoweroff})
 }
 
-// leastHosts is how many hosts the sizes need at the very least: of the vCPUs or of the
-// memory, whichever is scarcer. No packing, best-fit decreasing or other, needs fewer.
+// leastHosts returns a lower bound on the hosts that any packing of the sizes needs, based on vCPUs or memory,
+// whichever is scarcer.
 func leastHosts(all []lifecycle.Size) int {
 	vcpus, mib := 0, 0
 	for _, s := range all {

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The bars themselves are `make bench`'s; this shows that all of it can be measured.
+// This test only checks that everything can be measured. `make bench` checks the targets.
 func TestMeasures(t *testing.T) {
 	for _, n := range []int{50, 500} {
 		c, err := NewCloud(n, 1, scheduler.Policy{})

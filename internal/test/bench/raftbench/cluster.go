@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
-// Three servers are three voters in this process, each with a log in a folder of its own,
-// that reach each other by TCP over loopback: without TLS, for the baseline has none.
+// The three-server benchmarks run three voters in this process, each with a log in its own directory. They connect by
+// TCP over loopback without TLS, because the baseline has no TLS.
 
 // RawApply3 is RawApply with three servers.
 func RawApply3(dir string, clients, size int, d time.Duration) (Result, error) {
@@ -85,8 +85,7 @@ func loopback() (*consensus.Stream, error) {
 	}}, nil
 }
 
-// alone is a Node that gives each update an entry of its own, and waits for it before the
-// next: group commit is off.
+// alone disables group commit. Each update gets its own log entry, and the next update waits for it.
 func alone(cfg consensus.Config) consensus.Config {
 	cfg.Depth, cfg.MaxSets = 1, 1
 	return cfg
@@ -97,7 +96,7 @@ func Grouped(dir string, on bool, clients int, d time.Duration) (Result, error) 
 	return grouped(consensus.Config{Dir: dir}, on, clients, d)
 }
 
-// GroupedSlow is Grouped on a log in memory that takes a time for each fsync.
+// GroupedSlow is Grouped on an in-memory log with a simulated fsync latency.
 func GroupedSlow(fsync time.Duration, on bool, clients int, d time.Duration) (Result, error) {
 	return grouped(consensus.Config{Storage: &consensus.Storage{
 		Logs: slowLog{raft.NewInmemStore(), fsync}, Stable: raft.NewInmemStore(), Snaps: raft.NewInmemSnapshotStore(),
@@ -116,7 +115,7 @@ func grouped(cfg consensus.Config, on bool, clients int, d time.Duration) (Resul
 	return res, errors.Join(err, n.Close())
 }
 
-// slowLog is a log on a disk whose fsync takes a time.
+// slowLog is a log with a simulated fsync latency.
 type slowLog struct {
 	*raft.InmemStore
 	fsync time.Duration

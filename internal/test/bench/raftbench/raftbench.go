@@ -1,6 +1,5 @@
-// Package raftbench measures updates against Raft alone on the same kind of log, for
-// `make bench`. Both sides run in this process, in folders of the caller's choice: they
-// should be on the disk that is measured.
+// Package raftbench compares updates with bare Raft on the same kind of log, for `make bench`. Both sides run in this
+// process, in directories that the caller should put on the disk under test.
 package raftbench
 
 import (
@@ -17,14 +16,14 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Result is what a number of clients got in a time, each asking again when answered.
+// Result is the throughput and latency of clients that each send a new request as soon as the previous one is answered.
 type Result struct {
 	Clients  int
 	Rate     float64 // answers a second
 	P50, P99 time.Duration
 }
 
-// String is a line for people.
+// String formats the result as one readable line.
 func (r Result) String() string {
 	return fmt.Sprintf("%d clients: %.0f/s, p50 %v, p99 %v", r.Clients, r.Rate, r.P50, r.P99)
 }
@@ -85,7 +84,7 @@ func openNode(cfg consensus.Config) (*consensus.Node, error) {
 	return n, nil
 }
 
-// measure lets clients call ask, with their number and how often they asked before.
+// measure has each client call ask repeatedly, passing the client's number and its count of earlier calls.
 func measure(clients int, d time.Duration, ask func(client, i int) error) (Result, error) {
 	var wg sync.WaitGroup
 	took, failed := make([][]time.Duration, clients), make([]error, clients)

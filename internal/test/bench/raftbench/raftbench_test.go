@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// The bars themselves are `make bench`'s; this shows that both sides can be measured.
+// This test only checks that both sides can be measured. `make bench` checks the targets.
 func TestMeasures(t *testing.T) {
 	for _, clients := range []int{1, 256} {
 		raw, err := RawApply(t.TempDir(), clients, 512, 300*time.Millisecond)
@@ -21,7 +21,7 @@ func TestMeasures(t *testing.T) {
 	}
 }
 
-// TestMeasuresServersAndGroups: as above, of three servers and of group commit.
+// TestMeasuresServersAndGroups does the same for three servers and for group commit.
 func TestMeasuresServersAndGroups(t *testing.T) {
 	const d = 300 * time.Millisecond
 	for what, fn := range map[string]func() (Result, error){

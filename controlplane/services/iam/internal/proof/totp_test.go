@@ -16,7 +16,7 @@ func TestCodes(t *testing.T) {
 	}
 }
 
-// A code counts once, and none from before it; a clock that is off is followed.
+// A code is accepted only once, and earlier codes are refused after it. Clock drift is tracked.
 func TestCodesCountOnce(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	step := now.Unix() / codeSeconds
@@ -45,7 +45,7 @@ func TestCodesCountOnce(t *testing.T) {
 	}
 }
 
-// Guesses are slowed down, also those at one moment, until one is right.
+// Guesses, including concurrent ones, are throttled until a correct code arrives.
 func TestGuesses(t *testing.T) {
 	var g Throttle
 	now := time.Unix(1_800_000_000, 0)
