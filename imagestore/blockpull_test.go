@@ -73,18 +73,18 @@ func TestKilledAfterAllWasBroughtOver(t *testing.T) {
 	testkit.Wait(t, time.Minute, "qemu-nbd", func() bool { _, err := os.Stat(socket); return err == nil })
 	const id = "vol-00000000000000001"
 	require.NoError(t, s.CreateBacked(t.Context(), id, "nbd+unix:///snap?socket="+socket, 2))
-	if err := s.Settle(id); err == nil {
+	if err := s.SyncAndForgetSource(id); err == nil {
 		t.Error("it lacks all, and is settled")
 	}
 	require.NoError(t, s.KeepSource(id))
 	path := filepath.Join(s.volumeDir(), id+extension)
 	run(t, "qemu-io", "-f", "qcow2", "-c", "write -P 9 512M 4k", path) // by its guest
 	pulls(t, path, socket)
-	if v, err := s.Volume(id); err != nil || v.Source == "" || !v.Loose {
+	if v, err := s.Volume(id); err != nil || v.Source == "" || !v.SourceDetached {
 		t.Fatalf("%+v, %v", v, err)
 	}
-	require.NoError(t, s.Rejoin(t.Context(), id))
-	if v, err := s.Volume(id); err != nil || v.Source == "" || v.Loose {
+	require.NoError(t, s.ReattachSource(t.Context(), id))
+	if v, err := s.Volume(id); err != nil || v.Source == "" || v.SourceDetached {
 		t.Fatalf("%+v, %v", v, err)
 	}
 	whole := []string{"-f", "qcow2", "-c", "read -P 7 0 4k", "-c", "read -P 9 512M 4k", "-c", "read -P 8 1048572k 4k", "-c", "read -P 0 1G 1G", path}
@@ -92,7 +92,7 @@ func TestKilledAfterAllWasBroughtOver(t *testing.T) {
 	pulls(t, path, socket)
 	require.NoError(t, s.Complete(t.Context(), id))
 	end()
-	if v, err := s.Volume(id); err != nil || v.Source != "" || v.Loose {
+	if v, err := s.Volume(id); err != nil || v.Source != "" || v.SourceDetached {
 		t.Errorf("%+v, %v", v, err)
 	}
 	run(t, "qemu-io", whole...)

@@ -24,8 +24,8 @@ func bootMode(start []byte) string {
 	// The first 440 bytes of the master boot record (MBR) hold the code that a BIOS runs.
 	code := start[:440]
 	blank := len(bytes.Trim(code, "\x00")) == 0
-	if entries, ok := gpt(start); ok {
-		if slices.ContainsFunc(entries, gptEntry.efi) && (blank || !slices.ContainsFunc(entries, gptEntry.bios)) {
+	if entries, ok := parseGPT(start); ok {
+		if slices.ContainsFunc(entries, gptEntry.isEFISystem) && (blank || !slices.ContainsFunc(entries, gptEntry.isBIOSBootable)) {
 			return BootUEFI
 		}
 		return BootBIOS
@@ -50,7 +50,7 @@ func bootMode(start []byte) string {
 
 // gptEntry is a partition in a GUID partition table (GPT).
 type gptEntry struct {
-	kind       string
+	typeGUID   string
 	name       string // decoded correctly only if it is ASCII
 	flags      uint64
 	start, end uint64 // in bytes
@@ -64,17 +64,17 @@ const (
 	freebsdSlice = "516e7cb4-6ecf-11d6-8ff8-00022d09712b"
 )
 
-func (e gptEntry) efi() bool { return e.kind == efiSystem }
+func (e gptEntry) isEFISystem() bool { return e.typeGUID == efiSystem }
 
 // isBIOSBootable reports whether boot code in the MBR can continue booting from this partition.
-func (e gptEntry) bios() bool {
+func (e gptEntry) isBIOSBootable() bool {
 	const legacyBootable = 1 << 2
-	return e.kind == biosBoot || e.kind == freebsdBoot || e.flags&legacyBootable != 0
+	return e.typeGUID == biosBoot || e.typeGUID == freebsdBoot || e.flags&legacyBootable != 0
 }
 
 // parseGPT returns the GPT entries that lie within start, the first bytes of a disk. It returns false if the disk has
 // no GPT. The GPT header is in the second sector, so both common sector sizes are tried.
-func gpt(start []byte) ([]gptEntry, bool) {
+func parseGPT(start []byte) ([]gptEntry, bool) {
 	for _, sector := range []uint64{512, 4096} {
 		if uint64(len(start)) < sector+92 || string(start[sector:sector+8]) != "EFI PART" {
 			continue
@@ -95,7 +95,7 @@ func gpt(start []byte) ([]gptEntry, bool) {
 			}
 			e := start[from:]
 			out = append(out, gptEntry{
-				kind: guid(e[:16]), name: string(bytes.ReplaceAll(e[56:128], []byte{0}, nil)), flags: binary.LittleEndian.Uint64(e[48:]),
+				typeGUID: guid(e[:16]), name: string(bytes.ReplaceAll(e[56:128], []byte{0}, nil)), flags: binary.LittleEndian.Uint64(e[48:]),
 				start: binary.LittleEndian.Uint64(e[32:]) * sector, end: (binary.LittleEndian.Uint64(e[40:]) + 1) * sector,
 			})
 		}

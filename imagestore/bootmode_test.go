@@ -41,7 +41,7 @@ func TestBootMode(t *testing.T) {
 			}
 			disk, err := os.ReadFile(raw)
 			require.NoError(t, err)
-			if got := bootMode(disk[:contentSize]); got != c.want {
+			if got := bootMode(disk[:probeSize]); got != c.want {
 				t.Errorf("got %s, want %s", got, c.want)
 			}
 			if c.table != "label: dos\n,,ef" {

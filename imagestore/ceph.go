@@ -30,7 +30,7 @@ type Ceph struct {
 }
 
 // cephPoolFile is the file in the store's directory that records which Ceph pool holds the volumes.
-const cephMark = "ceph-pool"
+const cephPoolFile = "ceph-pool"
 
 var cephName = regexp.MustCompile(`^\w[\w.-]*$`)
 
@@ -38,7 +38,7 @@ var cephName = regexp.MustCompile(`^\w[\w.-]*$`)
 // store has used a pool, UseCeph refuses every other setting, because the volumes in that pool would appear to be lost.
 // Call it before the store is used.
 func (s *Store) UseCeph(c Ceph) error {
-	mark, want := filepath.Join(s.Dir(), cephMark), c.Pool+"/"+c.Prefix
+	mark, want := filepath.Join(s.Dir(), cephPoolFile), c.Pool+"/"+c.Prefix
 	had, err := os.ReadFile(mark)
 	switch {
 	case err == nil && strings.TrimSpace(string(had)) != want:
@@ -57,7 +57,7 @@ func (s *Store) UseCeph(c Ceph) error {
 		return err
 	}
 
-	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")})
+	s.ceph.Store(&cephDriver{Ceph: c, s: s, baseLocks: new(longlock.Keyed), host: strings.TrimSuffix(strings.TrimPrefix(s.tempNamePrefix, tempPrefix), "-")})
 	if had != nil {
 		return nil
 	}
@@ -71,13 +71,13 @@ func (s *Store) HasCeph() bool { return s.ceph.Load() != nil }
 // the secret from libvirt.
 func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
 	name := "client." + c.User
-	keyrings, err := output(ctx, "ceph-conf", "--conf", c.Config, "--name", name, "--show-config-value", "keyring")
+	keyrings, err := runCommand(ctx, "ceph-conf", "--conf", c.Config, "--name", name, "--show-config-value", "keyring")
 	if err != nil {
 		return nil, fmt.Errorf("read %s (on Debian, this requires ceph-common and qemu-block-extra): %w", c.Config, err)
 	}
 
 	for path := range strings.SplitSeq(string(keyrings), ",") {
-		if key, err := output(ctx, "ceph-authtool", "--print-key", "--name", name, path); err == nil {
+		if key, err := runCommand(ctx, "ceph-authtool", "--print-key", "--name", name, path); err == nil {
 			return base64.StdEncoding.DecodeString(string(key))
 		}
 	}
@@ -87,13 +87,13 @@ func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
 
 // runCommand runs a program and returns its standard output. If the program fails, the error includes the end of its
 // standard error.
-func output(ctx context.Context, name string, args ...string) ([]byte, error) {
+func runCommand(ctx context.Context, name string, args ...string) ([]byte, error) {
 	out, err := exec.CommandContext(ctx, name, args...).Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		if !exit.Exited() && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 			name += " timed out"
 		}
-		err = fmt.Errorf("%s: %w: %s", name, err, brief(string(exit.Stderr)))
+		err = fmt.Errorf("%s: %w: %s", name, err, outputTail(string(exit.Stderr)))
 	}
 	return bytes.TrimSpace(out), err
 }
@@ -101,17 +101,17 @@ func output(ctx context.Context, name string, args ...string) ([]byte, error) {
 // cephDriver is the Driver that stores each volume in an RBD image. See DESIGN.md.
 type cephDriver struct {
 	Ceph
-	s     *Store
-	host  string          // the ID of this host
-	dir   string          // directory in CephFS for the volumes' other files; set only by SwitchToCeph
-	bases *longlock.Keyed // prevents this host from building the same base image twice at once
-	known sync.Map        // VolumeInfo by volume ID; each query to Ceph starts a process, and the agent queries often
+	s           *Store
+	host        string          // the ID of this host
+	sharedDir   string          // directory in CephFS for the volumes' other files; set only by SwitchToCeph
+	baseLocks   *longlock.Keyed // prevents this host from building the same base image twice at once
+	volumeCache sync.Map        // VolumeInfo by volume ID; each query to Ceph starts a process, and the agent queries often
 }
 
 // rbd runs Ceph's rbd command, and translates its exit status, which is an errno. Clone format 2 can clone a snapshot
 // without protecting it first.
 func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
-	out, err := output(ctx, "rbd", append([]string{"--conf", c.Config, "--id", c.User, "--rbd-default-clone-format=2"}, args...)...)
+	out, err := runCommand(ctx, "rbd", append([]string{"--conf", c.Config, "--id", c.User, "--rbd-default-clone-format=2"}, args...)...)
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		switch syscall.Errno(exit.ExitCode()) {
 		case syscall.ENOENT:
@@ -127,17 +127,17 @@ func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
 }
 
 // rbdIgnoring runs rbd and ignores the given error, which means that the work was already done.
-func (c *cephDriver) ensure(ctx context.Context, done error, args ...string) error {
+func (c *cephDriver) rbdIgnoring(ctx context.Context, done error, args ...string) error {
 	if _, err := c.rbd(ctx, args...); !errors.Is(err, done) {
 		return err
 	}
 	return nil
 }
 
-func (c *cephDriver) image(name string) string { return c.Pool + "/" + c.Prefix + "-" + name }
+func (c *cephDriver) imageName(name string) string { return c.Pool + "/" + c.Prefix + "-" + name }
 
 // tempImageName returns the name that an image has while this host is still filling it.
-func (c *cephDriver) unfinished(image string) string { return image + tempPrefix + c.host + "-new" }
+func (c *cephDriver) tempImageName(image string) string { return image + tempPrefix + c.host + "-new" }
 
 // rbdInfo is the output of "rbd info".
 type rbdInfo struct {
@@ -153,10 +153,10 @@ func (c *cephDriver) info(ctx context.Context, image string) (i rbdInfo, err err
 
 // Describe implements Driver. It returns the cached description if the volume already had the requested size.
 func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
-	if have, ok := c.known.Load(v.ID); ok && have.(VolumeInfo).VirtualSize >= int64(v.SizeGiB)<<30 {
+	if have, ok := c.volumeCache.Load(v.ID); ok && have.(VolumeInfo).VirtualSize >= int64(v.SizeGiB)<<30 {
 		return have.(VolumeInfo), nil
 	}
-	have := VolumeInfo{ID: v.ID, Location: Location{Path: c.image(v.ID), Ceph: &c.Ceph, Raw: !v.Encrypted}}
+	have := VolumeInfo{ID: v.ID, Location: Location{Path: c.imageName(v.ID), Ceph: &c.Ceph, Raw: !v.Encrypted}}
 	image, err := c.info(ctx, have.Path)
 	if err != nil {
 		return VolumeInfo{}, err
@@ -169,14 +169,14 @@ func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 		}
 		have.VirtualSize = qcow2.Size
 	}
-	c.known.Store(v.ID, have)
+	c.volumeCache.Store(v.ID, have)
 	return have, nil
 }
 
 // ForgetImage drops the cached description of a volume's RBD image, which another host may have deleted or replaced.
 func (s *Store) ForgetImage(volume string) {
 	if c := s.ceph.Load(); c != nil {
-		c.known.Delete(volume)
+		c.volumeCache.Delete(volume)
 	}
 }
 
@@ -205,12 +205,12 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 	}
 
 	size := fmt.Sprintf("%dG", v.SizeGiB)
-	return c.build(ctx, c.image(v.ID), func(image string) (err error) {
+	return c.build(ctx, c.imageName(v.ID), func(image string) (err error) {
 		switch {
 		case v.Encrypted:
-			return c.encrypted(ctx, image, size, v.Passphrase, from)
+			return c.createEncrypted(ctx, image, size, v.Passphrase, from)
 		case from != nil:
-			return c.clone(ctx, image, v.SizeGiB, c.image("base-"+cmp.Or(v.Image, v.Snapshot)), from)
+			return c.clone(ctx, image, v.SizeGiB, c.imageName("base-"+cmp.Or(v.Image, v.Snapshot)), from)
 		}
 		_, err = c.rbd(ctx, "create", "--size", size, image)
 		return err
@@ -220,32 +220,32 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 // build fills an image under this host's temporary name, and then renames it. If another host has created the image
 // meanwhile, that image is kept.
 func (c *cephDriver) build(ctx context.Context, image string, fill func(image string) error) error {
-	tmp := c.unfinished(image)
-	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp); err != nil {
+	tmp := c.tempImageName(image)
+	if err := c.rbdIgnoring(ctx, ErrNotFound, "rm", "--no-progress", tmp); err != nil {
 		return err
 	}
 
 	err := fill(tmp)
 	if err == nil { // two concurrent renames can both report success although one image keeps its temporary name
-		if err := c.ensure(ctx, fs.ErrExist, "rename", tmp, image); err != nil {
+		if err := c.rbdIgnoring(ctx, fs.ErrExist, "rename", tmp, image); err != nil {
 			return err // the image may have both names now, so removing the temporary name is not safe
 		}
 	}
-	return errors.Join(err, c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp))
+	return errors.Join(err, c.rbdIgnoring(ctx, ErrNotFound, "rm", "--no-progress", tmp))
 }
 
 // qemuFilename returns an image's name in the form that qemu-img needs to create it.
-func (c *cephDriver) filename(image string) string {
+func (c *cephDriver) qemuFilename(image string) string {
 	return "rbd:" + image + ":id=" + c.User + ":conf=" + c.Config
 }
 
 // createEncrypted creates an RBD image that holds an encrypted qcow2 disk. Unless from is nil, it copies that source
 // into the disk.
-func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase string, from []string) error {
+func (c *cephDriver) createEncrypted(ctx context.Context, image, size, passphrase string, from []string) error {
 	e := c.s.Encrypted(passphrase)
 	if err := FormatLUKS(func() error {
-		if err := e.qemuImg(ctx, "create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions, c.filename(image), size); err != nil {
-			return errors.Join(err, c.ensure(ctx, ErrNotFound, "rm", "--no-progress", image))
+		if err := e.qemuImg(ctx, "create", "-q", "-f", "qcow2", "--object", secretObject, "-o", luksOptions, c.qemuFilename(image), size); err != nil {
+			return errors.Join(err, c.rbdIgnoring(ctx, ErrNotFound, "rm", "--no-progress", image))
 		}
 		return nil
 	}); err != nil {
@@ -263,17 +263,17 @@ func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase stri
 // clone creates a copy-on-write clone of a base image. If the base does not exist yet, clone first copies it into Ceph
 // from the source in from.
 func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base string, from []string) error {
-	defer c.bases.Lock(base)()
+	defer c.baseLocks.Lock(base)()
 	_, err := c.rbd(ctx, "clone", base+"@base", image)
 	if errors.Is(err, ErrNotFound) {
 		if _, err = c.info(ctx, base); errors.Is(err, ErrNotFound) {
 			err = c.build(ctx, base, func(tmp string) error {
-				_, err := output(ctx, c.s.qemu, append(append([]string{"convert", "-t", "writeback", "-W", "-O", "raw"}, from...), c.filename(tmp))...)
+				_, err := runCommand(ctx, c.s.qemu, append(append([]string{"convert", "-t", "writeback", "-W", "-O", "raw"}, from...), c.qemuFilename(tmp))...)
 				return err
 			})
 		}
 		if err == nil {
-			err = c.ensure(ctx, fs.ErrExist, "snap", "create", base+"@base")
+			err = c.rbdIgnoring(ctx, fs.ErrExist, "snap", "create", base+"@base")
 		}
 		if err == nil {
 			_, err = c.rbd(ctx, "clone", base+"@base", image)
@@ -293,7 +293,7 @@ func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
 		return err
 	}
 	defer c.s.lockVolume(v.ID)()
-	defer c.known.Delete(v.ID)
+	defer c.volumeCache.Delete(v.ID)
 	return c.s.resize(ctx, have.Location, v.Passphrase, v.SizeGiB)
 }
 
@@ -301,14 +301,14 @@ func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
 // after that client was killed.
 func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	unlock := c.s.lockVolume(id)
-	c.known.Delete(id)
-	err := errors.Join(c.remove(ctx, c.image(id)), c.remove(ctx, c.unfinished(c.image(id))))
+	c.volumeCache.Delete(id)
+	err := errors.Join(c.remove(ctx, c.imageName(id)), c.remove(ctx, c.tempImageName(c.imageName(id))))
 	unlock()
 	if err != nil {
 		return err
 	}
 
-	c.s.sweepShared()
+	c.s.removeStaleSharedFiles()
 	return c.s.DeleteVolume(id)
 }
 
@@ -323,17 +323,17 @@ func (c *cephDriver) remove(ctx context.Context, image string) error {
 	if err := (&Marks{c, image}).KeepOnly(ctx, ""); err != nil {
 		return err
 	}
-	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", image); err != nil || have.Parent.Image == "" {
+	if err := c.rbdIgnoring(ctx, ErrNotFound, "rm", "--no-progress", image); err != nil || have.Parent.Image == "" {
 		return err
 	}
 
 	base := c.Pool + "/" + have.Parent.Image
-	defer c.bases.Lock(base)()
+	defer c.baseLocks.Lock(base)()
 	if clones, err := c.rbd(ctx, "children", base); err != nil || len(clones) > 0 {
 		return err
 	}
-	if err := c.ensure(ctx, ErrNotFound, "snap", "purge", "--no-progress", base); err != nil {
+	if err := c.rbdIgnoring(ctx, ErrNotFound, "snap", "purge", "--no-progress", base); err != nil {
 		return err
 	}
-	return c.ensure(ctx, ErrNotFound, "rm", "--no-progress", base)
+	return c.rbdIgnoring(ctx, ErrNotFound, "rm", "--no-progress", base)
 }

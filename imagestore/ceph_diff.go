@@ -72,7 +72,7 @@ func (m *Marks) remove(ctx context.Context, unwanted func(name string, created t
 	for _, s := range all {
 		created, _ := time.ParseInLocation(time.ANSIC, s.Timestamp, time.Local) // a mark without a time counts as old
 		if strings.HasPrefix(s.Name, markPrefix) && unwanted(s.Name, created) {
-			err = errors.Join(err, m.c.ensure(ctx, ErrNotFound, "snap", "rm", "--no-progress", m.image+"@"+s.Name))
+			err = errors.Join(err, m.c.rbdIgnoring(ctx, ErrNotFound, "snap", "rm", "--no-progress", m.image+"@"+s.Name))
 		}
 	}
 	return err
@@ -136,7 +136,7 @@ func AddOverwritten(ctx context.Context, units []Unit, scratch string) error {
 		Data          bool
 	}
 	file, _ := json.Marshal(map[string]any{"driver": "qcow2", "backing": nil, "file": map[string]string{"driver": "file", "filename": scratch}})
-	out, err := output(ctx, "qemu-img", "map", "--force-share", "--output=json", "json:"+string(file))
+	out, err := runCommand(ctx, "qemu-img", "map", "--force-share", "--output=json", "json:"+string(file))
 	if err == nil {
 		err = json.Unmarshal(out, &extents)
 	}

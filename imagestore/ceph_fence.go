@@ -16,10 +16,10 @@ import (
 const (
 	// clientsKeyPrefix, followed by a host's ID, is the key in an image's metadata under which that host records the
 	// addresses of the image's Ceph clients.
-	clientsKey = "mica.clients."
+	clientsKeyPrefix = "mica.clients."
 	// blocklistSeconds is how long Ceph rejects a fenced client: one year. A blocklist entry names a single process, so
 	// it does not affect a host that comes back.
-	blockSeconds = "31536000"
+	blocklistSeconds = "31536000"
 )
 
 // Fence adds a volume's earlier Ceph clients to Ceph's blocklist, so that they can never write to the volume again.
@@ -40,7 +40,7 @@ func (s *Store) Fence(ctx context.Context, volume string, owned func() error) er
 }
 
 func (c *cephDriver) fence(ctx context.Context, volume string, owned func() error) error {
-	image := c.image(volume)
+	image := c.imageName(volume)
 	clients, err := c.watchers(ctx, image)
 	if errors.Is(err, ErrNotFound) {
 		return nil
@@ -61,7 +61,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 		clients = append(clients, l.Address)
 	}
 	for key, addresses := range metadata {
-		if strings.HasPrefix(key, clientsKey) && key != clientsKey+c.host {
+		if strings.HasPrefix(key, clientsKeyPrefix) && key != clientsKeyPrefix+c.host {
 			cleanup = append(cleanup, []string{"image-meta", "remove", image, key})
 			clients = append(clients, strings.Fields(addresses)...)
 		}
@@ -78,7 +78,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 
 	slices.Sort(clients)
 	for _, address := range slices.Compact(clients) {
-		if _, err := c.ceph(ctx, "osd", "blocklist", "add", address, blockSeconds); err != nil {
+		if _, err := c.ceph(ctx, "osd", "blocklist", "add", address, blocklistSeconds); err != nil {
 			return fmt.Errorf("add %s to the blocklist, which needs the permission mon 'profile rbd': %w", address, err)
 		}
 	}
@@ -88,7 +88,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 		return err
 	}
 	for _, args := range cleanup {
-		if err := c.ensure(ctx, ErrNotFound, args...); err != nil {
+		if err := c.rbdIgnoring(ctx, ErrNotFound, args...); err != nil {
 			return err
 		}
 	}
@@ -98,7 +98,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 // detachVariables replaces a volume's file of UEFI variables with a copy. A fenced QEMU that still has the old file
 // open can then no longer change the variables.
 func (s *Store) detachVariables(volume string) error {
-	path := s.beside(volume, variablesExtension)
+	path := s.volumeFile(volume, variablesExtension)
 	flash, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -115,13 +115,13 @@ func (s *Store) RecordClients(ctx context.Context, volume string) error {
 	if !ok {
 		return nil
 	}
-	clients, err := c.watchers(ctx, c.image(volume))
+	clients, err := c.watchers(ctx, c.imageName(volume))
 	if err != nil {
 		return err
 	} else if len(clients) == 0 {
 		return fmt.Errorf("no client of %s is connected to Ceph", volume)
 	}
-	_, err = c.rbd(ctx, "image-meta", "set", c.image(volume), clientsKey+c.host, strings.Join(clients, " "))
+	_, err = c.rbd(ctx, "image-meta", "set", c.imageName(volume), clientsKeyPrefix+c.host, strings.Join(clients, " "))
 	return err
 }
 
@@ -132,7 +132,7 @@ func (s *Store) ForgetClients(ctx context.Context, volume string) error {
 	if !ok {
 		return nil
 	}
-	return c.ensure(ctx, ErrNotFound, "image-meta", "remove", c.image(volume), clientsKey+c.host)
+	return c.rbdIgnoring(ctx, ErrNotFound, "image-meta", "remove", c.imageName(volume), clientsKeyPrefix+c.host)
 }
 
 // watchers returns the addresses of the Ceph clients that have an image open.
@@ -155,5 +155,5 @@ func (c *cephDriver) query(ctx context.Context, into any, args ...string) error 
 }
 
 func (c *cephDriver) ceph(ctx context.Context, args ...string) ([]byte, error) {
-	return output(ctx, "ceph", append([]string{"--conf", c.Config, "--id", c.User}, args...)...)
+	return runCommand(ctx, "ceph", append([]string{"--conf", c.Config, "--id", c.User}, args...)...)
 }

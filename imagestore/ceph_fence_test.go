@@ -46,7 +46,7 @@ func TestCephFencing(t *testing.T) {
 	ctx, dir, c := t.Context(), t.TempDir(), Ceph{Pool: "volumes", Prefix: "test", User: "mica", Config: config}
 	old, next := sharedStore(t, dir, "old", c), sharedStore(t, dir, "next", c)
 	admin := func(args ...string) []byte {
-		out, err := output(ctx, "ceph", append([]string{"--conf", config, "--format=json"}, args...)...)
+		out, err := runCommand(ctx, "ceph", append([]string{"--conf", config, "--format=json"}, args...)...)
 		require.NoError(t, err)
 		return out
 	}

@@ -15,7 +15,7 @@ import (
 // directory that all hosts share. Machine images stay on the host, so that the host can start while Ceph is down. The
 // host must have no volumes.
 func (s *Store) SwitchToCeph(c Ceph, host, sharedDir string) {
-	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: host, dir: sharedDir})
+	s.ceph.Store(&cephDriver{Ceph: c, s: s, baseLocks: new(longlock.Keyed), host: host, sharedDir: sharedDir})
 }
 
 // SwitchCephUser sets the Ceph user for volumes that are opened from now on. Open volumes keep their user.
@@ -26,7 +26,7 @@ func (s *Store) SwitchCephUser(user string) {
 	}
 
 	// The new driver starts with an empty cache, because each cached description names the old user.
-	next := &cephDriver{Ceph: old.Ceph, s: s, bases: old.bases, host: old.host, dir: old.dir}
+	next := &cephDriver{Ceph: old.Ceph, s: s, baseLocks: old.baseLocks, host: old.host, sharedDir: old.sharedDir}
 	next.User = user
 	s.ceph.CompareAndSwap(old, next)
 }
@@ -37,7 +37,7 @@ func (s *Store) SwitchToFiles() { s.ceph.Store(nil) }
 // sharedDir returns the directory that SwitchToCeph has set, or "".
 func (s *Store) sharedDir() string {
 	if c := s.ceph.Load(); c != nil {
-		return c.dir
+		return c.sharedDir
 	}
 	return ""
 }
@@ -54,7 +54,7 @@ func (s *Store) checkMounted() error {
 }
 
 // removeStaleSharedFiles removes temporary files older than a day from the shared directory, whichever host left them.
-func (s *Store) sweepShared() {
+func (s *Store) removeStaleSharedFiles() {
 	if dir := s.sharedDir(); dir != "" {
 		left, _ := filepath.Glob(filepath.Join(dir, tempPrefix+"*"))
 		for _, path := range left {
@@ -68,16 +68,16 @@ func (s *Store) sweepShared() {
 // receive copies a volume file that another host has sent into the pool. It replaces the RBD image of any earlier
 // attempt.
 func (c *cephDriver) receive(ctx context.Context, id string, f File, size uint64) error {
-	c.known.Delete(id)
-	if err := errors.Join(remove(c.s.beside(id, moveExtension)), c.remove(ctx, c.image(id))); err != nil {
+	c.volumeCache.Delete(id)
+	if err := errors.Join(remove(c.s.volumeFile(id, moveExtension)), c.remove(ctx, c.imageName(id))); err != nil {
 		return err
 	}
-	return c.build(ctx, c.image(id), func(image string) error {
+	return c.build(ctx, c.imageName(id), func(image string) error {
 		if f.Passphrase != "" {
-			_, opts := Opts(f.Path)
-			return c.encrypted(ctx, image, fmt.Sprint(size>>20, "M"), f.Passphrase, []string{"--image-opts", opts})
+			_, opts := EncryptedFileOpts(f.Path)
+			return c.createEncrypted(ctx, image, fmt.Sprint(size>>20, "M"), f.Passphrase, []string{"--image-opts", opts})
 		}
-		_, err := output(ctx, c.s.qemu, "convert", "-t", "writeback", "-W", "-f", "qcow2", "-O", "raw", f.Path, c.filename(image))
+		_, err := runCommand(ctx, c.s.qemu, "convert", "-t", "writeback", "-W", "-f", "qcow2", "-O", "raw", f.Path, c.qemuFilename(image))
 		return err
 	})
 }

@@ -18,7 +18,7 @@ func (s *Store) companionPath(volume, extension string) (string, error) {
 		return "", fmt.Errorf("a volume has no file %q", extension)
 	}
 	path, err := s.volumePath(volume)
-	return beside(path, extension), err
+	return sidecarPath(path, extension), err
 }
 
 // OpenCompanion opens one of a volume's Companions. The error is fs.ErrNotExist if the volume has none of that kind.
@@ -43,13 +43,13 @@ func (s *Store) ReceiveCompanion(ctx context.Context, volume, extension string, 
 		return remove(path)
 	}
 
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+	tmp, err := os.CreateTemp(s.volumeDir(), s.tempNamePrefix)
 	if err != nil {
-		return full(s.volumeDir(), err)
+		return wrapNoSpace(s.volumeDir(), err)
 	}
 	defer discard(tmp)
 	if err := writeSparse(tmp, &contextReader{ctx, in}); err != nil {
-		return full(s.volumeDir(), err)
+		return wrapNoSpace(s.volumeDir(), err)
 	}
 	return commit(tmp, path, 0o600)
 }

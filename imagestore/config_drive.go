@@ -19,13 +19,13 @@ var configDriveUserData string
 // maxConfigDriveDisk limits the temporary raw copy of a disk. FreeBSD's image has 6 GiB.
 const maxConfigDriveDisk = 32 << 30
 
-func (e gptEntry) configDrive() bool { return e.kind == freebsdSlice && e.name == "config-drive" }
+func (e gptEntry) isConfigDrive() bool { return e.typeGUID == freebsdSlice && e.name == "config-drive" }
 
 // fillConfigDrive fills the disk's config-drive partition, if that partition exists and is empty. It edits a raw copy
 // of the disk, and converts the copy back to qcow2.
 func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
-	entries, _ := gpt(d.start)
-	at := slices.IndexFunc(entries, gptEntry.configDrive)
+	entries, _ := parseGPT(d.start)
+	at := slices.IndexFunc(entries, gptEntry.isConfigDrive)
 	if at < 0 || d.VirtualSize > maxConfigDriveDisk {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
 		return nil
 	}
 
-	if err := d.store.room(d.VirtualSize); err != nil {
+	if err := d.store.checkFreeSpace(d.VirtualSize); err != nil {
 		return err
 	}
 	raw, err := d.store.Export(ctx, d.Path, FormatQcow2, FormatRaw)
@@ -54,14 +54,14 @@ func (d *Disk) fillConfigDrive(ctx context.Context, opt Options) error {
 	}
 	defer writable.Close()
 	if _, err := writable.WriteAt(volume, int64(drive.start)); err != nil {
-		return full(d.store.imageDir(), err)
+		return wrapNoSpace(d.store.imageDir(), err)
 	}
 
 	converted, err := d.store.convert(ctx, raw.File, FormatRaw)
 	if err != nil {
 		return err
 	}
-	filled, err := d.store.acceptQcow2(ctx, converted, opt)
+	filled, err := d.store.validateQcow2(ctx, converted, opt)
 	if err != nil {
 		converted.discard()
 		return err

@@ -12,11 +12,11 @@ import (
 )
 
 // probeSize is how many bytes at the start of a disk are inspected. All signatures below lie within it.
-const contentSize = 256 << 10
+const probeSize = 256 << 10
 
 // diskSignatures identify a disk that a guest may be able to boot: it has boot code, a partition table, or a file
 // system that fills the disk. The values come from each format's documentation; file(1) and blkid(8) also use them.
-var marks = []signature{
+var diskSignatures = []signature{
 	{"boot code or a partition table", 510, "\x55\xaa"},
 	{"GPT", 512, "EFI PART"},
 	{"GPT", 4096, "EFI PART"},
@@ -40,20 +40,20 @@ var marks = []signature{
 // checkContents inspects the first bytes of a disk, and refuses content that cannot boot, such as a saved error page.
 // It also refuses an ISO, unless it is a hybrid ISO, which boots as a disk.
 func (o Options) checkContents(start []byte) error {
-	if hasMark(start, opticalMarks) && !hasMark(start, marks) {
+	if hasSignature(start, opticalSignatures) && !hasSignature(start, diskSignatures) {
 		return refuse("contents", "the disk holds a CD or DVD, which cannot boot as a disk; import the .iso file itself, without a format")
 	}
-	if hasMark(start, marks) || (o.Blank && len(bytes.TrimRight(start, "\x00")) == 0) {
+	if hasSignature(start, diskSignatures) || (o.AllowBlank && len(bytes.TrimRight(start, "\x00")) == 0) {
 		return nil
 	}
 	if bytes.Contains(start, []byte("Envelope")) && bytes.Contains(start, []byte("/ovf/")) {
 		return refuse("contents", "the file is an OVF descriptor without its disks: pack it and the disks with tar, and import that archive")
 	}
-	return refuse("contents", "the file is not a disk image: it has no partition table, boot code or file system, and %s", describe(start))
+	return refuse("contents", "the file is not a disk image: it has no partition table, boot code or file system, and %s", describeContent(start))
 }
 
-// hasMark reports whether the start of a disk has one of the signatures.
-func hasMark(start []byte, signatures []signature) bool {
+// hasSignature reports whether the start of a disk has one of the signatures.
+func hasSignature(start []byte, signatures []signature) bool {
 	for _, m := range signatures {
 		if m.offset < int64(len(start)) && bytes.HasPrefix(start[m.offset:], []byte(m.magic)) {
 			return true
@@ -63,7 +63,7 @@ func hasMark(start []byte, signatures []signature) bool {
 }
 
 // describeContent describes the first bytes of a file for an error message.
-func describe(start []byte) string {
+func describeContent(start []byte) string {
 	start = bytes.TrimRight(start, "\x00") // conversion pads a file with zeros to whole sectors
 	if len(start) == 0 {
 		return "starts with only zeros"
@@ -76,9 +76,9 @@ func describe(start []byte) string {
 	return fmt.Sprintf("looks like %s: %.80q", kind, text)
 }
 
-// rawStart reads the beginning of a raw image.
-func rawStart(r io.ReaderAt) ([]byte, error) {
-	b := make([]byte, contentSize)
+// readRawStart reads the beginning of a raw image.
+func readRawStart(r io.ReaderAt) ([]byte, error) {
+	b := make([]byte, probeSize)
 	n, err := r.ReadAt(b, 0)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
@@ -87,10 +87,10 @@ func rawStart(r io.ReaderAt) ([]byte, error) {
 }
 
 // readQcow2Start returns the first bytes of the virtual disk in a qcow2 file that has passed validation.
-func (s *Store) qcow2Start(ctx context.Context, f *os.File) ([]byte, error) {
-	out, err := os.CreateTemp(s.imageDir(), s.temp)
+func (s *Store) readQcow2Start(ctx context.Context, f *os.File) ([]byte, error) {
+	out, err := os.CreateTemp(s.imageDir(), s.tempNamePrefix)
 	if err != nil {
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 	defer discard(out)
 
@@ -103,12 +103,12 @@ func (s *Store) qcow2Start(ctx context.Context, f *os.File) ([]byte, error) {
 		}
 	}
 
-	b := checkBudget
-	b.fileSize = 2 * contentSize
+	b := checkLimits
+	b.fileSize = 2 * probeSize
 	said, err := s.qemuImg(ctx, b, []*os.File{f, out},
-		"dd", "-f", "qcow2", "-O", "raw", fmt.Sprintf("bs=%d", contentSize), "count=1", "if=/proc/self/fd/3", "of=/proc/self/fd/4")
+		"dd", "-f", "qcow2", "-O", "raw", fmt.Sprintf("bs=%d", probeSize), "count=1", "if=/proc/self/fd/3", "of=/proc/self/fd/4")
 	if err != nil {
-		return nil, fmt.Errorf("qemu-img dd: %w: %s", err, brief(said))
+		return nil, fmt.Errorf("qemu-img dd: %w: %s", err, outputTail(said))
 	}
-	return rawStart(out)
+	return readRawStart(out)
 }

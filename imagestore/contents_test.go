@@ -61,7 +61,7 @@ func TestOnlyDisksAreImages(t *testing.T) {
 				if _, err := s.ImportFile(t.Context(), packed, Options{Bootable: true}); err == nil {
 					t.Error("let in because it is there")
 				}
-				if _, err := s.ImportFile(t.Context(), packed, Options{Bootable: true, Blank: true}); (err == nil) != (name == "a blank disk") {
+				if _, err := s.ImportFile(t.Context(), packed, Options{Bootable: true, AllowBlank: true}); (err == nil) != (name == "a blank disk") {
 					t.Errorf("for simulated guests: %v", err)
 				}
 			}

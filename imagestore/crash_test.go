@@ -74,7 +74,7 @@ func operate(op, dir, arg string) error {
 		if s.PoolOf(vol1) != arg {
 			err = s.Move(vol1, arg, goOn)
 		}
-		err = errors.Join(err, s.DropSpares(vol1))
+		err = errors.Join(err, s.DeleteMoveLeftovers(vol1))
 	case "rename":
 		err = s.Rename(vol1, arg)
 	case "delete volume":

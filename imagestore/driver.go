@@ -126,5 +126,5 @@ func (l Location) Opts() string {
 // EncryptedOpts is Opts for an encrypted volume. It also returns the value of --object, which reads the passphrase that
 // PipePassphrase supplies.
 func (l Location) EncryptedOpts() (object, image string) {
-	return secret, l.Opts() + ",encrypt.key-secret=volume"
+	return secretObject, l.Opts() + ",encrypt.key-secret=volume"
 }

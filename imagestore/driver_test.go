@@ -137,7 +137,7 @@ func useVolume(t *testing.T, d Driver, v Spec, commands ...string) error {
 	if v.Encrypted {
 		object, opts := have.EncryptedOpts()
 		c = exec.Command("qemu-io", "--object", object, "--image-opts", opts)
-		done, err := Pipe(c, v.Passphrase)
+		done, err := PipePassphrase(c, v.Passphrase)
 		require.NoError(t, err)
 		defer done()
 	}

@@ -22,14 +22,14 @@ func (s *Store) Encrypted(passphrase string) *Encrypted { return &Encrypted{s, p
 
 // secretObject is the QEMU object that holds the passphrase. QEMU's tools read the passphrase from a pipe, so it never
 // appears in a file or on a command line.
-const secret = "secret,id=volume,file=/proc/self/fd/3"
+const secretObject = "secret,id=volume,file=/proc/self/fd/3"
 
 // luksOptions are the encryption options of a new volume. Key derivation takes only 10 ms: a random passphrase cannot
 // be guessed, so a slower derivation would only delay each start.
 const luksOptions = "encrypt.format=luks,encrypt.key-secret=volume,encrypt.iter-time=10"
 
 // PipePassphrase passes a passphrase to a command on file descriptor 3. Call done after the command has ended.
-func Pipe(c *exec.Cmd, passphrase string) (done func(), err error) {
+func PipePassphrase(c *exec.Cmd, passphrase string) (done func(), err error) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		return nil, err
@@ -45,14 +45,14 @@ func Pipe(c *exec.Cmd, passphrase string) (done func(), err error) {
 
 // EncryptedFileOpts returns the values of --object and --image-opts with which QEMU's tools open an encrypted file.
 // PipePassphrase must supply the passphrase.
-func Opts(path string) (object, image string) {
+func EncryptedFileOpts(path string) (object, image string) {
 	return Location{Path: path}.EncryptedOpts()
 }
 
 // qemuImg runs qemu-img with the passphrase on file descriptor 3.
 func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	c := exec.CommandContext(ctx, e.qemu, args...)
-	done, err := Pipe(c, e.passphrase)
+	done, err := PipePassphrase(c, e.passphrase)
 	if err != nil {
 		return err
 	}
@@ -65,9 +65,9 @@ func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case strings.Contains(string(out), "No space left"):
-		return fmt.Errorf("%w: %s", ErrNoSpace, brief(string(out)))
+		return fmt.Errorf("%w: %s", ErrNoSpace, outputTail(string(out)))
 	}
-	return fmt.Errorf("qemu-img %s: %w: %s", args[0], err, brief(string(out)))
+	return fmt.Errorf("qemu-img %s: %w: %s", args[0], err, outputTail(string(out)))
 }
 
 // FormatLUKS runs create, which writes a LUKS header, and retries one spurious failure. QEMU first benchmarks the key
@@ -83,24 +83,24 @@ func FormatLUKS(create func() error) error {
 // Create creates an encrypted overlay of an image, or an empty volume if imageDigest is empty. An existing volume is
 // not changed.
 func (e *Encrypted) Create(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
-	return e.make(ctx, id, imageDigest, sizeGiB, func(File) error { return nil })
+	return e.createEncrypted(ctx, id, imageDigest, sizeGiB, func(File) error { return nil })
 }
 
 // Fill is Store.CreateFilled for an encrypted volume.
 func (e *Encrypted) Fill(ctx context.Context, id, url string, sizeGiB int) error {
-	_, err := e.make(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Fill(ctx, f, url, sizeGiB) })
+	_, err := e.createEncrypted(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Fill(ctx, f, url, sizeGiB) })
 	return err
 }
 
 // CreateBacked is Store.CreateBacked for an encrypted volume. Data is encrypted as it is copied into the volume's file.
 func (e *Encrypted) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
-	_, err := e.make(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Rebase(ctx, f, url, FormatRaw) })
+	_, err := e.createEncrypted(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Rebase(ctx, f, url, FormatRaw) })
 	return err
 }
 
 // ReattachSource is Store.ReattachSource for an encrypted volume.
-func (e *Encrypted) Rejoin(ctx context.Context, id string) error {
-	return e.rejoin(ctx, id, e.passphrase)
+func (e *Encrypted) ReattachSource(ctx context.Context, id string) error {
+	return e.reattachSource(ctx, id, e.passphrase)
 }
 
 // Complete is Store.Complete for an encrypted volume.
@@ -109,9 +109,9 @@ func (e *Encrypted) Complete(ctx context.Context, id string) error {
 }
 
 // createEncrypted creates an encrypted volume, and calls fill before the file gets its final name.
-func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB int, fill func(File) error) (string, error) {
-	e.shared.RLock()
-	defer e.shared.RUnlock()
+func (e *Encrypted) createEncrypted(ctx context.Context, id, imageDigest string, sizeGiB int, fill func(File) error) (string, error) {
+	e.imagesMu.RLock()
+	defer e.imagesMu.RUnlock()
 
 	var image Info
 	if imageDigest != "" {
@@ -145,5 +145,5 @@ func (e *Encrypted) Grow(ctx context.Context, id string, sizeGiB int) error {
 
 // Receive is Store.Receive for an encrypted volume.
 func (e *Encrypted) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
-	return e.arrive(ctx, volume, image, move, in, e.passphrase)
+	return e.receiveVolume(ctx, volume, image, move, in, e.passphrase)
 }

@@ -16,7 +16,7 @@ import (
 func (e *Encrypted) run(t *testing.T, program string, args ...string) string {
 	t.Helper()
 	c := exec.Command(program, args...)
-	done, err := Pipe(c, e.passphrase)
+	done, err := PipePassphrase(c, e.passphrase)
 	require.NoError(t, err)
 	defer done()
 	out, err := c.CombinedOutput()
@@ -58,7 +58,7 @@ func TestEncryptedVolumes(t *testing.T) {
 	if err != nil || bytes.Contains(content, words) {
 		t.Errorf("the words are in the file: %v", err)
 	}
-	object, image := Opts(v.Path)
+	object, image := EncryptedFileOpts(v.Path)
 	if out := e.run(t, "qemu-io", "--object", object, "--image-opts", image, "-c", "read -v 1M 32"); !strings.Contains(out, "words.that") {
 		t.Errorf("the volume has %s", out)
 	}

@@ -39,7 +39,7 @@ func refuse(rule, format string, args ...any) error {
 
 // wrapNoSpace converts a disk-full or quota error into an ErrNoSpace that names the directory. It returns other errors
 // unchanged.
-func full(dir string, err error) error {
+func wrapNoSpace(dir string, err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
 		return fmt.Errorf("%w in %s: free up space, or choose another data directory (%v)", ErrNoSpace, dir, err)
 	}

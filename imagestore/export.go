@@ -8,7 +8,7 @@ import (
 )
 
 // exportArgs are the arguments of qemu-img convert for each export format.
-var exports = map[Format][]string{
+var exportArgs = map[Format][]string{
 	FormatQcow2: {"-c", "-O", "qcow2"},
 	FormatRaw:   {"-O", "raw"},
 	FormatVMDK:  {"-O", "vmdk", "-o", "subformat=streamOptimized"},
@@ -33,14 +33,14 @@ func (s *Store) Export(ctx context.Context, disk string, from, format Format) (*
 	if format == FormatOVA {
 		return s.exportOVA(ctx, disk, from)
 	}
-	args := exports[format]
+	args := exportArgs[format]
 	if args == nil {
 		return nil, refuse("format", "unsupported export format %q", format)
 	}
 
-	out, err := os.CreateTemp(s.imageDir(), s.temp)
+	out, err := os.CreateTemp(s.imageDir(), s.tempNamePrefix)
 	if err != nil {
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 	args = append([]string{"convert", "-f", string(from)}, args...)
 	if err := s.run(exec.CommandContext(ctx, s.qemu, append(args, disk, out.Name())...)); err != nil {

@@ -25,7 +25,7 @@ func (s *Store) Variables(volume string) (path string, size int64, err error) {
 	if err != nil {
 		return "", 0, err
 	}
-	path = beside(path, variablesExtension)
+	path = sidecarPath(path, variablesExtension)
 	stat, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", 0, fmt.Errorf("UEFI variables of volume %s: %w", volume, ErrNotFound)
@@ -58,20 +58,20 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 		return "", err
 	}
 
-	path = beside(path, variablesExtension)
+	path = sidecarPath(path, variablesExtension)
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return path, err
 	}
 
 	crashpoint("create")
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+	tmp, err := os.CreateTemp(s.volumeDir(), s.tempNamePrefix)
 	if err != nil {
-		return "", full(s.volumeDir(), err)
+		return "", wrapNoSpace(s.volumeDir(), err)
 	}
 	defer discard(tmp)
 	crashpoint("write")
 	if err := writeSparse(tmp, &contextReader{ctx, bytes.NewReader(flash)}); err != nil {
-		return "", full(s.volumeDir(), err)
+		return "", wrapNoSpace(s.volumeDir(), err)
 	}
 
 	err = commitNew(tmp, path, 0o600)
@@ -85,31 +85,31 @@ func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (
 // volume.
 func (s *Store) TPM(volume string) (string, error) {
 	path, err := s.volumePath(volume)
-	return beside(path, tpmExtension), err
+	return sidecarPath(path, tpmExtension), err
 }
 
 // removeVolume removes a volume's other files first, and then its disk.
 func (s *Store) removeVolume(id string) error {
-	path := s.beside(id, extension)
-	if _, err := s.follow(id, path); errors.Is(err, ErrPoolOffline) {
+	path := s.volumeFile(id, extension)
+	if _, err := s.resolveDisk(id, path); errors.Is(err, ErrPoolOffline) {
 		return err
 	}
 	for _, extension := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension} {
-		if err := removeBeside(path, extension); err != nil {
+		if err := removeSidecar(path, extension); err != nil {
 			return err
 		}
 	}
-	return errors.Join(s.dropSpares(id), s.removeDisk(id, path))
+	return errors.Join(s.deleteMoveLeftovers(id), s.removeDisk(id, path))
 }
 
 // sidecarPath returns the path of a file that belongs to a volume: the path of the volume's disk with another
 // extension.
-func beside(volume, of string) string { return strings.TrimSuffix(volume, extension) + of }
+func sidecarPath(volume, of string) string { return strings.TrimSuffix(volume, extension) + of }
 
 // removeSidecar durably removes the file at sidecarPath. It skips the fsync if the file does not exist.
-func removeBeside(volume, of string) error {
-	if _, err := os.Lstat(beside(volume, of)); errors.Is(err, fs.ErrNotExist) {
+func removeSidecar(volume, of string) error {
+	if _, err := os.Lstat(sidecarPath(volume, of)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return remove(beside(volume, of))
+	return remove(sidecarPath(volume, of))
 }

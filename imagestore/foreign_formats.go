@@ -16,7 +16,7 @@ type foreignFormat struct {
 }
 
 // foreignFormats lists the formats that an import converts.
-var foreign = map[Format]foreignFormat{
+var foreignFormats = map[Format]foreignFormat{
 	FormatRaw:  {checkRaw, `"driver":"raw"`},
 	FormatVMDK: {checkVMDK, `"driver":"vmdk"`},
 	// By default QEMU computes the size of some VHDs from their cylinder count, which cuts off the end of the disk.
@@ -29,7 +29,7 @@ func checkRaw(_ io.ReaderAt, size int64) (uint64, error) { return uint64(size), 
 
 // checkForeign validates the header and the size of a disk before it is converted.
 func checkForeign(f io.ReaderAt, size int64, format Format, maxVirtual int64) error {
-	virtual, err := foreign[format].check(f, size)
+	virtual, err := foreignFormats[format].check(f, size)
 	switch {
 	case err != nil:
 		return err
@@ -58,7 +58,7 @@ func readHeader(f io.ReaderAt, at uint64, length int, format Format) ([]byte, er
 }
 
 // checkInFile refuses a table that extends past the end of the file.
-func checkInside(what string, offset, length uint64, size int64) error {
+func checkInFile(what string, offset, length uint64, size int64) error {
 	if offset > uint64(size) || length > uint64(size)-offset {
 		return refuse("truncated", "the %s (offset %d, %d bytes) lies outside the file of %d bytes: download or copy it again",
 			what, offset, length, size)
@@ -69,7 +69,7 @@ func checkInside(what string, offset, length uint64, size int64) error {
 func powerOfTwo(n uint64) bool { return bits.OnesCount64(n) == 1 }
 
 // blockCount returns how many blocks a disk of the given size needs, rounded up.
-func blocks(virtual, block uint64) uint64 {
+func blockCount(virtual, block uint64) uint64 {
 	n := virtual / block
 	if virtual%block != 0 {
 		n++
@@ -78,7 +78,7 @@ func blocks(virtual, block uint64) uint64 {
 }
 
 // refuseDifferencing returns the error for a differencing disk, which stores only its changes to a parent disk.
-func needsOthers(format Format) error {
+func refuseDifferencing(format Format) error {
 	return refuse("backing file",
 		"this %s file is a differencing disk that depends on a parent; merge the two with qemu-img convert on the source machine", format)
 }

@@ -18,10 +18,10 @@ const (
 	headerV3Length = 104
 	headerMax      = 4096 // largest accepted header, in bytes; QEMU writes 104 or 112
 
-	minClusterBits = 9
-	maxClusterBits = 21
-	maxL1Bytes     = 32 << 20
-	maxRefcount    = 8 << 20 // bytes of refcount table
+	minClusterBits   = 9
+	maxClusterBits   = 21
+	maxL1Bytes       = 32 << 20
+	maxRefcountBytes = 8 << 20 // bytes of refcount table
 
 	// Incompatible feature bits. A reader must not open a file that has a bit it does not know.
 	incompatDirty       = 1 << 0
@@ -44,23 +44,23 @@ const (
 
 // header holds the fields of a qcow2 header that determine whether and how a file can be used.
 type header struct {
-	version         uint32
-	backingFile     string
-	backingFormat   string
-	clusterBits     uint32 // log2 of the cluster size
-	size            uint64 // virtual size in bytes
-	crypt           uint32 // 0 if the file is not encrypted
-	l1Size          uint32 // entries
-	l1Offset        uint64
-	refcountOffset  uint64
-	refcountTables  uint32 // size of the refcount table, in clusters
-	snapshots       uint32 // number of internal snapshots
-	incompatible    uint64 // incompatible feature bits
-	autoclear       uint64 // feature bits that a writer clears if it does not know them
-	refcountOrder   uint32 // log2 of a refcount's width in bits
-	length          uint32 // of the header in bytes, without extensions
-	compressionType byte
-	extensions      []uint32 // types, in the file's order
+	version          uint32
+	backingFile      string
+	backingFormat    string
+	clusterBits      uint32 // log2 of the cluster size
+	size             uint64 // virtual size in bytes
+	cryptMethod      uint32 // 0 if the file is not encrypted
+	l1Size           uint32 // entries
+	l1Offset         uint64
+	refcountOffset   uint64
+	refcountClusters uint32 // size of the refcount table, in clusters
+	snapshots        uint32 // number of internal snapshots
+	incompatible     uint64 // incompatible feature bits
+	autoclear        uint64 // feature bits that a writer clears if it does not know them
+	refcountOrder    uint32 // log2 of a refcount's width in bits
+	length           uint32 // of the header in bytes, without extensions
+	compressionType  byte
+	extensions       []uint32 // types, in the file's order
 }
 
 func (h *header) clusterSize() int64 { return 1 << h.clusterBits }
@@ -103,9 +103,9 @@ func parseHeader(r io.ReaderAt) (*header, error) {
 
 	be := binary.BigEndian
 	h := &header{
-		version: be.Uint32(b[4:]), clusterBits: be.Uint32(b[20:]), size: be.Uint64(b[24:]), crypt: be.Uint32(b[32:]),
+		version: be.Uint32(b[4:]), clusterBits: be.Uint32(b[20:]), size: be.Uint64(b[24:]), cryptMethod: be.Uint32(b[32:]),
 		l1Size: be.Uint32(b[36:]), l1Offset: be.Uint64(b[40:]), refcountOffset: be.Uint64(b[48:]),
-		refcountTables: be.Uint32(b[56:]), snapshots: be.Uint32(b[60:]), refcountOrder: 4, length: headerV2Length,
+		refcountClusters: be.Uint32(b[56:]), snapshots: be.Uint32(b[60:]), refcountOrder: 4, length: headerV2Length,
 	}
 	backingOffset, backingLength := be.Uint64(b[8:]), be.Uint32(b[16:])
 
@@ -232,7 +232,7 @@ func (h *header) checkReferences(limits) error {
 		return refuse("backing file", "the image names a backing format")
 	case h.incompatible&incompatDataFile != 0 || slices.Contains(h.extensions, extDataFile) || h.autoclear&autoclearRawData != 0:
 		return refuse("external data file", "the image stores its data in an external file; flatten it with qemu-img convert on the source machine")
-	case h.crypt != 0 || slices.Contains(h.extensions, extEncryption):
+	case h.cryptMethod != 0 || slices.Contains(h.extensions, extEncryption):
 		return refuse("encryption", "the image is encrypted")
 	}
 	return nil
@@ -284,14 +284,14 @@ func (h *header) checkSize(lim limits) error {
 func (h *header) checkTables(lim limits) error {
 	needed := l1Needed(h.size, h.clusterBits, h.incompatible&incompatExtendedL2 != 0)
 	l1Bytes := uint64(h.l1Size) * 8
-	refBytes := uint64(h.refcountTables) << h.clusterBits
+	refBytes := uint64(h.refcountClusters) << h.clusterBits
 	switch {
 	case uint64(h.l1Size) < needed:
 		return refuse("L1 table", "the L1 table has %d entries, but the virtual size requires %d", h.l1Size, needed)
 	case l1Bytes > maxL1Bytes:
 		return refuse("L1 table", "the L1 table has %d entries, more than QEMU supports", h.l1Size)
-	case h.refcountTables == 0 || refBytes > maxRefcount:
-		return refuse("refcount table", "the refcount table has %d clusters", h.refcountTables)
+	case h.refcountClusters == 0 || refBytes > maxRefcountBytes:
+		return refuse("refcount table", "the refcount table has %d clusters", h.refcountClusters)
 	}
 
 	if err := h.checkTable("L1 table", h.l1Offset, l1Bytes, lim.fileSize); err != nil {
@@ -328,7 +328,7 @@ func (h *header) marshal() ([]byte, error) {
 		return nil, fmt.Errorf("a volume of %d bytes needs a larger L1 table than qcow2 allows", h.size)
 	}
 
-	b := make([]byte, h.emptyFile())
+	b := make([]byte, h.emptyFileSize())
 	be := binary.BigEndian
 	copy(b, qcow2Magic)
 	be.PutUint32(b[4:], 3)
@@ -342,7 +342,7 @@ func (h *header) marshal() ([]byte, error) {
 	be.PutUint32(b[100:], headerV3Length)
 
 	if h.backingFile != "" {
-		ext := h.extension()
+		ext := h.backingFormatExtension()
 		if len(h.backingFile) > 1023 || headerV3Length+len(ext)+len(h.backingFile) > int(cluster) {
 			return nil, fmt.Errorf("the path of the image is longer than qcow2 allows: %q", h.backingFile)
 		}
@@ -367,10 +367,10 @@ func (h *header) l1Clusters() int64 {
 }
 
 // emptyFileSize returns the size of the file that marshal builds, before anything is written to the disk.
-func (h *header) emptyFile() int64 { return (3 + h.l1Clusters()) * int64(h.clusterSize()) }
+func (h *header) emptyFileSize() int64 { return (3 + h.l1Clusters()) * int64(h.clusterSize()) }
 
 // backingFormatExtension encodes the header extension that names the backing file's format, followed by the end marker.
-func (h *header) extension() []byte {
+func (h *header) backingFormatExtension() []byte {
 	var b bytes.Buffer
 	_ = binary.Write(&b, binary.BigEndian, []uint32{extBackingFormat, uint32(len(h.backingFormat))})
 	b.WriteString(h.backingFormat)
@@ -379,7 +379,7 @@ func (h *header) extension() []byte {
 }
 
 // isUnwritten reports whether the file holds no data, which means that its L1 table is all zeros.
-func (h *header) untouched(r io.ReaderAt) (bool, error) {
+func (h *header) isUnwritten(r io.ReaderAt) (bool, error) {
 	if uint64(h.l1Size)*8 > maxL1Bytes {
 		return false, refuse("L1 table", "the L1 table has %d entries, more than QEMU supports", h.l1Size)
 	}

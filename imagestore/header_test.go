@@ -175,7 +175,7 @@ func TestRawThatIsSomethingElse(t *testing.T) {
 			s := open(t)
 			s.qemu = "/nonexistent/qemu-img"
 			_, err := s.Import(t.Context(), bytes.NewReader(content), Options{Format: FormatRaw})
-			if refused, ok := errors.AsType[*RefusedError](err); !ok || (refused.Rule != "format" && packing(content) == "") {
+			if refused, ok := errors.AsType[*RefusedError](err); !ok || (refused.Rule != "format" && detectPacking(content) == "") {
 				t.Errorf("declared raw: %v", err)
 			}
 			if name == "real qcow2" {
@@ -215,20 +215,20 @@ func TestQemuImgIsBounded(t *testing.T) {
 	require.NoError(t, err)
 	defer f.Close()
 	s.qemu = "sh"
-	out, err := s.qemuImg(t.Context(), budget{wall: 1e9, cpu: 60e9}, nil, "-c", "while :; do :; done")
+	out, err := s.qemuImg(t.Context(), runLimits{wall: 1e9, cpu: 60e9}, nil, "-c", "while :; do :; done")
 	if err == nil || !strings.Contains(err.Error(), "timed out after 1s") {
 		t.Errorf("wall: %q, %v", out, err)
 	}
-	if out, err := s.qemuImg(t.Context(), budget{wall: 60e9, cpu: 1e9}, nil, "-c", "while :; do :; done"); err == nil {
+	if out, err := s.qemuImg(t.Context(), runLimits{wall: 60e9, cpu: 1e9}, nil, "-c", "while :; do :; done"); err == nil {
 		t.Errorf("CPU: %q", out)
 	}
-	if out, err := s.qemuImg(t.Context(), checkBudget, []*os.File{f}, "-c", "echo grow >&3"); err == nil {
+	if out, err := s.qemuImg(t.Context(), checkLimits, []*os.File{f}, "-c", "echo grow >&3"); err == nil {
 		t.Errorf("a check could write to the image: %q", out)
 	}
 	if os.Geteuid() == 0 {
 		here, err := os.Readlink("/proc/self/ns/net")
 		require.NoError(t, err)
-		out, err := s.qemuImg(t.Context(), checkBudget, nil, "-c", "id -u; readlink /proc/self/ns/net")
+		out, err := s.qemuImg(t.Context(), checkLimits, nil, "-c", "id -u; readlink /proc/self/ns/net")
 		user, network, _ := strings.Cut(strings.TrimSpace(out), "\n")
 		if err != nil || user != "65534" || network == here || !strings.HasPrefix(network, "net:") {
 			t.Errorf("runs as user %q in network %q (ours is %q), %v", user, network, here, err)
@@ -236,7 +236,7 @@ func TestQemuImgIsBounded(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := s.qemuImg(ctx, checkBudget, nil, "-c", ":"); !errors.Is(err, context.Canceled) {
+	if _, err := s.qemuImg(ctx, checkLimits, nil, "-c", ":"); !errors.Is(err, context.Canceled) {
 		t.Errorf("a cancelled run: %v", err)
 	}
 }
@@ -260,7 +260,7 @@ func FuzzHeader(f *testing.F) {
 		fileSize %= 1 << 40
 		if h, err := parseHeader(bytes.NewReader(b)); err == nil {
 			if h.checkImport(limits{fileSize: int64(fileSize), maxVirtual: DefaultMaxVirtual}) == nil {
-				l1End, refEnd := h.l1Offset+uint64(h.l1Size)*8, h.refcountOffset+uint64(h.refcountTables)<<h.clusterBits
+				l1End, refEnd := h.l1Offset+uint64(h.l1Size)*8, h.refcountOffset+uint64(h.refcountClusters)<<h.clusterBits
 				if l1End > fileSize || refEnd > fileSize || h.backingFile != "" || h.incompatible&^uint64(incompatKnown) != 0 || h.size > DefaultMaxVirtual {
 					t.Errorf("accepted %+v in a file of %d bytes", h, fileSize)
 				}

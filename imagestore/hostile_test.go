@@ -340,13 +340,13 @@ func FuzzForeign(f *testing.F) {
 			le64(at, v)(b)
 		}
 		size = min(max(size, 0), len(b))
-		for format, how := range foreign {
+		for format, how := range foreignFormats {
 			virtual, err := how.check(bytes.NewReader(b[:size]), int64(size))
 			if err == nil && format != FormatRaw && virtual > 1<<63 {
 				t.Errorf("%s of %d bytes", format, virtual)
 			}
 		}
-		if name := packing(b); name != "" {
+		if name := detectPacking(b); name != "" {
 			_ = isDisk(b)
 		}
 	})

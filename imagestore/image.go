@@ -83,8 +83,8 @@ func (s *Store) Delete(digest string) error {
 		return fmt.Errorf("image %q: %w (a digest is 64 hexadecimal digits)", digest, ErrNotFound)
 	}
 
-	s.shared.Lock()
-	defer s.shared.Unlock()
+	s.imagesMu.Lock()
+	defer s.imagesMu.Unlock()
 	users, err := s.volumesOf(digest)
 	if err != nil {
 		return err

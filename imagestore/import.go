@@ -31,7 +31,7 @@ type Options struct {
 	Size       int64  // expected size of the source, if known; the import fails at once if less space is free
 	Bootable   bool   // refuse a disk that has no partition table, boot code or file system
 	AllDisks   bool   // accept an OVA with several disks; without it, an OVA must have one disk file
-	Blank      bool   // with Bootable, still accept a disk of zeros; for simulated guests
+	AllowBlank bool   // with Bootable, still accept a disk of zeros; for simulated guests
 }
 
 // ImportFile imports the image in a file, or the machine in a folder with an OVF descriptor.
@@ -60,7 +60,7 @@ func (s *Store) Import(ctx context.Context, src io.Reader, opt Options) (Info, e
 		return Info{}, err
 	}
 	defer disk.Close()
-	return disk.keep()
+	return disk.saveAsImage()
 }
 
 // Examine validates and converts a disk as Import does, but does not add it to the store. The disk's temporary file
@@ -80,11 +80,11 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 		opt.MaxVirtual = DefaultMaxVirtual
 	}
 
-	if err := s.room(opt.Size); err != nil {
+	if err := s.checkFreeSpace(opt.Size); err != nil {
 		return nil, err
 	}
 	crashpoint("create")
-	source, err := s.receive(ctx, src, opt.MaxFile)
+	source, err := s.copyToTemp(ctx, src, opt.MaxFile)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 		source, archive.root = archive.root, nil
 	}
 
-	disk, err := s.accept(ctx, source, opt)
+	disk, err := s.validateDisk(ctx, source, opt)
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 	disk.Source = digest
 
 	if archive != nil {
-		if err := s.acceptAppliance(ctx, disk, archive, opt); err != nil {
+		if err := s.validateAppliance(ctx, disk, archive, opt); err != nil {
 			disk.Close()
 			return nil, err
 		}
@@ -129,11 +129,11 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 // Disk is a validated disk in a temporary qcow2 file. Its Digest is the digest of that file.
 type Disk struct {
 	Info
-	Data  []*Disk // the other disks of an OVA; Close closes them too
-	store *Store
-	file  *received
-	start []byte // the first bytes of the virtual disk; set only with Options.Bootable
-	there *Info  // the stored image with the same digest, or nil
+	Data     []*Disk // the other disks of an OVA; Close closes them too
+	store    *Store
+	file     *tempFile
+	start    []byte // the first bytes of the virtual disk; set only with Options.Bootable
+	existing *Info  // the stored image with the same digest, or nil
 }
 
 // Close removes the disk's file, unless it has become an image.
@@ -151,8 +151,8 @@ func (d *Disk) Raw(ctx context.Context) (*Exported, error) {
 }
 
 // saveAsImage adds the disk to the store as an image, together with the other disks of its OVA.
-func (d *Disk) keep() (Info, error) {
-	info := d.there
+func (d *Disk) saveAsImage() (Info, error) {
+	info := d.existing
 	if info == nil {
 		if err := commit(d.file.File, d.store.imagePath(d.Digest), 0o444); err != nil {
 			return Info{}, err
@@ -166,20 +166,20 @@ func (d *Disk) keep() (Info, error) {
 	out := *info
 	out.Source, out.BootMode, out.ISO = d.Source, d.BootMode, d.ISO
 	out.Appliance = d.Appliance
-	return out, d.keepData()
+	return out, d.saveDataDisks()
 }
 
 // checkFreeSpace returns ErrNoSpace if the store's file system has less than size bytes free.
-func (s *Store) room(size int64) error {
-	free, err := s.free()
+func (s *Store) checkFreeSpace(size int64) error {
+	free, err := s.freeBytes()
 	if err == nil && size > free {
-		err = full(s.imageDir(), fmt.Errorf("%w: the image needs %d MiB, but only %d MiB are free", unix.ENOSPC, size>>20, free>>20))
+		err = wrapNoSpace(s.imageDir(), fmt.Errorf("%w: the image needs %d MiB, but only %d MiB are free", unix.ENOSPC, size>>20, free>>20))
 	}
 	return err
 }
 
 // freeBytes returns the free space of the store's file system.
-func (s *Store) free() (int64, error) {
+func (s *Store) freeBytes() (int64, error) {
 	var fs unix.Statfs_t
 	if err := unix.Statfs(s.imageDir(), &fs); err != nil {
 		return 0, fmt.Errorf("%s: %w", s.imageDir(), err)
@@ -189,7 +189,7 @@ func (s *Store) free() (int64, error) {
 
 // validateDisk validates a disk, and converts it to qcow2 if necessary. The result holds either the given file or a
 // converted copy; the caller must discard both.
-func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk, error) {
+func (s *Store) validateDisk(ctx context.Context, disk *tempFile, opt Options) (*Disk, error) {
 	if disk.size == 0 {
 		return nil, refuse("size", "the file is empty")
 	}
@@ -207,7 +207,7 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 	}
 
 	if format == FormatQcow2 {
-		return s.acceptQcow2(ctx, disk, opt)
+		return s.validateQcow2(ctx, disk, opt)
 	}
 	if err := checkForeign(disk, disk.size, format, opt.MaxVirtual); err != nil {
 		return nil, err
@@ -219,7 +219,7 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 		opt.Bootable, mode = false, isoBootMode(disk)
 	}
 	if format == FormatRaw && opt.Bootable {
-		if start, err = rawStart(disk); err != nil {
+		if start, err = readRawStart(disk); err != nil {
 			return nil, err
 		}
 		if err := opt.checkContents(start); err != nil {
@@ -232,7 +232,7 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.acceptQcow2(ctx, converted, opt)
+	out, err := s.validateQcow2(ctx, converted, opt)
 	if err != nil {
 		converted.discard()
 		return nil, err
@@ -246,7 +246,7 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 
 // validateQcow2 validates a qcow2 file. This package parses the header first, so that qemu-img never opens a file that
 // refers to other files.
-func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*Disk, error) {
+func (s *Store) validateQcow2(ctx context.Context, disk *tempFile, opt Options) (*Disk, error) {
 	h, err := parseHeader(disk)
 	if err != nil {
 		return nil, err
@@ -263,11 +263,11 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 			return nil, err
 		}
 	} else {
-		out.there = &existing
+		out.existing = &existing
 	}
 
 	if opt.Bootable {
-		start, err := s.qcow2Start(ctx, disk.File)
+		start, err := s.readQcow2Start(ctx, disk.File)
 		if err != nil {
 			return nil, err
 		}
@@ -286,30 +286,30 @@ func discard(f *os.File) {
 }
 
 // tempFile is a completely written temporary file.
-type received struct {
+type tempFile struct {
 	*os.File
 	size   int64
 	digest string // sha256
 }
 
-func (r *received) discard() {
+func (r *tempFile) discard() {
 	if r != nil {
 		discard(r.File)
 	}
 }
 
 // errTruncated says that a source ended unexpectedly.
-var errEndsEarly = errors.New("the data is truncated")
+var errTruncated = errors.New("the data is truncated")
 
 // spaceCheckBytes is how many bytes a copy writes between checks of the free space, and how much space each check
 // requires. Guests write to the same file system, and are paused when it is full.
-const stride = 256 << 20
+const spaceCheckBytes = 256 << 20
 
 // copyToTemp copies src to a temporary file, and leaves holes for blocks of zeros. The caller must discard the file.
-func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *received, err error) {
-	f, err := os.CreateTemp(s.imageDir(), s.temp)
+func (s *Store) copyToTemp(ctx context.Context, src io.Reader, limit int64) (_ *tempFile, err error) {
+	f, err := os.CreateTemp(s.imageDir(), s.tempNamePrefix)
 	if err != nil {
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 	defer func() {
 		if err != nil {
@@ -330,10 +330,10 @@ func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *rec
 		hash.Write(buf[:n])
 		if !bytes.Equal(buf[:n], zero[:n]) {
 			if _, err := f.WriteAt(buf[:n], size-int64(n)); err != nil {
-				return nil, full(s.imageDir(), err)
+				return nil, wrapNoSpace(s.imageDir(), err)
 			}
-			if written += int64(n); written%stride == 0 {
-				if err := s.room(stride); err != nil {
+			if written += int64(n); written%spaceCheckBytes == 0 {
+				if err := s.checkFreeSpace(spaceCheckBytes); err != nil {
 					return nil, err
 				}
 			}
@@ -345,7 +345,7 @@ func (s *Store) receive(ctx context.Context, src io.Reader, limit int64) (_ *rec
 			return nil, fmt.Errorf("reading the image: %w", err)
 		}
 	}
-	return &received{f, size, hex.EncodeToString(hash.Sum(nil))}, full(s.imageDir(), f.Truncate(size))
+	return &tempFile{f, size, hex.EncodeToString(hash.Sum(nil))}, wrapNoSpace(s.imageDir(), f.Truncate(size))
 }
 
 // readBlock fills b, or returns the remaining bytes with io.EOF. Unlike io.ReadFull, it distinguishes a normal end from
@@ -357,7 +357,7 @@ func readBlock(r io.Reader, b []byte) (n int, err error) {
 		n += more
 	}
 	if errors.Is(err, io.ErrUnexpectedEOF) {
-		err = errEndsEarly
+		err = errTruncated
 	}
 	return n, err
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // opticalSignatures identify the image of a CD or DVD. A hybrid ISO also has boot code and a partition table.
-var opticalMarks = []signature{{"ISO 9660", 32769, "CD001"}, {"UDF", 32769, "BEA01"}}
+var opticalSignatures = []signature{{"ISO 9660", 32769, "CD001"}, {"UDF", 32769, "BEA01"}}
 
 // isISO reports whether a file should be imported as a CD. A hybrid ISO, which can also boot as a disk, counts as a CD
 // unless the caller expects a raw disk.
@@ -14,8 +14,8 @@ func isISO(file io.ReaderAt, format, expected Format) (bool, error) {
 	if format != FormatRaw || (expected != "" && expected != FormatISO) {
 		return false, nil
 	}
-	start, err := rawStart(file)
-	return hasMark(start, opticalMarks), err
+	start, err := readRawStart(file)
+	return hasSignature(start, opticalSignatures), err
 }
 
 // The layout of a bootable CD, from the El Torito specification 1.0 and section 13.3.2.1 of UEFI's.

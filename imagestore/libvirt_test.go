@@ -59,7 +59,7 @@ func TestLibvirtBootsAnOverlay(t *testing.T) {
 		t.Fatal("libvirt does not say as whom it runs QEMU")
 	}
 	gid, _ := strconv.Atoi(user[1]) // digits
-	require.NoError(t, s.AdmitReaders(gid))
+	require.NoError(t, s.AllowImageGroup(gid))
 
 	console := filepath.Join(dir, "console.log")
 	xml := filepath.Join(dir, "domain.xml")

@@ -34,15 +34,15 @@ func (s *Store) SaveMemory(m Memory, write func(io.Writer) error) error {
 		return err
 	}
 
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+	tmp, err := os.CreateTemp(s.volumeDir(), s.tempNamePrefix)
 	if err != nil {
-		return full(s.volumeDir(), err)
+		return wrapNoSpace(s.volumeDir(), err)
 	}
 	defer discard(tmp)
 	if err := m.write(tmp, write); err != nil {
-		return full(s.volumeDir(), err)
+		return wrapNoSpace(s.volumeDir(), err)
 	}
-	return commit(tmp, beside(path, memoryExtension), 0o600)
+	return commit(tmp, sidecarPath(path, memoryExtension), 0o600)
 }
 
 func (m Memory) write(to io.Writer, write func(io.Writer) error) error {
@@ -94,7 +94,7 @@ func (s *Store) ReadMemory(m Memory, read func(io.Reader) error) error {
 	}
 
 	missing := fmt.Errorf("memory %s of volume %s: %w", m.Name, m.Volume, ErrNotFound)
-	f, err := os.Open(beside(path, memoryExtension))
+	f, err := os.Open(sidecarPath(path, memoryExtension))
 	if errors.Is(err, fs.ErrNotExist) {
 		return missing
 	} else if err != nil {
@@ -128,7 +128,7 @@ func (s *Store) ForgetMemory(volume string) error {
 	if err != nil {
 		return err
 	}
-	return removeBeside(path, memoryExtension)
+	return removeSidecar(path, memoryExtension)
 }
 
 // Clone creates the volume id as a copy of the volume from, including its saved memory. No guest may be using the
@@ -160,10 +160,10 @@ func (s *Store) Clone(from, id string) error {
 	defer discard(d.File)
 	// Uses copy_file_range, with which XFS and Btrfs share the blocks instead of copying them.
 	if _, err := io.Copy(d.File, in); err != nil {
-		return full(d.dir, err)
+		return wrapNoSpace(d.dir, err)
 	}
 	if err := d.commit(); err != nil {
 		return err
 	}
-	return os.Link(s.beside(from, memoryExtension), s.beside(id, memoryExtension))
+	return os.Link(s.volumeFile(from, memoryExtension), s.volumeFile(id, memoryExtension))
 }

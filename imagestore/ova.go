@@ -26,11 +26,11 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 	if _, err := vmdk.ReadAt(sectors[:], 12); err != nil {
 		return nil, err
 	}
-	descriptor := fmt.Sprintf(ovf, vmdk.Size, 512*binary.LittleEndian.Uint64(sectors[:]))
+	descriptor := fmt.Sprintf(ovfTemplate, vmdk.Size, 512*binary.LittleEndian.Uint64(sectors[:]))
 
-	out, err := os.CreateTemp(s.imageDir(), s.temp)
+	out, err := os.CreateTemp(s.imageDir(), s.tempNamePrefix)
 	if err != nil {
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 	archive := tar.NewWriter(out)
 	add := func(name string, size int64, content io.Reader) error {
@@ -46,7 +46,7 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 	_, startErr := out.Seek(0, io.SeekStart)
 	if err := errors.Join(err, endErr, startErr); err != nil {
 		discard(out)
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 	return &Exported{out, size}, nil
 }
@@ -56,7 +56,7 @@ const exportedByMica = "An image exported by Mica"
 
 // ovfTemplate describes a machine with 2 processors, 2 GiB of memory, a network card and the disk. The sizes are fixed,
 // because an image does not specify an instance size.
-const ovf = `<?xml version="1.0" encoding="UTF-8"?>
+const ovfTemplate = `<?xml version="1.0" encoding="UTF-8"?>
 <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1"
     xmlns:rasd="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/CIM_ResourceAllocationSettingData">
   <References><File ovf:id="file" ovf:href="disk.vmdk" ovf:size="%d"/></References>

@@ -16,7 +16,7 @@ var chunkName = regexp.MustCompile(`^(.+)\.(\d{9})$`)
 // ended, because a file is compressed before it is split, and a zip file can list its chunks in any order.
 func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error) {
 	m := chunkName.FindStringSubmatch(name)
-	if m == nil || u.describes(name) || isAppleDouble(name) {
+	if m == nil || u.isInDescriptor(name) || isAppleDouble(name) {
 		return false, nil
 	}
 	file := m[1]
@@ -25,18 +25,18 @@ func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error
 		return true, refuse("contents", "the archive contains %.80q twice", name)
 	}
 
-	limit := u.room()
+	limit := u.remainingBytes()
 	for _, parts := range u.chunks {
 		for _, chunk := range parts {
 			limit -= chunk.size
 		}
 	}
-	chunk, err := u.s.receive(u.ctx, in, limit)
+	chunk, err := u.s.copyToTemp(u.ctx, in, limit)
 	if err != nil {
-		return true, u.broken(err, name)
+		return true, u.explainError(err, name)
 	}
 	if u.chunks[file] == nil {
-		u.chunks[file] = map[int]*received{}
+		u.chunks[file] = map[int]*tempFile{}
 	}
 	u.chunks[file][n] = chunk
 	return true, nil
@@ -46,7 +46,7 @@ func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error
 func (u *unpacker) joinChunks() error {
 	for _, file := range slices.Sorted(maps.Keys(u.chunks)) {
 		count := int64(len(u.chunks[file]))
-		if d := u.described(file); d != nil {
+		if d := u.describedDiskOf(file); d != nil {
 			count = max(count, d.chunks)
 		}
 
@@ -61,7 +61,7 @@ func (u *unpacker) joinChunks() error {
 
 		// A joined file may be compressed, but must not be an archive, which could contain further chunks.
 		u.joining = true
-		if err := u.open(io.MultiReader(parts...), file, 1); err != nil {
+		if err := u.unpackStream(io.MultiReader(parts...), file, 1); err != nil {
 			return err
 		}
 		u.discardChunks(file)

@@ -15,13 +15,13 @@ const MaxDisks = 16
 // archiveDisk is a disk that was unpacked into a temporary file.
 type archiveDisk struct {
 	name string // the file's name in the archive
-	*received
+	*tempFile
 }
 
 // unpacked holds the disks of an archive or a compressed file. The caller must discard all files.
 type unpacked struct {
-	root      *received
-	data      []*received // only with Options.AllDisks
+	root      *tempFile
+	data      []*tempFile // only with Options.AllDisks
 	appliance *Appliance  // nil without a descriptor
 }
 
@@ -39,7 +39,7 @@ func isDescriptor(name string) bool {
 }
 
 // readDescriptor parses an archive member if it is an OVF descriptor, and ignores other members.
-func (u *unpacker) describe(in io.Reader, name string) {
+func (u *unpacker) readDescriptor(in io.Reader, name string) {
 	switch {
 	case !isDescriptor(name):
 	case u.ovf != nil || u.ovfErr != nil:
@@ -55,16 +55,16 @@ func unusableDescriptor(reason error) error {
 }
 
 // describedDiskOf returns the descriptor's disk whose file is the named archive member, or nil.
-func (u *unpacker) described(name string) *describedDisk {
+func (u *unpacker) describedDiskOf(name string) *describedDisk {
 	if u.ovf != nil {
-		if at := slices.IndexFunc(u.ovf.disks, func(d describedDisk) bool { return d.is(name) }); at >= 0 {
+		if at := slices.IndexFunc(u.ovf.disks, func(d describedDisk) bool { return d.hasFile(name) }); at >= 0 {
 			return &u.ovf.disks[at]
 		}
 	}
 	return nil
 }
 
-func (u *unpacker) describes(name string) bool { return u.described(name) != nil }
+func (u *unpacker) isInDescriptor(name string) bool { return u.describedDiskOf(name) != nil }
 
 // hasRoot reports whether the descriptor names a file for its machine to boot from.
 func (u *unpacker) hasRoot() bool {
@@ -72,7 +72,7 @@ func (u *unpacker) hasRoot() bool {
 }
 
 // remainingBytes returns how many more bytes may be unpacked. Options.MaxFile limits all disks together.
-func (u *unpacker) room() int64 {
+func (u *unpacker) remainingBytes() int64 {
 	limit := u.opt.MaxFile
 	for _, d := range u.disks {
 		limit -= d.size
@@ -89,9 +89,9 @@ func (u *unpacker) add(in io.Reader, name string) error {
 		return tooManyDisks()
 	}
 
-	disk, err := u.s.receive(u.ctx, in, u.room())
+	disk, err := u.s.copyToTemp(u.ctx, in, u.remainingBytes())
 	if err != nil {
-		return u.broken(err, name)
+		return u.explainError(err, name)
 	}
 	u.disks = append(u.disks, archiveDisk{name, disk})
 	return nil
@@ -108,7 +108,7 @@ func tooManyDisks() error {
 
 // takeDisks removes the machine's disks from the unpacker and returns them in the descriptor's order. Disks that the
 // machine does not use stay in the unpacker.
-func (u *unpacker) arrange() (_ *unpacked, err error) {
+func (u *unpacker) takeDisks() (_ *unpacked, err error) {
 	out := &unpacked{}
 	switch {
 	case u.ovfErr != nil && u.opt.AllDisks: // without AllDisks, the caller wants a disk and not a machine
@@ -123,7 +123,7 @@ func (u *unpacker) arrange() (_ *unpacked, err error) {
 
 	// A single disk is the root, whatever its name.
 	if len(u.disks) == 1 && (!u.hasRoot() || len(u.ovf.disks) == 1 || !u.opt.AllDisks) {
-		out.root, u.disks = u.disks[0].received, nil
+		out.root, u.disks = u.disks[0].tempFile, nil
 		return out, nil
 	}
 
@@ -143,13 +143,13 @@ func (u *unpacker) arrange() (_ *unpacked, err error) {
 }
 
 // take removes a disk's file from the unpacker and returns it. For an empty disk, it creates a sparse raw file.
-func (u *unpacker) take(d describedDisk) (*received, error) {
+func (u *unpacker) take(d describedDisk) (*tempFile, error) {
 	if d.file != "" {
-		at := slices.IndexFunc(u.disks, func(a archiveDisk) bool { return d.is(a.name) })
+		at := slices.IndexFunc(u.disks, func(a archiveDisk) bool { return d.hasFile(a.name) })
 		if at < 0 {
 			return nil, refuse("contents", "the OVF descriptor names the disk %.80q, which is not in the archive: export the machine again", d.file)
 		}
-		file := u.disks[at].received
+		file := u.disks[at].tempFile
 		u.disks = slices.Delete(u.disks, at, at+1)
 		return file, nil
 	}
@@ -157,21 +157,21 @@ func (u *unpacker) take(d describedDisk) (*received, error) {
 	if d.capacity > u.opt.MaxVirtual {
 		return nil, refuse("size", "an empty disk in the OVF descriptor exceeds the limit of %d GiB", u.opt.MaxVirtual>>30)
 	}
-	file, err := u.s.receive(u.ctx, strings.NewReader(""), 0)
+	file, err := u.s.copyToTemp(u.ctx, strings.NewReader(""), 0)
 	if err != nil {
 		return nil, err
 	}
 	file.size = (d.capacity + 511) &^ 511
 	if err := file.Truncate(file.size); err != nil {
 		file.discard()
-		return nil, full(u.s.imageDir(), err)
+		return nil, wrapNoSpace(u.s.imageDir(), err)
 	}
 	return file, nil
 }
 
 // validateAppliance adds an OVA's other disks and its settings to its root disk. Each disk is validated like the root,
 // but need not be bootable.
-func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked, opt Options) error {
+func (s *Store) validateAppliance(ctx context.Context, root *Disk, from *unpacked, opt Options) error {
 	root.Appliance = from.appliance
 	if from.appliance == nil {
 		return nil
@@ -179,7 +179,7 @@ func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked,
 
 	root.BootMode = cmp.Or(from.appliance.BootMode, root.BootMode)
 	for n, file := range from.data {
-		disk, err := s.accept(ctx, file, Options{MaxFile: opt.MaxFile, MaxVirtual: opt.MaxVirtual})
+		disk, err := s.validateDisk(ctx, file, Options{MaxFile: opt.MaxFile, MaxVirtual: opt.MaxVirtual})
 		if err != nil {
 			return err
 		}
@@ -193,9 +193,9 @@ func (s *Store) acceptAppliance(ctx context.Context, root *Disk, from *unpacked,
 }
 
 // saveDataDisks adds an OVA's other disks to the store as images.
-func (d *Disk) keepData() (err error) {
+func (d *Disk) saveDataDisks() (err error) {
 	for n, disk := range d.Data {
-		if d.Appliance.Data[n], err = disk.keep(); err != nil {
+		if d.Appliance.Data[n], err = disk.saveAsImage(); err != nil {
 			return err
 		}
 	}

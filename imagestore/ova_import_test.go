@@ -88,7 +88,7 @@ func TestOVFDescriptors(t *testing.T) {
 		{"an option changes an item", descriptorText(t, "vsphere", "<VirtualSystem ", options(`<Configuration ovf:id="lean"/>`), end,
 			`<Item ovf:configuration="lean"><rasd:HostResource>ovf:/file/file3</rasd:HostResource><rasd:InstanceID>8</rasd:InstanceID></Item>`+end),
 			image{modern, []describedDisk{root, {file: "tools.iso"}, empty}}},
-		{"Mica's own export stays on virtio", []byte(ovf), image{Appliance{Virtio: true}, []describedDisk{{file: "disk.vmdk"}}}},
+		{"Mica's own export stays on virtio", []byte(ovfTemplate), image{Appliance{Virtio: true}, []describedDisk{{file: "disk.vmdk"}}}},
 	} {
 		d, err := parseDescriptor(bytes.NewReader(c.text))
 		if err != nil {

@@ -139,7 +139,7 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 	if err := decodeOVF(r, &e); err != nil {
 		return nil, fmt.Errorf("it is not valid XML of at most %d MiB (%.100s)", maxDescriptor>>20, err)
 	}
-	systems := e.all()
+	systems := e.allSystems()
 	switch {
 	case len(systems) > 1:
 		return nil, fmt.Errorf("it describes %d machines, and an image is one machine", len(systems))
@@ -148,7 +148,7 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 	}
 
 	s := &systems[0]
-	s.choose(e.defaultOption())
+	s.applyOption(e.defaultOption())
 	if err := e.checkBooleans(s); err != nil {
 		return nil, err
 	}
@@ -170,10 +170,10 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 
 // allSystems returns the machines of a collection and its nested collections. A single machine inherits the
 // collection's properties.
-func (c *ovfCollection) all() []ovfSystem {
+func (c *ovfCollection) allSystems() []ovfSystem {
 	out := slices.Clone(c.Systems)
 	for _, inner := range c.Collections {
-		out = append(out, inner.all()...)
+		out = append(out, inner.allSystems()...)
 	}
 	if len(out) == 1 {
 		out[0].Properties = append(out[0].Properties, c.Properties...)
@@ -197,7 +197,7 @@ func (e *ovfEnvelope) defaultOption() string {
 
 // applyOption keeps only the machine's first hardware section, and only the items and property values of the given
 // deployment option.
-func (s *ovfSystem) choose(option string) {
+func (s *ovfSystem) applyOption(option string) {
 	applies := func(options string) bool {
 		return options == "" || option == "" || slices.Contains(strings.Fields(options), option)
 	}

@@ -164,6 +164,6 @@ func (d describedDisk) paths() []string {
 }
 
 // hasFile reports whether an archive member, given by its base name, is the disk's file.
-func (d describedDisk) is(member string) bool {
+func (d describedDisk) hasFile(member string) bool {
 	return slices.ContainsFunc(d.paths(), func(p string) bool { return path.Base(p) == member })
 }

@@ -24,10 +24,10 @@ func DescribeMachine(name string) (*machine.Machine, error) {
 	}
 	defer file.Close()
 
-	buffered := bufio.NewReaderSize(file, contentSize)
-	start, _ := buffered.Peek(contentSize) // a short file is reported below
+	buffered := bufio.NewReaderSize(file, probeSize)
+	start, _ := buffered.Peek(probeSize) // a short file is reported below
 	var in io.Reader = buffered
-	if packed := packing(start); packed != "" && packed != packedTar && packed != packedZip {
+	if packed := detectPacking(start); packed != "" && packed != packedTar && packed != packedZip {
 		var done func()
 		if in, done, err = decompress(packed, buffered); err != nil {
 			return nil, err

@@ -22,7 +22,7 @@ func decodeOVF(r io.Reader, into *ovfEnvelope) error {
 	}
 
 	in := userdoc.NewXMLDecoder(text)
-	if err := xml.NewTokenDecoder(&modernNames{in: in}).Decode(into); err != nil {
+	if err := xml.NewTokenDecoder(&legacyNameMapper{in: in}).Decode(into); err != nil {
 		return err
 	}
 	return userdoc.CheckXMLEnd(in)
@@ -30,12 +30,12 @@ func decodeOVF(r io.Reader, into *ovfEnvelope) error {
 
 // legacyNameMapper translates the element names of OVF 0.9 to those of OVF 1. For example, <Section
 // xsi:type="ovf:DiskSection_Type"> becomes <DiskSection>.
-type modernNames struct {
+type legacyNameMapper struct {
 	in   *xml.Decoder
 	open []xml.Name // translated names of the elements that are still open
 }
 
-func (m *modernNames) Token() (xml.Token, error) {
+func (m *legacyNameMapper) Token() (xml.Token, error) {
 	token, err := m.in.Token()
 	switch t := token.(type) {
 	case xml.StartElement:

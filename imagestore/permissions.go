@@ -12,7 +12,7 @@ import (
 //
 // The restriction is not possible if hosts that share the directory run QEMU as different groups, or if the file system
 // refuses chown. Any local user who knows an image's digest can then read the image.
-func (s *Store) AdmitReaders(gid int) error {
+func (s *Store) AllowImageGroup(gid int) error {
 	dir := s.imageDir()
 	info, err := os.Stat(dir)
 	if err != nil {
@@ -21,7 +21,7 @@ func (s *Store) AdmitReaders(gid int) error {
 
 	have, mode := int(info.Sys().(*syscall.Stat_t).Gid), fs.FileMode(0o710)
 	if have != gid {
-		if s.temp != tempPrefix && have != 0 {
+		if s.tempNamePrefix != tempPrefix && have != 0 {
 			mode = 0o711 // the directory belongs to the QEMU group of another host
 		} else if err := os.Chown(dir, -1, gid); errors.Is(err, fs.ErrPermission) {
 			mode = 0o711

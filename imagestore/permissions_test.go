@@ -50,7 +50,7 @@ func TestImagesAreForQEMUAlone(t *testing.T) {
 			image := filepath.Join(images, "digest"+extension)
 			require.NoError(t, os.WriteFile(image, nil, 0o444))
 			for range 2 { // each start applies the permissions again
-				require.NoError(t, s.AdmitReaders(qemu))
+				require.NoError(t, s.AllowImageGroup(qemu))
 			}
 			if !reads(image, qemu) {
 				t.Error("QEMU cannot read the image")

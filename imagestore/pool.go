@@ -98,7 +98,7 @@ func (s *Store) AddPool(name, path string, types []string) error {
 	switch {
 	case err != nil:
 		return err
-	case s.temp != tempPrefix || s.HasCeph():
+	case s.tempNamePrefix != tempPrefix || s.HasCeph():
 		return errors.New("a host with shared storage cannot have pools, because other hosts could not reach their volumes")
 	case !poolName.MatchString(name) || name == DefaultPool:
 		return fmt.Errorf("a pool's name must have 1 to 20 lowercase letters, digits and hyphens, and must not be %q", DefaultPool)
@@ -166,7 +166,7 @@ func (s *Store) linkDisks(name, dir string) error {
 	for _, id := range disks {
 		unlock := s.lockVolume(id)
 		if _, missing := s.readVolume(id); errors.Is(missing, ErrNotFound) && !errors.Is(missing, ErrPoolOffline) {
-			err = errors.Join(err, s.setLink(s.beside(id, extension), linkTo(name, id)))
+			err = errors.Join(err, s.setLink(s.volumeFile(id, extension), linkTo(name, id)))
 		}
 		unlock()
 	}
@@ -187,7 +187,9 @@ func volumesIn(dir string) (found []string, err error) {
 // PoolVolumes returns the volumes whose disks are in a pool, or are moving to it. It also works while the pool is offline.
 func (s *Store) PoolVolumes(name string) ([]string, error) {
 	all, err := volumesIn(s.volumeDir())
-	return slices.DeleteFunc(all, func(id string) bool { return s.PoolOf(id) != name && linkedPool(s.beside(id, nextExtension)) != name }), err
+	return slices.DeleteFunc(all, func(id string) bool {
+		return s.PoolOf(id) != name && linkedPool(s.volumeFile(id, nextExtension)) != name
+	}), err
 }
 
 // SetPoolTypes sets the volume types that are created in a pool.
@@ -287,10 +289,10 @@ func (s *Store) RemovePool(name string, lost bool) error {
 
 // setLink durably creates or replaces a symbolic link. A short link needs no data block, so this works on a full disk.
 func (s *Store) setLink(link, target string) error {
-	tmp := filepath.Join(s.volumeDir(), s.temp+rand.Text())
+	tmp := filepath.Join(s.volumeDir(), s.tempNamePrefix+rand.Text())
 	crashpoint("symlink")
 	if err := os.Symlink(target, tmp); err != nil {
-		return full(s.volumeDir(), err)
+		return wrapNoSpace(s.volumeDir(), err)
 	}
 	crashpoint("rename")
 	if err := os.Rename(tmp, link); err != nil {

@@ -28,12 +28,12 @@ func linkedPool(link string) string {
 
 // PoolOf returns the pool that has a volume's disk, also while the pool is offline. For an unknown volume, it returns DefaultPool.
 func (s *Store) PoolOf(id string) string {
-	return cmp.Or(linkedPool(s.beside(id, extension)), DefaultPool)
+	return cmp.Or(linkedPool(s.volumeFile(id, extension)), DefaultPool)
 }
 
 // resolveDisk returns the path of the disk that a link points to. If the file is not a link into a pool, it returns the
 // file's own path.
-func (s *Store) follow(id, link string) (string, error) {
+func (s *Store) resolveDisk(id, link string) (string, error) {
 	pool := linkedPool(link)
 	if pool == "" {
 		return link, nil
@@ -43,7 +43,9 @@ func (s *Store) follow(id, link string) (string, error) {
 }
 
 // ChoosePools sets the function that names the pool for a new disk. Call it before the store is used.
-func (s *Store) ChoosePools(choose func(volume string) (pool string, err error)) { s.choose = choose }
+func (s *Store) ChoosePools(choose func(volume string) (pool string, err error)) {
+	s.choosePool = choose
+}
 
 // newDisk is a disk that is being written under a temporary name.
 type newDisk struct {
@@ -55,11 +57,11 @@ type newDisk struct {
 
 // createDisk creates the temporary file for a volume's new disk in the chosen pool. The caller must discard the file.
 func (s *Store) createDisk(id string) (*newDisk, error) {
-	entry := s.beside(id, extension)
-	if _, err := s.follow(id, entry); errors.Is(err, ErrPoolOffline) { // the volume may have data there
+	entry := s.volumeFile(id, extension)
+	if _, err := s.resolveDisk(id, entry); errors.Is(err, ErrPoolOffline) { // the volume may have data there
 		return nil, err
 	}
-	pool, err := s.choose(id)
+	pool, err := s.choosePool(id)
 	if err != nil {
 		return nil, err
 	}
@@ -83,8 +85,8 @@ func (s *Store) createIn(pool, id, link string) (*newDisk, error) {
 func (s *Store) beginDisk(d *newDisk) (_ *newDisk, err error) {
 	crashpoint("create")
 	d.s = s
-	if d.File, err = os.CreateTemp(d.dir, s.temp); err != nil {
-		return d, full(d.dir, err)
+	if d.File, err = os.CreateTemp(d.dir, s.tempNamePrefix); err != nil {
+		return d, wrapNoSpace(d.dir, err)
 	}
 
 	overwriteInPlace(d.File)
@@ -122,7 +124,7 @@ func (d *newDisk) commit() error {
 
 // removeDisk removes a disk, and then the link that points to it. It fails while the disk's pool is offline.
 func (s *Store) removeDisk(id, link string) error {
-	path, err := s.follow(id, link)
+	path, err := s.resolveDisk(id, link)
 	if err == nil && path != link {
 		err = remove(path)
 	}

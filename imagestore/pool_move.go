@@ -65,10 +65,10 @@ func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err e
 	if s.PoolOf(id) == pool {
 		return have, nil, fmt.Errorf("volume %s is already in the pool %s", id, pool)
 	}
-	if err := s.dropSpares(id); err != nil {
+	if err := s.deleteMoveLeftovers(id); err != nil {
 		return have, nil, err
 	}
-	if d, err = s.createIn(pool, id, s.beside(id, nextExtension)); err != nil {
+	if d, err = s.createIn(pool, id, s.volumeFile(id, nextExtension)); err != nil {
 		return have, nil, err
 	}
 
@@ -85,16 +85,16 @@ func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err e
 
 // MoveTarget returns the path and the pool of the copy that BeginMove created. The path is empty if there is no copy.
 func (s *Store) MoveTarget(id string) (path, pool string) {
-	link := s.beside(id, nextExtension)
+	link := s.volumeFile(id, nextExtension)
 	if pool = linkedPool(link); pool != "" {
-		path, _ = s.follow(id, link) // QEMU can have the disk open even though its pool has gone offline
+		path, _ = s.resolveDisk(id, link) // QEMU can have the disk open even though its pool has gone offline
 	}
 	return path, pool
 }
 
 // HasMoveLeftovers reports whether a move has left an unfinished copy or a former disk.
-func (s *Store) HasSpares(id string) bool {
-	return linkedPool(s.beside(id, nextExtension)) != "" || linkedPool(s.beside(id, oldExtension)) != ""
+func (s *Store) HasMoveLeftovers(id string) bool {
+	return linkedPool(s.volumeFile(id, nextExtension)) != "" || linkedPool(s.volumeFile(id, oldExtension)) != ""
 }
 
 // FinishMove makes the copy the volume's disk. The copy must be complete and durable. DeleteMoveLeftovers then deletes
@@ -105,14 +105,14 @@ func (s *Store) FinishMove(id string) error {
 }
 
 func (s *Store) finishMove(id string) error {
-	entry, old := s.beside(id, extension), s.beside(id, oldExtension)
+	entry, old := s.volumeFile(id, extension), s.volumeFile(id, oldExtension)
 	if pool := linkedPool(entry); pool != "" {
 		if err := s.setLink(old, linkTo(pool, id)); err != nil {
 			return err
 		}
 	}
 	crashpoint("rename")
-	if err := os.Rename(s.beside(id, nextExtension), entry); err != nil {
+	if err := os.Rename(s.volumeFile(id, nextExtension), entry); err != nil {
 		return err
 	}
 	crashpoint("fsync dir")
@@ -120,16 +120,16 @@ func (s *Store) finishMove(id string) error {
 }
 
 // DeleteMoveLeftovers deletes a volume's unfinished copy and its former disk. No guest may have them open.
-func (s *Store) DropSpares(id string) error {
+func (s *Store) DeleteMoveLeftovers(id string) error {
 	defer s.lockVolume(id)()
-	return s.dropSpares(id)
+	return s.deleteMoveLeftovers(id)
 }
 
-func (s *Store) dropSpares(id string) (err error) {
-	for _, link := range []string{s.beside(id, nextExtension), s.beside(id, oldExtension)} {
+func (s *Store) deleteMoveLeftovers(id string) (err error) {
+	for _, link := range []string{s.volumeFile(id, nextExtension), s.volumeFile(id, oldExtension)} {
 		switch linkedPool(link) {
 		case "":
-		case linkedPool(s.beside(id, extension)): // the link points to the volume's current disk, so remove only the link
+		case linkedPool(s.volumeFile(id, extension)): // the link points to the volume's current disk, so remove only the link
 			err = errors.Join(err, remove(link))
 		default:
 			err = errors.Join(err, s.removeDisk(id, link))
@@ -166,12 +166,12 @@ func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
 		err = d.Sync() // sync before taking the lock, because it can take a long time
 	}
 	if err != nil {
-		return full(d.dir, err)
+		return wrapNoSpace(d.dir, err)
 	}
 
 	defer s.lockVolume(id)()
-	now, err := os.Stat(s.beside(id, extension))
-	if err != nil || !os.SameFile(before, now) || !now.ModTime().Equal(before.ModTime()) || s.HasSpares(id) {
+	now, err := os.Stat(s.volumeFile(id, extension))
+	if err != nil || !os.SameFile(before, now) || !now.ModTime().Equal(before.ModTime()) || s.HasMoveLeftovers(id) {
 		return ErrChanged
 	}
 	if err := proceed(99); err != nil {

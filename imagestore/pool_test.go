@@ -157,7 +157,7 @@ func TestAMoveNoticesAWrite(t *testing.T) {
 		calls++
 		return os.Chtimes(v.Path, time.Time{}, time.Now().Add(time.Duration(calls)*time.Second))
 	})
-	if !errors.Is(err, ErrChanged) || s.PoolOf(vol1) != "bulk" || s.HasSpares(vol1) {
+	if !errors.Is(err, ErrChanged) || s.PoolOf(vol1) != "bulk" || s.HasMoveLeftovers(vol1) {
 		t.Errorf("%v in %s", err, s.PoolOf(vol1))
 	}
 }

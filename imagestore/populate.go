@@ -44,21 +44,21 @@ func (s *Store) KeepSource(id string) error {
 	if err != nil || have.Source == "" {
 		return err
 	}
-	if _, err := os.Lstat(s.beside(id, sourceExtension)); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Lstat(s.volumeFile(id, sourceExtension)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return atomicfile.Write(s.beside(id, sourceExtension), []byte(have.Source), 0o600)
+	return atomicfile.Write(s.volumeFile(id, sourceExtension), []byte(have.Source), 0o600)
 }
 
 // SyncAndForgetSource makes the copied data durable, and then removes the record of the volume's source. QEMU must have
 // flushed its cached tables first.
-func (s *Store) Settle(id string) error {
+func (s *Store) SyncAndForgetSource(id string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
 	if err != nil {
 		return err
 	}
-	if have.Source != "" && !have.Loose {
+	if have.Source != "" && !have.SourceDetached {
 		return fmt.Errorf("volume %s: some of its data has not been copied from %s yet", id, have.Source)
 	}
 
@@ -70,19 +70,21 @@ func (s *Store) Settle(id string) error {
 	if err := f.Sync(); err != nil || have.Source == "" {
 		return err
 	}
-	return forgetSource(s.beside(id, extension))
+	return forgetSource(s.volumeFile(id, extension))
 }
 
-func forgetSource(path string) error { return removeBeside(path, sourceExtension) }
+func forgetSource(path string) error { return removeSidecar(path, sourceExtension) }
 
 // ReattachSource writes the source back into the header of a volume whose SourceDetached is set. Data that was already
 // copied is kept. No guest may be using the volume.
-func (s *Store) Rejoin(ctx context.Context, id string) error { return s.rejoin(ctx, id, "") }
+func (s *Store) ReattachSource(ctx context.Context, id string) error {
+	return s.reattachSource(ctx, id, "")
+}
 
-func (s *Store) rejoin(ctx context.Context, id, passphrase string) error {
+func (s *Store) reattachSource(ctx context.Context, id, passphrase string) error {
 	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
-	if err != nil || !have.Loose {
+	if err != nil || !have.SourceDetached {
 		return err
 	}
 	if err := s.tools.Rebase(ctx, File{have.Path, passphrase}, have.Source, FormatRaw); err != nil {
@@ -104,7 +106,7 @@ func (s *Store) Redirect(ctx context.Context, id, url, passphrase string) error 
 	if err := s.tools.Rebase(ctx, File{have.Path, passphrase}, url, FormatRaw); err != nil {
 		return fmt.Errorf("connect volume %s to the source of its remaining data: %w", id, err)
 	}
-	return forgetSource(s.beside(id, extension))
+	return forgetSource(s.volumeFile(id, extension))
 }
 
 // Complete copies the remaining data from a volume's source, after which the volume no longer needs the server. No
@@ -117,7 +119,7 @@ func (s *Store) complete(ctx context.Context, id, passphrase string) error {
 		return err
 	}
 
-	if err = errors.Join(s.KeepSource(id), s.rejoin(ctx, id, passphrase)); err == nil {
+	if err = errors.Join(s.KeepSource(id), s.reattachSource(ctx, id, passphrase)); err == nil {
 		err = s.tools.Flatten(ctx, File{have.Path, passphrase})
 	}
 	if err != nil {
@@ -126,5 +128,5 @@ func (s *Store) complete(ctx context.Context, id, passphrase string) error {
 		}
 		return fmt.Errorf("complete the volume %s: %w", id, err)
 	}
-	return s.Settle(id)
+	return s.SyncAndForgetSource(id)
 }

@@ -20,17 +20,17 @@ import (
 const nobody = 65534
 
 // runLimits are the resource limits of one run of qemu-img.
-type budget struct {
+type runLimits struct {
 	wall     time.Duration // elapsed time
 	cpu      time.Duration
 	fileSize int64 // largest file that it may write, in bytes
 }
 
 // checkLimits are enough to check the reference counts of the largest images. They allow no writes.
-var checkBudget = budget{wall: 10 * time.Minute, cpu: 5 * time.Minute}
+var checkLimits = runLimits{wall: 10 * time.Minute, cpu: 5 * time.Minute}
 
 // memoryLimit limits the address space of qemu-img. Its tables for a 16 TiB disk take 512 MiB.
-const memoryBudget = 2 << 30
+const memoryLimit = 2 << 30
 
 // checkQcow2 runs qemu-img check on an image whose header has been validated. It accepts leaked clusters (exit status
 // 3), which only waste space, and refuses every other defect.
@@ -39,24 +39,24 @@ func (s *Store) checkQcow2(ctx context.Context, f *os.File) error {
 		return err
 	}
 
-	out, err := s.qemuImg(ctx, checkBudget, []*os.File{f}, "check", "-q", "-f", "qcow2", "/proc/self/fd/3")
+	out, err := s.qemuImg(ctx, checkLimits, []*os.File{f}, "check", "-q", "-f", "qcow2", "/proc/self/fd/3")
 	exit, isExit := errors.AsType[*exec.ExitError](err)
 	switch {
 	case err == nil || (isExit && exit.ExitCode() == 3):
 		return nil
 	case isExit && exit.ExitCode() > 0:
-		return refuse("qemu-img check", "qemu-img reports that the image is corrupt: %s", brief(out))
+		return refuse("qemu-img check", "qemu-img reports that the image is corrupt: %s", outputTail(out))
 	}
 	return err
 }
 
 // convert converts a disk whose header has been validated into a temporary qcow2 file. The caller must discard the
 // file.
-func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *received, err error) {
+func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *tempFile, err error) {
 	crashpoint("create converted")
-	out, err := os.CreateTemp(s.imageDir(), s.temp)
+	out, err := os.CreateTemp(s.imageDir(), s.tempNamePrefix)
 	if err != nil {
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 	defer func() {
 		if err != nil {
@@ -66,7 +66,7 @@ func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *r
 
 	crashpoint("convert")
 	if err := s.convertTo(ctx, disk, out, format); err != nil {
-		return nil, full(s.imageDir(), err)
+		return nil, wrapNoSpace(s.imageDir(), err)
 	}
 
 	hash := sha256.New()
@@ -74,7 +74,7 @@ func (s *Store) convert(ctx context.Context, disk *os.File, format Format) (_ *r
 	if err != nil {
 		return nil, err
 	}
-	return &received{out, size, hex.EncodeToString(hash.Sum(nil))}, nil
+	return &tempFile{out, size, hex.EncodeToString(hash.Sum(nil))}, nil
 }
 
 // convertTo runs qemu-img convert. It names both formats, so that qemu-img does not probe the file, and sets "backing"
@@ -90,12 +90,12 @@ func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format)
 		}
 	}
 
-	free, err := s.free()
+	free, err := s.freeBytes()
 	if err != nil {
 		return err
 	}
-	b := budget{wall: 2 * time.Hour, cpu: time.Hour, fileSize: max(free-stride, free/2)}
-	in := fmt.Sprintf(`json:{%s,"backing":null,"file":{"driver":"file","filename":"/proc/self/fd/3"}}`, foreign[format].driver)
+	b := runLimits{wall: 2 * time.Hour, cpu: time.Hour, fileSize: max(free-spaceCheckBytes, free/2)}
+	in := fmt.Sprintf(`json:{%s,"backing":null,"file":{"driver":"file","filename":"/proc/self/fd/3"}}`, foreignFormats[format].driver)
 	out, err := s.qemuImg(ctx, b, []*os.File{src, dst}, "convert", "-q", "-O", "qcow2", in, "/proc/self/fd/4")
 	if root {
 		err = errors.Join(err, dst.Chown(0, 0))
@@ -110,19 +110,19 @@ func (s *Store) convertTo(ctx context.Context, src, dst *os.File, format Format)
 	case strings.Contains(out, "No space left on device"), strings.Contains(out, "File too large"):
 		return fmt.Errorf("qemu-img convert: %w", syscall.ENOSPC)
 	case isExit && exit.ExitCode() > 0 && format != FormatRaw:
-		return refuse("qemu-img convert", "the %s file is damaged, or was not closed properly on the source machine: %s", format, brief(out))
+		return refuse("qemu-img convert", "the %s file is damaged, or was not closed properly on the source machine: %s", format, outputTail(out))
 	}
-	return fmt.Errorf("qemu-img convert: %w: %s", err, brief(out))
+	return fmt.Errorf("qemu-img convert: %w: %s", err, outputTail(out))
 }
 
 // qemuImg runs qemu-img under resource limits, and returns its output. The files are passed as descriptors 3 and up. If
 // this process is root, qemu-img runs as nobody in new network and IPC namespaces, so it has no network access.
-func (s *Store) qemuImg(ctx context.Context, b budget, files []*os.File, args ...string) (string, error) {
+func (s *Store) qemuImg(ctx context.Context, b runLimits, files []*os.File, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, b.wall, fmt.Errorf("qemu-img timed out after %v", b.wall))
 	defer cancel()
 
 	limit := []string{
-		fmt.Sprintf("--as=%d", int64(memoryBudget)), fmt.Sprintf("--cpu=%d", int64(b.cpu.Seconds())), "--core=0",
+		fmt.Sprintf("--as=%d", int64(memoryLimit)), fmt.Sprintf("--cpu=%d", int64(b.cpu.Seconds())), "--core=0",
 		fmt.Sprintf("--fsize=%d", b.fileSize), "--", s.qemu,
 	}
 	cmd := exec.CommandContext(ctx, "prlimit", append(limit, args...)...)
@@ -151,7 +151,7 @@ func (s *Store) qemuImg(ctx context.Context, b budget, files []*os.File, args ..
 }
 
 // outputTail returns the end of a program's output, shortened for an error message.
-func brief(out string) string {
+func outputTail(out string) string {
 	out = strings.Join(strings.Fields(out), " ")
 	if len(out) > 300 {
 		out = "..." + out[len(out)-300:]

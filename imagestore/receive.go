@@ -19,7 +19,7 @@ const moveExtension = ".move"
 
 // ReceivedMove returns the number of the move that brought a volume to this host, or 0 if the volume was not moved
 // here.
-func (s *Store) Arrived(volume string) (int64, error) {
+func (s *Store) ReceivedMove(volume string) (int64, error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
 		return 0, err
@@ -28,7 +28,7 @@ func (s *Store) Arrived(volume string) (int64, error) {
 		return 0, nil
 	}
 
-	b, err := os.ReadFile(beside(path, moveExtension))
+	b, err := os.ReadFile(sidecarPath(path, moveExtension))
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
 	}
@@ -43,10 +43,10 @@ func (s *Store) Arrived(volume string) (int64, error) {
 // number is written last; if it is missing, the file is sent again. The caller must first replace the volume's
 // Companions.
 func (s *Store) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
-	return s.arrive(ctx, volume, image, move, in, "")
+	return s.receiveVolume(ctx, volume, image, move, in, "")
 }
 
-func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in io.Reader, passphrase string) error {
+func (s *Store) receiveVolume(ctx context.Context, volume, image string, move int64, in io.Reader, passphrase string) error {
 	path, err := s.volumePath(volume)
 	if err != nil {
 		return err
@@ -60,7 +60,7 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 	defer discard(tmp)
 	crashpoint("write")
 	if _, err := io.Copy(tmp, &contextReader{ctx, in}); err != nil {
-		return full(d.dir, err)
+		return wrapNoSpace(d.dir, err)
 	}
 
 	h, err := parseHeader(tmp)
@@ -72,8 +72,8 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 	}
 
 	if image != "" { // the header still has the image's path on the sending host
-		s.shared.RLock()
-		defer s.shared.RUnlock()
+		s.imagesMu.RLock()
+		defer s.imagesMu.RUnlock()
 		base, err := s.Get(image)
 		if err != nil {
 			return err
@@ -88,19 +88,19 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 		if err := c.receive(ctx, volume, File{tmp.Name(), passphrase}, h.size); err != nil {
 			return err
 		}
-		return atomicfile.Write(beside(path, moveExtension), number, 0o600)
+		return atomicfile.Write(sidecarPath(path, moveExtension), number, 0o600)
 	}
 
 	defer s.lockVolume(volume)()
-	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path)); err != nil {
+	if err := errors.Join(remove(sidecarPath(path, moveExtension)), forgetSource(path)); err != nil {
 		return err
 	}
-	if err := errors.Join(s.dropSpares(volume), s.removeDisk(volume, path)); err != nil {
+	if err := errors.Join(s.deleteMoveLeftovers(volume), s.removeDisk(volume, path)); err != nil {
 		return err
 	}
 	if err := d.commit(); err != nil {
 		return err
 	}
 	crashpoint("number")
-	return atomicfile.Write(beside(path, moveExtension), number, 0o600)
+	return atomicfile.Write(sidecarPath(path, moveExtension), number, 0o600)
 }

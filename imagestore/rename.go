@@ -35,13 +35,13 @@ func (s *Store) renameDisk(from, to string) error {
 
 	for _, e := range []string{variablesExtension, tpmExtension} {
 		crashpoint("rename")
-		if err := os.Rename(s.beside(from, e), s.beside(to, e)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := os.Rename(s.volumeFile(from, e), s.volumeFile(to, e)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
 
-	if pool := linkedPool(s.beside(from, extension)); pool != "" {
-		err = s.setLink(s.beside(to, extension), linkTo(pool, to))
+	if pool := linkedPool(s.volumeFile(from, extension)); pool != "" {
+		err = s.setLink(s.volumeFile(to, extension), linkTo(pool, to))
 	} else {
 		err = atomicfile.SyncDir(s.volumeDir())
 	}

@@ -13,9 +13,9 @@ func TestCrashDuringARename(t *testing.T) {
 		for step, died := 1, true; died; step++ {
 			s, _, _ := withPool(t)
 			if pool == DefaultPool {
-				require.NoError(t, errors.Join(s.Move(vol1, pool, goOn), s.DropSpares(vol1)))
+				require.NoError(t, errors.Join(s.Move(vol1, pool, goOn), s.DeleteMoveLeftovers(vol1)))
 			}
-			require.NoError(t, errors.Join(os.WriteFile(s.beside(vol1, tpmExtension), []byte("keys"), 0o600), s.Close()))
+			require.NoError(t, errors.Join(os.WriteFile(s.volumeFile(vol1, tpmExtension), []byte("keys"), 0o600), s.Close()))
 			died = crash(t, "rename", s.Dir(), vol2, step)
 			require.NoError(t, operate("rename", s.Dir(), vol2))
 
@@ -26,7 +26,7 @@ func TestCrashDuringARename(t *testing.T) {
 			}
 			require.NoError(t, s.Rename(vol2, vol1))
 			hasItsData(t, s)
-			if keys, err := os.ReadFile(s.beside(vol1, tpmExtension)); string(keys) != "keys" {
+			if keys, err := os.ReadFile(s.volumeFile(vol1, tpmExtension)); string(keys) != "keys" {
 				t.Fatalf("after a crash at step %d, the TPM has %q, %v", step, keys, err)
 			}
 			require.NoError(t, s.Close())

@@ -22,7 +22,7 @@ type qcow2Info struct {
 }
 
 func (s *Store) inspect(ctx context.Context, l Location) (info qcow2Info, err error) {
-	out, err := output(ctx, s.qemu, "info", "--force-share", "--output=json", "--image-opts", l.Opts())
+	out, err := runCommand(ctx, s.qemu, "info", "--force-share", "--output=json", "--image-opts", l.Opts())
 	err = cmp.Or(err, json.Unmarshal(out, &info))
 	return info, err
 }

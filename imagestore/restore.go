@@ -26,8 +26,8 @@ func (s *Store) RestoreFirmware(volume string, files map[string][]byte) error {
 	}
 	for name, extension := range map[string]string{FileVariables: variablesExtension, FileTPM: tpmExtension} {
 		if b, ok := files[name]; ok {
-			if err := s.replaceSparse(beside(path, extension), b); err != nil {
-				return full(s.volumeDir(), err)
+			if err := s.replaceSparse(sidecarPath(path, extension), b); err != nil {
+				return wrapNoSpace(s.volumeDir(), err)
 			}
 		}
 	}
@@ -49,8 +49,8 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 
 	defer s.lockVolume(volume)()
 	suffix, renamed := asideSuffix(now), false
-	_ = s.dropSpares(volume) // the agent tries again when it reconciles the volume
-	if disk, err := s.follow(volume, path); err == nil && disk != path {
+	_ = s.deleteMoveLeftovers(volume) // the agent tries again when it reconciles the volume
+	if disk, err := s.resolveDisk(volume, path); err == nil && disk != path {
 		// If this fails, or if the pool is offline, newDisk.commit renames the disk when it needs the name.
 		found = os.Rename(disk, disk+suffix) == nil
 		if err := errors.Join(atomicfile.SyncDir(filepath.Dir(disk)), remove(path)); err != nil {
@@ -59,7 +59,7 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 	}
 
 	for _, e := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension, extension} {
-		err := os.Rename(beside(path, e), beside(path, e)+suffix)
+		err := os.Rename(sidecarPath(path, e), sidecarPath(path, e)+suffix)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return false, err
 		}
@@ -75,8 +75,8 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 	if c == nil {
 		return found, nil
 	}
-	c.known.Delete(volume)
-	image := c.image(volume)
+	c.volumeCache.Delete(volume)
+	image := c.imageName(volume)
 	if _, err := c.info(ctx, image); errors.Is(err, ErrNotFound) {
 		return found, nil
 	}

@@ -12,11 +12,11 @@ import (
 // overwrites it, so that the backup sees a single point in time. The name is temporary, so a leftover file is removed
 // when the store is opened.
 func (s *Store) Scratch(volume string) string {
-	disk, _ := s.follow(volume, s.beside(volume, extension)) // if this fails, the backup cannot read the volume either
+	disk, _ := s.resolveDisk(volume, s.volumeFile(volume, extension)) // if this fails, the backup cannot read the volume either
 	if s.sharedDir() != "" {
 		disk = filepath.Join(s.ownVolumeDir(), volume)
 	}
-	return filepath.Join(filepath.Dir(disk), s.temp+"backup-"+volume+extension)
+	return filepath.Join(filepath.Dir(disk), s.tempNamePrefix+"backup-"+volume+extension)
 }
 
 // CreateScratch creates an empty qcow2 file of a size in bytes. With a passphrase, it is encrypted like a volume.
@@ -27,7 +27,7 @@ func CreateScratch(ctx context.Context, path string, size int64, passphrase stri
 
 	args, e := []string{"create", "-q", "-f", "qcow2", path, fmt.Sprint(size)}, (&Store{qemu: "qemu-img"}).Encrypted(passphrase)
 	if passphrase != "" {
-		args = slices.Insert(args, 1, "--object", secret, "-o", luksOptions)
+		args = slices.Insert(args, 1, "--object", secretObject, "-o", luksOptions)
 	}
 	return FormatLUKS(func() error { return e.qemuImg(ctx, args...) })
 }

@@ -92,7 +92,7 @@ func formatOf(r io.ReaderAt, size int64) (Format, error) {
 		return "", err
 	case name == "":
 		return FormatRaw, nil
-	case name == string(FormatQcow2) || foreign[Format(name)].check != nil:
+	case name == string(FormatQcow2) || foreignFormats[Format(name)].check != nil:
 		return Format(name), nil
 	case name == "vmdk descriptor":
 		return "", refuse("format", "this vmdk is only a descriptor, and the disk's data is in other files: "+

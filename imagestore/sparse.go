@@ -32,7 +32,7 @@ func writeSparse(f *os.File, r io.Reader) error {
 
 // replaceSparse durably replaces a file in the folder of the volumes.
 func (s *Store) replaceSparse(path string, content []byte) error {
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+	tmp, err := os.CreateTemp(s.volumeDir(), s.tempNamePrefix)
 	if err != nil {
 		return err
 	}

@@ -26,15 +26,15 @@ const (
 // A Store holds the images and volumes under one data directory. Its methods are safe for concurrent use. Only one
 // process can have it open at a time.
 type Store struct {
-	ceph   atomic.Pointer[cephDriver] // nil: all volumes are files
-	dir    string
-	temp   string // prefix of this host's temporary file names
-	qemu   string // the qemu-img program
-	tools  Tools
-	lock   *filelock.Lock
-	shared sync.RWMutex // write-locked while an image is deleted, so that no overlay of it is created meanwhile
+	ceph           atomic.Pointer[cephDriver] // nil: all volumes are files
+	dir            string
+	tempNamePrefix string // prefix of this host's temporary file names
+	qemu           string // the qemu-img program
+	tools          Tools
+	lock           *filelock.Lock
+	imagesMu       sync.RWMutex // write-locked while an image is deleted, so that no overlay of it is created meanwhile
 
-	choose     func(volume string) (pool string, err error) // see ChoosePools
+	choosePool func(volume string) (pool string, err error) // see ChoosePools
 	poolChange sync.Mutex                                   // held while a pool is added, changed or removed
 
 	// locks allows one writer for each volume. Volumes must not share a lock, because a restore holds one until it is complete.
@@ -60,8 +60,8 @@ func openAs(dir, temp, lock string) (*Store, error) {
 		return nil, err
 	}
 
-	s := &Store{dir: dir, temp: temp, qemu: "qemu-img"}
-	s.tools, s.choose = qemuTools{s}, func(string) (string, error) { return DefaultPool, nil }
+	s := &Store{dir: dir, tempNamePrefix: temp, qemu: "qemu-img"}
+	s.tools, s.choosePool = qemuTools{s}, func(string) (string, error) { return DefaultPool, nil }
 
 	// QEMU's user must be able to traverse these directories, but need not list them. Other users get no access to
 	// images; see AllowImageGroup.
@@ -76,14 +76,14 @@ func openAs(dir, temp, lock string) (*Store, error) {
 	}
 
 	for _, d := range []string{s.imageDir(), s.volumeDir()} {
-		if err := sweep(d, temp); err != nil {
+		if err := removeTempFiles(d, temp); err != nil {
 			s.Close()
 			return nil, err
 		}
 	}
 	pools, _ := filepath.Glob(filepath.Join(s.poolsDir(), "*"))
 	for _, d := range pools {
-		_ = sweep(d, temp) // a pool that is offline must not stop the host
+		_ = removeTempFiles(d, temp) // a pool that is offline must not stop the host
 	}
 	return s, nil
 }
@@ -130,7 +130,7 @@ func lockFile(path string) (*filelock.Lock, error) {
 
 // removeTempFiles removes the files in dir whose names have the prefix temp. The store's lock guarantees that no
 // process is writing them.
-func sweep(dir, temp string) error {
+func removeTempFiles(dir, temp string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return err
@@ -163,13 +163,13 @@ func commit(f *os.File, path string, mode fs.FileMode) error {
 
 // commitNew is like commit, but returns fs.ErrExist instead of replacing an existing file.
 func commitNew(f *os.File, path string, mode fs.FileMode) error {
-	return commitAs(nameNew, f, path, mode)
+	return commitAs(linkNoReplace, f, path, mode)
 }
 
 // linkNoReplace gives a temporary file its final name, unless that name exists. The caller removes the temporary name.
 // It uses a hard link, the only method that also works on NFS, and falls back to RENAME_NOREPLACE on file systems
 // without hard links.
-func nameNew(old, path string) error {
+func linkNoReplace(old, path string) error {
 	err := os.Link(old, path)
 	if errors.Is(err, unix.EPERM) || errors.Is(err, errors.ErrUnsupported) {
 		err = unix.Renameat2(unix.AT_FDCWD, old, unix.AT_FDCWD, path, unix.RENAME_NOREPLACE)
@@ -185,15 +185,15 @@ func commitAs(name func(old, path string) error, f *os.File, path string, mode f
 
 	crashpoint("fsync")
 	if err := f.Sync(); err != nil {
-		return full(dir, err)
+		return wrapNoSpace(dir, err)
 	}
 	if err := f.Close(); err != nil {
-		return full(dir, err)
+		return wrapNoSpace(dir, err)
 	}
 
 	crashpoint("rename")
 	if err := name(f.Name(), path); err != nil {
-		return full(dir, err)
+		return wrapNoSpace(dir, err)
 	}
 	crashpoint("fsync dir")
 	return atomicfile.SyncDir(dir)

@@ -51,7 +51,7 @@ func (q qemuTools) Check(ctx context.Context, image *os.File) error {
 
 // Encrypt implements Tools.
 func (q qemuTools) Encrypt(ctx context.Context, f File, image string, sizeGiB int) error {
-	args := []string{"create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions}
+	args := []string{"create", "-q", "-f", "qcow2", "--object", secretObject, "-o", luksOptions}
 	if image != "" {
 		args = append(args, "-b", image, "-F", "qcow2")
 	}
@@ -62,7 +62,7 @@ func (q qemuTools) Encrypt(ctx context.Context, f File, image string, sizeGiB in
 // Fill implements Tools.
 func (q qemuTools) Fill(ctx context.Context, f File, url string, sizeGiB int) error {
 	if f.Passphrase != "" {
-		object, image := Opts(f.Path)
+		object, image := EncryptedFileOpts(f.Path)
 		return q.run(ctx, f, "convert", "--object", object, "-f", "raw", "-n", "--target-is-zero", "--target-image-opts", url, image)
 	}
 
@@ -105,7 +105,7 @@ func (f File) arguments() []string {
 	if f.Passphrase == "" {
 		return []string{"-f", "qcow2", f.Path}
 	}
-	object, image := Opts(f.Path)
+	object, image := EncryptedFileOpts(f.Path)
 	return []string{"--object", object, "--image-opts", image}
 }
 
@@ -117,10 +117,10 @@ func (q qemuTools) run(ctx context.Context, f File, args ...string) error {
 func (s *Store) run(c *exec.Cmd) error {
 	out, err := c.CombinedOutput()
 	if err != nil && strings.Contains(string(out), "No space left") {
-		return fmt.Errorf("%w: %s", ErrNoSpace, brief(string(out)))
+		return fmt.Errorf("%w: %s", ErrNoSpace, outputTail(string(out)))
 	}
 	if err != nil {
-		return fmt.Errorf("%w: %s", err, brief(string(out)))
+		return fmt.Errorf("%w: %s", err, outputTail(string(out)))
 	}
 	return nil
 }

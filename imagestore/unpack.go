@@ -41,24 +41,24 @@ const (
 
 // An unpacker extracts the disks from an archive or a compressed file.
 type unpacker struct {
-	s     *Store
-	ctx   context.Context
-	opt   Options
-	disks []archiveDisk
-	seen  []string // names of the members that are not disks
-	all   int      // number of members read so far
+	s           *Store
+	ctx         context.Context
+	opt         Options
+	disks       []archiveDisk
+	skipped     []string // names of the members that are not disks
+	memberCount int      // number of members read so far
 
 	ovf    *descriptor // the OVA's descriptor, or nil
 	ovfErr error       // why the descriptor cannot be used
 
-	chunks  map[string]map[int]*received // parts of split files, by file name and chunk number
+	chunks  map[string]map[int]*tempFile // parts of split files, by file name and chunk number
 	joining bool                         // the archive has ended, and its chunks are being read
 }
 
 // unpack returns the disks that are packed in a file, or nil if the file is not packed.
-func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked, error) {
-	start, err := rawStart(f)
-	if err != nil || packing(start) == "" {
+func (s *Store) unpack(ctx context.Context, f *tempFile, opt Options) (*unpacked, error) {
+	start, err := readRawStart(f)
+	if err != nil || detectPacking(start) == "" {
 		return nil, err
 	}
 
@@ -66,7 +66,7 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked
 		refuse("time", "unpacking took more than %v: unpack it first, and import the disk", unpackTime))
 	defer cancel()
 
-	u := &unpacker{s: s, ctx: ctx, opt: opt, chunks: map[string]map[int]*received{}}
+	u := &unpacker{s: s, ctx: ctx, opt: opt, chunks: map[string]map[int]*tempFile{}}
 	defer func() {
 		for _, d := range u.disks {
 			d.discard()
@@ -76,25 +76,25 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked
 		}
 	}()
 
-	if packing(start) == packedZip { // zip needs random access, because its directory is at the end
+	if detectPacking(start) == packedZip { // zip needs random access, because its directory is at the end
 		err = u.zip(f, f.size)
 	} else {
-		err = u.open(io.NewSectionReader(f, 0, f.size), "", 0)
+		err = u.unpackStream(io.NewSectionReader(f, 0, f.size), "", 0)
 	}
 	if err == nil {
 		err = u.joinChunks()
 	}
 	if err == nil && len(u.disks) == 0 {
-		err = refuse("contents", "the archive contains no disk image; it has %s", u.others())
+		err = refuse("contents", "the archive contains no disk image; it has %s", u.skippedNames())
 	}
 	if err != nil {
 		return nil, err
 	}
-	return u.arrange()
+	return u.takeDisks()
 }
 
 // detectPacking returns the archive or compression format of a file from its first bytes, or "".
-func packing(start []byte) string {
+func detectPacking(start []byte) string {
 	for _, s := range signatures {
 		switch s.name {
 		case packedGzip, packedXZ, packedZstd, packedBzip2, packedZip, packedTar:
@@ -108,17 +108,17 @@ func packing(start []byte) string {
 
 // unpackStream removes layers of compression and archiving from a stream recursively. name is the stream's name in its
 // archive, or "" outside an archive. layer is the number of layers already removed.
-func (u *unpacker) open(r io.Reader, name string, layer int) error {
-	in := bufio.NewReaderSize(&contextReader{u.ctx, r}, contentSize)
-	start, err := in.Peek(contentSize)
+func (u *unpacker) unpackStream(r io.Reader, name string, layer int) error {
+	in := bufio.NewReaderSize(&contextReader{u.ctx, r}, probeSize)
+	start, err := in.Peek(probeSize)
 	if err != nil && !errors.Is(err, io.EOF) {
-		return u.broken(err, name)
+		return u.explainError(err, name)
 	}
 
-	packed := packing(start)
+	packed := detectPacking(start)
 	switch {
 	case packed == "":
-		return u.found(in, start, name)
+		return u.handleContent(in, start, name)
 	case layer == maxLayers:
 		return refuse("packed", "the file has more than %d layers of compression or archiving: unpack it first", maxLayers)
 	case packed == packedTar && u.joining:
@@ -131,10 +131,10 @@ func (u *unpacker) open(r io.Reader, name string, layer int) error {
 
 	out, done, err := decompress(packed, in)
 	if err != nil {
-		return u.broken(err, name)
+		return u.explainError(err, name)
 	}
 	defer done()
-	return u.open(out, name, layer+1)
+	return u.unpackStream(out, name, layer+1)
 }
 
 // decompress returns a reader of the decompressed stream. done releases the decoder's resources.
@@ -164,11 +164,11 @@ func (u *unpacker) tar(r *tar.Reader, layer int) error {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
-			return u.broken(err, "")
+			return u.explainError(err, "")
 		case h.Typeflag != tar.TypeReg && h.Typeflag != tar.TypeGNUSparse:
 			continue // skip directories, links and devices, which have no content
 		}
-		if err := u.member(r, h.Name, layer+1); err != nil {
+		if err := u.unpackMember(r, h.Name, layer+1); err != nil {
 			return err
 		}
 	}
@@ -177,7 +177,7 @@ func (u *unpacker) tar(r *tar.Reader, layer int) error {
 func (u *unpacker) zip(f io.ReaderAt, size int64) error {
 	r, err := zip.NewReader(f, size)
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // no member's name is ever used as a path
-		return u.broken(err, "")
+		return u.explainError(err, "")
 	}
 	for _, m := range r.File {
 		if !m.Mode().IsRegular() {
@@ -189,9 +189,9 @@ func (u *unpacker) zip(f io.ReaderAt, size int64) error {
 
 		in, err := m.Open()
 		if err != nil {
-			return u.broken(err, m.Name)
+			return u.explainError(err, m.Name)
 		}
-		err = u.member(in, m.Name, 1)
+		err = u.unpackMember(in, m.Name, 1)
 		in.Close()
 		if err != nil {
 			return err
@@ -201,34 +201,34 @@ func (u *unpacker) zip(f io.ReaderAt, size int64) error {
 }
 
 // unpackMember processes one file of an archive.
-func (u *unpacker) member(r io.Reader, name string, layer int) error {
-	u.all++
-	if u.all > maxMembers {
+func (u *unpacker) unpackMember(r io.Reader, name string, layer int) error {
+	u.memberCount++
+	if u.memberCount > maxMembers {
 		return refuse("contents", "the archive has more than %d files, so it looks like a file system tree rather than a disk image", maxMembers)
 	}
 	if isChunk, err := u.keepChunk(r, path.Base(name)); isChunk {
 		return err
 	}
-	return u.open(r, path.Base(name), layer)
+	return u.unpackStream(r, path.Base(name), layer)
 }
 
 // handleContent processes a fully unpacked stream. It saves a disk, parses a descriptor, and skips other archive
 // members.
-func (u *unpacker) found(in io.Reader, start []byte, name string) error {
-	if u.hasRoot() && !u.describes(name) && hasMark(start, opticalMarks) { // a CD that was attached to the exported machine
-		u.seen = append(u.seen, name)
+func (u *unpacker) handleContent(in io.Reader, start []byte, name string) error {
+	if u.hasRoot() && !u.isInDescriptor(name) && hasSignature(start, opticalSignatures) { // a CD that was attached to the exported machine
+		u.skipped = append(u.skipped, name)
 		return nil
 	}
 
-	if !isDisk(start) && !u.describes(name) {
-		u.describe(in, name)
+	if !isDisk(start) && !u.isInDescriptor(name) {
+		u.readDescriptor(in, name)
 		if name == "" && u.opt.Bootable { // fail early, before unpacking gigabytes that are not a disk
 			if err := u.opt.checkContents(start); err != nil {
 				return err
 			}
 		}
 		if name != "" {
-			u.seen = append(u.seen, name)
+			u.skipped = append(u.skipped, name)
 			return nil
 		}
 	}
@@ -246,11 +246,11 @@ func isDisk(start []byte) bool {
 			return true
 		}
 	}
-	return hasMark(start, marks) || hasMark(start, opticalMarks)
+	return hasSignature(start, diskSignatures) || hasSignature(start, opticalSignatures)
 }
 
 // explainError converts an error from reading a packed file into an error that tells the user what to do.
-func (u *unpacker) broken(err error, name string) error {
+func (u *unpacker) explainError(err error, name string) error {
 	if cause := context.Cause(u.ctx); cause != nil {
 		return cause
 	}
@@ -274,12 +274,12 @@ func (u *unpacker) broken(err error, name string) error {
 }
 
 // skippedNames lists the first few skipped members for an error message.
-func (u *unpacker) others() string {
-	if len(u.seen) == 0 {
+func (u *unpacker) skippedNames() string {
+	if len(u.skipped) == 0 {
 		return "no files"
 	}
-	some := fmt.Sprintf("%.200q", strings.Join(u.seen[:min(4, len(u.seen))], ", "))
-	if more := len(u.seen) - 4; more > 0 {
+	some := fmt.Sprintf("%.200q", strings.Join(u.skipped[:min(4, len(u.skipped))], ", "))
+	if more := len(u.skipped) - 4; more > 0 {
 		some += fmt.Sprintf(" and %d more", more)
 	}
 	return some

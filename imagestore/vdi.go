@@ -28,19 +28,19 @@ func checkVDI(f io.ReaderAt, size int64) (uint64, error) {
 	case version != vdiVersion:
 		return 0, refuse("version", "VDI version %d.%d is not supported, expected 1.1", version>>16, version&0xffff)
 	case anyNonzero(b[424:456]): // the UUIDs that link to a parent disk
-		return 0, needsOthers(FormatVDI)
+		return 0, refuseDifferencing(FormatVDI)
 	case kind != vdiDynamic && kind != vdiStatic:
 		return 0, refuse("backing file", "VDI type %d is not a standalone disk; clone it with VBoxManage clonemedium on the source machine", kind)
 	case le.Uint32(b[360:]) != sector:
 		return 0, refuse("sector size", "the VDI has sectors of %d bytes, expected 512", le.Uint32(b[360:]))
 	case block != vdiBlock:
 		return 0, refuse("cluster size", "the VDI has blocks of %d bytes, expected 1 MiB", block)
-	case count < blocks(virtual, vdiBlock):
-		return 0, refuse("tables", "the VDI's block table has %d entries, but its size requires %d", count, blocks(virtual, vdiBlock))
+	case count < blockCount(virtual, vdiBlock):
+		return 0, refuse("tables", "the VDI's block table has %d entries, but its size requires %d", count, blockCount(virtual, vdiBlock))
 	}
 
-	if err := checkInside("VDI's table of blocks", table, count*4, size); err != nil {
+	if err := checkInFile("VDI's table of blocks", table, count*4, size); err != nil {
 		return 0, err
 	}
-	return virtual, checkInside("VDI's data", data, 0, size)
+	return virtual, checkInFile("VDI's data", data, 0, size)
 }

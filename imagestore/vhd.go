@@ -39,7 +39,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	virtual, kind := be.Uint64(b[48:]), be.Uint32(b[60:])
 	switch {
 	case kind == vhdDifferencing:
-		return 0, needsOthers(FormatVHD)
+		return 0, refuseDifferencing(FormatVHD)
 	case dynamic && kind != vhdDynamic, !dynamic && kind != vhdFixed:
 		return 0, refuse("corrupt", "the VHD's footer has disk type %d, which does not match the file's layout", kind)
 	case be.Uint32(b[64:]) != vhdChecksum(b, 64):
@@ -49,7 +49,7 @@ func checkVHD(f io.ReaderAt, size int64) (uint64, error) {
 	}
 
 	if !dynamic {
-		return virtual, checkInside("VHD's disk", 0, virtual, size-vhdFooter)
+		return virtual, checkInFile("VHD's disk", 0, virtual, size-vhdFooter)
 	}
 	return virtual, checkDynamicVHD(f, size, virtual, be.Uint64(b[16:]))
 }
@@ -68,21 +68,21 @@ func checkDynamicVHD(f io.ReaderAt, size int64, virtual, at uint64) error {
 	case be.Uint32(b[36:]) != vhdChecksum(b, 36):
 		return refuse("corrupt", "the checksum of the VHD's dynamic disk header is wrong: download or copy it again")
 	case anyNonzero(b[40:56]) || anyNonzero(b[64:64+512]) || anyNonzero(b[576:576+8*24]):
-		return needsOthers(FormatVHD) // the parent's ID, name or locators are set
+		return refuseDifferencing(FormatVHD) // the parent's ID, name or locators are set
 	case !powerOfTwo(block) || block < sector || block > 256<<20:
 		return refuse("cluster size", "the VHD has an unsupported block size of %d bytes", block)
-	case entries < blocks(virtual, block):
-		return refuse("tables", "the VHD's block table has %d entries, but its size requires %d", entries, blocks(virtual, block))
+	case entries < blockCount(virtual, block):
+		return refuse("tables", "the VHD's block table has %d entries, but its size requires %d", entries, blockCount(virtual, block))
 	}
-	return checkInside("VHD's table of blocks", table, entries*4, size)
+	return checkInFile("VHD's table of blocks", table, entries*4, size)
 }
 
 // vhdChecksum returns the complement of the sum of all bytes, except the four bytes of the checksum field at
 // checksumAt.
-func vhdChecksum(b []byte, own int) uint32 {
+func vhdChecksum(b []byte, checksumAt int) uint32 {
 	var sum uint32
 	for i, c := range b {
-		if i < own || i >= own+4 {
+		if i < checksumAt || i >= checksumAt+4 {
 			sum += uint32(c)
 		}
 	}

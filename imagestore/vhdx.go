@@ -50,7 +50,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 		return 0, err
 	}
 	if _, has := items[vhdxParent]; has {
-		return 0, needsOthers(FormatVHDX)
+		return 0, refuseDifferencing(FormatVHDX)
 	}
 
 	read := func(id string, length int) (b []byte, err error) {
@@ -76,7 +76,7 @@ func checkVHDX(f io.ReaderAt, size int64) (uint64, error) {
 	block := uint64(le.Uint32(parameters))
 	switch {
 	case le.Uint32(parameters[4:])&vhdxHasParent != 0:
-		return 0, needsOthers(FormatVHDX)
+		return 0, refuseDifferencing(FormatVHDX)
 	case !powerOfTwo(block) || block < 1<<20 || block > vhdxMaxBlock:
 		return 0, refuse("cluster size", "the VHDX has blocks of %d bytes, expected 1 to 256 MiB", block)
 	case le.Uint32(sectors) != sector:
@@ -105,7 +105,7 @@ func vhdxRegionTable(f io.ReaderAt, size int64, at uint64) (map[string]vhdxItem,
 		if id != vhdxMetadata && id != vhdxBlocks {
 			return nil, refuse("unknown feature", "the VHDX has an unsupported region (%s)", id)
 		}
-		if err := checkInside("VHDX's region "+id, item.offset, item.length, size); err != nil {
+		if err := checkInFile("VHDX's region "+id, item.offset, item.length, size); err != nil {
 			return nil, err
 		}
 		out[id] = item

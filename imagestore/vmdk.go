@@ -12,24 +12,24 @@ import (
 // in grains, which it finds through a grain directory and grain tables. A text descriptor in the file lists the disk's
 // data files and its parent.
 const (
-	sector          = 512
-	vmdkMagic       = "KDMV"
-	vmdkAtEnd       = ^uint64(0)  // the grain directory's offset is in a second header, at the end
-	vmdkDescription = 20 * sector // bytes of the descriptor that QEMU reads
-	maxVMDKText     = 1 << 20
-	maxVMDKTables   = 8 << 20 // entries of a grain directory; 16 TiB in grains of 64 KiB take 2^19
+	sector              = 512
+	vmdkMagic           = "KDMV"
+	vmdkAtEnd           = ^uint64(0)  // the grain directory's offset is in a second header, at the end
+	vmdkDescriptorBytes = 20 * sector // bytes of the descriptor that QEMU reads
+	maxVMDKText         = 1 << 20
+	maxVMDKTables       = 8 << 20 // entries of a grain directory; 16 TiB in grains of 64 KiB take 2^19
 )
 
 type vmdkHeader struct {
-	version, tableEntries                    uint32
-	capacity, grain, textAt, textSize, dirAt uint64 // in sectors
+	version, tableEntries                                uint32
+	capacity, grain, descriptorAt, descriptorSize, dirAt uint64 // in sectors
 }
 
 func parseVMDKHeader(b []byte) vmdkHeader {
 	le := binary.LittleEndian
 	return vmdkHeader{
 		version: le.Uint32(b[4:]), capacity: le.Uint64(b[12:]), grain: le.Uint64(b[20:]),
-		textAt: le.Uint64(b[28:]), textSize: le.Uint64(b[36:]), tableEntries: le.Uint32(b[44:]), dirAt: le.Uint64(b[56:]),
+		descriptorAt: le.Uint64(b[28:]), descriptorSize: le.Uint64(b[36:]), tableEntries: le.Uint32(b[44:]), dirAt: le.Uint64(b[56:]),
 	}
 }
 
@@ -46,13 +46,13 @@ func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 	if err := first.check(size); err != nil {
 		return 0, err
 	}
-	if first.textAt == 0 || first.textSize == 0 {
+	if first.descriptorAt == 0 || first.descriptorSize == 0 {
 		return 0, refuse("backing file", "this vmdk is one part of a multi-file disk; merge the parts with qemu-img convert on the source machine")
 	}
 
 	last := first
 	if first.dirAt == vmdkAtEnd {
-		end := int64(blocks(uint64(size), sector)) * sector
+		end := int64(blockCount(uint64(size), sector)) * sector
 		if b, err = readHeader(f, uint64(max(0, end-2*sector)), sector, FormatVMDK); err != nil {
 			return 0, err
 		}
@@ -68,14 +68,14 @@ func checkVMDK(f io.ReaderAt, size int64) (uint64, error) {
 		}
 	}
 
-	directory := blocks(last.capacity, last.grain*uint64(last.tableEntries)) * 4
+	directory := blockCount(last.capacity, last.grain*uint64(last.tableEntries)) * 4
 	if last.dirAt > uint64(size)/sector {
 		return 0, refuse("truncated", "the vmdk's grain directory lies outside the file: download or copy it again")
 	}
-	if err := checkInside("vmdk's grain directory", last.dirAt*sector, directory, size); err != nil {
+	if err := checkInFile("vmdk's grain directory", last.dirAt*sector, directory, size); err != nil {
 		return 0, err
 	}
-	return last.capacity * sector, first.checkText(f, size)
+	return last.capacity * sector, first.checkDescriptor(f, size)
 }
 
 func (h vmdkHeader) check(size int64) error {
@@ -88,9 +88,9 @@ func (h vmdkHeader) check(size int64) error {
 		return refuse("cluster size", "the vmdk has grains of %d sectors, expected 8 to 4096", h.grain)
 	case h.tableEntries == 0 || h.tableEntries > 512:
 		return refuse("tables", "the vmdk has grain tables of %d entries, expected 512", h.tableEntries)
-	case blocks(h.capacity, h.grain*uint64(h.tableEntries)) > maxVMDKTables:
+	case blockCount(h.capacity, h.grain*uint64(h.tableEntries)) > maxVMDKTables:
 		return refuse("tables", "the vmdk has too many grain tables")
-	case h.textAt > uint64(size)/sector || h.textSize > maxVMDKText/sector:
+	case h.descriptorAt > uint64(size)/sector || h.descriptorSize > maxVMDKText/sector:
 		return refuse("truncated", "the vmdk's descriptor lies outside the file: download or copy it again")
 	}
 	return nil
@@ -102,25 +102,25 @@ var (
 )
 
 // checkDescriptor refuses a descriptor that names a parent or additional files.
-func (h vmdkHeader) checkText(f io.ReaderAt, size int64) error {
-	text := make([]byte, h.textSize*sector)
-	n, err := f.ReadAt(text, int64(h.textAt)*sector)
+func (h vmdkHeader) checkDescriptor(f io.ReaderAt, size int64) error {
+	text := make([]byte, h.descriptorSize*sector)
+	n, err := f.ReadAt(text, int64(h.descriptorAt)*sector)
 	if err != nil && err != io.EOF {
 		return err
 	}
 	text = bytes.ReplaceAll(text[:n], []byte{0}, []byte{'\n'}) // the descriptor is padded with zeros
-	seen := make([]byte, vmdkDescription)                      // the range in which QEMU looks for a parent
+	seen := make([]byte, vmdkDescriptorBytes)                  // the range in which QEMU looks for a parent
 	if n, err = f.ReadAt(seen, sector); err != nil && err != io.EOF {
 		return err
 	}
 
 	hint := []byte("parentfilenamehint")
 	if bytes.Contains(bytes.ToLower(text), hint) || bytes.Contains(bytes.ToLower(seen[:n]), hint) {
-		return needsOthers(FormatVMDK)
+		return refuseDifferencing(FormatVMDK)
 	}
 	for _, parent := range vmdkParent.FindAllSubmatch(text, -1) {
 		if !strings.EqualFold(string(parent[1]), "ffffffff") {
-			return needsOthers(FormatVMDK)
+			return refuseDifferencing(FormatVMDK)
 		}
 	}
 

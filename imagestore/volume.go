@@ -21,13 +21,13 @@ const volumeClusterBits = 16
 type VolumeInfo struct {
 	ID string // vol-...
 	Location
-	Image       string // digest of the backing image, or empty
-	Source      string // URL of the NBD server with the data that the file may still lack; empty if the file is complete
-	Loose       bool   // the header no longer names Source: all data was copied, but may not be durable yet
-	VirtualSize int64  // size in bytes of the disk that a guest sees
-	Allocated   int64  // bytes used on the host's file system
+	Image          string // digest of the backing image, or empty
+	Source         string // URL of the NBD server with the data that the file may still lack; empty if the file is complete
+	SourceDetached bool   // the header no longer names Source: all data was copied, but may not be durable yet
+	VirtualSize    int64  // size in bytes of the disk that a guest sees
+	Allocated      int64  // bytes used on the host's file system
 
-	strayImage bool // the header has an outdated path of the image, because the store's directory has moved
+	staleImagePath bool // the header has an outdated path of the image, because the store's directory has moved
 }
 
 // CreateRoot creates the root volume id (vol-...) as a copy-on-write overlay of an image, and returns its path. A
@@ -36,8 +36,8 @@ type VolumeInfo struct {
 // It returns ErrConflict if the existing volume has another image, ErrNotFound if the image is not in the store, and
 // ErrTooSmall if the image is larger than sizeGiB.
 func (s *Store) CreateRoot(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
-	s.shared.RLock()
-	defer s.shared.RUnlock()
+	s.imagesMu.RLock()
+	defer s.imagesMu.RUnlock()
 	image, err := s.Get(imageDigest)
 	if err != nil {
 		return "", err
@@ -76,7 +76,7 @@ func (s *Store) create(id, imageDigest string, write func(*newDisk) error) (stri
 		return "", err
 	}
 	defer s.lockVolume(id)()
-	if path, err := s.overlays(id, imageDigest); !errors.Is(err, ErrNotFound) {
+	if path, err := s.existingPath(id, imageDigest); !errors.Is(err, ErrNotFound) {
 		return path, err
 	}
 
@@ -92,12 +92,12 @@ func (s *Store) create(id, imageDigest string, write func(*newDisk) error) (stri
 	if err := d.commit(); err != nil && !errors.Is(err, fs.ErrExist) {
 		return "", err
 	}
-	return s.overlays(id, imageDigest)
+	return s.existingPath(id, imageDigest)
 }
 
 // existingPath returns the path of a volume. It returns ErrNotFound if the volume does not exist, and ErrConflict if it
 // has another backing image.
-func (s *Store) overlays(id, imageDigest string) (string, error) {
+func (s *Store) existingPath(id, imageDigest string) (string, error) {
 	existing, err := s.readVolume(id)
 	if err == nil && existing.Image != imageDigest {
 		return "", fmt.Errorf("volume %s: %w (%q, not %q)", id, ErrConflict, existing.Image, imageDigest)
@@ -114,7 +114,7 @@ func (d *newDisk) writeOverlay(backing string, format Format, size int64) error 
 	}
 	crashpoint("write")
 	_, err = d.Write(content)
-	return full(d.dir, err)
+	return wrapNoSpace(d.dir, err)
 }
 
 // Volume describes the volume, or returns ErrNotFound.
@@ -162,7 +162,7 @@ func (s *Store) Grow(ctx context.Context, id string, sizeGiB int) error {
 func (s *Store) Relink(ctx context.Context, v Spec) error {
 	defer s.lockVolume(v.ID)()
 	have, err := s.readVolume(v.ID)
-	if err != nil || !have.strayImage {
+	if err != nil || !have.staleImagePath {
 		return err
 	}
 	return s.tools.Rebase(ctx, File{have.Path, v.Passphrase}, s.imagePath(have.Image), FormatQcow2)
@@ -205,11 +205,11 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 
 	// An unencrypted file grows at its first write. An encrypted file also holds a LUKS header, so check its L1 table
 	// instead of its size.
-	if h.crypt != 0 {
-		if untouched, err := h.untouched(f); err != nil || !untouched {
+	if h.cryptMethod != 0 {
+		if untouched, err := h.isUnwritten(f); err != nil || !untouched {
 			return false, err
 		}
-	} else if stat, err := f.Stat(); err != nil || stat.Size() > h.emptyFile() {
+	} else if stat, err := f.Stat(); err != nil || stat.Size() > h.emptyFileSize() {
 		return false, err
 	}
 	return true, s.removeVolume(id)
@@ -219,11 +219,11 @@ func (s *Store) volumePath(id string) (string, error) {
 	if !ids.Valid(ids.Volume, id) {
 		return "", fmt.Errorf("volume %q: %w (an ID is vol- followed by hexadecimal digits)", id, ErrNotFound)
 	}
-	return s.beside(id, extension), s.checkMounted()
+	return s.volumeFile(id, extension), s.checkMounted()
 }
 
 // volumeFile returns the path of the volume's file with the given extension.
-func (s *Store) beside(id, extension string) string {
+func (s *Store) volumeFile(id, extension string) string {
 	return filepath.Join(s.volumeDir(), id+extension)
 }
 
@@ -232,7 +232,7 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	if err != nil {
 		return VolumeInfo{}, err
 	}
-	if path, err = s.follow(id, path); errors.Is(err, ErrPoolOffline) || errors.Is(err, errNoPool) {
+	if path, err = s.resolveDisk(id, path); errors.Is(err, ErrPoolOffline) || errors.Is(err, errNoPool) {
 		return VolumeInfo{}, fmt.Errorf("volume %s: %w: %w", id, ErrNotFound, err)
 	} else if err != nil {
 		return VolumeInfo{}, err
@@ -262,13 +262,13 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	if strings.HasPrefix(h.backingFile, "nbd+unix:") {
 		info.Source = h.backingFile
 	} else if digest := strings.TrimSuffix(filepath.Base(h.backingFile), extension); validDigest(digest) {
-		info.Image, info.strayImage = digest, h.backingFile != s.imagePath(digest)
+		info.Image, info.staleImagePath = digest, h.backingFile != s.imagePath(digest)
 	} else if h.backingFile == "" {
-		source, err := os.ReadFile(s.beside(id, sourceExtension))
+		source, err := os.ReadFile(s.volumeFile(id, sourceExtension))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return VolumeInfo{}, err
 		}
-		info.Source, info.Loose = string(source), len(source) > 0
+		info.Source, info.SourceDetached = string(source), len(source) > 0
 	}
 	return info, nil
 }

@@ -162,7 +162,7 @@ func TestASlowHostDoesNotReplaceAVolume(t *testing.T) {
 			require.NoError(t, err)
 			run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 0xcd 1M 64k", path)
 			for name, s := range hosts {
-				if left, _ := filepath.Glob(filepath.Join(dir, "volumes", s.temp+"*")); left != nil {
+				if left, _ := filepath.Glob(filepath.Join(dir, "volumes", s.tempNamePrefix+"*")); left != nil {
 					t.Errorf("%s leaves %v", name, left)
 				}
 			}

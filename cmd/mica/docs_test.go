@@ -336,7 +336,7 @@ func TestDocumentedMetrics(t *testing.T) {
 func hostMetrics(t *testing.T) []string {
 	t.Helper()
 	reg := prometheus.NewRegistry()
-	metrics.Missed(reg)
+	metrics.MissedNetworkChanges(reg)
 	metrics.GuestMemory(reg, nil)
 	metrics.HypervisorUp(reg, func() float64 { return 1 })
 	s := metrics.NewServices(reg)

@@ -20,7 +20,7 @@ import (
 func TestReplaceKey(t *testing.T) {
 	const me = "000000000001"
 	db := store.NewMemory()
-	ensure := func(tx *store.Tx) error { return control.RootAccount(tx, me, "AKIAOLD", "old secret") }
+	ensure := func(tx *store.Tx) error { return control.EnsureRootAccount(tx, me, "AKIAOLD", "old secret") }
 	if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return errors.Join(ensure(tx), store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIAAMY", Secret: "hers", Account: me, User: "amy", Created: tx.Now()}))
 	}); err != nil {

@@ -75,7 +75,7 @@ func (a *API) devices(r *http.Request) (any, error) {
 	}
 	out, candidates := []DeviceView{}, r.FormValue("inventory") != "true"
 	for h := range hosts {
-		found := lifecycle.FoundOn(v, h.ID)
+		found := lifecycle.ReportedDevices(v, h.ID)
 		for d := range lifecycle.DevicesOf(v, h.ID) {
 			out = append(out, deviceView(v, h, d, found))
 		}
@@ -106,7 +106,7 @@ func deviceView(r store.Reader, h *model.Host, d *model.Device, found []model.Fo
 	}
 	out := candidateView(h, &f)
 	out.Class, out.Account, out.UsedBy, out.NoWipe, out.Disabled, out.Reason = d.Class, d.Grant, d.UsedBy, d.NoWipe, d.Disabled, d.Fault
-	out.Instance = lifecycle.DeviceKeeper(r, d)
+	out.Instance = lifecycle.DeviceOwner(r, d)
 	boot := store.Boots.Get(r, model.BootID(d.Holder.Instance, d.Holder.Epoch))
 	switch stray := lifecycle.StrayWith(r, d); {
 	case stray != nil:
@@ -153,7 +153,7 @@ func (a *API) addDevice(r *http.Request, in NewDevice) (any, error) {
 		}
 		d, err := lifecycle.AddDevice(tx, h, offer)
 		if err == nil {
-			out = deviceView(tx, h, d, lifecycle.FoundOn(tx, h.ID))
+			out = deviceView(tx, h, d, lifecycle.ReportedDevices(tx, h.ID))
 		}
 		return err
 	})

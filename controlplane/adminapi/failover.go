@@ -89,9 +89,9 @@ func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
 	query, name := r.URL.Query(), store.Hosts.Get(tx, out.Host).Name
 	isOff := query.Get("off") == "true"
 	request := lifecycle.FailoverRequest{
-		All:    query.Get("all") == "true",
-		Ended:  func(guarded bool) bool { return isOff || (guarded && a.Hosts.Fenced(out.Host)) },
-		Policy: a.Placement,
+		All:        query.Get("all") == "true",
+		HasStopped: func(guarded bool) bool { return isOff || (guarded && a.Hosts.Fenced(out.Host)) },
+		Policy:     a.Placement,
 	}
 	for _, word := range query["only"] {
 		id, err := findResident(tx, out.Host, word)

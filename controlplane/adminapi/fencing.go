@@ -60,7 +60,7 @@ func (a *API) essentialServers(v store.View) (out []FencingWarning) {
 // unreleasedGuests warns of guests that no longer recover automatically, but that their hosts cannot release.
 func unreleasedGuests(v store.View) (out []FencingWarning) {
 	for h := range store.Hosts.List(v) {
-		if (h.Storage == "" && !h.Guardian) || !h.Up || lifecycle.FollowsGuards(v, h) {
+		if (h.Storage == "" && !h.Guardian) || !h.Up || lifecycle.SupportsGuardRelease(v, h) {
 			continue
 		}
 

@@ -65,7 +65,7 @@ func (a *API) fleet(r *http.Request) (any, error) {
 
 // drainedFrom returns the host whose drain stopped an instance, or "" if the instance is not stopped for that reason.
 func drainedFrom(r store.Reader, i *model.Instance) string {
-	if i == nil || model.StateReasonOf(i).Code != lifecycle.Retired.Code || lifecycle.State(r, i) != model.StateStopped {
+	if i == nil || model.StateReasonOf(i).Code != lifecycle.DrainReason.Code || lifecycle.State(r, i) != model.StateStopped {
 		return ""
 	}
 	if b := lifecycle.Boot(r, i); b != nil {

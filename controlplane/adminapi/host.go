@@ -96,7 +96,7 @@ type HostDetail struct {
 }
 
 func hostView(r store.Reader, h *model.Host) HostView {
-	row := HostView{Host: *h, Trouble: lifecycle.Trouble(h), Waits: lifecycle.Waits(h), NUMA: nodeViews(r, h), FullPools: fullPools(h)}
+	row := HostView{Host: *h, Trouble: lifecycle.WhySkipped(h), Waits: lifecycle.PendingApproval(h), NUMA: nodeViews(r, h), FullPools: fullPools(h)}
 	if u := store.HostUsage.Get(r, h.ID); u != nil {
 		row.UsedVCPUs, row.UsedMemoryMiB, row.Guests, row.ReservedMemoryMiB = u.VCPUs, u.MemoryMiB, u.Boots, u.ReservedMemoryMiB
 		row.DedicatedHost, row.Owner = u.Allocation, u.AllocatedTo+u.Owner

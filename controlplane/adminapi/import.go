@@ -30,7 +30,7 @@ func (a *API) importTarget(r *http.Request) (any, error) {
 		return ImportTarget{Gone: s == nil || (s.State == model.SnapshotDeleted && s.Upload.Temporary && !s.Upload.Sent)}, nil
 	}
 
-	h := store.Hosts.Get(v, lifecycle.Reader(v, s))
+	h := store.Hosts.Get(v, lifecycle.SnapshotReaderHost(v, s))
 	if h == nil {
 		return ImportTarget{}, nil
 	}

@@ -58,7 +58,7 @@ type Server struct {
 func New(c Config) (*Server, error) {
 	s := &Server{DB: eventbus.Wrap(ledger.Wrap(c.Node))}
 	c.Hosts.DB, c.Hosts.Log, c.Hosts.ChargeTransfer = s.DB, c.Log, ledger.ChargeTransfer
-	c.Hosts.Confirm = func(ctx context.Context) error {
+	c.Hosts.ConfirmLeadership = func(ctx context.Context) error {
 		_, err := c.Node.ReadIndex(ctx)
 		return err
 	}

@@ -89,7 +89,7 @@ func (s *Server) loopGroups(p Parts) [][]reconcile.Loop {
 // resourceLoops returns the loops that keep the accounts' resources and the hosts in order.
 func (s *Server) resourceLoops() []reconcile.Loop {
 	c := s.config
-	core := &control.Control{DB: s.DB, Log: c.Log, Ensure: c.Ensure, Fenced: c.Hosts.Fenced, Placement: c.Placement}
+	core := &control.Control{DB: s.DB, Log: c.Log, EnsureAccounts: c.Ensure, Fenced: c.Hosts.Fenced, Placement: c.Placement}
 	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
 	replicator := &replication.Replicator{Hosts: c.Hosts, Keys: c.Hosts.Keys, Placement: c.Placement}
 	replicator.Limits.Cloud = c.Services.EC2.Quotas

@@ -250,7 +250,7 @@ func (c *cloud) workOnSnapshot(v store.View, host string, s *model.Snapshot) (li
 	if s.State == model.SnapshotDeleted {
 		line := &agentpb.Line{Deleted: []string{s.ID}}
 		for o := range store.SnapshotsByLine.All(v, s.Line) {
-			if o.State == model.SnapshotCompleted || (o.State == model.SnapshotDeleted && lifecycle.Followed(v, o)) {
+			if o.State == model.SnapshotCompleted || (o.State == model.SnapshotDeleted && lifecycle.HasDependents(v, o)) {
 				line.Heirs = append(line.Heirs, o.ID)
 			}
 		}
@@ -264,17 +264,17 @@ func (c *cloud) workOnSnapshot(v store.View, host string, s *model.Snapshot) (li
 		return lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotError, Message: why}, true
 	}
 	content := c.disks[s.Volume]
-	m, err := c.line(host, s).Write(ctx, repo.New{Snapshot: s.ID, Parent: s.Parent, Size: int64(len(content)), Compare: true}, disk{bytes.NewReader(content)})
+	m, err := c.line(host, s).Write(ctx, repo.WriteOptions{Snapshot: s.ID, Parent: s.Parent, Size: int64(len(content)), Compare: true}, disk{bytes.NewReader(content)})
 	if err != nil {
 		return lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotError, Message: err.Error()}, true
 	}
 	return lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted, Stored: m.Stored}, true
 }
 
-func (c *cloud) line(host string, s *model.Snapshot) *repo.Line {
+func (c *cloud) line(host string, s *model.Snapshot) *repo.Lineage {
 	r, err := c.places[host].Repository(c.t.Context())
 	c.must(err)
-	line, err := r.Line(s.Key)
+	line, err := r.Lineage(s.Key)
 	c.must(err)
 	return line
 }

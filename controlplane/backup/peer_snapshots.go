@@ -41,7 +41,7 @@ func lineIDs(v store.View) []string {
 
 func isHeir(r store.Reader, x *model.Snapshot) bool {
 	return x != nil && x.Replica == "" && x.Damage == "" && !erased(r, x.KMSKey, x.Key) &&
-		(x.State == model.SnapshotCompleted || (x.State == model.SnapshotDeleted && lifecycle.Followed(r, x)))
+		(x.State == model.SnapshotCompleted || (x.State == model.SnapshotDeleted && lifecycle.HasDependents(r, x)))
 }
 
 func (s *Service) lineOriginal(v store.View, line string) original {
@@ -56,7 +56,7 @@ func (s *Service) lineOriginal(v store.View, line string) original {
 		}
 	}
 	if len(l.finished) > 0 {
-		l.keeper = lifecycle.KeeperOf(v, l.finished[0].Repository, "")
+		l.keeper = lifecycle.HostWithRepository(v, l.finished[0].Repository, "")
 	}
 	return l
 }
@@ -285,7 +285,7 @@ func (l *peerLine) remove(ctx context.Context, c *model.PeerCopy, on *model.Host
 func giveUpLineCopy(tx *store.Tx, c *model.PeerCopy, on *model.Host) ([]string, error) {
 	line := slices.Collect(store.SnapshotsByLine.All(tx, c.Subject))
 	for _, x := range line {
-		keeper := lifecycle.KeeperOf(tx, x.Repository, "")
+		keeper := lifecycle.HostWithRepository(tx, x.Repository, "")
 		switch {
 		case x.Repository == c.Repository, c.Repository == planRow(tx).Repository:
 			return nil, store.PeerCopies.Delete(tx, c.ID())

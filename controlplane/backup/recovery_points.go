@@ -88,7 +88,7 @@ func (s *Service) recoveryPointLoop() reconcile.Loop {
 func (s *Service) checkLine(ctx context.Context, db store.DB, line string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	for _, x := range slices.Backward(sortedByAge(slices.Collect(store.SnapshotsByLine.All(v, line)))) {
-		keeper := lifecycle.KeeperOf(v, x.Repository, "")
+		keeper := lifecycle.HostWithRepository(v, x.Repository, "")
 		if !needsReading(v, x) || keeper == nil || !keeper.Up {
 			continue
 		}

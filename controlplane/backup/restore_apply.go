@@ -135,7 +135,7 @@ func (p *RestorePlan) takeLaterRows(tx *store.Tx) error {
 func (p *RestorePlan) dropReplicas(tx *store.Tx) error {
 	return lifecycle.DeleteReplica(tx, slices.DeleteFunc(slices.Collect(store.SnapshotsByReplica.Prefix(tx, "")), func(s *model.Snapshot) bool {
 		damage, checked := p.damage[s.ID]
-		surveyed := s.Repository != planRow(tx).Repository && ptr.Val(lifecycle.KeeperOf(tx, s.Repository, "")).PeerCopies != ""
+		surveyed := s.Repository != planRow(tx).Repository && ptr.Val(lifecycle.HostWithRepository(tx, s.Repository, "")).PeerCopies != ""
 		return p.KeepHosts && s.Usable() && ((checked && damage == "") || surveyed)
 	}))
 }

@@ -297,7 +297,7 @@ func (s *Service) restoreInPlace(ctx context.Context, in Request, src *source, o
 		out.Instance = src.instance.ID
 	}
 	return s.await(ctx, func(v store.View) (bool, error) {
-		return !slices.ContainsFunc(volumes, func(x *model.Volume) bool { return lifecycle.Usable(store.Volumes.Get(v, x.ID)) != nil }), nil
+		return !slices.ContainsFunc(volumes, func(x *model.Volume) bool { return lifecycle.CheckVolumeUsable(store.Volumes.Get(v, x.ID)) != nil }), nil
 	})
 }
 

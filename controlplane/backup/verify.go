@@ -310,7 +310,7 @@ func (s *Service) rehearse(ctx context.Context, p *model.BackupPlan, x *model.Sn
 		return nil, err
 	}
 	verify := &agentpb.VerifySnapshot{Snapshot: x.ID, Key: key, SizeGib: int64(x.SizeGiB), Encrypted: x.KMSKey != ""}
-	reply, err := s.Hosts.Command(ctx, lifecycle.Reader(v, x), &agentpb.Command{Kind: &agentpb.Command_VerifySnapshot{VerifySnapshot: verify}})
+	reply, err := s.Hosts.Command(ctx, lifecycle.SnapshotReaderHost(v, x), &agentpb.Command{Kind: &agentpb.Command_VerifySnapshot{VerifySnapshot: verify}})
 	if err != nil {
 		return nil, fmt.Errorf("the backup %s of %s failed verification: %w", x.ID, subjectOf(x), err)
 	}

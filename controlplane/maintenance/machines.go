@@ -179,7 +179,7 @@ func guardedGuests(r store.Reader, host string) (n int) {
 		boots = store.BootsByHost.All(r, host)
 	}
 	for b := range boots {
-		if b.Guarded && b.Phase < model.PhaseEnded && !lifecycle.FollowsGuards(r, store.Hosts.Get(r, b.Host)) {
+		if b.Guarded && b.Phase < model.PhaseEnded && !lifecycle.SupportsGuardRelease(r, store.Hosts.Get(r, b.Host)) {
 			n++
 		}
 	}

@@ -105,7 +105,7 @@ func (b *bench) migrations(failure string) {
 			for _, id := range did.Moving {
 				report := lifecycle.BootReport{Instance: id, Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndMoved}
 				if failure != "" {
-					report = lifecycle.BootReport{Instance: id, Epoch: 1, Phase: model.PhaseRunning, Stays: lifecycle.IncomingMigration(tx, id).Epoch, Why: failure}
+					report = lifecycle.BootReport{Instance: id, Epoch: 1, Phase: model.PhaseRunning, AbortedEpoch: lifecycle.IncomingMigration(tx, id).Epoch, AbortReason: failure}
 				}
 				err = errors.Join(err, lifecycle.ReportBoot(tx, "host-1", report))
 			}

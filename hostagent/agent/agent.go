@@ -51,59 +51,59 @@ import (
 
 // Agent manages the guests, volumes and network of one host.
 type Agent struct {
-	cfg      Config
-	removed  atomic.Bool // a server has reported that this host was removed from the cluster
-	set      *assigned.Set
-	exec     *boot.Executor // performs the steps that start and stop guests
-	net      network
-	reports  *reports
-	replies  chan *agentpb.Reply // replies to commands, waiting to be sent
-	commands sync.WaitGroup      // the goroutines that execute commands
-	files    guestfiles.Reader   // reads files from snapshots
-	boots    *loop.Loop[string]
-	volumes  *loop.Loop[string]
-	consoles *loop.Loop[string]
+	cfg         Config
+	removed     atomic.Bool // a server has reported that this host was removed from the cluster
+	assignments *assigned.Set
+	executor    *boot.Executor // performs the steps that start and stop guests
+	net         network
+	reports     *reports
+	replies     chan *agentpb.Reply // replies to commands, waiting to be sent
+	commands    sync.WaitGroup      // the goroutines that execute commands
+	guestFiles  guestfiles.Reader   // reads files from snapshots
+	bootLoop    *loop.Loop[string]
+	volumeLoop  *loop.Loop[string]
+	consoleLoop *loop.Loop[string]
 	// restoreSlots is a semaphore that limits how many volumes fetchRestored fetches at the same time.
-	restoring chan struct{}
-	steps     *steps
-	refusals  refusals
-	reserve   reserve
-	lease     hostLease
-	beats     chan struct{} // requests an immediate heartbeat
-	clock     cloudClock
-	mover     *migrate.Mover // moves guests and volumes between hosts; nil if this host cannot
-	watches   watches
-	fetches   fetches
-	poolMoves poolMoves
-	rbd       cephVolumes
-	status    hostStatus
-	load      loadHistory
-	builds    firmware.Host // locates the host's guest firmware
+	restoreSlots      chan struct{}
+	steps             *guestSteps
+	rejected          rejectedBoots
+	reserve           diskReserve
+	lease             hostLease
+	heartbeatRequests chan struct{} // requests an immediate heartbeat
+	clock             cloudClock
+	mover             *migrate.Mover // moves guests and volumes between hosts; nil if this host cannot
+	watches           watches
+	fetches           fetches
+	poolMoves         poolMoves
+	cephVolumes       cephVolumes
+	status            hostStatus
+	load              loadHistory
+	firmwareBuilds    firmware.Host // locates the host's guest firmware
 
 	offlineStarts offlineStarts
 
-	checks      *statuscheck.Monitor
-	credits     credits.Ledger // the CPU credits of burstable instances
-	unbootable  unbootable
-	passwords   passwords
-	cdPrompts   cdPrompts
-	replugged   replugged
-	snapshots   *snapshots
-	loading     *loading
-	transfers   *transfers
-	templates   *templates
-	fileSystems *fileSystems
-	control     atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
-	created     time.Time
-	bulk        atomic.Pointer[bulkLink]
-	logs        *logspool.Spool // buffers logs on disk until a server accepts them; nil on a simulated host
-	keys        dataKeys
-	measured    inbox // measurements from load balancer nodes
+	statusChecks       *statuscheck.Monitor
+	credits            credits.Ledger // the CPU credits of burstable instances
+	unbootable         unbootableGuests
+	passwords          passwordCache
+	cdPrompts          cdPrompts
+	replugChecks       replugChecker
+	snapshots          *snapshots
+	loader             *volumeLoader
+	transfers          *transfers
+	templates          *templates
+	fileSystems        *fileSystems
+	controlConn        atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
+	created            time.Time
+	bulk               atomic.Pointer[bulkLink]
+	logs               *logspool.Spool // buffers logs on disk until a server accepts them; nil on a simulated host
+	dataKeys           dataKeys
+	queuedMeasurements measurementQueue // measurements from load balancer nodes
 
-	assigning  sync.Mutex                         // held while an update is applied, or the host switches to or from Ceph
+	assignMu   sync.Mutex                         // held while an update is applied, or the host switches to or from Ceph
 	endSession atomic.Pointer[context.CancelFunc] // cancels the current session
 
-	screenshots sync.Mutex // allows one screenshot at a time, because a large screen takes 40 MB
+	screenshotMu sync.Mutex // allows one screenshot at a time, because a large screen takes 40 MB
 }
 
 // network is the part of the host's network that the agent uses, in addition to the methods that boots use.
@@ -128,7 +128,7 @@ type network interface {
 	// Probe sends one test packet as if an interface's guest had sent it.
 	Probe(ctx context.Context, p probe.Packet) (probe.Result, error)
 	// Watch starts waiting for a test packet that another host sends.
-	Watch(ctx context.Context, w probe.Watch) (hostnet.Watching, error)
+	Watch(ctx context.Context, w probe.Watch) (hostnet.ProbeWatch, error)
 	// DialFrom connects to a guest from an Instance Connect endpoint on this host.
 	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
 	// OpenStream starts a script in a guest, and returns the connection that the script opens to the host.
@@ -153,8 +153,8 @@ func New(cfg Config) (*Agent, error) {
 	if cfg.Disks == nil {
 		cfg.Disks = snapshot.NBD{Log: cfg.Log}
 	}
-	if cfg.Found == nil {
-		cfg.Found = func(*agentpb.Servers) {}
+	if cfg.OnServers == nil {
+		cfg.OnServers = func(*agentpb.Servers) {}
 	}
 	if cfg.Metrics == nil {
 		cfg.Metrics = prometheus.NewRegistry()
@@ -171,22 +171,22 @@ func New(cfg Config) (*Agent, error) {
 		a.reserve.path = filepath.Join(dir, "reserve")
 		a.poolMoves.all = map[string]poolMove{}
 		cfg.Images.ChoosePools(a.choosePool)
-		a.followCeph()
+		a.syncStorageBackend()
 	}
-	a.builds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
+	a.firmwareBuilds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
 
 	var err error
-	a.set, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.runs, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
+	a.assignments, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.isRunning, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
 	if err != nil {
 		return nil, err
 	}
-	a.reports.keptGuests(a.keptGuests())
+	a.reports.setKeptGuests(a.keptGuests())
 
 	a.status.wake = make(chan struct{}, 1)
-	a.beats = make(chan struct{}, 1)
+	a.heartbeatRequests = make(chan struct{}, 1)
 	metrics.HypervisorUp(cfg.Metrics, a.status.hypervisorUp)
 	metrics.GuestMemory(cfg.Metrics, cfg.Hypervisor)
-	a.steps = &steps{agent: a, seen: map[string][]*agentpb.Step{}, logs: map[string]time.Time{}}
+	a.steps = &guestSteps{agent: a, seen: map[string][]*agentpb.Step{}, logModified: map[string]time.Time{}}
 
 	// Set up the network, and the executor that starts and stops guests.
 	var flows migrate.Flows
@@ -201,59 +201,59 @@ func New(cfg Config) (*Agent, error) {
 		a.net, flows = n, n.Flows()
 	}
 
-	a.exec = &boot.Executor{
-		Hypervisor: cfg.Hypervisor, Volumes: a.volumePort(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
+	a.executor = &boot.Executor{
+		Hypervisor: cfg.Hypervisor, Volumes: a.bootVolumes(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
 		Accel: cfg.Accel, VNC: true, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Exclusive: cfg.APIOnly,
 		TapName: func(eni string) string { return plan.TapName(cfg.Prefix, eni) },
 	}
 	if cfg.Disk != nil {
-		a.exec.Records = boot.Simulated(cfg.Disk)
+		a.executor.Records = boot.Simulated(cfg.Disk)
 	}
 	if cfg.Guardian != "" {
 		if err := cfg.Guardian.Make(); err != nil {
 			return nil, err
 		}
-		a.exec.Guardian = guarding{cfg.Guardian, cfg.DomainName, a.mayMarkRunning}
+		a.executor.Guardian = guardianAdapter{cfg.Guardian, cfg.DomainName, a.mayMarkRunning}
 	}
 
-	a.exec.Devices, a.exec.Offline, a.offlineStarts.since = cfg.Devices, a.offline, time.Now()
-	a.exec.Fence = a.fence
-	a.exec.Hint = func(instance string) { a.boots.Hint(instance) }
+	a.executor.Devices, a.executor.Offline, a.offlineStarts.since = cfg.Devices, a.offlinePolicy, time.Now()
+	a.executor.Fence = a.fence
+	a.executor.Hint = func(instance string) { a.bootLoop.Hint(instance) }
 
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
-		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}, Bases: bases{a}}
-		if s, ok := m.(hypervisor.Socketed); ok { // simulated guests have no state to transfer
+		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}, Bases: migrationBases{a}}
+		if s, ok := m.(hypervisor.SocketMigrator); ok { // simulated guests have no state to transfer
 			a.mover.Socket = s.MigrationSocket // the socket through which QEMU transfers the guest's state
 		}
 		if cfg.Kernel != nil {
-			a.mover.Flows, a.mover.Keep = flows, filepath.Join(dir, "flows")
+			a.mover.Flows, a.mover.FlowsDir = flows, filepath.Join(dir, "flows")
 		}
 		a.mover.ExportCredits, a.mover.ImportCredits = a.credits.Export, a.importCredits
-		a.exec.Mover = a.mover
+		a.executor.Mover = a.mover
 	}
 
 	// Create the loops.
 	pauses := backoff.Between(200*time.Millisecond, 15*time.Second)
-	a.boots = &loop.Loop[string]{
-		Name: "boot", Do: a.boot, Keys: a.instances, Resync: cfg.Resync, Workers: 8, Timeout: 2 * time.Minute, Backoff: pauses, Log: cfg.Log,
+	a.bootLoop = &loop.Loop[string]{
+		Name: "boot", Do: a.reconcileInstance, Keys: a.instances, Resync: cfg.Resync, Workers: 8, Timeout: 2 * time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
-	a.volumes = &loop.Loop[string]{
-		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
+	a.volumeLoop = &loop.Loop[string]{
+		Name: "volume", Do: a.reconcileVolume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
 
-	a.checks = a.newStatusChecks()
+	a.statusChecks = a.newStatusChecks()
 	a.loadCredits()
-	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
+	a.snapshots, a.transfers, a.restoreSlots = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
 	if a.mover != nil {
-		a.mover.Repository, a.mover.Inbox = a.snapshots.shared, a.snapshots.inbox
+		a.mover.Repository, a.mover.Inbox = a.snapshots.sharedBlobs, a.snapshots.inbox
 	}
-	a.loading, a.templates, a.fileSystems = newLoading(a), newTemplates(a), newFileSystems(a)
-	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
-		a.exec.Memories = memories{a, s}
+	a.loader, a.templates, a.fileSystems = newVolumeLoader(a), newTemplates(a), newFileSystems(a)
+	if s, ok := cfg.Hypervisor.(hypervisor.MemorySaver); ok && cfg.Images != nil {
+		a.executor.Memories = memoryStore{a, s}
 	}
 
-	a.consoles = &loop.Loop[string]{
-		Name: "console", Do: a.console, Keys: func() iter.Seq[string] { return func(func(string) bool) {} }, Resync: time.Hour, Workers: 1, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
+	a.consoleLoop = &loop.Loop[string]{
+		Name: "console", Do: a.checkConsole, Keys: func() iter.Seq[string] { return func(func(string) bool) {} }, Resync: time.Hour, Workers: 1, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
 
 	return a, nil
@@ -263,12 +263,12 @@ func (a *Agent) networkConfig() hostnet.Config {
 	c := a.cfg
 	return hostnet.Config{
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
-		Set: a.set, Kernel: c.Kernel, Disk: cmp.Or(c.Disk, c.Taps), Metrics: c.Metrics, Log: c.Log,
-		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
+		Set: a.assignments, Kernel: c.Kernel, Disk: cmp.Or(c.Disk, c.Taps), Metrics: c.Metrics, Log: c.Log,
+		BootEnded: a.bootEnded, Step: a.steps.record, Servers: serverClient{a}, ReportNATs: a.reports.setNATs, ReportNode: a.reports.setNode,
 		StatusChanged: a.status.hint, Spool: a.logs, CloudNow: a.clock.now,
 		Measured: func(m *agentpb.Measurement) {
 			if c.GuestMetrics {
-				a.measured.put(m)
+				a.queuedMeasurements.put(m)
 			}
 		},
 	}
@@ -277,24 +277,24 @@ func (a *Agent) networkConfig() hostnet.Config {
 // Run runs the agent until ctx ends. Guests, their network and their firewall rules are left in place when it returns.
 func (a *Agent) Run(ctx context.Context) {
 	var wg sync.WaitGroup
-	defer a.set.Close()
+	defer a.assignments.Close()
 	if a.cfg.Disk != nil {
 		defer a.cfg.Disk.Close()
 	}
 
-	a.fetches.begin(ctx)
+	a.fetches.setUp(ctx)
 	defer a.fetches.running.Wait()
 
 	wg.Go(func() { a.net.Run(ctx) })
 	wg.Go(func() { a.watchHost(ctx) })
-	wg.Go(func() { a.boots.Run(ctx) })
+	wg.Go(func() { a.bootLoop.Run(ctx) })
 	if !a.cfg.APIOnly { // thousands of simulated hosts may share one disk, so they skip these periodic writes
-		wg.Go(func() { a.exec.SaveRunTimes(ctx) })
+		wg.Go(func() { a.executor.SaveRunTimes(ctx) })
 	}
-	wg.Go(func() { a.volumes.Run(ctx) })
+	wg.Go(func() { a.volumeLoop.Run(ctx) })
 	wg.Go(func() { a.snapshots.run(ctx) })
-	if a.loading.can() {
-		wg.Go(func() { a.loading.loop.Run(ctx) })
+	if a.loader.supported() {
+		wg.Go(func() { a.loader.loop.Run(ctx) })
 	}
 	if a.logs != nil {
 		wg.Go(func() { a.logs.Run(ctx, a.putLog) })
@@ -302,7 +302,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.transfers.loop.Run(ctx) })
 	wg.Go(func() { a.templates.loop.Run(ctx) })
 	wg.Go(func() { a.fileSystems.loop.Run(ctx) })
-	wg.Go(func() { a.dial(ctx) })
+	wg.Go(func() { a.runSessions(ctx) })
 	wg.Go(func() { a.measure(ctx) })
 	wg.Go(func() { a.reportDataTransfer(ctx) })
 	wg.Go(func() { a.watchProcessor(ctx) })
@@ -312,18 +312,18 @@ func (a *Agent) Run(ctx context.Context) {
 		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
-	wg.Go(func() { a.checks.Run(ctx) })
+	wg.Go(func() { a.statusChecks.Run(ctx) })
 	wg.Go(func() { a.shareCPUs(ctx) })
-	wg.Go(func() { a.takeGuests(ctx) })
-	wg.Go(func() { a.consoles.Run(ctx) })
+	wg.Go(func() { a.servePeers(ctx) })
+	wg.Go(func() { a.consoleLoop.Run(ctx) })
 
 	// Reconcile an instance as soon as the hypervisor reports an event for it. An event without an instance affects all
 	// of them.
 	for e := range a.cfg.Hypervisor.Events(ctx) {
 		if e.Instance == "" {
-			a.boots.HintAll()
+			a.bootLoop.HintAll()
 		} else {
-			a.boots.Hint(e.Instance)
+			a.bootLoop.Hint(e.Instance)
 		}
 	}
 
@@ -333,27 +333,27 @@ func (a *Agent) Run(ctx context.Context) {
 }
 
 // hintLoops wakes the loops that are affected by the changed assignments with the given keys.
-func (a *Agent) wake(keys []string) {
+func (a *Agent) hintLoops(keys []string) {
 	network, guests := false, false
 	for _, key := range keys {
 		kind, id, _ := strings.Cut(key, "/")
 		switch kind {
 		case "boot":
 			network, guests = network || a.cfg.Kernel != nil, true
-			a.boots.Hint(id)
+			a.bootLoop.Hint(id)
 		case "volume":
 			guests = true
 			if a.hasCeph() {
 				a.cfg.Images.ForgetImage(id)
 			}
 			// If the old file's status were kept, an identical status of the restored file would not be sent.
-			if v := a.set.Volume(id); v.GetRestored() && !v.Exists {
+			if v := a.assignments.Volume(id); v.GetRestored() && !v.Exists {
 				a.reports.forgetVolume(id)
 			}
-			a.volumes.Hint(id)
-			a.fileSystems.changed(id)
-			if v := a.set.Volume(id); v.GetInstanceId() != "" { // its guest may need to see a new size
-				a.boots.Hint(v.InstanceId)
+			a.volumeLoop.Hint(id)
+			a.fileSystems.assignmentChanged(id)
+			if v := a.assignments.Volume(id); v.GetInstanceId() != "" { // its guest may need to see a new size
+				a.bootLoop.Hint(v.InstanceId)
 			}
 		case "snapshot", "line":
 			a.snapshots.loop.Hint(key)
@@ -380,6 +380,6 @@ func (a *Agent) wake(keys []string) {
 		a.net.Changed()
 	}
 	if guests {
-		a.reports.keptGuests(a.keptGuests())
+		a.reports.setKeptGuests(a.keptGuests())
 	}
 }

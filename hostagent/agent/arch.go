@@ -7,7 +7,7 @@ import (
 )
 
 // featuresForArch adjusts a host's features to the architecture of its guests.
-func featuresOfArch(arch string, features []string) []string {
+func featuresForArch(arch string, features []string) []string {
 	if cpuarch.Arch(arch) != cpuarch.ARM64 {
 		return features
 	}

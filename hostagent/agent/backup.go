@@ -19,9 +19,9 @@ import (
 
 // pauseSnapshots blocks the creation and deletion of snapshots until release is called. It is used while the snapshot
 // repository moves.
-func (s *snapshots) holdWrites() (release func()) {
-	s.moves.Lock()
-	return s.moves.Unlock
+func (s *snapshots) pauseSnapshots() (release func()) {
+	s.relocateMu.Lock()
+	return s.relocateMu.Unlock
 }
 
 // useRepository switches this host to the backup repository, and copies its existing snapshots there.
@@ -30,7 +30,7 @@ func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository)
 		return nil, errNoRepository
 	}
 
-	used, err := s.place.Use(ctx, u, s.holdWrites)
+	used, err := s.place.Use(ctx, u, s.pauseSnapshots)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository)
 
 // callRepository performs one operation on the repository that the command names, or by default on this host's
 // repository with the command's ID.
-func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte, error) {
+func (s *snapshots) callRepository(ctx context.Context, c *agentpb.RepositoryCall) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
@@ -48,15 +48,15 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 	if c.PeerCopies {
 		c.Place = s.peerCopiesDir()
 		// Only blobs are refused: a backup of the servers' state is small, and replaces an older backup.
-		if err := hasRoomForOthers(c.Place); err != nil && c.GetPutBlob() != nil {
+		if err := checkRoomForOthers(c.Place); err != nil && c.GetPutBlob() != nil {
 			return nil, err
 		}
 	} else if c.Place == "" {
-		if _, err := s.own(ctx, c.Id); err != nil {
+		if _, err := s.localRepository(ctx, c.Id); err != nil {
 			return nil, err
 		}
 		c.Place = s.place.Where()
-		if r, _ := s.inPool(ctx, c.Id); r != nil {
+		if r, _ := s.findInPools(ctx, c.Id); r != nil {
 			c.Place = r.String()
 		}
 	}
@@ -72,7 +72,7 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 func (s *snapshots) imageFile(ctx context.Context, digest string) (string, error) {
 	image, err := s.a.cfg.Images.Get(digest)
 	if errors.Is(err, imagestore.ErrNotFound) && s.a.cfg.FetchImage != nil {
-		if err = s.a.fetches.image(ctx, digest, localVolumes{s.a}.fetch); err == nil {
+		if err = s.a.fetches.waitOrFail(ctx, digest, localVolumes{s.a}.downloadImage); err == nil {
 			image, err = s.a.cfg.Images.Get(digest)
 		}
 	}
@@ -84,12 +84,12 @@ func (s *snapshots) moveRepository(ctx context.Context, place string) ([]byte, e
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
-	id, err := s.place.Move(ctx, place, s.holdWrites)
+	id, err := s.place.Move(ctx, place, s.pauseSnapshots)
 	return []byte(id), err
 }
 
 // saveServerState stores an encrypted backup of the servers' state in the snapshot repository.
-func (s *snapshots) keepState(ctx context.Context, k *agentpb.KeepState) error {
+func (s *snapshots) saveServerState(ctx context.Context, k *agentpb.KeepState) error {
 	if s.place == nil {
 		return errNoRepository
 	}
@@ -98,7 +98,7 @@ func (s *snapshots) keepState(ctx context.Context, k *agentpb.KeepState) error {
 	if err != nil {
 		return err
 	}
-	line, err := r.Line(k.Key)
+	line, err := r.Lineage(k.Key)
 	if err != nil {
 		return err
 	}
@@ -116,11 +116,11 @@ func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]by
 	if err != nil {
 		return nil, err
 	}
-	line, err := r.Line(v.Key)
+	line, err := r.Lineage(v.Key)
 	if err != nil {
 		return nil, err
 	}
-	disk, err := line.Disk(ctx, v.Snapshot, repository.NewCache(restoreCache))
+	disk, err := line.Disk(ctx, v.Snapshot, repository.NewCache(restoreCacheSize))
 	if err != nil {
 		return nil, err
 	}

@@ -17,7 +17,7 @@ import (
 
 // filesCacheSize is the size of the block cache, in bytes, that the disks of one libguestfs appliance share. The
 // appliance is a small helper VM that mounts a snapshot's file systems.
-const filesCache = 64 << 20
+const filesCacheSize = 64 << 20
 
 // readFiles reads files from a snapshot for a server. It opens a tunnel to the server, and sends the response through
 // it in the background.
@@ -45,7 +45,7 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 	})
 	a.commands.Go(func() {
 		last := &agentpb.Chunk{End: true}
-		if err := a.files.Read(request, a.filesHost(ctx), in, chunkWriter{stream}); err != nil {
+		if err := a.guestFiles.Read(request, a.filesHost(ctx), in, chunkWriter{stream}); err != nil {
 			last.Error = strings.ToValidUTF8(err.Error(), "?")
 		}
 		_ = stream.Send(last) // if this final chunk is lost, the server reports an incomplete response
@@ -55,7 +55,7 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 
 // filesHost returns the configuration for reading files from the snapshots in this host's repository.
 func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
-	cache := repository.NewCache(filesCache)
+	cache := repository.NewCache(filesCacheSize)
 	return guestfiles.Host{
 		Dir: filepath.Join(a.cfg.RunDir, "guestfs"), Emulated: a.cfg.Accel != hypervisor.KVM, Log: a.cfg.Log, Lifetime: ctx,
 		Open: func(ctx context.Context, s *agentpb.ReadFiles_Snapshot) (blocks.Disk, error) {
@@ -63,7 +63,7 @@ func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
 			if err != nil {
 				return nil, err
 			}
-			line, err := r.Line(s.Key)
+			line, err := r.Lineage(s.Key)
 			if err != nil {
 				return nil, err
 			}

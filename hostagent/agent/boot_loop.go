@@ -18,12 +18,12 @@ import (
 func (a *Agent) instances() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		known := map[string]bool{}
-		a.set.Each("boot/", func(i *agentpb.Item) { known[i.GetBoot().GetInstanceId()] = true })
+		a.assignments.Each("boot/", func(i *agentpb.Item) { known[i.GetBoot().GetInstanceId()] = true })
 
 		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 		defer cancel()
-		here, err := a.exec.Instances(ctx)
-		a.status.hypervisor(err, time.Now())
+		here, err := a.executor.Instances(ctx)
+		a.status.recordHypervisorCall(err, time.Now())
 		if err != nil {
 			a.cfg.Log.Warn("cannot list the resources on this host", "host_id", a.cfg.HostID, "err", err)
 			a.findProcesses(here)
@@ -49,14 +49,14 @@ func (a *Agent) findProcesses(instances []string) {
 	running, _ := a.cfg.Processes.Guests() // the error is ignored: a missed guest is seen again when the hypervisor is back
 	for _, id := range instances {
 		if len(running[a.cfg.DomainName(id)]) > 0 {
-			a.exec.SawProcess(id)
+			a.executor.SawProcess(id)
 		}
 	}
 }
 
 // bootEnded reports whether a boot (one run of an instance) has ended on this host, even if the servers do not know
 // that yet.
-func (a *Agent) over(b *agentpb.Boot) bool {
+func (a *Agent) bootEnded(b *agentpb.Boot) bool {
 	return a.reports.phase(b.GetInstanceId(), b.GetEpoch()) >= boot.PhaseEnded
 }
 
@@ -64,28 +64,28 @@ func (a *Agent) over(b *agentpb.Boot) bool {
 // batches their changes into one write to the simulated disk.
 func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (status *agentpb.BootStatus, again time.Duration, err error) {
 	if !a.cfg.APIOnly {
-		return a.exec.Reconcile(ctx, want, id)
+		return a.executor.Reconcile(ctx, want, id)
 	}
 
 	write := a.cfg.Disk.Hold()
 	for again = boot.Again; again == boot.Again && err == nil && ctx.Err() == nil; {
-		status, again, err = a.exec.Reconcile(ctx, want, id)
+		status, again, err = a.executor.Reconcile(ctx, want, id)
 	}
 	return status, again, errors.Join(err, write())
 }
 
 // reconcileInstance starts, stops or updates an instance's guest as assigned, and then advances any moves of its disks
 // between storage pools. It returns the delay before the next call, or zero.
-func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
+func (a *Agent) reconcileInstance(ctx context.Context, id string) (time.Duration, error) {
 	if ids.Valid(ids.Template, id) {
 		return 0, nil // the guest of a fast launch template is managed by the template loop, and must not be removed as an orphan
 	}
 
 	// An interrupted switch to a disk in another pool must be finished before any step can resume the guest.
-	if err := a.finishSwitch(ctx, id); err != nil && a.set.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
+	if err := a.finishSwitch(ctx, id); err != nil && a.assignments.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
 		return 0, err
 	}
-	if a.snapshots.holdsGuest(a.set.Boot(id)) {
+	if a.snapshots.delaysBoot(a.assignments.Boot(id)) {
 		return 200 * time.Millisecond, nil
 	}
 
@@ -94,7 +94,7 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 		return again, err
 	}
 
-	soon, err := a.moveDisks(ctx, a.set.Boot(id))
+	soon, err := a.moveDisks(ctx, a.assignments.Boot(id))
 	if soon > 0 && (again == 0 || soon < again) {
 		again = soon
 	}
@@ -105,56 +105,56 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 // instances should get a turn.
 func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) {
 	for {
-		want := a.set.Boot(id)
-		if s := a.refusals.of(want); s != nil {
-			a.reports.boot(s)
+		want := a.assignments.Boot(id)
+		if s := a.rejected.statusOf(want); s != nil {
+			a.reports.setBoot(s)
 			return 0, nil
 		}
 
 		status, again, err := a.reconcile(ctx, want, id)
 		// Stopping or migrating a guest must work on a full disk, so free some reserved space and retry.
-		if leaves(want) && a.reserve.spend(err, true) {
+		if isLeaving(want) && a.reserve.freeIfFull(err, true) {
 			continue
 		}
 
 		// The instance is neither assigned nor present, so drop everything that is remembered about it.
 		if status == nil && want == nil && err == nil {
-			a.reports.forget(id)
+			a.reports.forgetBoot(id)
 			a.steps.forget(id)
 			a.unbootable.forget(id)
 			a.passwords.seen.Delete(id)
 			a.cdPrompts.answered.Delete(id)
-			a.replugged.forget(id)
-			a.checks.Forget(id)
+			a.replugChecks.forget(id)
+			a.statusChecks.Forget(id)
 		}
 
 		if status != nil {
 			// Add the facts that the executor does not know.
-			status.Steps = append(status.Steps, a.steps.of(id, status.Epoch)...)
+			status.Steps = append(status.Steps, a.steps.list(id, status.Epoch)...)
 			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
-				status.Impaired = cmp.Or(a.stall(id), a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status), a.status.lostLAN(want))
+				status.Impaired = cmp.Or(a.stallReason(id), a.unbootable.reason(id, status.Epoch), a.replugChecks.impairment(ctx, a.net, want, status), a.status.lostLAN(want))
 			}
 			status.StatusCheck = a.statusCheck(want, status)
 
 			was := a.reports.phase(id, status.Epoch)
-			a.reports.boot(status)
+			a.reports.setBoot(status)
 
 			if want != nil && status.Epoch == want.Epoch && status.Phase == boot.PhaseRunning {
 				a.prepareRecovery(want)
-				a.tellVolumes(want)
+				a.reportVolumes(want)
 			}
 			// Start watching the console of a guest that has just started. An API-only guest prints nothing more, so it
 			// is not watched.
 			if was != boot.PhaseRunning && status.Phase == boot.PhaseRunning && !a.cfg.APIOnly {
-				a.consoles.Hint(id)
+				a.consoleLoop.Hint(id)
 			}
 			if was < boot.PhaseEnded && status.Phase >= boot.PhaseEnded && a.cfg.Kernel != nil {
 				a.net.Changed()
 			}
-			if a.set.KeptBoot(id) != nil {
-				if err := a.lookAfterKept(want, status); err != nil {
+			if a.assignments.KeptBoot(id) != nil {
+				if err := a.updateKept(want, status); err != nil {
 					return 0, err
 				}
 			}
@@ -166,7 +166,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 		if err := ctx.Err(); err != nil {
 			return 0, fmt.Errorf("boot of %s: %w", id, err)
 		}
-		if takesTurns(status) {
+		if shouldYield(status) {
 			return boot.Again, nil
 		}
 	}
@@ -175,7 +175,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 // shouldYield reports whether a boot's QEMU has been started but its guest is still paused. Such a boot gives its
 // worker to the boots that are waiting, because a booting guest uses much CPU and would slow down the start of their
 // QEMU processes.
-func takesTurns(status *agentpb.BootStatus) bool {
+func shouldYield(status *agentpb.BootStatus) bool {
 	started := func(s *agentpb.Step) bool { return s.Name == boot.StepStarted }
 	return status.GetPhase() == boot.PhasePreparing && slices.ContainsFunc(status.Steps, started)
 }

@@ -18,7 +18,7 @@ import (
 // copyCD copies a CD's file from the source host of an incoming migration. This is needed because libvirt does not
 // migrate read-only disks.
 func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
-	if have, err := a.cfg.Images.Arrived(want.Id); err != nil || have == want.CdFrom.Move {
+	if have, err := a.cfg.Images.ReceivedMove(want.Id); err != nil || have == want.CdFrom.Move {
 		return err
 	}
 	if a.mover == nil {
@@ -26,9 +26,9 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	}
 
 	copied := a.fetches.wait(ctx, "cd "+want.Id, func(ctx context.Context, _ string) error {
-		err := a.take(ctx, want, want.CdFrom)
-		if err == nil && a.set.Volume(want.Id) == nil { // the migration was abandoned in the meantime
-			return errors.Join(boot.ErrNotYet, a.deleteVolume(want.Id))
+		err := a.copyVolumeFile(ctx, want, want.CdFrom)
+		if err == nil && a.assignments.Volume(want.Id) == nil { // the migration was abandoned in the meantime
+			return errors.Join(boot.ErrNotYet, a.deleteVolumeFile(want.Id))
 		}
 		return err
 	})
@@ -41,7 +41,7 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 // readerOf returns the guest whose QEMU must read a volume for a snapshot: g, or no guest for a CD. A CD is read
 // directly from its file, because it cannot change, and QEMU cannot store a bitmap of changed blocks in it.
 func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
-	if s.a.set.Volume(volume).GetCd() {
+	if s.a.assignments.Volume(volume).GetCd() {
 		return snapshot.Guest{}
 	}
 	return g
@@ -49,7 +49,7 @@ func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
 
 // cdPromptWindow is how long after a guest's start its console is checked every second for the prompt "Press any key to
 // boot from CD". Windows waits about five seconds for the key.
-const promptWatch = 3 * time.Minute
+const cdPromptWindow = 3 * time.Minute
 
 // cdPrompts maps each instance to the epoch (boot number) in which its CD prompt was last answered.
 type cdPrompts struct{ answered sync.Map }
@@ -59,7 +59,7 @@ type cdPrompts struct{ answered sync.Map }
 // there Windows prompts only if the disk is already bootable.
 func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool) {
 	keyboard, can := a.cfg.Hypervisor.(hypervisor.Keyboard)
-	hasCD := slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return a.set.Volume(d.VolumeId).GetCd() })
+	hasCD := slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return a.assignments.Volume(d.VolumeId).GetCd() })
 	if !can || !hasCD || !slices.Contains(b.Firmware, firmware.UEFI) {
 		return false
 	}
@@ -78,5 +78,5 @@ func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool)
 		return false
 	}
 
-	return a.clock.now().Sub(time.Unix(0, b.AcceptedUnixNano)) < promptWatch
+	return a.clock.now().Sub(time.Unix(0, b.AcceptedUnixNano)) < cdPromptWindow
 }

@@ -40,7 +40,7 @@ func newStorageHost(t *testing.T, host string, network map[string]chan net.Conn)
 		Peers: &pipes{host: host, all: network}, Migration: "here:1", Log: slog.New(slog.DiscardHandler),
 	})
 	require.NoError(t, err)
-	a.fetches.begin(t.Context())
+	a.fetches.setUp(t.Context())
 	return &storageHost{Agent: a, t: t}
 }
 
@@ -50,7 +50,7 @@ func (h *storageHost) assign(v *agentpb.Volume, more ...*agentpb.Item) {
 	h.seq++
 	v.Id, v.SizeGib, v.InstanceId = testVolume, 1, instance
 	items := append(more, &agentpb.Item{Key: "volume/" + v.Id, Value: &agentpb.Item_Volume{Volume: v}})
-	if _, err := h.set.Apply(&agentpb.Update{Complete: true, Seq: h.seq, Put: items}); err != nil {
+	if _, err := h.assignments.Apply(&agentpb.Update{Complete: true, Seq: h.seq, Put: items}); err != nil {
 		h.t.Fatal(err)
 	}
 }
@@ -58,7 +58,7 @@ func (h *storageHost) assign(v *agentpb.Volume, more ...*agentpb.Item) {
 // qemuIO prepares testVolume as for a guest, and runs a command on its file.
 func (h *storageHost) qemuIO(ctx context.Context, command string) {
 	h.t.Helper()
-	disk, err := h.exec.Volumes.Volume(ctx, testVolume)
+	disk, err := h.executor.Volumes.Volume(ctx, testVolume)
 	require.NoError(h.t, err)
 	out, err := exec.CommandContext(ctx, "qemu-io", "-f", "qcow2", "-c", command, disk.Path).CombinedOutput()
 	if err != nil || strings.Contains(string(out), "failed") {
@@ -77,7 +77,7 @@ func TestACDIsCopiedForAMigration(t *testing.T) {
 	from.assign(&agentpb.Volume{Cd: true, CdTo: "host-c"})
 	from.qemuIO(t.Context(), "write -P 7 1M 1M")
 	incoming(-1)
-	if _, err := to.exec.Volumes.Volume(t.Context(), testVolume); err == nil || !strings.Contains(err.Error(), "not being moved to host") {
+	if _, err := to.executor.Volumes.Volume(t.Context(), testVolume); err == nil || !strings.Contains(err.Error(), "not being moved to host") {
 		t.Errorf("a CD that goes to another host: %v", err)
 	}
 	from.assign(&agentpb.Volume{Cd: true, Exists: true, CdTo: "host-b"})
@@ -94,7 +94,7 @@ func TestARootVolumeWithoutAnImage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := newStorageHost(t, "host-a", nil)
 			h.assign(v)
-			require.NoError(t, h.exec.Volumes.Image(t.Context(), testVolume))
+			require.NoError(t, h.executor.Volumes.Image(t.Context(), testVolume))
 			h.qemuIO(t.Context(), "read -P 0 0 1M")
 		})
 	}
@@ -108,7 +108,7 @@ func TestAGuestDoesNotWaitForTheSnapshotOfItsCD(t *testing.T) {
 		h.assign(&agentpb.Volume{Cd: cd}, &agentpb.Item{
 			Key: "snapshot/snap-1", Value: &agentpb.Item_Snapshot{Snapshot: &agentpb.Snapshot{Id: "snap-1", VolumeId: testVolume}},
 		})
-		if err := h.snapshots.ready(b); errors.Is(err, boot.ErrNotYet) == cd {
+		if err := h.snapshots.readyToStart(b); errors.Is(err, boot.ErrNotYet) == cd {
 			t.Errorf("CD %t: %v", cd, err)
 		}
 	}

@@ -26,7 +26,7 @@ func (a *Agent) storage() string {
 
 // syncStorageBackend switches the image store to Ceph or back to local files, to match the setting that this host's
 // Ceph node has saved.
-func (a *Agent) followCeph() {
+func (a *Agent) syncStorageBackend() {
 	if a.inManagedCeph() {
 		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storage(), User: a.cfg.Ceph.VolumeUser(), Config: cephnode.Config}
 		a.cfg.Images.SwitchToCeph(pool, a.cfg.HostID, cephnode.SharedDir)
@@ -75,19 +75,19 @@ func (a *Agent) devicesWith(disk string) ([]string, error) {
 // switchStorage implements cephnode.Switch. If the host has no volumes, it calls commit and changes the storage
 // backend. It then ends the session, because a host tells the server about its storage only when it connects.
 func (a *Agent) switchStorage(commit func() error) (err error) {
-	a.assigning.Lock()
-	defer a.assigning.Unlock()
+	a.assignMu.Lock()
+	defer a.assignMu.Unlock()
 
-	a.set.Each("template/", func(*agentpb.Item) {
+	a.assignments.Each("template/", func(*agentpb.Item) {
 		err = errors.New("fast launch does not work with Ceph; disable it for all images")
 	})
-	a.set.Each("volume/", func(i *agentpb.Item) {
+	a.assignments.Each("volume/", func(i *agentpb.Item) {
 		err = fmt.Errorf("the host still has %s; run `mica host retire %s`", i.Key, a.cfg.Name)
 	})
 	switch {
 	case err != nil:
 		return err
-	case a.set.KeepsSome():
+	case a.assignments.HasKept():
 		return errors.New("the host has guests that the servers do not know; see `mica doctor` there")
 	case a.cfg.Storage != "":
 		return errors.New("the host has the setting storage-name")
@@ -97,7 +97,7 @@ func (a *Agent) switchStorage(commit func() error) (err error) {
 		return err
 	}
 
-	a.followCeph()
+	a.syncStorageBackend()
 	a.status.hint()
 	(*a.endSession.Load())()
 	return nil

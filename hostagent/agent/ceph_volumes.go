@@ -21,14 +21,14 @@ const (
 	// markLifetime is how long the mark of a volume's last snapshot is kept in Ceph. A mark is the base for the next
 	// incremental snapshot, and eight days allow for weekly snapshots. While a mark exists, Ceph retains the data that
 	// the guest has overwritten.
-	markLife = 8 * 24 * time.Hour
+	markLifetime = 8 * 24 * time.Hour
 )
 
 // cephVolumes is what the agent remembers about its volumes in Ceph.
 type cephVolumes struct {
-	recorded sync.Map // by volume: the value of usageKey when the volume's Ceph clients were last recorded
-	expired  sync.Map // by volume: when its old marks were last removed
-	space    atomic.Pointer[cephSpace]
+	clientsRecorded sync.Map // by volume: the value of usageKey when the volume's Ceph clients were last recorded
+	marksExpired    sync.Map // by volume: when its old marks were last removed
+	space           atomic.Pointer[cephSpace]
 }
 
 type cephSpace struct{ sizeMiB, freeMiB int64 }
@@ -42,7 +42,7 @@ func (a *Agent) fence(ctx context.Context, volume string, leased func() error) e
 		return nil
 	}
 	return a.cfg.Images.Fence(ctx, volume, func() error {
-		if a.set.Volume(volume) == nil {
+		if a.assignments.Volume(volume) == nil {
 			return boot.ErrNotYet
 		}
 		return leased()
@@ -51,8 +51,8 @@ func (a *Agent) fence(ctx context.Context, volume string, leased func() error) e
 
 // usageKey returns a string that changes whenever a guest opens a volume anew. It returns "" if no running guest has
 // the volume open.
-func (a *Agent) opener(volume string) string {
-	b := a.set.Boot(a.set.Volume(volume).GetInstanceId())
+func (a *Agent) usageKey(volume string) string {
+	b := a.assignments.Boot(a.assignments.Volume(volume).GetInstanceId())
 	if b == nil || a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
 		return ""
 	}
@@ -60,7 +60,7 @@ func (a *Agent) opener(volume string) string {
 		return fmt.Sprint(b.InstanceId, "/", b.Epoch)
 	}
 	for _, d := range b.Disks {
-		if d.VolumeId == volume && a.exec.Has(b.InstanceId, volume) {
+		if d.VolumeId == volume && a.executor.HasVolume(b.InstanceId, volume) {
 			return fmt.Sprint(d.Attachment, "/", b.Epoch)
 		}
 	}
@@ -75,8 +75,8 @@ func (a *Agent) prepareRecovery(b *agentpb.Boot) {
 	}
 
 	for _, id := range assigned.VolumesOf(b) {
-		if was, _ := a.rbd.recorded.Load(id); a.hasCeph() && was != a.opener(id) {
-			a.volumes.Hint(id)
+		if was, _ := a.cephVolumes.clientsRecorded.Load(id); a.hasCeph() && was != a.usageKey(id) {
+			a.volumeLoop.Hint(id)
 		}
 	}
 
@@ -93,7 +93,7 @@ func (a *Agent) prepareRecovery(b *agentpb.Boot) {
 
 // maintainCephImage updates the record of the clients that have a volume's Ceph (RBD) image open, and removes expired
 // snapshot marks. Errors are not returned, because the volume loop calls it again.
-func (a *Agent) tendImage(ctx context.Context, id string) {
+func (a *Agent) maintainCephImage(ctx context.Context, id string) {
 	if !a.hasCeph() {
 		return
 	}
@@ -104,38 +104,38 @@ func (a *Agent) tendImage(ctx context.Context, id string) {
 		a.cfg.Log.Warn("cannot record a volume's Ceph clients", "volume", id, "err", err)
 	}
 
-	want := a.set.Volume(id)
+	want := a.assignments.Volume(id)
 	if want == nil {
-		a.rbd.recorded.Delete(id)
-		a.rbd.expired.Delete(id)
+		a.cephVolumes.clientsRecorded.Delete(id)
+		a.cephVolumes.marksExpired.Delete(id)
 		return
 	}
 
-	last, ok := a.rbd.expired.Load(id)
-	if (ok && time.Since(last.(time.Time)) < 24*time.Hour) || !want.Exists || want.Incoming || want.Deleted || a.snapshots.wanted(id) {
+	last, ok := a.cephVolumes.marksExpired.Load(id)
+	if (ok && time.Since(last.(time.Time)) < 24*time.Hour) || !want.Exists || want.Incoming || want.Deleted || a.snapshots.hasPending(id) {
 		return
 	}
-	if have, err := a.describe(ctx, want); err == nil && (have.Marks() == nil || have.Marks().Expire(ctx, time.Now().Add(-markLife)) == nil) {
-		a.rbd.expired.Store(id, time.Now())
+	if have, err := a.describeVolume(ctx, want); err == nil && (have.Marks() == nil || have.Marks().Expire(ctx, time.Now().Add(-markLifetime)) == nil) {
+		a.cephVolumes.marksExpired.Store(id, time.Now())
 	}
 }
 
 // recordClients records a volume's Ceph clients when a guest has opened it, and deletes the record when no guest has it
 // open any more.
 func (a *Agent) recordClients(ctx context.Context, id string) error {
-	was, recorded := a.rbd.recorded.Load(id)
-	if now := a.opener(id); now != "" && now != was {
+	was, recorded := a.cephVolumes.clientsRecorded.Load(id)
+	if now := a.usageKey(id); now != "" && now != was {
 		err := a.cfg.Images.RecordClients(ctx, id)
 		if err == nil {
-			a.rbd.recorded.Store(id, now)
+			a.cephVolumes.clientsRecorded.Store(id, now)
 		}
 		return err
 	}
 
-	if guest, err := a.exec.Holder(id); err != nil || guest != "" || !recorded || a.set.Volume(id).GetDeleted() {
+	if guest, err := a.executor.Holder(id); err != nil || guest != "" || !recorded || a.assignments.Volume(id).GetDeleted() {
 		return err
 	}
-	a.rbd.recorded.Delete(id)
+	a.cephVolumes.clientsRecorded.Delete(id)
 	return a.cfg.Images.ForgetClients(ctx, id)
 }
 
@@ -153,10 +153,10 @@ func (a *Agent) watchCephSpace(ctx context.Context) {
 			// Ignore changes in size below 2%. Ceph's estimate fluctuates, and the servers write each change to their
 			// Raft log.
 			now := &cephSpace{max(size>>20, 1), free >> 20}
-			if old := a.rbd.space.Load(); old != nil && now.freeMiB <= old.sizeMiB && max(old.sizeMiB-now.sizeMiB, now.sizeMiB-old.sizeMiB) < old.sizeMiB/50 {
+			if old := a.cephVolumes.space.Load(); old != nil && now.freeMiB <= old.sizeMiB && max(old.sizeMiB-now.sizeMiB, now.sizeMiB-old.sizeMiB) < old.sizeMiB/50 {
 				now.sizeMiB = old.sizeMiB
 			}
-			a.rbd.space.Store(now)
+			a.cephVolumes.space.Store(now)
 			a.status.hint()
 		}
 

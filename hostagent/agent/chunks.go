@@ -3,11 +3,11 @@ package agent
 import "github.com/micacloud/mica/proto/agentpb"
 
 // updateAssembler reassembles an update of the assignments that arrives in several messages.
-type gathered struct{ update *agentpb.Update }
+type updateAssembler struct{ update *agentpb.Update }
 
 // add adds one part. It returns the whole update after the last part, and nil before. It is safe to drop an incomplete
 // update when its session ends, because the next session starts with all assignments.
-func (g *gathered) add(u *agentpb.Update) *agentpb.Update {
+func (g *updateAssembler) add(u *agentpb.Update) *agentpb.Update {
 	if g.update == nil {
 		g.update = u
 	} else {

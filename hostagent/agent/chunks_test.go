@@ -11,7 +11,7 @@ import (
 // An update that is sent in parts is applied only after all parts have arrived.
 func TestPartsMakeOneUpdate(t *testing.T) {
 	a, b, c := &agentpb.Item{Key: "boot/a"}, &agentpb.Item{Key: "boot/b"}, &agentpb.Item{Key: "boot/c"}
-	var g gathered
+	var g updateAssembler
 	for _, u := range []struct {
 		part *agentpb.Update
 		want *agentpb.Update

@@ -12,7 +12,7 @@ type cloudClock struct {
 }
 
 // cloudTime is a time that a server sent, and the local (monotonic) time at which it arrived.
-type cloudTime struct{ told, arrived time.Time }
+type cloudTime struct{ serverTime, arrived time.Time }
 
 // set records the time from a server's welcome message. Older servers send zero, which is ignored.
 func (c *cloudClock) set(unixNano int64) {
@@ -24,7 +24,7 @@ func (c *cloudClock) set(unixNano int64) {
 // now returns the servers' time, or the host's time if no server has sent a time yet.
 func (c *cloudClock) now() time.Time {
 	if t := c.last.Load(); t != nil {
-		return t.told.Add(time.Since(t.arrived))
+		return t.serverTime.Add(time.Since(t.arrived))
 	}
 	return time.Now()
 }

@@ -20,7 +20,7 @@ import (
 )
 
 // runCommand executes a one-time request from a server, such as a screenshot, and queues the reply.
-func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.Command) {
+func (a *Agent) runCommand(ctx context.Context, conn *grpc.ClientConn, c *agentpb.Command) {
 	reply := &agentpb.Reply{Id: c.Id, AtUnixNano: time.Now().UnixNano()}
 	var err error
 	switch k := c.Kind.(type) {
@@ -67,9 +67,9 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 	case *agentpb.Command_UseRepository:
 		reply.Data, err = a.snapshots.useRepository(ctx, k.UseRepository)
 	case *agentpb.Command_RepositoryCall:
-		reply.Data, err = a.snapshots.call(ctx, k.RepositoryCall)
+		reply.Data, err = a.snapshots.callRepository(ctx, k.RepositoryCall)
 	case *agentpb.Command_ReachServer:
-		reply.Data = reachServer(ctx, k.ReachServer)
+		reply.Data = checkServerAddress(ctx, k.ReachServer)
 	case *agentpb.Command_ChangePool:
 		reply.Data, err = a.changePool(ctx, k.ChangePool)
 	case *agentpb.Command_Ceph:
@@ -81,17 +81,17 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 	case *agentpb.Command_ReadFiles:
 		err = a.readFiles(ctx, conn, k.ReadFiles)
 	case *agentpb.Command_SetAside:
-		reply.Data, err = a.setAside(ctx, k.SetAside)
+		reply.Data, err = a.prepareRestore(ctx, k.SetAside)
 	case *agentpb.Command_CopySnapshots:
 		err = a.snapshots.copyFromPeer(ctx, k.CopySnapshots)
 	case *agentpb.Command_HoldSnapshots:
-		reply.Data, err = a.snapshots.hold(ctx, k.HoldSnapshots)
+		reply.Data, err = a.snapshots.syncPeerCopy(ctx, k.HoldSnapshots)
 	case *agentpb.Command_RemoveSnapshots:
 		err = a.snapshots.removeMoved(ctx, k.RemoveSnapshots)
 	case *agentpb.Command_MoveRepository:
 		reply.Data, err = a.snapshots.moveRepository(ctx, k.MoveRepository.Place)
 	case *agentpb.Command_KeepState:
-		err = a.snapshots.keepState(ctx, k.KeepState)
+		err = a.snapshots.saveServerState(ctx, k.KeepState)
 	case *agentpb.Command_VerifySnapshot:
 		reply.Data, err = a.snapshots.verify(ctx, k.VerifySnapshot)
 	default:
@@ -99,7 +99,7 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 	}
 
 	if err != nil {
-		reply.Error, reply.Code = err.Error(), codeOf(err)
+		reply.Error, reply.Code = err.Error(), errorCode(err)
 	}
 	select {
 	case a.replies <- reply:
@@ -114,11 +114,11 @@ func (a *Agent) consoleReply(instance string) ([]byte, int64, error) {
 
 // openConsole opens a tunnel between the server and a guest's serial port.
 func (a *Agent) openConsole(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenConsole) error {
-	guest, err := console.Attach(ctx, a.exec.ConsoleSocket(c.InstanceId), a.exec.ConsoleLog(c.InstanceId))
+	guest, err := console.Attach(ctx, a.executor.ConsoleSocket(c.InstanceId), a.executor.ConsoleLog(c.InstanceId))
 	if err != nil {
 		return err
 	}
-	return join(ctx, conn, c.Tunnel, guest)
+	return bridgeTunnel(ctx, conn, c.Tunnel, guest)
 }
 
 // errNoScreen is shown to users, next to the guest's serial console.
@@ -152,13 +152,13 @@ func (a *Agent) openScreen(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	if err != nil {
 		return err
 	}
-	return join(ctx, conn, c.Tunnel, guest)
+	return bridgeTunnel(ctx, conn, c.Tunnel, guest)
 }
 
 // screenshot returns a JPEG picture of a guest's display.
 func (a *Agent) screenshot(ctx context.Context, instance string) ([]byte, error) {
-	a.screenshots.Lock()
-	defer a.screenshots.Unlock()
+	a.screenshotMu.Lock()
+	defer a.screenshotMu.Unlock()
 
 	guest, err := a.dialScreen(ctx, instance)
 	if err != nil {
@@ -191,12 +191,12 @@ func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	if err != nil {
 		return err
 	}
-	return join(ctx, conn, c.Tunnel, guest)
+	return bridgeTunnel(ctx, conn, c.Tunnel, guest)
 }
 
 // bridgeTunnel opens the named tunnel, a gRPC stream to the server, and copies data in both directions between it and a
 // connection to a guest. It returns once the copying has started, and closes guest when the tunnel ends.
-func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.ReadWriteCloser) error {
+func bridgeTunnel(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.ReadWriteCloser) error {
 	stream, err := agentpb.NewControlClient(conn).Tunnel(ctx)
 	if err != nil {
 		guest.Close()
@@ -242,7 +242,7 @@ func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.Re
 var _ io.Closer = (*console.Session)(nil)
 
 // InstanceDetails describes an instance's resources on its host, for `mica explain`.
-type OnHost struct {
+type InstanceDetails struct {
 	Host     string                 `json:"host"`
 	Dir      string                 `json:"dir"`
 	Guest    []hypervisor.Guest     `json:"guest"`
@@ -259,7 +259,7 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
 	defer cancel()
 
-	out := OnHost{Host: a.cfg.Name, Dir: a.exec.Dir(instance)}
+	out := InstanceDetails{Host: a.cfg.Name, Dir: a.executor.Dir(instance)}
 	note := func(err error) {
 		if err != nil {
 			out.Problems = append(out.Problems, err.Error())
@@ -274,10 +274,10 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 		note(err)
 	}
 
-	want := a.set.Boot(instance)
+	want := a.assignments.Boot(instance)
 	served := want
 	if served == nil {
-		served = a.set.KeptBoot(instance)
+		served = a.assignments.KeptBoot(instance)
 	}
 	if served != nil {
 		out.Leases = a.net.Leases(served)
@@ -285,9 +285,9 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 		note(err)
 	}
 
-	steps, err := a.exec.Plan(ctx, want, instance)
+	steps, err := a.executor.Plan(ctx, want, instance)
 	note(err)
-	note(a.fetches.problem(a.set.Volume(want.GetRootVolume()).GetImageDigest()))
+	note(a.fetches.lastError(a.assignments.Volume(want.GetRootVolume()).GetImageDigest()))
 	for _, s := range steps {
 		out.Steps = append(out.Steps, s.String())
 	}
@@ -296,7 +296,7 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 }
 
 // errorCode returns the code by which a server recognizes an error, or "".
-func codeOf(err error) string {
+func errorCode(err error) string {
 	switch {
 	case errors.Is(err, repository.ErrFull):
 		return agentpb.CodeRepositoryFull

@@ -110,10 +110,10 @@ type Config struct {
 	// Dial opens a connection to the server at an address.
 	Dial func(server string) (*grpc.ClientConn, error)
 	// OnServers is called when a server sends the list of servers and of removed members. It may be nil.
-	Found func(*agentpb.Servers)
+	OnServers func(*agentpb.Servers)
 	// RemovalAdvice returns advice for the operator if a server's error means that this host was removed from the cluster,
 	// and "" for other errors. If it is nil, no error is treated as a removal.
-	Removed func(error) string
+	RemovalAdvice func(error) string
 	// FetchImage downloads an image that is not on this host. It is nil if there is no other source of images.
 	FetchImage func(ctx context.Context, digest string) (io.ReadCloser, error)
 	// OpenUpload reads a file that a server received from the web console.

@@ -21,22 +21,22 @@ import (
 
 const (
 	// nextServerDelay is how long the agent waits for a server's reply before it also contacts another server.
-	nextAfter = 250 * time.Millisecond
+	nextServerDelay = 250 * time.Millisecond
 	// firstReplyTimeout is the timeout for a server's first reply, including the time to connect and to wait for an election.
-	answerLimit = 6 * time.Second
+	firstReplyTimeout = 6 * time.Second
 )
 
 // removedRetryDelay is the longest time that a removed host waits before it tries to connect again.
-const whenRemoved = 2 * time.Minute
+const removedRetryDelay = 2 * time.Minute
 
 // link is the connection and the gRPC stream of a session that a server has accepted with a welcome message.
 type link struct {
-	storage string // the name of the shared storage that this host sent in its Hello
-	server  string
-	conn    *grpc.ClientConn
-	stream  agentpb.Control_SessionClient
-	beat    time.Duration // the heartbeat interval
-	cancel  func()
+	storage           string // the name of the shared storage that this host sent in its Hello
+	server            string
+	conn              *grpc.ClientConn
+	stream            agentpb.Control_SessionClient
+	heartbeatInterval time.Duration // the heartbeat interval
+	cancel            func()
 }
 
 // close ends the session.
@@ -47,9 +47,9 @@ func (l *link) close() {
 
 // connect contacts the servers, other than those in except, until one of them accepts this host. It returns nil if ctx
 // ends first.
-func (a *Agent) find(ctx context.Context, but ...string) *link {
+func (a *Agent) connect(ctx context.Context, except ...string) *link {
 	for from := time.Now(); ctx.Err() == nil; {
-		l, err := a.seek(ctx, but)
+		l, err := a.findLeader(ctx, except)
 		if err == nil {
 			a.removed.Store(false)
 			return l
@@ -58,7 +58,7 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 		if ctx.Err() != nil {
 			return nil
 		}
-		pause := a.refused(err, time.Since(from))
+		pause := a.connectFailed(err, time.Since(from))
 		backoff.Sleep(ctx, pause)
 	}
 	return nil
@@ -66,31 +66,31 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 
 // connectFailed logs why no server has accepted this host, and returns how long to wait before the next attempt. The
 // host's removal from the cluster is permanent, so it is logged only once.
-func (a *Agent) refused(err error, away time.Duration) time.Duration {
-	if a.cfg.Removed != nil {
-		if advice := a.cfg.Removed(err); advice != "" {
+func (a *Agent) connectFailed(err error, downtime time.Duration) time.Duration {
+	if a.cfg.RemovalAdvice != nil {
+		if advice := a.cfg.RemovalAdvice(err); advice != "" {
 			if !a.removed.Swap(true) {
 				a.cfg.Log.Error(advice, "host_id", a.cfg.HostID, "err", err)
 			}
 			a.serverAnswered()
-			return whenRemoved/2 + rand.N(whenRemoved/2)
+			return removedRetryDelay/2 + rand.N(removedRetryDelay/2)
 		}
 	}
 
-	pause := pauseAfter(away)
+	pause := retryDelay(downtime)
 	a.cfg.Log.Warn("cannot connect to any server; guests keep running, except those that the guardian fences", "host_id", a.cfg.HostID, "err", err, "retry", pause)
 	return pause
 }
 
 // retryDelay returns how long to wait after the servers have been unreachable for the duration downtime. The delay is a
 // small fraction of that duration, and has jitter so that hosts do not all retry at once.
-func pauseAfter(away time.Duration) time.Duration {
-	p := min(max(away/8, 100*time.Millisecond), 5*time.Second)
+func retryDelay(downtime time.Duration) time.Duration {
+	p := min(max(downtime/8, 100*time.Millisecond), 5*time.Second)
 	return p/2 + rand.N(p/2)
 }
 
 // helloResult is a server's first reply: an open session, the leader's address, or an error.
-type told struct {
+type helloResult struct {
 	server, leader string
 	link           *link
 	err            error
@@ -99,7 +99,7 @@ type told struct {
 // findLeader makes one attempt to open a session with the leader of the servers. It contacts one server, adds another
 // whenever nextServerDelay passes without a reply, and follows redirects immediately. The first welcome wins. A server
 // sends a welcome only after it has confirmed that it is the leader.
-func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
+func (a *Agent) findLeader(ctx context.Context, except []string) (*link, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
@@ -109,8 +109,8 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 		rand.Shuffle(len(rest), func(i, j int) { rest[i], rest[j] = rest[j], rest[i] })
 	}
 
-	answers, asked, open := make(chan told), map[string]bool{}, 0
-	for _, server := range but {
+	answers, asked, open := make(chan helloResult), map[string]bool{}, 0
+	for _, server := range except {
 		asked[server] = true
 	}
 
@@ -149,7 +149,7 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 		select {
 		case <-ctx.Done():
 			return nil, ctx.Err()
-		case <-time.After(nextAfter):
+		case <-time.After(nextServerDelay):
 			next()
 		case t := <-answers:
 			open--
@@ -166,8 +166,8 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 }
 
 // hello connects to a server, sends this host's Hello, and returns the outcome.
-func (a *Agent) hello(ctx context.Context, server string) told {
-	t := told{server: server}
+func (a *Agent) hello(ctx context.Context, server string) helloResult {
+	t := helloResult{server: server}
 	conn, err := a.cfg.Dial(server)
 	if err != nil {
 		t.err = err
@@ -176,24 +176,24 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 
 	// The session must outlive ctx, which ends with the search. Until the server replies, both ctx and the timeout can
 	// still cancel it.
-	own, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	sessionCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	l := &link{server: server, conn: conn, cancel: cancel}
-	abandoned, late := context.AfterFunc(ctx, cancel), time.AfterFunc(answerLimit, cancel)
-	first, err := a.greet(own, l)
-	inTime := late.Stop()
+	detach, timeout := context.AfterFunc(ctx, cancel), time.AfterFunc(firstReplyTimeout, cancel)
+	first, err := a.sendHello(sessionCtx, l)
+	inTime := timeout.Stop()
 
 	if err == nil && first.GetWelcome() != nil {
 		err = a.setAsideObsolete(ctx, first.GetWelcome().SetAside)
 	}
 	if err == nil && first.GetWelcome() != nil {
-		if err = a.trusts(first.GetWelcome().History); err != nil {
+		if err = a.checkServerHistory(first.GetWelcome().History); err != nil {
 			err = fmt.Errorf("this host refuses to follow the server: %w", err)
 		}
 	}
 
-	if abandoned() && inTime && err == nil && first.GetWelcome() != nil {
+	if detach() && inTime && err == nil && first.GetWelcome() != nil {
 		a.clock.set(first.GetWelcome().ClockUnixNano)
-		l.beat = time.Duration(first.GetWelcome().HeartbeatMs) * time.Millisecond
+		l.heartbeatInterval = time.Duration(first.GetWelcome().HeartbeatMs) * time.Millisecond
 		t.link = l
 		return t
 	}
@@ -201,14 +201,14 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 	l.close()
 	switch to := first.GetRedirect(); {
 	case to != nil:
-		a.cfg.Found(&agentpb.Servers{Servers: to.Servers})
+		a.cfg.OnServers(&agentpb.Servers{Servers: to.Servers})
 		t.leader = to.Address
 		t.err = fmt.Errorf("%s: not the leader; the leader is at %s", server, to.Address)
 		if to.Address == "" {
 			t.err = fmt.Errorf("%s: the cluster currently has no leader", server)
 		}
 	case !inTime:
-		t.err = fmt.Errorf("%s: no response within %v", server, answerLimit)
+		t.err = fmt.Errorf("%s: no response within %v", server, firstReplyTimeout)
 	case err == nil:
 		t.err = fmt.Errorf("%s: the session did not start with a welcome message", server)
 	default:
@@ -218,7 +218,7 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 }
 
 // sendHello opens the session's stream, sends the Hello that describes this host, and returns the server's answer.
-func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err error) {
+func (a *Agent) sendHello(ctx context.Context, l *link) (first *agentpb.ToAgent, err error) {
 	if l.stream, err = agentpb.NewControlClient(l.conn).Session(ctx); err != nil {
 		return nil, err
 	}
@@ -227,9 +227,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	l.storage = a.storage()
 	hello := &agentpb.Hello{
 		HostId: c.HostID, Name: c.Name, Zone: c.Zone, Region: c.Region, Arch: c.Arch, Vcpus: int32(c.VCPUs), MemoryMib: c.MemoryMiB,
-		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: l.storage, Underlay: c.underlay(), Migration: c.migration(),
+		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: l.storage, Underlay: c.underlay(), Migration: c.migrationAddress(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
-		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.APIOnly, Transfers: true, History: a.set.History(), Rejoined: a.toldToFollow(),
+		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.APIOnly, Transfers: true, History: a.assignments.History(), Rejoined: a.followRequested(),
 		// The servers give a host only the work that its features allow. A simulated host, which has no Kernel or no
 		// Images, claims the features that it can simulate.
 		Features: append([]string{"guest-agent", "guest-peripherals", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
@@ -258,7 +258,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Images == nil || (c.FileServers != nil && c.FileServers.Installed()) {
 		hello.Features = append(hello.Features, "file-systems")
 	}
-	if a.usesBases(ctx) {
+	if a.supportsBases(ctx) {
 		hello.Features = append(hello.Features, "migration-bases")
 	}
 	if c.Ceph != nil {
@@ -275,7 +275,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	}
 
 	hello.ClockUnixNano = time.Now().UnixNano()
-	hello.Features = featuresOfArch(c.Arch, hello.Features)
+	hello.Features = featuresForArch(c.Arch, hello.Features)
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err
 	}

@@ -193,7 +193,7 @@ func TestPauses(t *testing.T) {
 		{time.Hour, 2500 * time.Millisecond, 5 * time.Second},
 	} {
 		for range 100 {
-			if p := pauseAfter(c.away); p < c.least || p > c.most {
+			if p := retryDelay(c.away); p < c.least || p > c.most {
 				t.Fatalf("after %v: %v, not %v to %v", c.away, p, c.least, c.most)
 			}
 		}
@@ -204,21 +204,21 @@ func TestPauses(t *testing.T) {
 func TestARemovedHostAsksRarely(t *testing.T) {
 	var log bytes.Buffer
 	gone := errors.New("removed")
-	a := &Agent{cfg: Config{Log: slog.New(slog.NewTextHandler(&log, nil)), Removed: func(err error) string {
+	a := &Agent{cfg: Config{Log: slog.New(slog.NewTextHandler(&log, nil)), RemovalAdvice: func(err error) string {
 		if errors.Is(err, gone) {
 			return "join again"
 		}
 		return ""
 	}}}
 	for range 3 {
-		if p := a.refused(errors.Join(errors.New("another is silent"), gone), 0); p < whenRemoved/2 {
+		if p := a.connectFailed(errors.Join(errors.New("another is silent"), gone), 0); p < removedRetryDelay/2 {
 			t.Errorf("a removed host asks again after %v", p)
 		}
 	}
 	if n := strings.Count(log.String(), "join again"); n != 1 || strings.Contains(log.String(), "WARN") {
 		t.Errorf("it says so %d times:\n%s", n, log.String())
 	}
-	if p := a.refused(errors.New("nobody leads"), 0); p > time.Second {
+	if p := a.connectFailed(errors.New("nobody leads"), 0); p > time.Second {
 		t.Errorf("a host that was not removed waits for %v", p)
 	}
 }

@@ -11,7 +11,7 @@ import (
 // consoleOutput returns the tail of an instance's console output, and the time of the last output.
 func (a *Agent) consoleOutput(instance string) ([]byte, time.Time, error) {
 	if a.cfg.Disk == nil {
-		return console.Tail(a.exec.ConsoleLog(instance))
+		return console.Tail(a.executor.ConsoleLog(instance))
 	}
 	f, ok := a.cfg.Disk.Read(simdisk.Consoles + instance)
 	if !ok {
@@ -21,12 +21,12 @@ func (a *Agent) consoleOutput(instance string) ([]byte, time.Time, error) {
 }
 
 // lastOutputTime returns the time of an instance's last console output, or zero if there was none.
-func (a *Agent) lastSaid(instance string) time.Time {
+func (a *Agent) lastOutputTime(instance string) time.Time {
 	if a.cfg.Disk != nil {
 		f, _ := a.cfg.Disk.Read(simdisk.Consoles + instance)
 		return f.Changed
 	}
-	info, err := os.Stat(a.exec.ConsoleLog(instance))
+	info, err := os.Stat(a.executor.ConsoleLog(instance))
 	if err != nil {
 		return time.Time{}
 	}

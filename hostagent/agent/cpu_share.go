@@ -86,7 +86,7 @@ func (a *Agent) shareCPUs(ctx context.Context) {
 // guestsOnSharedCPUs returns the running or stopping guests that are not pinned to dedicated cores.
 func (a *Agent) guestsOnSharedCPUs() (boots []*agentpb.Boot) {
 	var assigned []*agentpb.Boot
-	a.set.Each("boot/", func(i *agentpb.Item) { assigned = append(assigned, i.GetBoot()) })
+	a.assignments.Each("boot/", func(i *agentpb.Item) { assigned = append(assigned, i.GetBoot()) })
 
 	for _, b := range assigned {
 		phase := a.reports.phase(b.InstanceId, b.Epoch)
@@ -106,13 +106,13 @@ func (a *Agent) countCredits(boots []*agentpb.Boot) {
 		}
 	}
 
-	a.credits.Retain(func(instance string, epoch int64) bool { return a.set.Boot(instance).GetEpoch() == epoch })
+	a.credits.Retain(func(instance string, epoch int64) bool { return a.assignments.Boot(instance).GetEpoch() == epoch })
 	a.saveCredits()
 }
 
 // applyShares sets each guest's CPU weight and limit if they differ from those in previous, and returns the new values
 // for all of these guests.
-func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, boots []*agentpb.Boot, was map[string]appliedShare) map[string]appliedShare {
+func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, boots []*agentpb.Boot, previous map[string]appliedShare) map[string]appliedShare {
 	now := map[string]appliedShare{}
 	for _, b := range boots {
 		next := appliedShare{epoch: b.Epoch, share: hypervisor.CPUShare{VCPUs: int(b.Vcpus), Burstable: b.Burstable}}
@@ -121,7 +121,7 @@ func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, bo
 			next.share.Limit = a.credits.Limit(b)
 		}
 
-		last := was[b.InstanceId]
+		last := previous[b.InstanceId]
 		if next != last {
 			call, cancel := context.WithTimeout(ctx, shareTimeout)
 			next.err = sharer.ShareCPU(call, b.InstanceId, next.share)

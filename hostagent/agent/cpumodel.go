@@ -18,20 +18,20 @@ func (a *Agent) watchProcessor(ctx context.Context) {
 	}
 
 	var host hypervisor.Host
-	if c, ok := a.cfg.Hypervisor.(hypervisor.Configured); ok {
+	if c, ok := a.cfg.Hypervisor.(hypervisor.HostSettingsProvider); ok {
 		host = c.Host()
 	}
 
 	for failures := 0; ; {
 		p, err := h.Processor(ctx, a.cfg.Accel)
-		pause := machinesEvery
+		pause := capabilitiesInterval
 		switch {
 		case ctx.Err() != nil, err == nil && len(p.Features) == 0: // the agent is stopping, or the architecture has no CPU models
 			return
 		case err != nil:
 			a.cfg.Log.Warn("cannot report this host's CPU models; will retry", "host_id", a.cfg.HostID, "err", err)
 			failures++
-			pause = backoff.Between(lookEvery, machinesEvery).After(failures)
+			pause = backoff.Between(statusInterval, capabilitiesInterval).After(failures)
 		default:
 			a.status.processor.Store(&agentpb.Processor{
 				Vendor: p.Vendor, Models: p.Models, Features: p.Features, NestedFeatures: p.NestedFeatures, NestedByDefault: host.Nested,

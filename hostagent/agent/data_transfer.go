@@ -41,7 +41,7 @@ func (a *Agent) reportDataTransfer(ctx context.Context) {
 			}
 		}
 
-		conn, due := a.control.Load(), retired > 0 || total >= reported+reportMetersAt || (total != reported && time.Since(last) >= reportMetersEvery)
+		conn, due := a.controlConn.Load(), retired > 0 || total >= reported+reportMetersAt || (total != reported && time.Since(last) >= reportMetersEvery)
 		if conn == nil || !due {
 			continue
 		}

@@ -18,24 +18,24 @@ import (
 // memory, so the agent requests them again after a restart.
 type dataKeys struct {
 	mu   sync.Mutex
-	have map[string][]byte
+	byID map[string][]byte
 }
 
 func (k *dataKeys) get(id string) []byte {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.have[id]
+	return k.byID[id]
 }
 
 func (k *dataKeys) put(id string, key []byte) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.have == nil {
-		k.have = map[string][]byte{}
+	if k.byID == nil {
+		k.byID = map[string][]byte{}
 	}
-	k.have[id] = key
+	k.byID[id] = key
 	if key == nil {
-		delete(k.have, id)
+		delete(k.byID, id)
 	}
 }
 
@@ -47,32 +47,32 @@ var errKeyGone = errors.New("its KMS key was deleted")
 // it.
 func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 	err := errNoServer
-	if conn := a.control.Load(); conn != nil {
+	if conn := a.controlConn.Load(); conn != nil {
 		var got *agentpb.DataKey
 		if got, err = agentpb.NewControlClient(conn).Key(ctx, &agentpb.KeyRequest{HostId: a.cfg.HostID, Id: id}); err == nil {
-			a.keys.put(id, got.Key)
+			a.dataKeys.put(id, got.Key)
 			return got.Key, nil
 		}
 	}
 
 	switch code := status.Code(err); code {
 	case codes.FailedPrecondition, codes.NotFound:
-		a.keys.put(id, nil)
+		a.dataKeys.put(id, nil)
 		failure := &boot.Failure{Code: "Client.InvalidKMSKey.InvalidState", Message: "The KMS key provided is in an incorrect state: " + status.Convert(err).Message()}
 		if code == codes.NotFound {
 			return nil, errors.Join(errKeyGone, failure)
 		}
 		return nil, failure
 	case codes.PermissionDenied, codes.Unimplemented:
-		if key := a.keys.get(id); key != nil && a.keptGuestNeeds(id) { // the servers know neither the guest nor its key
+		if key := a.dataKeys.get(id); key != nil && a.keptGuestNeeds(id) { // the servers know neither the guest nor its key
 			return key, nil
 		}
-		a.keys.put(id, nil)
+		a.dataKeys.put(id, nil)
 		return nil, fmt.Errorf("data key of %s: %w", id, err)
 	}
 
 	// No server has answered.
-	if key := a.keys.get(id); key != nil {
+	if key := a.dataKeys.get(id); key != nil {
 		return key, nil
 	}
 	return nil, errors.Join(boot.ErrNotYet, fmt.Errorf("data key of %s: %w", id, err))
@@ -89,9 +89,9 @@ func (a *Agent) passphrase(ctx context.Context, want *agentpb.Volume) (hyperviso
 
 // snapshotKey returns the key that encrypts a snapshot's blocks. That is assignedKey, the key from the assignment,
 // unless it is empty. In that case the key is requested from the servers.
-func (a *Agent) lineKey(ctx context.Context, snapshot string, said []byte) ([]byte, error) {
-	if len(said) > 0 {
-		return said, nil
+func (a *Agent) snapshotKey(ctx context.Context, snapshot string, assignedKey []byte) ([]byte, error) {
+	if len(assignedKey) > 0 {
+		return assignedKey, nil
 	}
 	return a.dataKey(ctx, snapshot)
 }

@@ -40,29 +40,29 @@ type fileSystems struct {
 }
 
 // fileServerState is what this process remembers about a volume's NFS server.
-type fileState struct {
-	ticket     int64         // a random number that the control plane must echo; see mayStart
-	expires    time.Duration // when the ticket expires, on the clock of guardian.Now
-	problem    string
-	guarded    bool  // the guardian process kills the NFS server if the host's lease expires
-	guardRound int64 // the round number of the last Guard assignment that was applied
-	tidy       bool  // any backup job that an earlier agent process left running has been ended
+type fileServerState struct {
+	ticket         int64         // a random number that the control plane must echo; see mayStart
+	expires        time.Duration // when the ticket expires, on the clock of guardian.Now
+	problem        string
+	guarded        bool  // the guardian process kills the NFS server if the host's lease expires
+	guardRound     int64 // the round number of the last Guard assignment that was applied
+	oldBackupEnded bool  // any backup job that an earlier agent process left running has been ended
 
-	usedBytes int64
-	measured  time.Time
+	usedBytes  int64
+	measuredAt time.Time
 }
 
 func newFileSystems(a *Agent) *fileSystems {
 	f := &fileSystems{a: a}
 	f.loop = &loop.Loop[string]{
-		Name: "file system", Do: f.do, Keys: f.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 2 * time.Minute,
+		Name: "file system", Do: f.reconcile, Keys: f.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 2 * time.Minute,
 		Backoff: backoff.Between(time.Second, 15*time.Second), Log: a.cfg.Log,
 	}
 	return f
 }
 
 func (f *fileSystems) keys() iter.Seq[string] {
-	all := slices.DeleteFunc(slices.Collect(f.a.volumeKeys()), func(id string) bool { return f.a.set.Volume(id).GetFileServer() == nil })
+	all := slices.DeleteFunc(slices.Collect(f.a.volumeKeys()), func(id string) bool { return f.a.assignments.Volume(id).GetFileServer() == nil })
 	if f.a.cfg.FileServers != nil {
 		all = append(all, f.a.cfg.FileServers.List()...)
 	}
@@ -70,33 +70,33 @@ func (f *fileSystems) keys() iter.Seq[string] {
 }
 
 // assignmentChanged wakes the loop if a volume has or had an NFS server.
-func (f *fileSystems) changed(volume string) {
-	if _, known := f.states.Load(volume); known || f.a.set.Volume(volume).GetFileServer() != nil {
+func (f *fileSystems) assignmentChanged(volume string) {
+	if _, known := f.states.Load(volume); known || f.a.assignments.Volume(volume).GetFileServer() != nil {
 		f.loop.Hint(volume)
 	}
 }
 
-func (f *fileSystems) runs(volume string) bool {
+func (f *fileSystems) serverRuns(volume string) bool {
 	return f.a.cfg.FileServers != nil && f.a.cfg.FileServers.Runs(volume)
 }
 
 // holder names the guest or the file server that has a volume open, or returns "".
 func (a *Agent) holder(volume string) (string, error) {
-	if a.fileSystems.runs(volume) {
+	if a.fileSystems.serverRuns(volume) {
 		return "its file server", nil
 	}
-	return a.exec.Holder(volume)
+	return a.executor.Holder(volume)
 }
 
 // reconcile makes a volume's NFS server match its assignment, and reports its status.
-func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) {
-	stored, _ := f.states.LoadOrStore(id, new(fileState))
-	state, want := stored.(*fileState), f.a.set.Volume(id)
+func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, error) {
+	stored, _ := f.states.LoadOrStore(id, new(fileServerState))
+	state, want := stored.(*fileServerState), f.a.assignments.Volume(id)
 	switch assigned := want.GetFileServer(); {
 	case !assigned.GetServe():
 		return 0, f.release(id, assigned)
 	case f.a.cfg.FileServers == nil: // a simulated host
-		f.a.reports.fileServer(id, &agentpb.FileServerStatus{Volume: id, FileSystem: assigned.FileSystem, Serving: true})
+		f.a.reports.setFileServer(id, &agentpb.FileServerStatus{Volume: id, FileSystem: assigned.FileSystem, Serving: true})
 		return 0, nil
 	}
 
@@ -110,11 +110,11 @@ func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) 
 	}
 
 	// Update the usage only once a minute, because the control plane stores each change.
-	if have.Serving && time.Since(state.measured) >= time.Minute {
-		state.usedBytes, state.measured = have.UsedBytes, time.Now()
+	if have.Serving && time.Since(state.measuredAt) >= time.Minute {
+		state.usedBytes, state.measuredAt = have.UsedBytes, time.Now()
 	}
 
-	f.a.reports.fileServer(id, &agentpb.FileServerStatus{
+	f.a.reports.setFileServer(id, &agentpb.FileServerStatus{
 		Volume: id, FileSystem: want.FileServer.FileSystem, Serving: have.Serving, Problem: state.problem, Guarded: state.guarded,
 		GuardRound: state.guardRound, Ticket: state.ticket, UsedBytes: state.usedBytes,
 	})
@@ -133,21 +133,21 @@ func (f *fileSystems) release(id string, assigned *agentpb.FileServer) (err erro
 		return err
 	}
 
-	f.a.volumes.Hint(id)
+	f.a.volumeLoop.Hint(id)
 	if assigned == nil {
 		f.states.Delete(id)
-		f.a.reports.fileServer(id, nil)
+		f.a.reports.setFileServer(id, nil)
 		return nil
 	}
-	f.states.Store(id, new(fileState))
-	f.a.reports.fileServer(id, &agentpb.FileServerStatus{Volume: id, Stopped: assigned.Move})
+	f.states.Store(id, new(fileServerState))
+	f.a.reports.setFileServer(id, &agentpb.FileServerStatus{Volume: id, Stopped: assigned.Move})
 	return nil
 }
 
 // serve starts a volume's NFS server, or sends the current configuration to a server that already runs.
-func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fileState) (have fileserver.Status, err error) {
+func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fileServerState) (have fileserver.Status, err error) {
 	servers := f.a.cfg.FileServers
-	if err := f.guard(want, state); err != nil {
+	if err := f.updateGuard(want, state); err != nil {
 		return have, err
 	}
 
@@ -161,17 +161,17 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 
 	// Stop the server, so that the next call restarts it, in two cases. A size of zero means that it has lost its disk
 	// or never opened it. A size that is too small means that the volume must grow, which requires it to be closed.
-	if have.SizeGiB == 0 || (have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.wanted(want.Id)) {
+	if have.SizeGiB == 0 || (have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.hasPending(want.Id)) {
 		if have.Problem != "" {
 			err = errors.New(have.Problem)
 		}
 		return fileserver.Status{}, errors.Join(err, servers.Stop(want.Id))
 	}
 
-	if have.Serving && !state.tidy && f.a.snapshots.take(want.Id) {
-		defer f.a.snapshots.free(want.Id, 0)
+	if have.Serving && !state.oldBackupEnded && f.a.snapshots.tryLock(want.Id) {
+		defer f.a.snapshots.unlock(want.Id, 0)
 		_, err = servers.EndBackup(ctx, want.Id, 0, "", false, nil)
-		state.tidy = err == nil
+		state.oldBackupEnded = err == nil
 	}
 	return have, err
 }
@@ -182,9 +182,9 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 		Export: fileserver.Export{Name: s.FileSystem, ReadOnly: s.ReadOnly, SquashRoot: s.SquashRoot}, Format: !want.Exists && want.Snapshot == "",
 	}
 
-	for _, node := range f.a.set.NATs() {
+	for _, node := range f.a.assignments.NATs() {
 		if s.Open && node.FileSystem == s.FileSystem && !node.Deleted {
-			spec.Namespaces = append(spec.Namespaces, plan.NATName(f.a.cfg.Prefix, node.Interface.GetId()))
+			spec.Namespaces = append(spec.Namespaces, plan.ServiceNamespaceName(f.a.cfg.Prefix, node.Interface.GetId()))
 		}
 	}
 	return spec
@@ -196,7 +196,7 @@ func (f *fileSystems) domain(volume string) string { return f.a.cfg.Prefix + "-"
 // updateGuard marks or unmarks a volume's NFS server for the guardian, the process that kills marked servers when the
 // host's lease expires. A mark stays until the control plane releases it, because failover may rely on it. Older
 // control planes send no Guard.
-func (f *fileSystems) guard(want *agentpb.Volume, state *fileState) error {
+func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) error {
 	folder, s := f.a.cfg.Guardian, want.FileServer
 	if folder == "" {
 		return nil
@@ -221,11 +221,11 @@ func (f *fileSystems) guard(want *agentpb.Volume, state *fileState) error {
 // that, because the file system may have failed over while this host was disconnected. The host therefore reports a
 // random ticket, and waits until the control plane echoes it in the assignment. The echo must arrive before the lease
 // in which the ticket was created expires.
-func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileState) error {
+func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileServerState) error {
 	expires := guardian.Now() + time.Minute
 	switch {
 	case s.Guarded:
-		if err := f.a.cfg.Guardian.May(); err != nil || !state.guarded {
+		if err := f.a.cfg.Guardian.CheckLease(); err != nil || !state.guarded {
 			return cmp.Or(err, boot.ErrNotYet)
 		}
 		expires = f.a.cfg.Guardian.Until()
@@ -243,7 +243,7 @@ func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileState) error {
 }
 
 // start starts a volume's NFS server, cuts off the volume's previous host, and then gives the server its disk.
-func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fileState) (err error) {
+func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fileServerState) (err error) {
 	a, servers := f.a, f.a.cfg.FileServers
 	if !servers.Installed() {
 		return errors.New("its host lacks NFS-Ganesha: run `apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` there")
@@ -256,7 +256,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 	if !a.snapshots.preempt(want.Id) {
 		return boot.ErrNotYet
 	}
-	defer a.snapshots.free(want.Id, 0)
+	defer a.snapshots.unlock(want.Id, 0)
 
 	// Start the process first, and then check the ticket again. If it is still valid, the guardian is sure to kill the
 	// process before another host takes over.
@@ -273,7 +273,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 		if !servers.Runs(want.Id) {
 			return boot.ErrNotYet
 		}
-		return a.cfg.Guardian.May()
+		return a.cfg.Guardian.CheckLease()
 	})
 	if err != nil {
 		return err
@@ -283,7 +283,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 	if err != nil {
 		return err
 	}
-	have, err := a.describe(ctx, want)
+	have, err := a.describeVolume(ctx, want)
 	if err != nil {
 		return err
 	}

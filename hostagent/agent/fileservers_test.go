@@ -19,7 +19,7 @@ import (
 
 func TestFileServerNeedsATicketFromItsLease(t *testing.T) {
 	folder := guardian.Folder(t.TempDir())
-	f, state := &fileSystems{a: &Agent{cfg: Config{Guardian: folder}}}, &fileState{guarded: true}
+	f, state := &fileSystems{a: &Agent{cfg: Config{Guardian: folder}}}, &fileServerState{guarded: true}
 	assigned := &agentpb.FileServer{Guarded: true, Ticket: 1}
 	expect := func(want error, when string) {
 		t.Helper()
@@ -67,28 +67,28 @@ func TestFileServerStartsBeforeAnInterruptedSnapshot(t *testing.T) {
 	a, err := New(Config{DataDir: t.TempDir(), RunDir: t.TempDir(), Hypervisor: none, FileServers: servers, Log: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	v := &agentpb.Volume{Id: "vol-00000000000000001", FileServer: &agentpb.FileServer{Serve: true}}
-	_, err = a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{{Key: "volume/" + v.Id, Value: &agentpb.Item_Volume{Volume: v}}}})
+	_, err = a.assignments.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{{Key: "volume/" + v.Id, Value: &agentpb.Item_Volume{Volume: v}}}})
 	require.NoError(t, err)
 
 	s, jobs := a.snapshots, []*snapshot.Job{{Snapshot: &agentpb.Snapshot{VolumeId: v.Id}}}
 	reading, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	s.take(v.Id)
-	s.reading(jobs, cancel)
-	if err := a.fileSystems.start(t.Context(), v, new(fileState)); !errors.Is(err, boot.ErrNotYet) || reading.Err() == nil {
+	s.tryLock(v.Id)
+	s.setFileReaders(jobs, cancel)
+	if err := a.fileSystems.start(t.Context(), v, new(fileServerState)); !errors.Is(err, boot.ErrNotYet) || reading.Err() == nil {
 		t.Fatalf("during the snapshot, the start returned %v, and the read has the error %v", err, reading.Err())
 	}
 
-	s.reading(jobs, nil)
-	s.free(v.Id, 0)
-	if s.take(v.Id) {
+	s.setFileReaders(jobs, nil)
+	s.unlock(v.Id, 0)
+	if s.tryLock(v.Id) {
 		t.Fatal("the snapshot began again before the server started")
 	}
-	err = a.fileSystems.start(t.Context(), v, new(fileState))
+	err = a.fileSystems.start(t.Context(), v, new(fileServerState))
 	if servers.starts != 1 {
 		t.Fatalf("the server was not started: %v", err)
 	}
-	if !s.take(v.Id) {
+	if !s.tryLock(v.Id) {
 		t.Error("the snapshot still waits after the start")
 	}
 }
@@ -99,8 +99,8 @@ func TestFileServerKeepsItsMarkUntilItIsReleased(t *testing.T) {
 	f := &fileSystems{a: &Agent{cfg: Config{Guardian: folder}}}
 	expect := func(assigned *agentpb.FileServer, marked bool, when string) {
 		t.Helper()
-		state := new(fileState) // as after a restart of the agent
-		require.NoError(t, f.guard(&agentpb.Volume{Id: "vol", FileServer: assigned}, state))
+		state := new(fileServerState) // as after a restart of the agent
+		require.NoError(t, f.updateGuard(&agentpb.Volume{Id: "vol", FileServer: assigned}, state))
 		if folder.IsMarked("vol") != marked || state.guarded != marked || state.guardRound != assigned.Guard.Round {
 			t.Fatalf("%s: marked is %t, and the state is %+v", when, folder.IsMarked("vol"), state)
 		}

@@ -17,11 +17,11 @@ import (
 )
 
 // firmwareFeatures returns the firmware features that this host offers to guests, in addition to a BIOS.
-func (a *Agent) firmware() []string {
+func (a *Agent) firmwareFeatures() []string {
 	if a.cfg.Images == nil { // simulated guests boot with any firmware
 		return []string{firmware.SecureBoot, firmware.TPM, firmware.UEFI, firmware.Variables}
 	}
-	return a.builds.Kinds()
+	return a.firmwareBuilds.Kinds()
 }
 
 // UEFI implements boot.Volumes. It returns the files that a UEFI guest needs: the shared firmware code, the guest's own
@@ -31,15 +31,15 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 		return nil, nil
 	}
 
-	volume, builds := b.GetRootVolume(), v.a.builds.Builds(slices.Contains(b.GetFirmware(), firmware.SecureBoot))
+	volume, builds := b.GetRootVolume(), v.a.firmwareBuilds.Builds(slices.Contains(b.GetFirmware(), firmware.SecureBoot))
 	if len(builds) == 0 {
-		debian, fedora := v.a.builds.Arch.FirmwarePackages()
-		return nil, noFirmware(fmt.Sprintf("UEFI firmware is not installed: install the %s package (%s on Fedora)", debian, fedora))
+		debian, fedora := v.a.firmwareBuilds.Arch.FirmwarePackages()
+		return nil, firmwareFailure(fmt.Sprintf("UEFI firmware is not installed: install the %s package (%s on Fedora)", debian, fedora))
 	}
 
 	path, size, err := v.a.cfg.Images.Variables(volume)
 	if errors.Is(err, imagestore.ErrNotFound) {
-		path, size, err = v.variables(ctx, b, builds)
+		path, size, err = v.createVariables(ctx, b, builds)
 	}
 	if errors.Is(err, imagestore.ErrNoSpace) {
 		return nil, &boot.Failure{Code: "Server.InsufficientVolumeCapacity", Message: fmt.Sprintf("the host's disk is full: %v", err)}
@@ -52,17 +52,17 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	// or with another version of the firmware package.
 	at := slices.IndexFunc(builds, func(f firmware.Build) bool { return f.Size == size })
 	if at < 0 {
-		return nil, noFirmware(fmt.Sprintf("%s has %d bytes, and no installed UEFI firmware uses a variable store of that size", path, size))
+		return nil, firmwareFailure(fmt.Sprintf("%s has %d bytes, and no installed UEFI firmware uses a variable store of that size", path, size))
 	}
 	if slices.Contains(b.GetFirmware(), firmware.Variables) && hasPlatformKey(path) {
 		if at = slices.IndexFunc(builds, func(f firmware.Build) bool { return f.Size == size && f.Secure }); at < 0 {
-			return nil, noFirmware("its UEFI variables contain Secure Boot keys, but no installed UEFI firmware supports Secure Boot")
+			return nil, firmwareFailure("its UEFI variables contain Secure Boot keys, but no installed UEFI firmware supports Secure Boot")
 		}
 	}
 
 	out := &hypervisor.UEFI{Code: builds[at].Code, Variables: path, SMM: builds[at].SMM}
 	if slices.Contains(b.GetFirmware(), firmware.TPM) {
-		if err := v.a.inheritTPM(v.a.set.Volume(volume)); err != nil {
+		if err := v.a.inheritTPM(v.a.assignments.Volume(volume)); err != nil {
 			return nil, err
 		}
 		out.TPM, err = v.a.cfg.Images.TPM(volume)
@@ -73,8 +73,8 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 // createVariables creates a guest's initial UEFI variable store from the variables in its snapshot, the image's
 // variables, or the firmware's defaults. Microsoft's newer CAs are added only to the defaults. A TPM measures the
 // Secure Boot key lists (db and KEK), so changing a guest's existing variables would lock its encrypted disks.
-func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
-	if found, err := v.a.snapshots.takeVariables(ctx, v.a.set.Volume(b.GetRootVolume())); err != nil {
+func (v localVolumes) createVariables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
+	if found, err := v.a.snapshots.restoreVariables(ctx, v.a.assignments.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
 	} else if found {
 		return v.a.cfg.Images.Variables(b.GetRootVolume())
@@ -84,17 +84,17 @@ func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []f
 	if slices.Contains(b.GetFirmware(), firmware.Variables) {
 		all, err := uefivars.UnpackAnySize(b.GetUefiData())
 		if err != nil {
-			return "", 0, noFirmware(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
+			return "", 0, firmwareFailure(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
 		}
 		if at := slices.IndexFunc(builds, func(f firmware.Build) bool { return f.Secure }); at >= 0 && uefivars.HasPlatformKey(all) {
 			template, size = builds[at].Variables, builds[at].Size
 		}
-		if template, err = begin(v.a.builds.Formatted(template), all); err != nil {
-			return "", 0, noFirmware(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
+		if template, err = writeTempVariables(v.a.firmwareBuilds.Formatted(template), all); err != nil {
+			return "", 0, firmwareFailure(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
 		}
 		defer os.Remove(template)
 	} else if all, differ := builds[0].Defaults(); differ {
-		if template, err = begin(template, all); err != nil {
+		if template, err = writeTempVariables(template, all); err != nil {
 			return "", 0, fmt.Errorf("add Microsoft's CAs to the UEFI variables: %w", err)
 		}
 		defer os.Remove(template)
@@ -105,7 +105,7 @@ func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []f
 }
 
 // writeTempVariables writes a temporary copy of the variable store template, with its variables replaced by all.
-func begin(template string, all []uefivars.Variable) (path string, err error) {
+func writeTempVariables(template string, all []uefivars.Variable) (path string, err error) {
 	flash, err := os.ReadFile(template)
 	if err == nil {
 		flash, err = uefivars.WriteFlash(flash, all)
@@ -137,17 +137,17 @@ var errNoVariables = errors.New("the guest has no UEFI variables")
 
 // readVariables returns an instance's current UEFI variables, in EC2's format.
 func (a *Agent) readVariables(instance string) ([]byte, error) {
-	volume := a.exec.Root(instance)
+	volume := a.executor.RootVolume(instance)
 	if volume == "" {
 		return nil, errNoVariables
 	}
-	return a.variablesBeside(volume)
+	return a.variablesOfVolume(volume)
 }
 
 // variablesOfVolume returns the UEFI variables that are stored with a root volume, in EC2's format.
-func (a *Agent) variablesBeside(volume string) ([]byte, error) {
+func (a *Agent) variablesOfVolume(volume string) ([]byte, error) {
 	if a.cfg.Images == nil {
-		b, err := os.ReadFile(filepath.Join(a.volumeDir(), volume+simVariables))
+		b, err := os.ReadFile(filepath.Join(a.volumeDir(), volume+simVariablesSuffix))
 		if errors.Is(err, os.ErrNotExist) {
 			return nil, errNoVariables
 		}
@@ -182,7 +182,7 @@ func packVariables(flash []byte) ([]byte, error) {
 }
 
 // firmwareFailure returns the permanent error for a guest whose firmware cannot be set up.
-func noFirmware(why string) error {
+func firmwareFailure(why string) error {
 	return &boot.Failure{Code: "Server.InternalError", Message: "the guest cannot be started on this host: " + why}
 }
 
@@ -194,7 +194,7 @@ func (v simVolumes) UEFI(_ context.Context, b *agentpb.Boot) (*hypervisor.UEFI, 
 	if err := os.MkdirAll(v.dir, 0o711); err != nil {
 		return nil, err
 	}
-	path := filepath.Join(v.dir, b.GetRootVolume()+simVariables)
+	path := filepath.Join(v.dir, b.GetRootVolume()+simVariablesSuffix)
 	if _, err := os.Stat(path); err == nil {
 		return &hypervisor.UEFI{Variables: path}, nil
 	}
@@ -202,4 +202,4 @@ func (v simVolumes) UEFI(_ context.Context, b *agentpb.Boot) (*hypervisor.UEFI, 
 }
 
 // simVariablesSuffix is the file name suffix of a simulated volume's UEFI variables.
-const simVariables = ".vars"
+const simVariablesSuffix = ".vars"

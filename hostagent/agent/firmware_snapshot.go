@@ -17,7 +17,7 @@ import (
 // firmwareOf returns a volume's current UEFI variables and TPM state, by file name, to be stored in its snapshot.
 func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][]byte, error) {
 	var flash []byte
-	want := s.a.set.Volume(volume)
+	want := s.a.assignments.Volume(volume)
 	path, _, err := s.a.cfg.Images.Variables(volume)
 	if err == nil {
 		flash, err = os.ReadFile(path)
@@ -46,7 +46,7 @@ func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]b
 		return nil, nil
 	}
 
-	data, err := a.variablesBeside(want.VolumeId)
+	data, err := a.variablesOfVolume(want.VolumeId)
 	if errors.Is(err, errNoVariables) { // no guest has booted from the volume
 		if inherited == nil {
 			return nil, nil
@@ -60,7 +60,7 @@ func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]b
 }
 
 // restoreVariables writes a volume's inheritedVariables to its variable store, and reports whether there were any.
-func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (found bool, err error) {
+func (s *snapshots) restoreVariables(ctx context.Context, want *agentpb.Volume) (found bool, err error) {
 	flash, err := s.inheritedVariables(ctx, want)
 	if flash == nil {
 		return false, err
@@ -71,7 +71,7 @@ func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (fo
 // ensureVariables stores a volume's inheritedVariables unless it already has a variable store. This covers a volume
 // whose file was created before it became a root volume. It cannot wait for the first boot, because the snapshot may be
 // deleted by then.
-func (s *snapshots) keepVariables(ctx context.Context, want *agentpb.Volume) error {
+func (s *snapshots) ensureVariables(ctx context.Context, want *agentpb.Volume) error {
 	if _, _, err := s.a.cfg.Images.Variables(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
@@ -97,10 +97,10 @@ func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume
 	}
 
 	// Older servers set Secure Boot only in the boot's firmware list.
-	secure := want.SecureBoot || slices.Contains(s.a.set.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot)
+	secure := want.SecureBoot || slices.Contains(s.a.assignments.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot)
 	flash := files[imagestore.FileVariables]
 	all, err := uefivars.ReadFlash(flash)
-	fits := err == nil && slices.ContainsFunc(s.a.builds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
+	fits := err == nil && slices.ContainsFunc(s.a.firmwareBuilds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
 	if !fits || (secure && !uefivars.HasPlatformKey(all)) { // variables without a platform key would turn Secure Boot off
 		return nil, nil
 	}

@@ -38,10 +38,10 @@ func TestVariablesStay(t *testing.T) {
 	}
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images})
 	require.NoError(t, err)
-	a.builds = firmware.Host{Root: t.TempDir()}
+	a.firmwareBuilds = firmware.Host{Root: t.TempDir()}
 	put := func(name, content string) {
 		t.Helper()
-		path := filepath.Join(a.builds.Root, name)
+		path := filepath.Join(a.firmwareBuilds.Root, name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
 		require.NoError(t, os.WriteFile(path, []byte(content), 0o644))
 	}
@@ -54,16 +54,16 @@ func TestVariablesStay(t *testing.T) {
 			"targets": [{"architecture": "x86_64", "machines": ["pc-q35-*"]}]}`, name))
 	}
 	b := &agentpb.Boot{InstanceId: instance, Epoch: 1, RootVolume: id}
-	if f, err := a.exec.Volumes.UEFI(t.Context(), b); f != nil || err != nil {
+	if f, err := a.executor.Volumes.UEFI(t.Context(), b); f != nil || err != nil {
 		t.Errorf("a guest that starts by a BIOS: %+v, %v", f, err)
 	}
 	b.Firmware = []string{firmware.UEFI}
-	_, err = a.exec.Volumes.UEFI(t.Context(), b)
+	_, err = a.executor.Volumes.UEFI(t.Context(), b)
 	if failure, ok := errors.AsType[*boot.Failure](err); !ok || !strings.Contains(failure.Message, "ovmf") {
 		t.Errorf("a host without firmware: %v", err)
 	}
 	install("50-first", "template")
-	f, err := a.exec.Volumes.UEFI(t.Context(), b)
+	f, err := a.executor.Volumes.UEFI(t.Context(), b)
 	if err != nil || filepath.Base(f.Code) != "50-first.code" {
 		t.Fatalf("%+v, %v", f, err)
 	}
@@ -72,17 +72,17 @@ func TestVariablesStay(t *testing.T) {
 	}
 	require.NoError(t, os.WriteFile(f.Variables, []byte("written!"), 0o600))
 	install("40-larger", "a larger template")
-	if again, err := a.exec.Volumes.UEFI(t.Context(), b); err != nil || *again != *f {
+	if again, err := a.executor.Volumes.UEFI(t.Context(), b); err != nil || *again != *f {
 		t.Errorf("then %+v, %v", again, err)
 	}
 	if got, _ := os.ReadFile(f.Variables); string(got) != "written!" {
 		t.Errorf("what the guest wrote is %q", got)
 	}
-	require.NoError(t, os.Remove(filepath.Join(a.builds.Root, "usr/share/qemu/firmware/50-first.json")))
-	if _, err := a.exec.Volumes.UEFI(t.Context(), b); err == nil {
+	require.NoError(t, os.Remove(filepath.Join(a.firmwareBuilds.Root, "usr/share/qemu/firmware/50-first.json")))
+	if _, err := a.executor.Volumes.UEFI(t.Context(), b); err == nil {
 		t.Error("variables of one size were given to firmware of another")
 	}
-	require.NoError(t, a.deleteVolume(id))
+	require.NoError(t, a.deleteVolumeFile(id))
 	if _, err := os.Stat(f.Variables); err == nil {
 		t.Error("they are left behind")
 	}
@@ -109,21 +109,21 @@ func TestVariablesOfTheImage(t *testing.T) {
 	data, err := uefivars.Pack(want)
 	require.NoError(t, err)
 	b := &agentpb.Boot{InstanceId: instance, Epoch: 1, RootVolume: id, Firmware: []string{firmware.UEFI, firmware.Variables}, UefiData: data}
-	f, err := a.exec.Volumes.UEFI(t.Context(), b)
+	f, err := a.executor.Volumes.UEFI(t.Context(), b)
 	require.NoError(t, err)
 	if !slices.ContainsFunc(builds, func(b firmware.Build) bool { return b.Secure && b.Code == f.Code && b.SMM == f.SMM }) {
 		t.Errorf("%+v does not look at keys", f)
 	}
 	b.UefiData = nil // the existing variables take precedence
-	if again, err := a.exec.Volumes.UEFI(t.Context(), b); err != nil || *again != *f {
+	if again, err := a.executor.Volumes.UEFI(t.Context(), b); err != nil || *again != *f {
 		t.Errorf("then %+v, %v", again, err)
 	}
-	now, err := a.variablesBeside(id)
+	now, err := a.variablesOfVolume(id)
 	require.NoError(t, err)
 	if got, err := uefivars.Unpack(now); err != nil || len(got) != 1 || got[0].Name != uefivars.PlatformKey || string(got[0].Data) != "key" {
 		t.Errorf("now it has %+v, %v", got, err)
 	}
-	if _, err := a.variablesBeside("vol-00000000000000000"); !errors.Is(err, errNoVariables) {
+	if _, err := a.variablesOfVolume("vol-00000000000000000"); !errors.Is(err, errNoVariables) {
 		t.Errorf("of a guest without: %v", err)
 	}
 }
@@ -164,7 +164,7 @@ func TestSecureBootTrustsTheCAsOf2023(t *testing.T) {
 			require.NoError(t, err)
 		}
 
-		f, err := a.exec.Volumes.UEFI(t.Context(), &agentpb.Boot{
+		f, err := a.executor.Volumes.UEFI(t.Context(), &agentpb.Boot{
 			InstanceId: instance, Epoch: 1, RootVolume: volume, Firmware: []string{firmware.UEFI, c.feature}, UefiData: imported,
 		})
 		require.NoError(t, err)

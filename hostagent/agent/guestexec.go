@@ -14,7 +14,7 @@ import (
 
 // guestAgent returns a client for qemu-guest-agent, the program inside a guest that runs commands for the host.
 func (a *Agent) guestAgent(ctx context.Context, c *agentpb.GuestExec) (guestexec.Agent, error) {
-	h, ok := a.cfg.Hypervisor.(hypervisor.GuestAgents)
+	h, ok := a.cfg.Hypervisor.(hypervisor.GuestAgentProvider)
 	if !ok {
 		return nil, errors.New("simulated guests cannot run commands")
 	}
@@ -50,5 +50,5 @@ func (a *Agent) openGuestStream(ctx context.Context, conn *grpc.ClientConn, c *a
 	if err != nil {
 		return err
 	}
-	return join(ctx, conn, c.Tunnel, stream)
+	return bridgeTunnel(ctx, conn, c.Tunnel, stream)
 }

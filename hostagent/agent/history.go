@@ -28,15 +28,15 @@ func Follow(dataDir string) error {
 func (a *Agent) followPath() string { return filepath.Join(a.cfg.DataDir, "agent", followFile) }
 
 // followRequested reports whether Follow was called, and this host has not accepted a server since.
-func (a *Agent) toldToFollow() bool {
+func (a *Agent) followRequested() bool {
 	_, err := os.Stat(a.followPath())
 	return err == nil
 }
 
 // checkServerHistory returns an error if a server belongs to another cluster, or has an older state than this host has
 // already received. Follow overrides the check once.
-func (a *Agent) trusts(h *agentpb.History) error {
-	err := a.set.Knows(h)
+func (a *Agent) checkServerHistory(h *agentpb.History) error {
+	err := a.assignments.CheckHistory(h)
 	path := a.followPath()
 	if err == nil {
 		// The marker applies to only one server, even if it was not needed.
@@ -46,13 +46,13 @@ func (a *Agent) trusts(h *agentpb.History) error {
 		return nil
 	}
 
-	if !a.toldToFollow() {
+	if !a.followRequested() {
 		return fmt.Errorf("%w. Recover the server's Raft log, or restore a backup with `mica cluster restore`. "+
 			"To accept the server's current state, run `mica host follow --data-dir %s` on this host", err, a.cfg.DataDir)
 	}
 
 	a.cfg.Log.Warn("following a server with an older or different state, as requested by the operator", "host_id", a.cfg.HostID, "why", err)
-	if err := a.set.ForgetHistory(); err != nil {
+	if err := a.assignments.ForgetHistory(); err != nil {
 		return err
 	}
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -17,14 +17,14 @@ import (
 )
 
 const (
-	lookEvery     = 10 * time.Second // how often the host's status is checked
-	machinesEvery = 10 * time.Minute // how often the hypervisor's machine types and CPU models are read
+	statusInterval       = 10 * time.Second // how often the host's status is checked
+	capabilitiesInterval = 10 * time.Minute // how often the hypervisor's machine types and CPU models are read
 	// minFreeMiB is the free space that the data folder needs for a guest to start. The guest's assignment, record and
 	// console log are written there.
-	folderNeeds = 64
+	minFreeMiB = 64
 	// hypervisorGrace is how long the hypervisor may be unavailable before the host reports itself as unready, so that
 	// new guests go to other hosts. It is long enough for a restart of libvirtd, which takes seconds.
-	hypervisorPatience = 30 * time.Second
+	hypervisorGrace = 30 * time.Second
 )
 
 // hostStatus holds the inputs for the host's status report.
@@ -34,15 +34,15 @@ type hostStatus struct {
 	failedLANs atomic.Pointer[[]string]          // sorted IDs, written by checkLANs
 	drives     atomic.Pointer[[]*agentpb.Drive]  // written by watchDrives
 
-	mu   sync.Mutex
-	away time.Time // when the hypervisor became unavailable; zero while it is available
-	why  error
+	mu               sync.Mutex
+	unavailableSince time.Time // when the hypervisor became unavailable; zero while it is available
+	hypervisorErr    error
 
 	// Only the goroutine of watchHost uses these fields.
-	machines []string
-	asked    time.Time
-	pools    []*agentpb.Pool
-	pressure memoryPressure
+	machineTypes       []string
+	machineTypesReadAt time.Time
+	pools              []*agentpb.Pool
+	pressure           memoryPressure
 }
 
 // hint requests a new check of the host's status.
@@ -54,44 +54,44 @@ func (s *hostStatus) hint() {
 }
 
 // recordHypervisorCall records whether the hypervisor was available during a call that returned err.
-func (s *hostStatus) hypervisor(err error, now time.Time) {
+func (s *hostStatus) recordHypervisorCall(err error, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case !errors.Is(err, hypervisor.ErrUnavailable):
-		s.away = time.Time{}
-	case s.away.IsZero():
-		s.away = now
+		s.unavailableSince = time.Time{}
+	case s.unavailableSince.IsZero():
+		s.unavailableSince = now
 	}
-	s.why = err
+	s.hypervisorErr = err
 }
 
 // hypervisorUp returns 1 if the hypervisor answered the last call, and otherwise 0.
 func (s *hostStatus) hypervisorUp() float64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.away.IsZero() {
+	if s.unavailableSince.IsZero() {
 		return 1
 	}
 	return 0
 }
 
 // unreadyReason returns the hypervisor's error if it has been unavailable for hypervisorGrace, and otherwise "".
-func (s *hostStatus) unready(now time.Time) string {
+func (s *hostStatus) unreadyReason(now time.Time) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.away.IsZero() || now.Sub(s.away) < hypervisorPatience {
+	if s.unavailableSince.IsZero() || now.Sub(s.unavailableSince) < hypervisorGrace {
 		return ""
 	}
-	return s.why.Error()
+	return s.hypervisorErr.Error()
 }
 
 // watchHost reports this host's status and resources to the servers until ctx ends.
 func (a *Agent) watchHost(ctx context.Context) {
-	tick := time.NewTicker(lookEvery)
+	tick := time.NewTicker(statusInterval)
 	defer tick.Stop()
 	for {
-		a.reports.status(a.lookAtHost(ctx))
+		a.reports.setHost(a.collectHostStatus(ctx))
 		select {
 		case <-ctx.Done():
 			return
@@ -102,14 +102,14 @@ func (a *Agent) watchHost(ctx context.Context) {
 }
 
 // collectHostStatus builds the host's current status report.
-func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
-	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
-	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
+func (a *Agent) collectHostStatus(ctx context.Context) *agentpb.HostStatus {
+	s := &agentpb.HostStatus{Unready: a.status.unreadyReason(time.Now()), Cpu: a.cfg.CPU}
+	s.Machines, s.Firmware = a.machineTypes(ctx), a.firmwareFeatures()
 	s.Devices, s.Encryption = a.hostDevices(), a.net.Encryption()
 	s.Edge, s.Guardian = a.net.Edge(), a.guardianRuns()
 	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
-	s.PeerCopies = a.snapshots.peerCopies(ctx)
+	s.PeerCopies = a.snapshots.peerCopiesID(ctx)
 	s.PoolRepositories = a.snapshots.reportPoolRepositories(ctx)
 	if drives := a.status.drives.Load(); drives != nil {
 		s.Drives = *drives
@@ -122,7 +122,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 		return s // a simulated host has no disk
 	}
 
-	if _, free, err := space(a.cfg.DataDir); err == nil && free < folderNeeds {
+	if _, free, err := diskSpace(a.cfg.DataDir); err == nil && free < minFreeMiB {
 		s.Unready = fmt.Sprintf("the disk is full: %s has %d MiB left", a.cfg.DataDir, free)
 	} else if err == nil {
 		a.reserve.refill(free)
@@ -133,8 +133,8 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 
 	// With Ceph, report the pool's free space, because volumes are not stored in the local folder.
 	if !a.cfg.Images.HasCeph() {
-		a.addStorage(s)
-	} else if pool := a.rbd.space.Load(); pool != nil {
+		a.addStorageStatus(s)
+	} else if pool := a.cephVolumes.space.Load(); pool != nil {
 		s.DiskMib, s.FreeMib = pool.sizeMiB, pool.freeMiB
 	}
 	return s
@@ -142,21 +142,21 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 
 // machineTypes returns the hypervisor's machine types, which are the versions of virtual hardware that QEMU can
 // emulate. It returns nil if the hypervisor does not report them. They change when its packages are upgraded.
-func (a *Agent) machines(ctx context.Context) []string {
-	m, ok := a.cfg.Hypervisor.(hypervisor.Machiner)
+func (a *Agent) machineTypes(ctx context.Context) []string {
+	m, ok := a.cfg.Hypervisor.(hypervisor.MachineTypeLister)
 	if !ok {
 		return nil
 	}
-	if s := &a.status; len(s.machines) == 0 || time.Since(s.asked) > machinesEvery {
+	if s := &a.status; len(s.machineTypes) == 0 || time.Since(s.machineTypesReadAt) > capabilitiesInterval {
 		if all, err := m.Machines(ctx, a.cfg.Accel); err == nil {
-			s.machines, s.asked = all, time.Now()
+			s.machineTypes, s.machineTypesReadAt = all, time.Now()
 		}
 	}
-	return a.status.machines
+	return a.status.machineTypes
 }
 
 // diskSpace returns the size and the free space of a folder's file system, in MiB.
-func space(dir string) (size, free int64, err error) {
+func diskSpace(dir string) (size, free int64, err error) {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(dir, &fs); err != nil {
 		return 0, 0, fmt.Errorf("read the free space of %s: %w", dir, err)
@@ -166,7 +166,7 @@ func space(dir string) (size, free int64, err error) {
 
 // worthReporting reports whether the host's status has changed enough to be sent. Free space changes constantly, and
 // the servers write each report to their Raft log, so changes of up to 10% or 64 MiB are ignored.
-func matters(old, now *agentpb.HostStatus) bool {
+func worthReporting(old, now *agentpb.HostStatus) bool {
 	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Guardian != now.Guardian || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
 		return true
 	}

@@ -19,8 +19,8 @@ import (
 func TestOnlyWhatMattersIsTold(t *testing.T) {
 	r := newReports()
 	told := func(free, growth int64, unready string, machines ...string) bool {
-		r.status(&agentpb.HostStatus{DiskMib: 100000, FreeMib: free, GrowthMib: growth, Unready: unready, Machines: machines})
-		return r.take().GetHost() != nil
+		r.setHost(&agentpb.HostStatus{DiskMib: 100000, FreeMib: free, GrowthMib: growth, Unready: unready, Machines: machines})
+		return r.takeUnsent().GetHost() != nil
 	}
 	for _, c := range []struct {
 		free, growth int64
@@ -43,8 +43,8 @@ func TestOnlyWhatMattersIsTold(t *testing.T) {
 			t.Errorf("%+v: told %v", c, got)
 		}
 	}
-	r.reset()
-	if r.take().GetHost() == nil {
+	r.markAllUnsent()
+	if r.takeUnsent().GetHost() == nil {
 		t.Error("a new session does not hear it")
 	}
 }
@@ -53,7 +53,7 @@ func TestOnlyChangedDrivesMatter(t *testing.T) {
 	status := func(health string) *agentpb.HostStatus {
 		return &agentpb.HostStatus{Drives: []*agentpb.Drive{{Device: "/dev/sda", Health: health}}}
 	}
-	if matters(status("ok"), status("ok")) || !matters(status("ok"), status("failing")) {
+	if worthReporting(status("ok"), status("ok")) || !worthReporting(status("ok"), status("failing")) {
 		t.Error("a report must follow a change of health, and nothing else")
 	}
 }
@@ -63,16 +63,16 @@ func TestAHypervisorThatStaysAway(t *testing.T) {
 	var s hostStatus
 	now := time.Unix(1e9, 0)
 	away := errors.Join(hypervisor.ErrUnavailable, errors.New("no socket"))
-	s.hypervisor(away, now)
-	if why := s.unready(now.Add(hypervisorPatience - 1)); why != "" {
+	s.recordHypervisorCall(away, now)
+	if why := s.unreadyReason(now.Add(hypervisorGrace - 1)); why != "" {
 		t.Errorf("after a moment: %s", why)
 	}
-	s.hypervisor(away, now.Add(10*time.Second))
-	if why := s.unready(now.Add(hypervisorPatience)); !strings.Contains(why, "no socket") {
+	s.recordHypervisorCall(away, now.Add(10*time.Second))
+	if why := s.unreadyReason(now.Add(hypervisorGrace)); !strings.Contains(why, "no socket") {
 		t.Errorf("after a while: %q", why)
 	}
-	s.hypervisor(nil, now.Add(time.Minute))
-	if why := s.unready(now.Add(time.Hour)); why != "" {
+	s.recordHypervisorCall(nil, now.Add(time.Minute))
+	if why := s.unreadyReason(now.Add(time.Hour)); why != "" {
 		t.Errorf("when it is back: %s", why)
 	}
 }
@@ -82,18 +82,18 @@ func TestAHypervisorThatStaysAway(t *testing.T) {
 func TestImagesAreFetchedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var f fetches
-		f.begin(t.Context())
+		f.setUp(t.Context())
 		begun, slow := 0, func(context.Context, string) error { return nil }
 		get := func(ctx context.Context, digest string) error { begun++; return slow(ctx, digest) }
 
 		slow = func(context.Context, string) error { time.Sleep(5 * time.Minute); return nil }
 		step, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		go func() { _ = f.image(t.Context(), "a", get) }()
-		if err := f.image(step, "a", get); !errors.Is(err, boot.ErrNotYet) {
+		go func() { _ = f.waitOrFail(t.Context(), "a", get) }()
+		if err := f.waitOrFail(step, "a", get); !errors.Is(err, boot.ErrNotYet) {
 			t.Errorf("a step that ends before the image is there: %v", err)
 		}
-		if err := f.image(t.Context(), "a", get); err != nil || begun != 1 {
+		if err := f.waitOrFail(t.Context(), "a", get); err != nil || begun != 1 {
 			t.Errorf("%v after %d fetches", err, begun)
 		}
 
@@ -101,9 +101,9 @@ func TestImagesAreFetchedOnce(t *testing.T) {
 		slow = func(context.Context, string) error { return no }
 		began := time.Now()
 		for {
-			err := f.image(t.Context(), "b", get)
+			err := f.waitOrFail(t.Context(), "b", get)
 			if failure, ok := errors.AsType[*boot.Failure](err); ok {
-				if took := time.Since(began); took != fetchPatience || !strings.Contains(failure.Message, no.Error()) {
+				if took := time.Since(began); took != fetchRetryLimit || !strings.Contains(failure.Message, no.Error()) {
 					t.Errorf("given up after %v: %v", took, failure)
 				}
 				break
@@ -113,19 +113,19 @@ func TestImagesAreFetchedOnce(t *testing.T) {
 			}
 			time.Sleep(10 * time.Second)
 		}
-		if err := f.problem("b"); !errors.Is(err, no) {
+		if err := f.lastError("b"); !errors.Is(err, no) {
 			t.Errorf("people read %v", err)
 		}
 		slow = func(context.Context, string) error { return nil }
-		if err := f.image(t.Context(), "b", get); err != nil || f.problem("b") != nil {
+		if err := f.waitOrFail(t.Context(), "b", get); err != nil || f.lastError("b") != nil {
 			t.Errorf("when it comes again: %v", err)
 		}
 
 		// No server has the image, as after a restore. The launch must fail quickly.
 		slow = func(context.Context, string) error { return fs.ErrNotExist }
-		_ = f.image(t.Context(), "c", get)
-		time.Sleep(nowherePatience)
-		if failure, ok := errors.AsType[*boot.Failure](f.image(t.Context(), "c", get)); !ok || failure.Code != "Client.InvalidSnapshot.NotFound" {
+		_ = f.waitOrFail(t.Context(), "c", get)
+		time.Sleep(notFoundRetryLimit)
+		if failure, ok := errors.AsType[*boot.Failure](f.waitOrFail(t.Context(), "c", get)); !ok || failure.Code != "Client.InvalidSnapshot.NotFound" {
 			t.Errorf("an image that no server has: %v", failure)
 		}
 	})

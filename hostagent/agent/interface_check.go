@@ -16,17 +16,17 @@ import (
 // reboot.
 //
 // Nothing here is saved. The deletion is recorded in the boot's list of steps, so a restarted agent checks again.
-type replugged struct {
+type replugChecker struct {
 	recovered sync.Map // by instance: the time of the last tap deletion from which the guest has recovered
 }
 
 // forget drops the result for an instance.
-func (r *replugged) forget(instance string) { r.recovered.Delete(instance) }
+func (r *replugChecker) forget(instance string) { r.recovered.Delete(instance) }
 
 // impairment returns a message that names the interface of a running guest that has not worked since a tap was deleted.
 // It returns "" if all interfaces work.
-func (r *replugged) impaired(ctx context.Context, net network, want *agentpb.Boot, status *agentpb.BootStatus) string {
-	at := slices.IndexFunc(status.Steps, func(s *agentpb.Step) bool { return s.Name == boot.StepLost })
+func (r *replugChecker) impairment(ctx context.Context, net network, want *agentpb.Boot, status *agentpb.BootStatus) string {
+	at := slices.IndexFunc(status.Steps, func(s *agentpb.Step) bool { return s.Name == boot.StepInterfaceLost })
 	if at < 0 || want.GetEpoch() != status.Epoch {
 		return ""
 	}

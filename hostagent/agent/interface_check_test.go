@@ -39,7 +39,7 @@ func TestAGuestIsImpairedUntilItUsesAReplacedInterface(t *testing.T) {
 	await := func(what string, ok func(*agentpb.BootStatus) bool) {
 		t.Helper()
 		testkit.Wait(t, time.Minute, what, func() bool {
-			agent.boots.Hint(instance)
+			agent.bootLoop.Hint(instance)
 			w.servers.mu.Lock()
 			defer w.servers.mu.Unlock()
 			return w.servers.boots[1].GetPhase() == boot.PhaseRunning && ok(w.servers.boots[1])

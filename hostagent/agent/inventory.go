@@ -14,13 +14,13 @@ import (
 // inventory lists this host's volumes and the last boot (run) of each instance. A server that was restored from an
 // older state asks for it, to learn what has happened since.
 func (a *Agent) inventory() (*agentpb.Inventory, error) {
-	boots, err := a.exec.LastBoots()
+	boots, err := a.executor.LastBoots()
 	if err != nil {
 		return nil, err
 	}
 
 	// Merge the assignments into the records on disk. An incoming migration (From is set) only raises the last epoch.
-	a.set.Each("boot/", func(i *agentpb.Item) {
+	a.assignments.Each("boot/", func(i *agentpb.Item) {
 		want := proto.CloneOf(i.GetBoot())
 		if want.Metadata != nil {
 			want.Metadata.UserData, want.Metadata.Tags = nil, nil
@@ -44,14 +44,14 @@ func (a *Agent) inventory() (*agentpb.Inventory, error) {
 			out.Boots = append(out.Boots, boots[id])
 		}
 	}
-	a.set.Each("volume/", func(i *agentpb.Item) { out.Volumes = append(out.Volumes, a.withProgress(i.GetVolume())) })
+	a.assignments.Each("volume/", func(i *agentpb.Item) { out.Volumes = append(out.Volumes, a.withLoadingState(i.GetVolume())) })
 	return out, nil
 }
 
 // withLoadingState returns a volume's assignment, corrected if the volume has finished loading from its snapshot and no
 // server has updated the assignment since. v may be nil.
-func (a *Agent) withProgress(v *agentpb.Volume) *agentpb.Volume {
-	if !v.GetLoading() || !a.reports.loaded(v.Id) {
+func (a *Agent) withLoadingState(v *agentpb.Volume) *agentpb.Volume {
+	if !v.GetLoading() || !a.reports.volumeLoaded(v.Id) {
 		return v
 	}
 	v = proto.CloneOf(v)

@@ -23,9 +23,9 @@ func (a *Agent) checkLANs() []*agentpb.LANStatus {
 		return statuses
 	}
 
-	a.set.Each("boot/", func(item *agentpb.Item) {
+	a.assignments.Each("boot/", func(item *agentpb.Item) {
 		if b := item.GetBoot(); slices.ContainsFunc(b.GetInterfaces(), func(i *agentpb.Interface) bool { return i.Lan != nil }) {
-			a.boots.Hint(b.InstanceId)
+			a.bootLoop.Hint(b.InstanceId)
 		}
 	})
 	return statuses

@@ -12,22 +12,22 @@ import (
 // guardianAdapter implements boot.Guardian with the folder that the guardian watches. The guardian is a separate
 // process. It kills the guests that are marked in that folder when the host's lease expires, so that the servers can
 // safely restart them on another host.
-type guarding struct {
+type guardianAdapter struct {
 	guardian.Folder
 	domain         func(instance string) string
 	mayMarkRunning func() bool
 }
 
 // MayMarkRunning implements boot.Guardian.
-func (g guarding) MayMarkRunning() bool { return g.mayMarkRunning() }
+func (g guardianAdapter) MayMarkRunning() bool { return g.mayMarkRunning() }
 
 // Mark implements boot.Guardian.
-func (g guarding) Mark(instance string, epoch int64) error {
+func (g guardianAdapter) Mark(instance string, epoch int64) error {
 	return g.Folder.Mark(guardian.Mark{Instance: instance, Epoch: epoch, Domain: g.domain(instance)})
 }
 
 // Ended implements boot.Guardian.
-func (g guarding) Ended(instance string, epoch int64) bool {
+func (g guardianAdapter) Ended(instance string, epoch int64) bool {
 	e, err := g.EndedGuest(instance)
 	return err == nil && e.Epoch == epoch
 }
@@ -76,7 +76,7 @@ func (l *hostLease) reset() {
 }
 
 // longestUnanswered returns how long the oldest unanswered heartbeat has been waiting, or zero if all were answered.
-func (l *hostLease) silence() (longest time.Duration) {
+func (l *hostLease) longestUnanswered() (longest time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now := guardian.Now()
@@ -94,7 +94,7 @@ func (l *hostLease) whenAnswered(fn func()) {
 }
 
 // extendLease extends the host's lease when a server has answered a heartbeat.
-func (a *Agent) leased(in *agentpb.Lease) {
+func (a *Agent) extendLease(in *agentpb.Lease) {
 	a.lease.mu.Lock()
 	sent, ok := a.lease.sent[in.Number]
 	for n := range a.lease.sent {

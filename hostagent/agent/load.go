@@ -22,7 +22,7 @@ const (
 	sampleEvery = 10 * time.Second
 	maxSamples  = 361 // one hour, the longest period that the servers ask for when they rebalance guests
 	// guestAverageWindow is the time constant of the exponential moving average of each guest's load.
-	guestAverage = 2 * time.Minute
+	guestAverageWindow = 2 * time.Minute
 )
 
 // loadHistory is the host's recent CPU and memory load. It is kept on the host, so that it adds no entries to the
@@ -70,7 +70,7 @@ func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
 	})
 
 	// Update each guest's moving average.
-	weight := 1 - math.Exp(-float64(length)/float64(guestAverage))
+	weight := 1 - math.Exp(-float64(length)/float64(guestAverageWindow))
 	guests := make(map[string]guestLoad, len(c.Guests))
 	for id, g := range c.Guests {
 		was, known := last.Guests[id]
@@ -115,7 +115,7 @@ func (h *loadHistory) report(period time.Duration) (*agentpb.HostLoad, error) {
 
 // sampleLoad measures the host until ctx ends.
 func (a *Agent) sampleLoad(ctx context.Context) {
-	gauge, ok := a.cfg.Hypervisor.(hypervisor.Gauge)
+	gauge, ok := a.cfg.Hypervisor.(hypervisor.LoadGauge)
 	if !ok && a.cfg.Kernel == nil {
 		gauge = &simulatedGauge{a: a, at: time.Now()}
 	} else if !ok {
@@ -146,7 +146,7 @@ func (a *Agent) readLoad(c *agentpb.ReadLoad) ([]byte, error) {
 
 // simulatedLoadPrefix begins the user data of a simulated guest that pretends to be busy: "#mica-sim-load cpu=90
 // memory=50" uses 90% of its vCPUs and 50% of its memory. Other simulated guests use nothing.
-const simulatedLoad = "#mica-sim-load"
+const simulatedLoadPrefix = "#mica-sim-load"
 
 // simulatedGauge computes the load of a simulated host as the sum of its running guests' loads.
 type simulatedGauge struct {
@@ -158,8 +158,8 @@ type simulatedGauge struct {
 // ReadLoad implements hypervisor.Gauge.
 func (s *simulatedGauge) ReadLoad() (hypervisor.LoadCounters, error) {
 	var boots []*agentpb.Boot
-	s.a.set.Each("boot/", func(i *agentpb.Item) {
-		if bytes.HasPrefix(i.GetBoot().GetMetadata().GetUserData(), []byte(simulatedLoad)) {
+	s.a.assignments.Each("boot/", func(i *agentpb.Item) {
+		if bytes.HasPrefix(i.GetBoot().GetMetadata().GetUserData(), []byte(simulatedLoadPrefix)) {
 			boots = append(boots, i.GetBoot())
 		}
 	})
@@ -172,7 +172,7 @@ func (s *simulatedGauge) ReadLoad() (hypervisor.LoadCounters, error) {
 			continue
 		}
 		var cpu, memory int64
-		_, _ = fmt.Sscanf(string(b.Metadata.UserData), simulatedLoad+" cpu=%d memory=%d", &cpu, &memory) // a missing value is 0
+		_, _ = fmt.Sscanf(string(b.Metadata.UserData), simulatedLoadPrefix+" cpu=%d memory=%d", &cpu, &memory) // a missing value is 0
 		used, resident := length*time.Duration(b.Vcpus)*time.Duration(min(max(cpu, 0), 100))/100, b.MemoryMib<<10*min(max(memory, 0), 100)/100
 		out.Guests[b.InstanceId] = hypervisor.GuestCounters{Busy: s.last.Guests[b.InstanceId].Busy + used, ResidentKiB: resident}
 		busy, out.AvailableKiB = busy+used, max(out.AvailableKiB-resident, 0)

@@ -17,24 +17,24 @@ import (
 
 // memoryStore saves the RAM of guests, for hibernation and fast launch, as files in this host's image store. The files
 // are encrypted like the guests' root volumes.
-type memories struct {
+type memoryStore struct {
 	a     *Agent
-	saver hypervisor.Saver
+	saver hypervisor.MemorySaver
 }
 
 // Save implements boot.Memories. It waits for any snapshot of the guest that is in progress.
-func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
-	passphrase, err := m.a.passphrase(ctx, m.a.set.Volume(b.RootVolume))
+func (m memoryStore) Save(ctx context.Context, b *agentpb.Boot) error {
+	passphrase, err := m.a.passphrase(ctx, m.a.assignments.Volume(b.RootVolume))
 	if err != nil {
 		return err
 	}
 
-	for !m.a.snapshots.take(b.InstanceId) {
+	for !m.a.snapshots.tryLock(b.InstanceId) {
 		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return boot.ErrNotYet
 		}
 	}
-	defer m.a.snapshots.free(b.InstanceId, 0)
+	defer m.a.snapshots.unlock(b.InstanceId, 0)
 
 	return m.a.cfg.Images.SaveMemory(imagestore.Memory{Volume: b.RootVolume, Name: b.Memory, Passphrase: string(passphrase)}, func(w io.Writer) error {
 		defer failpoint.Hit("memory.written")
@@ -43,12 +43,12 @@ func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
 }
 
 // Has implements boot.Memories.
-func (m memories) Has(b *agentpb.Boot) (bool, error) {
+func (m memoryStore) Has(b *agentpb.Boot) (bool, error) {
 	return m.a.cfg.Images.HasMemory(b.RootVolume, b.Memory)
 }
 
 // Restore implements boot.Memories.
-func (m memories) Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.Spec) error {
+func (m memoryStore) Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.Spec) error {
 	return m.a.cfg.Images.ReadMemory(imagestore.Memory{Volume: b.RootVolume, Name: b.Memory, Passphrase: string(spec.Disks[0].Passphrase)}, func(r io.Reader) error {
 		defer failpoint.Hit("memory.read")
 		return m.saver.Restore(ctx, spec, r)
@@ -56,7 +56,7 @@ func (m memories) Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.
 }
 
 // Forget implements boot.Memories.
-func (m memories) Forget(b *agentpb.Boot) error {
+func (m memoryStore) Forget(b *agentpb.Boot) error {
 	for _, id := range assigned.VolumesOf(b) {
 		if err := m.a.cfg.Images.ForgetMemory(id); err != nil {
 			return err
@@ -65,9 +65,9 @@ func (m memories) Forget(b *agentpb.Boot) error {
 	return nil
 }
 
-// Woke implements boot.Memories. It sets the clock of a resumed guest, which stood still while the guest was saved. A
+// OnResume implements boot.Memories. It sets the clock of a resumed guest, which stood still while the guest was saved. A
 // guest that resumes from a fast launch template fetches the time itself.
-func (m memories) Woke(b *agentpb.Boot) {
+func (m memoryStore) OnResume(b *agentpb.Boot) {
 	if ids.Valid(ids.Template, b.Memory) {
 		return
 	}

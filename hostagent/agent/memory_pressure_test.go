@@ -32,9 +32,9 @@ func TestMemoryPressure(t *testing.T) {
 		{"the stalls have ended", 2000, 1, 7, false},
 	} {
 		for range step.readings {
-			now = now.Add(lookEvery)
+			now = now.Add(statusInterval)
 			m := hypervisor.Memory{TotalKiB: 32000 << 10, AvailableKiB: step.availableMiB << 10, StalledPercent: step.stalled}
-			if status := (&agentpb.HostStatus{MemoryPressure: p.observe(m, now)}); matters(reported, status) {
+			if status := (&agentpb.HostStatus{MemoryPressure: p.observe(m, now)}); worthReporting(reported, status) {
 				reported, reports = status, reports+1
 			}
 		}

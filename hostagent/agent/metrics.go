@@ -47,16 +47,16 @@ type reading struct {
 
 // delta returns how much a resource's counter has grown since it was last read, and the time since that reading. known
 // is false for a counter that is new or was reset.
-func (m *meter) grown(of, name string, value uint64) (by float64, in time.Duration, known bool) {
-	last, known := m.last[[2]string{of, name}]
-	m.last[[2]string{of, name}] = reading{value, time.Now()}
+func (m *meter) delta(resource, name string, value uint64) (by float64, in time.Duration, known bool) {
+	last, known := m.last[[2]string{resource, name}]
+	m.last[[2]string{resource, name}] = reading{value, time.Now()}
 	return float64(value - last.value), time.Since(last.at), known && value >= last.value
 }
 
 // addDeltas adds the growth of each of a resource's counters to the entry with the same name in values.
-func (m *meter) count(values map[string]float64, of string, counters map[string]uint64) {
+func (m *meter) addDeltas(values map[string]float64, resource string, counters map[string]uint64) {
 	for name, value := range counters {
-		if by, _, known := m.grown(of, name, value); known {
+		if by, _, known := m.delta(resource, name, value); known {
 			values[name] += by
 		}
 	}
@@ -64,8 +64,8 @@ func (m *meter) count(values map[string]float64, of string, counters map[string]
 
 // setPercent sets values[name] to the growth of a time counter, as a percentage of the time available to a guest's
 // vCPUs.
-func (m *meter) share(values map[string]float64, b *agentpb.Boot, name string, spent time.Duration) {
-	if by, in, known := m.grown(b.InstanceId, name, uint64(spent)); known {
+func (m *meter) setPercent(values map[string]float64, b *agentpb.Boot, name string, spent time.Duration) {
+	if by, in, known := m.delta(b.InstanceId, name, uint64(spent)); known {
 		values[name] = percent(by / float64(in) / float64(b.Vcpus))
 	}
 }
@@ -74,25 +74,25 @@ func (m *meter) share(values map[string]float64, b *agentpb.Boot, name string, s
 // in storage.
 func percent(share float64) float64 { return math.Round(min(max(share, 0), 1)*10000) / 100 }
 
-func (m *meter) add(of string, at time.Time, values map[string]float64) {
+func (m *meter) add(resource string, at time.Time, values map[string]float64) {
 	if len(values) > 0 {
-		m.unsent = append(m.unsent, &agentpb.Measurement{Of: of, AtUnixMilli: at.UnixMilli(), Values: values})
+		m.unsent = append(m.unsent, &agentpb.Measurement{Of: resource, AtUnixMilli: at.UnixMilli(), Values: values})
 	}
 }
 
 // measurementQueue holds the measurements from other goroutines until they are sent.
-type inbox struct {
+type measurementQueue struct {
 	mu  sync.Mutex
 	all []*agentpb.Measurement
 }
 
-func (b *inbox) put(m *agentpb.Measurement) {
+func (b *measurementQueue) put(m *agentpb.Measurement) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.all = append(b.all, m)
 }
 
-func (b *inbox) take() (all []*agentpb.Measurement) {
+func (b *measurementQueue) take() (all []*agentpb.Measurement) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	all, b.all = b.all, nil
@@ -102,7 +102,7 @@ func (b *inbox) take() (all []*agentpb.Measurement) {
 // measure measures the guests and the host, and sends the results to the servers, until ctx ends. A measurement's
 // timestamp is the start of its period.
 func (a *Agent) measure(ctx context.Context) {
-	h, ok := a.cfg.Hypervisor.(hypervisor.Meter)
+	h, ok := a.cfg.Hypervisor.(hypervisor.UsageMeter)
 	if !ok || a.cfg.Kernel == nil || !a.cfg.GuestMetrics {
 		return
 	}
@@ -117,7 +117,7 @@ func (a *Agent) measure(ctx context.Context) {
 
 		next := began.Add(measureEvery).Truncate(time.Minute)
 		var boots []*agentpb.Boot
-		a.set.Each("boot/", func(i *agentpb.Item) { boots = append(boots, i.GetBoot()) })
+		a.assignments.Each("boot/", func(i *agentpb.Item) { boots = append(boots, i.GetBoot()) })
 		for _, b := range boots {
 			if a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
 				continue
@@ -125,7 +125,7 @@ func (a *Agent) measure(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 			if used, err := h.CPUTime(ctx, b.InstanceId); err == nil { // a guest that cannot be measured has a gap
 				values := map[string]float64{}
-				m.share(values, b, "CPUUtilization", used)
+				m.setPercent(values, b, "CPUUtilization", used)
 				m.add(b.InstanceId, began, values)
 				if isNew := len(values) == 0; isNew || !next.Equal(minute) {
 					a.measureMinute(ctx, h, m, b, minute, !isNew)
@@ -144,7 +144,7 @@ func (a *Agent) measure(ctx context.Context) {
 		minute, hostMeasured = next, len(boots) > 0
 		a.readConsoles(m, boots)
 		maps.DeleteFunc(m.last, func(_ [2]string, r reading) bool { return time.Since(r.at) > 3*time.Minute })
-		m.unsent = append(m.unsent, a.measured.take()...)
+		m.unsent = append(m.unsent, a.queuedMeasurements.take()...)
 		a.sendMeasurements(ctx, m)
 	}
 }
@@ -158,11 +158,11 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 			continue
 		}
 
-		path, f := a.exec.ConsoleLog(b.InstanceId), was[b.InstanceId]
+		path, f := a.executor.ConsoleLog(b.InstanceId), was[b.InstanceId]
 		if f == nil {
 			f = new(console.Follower)
 			if was == nil && b.AcceptedUnixNano < m.began.UnixNano() {
-				f.SkipTo(path) // the previous agent process has sent the earlier lines
+				f.SkipToEnd(path) // the previous agent process has sent the earlier lines
 			}
 		}
 
@@ -175,7 +175,7 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 
 // countFitting returns how many measurements from the start of a sequence fit within a count and a size in bytes. The
 // first measurement always fits.
-func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) {
+func countFitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) {
 	for _, m := range all {
 		if bytes -= proto.Size(m); n == most || (n > 0 && bytes < 0) {
 			break
@@ -187,17 +187,17 @@ func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) 
 
 // measureMinute reads a guest's network, memory and disk counters. If emit is false, it only records their values as a
 // baseline.
-func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter, b *agentpb.Boot, minute time.Time, over bool) {
+func (a *Agent) measureMinute(ctx context.Context, h hypervisor.UsageMeter, m *meter, b *agentpb.Boot, minute time.Time, emit bool) {
 	values := map[string]float64{}
 	for _, i := range b.Interfaces {
 		if t, err := a.cfg.Kernel.Traffic(i.VpcId, i.Id); err == nil {
-			m.count(values, i.Id, map[string]uint64{"NetworkIn": t.BytesIn, "NetworkOut": t.BytesOut, "NetworkPacketsIn": t.PacketsIn, "NetworkPacketsOut": t.PacketsOut})
+			m.addDeltas(values, i.Id, map[string]uint64{"NetworkIn": t.BytesIn, "NetworkOut": t.BytesOut, "NetworkPacketsIn": t.PacketsIn, "NetworkPacketsOut": t.PacketsOut})
 		}
 	}
 
 	u, _ := h.Usage(ctx, b.InstanceId) // unknown values are left out
 	if u.Steal > 0 {
-		m.share(values, b, "CPUSteal", u.Steal)
+		m.setPercent(values, b, "CPUSteal", u.Steal)
 	}
 	if u.MemoryKiB > 0 && u.UsableKiB > 0 {
 		values["MemoryUtilization"] = percent(1 - float64(u.UsableKiB)/float64(u.MemoryKiB))
@@ -210,18 +210,18 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 		if d, ok := u.Disks[boot.Serial(volume)]; ok {
 			delete(u.Disks, boot.Serial(volume))
 			own := map[string]float64{}
-			m.count(values, volume, counters("EBS", d))
-			m.count(own, volume, counters("Volume", d))
-			if over {
+			m.addDeltas(values, volume, counters("EBS", d))
+			m.addDeltas(own, volume, counters("Volume", d))
+			if emit {
 				m.add(volume, minute, own)
 			}
 		}
 	}
 	for serial, d := range u.Disks { // the remaining disks are instance store disks
-		m.count(values, b.InstanceId+serial, counters("Disk", d))
+		m.addDeltas(values, b.InstanceId+serial, counters("Disk", d))
 	}
 
-	if over {
+	if emit {
 		maps.Copy(values, a.credits.Metrics(b))
 		m.add(b.InstanceId, minute, values)
 	}
@@ -233,9 +233,9 @@ func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
 	ctx, cancel := context.WithTimeout(ctx, measureEvery/2)
 	defer cancel()
 
-	m.unsent = m.unsent[len(m.unsent)-fitting(slices.Backward(m.unsent), maxUnsent, maxUnsentBytes):]
-	for conn := a.control.Load(); conn != nil && len(m.unsent) > 0; {
-		n := fitting(slices.All(m.unsent), maxSent, maxSentBytes)
+	m.unsent = m.unsent[len(m.unsent)-countFitting(slices.Backward(m.unsent), maxUnsent, maxUnsentBytes):]
+	for conn := a.controlConn.Load(); conn != nil && len(m.unsent) > 0; {
+		n := countFitting(slices.All(m.unsent), maxSent, maxSentBytes)
 		if _, err := agentpb.NewControlClient(conn).Measure(ctx, &agentpb.Measurements{HostId: a.cfg.HostID, Measurements: m.unsent[:n]}); err != nil {
 			a.cfg.Log.Debug("cannot send metrics to a server; will retry", "host_id", a.cfg.HostID, "err", err)
 			return

@@ -13,8 +13,8 @@ func (m *meter) hostValues(root fs.FS) map[string]float64 {
 	values := map[string]float64{}
 	// The first line of /proc/stat has the ticks of user, nice, system, idle, iowait, irq, softirq and steal.
 	if t := numbersAfter(root, "proc/stat", "cpu "); len(t) >= 8 {
-		busy, _, known := m.grown("host", "busy", t[0]+t[1]+t[2]+t[5]+t[6]+t[7])
-		idle, _, knownIdle := m.grown("host", "idle", t[3]+t[4])
+		busy, _, known := m.delta("host", "busy", t[0]+t[1]+t[2]+t[5]+t[6]+t[7])
+		idle, _, knownIdle := m.delta("host", "idle", t[3]+t[4])
 		if known && knownIdle && busy+idle > 0 {
 			values["CPUUtilization"] = percent(busy / (busy + idle))
 		}
@@ -28,14 +28,14 @@ func (m *meter) hostValues(root fs.FS) map[string]float64 {
 	for _, disk := range physicalDevices(root, "sys/block") {
 		const sector = 512 // the unit of this file, whatever the disk's sector size is
 		if stat := numbersAfter(root, disk+"/stat", ""); len(stat) >= 7 {
-			m.count(values, disk, map[string]uint64{"DiskReadBytes": stat[2] * sector, "DiskWriteBytes": stat[6] * sector})
+			m.addDeltas(values, disk, map[string]uint64{"DiskReadBytes": stat[2] * sector, "DiskWriteBytes": stat[6] * sector})
 		}
 	}
 
 	for _, link := range physicalDevices(root, "sys/class/net") {
 		in, out := numbersAfter(root, link+"/statistics/rx_bytes", ""), numbersAfter(root, link+"/statistics/tx_bytes", "")
 		if len(in) > 0 && len(out) > 0 {
-			m.count(values, link, map[string]uint64{"NetworkIn": in[0], "NetworkOut": out[0]})
+			m.addDeltas(values, link, map[string]uint64{"NetworkIn": in[0], "NetworkOut": out[0]})
 		}
 	}
 

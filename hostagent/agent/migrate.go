@@ -8,7 +8,7 @@ import (
 )
 
 // servePeers accepts incoming migrations and other requests from other hosts' agents until ctx ends.
-func (a *Agent) takeGuests(ctx context.Context) {
+func (a *Agent) servePeers(ctx context.Context) {
 	if a.mover == nil || a.cfg.Migration == "" {
 		return
 	}

@@ -9,13 +9,15 @@ import (
 
 // migrationBases implements migrate.Bases. A base is a snapshot of a volume that the destination host already has as a
 // replica. A migration then needs to send only the blocks that changed since that snapshot.
-type bases struct{ a *Agent }
+type migrationBases struct{ a *Agent }
 
 // Base implements migrate.Bases.
-func (b bases) Base(volume string) string { return b.a.set.Volume(volume).GetSnapshot() }
+func (b migrationBases) Base(volume string) string {
+	return b.a.assignments.Volume(volume).GetSnapshot()
+}
 
 // Bitmap implements migrate.Bases.
-func (b bases) Bitmap(volume, snapshot string) string {
+func (b migrationBases) Bitmap(volume, snapshot string) string {
 	if b.a.snapshots.maker == nil {
 		return ""
 	}
@@ -24,9 +26,9 @@ func (b bases) Bitmap(volume, snapshot string) string {
 
 // supportsBases reports whether this host can be the source or destination of a migration that sends only the changes
 // since a replicated snapshot.
-func (a *Agent) usesBases(ctx context.Context) bool {
+func (a *Agent) supportsBases(ctx context.Context) bool {
 	h, is := a.cfg.Hypervisor.(hypervisor.ChangeSender)
-	return is && a.loading.can() && a.cfg.VolumesAtOnce && h.SendsChanges(ctx)
+	return is && a.loader.supported() && a.cfg.VolumesAtOnce && h.SendsChanges(ctx)
 }
 
 // arrivesOnBase reports whether a migrating volume's new file is created as an overlay of a snapshot on this host, so
@@ -42,9 +44,9 @@ func beginsAsSnapshot(want *agentpb.Volume) bool {
 // redirectBeforeRename prepares a file that is still loading from its snapshot for being renamed to want.Id. Such a
 // file stores the URL from which it reads missing blocks. The URL contains the old volume ID, which may soon serve
 // other data.
-func (a *Agent) redirectKept(ctx context.Context, want *agentpb.Volume) error {
+func (a *Agent) redirectBeforeRename(ctx context.Context, want *agentpb.Volume) error {
 	have, err := a.cfg.Images.Volume(want.Renames)
-	if err != nil || have.Source == "" || want.Deleted || !a.loading.can() {
+	if err != nil || have.Source == "" || want.Deleted || !a.loader.supported() {
 		return nil //nolint:nilerr // the rename that follows reports a file that cannot be read
 	}
 

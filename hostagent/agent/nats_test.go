@@ -16,9 +16,9 @@ func TestNATGatewaysAreTold(t *testing.T) {
 	}
 	works, gone := map[string]bool{}, map[string]bool{}
 	said := func(nats ...*agentpb.NATGateway) string {
-		a.reports.nat(hostnet.NATStatuses(nats, func(vpc, eni string) (bool, bool) { return works[vpc+eni], gone[vpc+eni] }))
+		a.reports.setNATs(hostnet.NATStatuses(nats, func(vpc, eni string) (bool, bool) { return works[vpc+eni], gone[vpc+eni] }))
 		var out []string
-		for _, n := range a.reports.take().GetNats() {
+		for _, n := range a.reports.takeUnsent().GetNats() {
 			out = append(out, n.Id+" "+n.State.String())
 		}
 		return strings.Join(out, ", ")
@@ -34,13 +34,13 @@ func TestNATGatewaysAreTold(t *testing.T) {
 	works["vpc-1eni-one"] = true
 	want(said(one, two), "one WORKS")
 	want(said(one, two), "")
-	a.reports.reset()
+	a.reports.markAllUnsent()
 	want(said(one, two), "one WORKS")
 	one.Deleted = true
 	want(said(one, two), "") // it works still
 	works["vpc-1eni-one"], gone["vpc-1eni-one"], gone["vpc-1eni-two"] = false, true, true
 	want(said(one, two), "one GONE")
 	want(said(two), "")
-	a.reports.reset()
+	a.reports.markAllUnsent()
 	want(said(two), "")
 }

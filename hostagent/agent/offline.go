@@ -12,10 +12,10 @@ import (
 
 const (
 	// offlineStartDelay is how long a restarted host waits for a server before it starts its guests by itself.
-	serverPatience = 30 * time.Second
+	offlineStartDelay = 30 * time.Second
 	// offlineBatchInterval is the time between two batches of guests that are started without a server. A batch has one
 	// guest per CPU.
-	offlineRound = 15 * time.Second
+	offlineBatchInterval = 15 * time.Second
 )
 
 // offlineStarts is the state of starting guests without a server.
@@ -25,22 +25,22 @@ type offlineStarts struct {
 }
 
 // offlinePolicy decides whether and when a guest that was ended by the host's reboot may start again without a server.
-func (a *Agent) offline(b *agentpb.Boot) boot.Offline {
+func (a *Agent) offlinePolicy(b *agentpb.Boot) boot.Offline {
 	if !a.selfContained(b) {
 		return boot.Offline{}
 	}
 	a.offlineStarts.waiting.Store(true)
-	if a.control.Load() != nil || a.removed.Load() {
+	if a.controlConn.Load() != nil || a.removed.Load() {
 		return boot.Offline{Allowed: true, ServerAnswers: true}
 	}
 
 	ahead := 0
-	a.set.Each("boot/", func(i *agentpb.Item) {
+	a.assignments.Each("boot/", func(i *agentpb.Item) {
 		if other := i.GetBoot(); startsBefore(other, b) && a.selfContained(other) {
 			ahead++
 		}
 	})
-	delay := serverPatience + time.Duration(ahead/max(a.cfg.VCPUs, 1))*offlineRound
+	delay := offlineStartDelay + time.Duration(ahead/max(a.cfg.VCPUs, 1))*offlineBatchInterval
 	return boot.Offline{Allowed: true, Wait: delay - time.Since(a.offlineStarts.since)}
 }
 
@@ -48,7 +48,7 @@ func (a *Agent) offline(b *agentpb.Boot) boot.Offline {
 // answered.
 func (a *Agent) serverAnswered() {
 	if a.offlineStarts.waiting.Swap(false) {
-		a.set.Each("boot/", func(i *agentpb.Item) { a.boots.Hint(i.GetBoot().GetInstanceId()) })
+		a.assignments.Each("boot/", func(i *agentpb.Item) { a.bootLoop.Hint(i.GetBoot().GetInstanceId()) })
 	}
 }
 
@@ -59,15 +59,15 @@ func (a *Agent) selfContained(b *agentpb.Boot) bool {
 		return false
 	}
 	return !slices.ContainsFunc(assigned.VolumesOf(b), func(id string) bool {
-		v := a.set.Volume(id)
+		v := a.assignments.Volume(id)
 		return !v.GetExists() || v.Encrypted || v.From != nil
 	})
 }
 
 // startsBefore orders guests: routers first, then the oldest.
 func startsBefore(a, b *agentpb.Boot) bool {
-	if routes(a) != routes(b) {
-		return routes(a)
+	if isRouter(a) != isRouter(b) {
+		return isRouter(a)
 	}
 	if a.AcceptedUnixNano != b.AcceptedUnixNano {
 		return a.AcceptedUnixNano < b.AcceptedUnixNano
@@ -77,6 +77,6 @@ func startsBefore(a, b *agentpb.Boot) bool {
 
 // isRouter reports whether a guest forwards traffic for others, which requires an interface without the
 // source/destination check.
-func routes(b *agentpb.Boot) bool {
+func isRouter(b *agentpb.Boot) bool {
 	return slices.ContainsFunc(b.Interfaces, func(n *agentpb.Interface) bool { return !n.SourceDestCheck })
 }

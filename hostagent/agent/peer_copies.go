@@ -20,7 +20,7 @@ func (s *snapshots) peerCopiesDir() string { return filepath.Join(s.a.cfg.DataDi
 
 // peerCopiesID returns the ID of the repository for the servers' data, and creates the repository if necessary. It
 // returns "" if that fails.
-func (s *snapshots) peerCopies(ctx context.Context) string {
+func (s *snapshots) peerCopiesID(ctx context.Context) string {
 	if s.maker == nil {
 		return ""
 	}
@@ -33,8 +33,8 @@ func (s *snapshots) peerCopies(ctx context.Context) string {
 }
 
 // syncPeerCopy copies, checks and deletes the snapshots of a peer copy, as the command asks.
-func (s *snapshots) hold(ctx context.Context, in *agentpb.HoldSnapshots) ([]byte, error) {
-	own, err := s.own(ctx, in.Repository)
+func (s *snapshots) syncPeerCopy(ctx context.Context, in *agentpb.HoldSnapshots) ([]byte, error) {
+	own, err := s.localRepository(ctx, in.Repository)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (s *snapshots) hold(ctx context.Context, in *agentpb.HoldSnapshots) ([]byte
 		defer done()
 	}
 
-	out, err := snapshot.Hold(ctx, own.Guarded(func() error { return hasRoomForOthers(own.String()) }), other, in)
+	out, err := snapshot.Hold(ctx, own.Guarded(func() error { return checkRoomForOthers(own.String()) }), other, in)
 	if err != nil {
 		return nil, err
 	}
@@ -61,9 +61,9 @@ const reserveForGuestsMiB = 4096
 
 // checkRoomForOthers returns an error if storing more data of other machines would use the space that is reserved for
 // this host's guests.
-func hasRoomForOthers(place string) error {
+func checkRoomForOthers(place string) error {
 	if room, known := roomForOthers(place); known && room == 0 {
-		_, free, _ := space(place)
+		_, free, _ := diskSpace(place)
 		return fmt.Errorf("%w: %s has only %d MiB left", repository.ErrFull, place, free)
 	}
 	return nil
@@ -72,7 +72,7 @@ func hasRoomForOthers(place string) error {
 // roomForOthers returns how many more bytes other machines may store at a repository's location. known is false for a
 // bucket.
 func roomForOthers(place string) (bytes int64, known bool) {
-	size, free, err := space(place)
+	size, free, err := diskSpace(place)
 	if !filepath.IsAbs(place) || err != nil {
 		return 0, false
 	}

@@ -14,11 +14,11 @@ import (
 
 // localRepository returns the repository with the given ID: this host's snapshot repository, or the repository of one
 // of its storage pools.
-func (s *snapshots) own(ctx context.Context, id string) (*repository.Repository, error) {
+func (s *snapshots) localRepository(ctx context.Context, id string) (*repository.Repository, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
-	r, err := s.holding(ctx, id)
+	r, err := s.repositoryFor(ctx, id)
 	if err == nil && r.ID != id {
 		return nil, fmt.Errorf("this host uses the repository %s instead of %s", r.ID, id)
 	}
@@ -26,8 +26,8 @@ func (s *snapshots) own(ctx context.Context, id string) (*repository.Repository,
 }
 
 // sharedBlobs returns the view of a local repository that other hosts may read.
-func (s *snapshots) shared(ctx context.Context, id string) (repository.Blobs, error) {
-	r, err := s.own(ctx, id)
+func (s *snapshots) sharedBlobs(ctx context.Context, id string) (repository.Blobs, error) {
+	r, err := s.localRepository(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -44,8 +44,8 @@ func (s *snapshots) openPeer(ctx context.Context, at *agentpb.PeerRepository) (*
 
 // readLine opens the line that contains a volume's source snapshot, on this host or on another, and passes it to read.
 // A line is a chain of incremental snapshots that share blocks and an encryption key.
-func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read func(*repository.Line) error) error {
-	key, err := s.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
+func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read func(*repository.Lineage) error) error {
+	key, err := s.a.snapshotKey(ctx, want.Snapshot, want.SnapshotKey)
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read fun
 	r, done := (*repository.Repository)(nil), func() {}
 	if want.SnapshotAt != nil {
 		r, done, err = s.openPeer(ctx, want.SnapshotAt)
-	} else if r, err = s.holding(ctx, want.SnapshotRepository); err == nil {
+	} else if r, err = s.repositoryFor(ctx, want.SnapshotRepository); err == nil {
 		err = r.Reach(ctx)
 	}
 	if err != nil {
@@ -61,7 +61,7 @@ func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read fun
 	}
 	defer done()
 
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return err
 	}
@@ -70,9 +70,9 @@ func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read fun
 
 // copyFromPeer copies snapshots into a local repository from a host that is being retired.
 func (s *snapshots) copyFromPeer(ctx context.Context, c *agentpb.CopySnapshots) error {
-	s.moves.RLock()
-	defer s.moves.RUnlock()
-	to, err := s.own(ctx, c.To)
+	s.relocateMu.RLock()
+	defer s.relocateMu.RUnlock()
+	to, err := s.localRepository(ctx, c.To)
 	if err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func (s *snapshots) copyFromPeer(ctx context.Context, c *agentpb.CopySnapshots) 
 
 // removeMoved deletes the local copies of snapshots that have moved to another repository.
 func (s *snapshots) removeMoved(ctx context.Context, c *agentpb.RemoveSnapshots) error {
-	r, err := s.own(ctx, c.Repository)
+	r, err := s.localRepository(ctx, c.Repository)
 	for _, folder := range c.Folders {
 		if err == nil {
 			err = r.Remove(ctx, folder)

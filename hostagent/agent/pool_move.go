@@ -54,54 +54,54 @@ func (m *poolMoves) update(want *agentpb.Volume, change func(*poolMove)) poolMov
 	return now
 }
 
-func (m *poolMoves) of(want *agentpb.Volume) poolMove { return m.update(want, func(*poolMove) {}) }
+func (m *poolMoves) get(want *agentpb.Volume) poolMove { return m.update(want, func(*poolMove) {}) }
 
 // targetPool returns the pool to which a volume still has to move, or "".
-func (a *Agent) destination(want *agentpb.Volume) string {
+func (a *Agent) targetPool(want *agentpb.Volume) string {
 	to := want.GetPoolMove().GetTo()
-	if to == "" || to == a.cfg.Images.PoolOf(want.Id) || want.Deleted || want.Incoming || want.From != nil || a.poolMoves.of(want).failure != nil {
+	if to == "" || to == a.cfg.Images.PoolOf(want.Id) || want.Deleted || want.Incoming || want.From != nil || a.poolMoves.get(want).failure != nil {
 		return ""
 	}
 	return to
 }
 
 // updateMove applies a change to a move's progress, and reports the volume's status if anything has changed.
-func (a *Agent) noteMove(want *agentpb.Volume, change func(*poolMove)) {
-	if before := a.poolMoves.of(want); a.poolMoves.update(want, change) != before {
-		a.tellVolume(want, a.stall(want.InstanceId))
+func (a *Agent) updateMove(want *agentpb.Volume, change func(*poolMove)) {
+	if before := a.poolMoves.get(want); a.poolMoves.update(want, change) != before {
+		a.reportVolume(want, a.stallReason(want.InstanceId))
 	}
 }
 
 // beginAttempt counts an attempt to move a volume, and reports whether the move may still go ahead.
 func (a *Agent) beginAttempt(want *agentpb.Volume) bool {
-	a.noteMove(want, func(m *poolMove) {
+	a.updateMove(want, func(m *poolMove) {
 		if m.attempts, m.percent = m.attempts+1, 0; m.attempts > maxMoveAttempts {
 			m.failure = errMoveInterrupted
 		}
 	})
-	return a.destination(want) != ""
+	return a.targetPool(want) != ""
 }
 
 func (a *Agent) failMove(want *agentpb.Volume, err error) {
 	a.cfg.Log.Warn("a volume stays in its pool", "volume", want.Id, "to", want.GetPoolMove().GetTo(), "err", err)
-	a.noteMove(want, func(m *poolMove) { m.failure = err })
+	a.updateMove(want, func(m *poolMove) { m.failure = err })
 }
 
 // cleanUpMove deletes the leftover copies of a volume whose move has finished, failed or been canceled, and reports to
 // the servers whether it has arrived.
-func (a *Agent) settleMove(want *agentpb.Volume) (err error) {
-	if a.cfg.Images.HasSpares(want.Id) {
-		err = a.cfg.Images.DropSpares(want.Id)
+func (a *Agent) cleanUpMove(want *agentpb.Volume) (err error) {
+	if a.cfg.Images.HasMoveLeftovers(want.Id) {
+		err = a.cfg.Images.DeleteMoveLeftovers(want.Id)
 		a.status.hint()
 	}
-	a.noteMove(want, func(m *poolMove) { m.arrived = a.cfg.Images.PoolOf(want.Id) == want.GetPoolMove().GetTo() })
+	a.updateMove(want, func(m *poolMove) { m.arrived = a.cfg.Images.PoolOf(want.Id) == want.GetPoolMove().GetTo() })
 	return err
 }
 
 // addPoolStatus adds a volume's pool and the progress of its move to its status.
-func (a *Agent) addPool(s *agentpb.VolumeStatus, want *agentpb.Volume) {
+func (a *Agent) addPoolStatus(s *agentpb.VolumeStatus, want *agentpb.Volume) {
 	s.Pool = a.cfg.Images.PoolOf(want.Id)
-	if m := a.poolMoves.of(want); m.number != 0 {
+	if m := a.poolMoves.get(want); m.number != 0 {
 		// The percentage is rounded, because the servers store each change.
 		s.PoolMove = &agentpb.PoolMoveStatus{Number: m.number, Percent: int32(m.percent / 5 * 5), Arrived: m.arrived}
 		if m.failure != nil {
@@ -112,7 +112,7 @@ func (a *Agent) addPool(s *agentpb.VolumeStatus, want *agentpb.Volume) {
 
 // moveUnused advances the move of a volume that no guest has open.
 func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
-	if a.cfg.Images == nil || (want.PoolMove == nil && !a.cfg.Images.HasSpares(want.Id)) {
+	if a.cfg.Images == nil || (want.PoolMove == nil && !a.cfg.Images.HasMoveLeftovers(want.Id)) {
 		return 0, nil
 	}
 	// While a guest has the volume open, moveDisks handles the move.
@@ -120,10 +120,10 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 		return 2 * time.Second, err
 	}
 
-	if a.destination(want) == "" {
-		return 0, a.settleMove(want)
+	if a.targetPool(want) == "" {
+		return 0, a.cleanUpMove(want)
 	}
-	if _, err := a.cfg.Images.Volume(want.Id); a.snapshots.wanted(want.Id) || a.completes(want) || (err != nil && !want.Exists) {
+	if _, err := a.cfg.Images.Volume(want.Id); a.snapshots.hasPending(want.Id) || a.mustFinishLoading(want) || (err != nil && !want.Exists) {
 		return 2 * time.Second, nil
 	}
 
@@ -141,12 +141,12 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 func (a *Agent) copyUnused(ctx context.Context, want *agentpb.Volume) {
 	proceed := func(percent int) error {
 		guest, err := a.holder(want.Id)
-		now := a.set.Volume(want.Id)
-		if err != nil || guest != "" || ctx.Err() != nil || a.snapshots.wanted(want.Id) ||
-			now.GetPoolMove().GetNumber() != want.PoolMove.Number || a.destination(now) == "" {
+		now := a.assignments.Volume(want.Id)
+		if err != nil || guest != "" || ctx.Err() != nil || a.snapshots.hasPending(want.Id) ||
+			now.GetPoolMove().GetNumber() != want.PoolMove.Number || a.targetPool(now) == "" {
 			return errors.Join(imagestore.ErrChanged, err)
 		}
-		a.noteMove(now, func(m *poolMove) { m.percent = percent })
+		a.updateMove(now, func(m *poolMove) { m.percent = percent })
 		return nil
 	}
 

@@ -36,8 +36,8 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 	}
 
 	for _, id := range assigned.VolumesOf(b) {
-		want := a.set.Volume(id)
-		if want == nil || (want.PoolMove == nil && !a.cfg.Images.HasSpares(id)) {
+		want := a.assignments.Volume(id)
+		if want == nil || (want.PoolMove == nil && !a.cfg.Images.HasMoveLeftovers(id)) {
 			continue
 		}
 		wait, failed := a.moveDisk(ctx, copier, b, want, again == 0)
@@ -53,14 +53,14 @@ func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Dura
 // mayStart is true.
 func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, mayStart bool) (time.Duration, error) {
 	const poll = 500 * time.Millisecond
-	serial, to := boot.Serial(want.Id), a.destination(want)
+	serial, to := boot.Serial(want.Id), a.targetPool(want)
 	now, err := copier.DiskCopy(ctx, b.InstanceId, b.Epoch, serial)
 	if err != nil || now.Path == "" {
 		return 0, err
 	}
 
 	target, targetPool := a.cfg.Images.MoveTarget(want.Id)
-	leaving := leaves(b) || slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO })
+	leaving := isLeaving(b) || slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO })
 
 	switch {
 	case now.Path == target: // QEMU has switched to the copy, but the marker was lost before finishSwitch recorded that
@@ -68,13 +68,13 @@ func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *a
 	case now.Target != "" && (now.Target != target || targetPool != to):
 		return poll, copier.CancelCopy(ctx, b.InstanceId, b.Epoch, serial)
 	case to == "":
-		return 0, a.settleMove(want)
+		return 0, a.cleanUpMove(want)
 	case leaving:
 		return poll, nil
 	case now.Ready:
 		return poll, a.switchDisk(ctx, copier, b, want, now)
 	case now.Target != "":
-		a.noteMove(want, func(m *poolMove) { m.percent = now.Percent })
+		a.updateMove(want, func(m *poolMove) { m.percent = now.Percent })
 	case mayStart:
 		return poll, a.startCopy(ctx, copier, b, want, to)
 	}
@@ -88,11 +88,11 @@ func (a *Agent) startCopy(ctx context.Context, copier hypervisor.DiskCopier, b *
 	have, err := images.Volume(want.Id)
 	loads := func(id string) bool { v, _ := images.Volume(id); return v.Source != "" }
 	all := assigned.VolumesOf(b)
-	if (err == nil && have.VirtualSize < int64(want.SizeGib)<<30) || slices.ContainsFunc(all, loads) || slices.ContainsFunc(all, a.snapshots.wanted) {
+	if (err == nil && have.VirtualSize < int64(want.SizeGib)<<30) || slices.ContainsFunc(all, loads) || slices.ContainsFunc(all, a.snapshots.hasPending) {
 		return hypervisor.ErrBusy
 	}
 
-	spec, err := a.unlocked(ctx, want)
+	spec, err := a.specWithPassphrase(ctx, want)
 	if err != nil || !a.beginAttempt(want) {
 		return err
 	}
@@ -144,7 +144,7 @@ func (a *Agent) switchDisk(ctx context.Context, copier hypervisor.DiskCopier, b 
 		return err
 	}
 
-	dir := a.exec.Dir(b.InstanceId)
+	dir := a.executor.Dir(b.InstanceId)
 	if err := os.Symlink(fmt.Sprint(b.Epoch, " ", volume, " ", guests[0].State == hypervisor.Running), filepath.Join(dir, switchLink)); err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (a *Agent) finishSwitch(ctx context.Context, instance string) error {
 		return nil
 	}
 
-	link := filepath.Join(a.exec.Dir(instance), switchLink)
+	link := filepath.Join(a.executor.Dir(instance), switchLink)
 	text, err := os.Readlink(link)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

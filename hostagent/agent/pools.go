@@ -41,7 +41,7 @@ func poolsFor(all []imagestore.Pool, want *agentpb.Volume) (found []imagestore.P
 // instead of filling the default pool.
 func (a *Agent) choosePool(volume string) (string, error) {
 	all, err := a.cfg.Images.Pools()
-	pools := poolsFor(all, a.set.Volume(volume))
+	pools := poolsFor(all, a.assignments.Volume(volume))
 	if err != nil || len(pools) == 0 {
 		return imagestore.DefaultPool, err
 	}
@@ -50,7 +50,7 @@ func (a *Agent) choosePool(volume string) (string, error) {
 	if len(pools) > 1 {
 		growth := a.growth(all)
 		room := func(p imagestore.Pool) int64 {
-			_, free, err := space(p.Dir)
+			_, free, err := diskSpace(p.Dir)
 			if err != nil {
 				return -1 << 62
 			}
@@ -65,7 +65,7 @@ func (a *Agent) choosePool(volume string) (string, error) {
 // grows as the guest writes.
 func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
 	var volumes []*agentpb.Volume
-	a.set.Each("volume/", func(i *agentpb.Item) { volumes = append(volumes, i.GetVolume()) })
+	a.assignments.Each("volume/", func(i *agentpb.Item) { volumes = append(volumes, i.GetVolume()) })
 
 	mib := map[string]int64{}
 	for _, v := range volumes {
@@ -83,21 +83,21 @@ func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
 }
 
 // addStorageStatus adds the space of all pools to the host's status.
-func (a *Agent) addStorage(s *agentpb.HostStatus) {
+func (a *Agent) addStorageStatus(s *agentpb.HostStatus) {
 	pools, err := a.cfg.Images.Pools()
 	if err != nil {
 		s.Unready = "cannot read the host's pools: " + err.Error()
 	}
 
 	growth := a.growth(pools)
-	if size, free, err := space(a.cfg.Images.Dir()); err == nil {
+	if size, free, err := diskSpace(a.cfg.Images.Dir()); err == nil {
 		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, growth[imagestore.DefaultPool]
 	}
 
 	for _, p := range pools {
 		status := &agentpb.Pool{Name: p.Name, Path: p.Dir, Types: p.Types, GrowthMib: growth[p.Name]}
 		if p.Err == nil {
-			status.DiskMib, status.FreeMib, p.Err = space(p.Dir)
+			status.DiskMib, status.FreeMib, p.Err = diskSpace(p.Dir)
 		}
 		if p.Err == nil && isReadOnly(p.Dir) {
 			p.Err = fmt.Errorf("the file system of the pool %s is read-only; check its disk", p.Name)
@@ -112,7 +112,7 @@ func (a *Agent) addStorage(s *agentpb.HostStatus) {
 	had := a.status.pools
 	a.status.pools = s.Pools
 	if !slices.EqualFunc(had, s.Pools, samePoolState) {
-		a.volumes.HintAll()
+		a.volumeLoop.HintAll()
 	}
 }
 
@@ -188,7 +188,7 @@ func (a *Agent) checkUnused(pool string) error {
 // checkQEMUAccess returns an error if the unprivileged user that runs QEMU cannot enter a directory or one of its
 // parents. A directory with an ACL is assumed to be accessible.
 func (a *Agent) checkQEMUAccess(ctx context.Context, path string) error {
-	h, ok := a.cfg.Hypervisor.(hypervisor.Grouped)
+	h, ok := a.cfg.Hypervisor.(hypervisor.GroupProvider)
 	path, err := filepath.EvalSymlinks(path)
 	if !ok || err != nil || !filepath.IsAbs(path) { // the image store reports an invalid path later
 		return nil

@@ -21,7 +21,7 @@ const probeTimeout = 10 * time.Second
 // probe sends one test packet as if an interface's guest had sent it, and replies with what the kernel did with the
 // packet.
 func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
-	p, err := probeOf(in)
+	p, err := parseProbe(in)
 	if err != nil {
 		return nil, err
 	}
@@ -37,21 +37,21 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 
 // parseProbe parses and validates a probe command. It is validated although it comes from a server, because the packet
 // enters the network as a guest's packet.
-func probeOf(in *agentpb.Probe) (p probe.Packet, err error) {
+func parseProbe(in *agentpb.Probe) (p probe.Packet, err error) {
 	p = probe.Packet{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), SourcePort: int(in.SourcePort), Port: int(in.Port), Others: in.Others}
-	if p.Source, err = probeAddress(in.Source); err != nil {
+	if p.Source, err = parseProbeAddress(in.Source); err != nil {
 		return p, err
 	}
-	if p.Destination, err = probeAddress(in.Destination); err != nil {
+	if p.Destination, err = parseProbeAddress(in.Destination); err != nil {
 		return p, err
 	}
 	if p.Source.Is4() != p.Destination.Is4() {
 		return p, fmt.Errorf("a probe requires addresses of one IP version, but got %s and %s", p.Source, p.Destination)
 	}
-	return p, errors.Join(probeProtocol(in.Protocol), probePort(in.SourcePort), probePort(in.Port))
+	return p, errors.Join(checkProbeProtocol(in.Protocol), checkProbePort(in.SourcePort), checkProbePort(in.Port))
 }
 
-func probeAddress(text string) (netip.Addr, error) {
+func parseProbeAddress(text string) (netip.Addr, error) {
 	a, err := netip.ParseAddr(text)
 	if err != nil || a.Is4In6() || a.Zone() != "" || a.IsLoopback() || a.IsMulticast() || a.IsUnspecified() {
 		return a, fmt.Errorf("a probe requires unicast IP addresses, but got %q", text)
@@ -59,14 +59,14 @@ func probeAddress(text string) (netip.Addr, error) {
 	return a, nil
 }
 
-func probeProtocol(n int32) error {
+func checkProbeProtocol(n int32) error {
 	if !slices.Contains([]int{plan.ProtocolTCP, plan.ProtocolUDP, plan.ProtocolICMP, plan.ProtocolICMPv6}, int(n)) {
 		return fmt.Errorf("a probe must use TCP, UDP, ICMP or ICMPv6, not protocol %d", n)
 	}
 	return nil
 }
 
-func probePort(n int32) error {
+func checkProbePort(n int32) error {
 	if n < 0 || n > 65535 {
 		return fmt.Errorf("a probe's ports must be from 0 to 65535, but got %d", n)
 	}
@@ -75,13 +75,13 @@ func probePort(n int32) error {
 
 func probeResult(r probe.Result) *agentpb.ProbeResult {
 	out := &agentpb.ProbeResult{Unsent: r.Unsent, SourcePort: int32(r.SourcePort), Passed: r.Passed, Answered: r.Answered}
-	out.Reached, out.Moved = end(r.Reached), counters(r.Moved)
+	out.Reached, out.Moved = formatEndpoint(r.Reached), countersToProto(r.Moved)
 	return out
 }
 
 // formatEndpoint formats a packet's source or destination for display. It returns "" for an invalid address, and omits the port
 // for ICMP, which has no ports.
-func end(a netip.AddrPort) string {
+func formatEndpoint(a netip.AddrPort) string {
 	switch {
 	case !a.IsValid():
 		return ""
@@ -91,7 +91,7 @@ func end(a netip.AddrPort) string {
 	return a.String()
 }
 
-func counters(list []probe.Counter) (out []*agentpb.Counter) {
+func countersToProto(list []probe.Counter) (out []*agentpb.Counter) {
 	for _, c := range list {
 		out = append(out, &agentpb.Counter{VpcId: c.VPC, Table: c.Table, Rule: c.Rule})
 	}

@@ -40,7 +40,7 @@ func TestProbeCommand(t *testing.T) {
 	net := &probed{Simulated: hostnet.NewSimulated(hostnet.Config{})}
 	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: net, replies: make(chan *agentpb.Reply, 1)}
 	ask := func(p *agentpb.Probe) *agentpb.Reply {
-		a.command(t.Context(), nil, &agentpb.Command{Id: 3, Kind: &agentpb.Command_Probe{Probe: p}})
+		a.runCommand(t.Context(), nil, &agentpb.Command{Id: 3, Kind: &agentpb.Command_Probe{Probe: p}})
 		return <-a.replies
 	}
 	good := func() *agentpb.Probe {
@@ -108,7 +108,7 @@ type looker struct {
 	err  error
 }
 
-func (l *looker) Watch(_ context.Context, of probe.Watch) (hostnet.Watching, error) {
+func (l *looker) Watch(_ context.Context, of probe.Watch) (hostnet.ProbeWatch, error) {
 	if l.err != nil {
 		return nil, l.err
 	}
@@ -126,11 +126,11 @@ func TestWatchCommands(t *testing.T) {
 			for _, c := range change {
 				c(w)
 			}
-			a.command(session, nil, &agentpb.Command{Id: 3, Kind: &agentpb.Command_Watch{Watch: w}})
+			a.runCommand(session, nil, &agentpb.Command{Id: 3, Kind: &agentpb.Command_Watch{Watch: w}})
 			return <-a.replies
 		}
 		end := func(name string) *agentpb.Reply {
-			a.command(session, nil, &agentpb.Command{Id: 4, Kind: &agentpb.Command_EndWatch{EndWatch: &agentpb.EndWatch{Name: name, SourcePort: 49153}}})
+			a.runCommand(session, nil, &agentpb.Command{Id: 4, Kind: &agentpb.Command_EndWatch{EndWatch: &agentpb.EndWatch{Name: name, SourcePort: 49153}}})
 			return <-a.replies
 		}
 		net.did = probe.WatchResult{
@@ -163,7 +163,7 @@ func TestWatchCommands(t *testing.T) {
 		for what, change := range map[string]func(*agentpb.Watch){
 			"no destination":          func(w *agentpb.Watch) { w.Destinations = nil },
 			"an address that is none": func(w *agentpb.Watch) { w.Sources = []string{"::1"} },
-			"too many addresses":      func(w *agentpb.Watch) { w.Sources = slices.Repeat(w.Sources, mostAddresses+1) },
+			"too many addresses":      func(w *agentpb.Watch) { w.Sources = slices.Repeat(w.Sources, maxWatchAddresses+1) },
 			"a protocol of no use":    func(w *agentpb.Watch) { w.Protocol = 47 },
 			"a port that is none":     func(w *agentpb.Watch) { w.Port = -1 },
 		} {
@@ -176,7 +176,7 @@ func TestWatchCommands(t *testing.T) {
 			t.Errorf("a watch that failed: %v", r)
 		}
 		net.err = nil
-		for n := range mostWatches {
+		for n := range maxWatches {
 			if r := begin(fmt.Sprint(n)); r.Error != "" {
 				t.Fatalf("watch %d: %v", n, r)
 			}
@@ -184,7 +184,7 @@ func TestWatchCommands(t *testing.T) {
 		if r := begin("too many"); !strings.Contains(r.Error, "try again") {
 			t.Errorf("one too many: %v", r)
 		}
-		time.Sleep(watchFor + time.Second) // simulated
+		time.Sleep(watchLifetime + time.Second) // simulated
 		for n, l := range net.made {
 			if !l.closed.Load() {
 				t.Errorf("watch %d was not forgotten", n)
@@ -200,7 +200,7 @@ func TestWatchCommands(t *testing.T) {
 		}
 	})
 	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: hostnet.NewSimulated(hostnet.Config{}), replies: make(chan *agentpb.Reply, 1)}
-	a.command(t.Context(), nil, &agentpb.Command{Kind: &agentpb.Command_Watch{Watch: &agentpb.Watch{Destinations: []string{"10.0.0.5"}, Protocol: 6}}})
+	a.runCommand(t.Context(), nil, &agentpb.Command{Kind: &agentpb.Command_Watch{Watch: &agentpb.Watch{Destinations: []string{"10.0.0.5"}, Protocol: 6}}})
 	if r := <-a.replies; !strings.Contains(r.Error, "simulated") {
 		t.Errorf("a simulated host: %v", r)
 	}
@@ -213,7 +213,7 @@ func TestUnknownCommand(t *testing.T) {
 	newer = protowire.AppendBytes(protowire.AppendTag(newer, 1000, protowire.BytesType), nil)
 	c := new(agentpb.Command)
 	require.NoError(t, proto.Unmarshal(newer, c))
-	a.command(t.Context(), nil, c)
+	a.runCommand(t.Context(), nil, c)
 	if r := <-a.replies; r.Id != 7 || !strings.Contains(r.Error, "older than the server") {
 		t.Errorf("the reply is %v", r)
 	}

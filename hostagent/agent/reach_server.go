@@ -8,7 +8,7 @@ import (
 
 // checkServerAddress tests whether this host can connect to the address to which a server is about to move. It returns
 // the error's text, or nil.
-func reachServer(ctx context.Context, address string) (problem []byte) {
+func checkServerAddress(ctx context.Context, address string) (problem []byte) {
 	if address == "" {
 		return nil
 	}

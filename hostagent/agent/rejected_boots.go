@@ -12,26 +12,26 @@ import (
 
 // rejectedBoots holds the boots (instance starts) that this host rejected because it could not save their assignments.
 // The host has created nothing for them, and reports them as permanently failed.
-type refusals struct {
-	mu   sync.Mutex
-	seen map[string]*agentpb.BootStatus // by instance
+type rejectedBoots struct {
+	mu         sync.Mutex
+	byInstance map[string]*agentpb.BootStatus // by instance
 }
 
 // rejectBoots reports the new boots of an update as failed, so that a waiting user learns the reason now and not when
 // the launch times out.
-func (a *Agent) refuse(u *agentpb.Update, why error) {
+func (a *Agent) rejectBoots(u *agentpb.Update, why error) {
 	for _, item := range u.Put {
 		b := item.GetBoot()
 		if b == nil || b.Want != agentpb.Boot_WANT_RUNNING {
 			continue
 		}
-		if have := a.set.Boot(b.InstanceId); (have != nil && have.Epoch >= b.Epoch) || a.set.KeptBoot(b.InstanceId) != nil {
+		if have := a.assignments.Boot(b.InstanceId); (have != nil && have.Epoch >= b.Epoch) || a.assignments.KeptBoot(b.InstanceId) != nil {
 			continue // accepted earlier: its assignment is on disk
 		}
 
-		a.refusals.mu.Lock()
-		if a.refusals.seen == nil {
-			a.refusals.seen = map[string]*agentpb.BootStatus{}
+		a.rejected.mu.Lock()
+		if a.rejected.byInstance == nil {
+			a.rejected.byInstance = map[string]*agentpb.BootStatus{}
 		}
 
 		code := "Server.InternalError"
@@ -42,18 +42,18 @@ func (a *Agent) refuse(u *agentpb.Update, why error) {
 			InstanceId: b.InstanceId, Epoch: b.Epoch, Phase: boot.PhaseReleased, Cause: boot.CauseFailed,
 			ReasonCode: code, ReasonMessage: fmt.Sprintf("%s: the host rejected the launch: %v", code, why),
 		}
-		a.refusals.seen[b.InstanceId] = s
-		a.refusals.mu.Unlock()
+		a.rejected.byInstance[b.InstanceId] = s
+		a.rejected.mu.Unlock()
 
-		a.reports.boot(s)
+		a.reports.setBoot(s)
 	}
 }
 
 // statusOf returns the failure status of a boot that was rejected, or nil.
-func (r *refusals) of(b *agentpb.Boot) *agentpb.BootStatus {
+func (r *rejectedBoots) statusOf(b *agentpb.Boot) *agentpb.BootStatus {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s := r.seen[b.GetInstanceId()]; s != nil && s.Epoch == b.GetEpoch() {
+	if s := r.byInstance[b.GetInstanceId()]; s != nil && s.Epoch == b.GetEpoch() {
 		return s
 	}
 	return nil

@@ -11,21 +11,21 @@ import (
 
 // releaseTimeout is how long an exiting agent waits for the servers to release its guests. It is long enough for a
 // leader election.
-const releasePatience = 10 * time.Second
+const releaseTimeout = 10 * time.Second
 
 // ReleaseGuests lets guests and file servers keep running after the agent exits. Normally the guardian, a separate
 // process, kills those that are marked when the host's lease expires, and the servers restart them elsewhere.
 // ReleaseGuests asks the servers to give that up, and waits until the marks are removed. It logs a warning if they
 // remain. Call it before a planned stop of Run.
 func (a *Agent) ReleaseGuests(ctx context.Context) {
-	marks := a.marks()
+	marks := a.guardianMarks()
 	if len(marks) == 0 {
 		return
 	}
 
 	// If the machine is shutting down, the guests end anyway. Keep the marks, so that other hosts can restart the
 	// guests.
-	if a.exec.HostIsGoingDown(ctx) {
+	if a.executor.HostIsShuttingDown(ctx) {
 		return
 	}
 
@@ -33,15 +33,15 @@ func (a *Agent) ReleaseGuests(ctx context.Context) {
 		a.lease.stopping.Store(true)
 		a.beatNow()
 
-		ctx, cancel := context.WithTimeout(ctx, releasePatience)
+		ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
 		defer cancel()
 		// The error is ignored, because the marks are checked below.
 		_ = backoff.Between(20*time.Millisecond, 200*time.Millisecond).Poll(ctx, func() (bool, error) {
-			return !slices.ContainsFunc(a.marks(), a.canBeReleased), nil
+			return !slices.ContainsFunc(a.guardianMarks(), a.canBeReleased), nil
 		})
 	}
 
-	if left := a.marks(); len(left) > 0 {
+	if left := a.guardianMarks(); len(left) > 0 {
 		a.cfg.Log.Warn("the servers have not released this host's guests, so fencing stays; "+
 			"start Mica again before the lease expires, or the guardian turns them off", "host_id", a.cfg.HostID, "guests", len(left))
 		return
@@ -51,7 +51,7 @@ func (a *Agent) ReleaseGuests(ctx context.Context) {
 }
 
 // guardianMarks returns the guests and file servers that the guardian kills if the lease expires.
-func (a *Agent) marks() []guardian.Mark {
+func (a *Agent) guardianMarks() []guardian.Mark {
 	if a.cfg.Guardian == "" {
 		return nil
 	}
@@ -66,20 +66,20 @@ func (a *Agent) marks() []guardian.Mark {
 // canBeReleased reports whether the servers can release a mark. They cannot if they run an older release, or no longer
 // assign the marked guest or file server.
 func (a *Agent) canBeReleased(m guardian.Mark) bool {
-	return a.set.Boot(m.Instance).GetGuard() != nil || a.set.Volume(m.Instance).GetFileServer().GetGuard() != nil
+	return a.assignments.Boot(m.Instance).GetGuard() != nil || a.assignments.Volume(m.Instance).GetFileServer().GetGuard() != nil
 }
 
 // mayMarkRunning reports whether a running guest or file server can be marked for the guardian now. More than half of
 // the lease must be left, so that the guardian does not kill it right away.
 func (a *Agent) mayMarkRunning() bool {
 	left := a.cfg.Guardian.Until() - guardian.Now()
-	return !a.lease.stopping.Load() && a.cfg.Guardian.May() == nil && left > time.Duration(a.lease.ttl.Load())/2
+	return !a.lease.stopping.Load() && a.cfg.Guardian.CheckLease() == nil && left > time.Duration(a.lease.ttl.Load())/2
 }
 
 // beatNow requests an immediate heartbeat.
 func (a *Agent) beatNow() {
 	select {
-	case a.beats <- struct{}{}:
+	case a.heartbeatRequests <- struct{}{}:
 	default:
 	}
 }

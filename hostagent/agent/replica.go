@@ -22,8 +22,8 @@ import (
 type replicas struct {
 	// assignedAtStart contains the replicas that were assigned before this process started. The previous process may
 	// have begun them without telling a server, so their point in time may be lost.
-	inherited map[string]bool
-	sending   sync.Map // the instances whose disks are being read for a replica
+	assignedAtStart map[string]bool
+	sending         sync.Map // the instances whose disks are being read for a replica
 	// receiving is read-locked during each write by another host. Garbage collection locks it to wait for those writes.
 	receiving longlock.RWMutex
 
@@ -39,13 +39,13 @@ func (s *snapshots) setUpReplicas() {
 	}
 	s.replicas.bandwidth = rate.NewLimiter(rate.Inf, 2*repository.BlockSize)
 
-	s.replicas.inherited = map[string]bool{}
-	s.a.set.Each("snapshot/", func(i *agentpb.Item) { s.replicas.inherited[i.GetSnapshot().Id] = i.GetSnapshot().Replica })
+	s.replicas.assignedAtStart = map[string]bool{}
+	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) { s.replicas.assignedAtStart[i.GetSnapshot().Id] = i.GetSnapshot().Replica })
 }
 
 // delaysBoot reports whether a guest's migration or hibernation must wait, because a replica of its disks is still
 // being sent. The servers have canceled that replica, so it ends soon.
-func (s *snapshots) holdsGuest(b *agentpb.Boot) bool {
+func (s *snapshots) delaysBoot(b *agentpb.Boot) bool {
 	if b.GetTo() == nil && !b.GetHibernate() {
 		return false
 	}
@@ -56,7 +56,7 @@ func (s *snapshots) holdsGuest(b *agentpb.Boot) bool {
 // inbox returns the store through which another host writes replicas into the local repository with the given ID. It
 // accepts only the replicas that the assignments expect from that host.
 func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blobs, error) {
-	r, err := s.own(ctx, id)
+	r, err := s.localRepository(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blob
 	admit := func(folder string, write func() error) error {
 		s.replicas.receiving.RLock()
 		defer s.replicas.receiving.RUnlock()
-		if s.a.set.Item("replica/"+folder).GetIncomingReplica().GetHost() != host {
+		if s.a.assignments.Item("replica/"+folder).GetIncomingReplica().GetHost() != host {
 			return fmt.Errorf("no replica %s is expected from host %s", folder, host)
 		}
 		return write()
@@ -74,7 +74,7 @@ func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blob
 
 // awaitReplicaWrites waits until the writes that other hosts have begun are finished, including writes to canceled
 // replicas.
-func (s *snapshots) awaitAdmittedWrites() {
+func (s *snapshots) awaitReplicaWrites() {
 	s.replicas.receiving.Lock()
 	defer s.replicas.receiving.Unlock()
 }
@@ -82,20 +82,20 @@ func (s *snapshots) awaitAdmittedWrites() {
 // takeOverDisk renames the file that the volume want.Renames left on this host when it failed over, so that it becomes
 // the file of want. done is false while the file is still in use.
 func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bool, err error) {
-	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.wanted(want.Renames) {
+	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.hasPending(want.Renames) {
 		return false, err
 	}
 	if a.cfg.Images == nil {
 		return true, nil
 	}
 
-	if err := a.redirectKept(ctx, want); err != nil {
+	if err := a.redirectBeforeRename(ctx, want); err != nil {
 		return false, err
 	}
 
 	err = a.cfg.Images.Rename(want.Renames, want.Id)
 	if errors.Is(err, imagestore.ErrNotFound) && !errors.Is(err, imagestore.ErrPoolOffline) {
-		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: whyMissing(want.Id, err)})
+		a.reports.setVolume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: missingFileMessage(want.Id, err)})
 		return want.Deleted, nil
 	}
 	return err == nil, errors.Join(err, a.snapshots.forgetVolume(want.Renames))
@@ -104,6 +104,6 @@ func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bo
 // awaitsTakeOver reports whether another volume is assigned to take over the file with this volume's name. Such a file
 // is from before a failover, and must not be used or deleted as this volume's file.
 func (a *Agent) awaitsTakeOver(volume string) (awaits bool) {
-	a.set.Each("volume/", func(i *agentpb.Item) { awaits = awaits || i.GetVolume().Renames == volume })
+	a.assignments.Each("volume/", func(i *agentpb.Item) { awaits = awaits || i.GetVolume().Renames == volume })
 	return awaits
 }

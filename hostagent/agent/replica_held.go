@@ -33,7 +33,7 @@ import (
 const heldPrefix = "held-"
 
 // conversionRetryDelay is the time between two attempts to convert a held disk when the target pool is too full.
-const conversionPause = time.Minute
+const conversionRetryDelay = time.Minute
 
 // heldDisks manages held disks. When a replicated volume moves to the host that has its replica, this host keeps
 // (holds) the old file and converts it into the new replica, which saves sending all the data back. The file is renamed
@@ -43,7 +43,7 @@ type heldDisks struct {
 	loop *loop.Loop[string] // its keys are the IDs to which the files were renamed
 
 	// confirmed is true once a server has sent the assignments to this process. No file is deleted before that.
-	informed atomic.Bool
+	confirmed atomic.Bool
 	// renaming keeps a file from being renamed to a held disk while its volume is returning to this host.
 	renaming longlock.Mutex
 	// converting maps each file that is being converted to the ID of its new snapshot.
@@ -53,7 +53,7 @@ type heldDisks struct {
 func newHeldDisks(a *Agent) *heldDisks {
 	h := &heldDisks{a: a}
 	h.loop = &loop.Loop[string]{
-		Name: "held disk", Do: h.do, Keys: h.keys, Resync: 6 * a.cfg.Resync, Workers: 2, Timeout: 30 * 24 * time.Hour,
+		Name: "held disk", Do: h.reconcile, Keys: h.keys, Resync: 6 * a.cfg.Resync, Workers: 2, Timeout: 30 * 24 * time.Hour,
 		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
 	}
 	return h
@@ -64,7 +64,7 @@ func (h *heldDisks) dir() string { return filepath.Join(h.a.cfg.DataDir, "agent"
 func (h *heldDisks) marker(file string) string { return filepath.Join(h.dir(), heldPrefix+file) }
 
 func (h *heldDisks) assigned() (all []*agentpb.HeldDisk) {
-	h.a.set.Each("held/", func(i *agentpb.Item) { all = append(all, i.GetHeldDisk()) })
+	h.a.assignments.Each("held/", func(i *agentpb.Item) { all = append(all, i.GetHeldDisk()) })
 	return all
 }
 
@@ -98,7 +98,7 @@ func (h *heldDisks) exists(file string) (bool, error) {
 
 // holdIfAssigned renames a volume's file to a held disk, together with its UEFI variables and TPM state. It does
 // nothing unless an assignment asks for that and the file has not been renamed yet.
-func (h *heldDisks) setAside(volume string) error {
+func (h *heldDisks) holdIfAssigned(volume string) error {
 	h.renaming.Lock()
 	defer h.renaming.Unlock()
 
@@ -127,9 +127,9 @@ func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 		return nil
 	}
 
-	err = h.mark(want.File.Id)
-	for h.a.reserve.spend(err, true) {
-		err = h.mark(want.File.Id)
+	err = h.writeMarker(want.File.Id)
+	for h.a.reserve.freeIfFull(err, true) {
+		err = h.writeMarker(want.File.Id)
 	}
 	if err != nil {
 		return err
@@ -143,7 +143,7 @@ func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 }
 
 // writeMarker creates a held disk's marker file, and makes it durable.
-func (h *heldDisks) mark(file string) error {
+func (h *heldDisks) writeMarker(file string) error {
 	if err := os.WriteFile(h.marker(file), nil, 0o600); err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (h *heldDisks) mark(file string) error {
 
 func (h *heldDisks) fail(want *agentpb.HeldDisk) {
 	h.a.cfg.Log.Error("the disk that a volume has left on this host is missing", "volume", want.Snapshot.VolumeId)
-	h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Snapshot.Id, State: agentpb.SnapshotStatus_FAILED, Message: errNoVolume.Error()})
+	h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Snapshot.Id, State: agentpb.SnapshotStatus_FAILED, Message: errNoVolume.Error()})
 }
 
 // prepareReturn prepares for a volume that returns to this host, and reports whether it can now take over the file
@@ -200,7 +200,7 @@ func (h *heldDisks) hasVariables(file string) bool {
 }
 
 // writesAny reports whether a conversion is still writing any of the given snapshots.
-func (h *heldDisks) writes(snapshots []string) (is bool) {
+func (h *heldDisks) writesAny(snapshots []string) (is bool) {
 	for _, id := range h.converting.Range {
 		is = is || slices.Contains(snapshots, id.(string))
 	}
@@ -208,7 +208,7 @@ func (h *heldDisks) writes(snapshots []string) (is bool) {
 }
 
 // reconcile converts a held disk into a snapshot, or deletes it if the servers no longer need it.
-func (h *heldDisks) do(ctx context.Context, file string) (time.Duration, error) {
+func (h *heldDisks) reconcile(ctx context.Context, file string) (time.Duration, error) {
 	all := h.assigned()
 	n := slices.IndexFunc(all, func(want *agentpb.HeldDisk) bool { return want.File.Id == file })
 	if n < 0 {
@@ -227,7 +227,7 @@ func (h *heldDisks) do(ctx context.Context, file string) (time.Duration, error) 
 
 	switch {
 	case err == nil:
-		h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, Stored: stored.bytes, DataMib: stored.dataMiB})
+		h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, Stored: stored.bytes, DataMib: stored.dataMiB})
 		return 0, nil
 	case errors.Is(err, errNoVolume):
 		h.fail(want)
@@ -241,17 +241,17 @@ func (h *heldDisks) do(ctx context.Context, file string) (time.Duration, error) 
 	problem := h.a.cfg.Name + " has the old disk, but cannot convert it into a replica: "
 	if errors.Is(err, repository.ErrFull) {
 		problem += "its pool is too full; free space there, or choose another peer or pool with `mica replication set`"
-		h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, Message: problem})
-		return conversionPause, nil
+		h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: id, Message: problem})
+		return conversionRetryDelay, nil
 	}
-	h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, Message: problem + err.Error()})
+	h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: id, Message: problem + err.Error()})
 	return 0, err
 }
 
 // release deletes a held disk that has no assignment any more, unless its volume is returning and will take the file
 // over.
 func (h *heldDisks) release(file string) (time.Duration, error) {
-	if !h.informed.Load() || h.a.awaitsTakeOver(file) {
+	if !h.confirmed.Load() || h.a.awaitsTakeOver(file) {
 		return 2 * time.Second, nil
 	}
 	if err := h.a.cfg.Images.DeleteVolume(file); err != nil {
@@ -261,29 +261,29 @@ func (h *heldDisks) release(file string) (time.Duration, error) {
 		return 0, err
 	}
 
-	h.a.reports.forgetSnapshots(h.a.snapshots.assigned)
+	h.a.reports.forgetSnapshots(h.a.snapshots.isAssigned)
 	h.a.status.hint() // report the freed space
 	return 0, nil
 }
 
 // convertedSize is the size of a snapshot that was created from a held disk.
-type converted struct {
+type convertedSize struct {
 	bytes   int64 // added to the repository
 	dataMiB int64 // before compression
 }
 
 // convert writes a held disk into its repository as a snapshot. After an interruption, it starts from the beginning.
-func (h *heldDisks) convert(ctx context.Context, want *agentpb.HeldDisk) (size converted, err error) {
-	j, err := h.job(ctx, want)
+func (h *heldDisks) convert(ctx context.Context, want *agentpb.HeldDisk) (size convertedSize, err error) {
+	j, err := h.newJob(ctx, want)
 	if err != nil {
 		return size, err
 	}
 
 	j.Begun = func() {}
-	j.Wanted = func() bool { return h.a.set.Item("held/"+j.Id) != nil }
+	j.Wanted = func() bool { return h.a.assignments.Item("held/"+j.Id) != nil }
 	j.Measured = func(bytes int64) { size.dataMiB = (bytes + 1<<20 - 1) >> 20 }
 	j.Progress = func(percent int) { // rounded, because the servers store each change
-		h.a.reports.snapshot(&agentpb.SnapshotStatus{Id: j.Id, Progress: int32(percent / 10 * 10)})
+		h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: j.Id, Progress: int32(percent / 10 * 10)})
 	}
 	j.Done = func(stored int64, failure error) { size.bytes, err = stored, failure }
 
@@ -292,12 +292,12 @@ func (h *heldDisks) convert(ctx context.Context, want *agentpb.HeldDisk) (size c
 }
 
 // newJob collects the file, the keys and the repository for a conversion.
-func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.Job, error) {
-	if err := h.awaitFile(want); err != nil {
+func (h *heldDisks) newJob(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.Job, error) {
+	if err := h.checkRenamed(want); err != nil {
 		return nil, err
 	}
 
-	spec, err := h.a.unlocked(ctx, want.File)
+	spec, err := h.a.specWithPassphrase(ctx, want.File)
 	if err != nil {
 		return nil, err
 	}
@@ -312,19 +312,19 @@ func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.
 	j := &snapshot.Job{Snapshot: proto.CloneOf(want.Snapshot), Location: have.Location, Passphrase: hypervisor.Passphrase(spec.Passphrase)}
 	// Use the held disk's ID, because the volume itself may be back on this host with its own record of changed blocks.
 	j.VolumeId = spec.ID
-	if j.LineKey, err = h.a.lineKey(ctx, j.Id, j.Key); err != nil {
+	if j.LineKey, err = h.a.snapshotKey(ctx, j.Id, j.Key); err != nil {
 		return nil, err
 	}
 	if j.Files, err = h.a.snapshots.firmwareOf(ctx, spec.ID); err != nil {
 		return nil, err
 	}
-	if j.Repository, err = h.a.snapshots.own(ctx, want.Repository); err != nil {
+	if j.Repository, err = h.a.snapshots.localRepository(ctx, want.Repository); err != nil {
 		return nil, err
 	}
 
 	// Unless the snapshot is already complete, remove the blocks of an interrupted attempt, so that they do not reduce
 	// the space for this attempt.
-	line, err := j.Repository.Line(j.LineKey)
+	line, err := j.Repository.Lineage(j.LineKey)
 	if err != nil {
 		return nil, err
 	}
@@ -342,11 +342,11 @@ func (h *heldDisks) job(ctx context.Context, want *agentpb.HeldDisk) (*snapshot.
 
 // checkRenamed returns nil if a held disk's file has its new name. It returns boot.ErrNotYet while the file still has
 // its volume's name, and errNoVolume if neither file exists.
-func (h *heldDisks) awaitFile(want *agentpb.HeldDisk) error {
+func (h *heldDisks) checkRenamed(want *agentpb.HeldDisk) error {
 	h.renaming.Lock()
 	defer h.renaming.Unlock()
 
-	if h.a.set.Item("held/"+want.Snapshot.Id) == nil {
+	if h.a.assignments.Item("held/"+want.Snapshot.Id) == nil {
 		return snapshot.ErrUnwanted
 	}
 	if found, err := h.exists(want.File.Id); found || err != nil {

@@ -19,14 +19,14 @@ const replicaFolder = "replicas"
 // poolRepositories caches the repositories in which this host receives replicas of other hosts' volumes. Each storage
 // pool has its own repository.
 type poolRepositories struct {
-	mu     sync.Mutex
-	looked bool
-	all    []poolRepository
+	mu      sync.Mutex
+	scanned bool
+	all     []poolRepository
 }
 
 type poolRepository struct {
 	pool string
-	open *repository.Repository // nil if it cannot be opened now
+	repo *repository.Repository // nil if it cannot be opened now
 }
 
 // openPoolRepositories opens the repository of each storage pool, creates those that do not exist, and caches the
@@ -53,7 +53,7 @@ func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
 
 	known.mu.Lock()
 	defer known.mu.Unlock()
-	known.all, known.looked = all, true
+	known.all, known.scanned = all, true
 	return all
 }
 
@@ -65,8 +65,8 @@ func (s *snapshots) openPoolRepository(ctx context.Context, p imagestore.Pool, b
 	}
 	dir := filepath.Join(p.Dir, replicaFolder)
 	for _, r := range before {
-		if r.open != nil && r.open.String() == dir && r.open.Reach(ctx) == nil {
-			return r.open
+		if r.repo != nil && r.repo.String() == dir && r.repo.Reach(ctx) == nil {
+			return r.repo
 		}
 	}
 
@@ -82,8 +82,8 @@ func (s *snapshots) openPoolRepository(ctx context.Context, p imagestore.Pool, b
 func (s *snapshots) reportPoolRepositories(ctx context.Context) (out []*agentpb.PoolRepository) {
 	for _, r := range s.openPoolRepositories(ctx) {
 		status := &agentpb.PoolRepository{Pool: r.pool}
-		if r.open != nil {
-			status.Id = r.open.ID
+		if r.repo != nil {
+			status.Id = r.repo.ID
 		}
 		out = append(out, status)
 	}
@@ -92,14 +92,14 @@ func (s *snapshots) reportPoolRepositories(ctx context.Context) (out []*agentpb.
 
 // findInPools returns the pool repository with the given ID. If there is none, r is nil, and offline names an
 // unavailable pool that may contain it, or is empty.
-func (s *snapshots) inPool(ctx context.Context, id string) (r *repository.Repository, offline string) {
+func (s *snapshots) findInPools(ctx context.Context, id string) (r *repository.Repository, offline string) {
 	if id == "" {
 		return nil, ""
 	}
 
 	known := &s.replicas.pools
 	known.mu.Lock()
-	all, looked := known.all, known.looked
+	all, looked := known.all, known.scanned
 	known.mu.Unlock()
 	if !looked {
 		all = s.openPoolRepositories(ctx)
@@ -107,10 +107,10 @@ func (s *snapshots) inPool(ctx context.Context, id string) (r *repository.Reposi
 
 	for _, p := range all {
 		switch {
-		case p.open == nil:
+		case p.repo == nil:
 			offline = p.pool
-		case p.open.ID == id:
-			return p.open, ""
+		case p.repo.ID == id:
+			return p.repo, ""
 		}
 	}
 	return nil, offline
@@ -119,8 +119,8 @@ func (s *snapshots) inPool(ctx context.Context, id string) (r *repository.Reposi
 // repositoryFor returns the pool repository with the given ID, or else the host's snapshot repository. The latter's ID
 // need not match: id may be empty, or may be the repository's ID from before a move that the servers have not recorded
 // yet.
-func (s *snapshots) holding(ctx context.Context, id string) (*repository.Repository, error) {
-	r, offline := s.inPool(ctx, id)
+func (s *snapshots) repositoryFor(ctx context.Context, id string) (*repository.Repository, error) {
+	r, offline := s.findInPools(ctx, id)
 	if r != nil {
 		return r, nil
 	}

@@ -21,7 +21,7 @@ import (
 
 func (s *snapshots) replicaKeys() iter.Seq[string] {
 	var all []string
-	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
+	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
 		if i.GetSnapshot().Replica {
 			all = append(all, i.Key)
 		}
@@ -32,22 +32,22 @@ func (s *snapshots) replicaKeys() iter.Seq[string] {
 // sendReplica creates one replica, which is a snapshot for failover to another host. Replicas have their own loop and
 // workers, because a copy can take days, and must not delay an ordinary snapshot that a guest's start is waiting for.
 func (s *snapshots) sendReplica(ctx context.Context, key string) (time.Duration, error) {
-	want := s.a.set.Item(key).GetSnapshot()
+	want := s.a.assignments.Item(key).GetSnapshot()
 	if want == nil || s.a.reports.snapshotState(want.Id) != agentpb.SnapshotStatus_PENDING {
 		return 0, nil
 	}
 	if want.To == nil {
-		s.moves.RLock()
-		defer s.moves.RUnlock()
+		s.relocateMu.RLock()
+		defer s.relocateMu.RUnlock()
 	}
-	return s.make(ctx, want)
+	return s.create(ctx, want)
 }
 
 // isStarting reports whether an instance is assigned to run on this host but does not run yet. That includes a guest
 // that has migrated here and is still paused. A replica must not begin then, because QEMU's backup job would delay the
 // start.
 func (s *snapshots) isStarting(instance string) bool {
-	b := s.a.set.Boot(instance)
+	b := s.a.assignments.Boot(instance)
 	return b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
 }
 
@@ -55,9 +55,9 @@ func (s *snapshots) isStarting(instance string) bool {
 // the other host before the snapshot begins, so that the guest is not delayed by an unreachable host. Call done after
 // the job.
 func (s *snapshots) prepareReplica(ctx context.Context, j *snapshot.Job) (done func(), err error) {
-	j.Written = j.Written || s.replicas.inherited[j.Id]
-	j.Pace = func(ctx context.Context, bytes int) error { return s.pace(ctx, j.Id, bytes) }
-	s.followReplica(ctx, j)
+	j.Written = j.Written || s.replicas.assignedAtStart[j.Id]
+	j.Pace = func(ctx context.Context, bytes int) error { return s.throttle(ctx, j.Id, bytes) }
+	s.addReplicaReports(ctx, j)
 	if j.To == nil {
 		return func() {}, nil
 	}
@@ -79,8 +79,8 @@ func (s *snapshots) prepareReplica(ctx context.Context, j *snapshot.Job) (done f
 
 // throttle waits until the bandwidth limit, which all replicas of the host share, allows sending the given number of
 // bytes. The limit can change during a copy.
-func (s *snapshots) pace(ctx context.Context, snapshot string, bytes int) error {
-	kib := s.a.set.Item("snapshot/" + snapshot).GetSnapshot().GetBandwidthKib()
+func (s *snapshots) throttle(ctx context.Context, snapshot string, bytes int) error {
+	kib := s.a.assignments.Item("snapshot/" + snapshot).GetSnapshot().GetBandwidthKib()
 	if kib == 0 {
 		return nil
 	}
@@ -99,14 +99,14 @@ type replicaReport struct {
 
 // addReplicaReports sets a job's callbacks, so that they report the size and progress that the servers need to place a
 // replica and to resume it.
-func (s *snapshots) followReplica(ctx context.Context, j *snapshot.Job) {
+func (s *snapshots) addReplicaReports(ctx context.Context, j *snapshot.Job) {
 	r := &replicaReport{status: &agentpb.SnapshotStatus{Id: j.Id}}
 	report := func(change func(*agentpb.SnapshotStatus)) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		r.status = proto.CloneOf(r.status)
 		change(r.status)
-		s.a.reports.snapshot(r.status)
+		s.a.reports.setSnapshot(r.status)
 	}
 
 	j.Begun = func() { report(func(x *agentpb.SnapshotStatus) { x.Begun = true }) }
@@ -160,18 +160,18 @@ func (s *snapshots) failReplica(status *agentpb.SnapshotStatus, err error) {
 // start.
 func (s *snapshots) finishLoading(ctx context.Context, jobs []*snapshot.Job) error {
 	for _, j := range jobs {
-		want := s.a.set.Volume(j.VolumeId)
+		want := s.a.assignments.Volume(j.VolumeId)
 		if have, err := s.a.cfg.Images.Volume(j.VolumeId); !j.Replica || want == nil || err != nil || have.Source == "" {
 			continue
 		}
-		if err := s.a.loading.copyRest(ctx, want); err != nil {
+		if err := s.a.loader.copyRest(ctx, want); err != nil {
 			return cmp.Or(context.Cause(ctx), err)
 		}
 	}
 
 	for _, j := range jobs {
-		if want := s.a.set.Volume(j.VolumeId); j.Replica && want.GetLoading() {
-			s.a.tellVolume(want, "")
+		if want := s.a.assignments.Volume(j.VolumeId); j.Replica && want.GetLoading() {
+			s.a.reportVolume(want, "")
 		}
 	}
 	return nil

@@ -16,53 +16,53 @@ import (
 type reports struct {
 	wake chan struct{} // signaled when takeUnsent may have something to return
 
-	mu        sync.Mutex
-	boots     map[string]*agentpb.BootStatus
-	volumes   map[string]*agentpb.VolumeStatus
-	nats      map[string]*agentpb.NATStatus
-	nodes     map[string]*agentpb.NodeStatus
-	snaps     map[string]*agentpb.SnapshotStatus
-	templates map[string]*agentpb.TemplateStatus
-	files     map[string]*agentpb.FileServerStatus
-	kept      *agentpb.KeptGuests
-	host      *agentpb.HostStatus // nil until the host's first check
-	dirty     map[string]bool     // the keys of the statuses that the current session has not sent
+	mu          sync.Mutex
+	boots       map[string]*agentpb.BootStatus
+	volumes     map[string]*agentpb.VolumeStatus
+	nats        map[string]*agentpb.NATStatus
+	nodes       map[string]*agentpb.NodeStatus
+	snapshots   map[string]*agentpb.SnapshotStatus
+	templates   map[string]*agentpb.TemplateStatus
+	fileServers map[string]*agentpb.FileServerStatus
+	kept        *agentpb.KeptGuests
+	host        *agentpb.HostStatus // nil until the host's first check
+	dirty       map[string]bool     // the keys of the statuses that the current session has not sent
 }
 
 func newReports() *reports {
-	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, nodes: map[string]*agentpb.NodeStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, files: map[string]*agentpb.FileServerStatus{}, dirty: map[string]bool{}}
+	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, nodes: map[string]*agentpb.NodeStatus{}, snapshots: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, fileServers: map[string]*agentpb.FileServerStatus{}, dirty: map[string]bool{}}
 }
 
 // setBoot records the status of an instance's boot.
-func (r *reports) boot(s *agentpb.BootStatus) {
+func (r *reports) setBoot(s *agentpb.BootStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if key := "boot/" + s.InstanceId; !proto.Equal(r.boots[key], s) {
 		r.boots[key], r.dirty[key] = s, true
-		r.kick()
+		r.notify()
 	}
 }
 
 // forgetBoot drops the status of an instance that is no longer assigned.
-func (r *reports) forget(instance string) {
+func (r *reports) forgetBoot(instance string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.boots, "boot/"+instance)
 }
 
 // setVolume records the status of a volume.
-func (r *reports) volume(s *agentpb.VolumeStatus) {
+func (r *reports) setVolume(s *agentpb.VolumeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if key := "volume/" + s.Id; !proto.Equal(r.volumes[key], s) {
 		r.volumes[key], r.dirty[key] = s, true
-		r.kick()
+		r.notify()
 	}
 }
 
 // volumeLoaded reports whether a volume's latest status says that its file exists and has finished loading from its
 // snapshot.
-func (r *reports) loaded(id string) bool {
+func (r *reports) volumeLoaded(id string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.volumes["volume/"+id]
@@ -78,23 +78,23 @@ func (r *reports) forgetVolume(id string) {
 }
 
 // setNATs replaces the statuses of all NAT gateways. Gateways that are not in the list are no longer reported.
-func (r *reports) nat(all []*agentpb.NATStatus) {
+func (r *reports) setNATs(all []*agentpb.NATStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	said := r.nats
+	previous := r.nats
 	r.nats = map[string]*agentpb.NATStatus{}
 	for _, s := range all {
 		key := "nat/" + s.Id
 		r.nats[key] = s
-		if !proto.Equal(said[key], s) {
+		if !proto.Equal(previous[key], s) {
 			r.dirty[key] = true
-			r.kick()
+			r.notify()
 		}
 	}
 }
 
 // setNode records the status of a load balancer's node. A nil status deletes it.
-func (r *reports) node(eni string, s *agentpb.NodeStatus) {
+func (r *reports) setNode(eni string, s *agentpb.NodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := "node/" + eni
@@ -102,17 +102,17 @@ func (r *reports) node(eni string, s *agentpb.NodeStatus) {
 		delete(r.nodes, key)
 	} else if !proto.Equal(r.nodes[key], s) {
 		r.nodes[key], r.dirty[key] = s, true
-		r.kick()
+		r.notify()
 	}
 }
 
 // setSnapshot records the status of a snapshot.
-func (r *reports) snapshot(s *agentpb.SnapshotStatus) {
+func (r *reports) setSnapshot(s *agentpb.SnapshotStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if key := "snapshot/" + s.Id; !proto.Equal(r.snaps[key], s) {
-		r.snaps[key], r.dirty[key] = s, true
-		r.kick()
+	if key := "snapshot/" + s.Id; !proto.Equal(r.snapshots[key], s) {
+		r.snapshots[key], r.dirty[key] = s, true
+		r.notify()
 	}
 }
 
@@ -120,18 +120,18 @@ func (r *reports) snapshot(s *agentpb.SnapshotStatus) {
 func (r *reports) snapshotState(id string) agentpb.SnapshotStatus_State {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.snaps["snapshot/"+id].GetState()
+	return r.snapshots["snapshot/"+id].GetState()
 }
 
 // forgetSnapshots drops the statuses of the snapshots for which keep returns false.
 func (r *reports) forgetSnapshots(keep func(id string) bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	maps.DeleteFunc(r.snaps, func(_ string, s *agentpb.SnapshotStatus) bool { return !keep(s.Id) })
+	maps.DeleteFunc(r.snapshots, func(_ string, s *agentpb.SnapshotStatus) bool { return !keep(s.Id) })
 }
 
 // setTemplate records the status of a fast launch template. A nil status deletes it.
-func (r *reports) template(id string, s *agentpb.TemplateStatus) {
+func (r *reports) setTemplate(id string, s *agentpb.TemplateStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := "template/" + id
@@ -139,40 +139,40 @@ func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 		delete(r.templates, key)
 	} else if !proto.Equal(r.templates[key], s) {
 		r.templates[key], r.dirty[key] = s, true
-		r.kick()
+		r.notify()
 	}
 }
 
 // setFileServer records the status of a volume's NFS server. A nil status deletes it.
-func (r *reports) fileServer(volume string, s *agentpb.FileServerStatus) {
+func (r *reports) setFileServer(volume string, s *agentpb.FileServerStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := "files/" + volume
 	if s == nil {
-		delete(r.files, key)
-	} else if !proto.Equal(r.files[key], s) {
-		r.files[key], r.dirty[key] = s, true
-		r.kick()
+		delete(r.fileServers, key)
+	} else if !proto.Equal(r.fileServers[key], s) {
+		r.fileServers[key], r.dirty[key] = s, true
+		r.notify()
 	}
 }
 
 // setKeptGuests records the list of guests that this host keeps although no server assigns them.
-func (r *reports) keptGuests(all *agentpb.KeptGuests) {
+func (r *reports) setKeptGuests(all *agentpb.KeptGuests) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !proto.Equal(r.kept, all) {
 		r.kept, r.dirty[keptKey] = all, true
-		r.kick()
+		r.notify()
 	}
 }
 
 // setHost records the host's own status, if it has changed enough to be reported.
-func (r *reports) status(s *agentpb.HostStatus) {
+func (r *reports) setHost(s *agentpb.HostStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if matters(r.host, s) {
+	if worthReporting(r.host, s) {
 		r.host, r.dirty[hostKey] = s, true
-		r.kick()
+		r.notify()
 	}
 }
 
@@ -183,7 +183,7 @@ const keptKey = "kept"
 const hostKey = "host"
 
 // markAllUnsent marks all statuses as unsent, so that a new session sends them again.
-func (r *reports) reset() {
+func (r *reports) markAllUnsent() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
@@ -199,10 +199,10 @@ func (r *reports) reset() {
 	for k := range r.nodes {
 		r.dirty[k] = true
 	}
-	for k := range r.snaps {
+	for k := range r.snapshots {
 		r.dirty[k] = true
 	}
-	for k := range r.files {
+	for k := range r.fileServers {
 		r.dirty[k] = true
 	}
 	for k := range r.templates {
@@ -213,11 +213,11 @@ func (r *reports) reset() {
 	if r.host != nil {
 		r.dirty[hostKey] = true
 	}
-	r.kick()
+	r.notify()
 }
 
 // takeUnsent returns a report with the unsent statuses and marks them as sent. It returns nil if there are none.
-func (r *reports) take() *agentpb.Report {
+func (r *reports) takeUnsent() *agentpb.Report {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
@@ -238,10 +238,10 @@ func (r *reports) take() *agentpb.Report {
 		if t := r.templates[k]; t != nil {
 			out.Templates = append(out.Templates, t)
 		}
-		if f := r.files[k]; f != nil {
+		if f := r.fileServers[k]; f != nil {
 			out.FileServers = append(out.FileServers, f)
 		}
-		if s := r.snaps[k]; s != nil {
+		if s := r.snapshots[k]; s != nil {
 			out.Snapshots = append(out.Snapshots, s)
 		}
 	}
@@ -261,7 +261,7 @@ func (r *reports) take() *agentpb.Report {
 }
 
 // notify wakes the goroutine that sends reports, without blocking.
-func (r *reports) kick() {
+func (r *reports) notify() {
 	select {
 	case r.wake <- struct{}{}:
 	default:

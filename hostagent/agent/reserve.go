@@ -20,20 +20,20 @@ const (
 
 // diskReserve is a preallocated file that sets aside disk space for emergencies. Stopping or migrating a guest writes a
 // few small files, and must work on a full disk too.
-type reserve struct {
+type diskReserve struct {
 	path string // empty on a simulated host
 	mu   sync.Mutex
 }
 
 // refill restores the reserve if the disk has enough free space. There is no reserve on a file system that cannot
 // preallocate.
-func (r *reserve) refill(freeMiB int64) {
+func (r *diskReserve) refill(freeMiB int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
 	var stat syscall.Stat_t
 	whole := syscall.Stat(r.path, &stat) == nil && stat.Blocks*512 >= reserveSize // a copy of the file may be sparse
-	if whole || freeMiB<<20 < reserveSize+folderNeeds<<20 {
+	if whole || freeMiB<<20 < reserveSize+minFreeMiB<<20 {
 		return
 	}
 
@@ -45,7 +45,7 @@ func (r *reserve) refill(freeMiB int64) {
 
 // freeIfFull shrinks the reserve by one step if err means that the disk is full, and reports whether the caller should
 // try again. The last half of the reserve is only for work that will free space, which makesRoom indicates.
-func (r *reserve) spend(err error, makesRoom bool) bool {
+func (r *diskReserve) freeIfFull(err error, makesRoom bool) bool {
 	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {
 		return false
 	}
@@ -60,7 +60,7 @@ func (r *reserve) spend(err error, makesRoom bool) bool {
 }
 
 // isLeaving reports whether a guest must stop or migrate to another host.
-func leaves(b *agentpb.Boot) bool {
+func isLeaving(b *agentpb.Boot) bool {
 	return b.GetWant() != agentpb.Boot_WANT_RUNNING || b.GetTo() != nil || b == nil
 }
 
@@ -68,6 +68,6 @@ func leaves(b *agentpb.Boot) bool {
 // space.
 func makesRoom(u *agentpb.Update) bool {
 	return len(u.Del) > 0 || slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool {
-		return (i.GetBoot() != nil && leaves(i.GetBoot())) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil
+		return (i.GetBoot() != nil && isLeaving(i.GetBoot())) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil
 	})
 }

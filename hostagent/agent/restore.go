@@ -10,38 +10,38 @@ import (
 )
 
 // restoreCacheSize is the size of the read-ahead cache, in bytes, for reading a whole snapshot.
-const restoreCache = 64 << 20
+const restoreCacheSize = 64 << 20
 
 // createFromSnapshot creates a volume's file from its snapshot, unless the file exists. If the volume cannot be used
 // while it is still loading, the whole snapshot is copied first, and the result is boot.ErrNotYet until the copy is
 // complete.
-func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) error {
+func (s *snapshots) createFromSnapshot(ctx context.Context, want *agentpb.Volume) error {
 	if err := s.restoreFirmware(ctx, want); err != nil {
 		return err
 	}
 
-	if s.a.loading.takes(want) {
-		return s.a.loading.make(ctx, want)
+	if s.a.loader.loadsLazily(want) {
+		return s.a.loader.createOverlay(ctx, want)
 	}
 
-	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
+	if _, err := s.a.describeVolume(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	} else if want.Exists {
-		return noFile(want.Id, err)
+		return missingFileFailure(want.Id, err)
 	}
-	return s.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error {
-		return s.unusable(want, s.restore(ctx, want, s.a.cfg.Images.Driver(want.Id)))
+	return s.a.fetches.waitOrFail(ctx, want.Id, func(ctx context.Context, _ string) error {
+		return s.asBootFailure(want, s.restore(ctx, want, s.a.cfg.Images.Driver(want.Id)))
 	})
 }
 
 // restore fills a volume's file from its snapshot. It serves the snapshot on an NBD (network block device) socket, from
 // which qemu-img copies it into the file.
 func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imagestore.Driver) error {
-	spec, err := s.a.unlocked(ctx, want)
+	spec, err := s.a.specWithPassphrase(ctx, want)
 	if err != nil {
 		return err
 	}
-	return s.readLine(ctx, want, func(line *repository.Line) error {
+	return s.readLine(ctx, want, func(line *repository.Lineage) error {
 		return s.maker.Disks.Serve(ctx, line, want.Snapshot, func(url string) error {
 			spec.URL = url
 			return into.Create(ctx, spec)

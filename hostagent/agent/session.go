@@ -15,18 +15,18 @@ import (
 
 // runSessions keeps a session with a server open until ctx ends. Losing the session does not affect running guests,
 // because the agent continues with its saved assignments.
-func (a *Agent) dial(ctx context.Context) {
+func (a *Agent) runSessions(ctx context.Context) {
 	var next *link
 	for ctx.Err() == nil {
 		if next == nil {
-			if next = a.find(ctx); next == nil {
+			if next = a.connect(ctx); next == nil {
 				return
 			}
 		}
 
 		l := next
 		var err error
-		next, err = a.session(ctx, l)
+		next, err = a.runSession(ctx, l)
 		l.close()
 		if ctx.Err() != nil {
 			break
@@ -46,7 +46,7 @@ func (a *Agent) dial(ctx context.Context) {
 
 // runSession exchanges messages with a server until the stream fails, or until another server has accepted this host.
 // In the second case it returns the new session.
-func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
+func (a *Agent) runSession(ctx context.Context, l *link) (other *link, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(ctx, l.cancel)()
@@ -55,30 +55,30 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 		return nil, errors.New("the host's storage has changed")
 	}
 
-	a.control.Store(l.conn)
-	defer a.control.CompareAndSwap(l.conn, nil)
+	a.controlConn.Store(l.conn)
+	defer a.controlConn.CompareAndSwap(l.conn, nil)
 	bulk := &bulkLink{dial: func() (*grpc.ClientConn, error) { return a.cfg.Dial(l.server) }}
 	a.bulk.Store(bulk)
 	defer bulk.close()
 
-	a.reports.reset() // a new session receives all statuses
+	a.reports.markAllUnsent() // a new session receives all statuses
 	a.lease.reset()
 	a.serverAnswered()
 
 	sent, found := make(chan error, 1), make(chan *link, 1)
 	go func() {
 		defer cancel()
-		sent <- a.upward(ctx, l.stream, l.beat)
+		sent <- a.sendLoop(ctx, l.stream, l.heartbeatInterval)
 	}()
 	go func() {
-		other := a.elsewhere(ctx, l)
+		other := a.watchForNewLeader(ctx, l)
 		if other != nil {
 			cancel()
 		}
 		found <- other
 	}()
 
-	err = a.downward(ctx, l.conn, l.stream)
+	err = a.receiveLoop(ctx, l.conn, l.stream)
 	cancel()
 	err = errors.Join(err, <-sent)
 	return <-found, err
@@ -88,8 +88,8 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 // session with that leader. It returns nil if ctx ends first. A paused or partitioned server keeps its connections
 // open, and the host's lease would expire before they time out. A leader that is only slow keeps its session, because
 // no other server accepts the host.
-func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
-	patience := max(l.beat*2/5, 50*time.Millisecond)
+func (a *Agent) watchForNewLeader(ctx context.Context, l *link) *link {
+	patience := max(l.heartbeatInterval*2/5, 50*time.Millisecond)
 	tick := time.NewTicker(patience / 4)
 	defer tick.Stop()
 	for {
@@ -98,13 +98,13 @@ func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 			return nil
 		case <-tick.C:
 		}
-		if a.lease.silence() < patience {
+		if a.lease.longestUnanswered() < patience {
 			continue
 		}
 
 		search, stop := context.WithCancel(ctx)
 		a.lease.whenAnswered(stop)
-		other := a.find(search, l.server)
+		other := a.connect(search, l.server)
 		stop()
 		if other != nil {
 			return other
@@ -113,7 +113,7 @@ func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 }
 
 // sendLoop sends status reports, replies to commands and heartbeats to the server.
-func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient, every time.Duration) error {
+func (a *Agent) sendLoop(ctx context.Context, stream agentpb.Control_SessionClient, every time.Duration) error {
 	beat := time.NewTicker(max(every, 10*time.Millisecond))
 	defer beat.Stop()
 	a.beatNow() // send the first heartbeat immediately
@@ -123,14 +123,14 @@ func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient
 		case <-ctx.Done():
 			return nil
 		case <-a.reports.wake:
-			r := a.reports.take()
+			r := a.reports.takeUnsent()
 			if r == nil {
 				continue
 			}
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: r}}
 		case r := <-a.replies:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Reply{Reply: r}}
-		case <-a.beats:
+		case <-a.heartbeatRequests:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}
 		case <-beat.C:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}
@@ -143,8 +143,8 @@ func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient
 }
 
 // receiveLoop receives and handles the server's messages: assignments, leases, lists of servers and commands.
-func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agentpb.Control_SessionClient) error {
-	var parts gathered
+func (a *Agent) receiveLoop(ctx context.Context, conn *grpc.ClientConn, stream agentpb.Control_SessionClient) error {
+	var parts updateAssembler
 	for {
 		msg, err := stream.Recv()
 		switch {
@@ -165,16 +165,16 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 			}
 
 			// Save the update before acting on it. If the disk is full, free some reserved space and retry.
-			a.assigning.Lock()
-			changed, err := a.set.Apply(update)
-			for a.reserve.spend(err, err != nil && makesRoom(update)) {
-				changed, err = a.set.Apply(update)
+			a.assignMu.Lock()
+			changed, err := a.assignments.Apply(update)
+			for a.reserve.freeIfFull(err, err != nil && makesRoom(update)) {
+				changed, err = a.assignments.Apply(update)
 			}
-			a.assigning.Unlock()
+			a.assignMu.Unlock()
 
 			if err != nil {
 				if !errors.Is(err, assigned.ErrGap) {
-					a.refuse(update, err)
+					a.rejectBoots(update, err)
 					select { // allow time to send the failure report before the session ends
 					case <-ctx.Done():
 					case <-time.After(time.Second):
@@ -184,14 +184,14 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 			}
 
 			failpoint.Hit("agent.assigned")
-			a.snapshots.held.informed.Store(true)
-			a.wake(changed)
+			a.snapshots.held.confirmed.Store(true)
+			a.hintLoops(changed)
 		case *agentpb.ToAgent_Lease:
-			a.leased(k.Lease)
+			a.extendLease(k.Lease)
 		case *agentpb.ToAgent_Servers:
-			a.cfg.Found(k.Servers)
+			a.cfg.OnServers(k.Servers)
 		case *agentpb.ToAgent_Command:
-			a.commands.Go(func() { a.command(ctx, conn, k.Command) })
+			a.commands.Go(func() { a.runCommand(ctx, conn, k.Command) })
 		}
 	}
 }
@@ -206,7 +206,7 @@ func (c *Config) underlay() string {
 
 // migrationAddress returns the address at which other hosts' agents reach this agent, or "" if it accepts no
 // migrations.
-func (c *Config) migration() string {
+func (c *Config) migrationAddress() string {
 	if c.Peers == nil {
 		return ""
 	}

@@ -17,7 +17,7 @@ import (
 var errNoRepository = errors.New("this host has no snapshot repository")
 
 // writeReportInterval is how often the servers are told that a snapshot is still receiving blocks.
-const writtenEvery = 4 * time.Minute
+const writeReportInterval = 4 * time.Minute
 
 func (s *snapshots) putBlock(ctx context.Context, b *agentpb.PutBlock) error {
 	if s.place == nil {
@@ -27,7 +27,7 @@ func (s *snapshots) putBlock(ctx context.Context, b *agentpb.PutBlock) error {
 		return err
 	}
 	if s.a.reports.snapshotState(b.Snapshot) == agentpb.SnapshotStatus_PENDING {
-		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: b.Snapshot, Begun: true, Written: time.Now().Truncate(writtenEvery).Unix()})
+		s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: b.Snapshot, Begun: true, Written: time.Now().Truncate(writeReportInterval).Unix()})
 	}
 	return nil
 }
@@ -54,25 +54,25 @@ func (s *snapshots) listBlocks(ctx context.Context, l *agentpb.ListBlocks) ([]by
 }
 
 // completeUpload completes a snapshot from the blocks that the user uploaded.
-func (s *snapshots) upload(ctx context.Context, want *agentpb.Snapshot) (time.Duration, error) {
+func (s *snapshots) completeUpload(ctx context.Context, want *agentpb.Snapshot) (time.Duration, error) {
 	if s.place == nil {
 		return 0, errNoRepository
 	}
 
-	key, err := s.a.lineKey(ctx, want.Id, want.Key)
+	key, err := s.a.snapshotKey(ctx, want.Id, want.Key)
 	if err != nil {
-		return s.ended(ctx, want, 0, err), nil
+		return s.reportResult(ctx, want, 0, err), nil
 	}
 	want = proto.Clone(want).(*agentpb.Snapshot)
 	want.Key = key
 
 	progress := func(percent int) {
-		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
+		s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}
 	stored, err := s.place.Finish(ctx, want, progress)
 	if s.maker == nil && want.Parent != "" && errors.Is(err, repository.ErrNotFound) { // simulated volumes are empty
 		want.Parent = ""
 		stored, err = s.place.Finish(ctx, want, progress)
 	}
-	return s.ended(ctx, want, stored, err), nil
+	return s.reportResult(ctx, want, stored, err), nil
 }

@@ -19,38 +19,38 @@ import (
 
 // create takes a snapshot, together with the other pending snapshots of the same guest, because the hypervisor exposes
 // only one point-in-time view of a guest at a time. It returns the delay before the next attempt, or zero.
-func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
-	of := cmp.Or(s.a.set.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
-	if (want.Replica && s.isStarting(of)) || !s.take(of) {
+func (s *snapshots) create(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
+	owner := cmp.Or(s.a.assignments.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
+	if (want.Replica && s.isStarting(owner)) || !s.tryLock(owner) {
 		return 200 * time.Millisecond, nil
 	}
-	defer func() { s.free(of, again) }()
+	defer func() { s.unlock(owner, again) }()
 
-	g, written, again, err := s.guest(ctx, s.a.set.Volume(want.VolumeId).GetInstanceId())
+	g, written, again, err := s.findGuest(ctx, s.a.assignments.Volume(want.VolumeId).GetInstanceId())
 	if again != 0 || err != nil {
 		return again, err
 	}
 
 	maker := *s.maker
 	// A file system's NFS server takes the place of the guest, and the snapshot may be of any point in time.
-	if s.a.fileSystems.runs(of) {
-		g, maker.Backups = snapshot.Guest{Instance: of}, s.a.cfg.FileServers
+	if s.a.fileSystems.serverRuns(owner) {
+		g, maker.Backups = snapshot.Guest{Instance: owner}, s.a.cfg.FileServers
 	}
 
 	reading, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	// Prepare a job for each snapshot of the batch.
 	var jobs, files []*snapshot.Job // jobs are read through the guest's QEMU, and files directly
-	for _, x := range s.together(ctx, want.Replica, of, g) {
+	for _, x := range s.nextBatch(ctx, want.Replica, owner, g) {
 		reader := s.readerOf(x.VolumeId, g)
-		at, err := s.file(ctx, x.VolumeId, reader)
+		at, err := s.prepareFile(ctx, x.VolumeId, reader)
 		if err == nil {
 			var j *snapshot.Job
-			if j, err = s.job(ctx, x, reader, at, written && reader == g, &again); err == nil && x.Replica {
+			if j, err = s.newJob(ctx, x, reader, at, written && reader == g, &again); err == nil && x.Replica {
 				var done func()
 				if done, err = s.prepareReplica(ctx, j); err == nil {
-					s.replicas.sending.Store(of, true)
-					defer s.replicas.sending.Delete(of)
+					s.replicas.sending.Store(owner, true)
+					defer s.replicas.sending.Delete(owner)
 					defer done()
 				}
 			}
@@ -64,22 +64,22 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 			}
 		}
 
-		again = max(again, s.ended(ctx, x, 0, err))
+		again = max(again, s.reportResult(ctx, x, 0, err))
 		// The other snapshots of its group must wait for this one.
 		if x.Moment != "" && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			return again, nil
 		}
 	}
 
-	s.reading(files, func() { cancel(boot.ErrNotYet) })
-	defer s.reading(files, nil)
+	s.setFileReaders(files, func() { cancel(boot.ErrNotYet) })
+	defer s.setFileReaders(files, nil)
 	if want.Replica {
 		// Check again: a guest that began to start before setFileReaders could not cancel the reads.
-		if s.isStarting(of) {
+		if s.isStarting(owner) {
 			return 200 * time.Millisecond, nil
 		}
 		if err := s.finishLoading(reading, files); err != nil {
-			return s.ended(ctx, want, 0, err), nil
+			return s.reportResult(ctx, want, 0, err), nil
 		}
 	}
 
@@ -100,13 +100,13 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 
 // tryLock reserves an instance or a detached volume for one snapshot operation. It returns false if the owner is
 // locked, or is in the pause that unlock has set.
-func (s *snapshots) take(of string) bool {
+func (s *snapshots) tryLock(owner string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if until, is := s.busy[of]; is && (until.IsZero() || time.Now().Before(until)) {
+	if until, is := s.busy[owner]; is && (until.IsZero() || time.Now().Before(until)) {
 		return false
 	}
-	s.busy[of] = time.Time{}
+	s.busy[owner] = time.Time{}
 	return true
 }
 
@@ -117,7 +117,7 @@ func (s *snapshots) preempt(volume string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if until, is := s.busy[volume]; is && until.IsZero() {
-		if end := s.files[volume]; end != nil {
+		if end := s.fileReaders[volume]; end != nil {
 			end()
 		}
 		s.preempted[volume] = true
@@ -132,23 +132,23 @@ func (s *snapshots) preempt(volume string) bool {
 const preemptLimit = 20 * time.Second
 
 // unlock releases the lock from tryLock or preempt. tryLock keeps failing for the given pause.
-func (s *snapshots) free(of string, pause time.Duration) {
+func (s *snapshots) unlock(owner string, pause time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	if s.preempted[of] {
+	if s.preempted[owner] {
 		pause = max(pause, preemptLimit)
-		delete(s.preempted, of)
+		delete(s.preempted, owner)
 	}
-	s.busy[of] = time.Now().Add(pause)
+	s.busy[owner] = time.Now().Add(pause)
 	if pause == 0 {
-		delete(s.busy, of)
+		delete(s.busy, owner)
 	}
 }
 
 // findGuest returns an instance's current guest, or the zero Guest if it has none. written is false if the guest is
 // paused. If again is positive, the guest is starting or hibernating, and the caller must retry after that delay.
-func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.Guest, written bool, again time.Duration, err error) {
+func (s *snapshots) findGuest(ctx context.Context, instance string) (found snapshot.Guest, written bool, again time.Duration, err error) {
 	if instance == "" {
 		return found, false, 0, nil
 	}
@@ -159,7 +159,7 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 	}
 
 	for _, g := range guests {
-		if g.State == hypervisor.Paused && (s.a.set.Boot(instance).GetHibernate() || s.a.exec.Restoring(instance)) {
+		if g.State == hypervisor.Paused && (s.a.assignments.Boot(instance).GetHibernate() || s.a.executor.Restoring(instance)) {
 			return found, false, 200 * time.Millisecond, nil // QEMU has released the disks, or has not opened them yet
 		}
 		if g.State != hypervisor.Ended {
@@ -167,7 +167,7 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 		}
 	}
 
-	if b := s.a.set.Boot(instance); b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseEnded {
+	if b := s.a.assignments.Boot(instance); b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseEnded {
 		return found, false, 100 * time.Millisecond, nil
 	}
 	return found, false, 0, nil
@@ -177,15 +177,15 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 // has at most one snapshot of each volume. Snapshots with the same Moment form a group, which is included completely or
 // not at all. Snapshots that wait for a reboot are left out until the guest has rebooted. The batch has only replicas
 // if replicas is true, and otherwise none.
-func (s *snapshots) together(ctx context.Context, replicas bool, of string, g snapshot.Guest) (out []*agentpb.Snapshot) {
+func (s *snapshots) nextBatch(ctx context.Context, replicas bool, owner string, g snapshot.Guest) (out []*agentpb.Snapshot) {
 	var all []*agentpb.Snapshot
-	s.a.set.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
+	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
 	all = slices.DeleteFunc(all, func(x *agentpb.Snapshot) bool { return x.Replica != replicas })
 	slices.SortFunc(all, func(a, b *agentpb.Snapshot) int { return cmp.Compare(a.VolumeId, b.VolumeId) })
 
 	moments := map[string][]*agentpb.Snapshot{}
 	for _, x := range all {
-		if x.VolumeId != "" && cmp.Or(s.a.set.Volume(x.VolumeId).GetInstanceId(), x.VolumeId) == of && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
+		if x.VolumeId != "" && cmp.Or(s.a.assignments.Volume(x.VolumeId).GetInstanceId(), x.VolumeId) == owner && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			moment := cmp.Or(x.Moment, x.Id)
 			moments[moment] = append(moments[moment], x)
 		}
@@ -214,10 +214,10 @@ const rebootLimit = 5 * time.Minute
 // after rebootLimit.
 func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Guest) bool {
 	s.mu.Lock()
-	since, waits := s.asked[moment]
+	since, waits := s.rebootRequested[moment]
 	if !waits {
 		since = time.Now()
-		s.asked[moment] = since
+		s.rebootRequested[moment] = since
 	}
 	s.mu.Unlock()
 
@@ -232,18 +232,18 @@ var errNoVolume = errors.New("the volume's file is not on this host")
 
 // prepareFile returns the location of a volume's file, and makes sure that a snapshot can read it. It creates the file
 // of a volume that no guest has used yet.
-func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (at imagestore.Location, err error) {
-	want := s.a.set.Volume(volume)
+func (s *snapshots) prepareFile(ctx context.Context, volume string, g snapshot.Guest) (at imagestore.Location, err error) {
+	want := s.a.assignments.Volume(volume)
 	v, err := s.a.cfg.Images.Volume(volume)
 	if want != nil {
-		v, err = s.a.describe(ctx, want)
+		v, err = s.a.describeVolume(ctx, want)
 	}
 
 	// The volume is still loading, so its missing blocks must be readable from its source snapshot.
 	if err == nil && v.Source != "" && want != nil {
 		if g == (snapshot.Guest{}) {
-			err = s.a.loading.ready(ctx, want)
-		} else if s.away(ctx, want) { // QEMU would block on its reads from the repository
+			err = s.a.loader.prepareOpen(ctx, want)
+		} else if s.sourceUnreachable(ctx, want) { // QEMU would block on its reads from the repository
 			err = boot.ErrNotYet
 		}
 	}
@@ -251,7 +251,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	// The file is an overlay that stores the path of its image. Correct the path in case the store has moved.
 	if err == nil && v.Image != "" && want != nil && g == (snapshot.Guest{}) {
 		var spec imagestore.Spec
-		if spec, err = s.a.unlocked(ctx, want); err == nil {
+		if spec, err = s.a.specWithPassphrase(ctx, want); err == nil {
 			err = s.a.cfg.Images.Relink(ctx, spec)
 		}
 	}
@@ -277,13 +277,13 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	if _, err := port.Volume(ctx, volume); err != nil {
 		return at, err
 	}
-	v, err = s.a.describe(ctx, want)
+	v, err = s.a.describeVolume(ctx, want)
 	return v.Location, err
 }
 
 // sourceUnreachable reports whether the repository from which a volume loads is unreachable.
-func (s *snapshots) away(ctx context.Context, want *agentpb.Volume) bool {
-	r, err := s.holding(ctx, want.SnapshotRepository)
+func (s *snapshots) sourceUnreachable(ctx context.Context, want *agentpb.Volume) bool {
+	r, err := s.repositoryFor(ctx, want.SnapshotRepository)
 	if err == nil {
 		err = r.Reach(ctx)
 	}
@@ -292,12 +292,12 @@ func (s *snapshots) away(ctx context.Context, want *agentpb.Volume) bool {
 
 // newJob builds the snapshot.Job for a snapshot. The servers store each progress report, so progress is reported at
 // most ten times.
-func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, at imagestore.Location, written bool, again *time.Duration) (*snapshot.Job, error) {
-	key, err := s.a.lineKey(ctx, want.Id, want.Key)
+func (s *snapshots) newJob(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, at imagestore.Location, written bool, again *time.Duration) (*snapshot.Job, error) {
+	key, err := s.a.snapshotKey(ctx, want.Id, want.Key)
 	if err != nil {
 		return nil, err
 	}
-	passphrase, err := s.a.passphrase(ctx, s.a.set.Volume(want.VolumeId))
+	passphrase, err := s.a.passphrase(ctx, s.a.assignments.Volume(want.VolumeId))
 	if err != nil {
 		return nil, err
 	}
@@ -315,25 +315,25 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	return &snapshot.Job{
 		Snapshot: want, Files: files, LineKey: key, Passphrase: passphrase, Location: at, Scratch: s.a.cfg.Images.Scratch(want.VolumeId), Written: written && (want.Begun || s.begun[want.Id]),
 		Begun: func() {
-			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
+			s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
 			if g.Instance == "" || g.Instance == want.VolumeId {
 				return // the file is not read through a guest, so a starting guest must still wait for this snapshot
 			}
 			s.mu.Lock()
 			s.begun[want.Id] = true
 			s.mu.Unlock()
-			s.a.boots.Hint(g.Instance)
+			s.a.bootLoop.Hint(g.Instance)
 		},
 		Progress: func(percent int) {
-			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
+			s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 		},
-		Wanted: func() bool { return s.a.set.Item("snapshot/"+want.Id) != nil },
+		Wanted: func() bool { return s.a.assignments.Item("snapshot/"+want.Id) != nil },
 		Done: func(stored int64, err error) {
 			if err == nil {
-				s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, State: agentpb.SnapshotStatus_COMPLETED, Stored: stored, UefiData: variables})
+				s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, State: agentpb.SnapshotStatus_COMPLETED, Stored: stored, UefiData: variables})
 				return
 			}
-			*again = max(*again, s.ended(ctx, want, stored, err))
+			*again = max(*again, s.reportResult(ctx, want, stored, err))
 		},
 	}, nil
 }
@@ -344,7 +344,7 @@ const maxTries = 5
 
 // reportResult reports the result of a snapshot attempt to the servers, and returns the delay before a retry. Zero
 // means no retry.
-func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored int64, err error) (again time.Duration) {
+func (s *snapshots) reportResult(ctx context.Context, want *agentpb.Snapshot, stored int64, err error) (again time.Duration) {
 	status := &agentpb.SnapshotStatus{Id: want.Id}
 	switch {
 	case err == nil:
@@ -353,7 +353,7 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 		return 100 * time.Millisecond
 	case errors.Is(err, snapshot.ErrUnwanted), ctx.Err() != nil:
 		return 0
-	case s.final(want, err):
+	case s.isFinalFailure(want, err):
 		s.a.cfg.Log.Error("snapshot failed", "snapshot", want.Id, "volume", want.VolumeId, "err", err)
 		status.State, status.Message = agentpb.SnapshotStatus_FAILED, err.Error()
 		status.NoRoom = want.Replica && errors.Is(err, repository.ErrFull)
@@ -366,7 +366,7 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 		again = time.Second
 	}
 
-	s.a.reports.snapshot(status)
+	s.a.reports.setSnapshot(status)
 	return again
 }
 
@@ -374,7 +374,7 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 func (s *snapshots) removeFailed(ctx context.Context, id string) {
 	// Remove nothing without a session. The servers may have reassigned the snapshot to another host, which writes to
 	// the same folder.
-	if s.place == nil || s.a.control.Load() == nil || s.a.set.Item("snapshot/"+id) == nil {
+	if s.place == nil || s.a.controlConn.Load() == nil || s.a.assignments.Item("snapshot/"+id) == nil {
 		return
 	}
 
@@ -388,7 +388,7 @@ func (s *snapshots) removeFailed(ctx context.Context, id string) {
 // isFinalFailure counts a failed attempt, and reports whether the snapshot fails permanently. If the guest ended during
 // the snapshot, the next attempt uses the disk's current content, and fails if the guest has written to the disk since.
 // A multi-volume snapshot that had begun is not retried, because its common point in time is lost.
-func (s *snapshots) final(want *agentpb.Snapshot, err error) bool {
+func (s *snapshots) isFinalFailure(want *agentpb.Snapshot, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -408,13 +408,13 @@ var finalErrors = []error{
 
 // setFileReaders records that the jobs' volumes are being read directly from their files, and the function that cancels
 // the reads. A nil function records that the reads have ended.
-func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
+func (s *snapshots) setFileReaders(jobs []*snapshot.Job, end context.CancelFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, j := range jobs {
-		s.files[j.VolumeId] = end
+		s.fileReaders[j.VolumeId] = end
 		if end == nil {
-			delete(s.files, j.VolumeId)
+			delete(s.fileReaders, j.VolumeId)
 		}
 	}
 }
@@ -422,14 +422,14 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 // readsFile reports whether a snapshot is reading a volume's file directly. If the volume's guest is about to start, it
 // also cancels that read. The snapshot is then taken through the guest's QEMU, before the guest executes its first
 // instruction. If the guest is already running, the read continues, and the volume is attached afterwards.
-func (s *snapshots) reads(volume string) bool {
-	instance := s.a.set.Volume(volume).GetInstanceId()
-	b := s.a.set.Boot(instance)
+func (s *snapshots) readsFile(volume string) bool {
+	instance := s.a.assignments.Volume(volume).GetInstanceId()
+	b := s.a.assignments.Boot(instance)
 	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	end := s.files[volume]
+	end := s.fileReaders[volume]
 	if end != nil && begins {
 		end()
 	}

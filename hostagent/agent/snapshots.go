@@ -25,11 +25,11 @@ import (
 // are stored in a repository, which is a folder or a bucket. A chain of incremental snapshots that share blocks is
 // called a line.
 type snapshots struct {
-	a     *Agent
-	maker *snapshot.Maker  // nil on a simulated host
-	moves longlock.RWMutex // write-locked while the repository moves to another location
-	place *snapshot.Place  // the repository's location; a simulated host has it only for uploaded blocks
-	loop  *loop.Loop[string]
+	a          *Agent
+	maker      *snapshot.Maker  // nil on a simulated host
+	relocateMu longlock.RWMutex // write-locked while the repository moves to another location
+	place      *snapshot.Place  // the repository's location; a simulated host has it only for uploaded blocks
+	loop       *loop.Loop[string]
 
 	replicas replicas
 	held     *heldDisks
@@ -39,9 +39,9 @@ type snapshots struct {
 	begun map[string]bool
 	// fileReaders maps each volume whose file is being read directly, without a guest, to the function that cancels the
 	// read.
-	files map[string]context.CancelFunc
-	tries map[string]int       // the number of failed attempts, by snapshot
-	asked map[string]time.Time // when each group of snapshots began to wait for its guest's reboot
+	fileReaders     map[string]context.CancelFunc
+	tries           map[string]int       // the number of failed attempts, by snapshot
+	rebootRequested map[string]time.Time // when each group of snapshots began to wait for its guest's reboot
 	// busy contains the instances and detached volumes that cannot start a new snapshot. The value is zero while a
 	// snapshot is in progress, and otherwise the earliest time for the next snapshot.
 	busy map[string]time.Time
@@ -53,7 +53,7 @@ type snapshots struct {
 
 func newSnapshots(a *Agent) *snapshots {
 	s := &snapshots{
-		a: a, begun: map[string]bool{}, files: map[string]context.CancelFunc{}, tries: map[string]int{}, asked: map[string]time.Time{},
+		a: a, begun: map[string]bool{}, fileReaders: map[string]context.CancelFunc{}, tries: map[string]int{}, rebootRequested: map[string]time.Time{},
 		busy: map[string]time.Time{}, preempted: map[string]bool{}, collected: map[string]*agentpb.Line{},
 	}
 
@@ -65,7 +65,7 @@ func newSnapshots(a *Agent) *snapshots {
 		}
 		s.maker = &snapshot.Maker{Place: s.place, Disks: a.cfg.Disks, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
 		s.maker.Backups, _ = a.cfg.Hypervisor.(hypervisor.Backuper)
-		a.exec.Ready = s.ready
+		a.executor.Ready = s.readyToStart
 	} else if a.cfg.DataDir != "" {
 		dir := filepath.Join(a.cfg.DataDir, "simulated-snapshots")
 		s.place = &snapshot.Place{Location: dir, Known: filepath.Join(dir, ".known")}
@@ -74,7 +74,7 @@ func newSnapshots(a *Agent) *snapshots {
 	s.setUpReplicas()
 	s.held = newHeldDisks(a)
 	s.loop = &loop.Loop[string]{
-		Name: "snapshot", Do: s.do, Keys: s.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 7 * 24 * time.Hour,
+		Name: "snapshot", Do: s.reconcile, Keys: s.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 7 * 24 * time.Hour,
 		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
 	}
 	return s
@@ -92,7 +92,7 @@ func (s *snapshots) run(ctx context.Context) {
 func (s *snapshots) keys() iter.Seq[string] {
 	var all []string
 	for _, kind := range []string{"snapshot/", "line/"} {
-		s.a.set.Each(kind, func(i *agentpb.Item) { all = append(all, i.Key) })
+		s.a.assignments.Each(kind, func(i *agentpb.Item) { all = append(all, i.Key) })
 	}
 	return slices.Values(all)
 }
@@ -113,8 +113,8 @@ func (s *snapshots) repository(ctx context.Context) (id, place string) {
 }
 
 // hasPending reports whether a volume has a pending snapshot.
-func (s *snapshots) wanted(volume string) (wanted bool) {
-	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
+func (s *snapshots) hasPending(volume string) (wanted bool) {
+	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
 		wanted = wanted || (x.VolumeId == volume && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING)
 	})
@@ -124,14 +124,14 @@ func (s *snapshots) wanted(volume string) (wanted bool) {
 // readyToStart implements boot.Executor.Ready. It delays a guest's start until the pending snapshots of its volumes
 // have begun, so that they contain none of the guest's new writes. Replicas (snapshots for failover) do not delay a
 // start.
-func (s *snapshots) ready(b *agentpb.Boot) error {
+func (s *snapshots) readyToStart(b *agentpb.Boot) error {
 	var waits error
-	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
+	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
 		s.mu.Lock()
 		begun := s.begun[x.Id]
 		s.mu.Unlock()
-		writable := hasVolume(b, x.VolumeId) && !s.a.set.Volume(x.VolumeId).GetCd()
+		writable := hasVolume(b, x.VolumeId) && !s.a.assignments.Volume(x.VolumeId).GetCd()
 		if !begun && writable && !x.Replica && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			s.loop.Hint(i.Key)
 			waits = boot.ErrNotYet
@@ -153,15 +153,15 @@ func (s *snapshots) forgetVolume(id string) error {
 }
 
 // reconcile creates one snapshot, or garbage-collects one line, depending on the key.
-func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
-	s.moves.RLock()
-	defer s.moves.RUnlock()
+func (s *snapshots) reconcile(ctx context.Context, key string) (time.Duration, error) {
+	s.relocateMu.RLock()
+	defer s.relocateMu.RUnlock()
 
-	item := s.a.set.Item(key)
-	if l := item.GetLine(); l != nil && (s.a.transfers.works(l.Deleted) || s.held.writes(l.Deleted)) {
+	item := s.a.assignments.Item(key)
+	if l := item.GetLine(); l != nil && (s.a.transfers.writesAny(l.Deleted) || s.held.writesAny(l.Deleted)) {
 		return 200 * time.Millisecond, nil
 	} else if l != nil {
-		return 0, s.collect(ctx, l)
+		return 0, s.collectGarbage(ctx, l)
 	}
 
 	id := strings.TrimPrefix(key, "snapshot/")
@@ -170,9 +170,9 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		s.mu.Lock()
 		delete(s.begun, id)
 		delete(s.tries, id)
-		maps.DeleteFunc(s.asked, func(_ string, since time.Time) bool { return time.Since(since) > 2*rebootLimit })
+		maps.DeleteFunc(s.rebootRequested, func(_ string, since time.Time) bool { return time.Since(since) > 2*rebootLimit })
 		s.mu.Unlock()
-		s.a.reports.forgetSnapshots(s.assigned)
+		s.a.reports.forgetSnapshots(s.isAssigned)
 		return 0, nil
 	}
 
@@ -185,29 +185,29 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		return 0, nil
 	}
 	if want.Upload != nil {
-		return s.upload(ctx, want)
+		return s.completeUpload(ctx, want)
 	}
 	if s.maker == nil {
 		variables, err := s.a.variablesForImage(want, nil)
 		if err == nil {
-			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, UefiData: variables})
+			s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, UefiData: variables})
 		}
 		return 0, err
 	}
 	if want.VolumeId == "" {
 		stored, err := s.copy(ctx, want)
-		return s.ended(ctx, want, stored, err), nil
+		return s.reportResult(ctx, want, stored, err), nil
 	}
 	if want.Replica {
 		s.replicas.loop.Hint(key)
 		return 0, nil
 	}
-	return s.make(ctx, want)
+	return s.create(ctx, want)
 }
 
 // copy creates a snapshot as a copy of another snapshot.
 func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored int64, err error) {
-	key, err := s.a.lineKey(ctx, want.Id, want.Key)
+	key, err := s.a.snapshotKey(ctx, want.Id, want.Key)
 	if err != nil {
 		return 0, err
 	}
@@ -216,9 +216,9 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 	}
 
 	progress := func(percent int) {
-		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
+		s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}
-	err = s.readLine(ctx, &agentpb.Volume{Snapshot: want.Source, SnapshotAt: want.SourceAt}, func(from *repository.Line) error {
+	err = s.readLine(ctx, &agentpb.Volume{Snapshot: want.Source, SnapshotAt: want.SourceAt}, func(from *repository.Lineage) error {
 		stored, err = s.maker.Reencrypt(ctx, want, key, from, progress)
 		return err
 	})
@@ -228,17 +228,17 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 // collectGarbage removes the blocks of a line that no snapshot needs any more. It has to scan the whole line, so it
 // runs only if something has changed since the last run: another snapshot was deleted, or a snapshot that may refer to
 // the deleted blocks (an heir) is gone.
-func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
-	s.a.reports.forgetSnapshots(s.assigned)
+func (s *snapshots) collectGarbage(ctx context.Context, l *agentpb.Line) error {
+	s.a.reports.forgetSnapshots(s.isAssigned)
 	gone := l.Deleted
 	if s.maker != nil {
 		s.mu.Lock()
 		last := s.collected[l.Id]
 		s.mu.Unlock()
-		if last != nil && within(last.Heirs, l.Heirs) && within(l.Deleted, last.Deleted) {
+		if last != nil && isSubset(last.Heirs, l.Heirs) && isSubset(l.Deleted, last.Deleted) {
 			return nil
 		}
-		s.awaitAdmittedWrites()
+		s.awaitReplicaWrites()
 		var err error
 		gone, err = s.removeBlocks(ctx, l)
 		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) || errors.Is(err, snapshot.ErrNotOwner) {
@@ -256,19 +256,19 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 	}
 
 	for _, id := range gone {
-		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_GONE})
+		s.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_GONE})
 	}
 	return nil
 }
 
 // removeBlocks deletes a line's unneeded blocks, and returns the deleted snapshots that have no blocks left.
 func (s *snapshots) removeBlocks(ctx context.Context, l *agentpb.Line) (gone []string, err error) {
-	if _, err := s.holding(ctx, l.Repository); err != nil {
+	if _, err := s.repositoryFor(ctx, l.Repository); err != nil {
 		return nil, err
 	}
-	pool, _ := s.inPool(ctx, l.Repository)
+	pool, _ := s.findInPools(ctx, l.Repository)
 
-	key, err := s.a.lineKey(ctx, l.Deleted[0], l.Key)
+	key, err := s.a.snapshotKey(ctx, l.Deleted[0], l.Key)
 	// Without the key, none of the line's snapshots can be read, so no blocks need to be kept.
 	unreadable := errors.Is(err, errKeyGone)
 	switch {
@@ -285,15 +285,15 @@ func (s *snapshots) removeBlocks(ctx context.Context, l *agentpb.Line) (gone []s
 }
 
 // isSubset reports whether every element of some is in others.
-func within(some, others []string) bool {
+func isSubset(some, others []string) bool {
 	return !slices.ContainsFunc(some, func(x string) bool { return !slices.Contains(others, x) })
 }
 
 // isAssigned reports whether any assignment of this host still refers to the snapshot or export with the given ID.
-func (s *snapshots) assigned(id string) (is bool) {
-	if s.a.set.Item("snapshot/"+id) != nil || s.a.set.Item("export/"+id) != nil || s.a.set.Item("held/"+id) != nil {
+func (s *snapshots) isAssigned(id string) (is bool) {
+	if s.a.assignments.Item("snapshot/"+id) != nil || s.a.assignments.Item("export/"+id) != nil || s.a.assignments.Item("held/"+id) != nil {
 		return true
 	}
-	s.a.set.Each("line/", func(i *agentpb.Item) { is = is || slices.Contains(i.GetLine().Deleted, id) })
+	s.a.assignments.Each("line/", func(i *agentpb.Item) { is = is || slices.Contains(i.GetLine().Deleted, id) })
 	return is
 }

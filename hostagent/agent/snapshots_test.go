@@ -32,12 +32,12 @@ func TestSnapshotsWithoutAGuest(t *testing.T) {
 		return &agentpb.Item{Key: "snapshot/" + id, Value: &agentpb.Item_Snapshot{Snapshot: &agentpb.Snapshot{Id: id, VolumeId: volume, Moment: "snap-0", Key: make([]byte, 32)}}}
 	}
 	const one, two, lost = "vol-00000000000000001", "vol-00000000000000002", "vol-00000000000000003"
-	if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{
+	if _, err := a.assignments.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{
 		volume(one, false), volume(two, false), volume(lost, true), snapshot("snap-1", one), snapshot("snap-2", two), snapshot("snap-3", lost),
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if again, err := a.snapshots.do(t.Context(), "snapshot/snap-1"); again != 0 || err != nil {
+	if again, err := a.snapshots.reconcile(t.Context(), "snapshot/snap-1"); again != 0 || err != nil {
 		t.Errorf("again %v, %v", again, err)
 	}
 	want := map[string]agentpb.SnapshotStatus_State{"snap-1": agentpb.SnapshotStatus_COMPLETED, "snap-2": agentpb.SnapshotStatus_COMPLETED, "snap-3": agentpb.SnapshotStatus_FAILED}
@@ -46,8 +46,8 @@ func TestSnapshotsWithoutAGuest(t *testing.T) {
 			t.Errorf("%s is %v, want %v", id, got, state)
 		}
 	}
-	if len(a.snapshots.files)+len(a.snapshots.busy) > 0 {
-		t.Errorf("left: %v %v", a.snapshots.files, a.snapshots.busy)
+	if len(a.snapshots.fileReaders)+len(a.snapshots.busy) > 0 {
+		t.Errorf("left: %v %v", a.snapshots.fileReaders, a.snapshots.busy)
 	}
 }
 
@@ -62,7 +62,7 @@ func TestASnapshotWhoseGuestDied(t *testing.T) {
 		{"", io.ErrUnexpectedEOF, false}, {"snap-0", io.ErrUnexpectedEOF, true}, {"", snapshot.ErrTooLate, true},
 	} {
 		s := &snapshots{begun: map[string]bool{"snap-1": true}, tries: map[string]int{}}
-		if got := s.final(&agentpb.Snapshot{Id: "snap-1", Moment: c.moment}, c.err); got != c.final {
+		if got := s.isFinalFailure(&agentpb.Snapshot{Id: "snap-1", Moment: c.moment}, c.err); got != c.final {
 			t.Errorf("moment %q, %v: given up: %v", c.moment, c.err, got)
 		}
 		if !c.final && s.begun["snap-1"] {

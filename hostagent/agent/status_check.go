@@ -13,11 +13,11 @@ import (
 // the network.
 func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 	cfg := statuscheck.Config{
-		Pace:    a.pace,
-		Changed: func(instance string) { a.boots.Hint(instance) },
+		RunnableShare: a.runnableFraction,
+		Changed:       func(instance string) { a.bootLoop.Hint(instance) },
 	}
 	if a.cfg.Kernel != nil {
-		cfg.NewProbe = statuscheck.Network{Prefix: a.cfg.Prefix, VPC: a.set.VPC, LANPort: a.cfg.Kernel.LANPort, Log: a.cfg.Log}.NewProbe
+		cfg.NewProbe = statuscheck.Network{Prefix: a.cfg.Prefix, VPC: a.assignments.VPC, LANPort: a.cfg.Kernel.LANPort, Log: a.cfg.Log}.NewProbe
 	}
 	return statuscheck.NewMonitor(cfg)
 }
@@ -26,16 +26,16 @@ func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 // nil if the guest does not run.
 func (a *Agent) statusCheck(want *agentpb.Boot, status *agentpb.BootStatus) *agentpb.StatusCheck {
 	if status.Phase != boot.PhaseRunning {
-		a.checks.Forget(status.InstanceId)
+		a.statusChecks.Forget(status.InstanceId)
 		return nil
 	}
 	if want.GetEpoch() != status.Epoch {
-		a.checks.Forget(status.InstanceId)
+		a.statusChecks.Forget(status.InstanceId)
 		return &agentpb.StatusCheck{}
 	}
 
-	isCD := func(d *agentpb.Disk) bool { return a.set.Volume(d.VolumeId).GetCd() }
-	return a.checks.Track(statuscheck.Guest{
+	isCD := func(d *agentpb.Disk) bool { return a.assignments.Volume(d.VolumeId).GetCd() }
+	return a.statusChecks.Track(statuscheck.Guest{
 		Boot:   want,
 		Booted: lastBoot(status),
 		HasCD:  slices.ContainsFunc(want.Disks, isCD),
@@ -65,17 +65,17 @@ func lastBoot(status *agentpb.BootStatus) time.Time {
 
 // runnableFraction returns the fraction of time, from 0 to 1, in which the host lets a guest run. Status checks do not
 // count the remaining time against an unresponsive guest.
-func (a *Agent) pace(b *agentpb.Boot) float64 {
+func (a *Agent) runnableFraction(b *agentpb.Boot) float64 {
 	switch {
 	case b.To != nil: // a live migration throttles a guest that changes its memory too fast
 		return 0
 	case a.status.hypervisorUp() == 0: // without the hypervisor, a pause or a reboot would go unnoticed
 		return 0
-	case a.exec.Paused(b.InstanceId), a.reports.memoryPressure():
+	case a.executor.Paused(b.InstanceId), a.reports.memoryPressure():
 		return 0
 	}
 
-	served := a.load.served(b.InstanceId)
+	served := a.load.receivedFraction(b.InstanceId)
 	if limit := a.credits.Limit(b); limit > 0 {
 		return min(served, limit)
 	}
@@ -84,7 +84,7 @@ func (a *Agent) pace(b *agentpb.Boot) float64 {
 
 // receivedFraction returns the CPU time that a guest has recently received, as a fraction of the time that it wanted. A
 // demand below one CPU is rounded up to one, because an idle guest's short waits are no sign of starvation.
-func (h *loadHistory) served(instance string) float64 {
+func (h *loadHistory) receivedFraction(instance string) float64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 

@@ -39,15 +39,15 @@ func TestAgentReportsItsProbes(t *testing.T) {
 	w.servers.send(t, 1, true, nil, bootItem(1, agentpb.Boot_WANT_RUNNING), volumeItem(false))
 	await(agentpb.StatusCheck_ANSWERS)
 
-	if pace := agent.pace(hung.GetBoot()); pace != 1 {
+	if pace := agent.runnableFraction(hung.GetBoot()); pace != 1 {
 		t.Errorf("a running guest has the pace %v", pace)
 	}
-	if pace := agent.pace(&agentpb.Boot{InstanceId: instance, To: &agentpb.To{}}); pace != 0 {
+	if pace := agent.runnableFraction(&agentpb.Boot{InstanceId: instance, To: &agentpb.To{}}); pace != 0 {
 		t.Errorf("a migrating guest has the pace %v", pace)
 	}
 	testkit.Wait(t, time.Minute, "a paused guest's time to stand still", func() bool {
 		w.hyper.Stall(instance) // the agent resumes it from time to time
-		return agent.pace(hung.GetBoot()) == 0
+		return agent.runnableFraction(hung.GetBoot()) == 0
 	})
 }
 
@@ -72,7 +72,7 @@ func TestShareOfTheCPUThatAGuestIsServed(t *testing.T) {
 		"starved": {busy: 0.1, waiting: 1.9},
 	}}
 	for guest, want := range map[string]float64{"halted": 99.6, "spins": 100, "starved": 5, "unknown": 100} {
-		if got := percent(h.served(guest)); got != want {
+		if got := percent(h.receivedFraction(guest)); got != want {
 			t.Errorf("%s is served %v%%, want %v%%", guest, got, want)
 		}
 	}

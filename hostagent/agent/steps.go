@@ -18,17 +18,17 @@ const stepCloudInit = "cloud-init-finished"
 
 // guestSteps records the events during a boot that the guest itself triggers: a DHCP lease, a metadata token, a read of
 // its user data, and the end of cloud-init. They are added to the steps in the boot's status.
-type steps struct {
-	agent *Agent
-	mu    sync.Mutex
-	seen  map[string][]*agentpb.Step // by instance and epoch
-	logs  map[string]time.Time       // each console log's modification time at the last check, by instance
+type guestSteps struct {
+	agent       *Agent
+	mu          sync.Mutex
+	seen        map[string][]*agentpb.Step // by instance and epoch
+	logModified map[string]time.Time       // each console log's modification time at the last check, by instance
 }
 
 func stepKey(instance string, epoch int64) string { return fmt.Sprintf("%s/%d", instance, epoch) }
 
 // record adds a step to a boot, unless the boot already has a step with that name.
-func (s *steps) mark(instance string, epoch int64, name string, at time.Time) {
+func (s *guestSteps) record(instance string, epoch int64, name string, at time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -40,41 +40,41 @@ func (s *steps) mark(instance string, epoch int64, name string, at time.Time) {
 	}
 
 	s.seen[key] = append(s.seen[key], &agentpb.Step{Name: name, AtUnixNano: at.UnixNano()})
-	s.agent.boots.Hint(instance)
+	s.agent.bootLoop.Hint(instance)
 }
 
-func (s *steps) of(instance string, epoch int64) []*agentpb.Step {
+func (s *guestSteps) list(instance string, epoch int64) []*agentpb.Step {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.seen[stepKey(instance, epoch)]
 }
 
 // forget drops the steps of an instance that no longer has any resources on this host.
-func (s *steps) forget(instance string) {
+func (s *guestSteps) forget(instance string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.logs, instance)
+	delete(s.logModified, instance)
 	maps.DeleteFunc(s.seen, func(key string, _ []*agentpb.Step) bool { return strings.HasPrefix(key, instance+"/") })
 }
 
 // consoleChanged reports whether an instance's console log was written to since the previous call.
-func (s *steps) more(instance string) bool {
-	changed := s.agent.lastSaid(instance)
+func (s *guestSteps) consoleChanged(instance string) bool {
+	changed := s.agent.lastOutputTime(instance)
 	if changed.IsZero() {
 		return false
 	}
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.logs[instance].Equal(changed) {
+	if s.logModified[instance].Equal(changed) {
 		return false
 	}
-	s.logs[instance] = changed
+	s.logModified[instance] = changed
 	return true
 }
 
-func (s *steps) has(instance string, epoch int64, name string) bool {
-	for _, st := range s.of(instance, epoch) {
+func (s *guestSteps) has(instance string, epoch int64, name string) bool {
+	for _, st := range s.list(instance, epoch) {
 		if st.Name == name {
 			return true
 		}
@@ -84,13 +84,13 @@ func (s *steps) has(instance string, epoch int64, name string) bool {
 
 // cloudInitFinished matches cloud-init's last line: "Cloud-init v. 22.4.2 finished at Sat, 21 Nov 2026 01:22:21 +0000.
 // Datasource DataSourceEc2Local.  Up 120.21 seconds".
-var finished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4})\.`)
+var cloudInitFinished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4})\.`)
 
 // checkConsole checks a running guest's console for cloud-init's last line, a CD's prompt for a key, and a firmware
 // message that there is nothing to boot. It returns the delay before the next check. The delay grows as the guest runs
 // longer, because many guests print none of these.
-func (a *Agent) console(ctx context.Context, instance string) (time.Duration, error) {
-	b := a.set.Boot(instance)
+func (a *Agent) checkConsole(ctx context.Context, instance string) (time.Duration, error) {
+	b := a.assignments.Boot(instance)
 	if b == nil || a.reports.phase(instance, b.Epoch) != boot.PhaseRunning {
 		return 0, nil
 	}
@@ -100,7 +100,7 @@ func (a *Agent) console(ctx context.Context, instance string) (time.Duration, er
 	}
 	prompt := a.answerCDPrompt(ctx, b)
 
-	if a.lookAtFirmware(b) {
+	if a.checkUnbootable(b) {
 		return 2 * time.Second, nil
 	}
 	if prompt {
@@ -112,7 +112,7 @@ func (a *Agent) console(ctx context.Context, instance string) (time.Duration, er
 // lookForCloudInit records the step if the console has cloud-init's last line from this boot. The log also contains
 // earlier boots.
 func (a *Agent) lookForCloudInit(b *agentpb.Boot) {
-	if !a.steps.more(b.InstanceId) {
+	if !a.steps.consoleChanged(b.InstanceId) {
 		return
 	}
 
@@ -121,12 +121,12 @@ func (a *Agent) lookForCloudInit(b *agentpb.Boot) {
 		return
 	}
 
-	all := finished.FindAllSubmatch(out, -1)
+	all := cloudInitFinished.FindAllSubmatch(out, -1)
 	if len(all) == 0 {
 		return
 	}
 	at, err := time.Parse("Mon, 02 Jan 2006 15:04:05 -0700", string(all[len(all)-1][1]))
 	if err == nil && at.UnixNano() >= b.AcceptedUnixNano {
-		a.steps.mark(b.InstanceId, b.Epoch, stepCloudInit, at)
+		a.steps.record(b.InstanceId, b.Epoch, stepCloudInit, at)
 	}
 }

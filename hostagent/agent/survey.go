@@ -18,8 +18,8 @@ import (
 
 // A survey returns at most maxSurveyLines lines of each kind from the kernel's log, each cut to maxSurveyLineLength.
 const (
-	maxSurveyLines = 10
-	maxSurveyLine  = 500
+	maxSurveyLines      = 10
+	maxSurveyLineLength = 500
 )
 
 // survey reports the host's hardware models, software versions and recent problems in the kernel's log, for Mica's
@@ -43,18 +43,18 @@ func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) 
 
 	events, err := kernellog.ReadContext(ctx, time.Now().Add(-time.Duration(in.PeriodMs)*time.Millisecond))
 	if err != nil {
-		out.LogError = guestexec.Printable(err.Error(), maxSurveyLine)
+		out.LogError = guestexec.Printable(err.Error(), maxSurveyLineLength)
 	}
-	out.Denials, out.Faults = sortEvents(events, in.InstanceIds)
+	out.Denials, out.Faults = classifyEvents(events, in.InstanceIds)
 	return proto.Marshal(out)
 }
 
 // classifyEvents divides kernel log events into two lists: the access denials of a security module (AppArmor or
 // SELinux), and the faults of disks and network cards. It omits denials that belong to guests other than the given
 // instances.
-func sortEvents(events []kernellog.Event, instances []string) (denials, faults []string) {
+func classifyEvents(events []kernellog.Event, instances []string) (denials, faults []string) {
 	for _, e := range events {
-		line := guestexec.Printable(e.Line, maxSurveyLine)
+		line := guestexec.Printable(e.Line, maxSurveyLineLength)
 		isTheirs := func(instance string) bool { return hypervisor.UUID(instance) == e.Domain }
 
 		switch {

@@ -9,7 +9,7 @@ import (
 )
 
 func TestSurveyLeavesOutTheDenialsOfOtherGuests(t *testing.T) {
-	denials, faults := sortEvents([]kernellog.Event{
+	denials, faults := classifyEvents([]kernellog.Event{
 		{Kind: kernellog.Denial, Domain: hypervisor.UUID("i-1"), Line: "its guest"},
 		{Kind: kernellog.Denial, Domain: hypervisor.UUID("i-2"), Line: "another guest"},
 		{Kind: kernellog.Denial, Line: "libvirt"},

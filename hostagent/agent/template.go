@@ -30,11 +30,11 @@ const (
 )
 
 const (
-	templateLimit = 10 * time.Minute // how long a template's guest may take to boot
-	templatePause = time.Hour        // the delay before a failed template is booted again
+	templateBootTimeout = 10 * time.Minute // how long a template's guest may take to boot
+	templateRetryDelay  = time.Hour        // the delay before a failed template is booted again
 )
 
-var errNoAgent = errors.New("the image lacks the fast launch agent (mica-fast-launch.service); images built by `mica image build debian` include it")
+var errNoFastLaunchAgent = errors.New("the image lacks the fast launch agent (mica-fast-launch.service); images built by `mica image build debian` include it")
 
 // templates prepares the templates for fast launch, one at a time. It boots a guest from an image and saves it, so that
 // new instances can resume from that state instead of booting. A template consists of a volume that belongs to no
@@ -50,7 +50,7 @@ type templates struct {
 func newTemplates(a *Agent) *templates {
 	t := &templates{a: a, dir: filepath.Join(a.cfg.DataDir, "templates"), failed: map[string]time.Time{}}
 	t.loop = &loop.Loop[string]{
-		Name: "template", Do: t.do, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 1, Timeout: time.Hour,
+		Name: "template", Do: t.reconcile, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 1, Timeout: time.Hour,
 		Backoff: backoff.Between(5*time.Second, 10*time.Minute), Log: a.cfg.Log,
 	}
 	return t
@@ -58,7 +58,7 @@ func newTemplates(a *Agent) *templates {
 
 func (t *templates) keys() iter.Seq[string] {
 	var all []string
-	t.a.set.Each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
+	t.a.assignments.Each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
 	here, _ := os.ReadDir(t.dir) // the folder does not exist before the first template
 	for _, e := range here {
 		all = append(all, e.Name())
@@ -68,52 +68,52 @@ func (t *templates) keys() iter.Seq[string] {
 
 // volumeID returns the ID of a template's disk. It depends on the host, because hosts that share storage may have
 // different processors and each needs its own template.
-func (t *templates) volume(id string) string {
+func (t *templates) volumeID(id string) string {
 	return ids.Volume + "-" + fmt.Sprintf("%x", sha256.Sum256([]byte(t.a.cfg.HostID+id)))[:17]
 }
 
 // ready reports whether a template is saved, and was saved with the same virtual hardware that the guest b would get on
 // this host now. Saved memory cannot be resumed on different hardware.
 func (t *templates) ready(id string, b *agentpb.Boot) bool {
-	has, _ := t.a.cfg.Images.HasMemory(t.volume(id), id)
-	key, _ := os.ReadFile(t.keyFile(id))
-	return has && string(key) == t.key(b)
+	has, _ := t.a.cfg.Images.HasMemory(t.volumeID(id), id)
+	key, _ := os.ReadFile(t.hardwareKeyFile(id))
+	return has && string(key) == t.hardwareKey(b)
 }
 
-func (t *templates) keyFile(id string) string { return filepath.Join(t.dir, id, "hardware") }
+func (t *templates) hardwareKeyFile(id string) string { return filepath.Join(t.dir, id, "hardware") }
 
 // hardwareKey returns a fingerprint of the virtual hardware that the guest b would get on this host.
-func (t *templates) key(b *agentpb.Boot) string {
+func (t *templates) hardwareKey(b *agentpb.Boot) string {
 	return boot.HardwareKey(t.a.cfg.Hypervisor, t.a.cfg.Accel, b.GetHardware())
 }
 
 // clone creates the root volume of a fast launch as a copy of its template. Without a template, the volume is created
 // in the usual way.
 func (t *templates) clone(want *agentpb.Volume) {
-	b := t.a.set.Boot(want.InstanceId)
+	b := t.a.assignments.Boot(want.InstanceId)
 	if b.GetRootVolume() != want.Id || want.Exists || want.Incoming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory, b) {
 		return
 	}
-	if err := t.a.cfg.Images.Clone(t.volume(b.Memory), want.Id); err != nil {
+	if err := t.a.cfg.Images.Clone(t.volumeID(b.Memory), want.Id); err != nil {
 		t.a.cfg.Log.Warn("cannot use fast launch for a guest", "instance_id", b.InstanceId, "err", err)
 	}
 }
 
 // reconcile creates or removes a template to match its assignment, and reports its status.
-func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
-	want, status := t.a.set.Item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
+func (t *templates) reconcile(ctx context.Context, id string) (time.Duration, error) {
+	want, status := t.a.assignments.Item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
 	switch {
 	case want == nil:
 		delete(t.failed, id)
-		t.a.reports.template(id, nil)
+		t.a.reports.setTemplate(id, nil)
 		return 0, t.remove(ctx, id)
-	case t.a.exec.Memories == nil: // simulated guests start at once anyway
+	case t.a.executor.Memories == nil: // simulated guests start at once anyway
 	case t.a.cfg.Images.HasCeph():
 		status.Failure = "fast launch is not supported on hosts that store volumes in Ceph"
-	case time.Since(t.failed[id]) < templatePause:
+	case time.Since(t.failed[id]) < templateRetryDelay:
 		return 0, nil
 	case !t.ready(id, want.Guest):
-		failure, err := t.make(ctx, want)
+		failure, err := t.create(ctx, want)
 		if failure != nil || err != nil {
 			if err := errors.Join(err, t.remove(context.WithoutCancel(ctx), id)); err != nil {
 				return 0, fmt.Errorf("template %s: %w", id, err)
@@ -125,29 +125,29 @@ func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 	if err := t.endGuest(ctx, id); err != nil {
 		return 0, err
 	}
-	t.a.reports.template(id, status)
+	t.a.reports.setTemplate(id, status)
 	return 0, nil
 }
 
 // create boots and saves a template. failure is a problem with the image, and is shown to its user. err is a problem
 // with this host.
-func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, err error) {
+func (t *templates) create(ctx context.Context, want *agentpb.Template) (failure, err error) {
 	id, cfg, port := want.Id, &t.a.cfg, localVolumes{t.a}
 	b, root := proto.CloneOf(want.Guest), proto.CloneOf(want.Root)
-	root.Id = t.volume(id)
+	root.Id = t.volumeID(id)
 	b.InstanceId, b.Epoch, b.RootVolume, b.Memory = id, 1, root.Id, id
 
 	if err := t.remove(ctx, id); err != nil { // an earlier agent process may have left an incomplete template
 		return nil, err
 	}
-	if err := errors.Join(os.MkdirAll(filepath.Join(t.dir, id), 0o711), port.origin(ctx, root)); err != nil {
+	if err := errors.Join(os.MkdirAll(filepath.Join(t.dir, id), 0o711), port.fetchSource(ctx, root)); err != nil {
 		return nil, err
 	}
-	if err := os.WriteFile(t.keyFile(id), []byte(t.key(b)), 0o600); err != nil {
+	if err := os.WriteFile(t.hardwareKeyFile(id), []byte(t.hardwareKey(b)), 0o600); err != nil {
 		return nil, err
 	}
 
-	disk, err := port.disk(ctx, root)
+	disk, err := port.ensureDisk(ctx, root)
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +155,7 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	spec := hypervisor.Spec{
 		Instance: id, Epoch: 1, Template: true, VCPUs: int(b.Vcpus), MemoryMiB: b.MemoryMib, Accel: cfg.Accel, VNC: true, GuestAgent: true,
 		Disks: []hypervisor.Disk{disk}, MaxDisks: boot.MaxDisks, MaxNICs: int(b.MaxInterfaces),
-		ConsoleSocket: t.a.exec.ConsoleSocket(id), ConsoleLog: filepath.Join(t.dir, id, "console.log"),
+		ConsoleSocket: t.a.executor.ConsoleSocket(id), ConsoleLog: filepath.Join(t.dir, id, "console.log"),
 	}
 	if spec.UEFI, err = port.UEFI(ctx, b); err != nil {
 		return nil, err
@@ -171,13 +171,13 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 
 	// Wait until the guest prints that it is ready to be saved.
 	for began := time.Now(); ; {
-		said, _ := os.ReadFile(spec.ConsoleLog)
-		if ready, failure := booted(said, time.Since(began)); ready {
-			return nil, t.a.exec.Memories.Save(ctx, b)
+		output, _ := os.ReadFile(spec.ConsoleLog)
+		if ready, failure := checkTemplateConsole(output, time.Since(began)); ready {
+			return nil, t.a.executor.Memories.Save(ctx, b)
 		} else if failure != nil {
 			return failure, nil
 		}
-		if t.a.set.Item("template/"+id) == nil {
+		if t.a.assignments.Item("template/"+id) == nil {
 			return errors.New("fast launch was disabled"), nil
 		}
 		if !backoff.Sleep(ctx, 250*time.Millisecond) {
@@ -187,16 +187,16 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 }
 
 // checkTemplateConsole determines from a template's console output whether its guest is ready to be saved, or will never be ready.
-func booted(said []byte, after time.Duration) (ready bool, failure error) {
-	has := func(words string) bool { return bytes.Contains(said, []byte(words)) }
+func checkTemplateConsole(output []byte, after time.Duration) (ready bool, failure error) {
+	has := func(words string) bool { return bytes.Contains(output, []byte(words)) }
 	switch {
 	case has(templateReady):
 		return true, nil
-	case !has(templateBegun) && (has(" login: ") || has("built-in shell") || after > templateLimit):
-		return false, errNoAgent
-	case after > templateLimit:
+	case !has(templateBegun) && (has(" login: ") || has("built-in shell") || after > templateBootTimeout):
+		return false, errNoFastLaunchAgent
+	case after > templateBootTimeout:
 		return false, fmt.Errorf("the guest did not finish booting within %v; "+
-			"it has no network during preparation, so check for a service that waits for the network", templateLimit)
+			"it has no network during preparation, so check for a service that waits for the network", templateBootTimeout)
 	}
 	return false, nil
 }
@@ -208,7 +208,7 @@ func (t *templates) endGuest(ctx context.Context, id string) error {
 			return err
 		}
 	}
-	return os.RemoveAll(t.a.exec.ConsoleSocket(id))
+	return os.RemoveAll(t.a.executor.ConsoleSocket(id))
 }
 
 // remove deletes a template's guest, volume and folder. Instances that were launched from the template do not depend on
@@ -217,7 +217,7 @@ func (t *templates) remove(ctx context.Context, id string) error {
 	if err := t.endGuest(ctx, id); err != nil {
 		return err
 	}
-	if err := t.a.deleteVolume(t.volume(id)); err != nil {
+	if err := t.a.deleteVolumeFile(t.volumeID(id)); err != nil {
 		return err
 	}
 	return os.RemoveAll(filepath.Join(t.dir, id))

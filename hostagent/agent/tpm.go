@@ -14,14 +14,14 @@ import (
 // readTPM returns the current state of the virtual TPM that is stored with a root volume, or nil. The state contains
 // the guest's secrets, such as disk encryption keys.
 func (a *Agent) readTPM(volume string) ([]byte, error) {
-	want := a.set.Volume(volume)
+	want := a.assignments.Volume(volume)
 	tpms, ok := a.cfg.Hypervisor.(hypervisor.TPMReader)
 	if len(want.GetTpm()) > 0 || !ok || a.cfg.Images == nil {
 		return want.GetTpm(), nil
 	}
 
 	instance := want.GetInstanceId()
-	if a.set.Boot(instance).GetRootVolume() != volume {
+	if a.assignments.Boot(instance).GetRootVolume() != volume {
 		instance = ""
 	}
 	path, err := a.cfg.Images.TPM(volume)
@@ -36,8 +36,8 @@ func (a *Agent) readTPM(volume string) ([]byte, error) {
 // TPM state.
 func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error) {
 	state, err := a.readTPM(volume)
-	if want := a.set.Volume(volume); err == nil && state == nil && want.GetExists() && a.cfg.Images != nil {
-		_, err = a.describe(ctx, want)
+	if want := a.assignments.Volume(volume); err == nil && state == nil && want.GetExists() && a.cfg.Images != nil {
+		_, err = a.describeVolume(ctx, want)
 	}
 	return state, err
 }

@@ -21,9 +21,9 @@ import (
 
 // transfers imports disks as snapshots, and exports them. Transfers take a long time, so they have their own loop.
 type transfers struct {
-	a     *Agent
-	loop  *loop.Loop[string]
-	spare spareDisks
+	a        *Agent
+	loop     *loop.Loop[string]
+	ovaCache ovaDiskCache
 
 	mu   sync.Mutex
 	busy map[string]bool // by the ID of the snapshot or the export
@@ -32,32 +32,32 @@ type transfers struct {
 func newTransfers(a *Agent) *transfers {
 	t := &transfers{a: a, busy: map[string]bool{}}
 	t.loop = &loop.Loop[string]{
-		Name: "transfer", Do: t.do, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 2, Timeout: 7 * 24 * time.Hour,
+		Name: "transfer", Do: t.reconcile, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 2, Timeout: 7 * 24 * time.Hour,
 		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
 	}
 	return t
 }
 
 func (t *transfers) keys() iter.Seq[string] {
-	t.dropSpareDisks()
+	t.pruneOVACache()
 	var all []string
-	t.a.set.Each("snapshot/", func(i *agentpb.Item) {
+	t.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
 		if i.GetSnapshot().GetImport() != nil {
 			all = append(all, i.Key)
 		}
 	})
-	t.a.set.Each("export/", func(i *agentpb.Item) { all = append(all, i.Key) })
+	t.a.assignments.Each("export/", func(i *agentpb.Item) { all = append(all, i.Key) })
 	return slices.Values(all)
 }
 
 // writesAny reports whether a transfer is still writing any of the given snapshots.
-func (t *transfers) works(snapshots []string) bool {
+func (t *transfers) writesAny(snapshots []string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return slices.ContainsFunc(snapshots, func(id string) bool { return t.busy[id] })
 }
 
-func (t *transfers) set(id string, busy bool) {
+func (t *transfers) setBusy(id string, busy bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.busy[id] = busy
@@ -67,10 +67,10 @@ func (t *transfers) set(id string, busy bool) {
 }
 
 // reconcile imports or exports one disk, and reports the result.
-func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
-	item := t.a.set.Item(key)
+func (t *transfers) reconcile(ctx context.Context, key string) (time.Duration, error) {
+	item := t.a.assignments.Item(key)
 	if item == nil {
-		t.a.reports.forgetSnapshots(t.a.snapshots.assigned)
+		t.a.reports.forgetSnapshots(t.a.snapshots.isAssigned)
 		return 0, nil
 	}
 
@@ -79,18 +79,18 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 		return 0, nil
 	}
 
-	t.set(id, true)
-	defer t.set(id, false)
+	t.setBusy(id, true)
+	defer t.setBusy(id, false)
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	go t.whileWanted(ctx, key, end)
+	go t.cancelWhenUnassigned(ctx, key, end)
 
 	status := &agentpb.SnapshotStatus{Id: id}
 	var err error
 	if x := item.GetExport(); x != nil {
 		err = t.export(ctx, x, status)
 	} else {
-		err = t.bring(ctx, item.GetSnapshot(), status)
+		err = t.importDisk(ctx, item.GetSnapshot(), status)
 	}
 
 	switch {
@@ -103,19 +103,19 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 		return interruptedPause, nil
 	case err != nil:
 		t.a.cfg.Log.Warn("disk import or export failed", "id", id, "err", err)
-		status.State, status.Message = agentpb.SnapshotStatus_FAILED, explain(err)
+		status.State, status.Message = agentpb.SnapshotStatus_FAILED, transferErrorMessage(err)
 	default:
 		status.State = agentpb.SnapshotStatus_COMPLETED
 	}
-	t.a.reports.snapshot(status)
+	t.a.reports.setSnapshot(status)
 	return 0, nil
 }
 
 // cancelWhenUnassigned calls end as soon as the assignment with the given key is gone.
-func (t *transfers) whileWanted(ctx context.Context, key string, end context.CancelCauseFunc) {
+func (t *transfers) cancelWhenUnassigned(ctx context.Context, key string, end context.CancelCauseFunc) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
-	for t.a.set.Item(key) != nil {
+	for t.a.assignments.Item(key) != nil {
 		select {
 		case <-ctx.Done():
 			return
@@ -126,7 +126,7 @@ func (t *transfers) whileWanted(ctx context.Context, key string, end context.Can
 }
 
 // transferErrorMessage formats an error with EC2's prefix ClientError or ServerError, according to its cause.
-func explain(err error) string {
+func transferErrorMessage(err error) string {
 	var refused *imagestore.RefusedError
 	switch {
 	case errors.Is(err, download.ErrInner):
@@ -144,20 +144,20 @@ var errSource = errors.New("cannot read the disk file")
 
 // reportProgress reports the progress of a transfer. The servers store each report, so there are at most ten for each stage.
 func (t *transfers) reportProgress(of *agentpb.SnapshotStatus, stage string, percent int) {
-	t.a.reports.snapshot(&agentpb.SnapshotStatus{
+	t.a.reports.setSnapshot(&agentpb.SnapshotStatus{
 		Id: of.Id, Stage: stage, Progress: int32(percent / 10 * 10), Bytes: of.Bytes, BootMode: of.BootMode, SizeGib: of.SizeGib, Begun: true,
 		Appliance: of.Appliance, Iso: of.Iso,
 	})
 }
 
 // importDisk imports a disk image file as a snapshot, and records the disk's properties in status.
-func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *agentpb.SnapshotStatus) error {
+func (t *transfers) importDisk(ctx context.Context, want *agentpb.Snapshot, status *agentpb.SnapshotStatus) error {
 	maker, images := t.a.snapshots.maker, t.a.cfg.Images
 	if maker == nil || images == nil {
 		return t.simulateImport(ctx, want.Import, status)
 	}
 
-	key, err := t.a.lineKey(ctx, want.Id, want.Key)
+	key, err := t.a.snapshotKey(ctx, want.Id, want.Key)
 	if err != nil {
 		return err
 	}
@@ -168,15 +168,15 @@ func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *a
 		return t.describeAgain(ctx, want.Import, status)
 	}
 
-	path, size, drop, err := t.disk(ctx, want.Import, status)
+	path, size, drop, err := t.fetchDisk(ctx, want.Import, status)
 	if err != nil {
 		return err
 	}
 	defer drop()
 	status.SizeGib = (size + 1<<30 - 1) >> 30
 
-	t.a.snapshots.moves.RLock()
-	defer t.a.snapshots.moves.RUnlock()
+	t.a.snapshots.relocateMu.RLock()
+	defer t.a.snapshots.relocateMu.RUnlock()
 	t.reportProgress(status, "converting", 50)
 	status.Stored, err = maker.Import(ctx, want, key, path, func(percent int) { t.reportProgress(status, "converting", 50+percent/2) })
 	return err
@@ -184,9 +184,9 @@ func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *a
 
 // fetchDisk returns the qcow2 file of a disk to import, and the disk's virtual size. The caller must call drop when it
 // no longer needs the file.
-func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) (path string, size int64, drop func(), err error) {
+func (t *transfers) fetchDisk(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) (path string, size int64, drop func(), err error) {
 	if from.Digest != "" {
-		path, err = t.image(ctx, from.Digest)
+		path, err = t.imageFile(ctx, from.Digest)
 		if err != nil {
 			return "", 0, nil, err
 		}
@@ -202,10 +202,10 @@ func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agen
 }
 
 // imageFile returns the path of an image, and downloads the image from the servers if this host lacks it.
-func (t *transfers) image(ctx context.Context, digest string) (string, error) {
+func (t *transfers) imageFile(ctx context.Context, digest string) (string, error) {
 	info, err := t.a.cfg.Images.Get(digest)
 	if errors.Is(err, imagestore.ErrNotFound) && t.a.cfg.FetchImage != nil {
-		if err := (localVolumes{t.a}).fetch(ctx, digest); err != nil {
+		if err := (localVolumes{t.a}).downloadImage(ctx, digest); err != nil {
 			return "", err
 		}
 		info, err = t.a.cfg.Images.Get(digest)
@@ -214,22 +214,22 @@ func (t *transfers) image(ctx context.Context, digest string) (string, error) {
 }
 
 // progressReader is a reader that stops when its context ends, reports its progress, and records its read error.
-type counted struct {
-	ctx context.Context
-	r   io.Reader
-	n   int64 // the number of bytes read so far
-	at  func(n int64)
-	err error
+type progressReader struct {
+	ctx        context.Context
+	r          io.Reader
+	n          int64 // the number of bytes read so far
+	onProgress func(n int64)
+	err        error
 }
 
-func (c *counted) Read(p []byte) (int, error) {
+func (c *progressReader) Read(p []byte) (int, error) {
 	if c.ctx.Err() != nil {
 		return 0, context.Cause(c.ctx)
 	}
 	n, err := c.r.Read(p)
 	c.n += int64(n)
 	if err == nil {
-		c.at(c.n)
+		c.onProgress(c.n)
 	} else if !errors.Is(err, io.EOF) {
 		c.err = err
 	}

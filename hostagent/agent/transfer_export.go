@@ -19,14 +19,14 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	}
 
 	t.reportProgress(status, "converting", 0)
-	file, err := t.converted(ctx, want, status)
+	file, err := t.convert(ctx, want, status)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = file.Close() }()
 
 	status.Bytes = file.Size
-	from := &counted{ctx: ctx, r: file, at: func(n int64) { t.reportProgress(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
+	from := &progressReader{ctx: ctx, r: file, onProgress: func(n int64) { t.reportProgress(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
 	if want.ToServer {
 		return t.writeToServer(ctx, want.Id, from, file.Size)
 	}
@@ -37,7 +37,7 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	}
 	err = to.WriteObject(ctx, want.Object, from, file.Size)
 	// The export was canceled, so remove what was written.
-	if context.Cause(ctx) != nil && t.a.set.Item("export/"+want.Id) == nil {
+	if context.Cause(ctx) != nil && t.a.assignments.Item("export/"+want.Id) == nil {
 		return to.DeleteObject(context.WithoutCancel(ctx), want.Object)
 	}
 	if err != nil {
@@ -47,17 +47,17 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 }
 
 // convert creates the file to export, in the requested format.
-func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status *agentpb.SnapshotStatus) (*imagestore.Exported, error) {
+func (t *transfers) convert(ctx context.Context, want *agentpb.Export, status *agentpb.SnapshotStatus) (*imagestore.Exported, error) {
 	images, format := t.a.cfg.Images, imagestore.Format(want.Format)
 	if want.Digest != "" {
-		path, err := t.image(ctx, want.Digest)
+		path, err := t.imageFile(ctx, want.Digest)
 		if err != nil {
 			return nil, err
 		}
 		return images.Export(ctx, path, imagestore.FormatQcow2, format)
 	}
 
-	key, err := t.a.lineKey(ctx, want.Snapshot, want.Key)
+	key, err := t.a.snapshotKey(ctx, want.Snapshot, want.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -65,17 +65,17 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 	if err != nil {
 		return nil, err
 	}
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return nil, err
 	}
-	disk, err := line.Disk(ctx, want.Snapshot, repository.NewCache(restoreCache))
+	disk, err := line.Disk(ctx, want.Snapshot, repository.NewCache(restoreCacheSize))
 	if err != nil {
 		return nil, err
 	}
 
-	shown := &watched{Disk: disk, at: func(off int64) { t.reportProgress(status, "converting", int(off*49/max(disk.Size(), 1))) }}
-	url, stop, err := t.show(ctx, want.Snapshot, shown)
+	shown := &progressDisk{Disk: disk, onRead: func(off int64) { t.reportProgress(status, "converting", int(off*49/max(disk.Size(), 1))) }}
+	url, stop, err := t.serveNBD(ctx, want.Snapshot, shown)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 }
 
 // serveNBD serves a disk as a network block device (NBD) on a Unix socket, for qemu-img to read, until stop is called.
-func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (url string, stop func(), err error) {
+func (t *transfers) serveNBD(ctx context.Context, name string, disk blocks.Disk) (url string, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-export-")
 	if err != nil {
 		return "", nil, err
@@ -107,12 +107,12 @@ func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (ur
 }
 
 // progressDisk is a disk that reports the offset of each read.
-type watched struct {
+type progressDisk struct {
 	*repository.Disk
-	at func(off int64)
+	onRead func(off int64)
 }
 
-func (w *watched) ReadAt(p []byte, off int64) (int, error) {
-	w.at(off)
+func (w *progressDisk) ReadAt(p []byte, off int64) (int, error) {
+	w.onRead(off)
 	return w.Disk.ReadAt(p, off)
 }

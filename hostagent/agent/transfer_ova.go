@@ -15,25 +15,25 @@ import (
 // again.
 
 // ovaDiskCache holds the unpacked disks of OVAs until their own imports take them.
-type spareDisks struct {
+type ovaDiskCache struct {
 	mu    sync.Mutex
-	files map[spareKey]*imagestore.Disk
+	files map[ovaDiskKey]*imagestore.Disk
 }
 
-type spareKey struct {
+type ovaDiskKey struct {
 	root string // the ID of the root disk's snapshot
 	disk int32  // the disk's position in the OVA; the root disk is 0
 }
 
 // put caches the disks that follow an OVA's root disk, and becomes responsible for closing them.
-func (s *spareDisks) put(root string, disks []*imagestore.Disk) {
+func (s *ovaDiskCache) put(root string, disks []*imagestore.Disk) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.files == nil {
-		s.files = map[spareKey]*imagestore.Disk{}
+		s.files = map[ovaDiskKey]*imagestore.Disk{}
 	}
 	for n, d := range disks {
-		key := spareKey{root, int32(n + 1)}
+		key := ovaDiskKey{root, int32(n + 1)}
 		if old := s.files[key]; old != nil {
 			old.Close()
 		}
@@ -42,7 +42,7 @@ func (s *spareDisks) put(root string, disks []*imagestore.Disk) {
 }
 
 // take removes a disk from the cache and returns it, or returns nil. The caller must close the disk.
-func (s *spareDisks) take(key spareKey) *imagestore.Disk {
+func (s *ovaDiskCache) take(key ovaDiskKey) *imagestore.Disk {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	d := s.files[key]
@@ -51,23 +51,23 @@ func (s *spareDisks) take(key spareKey) *imagestore.Disk {
 }
 
 // pruneOVACache deletes the cached disks that no assigned import can need.
-func (t *transfers) dropSpareDisks() {
-	t.spare.mu.Lock()
-	defer t.spare.mu.Unlock()
-	if len(t.spare.files) == 0 {
+func (t *transfers) pruneOVACache() {
+	t.ovaCache.mu.Lock()
+	defer t.ovaCache.mu.Unlock()
+	if len(t.ovaCache.files) == 0 {
 		return
 	}
 
-	wanted := map[spareKey]bool{}
-	t.a.set.Each("snapshot/", func(i *agentpb.Item) {
+	wanted := map[ovaDiskKey]bool{}
+	t.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
 		s := i.GetSnapshot()
-		wanted[spareKey{root: s.GetId()}], wanted[spareKey{s.GetImport().GetRoot(), s.GetImport().GetDisk()}] = true, true
+		wanted[ovaDiskKey{root: s.GetId()}], wanted[ovaDiskKey{s.GetImport().GetRoot(), s.GetImport().GetDisk()}] = true, true
 	})
 
-	for key, d := range t.spare.files {
-		if !wanted[key] && !wanted[spareKey{root: key.root}] {
+	for key, d := range t.ovaCache.files {
+		if !wanted[key] && !wanted[ovaDiskKey{root: key.root}] {
 			d.Close()
-			delete(t.spare.files, key)
+			delete(t.ovaCache.files, key)
 		}
 	}
 }
@@ -75,8 +75,8 @@ func (t *transfers) dropSpareDisks() {
 // examineDisk returns the validated disk that an import asks for, from the cache or by reading the import's file. It
 // caches the other disks of an OVA. The caller must close the disk.
 func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
-	key := spareKey{from.Root, from.Disk}
-	if d := t.spare.take(key); d != nil {
+	key := ovaDiskKey{from.Root, from.Disk}
+	if d := t.ovaCache.take(key); d != nil {
 		status.Bytes = d.FileSize
 		return d, nil
 	}
@@ -89,7 +89,7 @@ func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, f
 	data := root.Data
 	root.Data = nil
 	if from.Disk == 0 {
-		t.spare.put(status.Id, data)
+		t.ovaCache.put(status.Id, data)
 		if a := root.Appliance; a != nil {
 			status.Appliance = &agentpb.Appliance{
 				Disks: int32(1 + len(data)), Windows: a.Windows, SecureBoot: a.SecureBoot, Tpm: a.TPM, Virtio: a.Virtio, Source: "sha256:" + root.Source,
@@ -99,8 +99,8 @@ func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, f
 	}
 
 	root.Close()
-	t.spare.put(from.Root, data)
-	d := t.spare.take(key)
+	t.ovaCache.put(from.Root, data)
+	d := t.ovaCache.take(key)
 	if d == nil {
 		return nil, fmt.Errorf("%w: the archive has no disk %d", errSource, from.Disk+1)
 	}
@@ -114,7 +114,7 @@ func (t *transfers) describeAgain(ctx context.Context, from *agentpb.Import, sta
 	if !from.AllDisks || from.Described {
 		return nil
 	}
-	_, _, drop, err := t.disk(ctx, from, status)
+	_, _, drop, err := t.fetchDisk(ctx, from, status)
 	if err == nil {
 		drop()
 	}

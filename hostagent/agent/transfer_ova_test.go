@@ -55,15 +55,15 @@ func TestTheDisksOfAnOVAAreImportedOneByOne(t *testing.T) {
 		seq++
 		from.Upload = "ova"
 		item := &agentpb.Item{Key: "snapshot/" + id, Value: &agentpb.Item_Snapshot{Snapshot: &agentpb.Snapshot{Id: id, Key: make([]byte, 32), Import: from}}}
-		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
+		if _, err := a.assignments.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
 			t.Fatal(err)
 		}
 		a.reports.forgetSnapshots(func(string) bool { return false })
 		a.transfers.keys()
-		if _, err := a.transfers.do(t.Context(), item.Key); err != nil {
+		if _, err := a.transfers.reconcile(t.Context(), item.Key); err != nil {
 			t.Fatal(err)
 		}
-		return a.reports.snaps[item.Key]
+		return a.reports.snapshots[item.Key]
 	}
 	want := func(reason string, got *agentpb.SnapshotStatus, gib int64, wantReads int) {
 		t.Helper()

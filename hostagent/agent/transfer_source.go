@@ -17,7 +17,7 @@ import (
 )
 
 // checksumListTimeout is how long a web site may take to send its list of checksums.
-const checksumListLimit = time.Minute
+const checksumListTimeout = time.Minute
 
 // simulateImport performs an import on a simulated host, which keeps no disk. It reads the file only if it was uploaded
 // or has a checksum to verify, so that scripts with invented URLs still work in a simulated cloud.
@@ -43,14 +43,14 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 		return nil, err
 	}
 
-	file, length, err := t.source(ctx, status.Id, from, digest != "")
+	file, length, err := t.openSource(ctx, status.Id, from, digest != "")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = file.Close() }()
 
 	status.Bytes = max(length, 0)
-	read := &counted{ctx: ctx, r: file, at: func(n int64) {
+	read := &progressReader{ctx: ctx, r: file, onProgress: func(n int64) {
 		if length > 0 {
 			t.reportProgress(status, "downloading", int(n*49/length))
 		}
@@ -81,11 +81,11 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 		return download.Digest(from.Checksum), nil
 	}
 
-	getter, err := t.getter(from)
+	getter, err := t.downloader(from)
 	if err != nil {
 		return "", err
 	}
-	list, err := getter.Small(ctx, from.ChecksumList, checksumListLimit)
+	list, err := getter.Small(ctx, from.ChecksumList, checksumListTimeout)
 	if err != nil {
 		return "", fmt.Errorf("%w: downloading its checksums failed: %w", errSource, err)
 	}
@@ -99,7 +99,7 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 
 // openSource opens the file to import, and returns its length, or -1 if that is unknown. If the file is verified by a
 // checksum, it may come from a mirror without TLS.
-func (t *transfers) source(ctx context.Context, id string, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
+func (t *transfers) openSource(ctx context.Context, id string, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
 	switch {
 	case from.Upload != "" && t.a.cfg.OpenUpload == nil:
 		return nil, 0, errors.New("this host cannot read uploaded files")
@@ -115,7 +115,7 @@ func (t *transfers) source(ctx context.Context, id string, from *agentpb.Import,
 		return openObject(ctx, from)
 	}
 
-	getter, err := t.getter(from)
+	getter, err := t.downloader(from)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -144,7 +144,7 @@ func openObject(ctx context.Context, from *agentpb.Import) (file io.ReadCloser, 
 
 // downloader returns an HTTP client that can reach only the internet and the private networks that the operator allows
 // for imports.
-func (t *transfers) getter(from *agentpb.Import) (*download.Getter, error) {
+func (t *transfers) downloader(from *agentpb.Import) (*download.Getter, error) {
 	var reach []netip.Prefix
 	for _, s := range from.Reach {
 		p, err := netip.ParsePrefix(s)

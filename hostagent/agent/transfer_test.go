@@ -53,16 +53,16 @@ func TestTransfers(t *testing.T) {
 	do := func(item *agentpb.Item) *agentpb.SnapshotStatus {
 		t.Helper()
 		seq++
-		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
+		if _, err := a.assignments.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := a.transfers.do(t.Context(), item.Key); err != nil {
+		if _, err := a.transfers.reconcile(t.Context(), item.Key); err != nil {
 			t.Fatal(err)
 		}
 		_, id, _ := strings.Cut(item.Key, "/")
 		a.reports.mu.Lock()
 		defer a.reports.mu.Unlock()
-		return a.reports.snaps["snapshot/"+id]
+		return a.reports.snapshots["snapshot/"+id]
 	}
 	bring := func(id string, from *agentpb.Import) *agentpb.SnapshotStatus {
 		return do(&agentpb.Item{Key: "snapshot/" + id, Value: &agentpb.Item_Snapshot{Snapshot: &agentpb.Snapshot{Id: id, Key: key, Import: from}}})

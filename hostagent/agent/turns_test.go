@@ -36,9 +36,9 @@ func TestWaitingBootsStartBeforeAGuestResumes(t *testing.T) {
 	w.stop()
 	w.servers.forget()
 	w.prepare = func(a *Agent) {
-		a.boots.Workers = 1
-		a.exec.Hypervisor = notingHypervisor{w.hyper, func(call string) {
-			a.boots.HintAll() // the session may not have queued the other boots yet
+		a.bootLoop.Workers = 1
+		a.executor.Hypervisor = notingHypervisor{w.hyper, func(call string) {
+			a.bootLoop.HintAll() // the session may not have queued the other boots yet
 			calls <- call
 		}}
 	}

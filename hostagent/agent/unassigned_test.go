@@ -138,19 +138,19 @@ func TestWhatIsKept(t *testing.T) {
 func TestWhoIsFollowed(t *testing.T) {
 	w := newWorld(t)
 	w.stop()
-	a := &Agent{cfg: Config{DataDir: w.dir, Log: slog.New(slog.DiscardHandler)}, set: w.assigned()}
+	a := &Agent{cfg: Config{DataDir: w.dir, Log: slog.New(slog.DiscardHandler)}, assignments: w.assigned()}
 	at := func(cluster string, epoch, rev int64) *agentpb.History {
 		return &agentpb.History{Cluster: cluster, Epoch: epoch, Rev: rev}
 	}
-	if err := a.trusts(at("", 3, 1)); err != nil {
+	if err := a.checkServerHistory(at("", 3, 1)); err != nil {
 		t.Errorf("a new host refuses a new cluster: %v", err)
 	}
 	for _, h := range []*agentpb.History{at("", 3, 2), at("a", 3, 9), nil} { // the last is of an old server
-		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, History: h}); err != nil {
+		if _, err := a.assignments.Apply(&agentpb.Update{Complete: true, Seq: 1, History: h}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	a.set = w.assigned()
+	a.assignments = w.assigned()
 	for _, c := range []struct {
 		who  string
 		h    *agentpb.History
@@ -160,18 +160,18 @@ func TestWhoIsFollowed(t *testing.T) {
 		{"one that lost its last changes", at("a", 3, 8), false}, {"one of an older time", at("a", 2, 70), false},
 		{"another cloud", at("b", 9, 90), false}, {"one that begins", at("", 9, 90), false},
 	} {
-		if err := a.trusts(c.h); (err == nil) != c.good {
+		if err := a.checkServerHistory(c.h); (err == nil) != c.good {
 			t.Errorf("%s: %v", c.who, err)
 		}
 	}
 	require.NoError(t, Follow(w.dir))
-	if err := a.trusts(at("b", 1, 1)); err != nil {
+	if err := a.checkServerHistory(at("b", 1, 1)); err != nil {
 		t.Errorf("what the operator said does not count: %v", err)
 	}
-	if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, History: at("b", 1, 1)}); err != nil {
+	if _, err := a.assignments.Apply(&agentpb.Update{Complete: true, Seq: 1, History: at("b", 1, 1)}); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.trusts(at("a", 3, 9)); err == nil {
+	if err := a.checkServerHistory(at("a", 3, 9)); err == nil {
 		t.Error("it counts for ever")
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 // unbootableGuests tracks the running guests whose firmware has found nothing to boot. The information is not saved,
 // because it can be read again from their console logs.
-type unbootable struct {
+type unbootableGuests struct {
 	mu   sync.Mutex
 	seen map[string]seenConsole // by instance
 }
@@ -22,21 +22,21 @@ type unbootable struct {
 type seenConsole struct {
 	epoch   int64
 	changed time.Time
-	why     string
+	reason  string
 }
 
 // reason returns why a guest's firmware could not boot, or "".
-func (u *unbootable) of(instance string, epoch int64) string {
+func (u *unbootableGuests) reason(instance string, epoch int64) string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if s := u.seen[instance]; s.epoch == epoch {
-		return s.why
+		return s.reason
 	}
 	return ""
 }
 
 // forget drops the result for an instance.
-func (u *unbootable) forget(instance string) {
+func (u *unbootableGuests) forget(instance string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	delete(u.seen, instance)
@@ -44,20 +44,20 @@ func (u *unbootable) forget(instance string) {
 
 // checkUnbootable reads a running guest's console if it has changed since the last check, and reports whether the
 // guest's firmware has found nothing to boot.
-func (a *Agent) lookAtFirmware(b *agentpb.Boot) bool {
+func (a *Agent) checkUnbootable(b *agentpb.Boot) bool {
 	u, now := &a.unbootable, seenConsole{epoch: b.Epoch}
 	u.mu.Lock()
 	was := u.seen[b.InstanceId]
 	u.mu.Unlock()
 
 	// Ignore a log that has not changed since this boot began, because it contains only earlier boots.
-	if said := a.lastSaid(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano {
+	if said := a.lastOutputTime(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano {
 		if now.changed = said; was.epoch == now.epoch && was.changed.Equal(now.changed) {
-			return was.why != ""
+			return was.reason != ""
 		}
 		out, _, err := a.consoleOutput(b.InstanceId)
 		if said := console.Unbootable(out); err == nil && said != "" {
-			now.why = nothingToStart(b, said)
+			now.reason = unbootableMessage(b, said)
 		}
 	}
 
@@ -68,18 +68,18 @@ func (a *Agent) lookAtFirmware(b *agentpb.Boot) bool {
 	u.seen[b.InstanceId] = now
 	u.mu.Unlock()
 
-	if now.why != was.why {
-		a.boots.Hint(b.InstanceId)
+	if now.reason != was.reason {
+		a.bootLoop.Hint(b.InstanceId)
 	}
-	return now.why != ""
+	return now.reason != ""
 }
 
 // unbootableMessage builds the message for the instance's owner from the firmware's console output.
-func nothingToStart(b *agentpb.Boot, said string) string {
+func unbootableMessage(b *agentpb.Boot, output string) string {
 	by := "a BIOS"
 	if slices.Contains(b.Firmware, firmware.UEFI) {
 		by = "UEFI"
 	}
 	return fmt.Sprintf("the guest's firmware (%s) found nothing to boot and reported %q: "+
-		"check that the image is bootable and that its boot mode is correct", by, said)
+		"check that the image is bootable and that its boot mode is correct", by, output)
 }

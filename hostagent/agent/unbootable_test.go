@@ -21,7 +21,7 @@ func TestAGuestWithNothingToStartIsImpaired(t *testing.T) {
 		{"Booting from Hard Disk...\r\nNo bootable device.\r\n", `"No bootable device."`},
 		{"SeaBIOS (version 1.16)\r\n", ""},
 	} {
-		if !w.hyper.Say(instance, c.say) {
+		if !w.hyper.WriteConsole(instance, c.say) {
 			t.Fatal("the guest does not run")
 		}
 		testkit.Wait(t, 20*time.Second, "the impairment to be "+c.impaired, func() bool {

@@ -30,52 +30,52 @@ type BlockServer interface {
 // volumeLoader lets guests use volumes that are still loading from their snapshots. Such a volume's file is a qcow2
 // overlay. QEMU reads the blocks that the file lacks from the block server, and also copies them into the file in the
 // background. While the file is incomplete, its VolumeInfo.Source holds the block server's URL.
-type loading struct {
+type volumeLoader struct {
 	a    *Agent
 	loop *loop.Loop[string]
 
-	mu   sync.Mutex
-	seen map[string]loaded
+	mu       sync.Mutex
+	progress map[string]loadProgress
 }
 
 // loadProgress is a volume's loading progress.
-type loaded struct {
+type loadProgress struct {
 	percent int
 	problem string // an error in reading from the repository
 }
 
-func newLoading(a *Agent) *loading {
-	l := &loading{a: a, seen: map[string]loaded{}}
+func newVolumeLoader(a *Agent) *volumeLoader {
+	l := &volumeLoader{a: a, progress: map[string]loadProgress{}}
 	l.loop = &loop.Loop[string]{
-		Name: "loading", Do: l.do, Keys: l.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: time.Minute,
+		Name: "loading", Do: l.reconcile, Keys: l.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: time.Minute,
 		Backoff: backoff.Between(time.Second, 15*time.Second), Log: a.cfg.Log,
 	}
 	return l
 }
 
 // supported reports whether this host supports using volumes while they load.
-func (l *loading) can() bool {
-	_, is := l.a.cfg.Hypervisor.(hypervisor.Loader)
+func (l *volumeLoader) supported() bool {
+	_, is := l.a.cfg.Hypervisor.(hypervisor.DiskLoader)
 	return is && l.a.cfg.Blocks != nil && l.a.cfg.Images != nil
 }
 
 // loadsLazily reports whether a volume that is created from a snapshot is used, or will be used, while it is still
 // loading.
-func (l *loading) takes(want *agentpb.Volume) bool {
+func (l *volumeLoader) loadsLazily(want *agentpb.Volume) bool {
 	if arrivesOnBase(want) {
-		return l.can()
+		return l.supported()
 	}
-	if !l.can() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id)) {
-		return l.can()
+	if !l.supported() || (want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id)) {
+		return l.supported()
 	}
 	// The file may be incomplete although the servers do not know that, for example after a restore of their state.
 	have, err := l.a.cfg.Images.Volume(want.Id)
 	return err == nil && have.Source != ""
 }
 
-func (l *loading) keys() iter.Seq[string] {
+func (l *volumeLoader) keys() iter.Seq[string] {
 	return func(yield func(string) bool) {
-		if !l.can() {
+		if !l.supported() {
 			return
 		}
 		for id := range l.a.volumeKeys() {
@@ -88,24 +88,24 @@ func (l *loading) keys() iter.Seq[string] {
 
 // createOverlay creates a volume's file as an empty overlay of its snapshot, or prepares an existing file that is still
 // incomplete.
-func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
+func (l *volumeLoader) createOverlay(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
 	switch {
 	// A migration sends only changes, which must not be applied to this old content.
-	case err == nil && (have.Source == "" || have.Loose) && want.Incoming:
+	case err == nil && (have.Source == "" || have.SourceDetached) && want.Incoming:
 		return &boot.Failure{Code: "Server.InternalError", Message: "this host still has an old file of volume " + want.Id}
 	case err == nil && have.Source == "":
 		return nil
 	case err == nil:
-		return l.ready(ctx, want)
+		return l.prepareOpen(ctx, want)
 	case !errors.Is(err, imagestore.ErrNotFound):
 		return err
 	case want.Exists && !want.Incoming:
-		return noFile(want.Id, err)
+		return missingFileFailure(want.Id, err)
 	}
 
-	if err := l.readable(ctx, want); err != nil {
+	if err := l.checkSnapshot(ctx, want); err != nil {
 		return err
 	}
 	if err := l.serve(ctx, want); err != nil {
@@ -127,34 +127,34 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 
 // prepareOpen makes sure that the next process that opens an incomplete file can read its missing blocks. No guest may
 // have the file open, because QEMU's file lock would prevent changing it.
-func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
+func (l *volumeLoader) prepareOpen(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
 	switch {
 	case err != nil:
 		return err
-	case have.Loose && !want.Loading: // an older agent told the servers that loading is complete
-		return images.Settle(want.Id)
+	case have.SourceDetached && !want.Loading: // an older agent told the servers that loading is complete
+		return images.SyncAndForgetSource(want.Id)
 	}
 
 	// Loose means that QEMU has copied all blocks and removed the source from the file, but the blocks may not be
 	// durable yet. Rejoin restores the source.
-	if err := l.serve(ctx, want); err != nil || !have.Loose {
+	if err := l.serve(ctx, want); err != nil || !have.SourceDetached {
 		return err
 	}
 
 	passphrase, err := l.a.passphrase(ctx, want)
 	if err == nil && passphrase != "" {
-		return images.Encrypted(string(passphrase)).Rejoin(ctx, want.Id)
+		return images.Encrypted(string(passphrase)).ReattachSource(ctx, want.Id)
 	} else if err == nil {
-		err = images.Rejoin(ctx, want.Id)
+		err = images.ReattachSource(ctx, want.Id)
 	}
 	return err
 }
 
 // checkSnapshot opens a volume's snapshot, so that any problem with it is reported before a guest starts.
-func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
-	return l.a.snapshots.unusable(want, l.a.snapshots.readLine(ctx, want, func(line *repository.Line) error {
+func (l *volumeLoader) checkSnapshot(ctx context.Context, want *agentpb.Volume) error {
+	return l.a.snapshots.asBootFailure(want, l.a.snapshots.readLine(ctx, want, func(line *repository.Lineage) error {
 		_, err := line.Manifest(ctx, want.Snapshot)
 		return err
 	}))
@@ -162,19 +162,19 @@ func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
 
 // serve tells the block server to serve a volume's snapshot, on one socket for the guest's QEMU and on another for the
 // host's tools.
-func (l *loading) serve(ctx context.Context, want *agentpb.Volume) error {
-	r, err := l.a.snapshots.holding(ctx, want.SnapshotRepository)
+func (l *volumeLoader) serve(ctx context.Context, want *agentpb.Volume) error {
+	r, err := l.a.snapshots.repositoryFor(ctx, want.SnapshotRepository)
 	if err != nil {
 		return err
 	}
-	key, err := l.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
+	key, err := l.a.snapshotKey(ctx, want.Snapshot, want.SnapshotKey)
 	if err != nil {
 		return err
 	}
 
 	d := blockserver.Disk{Name: want.Id, Sockets: []string{l.a.cfg.Blocks.Socket(want.Id)}, Location: r.String(), Repository: r.ID, Snapshot: want.Snapshot, Key: key}
 	if want.InstanceId != "" {
-		socket, err := l.a.cfg.Hypervisor.(hypervisor.Loader).DiskSocket(ctx, want.InstanceId, want.Id)
+		socket, err := l.a.cfg.Hypervisor.(hypervisor.DiskLoader).DiskSocket(ctx, want.InstanceId, want.Id)
 		if err != nil {
 			return err
 		}
@@ -185,37 +185,37 @@ func (l *loading) serve(ctx context.Context, want *agentpb.Volume) error {
 	if err != nil {
 		problem = err.Error()
 	}
-	l.note(want.Id, func(s *loaded) { s.problem = problem })
+	l.updateProgress(want.Id, func(s *loadProgress) { s.problem = problem })
 	return err
 }
 
-func (l *loading) note(volume string, change func(*loaded)) {
+func (l *volumeLoader) updateProgress(volume string, change func(*loadProgress)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	s := l.seen[volume]
+	s := l.progress[volume]
 	change(&s)
-	l.seen[volume] = s
+	l.progress[volume] = s
 }
 
 // backing returns the backing disk from which QEMU reads the blocks that a volume's file lacks, or nil if the file is
 // complete.
-func (l *loading) backing(ctx context.Context, want *agentpb.Volume) (*hypervisor.Disk, error) {
+func (l *volumeLoader) backing(ctx context.Context, want *agentpb.Volume) (*hypervisor.Disk, error) {
 	have, err := l.a.cfg.Images.Volume(want.Id)
 	if err != nil || have.Source == "" {
 		return nil, err
 	}
-	socket, err := l.a.cfg.Hypervisor.(hypervisor.Loader).DiskSocket(ctx, want.InstanceId, want.Id)
+	socket, err := l.a.cfg.Hypervisor.(hypervisor.DiskLoader).DiskSocket(ctx, want.InstanceId, want.Id)
 	return &hypervisor.Disk{Format: "raw", Socket: socket, Serial: want.Id}, err
 }
 
 // addProgress adds the loading progress to a volume's status.
-func (l *loading) addProgress(s *agentpb.VolumeStatus, have imagestore.VolumeInfo) {
+func (l *volumeLoader) addProgress(s *agentpb.VolumeStatus, have imagestore.VolumeInfo) {
 	if have.Source == "" {
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	seen := l.seen[have.ID]
+	seen := l.progress[have.ID]
 	s.Loading, s.Loaded = true, int32(seen.percent/10*10) // rounded, because the servers store each change
 	if seen.problem != "" {
 		s.Impaired = seen.problem
@@ -223,11 +223,11 @@ func (l *loading) addProgress(s *agentpb.VolumeStatus, have imagestore.VolumeInf
 }
 
 // reconcile advances the loading of one volume.
-func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
-	want := l.a.set.Volume(id)
+func (l *volumeLoader) reconcile(ctx context.Context, id string) (time.Duration, error) {
+	want := l.a.assignments.Volume(id)
 	have, err := l.a.cfg.Images.Volume(id)
 	if want == nil || want.Deleted || errors.Is(err, imagestore.ErrNotFound) || (err == nil && have.Source == "") {
-		return 0, l.over(ctx, id)
+		return 0, l.stopServing(ctx, id)
 	} else if err != nil {
 		return 0, err
 	}
@@ -240,54 +240,54 @@ func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 		return time.Second, err
 	}
 	if err == nil && (want.To != "" || want.Fetch || want.Cd) {
-		err = l.complete(ctx, want)
+		err = l.loadWithoutGuest(ctx, want)
 	} else if err == nil {
-		err = l.pull(ctx, want)
+		err = l.loadThroughGuest(ctx, want)
 	}
 
 	if want.To == "" {
-		l.a.tellVolume(want, "")
+		l.a.reportVolume(want, "")
 	}
 	return time.Second, err
 }
 
 // stopServing forgets a volume that is complete or gone, and tells the block server to stop serving it.
-func (l *loading) over(ctx context.Context, id string) error {
+func (l *volumeLoader) stopServing(ctx context.Context, id string) error {
 	l.mu.Lock()
-	delete(l.seen, id)
+	delete(l.progress, id)
 	l.mu.Unlock()
 	return l.a.cfg.Blocks.Drop(ctx, id)
 }
 
 // loadThroughGuest tells the QEMU of a volume's running guest to copy the missing blocks. Without a running guest,
 // loading waits for the next start.
-func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
-	b := l.a.set.Boot(want.InstanceId)
+func (l *volumeLoader) loadThroughGuest(ctx context.Context, want *agentpb.Volume) error {
+	b := l.a.assignments.Boot(want.InstanceId)
 	if b == nil || b.Want != agentpb.Boot_WANT_RUNNING || l.a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning ||
 		slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO }) ||
-		(b.RootVolume != want.Id && !l.a.exec.Has(b.InstanceId, want.Id)) {
+		(b.RootVolume != want.Id && !l.a.executor.HasVolume(b.InstanceId, want.Id)) {
 		return nil
 	}
 
 	if err := l.a.cfg.Images.KeepSource(want.Id); err != nil {
 		return err
 	}
-	percent, whole, err := l.a.cfg.Hypervisor.(hypervisor.Loader).Load(ctx, b.InstanceId, b.Epoch, boot.Serial(want.Id))
+	percent, whole, err := l.a.cfg.Hypervisor.(hypervisor.DiskLoader).Load(ctx, b.InstanceId, b.Epoch, boot.Serial(want.Id))
 	if err != nil {
 		return err
 	}
-	l.note(want.Id, func(s *loaded) { s.percent = max(s.percent, percent) })
+	l.updateProgress(want.Id, func(s *loadProgress) { s.percent = max(s.percent, percent) })
 	if whole { // make the data durable before the servers allow the snapshot to be deleted
-		return l.a.cfg.Images.Settle(want.Id)
+		return l.a.cfg.Images.SyncAndForgetSource(want.Id)
 	}
 	return nil
 }
 
 // loadWithoutGuest copies, in the background, the missing blocks of a volume that no guest uses: a volume that moves to
 // another host, a restored volume, or a CD.
-func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
+func (l *volumeLoader) loadWithoutGuest(ctx context.Context, want *agentpb.Volume) error {
 	// A guest does not open a CD until it is complete.
-	if guest, err := l.a.exec.Holder(want.Id); err != nil || (guest != "" && !want.Cd) {
+	if guest, err := l.a.executor.Holder(want.Id); err != nil || (guest != "" && !want.Cd) {
 		return err
 	}
 
@@ -301,9 +301,9 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 }
 
 // copyRest copies all missing blocks into a volume's file, and returns when it has finished.
-func (l *loading) copyRest(ctx context.Context, want *agentpb.Volume) error {
+func (l *volumeLoader) copyRest(ctx context.Context, want *agentpb.Volume) error {
 	// Copy the UEFI variables before the servers allow the snapshot to be deleted.
-	if err := l.a.snapshots.keepVariables(ctx, want); err != nil {
+	if err := l.a.snapshots.ensureVariables(ctx, want); err != nil {
 		return err
 	}
 	passphrase, err := l.a.passphrase(ctx, want)
@@ -319,11 +319,11 @@ func (l *loading) copyRest(ctx context.Context, want *agentpb.Volume) error {
 
 // missingFileFailure returns the error for a volume that guests have written to, but whose file is missing. The file is
 // not created again, because an empty file would look as if the guest had lost all its data.
-func noFile(volume string, cause error) error {
-	return &boot.Failure{Code: "Server.InternalError", Message: whyMissing(volume, cause)}
+func missingFileFailure(volume string, cause error) error {
+	return &boot.Failure{Code: "Server.InternalError", Message: missingFileMessage(volume, cause)}
 }
 
-func whyMissing(volume string, cause error) string {
+func missingFileMessage(volume string, cause error) string {
 	if errors.Is(cause, imagestore.ErrPoolOffline) {
 		return cause.Error() + ", or run `mica storage remove --lost` if the disk is gone"
 	}
@@ -333,7 +333,7 @@ func whyMissing(volume string, cause error) string {
 
 // asBootFailure converts a permanent error in reading a volume's source snapshot to a boot.Failure. It returns other
 // errors unchanged.
-func (s *snapshots) unusable(want *agentpb.Volume, err error) error {
+func (s *snapshots) asBootFailure(want *agentpb.Volume, err error) error {
 	var damaged *repository.DamagedError
 	switch {
 	case errors.Is(err, imagestore.ErrNoSpace):

@@ -20,23 +20,23 @@ import (
 // Fourth, the source host deletes its file. A host or server that crashes repeats its step.
 
 // receiveVolume copies a volume's file to this host in the background, without a time limit, and reports its arrival.
-func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
+func (a *Agent) receiveVolume(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	from := want.From
 	if a.cfg.Images == nil { // a simulated volume has no content
-		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, SizeGib: want.SizeGib, Arrived: from.Move})
+		a.reports.setVolume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, SizeGib: want.SizeGib, Arrived: from.Move})
 		return 0, nil
 	}
 
 	// An old file of this volume may be needed as a replica, and the copy would overwrite it.
-	if err := a.snapshots.held.setAside(want.Id); err != nil {
+	if err := a.snapshots.held.holdIfAssigned(want.Id); err != nil {
 		return 0, err
 	}
-	have, err := a.cfg.Images.Arrived(want.Id)
+	have, err := a.cfg.Images.ReceivedMove(want.Id)
 	if err != nil {
 		return 0, err
 	}
 	if have == from.Move {
-		a.tellVolume(want, "")
+		a.reportVolume(want, "")
 		return 0, nil
 	}
 
@@ -48,12 +48,12 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	copied := a.fetches.wait(ctx, fmt.Sprintf("%s/%d", want.Id, from.Move), func(ctx context.Context, _ string) error {
-		err := a.takeAll(ctx, want)
+		err := a.copyVolumeFiles(ctx, want)
 		if err == nil { // waking the loop after a failure would defeat its backoff
-			a.volumes.Hint(want.Id)
+			a.volumeLoop.Hint(want.Id)
 			return nil
 		}
-		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Impaired: "cannot copy the volume to its new host: " + err.Error()})
+		a.reports.setVolume(&agentpb.VolumeStatus{Id: want.Id, Impaired: "cannot copy the volume to its new host: " + err.Error()})
 		return err
 	})
 
@@ -63,13 +63,13 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	case copied.err != nil:
 		return 0, fmt.Errorf("volume %s: %w", want.Id, copied.err)
 	}
-	a.tellVolume(want, "")
+	a.reportVolume(want, "")
 	return 0, nil
 }
 
 // copyVolumeFiles copies a volume's image, then its companion files (UEFI variables and TPM state, for example), and
 // then the volume itself. The volume is last, so its arrival means that everything has been copied.
-func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
+func (a *Agent) copyVolumeFiles(ctx context.Context, want *agentpb.Volume) error {
 	if want.ImageDigest != "" {
 		if err := (localVolumes{a}).Image(ctx, want.Id); err != nil {
 			return err
@@ -81,7 +81,7 @@ func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 		receive := func(in io.Reader) error { return a.cfg.Images.ReceiveCompanion(ctx, want.Id, name, in) }
 		var err error
 		if from.Files {
-			err = a.mover.TakeCompanion(ctx, from.Host, from.Address, want.Id, name, receive)
+			err = a.mover.FetchCompanion(ctx, from.Host, from.Address, want.Id, name, receive)
 		} else {
 			err = receive(nil) // removes any file left from when the volume was last on this host
 		}
@@ -89,12 +89,12 @@ func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 			return err
 		}
 	}
-	return a.take(ctx, want, from)
+	return a.copyVolumeFile(ctx, want, from)
 }
 
 // copyVolumeFile copies a volume's file from another host. If the file is an overlay of an image, this host must
 // already have the image.
-func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.VolumeFrom) error {
+func (a *Agent) copyVolumeFile(ctx context.Context, want *agentpb.Volume, from *agentpb.VolumeFrom) error {
 	receive := a.cfg.Images.Receive
 	if want.Encrypted {
 		passphrase, err := a.passphrase(ctx, want)
@@ -105,7 +105,7 @@ func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.Vo
 	}
 
 	failpoint.Hit("volume.before.take")
-	err := a.mover.Take(ctx, from.Host, from.Address, want.Id, from.Move, func(in io.Reader) error {
+	err := a.mover.FetchVolume(ctx, from.Host, from.Address, want.Id, from.Move, func(in io.Reader) error {
 		return receive(ctx, want.Id, want.ImageDigest, from.Move, in)
 	})
 	failpoint.Hit("volume.after.take")
@@ -118,7 +118,7 @@ type volumeFiles struct{ a *Agent }
 
 // Open implements migrate.Files.
 func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
-	want := v.a.set.Volume(volume)
+	want := v.a.assignments.Volume(volume)
 	switch {
 	case v.a.cfg.Images == nil || want == nil || want.Deleted:
 		return nil, errors.New("the volume is not on this host")
@@ -133,7 +133,7 @@ func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
 
 	have, err := v.a.cfg.Images.Volume(volume)
 	if err == nil && have.Source != "" {
-		v.a.loading.loop.Hint(volume)
+		v.a.loader.loop.Hint(volume)
 		err = errors.New("the volume must finish loading from its snapshot on the source host first")
 	}
 	if err != nil {

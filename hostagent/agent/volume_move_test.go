@@ -72,7 +72,7 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 		p := &pipes{host: host, all: all}
 		a, err := New(Config{HostID: host, DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: h, Peers: p, Migration: "here:1", Log: slog.New(slog.DiscardHandler)})
 		require.NoError(t, err)
-		a.fetches.begin(t.Context())
+		a.fetches.setUp(t.Context())
 		return a, p
 	}
 	a, _ := open("host-a")
@@ -83,7 +83,7 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 		t.Helper()
 		seq++
 		v.Id, v.SizeGib = id, 1
-		if _, err := to.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: v}}}}); err != nil {
+		if _, err := to.assignments.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: v}}}}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -108,16 +108,16 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 	}
 
 	assign(a, &agentpb.Volume{})
-	if _, err := a.exec.Volumes.Volume(t.Context(), id); err != nil {
+	if _, err := a.executor.Volumes.Volume(t.Context(), id); err != nil {
 		t.Fatal(err)
 	}
 	io(a, "write -P 7 1M 1M")
 	comes(1)
-	if _, err := b.volume(t.Context(), id); err == nil || !strings.Contains(err.Error(), "not being moved to host") {
+	if _, err := b.reconcileVolume(t.Context(), id); err == nil || !strings.Contains(err.Error(), "not being moved to host") {
 		t.Errorf("a volume that is not to go: %v", err)
 	}
 	assign(a, &agentpb.Volume{Exists: true, To: "host-b"})
-	if _, err := a.exec.Volumes.Volume(t.Context(), id); err == nil {
+	if _, err := a.executor.Volumes.Volume(t.Context(), id); err == nil {
 		t.Error("a guest got a volume that goes away")
 	}
 	wire.spoil = func(b []byte) {
@@ -125,14 +125,14 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 			b[len(b)/2] ^= 1
 		}
 	}
-	if _, err := b.volume(t.Context(), id); err == nil || status().Arrived != 0 {
+	if _, err := b.reconcileVolume(t.Context(), id); err == nil || status().Arrived != 0 {
 		t.Errorf("a file that was changed on its way: %v, %v", err, status())
 	}
 	wire.spoil = nil
 	for move := int64(1); move <= 2; move++ {
 		comes(move)
 		testkit.Wait(t, time.Minute, "the volume to arrive", func() bool {
-			if _, err := b.volume(t.Context(), id); err != nil {
+			if _, err := b.reconcileVolume(t.Context(), id); err != nil {
 				t.Fatal(err)
 			}
 			return status().GetArrived() == move
@@ -140,16 +140,16 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 		if out := io(b, "read -P 7 1M 1M"); strings.Contains(out, "failed") {
 			t.Errorf("move %d: %s", move, out)
 		}
-		if _, err := b.exec.Volumes.Volume(t.Context(), id); err == nil {
+		if _, err := b.executor.Volumes.Volume(t.Context(), id); err == nil {
 			t.Error("a guest got a volume that the servers have not given to its host")
 		}
 		io(b, "write -P 9 1M 1M") // stale, once it has moved back and comes again
 	}
 	assign(b, &agentpb.Volume{Exists: true})
-	disk, err := b.exec.Volumes.Volume(t.Context(), id)
+	disk, err := b.executor.Volumes.Volume(t.Context(), id)
 	require.NoError(t, err)
 	assign(b, &agentpb.Volume{Deleted: true})
-	if _, err := b.volume(t.Context(), id); err != nil {
+	if _, err := b.reconcileVolume(t.Context(), id); err != nil {
 		t.Fatal(err)
 	}
 	if left, err := os.ReadDir(strings.TrimSuffix(disk.Path, "/"+id+".qcow2")); err != nil || len(left) != 0 {

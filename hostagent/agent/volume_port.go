@@ -16,7 +16,7 @@ import (
 )
 
 // bootVolumes returns the implementation of boot.Volumes for this host.
-func (a *Agent) volumePort() boot.Volumes {
+func (a *Agent) bootVolumes() boot.Volumes {
 	if a.cfg.Images == nil {
 		return simVolumes{a, a.volumeDir()}
 	}
@@ -29,7 +29,7 @@ type localVolumes struct{ a *Agent }
 // Image implements boot.Volumes. An image that is not on this host is fetched, and is verified against the digest that
 // names it.
 func (v localVolumes) Image(ctx context.Context, volume string) error {
-	want := v.a.set.Volume(volume)
+	want := v.a.assignments.Volume(volume)
 	if want == nil {
 		return boot.ErrNotYet // the volume's assignment arrives with the boot's assignment, or right after it
 	}
@@ -41,16 +41,16 @@ func (v localVolumes) Image(ctx context.Context, volume string) error {
 		return nil // the volume's image is already in the Ceph pool
 	}
 	v.a.templates.clone(want)
-	return v.origin(ctx, want)
+	return v.fetchSource(ctx, want)
 }
 
 // fetchSource fetches the image or the snapshot from which a volume is created. It first gives QEMU's group read access
 // to the images.
-func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
-	if h, ok := v.a.cfg.Hypervisor.(hypervisor.Grouped); ok {
+func (v localVolumes) fetchSource(ctx context.Context, want *agentpb.Volume) error {
+	if h, ok := v.a.cfg.Hypervisor.(hypervisor.GroupProvider); ok {
 		gid, err := h.Group(ctx)
 		if err == nil {
-			err = v.a.cfg.Images.AdmitReaders(gid)
+			err = v.a.cfg.Images.AllowImageGroup(gid)
 		}
 		if err != nil {
 			return fmt.Errorf("give QEMU read access to images: %w", err)
@@ -61,7 +61,7 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 		return boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
 	if beginsAsSnapshot(want) {
-		return v.a.snapshots.fromSnapshot(ctx, want)
+		return v.a.snapshots.createFromSnapshot(ctx, want)
 	}
 	if want.ImageDigest == "" { // the volume starts empty, or is copied with its migrating guest
 		return nil
@@ -69,7 +69,7 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 
 	_, err := v.a.cfg.Images.Get(want.ImageDigest)
 	if errors.Is(err, imagestore.ErrNotFound) && v.a.cfg.FetchImage != nil {
-		return v.a.fetches.image(ctx, want.ImageDigest, v.fetch)
+		return v.a.fetches.waitOrFail(ctx, want.ImageDigest, v.downloadImage)
 	}
 	if errors.Is(err, imagestore.ErrNotFound) {
 		return &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("image %s is not on this host: import it on this host",
@@ -79,7 +79,7 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 }
 
 // downloadImage downloads an image from the servers into the image store, and verifies its digest.
-func (v localVolumes) fetch(ctx context.Context, digest string) error {
+func (v localVolumes) downloadImage(ctx context.Context, digest string) error {
 	body, err := v.a.cfg.FetchImage(ctx, digest)
 	if err != nil {
 		return fmt.Errorf("fetch the image %s: %w", digest, err)
@@ -96,7 +96,7 @@ func (v localVolumes) fetch(ctx context.Context, digest string) error {
 // is being moved, restored or read by a snapshot.
 func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
-	want := v.a.set.Volume(volume)
+	want := v.a.assignments.Volume(volume)
 	switch {
 	case want == nil:
 		return none, boot.ErrNotYet // the volume's assignment arrives with the boot's assignment, or right after it
@@ -108,31 +108,31 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 		return none, boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
 	if want.Exists && !want.Incoming {
-		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
-			v.a.volumes.Hint(volume) // so that the servers are told immediately
-			return none, noFile(volume, err)
+		if _, err := v.a.describeVolume(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
+			v.a.volumeLoop.Hint(volume) // so that the servers are told immediately
+			return none, missingFileFailure(volume, err)
 		} else if err != nil {
 			return none, err
 		}
 	}
 
-	if v.a.snapshots.reads(volume) || v.a.completes(want) {
+	if v.a.snapshots.readsFile(volume) || v.a.mustFinishLoading(want) {
 		return none, boot.ErrNotYet
 	}
 
-	disk, err := v.disk(ctx, want)
+	disk, err := v.ensureDisk(ctx, want)
 	if err == nil {
 		v.a.status.hint()
-		v.a.tellVolume(want, "")
+		v.a.reportVolume(want, "")
 	}
 	return disk, err
 }
 
 // ensureDisk creates a volume unless it exists, grows it to its assigned size, and returns the description that QEMU
 // needs to open it.
-func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
+func (v localVolumes) ensureDisk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
-	spec, err := v.a.unlocked(ctx, want)
+	spec, err := v.a.specWithPassphrase(ctx, want)
 	if err != nil {
 		return none, err
 	}
@@ -141,7 +141,7 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	// volume that already exists in Ceph needs no image.
 	needsImage := want.ImageDigest != "" && (!want.Exists || !v.a.cfg.Images.InCeph(want.Id))
 	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && needsImage {
-		if err := v.origin(ctx, want); err != nil {
+		if err := v.fetchSource(ctx, want); err != nil {
 			return none, err
 		}
 	}
@@ -151,9 +151,9 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	case want.CdFrom != nil:
 		err = v.a.copyCD(ctx, want)
 	case beginsAsSnapshot(want):
-		err = v.a.snapshots.fromSnapshot(ctx, want)
+		err = v.a.snapshots.createFromSnapshot(ctx, want)
 	case v.a.cfg.Images.InCeph(want.Id): // run in the background, because the image may have to be copied into Ceph first
-		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
+		err = v.a.fetches.waitOrFail(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
 	default:
 		err = driver.Create(ctx, spec)
 	}
@@ -183,8 +183,8 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 		image, err := v.a.cfg.Images.Get(want.ImageDigest)
 		disk.Backing = &hypervisor.Disk{Path: image.Path, Format: "qcow2"}
 		return disk, err
-	case want.Snapshot != "" && v.a.loading.can():
-		disk.Backing, err = v.a.loading.backing(ctx, want)
+	case want.Snapshot != "" && v.a.loader.supported():
+		disk.Backing, err = v.a.loader.backing(ctx, want)
 	}
 	return disk, err
 }
@@ -194,7 +194,7 @@ func specOf(want *agentpb.Volume) imagestore.Spec {
 }
 
 // specWithPassphrase is like specOf, but adds the volume's passphrase, which it requests from the servers.
-func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.Spec, error) {
+func (a *Agent) specWithPassphrase(ctx context.Context, want *agentpb.Volume) (imagestore.Spec, error) {
 	spec := specOf(want)
 	passphrase, err := a.passphrase(ctx, want)
 	spec.Passphrase = string(passphrase)
@@ -202,7 +202,7 @@ func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.
 }
 
 // describeVolume returns the storage driver's information about a volume, or imagestore.ErrNotFound.
-func (a *Agent) describe(ctx context.Context, want *agentpb.Volume) (imagestore.VolumeInfo, error) {
+func (a *Agent) describeVolume(ctx context.Context, want *agentpb.Volume) (imagestore.VolumeInfo, error) {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // calls to Ceph hang while it is down
 	defer cancel()
 	return a.cfg.Images.Driver(want.GetId()).Describe(ctx, specOf(want))
@@ -216,63 +216,63 @@ func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(vol
 
 // shape returns a volume's assigned size and I/O limits.
 func (a *Agent) shape(volume string) hypervisor.Shape {
-	v := a.set.Volume(volume)
+	v := a.assignments.Volume(volume)
 	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
 }
 
 // reportVolume reports the current status of a volume whose file is on this host. impaired describes a problem, or is
 // empty.
-func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
+func (a *Agent) reportVolume(want *agentpb.Volume, impaired string) {
 	s := &agentpb.VolumeStatus{Id: want.GetId(), State: agentpb.VolumeStatus_CREATED, SizeGib: want.GetSizeGib(), Impaired: impaired}
 	if a.cfg.Images != nil {
-		have, err := a.describe(context.Background(), want)
+		have, err := a.describeVolume(context.Background(), want)
 		if err != nil {
 			return
 		}
 		s.SizeGib = int32(have.VirtualSize >> 30)
-		if s.Arrived, err = a.cfg.Images.Arrived(want.GetId()); err != nil {
+		if s.Arrived, err = a.cfg.Images.ReceivedMove(want.GetId()); err != nil {
 			a.cfg.Log.Warn("cannot read a volume's transfer record", "volume", want.GetId(), "err", err)
 		}
-		a.loading.addProgress(s, have)
-		a.addPool(s, want)
+		a.loader.addProgress(s, have)
+		a.addPoolStatus(s, want)
 	}
-	a.reports.volume(s)
+	a.reports.setVolume(s)
 }
 
 // stalledMessage is reported for a guest that QEMU has paused after a disk I/O error, and for its volumes.
-const stalled = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
+const stalledMessage = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
 
 // stallReason returns stalledMessage if an instance's guest is paused by a disk I/O error, and otherwise "".
-func (a *Agent) stall(instance string) string {
-	if a.exec.Stalled(instance) {
-		return stalled
+func (a *Agent) stallReason(instance string) string {
+	if a.executor.Stalled(instance) {
+		return stalledMessage
 	}
 	return ""
 }
 
 // reportVolumes reports the status of the volumes of a guest that runs on this host.
-func (a *Agent) tellVolumes(b *agentpb.Boot) {
-	impaired := a.stall(b.InstanceId)
+func (a *Agent) reportVolumes(b *agentpb.Boot) {
+	impaired := a.stallReason(b.InstanceId)
 	for _, id := range assigned.VolumesOf(b) {
-		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || v.Cd || a.exec.Has(b.InstanceId, id)) {
-			a.tellVolume(v, impaired)
+		if v := a.assignments.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || v.Cd || a.executor.HasVolume(b.InstanceId, id)) {
+			a.reportVolume(v, impaired)
 		}
 	}
 }
 
 // Drop implements boot.Volumes.
-func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.drop(volume) }
+func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.dropCopy(volume) }
 
 // Abandon implements boot.Volumes. It deletes a new volume's file that no guest has written to. On shared storage the
 // file is kept, because the next host uses it and may already have opened it.
 func (v localVolumes) Abandon(volume string) error {
-	want := v.a.set.Volume(volume)
+	want := v.a.assignments.Volume(volume)
 	if want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
 		return nil
 	}
 
-	if b := v.a.set.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
-		return v.a.deleteVolume(volume) // the file is only a copy of a fast launch template
+	if b := v.a.assignments.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
+		return v.a.deleteVolumeFile(volume) // the file is only a copy of a fast launch template
 	}
 	gone, err := v.a.cfg.Images.DeleteEmpty(volume)
 	if err == nil && !gone {
@@ -282,11 +282,11 @@ func (v localVolumes) Abandon(volume string) error {
 }
 
 // dropCopy removes this host's file of a volume that belongs to another host.
-func (a *Agent) drop(volume string) error {
-	if have := a.set.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
+func (a *Agent) dropCopy(volume string) error {
+	if have := a.assignments.Volume(volume); (have != nil && !have.Incoming) || a.awaitsTakeOver(volume) {
 		return nil
 	}
-	return a.deleteVolume(volume)
+	return a.deleteVolumeFile(volume)
 }
 
 // simVolumes implements boot.Volumes for simulated guests. A volume is an empty file.
@@ -296,14 +296,14 @@ type simVolumes struct {
 }
 
 // Drop implements boot.Volumes.
-func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.drop(volume) }
+func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.dropCopy(volume) }
 
 // Abandon implements boot.Volumes.
 func (v simVolumes) Abandon(volume string) error {
-	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
+	if want := v.a.assignments.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
 		return nil
 	}
-	return v.a.deleteVolume(volume)
+	return v.a.deleteVolumeFile(volume)
 }
 
 // Image implements boot.Volumes.
@@ -311,7 +311,7 @@ func (v simVolumes) Image(context.Context, string) error { return nil }
 
 // Volume implements boot.Volumes.
 func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, error) {
-	if want := v.a.set.Volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
+	if want := v.a.assignments.Volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
 		return hypervisor.Disk{}, boot.ErrNotYet
 	}
 	if _, ok := v.a.cfg.Disk.Read(simdisk.Volumes + volume); !ok {
@@ -319,8 +319,8 @@ func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, e
 			return hypervisor.Disk{}, err
 		}
 	}
-	if want := v.a.set.Volume(volume); want != nil {
-		v.a.tellVolume(want, "")
+	if want := v.a.assignments.Volume(volume); want != nil {
+		v.a.reportVolume(want, "")
 	}
 	return hypervisor.Disk{Format: "qcow2"}, nil
 }

@@ -22,7 +22,7 @@ func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 		if !v.GetRestored() || v.Exists || v.Deleted || v.Incoming || v.From != nil || v.Label == nil || a.awaitsTakeOver(v.Id) {
 			continue
 		}
-		had := a.set.Volume(v.Id)
+		had := a.assignments.Volume(v.Id)
 		if had == nil || had.Deleted || had.Incoming || (had.Label != nil && had.Label.Filled != v.Label.Filled) {
 			volumes = append(volumes, v.Id)
 		}
@@ -37,12 +37,12 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	if (!want.Restored && !want.SnapshotVariables) || want.Exists {
 		return nil
 	}
-	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
+	if _, err := s.a.describeVolume(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
 	if !want.Restored {
-		_, err := s.takeVariables(ctx, want)
-		return s.unusable(want, err)
+		_, err := s.restoreVariables(ctx, want)
+		return s.asBootFailure(want, err)
 	}
 
 	files, err := s.filesOf(ctx, want)
@@ -52,12 +52,12 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	if err == nil {
 		err = s.a.inheritTPM(want)
 	}
-	return s.unusable(want, err)
+	return s.asBootFailure(want, err)
 }
 
 // filesOf returns the extra files, such as UEFI variables, that are stored in a volume's source snapshot.
 func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
-	err = s.readLine(ctx, want, func(line *repository.Line) error {
+	err = s.readLine(ctx, want, func(line *repository.Lineage) error {
 		files, err = line.Files(ctx, want.Snapshot)
 		return err
 	})
@@ -66,7 +66,7 @@ func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files ma
 
 // mustFinishLoading reports whether a restored volume or a CD has an incomplete file, for example because its guest
 // ended while it was loading. No guest can use the volume until the rest has been fetched.
-func (a *Agent) completes(want *agentpb.Volume) bool {
+func (a *Agent) mustFinishLoading(want *agentpb.Volume) bool {
 	if !want.Fetch && !want.Cd {
 		return false
 	}
@@ -79,26 +79,26 @@ const restoresAtOnce = 2
 
 // fetchRestored copies all data of a restored volume that has no guest, in the background, and reports the result.
 func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
-	if a.completes(want) {
-		a.loading.loop.Hint(want.Id)
+	if a.mustFinishLoading(want) {
+		a.loader.loop.Hint(want.Id)
 		return 0, nil
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, time.Millisecond) // only the wait times out; the fetch continues in the background
 	defer cancel()
 	a.fetches.wait(ctx, "restore "+want.Id, func(ctx context.Context, _ string) error {
-		a.restoring <- struct{}{}
-		defer func() { <-a.restoring }()
-		if !a.set.Volume(want.Id).GetFetch() { // the volume was deleted or moved during the wait for a slot
+		a.restoreSlots <- struct{}{}
+		defer func() { <-a.restoreSlots }()
+		if !a.assignments.Volume(want.Id).GetFetch() { // the volume was deleted or moved during the wait for a slot
 			return nil
 		}
-		_, err := localVolumes{a}.disk(ctx, want)
+		_, err := localVolumes{a}.ensureDisk(ctx, want)
 		if err == nil {
 			a.status.hint()
-			a.tellVolume(want, "")
+			a.reportVolume(want, "")
 		} else if !errors.Is(err, boot.ErrNotYet) && ctx.Err() == nil {
 			a.cfg.Log.Warn("cannot restore a volume; will retry", "volume", want.Id, "err", err)
-			a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, Loading: true, Impaired: err.Error()})
+			a.reports.setVolume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, Loading: true, Impaired: err.Error()})
 		}
 		return nil
 	})
@@ -108,17 +108,19 @@ func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.D
 // prepareRestore prepares this host for the restore of a cloud from a backup. It renames the existing files of the
 // volumes that will be restored, and replies with their IDs. It also discards the records of the old cloud's ended
 // boots, whose epochs (boot numbers) may be higher than those in the restored state.
-func (a *Agent) setAside(ctx context.Context, c *agentpb.SetAside) ([]byte, error) {
+func (a *Agent) prepareRestore(ctx context.Context, c *agentpb.SetAside) ([]byte, error) {
 	if a.cfg.Images == nil {
 		return nil, errNoRepository
 	}
-	if err := a.exec.DiscardEnded(func(instance string) bool { return a.set.Boot(instance) == nil && !ids.Valid(ids.Template, instance) }); err != nil {
+	if err := a.executor.DiscardEnded(func(instance string) bool {
+		return a.assignments.Boot(instance) == nil && !ids.Valid(ids.Template, instance)
+	}); err != nil {
 		return nil, err
 	}
 
 	var found []string
 	for _, id := range c.Volumes {
-		if a.set.Volume(id) != nil {
+		if a.assignments.Volume(id) != nil {
 			return nil, fmt.Errorf("volume %s is still in use on this host: stop its old guest with `mica down`", id)
 		}
 		had, err := a.setVolumeAside(ctx, id)

@@ -22,7 +22,7 @@ import (
 func (a *Agent) volumeKeys() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		var ids []string
-		a.set.Each("volume/", func(i *agentpb.Item) { ids = append(ids, i.GetVolume().GetId()) })
+		a.assignments.Each("volume/", func(i *agentpb.Item) { ids = append(ids, i.GetVolume().GetId()) })
 		for _, id := range ids {
 			if !yield(id) {
 				return
@@ -34,9 +34,9 @@ func (a *Agent) volumeKeys() iter.Seq[string] {
 // reconcileVolume makes a volume's file match its assignment: it deletes, receives, restores, grows or moves the file.
 // Files without an assignment are kept, because only an explicit instruction destroys data. An ordinary new volume is
 // created by the guest's start, not here.
-func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
-	a.tendImage(ctx, id)
-	want := a.set.Volume(id)
+func (a *Agent) reconcileVolume(ctx context.Context, id string) (time.Duration, error) {
+	a.maintainCephImage(ctx, id)
+	want := a.assignments.Volume(id)
 	if want == nil {
 		a.reports.forgetVolume(id)
 		return 0, nil
@@ -49,7 +49,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		if done, err := a.takeOverDisk(ctx, want); !done {
 			return 2 * time.Second, err
 		} else if !want.Deleted {
-			a.tellVolume(want, "")
+			a.reportVolume(want, "")
 		}
 	}
 
@@ -58,27 +58,27 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		return 2 * time.Second, nil
 	case want.Deleted:
 	case want.From != nil:
-		return a.bring(ctx, want)
+		return a.receiveVolume(ctx, want)
 	case want.Fetch && a.cfg.Images == nil:
-		_, err := a.exec.Volumes.Volume(ctx, id)
+		_, err := a.executor.Volumes.Volume(ctx, id)
 		return 0, err
 	case want.Fetch && want.To == "" && !a.lacksFile(ctx, want):
 		return a.fetchRestored(ctx, want)
 	default:
-		if err := a.inspect(ctx, want); err != nil {
+		if err := a.checkFile(ctx, want); err != nil {
 			return 0, err
 		}
 		return a.moveUnused(ctx, want)
 	}
 
 	// The volume is to be deleted. Wait until nothing uses it.
-	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
+	if b := a.assignments.Boot(want.InstanceId); b != nil && usesVolume(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
 	}
 	if guest, err := a.holder(id); err != nil || guest != "" { // a guest has not yet released the detached volume
 		return 2 * time.Second, err
 	}
-	if a.snapshots.wanted(id) {
+	if a.snapshots.hasPending(id) {
 		return time.Second, nil // a pending snapshot still needs the data
 	}
 
@@ -91,16 +91,16 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	}
 	failpoint.Hit("volume.after")
 
-	if a.exec.Root(want.InstanceId) == id {
+	if a.executor.RootVolume(want.InstanceId) == id {
 		if err := a.noteDiskDeleted(want.InstanceId); err != nil {
-			a.reserve.spend(err, true)
+			a.reserve.freeIfFull(err, true)
 			return 0, err
 		}
 	}
 
 	a.status.hint() // report the freed space
-	a.reports.volume(&agentpb.VolumeStatus{Id: id, State: agentpb.VolumeStatus_DELETED})
-	if b := a.set.KeptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
+	a.reports.setVolume(&agentpb.VolumeStatus{Id: id, State: agentpb.VolumeStatus_DELETED})
+	if b := a.assignments.KeptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
 		return 0, a.forgetKept(want.InstanceId)
 	}
 	return 0, nil
@@ -111,21 +111,21 @@ func (a *Agent) lacksFile(ctx context.Context, want *agentpb.Volume) bool {
 	if !want.Exists {
 		return false
 	}
-	_, err := a.describe(ctx, want)
+	_, err := a.describeVolume(ctx, want)
 	return errors.Is(err, imagestore.ErrNotFound)
 }
 
 // checkFile reports to the servers when a volume's file goes missing or reappears, and grows a file that is too small.
-func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
+func (a *Agent) checkFile(ctx context.Context, want *agentpb.Volume) error {
 	if a.cfg.Images == nil || want.Incoming {
 		return nil
 	}
 
-	have, err := a.describe(ctx, want)
+	have, err := a.describeVolume(ctx, want)
 	switch {
 	case errors.Is(err, imagestore.ErrNotFound):
 		if want.Exists {
-			a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: whyMissing(want.Id, err)})
+			a.reports.setVolume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: missingFileMessage(want.Id, err)})
 		}
 		return nil
 	case err != nil || want.To != "":
@@ -133,9 +133,9 @@ func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 	case have.VirtualSize < int64(want.SizeGib)<<30:
 		return a.grow(ctx, want)
 	case want.Missing:
-		a.tellVolume(want, "")
+		a.reportVolume(want, "")
 	}
-	return a.snapshots.keepVariables(ctx, want)
+	return a.snapshots.ensureVariables(ctx, want)
 }
 
 // grow enlarges a volume's file to its assigned size. It does nothing while a guest has the volume open, because QEMU
@@ -145,19 +145,21 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 		return err
 	}
 
-	spec, err := a.unlocked(ctx, want)
+	spec, err := a.specWithPassphrase(ctx, want)
 	if err == nil {
 		err = a.cfg.Images.Driver(want.Id).Grow(ctx, spec)
 	}
 	if err != nil {
 		return err
 	}
-	a.tellVolume(want, "")
+	a.reportVolume(want, "")
 	return nil
 }
 
 // usesVolume reports whether a volume is assigned to a boot.
-func has(b *agentpb.Boot, volume string) bool { return slices.Contains(assigned.VolumesOf(b), volume) }
+func usesVolume(b *agentpb.Boot, volume string) bool {
+	return slices.Contains(assigned.VolumesOf(b), volume)
+}
 
 // diskDeletedFile is a marker file in an instance's folder, written when its root volume is deleted. From it, a server
 // that was restored from an older backup learns that the instance was terminated.
@@ -177,7 +179,7 @@ func (a *Agent) noteDiskDeleted(instance string) error {
 		return a.cfg.Disk.Write(simdisk.Deleted+instance, nil)
 	}
 
-	err := os.WriteFile(filepath.Join(a.exec.Dir(instance), diskDeletedFile), nil, 0o600)
+	err := os.WriteFile(filepath.Join(a.executor.Dir(instance), diskDeletedFile), nil, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -189,7 +191,7 @@ func (a *Agent) diskDeleted(instance string) bool {
 		_, ok := a.cfg.Disk.Read(simdisk.Deleted + instance)
 		return ok
 	}
-	_, err := os.Stat(filepath.Join(a.exec.Dir(instance), diskDeletedFile))
+	_, err := os.Stat(filepath.Join(a.executor.Dir(instance), diskDeletedFile))
 	return err == nil
 }
 
@@ -198,24 +200,24 @@ func (a *Agent) diskDeleted(instance string) bool {
 func (a *Agent) destroyVolume(ctx context.Context, id string) error {
 	// An assignment without a label asks only for the deletion of a leftover local copy, and must not delete the volume
 	// in Ceph. Servers that were restored from a backup may remember such a copy from before the switch to Ceph.
-	if a.inManagedCeph() && a.set.Volume(id).GetLabel() == nil {
+	if a.inManagedCeph() && a.assignments.Volume(id).GetLabel() == nil {
 		return nil
 	}
 
 	if a.cfg.Images != nil && a.cfg.Images.InCeph(id) {
 		return a.cfg.Images.Driver(id).Delete(ctx, id)
 	}
-	return a.deleteVolume(id)
+	return a.deleteVolumeFile(id)
 }
 
 // deleteVolumeFile removes this host's file of a volume, or renames it if it is to become a replica. A missing file is
 // not an error.
-func (a *Agent) deleteVolume(id string) error {
+func (a *Agent) deleteVolumeFile(id string) error {
 	if a.cfg.Images == nil {
 		if err := a.cfg.Disk.Remove(simdisk.Volumes + id); err != nil {
 			return err
 		}
-		for _, name := range []string{id + simVariables, id} { // older releases stored simulated volumes as real files
+		for _, name := range []string{id + simVariablesSuffix, id} { // older releases stored simulated volumes as real files
 			if err := os.Remove(filepath.Join(a.volumeDir(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
@@ -223,11 +225,11 @@ func (a *Agent) deleteVolume(id string) error {
 		return nil
 	}
 
-	if err := a.snapshots.held.setAside(id); err != nil {
+	if err := a.snapshots.held.holdIfAssigned(id); err != nil {
 		return err
 	}
 	// The volume has just returned to this host and taken over this file.
-	if want := a.set.Volume(id); want.GetRenames() != "" && !want.Deleted {
+	if want := a.assignments.Volume(id); want.GetRenames() != "" && !want.Deleted {
 		return nil
 	}
 

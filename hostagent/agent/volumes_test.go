@@ -39,10 +39,10 @@ func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 		item := &agentpb.Item{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: &agentpb.Volume{
 			Id: id, ImageDigest: image.Digest, SizeGib: 1, InstanceId: instance, Exists: exists, Incoming: incoming,
 		}}}
-		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
+		if _, err := a.assignments.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
 			t.Fatal(err)
 		}
-		disk, err := a.exec.Volumes.Volume(t.Context(), id)
+		disk, err := a.executor.Volumes.Volume(t.Context(), id)
 		return disk.Path, err
 	}
 	path, err := volume(false, false)

@@ -16,28 +16,28 @@ import (
 )
 
 const (
-	watchFor      = 30 * time.Second // how long a watch lasts if the server does not end it
-	watchTimeout  = 10 * time.Second // the timeout for starting or ending a watch
-	mostWatches   = 16
-	mostAddresses = 16 // the most sources, and the most destinations, of a watch
+	watchLifetime     = 30 * time.Second // how long a watch lasts if the server does not end it
+	watchTimeout      = 10 * time.Second // the timeout for starting or ending a watch
+	maxWatches        = 16
+	maxWatchAddresses = 16 // the most sources, and the most destinations, of a watch
 )
 
 // watches holds a host's active watches, by the names that the server gave them. A watch observes what happens on this
 // host to a test packet (a probe) that another host sends.
 type watches struct {
-	mu  sync.Mutex
-	has map[string]*heldWatch
+	mu     sync.Mutex
+	byName map[string]*activeWatch
 }
 
 // activeWatch is an entry in watches. Watching is nil while the watch is being created.
-type heldWatch struct {
-	hostnet.Watching
-	kept []func() bool // functions that cancel the watch's expiry
+type activeWatch struct {
+	hostnet.ProbeWatch
+	stopExpiry []func() bool // functions that cancel the watch's expiry
 }
 
 // begin starts a watch. The watch ends at the latest with the session that requested it.
 func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) error {
-	of, err := watchOf(in)
+	of, err := parseWatch(in)
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err != nil {
-		delete(w.has, in.Name)
+		delete(w.byName, in.Name)
 		return err
 	}
 
@@ -61,53 +61,53 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 			made.Close()
 		}
 	}
-	held.Watching = made
-	held.kept = []func() bool{time.AfterFunc(watchFor, forget).Stop, context.AfterFunc(ctx, forget)}
+	held.ProbeWatch = made
+	held.stopExpiry = []func() bool{time.AfterFunc(watchLifetime, forget).Stop, context.AfterFunc(ctx, forget)}
 	return nil
 }
 
 // reserve reserves a watch's name before the watch is created, so that the limit maxWatches is never exceeded.
-func (w *watches) reserve(name string) (*heldWatch, error) {
+func (w *watches) reserve(name string) (*activeWatch, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
-	if w.has[name] != nil {
+	if w.byName[name] != nil {
 		return nil, fmt.Errorf("watch %q already exists", name)
 	}
-	if len(w.has) >= mostWatches {
-		return nil, fmt.Errorf("this host is already watching for %d probes: try again in a minute", mostWatches)
+	if len(w.byName) >= maxWatches {
+		return nil, fmt.Errorf("this host is already watching for %d probes: try again in a minute", maxWatches)
 	}
 
-	if w.has == nil {
-		w.has = map[string]*heldWatch{}
+	if w.byName == nil {
+		w.byName = map[string]*activeWatch{}
 	}
-	held := &heldWatch{}
-	w.has[name] = held
+	held := &activeWatch{}
+	w.byName[name] = held
 	return held, nil
 }
 
 // take removes and returns a watch. It returns nil if the watch does not exist or is still being created.
-func (w *watches) take(name string) hostnet.Watching {
+func (w *watches) take(name string) hostnet.ProbeWatch {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
-	held := w.has[name]
-	if held == nil || held.Watching == nil {
+	held := w.byName[name]
+	if held == nil || held.ProbeWatch == nil {
 		return nil
 	}
 
-	delete(w.has, name)
-	for _, stop := range held.kept {
+	delete(w.byName, name)
+	for _, stop := range held.stopExpiry {
 		stop()
 	}
-	return held.Watching
+	return held.ProbeWatch
 }
 
 // end ends a watch and replies with what it saw.
 func (w *watches) end(ctx context.Context, in *agentpb.EndWatch) ([]byte, error) {
 	made := w.take(in.Name)
 	if made == nil {
-		return nil, fmt.Errorf("watch %q not found: it was stopped, or expired after %v", in.Name, watchFor)
+		return nil, fmt.Errorf("watch %q not found: it was stopped, or expired after %v", in.Name, watchLifetime)
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, watchTimeout)
@@ -120,11 +120,11 @@ func (w *watches) end(ctx context.Context, in *agentpb.EndWatch) ([]byte, error)
 }
 
 // parseWatch parses and validates a watch command.
-func watchOf(in *agentpb.Watch) (w probe.Watch, err error) {
+func parseWatch(in *agentpb.Watch) (w probe.Watch, err error) {
 	w = probe.Watch{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), Port: int(in.Port)}
-	if len(in.Destinations) == 0 || max(len(in.Destinations), len(in.Sources)) > mostAddresses {
+	if len(in.Destinations) == 0 || max(len(in.Destinations), len(in.Sources)) > maxWatchAddresses {
 		return w, fmt.Errorf("a watch requires 1 to %d destinations and at most %d sources, but got %d and %d",
-			mostAddresses, mostAddresses, len(in.Destinations), len(in.Sources))
+			maxWatchAddresses, maxWatchAddresses, len(in.Destinations), len(in.Sources))
 	}
 
 	for _, f := range []struct {
@@ -132,22 +132,22 @@ func watchOf(in *agentpb.Watch) (w probe.Watch, err error) {
 		to   *[]netip.Addr
 	}{{in.Sources, &w.Sources}, {in.Destinations, &w.Destinations}} {
 		for _, text := range f.text {
-			a, err := probeAddress(text)
+			a, err := parseProbeAddress(text)
 			if err != nil {
 				return w, err
 			}
 			*f.to = append(*f.to, a)
 		}
 	}
-	return w, errors.Join(probeProtocol(in.Protocol), probePort(in.Port))
+	return w, errors.Join(checkProbeProtocol(in.Protocol), checkProbePort(in.Port))
 }
 
 func watchResult(r probe.WatchResult) *agentpb.WatchResult {
 	out := &agentpb.WatchResult{
-		Arrived: r.Arrived, Passed: r.Passed, Delivered: r.Delivered, Translated: end(r.Translated), Left: r.Left, Moved: counters(r.Moved),
+		Arrived: r.Arrived, Passed: r.Passed, Delivered: r.Delivered, Translated: formatEndpoint(r.Translated), Left: r.Left, Moved: countersToProto(r.Moved),
 	}
 	for _, s := range r.Seen {
-		out.Seen = append(out.Seen, &agentpb.Sighting{Link: s.Link, Out: s.Out, Source: end(s.Source), Destination: end(s.Destination)})
+		out.Seen = append(out.Seen, &agentpb.Sighting{Link: s.Link, Out: s.Out, Source: formatEndpoint(s.Source), Destination: formatEndpoint(s.Destination)})
 	}
 	return out
 }

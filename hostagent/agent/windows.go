@@ -25,7 +25,7 @@ func windowsFeatures(a hypervisor.Accel) []string {
 
 // passwordCache remembers the password that was last found on each Windows guest's console, so that an unchanged log is
 // not read again.
-type passwords struct{ seen sync.Map } // seenPassword by instance
+type passwordCache struct{ seen sync.Map } // seenPassword by instance
 
 type seenPassword struct {
 	changed time.Time // the log's modification time
@@ -42,7 +42,7 @@ func (a *Agent) password(b *agentpb.Boot) string {
 
 	stored, _ := a.passwords.seen.Load(b.InstanceId)
 	was, _ := stored.(seenPassword)
-	changed := a.lastSaid(b.InstanceId)
+	changed := a.lastOutputTime(b.InstanceId)
 	// Trust the cache only for a log that is over a minute old. File times are coarse, so a write just after the last
 	// read may have left the time unchanged.
 	if changed.Equal(was.changed) && time.Since(changed) > time.Minute {
@@ -62,7 +62,7 @@ func (a *Agent) password(b *agentpb.Boot) string {
 
 func (a *Agent) readPassword(instance string) (string, error) {
 	if a.cfg.Disk == nil {
-		return console.LoggedPassword(a.exec.ConsoleLog(instance))
+		return console.LoggedPassword(a.executor.ConsoleLog(instance))
 	}
 	out, _, err := a.consoleOutput(instance)
 	return console.Password(out), err

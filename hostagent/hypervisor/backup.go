@@ -9,7 +9,7 @@ type Backuper interface {
 	// name and an export for each disk. If a backup is already in progress, BeginBackup returns that backup instead,
 	// with an empty export for each disk that it does not include. The guest may be paused. If it has ended, the error
 	// is ErrState.
-	BeginBackup(ctx context.Context, instance string, epoch int64, b Backup) (name string, views []View, err error)
+	BeginBackup(ctx context.Context, instance string, epoch int64, b Backup) (name string, views []BackupExport, err error)
 
 	// EndBackup ends the backup, and succeeds if there is none. If use is true, it deletes the checkpoints
 	// named in earlier, and returns the definition of this backup's checkpoint for the next incremental backup.
@@ -21,8 +21,8 @@ type Backuper interface {
 type Backup struct {
 	Name  string // also names the backup's checkpoint
 	Disks []BackupDisk
-	// Unfrozen skips freezing the guest's file systems, which would stay frozen if the agent died before the thaw.
-	Unfrozen bool
+	// SkipFreeze skips freezing the guest's file systems, which would stay frozen if the agent died before the thaw.
+	SkipFreeze bool
 	// InFirmware means that the guest has just been rebooted for the backup. The checkpoint must follow quickly, before
 	// the operating system starts again.
 	InFirmware bool
@@ -30,18 +30,18 @@ type Backup struct {
 
 // BackupDisk is a disk in a backup.
 type BackupDisk struct {
-	Export  string // the name of the disk's NBD export
-	Since   string // the earlier checkpoint that an incremental backup starts from; empty for a full backup
-	Moment  string // the definition of that checkpoint, as EndBackup returned it
-	Path    string // the same as Disk.Path
-	Raw     bool   // the disk is in raw format, which cannot store a bitmap of changed blocks
-	Scratch string // a file for the old content of blocks that the guest overwrites; the caller removes it after EndBackup
+	Export          string // the name of the disk's NBD export
+	Since           string // the earlier checkpoint that an incremental backup starts from; empty for a full backup
+	SinceDefinition string // the definition of that checkpoint, as EndBackup returned it
+	Path            string // the same as Disk.Path
+	Raw             bool   // the disk is in raw format, which cannot store a bitmap of changed blocks
+	Scratch         string // a file for the old content of blocks that the guest overwrites; the caller removes it after EndBackup
 	// Passphrase is set if the disk is encrypted. The scratch file is then encrypted with it too.
 	Passphrase Passphrase
 }
 
 // BackupExport says where to read a disk's backup over NBD. Socket is empty if the disk is not exported.
-type View struct {
+type BackupExport struct {
 	Socket string
 	Export string
 	// Bitmap names the dirty bitmap that marks the blocks changed since the earlier checkpoint. It is empty if the

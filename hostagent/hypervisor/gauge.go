@@ -3,7 +3,7 @@ package hypervisor
 import "time"
 
 // LoadGauge is a hypervisor that measures the host's CPU and memory use.
-type Gauge interface {
+type LoadGauge interface {
 	// ReadLoad reads the kernel's counters. It does not wait for the hypervisor or for any guest.
 	ReadLoad() (LoadCounters, error)
 }

@@ -12,7 +12,7 @@ type Nesting int
 
 // The settings of nested virtualization.
 const (
-	NestingOfHost Nesting = iota // follow Host.Nested
+	NestingHostDefault Nesting = iota // follow Host.Nested
 	NestingOn
 	NestingOff
 )
@@ -48,7 +48,7 @@ func (h Host) AMD() bool {
 }
 
 // HostSettingsProvider is a hypervisor that has settings for its host.
-type Configured interface {
+type HostSettingsProvider interface {
 	// Host returns the settings. They do not change while the process runs.
 	Host() Host
 }
@@ -58,5 +58,5 @@ func (s Spec) ARM64() bool { return s.Host.Arch == cpuarch.ARM64 }
 
 // Nests reports whether the guest sees the processor's virtualization extensions.
 func (s Spec) Nests() bool {
-	return s.Nesting == NestingOn || (s.Nesting == NestingOfHost && s.Host.Nested)
+	return s.Nesting == NestingOn || (s.Nesting == NestingHostDefault && s.Host.Nested)
 }

@@ -43,7 +43,7 @@ type USBAddress struct {
 }
 
 // AssignedDevice is a HostDevice that is assigned to a guest.
-type HeldDevice struct {
+type AssignedDevice struct {
 	ID string
 	// USB is the address at which the guest was given a USB device. It is zero while the device is unplugged.
 	USB USBAddress

@@ -53,13 +53,13 @@ type Describer interface {
 // MachineTypeLister is a hypervisor that has versioned machine types, such as QEMU's pc-q35-7.2. A machine type fixes
 // the virtual chipset. A guest keeps its machine type while it runs, so it can migrate only to a host that supports
 // that type.
-type Machiner interface {
+type MachineTypeLister interface {
 	// Machines returns the machine types that a guest can be started with, sorted.
 	Machines(ctx context.Context, a Accel) ([]string, error)
 }
 
 // GroupProvider is a hypervisor whose guests' processes run under a particular Unix group.
-type Grouped interface {
+type GroupProvider interface {
 	// Group returns the ID of that group. Files that guests share, such as images, must be readable by it.
 	Group(ctx context.Context) (gid int, err error)
 }
@@ -76,7 +76,7 @@ var (
 	// ErrUnavailable means that the hypervisor cannot be reached at present. Guests keep running.
 	ErrUnavailable = errors.New("the hypervisor is unreachable")
 	// ErrTransient means that the guest could not be started because of a temporary problem on the host.
-	ErrPassing = errors.New("temporarily unavailable")
+	ErrTransient = errors.New("temporarily unavailable")
 )
 
 // Spec describes the guest to start.
@@ -253,13 +253,13 @@ type End string
 
 // The reasons for a guest's end.
 const (
-	EndNone      End = ""
-	EndPoweroff  End = "poweroff"  // the guest powered off, by itself or after the signal Shutdown
-	EndOutside   End = "outside"   // something on the host other than Mica shut it down, such as `virsh shutdown`
-	EndUnseen    End = "unseen"    // the guest shut down, and it is unknown who asked for that
-	EndCrashed   End = "crashed"   // its process died
-	EndDestroyed End = "destroyed" // the signal Destroy killed it
-	EndFailed    End = "failed"    // it could not be started
+	EndNone         End = ""
+	EndPoweroff     End = "poweroff"  // the guest powered off, by itself or after the signal Shutdown
+	EndHostShutdown End = "outside"   // something on the host other than Mica shut it down, such as `virsh shutdown`
+	EndUnattributed End = "unseen"    // the guest shut down, and it is unknown who asked for that
+	EndCrashed      End = "crashed"   // its process died
+	EndDestroyed    End = "destroyed" // the signal Destroy killed it
+	EndFailed       End = "failed"    // it could not be started
 	// EndUnknown means that the guest never started, or that the reason was lost in a restart of libvirtd or the host.
 	EndUnknown End = "unknown"
 )
@@ -285,7 +285,7 @@ type Guest struct {
 	// the guest has ended.
 	NICs, Disks map[string]DeviceState
 	// HostDevices are the passed-through devices, sorted by ID. There are none if the guest has ended.
-	HostDevices []HeldDevice
+	HostDevices []AssignedDevice
 	// Machine is QEMU's machine type, such as pc-q35-7.2. It is empty if the guest has ended or is simulated.
 	Machine string
 	// Owner is the installation of Mica that started the guest. It is zero if that was a release before schema 23.

@@ -11,10 +11,10 @@ type Migrator interface {
 	// Send transfers a guest to the destination, and leaves it paused on both hosts. After an error, the guest stays on
 	// this host and keeps running, unless the hypervisor became unreachable meanwhile. Cancel ctx to abort the
 	// migration.
-	Send(ctx context.Context, instance string, epoch int64, route Route, to Receiver) (Sent, error)
+	Send(ctx context.Context, instance string, epoch int64, route Route, to Receiver) (SentGuest, error)
 
 	// Receive prepares this host for the offered guest, which will run here with the given spec.
-	Receive(ctx context.Context, spec Spec, route Route, offer Offer) (Arriving, error)
+	Receive(ctx context.Context, spec Spec, route Route, offer Offer) (IncomingGuest, error)
 }
 
 // ChangeSender is a Migrator that can send only the blocks that changed since the destination's copy of a disk. See
@@ -28,7 +28,7 @@ type ChangeSender interface {
 }
 
 // SocketMigrator is a Migrator that transfers data through Unix sockets, whose paths it must choose.
-type Socketed interface {
+type SocketMigrator interface {
 	// MigrationSocket returns the socket path for one data stream of a migration. epoch is the guest's epoch on this
 	// host.
 	MigrationSocket(instance string, epoch int64, stream string) string
@@ -71,13 +71,13 @@ type Receiver interface {
 }
 
 // SentGuest is a guest that has been transferred to the destination, and is still paused on this host.
-type Sent interface {
+type SentGuest interface {
 	// Release ends the guest on this host.
 	Release(ctx context.Context) error
 }
 
 // IncomingGuest is a guest that is migrating to this host.
-type Arriving interface {
+type IncomingGuest interface {
 	// Answer returns the reply to send to the source.
 	Answer() Answer
 	// Finish waits until the guest has arrived completely, or discards it if cancelled is set.

@@ -6,7 +6,7 @@ import (
 )
 
 // MemorySaver is a hypervisor that can save a guest's memory to a stream, and restore a guest from that stream.
-type Saver interface {
+type MemorySaver interface {
 	// Save pauses a guest, flushes its disks and writes its memory. The guest stays paused, even after an error. The
 	// saved memory is valid only as long as nothing writes to the disks.
 	Save(ctx context.Context, instance string, epoch int64, to io.Writer) error

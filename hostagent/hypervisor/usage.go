@@ -7,7 +7,7 @@ import (
 
 // UsageMeter is a hypervisor that reports each guest's use of resources. The counters start at zero with the guest's
 // process.
-type Meter interface {
+type UsageMeter interface {
 	// CPUTime returns the CPU time that the guest has used. It is cheap, and does not wait for the guest's QEMU.
 	CPUTime(ctx context.Context, instance string) (time.Duration, error)
 	// Usage queries the guest's QEMU. It omits the values that a busy QEMU cannot report at once.

@@ -70,13 +70,13 @@ func TestFromQEMUAndBack(t *testing.T) {
 	run(t, "qemu-io", append(writes, file)...)
 	r, err := repository.Open(t.Context(), repository.Folder(filepath.Join(dir, "repository")), "")
 	require.NoError(t, err)
-	line, err := r.Line(make([]byte, 32))
+	line, err := r.Lineage(make([]byte, 32))
 	require.NoError(t, err)
 	take := func(snapshot, parent, bitmap string, args ...string) *repository.Manifest {
 		t.Helper()
 		c, end := served(t, file, bitmap, args...)
 		defer end()
-		m, err := line.Write(t.Context(), repository.New{Snapshot: snapshot, Parent: parent, Size: c.Size()}, c)
+		m, err := line.Write(t.Context(), repository.WriteOptions{Snapshot: snapshot, Parent: parent, Size: c.Size()}, c)
 		require.NoError(t, err)
 		return m
 	}

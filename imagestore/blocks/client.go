@@ -15,15 +15,15 @@ import (
 // Client reads and writes a disk that QEMU exports over NBD. It implements repository.Source. Its methods are safe for
 // concurrent use, but it sends only one request at a time.
 type Client struct {
-	mu     sync.Mutex
-	c      net.Conn
-	r      *bufio.Reader
-	size   int64
-	zeros  uint32      // ID of the metadata context base:allocation, which reports ranges of zeros
-	bitmap uint32      // ID of the dirty bitmap's metadata context
-	all    bool        // no dirty bitmap was requested, so every range counts as changed
-	handle uint64      // ID of the latest request
-	done   func() bool // stops the context passed to Dial from closing the connection
+	mu           sync.Mutex
+	conn         net.Conn
+	r            *bufio.Reader
+	size         int64
+	allocationID uint32      // ID of the metadata context base:allocation, which reports ranges of zeros
+	bitmapID     uint32      // ID of the dirty bitmap's metadata context
+	allChanged   bool        // no dirty bitmap was requested, so every range counts as changed
+	handle       uint64      // ID of the latest request
+	stopWatching func() bool // stops the context passed to Dial from closing the connection
 }
 
 // Dial opens an export (a named disk) of the NBD server at a Unix socket. bitmap names a QEMU dirty bitmap, which
@@ -35,9 +35,9 @@ func Dial(ctx context.Context, socket, export, bitmap string) (*Client, error) {
 		return nil, err
 	}
 
-	n := &Client{c: c, r: bufio.NewReaderSize(c, 1<<16), done: context.AfterFunc(ctx, func() { _ = c.Close() })}
+	n := &Client{conn: c, r: bufio.NewReaderSize(c, 1<<16), stopWatching: context.AfterFunc(ctx, func() { _ = c.Close() })}
 	if err := n.negotiate(export, bitmap); err != nil {
-		n.done()
+		n.stopWatching()
 		_ = c.Close()
 		return nil, fmt.Errorf("NBD export %s at %s: %w", export, socket, err)
 	}
@@ -56,15 +56,15 @@ func (n *Client) negotiate(export, bitmap string) error {
 	}
 
 	// Send the client flags FIXED_NEWSTYLE and NO_ZEROES.
-	if _, err := n.c.Write([]byte{0, 0, 0, 3}); err != nil {
+	if _, err := n.conn.Write([]byte{0, 0, 0, 3}); err != nil {
 		return err
 	}
 	if _, err := n.option(optStructured, nil); err != nil {
 		return err
 	}
 
-	contexts := []string{allocation}
-	if n.all = bitmap == ""; !n.all {
+	contexts := []string{allocationContext}
+	if n.allChanged = bitmap == ""; !n.allChanged {
 		contexts = append(contexts, "qemu:dirty-bitmap:"+bitmap)
 	}
 	q := be.AppendUint32(appendText(nil, export), uint32(len(contexts)))
@@ -81,12 +81,12 @@ func (n *Client) negotiate(export, bitmap string) error {
 
 	for _, r := range replies {
 		if len(r) < 4 {
-			return errReply
+			return errInvalidReply
 		}
-		if string(r[4:]) == allocation {
-			n.zeros = be.Uint32(r)
+		if string(r[4:]) == allocationContext {
+			n.allocationID = be.Uint32(r)
 		} else {
-			n.bitmap = be.Uint32(r)
+			n.bitmapID = be.Uint32(r)
 		}
 	}
 
@@ -99,7 +99,7 @@ func (n *Client) negotiate(export, bitmap string) error {
 	return err
 }
 
-var errReply = errors.New("invalid NBD reply")
+var errInvalidReply = errors.New("invalid NBD reply")
 
 // appendText appends a string with its 32-bit length in front.
 func appendText(b []byte, s string) []byte { return append(be.AppendUint32(b, uint32(len(s))), s...) }
@@ -108,7 +108,7 @@ func appendText(b []byte, s string) []byte { return append(be.AppendUint32(b, ui
 func (n *Client) option(opt uint32, data []byte) (replies [][]byte, err error) {
 	b := be.AppendUint64(nil, magicOption)
 	b = be.AppendUint32(be.AppendUint32(b, opt), uint32(len(data)))
-	if _, err := n.c.Write(append(b, data...)); err != nil {
+	if _, err := n.conn.Write(append(b, data...)); err != nil {
 		return nil, err
 	}
 
@@ -119,7 +119,7 @@ func (n *Client) option(opt uint32, data []byte) (replies [][]byte, err error) {
 		}
 		length := be.Uint32(h[16:])
 		if be.Uint64(h[:]) != magicReply || length > 1<<20 {
-			return nil, errReply
+			return nil, errInvalidReply
 		}
 
 		d := make([]byte, length)
@@ -141,11 +141,11 @@ func (n *Client) Size() int64 { return n.size }
 
 // Close ends the connection.
 func (n *Client) Close() error {
-	n.done()
+	n.stopWatching()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	_ = n.request(cmdDisc, 0, 0)
-	return n.c.Close()
+	return n.conn.Close()
 }
 
 func (n *Client) request(typ uint16, off int64, length uint32) error {
@@ -156,13 +156,13 @@ func (n *Client) request(typ uint16, off int64, length uint32) error {
 	be.PutUint64(b[8:], n.handle)
 	be.PutUint64(b[16:], uint64(off))
 	be.PutUint32(b[24:], length)
-	_, err := n.c.Write(b[:])
+	_, err := n.conn.Write(b[:])
 	return err
 }
 
 // readReply reads the reply to the latest request. It calls f for each chunk that is not an error, and f must consume
 // the chunk's payload.
-func (n *Client) replies(f func(typ uint16, length uint32) error) error {
+func (n *Client) readReply(f func(typ uint16, length uint32) error) error {
 	var bad error
 	for {
 		var h [20]byte
@@ -178,7 +178,7 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 			return bad
 		case magicChunk:
 		default:
-			return errReply
+			return errInvalidReply
 		}
 
 		if _, err := io.ReadFull(n.r, h[16:]); err != nil {
@@ -186,7 +186,7 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 		}
 		typ, length := be.Uint16(h[6:]), be.Uint32(h[16:])
 		if length > 64<<20 {
-			return errReply
+			return errInvalidReply
 		}
 
 		if typ>>15 == 1 { // the top bit marks an error chunk
@@ -212,7 +212,7 @@ func (n *Client) ReadAt(p []byte, off int64) (int, error) {
 	for done := 0; done < len(p); {
 		part := p[done:min(done+maxRead, len(p))]
 		if err := n.read(part, off+int64(done)); err != nil {
-			_ = n.c.Close() // the unread rest of this reply would be mistaken for the next reply
+			_ = n.conn.Close() // the unread rest of this reply would be mistaken for the next reply
 			return done, err
 		}
 		done += len(part)
@@ -224,11 +224,11 @@ func (n *Client) read(p []byte, off int64) error {
 	if err := n.request(cmdRead, off, uint32(len(p))); err != nil {
 		return err
 	}
-	return n.replies(func(typ uint16, length uint32) error {
+	return n.readReply(func(typ uint16, length uint32) error {
 		var h [12]byte
 		head := map[uint16]int{chunkData: 8, chunkHole: 12}[typ]
 		if int(length) < head {
-			return errReply
+			return errInvalidReply
 		}
 		if _, err := io.ReadFull(n.r, h[:head]); err != nil || head == 0 {
 			return err
@@ -239,7 +239,7 @@ func (n *Client) read(p []byte, off int64) error {
 			size = int64(be.Uint32(h[8:]))
 		}
 		if at < 0 || size < 0 || at+size > int64(len(p)) {
-			return errReply
+			return errInvalidReply
 		}
 
 		if typ == chunkHole {
@@ -252,7 +252,7 @@ func (n *Client) read(p []byte, off int64) error {
 }
 
 // statusRun is a run of bytes that have the same status flags in one metadata context.
-type flagged struct {
+type statusRun struct {
 	len   int64
 	flags uint32
 }
@@ -270,12 +270,12 @@ func (n *Client) Changes(ctx context.Context, off, length int64) ([]repository.E
 
 		found, err := n.status(off, min(end-off, 1<<30))
 		if err != nil {
-			_ = n.c.Close()
+			_ = n.conn.Close()
 			return nil, err
 		}
-		zeros, dirty := found[n.zeros], found[n.bitmap]
-		if n.all {
-			dirty = []flagged{{end - off, 1}}
+		zeros, dirty := found[n.allocationID], found[n.bitmapID]
+		if n.allChanged {
+			dirty = []statusRun{{end - off, 1}}
 		}
 
 		// The two lists have different boundaries, so advance through both by the shorter run.
@@ -283,20 +283,20 @@ func (n *Client) Changes(ctx context.Context, off, length int64) ([]repository.E
 		for len(zeros) > 0 && len(dirty) > 0 && off < end {
 			step := min(zeros[0].len, dirty[0].len, end-off)
 			if dirty[0].flags&1 != 0 {
-				out = extend(out, repository.Extent{Off: off, Len: step, Zero: zeros[0].flags&stateZero != 0})
+				out = appendExtent(out, repository.Extent{Off: off, Len: step, Zero: zeros[0].flags&stateZero != 0})
 			}
 			off += step
-			zeros, dirty = skip(zeros, step), skip(dirty, step)
+			zeros, dirty = consumeRun(zeros, step), consumeRun(dirty, step)
 		}
 		if off == begun {
-			return nil, errReply
+			return nil, errInvalidReply
 		}
 	}
 	return out, nil
 }
 
 // consumeRun removes n bytes from the first run, and drops that run when it is empty.
-func skip(f []flagged, n int64) []flagged {
+func consumeRun(f []statusRun, n int64) []statusRun {
 	if f[0].len -= n; f[0].len <= 0 {
 		return f[1:]
 	}
@@ -304,7 +304,7 @@ func skip(f []flagged, n int64) []flagged {
 }
 
 // appendExtent appends e, or merges it into the last extent if the two are adjacent and of the same kind.
-func extend(all []repository.Extent, e repository.Extent) []repository.Extent {
+func appendExtent(all []repository.Extent, e repository.Extent) []repository.Extent {
 	if l := len(all) - 1; l >= 0 && all[l].Zero == e.Zero && all[l].Off+all[l].Len == e.Off {
 		all[l].Len += e.Len
 		return all
@@ -314,27 +314,27 @@ func extend(all []repository.Extent, e repository.Extent) []repository.Extent {
 
 // status returns the status flags of a range of the disk, by metadata context ID. The server may describe only the
 // beginning of the range.
-func (n *Client) status(off, length int64) (map[uint32][]flagged, error) {
-	out := map[uint32][]flagged{}
+func (n *Client) status(off, length int64) (map[uint32][]statusRun, error) {
+	out := map[uint32][]statusRun{}
 	if err := n.request(cmdStatus, off, uint32(length)); err != nil {
 		return nil, err
 	}
 
-	return out, n.replies(func(typ uint16, length uint32) error {
+	return out, n.readReply(func(typ uint16, length uint32) error {
 		b := make([]byte, length)
 		if _, err := io.ReadFull(n.r, b); err != nil || typ != chunkStatus {
 			return err
 		}
 		if len(b) < 4 {
-			return errReply
+			return errInvalidReply
 		}
 
 		id := be.Uint32(b)
 		for b = b[4:]; len(b) >= 8; b = b[8:] {
 			if be.Uint32(b) == 0 {
-				return errReply
+				return errInvalidReply
 			}
-			out[id] = append(out[id], flagged{int64(be.Uint32(b)), be.Uint32(b[4:])})
+			out[id] = append(out[id], statusRun{int64(be.Uint32(b)), be.Uint32(b[4:])})
 		}
 		return nil
 	})

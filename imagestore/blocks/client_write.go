@@ -42,12 +42,12 @@ func (n *Client) change(command uint16, off int64, length uint32, data []byte) e
 	if err := n.request(command, off, length); err != nil {
 		return err
 	}
-	if _, err := n.c.Write(data); err != nil {
+	if _, err := n.conn.Write(data); err != nil {
 		return err
 	}
-	return n.replies(func(_ uint16, length uint32) error {
+	return n.readReply(func(_ uint16, length uint32) error {
 		if length > 0 {
-			return errReply
+			return errInvalidReply
 		}
 		return nil
 	})

@@ -49,7 +49,7 @@ const (
 	cmdZero   = 6
 	cmdStatus = 7
 
-	flagOne = 8 // in a cmdStatus request: the client wants only one extent
+	flagOneExtent = 8 // in a cmdStatus request: the client wants only one extent
 
 	// Types of chunks in a structured reply.
 	chunkData   = 1
@@ -62,8 +62,8 @@ const (
 	eio    = 5
 	einval = 22
 
-	allocation = "base:allocation" // the metadata context that reports holes and zeros
-	stateZero  = 2                 // status flag in base:allocation: the range reads as zeros
+	allocationContext = "base:allocation" // the metadata context that reports holes and zeros
+	stateZero         = 2                 // status flag in base:allocation: the range reads as zeros
 )
 
 // maxRead is the largest read that a client may request. QEMU learns the limit during the handshake and splits larger

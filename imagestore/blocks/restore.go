@@ -17,7 +17,7 @@ const restoreAhead = 80 << 20
 // Restore serves a snapshot on a private socket while fill runs. fill must run a QEMU tool that reads the URL once,
 // from start to end. If the snapshot cannot be read, the result includes the repository's error, because NBD transmits
 // only an error number.
-func Restore(ctx context.Context, log *slog.Logger, line *repository.Line, snapshot string, fill func(url string) error) error {
+func Restore(ctx context.Context, log *slog.Logger, line *repository.Lineage, snapshot string, fill func(url string) error) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 

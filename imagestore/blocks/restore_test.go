@@ -20,10 +20,10 @@ func TestRestoreCopiesADiskOrNamesTheDamage(t *testing.T) {
 	run(t, "qemu-io", "-t", "unsafe", "-c", "write -P 1 100k 5M", "-c", "write -P 2 3M 64k", "-c", "write -P 3 17G 1M", file)
 	r, err := repository.Open(t.Context(), repository.Folder(folder), "")
 	require.NoError(t, err)
-	line, err := r.Line(make([]byte, 32))
+	line, err := r.Lineage(make([]byte, 32))
 	require.NoError(t, err)
 	from, end := served(t, file, "")
-	_, err = line.Write(t.Context(), repository.New{Snapshot: "a", Size: from.Size()}, from)
+	_, err = line.Write(t.Context(), repository.WriteOptions{Snapshot: "a", Size: from.Size()}, from)
 	end()
 	if err != nil {
 		t.Fatal(err)

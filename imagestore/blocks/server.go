@@ -28,7 +28,7 @@ type Server struct {
 	// HideZeros stops the server from telling clients which ranges are zeros. Set it for a QEMU that copies a running
 	// guest's disk from this server. If that QEMU's status query fails because the server has died, QEMU treats the
 	// guest's read as complete and returns whatever was in its buffer.
-	Opaque bool
+	HideZeros bool
 }
 
 // Listen creates the server's Unix socket, and replaces a socket that an earlier process left at the path.
@@ -66,15 +66,15 @@ func (s *Server) Run(ctx context.Context, l net.Listener) error {
 // conn is the connection of one client.
 type conn struct {
 	net.Conn
-	r          *bufio.Reader
-	log        *slog.Logger
-	structured bool // the client has negotiated structured replies, which can describe holes
-	meta       bool // the client has selected base:allocation, so it may ask which ranges are zeros
+	r               *bufio.Reader
+	log             *slog.Logger
+	structured      bool // the client has negotiated structured replies, which can describe holes
+	wantsAllocation bool // the client has selected base:allocation, so it may ask which ranges are zeros
 
 	mu sync.Mutex // held while a reply is written
 }
 
-var errClient = errors.New("the client does not speak NBD")
+var errInvalidRequest = errors.New("the client does not speak NBD")
 
 // serve performs the handshake with a client, and then answers its commands until it disconnects.
 func (s *Server) serve(ctx context.Context, raw net.Conn) error {
@@ -94,7 +94,7 @@ func (s *Server) serve(ctx context.Context, raw net.Conn) error {
 		}
 		opt, n := be.Uint32(h[8:]), be.Uint32(h[12:])
 		if be.Uint64(h[:]) != magicOption || n > 1<<16 {
-			return errClient
+			return errInvalidRequest
 		}
 
 		data := make([]byte, n)
@@ -121,7 +121,7 @@ func (s *Server) option(ctx context.Context, c *conn, opt uint32, data []byte, n
 		c.structured = true
 		c.reply(opt, repAck, nil)
 	case optListMeta, optSetMeta:
-		c.contexts(opt, data, !s.Opaque)
+		c.replyContexts(opt, data, !s.HideZeros)
 	case optExport:
 		d, err := s.Open(ctx, string(data))
 		if err != nil {
@@ -170,22 +170,22 @@ func (c *conn) reply(opt, typ uint32, data []byte) {
 
 // replyContexts answers a request to list or select metadata contexts. The server supports only base:allocation, and
 // only if offered is true.
-func (c *conn) contexts(opt uint32, data []byte, has bool) {
+func (c *conn) replyContexts(opt uint32, data []byte, offered bool) {
 	queries, ok := parseContexts(data)
 	if !ok {
 		c.reply(opt, errInvalid, nil)
 		return
 	}
 
-	c.meta = false
+	c.wantsAllocation = false
 	found := len(queries) == 0 && opt == optListMeta
 	for _, q := range queries {
-		found = found || q == allocation || (q == "base:" && opt == optListMeta)
+		found = found || q == allocationContext || (q == "base:" && opt == optListMeta)
 	}
 
-	if found && has {
-		c.reply(opt, repMeta, append(be.AppendUint32(nil, 1), allocation...))
-		c.meta = opt == optSetMeta
+	if found && offered {
+		c.reply(opt, repMeta, append(be.AppendUint32(nil, 1), allocationContext...))
+		c.wantsAllocation = opt == optSetMeta
 	}
 	c.reply(opt, repAck, nil)
 }
@@ -229,7 +229,7 @@ func (c *conn) transmit(d Disk) error {
 			return err
 		}
 		if be.Uint32(h[:]) != magicRequest {
-			return errClient
+			return errInvalidRequest
 		}
 
 		flags, typ, handle, off, n := be.Uint16(h[4:]), be.Uint16(h[6:]), be.Uint64(h[8:]), int64(be.Uint64(h[16:])), be.Uint32(h[24:])
@@ -252,10 +252,10 @@ func (c *conn) answer(d Disk, flags, typ uint16, handle uint64, off int64, n uin
 	case typ == cmdRead:
 		c.read(d, handle, off, n)
 	case typ == cmdFlush, typ == cmdCache:
-		c.send(simple(make([]byte, 16), 0, handle))
-	case typ == cmdStatus && c.meta:
-		most := mostExtents
-		if flags&flagOne != 0 {
+		c.send(putSimpleReply(make([]byte, 16), 0, handle))
+	case typ == cmdStatus && c.wantsAllocation:
+		most := maxExtents
+		if flags&flagOneExtent != 0 {
 			most = 1
 		}
 		c.status(d, handle, off, n, most)
@@ -273,7 +273,7 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	if c.structured { // a client that copies a whole disk also reads its zeros; send them as a hole
 		if e, err := d.Extents(off, int64(n)); err == nil && len(e) == 1 && e[0].Zero && e[0].Len == int64(n) {
 			b := make([]byte, 32)
-			chunk(b, chunkHole, handle, 12)
+			putChunkHeader(b, chunkHole, handle, 12)
 			be.PutUint64(b[20:], uint64(off))
 			be.PutUint32(b[28:], n)
 			c.send(b)
@@ -297,17 +297,17 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	}
 
 	if c.structured {
-		chunk(b, chunkData, handle, 8+n)
+		putChunkHeader(b, chunkData, handle, 8+n)
 		be.PutUint64(b[20:], uint64(off))
 	} else {
-		simple(b, 0, handle)
+		putSimpleReply(b, 0, handle)
 	}
 	c.send(b)
 }
 
 // maxExtents limits the extents in one status reply, because QEMU accepts at most 1,000 bytes. QEMU then asks again for
 // the rest.
-const mostExtents = 100
+const maxExtents = 100
 
 // status replies with the ranges that hold data and the ranges that are zeros.
 func (c *conn) status(d Disk, handle uint64, off int64, n uint32, most int) {
@@ -328,12 +328,12 @@ func (c *conn) status(d Disk, handle uint64, off int64, n uint32, most int) {
 		}
 		b = be.AppendUint32(be.AppendUint32(b, uint32(e.Len)), f)
 	}
-	chunk(b, chunkStatus, handle, uint32(len(b)-20))
+	putChunkHeader(b, chunkStatus, handle, uint32(len(b)-20))
 	c.send(b)
 }
 
 // putSimpleReply writes the header of an unstructured reply with the error number e into b, and returns b.
-func simple(b []byte, e uint32, handle uint64) []byte {
+func putSimpleReply(b []byte, e uint32, handle uint64) []byte {
 	be.PutUint32(b, magicSimple)
 	be.PutUint32(b[4:], e)
 	be.PutUint64(b[8:], handle)
@@ -341,7 +341,7 @@ func simple(b []byte, e uint32, handle uint64) []byte {
 }
 
 // putChunkHeader writes the header of a structured reply that has a single chunk with n bytes of payload.
-func chunk(b []byte, typ uint16, handle uint64, n uint32) {
+func putChunkHeader(b []byte, typ uint16, handle uint64, n uint32) {
 	be.PutUint32(b, magicChunk)
 	be.PutUint16(b[4:], 1)
 	be.PutUint16(b[6:], typ)
@@ -352,11 +352,11 @@ func chunk(b []byte, typ uint16, handle uint64, n uint32) {
 // fail replies to a command with the error number e.
 func (c *conn) fail(handle uint64, e uint32) {
 	if !c.structured {
-		c.send(simple(make([]byte, 16), e, handle))
+		c.send(putSimpleReply(make([]byte, 16), e, handle))
 		return
 	}
 	b := make([]byte, 26)
-	chunk(b, chunkError, handle, 6)
+	putChunkHeader(b, chunkError, handle, 6)
 	be.PutUint32(b[20:], e)
 	c.send(b)
 }

@@ -15,7 +15,7 @@ import (
 const archivePrefix = "bucket-"
 
 func validArchive(folder string) error {
-	if valid(folder) != nil || !strings.HasPrefix(folder, archivePrefix) {
+	if checkName(folder) != nil || !strings.HasPrefix(folder, archivePrefix) {
 		return fmt.Errorf("invalid archive folder %q", folder)
 	}
 	return nil
@@ -24,7 +24,7 @@ func validArchive(folder string) error {
 // archivePath validates and returns the path of a blob in a bucket's folder. It also accepts the names of unfinished
 // writes, so that they can be deleted.
 func archivePath(folder, name string) (string, error) {
-	return folder + "/" + name, cmp.Or(validArchive(folder), valid(strings.TrimPrefix(name, temporary)))
+	return folder + "/" + name, cmp.Or(validArchive(folder), checkName(strings.TrimPrefix(name, tempPrefix)))
 }
 
 // PutArchiveBlob durably stores a blob of a bucket's backup.
@@ -50,7 +50,7 @@ func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]by
 	var cause error
 	for range 2 {
 		sealed, err := readBlob(ctx, r.blobs, at, nil, true)
-		cause = unreadable(err)
+		cause = fileDamageErrno(err)
 		if errors.Is(err, ErrNotFound) {
 			cause = ErrNotFound
 		}

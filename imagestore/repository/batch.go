@@ -16,11 +16,11 @@ import (
 // processors idle.
 type batch struct {
 	*writer
-	p     int64          // number of the piece
-	x     *piece         // the piece's block map, which the batch updates
-	todo  []byte         // for each block: blockUnchanged, becomesZero or hasData
-	known map[int64]hash // hashes of the parent snapshot's blocks, by block number
-	me    uint16         // the number that stands for the new snapshot in the block map
+	pieceNumber  int64          // number of the piece
+	blockMap     *piece         // the piece's block map, which the batch updates
+	changes      []byte         // for each block: blockUnchanged, becomesZero or hasData
+	parentHashes map[int64]hash // hashes of the parent snapshot's blocks, by block number
+	ownNumber    uint16         // the number that stands for the new snapshot in the block map
 
 	leftovers map[int64][]leftover // reusable blocks of interrupted snapshots, by block number
 
@@ -32,8 +32,8 @@ type batch struct {
 
 func (b *batch) run(ctx context.Context) error {
 	workers := writers
-	if b.sent != nil { // the blocks were uploaded earlier, so the workers wait for reads from the repository
-		workers = b.window.most
+	if b.uploaded != nil { // the blocks were uploaded earlier, so the workers wait for reads from the repository
+		workers = b.window.maxLimit
 	}
 
 	g, ctx := errgroup.WithContext(ctx)
@@ -57,13 +57,13 @@ func (b *batch) run(ctx context.Context) error {
 }
 
 // nextBlock returns the next block that has to be read. On the way, it records the blocks that became zeros.
-func (b *batch) take() (i int64, ok bool) {
+func (b *batch) nextBlock() (i int64, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for ; b.next < int64(len(b.todo)); b.next++ {
-		switch b.todo[b.next] {
+	for ; b.next < int64(len(b.changes)); b.next++ {
+		switch b.changes[b.next] {
 		case becomesZero:
-			b.x.owner[b.next] = 0
+			b.blockMap.owner[b.next] = 0
 		case hasData:
 			b.next++
 			return b.next - 1, true
@@ -81,11 +81,11 @@ func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 	}
 
 	for ctx.Err() == nil {
-		i, ok := b.take()
+		i, ok := b.nextBlock()
 		if !ok {
 			return nil
 		}
-		if err := b.block(ctx, requests, i, plain); err != nil {
+		if err := b.writeBlock(ctx, requests, i, plain); err != nil {
 			return err
 		}
 	}
@@ -93,11 +93,11 @@ func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 }
 
 // writeBlock reads block i of the piece. If the block is new, it starts the request that stores it.
-func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, plain []byte) error {
-	off := (b.p*b.m.Span + i) * b.m.Block
-	if b.sent != nil && !b.sent.needsContent() {
-		stored, err := b.sent.authenticate(b.p*b.m.Span+i, plain)
-		b.x.owner[i] = b.me
+func (b *batch) writeBlock(ctx context.Context, requests *errgroup.Group, i int64, plain []byte) error {
+	off := (b.pieceNumber*b.m.Span + i) * b.m.Block
+	if b.uploaded != nil && !b.uploaded.needsContent() {
+		stored, err := b.uploaded.authenticate(b.pieceNumber*b.m.Span+i, plain)
+		b.blockMap.owner[i] = b.ownNumber
 		b.stored.Add(int64(stored))
 		b.report(off)
 		return err
@@ -111,13 +111,13 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 		return fmt.Errorf("read the disk at %d: %w", off, err)
 	}
 
-	name, end := blockName(b.Snapshot, b.p, i), off+int64(len(plain))
-	h, isNew := b.assign(i, plain)
+	name, end := blockName(b.Snapshot, b.pieceNumber, i), off+int64(len(plain))
+	h, isNew := b.assignOwner(i, plain)
 	switch {
 	case !isNew:
-		b.sent.spare(name)
-	case b.sent != nil:
-		b.stored.Add(int64(b.sent.stored(b.p*b.m.Span + i)))
+		b.uploaded.markUnneeded(name)
+	case b.uploaded != nil:
+		b.stored.Add(int64(b.uploaded.stored(b.pieceNumber*b.m.Span + i)))
 	default:
 		buf := newBuffer()
 		sealed := b.seal(name, plain, buf[:])
@@ -138,7 +138,7 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 			buf.free()
 			b.stored.Add(int64(len(sealed)))
 			if b.Checkpoint != nil {
-				b.arrived.add(b.p, i, h, len(sealed))
+				b.accepted.add(b.pieceNumber, i, h, len(sealed))
 			}
 			b.report(end)
 			return nil
@@ -151,13 +151,13 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 
 // assignOwner records which snapshot's folder holds a block, and reports whether the block is new and belongs to this
 // snapshot.
-func (b *batch) assign(i int64, plain []byte) (h hash, isNew bool) {
+func (b *batch) assignOwner(i int64, plain []byte) (h hash, isNew bool) {
 	if isZero(plain) {
-		b.x.owner[i] = 0
+		b.blockMap.owner[i] = 0
 		return h, false
 	}
 	h = b.hasher.sum(plain)
-	if k, ok := b.known[i]; ok && (k == h || (k.legacy && k == b.hasher.legacySum(plain))) {
+	if k, ok := b.parentHashes[i]; ok && (k == h || (k.legacy && k == b.hasher.legacySum(plain))) {
 		return h, false
 	}
 
@@ -165,11 +165,11 @@ func (b *batch) assign(i int64, plain []byte) (h hash, isNew bool) {
 	defer b.mu.Unlock()
 	for _, old := range b.leftovers[i] {
 		if old.hash == h {
-			b.x.owner[i] = b.x.number(old.owner)
+			b.blockMap.owner[i] = b.blockMap.ownerNumber(old.owner)
 			return h, false
 		}
 	}
-	b.x.owner[i] = b.me
+	b.blockMap.owner[i] = b.ownNumber
 	b.hashes = appendHash(b.hashes, i, h)
 	return h, true
 }

@@ -33,13 +33,13 @@ type Bucket struct {
 	host      string
 	options   minio.Options // the options that client was created with
 	transport *transport
-	timing    timing
+	timing    retryTiming
 	answered  atomic.Bool // the store has accepted a request, so its address and the keys were right
 
-	bucket string
-	prefix string // empty, or ending in /
-	url    string
-	purges bool // a delete also removes old versions; optional, because the bucket's owner may want to keep them
+	bucket            string
+	prefix            string // empty, or ending in /
+	url               string
+	deleteOldVersions bool // a delete also removes old versions; optional, because the bucket's owner may want to keep them
 }
 
 // NewBucket opens a bucket by a URL such as s3://bucket/prefix?endpoint=https://s3.example.org&region=eu-1. The default
@@ -73,7 +73,7 @@ func NewBucket(location string) (*Bucket, error) {
 		return nil, fmt.Errorf("%q: the endpoint must be a URL such as https://s3.example.org", endpoint)
 	}
 
-	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location, purges: q.Get("versions") == "delete"}
+	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location, deleteOldVersions: q.Get("versions") == "delete"}
 	if b.prefix != "" {
 		b.prefix += "/"
 	}
@@ -127,7 +127,7 @@ func (b *Bucket) Create(ctx context.Context, name string, p []byte) error {
 	o := minio.PutObjectOptions{DisableMultipart: true}
 	o.SetMatchETagExcept("*")
 	err := b.put(ctx, name, p, o)
-	switch response(err).StatusCode {
+	switch s3Error(err).StatusCode {
 	case http.StatusPreconditionFailed:
 		return nil
 	case http.StatusNotImplemented, http.StatusBadRequest: // the store rejects the condition, as Backblaze B2 does

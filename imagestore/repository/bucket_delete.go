@@ -29,7 +29,7 @@ func (b *Bucket) deleteOne(ctx context.Context, o objectVersion) error {
 	err := b.retry(ctx, func(ctx context.Context) error {
 		return b.client.RemoveObject(ctx, b.bucket, o.key, minio.RemoveObjectOptions{VersionID: o.id})
 	})
-	if errors.Is(err, ErrNotFound) || response(err).Code == minio.NoSuchVersion {
+	if errors.Is(err, ErrNotFound) || s3Error(err).Code == minio.NoSuchVersion {
 		return nil
 	}
 	return err
@@ -108,7 +108,7 @@ func (b *Bucket) tidy(ctx context.Context, folder string) error {
 // It is not an error if the store's policy or an object lock keeps the versions. The markers are deleted only after all
 // old versions, because an old version would become current again without its marker.
 func (b *Bucket) purge(ctx context.Context, target string) error {
-	if !b.purges || !b.transport.versioned.Load() {
+	if !b.deleteOldVersions || !b.transport.versioned.Load() {
 		return nil
 	}
 	err := b.purgeMatching(ctx, target, func(o minio.ObjectInfo) bool { return !o.IsDeleteMarker && !o.IsLatest })

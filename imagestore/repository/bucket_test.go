@@ -74,7 +74,7 @@ func (s *testStore) count(method string) int {
 }
 
 // line returns a line whose retries pause only briefly.
-func (s *testStore) line(t *testing.T) (*Line, *Bucket) {
+func (s *testStore) line(t *testing.T) (*Lineage, *Bucket) {
 	l := small(t, s.location())
 	b := l.blobs.(*Bucket)
 	b.timing.firstPause, b.timing.longestPause = time.Millisecond, 2*time.Millisecond
@@ -152,7 +152,7 @@ func method(m string) func(*http.Request) bool {
 	return func(r *http.Request) bool { return r.Method == m }
 }
 
-func write(t *testing.T, l *Line, n New, data []byte, changed ...Extent) {
+func write(t *testing.T, l *Lineage, n WriteOptions, data []byte, changed ...Extent) {
 	t.Helper()
 	n.Size = int64(len(data))
 	_, err := l.Write(t.Context(), n, disk(data, changed...))
@@ -195,11 +195,11 @@ func TestBucketOutlastsTrouble(t *testing.T) {
 			s.count("PUT")
 			s.set(when(firstAttempts(c.attempts), c.fault))
 			data := randomBytes(8 * 4096)
-			write(t, l, New{Snapshot: "a"}, data)
+			write(t, l, WriteOptions{Snapshot: "a"}, data)
 			if got, blobs := s.count("PUT"), 8+3; c.stored > 0 && got != blobs*c.stored {
 				t.Errorf("the store received %d writes for %d blobs", got, blobs)
 			}
-			_, err := l.Check(t.Context(), Check{Snapshot: "a", Quick: true})
+			_, err := l.Check(t.Context(), CheckOptions{Snapshot: "a", Quick: true})
 			require.NoError(t, err)
 			wantDisk(t, l, "a", data)
 			require.NoError(t, l.Remove(t.Context(), "a"))
@@ -252,7 +252,7 @@ func TestPermanentErrorsAreNotRetried(t *testing.T) {
 		s.set(c.fault)
 		b, err := NewBucket(c.location)
 		require.NoError(t, err)
-		b.timing = timing{time.Hour, time.Hour, time.Hour, time.Hour, time.Hour}
+		b.timing = retryTiming{time.Hour, time.Hour, time.Hour, time.Hour, time.Hour}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		if _, err := Open(ctx, b, ""); err == nil || !strings.Contains(err.Error(), c.want) || ctx.Err() != nil {
 			t.Errorf("%s: got %v, want %q at once", c.location, err, c.want)
@@ -277,13 +277,13 @@ func TestRetriesEndWithTheLastRealError(t *testing.T) {
 	s := newTestStore(t)
 	l, b := s.line(t)
 	data := randomBytes(12 * 4096)
-	write(t, l, New{Snapshot: "a"}, data)
+	write(t, l, WriteOptions{Snapshot: "a"}, data)
 	for name, do := range map[string]func(context.Context) error{
 		"write": func(ctx context.Context) error {
-			_, err := l.Write(ctx, New{Snapshot: "b", Size: int64(len(data))}, disk(data))
+			_, err := l.Write(ctx, WriteOptions{Snapshot: "b", Size: int64(len(data))}, disk(data))
 			return err
 		},
-		"check": func(ctx context.Context) error { _, err := l.Check(ctx, Check{Snapshot: "a"}); return err },
+		"check": func(ctx context.Context) error { _, err := l.Check(ctx, CheckOptions{Snapshot: "a"}); return err },
 	} {
 		// The context ends when a block has been refused twice.
 		ctx, cancel := context.WithCancel(t.Context())
@@ -301,14 +301,14 @@ func TestRetriesEndWithTheLastRealError(t *testing.T) {
 		cancel()
 	}
 	s.set(refuse(503, "SlowDown"))
-	b.timing.patience = 5 * time.Millisecond
-	if _, err := l.Check(t.Context(), Check{Snapshot: "a"}); !errors.Is(err, ErrAbsent) || is[*DamagedError](err) || !strings.Contains(err.Error(), "SlowDown") {
+	b.timing.timeout = 5 * time.Millisecond
+	if _, err := l.Check(t.Context(), CheckOptions{Snapshot: "a"}); !errors.Is(err, ErrAbsent) || isErrorType[*DamagedError](err) || !strings.Contains(err.Error(), "SlowDown") {
 		t.Errorf("out of patience: %v", err)
 	}
 	s.set(stall)
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
-	if _, err := b.Get(ctx, marker); !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "503") {
+	if _, err := b.Get(ctx, markerFile); !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "503") {
 		t.Errorf("a deadline during the first attempt: %v", err)
 	}
 }
@@ -322,7 +322,7 @@ func TestCreateWithAndWithoutConditions(t *testing.T) {
 	}
 	// Another writer comes between the read and the write.
 	s.set(when(method("GET"), refuse(404, "NoSuchKey")))
-	require.NoError(t, b.Create(t.Context(), marker, []byte("second")))
+	require.NoError(t, b.Create(t.Context(), markerFile, []byte("second")))
 	s.set(pass)
 	require.NoError(t, l.Reach(t.Context()))
 }
@@ -385,14 +385,14 @@ func TestRequestsAreParallel(t *testing.T) {
 	blocks := func(r *http.Request) bool { return strings.Contains(r.URL.Path, "/b/0000/") }
 	data := randomBytes(int(l.span) * 4096)
 	s.set(together(t, defaultRequests+1, blocks))
-	write(t, l, New{Snapshot: "a"}, data)
+	write(t, l, WriteOptions{Snapshot: "a"}, data)
 
 	r, err := Open(t.Context(), ReadOnly(b), l.ID)
 	require.NoError(t, err)
-	viewer, err := r.Line(make([]byte, 32))
+	viewer, err := r.Lineage(make([]byte, 32))
 	require.NoError(t, err)
 	s.set(together(t, defaultRequests+1, blocks))
-	_, err = viewer.Check(t.Context(), Check{Snapshot: "a"})
+	_, err = viewer.Check(t.Context(), CheckOptions{Snapshot: "a"})
 	require.NoError(t, err)
 
 	s.set(together(t, defaultRequests+1, blocks))
@@ -424,7 +424,7 @@ func TestCanceledWriteWaitsForItsRequests(t *testing.T) {
 		case <-time.After(50 * time.Millisecond):
 		}
 	}))
-	_, err := l.Write(ctx, New{Snapshot: "a", Size: 4096}, disk(randomBytes(4096)))
+	_, err := l.Write(ctx, WriteOptions{Snapshot: "a", Size: 4096}, disk(randomBytes(4096)))
 	handlers.Wait()
 	if !errors.Is(err, context.Canceled) || abandoned.Load() {
 		t.Errorf("%v; the request was abandoned: %t", err, abandoned.Load())
@@ -445,10 +445,10 @@ func TestWindowFollowsTheSpeedOfRequests(t *testing.T) {
 		t.Errorf("after quick requests the limit is %d", w.limit)
 	}
 	finish(200, time.Minute)
-	if w.limit != fewestRequests {
+	if w.limit != minRequests {
 		t.Errorf("after slow requests the limit is %d", w.limit)
 	}
-	for range fewestRequests {
+	for range minRequests {
 		_, err := w.acquire(t.Context())
 		require.NoError(t, err)
 	}
@@ -457,7 +457,7 @@ func TestWindowFollowsTheSpeedOfRequests(t *testing.T) {
 	go func() { _, err := w.acquire(ctx); refused <- err }()
 	testkit.Wait(t, time.Minute, "a waiter", func() bool { w.mu.Lock(); defer w.mu.Unlock(); return len(w.waiters) == 1 })
 	cancel()
-	if err := <-refused; !errors.Is(err, context.Canceled) || w.used != fewestRequests || len(w.waiters) != 0 {
+	if err := <-refused; !errors.Is(err, context.Canceled) || w.used != minRequests || len(w.waiters) != 0 {
 		t.Errorf("%v with %d slots used and %d waiters", err, w.used, len(w.waiters))
 	}
 }

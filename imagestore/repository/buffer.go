@@ -21,7 +21,7 @@ func (b *buffer) free() { buffers.Put(b) }
 
 // hugeBuffers are allocated in huge pages, if the kernel has them. Such a buffer is physically contiguous, so a direct
 // write sends the disk one memory segment instead of 129. That doubles the speed of a virtual disk.
-var hugeBuffers = sync.OnceValue(func() (all []lentBuffer) {
+var hugeBuffers = sync.OnceValue(func() (all []hugeBuffer) {
 	const size = 8 << 20
 	memory, err := unix.Mmap(-1, 0, size, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_PRIVATE|unix.MAP_ANONYMOUS)
 	if err != nil {
@@ -29,14 +29,14 @@ var hugeBuffers = sync.OnceValue(func() (all []lentBuffer) {
 	}
 	_ = unix.Madvise(memory, unix.MADV_HUGEPAGE) // only a hint
 
-	all = make([]lentBuffer, size/len(buffer{}))
+	all = make([]hugeBuffer, size/len(buffer{}))
 	for n := range all {
 		all[n].buffer = (*buffer)(memory[n*len(buffer{}):])
 	}
 	return all
 })
 
-type lentBuffer struct {
+type hugeBuffer struct {
 	*buffer
 	inUse sync.Mutex
 }

@@ -48,7 +48,7 @@ func (c content) size() int64 {
 	return int64(len(c.block))
 }
 
-type cached struct {
+type cacheEntry struct {
 	name string
 	once sync.Once // the first user loads it, and the others wait
 	content
@@ -62,16 +62,16 @@ type cached struct {
 }
 
 // get returns an entry, and loads it if necessary. Failures are not kept. The caller must release the entry.
-func (c *Cache) get(name string, load func() (content, error)) *cached {
+func (c *Cache) get(name string, load func() (content, error)) *cacheEntry {
 	c.mu.Lock()
 	e := c.entries[name]
 	if e == nil {
-		e = c.recent.PushFront(&cached{name: name})
+		e = c.recent.PushFront(&cacheEntry{name: name})
 		c.entries[name] = e
 	} else {
 		c.recent.MoveToFront(e)
 	}
-	x := e.Value.(*cached)
+	x := e.Value.(*cacheEntry)
 	x.users++
 	c.mu.Unlock()
 
@@ -87,14 +87,14 @@ func (c *Cache) get(name string, load func() (content, error)) *cached {
 		x.bytes = loaded.size()
 		c.bytes += x.bytes
 		for c.bytes > c.max && c.recent.Back() != e {
-			c.drop(c.recent.Back().Value.(*cached))
+			c.drop(c.recent.Back().Value.(*cacheEntry))
 		}
 	})
 	return x
 }
 
 // release ends the use of an entry. served is the number of bytes that the caller read from the entry's block.
-func (c *Cache) release(x *cached, served int) {
+func (c *Cache) release(x *cacheEntry, served int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	x.users--
@@ -105,7 +105,7 @@ func (c *Cache) release(x *cached, served int) {
 }
 
 // drop takes an entry out of the cache. Its buffer is reused when its last user has released it.
-func (c *Cache) drop(x *cached) {
+func (c *Cache) drop(x *cacheEntry) {
 	if !x.dropped {
 		x.dropped = true
 		c.recent.Remove(c.entries[x.name])
@@ -122,7 +122,7 @@ func (c *Cache) drop(x *cached) {
 const readerIdle = 10 * time.Second
 
 // readAheadBudget returns how many bytes a disk may read ahead without evicting blocks that have not been read yet.
-func (c *Cache) share(d *Disk) int64 {
+func (c *Cache) readAheadBudget(d *Disk) int64 {
 	if c.readOnce {
 		return c.max * 7 / 8
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // CheckOptions says how much of a snapshot to read back.
-type Check struct {
+type CheckOptions struct {
 	Snapshot string
 	// Base is a snapshot of the same lineage that was checked earlier. Blocks that it shares with Snapshot must exist,
 	// but are not read again. A base that cannot be read is ignored.
@@ -21,7 +21,7 @@ type Check struct {
 }
 
 // CheckResult is the result of a check that found no damage.
-type Checked struct {
+type CheckResult struct {
 	Read     int64 // stored bytes of the blocks and files that were read
 	Skipped  int64 // blocks that exist and were not read
 	Repaired bool  // some blobs were replaced from CheckOptions.Spare
@@ -30,13 +30,13 @@ type Checked struct {
 // Check reads a snapshot back: its manifest, its files and its blocks. A part that is missing or altered is a
 // DamagedError. Any other error says nothing about the snapshot. A folder is read from its disk and not from the
 // page cache. The hashes of blocks are not checked, because a restore does not need them.
-func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
+func (l *Lineage) Check(ctx context.Context, c CheckOptions) (CheckResult, error) {
 	uncached := *l
 	uncached.uncached, uncached.spare, uncached.repaired = true, c.Spare, new(atomic.Bool)
-	k := &checker{Line: &uncached, what: c}
+	k := &checker{Lineage: &uncached, options: c}
 	m, err := k.manifest(ctx, c.Snapshot, true)
 	if err != nil {
-		return Checked{}, err
+		return CheckResult{}, err
 	}
 	k.m = m
 
@@ -44,32 +44,32 @@ func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 	for _, name := range m.Files {
 		files = append(files, fileName(c.Snapshot, name))
 	}
-	if err := each(ctx, k.window, files, k.authenticate); err != nil {
-		return Checked{}, err
+	if err := forEachParallel(ctx, k.window, files, k.authenticate); err != nil {
+		return CheckResult{}, err
 	}
 
 	if c.Base != "" && !c.Quick {
 		k.base, _ = l.Manifest(ctx, c.Base) // without it every block is read
 	}
 	for p := range m.pieces() {
-		if !m.has(p) {
+		if !m.hasPiece(p) {
 			continue
 		}
 		if err := k.checkPiece(ctx, p); err != nil {
-			return Checked{}, err
+			return CheckResult{}, err
 		}
 	}
 
 	if k.repaired.Load() {
 		err = l.blobs.Sync(ctx)
 	}
-	return Checked{Read: k.read.Load(), Skipped: k.skipped, Repaired: k.repaired.Load()}, err
+	return CheckResult{Read: k.read.Load(), Skipped: k.skipped, Repaired: k.repaired.Load()}, err
 }
 
 // checker holds the state of one call of Check.
 type checker struct {
-	*Line
-	what    Check
+	*Lineage
+	options CheckOptions
 	m, base *Manifest
 	read    atomic.Int64
 	skipped int64
@@ -78,14 +78,14 @@ type checker struct {
 // checkPiece verifies the blocks of piece p. It only looks up a block in a listing if the check is quick, or if the
 // base has the same block.
 func (k *checker) checkPiece(ctx context.Context, p int64) error {
-	x, err := k.piece(ctx, k.what.Snapshot, k.m, p)
+	x, err := k.piece(ctx, k.options.Snapshot, k.m, p)
 	if err != nil {
 		return err
 	}
 
 	known := &piece{}
 	if k.base != nil && p < k.base.pieces() {
-		if b, err := k.piece(ctx, k.what.Base, k.base, p); err == nil {
+		if b, err := k.piece(ctx, k.options.Base, k.base, p); err == nil {
 			known = b
 		}
 	}
@@ -98,7 +98,7 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 		}
 		owner := x.owners[o-1]
 		name := blockName(owner, p, int64(i))
-		if k.what.Quick || (i < len(known.owner) && known.owner[i] != 0 && known.owners[known.owner[i]-1] == owner) {
+		if k.options.Quick || (i < len(known.owner) && known.owner[i] != 0 && known.owners[known.owner[i]-1] == owner) {
 			listed[owner] = append(listed[owner], name)
 		} else {
 			read = append(read, name)
@@ -106,7 +106,7 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 	}
 
 	var mu sync.Mutex
-	err = each(ctx, k.window, slices.Collect(maps.Keys(listed)), func(ctx context.Context, owner string) error {
+	err = forEachParallel(ctx, k.window, slices.Collect(maps.Keys(listed)), func(ctx context.Context, owner string) error {
 		absent, err := k.unlisted(ctx, blockFolder(owner, p), listed[owner])
 		mu.Lock()
 		defer mu.Unlock()
@@ -117,14 +117,14 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 	if err != nil {
 		return err
 	}
-	return each(ctx, k.window, read, k.authenticate)
+	return forEachParallel(ctx, k.window, read, k.authenticate)
 }
 
 // unlisted returns those of the names that are missing from a folder's listing.
 func (k *checker) unlisted(ctx context.Context, folder string, names []string) (absent []string, err error) {
 	have := map[string]bool{}
 	for name, err := range k.blobs.List(ctx, folder) {
-		if unreadable(err) != nil { // the directory may be damaged: reading its blocks will show that
+		if fileDamageErrno(err) != nil { // the directory may be damaged: reading its blocks will show that
 			break
 		} else if err != nil {
 			return nil, err

@@ -20,12 +20,12 @@ import (
 var testFiles = map[string][]byte{"nvram": []byte("variables"), "tpm": {}}
 
 // twoSnapshots writes a, of 20 blocks in two pieces, and its child b, which changes block 1 and carries files.
-func twoSnapshots(t *testing.T, location string) (l *Line, b []byte) {
+func twoSnapshots(t *testing.T, location string) (l *Lineage, b []byte) {
 	l = small(t, location)
 	data := randomBytes(20 * 4096)
-	write(t, l, New{Snapshot: "a", Files: testFiles}, data)
+	write(t, l, WriteOptions{Snapshot: "a", Files: testFiles}, data)
 	copy(data[4096:], "changed")
-	write(t, l, New{Snapshot: "b", Parent: "a", Files: testFiles}, data, Extent{Off: 4096, Len: 7})
+	write(t, l, WriteOptions{Snapshot: "b", Parent: "a", Files: testFiles}, data, Extent{Off: 4096, Len: 7})
 	return l, data
 }
 
@@ -67,7 +67,7 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 				} else {
 					require.NoError(t, l.blobs.Put(t.Context(), part.name, content))
 				}
-				for c, reads := range map[Check]bool{{Snapshot: "b"}: true, {Snapshot: "b", Base: "a"}: !part.shared, {Snapshot: "b", Quick: true}: !part.block} {
+				for c, reads := range map[CheckOptions]bool{{Snapshot: "b"}: true, {Snapshot: "b", Base: "a"}: !part.shared, {Snapshot: "b", Quick: true}: !part.block} {
 					want := ""
 					if reads || content == nil {
 						want = part.name
@@ -82,7 +82,7 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 		for _, name := range []string{"a/manifest", "a/b/0000/0001", "a/h/0000", "b/h/0000"} {
 			require.NoError(t, l.blobs.Delete(t.Context(), name))
 		}
-		_, err := l.Check(t.Context(), Check{Snapshot: "b"})
+		_, err := l.Check(t.Context(), CheckOptions{Snapshot: "b"})
 		require.NoError(t, err)
 		wantDisk(t, l, "b", data)
 	}
@@ -90,7 +90,7 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 
 func TestCheckReadsOnlyWhatItMust(t *testing.T) {
 	l, _ := twoSnapshots(t, t.TempDir())
-	for c, blocks := range map[Check]int64{
+	for c, blocks := range map[CheckOptions]int64{
 		{Snapshot: "b"}: 20, {Snapshot: "b", Base: "a"}: 1, {Snapshot: "b", Base: "b"}: 0, {Snapshot: "b", Base: "gone"}: 20, {Snapshot: "b", Quick: true}: 0,
 	} {
 		got, err := l.Check(t.Context(), c)
@@ -98,8 +98,8 @@ func TestCheckReadsOnlyWhatItMust(t *testing.T) {
 			t.Errorf("%+v: %+v, %v; want %d blocks read", c, got, err, blocks)
 		}
 	}
-	write(t, l, New{Snapshot: "grown", Parent: "b"}, randomBytes(40*4096), Extent{Off: 20 * 4096, Len: 20 * 4096})
-	if got, err := l.Check(t.Context(), Check{Snapshot: "grown", Base: "b"}); err != nil || got.Skipped != 20 || got.Read/4096 != 20 {
+	write(t, l, WriteOptions{Snapshot: "grown", Parent: "b"}, randomBytes(40*4096), Extent{Off: 20 * 4096, Len: 20 * 4096})
+	if got, err := l.Check(t.Context(), CheckOptions{Snapshot: "grown", Base: "b"}); err != nil || got.Skipped != 20 || got.Read/4096 != 20 {
 		t.Errorf("a disk that grew: %+v, %v", got, err)
 	}
 }
@@ -147,18 +147,18 @@ func TestUnmountedFolderIsNotDamage(t *testing.T) {
 				}
 				return folder
 			}}
-			_, err := l.Check(t.Context(), Check{Snapshot: "b", Base: "a"})
+			_, err := l.Check(t.Context(), CheckOptions{Snapshot: "b", Base: "a"})
 			if requests.Load() < at {
 				break
 			}
-			if (comesBack && err != nil) || (!comesBack && (!errors.Is(err, ErrAbsent) || is[*DamagedError](err))) {
+			if (comesBack && err != nil) || (!comesBack && (!errors.Is(err, ErrAbsent) || isErrorType[*DamagedError](err))) {
 				t.Errorf("unmounted at request %d, comes back %t: %v", at, comesBack, err)
 			}
 		}
 	}
 	l.blobs = folder
 	require.NoError(t, os.Rename(dir, dir+"-away"))
-	if _, err := l.Check(t.Context(), Check{Snapshot: "b"}); !errors.Is(err, ErrAbsent) || is[*DamagedError](err) {
+	if _, err := l.Check(t.Context(), CheckOptions{Snapshot: "b"}); !errors.Is(err, ErrAbsent) || isErrorType[*DamagedError](err) {
 		t.Errorf("without the directory: %v", err)
 	}
 	l.blobs = empty
@@ -187,21 +187,21 @@ func TestUnreadableFileIsDamageButADeadDiskIsNot(t *testing.T) {
 	failBelow := func(prefix string) {
 		l.blobs = hooked{Folder(dir), func(_, name string) error {
 			if strings.HasPrefix(name, prefix) {
-				return Folder(dir).failed(&fs.PathError{Op: "read", Path: name, Err: syscall.EIO})
+				return Folder(dir).translateError(&fs.PathError{Op: "read", Path: name, Err: syscall.EIO})
 			}
 			return nil
 		}}
 	}
 	for _, name := range []string{"b/manifest", "b/p/0001", "b/f/tpm", "a/b/0000/0005"} {
 		failBelow(name)
-		_, err := l.Check(t.Context(), Check{Snapshot: "b"})
+		_, err := l.Check(t.Context(), CheckOptions{Snapshot: "b"})
 		wantDamage(t, "EIO", err, name)
 	}
 	failBelow("b/b/0000")
-	_, err := l.Check(t.Context(), Check{Snapshot: "b", Quick: true})
+	_, err := l.Check(t.Context(), CheckOptions{Snapshot: "b", Quick: true})
 	wantDamage(t, "EIO of a directory", err, "b/b/0000/0001")
 	failBelow("")
-	if _, err := l.Check(t.Context(), Check{Snapshot: "b"}); !errors.Is(err, ErrAbsent) || is[*DamagedError](err) {
+	if _, err := l.Check(t.Context(), CheckOptions{Snapshot: "b"}); !errors.Is(err, ErrAbsent) || isErrorType[*DamagedError](err) {
 		t.Errorf("EIO of every file: %v", err)
 	}
 }
@@ -222,7 +222,7 @@ func TestCheckReadsFromTheDisk(t *testing.T) {
 	for name, blobs := range map[string]Blobs{"folder": l.blobs, "read-only": ReadOnly(l.blobs)} {
 		l.blobs = blobs
 		before := input()
-		got, err := l.Check(t.Context(), Check{Snapshot: "b"})
+		got, err := l.Check(t.Context(), CheckOptions{Snapshot: "b"})
 		if read := input() - before; err != nil || read < got.Read {
 			t.Errorf("%s: %d of %d bytes came from the disk: %v", name, read, got.Read, err)
 		}
@@ -256,7 +256,7 @@ func TestFilesLiveAndDieWithTheirSnapshot(t *testing.T) {
 		require.NoError(t, l.blobs.Delete(t.Context(), "b/f/tpm"))
 		_, err := l.Files(t.Context(), "b")
 		wantDamage(t, place, err, "b/f/tpm")
-		if _, err := l.Write(t.Context(), New{Snapshot: "c", Size: 4096, Files: map[string][]byte{"../../b/manifest": nil}}, disk(data)); err == nil {
+		if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "c", Size: 4096, Files: map[string][]byte{"../../b/manifest": nil}}, disk(data)); err == nil {
 			t.Errorf("%s: a file was written outside of its folder", place)
 		}
 	}
@@ -268,7 +268,7 @@ func TestFileOf64MiB(t *testing.T) {
 		l, data := twoSnapshots(t, location)
 		files := map[string][]byte{"uefi-variables": make([]byte, 64<<20)}
 		copy(files["uefi-variables"], "variables")
-		_, err := l.Write(t.Context(), New{Snapshot: "c", Size: 4096, Files: files}, disk(data[:4096]))
+		_, err := l.Write(t.Context(), WriteOptions{Snapshot: "c", Size: 4096, Files: files}, disk(data[:4096]))
 		require.NoError(t, err)
 		if got, err := l.Files(t.Context(), "c"); err != nil || !maps.EqualFunc(got, files, bytes.Equal) {
 			t.Errorf("%s: the file was not read back: %v", place, err)

@@ -18,8 +18,8 @@ var ErrStale = errors.New("a dependent snapshot no longer exists: the list of de
 // heirs lists all snapshots of the lineage that may refer to its blocks: the live snapshots, and deleted snapshots that
 // are the parent of a snapshot in progress. A snapshot created meanwhile is safe, because it inherits only blocks that
 // its parent refers to.
-func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (gone bool, err error) {
-	if err := valid(snapshot); err != nil {
+func (l *Lineage) Collect(ctx context.Context, snapshot string, heirs []string) (gone bool, err error) {
+	if err := checkName(snapshot); err != nil {
 		return false, err
 	}
 	if err := l.reach(ctx); err != nil {
@@ -64,10 +64,10 @@ func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (go
 }
 
 // referrers returns the manifests of the heirs that refer to blocks of a snapshot.
-func (l *Line) referrers(ctx context.Context, snapshot string, heirs []string) (map[string]*Manifest, error) {
+func (l *Lineage) referrers(ctx context.Context, snapshot string, heirs []string) (map[string]*Manifest, error) {
 	var mu sync.Mutex
 	refer := map[string]*Manifest{}
-	return refer, each(ctx, l.window, heirs, func(ctx context.Context, heir string) error {
+	return refer, forEachParallel(ctx, l.window, heirs, func(ctx context.Context, heir string) error {
 		m, err := l.Manifest(ctx, heir)
 		if errors.Is(err, ErrNotFound) {
 			return fmt.Errorf("%s: %w", heir, ErrStale)
@@ -82,10 +82,10 @@ func (l *Line) referrers(ctx context.Context, snapshot string, heirs []string) (
 }
 
 // referredBlocks returns the names of the snapshot's blocks in piece p that any of the manifests refers to.
-func (l *Line) referredBlocks(ctx context.Context, snapshot string, refer map[string]*Manifest, p int64) (map[string]bool, error) {
+func (l *Lineage) referredBlocks(ctx context.Context, snapshot string, refer map[string]*Manifest, p int64) (map[string]bool, error) {
 	var mu sync.Mutex
 	keep := map[string]bool{}
-	return keep, each(ctx, l.window, slices.Collect(maps.Keys(refer)), func(ctx context.Context, heir string) error {
+	return keep, forEachParallel(ctx, l.window, slices.Collect(maps.Keys(refer)), func(ctx context.Context, heir string) error {
 		x, err := l.piece(ctx, heir, refer[heir], p)
 		if err != nil {
 			return err

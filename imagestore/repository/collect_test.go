@@ -27,7 +27,7 @@ type snapshotRow struct {
 
 const lineageDisk = 32 * 4096
 
-func (g *lineage) write(t *testing.T, l *Line, r *rand.Rand) {
+func (g *lineage) write(t *testing.T, l *Lineage, r *rand.Rand) {
 	g.mu.Lock()
 	parent, data := "", make([]byte, lineageDisk)
 	for name, p := range g.rows {
@@ -54,7 +54,7 @@ func (g *lineage) write(t *testing.T, l *Line, r *rand.Rand) {
 		}
 		changed = append(changed, Extent{Off: i * 4096, Len: 4096})
 	}
-	_, err := l.Write(t.Context(), New{Snapshot: name, Parent: parent, Size: lineageDisk}, disk(data, changed...))
+	_, err := l.Write(t.Context(), WriteOptions{Snapshot: name, Parent: parent, Size: lineageDisk}, disk(data, changed...))
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if err != nil {
@@ -67,7 +67,7 @@ func (g *lineage) write(t *testing.T, l *Line, r *rand.Rand) {
 }
 
 // collect deletes some snapshots, and garbage-collects their blocks.
-func (g *lineage) collect(t *testing.T, l *Line, keep int, r *rand.Rand) {
+func (g *lineage) collect(t *testing.T, l *Lineage, keep int, r *rand.Rand) {
 	g.mu.Lock()
 	var heirs, todo []string
 	for name, x := range g.rows {

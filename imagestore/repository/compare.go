@@ -4,7 +4,7 @@ import "context"
 
 // Side is one of the two snapshots to compare. If Snapshot is empty, it stands for an empty disk.
 type Side struct {
-	*Line
+	*Lineage
 	Snapshot string
 }
 
@@ -47,22 +47,22 @@ func Compare(ctx context.Context, first, second Side, from int64, limit int) (ou
 }
 
 // sideReader reads a snapshot's manifest piece by piece.
-type side struct {
+type sideReader struct {
 	Side
 	m  *Manifest // nil: an empty disk
 	p  *piece
 	at int64 // the number of the loaded piece
 }
 
-func (s Side) open(ctx context.Context) (*side, error) {
+func (s Side) open(ctx context.Context) (*sideReader, error) {
 	if s.Snapshot == "" {
-		return &side{}, nil
+		return &sideReader{}, nil
 	}
 	m, err := s.Manifest(ctx, s.Snapshot)
-	return &side{Side: s, m: m}, err
+	return &sideReader{Side: s, m: m}, err
 }
 
-func (s *side) blocks() int64 {
+func (s *sideReader) blocks() int64 {
 	if s.m == nil {
 		return 0
 	}
@@ -70,7 +70,7 @@ func (s *side) blocks() int64 {
 }
 
 // owner returns the snapshot whose folder holds block i, or "" if the block is all zeros.
-func (s *side) owner(ctx context.Context, i int64) (string, error) {
+func (s *sideReader) owner(ctx context.Context, i int64) (string, error) {
 	if i >= s.blocks() {
 		return "", nil
 	}

@@ -9,7 +9,7 @@ import (
 // Disk reads a snapshot. It reads ahead of sequential reads.
 type Disk struct {
 	ctx      context.Context // used for all reads, because io.ReaderAt takes no context
-	line     *Line
+	lineage  *Lineage
 	cache    *Cache
 	snapshot string
 	m        *Manifest
@@ -20,12 +20,12 @@ type Disk struct {
 
 // Disk opens a snapshot, which can be read until ctx ends. Each part that is read is authenticated, and a damaged
 // part is a DamagedError.
-func (l *Line) Disk(ctx context.Context, snapshot string, cache *Cache) (*Disk, error) {
+func (l *Lineage) Disk(ctx context.Context, snapshot string, cache *Cache) (*Disk, error) {
 	m, err := l.Manifest(ctx, snapshot)
 	if err != nil {
 		return nil, err
 	}
-	return &Disk{ctx: ctx, line: l, cache: cache, snapshot: snapshot, m: m}, nil
+	return &Disk{ctx: ctx, lineage: l, cache: cache, snapshot: snapshot, m: m}, nil
 }
 
 // Size returns the size of the disk in bytes.
@@ -33,7 +33,7 @@ func (d *Disk) Size() int64 { return d.m.Size }
 
 func (d *Disk) piece(p int64) (*piece, error) {
 	e := d.cache.get(pieceName(d.snapshot, p), func() (content, error) {
-		x, err := d.line.piece(d.ctx, d.snapshot, d.m, p)
+		x, err := d.lineage.piece(d.ctx, d.snapshot, d.m, p)
 		return content{piece: x}, err
 	})
 	defer d.cache.release(e, 0)
@@ -42,14 +42,14 @@ func (d *Disk) piece(p int64) (*piece, error) {
 
 // block returns the cache entry for block i of the disk. The block must have data, and x must be the manifest piece
 // that covers it.
-func (d *Disk) block(x *piece, i int64) *cached {
+func (d *Disk) block(x *piece, i int64) *cacheEntry {
 	name := blockName(x.owners[x.owner[i%d.m.Span]-1], i/d.m.Span, i%d.m.Span)
 	return d.cache.get(name, func() (c content, err error) {
 		if d.m.Block == BlockSize {
 			c.buf = newBuffer()
 			c.block = c.buf[:0]
 		}
-		c.block, _, err = d.line.unseal(d.ctx, name, c.block, true)
+		c.block, _, err = d.lineage.unseal(d.ctx, name, c.block, true)
 		return c, err
 	})
 }

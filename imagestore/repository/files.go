@@ -12,10 +12,10 @@ import (
 func fileName(snapshot, name string) string { return snapshot + "/f/" + name }
 
 // putFiles stores the files of a new snapshot, and returns their names.
-func (l *Line) putFiles(ctx context.Context, snapshot string, files map[string][]byte) ([]string, error) {
+func (l *Lineage) putFiles(ctx context.Context, snapshot string, files map[string][]byte) ([]string, error) {
 	names := slices.Sorted(maps.Keys(files))
 	for _, name := range names {
-		if valid(name) != nil {
+		if checkName(name) != nil {
 			return nil, fmt.Errorf("%q is not a valid name for a snapshot's file", name)
 		}
 		if _, err := l.put(ctx, fileName(snapshot, name), files[name]); err != nil {
@@ -26,14 +26,14 @@ func (l *Line) putFiles(ctx context.Context, snapshot string, files map[string][
 }
 
 // Files returns the files that a snapshot carries, by name.
-func (l *Line) Files(ctx context.Context, snapshot string) (map[string][]byte, error) {
+func (l *Lineage) Files(ctx context.Context, snapshot string) (map[string][]byte, error) {
 	m, err := l.Manifest(ctx, snapshot)
 	if err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
 	for _, name := range m.Files {
-		if files[name], err = l.part(ctx, fileName(snapshot, name)); err != nil {
+		if files[name], err = l.readRequired(ctx, fileName(snapshot, name)); err != nil {
 			return nil, err
 		}
 	}

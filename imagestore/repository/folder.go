@@ -17,7 +17,7 @@ import (
 )
 
 // tempPrefix begins the name of a file that is still being written.
-const temporary = ".tmp-"
+const tempPrefix = ".tmp-"
 
 // Folder stores blobs as files in a directory, which may be on a network file system.
 type Folder string
@@ -53,17 +53,17 @@ func (f Folder) write(required, name string, b []byte, rename func(from, to stri
 	if _, err := os.Stat(f.path(required)); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w: %w; is it mounted?", ErrAbsent, err)
 	} else if err != nil {
-		return f.failed(err)
+		return f.translateError(err)
 	}
 
-	t, err := os.CreateTemp(dir, temporary)
+	t, err := os.CreateTemp(dir, tempPrefix)
 	if errors.Is(err, fs.ErrNotExist) {
 		if err = os.MkdirAll(dir, 0o700); err == nil {
-			t, err = os.CreateTemp(dir, temporary)
+			t, err = os.CreateTemp(dir, tempPrefix)
 		}
 	}
 	if err != nil {
-		return f.failed(err)
+		return f.translateError(err)
 	}
 
 	if err = errors.Join(writeOut(t, b), t.Close()); err == nil {
@@ -72,7 +72,7 @@ func (f Folder) write(required, name string, b []byte, rename func(from, to stri
 	if err != nil {
 		_ = os.Remove(t.Name())
 	}
-	return f.failed(err)
+	return f.translateError(err)
 }
 
 // writeOut fills a new file, and starts writing it to the disk without waiting for Sync. A blob with the size of an
@@ -105,11 +105,11 @@ func (f Folder) read(_ context.Context, name string, buf []byte, uncached bool) 
 	if uncached {
 		// EINVAL says that the file system has no O_DIRECT, or wants another alignment.
 		if b, err = readFile(f.path(name), unix.O_DIRECT, buf, false); !errors.Is(err, syscall.EINVAL) {
-			return b, f.failed(err)
+			return b, f.translateError(err)
 		}
 	}
 	b, err = readFile(f.path(name), 0, buf, uncached)
-	return b, f.failed(err)
+	return b, f.translateError(err)
 }
 
 // readFile reads a whole file, into buf if it fits. With evict it first drops the file from the page cache.
@@ -152,7 +152,7 @@ func (f Folder) isEmpty(name string) bool {
 func (f Folder) Delete(_ context.Context, name string) error {
 	path := f.path(name)
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return f.failed(err)
+		return f.translateError(err)
 	}
 	for dir := filepath.Dir(path); dir != filepath.Clean(string(f)) && len(dir) > len(string(f)); dir = filepath.Dir(dir) {
 		if os.Remove(dir) != nil { // the directory is not empty
@@ -177,7 +177,7 @@ func (f Folder) tidy(_ context.Context, folder string) error {
 	for _, dir := range slices.Backward(dirs) {
 		_ = syscall.Rmdir(dir) // fails if the directory still has files
 	}
-	return f.failed(err)
+	return f.translateError(err)
 }
 
 // List yields the blobs in a folder. It includes unfinished blobs, so that they can be deleted.
@@ -201,7 +201,7 @@ func (f Folder) List(ctx context.Context, folder string) iter.Seq2[string, error
 			return err
 		})
 		if err != nil {
-			yield("", f.failed(err))
+			yield("", f.translateError(err))
 		}
 	}
 }
@@ -210,7 +210,7 @@ func (f Folder) List(ctx context.Context, folder string) iter.Seq2[string, error
 func (f Folder) Folders(context.Context) ([]string, error) {
 	entries, err := os.ReadDir(string(f))
 	if err != nil {
-		return nil, f.failed(err)
+		return nil, f.translateError(err)
 	}
 	var out []string
 	for _, e := range entries {
@@ -225,17 +225,17 @@ func (f Folder) Folders(context.Context) ([]string, error) {
 func (f Folder) Sync(context.Context) error {
 	d, err := os.Open(string(f))
 	if err != nil {
-		return f.failed(err)
+		return f.translateError(err)
 	}
 	defer func() { _ = d.Close() }()
 	if err := unix.Syncfs(int(d.Fd())); err != nil {
-		return f.failed(fmt.Errorf("syncfs %s: %w", f, err))
+		return f.translateError(fmt.Errorf("syncfs %s: %w", f, err))
 	}
 	return nil
 }
 
 // translateError maps a file system error to ErrFull, ErrAbsent or ErrNotFound where one applies.
-func (f Folder) failed(err error) error {
+func (f Folder) translateError(err error) error {
 	switch {
 	case err == nil:
 		return nil

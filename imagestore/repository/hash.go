@@ -63,7 +63,7 @@ func appendHash(records []byte, block int64, h hash) []byte {
 func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash, error) {
 	var mu sync.Mutex
 	out := map[int64]hash{}
-	return out, each(ctx, w.window, x.owners, func(ctx context.Context, owner string) error {
+	return out, forEachParallel(ctx, w.window, x.owners, func(ctx context.Context, owner string) error {
 		records, err := w.hashRecords(ctx, owner, p)
 		number := uint16(slices.Index(x.owners, owner) + 1)
 		mu.Lock()
@@ -78,10 +78,10 @@ func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash,
 }
 
 // hashRecords returns the hashes of a snapshot's own blocks in a piece. An interrupted snapshot has them only in its checkpoints.
-func (l *Line) hashRecords(ctx context.Context, owner string, p int64) ([]byte, error) {
-	records, err := l.part(ctx, hashName(owner, p))
-	if is[*DamagedError](err) {
-		return l.checkpointed(ctx, owner, p)
+func (l *Lineage) hashRecords(ctx context.Context, owner string, p int64) ([]byte, error) {
+	records, err := l.readRequired(ctx, hashName(owner, p))
+	if isErrorType[*DamagedError](err) {
+		return l.checkpointRecords(ctx, owner, p)
 	}
 	return records, err
 }

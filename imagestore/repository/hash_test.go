@@ -15,7 +15,7 @@ func TestCompareWithStoredHashes(t *testing.T) {
 	for name, records := range map[string]string{"HMAC": "0000" + legacy + "0100" + legacy, "GMAC": "0080" + gmac + "0180" + gmac} {
 		t.Run(name, func(t *testing.T) {
 			l, data := small(t, t.TempDir()), bytes.Repeat([]byte("x"), 2*4096)
-			_, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(data))}, disk(data))
+			_, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: int64(len(data))}, disk(data))
 			require.NoError(t, err)
 			stored, err := hex.DecodeString(records)
 			require.NoError(t, err)
@@ -25,7 +25,7 @@ func TestCompareWithStoredHashes(t *testing.T) {
 
 			data[len(data)-1]++
 			for _, step := range [][2]string{{"a", "b"}, {"b", "c"}} {
-				m, err := l.Write(t.Context(), New{Parent: step[0], Snapshot: step[1], Size: int64(len(data)), Compare: true}, disk(data))
+				m, err := l.Write(t.Context(), WriteOptions{Parent: step[0], Snapshot: step[1], Size: int64(len(data)), Compare: true}, disk(data))
 				require.NoError(t, err)
 				if !slices.Equal(m.Owners, []string{"a", "b"}) {
 					t.Errorf("%s has the blocks of %v, want one of a and one of b", step[1], m.Owners)

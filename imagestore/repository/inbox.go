@@ -22,7 +22,7 @@ type inbox struct {
 
 func (b inbox) change(name string, write func() error) error {
 	folder, _, inFolder := strings.Cut(name, "/")
-	if !inFolder || !isOfSnapshot(name) {
+	if !inFolder || !isSnapshotPath(name) {
 		return fmt.Errorf("%w: %q is not part of a snapshot", ErrReadOnly, name)
 	}
 	return b.admit(folder, write)

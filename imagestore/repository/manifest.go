@@ -10,7 +10,7 @@ import (
 
 // blocksPerPiece is the number of blocks that one piece of a manifest covers: 16 GiB of a disk. It is small enough for
 // a piece to number its owners with 16 bits.
-const spanBlocks = 1 << 15
+const blocksPerPiece = 1 << 15
 
 // Manifest describes a snapshot. It is written last, so a snapshot is complete exactly when its manifest exists. The
 // map of the snapshot's blocks is stored separately, in pieces.
@@ -28,15 +28,15 @@ type Manifest struct {
 
 func (m *Manifest) blocks() int64 { return (m.Size + m.Block - 1) / m.Block }
 func (m *Manifest) pieces() int64 { return (m.blocks() + m.Span - 1) / m.Span }
-func (m *Manifest) has(p int64) bool {
+func (m *Manifest) hasPiece(p int64) bool {
 	return p/8 < int64(len(m.Pieces)) && m.Pieces[p/8]&(1<<(p%8)) != 0
 }
 
 func (m *Manifest) check() error {
 	switch {
-	case m.Version > format:
+	case m.Version > formatVersion:
 		return errors.New("it was written by a newer version of Mica")
-	case m.Size <= 0 || m.Size > MaxSize, m.Block < 4096 || m.Block > 64<<20, m.Span <= 0 || m.Span > spanBlocks:
+	case m.Size <= 0 || m.Size > MaxSize, m.Block < 4096 || m.Block > 64<<20, m.Span <= 0 || m.Span > blocksPerPiece:
 		return errors.New("its sizes are invalid")
 	}
 	return nil
@@ -49,7 +49,7 @@ type piece struct {
 }
 
 // ownerNumber returns an owner's position in owners, counted from 1. It adds the owner if necessary.
-func (p *piece) number(owner string) uint16 {
+func (p *piece) ownerNumber(owner string) uint16 {
 	for i, o := range p.owners {
 		if o == owner {
 			return uint16(i + 1)
@@ -60,7 +60,7 @@ func (p *piece) number(owner string) uint16 {
 }
 
 // countDataBlocks counts the blocks that are not zeros.
-func (p *piece) used() (blocks int64) {
+func (p *piece) countDataBlocks() (blocks int64) {
 	for _, o := range p.owner {
 		if o != 0 {
 			blocks++
@@ -71,7 +71,7 @@ func (p *piece) used() (blocks int64) {
 
 // dropUnusedOwners removes the owners that no longer have a block, and renumbers the rest. It reports whether any owner
 // remains.
-func (p *piece) tidy() bool {
+func (p *piece) dropUnusedOwners() bool {
 	to := make([]uint16, len(p.owners)+1)
 	for _, o := range p.owner {
 		to[o] = 1
@@ -136,13 +136,13 @@ func pieceName(snapshot string, p int64) string { return fmt.Sprintf("%s/p/%04x"
 func hashName(owner string, p int64) string     { return fmt.Sprintf("%s/h/%04x", owner, p) }
 
 // Manifest reads a snapshot's manifest.
-func (l *Line) Manifest(ctx context.Context, snapshot string) (*Manifest, error) {
+func (l *Lineage) Manifest(ctx context.Context, snapshot string) (*Manifest, error) {
 	return l.manifest(ctx, snapshot, false)
 }
 
 // manifest reads a snapshot's manifest. If required is true, a missing manifest is a DamagedError.
-func (l *Line) manifest(ctx context.Context, snapshot string, required bool) (*Manifest, error) {
-	if err := valid(snapshot); err != nil {
+func (l *Lineage) manifest(ctx context.Context, snapshot string, required bool) (*Manifest, error) {
+	if err := checkName(snapshot); err != nil {
 		return nil, err
 	}
 
@@ -164,14 +164,14 @@ func (l *Line) manifest(ctx context.Context, snapshot string, required bool) (*M
 
 // piece reads piece p of a snapshot's block map. For a piece that is not stored, it returns a map in which every block
 // is zeros.
-func (l *Line) piece(ctx context.Context, snapshot string, m *Manifest, p int64) (*piece, error) {
+func (l *Lineage) piece(ctx context.Context, snapshot string, m *Manifest, p int64) (*piece, error) {
 	n := min(m.Span, m.blocks()-p*m.Span)
-	if !m.has(p) {
+	if !m.hasPiece(p) {
 		return &piece{owner: make([]uint16, max(n, 0))}, nil
 	}
 
 	name := pieceName(snapshot, p)
-	b, err := l.part(ctx, name)
+	b, err := l.readRequired(ctx, name)
 	if err != nil {
 		return nil, err
 	}

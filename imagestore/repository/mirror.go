@@ -16,13 +16,13 @@ import (
 // folder there except those in keep. The folders must be finished: a restarted snapshot reuses the names of its blocks,
 // and the copy would keep the blocks of the first attempt.
 func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep []string) error {
-	for _, some := range [][]string{folders, {states}} { // copy the states last, because a state is useless without its snapshots
+	for _, some := range [][]string{folders, {statesFolder}} { // copy the states last, because a state is useless without its snapshots
 		if err := r.CopySome(ctx, to, some); err != nil {
 			return err
 		}
 	}
 
-	wanted := map[string]bool{states: true}
+	wanted := map[string]bool{statesFolder: true}
 	for _, f := range slices.Concat(folders, keep) {
 		wanted[f] = true
 	}
@@ -32,7 +32,7 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 	}
 
 	for _, f := range have {
-		if wanted[f] || !isOurs(f) {
+		if wanted[f] || !isBackupFolder(f) {
 			continue
 		}
 		if err := to.Remove(ctx, f); err != nil {
@@ -54,14 +54,14 @@ func (r *Repository) CopySome(ctx context.Context, to *Repository, folders []str
 func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []string) error {
 	var names []string
 	for _, folder := range folders {
-		if err := valid(folder); err != nil {
+		if err := checkName(folder); err != nil {
 			return err
 		}
 		for name, err := range r.blobs.List(ctx, folder) {
 			if err != nil {
 				return err
 			}
-			if !strings.Contains(name, "/"+temporary) {
+			if !strings.Contains(name, "/"+tempPrefix) {
 				names = append(names, name)
 			}
 		}
@@ -71,7 +71,7 @@ func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []
 		return err
 	}
 
-	err := each(ctx, r.window, names, func(ctx context.Context, name string) error {
+	err := forEachParallel(ctx, r.window, names, func(ctx context.Context, name string) error {
 		original, err := r.blobs.Get(ctx, name)
 		if errors.Is(err, ErrNotFound) { // it belonged to a deleted snapshot
 			return nil
@@ -96,11 +96,11 @@ func (r *Repository) Shared() Blobs { return shared{ReadOnly(r.blobs)} }
 
 type shared struct{ Blobs }
 
-func isOfSnapshot(name string) bool { return fs.ValidPath(name) && strings.HasPrefix(name, "snap-") }
+func isSnapshotPath(name string) bool { return fs.ValidPath(name) && strings.HasPrefix(name, "snap-") }
 
 // Get implements Blobs.
 func (s shared) Get(ctx context.Context, name string) ([]byte, error) {
-	if name != marker && !isOfSnapshot(name) {
+	if name != markerFile && !isSnapshotPath(name) {
 		return nil, ErrNotFound
 	}
 	return s.Blobs.Get(ctx, name)
@@ -108,7 +108,7 @@ func (s shared) Get(ctx context.Context, name string) ([]byte, error) {
 
 // List implements Blobs.
 func (s shared) List(ctx context.Context, folder string) iter.Seq2[string, error] {
-	if !isOfSnapshot(folder) {
+	if !isSnapshotPath(folder) {
 		return func(func(string, error) bool) {}
 	}
 	return s.Blobs.List(ctx, folder)
@@ -116,14 +116,14 @@ func (s shared) List(ctx context.Context, folder string) iter.Seq2[string, error
 
 // isBackupFolder reports whether a folder holds a snapshot, an image or a bucket's backup, unlike lost+found for
 // example.
-func isOurs(folder string) bool {
+func isBackupFolder(folder string) bool {
 	return strings.HasPrefix(folder, "snap-") || strings.HasPrefix(folder, "image-") || strings.HasPrefix(folder, archivePrefix)
 }
 
 // HasSnapshots reports whether the repository holds any snapshot, image or bucket.
 func (r *Repository) HasSnapshots(ctx context.Context) (bool, error) {
 	folders, err := r.Snapshots(ctx)
-	return slices.ContainsFunc(folders, isOurs), err
+	return slices.ContainsFunc(folders, isBackupFolder), err
 }
 
 // Discard deletes the part that a DamagedError names, so that the next MirrorTo copies it again.

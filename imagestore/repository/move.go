@@ -74,12 +74,12 @@ func reachBoth(ctx context.Context, a, b *Repository) error {
 func (r *Repository) completeSnapshots(ctx context.Context, folders []string) (map[string]bool, error) {
 	var mu sync.Mutex
 	complete := map[string]bool{}
-	return complete, each(ctx, r.window, folders, func(ctx context.Context, folder string) error {
+	return complete, forEachParallel(ctx, r.window, folders, func(ctx context.Context, folder string) error {
 		_, err := r.blobs.Get(ctx, folder+"/manifest")
 		if errors.Is(err, ErrNotFound) {
 			return nil
 		}
-		if err != nil && unreadable(err) == nil { // an unreadable manifest matters only if it has to be copied
+		if err != nil && fileDamageErrno(err) == nil { // an unreadable manifest matters only if it has to be copied
 			return err
 		}
 		mu.Lock()
@@ -108,7 +108,7 @@ func (r *Repository) missingIn(ctx context.Context, to *Repository, folder strin
 		if !fs.ValidPath(name) || !strings.HasPrefix(name, folder+"/") { // the listing may come from another host, so validate it
 			return nil, fmt.Errorf("%s lists %q, which is not in the folder %s", r, name, folder)
 		}
-		if !have[name] && !strings.Contains(name, "/"+temporary) {
+		if !have[name] && !strings.Contains(name, "/"+tempPrefix) {
 			names = append(names, name)
 		}
 	}
@@ -118,10 +118,10 @@ func (r *Repository) missingIn(ctx context.Context, to *Repository, folder strin
 // copyBlobs copies blobs in parallel. It skips those that were deleted since they were listed.
 func (r *Repository) copyBlobs(ctx context.Context, to *Repository, names []string) error {
 	w := r.window
-	if to.window.most > w.most {
+	if to.window.maxLimit > w.maxLimit {
 		w = to.window
 	}
-	return each(ctx, w, names, func(ctx context.Context, name string) error {
+	return forEachParallel(ctx, w, names, func(ctx context.Context, name string) error {
 		b, err := r.blobs.Get(ctx, name)
 		if errors.Is(err, ErrNotFound) {
 			if err = r.reach(ctx); err == nil { // the repository is still mounted, so try once more

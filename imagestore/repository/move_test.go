@@ -73,7 +73,7 @@ func TestReadOnlyChangesNothing(t *testing.T) {
 		l, data := twoSnapshots(t, location)
 		before := listed(t, l.blobs, "a")
 		l.blobs = ReadOnly(l.blobs)
-		_, written := l.Write(t.Context(), New{Snapshot: "c", Size: 4096}, disk(data))
+		_, written := l.Write(t.Context(), WriteOptions{Snapshot: "c", Size: 4096}, disk(data))
 		_, collected := l.Collect(t.Context(), "a", []string{"b"})
 		for name, err := range map[string]error{
 			"Write": written, "Collect": collected, "Remove": l.Remove(t.Context(), "a"),
@@ -94,7 +94,7 @@ func TestRemoveTakesTheLeftoversOfADeadWriter(t *testing.T) {
 	dir := t.TempDir()
 	l := small(t, dir)
 	require.NoError(t, errors.Join(os.MkdirAll(filepath.Join(dir, "a/b/0000"), 0o700), os.MkdirAll(filepath.Join(dir, "a/b/0001"), 0o700)))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "a/b/0000", temporary+"1"), []byte("half"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "a/b/0000", tempPrefix+"1"), []byte("half"), 0o600))
 	require.NoError(t, l.Remove(t.Context(), "a"))
 	if left, err := os.ReadDir(dir); len(left) != 1 || err != nil {
 		t.Errorf("left: %v, %v", left, err)
@@ -116,7 +116,7 @@ func (u unmounting) Changes(ctx context.Context, off, length int64) ([]Extent, e
 
 func TestWriteLeavesNothingInABareMountPoint(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "mount")
-	_, err := small(t, dir).Write(t.Context(), New{Snapshot: "a", Size: 4096}, unmounting{disk(randomBytes(4096)), dir})
+	_, err := small(t, dir).Write(t.Context(), WriteOptions{Snapshot: "a", Size: 4096}, unmounting{disk(randomBytes(4096)), dir})
 	if left, _ := os.ReadDir(dir); !errors.Is(err, ErrAbsent) || len(left) > 0 {
 		t.Errorf("%v, and it left %v", err, left)
 	}
@@ -131,7 +131,7 @@ func TestRemoveOnAFullDisk(t *testing.T) {
 		}
 		t.Cleanup(func() { _ = syscall.Unmount(dir, syscall.MNT_DETACH) })
 		l := small(t, dir)
-		if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: 40 * 4096}, disk(randomBytes(40*4096))); !errors.Is(err, ErrFull) {
+		if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: 40 * 4096}, disk(randomBytes(40*4096))); !errors.Is(err, ErrFull) {
 			t.Fatalf("%s: %v", options, err)
 		}
 		filler := filepath.Join(dir, "filler") // takes the rest, if there is any

@@ -39,12 +39,12 @@ func ObjectsAt(location string) (Objects, error) {
 func (b *Bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, int64, error) {
 	o, err := b.objects.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
 	if err != nil {
-		return nil, 0, b.failed(err)
+		return nil, 0, b.translateError(err)
 	}
 	stat, err := o.Stat()
 	if err != nil {
 		_ = o.Close()
-		return nil, 0, b.failed(err)
+		return nil, 0, b.translateError(err)
 	}
 	return o, stat.Size, nil
 }
@@ -58,7 +58,7 @@ func (b *Bucket) WriteObject(ctx context.Context, name string, r io.Reader, size
 		defer cancel()
 		err = errors.Join(err, b.objects.RemoveIncompleteUpload(late, b.bucket, b.prefix+name))
 	}
-	return b.failed(err)
+	return b.translateError(err)
 }
 
 // DeleteObject implements Objects.
@@ -68,7 +68,7 @@ func (b *Bucket) DeleteObject(ctx context.Context, name string) error {
 
 // openRoot opens the folder as an os.Root, so that no name or symbolic link can lead outside it. It also returns the
 // name as a local path.
-func (f Folder) within(name string) (*os.Root, string, error) {
+func (f Folder) openRoot(name string) (*os.Root, string, error) {
 	name = filepath.FromSlash(strings.TrimPrefix(name, "/"))
 	if !filepath.IsLocal(name) {
 		return nil, "", fmt.Errorf("%q: %w", name, ErrNotFound)
@@ -82,7 +82,7 @@ func (f Folder) within(name string) (*os.Root, string, error) {
 
 // OpenObject implements Objects.
 func (f Folder) OpenObject(_ context.Context, name string) (io.ReadCloser, int64, error) {
-	root, name, err := f.within(name)
+	root, name, err := f.openRoot(name)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -103,7 +103,7 @@ func (f Folder) OpenObject(_ context.Context, name string) (io.ReadCloser, int64
 
 // WriteObject implements Objects.
 func (f Folder) WriteObject(_ context.Context, name string, r io.Reader, size int64) error {
-	root, name, err := f.within(name)
+	root, name, err := f.openRoot(name)
 	if err != nil {
 		return err
 	}
@@ -126,14 +126,14 @@ func (f Folder) WriteObject(_ context.Context, name string, r io.Reader, size in
 		err = root.Rename(part, name)
 	}
 	if err != nil {
-		return f.failed(errors.Join(err, root.Remove(part)))
+		return f.translateError(errors.Join(err, root.Remove(part)))
 	}
 	return nil
 }
 
 // DeleteObject implements Objects.
 func (f Folder) DeleteObject(_ context.Context, name string) error {
-	root, name, err := f.within(name)
+	root, name, err := f.openRoot(name)
 	if err != nil {
 		return err
 	}

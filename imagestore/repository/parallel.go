@@ -13,7 +13,7 @@ import (
 const (
 	// defaultRequests is the maximum number of requests in flight to a store that sets no limit, such as a folder.
 	defaultRequests = 16
-	fewestRequests  = 4
+	minRequests     = 4
 	initialRequests = 64
 	// slowRequest is how long a request may take, with its retries, before fewer are sent at once.
 	slowRequest = 2 * time.Second
@@ -33,7 +33,7 @@ func requestsOf(b Blobs) int {
 //
 // The holder of a slot must not wait for another slot.
 type window struct {
-	most int // upper bound for limit
+	maxLimit int // upper bound for limit
 
 	mu      sync.Mutex
 	limit   int // number of slots
@@ -41,14 +41,14 @@ type window struct {
 	waiters []chan struct{}
 }
 
-func newWindow(most int) *window { return &window{most: most, limit: min(most, initialRequests)} }
+func newWindow(most int) *window { return &window{maxLimit: most, limit: min(most, initialRequests)} }
 
 // StartSlowly makes the repository begin with few requests at once. On a slow link, many requests would all finish late, and an
 // interruption would lose them all.
 func (r *Repository) StartSlowly() {
 	r.window.mu.Lock()
 	defer r.window.mu.Unlock()
-	r.window.limit = min(r.window.limit, fewestRequests)
+	r.window.limit = min(r.window.limit, minRequests)
 }
 
 // acquire waits for a slot. The caller calls release when its request has ended.
@@ -86,9 +86,9 @@ func (w *window) release(took time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if took > slowRequest {
-		w.limit = max(w.limit-2, fewestRequests)
+		w.limit = max(w.limit-2, minRequests)
 	} else {
-		w.limit = min(w.limit+1, w.most)
+		w.limit = min(w.limit+1, w.maxLimit)
 	}
 	w.used--
 	w.grant()
@@ -104,7 +104,7 @@ func (w *window) grant() {
 
 // forEachParallel calls do for all items in parallel, each call in a slot of the window. The first error cancels the
 // other calls.
-func each[T any](ctx context.Context, w *window, items []T, do func(context.Context, T) error) error {
+func forEachParallel[T any](ctx context.Context, w *window, items []T, do func(context.Context, T) error) error {
 	g, running := errgroup.WithContext(ctx)
 	for _, item := range items {
 		release, err := w.acquire(running)

@@ -5,7 +5,7 @@ import "slices"
 const (
 	// maxStreams is how many runs of sequential reads are tracked for a disk. With several, a guest's own reads do not
 	// disturb the read-ahead for QEMU's background copy.
-	mostStreams = 8
+	maxStreams = 8
 	// reorderBlocks is how far out of order, in blocks, the parallel requests of one sequential reader may arrive.
 	reorderBlocks = 32
 )
@@ -35,7 +35,7 @@ func (d *Disk) noteRead(i int64) {
 		s = d.streams[at]
 		d.streams = slices.Delete(d.streams, at, at+1)
 	}
-	d.streams = slices.Insert(d.streams[:min(len(d.streams), mostStreams-1)], 0, s)
+	d.streams = slices.Insert(d.streams[:min(len(d.streams), maxStreams-1)], 0, s)
 
 	if i == s.last && !d.cache.readOnce {
 		return
@@ -43,7 +43,7 @@ func (d *Disk) noteRead(i int64) {
 
 	s.last, s.next = i, max(s.next, i+1)
 	s.pending = slices.DeleteFunc(s.pending, func(p int64) bool { return p == i || p < i-reorderBlocks })
-	s.depth = min(s.depth+4, d.line.window.most, int(d.cache.share(d)/d.m.Block))
+	s.depth = min(s.depth+4, d.lineage.window.maxLimit, int(d.cache.readAheadBudget(d)/d.m.Block))
 	if !s.filling && len(s.pending) < s.depth && s.next < d.m.blocks() {
 		s.filling = true
 		go d.fill(s)
@@ -77,7 +77,7 @@ func (d *Disk) readAhead(s *stream, from int64) error {
 	p := from / d.m.Span
 	skip := -1
 	var x *piece
-	if d.m.has(p) {
+	if d.m.hasPiece(p) {
 		var err error
 		if x, err = d.piece(p); err != nil {
 			return err
@@ -93,7 +93,7 @@ func (d *Disk) readAhead(s *stream, from int64) error {
 
 	// Get a request slot before the block enters the cache. A guest that reads the block then never waits in the queue
 	// for slots.
-	release, err := d.line.window.acquire(d.ctx)
+	release, err := d.lineage.window.acquire(d.ctx)
 	if err != nil {
 		return err
 	}

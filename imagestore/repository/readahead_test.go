@@ -15,7 +15,7 @@ import (
 // countedDisk opens a snapshot of data, and counts the reads of its blocks.
 func countedDisk(t *testing.T, data []byte, cache *Cache) (d *Disk, reads func() int) {
 	l := small(t, t.TempDir())
-	write(t, l, New{Snapshot: "a"}, data)
+	write(t, l, WriteOptions{Snapshot: "a"}, data)
 	var mu sync.Mutex
 	n := 0
 	l.blobs = hooked{l.blobs, func(_, name string) error {
@@ -78,7 +78,7 @@ func TestParallelReadsWithASmallCache(t *testing.T) {
 	for i := range 12 {
 		data = append(data, bytes.Repeat([]byte{byte(i + 1)}, BlockSize)...)
 	}
-	write(t, l, New{Snapshot: "a"}, data)
+	write(t, l, WriteOptions{Snapshot: "a"}, data)
 	for _, cache := range []*Cache{NewCache(0), NewCache(6 * BlockSize), NewReadOnceCache(4 * BlockSize)} {
 		d, err := l.Disk(t.Context(), "a", cache)
 		require.NoError(t, err)

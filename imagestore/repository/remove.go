@@ -13,7 +13,7 @@ const deleteBatches = 4
 // Remove deletes a snapshot's whole folder. No other snapshot may refer to its blocks. Remove writes nothing, so it
 // works on a full disk.
 func (r *Repository) Remove(ctx context.Context, snapshot string) error {
-	if err := valid(snapshot); err != nil {
+	if err := checkName(snapshot); err != nil {
 		return err
 	}
 	if err := r.reach(ctx); err != nil {
@@ -68,7 +68,7 @@ func (r *Repository) deleteNames(ctx context.Context, names []string) error {
 	}); ok {
 		return b.deleteMany(ctx, names)
 	}
-	return each(ctx, r.window, names, r.blobs.Delete)
+	return forEachParallel(ctx, r.window, names, r.blobs.Delete)
 }
 
 // tidy removes the leftovers of deleted blobs that List does not show: empty directories, or old versions.

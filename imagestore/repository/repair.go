@@ -15,10 +15,10 @@ func (r *Repository) Guarded(admit func() error) *Repository {
 
 // repair replaces a damaged blob with the copy in the spare repository, and reads it back. If both copies are damaged,
 // it returns damage, the original error.
-func (l *Line) repair(ctx context.Context, name string, buf []byte, damage error) ([]byte, error) {
-	other := Line{Repository: l.spare, aead: l.aead}
+func (l *Lineage) repair(ctx context.Context, name string, buf []byte, damage error) ([]byte, error) {
+	other := Lineage{Repository: l.spare, aead: l.aead}
 	compressed, err := other.decrypt(ctx, name, nil, true)
-	if is[*DamagedError](err) {
+	if isErrorType[*DamagedError](err) {
 		return nil, damage
 	} else if err != nil {
 		return nil, err

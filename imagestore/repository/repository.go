@@ -20,10 +20,10 @@ import (
 )
 
 // markerFile holds the repository's ID. A folder without this file is not a repository, or is not mounted.
-const marker = "mica-repository.json"
+const markerFile = "mica-repository.json"
 
 // formatVersion is the newest storage format that this code can read, and the format that it writes.
-const format = 1
+const formatVersion = 1
 
 // Repository is a folder or a bucket that stores snapshots.
 type Repository struct {
@@ -54,13 +54,13 @@ func At(location string) (Blobs, error) {
 // Open opens a repository, and creates it if necessary. known is the repository's ID if it was opened before. In that
 // case Open never creates a repository, because an empty folder may be a mount point with nothing mounted.
 func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
-	id, err := identify(ctx, blobs)
+	id, err := readID(ctx, blobs)
 	_, isFolder := blobs.(Folder) // a missing folder is created, but a missing bucket is not
 	if errors.Is(err, ErrNotFound) || (known == "" && isFolder && errors.Is(err, ErrAbsent)) {
 		if known != "" {
 			return nil, fmt.Errorf("%w: %s is empty, but should contain %s; is it mounted?", ErrAbsent, blobs, known)
 		}
-		id, err = begin(ctx, blobs)
+		id, err = initialize(ctx, blobs)
 	}
 	if err != nil {
 		return nil, err
@@ -75,12 +75,12 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 		zstd.WithNoEntropyCompression(true), zstd.WithEncoderCRC(false))
 	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20),
 		zstd.IgnoreChecksum(true)) // GCM has authenticated the data
-	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: spanBlocks}, nil
+	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: blocksPerPiece}, nil
 }
 
 // OpenExisting opens an existing repository, and never creates one.
-func Existing(ctx context.Context, blobs Blobs) (*Repository, error) {
-	id, err := identify(ctx, blobs)
+func OpenExisting(ctx context.Context, blobs Blobs) (*Repository, error) {
+	id, err := readID(ctx, blobs)
 	if err != nil {
 		return nil, fmt.Errorf("%s has no backups: %w", blobs, err)
 	}
@@ -88,18 +88,18 @@ func Existing(ctx context.Context, blobs Blobs) (*Repository, error) {
 }
 
 // initialize writes the marker file of a new repository, and returns the ID that it then holds.
-func begin(ctx context.Context, blobs Blobs) (string, error) {
+func initialize(ctx context.Context, blobs Blobs) (string, error) {
 	if f, ok := blobs.(Folder); ok {
 		if err := os.Mkdir(string(f), 0o700); err != nil && !errors.Is(err, os.ErrExist) {
-			return "", f.failed(err) // parent directories are not created, because a missing parent suggests a missing mount
+			return "", f.translateError(err) // parent directories are not created, because a missing parent suggests a missing mount
 		}
 	}
 
 	b := make([]byte, 8)
 	_, _ = rand.Read(b)
-	m, err := json.Marshal(map[string]any{"format": format, "id": "repo-" + hex.EncodeToString(b)})
+	m, err := json.Marshal(map[string]any{"format": formatVersion, "id": "repo-" + hex.EncodeToString(b)})
 	if err == nil {
-		err = blobs.Create(ctx, marker, m)
+		err = blobs.Create(ctx, markerFile, m)
 	}
 	if err == nil {
 		err = blobs.Sync(ctx)
@@ -107,12 +107,12 @@ func begin(ctx context.Context, blobs Blobs) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return identify(ctx, blobs)
+	return readID(ctx, blobs)
 }
 
 // readID reads the repository's ID from its marker file.
-func identify(ctx context.Context, blobs Blobs) (string, error) {
-	b, err := readBlob(ctx, blobs, marker, nil, true) // a cached marker would hide a dead disk
+func readID(ctx context.Context, blobs Blobs) (string, error) {
+	b, err := readBlob(ctx, blobs, markerFile, nil, true) // a cached marker would hide a dead disk
 	if err != nil {
 		return "", err
 	}
@@ -123,8 +123,8 @@ func identify(ctx context.Context, blobs Blobs) (string, error) {
 	}
 	switch err := json.Unmarshal(b, &m); {
 	case err != nil || m.ID == "":
-		return "", &DamagedError{marker, errors.New("it has no ID")}
-	case m.Format > format:
+		return "", &DamagedError{markerFile, errors.New("it has no ID")}
+	case m.Format > formatVersion:
 		return "", fmt.Errorf("%s was written by a newer version of Mica", blobs)
 	}
 	return m.ID, nil
@@ -135,7 +135,7 @@ func (r *Repository) Reach(ctx context.Context) error { return r.reach(WithShort
 
 // reach is Reach as a step of a longer operation: it retries a bucket as long as any other request does.
 func (r *Repository) reach(ctx context.Context) error {
-	switch id, err := identify(ctx, r.blobs); {
+	switch id, err := readID(ctx, r.blobs); {
 	case errors.Is(err, ErrNotFound):
 		return fmt.Errorf("%w: %s is empty; is it mounted?", ErrAbsent, r.blobs)
 	case err != nil:
@@ -154,7 +154,7 @@ func (r *Repository) Snapshots(ctx context.Context) ([]string, error) { return r
 
 // Lineage gives access to a chain of snapshots, each the parent of the next. They share blocks, and the key that
 // encrypts those blocks.
-type Line struct {
+type Lineage struct {
 	*Repository
 	aead   cipher.AEAD
 	hasher hasher
@@ -165,7 +165,7 @@ type Line struct {
 }
 
 // Lineage returns the lineage whose blobs are encrypted with a 32-byte key.
-func (r *Repository) Line(key []byte) (*Line, error) {
+func (r *Repository) Lineage(key []byte) (*Lineage, error) {
 	aead, err := newGCM(key)
 	if err != nil {
 		return nil, err
@@ -174,7 +174,7 @@ func (r *Repository) Line(key []byte) (*Line, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Line{Repository: r, aead: aead, hasher: hasher}, nil
+	return &Lineage{Repository: r, aead: aead, hasher: hasher}, nil
 }
 
 func newGCM(key []byte) (cipher.AEAD, error) {
@@ -186,7 +186,7 @@ func newGCM(key []byte) (cipher.AEAD, error) {
 }
 
 // checkName rejects a name that is not safe as a single path element.
-func valid(snapshot string) error {
+func checkName(snapshot string) error {
 	if snapshot == "" || len(snapshot) > 100 || strings.ContainsAny(snapshot, "/\\\x00") || snapshot[0] == '.' {
 		return fmt.Errorf("invalid snapshot name %q", snapshot)
 	}

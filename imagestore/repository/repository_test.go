@@ -47,14 +47,14 @@ func open(t *testing.T, location, known string) *Repository {
 }
 
 // small returns a line with small blocks and pieces, so that little data makes many.
-func small(t *testing.T, location string) *Line {
+func small(t *testing.T, location string) *Lineage {
 	t.Helper()
 	r := open(t, location, "")
 	r.block, r.span = 4096, 16
 	if f, ok := r.blobs.(Folder); ok {
 		r.blobs = unsyncedFolder{f}
 	}
-	l, err := r.Line(make([]byte, 32))
+	l, err := r.Lineage(make([]byte, 32))
 	require.NoError(t, err)
 	return l
 }
@@ -87,7 +87,7 @@ func randomBytes(n int) []byte {
 	return b
 }
 
-func wantDisk(t *testing.T, l *Line, snapshot string, want []byte) {
+func wantDisk(t *testing.T, l *Lineage, snapshot string, want []byte) {
 	t.Helper()
 	d, err := l.Disk(t.Context(), snapshot, NewCache(1<<20))
 	require.NoError(t, err)
@@ -120,13 +120,13 @@ func TestSnapshots(t *testing.T) {
 			data := randomBytes(40*4096 + 100) // the last block is partial
 			clear(data[8*4096 : 20*4096])
 			a := bytes.Clone(data)
-			if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(a))}, disk(a)); err != nil {
+			if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: int64(len(a))}, disk(a)); err != nil {
 				t.Fatal(err)
 			}
 			clear(data[5000:20000])
 			copy(data[30*4096:], "changed")
 			b := append(bytes.Clone(data), make([]byte, 30*4096)...)
-			m, err := l.Write(t.Context(), New{Snapshot: "b", Parent: "a", Size: int64(len(b))},
+			m, err := l.Write(t.Context(), WriteOptions{Snapshot: "b", Parent: "a", Size: int64(len(b))},
 				disk(b, Extent{5000, 15000, true}, Extent{Off: 30 * 4096, Len: 7}))
 			require.NoError(t, err)
 			if m.Stored > 4*4400 {
@@ -135,7 +135,7 @@ func TestSnapshots(t *testing.T) {
 			// Without change tracking, unchanged blocks are still not stored again.
 			c := bytes.Clone(b)
 			copy(c[35*4096:], "changed, too")
-			m, err = l.Write(t.Context(), New{Snapshot: "c", Parent: "b", Size: int64(len(c)), Compare: true}, disk(c))
+			m, err = l.Write(t.Context(), WriteOptions{Snapshot: "c", Parent: "b", Size: int64(len(c)), Compare: true}, disk(c))
 			require.NoError(t, err)
 			if m.Stored == 0 || m.Stored > 4400 {
 				t.Errorf("the third stored %d bytes", m.Stored)
@@ -143,7 +143,7 @@ func TestSnapshots(t *testing.T) {
 			wantDisk(t, l, "a", a)
 			wantDisk(t, l, "b", b)
 			wantDisk(t, l, "c", c)
-			if _, err := l.Write(t.Context(), New{Snapshot: "d", Parent: "b", Size: int64(len(a))}, disk(a)); err == nil {
+			if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "d", Parent: "b", Size: int64(len(a))}, disk(a)); err == nil {
 				t.Error("a disk got smaller")
 			}
 			// The middle snapshot is deleted, but the blocks that the last snapshot uses are kept.
@@ -180,7 +180,7 @@ func TestDamaged(t *testing.T) {
 	dir := t.TempDir()
 	l := small(t, dir)
 	data := randomBytes(20 * 4096)
-	if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(data))}, disk(data)); err != nil {
+	if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: int64(len(data))}, disk(data)); err != nil {
 		t.Fatal(err)
 	}
 	name := "a/b/0001/0002"
@@ -236,12 +236,12 @@ func TestWriterDies(t *testing.T) {
 		dir := t.TempDir()
 		l := small(t, dir)
 		data := randomBytes(3 * 4096)
-		if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(data))}, disk(data)); err != nil {
+		if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: int64(len(data))}, disk(data)); err != nil {
 			t.Fatal(err)
 		}
-		l.blobs = &failing{Blobs: l.blobs, left: after, err: Folder(dir).failed(syscall.ENOSPC)}
+		l.blobs = &failing{Blobs: l.blobs, left: after, err: Folder(dir).translateError(syscall.ENOSPC)}
 		next := randomBytes(len(data))
-		_, err := l.Write(t.Context(), New{Snapshot: "b", Parent: "a", Size: int64(len(data))}, disk(next))
+		_, err := l.Write(t.Context(), WriteOptions{Snapshot: "b", Parent: "a", Size: int64(len(data))}, disk(next))
 		if err == nil {
 			wantDisk(t, l, "b", next)
 			if after != 6 { // blocks, their hashes, the piece and the manifest
@@ -268,7 +268,7 @@ func TestAway(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "mount")
 	l := small(t, dir)
 	data := randomBytes(4096)
-	if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: 4096}, disk(data)); err != nil {
+	if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: 4096}, disk(data)); err != nil {
 		t.Fatal(err)
 	}
 	require.NoError(t, os.Rename(dir, dir+"-away"))
@@ -276,7 +276,7 @@ func TestAway(t *testing.T) {
 		if _, err := Open(t.Context(), Folder(dir), l.ID); !errors.Is(err, ErrAbsent) {
 			t.Errorf("%s: open: %v", what, err)
 		}
-		if _, err := l.Write(t.Context(), New{Snapshot: "b", Size: 4096}, disk(data)); !errors.Is(err, ErrAbsent) {
+		if _, err := l.Write(t.Context(), WriteOptions{Snapshot: "b", Size: 4096}, disk(data)); !errors.Is(err, ErrAbsent) {
 			t.Errorf("%s: write: %v", what, err)
 		}
 		if _, err := l.Collect(t.Context(), "a", nil); !errors.Is(err, ErrAbsent) {
@@ -328,11 +328,11 @@ func (s sparse) Changes(_ context.Context, off, length int64) (out []Extent, _ e
 
 // TestLarge: the memory that a disk of 16 TiB takes does not grow with its size.
 func TestLarge(t *testing.T) {
-	l, err := open(t, t.TempDir(), "").Line(make([]byte, 32))
+	l, err := open(t, t.TempDir(), "").Lineage(make([]byte, 32))
 	require.NoError(t, err)
 	big := sparse{16 << 40, 64 << 30}
 	var peak uint64
-	_, err = l.Write(t.Context(), New{Snapshot: "a", Size: big.size, Progress: func(int64) {
+	_, err = l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: big.size, Progress: func(int64) {
 		var m runtime.MemStats
 		runtime.ReadMemStats(&m)
 		peak = max(peak, m.HeapInuse) // a race would lose a sample

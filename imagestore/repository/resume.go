@@ -25,13 +25,13 @@ const (
 func checkpointFolder(owner string, p int64) string { return fmt.Sprintf("%s/c/%04x", owner, p) }
 
 // acceptedBlocks collects the blocks that the store has accepted since the last checkpoint.
-type arrivals struct {
+type acceptedBlocks struct {
 	mu      sync.Mutex
 	records map[int64][]byte // encoded block hashes, by piece number
 	bytes   int64
 }
 
-func (a *arrivals) add(p, block int64, h hash, bytes int) {
+func (a *acceptedBlocks) add(p, block int64, h hash, bytes int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.records == nil {
@@ -41,7 +41,7 @@ func (a *arrivals) add(p, block int64, h hash, bytes int) {
 	a.bytes += int64(bytes)
 }
 
-func (a *arrivals) take() (records map[int64][]byte, bytes int64) {
+func (a *acceptedBlocks) take() (records map[int64][]byte, bytes int64) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	records, bytes = a.records, a.bytes
@@ -80,7 +80,7 @@ func (w *writer) writeCheckpoints(ctx, writing context.Context) error {
 		if !backoff.Sleep(writing, gap) {
 			return nil
 		}
-		records, bytes := w.arrived.take()
+		records, bytes := w.accepted.take()
 		if bytes == 0 {
 			continue
 		}
@@ -103,13 +103,13 @@ func (w *writer) writeCheckpoints(ctx, writing context.Context) error {
 }
 
 // checkpointRecords returns the hash records in all intact checkpoints of a snapshot's piece.
-func (l *Line) checkpointed(ctx context.Context, snapshot string, p int64) (records []byte, err error) {
+func (l *Lineage) checkpointRecords(ctx context.Context, snapshot string, p int64) (records []byte, err error) {
 	for name, err := range l.blobs.List(ctx, checkpointFolder(snapshot, p)) {
 		if err != nil {
 			return nil, err
 		}
-		more, err := l.part(ctx, name)
-		if err != nil && !is[*DamagedError](err) {
+		more, err := l.readRequired(ctx, name)
+		if err != nil && !isErrorType[*DamagedError](err) {
 			return nil, err
 		}
 		records = append(records, more...)
@@ -157,8 +157,8 @@ func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]b
 	switch {
 	case err == nil: // this snapshot is complete; the attempt was interrupted at another volume of the same replica
 		return w.hashRecords(ctx, owner, p)
-	case errors.Is(err, ErrNotFound), is[*DamagedError](err):
-		return w.checkpointed(ctx, owner, p)
+	case errors.Is(err, ErrNotFound), isErrorType[*DamagedError](err):
+		return w.checkpointRecords(ctx, owner, p)
 	}
 	return nil, err
 }
@@ -166,11 +166,11 @@ func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]b
 // Measure estimates the size of a snapshot without a parent. data is its size in bytes, and missing is the part for
 // which no snapshot in n.Reuses has a block at the same offset. Both are sizes before compression. Measure reads no
 // disk data, and writes nothing.
-func (l *Line) Measure(ctx context.Context, n New, disk Source) (data, missing int64, err error) {
+func (l *Lineage) Measure(ctx context.Context, n WriteOptions, disk Source) (data, missing int64, err error) {
 	m := &Manifest{Block: l.block, Span: l.span, Size: n.Size}
-	w := &writer{Line: l, New: n, disk: disk, m: m}
+	w := &writer{Lineage: l, WriteOptions: n, disk: disk, m: m}
 	for p := range m.pieces() {
-		todo, err := w.todo(ctx, p, min(m.Span, m.blocks()-p*m.Span))
+		todo, err := w.classifyBlocks(ctx, p, min(m.Span, m.blocks()-p*m.Span))
 		if err != nil {
 			return 0, 0, err
 		}

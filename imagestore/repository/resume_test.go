@@ -21,7 +21,7 @@ var errInterrupted = errors.New("interrupted")
 
 // link is a line whose blocks take a second each to store.
 type link struct {
-	*Line
+	*Lineage
 	dir     string
 	sent    atomic.Int64
 	syncErr atomic.Pointer[error] // returned by the next Sync
@@ -29,7 +29,7 @@ type link struct {
 
 func newLink(t *testing.T) *link {
 	l := &link{dir: t.TempDir()}
-	l.Line = small(t, l.dir)
+	l.Lineage = small(t, l.dir)
 	l.blobs = hooked{l.blobs, func(op, name string) error {
 		if op == "sync" {
 			if err := l.syncErr.Swap(nil); err != nil {
@@ -45,7 +45,7 @@ func newLink(t *testing.T) *link {
 }
 
 // write writes a snapshot, and gives up after some time. It returns how many blocks were sent, and how many a checkpoint has.
-func (l *link) write(t *testing.T, n New, data []byte, limit time.Duration) (sent, durable int64, err error) {
+func (l *link) write(t *testing.T, n WriteOptions, data []byte, limit time.Duration) (sent, durable int64, err error) {
 	ctx, cancel := context.WithTimeoutCause(t.Context(), limit, errInterrupted)
 	defer cancel()
 
@@ -71,14 +71,14 @@ func (l *link) write(t *testing.T, n New, data []byte, limit time.Duration) (sen
 func TestAnInterruptedSnapshotIsContinued(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, data := newLink(t), randomBytes(resumeBlocks*4096)
-		_, first, err := l.write(t, New{Snapshot: "a"}, data, 15*time.Second)
+		_, first, err := l.write(t, WriteOptions{Snapshot: "a"}, data, 15*time.Second)
 		if !errors.Is(err, errInterrupted) || first != 13 {
 			t.Fatalf("%d blocks are durable: %v", first, err)
 		}
-		_, second, _ := l.write(t, New{Snapshot: "b", Reuses: []string{"a"}}, data, 15*time.Second)
+		_, second, _ := l.write(t, WriteOptions{Snapshot: "b", Reuses: []string{"a"}}, data, 15*time.Second)
 
 		reuses := []string{"a", "b"}
-		all, missing, err := l.Measure(t.Context(), New{Size: int64(len(data)), Reuses: reuses}, disk(data))
+		all, missing, err := l.Measure(t.Context(), WriteOptions{Size: int64(len(data)), Reuses: reuses}, disk(data))
 		if err != nil || all != resumeBlocks*4096 || missing != (resumeBlocks-first-second)*4096 {
 			t.Errorf("%d of %d bytes are missing: %v", missing, all, err)
 		}
@@ -87,7 +87,7 @@ func TestAnInterruptedSnapshotIsContinued(t *testing.T) {
 		data = bytes.Clone(data)
 		data[0]++
 		require.NoError(t, os.Remove(filepath.Join(l.dir, blockName("a", 0, 1))))
-		sent, _, err := l.write(t, New{Snapshot: "c", Reuses: reuses}, data, time.Hour)
+		sent, _, err := l.write(t, WriteOptions{Snapshot: "c", Reuses: reuses}, data, time.Hour)
 		if want := resumeBlocks - first - second + 2; err != nil || sent != want {
 			t.Fatalf("%d blocks were sent, want %d: %v", sent, want, err)
 		}
@@ -96,9 +96,9 @@ func TestAnInterruptedSnapshotIsContinued(t *testing.T) {
 			_, err := l.Collect(t.Context(), interrupted, []string{"c"})
 			require.NoError(t, err)
 		}
-		wantDisk(t, l.Line, "c", data)
+		wantDisk(t, l.Lineage, "c", data)
 
-		if sent, _, err := l.write(t, New{Snapshot: "d", Parent: "c", Compare: true}, data, time.Hour); err != nil || sent != 0 {
+		if sent, _, err := l.write(t, WriteOptions{Snapshot: "d", Parent: "c", Compare: true}, data, time.Hour); err != nil || sent != 0 {
 			t.Errorf("the next snapshot has sent %d unchanged blocks: %v", sent, err)
 		}
 	})
@@ -109,11 +109,11 @@ func TestBlocksThatWereNotSyncedAreSentAgain(t *testing.T) {
 		l, data := newLink(t), randomBytes(resumeBlocks*4096)
 		failure := errors.New("the disk has lost a write")
 		l.syncErr.Store(&failure)
-		if sent, _, err := l.write(t, New{Snapshot: "a"}, data, time.Hour); !errors.Is(err, failure) || sent == 0 {
+		if sent, _, err := l.write(t, WriteOptions{Snapshot: "a"}, data, time.Hour); !errors.Is(err, failure) || sent == 0 {
 			t.Fatalf("%d blocks were sent: %v", sent, err)
 		}
 
-		if sent, _, err := l.write(t, New{Snapshot: "b", Reuses: []string{"a"}}, data, time.Hour); err != nil || sent != resumeBlocks {
+		if sent, _, err := l.write(t, WriteOptions{Snapshot: "b", Reuses: []string{"a"}}, data, time.Hour); err != nil || sent != resumeBlocks {
 			t.Errorf("%d blocks were sent: %v", sent, err)
 		}
 	})
@@ -122,12 +122,12 @@ func TestBlocksThatWereNotSyncedAreSentAgain(t *testing.T) {
 func TestACompleteSnapshotIsReusedWithoutCheckpoints(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, data := newLink(t), randomBytes(resumeBlocks*4096)
-		_, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(data))}, disk(data))
+		_, err := l.Write(t.Context(), WriteOptions{Snapshot: "a", Size: int64(len(data))}, disk(data))
 		require.NoError(t, err)
 
-		if sent, _, err := l.write(t, New{Snapshot: "b", Reuses: []string{"a"}}, data, time.Hour); err != nil || sent != 0 {
+		if sent, _, err := l.write(t, WriteOptions{Snapshot: "b", Reuses: []string{"a"}}, data, time.Hour); err != nil || sent != 0 {
 			t.Errorf("%d blocks were sent: %v", sent, err)
 		}
-		wantDisk(t, l.Line, "b", data)
+		wantDisk(t, l.Lineage, "b", data)
 	})
 }

@@ -20,16 +20,16 @@ import (
 )
 
 // retryTiming says how requests to a bucket are retried.
-type timing struct {
-	patience      time.Duration // how long a request is retried
-	shortPatience time.Duration // used instead before the store's first response, and under WithShortRetries
-	firstPause    time.Duration // doubles with each attempt
-	longestPause  time.Duration
-	stall         time.Duration // an attempt is abandoned when no byte moves for this long; doubles each time
+type retryTiming struct {
+	timeout      time.Duration // how long a request is retried
+	shortTimeout time.Duration // used instead before the store's first response, and under WithShortRetries
+	firstPause   time.Duration // doubles with each attempt
+	longestPause time.Duration
+	stall        time.Duration // an attempt is abandoned when no byte moves for this long; doubles each time
 }
 
-var defaultTiming = timing{
-	patience: 5 * time.Minute, shortPatience: 15 * time.Second,
+var defaultTiming = retryTiming{
+	timeout: 5 * time.Minute, shortTimeout: 15 * time.Second,
 	firstPause: 100 * time.Millisecond, longestPause: 5 * time.Second,
 	stall: 20 * time.Second,
 }
@@ -49,22 +49,22 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 	var last error
 	for failures := 1; ctx.Err() == nil; failures++ {
 		err := request(withStallLimit(ctx, stall))
-		if err == nil || response(err).Code == minio.NoSuchKey {
+		if err == nil || s3Error(err).Code == minio.NoSuchKey {
 			b.answered.Store(true)
-			return b.failed(err)
+			return b.translateError(err)
 		}
 		if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
 			break
 		}
 
 		// If the URL names no region, an error response can tell the client the right region, so retry once.
-		learned := last == nil && b.options.Region == "" && response(err).Region != ""
+		learned := last == nil && b.options.Region == "" && s3Error(err).Region != ""
 		if !learned && !b.temporary(err) {
-			return b.failed(err)
+			return b.translateError(err)
 		}
 
 		last = err
-		left := b.patience(ctx) - time.Since(began)
+		left := b.retryTimeout(ctx) - time.Since(began)
 		if left <= 0 {
 			return fmt.Errorf("%w: %s failed for %v: %w", ErrAbsent, b.url, time.Since(began).Round(time.Second), err)
 		}
@@ -78,11 +78,11 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 	return b.interrupted(ctx, last)
 }
 
-func (b *Bucket) patience(ctx context.Context) time.Duration {
+func (b *Bucket) retryTimeout(ctx context.Context) time.Duration {
 	if !b.answered.Load() || ctx.Value(shortRetriesKey{}) != nil {
-		return b.timing.shortPatience
+		return b.timing.shortTimeout
 	}
-	return b.timing.patience
+	return b.timing.timeout
 }
 
 // interrupted returns the error for a request whose context ended. If the request itself had not failed, it reports the
@@ -99,7 +99,7 @@ func (b *Bucket) interrupted(ctx context.Context, last error) error {
 }
 
 // s3Error returns the S3 error response in err, or the zero value.
-func response(err error) minio.ErrorResponse {
+func s3Error(err error) minio.ErrorResponse {
 	r, _ := errors.AsType[minio.ErrorResponse](err)
 	return r
 }
@@ -120,21 +120,21 @@ func temporaryStatus(status int) bool {
 
 // temporary reports whether the same request may succeed later.
 func (b *Bucket) temporary(err error) bool {
-	if r := response(err); r.Code != "" || r.StatusCode != 0 {
+	if r := s3Error(err); r.Code != "" || r.StatusCode != 0 {
 		return !isFull(r) && (temporaryStatus(r.StatusCode) || slices.Contains(temporaryCodes, r.Code))
 	}
 	op, _ := errors.AsType[*net.OpError](err)
 	switch {
-	case is[*tls.CertificateVerificationError](err), is[tls.RecordHeaderError](err), errors.Is(err, http.ErrSchemeMismatch):
+	case isErrorType[*tls.CertificateVerificationError](err), isErrorType[tls.RecordHeaderError](err), errors.Is(err, http.ErrSchemeMismatch):
 		return false
-	case op != nil && slices.Contains([]string{"dial", "proxyconnect", "remote error"}, op.Op), is[*xml.SyntaxError](err):
+	case op != nil && slices.Contains([]string{"dial", "proxyconnect", "remote error"}, op.Op), isErrorType[*xml.SyntaxError](err):
 		// A store that has answered before is restarting. Otherwise the address is probably wrong.
 		return b.answered.Load()
 	}
-	return is[net.Error](err) || errors.Is(err, errStalled) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF)
+	return isErrorType[net.Error](err) || errors.Is(err, errStalled) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF)
 }
 
-func is[E error](err error) bool {
+func isErrorType[E error](err error) bool {
 	_, ok := errors.AsType[E](err)
 	return ok
 }
@@ -145,8 +145,8 @@ func isFull(r minio.ErrorResponse) bool {
 }
 
 // translateError maps an error of the S3 client to ErrNotFound, ErrAbsent or ErrFull where one applies.
-func (b *Bucket) failed(err error) error {
-	switch r := response(err); {
+func (b *Bucket) translateError(err error) error {
+	switch r := s3Error(err); {
 	case err == nil:
 		return nil
 	case r.Code == minio.NoSuchKey:
@@ -155,7 +155,7 @@ func (b *Bucket) failed(err error) error {
 		return fmt.Errorf("%w: bucket %s does not exist", ErrAbsent, b.bucket)
 	case isFull(r):
 		return fmt.Errorf("%w: %s: %s", ErrFull, b.url, r.Message)
-	case is[net.Error](err):
+	case isErrorType[net.Error](err):
 		return fmt.Errorf("%w: %w", ErrAbsent, err)
 	}
 	return fmt.Errorf("%s: %w", b.url, err)

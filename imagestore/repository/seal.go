@@ -11,13 +11,13 @@ import (
 
 // seal compresses and encrypts a blob, in buf if it fits. The name is authenticated too, so that one blob cannot be
 // substituted for another.
-func (l *Line) seal(name string, plain, buf []byte) []byte {
+func (l *Lineage) seal(name string, plain, buf []byte) []byte {
 	return l.encrypt(name, l.enc.EncodeAll(plain, l.nonce(buf)))
 }
 
 // sealUncompressed is like seal, but writes a zstd frame of uncompressed blocks (RFC 8878, 3.1.1), which every release
 // can read. A skippable frame (3.1.2) pads the blob to whole pages, so that a folder can write it with O_DIRECT.
-func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
+func (l *Lineage) sealUncompressed(name string, plain, buf []byte) []byte {
 	const header = "\x28\xb5\x2f\xfd\xa0" // the magic number; a single segment, whose size follows in four bytes
 	b := binary.LittleEndian.AppendUint32(append(l.nonce(buf), header...), uint32(len(plain)))
 	for len(plain) > 0 {
@@ -37,25 +37,25 @@ func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
 }
 
 // nonce writes a random nonce at the start of buf, and returns it. Every sealed blob begins with its nonce.
-func (l *Line) nonce(buf []byte) []byte {
+func (l *Lineage) nonce(buf []byte) []byte {
 	b := append(buf[:0], make([]byte, l.aead.NonceSize())...)
 	_, _ = rand.Read(b)
 	return b
 }
 
 // encrypt encrypts in place the bytes of b that follow the nonce.
-func (l *Line) encrypt(name string, b []byte) []byte {
+func (l *Lineage) encrypt(name string, b []byte) []byte {
 	n := l.aead.NonceSize()
 	return l.aead.Seal(b[:n], b[:n], b[n:], []byte(name))
 }
 
 // put seals and stores a blob, and returns its stored size.
-func (l *Line) put(ctx context.Context, name string, plain []byte) (int, error) {
+func (l *Lineage) put(ctx context.Context, name string, plain []byte) (int, error) {
 	b := l.seal(name, plain, nil)
 	return len(b), l.putSealed(ctx, name, b)
 }
 
-func (l *Line) putSealed(ctx context.Context, name string, b []byte) error {
+func (l *Lineage) putSealed(ctx context.Context, name string, b []byte) error {
 	if err := l.putBlob(ctx, name, b); err != nil {
 		return fmt.Errorf("write %s: %w", name, err)
 	}
@@ -73,7 +73,7 @@ func (r *Repository) putBlob(ctx context.Context, name string, b []byte) error {
 	if f, ok := r.blobs.(interface {
 		putBeside(required, name string, b []byte) error
 	}); ok {
-		return f.putBeside(marker, name, b)
+		return f.putBeside(markerFile, name, b)
 	}
 	return r.blobs.Put(ctx, name, b)
 }
@@ -90,7 +90,7 @@ func readBlob(ctx context.Context, from Blobs, name string, buf []byte, uncached
 }
 
 // decryptOnce reads and authenticates a blob, and returns its compressed content.
-func (l *Line) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte, error) {
+func (l *Lineage) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte, error) {
 	b, err := readBlob(ctx, l.blobs, name, buf, l.uncached)
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
@@ -110,17 +110,17 @@ func (l *Line) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte
 // decrypt is like decryptOnce, but distinguishes damage from an outage. A blob is damaged only if it fails twice and
 // the repository is reachable after each failure, so an intermittent mount is not mistaken for damage. A missing blob
 // is damage if it is required, and ErrNotFound otherwise.
-func (l *Line) decrypt(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
+func (l *Lineage) decrypt(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
 	var damage error
 	for range 2 {
 		z, err := l.decryptOnce(ctx, name, buf)
 		switch {
-		case is[*DamagedError](err):
+		case isErrorType[*DamagedError](err):
 			damage = err
 		case errors.Is(err, ErrNotFound) && required:
 			damage = &DamagedError{name, ErrNotFound}
-		case unreadable(err) != nil:
-			damage = &DamagedError{name, unreadable(err)}
+		case fileDamageErrno(err) != nil:
+			damage = &DamagedError{name, fileDamageErrno(err)}
 		default:
 			return z, err
 		}
@@ -137,7 +137,7 @@ func (l *Line) decrypt(ctx context.Context, name string, buf []byte, required bo
 
 // fileDamageErrno returns the errno in err if it can mean that a single file is damaged: a bad sector, a failed file
 // system checksum, or a corrupt directory. Otherwise it returns nil.
-func unreadable(err error) error {
+func fileDamageErrno(err error) error {
 	for _, errno := range []syscall.Errno{syscall.EIO, syscall.EBADMSG, syscall.EUCLEAN, syscall.EISDIR, syscall.ENOTDIR} {
 		if errors.Is(err, errno) {
 			return errno
@@ -147,7 +147,7 @@ func unreadable(err error) error {
 }
 
 // unseal reads, decrypts and decompresses a blob, and appends its content to dst. It also returns the stored size.
-func (l *Line) unseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
+func (l *Lineage) unseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
 	buf := newBuffer()
 	defer buf.free()
 	z, err := l.decrypt(ctx, name, buf[:], required)
@@ -160,12 +160,12 @@ func (l *Line) unseal(ctx context.Context, name string, dst []byte, required boo
 	return plain, l.sealedSize(z), nil
 }
 
-func (l *Line) sealedSize(compressed []byte) int {
+func (l *Lineage) sealedSize(compressed []byte) int {
 	return l.aead.NonceSize() + len(compressed) + l.aead.Overhead()
 }
 
 // readRequired returns the content of a blob that must exist. A missing blob is a DamagedError.
-func (l *Line) part(ctx context.Context, name string) ([]byte, error) {
+func (l *Lineage) readRequired(ctx context.Context, name string) ([]byte, error) {
 	b, _, err := l.unseal(ctx, name, nil, true)
 	return b, err
 }

@@ -29,7 +29,7 @@ func TestSealedFormat(t *testing.T) {
 		nonce := randomBytes(12)
 		require.NoError(t, l.blobs.Put(t.Context(), name, gcm.Seal(nonce, nonce, zstd.EncodeTo(nil, plain), []byte(name))))
 		for _, l.uncached = range []bool{false, true} {
-			if got, err := l.part(t.Context(), name); err != nil || !bytes.Equal(got, plain) {
+			if got, err := l.readRequired(t.Context(), name); err != nil || !bytes.Equal(got, plain) {
 				t.Errorf("%d bytes were unsealed wrongly: %v", len(plain), err)
 			}
 		}

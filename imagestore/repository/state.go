@@ -7,15 +7,15 @@ import (
 )
 
 // statesFolder holds the saved states, which are backups of the database of Mica's servers.
-const states = "mica-state"
+const statesFolder = "mica-state"
 
 // PutState encrypts a state with the lineage's key, saves it, and deletes all but the newest keep states. Only servers
 // with a schema version below 7 request it.
-func (l *Line) PutState(ctx context.Context, name string, b []byte, keep int) error {
-	if err := valid(name); err != nil {
+func (l *Lineage) PutState(ctx context.Context, name string, b []byte, keep int) error {
+	if err := checkName(name); err != nil {
 		return err
 	}
-	if _, err := l.put(ctx, states+"/"+name, b); err != nil {
+	if _, err := l.put(ctx, statesFolder+"/"+name, b); err != nil {
 		return err
 	}
 	if err := l.blobs.Sync(ctx); err != nil {
@@ -36,11 +36,11 @@ func (l *Line) PutState(ctx context.Context, name string, b []byte, keep int) er
 
 // States returns the names of the saved states, the newest last.
 func (r *Repository) States(ctx context.Context) (out []string, err error) {
-	for name, err := range r.blobs.List(ctx, states) {
+	for name, err := range r.blobs.List(ctx, statesFolder) {
 		if err != nil {
 			return nil, err
 		}
-		if name = strings.TrimPrefix(name, states+"/"); !strings.HasPrefix(name, temporary) {
+		if name = strings.TrimPrefix(name, statesFolder+"/"); !strings.HasPrefix(name, tempPrefix) {
 			out = append(out, name)
 		}
 	}
@@ -50,10 +50,10 @@ func (r *Repository) States(ctx context.Context) (out []string, err error) {
 
 // PutSealedState durably saves a state that the servers have already encrypted.
 func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []byte) error {
-	if err := valid(name); err != nil {
+	if err := checkName(name); err != nil {
 		return err
 	}
-	if err := r.putBlob(ctx, states+"/"+name, sealed); err != nil {
+	if err := r.putBlob(ctx, statesFolder+"/"+name, sealed); err != nil {
 		return err
 	}
 	return r.blobs.Sync(ctx)
@@ -61,16 +61,16 @@ func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []b
 
 // SealedState returns a saved state as it is stored, from the disk and not from the page cache.
 func (r *Repository) SealedState(ctx context.Context, name string) ([]byte, error) {
-	if err := valid(name); err != nil {
+	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	return readBlob(ctx, r.blobs, states+"/"+name, nil, true)
+	return readBlob(ctx, r.blobs, statesFolder+"/"+name, nil, true)
 }
 
 // DeleteState removes a saved state.
 func (r *Repository) DeleteState(ctx context.Context, name string) error {
-	if err := valid(name); err != nil {
+	if err := checkName(name); err != nil {
 		return err
 	}
-	return r.blobs.Delete(ctx, states+"/"+name)
+	return r.blobs.Delete(ctx, statesFolder+"/"+name)
 }

@@ -44,7 +44,7 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	w := newWatchdog(req.Context(), limit)
 	watched := req.WithContext(w.ctx)
 	if req.Body != nil && req.Body != http.NoBody {
-		watched.Body = &watchedBody{ReadCloser: req.Body, dog: w}
+		watched.Body = &watchedBody{ReadCloser: req.Body, watchdog: w}
 	}
 
 	resp, err := t.RoundTripper.RoundTrip(watched)
@@ -59,7 +59,7 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 
 	t.note(resp)
 	w.timer.Reset(limit)
-	resp.Body = &watchedBody{ReadCloser: resp.Body, dog: w, last: true}
+	resp.Body = &watchedBody{ReadCloser: resp.Body, watchdog: w, last: true}
 	return resp, nil
 }
 
@@ -106,18 +106,18 @@ func (w *watchdog) explain(err error) error {
 // watchedBody reports the progress of a request's or a response's body to a watchdog.
 type watchedBody struct {
 	io.ReadCloser
-	dog  *watchdog
-	last bool // closing this body ends the request
+	watchdog *watchdog
+	last     bool // closing this body ends the request
 }
 
 // Read implements io.Reader.
 func (b *watchedBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if n > 0 {
-		b.dog.timer.Reset(b.dog.limit)
+		b.watchdog.timer.Reset(b.watchdog.limit)
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
-		err = b.dog.explain(err)
+		err = b.watchdog.explain(err)
 	}
 	return n, err
 }
@@ -125,7 +125,7 @@ func (b *watchedBody) Read(p []byte) (int, error) {
 // Close implements io.Closer.
 func (b *watchedBody) Close() error {
 	if b.last {
-		defer b.dog.stop()
+		defer b.watchdog.stop()
 	}
 	return b.ReadCloser.Close()
 }

@@ -28,14 +28,14 @@ type Upload struct {
 	Temporary bool
 	// SameProcess means that the calling process has written every block to a folder with PutTemporaryBlock. No power
 	// failure can have torn a block since then, so Finish only counts the blocks and syncs them.
-	Own bool
+	SameProcess bool
 }
 
 // ErrIncomplete says that the stored blocks do not match the upload's size, block count or checksum.
 var ErrIncomplete = errors.New("the received data does not match the upload")
 
 // PutBlock stores one block of a snapshot that Finish will complete. It replaces an earlier block with the same index.
-func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
+func (l *Lineage) PutBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
 	name, err := l.uploadedName(snapshot, index, b)
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []b
 
 // PutTemporaryBlock is PutBlock for a snapshot that is read once and then deleted. In a folder the block is stored
 // uncompressed, because a disk is faster than the compressor.
-func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
+func (l *Lineage) PutTemporaryBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
 	folder, local := l.blobs.(Folder)
 	if !local {
 		return l.PutBlock(ctx, snapshot, index, b)
@@ -72,25 +72,25 @@ func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int
 }
 
 // uploadedName validates an uploaded block, and returns the name of its blob.
-func (l *Line) uploadedName(snapshot string, index int64, b []byte) (string, error) {
+func (l *Lineage) uploadedName(snapshot string, index int64, b []byte) (string, error) {
 	if index < 0 || index*l.block >= MaxSize || int64(len(b)) != l.block {
 		return "", fmt.Errorf("invalid snapshot block: %d bytes at index %d", len(b), index)
 	}
-	return blockName(snapshot, index/l.span, index%l.span), valid(snapshot)
+	return blockName(snapshot, index/l.span, index%l.span), checkName(snapshot)
 }
 
 // Finish completes a snapshot from the uploaded blocks, and takes all other blocks from its parent. It reads the
 // uploaded blocks again, unless SameProcess is set.
-func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) (*Manifest, error) {
-	disk := &upload{ctx: ctx, Line: l, Upload: u, all: sha256.New()}
-	m, err := l.Write(ctx, New{Snapshot: u.Snapshot, Parent: u.Parent, Size: u.Size, Compare: u.Parent != "", Progress: progress, sent: disk}, disk)
+func (l *Lineage) Finish(ctx context.Context, u Upload, progress func(done int64)) (*Manifest, error) {
+	disk := &uploadSource{ctx: ctx, Lineage: l, Upload: u, checksum: sha256.New()}
+	m, err := l.Write(ctx, WriteOptions{Snapshot: u.Snapshot, Parent: u.Parent, Size: u.Size, Compare: u.Parent != "", Progress: progress, uploaded: disk}, disk)
 	if err != nil {
 		return nil, err
 	}
 
 	// Delete the uploaded blocks that are zeros or equal to the parent's. They had to stay until the manifest existed,
 	// because an interrupted Finish reads them again.
-	for names := range slices.Chunk(disk.spared, deleteBatch) {
+	for names := range slices.Chunk(disk.unneeded, deleteBatch) {
 		if err := l.deleteNames(ctx, names); err != nil {
 			return nil, err
 		}
@@ -99,30 +99,30 @@ func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) 
 }
 
 // Sync makes everything that was written durable.
-func (l *Line) Sync(ctx context.Context) error { return l.blobs.Sync(ctx) }
+func (l *Lineage) Sync(ctx context.Context) error { return l.blobs.Sync(ctx) }
 
 // uploadSource presents the blocks of an Upload as a Source. The manifest's pieces are read in order, and the blocks
 // within a piece in any order.
-type upload struct {
+type uploadSource struct {
 	ctx context.Context // used by ReadAt
-	*Line
+	*Lineage
 	Upload
-	all stdhash.Hash // running checksum of the blocks in earlier pieces
+	checksum stdhash.Hash // running checksum of the blocks in earlier pieces
 
-	mu     sync.Mutex
-	here   map[int64]arrived // the blocks of the current piece that have been read
-	count  int64             // number of blocks verified so far
-	spared []string          // names of uploaded blobs that the snapshot does not need
+	mu          sync.Mutex
+	pieceBlocks map[int64]uploadedBlock // the blocks of the current piece that have been read
+	count       int64                   // number of blocks verified so far
+	unneeded    []string                // names of uploaded blobs that the snapshot does not need
 }
 
-type arrived struct {
+type uploadedBlock struct {
 	digest [sha256.Size]byte
 	stored int
 }
 
 // Changes returns the uploaded blocks of a piece.
-func (u *upload) Changes(ctx context.Context, off, length int64) (out []Extent, err error) {
-	u.turn()
+func (u *uploadSource) Changes(ctx context.Context, off, length int64) (out []Extent, err error) {
+	u.finishPiece()
 	p := off / u.block / u.span
 	for name, err := range u.blobs.List(ctx, blockFolder(u.Snapshot, p)) {
 		if err != nil {
@@ -146,7 +146,7 @@ func (u *upload) Changes(ctx context.Context, off, length int64) (out []Extent, 
 }
 
 // ReadAt reads a whole block.
-func (u *upload) ReadAt(b []byte, off int64) (int, error) {
+func (u *uploadSource) ReadAt(b []byte, off int64) (int, error) {
 	i := off / u.block
 	name := blockName(u.Snapshot, i/u.span, i%u.span)
 	plain, stored, err := u.unseal(u.ctx, name, b[:0], false)
@@ -156,18 +156,20 @@ func (u *upload) ReadAt(b []byte, off int64) (int, error) {
 	digest := sha256.Sum256(plain)
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	u.here[i] = arrived{digest, stored}
+	u.pieceBlocks[i] = uploadedBlock{digest, stored}
 	return copy(b, plain), nil
 }
 
 // needsContent reports whether Finish must decompress and hash the blocks.
-func (u *upload) needsContent() bool { return !u.Temporary || u.Checksum != nil || u.Parent != "" }
+func (u *uploadSource) needsContent() bool {
+	return !u.Temporary || u.Checksum != nil || u.Parent != ""
+}
 
 // authenticate checks that a block is intact, because a power failure may have torn it. It returns the block's stored
 // size.
-func (u *upload) authenticate(i int64, buf []byte) (int, error) {
+func (u *uploadSource) authenticate(i int64, buf []byte) (int, error) {
 	size := int(u.block) + pageSize
-	if !u.Own {
+	if !u.SameProcess {
 		z, err := u.decrypt(u.ctx, blockName(u.Snapshot, i/u.span, i%u.span), buf, false)
 		if err != nil {
 			return 0, err
@@ -182,43 +184,43 @@ func (u *upload) authenticate(i int64, buf []byte) (int, error) {
 }
 
 // finishPiece adds the current piece's blocks to the checksum and the count, and prepares for the next piece.
-func (u *upload) turn() {
-	for _, i := range slices.Sorted(maps.Keys(u.here)) {
-		d := u.here[i].digest
-		_, _ = u.all.Write(d[:]) // a hash never fails
+func (u *uploadSource) finishPiece() {
+	for _, i := range slices.Sorted(maps.Keys(u.pieceBlocks)) {
+		d := u.pieceBlocks[i].digest
+		_, _ = u.checksum.Write(d[:]) // a hash never fails
 	}
-	u.count += int64(len(u.here))
-	u.here = map[int64]arrived{}
+	u.count += int64(len(u.pieceBlocks))
+	u.pieceBlocks = map[int64]uploadedBlock{}
 }
 
 // check compares the count and the checksum of the stored blocks with those that the uploader declared.
-func (u *upload) check() error {
-	u.turn()
+func (u *uploadSource) check() error {
+	u.finishPiece()
 	if u.count != u.Blocks {
 		return fmt.Errorf("%w: received %d blocks, expected %d", ErrIncomplete, u.count, u.Blocks)
 	}
-	if sum := u.all.Sum(nil); u.Checksum != nil && !bytes.Equal(sum, u.Checksum) {
+	if sum := u.checksum.Sum(nil); u.Checksum != nil && !bytes.Equal(sum, u.Checksum) {
 		return fmt.Errorf("%w: the checksum of the blocks does not match", ErrIncomplete)
 	}
 	return nil
 }
 
 // stored returns the size of a block's blob.
-func (u *upload) stored(i int64) int {
+func (u *uploadSource) stored(i int64) int {
 	if u == nil {
 		return 0
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return u.here[i].stored
+	return u.pieceBlocks[i].stored
 }
 
 // markUnneeded records a blob that Finish should delete.
-func (u *upload) spare(name string) {
+func (u *uploadSource) markUnneeded(name string) {
 	if u == nil {
 		return
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	u.spared = append(u.spared, name)
+	u.unneeded = append(u.unneeded, name)
 }

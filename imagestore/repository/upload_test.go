@@ -94,14 +94,14 @@ func TestTemporaryUpload(t *testing.T) {
 	ctx, folder := t.Context(), Folder(t.TempDir())
 	r, err := Open(ctx, folder, "")
 	require.NoError(t, err)
-	l, err := r.Line(make([]byte, 32))
+	l, err := r.Lineage(make([]byte, 32))
 	require.NoError(t, err)
 	block := bytes.Repeat([]byte("seven b"), BlockSize)[:BlockSize]
 	u := Upload{Snapshot: "s", Size: 4 * BlockSize, Blocks: 1, Temporary: true}
 	if _, err := l.Finish(ctx, u, nil); !errors.Is(err, ErrIncomplete) {
 		t.Errorf("a missing block: %v", err)
 	}
-	own := Upload{Snapshot: "own", Size: u.Size, Blocks: 2, Temporary: true, Own: true}
+	own := Upload{Snapshot: "own", Size: u.Size, Blocks: 2, Temporary: true, SameProcess: true}
 	require.NoError(t, l.PutTemporaryBlock(ctx, "own", 1, block))
 	if _, err := l.Finish(ctx, own, nil); !errors.Is(err, ErrIncomplete) {
 		t.Errorf("a missing block of the process's own upload: %v", err)
@@ -115,7 +115,7 @@ func TestTemporaryUpload(t *testing.T) {
 
 	require.NoError(t, l.PutTemporaryBlock(ctx, "s", 2, block))
 	require.NoError(t, os.Truncate(folder.path(blockName("s", 0, 2)), 4096))
-	if _, err := l.Finish(ctx, u, nil); !is[*DamagedError](err) {
+	if _, err := l.Finish(ctx, u, nil); !isErrorType[*DamagedError](err) {
 		t.Errorf("a torn block: %v", err)
 	}
 

@@ -111,7 +111,7 @@ func TestDeletesFreeTheSpaceOfAVersionedBucket(t *testing.T) {
 	for _, locked := range []bool{false, true} {
 		s := newTestStore(t)
 		l, b := s.line(t)
-		b.purges = true
+		b.deleteOldVersions = true
 		v := &versions{keys: map[string][]version{}, locked: locked}
 		for i := range 1200 { // three versions of each, so that a batch ends within a key
 			v.add(fmt.Sprintf("mica/a/b/%04x", i/3), false)

@@ -14,7 +14,7 @@ import (
 const writers = 4
 
 // WriteOptions describes a snapshot to write.
-type New struct {
+type WriteOptions struct {
 	Snapshot string // name of the snapshot's folder; each attempt must use a new name
 	Parent   string // the snapshot that the changes are relative to; empty for none
 	Size     int64  // size of the disk; at least the parent's size
@@ -36,16 +36,16 @@ type New struct {
 	// Pace is called before each block is stored, and may delay it. It may be nil.
 	Pace func(ctx context.Context, bytes int) error
 
-	sent *upload // set if the blocks have already been uploaded to the snapshot's folder
+	uploaded *uploadSource // set if the blocks have already been uploaded to the snapshot's folder
 }
 
 // Write creates a snapshot. The snapshot exists only once its manifest has been written, which is the last step. Delete
 // the folder of an interrupted Write with Remove, or reuse it with WriteOptions.Reuses.
-func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error) {
-	if err := valid(n.Snapshot); err != nil {
+func (l *Lineage) Write(ctx context.Context, n WriteOptions, disk Source) (*Manifest, error) {
+	if err := checkName(n.Snapshot); err != nil {
 		return nil, err
 	}
-	m := &Manifest{Version: format, Block: l.block, Span: l.span, Size: n.Size}
+	m := &Manifest{Version: formatVersion, Block: l.block, Span: l.span, Size: n.Size}
 	if err := m.check(); err != nil {
 		return nil, fmt.Errorf("a disk of %d bytes: %w", n.Size, err)
 	}
@@ -53,7 +53,7 @@ func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error)
 		return nil, err
 	}
 
-	w := &writer{Line: l, New: n, disk: disk, m: m}
+	w := &writer{Lineage: l, WriteOptions: n, disk: disk, m: m}
 	if n.Parent != "" {
 		p, err := l.Manifest(ctx, n.Parent)
 		if err != nil {
@@ -80,7 +80,7 @@ func (w *writer) writePieces(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if !x.tidy() {
+		if !x.dropUnusedOwners() {
 			continue
 		}
 		if _, err := w.put(ctx, pieceName(w.Snapshot, p), x.encode()); err != nil {
@@ -88,7 +88,7 @@ func (w *writer) writePieces(ctx context.Context) error {
 		}
 
 		m.Pieces[p/8] |= 1 << (p % 8)
-		m.Data += x.used() * m.Block
+		m.Data += x.countDataBlocks() * m.Block
 		for _, o := range x.owners {
 			owners[o] = true
 		}
@@ -100,26 +100,26 @@ func (w *writer) writePieces(ctx context.Context) error {
 
 // writer holds the state of one call of Write.
 type writer struct {
-	*Line
-	New
+	*Lineage
+	WriteOptions
 	disk   Source
 	m      *Manifest
 	parent *Manifest // nil for none
 	stored atomic.Int64
 
-	arrived arrivals
+	accepted acceptedBlocks
 }
 
 // finish stores the snapshot's files, makes all blocks durable, and only then writes the manifest.
 func (w *writer) finish(ctx context.Context) error {
-	if w.sent != nil {
-		if err := w.sent.check(); err != nil {
+	if w.uploaded != nil {
+		if err := w.uploaded.check(); err != nil {
 			return err
 		}
 	}
 
 	var err error
-	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.New.Files); err != nil {
+	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.WriteOptions.Files); err != nil {
 		return err
 	}
 	b, err := json.Marshal(w.m)
@@ -141,13 +141,13 @@ func (w *writer) finish(ctx context.Context) error {
 
 // How a block has changed since the parent snapshot.
 const (
-	asBefore = iota
+	blockUnchanged = iota
 	becomesZero
 	hasData
 )
 
 // classifyBlocks returns how each block of piece p has changed. A block that was only partly zeroed counts as hasData.
-func (w *writer) todo(ctx context.Context, p, blocks int64) ([]byte, error) {
+func (w *writer) classifyBlocks(ctx context.Context, p, blocks int64) ([]byte, error) {
 	out, bs := make([]byte, blocks), w.m.Block
 	from := p * w.m.Span * bs
 	to := min(from+blocks*bs, w.Size)
@@ -176,7 +176,7 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 	blocks := min(w.m.Span, w.m.blocks()-p*w.m.Span)
 	x := &piece{owner: make([]uint16, blocks)}
 	if w.parent != nil && p < w.parent.pieces() {
-		before, err := w.Line.piece(ctx, w.Parent, w.parent, p)
+		before, err := w.Lineage.piece(ctx, w.Parent, w.parent, p)
 		if err != nil {
 			return nil, err
 		}
@@ -184,7 +184,7 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 		copy(x.owner, before.owner)
 	}
 
-	todo, err := w.todo(ctx, p, blocks)
+	todo, err := w.classifyBlocks(ctx, p, blocks)
 	if err != nil {
 		return nil, err
 	}
@@ -195,10 +195,10 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 		}
 	}
 
-	if !slices.ContainsFunc(todo, func(b byte) bool { return b != asBefore }) {
+	if !slices.ContainsFunc(todo, func(b byte) bool { return b != blockUnchanged }) {
 		return x, nil
 	}
-	b := &batch{writer: w, p: p, x: x, todo: todo, known: known, me: x.number(w.Snapshot)}
+	b := &batch{writer: w, pieceNumber: p, blockMap: x, changes: todo, parentHashes: known, ownNumber: x.ownerNumber(w.Snapshot)}
 	if b.leftovers, err = w.leftoversFor(ctx, p, todo); err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ func Announce(link string, addresses []netip.Addr) error {
 	defer unix.Close(fd)
 
 	for _, a := range addresses {
-		if err := unix.Sendto(fd, gratuitous(mac, a), 0, &unix.SockaddrLinklayer{Ifindex: l.Attrs().Index}); err != nil {
+		if err := unix.Sendto(fd, gratuitousARP(mac, a), 0, &unix.SockaddrLinklayer{Ifindex: l.Attrs().Index}); err != nil {
 			return fmt.Errorf("announce %s on %s: %w", a, link, err)
 		}
 	}
@@ -36,7 +36,7 @@ func Announce(link string, addresses []netip.Addr) error {
 }
 
 // gratuitousARP returns a broadcast frame with an ARP request whose sender and target are the same address.
-func gratuitous(mac []byte, a netip.Addr) []byte {
+func gratuitousARP(mac []byte, a netip.Addr) []byte {
 	frame := []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	frame = append(frame, mac...)
 	frame = binary.BigEndian.AppendUint16(frame, unix.ETH_P_ARP)

@@ -17,27 +17,27 @@ func (k *Kernel) Apply(ctx context.Context, d plan.Desired) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 
-	k.addUp()
-	done, err := k.begin(d)
+	k.mergeDeltas()
+	done, err := k.beginApply(d)
 	if err != nil {
 		return err
 	}
 	defer done()
 
-	return errors.Join(k.applyAll(ctx, d), k.endRevoked(), k.refusals())
+	return errors.Join(k.applyAll(ctx, d), k.endRevoked(), k.rejectedRulesError())
 }
 
 // beginApply records the new plan and opens the host's network namespace. The caller must call done afterwards.
-func (k *Kernel) begin(d plan.Desired) (done func(), err error) {
+func (k *Kernel) beginApply(d plan.Desired) (done func(), err error) {
 	if d.Prefix != k.cfg.Prefix {
 		return nil, fmt.Errorf("the plan's prefix is %q, expected %q", d.Prefix, k.cfg.Prefix)
 	}
 
 	k.steps = nil
-	if k.host, err = netns.Current(); err != nil {
+	if k.hostNetns, err = netns.Current(); err != nil {
 		return nil, err
 	}
-	k.settled = false // until the whole plan is applied
+	k.inSync = false // until the whole plan is applied
 
 	if !slices.Equal(d.Warnings, k.desired.Warnings) {
 		for _, w := range d.Warnings {
@@ -46,13 +46,13 @@ func (k *Kernel) begin(d plan.Desired) (done func(), err error) {
 	}
 
 	k.desired = d
-	return func() { k.host.Close() }, nil
+	return func() { k.hostNetns.Close() }, nil
 }
 
 // applyAll checks and corrects every object of the plan.
 func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
 	// Write the host's firewall chains first, so that they are active before any link comes up.
-	rest := []error{k.applyRootFilters(ctx, d.Host)}
+	rest := []error{k.applyHostFilters(ctx, d.Host)}
 	var errs []error
 	if rest[0] == nil {
 		for _, n := range d.Namespaces {
@@ -60,11 +60,11 @@ func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
 				errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 			}
 		}
-		rest = append(rest, k.applyRootLinks(ctx, d.Host), k.applyPeers(d), k.applyNATs(ctx, d))
+		rest = append(rest, k.applyHostLinks(ctx, d.Host), k.applyPeers(d), k.applyServiceNamespaces(ctx, d))
 	}
 
 	err := errors.Join(append(rest, k.removeOrphans(d))...)
-	k.settled = err == nil
+	k.inSync = err == nil
 	return errors.Join(append(errs, err)...)
 }
 
@@ -83,7 +83,7 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	existed := netns.Exists(n.Name)
 	if !existed {
 		delete(k.tables, n.Name)
-		if err := k.do("create namespace "+n.Name, func() error { return netns.Create(n.Name) }); err != nil {
+		if err := k.runStep("create namespace "+n.Name, func() error { return netns.Create(n.Name) }); err != nil {
 			return err
 		}
 	}
@@ -98,7 +98,7 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 		staleSets = func() error { return k.shrinkSets(n, sets) }
 		// Open connections must be checked again if a rule, a set or a route has changed, or if the previous state is
 		// unknown.
-		revoked = changed || sets.shrinks(n) || !known || !slices.Equal(before.Routes, n.Routes)
+		revoked = changed || sets.hasSurplus(n) || !known || !slices.Equal(before.Routes, n.Routes)
 		return err
 	})
 	if err != nil {
@@ -124,19 +124,19 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 		}
 
 		if revoked && existed {
-			k.revoke(n.VPCID, nil)
+			k.scheduleRevocation(n.VPCID, nil)
 		}
-		k.inForce(n)
+		k.markApplied(n)
 		return nil
 	})
 }
 
 // applyServiceNamespaces applies the namespaces of NAT gateways, load balancer nodes and endpoints, and the PrivateLink
 // links between them.
-func (k *Kernel) applyNATs(ctx context.Context, d plan.Desired) error {
+func (k *Kernel) applyServiceNamespaces(ctx context.Context, d plan.Desired) error {
 	var errs []error
-	for _, b := range d.NATs {
-		if err := k.applyNATBox(ctx, b); err != nil {
+	for _, b := range d.Services {
+		if err := k.applyServiceNamespace(ctx, b); err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", b.Name, err))
 		}
 	}
@@ -145,7 +145,7 @@ func (k *Kernel) applyNATs(ctx context.Context, d plan.Desired) error {
 
 // applyServiceNamespace applies the namespace of one NAT gateway, load balancer node or endpoint. It writes the
 // firewall rules before it connects the namespace to its VPC. It does nothing until that VPC has been applied.
-func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
+func (k *Kernel) applyServiceNamespace(ctx context.Context, b plan.ServiceNamespace) error {
 	i := slices.IndexFunc(k.desired.Namespaces, func(n plan.Namespace) bool { return n.Name == b.VPC })
 	if i < 0 {
 		return nil
@@ -155,10 +155,10 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		return nil
 	}
 
-	delete(k.nats, b.ENI) // until it is applied completely again
+	delete(k.appliedServices, b.ENI) // until it is applied completely again
 	if !netns.Exists(b.Name) {
 		delete(k.tables, b.Name)
-		if err := k.do("create namespace "+b.Name, func() error { return netns.Create(b.Name) }); err != nil {
+		if err := k.runStep("create namespace "+b.Name, func() error { return netns.Create(b.Name) }); err != nil {
 			return err
 		}
 	}
@@ -170,7 +170,7 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		if err := k.applyRelay(b); err != nil {
 			return err
 		}
-		s := k.state(b.Name)
+		s := k.tableCache(b.Name)
 		s.keepsNAT = b.Relays
 		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, s.nat), nil)
 		return err
@@ -179,14 +179,14 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		return err
 	}
 
-	if err := k.joinVPN(b); err != nil {
+	if err := k.connectVPNToHost(b); err != nil {
 		return err
 	}
-	if err := k.applyNAT(b, vpc); err != nil {
+	if err := k.applyServiceNetwork(b, vpc); err != nil {
 		return err
 	}
 
-	k.nats[b.ENI] = true
+	k.appliedServices[b.ENI] = true
 	return nil
 }
 
@@ -197,13 +197,13 @@ func (k *Kernel) NATState(vpcID, eniID string) (works, gone bool) {
 	defer k.mu.Unlock()
 
 	_, current := k.applied[vpcID]
-	planned := slices.ContainsFunc(k.desired.NATs, func(b plan.NATBox) bool { return b.ENI == eniID })
+	planned := slices.ContainsFunc(k.desired.Services, func(b plan.ServiceNamespace) bool { return b.ENI == eniID })
 	if planned {
-		return current && k.nats[eniID], false
+		return current && k.appliedServices[eniID], false
 	}
 
 	vpcGone := !netns.Exists(plan.NamespaceName(k.cfg.Prefix, vpcID))
-	return false, k.settled && (current || vpcGone) && !netns.Exists(plan.NATName(k.cfg.Prefix, eniID))
+	return false, k.inSync && (current || vpcGone) && !netns.Exists(plan.ServiceNamespaceName(k.cfg.Prefix, eniID))
 }
 
 // removeOrphans removes the namespaces and links that have Mica's prefix but are not in the plan.
@@ -216,28 +216,28 @@ func (k *Kernel) removeOrphans(d plan.Desired) error {
 	var errs []error
 	for _, name := range names {
 		wanted := slices.ContainsFunc(d.Namespaces, func(n plan.Namespace) bool { return n.Name == name }) ||
-			slices.ContainsFunc(d.NATs, func(b plan.NATBox) bool { return b.Name == name })
+			slices.ContainsFunc(d.Services, func(b plan.ServiceNamespace) bool { return b.Name == name })
 		if wanted || slices.Contains(d.Keep, name) {
 			continue
 		}
 		errs = append(errs, k.removeNamespace(name))
 	}
 
-	return errors.Join(append(append(errs, k.removeMirrors(d)), k.removeRootLinks(d)...)...)
+	return errors.Join(append(append(errs, k.removeMirrors(d)), k.removeHostLinks(d)...)...)
 }
 
 // removeNamespace deletes a namespace and its cached state. It deletes the devices explicitly, because the kernel keeps
 // a namespace alive while any process has a socket in it.
 func (k *Kernel) removeNamespace(name string) error {
-	for id := range k.models {
+	for id := range k.vpcModels {
 		if plan.NamespaceName(k.cfg.Prefix, id) == name {
-			k.forget(id)
+			k.forgetVPC(id)
 		}
 	}
 	delete(k.tables, name)
-	k.retireMeter(name)
+	k.saveFinalReading(name)
 
-	return k.do("delete namespace "+name, func() error {
+	return k.runStep("delete namespace "+name, func() error {
 		if netns.Exists(name) {
 			if err := netns.In(name, deleteOwnLinks); err != nil {
 				return err

@@ -148,7 +148,7 @@ func TestForwardedTCPIsCountedAndExpires(t *testing.T) {
 	}
 	testkit.Wait(t, time.Minute, "the node to forget its idle connections", func() bool {
 		var tracked []*netlink.ConntrackFlow
-		require.NoError(t, s.hosts[0].k.AtEndpoint(eniID(theNode), func() (err error) {
+		require.NoError(t, s.hosts[0].k.InServiceNamespace(eniID(theNode), func() (err error) {
 			tracked, err = netlink.ConntrackTableList(netlink.ConntrackTable, syscall.AF_INET)
 			return err
 		}))

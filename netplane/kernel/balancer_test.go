@@ -91,7 +91,7 @@ func (s *balancedSite) start() {
 	s.apply()
 	for _, v := range s.vpcs {
 		for _, i := range v.Interfaces {
-			if !i.Boxed() {
+			if !i.HasServiceNamespace() {
 				w := s.hosts[s.at[i.ID]]
 				w.onHost(func() { s.guests[i.ID] = w.addGuest(v.ID, i) })
 				s.guests[i.ID].useMTU(w.host.MTU)
@@ -128,10 +128,10 @@ func (s *balancedSite) runNode(farSeesClient bool) {
 	done.Go(func() {
 		reports <- fmt.Sprint(balancer.Run(ctx, balancer.Config{
 			Dir: balancer.Dir(s.runDir, eni), Log: slog.New(slog.DiscardHandler), Wanted: func() *agentpb.Balancer { return b },
-			InNamespace: func(fn func() error) error { return k.AtEndpoint(eni, fn) },
-			Spread:      func(spread plan.Spread) error { return k.Spread(ctx, eni, spread) },
-			Report:      func(status *agentpb.NodeStatus) { reports <- status.Failure }, Measured: s.measured,
-			Forwarded: func() (plan.Forwarded, error) { return k.Forwarded(ctx, eni) },
+			InNamespace:    func(fn func() error) error { return k.InServiceNamespace(eni, fn) },
+			SetKernelRules: func(spread plan.BalancerRules) error { return k.SetBalancerRules(ctx, eni, spread) },
+			Report:         func(status *agentpb.NodeStatus) { reports <- status.Failure }, Measured: s.measured,
+			KernelCounters: func() (plan.BalancerCounters, error) { return k.Forwarded(ctx, eni) },
 		}))
 	})
 	if failure := <-reports; failure != "" {
@@ -318,7 +318,7 @@ func TestAClientCannotUseTheNodesConnection(t *testing.T) {
 	s.start()
 	target, client := s.guest(farTarget), s.guest(neighbour)
 	s.expect("through the node", client, nodeIP+":80", "10.7.1.22")
-	flows, err := s.hosts[1].k.Flows(t.Context(), vpcID(7), []netip.Addr{target.iface.PrivateIP})
+	flows, err := s.hosts[1].k.ExportFlows(t.Context(), vpcID(7), []netip.Addr{target.iface.PrivateIP})
 	require.NoError(t, err)
 	received := func() (text string) {
 		target.in(func() { text = udpReceived(t) })
@@ -362,9 +362,9 @@ func TestGuestsGainNothingFromAForwarder(t *testing.T) {
 			forge(client, target, sourceMAC, addr(outsideIP), [2]uint16{4000, 7}, "forged")
 		}
 	}
-	flows, err := s.hosts[1].k.Flows(t.Context(), vpcID(7), []netip.Addr{far.iface.PrivateIP})
+	flows, err := s.hosts[1].k.ExportFlows(t.Context(), vpcID(7), []netip.Addr{far.iface.PrivateIP})
 	require.NoError(t, err)
-	at := slices.IndexFunc(flows, func(f conntrack.Carried) bool { return f.Protocol == plan.ProtocolUDP && f.Mark != 0 })
+	at := slices.IndexFunc(flows, func(f conntrack.MigratedFlow) bool { return f.Protocol == plan.ProtocolUDP && f.Mark != 0 })
 	if at < 0 {
 		t.Fatalf("no flow is marked: %v", flows)
 	}
@@ -420,13 +420,13 @@ func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
 
 	g, from, to := s.guest(nearTarget), s.hosts[0], s.hosts[1]
 	of := []netip.Addr{g.iface.PrivateIP}
-	flows, err := from.k.Flows(t.Context(), g.vpc, of)
+	flows, err := from.k.ExportFlows(t.Context(), g.vpc, of)
 	require.NoError(t, err)
 	// Deleting the veth pair removes the guest's address, but not its sockets.
 	g.in(func() { require.NoError(t, run("ip", "link", "del", "eth0")) })
 	s.at[g.iface.ID] = 1
 	s.apply()
-	require.NoError(t, to.k.Carry(t.Context(), g.vpc, of, flows))
+	require.NoError(t, to.k.ImportFlows(t.Context(), g.vpc, of, flows))
 	tap := plan.TapName(to.host.Prefix, g.iface.ID)
 	to.onHost(func() {
 		require.NoError(t, run("ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "address", g.iface.MAC.String(), "netns", g.name))

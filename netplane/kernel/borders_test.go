@@ -85,7 +85,7 @@ func TestNATGatewayKeepsConnections(t *testing.T) {
 	// The outside cannot open a connection with any protocol, to the gateway or to the guests behind it.
 	wires := []*wire{g.listenRaw(), s.by(vpcA, "10.1.2.11").listenRaw()}
 	var inNAT *wire
-	box := &guest{w: s.hosts[1], name: plan.NATName(s.hosts[1].host.Prefix, eniID(natENI))}
+	box := &guest{w: s.hosts[1], name: plan.ServiceNamespaceName(s.hosts[1].host.Prefix, eniID(natENI))}
 	box.enter()
 	inNAT = box.listenOn("eth0")
 	nat := s.public(7)
@@ -151,7 +151,7 @@ func TestConnectEndpoint(t *testing.T) {
 	}
 	reaches := func(to string) bool {
 		var got []byte
-		err := k.AtEndpoint(eniID(endpoint), func() error {
+		err := k.InServiceNamespace(eniID(endpoint), func() error {
 			d := net.Dialer{Timeout: time.Second}
 			c, err := d.Dial("tcp4", to)
 			if err != nil {
@@ -372,7 +372,7 @@ func TestDeletedByHand(t *testing.T) {
 	s.threeVPCs()
 	s.boot()
 	p := s.hosts[1].host.Prefix
-	vpc, nat := plan.NamespaceName(p, vpcID(vpcA)), plan.NATName(p, eniID(natENI))
+	vpc, nat := plan.NamespaceName(p, vpcID(vpcA)), plan.ServiceNamespaceName(p, eniID(natENI))
 	table, br := fmt.Sprint(plan.RouteTable(subnetID(a2))), plan.BridgeName(subnetID(a2))
 	px := plan.PeeringName(pcxID(0xab))
 	tap := plan.TapName(p, eniID(natENI))

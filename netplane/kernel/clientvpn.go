@@ -15,7 +15,7 @@ import (
 
 // connectVPNToHost connects the namespace of a Client VPN server to the host with a veth pair. It runs in the host's
 // namespace, and ignores the namespaces of other services.
-func (k *Kernel) joinVPN(b plan.NATBox) error {
+func (k *Kernel) connectVPNToHost(b plan.ServiceNamespace) error {
 	if b.VPN == nil {
 		return nil
 	}
@@ -25,15 +25,15 @@ func (k *Kernel) joinVPN(b plan.NATBox) error {
 		return err
 	}
 	host.Links = []plan.Link{b.VPN.HostLink}
-	return k.applyRootRoutes(host)
+	return k.applyHostRoutes(host)
 }
 
 // applyVPN creates the devices and routes of a VPN server, and deletes the tracked connections that are no longer
 // allowed. It runs in the server's namespace.
-func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
+func (k *Kernel) applyVPN(b plan.ServiceNamespace, port netlink.Link) error {
 	v := b.VPN
 	if _, err := netlink.LinkByName(plan.VPNDevice); errors.As(err, &netlink.LinkNotFoundError{}) {
-		if err := k.do("create link "+plan.VPNDevice+in(b.Name), createTun); err != nil {
+		if err := k.runStep("create link "+plan.VPNDevice+in(b.Name), createTun); err != nil {
 			return err
 		}
 	}
@@ -42,7 +42,7 @@ func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
 		Name: b.Name, Routes: v.Routes, RoutingRules: []plan.RoutingRule{v.Rule},
 		Addresses: []plan.Address{{Link: plan.GatewayLink, Prefix: v.Public}, {Link: plan.VPNDevice, Prefix: v.Tunnel}},
 	}
-	links := linksByName{b.Link.Name: port}
+	links := linkCache{b.Link.Name: port}
 	for _, a := range n.Addresses {
 		link, err := links.get(a.Link)
 		if err != nil {
@@ -60,7 +60,7 @@ func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
 		return err
 	}
 
-	_, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, unauthorized{v})
+	_, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, unauthorizedFlows{v})
 	return err
 }
 
@@ -90,10 +90,10 @@ func createTun() error {
 
 // unauthorizedFlows matches VPN clients' connections to forbidden destinations. The firewall already drops their
 // packets. Deleting their conntrack entries also keeps them from resuming if the rule is added again.
-type unauthorized struct{ vpn *plan.VPNBox }
+type unauthorizedFlows struct{ vpn *plan.VPNServer }
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
-func (u unauthorized) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
+func (u unauthorizedFlows) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
 	to, _ := netip.AddrFromSlice(f.Forward.DstIP)
 	to = to.Unmap()
 	return to != u.vpn.Public.Addr() && !slices.ContainsFunc(u.vpn.Allowed, func(p netip.Prefix) bool { return p.Contains(to) })

@@ -12,10 +12,10 @@ import (
 // ExportFlows returns a guest's tracked connections, so that they can continue on another host after a live migration. The
 // guest is identified by its addresses and delegated prefixes. If the guest is a router, the result includes the
 // connections that it forwards.
-func (k *Kernel) Flows(_ context.Context, vpcID string, of []netip.Addr, delegated ...netip.Prefix) (out []conntrack.Carried, err error) {
-	vpc := k.model(vpcID)
+func (k *Kernel) ExportFlows(_ context.Context, vpcID string, of []netip.Addr, delegated ...netip.Prefix) (out []conntrack.MigratedFlow, err error) {
+	vpc := k.vpcModel(vpcID)
 	err = k.InNamespace(vpcID, func() (err error) {
-		out, err = conntrack.Export(func(f plan.Flow) (plan.State, bool) { return vpc.Leaving(f, ownerOf(of, delegated)) })
+		out, err = conntrack.Export(func(f plan.Flow) (plan.State, bool) { return vpc.ExportState(f, addressMatcher(of, delegated)) })
 		return err
 	})
 	return out, err
@@ -23,24 +23,24 @@ func (k *Kernel) Flows(_ context.Context, vpcID string, of []netip.Addr, delegat
 
 // ImportFlows adds the tracked connections of a guest that migrated from another host. It ignores connections that do not
 // belong to the given addresses and prefixes.
-func (k *Kernel) Carry(_ context.Context, vpcID string, of []netip.Addr, flows []conntrack.Carried, delegated ...netip.Prefix) error {
-	vpc := k.model(vpcID)
+func (k *Kernel) ImportFlows(_ context.Context, vpcID string, of []netip.Addr, flows []conntrack.MigratedFlow, delegated ...netip.Prefix) error {
+	vpc := k.vpcModel(vpcID)
 	return k.InNamespace(vpcID, func() error {
-		return conntrack.Import(flows, func(f plan.Flow) (plan.State, bool) { return vpc.Arriving(f, ownerOf(of, delegated)) })
+		return conntrack.Import(flows, func(f plan.Flow) (plan.State, bool) { return vpc.ImportState(f, addressMatcher(of, delegated)) })
 	})
 }
 
 // vpcModel returns the input from which the VPC's last applied plan was built.
-func (k *Kernel) model(vpcID string) plan.VPC {
+func (k *Kernel) vpcModel(vpcID string) plan.VPC {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 
-	k.addUp()
-	return k.models[vpcID]
+	k.mergeDeltas()
+	return k.vpcModels[vpcID]
 }
 
 // addressMatcher returns a function that reports whether an address is one of addresses, or is in a delegated prefix.
-func ownerOf(addresses []netip.Addr, delegated []netip.Prefix) func(netip.Addr) bool {
+func addressMatcher(addresses []netip.Addr, delegated []netip.Prefix) func(netip.Addr) bool {
 	return func(a netip.Addr) bool {
 		return slices.Contains(addresses, a) || slices.ContainsFunc(delegated, func(p netip.Prefix) bool { return p.Contains(a) })
 	}

@@ -61,7 +61,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	if err == nil {
 		defer alien.Close()
 	}
-	flows, err := w.k.Flows(t.Context(), vpcID(1), of)
+	flows, err := w.k.ExportFlows(t.Context(), vpcID(1), of)
 	require.NoError(t, err)
 	if len(flows) != 3 {
 		t.Fatalf("carried: %+v", flows)
@@ -70,19 +70,19 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	stranger := flows[0]
 	stranger.From = netip.MustParseAddrPort("192.88.99.1:1000")
 	stranger.To, stranger.ReplyFrom, stranger.ReplyTo = netip.MustParseAddrPort("192.88.99.2:1"), netip.MustParseAddrPort("192.88.99.2:1"), stranger.From
-	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, append(flows, stranger)))
+	require.NoError(t, w.k.ImportFlows(t.Context(), vpcID(1), of, append(flows, stranger)))
 	// The flush also removed the neighbour's entries.
-	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), []netip.Addr{b.iface.PrivateIP}, flows))
+	require.NoError(t, w.k.ImportFlows(t.Context(), vpcID(1), []netip.Addr{b.iface.PrivateIP}, flows))
 	for name, c := range kept {
 		if !talks(c) {
 			t.Errorf("%s: it was carried and does not pass:\n%s", name, w.sh(vpcID(1), "conntrack", "-L"))
 		}
 	}
-	again, err := w.k.Flows(t.Context(), vpcID(1), []netip.Addr{addr("192.88.99.1")})
+	again, err := w.k.ExportFlows(t.Context(), vpcID(1), []netip.Addr{addr("192.88.99.1")})
 	if err != nil || len(again) != 0 {
 		t.Errorf("a connection of others was taken: %+v, %v", again, err)
 	}
-	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, flows)) // the entries exist, so nothing changes
+	require.NoError(t, w.k.ImportFlows(t.Context(), vpcID(1), of, flows)) // the entries exist, so nothing changes
 	w.apply()
 	for name, c := range kept {
 		if !talks(c) {

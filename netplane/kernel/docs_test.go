@@ -29,7 +29,7 @@ func TestPacketWalks(t *testing.T) {
 	w := s.hosts[1]
 	p := w.host.Prefix
 	env := append(os.Environ(),
-		"NS="+plan.NamespaceName(p, vpcID(vpcA)), "PEER="+plan.NamespaceName(p, vpcID(vpcB)), "NAT="+plan.NATName(p, eniID(natENI)),
+		"NS="+plan.NamespaceName(p, vpcID(vpcA)), "PEER="+plan.NamespaceName(p, vpcID(vpcB)), "NAT="+plan.ServiceNamespaceName(p, eniID(natENI)),
 		"BR="+plan.BridgeName(subnetID(a2)), "VX="+plan.TunnelName(subnetID(a2)), fmt.Sprint("TABLE=", plan.RouteTable(subnetID(a2))),
 		"PX="+plan.PeeringName(pcxID(0xab)), "GW="+plan.GatewayName(p, vpcID(vpcA)), "SG="+sgID(dbA))
 	seen := 0

@@ -24,7 +24,7 @@ import (
 
 // probeKeepalive is the keepalive interval of a device that is being tested. Keepalives make WireGuard complete its
 // handshakes although the device carries no traffic yet.
-const probeEvery = 5 * time.Second
+const probeKeepalive = 5 * time.Second
 
 // ApplyEncryption makes the host's WireGuard devices and their routes match e. The devices encrypt the VXLAN tunnels
 // between hosts. Each generation of keys has its own device, so keys can be rotated without losing packets.
@@ -43,7 +43,7 @@ func (k *Kernel) ApplyEncryption(ctx context.Context, e plan.Encryption) error {
 	var errs []error
 	for generation, link := range have { // delete old devices first, because a new device may need the same UDP port
 		if !slices.Contains(e.Accept, generation) {
-			errs = append(errs, k.do("delete link "+link.Attrs().Name, func() error { return netlink.LinkDel(link) }))
+			errs = append(errs, k.runStep("delete link "+link.Attrs().Name, func() error { return netlink.LinkDel(link) }))
 		}
 	}
 
@@ -84,7 +84,7 @@ func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generati
 	}
 
 	if link == nil {
-		if err := k.do("create link "+name, func() error { return k.createWireGuard(ctx, name) }); err != nil {
+		if err := k.runStep("create link "+name, func() error { return k.createWireGuard(ctx, name) }); err != nil {
 			return nil, err
 		}
 		if link, err = netlink.LinkByName(name); err != nil {
@@ -135,7 +135,7 @@ func (k *Kernel) createWireGuard(ctx context.Context, name string) error {
 	if _, err := exec.LookPath("wireguard-go"); err != nil {
 		return errors.New("the kernel has no WireGuard module; Debian's and Ubuntu's own kernels have it")
 	}
-	_, err = k.run(ctx, "", "wireguard-go", name)
+	_, err = k.runCommand(ctx, "", "wireguard-go", name)
 	return err
 }
 
@@ -168,14 +168,14 @@ func (k *Kernel) configureWireGuard(name string, e plan.Encryption, generation i
 	if change.PrivateKey == nil && change.ListenPort == nil && len(change.Peers) == 0 {
 		return nil
 	}
-	return k.do("configure "+name, func() error { return client.ConfigureDevice(name, change) })
+	return k.runStep("configure "+name, func() error { return client.ConfigureDevice(name, change) })
 }
 
 // wantedPeers returns the configuration of the other hosts for one key generation, by public key.
 func wantedPeers(e plan.Encryption, generation int64) map[wgtypes.Key]wgtypes.PeerConfig {
 	var keepalive time.Duration
 	if generation == e.Probe {
-		keepalive = probeEvery
+		keepalive = probeKeepalive
 	}
 	peers := map[wgtypes.Key]wgtypes.PeerConfig{}
 	for _, p := range e.Peers {

@@ -24,8 +24,8 @@ const tunnelProtocol = unix.RTPROT_KERNEL
 // Each peer has two routes, and the lower metric wins. The kernel deletes the route through WireGuard together with the
 // device. The unreachable route then rejects the packets, which would otherwise follow the main table unencrypted.
 const (
-	metricEncrypted = 1
-	metricRefused   = 2
+	metricEncrypted   = 1
+	metricUnreachable = 2
 )
 
 // routeTunnels routes the VXLAN packets for other hosts through a WireGuard device. device is nil if it could not be
@@ -85,7 +85,7 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 		// lost.
 		found[r] = true
 		if !want[r] && (r.link == 0 || !replaced[r.to]) {
-			errs = append(errs, k.do(fmt.Sprint("delete tunnel route to ", r.to), func() error { return netlink.RouteDel(&route) }))
+			errs = append(errs, k.runStep(fmt.Sprint("delete tunnel route to ", r.to), func() error { return netlink.RouteDel(&route) }))
 		}
 	}
 
@@ -94,12 +94,12 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 			continue
 		}
 		route := &netlink.Route{
-			Dst: ipnet(netip.PrefixFrom(r.to, 32)), Table: k.tunnelTable(), Protocol: tunnelProtocol, Type: unix.RTN_UNREACHABLE, Priority: metricRefused,
+			Dst: ipnet(netip.PrefixFrom(r.to, 32)), Table: k.tunnelTable(), Protocol: tunnelProtocol, Type: unix.RTN_UNREACHABLE, Priority: metricUnreachable,
 		}
 		if r.link != 0 {
 			route.Type, route.LinkIndex, route.Scope, route.Priority = unix.RTN_UNICAST, r.link, netlink.SCOPE_LINK, metricEncrypted
 		}
-		errs = append(errs, k.do(fmt.Sprint("set tunnel route to ", r.to), func() error { return netlink.RouteReplace(route) }))
+		errs = append(errs, k.runStep(fmt.Sprint("set tunnel route to ", r.to), func() error { return netlink.RouteReplace(route) }))
 	}
 
 	return errors.Join(errs...)
@@ -127,12 +127,12 @@ func (k *Kernel) applyTunnelRules(ports map[uint16]bool) error {
 		case ports[r.Dport.Start]:
 			delete(ports, r.Dport.Start)
 		default:
-			errs = append(errs, k.do(fmt.Sprint("delete rule for tunnel port ", r.Dport.Start), func() error { return netlink.RuleDel(rule(r.Dport.Start)) }))
+			errs = append(errs, k.runStep(fmt.Sprint("delete rule for tunnel port ", r.Dport.Start), func() error { return netlink.RuleDel(rule(r.Dport.Start)) }))
 		}
 	}
 
 	for port := range ports {
-		errs = append(errs, k.do(fmt.Sprint("add rule for tunnel port ", port), func() error { return netlink.RuleAdd(rule(port)) }))
+		errs = append(errs, k.runStep(fmt.Sprint("add rule for tunnel port ", port), func() error { return netlink.RuleAdd(rule(port)) }))
 	}
 	return errors.Join(errs...)
 }

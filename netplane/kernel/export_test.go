@@ -6,11 +6,11 @@ import "errors"
 var ErrCrash = errors.New("crash")
 
 // BucketOf is the queue that the kernel is given for a rate.
-var BucketOf = bucketOf
+var BucketOf = tokenBucket
 
 // CrashAfter makes the Kernel crash after n more steps.
 func (k *Kernel) CrashAfter(n int) {
-	k.crash = func() error {
+	k.crashHook = func() error {
 		if n == 0 {
 			return ErrCrash
 		}
@@ -20,4 +20,4 @@ func (k *Kernel) CrashAfter(n int) {
 }
 
 // Old makes bridges silently ignore port locking, as Linux did before 5.18.
-func (k *Kernel) Old() { k.old = true }
+func (k *Kernel) Old() { k.noLockedPorts = true }

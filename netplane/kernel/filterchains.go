@@ -57,7 +57,7 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 			return nil, fmt.Errorf("read %s: %w", f, err)
 		}
 		f.Empty = len(rules) == 0
-		f.Closed = f.Closed || (!f.Empty && refusesAll(rules[len(rules)-1]))
+		f.Closed = f.Closed || (!f.Empty && dropsAll(rules[len(rules)-1]))
 
 		for _, other := range chains { // a rule for Mica's links may be in any chain that this chain calls
 			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
@@ -70,7 +70,7 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 			if rules, err = c.GetRules(other.Table, other); err != nil {
 				return nil, fmt.Errorf("read %s: %w", f, err)
 			}
-			f.Ours = slices.ContainsFunc(rules, func(r *nftables.Rule) bool { return aboutLinks(r, prefix) })
+			f.Ours = slices.ContainsFunc(rules, func(r *nftables.Rule) bool { return matchesMicaLinks(r, prefix) })
 		}
 
 		out = append(out, f)
@@ -79,7 +79,7 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 }
 
 // dropsAll reports whether a rule drops or rejects every packet that reaches it.
-func refusesAll(r *nftables.Rule) bool {
+func dropsAll(r *nftables.Rule) bool {
 	for _, e := range r.Exprs {
 		switch e := e.(type) {
 		case *expr.Counter, *expr.Log:
@@ -95,7 +95,7 @@ func refusesAll(r *nftables.Rule) bool {
 }
 
 // matchesMicaLinks reports whether a rule matches on the name of Mica's links between the host and the VPCs.
-func aboutLinks(r *nftables.Rule, prefix string) bool {
+func matchesMicaLinks(r *nftables.Rule, prefix string) bool {
 	link := false
 	for _, e := range r.Exprs {
 		switch e := e.(type) {

@@ -60,7 +60,7 @@ func HasFixedAddress(ip netip.Addr) (bool, error) {
 func RenewFloating(link string, ip netip.Addr, lifetime time.Duration) error {
 	l, err := netlink.LinkByName(link)
 	if err == nil {
-		a := floating(ip)
+		a := floatingAddr(ip)
 		a.ValidLft = min(int(lifetime.Seconds()), maxFloatingLifetime)
 		a.PreferedLft = a.ValidLft
 		err = netlink.AddrReplace(l, a)
@@ -75,7 +75,7 @@ func RenewFloating(link string, ip netip.Addr, lifetime time.Duration) error {
 func RemoveFloating(link string, ip netip.Addr) error {
 	l, err := netlink.LinkByName(link)
 	if err == nil {
-		err = netlink.AddrDel(l, floating(ip))
+		err = netlink.AddrDel(l, floatingAddr(ip))
 	}
 	if err != nil && !errors.Is(err, unix.EADDRNOTAVAIL) {
 		return fmt.Errorf("remove %s from %s: %w", ip, link, err)
@@ -83,7 +83,7 @@ func RemoveFloating(link string, ip netip.Addr) error {
 	return nil
 }
 
-func floating(ip netip.Addr) *netlink.Addr {
+func floatingAddr(ip netip.Addr) *netlink.Addr {
 	return &netlink.Addr{IPNet: &net.IPNet{IP: ip.AsSlice(), Mask: net.CIDRMask(32, 32)}}
 }
 
@@ -107,7 +107,7 @@ func ProbeARP(ctx context.Context, link string, ip netip.Addr) (net.HardwareAddr
 	defer socket.Close()
 
 	// A probe has no sender address, so it changes no neighbour's cache (RFC 5227).
-	probe := gratuitous(l.HardwareAddr, ip)
+	probe := gratuitousARP(l.HardwareAddr, ip)
 	clear(probe[arpSenderIP:][:4])
 
 	frame := make([]byte, len(probe))

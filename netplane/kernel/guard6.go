@@ -92,33 +92,33 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	notToRouter := []expr.Any{load(1, expr.PayloadBaseLLHeader, 0, 6), &expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: g.Router}}
 	t.chains = []nftChain{
 		{name: "prerouting", hook: nftables.ChainHookPrerouting, priority: priority, rules: []nftRule{
-			rule("IPv6 from "+g.Taps+"*", isIPv6(), portBegins(expr.MetaKeyIIFNAME, g.Taps), verdict(expr.VerdictGoto, "source")),
+			rule("IPv6 from "+g.Taps+"*", isIPv6(), portHasPrefix(expr.MetaKeyIIFNAME, g.Taps), verdict(expr.VerdictGoto, "source")),
 		}},
 		{name: "discovery", rules: []nftRule{
 			rule("neighbour solicitation", isICMPv6(neighbourSolicitation), accept),
 			rule("router solicitation", isICMPv6(routerSolicitation), accept),
-			rule("DHCPv6 request", linkLocal, header(atDestination6, plan.DHCPServers6.AsSlice()...),
-				header(atNextHeader, unix.IPPROTO_UDP), header(atPayload6+2, be16(547)...), accept),
+			rule("DHCPv6 request", linkLocal, matchHeader(atDestination6, plan.DHCPServers6.AsSlice()...),
+				matchHeader(atNextHeader, unix.IPPROTO_UDP), matchHeader(atPayload6+2, be16(547)...), accept),
 			rule("other", drop),
 		}},
 		{name: "source", rules: []nftRule{
 			// Drop other multicast here, because br_netfilter would create its conntrack entry before any filter rule
 			// saw it.
 			rule("not to "+g.Router.String(), notToRouter, verdict(expr.VerdictGoto, "discovery")),
-			rule("own address", owns(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
-			rule("own prefix", owns(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
+			rule("own address", portOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
+			rule("own prefix", portOwnsAddress(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
 			rule("link-local", linkLocal, verdict(expr.VerdictGoto, "discovery")),
 			rule("services identify callers by address", addressIn(atDestination6, plan.Services6), drop),
 			rule("no source check", portIn(expr.MetaKeyIIFNAME, setUnchecked), accept),
 			rule("forged", drop),
 		}},
 		{name: "forward", hook: nftables.ChainHookForward, priority: priority, rules: []nftRule{
-			rule("IPv6 from tunnels", isIPv6(), portBegins(expr.MetaKeyIIFNAME, "vx-"), verdict(expr.VerdictGoto, "destination")),
+			rule("IPv6 from tunnels", isIPv6(), portHasPrefix(expr.MetaKeyIIFNAME, "vx-"), verdict(expr.VerdictGoto, "destination")),
 			rule("other IPv6 must be routed", isIPv6(), drop),
 		}},
 		{name: "destination", rules: []nftRule{
-			rule("own address", owns(expr.MetaKeyOIFNAME, atDestination6, setAddresses), accept),
-			rule("own prefix", owns(expr.MetaKeyOIFNAME, atDestination6, setPrefixes), accept),
+			rule("own address", portOwnsAddress(expr.MetaKeyOIFNAME, atDestination6, setAddresses), accept),
+			rule("own prefix", portOwnsAddress(expr.MetaKeyOIFNAME, atDestination6, setPrefixes), accept),
 			rule("no destination check", portIn(expr.MetaKeyOIFNAME, setUnchecked), accept),
 			rule("misdirected", drop),
 		}},
@@ -160,13 +160,13 @@ func hopTable(g *plan.Guard6) nftTable {
 // Duplicate address detection, whose source address is ::, gets no answer.
 func responderChain(bridge string, index int, router net.HardwareAddr) nftChain {
 	solicitation := slices.Concat(isIPv6(), isICMPv6(neighbourSolicitation))
-	valid := slices.Concat(solicitation, header(atHopLimit, 255), header(atPayload6+1, 0), []expr.Any{
+	valid := slices.Concat(solicitation, matchHeader(atHopLimit, 255), matchHeader(atPayload6+1, 0), []expr.Any{
 		load(1, expr.PayloadBaseNetworkHeader, atSource6, 16),
 		&expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: make([]byte, 16)},
 	})
 
 	const sourceOption, targetOption = 1, 2 // link-layer addresses, 8 bytes long
-	hasOption := slices.Concat(header(atPayloadLength, be16(atOption+8)...), header(atPayload6+atOption, sourceOption, 1))
+	hasOption := slices.Concat(matchHeader(atPayloadLength, be16(atOption+8)...), matchHeader(atPayload6+atOption, sourceOption, 1))
 	setOption := setICMPv6(atOption, slices.Concat([]byte{targetOption, 1}, router)...)
 	answer := answerSolicitation(index, router)
 
@@ -174,7 +174,7 @@ func responderChain(bridge string, index int, router net.HardwareAddr) nftChain 
 	comment := fmt.Sprintf("answer with %s on device %d", router, index)
 	return nftChain{name: bridge, hook: nftables.ChainHookIngress, device: bridge, rules: []nftRule{
 		rule(comment, valid, hasOption, setOption, answer),
-		rule(comment+", without an option", valid, header(atPayloadLength, be16(atOption)...), answer),
+		rule(comment+", without an option", valid, matchHeader(atPayloadLength, be16(atOption)...), answer),
 		rule("other solicitations", solicitation, verdict(expr.VerdictDrop, "")),
 	}}
 }
@@ -246,7 +246,7 @@ func setICMPv6(offset uint32, value ...byte) []expr.Any {
 }
 
 // matchHeader matches the bytes at an offset from the start of the IPv6 header.
-func header(offset uint32, value ...byte) []expr.Any {
+func matchHeader(offset uint32, value ...byte) []expr.Any {
 	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, uint32(len(value))), equals(value)}
 }
 
@@ -256,21 +256,21 @@ func isIPv6() []expr.Any {
 
 // isICMPv6 matches only messages that directly follow the IPv6 header.
 func isICMPv6(kind byte) []expr.Any {
-	return slices.Concat(header(atNextHeader, unix.IPPROTO_ICMPV6), header(atPayload6, kind))
+	return slices.Concat(matchHeader(atNextHeader, unix.IPPROTO_ICMPV6), matchHeader(atPayload6, kind))
 }
 
 // maskPrefix keeps only the first bits of the IPv6 address in a register.
-func mask(register uint32, bits int) expr.Any {
+func maskPrefix(register uint32, bits int) expr.Any {
 	return &expr.Bitwise{SourceRegister: register, DestRegister: register, Len: 16, Mask: net.CIDRMask(bits, 128), Xor: make([]byte, 16)}
 }
 
 // addressIn matches if the IPv6 address at a header offset is in p.
 func addressIn(offset uint32, p netip.Prefix) []expr.Any {
-	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, 16), mask(1, p.Bits()), equals(p.Addr().AsSlice())}
+	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, 16), maskPrefix(1, p.Bits()), equals(p.Addr().AsSlice())}
 }
 
 // portHasPrefix matches if the name of the incoming or outgoing device begins with prefix.
-func portBegins(port expr.MetaKey, prefix string) []expr.Any {
+func portHasPrefix(port expr.MetaKey, prefix string) []expr.Any {
 	return []expr.Any{&expr.Meta{Key: port, Register: 1}, equals([]byte(prefix))}
 }
 
@@ -281,10 +281,10 @@ func portIn(port expr.MetaKey, set string) []expr.Any {
 
 // portOwnsAddress matches if the device and the address at offset are a pair in set, which is setAddresses or
 // setPrefixes.
-func owns(port expr.MetaKey, offset uint32, set string) []expr.Any {
+func portOwnsAddress(port expr.MetaKey, offset uint32, set string) []expr.Any {
 	out := []expr.Any{&expr.Meta{Key: port, Register: 1}, load(2, expr.PayloadBaseNetworkHeader, offset, 16)}
 	if set == setPrefixes {
-		out = append(out, mask(2, plan.DelegatedBits))
+		out = append(out, maskPrefix(2, plan.DelegatedBits))
 	}
 	return append(out, &expr.Lookup{SourceRegister: 1, SetName: set})
 }

@@ -60,8 +60,8 @@ func (o Owner) mayBeMica() bool { return o.PID == 0 || o.uid == 0 || o.uid == os
 
 const (
 	// lockTimeout is how long LockHost waits for a previous owner to exit.
-	takeOver  = 3 * time.Second
-	lookAgain = 50 * time.Millisecond
+	lockTimeout       = 3 * time.Second
+	lockRetryInterval = 50 * time.Millisecond
 )
 
 // LockHost takes the lock for a name prefix on this host, or returns an *InUseError. A process must hold the lock
@@ -79,14 +79,14 @@ func LockHost(ctx context.Context, prefix string) (*HostLock, error) {
 		prefix = plan.DefaultPrefix
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, takeOver)
+	ctx, cancel := context.WithTimeout(ctx, lockTimeout)
 	defer cancel()
 	for {
 		l, err := tryLock(prefix)
 		if inUse := (*InUseError)(nil); !errors.As(err, &inUse) {
 			return l, err
 		}
-		if !backoff.Sleep(ctx, lookAgain) {
+		if !backoff.Sleep(ctx, lockRetryInterval) {
 			return nil, err
 		}
 	}
@@ -106,7 +106,7 @@ func tryLock(prefix string) (*HostLock, error) {
 		l = &HostLock{} // another user's process must not keep Mica from starting
 	}
 
-	o, ok, err := servingOwner(prefix)
+	o, ok, err := metadataServerOwner(prefix)
 	if err == nil && ok {
 		err = &InUseError{prefix, o}
 	}
@@ -124,7 +124,7 @@ func HostOwner(prefix string) (Owner, bool) {
 	if o, ok := lockOwner(prefix); ok && o.mayBeMica() {
 		return o, true
 	}
-	o, ok, _ := servingOwner(prefix)
+	o, ok, _ := metadataServerOwner(prefix)
 	return o, ok
 }
 
@@ -151,7 +151,7 @@ func bindLock(name string) (*HostLock, error) {
 
 // lockOwner finds the process that holds the lock.
 func lockOwner(prefix string) (Owner, bool) {
-	for line := range lines("/proc/thread-self/net/unix") { // Num RefCount Protocol Flags Type St Inode Path
+	for line := range fileLines("/proc/thread-self/net/unix") { // Num RefCount Protocol Flags Type St Inode Path
 		if f := strings.Fields(line); len(f) == 8 && f[7] == lockName(prefix) {
 			return socketOwner(f[6]), true
 		}
@@ -164,7 +164,7 @@ func lockOwner(prefix string) (Owner, bool) {
 const metadataListener = "FEA9FEA9:0050 00000000:0000 0A"
 
 // metadataServerOwner finds a process that serves instance metadata in one of the prefix's VPCs.
-func servingOwner(prefix string) (Owner, bool, error) {
+func metadataServerOwner(prefix string) (Owner, bool, error) {
 	k := &Kernel{cfg: Config{Prefix: prefix}}
 	names, err := k.ownNamespaces()
 	if err != nil {
@@ -174,7 +174,7 @@ func servingOwner(prefix string) (Owner, bool, error) {
 	for _, name := range names {
 		inode := ""
 		err := netns.In(name, func() error {
-			for line := range lines("/proc/thread-self/net/tcp") { // sl local remote st queues timer retransmits uid timeout inode
+			for line := range fileLines("/proc/thread-self/net/tcp") { // sl local remote st queues timer retransmits uid timeout inode
 				if f := strings.Fields(line); len(f) > 9 && strings.Join(f[1:4], " ") == metadataListener {
 					inode = f[9]
 				}
@@ -232,7 +232,7 @@ func publicCommand(args []string) string {
 }
 
 // fileLines yields the lines of a file, or nothing if the file cannot be read.
-func lines(path string) func(func(string) bool) {
+func fileLines(path string) func(func(string) bool) {
 	b, _ := os.ReadFile(path)
 	return strings.Lines(string(b))
 }

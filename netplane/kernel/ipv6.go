@@ -39,9 +39,9 @@ func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before set
 	// The IPv6 sets are created first and destroyed last. If they exist, an earlier agent process may have left IPv6
 	// rules.
 	if n.Guard6 == nil && before.hasIPv6() {
-		s := k.state(n.Name)
-		s.ipv6, s.wanted = true, false
-		if _, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge); err != nil {
+		s := k.tableCache(n.Name)
+		s.ipv6, s.valid = true, false
+		if _, err := k.applyTables(ctx, n.Name, n.Tables, n.BridgeTables); err != nil {
 			return nil, false, err
 		}
 		if err := errors.Join(k.applyGuard6(n.Name, nil), k.applyResponder(n.Name, nil)); err != nil {
@@ -62,7 +62,7 @@ func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before set
 		return nil, false, err
 	}
 
-	wrote, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
+	wrote, err := k.applyTables(ctx, n.Name, n.Tables, n.BridgeTables)
 	return before, changed || wrote, err
 }
 
@@ -127,13 +127,13 @@ func testIPv6() error {
 // tryIPv6 writes one of each kind of IPv6 object into the calling thread's namespace.
 func tryIPv6(ctx context.Context, n plan.Namespace) error {
 	// With legacyIPTables set, ip6tables-restore waits for the xtables lock. The nf_tables backend ignores that option.
-	k := &Kernel{legacy: true, log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
+	k := &Kernel{legacyIPTables: true, log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
 	n.Name = ""
 
 	if _, err := k.growSets(n); err != nil {
 		return err
 	}
-	if _, err := k.restore(ctx, k.state(""), plan.IPv6.Program(), "", plan.IPv6.Tables(n.Tables)); err != nil {
+	if _, err := k.syncTables(ctx, k.tableCache(""), plan.IPv6.Program(), "", plan.IPv6.Tables(n.Tables)); err != nil {
 		return err
 	}
 	if err := k.applyGuard6("", n.Guard6); err != nil {
@@ -143,7 +143,7 @@ func tryIPv6(ctx context.Context, n plan.Namespace) error {
 	if err := k.applyResponder("", n.Guard6); err != nil {
 		return err
 	}
-	return k.applyPolicies(n)
+	return k.applyRoutingRules(n)
 }
 
 // sampleHost returns the input for testIPv6: a VPC with IPv4, IPv6, and an instance that acts as a router.

@@ -202,11 +202,11 @@ func TestIPv6ConnectionsAreCarriedAndRevoked(t *testing.T) {
 			t.Fatalf("%s: connections work: %v, want %v\n%s", when, got, want, strings.Join(w.k.LastSteps(), "\n"))
 		}
 	}
-	flows, err := w.k.Flows(t.Context(), v.ID, b.iface.IPv6, block)
+	flows, err := w.k.ExportFlows(t.Context(), v.ID, b.iface.IPv6, block)
 	require.NoError(t, err)
 	w.sh(v.ID, "conntrack", "-F")
-	require.NoError(t, w.k.Carry(t.Context(), v.ID, b.iface.IPv6, flows, block))
-	require.NoError(t, w.k.Carry(t.Context(), v.ID, []netip.Addr{a.ip6(), c.ip6()}, flows)) // the flush has taken theirs too
+	require.NoError(t, w.k.ImportFlows(t.Context(), v.ID, b.iface.IPv6, flows, block))
+	require.NoError(t, w.k.ImportFlows(t.Context(), v.ID, []netip.Addr{a.ip6(), c.ip6()}, flows)) // the flush has taken theirs too
 	expect("after a migration", true, true, true)
 
 	v.Groups[0].Ingress = nil
@@ -264,8 +264,8 @@ func TestIPv6Boxes(t *testing.T) {
 	w.apply()
 	w.atRest("with boxes")
 	a := w.addGuest(v.ID, v.Interfaces[0])
-	node := w.namespace(plan.NATName(w.host.Prefix, v.Interfaces[1].ID), v.Interfaces[1])
-	endpoint := w.namespace(plan.NATName(w.host.Prefix, v.Interfaces[2].ID), v.Interfaces[2])
+	node := w.namespace(plan.ServiceNamespaceName(w.host.Prefix, v.Interfaces[1].ID), v.Interfaces[1])
+	endpoint := w.namespace(plan.ServiceNamespaceName(w.host.Prefix, v.Interfaces[2].ID), v.Interfaces[2])
 	for _, g := range []*guest{a, node, endpoint} {
 		g.listen(80)
 		g.listen(443)

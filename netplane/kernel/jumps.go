@@ -14,17 +14,17 @@ import (
 )
 
 // hostTables are the host's iptables tables that contain Mica's chains.
-var rootTables = []string{"filter", "nat"}
+var hostTables = []string{"filter", "nat"}
 
 // hostChains are the host's built-in chains that jump to Mica's chains.
-var rootChains = []string{"INPUT", "FORWARD", "POSTROUTING"}
+var hostChains = []string{"INPUT", "FORWARD", "POSTROUTING"}
 
 // otherMicaJump matches a jump to a chain of another Mica installation on this host. Such a jump may precede this
 // installation's jump.
-var otherJump = regexp.MustCompile(`^-j [A-Z][A-Z0-9-]*-(FORWARD|INPUT|POSTROUTING)$`)
+var otherMicaJump = regexp.MustCompile(`^-j [A-Z][A-Z0-9-]*-(FORWARD|INPUT|POSTROUTING)$`)
 
-func isOtherJump(rule string) bool {
-	return otherJump.MatchString(rule) && !strings.HasPrefix(rule, "-j DOCKER")
+func isOtherMicaJump(rule string) bool {
+	return otherMicaJump.MatchString(rule) && !strings.HasPrefix(rule, "-j DOCKER")
 }
 
 // jumpChanges are the differences between the actual and the planned jumps. A jump is a rule in one of the host's
@@ -45,13 +45,13 @@ func (c jumpChanges) none() bool { return len(c.obsolete)+len(c.missing)+len(c.m
 
 // diffJumps returns the changes that put each of Mica's jumps before all rules of other programs. Otherwise a rule of
 // Docker or firewalld could accept or drop a guest's packet first.
-func diffJumps(r plan.HostNamespace, read chainsAsRead) jumpChanges {
+func diffJumps(r plan.HostNamespace, read savedTables) jumpChanges {
 	var c jumpChanges
-	for _, table := range rootTables {
-		for _, chain := range rootChains {
+	for _, table := range hostTables {
+		for _, chain := range hostChains {
 			for _, rule := range read.rules(table, chain) {
 				to, isJump := strings.CutPrefix(rule, "-j ")
-				if j := (plan.Jump{Table: table, Chain: chain, To: to}); isJump && isOurs(r, to) && !slices.Contains(r.Jumps, j) {
+				if j := (plan.Jump{Table: table, Chain: chain, To: to}); isJump && isMicaChain(r, to) && !slices.Contains(r.Jumps, j) {
 					c.obsolete = append(c.obsolete, j)
 				}
 			}
@@ -63,7 +63,7 @@ func diffJumps(r plan.HostNamespace, read chainsAsRead) jumpChanges {
 		for _, rule := range read.rules(j.Table, j.Chain) {
 			if rule == "-j "+j.To {
 				copies, behindForeign = copies+1, sawForeign
-			} else if !isOtherJump(rule) {
+			} else if !isOtherMicaJump(rule) {
 				sawForeign = true
 			}
 		}

@@ -46,37 +46,37 @@ type Config struct {
 // Kernel applies plans. Its methods may be called from any goroutine; changes are
 // made one at a time.
 type Kernel struct {
-	cfg    Config
-	log    *slog.Logger
-	legacy bool // iptables uses its old backend, which has no generation number
+	cfg            Config
+	log            *slog.Logger
+	legacyIPTables bool // iptables uses its old backend, which has no generation number
 
-	mu      sync.Mutex
-	desired plan.Desired
-	applied map[string]plan.Namespace // by VPC ID; only VPCs whose plans were applied completely
-	tables  map[string]*tableState    // by namespace; "" is the host's namespace
-	counts  Counts
-	steps   []string     // the changes that the last operation made
-	crash   func() error // for tests: called before each step, and an error aborts the step
-	old     bool         // for tests: simulates a kernel that silently ignores the "locked" port flag
-	settled bool         // the last plan was applied without errors, except errors in single VPCs
-	later   []difference // changes that Amend has made, but that are not yet merged into desired
+	mu            sync.Mutex
+	desired       plan.Desired
+	applied       map[string]plan.Namespace // by VPC ID; only VPCs whose plans were applied completely
+	tables        map[string]*tableState    // by namespace; "" is the host's namespace
+	counts        Counts
+	steps         []string     // the changes that the last operation made
+	crashHook     func() error // for tests: called before each step, and an error aborts the step
+	noLockedPorts bool         // for tests: simulates a kernel that silently ignores the "locked" port flag
+	inSync        bool         // the last plan was applied without errors, except errors in single VPCs
+	pendingDeltas []planDelta  // changes that Amend has made, but that are not yet merged into desired
 	// By VPC ID: the addresses whose connections may no longer be allowed; nil means all.
-	revoked     map[string]map[netip.Addr]bool
-	models      map[string]plan.VPC          // by VPC ID: the input of the last plan that was applied
-	lapsed      map[string][]plan.LapsedRule // by VPC ID: deleted security group rules that still keep connections open
-	paused      map[string][]paused          // by VPC ID: connections that resume if their rule is added again
-	savedLapsed map[string][]plan.LapsedRule // the content of removedRulesFile
-	host        *os.File                     // the host's network namespace; open only while a plan is being applied
+	pendingRevocations map[string]map[netip.Addr]bool
+	vpcModels          map[string]plan.VPC           // by VPC ID: the input of the last plan that was applied
+	removedRules       map[string][]plan.RemovedRule // by VPC ID: deleted security group rules that still keep connections open
+	paused             map[string][]pausedFlow       // by VPC ID: connections that resume if their rule is added again
+	savedRemovedRules  map[string][]plan.RemovedRule // the content of removedRulesFile
+	hostNetns          *os.File                      // the host's network namespace; open only while a plan is being applied
 
 	// By interface ID: service namespaces (NAT gateways, load balancer nodes, endpoints) that were applied completely.
-	nats map[string]bool
-	lan  lanState
+	appliedServices map[string]bool
+	lan             lanState
 
-	redirects map[string]string // by namespace and port index: the traffic redirects that the port is known to have
-	unshaped  bool              // the warning that this kernel cannot limit bandwidth has been logged
+	redirects       map[string]string // by namespace and port index: the traffic redirects that the port is known to have
+	warnedNoShaping bool              // the warning that this kernel cannot limit bandwidth has been logged
 
-	unmetered bool       // the kernel cannot count data transfer
-	retired   []Transfer // the last data transfer counters of deleted namespaces
+	cannotMeter   bool       // the kernel cannot count data transfer
+	finalReadings []Transfer // the last data transfer counters of deleted namespaces
 }
 
 // Counts are statistics of a Kernel's work since it was created.
@@ -108,10 +108,10 @@ func New(cfg Config) (*Kernel, error) {
 	cfg.StateDir = cmp.Or(cfg.StateDir, defaultStateDir)
 	k := &Kernel{
 		cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()),
-		applied: map[string]plan.Namespace{}, tables: map[string]*tableState{}, redirects: map[string]string{}, revoked: map[string]map[netip.Addr]bool{}, nats: map[string]bool{},
-		models: map[string]plan.VPC{}, paused: map[string][]paused{},
+		applied: map[string]plan.Namespace{}, tables: map[string]*tableState{}, redirects: map[string]string{}, pendingRevocations: map[string]map[netip.Addr]bool{}, appliedServices: map[string]bool{},
+		vpcModels: map[string]plan.VPC{}, paused: map[string][]pausedFlow{},
 	}
-	k.loadLapsed()
+	k.loadRemovedRules()
 
 	for _, p := range programs {
 		if _, err := exec.LookPath(p); err != nil {
@@ -127,7 +127,7 @@ func New(cfg Config) (*Kernel, error) {
 	if err != nil {
 		return nil, fmt.Errorf("iptables --version: %w", err)
 	}
-	k.legacy = bytes.Contains(version, []byte("legacy"))
+	k.legacyIPTables = bytes.Contains(version, []byte("legacy"))
 
 	for _, m := range []string{"bridge", "nf_conntrack", "ip_set", "tun", "veth", "vxlan", "sch_tbf", "sch_ingress", "cls_u32", "act_mirred"} {
 		loadModule(m)
@@ -182,9 +182,9 @@ func (k *Kernel) LastSteps() []string {
 
 // runStep makes one change to the kernel by calling fn. what describes the change in the log, in LastSteps and in the
 // error.
-func (k *Kernel) do(what string, fn func() error) error {
-	if k.crash != nil {
-		if err := k.crash(); err != nil {
+func (k *Kernel) runStep(what string, fn func() error) error {
+	if k.crashHook != nil {
+		if err := k.crashHook(); err != nil {
 			return err
 		}
 	}
@@ -202,14 +202,14 @@ func (k *Kernel) do(what string, fn func() error) error {
 // restoreArgs returns the arguments that make iptables-restore change only the chains in its input. Without --noflush,
 // it would empty the whole table.
 func (k *Kernel) restoreArgs() []string {
-	if k.legacy {
+	if k.legacyIPTables {
 		return []string{"--noflush", "--wait", strconv.Itoa(lockWait)}
 	}
 	return []string{"--noflush"}
 }
 
 // runCommand runs a program in the calling thread's network namespace, and returns its standard output.
-func (k *Kernel) run(ctx context.Context, input, name string, args ...string) (string, error) {
+func (k *Kernel) runCommand(ctx context.Context, input, name string, args ...string) (string, error) {
 	k.counts.Execs++
 	cmd := exec.CommandContext(ctx, name, args...)
 	var out, errout bytes.Buffer

@@ -23,8 +23,8 @@ import (
 // lanState caches the state of the local network interfaces. Such an interface attaches a guest directly to a physical
 // LAN instead of a VPC. All their devices are in one namespace, the LAN namespace.
 type lanState struct {
-	applied  plan.LANNamespace // the last plan whose firewall rules were written
-	noAccept bool              // the host's FORWARD chains are known to have no rules that accept LAN traffic
+	applied       plan.LANNamespace // the last plan whose firewall rules were written
+	noAcceptRules bool              // the host's FORWARD chains are known to have no rules that accept LAN traffic
 }
 
 // lanLinks are the devices that Mica creates in the LAN namespace, except taps.
@@ -51,7 +51,7 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 		if len(interfaces) == 0 {
 			return nil
 		}
-		if err := k.do("create namespace "+name, func() error { return netns.Create(name) }); err != nil {
+		if err := k.runStep("create namespace "+name, func() error { return netns.Create(name) }); err != nil {
 			return err
 		}
 	}
@@ -72,7 +72,7 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 		if err := k.applySysctls(n.Sysctls, name); err != nil {
 			return err
 		}
-		_, err = k.applyTables(ctx, name, nil, n.Bridge)
+		_, err = k.applyTables(ctx, name, nil, n.BridgeTables)
 		return err
 	})
 	if err != nil {
@@ -81,7 +81,7 @@ func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) 
 	}
 	k.lan.applied = n
 
-	errs := []error{k.applyLANAccept(ctx, n.Accept != nil)}
+	errs := []error{k.applyLANAccept(ctx, n.HostAcceptRules != nil)}
 	for _, v := range n.VLANs {
 		errs = append(errs, k.applyVLAN(v, name))
 	}
@@ -184,7 +184,7 @@ func (k *Kernel) createIn(namespace, name string, link func(netlink.NsFd) netlin
 		return err
 	}
 	defer ns.Close()
-	return k.do("create link "+name+in(namespace), func() error { return netlink.LinkAdd(link(netlink.NsFd(ns.Fd()))) })
+	return k.runStep("create link "+name+in(namespace), func() error { return netlink.LinkAdd(link(netlink.NsFd(ns.Fd()))) })
 }
 
 // applyVLAN creates a VLAN device and brings it up. It runs in the host's namespace.
@@ -232,7 +232,7 @@ func (k *Kernel) createUplink(p plan.LANPort, namespace string) error {
 		if err != nil {
 			return fmt.Errorf("link %s: %w", p.VLAN, err)
 		}
-		return k.do("create link "+u.Name+in(namespace), func() error { return netlink.LinkAdd(macvlan(vlan.Attrs().Index, nil)) })
+		return k.runStep("create link "+u.Name+in(namespace), func() error { return netlink.LinkAdd(macvlan(vlan.Attrs().Index, nil)) })
 	})
 }
 
@@ -243,12 +243,12 @@ func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 	if !hasLink(namespace, u.Name) {
 		// Left over from a LAN namespace that was deleted but is still in use.
 		if stale, err := netlink.LinkByName(u.Peer); err == nil {
-			if err := k.do("delete link "+u.Peer, func() error { return netlink.LinkDel(stale) }); err != nil {
+			if err := k.runStep("delete link "+u.Peer, func() error { return netlink.LinkDel(stale) }); err != nil {
 				return err
 			}
 		}
 		pair := plan.Link{Name: u.Peer, MAC: u.PeerMAC, MTU: u.MTU, Peer: u.Name}
-		if err := k.do("create link "+u.Peer, func() error { return createVeth(pair, namespace) }); err != nil {
+		if err := k.runStep("create link "+u.Peer, func() error { return createVeth(pair, namespace) }); err != nil {
 			return err
 		}
 	}
@@ -262,7 +262,7 @@ func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
 	}
 
 	if peer.Attrs().MasterIndex != p.Device.Index {
-		err := k.do(fmt.Sprintf("put %s into %s", u.Peer, p.Device.Name), func() error { return netlink.LinkSetMasterByIndex(peer, p.Device.Index) })
+		err := k.runStep(fmt.Sprintf("put %s into %s", u.Peer, p.Device.Name), func() error { return netlink.LinkSetMasterByIndex(peer, p.Device.Index) })
 		if err != nil {
 			return err
 		}
@@ -291,7 +291,7 @@ func (k *Kernel) applyLANPort(p plan.LANPort, namespace string) error {
 func (k *Kernel) applyLANBridge(p plan.LANPort, namespace string) (netlink.Link, error) {
 	bridge, err := netlink.LinkByName(p.Bridge.Name)
 	if _, missing := errors.AsType[netlink.LinkNotFoundError](err); missing {
-		if err := k.do("create link "+p.Bridge.Name+in(namespace), func() error { return createBridge(p.Bridge) }); err != nil {
+		if err := k.runStep("create link "+p.Bridge.Name+in(namespace), func() error { return createBridge(p.Bridge) }); err != nil {
 			return nil, err
 		}
 		bridge, err = netlink.LinkByName(p.Bridge.Name)
@@ -306,7 +306,7 @@ func (k *Kernel) applyLANBridge(p plan.LANPort, namespace string) (netlink.Link,
 func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namespace string) error {
 	a := link.Attrs()
 	if a.MasterIndex != bridge.Attrs().Index {
-		err := k.do(fmt.Sprintf("put %s into %s%s", a.Name, p.Bridge.Name, in(namespace)), func() error { return netlink.LinkSetMaster(link, bridge) })
+		err := k.runStep(fmt.Sprintf("put %s into %s%s", a.Name, p.Bridge.Name, in(namespace)), func() error { return netlink.LinkSetMaster(link, bridge) })
 		if err != nil {
 			return err
 		}
@@ -316,8 +316,8 @@ func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namesp
 	if err != nil {
 		return err
 	}
-	if !state.has(a.Index, lanPortFlags) {
-		if err := k.do("set flags of "+a.Name+in(namespace), func() error { return nlmsg.SetPortFlags(a.Index, lanPortFlags) }); err != nil {
+	if !state.hasFlags(a.Index, lanPortFlags) {
+		if err := k.runStep("set flags of "+a.Name+in(namespace), func() error { return nlmsg.SetPortFlags(a.Index, lanPortFlags) }); err != nil {
 			return err
 		}
 	}
@@ -355,10 +355,10 @@ func (k *Kernel) moveLANTap(p plan.LANPort) error {
 // applyLANAccept adds or removes the rules in the host's FORWARD chains that accept the IPv4 and IPv6 traffic of veth
 // uplinks. With br_netfilter, bridged frames pass those chains, whose policy may be DROP.
 func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
-	if !wanted && k.lan.noAccept {
+	if !wanted && k.lan.noAcceptRules {
 		return nil
 	}
-	k.lan.noAccept = false
+	k.lan.noAcceptRules = false
 
 	for program, protocol := range map[string]iptables.Protocol{"iptables": iptables.ProtocolIPv4, "ip6tables": iptables.ProtocolIPv6} {
 		if _, err := exec.LookPath(program); err != nil {
@@ -382,7 +382,7 @@ func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
 		}
 	}
 
-	k.lan.noAccept = !wanted
+	k.lan.noAcceptRules = !wanted
 	return nil
 }
 

@@ -82,16 +82,16 @@ func CheckLAN(l plan.LAN, links plan.HostLinks) error {
 
 var (
 	lacksVLANs = sync.OnceValue(func() bool {
-		return lacksKind(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Vlan{LinkAttrs: a, VlanId: 1} })
+		return lacksLinkType(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Vlan{LinkAttrs: a, VlanId: 1} })
 	})
 	lacksMacvlans = sync.OnceValue(func() bool {
-		return lacksKind(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Macvlan{LinkAttrs: a} })
+		return lacksLinkType(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Macvlan{LinkAttrs: a} })
 	})
 )
 
 // lacksLinkType reports whether the kernel lacks support for a type of device. It tries to create such a device in a
 // temporary namespace.
-func lacksKind(link func(netlink.LinkAttrs) netlink.Link) bool {
+func lacksLinkType(link func(netlink.LinkAttrs) netlink.Link) bool {
 	err := netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return err

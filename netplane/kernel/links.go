@@ -57,7 +57,7 @@ func (k *Kernel) applyLinks(n plan.Namespace) error {
 	for _, l := range n.Links {
 		link := have[l.Name]
 		if link == nil {
-			err := k.do("create link "+l.Name+in(n.Name), func() error { return createBridge(l) })
+			err := k.runStep("create link "+l.Name+in(n.Name), func() error { return createBridge(l) })
 			if err != nil {
 				return err
 			}
@@ -131,7 +131,7 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 		}
 		if p.Rate != (plan.Rate{}) {
 			wanted[plan.RateName(p.Shaper)] = "ifb"
-			if p.Shared {
+			if p.SharesRate {
 				wanted[plan.SharedRateName(p.Shaper)] = "ifb"
 			}
 		}
@@ -158,13 +158,13 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 func (k *Kernel) removeLink(link netlink.Link, namespace string) error {
 	a := link.Attrs()
 	if link.Type() != "tuntap" || !tapBusy(a.Name) {
-		return k.do("delete link "+a.Name+in(namespace), func() error { return netlink.LinkDel(link) })
+		return k.runStep("delete link "+a.Name+in(namespace), func() error { return netlink.LinkDel(link) })
 	}
 
 	if a.Flags&net.FlagUp == 0 && a.MasterIndex == 0 {
 		return nil
 	}
-	return k.do("cut off "+a.Name+in(namespace), func() error {
+	return k.runStep("cut off "+a.Name+in(namespace), func() error {
 		if err := netlink.LinkSetDown(link); err != nil {
 			return err
 		}
@@ -188,7 +188,7 @@ func createBridge(l plan.Link) error {
 func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, namespace string) error {
 	a := link.Attrs()
 	if len(mac) > 0 && !bytes.Equal(a.HardwareAddr, mac) {
-		err := k.do(fmt.Sprintf("set mac %s of %s%s", mac, a.Name, in(namespace)), func() error {
+		err := k.runStep(fmt.Sprintf("set mac %s of %s%s", mac, a.Name, in(namespace)), func() error {
 			return netlink.LinkSetHardwareAddr(link, mac)
 		})
 		if err != nil {
@@ -197,7 +197,7 @@ func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, nam
 	}
 
 	if mtu > 0 && a.MTU != mtu {
-		err := k.do(fmt.Sprintf("set mtu %d of %s%s", mtu, a.Name, in(namespace)), func() error {
+		err := k.runStep(fmt.Sprintf("set mtu %d of %s%s", mtu, a.Name, in(namespace)), func() error {
 			return netlink.LinkSetMTU(link, mtu)
 		})
 		if err != nil {
@@ -208,7 +208,7 @@ func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, nam
 	if a.Flags&net.FlagUp != 0 {
 		return nil
 	}
-	return k.do("bring up "+a.Name+in(namespace), func() error { return netlink.LinkSetUp(link) })
+	return k.runStep("bring up "+a.Name+in(namespace), func() error { return netlink.LinkSetUp(link) })
 }
 
 // applyAddresses gives a device the IP addresses that n has for it, and removes all others except loopback addresses.
@@ -233,7 +233,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 			delete(have, a.Prefix)
 			continue
 		}
-		err := k.do(fmt.Sprintf("add address %s to %s%s", a.Prefix, name, in(n.Name)), func() error {
+		err := k.runStep(fmt.Sprintf("add address %s to %s%s", a.Prefix, name, in(n.Name)), func() error {
 			addr := &netlink.Addr{IPNet: ipnet(a.Prefix)}
 			if a.Prefix.Addr().Is6() {
 				// Skip duplicate address detection, so that the address works before the link has a carrier.
@@ -247,7 +247,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	}
 
 	for p, a := range have {
-		err := k.do(fmt.Sprintf("remove address %s from %s%s", p, name, in(n.Name)), func() error { return netlink.AddrDel(link, &a) })
+		err := k.runStep(fmt.Sprintf("remove address %s from %s%s", p, name, in(n.Name)), func() error { return netlink.AddrDel(link, &a) })
 		if err != nil {
 			return err
 		}
@@ -269,7 +269,7 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 	name := link.Attrs().Name
 	have := map[string]bool{}
 	for _, r := range routes {
-		if !ours(r) {
+		if !isManagedRoute(r) {
 			continue
 		}
 		as := routeOf(r, name)
@@ -277,7 +277,7 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 			have[as.String()] = true
 			continue
 		}
-		if err := k.do("delete route "+as.String()+in(namespace), func() error { return netlink.RouteDel(&r) }); err != nil {
+		if err := k.runStep("delete route "+as.String()+in(namespace), func() error { return netlink.RouteDel(&r) }); err != nil {
 			return err
 		}
 	}
@@ -352,7 +352,7 @@ func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, names
 
 func (k *Kernel) setNeighbour(link netlink.Link, n plan.Neighbour, namespace string) error {
 	a := link.Attrs()
-	return k.do(fmt.Sprintf("set neighbour %s = %s on %s%s", n.IP, n.MAC, a.Name, in(namespace)), func() error {
+	return k.runStep(fmt.Sprintf("set neighbour %s = %s on %s%s", n.IP, n.MAC, a.Name, in(namespace)), func() error {
 		return netlink.NeighSet(&netlink.Neigh{
 			LinkIndex: a.Index, Family: addressFamily(plan.FamilyOf(n.IP)), State: netlink.NUD_PERMANENT,
 			IP: n.IP.AsSlice(), HardwareAddr: n.MAC,
@@ -362,7 +362,7 @@ func (k *Kernel) setNeighbour(link netlink.Link, n plan.Neighbour, namespace str
 
 func (k *Kernel) deleteNeighbour(link netlink.Link, ip netip.Addr, namespace string) error {
 	a := link.Attrs()
-	return k.do(fmt.Sprintf("delete neighbour %s on %s%s", ip, a.Name, in(namespace)), func() error {
+	return k.runStep(fmt.Sprintf("delete neighbour %s on %s%s", ip, a.Name, in(namespace)), func() error {
 		return netlink.NeighDel(&netlink.Neigh{LinkIndex: a.Index, Family: addressFamily(plan.FamilyOf(ip)), IP: ip.AsSlice()})
 	})
 }

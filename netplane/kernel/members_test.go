@@ -27,7 +27,7 @@ func TestGuestsDoNotPassForTheirHost(t *testing.T) {
 	const second = "192.168.7.77" // a second address of the other host
 	a, b := s.hosts[0], &guest{w: s.hosts[1], name: "", ns: *s.hosts[1].home}
 	b.in(func() { require.NoError(t, run("ip", "addr", "add", second+"/24", "dev", "eth0")) })
-	a.host.Members = []netip.Addr{addr(hostA), addr(hostB), addr(second)}
+	a.host.ClusterAddresses = []netip.Addr{addr(hostA), addr(hostB), addr(second)}
 	s.apply()
 	var g *guest
 	a.onHost(func() { g = a.addGuest(vpcID(8), s.vpcs[0].Interfaces[0]) })

@@ -26,7 +26,7 @@ const (
 )
 
 // maxFinalReadings limits how many readings of deleted namespaces are kept.
-const maxRetired = 10_000
+const maxFinalReadings = 10_000
 
 var emptyMeter = nftTable{family: nftables.TableFamilyINet, name: "mica-meter"}
 
@@ -46,7 +46,7 @@ func meterTable(m plan.Meter) nftTable {
 	count := func(name string) []expr.Any {
 		return []expr.Any{&expr.Objref{Type: int(nftables.ObjTypeCounter), Name: name}}
 	}
-	fromSubnet := portBegins(expr.MetaKeyIIFNAME, "br-")
+	fromSubnet := portHasPrefix(expr.MetaKeyIIFNAME, "br-")
 	notFrom := func(zone string) []expr.Any {
 		if m.Zones[zone] == nil {
 			return nil
@@ -56,9 +56,9 @@ func meterTable(m plan.Meter) nftTable {
 
 	const afterFilter = 100 // run after the filter table, so that dropped packets are not counted
 	forward := nftChain{name: "forward", hook: nftables.ChainHookForward, priority: afterFilter, rules: []nftRule{
-		rule("to the internet", portBegins(expr.MetaKeyOIFNAME, portKey(plan.GatewayLink)), count(countOut)),
-		rule("from the internet", portBegins(expr.MetaKeyIIFNAME, portKey(plan.GatewayLink)), count(countIn)),
-		rule("to a peer", portBegins(expr.MetaKeyOIFNAME, "px-"), fromSubnet, verdict(expr.VerdictJump, "peers")),
+		rule("to the internet", portHasPrefix(expr.MetaKeyOIFNAME, portKey(plan.GatewayLink)), count(countOut)),
+		rule("from the internet", portHasPrefix(expr.MetaKeyIIFNAME, portKey(plan.GatewayLink)), count(countIn)),
+		rule("to a peer", portHasPrefix(expr.MetaKeyOIFNAME, "px-"), fromSubnet, verdict(expr.VerdictJump, "peers")),
 	}}
 
 	for _, mac := range m.NATs {
@@ -77,7 +77,7 @@ func meterTable(m plan.Meter) nftTable {
 
 	peers := nftChain{name: "peers"}
 	for _, p := range m.Peers {
-		toPeer := portBegins(expr.MetaKeyOIFNAME, portKey(p.Link))
+		toPeer := portHasPrefix(expr.MetaKeyOIFNAME, portKey(p.Link))
 		peers.rules = append(peers.rules, rule(fmt.Sprint(p), toPeer, destinationIn(p.Block), notFrom(p.Zone), count(countZone)))
 	}
 	t.chains = []nftChain{forward, peers}
@@ -99,7 +99,7 @@ func destinationIn(block netip.Prefix) []expr.Any {
 // applyMeter writes the meter of the calling thread's namespace. If the kernel lacks a feature that the meter needs,
 // metering is turned off, because the VPC must still work.
 func (k *Kernel) applyMeter(n plan.Namespace) error {
-	if k.unmetered {
+	if k.cannotMeter {
 		return nil
 	}
 
@@ -107,7 +107,7 @@ func (k *Kernel) applyMeter(n plan.Namespace) error {
 	for _, lack := range []error{unix.EOPNOTSUPP, unix.EAFNOSUPPORT, unix.ENOENT, unix.EINVAL} {
 		if errors.Is(err, lack) {
 			k.log.Warn("this kernel cannot count data transfer, so it is not charged; load the module nf_tables and restart the agent", "err", err)
-			k.unmetered = true
+			k.cannotMeter = true
 			return nil
 		}
 	}
@@ -128,7 +128,7 @@ func readCounters(conn *nftables.Conn, table *nftables.Table) (map[string]uint64
 // readMeter returns the reading of a VPC's meter, or an empty list if the meter has counted nothing.
 func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 	t := Transfer{VPC: strings.TrimPrefix(namespace, k.cfg.Prefix+"-")}
-	if k.unmetered || !strings.HasPrefix(t.VPC, "vpc-") || !netns.Exists(namespace) {
+	if k.cannotMeter || !strings.HasPrefix(t.VPC, "vpc-") || !netns.Exists(namespace) {
 		return nil, nil
 	}
 
@@ -146,13 +146,13 @@ func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
 }
 
 // saveFinalReading keeps the last reading of a namespace that is about to be deleted.
-func (k *Kernel) retireMeter(namespace string) {
+func (k *Kernel) saveFinalReading(namespace string) {
 	last, err := k.readMeter(namespace)
-	if err != nil || len(k.retired) == maxRetired {
+	if err != nil || len(k.finalReadings) == maxFinalReadings {
 		k.log.Warn("the last data transfer of a VPC is not charged", "namespace", namespace, "err", err)
 		return
 	}
-	k.retired = append(k.retired, last...)
+	k.finalReadings = append(k.finalReadings, last...)
 }
 
 // Transfers reads all meters. The list begins with the final readings of deleted namespaces, and retired is their
@@ -161,18 +161,18 @@ func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 
-	all = slices.Clone(k.retired)
+	all = slices.Clone(k.finalReadings)
 	names, err := k.ownNamespaces()
 	for _, name := range names {
 		read, failure := k.readMeter(name)
 		all, err = append(all, read...), errors.Join(err, failure)
 	}
-	return all, len(k.retired), err
+	return all, len(k.finalReadings), err
 }
 
 // ForgetRetired drops the oldest readings of deleted namespaces.
 func (k *Kernel) ForgetRetired(n int) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.retired = slices.Delete(k.retired, 0, n)
+	k.finalReadings = slices.Delete(k.finalReadings, 0, n)
 }

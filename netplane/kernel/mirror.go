@@ -47,11 +47,11 @@ func (k *Kernel) applyMirror(tap netlink.Link, p plan.Port, state portState, nam
 	if err := k.removeMirrorFilters(tap, namespace); err != nil {
 		return err
 	}
-	return k.do("mirror "+p.Name+in(namespace), func() error { return buildMirror(tap, p, stamp) })
+	return k.runStep("mirror "+p.Name+in(namespace), func() error { return buildMirror(tap, p, stamp) })
 }
 
 // logMirrorError logs a mirror's failure, which must not take the guest's network down. The next Apply tries again.
-func (k *Kernel) tolerateMirror(p plan.Port, err error) {
+func (k *Kernel) logMirrorError(p plan.Port, err error) {
 	if err != nil {
 		k.log.Warn("traffic is not mirrored; the kernel needs cls_bpf and act_mirred", "interface_id", p.ENI, "err", err)
 	}
@@ -150,7 +150,7 @@ func buildMirrorSender(m plan.Mirror, vpc int) error {
 
 	// With permanent neighbour entries and no IPv6 address, the namespace sends no ARP or neighbour discovery packets.
 	err = errors.Join(
-		withoutIPv6Address(out), netlink.AddrAdd(out, &netlink.Addr{IPNet: ipnet(netip.PrefixFrom(m.Source, 32))}), netlink.LinkSetUp(out))
+		disableLinkLocal(out), netlink.AddrAdd(out, &netlink.Addr{IPNet: ipnet(netip.PrefixFrom(m.Source, 32))}), netlink.LinkSetUp(out))
 	for _, c := range m.Copies {
 		if err != nil || !c.Target.IsValid() {
 			continue
@@ -189,7 +189,7 @@ func startCopy(tap netlink.Link, m plan.Mirror, index int) error {
 
 	// The all-zero MAC is a VXLAN device's default entry, which applies to every frame.
 	everyMAC := plan.FDBEntry{MAC: make(net.HardwareAddr, 6), Host: c.Target, Port: plan.MirrorPort}
-	err = errors.Join(addFDBEntry(device.Attrs().Index, everyMAC, unix.NLM_F_APPEND), withoutIPv6Address(device), withoutOffloads(c.Link), netlink.LinkSetUp(device))
+	err = errors.Join(addFDBEntry(device.Attrs().Index, everyMAC, unix.NLM_F_APPEND), disableLinkLocal(device), disableOffloads(c.Link), netlink.LinkSetUp(device))
 	if err != nil {
 		return err
 	}
@@ -208,14 +208,14 @@ func (k *Kernel) removeMirrors(d plan.Desired) error {
 	errs, wanted := []error{err}, d.MirrorNamespaces()
 	for _, name := range names {
 		if id, ours := strings.CutPrefix(name, k.cfg.Prefix+"-mirror-"); ours && len(id) == 17 && !slices.Contains(wanted, name) {
-			errs = append(errs, k.do("delete namespace "+name, func() error { return netns.Delete(name) }))
+			errs = append(errs, k.runStep("delete namespace "+name, func() error { return netns.Delete(name) }))
 		}
 	}
 	return errors.Join(errs...)
 }
 
 // disableLinkLocal keeps a device from getting an IPv6 link-local address, so that it sends no packets by itself.
-func withoutIPv6Address(link netlink.Link) error {
+func disableLinkLocal(link netlink.Link) error {
 	const none = 1 // IN6_ADDR_GEN_MODE_NONE
 	err := netlink.LinkSetIP6AddrGenMode(link, none)
 	if errors.Is(err, unix.EAFNOSUPPORT) {

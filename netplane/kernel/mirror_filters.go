@@ -28,7 +28,7 @@ func mirrorFilters(tap netlink.Link) (found []netlink.Filter, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("list the filters of %s: %w", tap.Attrs().Name, err)
 		}
-		found = append(found, only(filters, func(f netlink.Filter) bool { return f.Type() == "bpf" })...)
+		found = append(found, filterSlice(filters, func(f netlink.Filter) bool { return f.Type() == "bpf" })...)
 	}
 	return found, nil
 }
@@ -38,7 +38,7 @@ func (k *Kernel) removeMirrorFilters(tap netlink.Link, namespace string) error {
 	for _, f := range filters {
 		attrs := *f.Attrs()
 		attrs.Handle = 0 // handle 0 deletes all filters of this priority
-		err = errors.Join(err, k.do("stop mirroring "+tap.Attrs().Name+in(namespace), func() error {
+		err = errors.Join(err, k.runStep("stop mirroring "+tap.Attrs().Name+in(namespace), func() error {
 			return netlink.FilterDel(&netlink.GenericFilter{FilterAttrs: attrs, FilterType: "bpf"})
 		}))
 	}
@@ -58,7 +58,7 @@ func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf
 	}
 
 	// Filters attach to a clsact qdisc, which has a hook for each direction.
-	if err := netlink.QdiscAdd(hook("clsact", tap.Attrs().Index)); err != nil && !errors.Is(err, unix.EEXIST) {
+	if err := netlink.QdiscAdd(filterQdisc("clsact", tap.Attrs().Index)); err != nil && !errors.Is(err, unix.EEXIST) {
 		return fmt.Errorf("add the clsact qdisc: %w", err)
 	}
 
@@ -87,17 +87,17 @@ func injectAt(veth, tap netlink.Link) error {
 	index, redirect := veth.Attrs().Index, netlink.NewMirredAction(tap.Attrs().Index)
 	redirect.MirredAction = netlink.TCA_INGRESS_REDIR
 	return errors.Join(
-		netlink.QdiscAdd(hook("clsact", index)),
+		netlink.QdiscAdd(filterQdisc("clsact", index)),
 		netlink.FilterAdd(&netlink.U32{
 			FilterAttrs: netlink.FilterAttrs{LinkIndex: index, Parent: netlink.HANDLE_MIN_INGRESS, Priority: 1, Protocol: unix.ETH_P_ALL},
 			Actions:     []netlink.Action{redirect},
 		}),
-		withoutIPv6Address(veth), netlink.LinkSetUp(veth))
+		disableLinkLocal(veth), netlink.LinkSetUp(veth))
 }
 
 // disableOffloads makes the kernel compute checksums and split large TCP segments before a device encapsulates them.
 // Otherwise the tunnel between hosts would add a second level of offloading, which Linux does not support.
-func withoutOffloads(name string) error {
+func disableOffloads(name string) error {
 	ethtool, err := netlink.GenlFamilyGet(unix.ETHTOOL_GENL_NAME)
 	if err != nil {
 		return fmt.Errorf("find the ethtool netlink family: %w", err)

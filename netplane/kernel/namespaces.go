@@ -16,8 +16,8 @@ func (k *Kernel) InNamespace(vpcID string, fn func() error) error {
 
 // InServiceNamespace is like InNamespace, but enters the namespace of a service's interface, such as an Instance Connect
 // endpoint or a load balancer node.
-func (k *Kernel) AtEndpoint(eniID string, fn func() error) error {
-	return netns.In(plan.NATName(k.cfg.Prefix, eniID), fn)
+func (k *Kernel) InServiceNamespace(eniID string, fn func() error) error {
+	return netns.In(plan.ServiceNamespaceName(k.cfg.Prefix, eniID), fn)
 }
 
 // ownNamespaces returns the names of the namespaces that Mica has created for VPCs and for services such as NAT

@@ -74,7 +74,7 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 		}
 	}
 
-	conn, err := nftables.New(nftables.AsLasting(), nftables.WithSockOptions(roomFor(size)))
+	conn, err := nftables.New(nftables.AsLasting(), nftables.WithSockOptions(socketBuffersFor(size)))
 	if err != nil {
 		return fmt.Errorf("open nftables: %w", err)
 	}
@@ -98,9 +98,9 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 
 	// This transaction advances the generation number, which iptables shares. Advance the cached number too, so that
 	// the iptables rules need not be read again.
-	s := k.state(namespace)
-	known := k.untouched(s)
-	if err := k.do("nftables "+strings.Join(changes, ", ")+in(namespace), conn.Flush); err != nil {
+	s := k.tableCache(namespace)
+	known := k.cacheIsCurrent(s)
+	if err := k.runStep("nftables "+strings.Join(changes, ", ")+in(namespace), conn.Flush); err != nil {
 		return err
 	}
 	if known {
@@ -114,7 +114,7 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]string, error) {
 	table := t.handle()
 	name := nftFamilies[t.family] + " " + table.Name
-	have := only(all, func(c *nftables.Chain) bool { return c.Table.Family == t.family && c.Table.Name == table.Name })
+	have := filterSlice(all, func(c *nftables.Chain) bool { return c.Table.Family == t.family && c.Table.Name == table.Name })
 	same, err := t.sameChains(conn, have)
 	if err != nil {
 		return nil, err

@@ -42,23 +42,23 @@ const maxOutput = 8 << 10
 // empty. It checks whether each object exists.
 func (k *Kernel) Observe(ctx context.Context, vpcID, eniID string) ([]Object, error) {
 	k.mu.Lock()
-	k.addUp()
+	k.mergeDeltas()
 	d, lans := k.desired, k.lan.applied
 	k.mu.Unlock()
 
 	if p, local := lans.Port(plan.TapName(k.cfg.Prefix, eniID)); local {
-		return observe(ctx, lans.Objects(p)), nil
+		return checkObjects(ctx, lans.Objects(p)), nil
 	}
 
 	i := slices.IndexFunc(d.Namespaces, func(n plan.Namespace) bool { return n.VPCID == vpcID })
 	if i < 0 {
 		return nil, fmt.Errorf("%s: %w", vpcID, ErrNotPlanned)
 	}
-	return observe(ctx, d.Objects(d.Namespaces[i], eniID)), nil
+	return checkObjects(ctx, d.Objects(d.Namespaces[i], eniID)), nil
 }
 
 // checkObjects runs the check command of each object, and returns the results.
-func observe(ctx context.Context, objects []plan.Object) []Object {
+func checkObjects(ctx context.Context, objects []plan.Object) []Object {
 	out := make([]Object, 0, len(objects))
 	for _, o := range objects {
 		cmd := exec.CommandContext(ctx, o.Check[0], o.Check[1:]...)

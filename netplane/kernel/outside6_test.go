@@ -245,7 +245,7 @@ func (h *home) keepsGuestsOut(g *guest, as netip.Addr) {
 	g.isRefused(addr("2001:db8:dd::1"), 80, "that is its host")
 	g.isRefused(homeSide, 80, "that is another network of its host")
 	g.arrives(h.b.address(), as).Close()
-	h.a.host.Members = []netip.Addr{h.b.address()}
+	h.a.host.ClusterAddresses = []netip.Addr{h.b.address()}
 	h.a.host.GuestReach = []netip.Prefix{prefix("2001:db8:dd::/64")}
 	h.a.onHost(h.a.update)
 	g.isRefused(h.b.address(), 80, "that is a member of the cluster")

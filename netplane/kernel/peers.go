@@ -18,16 +18,16 @@ func (k *Kernel) applyPeers(d plan.Desired) error {
 	for _, p := range d.Peers {
 		a, okA := k.applied[p.Ends[0].VPCID]
 		b, okB := k.applied[p.Ends[1].VPCID]
-		if !okA || !okB || k.joined(p) {
+		if !okA || !okB || k.peersConnected(p) {
 			continue
 		}
-		errs = append(errs, k.join(p, a, b))
+		errs = append(errs, k.connectPeers(p, a, b))
 	}
 	return errors.Join(errs...)
 }
 
 // peersConnected reports whether both ends of a peering's veth pair exist and are connected to each other.
-func (k *Kernel) joined(p plan.PeerLink) bool {
+func (k *Kernel) peersConnected(p plan.PeerLink) bool {
 	var index int
 	err := netns.In(p.Ends[0].Namespace, func() error {
 		link, err := netlink.LinkByName(p.Name)
@@ -36,19 +36,19 @@ func (k *Kernel) joined(p plan.PeerLink) bool {
 		}
 		return err
 	})
-	return err == nil && peerIn(p.Ends[1].Namespace, p.Name, index)
+	return err == nil && hasVethPeer(p.Ends[1].Namespace, p.Name, index)
 }
 
 // connectPeers replaces the veth pair of a peering, and then restores the routes and neighbour entries that use it in
 // both namespaces.
-func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
+func (k *Kernel) connectPeers(p plan.PeerLink, a, b plan.Namespace) error {
 	for _, e := range p.Ends {
 		err := netns.In(e.Namespace, func() error {
 			link, err := netlink.LinkByName(p.Name)
 			if err != nil {
 				return nil
 			}
-			return k.do("delete link "+p.Name+in(e.Namespace), func() error { return netlink.LinkDel(link) })
+			return k.runStep("delete link "+p.Name+in(e.Namespace), func() error { return netlink.LinkDel(link) })
 		})
 		if err != nil {
 			return err
@@ -61,7 +61,7 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 	}
 	defer other.Close()
 	err = netns.In(p.Ends[0].Namespace, func() error {
-		return k.do("create link "+p.Name+" between "+p.Ends[0].Namespace+" and "+p.Ends[1].Namespace, func() error {
+		return k.runStep("create link "+p.Name+" between "+p.Ends[0].Namespace+" and "+p.Ends[1].Namespace, func() error {
 			return netlink.LinkAdd(&netlink.Veth{
 				LinkAttrs: netlink.LinkAttrs{Name: p.Name, HardwareAddr: p.Ends[0].MAC, MTU: p.MTU, TxQLen: -1},
 				PeerName:  p.Name, PeerHardwareAddr: p.Ends[1].MAC, PeerNamespace: netlink.NsFd(other.Fd()),
@@ -82,14 +82,14 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 
 // applyServiceNetwork connects the namespace of a NAT gateway or another service to its subnet's bridge, and sets its
 // addresses and routes. A NAT gateway's tracked connections are not touched, so they continue.
-func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
+func (k *Kernel) applyServiceNetwork(b plan.ServiceNamespace, vpc plan.Namespace) error {
 	i := slices.IndexFunc(vpc.Ports, func(p plan.Port) bool { return p.Name == b.Port })
 	if i < 0 {
 		return nil
 	}
 
-	if !natJoined(b) {
-		if err := k.joinNAT(b); err != nil {
+	if !serviceConnected(b) {
+		if err := k.connectService(b); err != nil {
 			return err
 		}
 		if err := netns.In(b.VPC, func() error { return k.applyLinks(vpc) }); err != nil {
@@ -122,7 +122,7 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 }
 
 // serviceConnected reports whether the veth pair between a service's namespace and its VPC exists.
-func natJoined(b plan.NATBox) bool {
+func serviceConnected(b plan.ServiceNamespace) bool {
 	var index int
 	err := netns.In(b.VPC, func() error {
 		link, err := netlink.LinkByName(b.Port)
@@ -131,11 +131,11 @@ func natJoined(b plan.NATBox) bool {
 		}
 		return err
 	})
-	return err == nil && peerIn(b.Name, b.Link.Name, index)
+	return err == nil && hasVethPeer(b.Name, b.Link.Name, index)
 }
 
 // connectService replaces the veth pair between a service's namespace and its VPC.
-func (k *Kernel) joinNAT(b plan.NATBox) error {
+func (k *Kernel) connectService(b plan.ServiceNamespace) error {
 	box, err := netns.Open(b.Name)
 	if err != nil {
 		return err
@@ -143,11 +143,11 @@ func (k *Kernel) joinNAT(b plan.NATBox) error {
 	defer box.Close()
 	return netns.In(b.VPC, func() error {
 		if link, err := netlink.LinkByName(b.Port); err == nil {
-			if err := k.do("delete link "+b.Port+in(b.VPC), func() error { return netlink.LinkDel(link) }); err != nil {
+			if err := k.runStep("delete link "+b.Port+in(b.VPC), func() error { return netlink.LinkDel(link) }); err != nil {
 				return err
 			}
 		}
-		return k.do("create link "+b.Port+in(b.VPC)+" to "+b.Name, func() error {
+		return k.runStep("create link "+b.Port+in(b.VPC)+" to "+b.Name, func() error {
 			return netlink.LinkAdd(&netlink.Veth{
 				LinkAttrs: netlink.LinkAttrs{Name: b.Port, MTU: b.MTU, TxQLen: -1},
 				PeerName:  b.Link.Name, PeerHardwareAddr: b.Link.MAC, PeerNamespace: netlink.NsFd(box.Fd()),

@@ -94,7 +94,7 @@ func observePorts() (portState, error) {
 }
 
 // hasFlags reports whether a port has all the given flag values.
-func (s portState) has(index int, flags []nlmsg.PortFlag) bool {
+func (s portState) hasFlags(index int, flags []nlmsg.PortFlag) bool {
 	for _, f := range flags {
 		if v, ok := s.flags[index][f.Attr]; !ok || v != f.On {
 			return false
@@ -108,7 +108,7 @@ func (s portState) has(index int, flags []nlmsg.PortFlag) bool {
 func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portState, namespace string) error {
 	a := link.Attrs()
 	if a.MasterIndex != bridge.Attrs().Index {
-		err := k.do(fmt.Sprintf("put %s into %s%s", p.Name, p.Bridge, in(namespace)), func() error {
+		err := k.runStep(fmt.Sprintf("put %s into %s%s", p.Name, p.Bridge, in(namespace)), func() error {
 			// Take the device down first. Otherwise it would pass frames before its port flags are set.
 			if err := netlink.LinkSetDown(link); err != nil {
 				return err
@@ -127,7 +127,7 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 		}
 	}
 
-	if err := k.guardTap(a.Index, p, state, namespace); err != nil {
+	if err := k.applyPortFlags(a.Index, p, state, namespace); err != nil {
 		return err
 	}
 	if err := k.applyFDB(a.Index, p, state.fdb[a.Index], namespace); err != nil {
@@ -136,7 +136,7 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 	if err := k.applyRate(link, p, state, namespace); err != nil {
 		return err
 	}
-	k.tolerateMirror(p, k.applyMirror(link, p, state, namespace))
+	k.logMirrorError(p, k.applyMirror(link, p, state, namespace))
 
 	return k.applyLink(link, nil, p.MTU, namespace)
 }
@@ -148,21 +148,21 @@ var ErrUnlocked = errors.New("the kernel does not support locked bridge ports (L
 
 // applyPortFlags sets the bridge port flags of a tap. It reads them back, because an older kernel silently ignores the
 // flags that it does not know.
-func (k *Kernel) guardTap(index int, p plan.Port, state portState, namespace string) error {
+func (k *Kernel) applyPortFlags(index int, p plan.Port, state portState, namespace string) error {
 	flags := portFlags
-	if p.Ruled { // a firewall rule checks the source MAC instead of the lock
+	if p.MACCheckedByRules { // a firewall rule checks the source MAC instead of the lock
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
-	if state.has(index, flags) {
+	if state.hasFlags(index, flags) {
 		return nil
 	}
 
-	return k.do("guard port "+p.Name+in(namespace), func() error {
+	return k.runStep("guard port "+p.Name+in(namespace), func() error {
 		if err := k.setFlags(index, flags); err != nil {
 			return err
 		}
 
-		now, err := flagsOf(index)
+		now, err := readPortFlags(index)
 		if err != nil {
 			return err
 		}
@@ -180,7 +180,7 @@ func (k *Kernel) guardTap(index int, p plan.Port, state portState, namespace str
 }
 
 // readPortFlags returns the flags of one bridge port, by netlink attribute.
-func flagsOf(index int) (map[int]byte, error) {
+func readPortFlags(index int) (map[int]byte, error) {
 	req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_ACK)
 	msg := nl.NewIfInfomsg(unix.AF_UNSPEC)
 	msg.Index = int32(index)
@@ -229,7 +229,7 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 		if err := nlmsg.SetPortFlags(link.Attrs().Index, []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LOCKED, On: 1}}); err != nil {
 			return fmt.Errorf("lock the test port: %w", err)
 		}
-		flags, err := flagsOf(link.Attrs().Index)
+		flags, err := readPortFlags(link.Attrs().Index)
 		locks = flags[nl.IFLA_BRPORT_LOCKED] == 1
 		return err
 	})
@@ -238,7 +238,7 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 
 // setFlags calls nlmsg.SetPortFlags. In tests, it can simulate a kernel without locked ports.
 func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
-	if k.old {
+	if k.noLockedPorts {
 		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
 	return nlmsg.SetPortFlags(index, flags)
@@ -247,11 +247,11 @@ func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
 // applyFDB makes the guest's MAC the port's only entry in the bridge's forwarding database (FDB). The bridge then
 // delivers that MAC's frames to the port, and a locked port can send from no other MAC.
 func (k *Kernel) applyFDB(index int, p plan.Port, list []netlink.Neigh, namespace string) error {
-	return k.applyStatic(index, p.Name, []net.HardwareAddr{p.MAC}, list, namespace)
+	return k.applyStaticFDB(index, p.Name, []net.HardwareAddr{p.MAC}, list, namespace)
 }
 
 // applyStaticFDB makes the bridge's forwarding entries for a port match macs. list has the port's current entries.
-func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, list []netlink.Neigh, namespace string) error {
+func (k *Kernel) applyStaticFDB(index int, port string, macs []net.HardwareAddr, list []netlink.Neigh, namespace string) error {
 	found := map[string]bool{}
 	for _, e := range list {
 		// Skip the device's own entries (NTF_SELF), and the permanent entries that the bridge creates for its ports'
@@ -269,7 +269,7 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 		}
 
 		e.Flags, e.Family = netlink.NTF_MASTER, unix.AF_BRIDGE
-		err := k.do(fmt.Sprintf("delete fdb entry %s of %s%s", e.HardwareAddr, port, in(namespace)), func() error {
+		err := k.runStep(fmt.Sprintf("delete fdb entry %s of %s%s", e.HardwareAddr, port, in(namespace)), func() error {
 			return netlink.NeighDel(&e)
 		})
 		if err != nil && !errors.Is(err, unix.ENOENT) {
@@ -281,7 +281,7 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 		if found[mac.String()] {
 			continue
 		}
-		if err := k.setStatic(index, port, mac, namespace); err != nil {
+		if err := k.addStaticFDB(index, port, mac, namespace); err != nil {
 			return err
 		}
 	}
@@ -289,8 +289,8 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 }
 
 // addStaticFDB adds a forwarding entry that never expires. In a bridge's FDB, the state NUD_NOARP means "static".
-func (k *Kernel) setStatic(index int, port string, mac net.HardwareAddr, namespace string) error {
-	return k.do(fmt.Sprintf("add fdb entry %s to %s%s", mac, port, in(namespace)), func() error {
+func (k *Kernel) addStaticFDB(index int, port string, mac net.HardwareAddr, namespace string) error {
+	return k.runStep(fmt.Sprintf("add fdb entry %s to %s%s", mac, port, in(namespace)), func() error {
 		return netlink.NeighSet(&netlink.Neigh{
 			LinkIndex: index, Family: unix.AF_BRIDGE, Flags: netlink.NTF_MASTER,
 			State: netlink.NUD_NOARP, HardwareAddr: mac,
@@ -335,7 +335,7 @@ func (k *Kernel) createTap(name string, flags uint16) error {
 	if err := k.deleteTap(name, true); err != nil {
 		return err
 	}
-	return k.do("create tap "+name, func() error { return makeTap(name, flags) })
+	return k.runStep("create tap "+name, func() error { return createPersistentTap(name, flags) })
 }
 
 // DeleteTap deletes a tap, in whichever namespace it is. A missing tap is not an error.
@@ -365,7 +365,7 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 			if onlyIdle && link.Type() == "tuntap" && tapBusy(name) {
 				return fmt.Errorf("tap %s%s: %w", name, in(where), ErrTapBusy)
 			}
-			return k.do("delete tap "+name+in(where), func() error { return netlink.LinkDel(link) })
+			return k.runStep("delete tap "+name+in(where), func() error { return netlink.LinkDel(link) })
 		}
 	}
 
@@ -412,7 +412,7 @@ func tapBusy(name string) bool {
 	}
 	// A multiqueue tap; opening another queue would succeed and take packets from the guest, so count the queues.
 	if errors.Is(err, unix.EINVAL) {
-		queues, err := openQueues(name)
+		queues, err := countOpenQueues(name)
 		return err != nil || queues > 0
 	}
 	return errors.Is(err, unix.EBUSY)
@@ -420,7 +420,7 @@ func tapBusy(name string) bool {
 
 // countOpenQueues counts the open queues of a multiqueue tap. That includes the queues that QEMU has disabled because
 // the guest does not use them.
-func openQueues(name string) (int, error) {
+func countOpenQueues(name string) (int, error) {
 	req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_ACK)
 	req.AddData(nl.NewIfInfomsg(unix.AF_UNSPEC))
 	req.AddData(nl.NewRtAttr(unix.IFLA_IFNAME, nl.ZeroTerminated(name)))
@@ -439,7 +439,7 @@ func openQueues(name string) (int, error) {
 
 // createPersistentTap creates a tap that still exists after its descriptor is closed. It makes root the owner, because
 // every user can open /dev/net/tun and could otherwise attach to the tap.
-func makeTap(name string, flags uint16) error {
+func createPersistentTap(name string, flags uint16) error {
 	f, err := openTap(name, flags)
 	if err != nil {
 		return err
@@ -507,7 +507,7 @@ func (k *Kernel) moveLink(name, namespace string) error {
 		return err
 	}
 	defer ns.Close()
-	return k.do("move "+name+" to "+namespace, func() error {
+	return k.runStep("move "+name+" to "+namespace, func() error {
 		// Take the device down, so that it cannot pass frames on arrival.
 		if err := netlink.LinkSetDown(link); err != nil {
 			return err

@@ -42,7 +42,7 @@ func TestPrivateLink(t *testing.T) {
 	s.expect("the target's own address", first, farTargetIP+":7", "")
 
 	// Even a routing rule in the node's namespace does not get a connection into the consumer's VPC.
-	require.NoError(t, s.hosts[0].k.AtEndpoint(eniID(theNode), func() error {
+	require.NoError(t, s.hosts[0].k.InServiceNamespace(eniID(theNode), func() error {
 		if err := run("ip", "rule", "add", "pref", "10", "dport", "7", "to", "10.7.0.10", "lookup", "257"); err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ func (k *Kernel) Probe(ctx context.Context, p probe.Packet) (probe.Result, error
 	defer k.mu.Unlock()
 
 	k.steps = nil
-	k.addUp()
+	k.mergeDeltas()
 
 	var others []plan.Namespace
 	for _, id := range p.Others {
@@ -22,13 +22,13 @@ func (k *Kernel) Probe(ctx context.Context, p probe.Packet) (probe.Result, error
 			others = append(others, o)
 		}
 	}
-	return probe.Send(ctx, p, k.applied[p.VPC], others, k.do)
+	return probe.Send(ctx, p, k.applied[p.VPC], others, k.runStep)
 }
 
 // Watch starts watching for a test packet that Probe sends, on this host or on another.
 func (k *Kernel) Watch(ctx context.Context, of probe.Watch) (*probe.Watching, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.addUp()
+	k.mergeDeltas()
 	return probe.Start(ctx, of, k.applied[of.VPC], k.cfg.Prefix)
 }

@@ -172,7 +172,7 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	if did, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 81); did.Answered || !saw.Translated.IsValid() || saw.Left != "" || !movedAt(saw, "-A FORWARD -o gw -j DROP") {
 		t.Errorf("with a rule behind the NAT gateway: %+v, %+v", did, saw)
 	}
-	box := plan.NATName(far.host.Prefix, nat.ID)
+	box := plan.ServiceNamespaceName(far.host.Prefix, nat.ID)
 	require.NoError(t, run("ip", "netns", "exec", box, "iptables", "-I", "FORWARD", "-j", "DROP"))
 	if _, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 82); !saw.Delivered || saw.Translated.IsValid() || !slices.Contains(saw.Moved, probe.Counter{VPC: nat.ID, Table: "filter", Rule: "-A FORWARD -j DROP"}) {
 		t.Errorf("with a rule in the NAT gateway: %+v", saw)

@@ -25,12 +25,12 @@ import (
 // applyRate sets a port's bandwidth limits. If the kernel lacks the required modules, it logs one warning and applies
 // no limits.
 func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, namespace string) error {
-	err := k.shape(link, p, state, namespace)
+	err := k.applyShaping(link, p, state, namespace)
 	if err == nil || (!errors.Is(err, unix.ENOENT) && !errors.Is(err, unix.EOPNOTSUPP)) {
 		return err
 	}
-	if !k.unshaped {
-		k.unshaped = true
+	if !k.warnedNoShaping {
+		k.warnedNoShaping = true
 		k.log.Warn("network bandwidth limits are not enforced: the kernel needs ifb, sch_tbf, sch_ingress, cls_u32 and act_mirred", "err", err)
 	}
 	return nil
@@ -39,50 +39,50 @@ func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, name
 // applyShaping writes the qdiscs and redirects of a port. Ports that share one limit send both directions through
 // common shapers. A mirrored port uses the clsact qdisc instead of ingress, because mirroring needs filters in both
 // directions.
-func (k *Kernel) shape(link netlink.Link, p plan.Port, state portState, namespace string) error {
+func (k *Kernel) applyShaping(link netlink.Link, p plan.Port, state portState, namespace string) error {
 	if p.Rate == (plan.Rate{}) && p.Mirror.Active() { // keep the clsact qdisc for the mirror's filters
-		return errors.Join(k.unshape(link, state, namespace, "tbf", "ingress"), k.dropRedirects(link, state, namespace))
+		return errors.Join(k.removeQdiscs(link, state, namespace, "tbf", "ingress"), k.dropRedirects(link, state, namespace))
 	}
 	if p.Rate == (plan.Rate{}) {
-		return k.unshape(link, state, namespace, "tbf", "ingress", "clsact")
+		return k.removeQdiscs(link, state, namespace, "tbf", "ingress", "clsact")
 	}
 
-	up, err := k.shaper(plan.RateName(p.Shaper), p, state, namespace)
+	up, err := k.applyShaper(plan.RateName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
 	}
-	if !p.Shared && p.Mirror.Active() {
-		if err := errors.Join(k.unshape(link, state, namespace, "ingress"), k.applyBucket(link.Attrs().Index, p.Name, p.Rate, state, namespace)); err != nil {
+	if !p.SharesRate && p.Mirror.Active() {
+		if err := errors.Join(k.removeQdiscs(link, state, namespace, "ingress"), k.applyBucket(link.Attrs().Index, p.Name, p.Rate, state, namespace)); err != nil {
 			return err
 		}
-		return k.redirect(link, lead{"clsact", []way{{netlink.HANDLE_MIN_INGRESS, up}}}, state, namespace)
+		return k.redirect(link, redirectSpec{"clsact", []redirectTarget{{netlink.HANDLE_MIN_INGRESS, up}}}, state, namespace)
 	}
 
-	if !p.Shared {
-		if err := k.unshape(link, state, namespace, "clsact"); err != nil {
+	if !p.SharesRate {
+		if err := k.removeQdiscs(link, state, namespace, "clsact"); err != nil {
 			return err
 		}
 		if err := k.applyBucket(link.Attrs().Index, p.Name, p.Rate, state, namespace); err != nil {
 			return err
 		}
-		return k.redirect(link, lead{"ingress", []way{{netlink.MakeHandle(0xffff, 0), up}}}, state, namespace)
+		return k.redirect(link, redirectSpec{"ingress", []redirectTarget{{netlink.MakeHandle(0xffff, 0), up}}}, state, namespace)
 	}
 
-	down, err := k.shaper(plan.SharedRateName(p.Shaper), p, state, namespace)
+	down, err := k.applyShaper(plan.SharedRateName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
 	}
-	if err := k.unshape(link, state, namespace, "tbf", "ingress"); err != nil {
+	if err := k.removeQdiscs(link, state, namespace, "tbf", "ingress"); err != nil {
 		return err
 	}
-	return k.redirect(link, lead{"clsact", []way{{netlink.HANDLE_MIN_INGRESS, up}, {netlink.HANDLE_MIN_EGRESS, down}}}, state, namespace)
+	return k.redirect(link, redirectSpec{"clsact", []redirectTarget{{netlink.HANDLE_MIN_INGRESS, up}, {netlink.HANDLE_MIN_EGRESS, down}}}, state, namespace)
 }
 
 // applyShaper creates or updates an ifb device that limits the rate of the packets redirected through it.
-func (k *Kernel) shaper(name string, p plan.Port, state portState, namespace string) (netlink.Link, error) {
+func (k *Kernel) applyShaper(name string, p plan.Port, state portState, namespace string) (netlink.Link, error) {
 	ifb, err := netlink.LinkByName(name)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
-		err = k.do("create link "+name+in(namespace), func() error {
+		err = k.runStep("create link "+name+in(namespace), func() error {
 			return netlink.LinkAdd(&netlink.Ifb{LinkAttrs: netlink.LinkAttrs{Name: name, MTU: p.MTU, TxQLen: -1}})
 		})
 		if err == nil {
@@ -100,12 +100,12 @@ func (k *Kernel) shaper(name string, p plan.Port, state portState, namespace str
 }
 
 // tokenBucket returns the tbf qdisc that enforces a rate on the device with the given index.
-func bucketOf(index int, r plan.Rate) *netlink.Tbf {
+func tokenBucket(index int, r plan.Rate) *netlink.Tbf {
 	b := r.Bucket()
 	q := &netlink.Tbf{
 		QdiscAttrs: netlink.QdiscAttrs{LinkIndex: index, Handle: netlink.MakeHandle(1, 0), Parent: netlink.HANDLE_ROOT},
 		Rate:       b.Rate, Peakrate: b.Peak, Limit: uint32(b.Queue),
-		Buffer: ticks(b.Burst, b.Rate),
+		Buffer: burstTicks(b.Burst, b.Rate),
 	}
 	if b.Peak > 0 {
 		q.Minburst = uint32(max(b.Peak/1000, 128<<10)) // the most bytes that can be sent at once at the peak rate
@@ -115,7 +115,7 @@ func bucketOf(index int, r plan.Rate) *netlink.Tbf {
 
 // burstTicks returns how long a burst lasts at a rate, in the kernel's ticks of 64 ns. It uses 128-bit arithmetic,
 // because the product overflows 64 bits for a minute's burst on a fast interface.
-func ticks(burst, rate uint64) uint32 {
+func burstTicks(burst, rate uint64) uint32 {
 	const second = 1e9 / 64
 	hi, lo := bits.Mul64(burst, second)
 	if hi >= rate {
@@ -127,31 +127,31 @@ func ticks(burst, rate uint64) uint32 {
 
 // applyBucket gives a device the tbf qdisc for a rate, unless it already has that qdisc.
 func (k *Kernel) applyBucket(index int, name string, r plan.Rate, state portState, namespace string) error {
-	want := bucketOf(index, r)
+	want := tokenBucket(index, r)
 	for _, q := range state.qdiscs[index] {
 		have, ok := q.(*netlink.Tbf)
 		if ok && have.Rate == want.Rate && have.Peakrate == want.Peakrate && have.Limit == want.Limit && have.Buffer == want.Buffer {
 			return nil
 		}
 	}
-	return k.do(fmt.Sprintf("limit %s to %s%s", name, r, in(namespace)), func() error { return netlink.QdiscReplace(want) })
+	return k.runStep(fmt.Sprintf("limit %s to %s%s", name, r, in(namespace)), func() error { return netlink.QdiscReplace(want) })
 }
 
 // redirectSpec describes how a port's packets are redirected to shapers.
-type lead struct {
-	kind string // the qdisc that holds the filters: ingress, or clsact for both directions
-	ways []way
+type redirectSpec struct {
+	kind    string // the qdisc that holds the filters: ingress, or clsact for both directions
+	targets []redirectTarget
 }
 
 // redirectTarget sends the packets of one direction to a shaper.
-type way struct {
+type redirectTarget struct {
 	parent uint32 // the tc handle that selects the direction
 	to     netlink.Link
 }
 
-func (l lead) String() string {
+func (l redirectSpec) String() string {
 	s := l.kind
-	for _, w := range l.ways {
+	for _, w := range l.targets {
 		s += fmt.Sprint(" ", w.to.Attrs().Index)
 	}
 	return s
@@ -159,7 +159,7 @@ func (l lead) String() string {
 
 // filterQdisc returns an ingress or clsact qdisc. These qdiscs queue nothing, and only provide a place to attach
 // filters.
-func hook(kind string, index int) netlink.Qdisc {
+func filterQdisc(kind string, index int) netlink.Qdisc {
 	attrs := netlink.QdiscAttrs{LinkIndex: index, Handle: netlink.MakeHandle(0xffff, 0), Parent: netlink.HANDLE_INGRESS}
 	if kind == "clsact" {
 		return &netlink.Clsact{QdiscAttrs: attrs}
@@ -169,7 +169,7 @@ func hook(kind string, index int) netlink.Qdisc {
 
 // redirect adds the filters that send a port's packets through shapers. The kernel cannot list the filters of all
 // devices in one request, so each port's filters are read only once, and then cached in k.redirects.
-func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace string) error {
+func (k *Kernel) redirect(link netlink.Link, l redirectSpec, state portState, namespace string) error {
 	index := link.Attrs().Index
 	key := fmt.Sprint(namespace, " ", index)
 	hooked := slices.ContainsFunc(state.qdiscs[index], func(q netlink.Qdisc) bool { return q.Type() == l.kind })
@@ -178,8 +178,8 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		return nil
 	}
 	if hooked {
-		same := l.kind != "clsact" || len(redirects(link)) == len(l.ways)
-		for _, w := range l.ways {
+		same := l.kind != "clsact" || len(redirectedTo(link)) == len(l.targets)
+		for _, w := range l.targets {
 			filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, w.parent) })
 			if err != nil {
 				return fmt.Errorf("list the filters of %s: %w", link.Attrs().Name, err)
@@ -195,17 +195,17 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		}
 	}
 
-	err := k.do("lead "+link.Attrs().Name+" through "+l.names()+in(namespace), func() error {
+	err := k.runStep("lead "+link.Attrs().Name+" through "+l.names()+in(namespace), func() error {
 		if hooked { // its filters are wrong, and deleting the qdisc deletes them
-			if err := netlink.QdiscDel(hook(l.kind, index)); err != nil {
+			if err := netlink.QdiscDel(filterQdisc(l.kind, index)); err != nil {
 				return err
 			}
 		}
 
-		if err := netlink.QdiscAdd(hook(l.kind, index)); err != nil {
+		if err := netlink.QdiscAdd(filterQdisc(l.kind, index)); err != nil {
 			return err
 		}
-		for _, w := range l.ways {
+		for _, w := range l.targets {
 			err := netlink.FilterAdd(&netlink.U32{
 				FilterAttrs: netlink.FilterAttrs{LinkIndex: index, Parent: w.parent, Priority: redirectPriority, Protocol: unix.ETH_P_ALL},
 				RedirIndex:  w.to.Attrs().Index,
@@ -224,7 +224,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 
 // redirectedTo returns the indexes of the shapers to which a port's clsact qdisc redirects. The kernel lists u32
 // filters of the same priority under both directions, so each filter can appear twice.
-func redirects(link netlink.Link) map[int]bool {
+func redirectedTo(link netlink.Link) map[int]bool {
 	found := map[int]bool{}
 	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
 		// A port without the qdisc has no filters.
@@ -240,27 +240,27 @@ func redirects(link netlink.Link) map[int]bool {
 
 // dropRedirects removes a port's clsact qdisc if it still redirects to shapers.
 func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace string) error {
-	if len(redirects(link)) == 0 {
+	if len(redirectedTo(link)) == 0 {
 		return nil
 	}
-	return k.unshape(link, state, namespace, "clsact")
+	return k.removeQdiscs(link, state, namespace, "clsact")
 }
 
-func (l lead) names() string {
+func (l redirectSpec) names() string {
 	var names []string
-	for _, w := range l.ways {
+	for _, w := range l.targets {
 		names = append(names, w.to.Attrs().Name)
 	}
 	return strings.Join(names, " and ")
 }
 
 // removeQdiscs removes the qdiscs of the given kinds from a port.
-func (k *Kernel) unshape(link netlink.Link, state portState, namespace string, kinds ...string) error {
+func (k *Kernel) removeQdiscs(link netlink.Link, state portState, namespace string, kinds ...string) error {
 	for _, q := range state.qdiscs[link.Attrs().Index] {
 		if !slices.Contains(kinds, q.Type()) {
 			continue
 		}
-		err := k.do(fmt.Sprintf("remove qdisc %s from %s%s", q.Type(), link.Attrs().Name, in(namespace)), func() error { return netlink.QdiscDel(q) })
+		err := k.runStep(fmt.Sprintf("remove qdisc %s from %s%s", q.Type(), link.Attrs().Name, in(namespace)), func() error { return netlink.QdiscDel(q) })
 		if err != nil && !errors.Is(err, unix.ENOENT) {
 			return err
 		}

@@ -13,12 +13,12 @@ import (
 )
 
 // ruleKey identifies an iptables rule that was generated from a security group rule or a network ACL entry.
-type ruleOf struct {
+type ruleKey struct {
 	family             plan.Family
 	table, chain, rule string
 }
 
-func (r ruleOf) String() string {
+func (r ruleKey) String() string {
 	s := fmt.Sprintf("-t %s -A %s %s", r.table, r.chain, r.rule)
 	if r.family == plan.IPv6 {
 		s += " (IPv6)"
@@ -28,69 +28,69 @@ func (r ruleOf) String() string {
 
 // retryRejectedAfter is the number of applyTables calls after which a rejected rule is tried again. A missing kernel
 // module may have been installed by then.
-const tryAgain = 30
+const retryRejectedAfter = 30
 
 // scratchChain is the chain in which rules are tested. No rule jumps to it, so it affects no packet.
-const tryChain = "try"
+const scratchChain = "try"
 
 // applyTables makes the tables of a VPC's namespace match the plan, and reports whether it changed any. It runs in that
 // namespace. If the kernel rejects a rule of a security group or network ACL, the other rules are still written, and
 // rejectedRulesError reports the omitted rule.
 func (k *Kernel) applyTables(ctx context.Context, namespace string, ip, bridge []plan.Table) (bool, error) {
-	s := k.state(namespace)
-	s.remember(ip)
-	changed, err := k.writeTables(ctx, namespace, s.accepted(ip), bridge)
+	s := k.tableCache(namespace)
+	s.expireRejected(ip)
+	changed, err := k.writeTables(ctx, namespace, s.withoutRejected(ip), bridge)
 	if err == nil || ctx.Err() != nil || !errors.As(err, new(*exec.ExitError)) {
 		return changed, err
 	}
 
 	// iptables-restore failed. Find the rules that caused the failure, and write the tables without them.
-	if found, tryErr := k.findRefused(ctx, s, namespace, ip); tryErr != nil || !found {
+	if found, tryErr := k.findRejected(ctx, s, namespace, ip); tryErr != nil || !found {
 		return changed, errors.Join(err, tryErr)
 	}
-	return k.writeTables(ctx, namespace, s.accepted(ip), bridge)
+	return k.writeTables(ctx, namespace, s.withoutRejected(ip), bridge)
 }
 
 // expireRejected forgets the rejected rules that have left the plan. When a retry is due, it forgets all of them.
-func (s *tableState) remember(tables []plan.Table) {
-	if len(s.refused) == 0 {
+func (s *tableState) expireRejected(tables []plan.Table) {
+	if len(s.rejected) == 0 {
 		return
 	}
 
-	s.patience--
-	if s.patience <= 0 {
-		s.refused = nil
+	s.retryIn--
+	if s.retryIn <= 0 {
+		s.rejected = nil
 	}
 
-	maps.DeleteFunc(s.refused, func(r ruleOf, _ bool) bool {
+	maps.DeleteFunc(s.rejected, func(r ruleKey, _ bool) bool {
 		return !slices.ContainsFunc(chainsOf(tables, r.family, r.table), func(c plan.Chain) bool { return c.Name == r.chain && slices.Contains(c.Rules, r.rule) })
 	})
 }
 
 // isUserChain reports whether a chain holds the rules of a security group or a network ACL.
-func ofUsers(chain string) bool {
+func isUserChain(chain string) bool {
 	return strings.HasPrefix(chain, "sg-") || strings.HasPrefix(chain, "acl-")
 }
 
 // withoutRejected returns the tables without the rules that the kernel rejected. Omitting a security group rule is
 // safe, because such a rule can only allow traffic. An ACL entry may deny traffic, so an ACL's chain drops everything
 // from the rejected entry onward.
-func (s *tableState) accepted(tables []plan.Table) []plan.Table {
-	if len(s.refused) == 0 {
+func (s *tableState) withoutRejected(tables []plan.Table) []plan.Table {
+	if len(s.rejected) == 0 {
 		return tables
 	}
 	out := slices.Clone(tables)
 	for n, t := range out {
 		out[n].Chains = slices.Clone(t.Chains)
 		for m, c := range out[n].Chains {
-			out[n].Chains[m].Rules = s.acceptedOf(t, c)
+			out[n].Chains[m].Rules = s.acceptedRules(t, c)
 		}
 	}
 	return out
 }
 
-func (s *tableState) acceptedOf(t plan.Table, c plan.Chain) []string {
-	refused := func(rule string) bool { return s.refused[ruleOf{t.Family, t.Name, c.Name, rule}] }
+func (s *tableState) acceptedRules(t plan.Table, c plan.Chain) []string {
+	refused := func(rule string) bool { return s.rejected[ruleKey{t.Family, t.Name, c.Name, rule}] }
 	if strings.HasPrefix(c.Name, "acl-") {
 		if at := slices.IndexFunc(c.Rules, refused); at >= 0 {
 			return append(c.Rules[:at:at], "-j DROP")
@@ -102,16 +102,16 @@ func (s *tableState) acceptedOf(t plan.Table, c plan.Chain) []string {
 
 // findRejected tests the rules of security groups and ACLs in the scratch chain, and records those that the kernel
 // rejects. It reports whether it found any new ones.
-func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace string, tables []plan.Table) (found bool, err error) {
-	s.wanted = false // the scratch chain changes the tables and the generation, so the cache is stale
+func (k *Kernel) findRejected(ctx context.Context, s *tableState, namespace string, tables []plan.Table) (found bool, err error) {
+	s.valid = false // the scratch chain changes the tables and the generation, so the cache is stale
 	for _, t := range tables {
-		var rules []ruleOf
+		var rules []ruleKey
 		for _, c := range t.Chains {
-			if !ofUsers(c.Name) || (s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) })) {
+			if !isUserChain(c.Name) || (s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) })) {
 				continue // a chain that the kernel already has cannot have caused the failure
 			}
 			for _, r := range c.Rules {
-				if of := (ruleOf{t.Family, t.Name, c.Name, r}); !s.refused[of] {
+				if of := (ruleKey{t.Family, t.Name, c.Name, r}); !s.rejected[of] {
 					rules = append(rules, of)
 				}
 			}
@@ -120,23 +120,23 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 		if len(rules) == 0 {
 			continue
 		}
-		if err := k.try(ctx, t.Family, t.Name, nil); err != nil {
+		if err := k.tryRules(ctx, t.Family, t.Name, nil); err != nil {
 			return found, fmt.Errorf("test rules%s: %w", in(namespace), err)
 		}
 
-		bad, err := k.bad(ctx, rules)
+		bad, err := k.bisectRejected(ctx, rules)
 		if err != nil {
 			return found, err
 		}
 		for _, r := range bad {
-			if s.refused == nil {
-				s.refused = map[ruleOf]bool{}
+			if s.rejected == nil {
+				s.rejected = map[ruleKey]bool{}
 			}
-			s.refused[r], s.patience, found = true, tryAgain, true
+			s.rejected[r], s.retryIn, found = true, retryRejectedAfter, true
 			k.log.Error("skipping a rule that the kernel rejected", "namespace", namespace, "rule", r.String())
 		}
 
-		if _, err := k.run(ctx, fmt.Sprintf("*%s\n-F %s\n-X %s\nCOMMIT\n", t.Name, tryChain, tryChain), t.Family.Program()+"-restore", k.restoreArgs()...); err != nil {
+		if _, err := k.runCommand(ctx, fmt.Sprintf("*%s\n-F %s\n-X %s\nCOMMIT\n", t.Name, scratchChain, scratchChain), t.Family.Program()+"-restore", k.restoreArgs()...); err != nil {
 			return found, err
 		}
 	}
@@ -151,8 +151,8 @@ func chainsOf(tables []plan.Table, f plan.Family, name string) []plan.Chain {
 }
 
 // bisectRejected returns the rules that the kernel rejects. It finds them by bisection.
-func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
-	switch err := k.try(ctx, rules[0].family, rules[0].table, rules); {
+func (k *Kernel) bisectRejected(ctx context.Context, rules []ruleKey) ([]ruleKey, error) {
+	switch err := k.tryRules(ctx, rules[0].family, rules[0].table, rules); {
 	case err == nil:
 		return nil, nil
 	case ctx.Err() != nil || !errors.As(err, new(*exec.ExitError)):
@@ -161,19 +161,19 @@ func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
 		return rules, nil
 	}
 
-	first, err := k.bad(ctx, rules[:len(rules)/2])
+	first, err := k.bisectRejected(ctx, rules[:len(rules)/2])
 	if err != nil {
 		return nil, err
 	}
-	second, err := k.bad(ctx, rules[len(rules)/2:])
+	second, err := k.bisectRejected(ctx, rules[len(rules)/2:])
 	return append(first, second...), err
 }
 
 // tryRules writes rules into the scratch chain, to test whether the kernel accepts them. It replaces each rule's target
 // with RETURN, because the target chain may not exist yet.
-func (k *Kernel) try(ctx context.Context, f plan.Family, table string, rules []ruleOf) error {
+func (k *Kernel) tryRules(ctx context.Context, f plan.Family, table string, rules []ruleKey) error {
 	var b strings.Builder
-	fmt.Fprintf(&b, "*%s\n:%s - [0:0]\n", table, tryChain)
+	fmt.Fprintf(&b, "*%s\n:%s - [0:0]\n", table, scratchChain)
 	for _, r := range rules {
 		match := r.rule
 		for _, verb := range []string{"-j ", "-g "} {
@@ -181,19 +181,19 @@ func (k *Kernel) try(ctx context.Context, f plan.Family, table string, rules []r
 				match = match[:at]
 			}
 		}
-		fmt.Fprintf(&b, "-A %s %s -j RETURN\n", tryChain, match)
+		fmt.Fprintf(&b, "-A %s %s -j RETURN\n", scratchChain, match)
 	}
 
 	b.WriteString("COMMIT\n")
-	_, err := k.run(ctx, b.String(), f.Program()+"-restore", k.restoreArgs()...)
+	_, err := k.runCommand(ctx, b.String(), f.Program()+"-restore", k.restoreArgs()...)
 	return err
 }
 
 // rejectedRulesError returns an error that lists all omitted rules, or nil if there are none.
-func (k *Kernel) refusals() error {
+func (k *Kernel) rejectedRulesError() error {
 	var errs []error
 	for _, namespace := range slices.Sorted(maps.Keys(k.tables)) {
-		for r := range k.tables[namespace].refused {
+		for r := range k.tables[namespace].rejected {
 			errs = append(errs, fmt.Errorf("%s: skipped a rule that the kernel rejected: %s", namespace, r))
 		}
 	}

@@ -25,7 +25,7 @@ import (
 // source. This function makes that range local, and adds the rule that changes the source.
 //
 // A node that stops relaying keeps the address and the rule, which have no effect without HAProxy's connections.
-func (k *Kernel) applyRelay(b plan.NATBox) error {
+func (k *Kernel) applyRelay(b plan.ServiceNamespace) error {
 	if !b.Relays {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (k *Kernel) applyRelay(b plan.NATBox) error {
 	conn.AddTable(table)
 	conn.AddChain(chain)
 	conn.AddRule(&nftables.Rule{Table: table, Chain: chain, Exprs: relayRule()})
-	return k.do("add the relay rule"+in(b.Name), conn.Flush)
+	return k.runStep("add the relay rule"+in(b.Name), conn.Flush)
 }
 
 // ReturnsReplies reports whether the kernel can send a target's replies back to the load balancer node that forwarded

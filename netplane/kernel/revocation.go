@@ -28,35 +28,35 @@ import (
 // interface's groups, routes or addresses, closes the connections that are no longer allowed.
 
 // maxPause is how long a paused connection can still be resumed. Its endpoints give up after a few minutes anyway.
-const pause = 10 * time.Minute
+const maxPause = 10 * time.Minute
 
 // maxPausedFlows limits the number of paused connections that are kept for each VPC.
-const mostPaused = 1 << 16
+const maxPausedFlows = 1 << 16
 
 // pausedFlow is a connection whose conntrack entry was deleted only because a rule was removed.
-type paused struct {
-	at   time.Time
-	what conntrack.Carried
-	flow plan.Flow
-	ends [2]string // the IDs of the interfaces at both ends; the addresses may have other owners when the rule returns
+type pausedFlow struct {
+	pausedAt time.Time
+	entry    conntrack.MigratedFlow
+	flow     plan.Flow
+	ends     [2]string // the IDs of the interfaces at both ends; the addresses may have other owners when the rule returns
 }
 
 // markApplied records that a VPC now matches its plan, and which security group rules this plan has removed.
-func (k *Kernel) inForce(n plan.Namespace) {
-	if was, known := k.models[n.VPCID]; known && !k.cfg.EndRevoked {
-		if gone := plan.Lapsed(was, n.VPC); len(gone)+len(k.lapsed[n.VPCID]) > 0 {
-			k.lapsed[n.VPCID] = slices.DeleteFunc(append(k.lapsed[n.VPCID], gone...), func(l plan.LapsedRule) bool { return l.Restored(n.VPC) })
+func (k *Kernel) markApplied(n plan.Namespace) {
+	if was, known := k.vpcModels[n.VPCID]; known && !k.cfg.EndRevoked {
+		if gone := plan.RemovedRules(was, n.VPC); len(gone)+len(k.removedRules[n.VPCID]) > 0 {
+			k.removedRules[n.VPCID] = slices.DeleteFunc(append(k.removedRules[n.VPCID], gone...), func(l plan.RemovedRule) bool { return l.Restored(n.VPC) })
 		}
 	}
-	k.models[n.VPCID], k.applied[n.VPCID] = n.VPC, n
+	k.vpcModels[n.VPCID], k.applied[n.VPCID] = n.VPC, n
 }
 
 // forgetVPC drops all cached state of a VPC that has left this host.
-func (k *Kernel) forget(vpcID string) {
+func (k *Kernel) forgetVPC(vpcID string) {
 	delete(k.applied, vpcID)
-	delete(k.revoked, vpcID)
-	delete(k.models, vpcID)
-	delete(k.lapsed, vpcID)
+	delete(k.pendingRevocations, vpcID)
+	delete(k.vpcModels, vpcID)
+	delete(k.removedRules, vpcID)
 	delete(k.paused, vpcID)
 }
 
@@ -70,7 +70,7 @@ func (k *Kernel) EndRevoked() error {
 
 func (k *Kernel) endRevoked() error {
 	var errs []error
-	for id := range k.revoked {
+	for id := range k.pendingRevocations {
 		n, ok := k.applied[id]
 		if !ok {
 			continue // checked again after the VPC has been applied
@@ -80,20 +80,20 @@ func (k *Kernel) endRevoked() error {
 			// Skip the slow scan if the namespace has no connections.
 			count, err := os.ReadFile(sysctlDir + "net/netfilter/nf_conntrack_count")
 			if err == nil && strings.TrimSpace(string(count)) == "0" {
-				delete(k.lapsed, id)
+				delete(k.removedRules, id)
 			} else if err := k.endFlows(id); err != nil {
 				return err
 			}
-			return k.resume(id)
+			return k.resumePaused(id)
 		})
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 			continue
 		}
 
-		delete(k.revoked, id)
+		delete(k.pendingRevocations, id)
 	}
-	return errors.Join(append(errs, k.saveLapsed())...)
+	return errors.Join(append(errs, k.saveRemovedRules())...)
 }
 
 // endFlows deletes the conntrack entries of the connections that may not continue. The firewall then treats their next
@@ -104,16 +104,16 @@ func (k *Kernel) endFlows(vpcID string) error {
 		return err
 	}
 
-	if of := k.revoked[vpcID]; of != nil && len(k.lapsed[vpcID]) == 0 {
+	if of := k.pendingRevocations[vpcID]; of != nil && len(k.removedRules[vpcID]) == 0 {
 		list = slices.DeleteFunc(list, func(t conntrack.Entry) bool { return !of[t.Orig.Src.Addr()] && !of[t.Reply.Src.Addr()] })
 	}
-	if len(list) == 0 && len(k.lapsed[vpcID]) == 0 {
+	if len(list) == 0 && len(k.removedRules[vpcID]) == 0 {
 		return nil
 	}
 
-	k.addUp()
+	k.mergeDeltas()
 	n := k.applied[vpcID]
-	judge, past, now := plan.Judge(n.VPC), plan.NewPast(n.VPC, k.lapsed[n.VPCID]), time.Now()
+	judge, past, now := plan.Evaluator(n.VPC), plan.NewRuleHistory(n.VPC, k.removedRules[n.VPCID]), time.Now()
 	for _, t := range list {
 		flow := t.Forwarded()
 		flow.Tracked = true
@@ -129,7 +129,7 @@ func (k *Kernel) endFlows(vpcID string) error {
 			continue
 		}
 
-		err := k.do(fmt.Sprintf("end connection %s%s: %s", describe(flow), in(n.Name), v.Reason), func() error {
+		err := k.runStep(fmt.Sprintf("end connection %s%s: %s", describeFlow(flow), in(n.Name), v.Reason), func() error {
 			if past.DeniedByGroups(flow) {
 				silenceServer(t)
 			}
@@ -139,25 +139,25 @@ func (k *Kernel) endFlows(vpcID string) error {
 			return err
 		}
 
-		if waiting := k.paused[n.VPCID]; byRule && len(waiting) < mostPaused {
-			if c, ok := t.Carried(); ok {
-				k.paused[n.VPCID] = append(waiting, paused{now, c, flow, n.VPC.Ends(flow)})
+		if waiting := k.paused[n.VPCID]; byRule && len(waiting) < maxPausedFlows {
+			if c, ok := t.MigratedFlow(); ok {
+				k.paused[n.VPCID] = append(waiting, pausedFlow{now, c, flow, n.VPC.LocalInterfaces(flow)})
 			}
 		}
 	}
 
 	// Keep only the removed rules on which a connection still depends.
 	if left := past.Used(); len(left) > 0 {
-		k.lapsed[n.VPCID] = left
+		k.removedRules[n.VPCID] = left
 	} else {
-		delete(k.lapsed, n.VPCID)
+		delete(k.removedRules, n.VPCID)
 	}
 	return nil
 }
 
 // serverBlockTime is how long the server of a closed TCP connection is blocked from sending on it. Linux retransmits
 // for about 15 minutes.
-const silenced = 20 * time.Minute
+const serverBlockTime = 20 * time.Minute
 
 // silenceServer blocks the server's packets of a closed TCP connection, by adding the connection to the ipset
 // plan.EndedSet. Otherwise the server's egress rules would let it keep sending.
@@ -171,7 +171,7 @@ func silenceServer(e conntrack.Entry) {
 	// case.
 	_ = netlink.IpsetAdd(plan.EndedSet(plan.FamilyOf(server)), &netlink.IPSetEntry{
 		IP: server.AsSlice(), Protocol: &e.Orig.Protocol, Port: new(client.Port()), IP2: client.Addr().AsSlice(),
-		Timeout: new(uint32(silenced.Seconds())), Replace: true,
+		Timeout: new(uint32(serverBlockTime.Seconds())), Replace: true,
 	})
 }
 
@@ -180,32 +180,32 @@ func (k *Kernel) relabel(e conntrack.Entry, state plan.State, namespace string) 
 	if state == e.State {
 		return nil
 	}
-	return k.do(fmt.Sprintf("relabel connection %s%s", describe(e.Forwarded()), in(namespace)), func() error { return e.SetState(state) })
+	return k.runStep(fmt.Sprintf("relabel connection %s%s", describeFlow(e.Forwarded()), in(namespace)), func() error { return e.SetState(state) })
 }
 
-func describe(f plan.Flow) string {
+func describeFlow(f plan.Flow) string {
 	return fmt.Sprintf("%s -> %s protocol %d port %d", f.Src, f.Dst, f.Protocol, f.DstPort)
 }
 
 // resumePaused restores the conntrack entries of paused connections that a rule allows again. It forgets the
 // connections that waited too long, or whose addresses have changed owner.
-func (k *Kernel) resume(vpcID string) error {
+func (k *Kernel) resumePaused(vpcID string) error {
 	if len(k.paused[vpcID]) == 0 {
 		return nil
 	}
 
-	k.addUp()
+	k.mergeDeltas()
 	n := k.applied[vpcID]
-	judge := plan.Judge(n.VPC)
+	judge := plan.Evaluator(n.VPC)
 	var errs []error
-	k.paused[n.VPCID] = slices.DeleteFunc(k.paused[n.VPCID], func(p paused) bool {
-		if time.Since(p.at) > pause || n.VPC.Ends(p.flow) != p.ends {
+	k.paused[n.VPCID] = slices.DeleteFunc(k.paused[n.VPCID], func(p pausedFlow) bool {
+		if time.Since(p.pausedAt) > maxPause || n.VPC.LocalInterfaces(p.flow) != p.ends {
 			return true
 		}
 		if !judge(p.flow).Allowed {
 			return false
 		}
-		errs = append(errs, k.do(fmt.Sprintf("resume connection %s%s", describe(p.flow), in(n.Name)), p.what.Restore))
+		errs = append(errs, k.runStep(fmt.Sprintf("resume connection %s%s", describeFlow(p.flow), in(n.Name)), p.entry.Restore))
 		return true
 	})
 
@@ -217,42 +217,42 @@ func (k *Kernel) resume(vpcID string) error {
 
 // removedRulesFile returns the path of the file that stores k.removedRules across restarts of the agent. A reboot
 // deletes the file, and also ends the connections that depend on it.
-func (k *Kernel) lapsedFile() string {
+func (k *Kernel) removedRulesFile() string {
 	return filepath.Join(k.cfg.StateDir, "lapsed-"+k.cfg.Prefix+".json")
 }
 
-func (k *Kernel) loadLapsed() {
-	b, err := os.ReadFile(k.lapsedFile())
+func (k *Kernel) loadRemovedRules() {
+	b, err := os.ReadFile(k.removedRulesFile())
 	if err == nil {
-		err = json.Unmarshal(b, &k.lapsed)
+		err = json.Unmarshal(b, &k.removedRules)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		k.log.Warn("cannot load the removed rules; connections that they allowed will be closed", "err", err)
 	}
-	if err != nil || k.lapsed == nil {
-		k.lapsed = map[string][]plan.LapsedRule{}
+	if err != nil || k.removedRules == nil {
+		k.removedRules = map[string][]plan.RemovedRule{}
 	}
-	k.savedLapsed = cloneLapsed(k.lapsed)
+	k.savedRemovedRules = cloneRemovedRules(k.removedRules)
 }
 
-func (k *Kernel) saveLapsed() error {
-	if reflect.DeepEqual(k.lapsed, k.savedLapsed) {
+func (k *Kernel) saveRemovedRules() error {
+	if reflect.DeepEqual(k.removedRules, k.savedRemovedRules) {
 		return nil
 	}
 
-	b, err := json.Marshal(k.lapsed)
+	b, err := json.Marshal(k.removedRules)
 	if err != nil {
 		return err
 	}
-	if err := k.writeState(k.lapsedFile(), b); err != nil {
+	if err := k.writeState(k.removedRulesFile(), b); err != nil {
 		return err
 	}
-	k.savedLapsed = cloneLapsed(k.lapsed)
+	k.savedRemovedRules = cloneRemovedRules(k.removedRules)
 	return nil
 }
 
-func cloneLapsed(m map[string][]plan.LapsedRule) map[string][]plan.LapsedRule {
-	out := make(map[string][]plan.LapsedRule, len(m))
+func cloneRemovedRules(m map[string][]plan.RemovedRule) map[string][]plan.RemovedRule {
+	out := make(map[string][]plan.RemovedRule, len(m))
 	for id, rules := range m {
 		out[id] = slices.Clone(rules)
 	}

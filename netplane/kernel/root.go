@@ -21,7 +21,7 @@ import (
 
 // applyHostFilters writes the host's sysctls, Mica's chains in the host's iptables, and the jumps to those chains. It
 // changes no other rules, because the owner, Docker or firewalld may have written them.
-func (k *Kernel) applyRootFilters(ctx context.Context, r plan.HostNamespace) error {
+func (k *Kernel) applyHostFilters(ctx context.Context, r plan.HostNamespace) error {
 	var plain []plan.Sysctl
 	for _, s := range r.Sysctls {
 		if !strings.Contains(s.Path, "/conf/"+r.LinkPattern) { // applyVeth sets the sysctls of Mica's links after it creates them
@@ -32,28 +32,28 @@ func (k *Kernel) applyRootFilters(ctx context.Context, r plan.HostNamespace) err
 		return err
 	}
 
-	s := k.state("")
-	if k.untouched(s) && sameTables(s.ip, r.Tables) && slices.Equal(s.jumps, r.Jumps) {
+	s := k.tableCache("")
+	if k.cacheIsCurrent(s) && sameTables(s.ip, r.Tables) && slices.Equal(s.jumps, r.Jumps) {
 		return nil
 	}
 
-	s.wanted = false
+	s.valid = false
 	defer func(before int) { k.counts.HostExecs += k.counts.Execs - before }(k.counts.Execs)
-	text, err := k.run(ctx, "", "iptables-save")
+	text, err := k.runCommand(ctx, "", "iptables-save")
 	if err != nil {
 		return err
 	}
-	gen, genErr := generation()
+	gen, genErr := nftGeneration()
 	read := parseSave(text)
 
 	jumps := diffJumps(r, read)
-	input, names := rootDiff(s, r, read, jumps)
+	input, names := hostRestoreInput(s, r, read, jumps)
 	if len(names) == 0 && jumps.none() {
-		s.ip, s.jumps, s.generation, s.wanted = r.Tables, r.Jumps, gen, genErr == nil
+		s.ip, s.jumps, s.generation, s.valid = r.Tables, r.Jumps, gen, genErr == nil
 		return nil
 	}
 
-	if err := k.writeRootFilters(ctx, input, names, jumps); err != nil {
+	if err := k.writeHostFilters(ctx, input, names, jumps); err != nil {
 		return err
 	}
 	if read, err = k.verify(ctx, s, "", r.Tables, nil); err != nil {
@@ -61,20 +61,20 @@ func (k *Kernel) applyRootFilters(ctx context.Context, r plan.HostNamespace) err
 	}
 
 	// If another program displaced a jump between our steps, the next Apply reads the tables again.
-	s.ip, s.jumps, s.wanted = r.Tables, r.Jumps, diffJumps(r, read).none()
+	s.ip, s.jumps, s.valid = r.Tables, r.Jumps, diffJumps(r, read).none()
 	return nil
 }
 
 // writeHostFilters changes the host's jumps and chains in the order that iptables requires: a chain must exist before a
 // jump to it is added, and can be deleted only after its last jump.
-func (k *Kernel) writeRootFilters(ctx context.Context, input string, names []string, jumps jumpChanges) error {
+func (k *Kernel) writeHostFilters(ctx context.Context, input string, names []string, jumps jumpChanges) error {
 	if err := k.deleteJumps(ctx, jumps.obsolete); err != nil {
 		return err
 	}
 
 	if len(names) > 0 {
-		err := k.do("iptables-restore "+strings.Join(names, ", "), func() error {
-			_, err := k.run(ctx, input, "iptables-restore", k.restoreArgs()...)
+		err := k.runStep("iptables-restore "+strings.Join(names, ", "), func() error {
+			_, err := k.runCommand(ctx, input, "iptables-restore", k.restoreArgs()...)
 			return err
 		})
 		if err != nil {
@@ -87,17 +87,17 @@ func (k *Kernel) writeRootFilters(ctx context.Context, input string, names []str
 
 // hostRestoreInput returns the input for iptables-restore --noflush that updates Mica's chains in the host's namespace,
 // and the names of the changed chains and jumps.
-func rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead, jumps jumpChanges) (string, []string) {
+func hostRestoreInput(s *tableState, r plan.HostNamespace, read savedTables, jumps jumpChanges) (string, []string) {
 	var input strings.Builder
 	var names []string
-	for _, table := range rootTables {
+	for _, table := range hostTables {
 		have := read[table]
 		want := plan.Table{Name: table}
 		if i := slices.IndexFunc(r.Tables, func(t plan.Table) bool { return t.Name == table }); i >= 0 {
 			want = r.Tables[i]
 		}
 
-		diff, what := s.diff("iptables", want, have.only(func(chain string) bool { return isOurs(r, chain) }))
+		diff, what := s.diff("iptables", want, have.filterChains(func(chain string) bool { return isMicaChain(r, chain) }))
 		moves, moved := jumps.moves(table)
 		if len(what)+len(moved) == 0 {
 			continue
@@ -109,11 +109,11 @@ func rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead, jumps jump
 }
 
 // filterChains returns a view of the table with only the chains that ours accepts.
-func (t *tableAsRead) only(ours func(string) bool) *tableAsRead {
+func (t *savedTable) filterChains(ours func(string) bool) *savedTable {
 	if t == nil {
 		return nil
 	}
-	out := &tableAsRead{policy: t.policy, rules: t.rules}
+	out := &savedTable{policy: t.policy, rules: t.rules}
 	for _, c := range t.order {
 		if ours(c) {
 			out.order = append(out.order, c)
@@ -124,9 +124,9 @@ func (t *tableAsRead) only(ours func(string) bool) *tableAsRead {
 
 // isMicaChain reports whether a chain belongs to this installation. It compares the whole name, because another
 // installation's prefix may begin with this one's.
-func isOurs(r plan.HostNamespace, chain string) bool {
+func isMicaChain(r plan.HostNamespace, chain string) bool {
 	name, ok := strings.CutPrefix(chain, r.ChainPrefix)
-	return ok && (name == "TUNNELS" || name == "MEMBERS" || name == "SOURCES" || slices.Contains(rootChains, name))
+	return ok && (name == "TUNNELS" || name == "MEMBERS" || name == "SOURCES" || slices.Contains(hostChains, name))
 }
 
 // routePriority returns the metric of the host's unreachable routes. It is derived from the prefix, so it identifies
@@ -136,21 +136,21 @@ func (k *Kernel) routePriority() int {
 }
 
 // applyHostLinks configures the host's ends of the links to the VPCs: IPv6, routes, neighbours and proxy ARP entries.
-func (k *Kernel) applyRootLinks(ctx context.Context, r plan.HostNamespace) error {
-	err := k.applyRootIPv6(ctx, r)
+func (k *Kernel) applyHostLinks(ctx context.Context, r plan.HostNamespace) error {
+	err := k.applyHostIPv6(ctx, r)
 	if err != nil {
-		err, r = fmt.Errorf("the host's IPv6: %w", err), withoutClosed6(r)
+		err, r = fmt.Errorf("the host's IPv6: %w", err), withoutDisabledIPv6(r)
 	}
 
 	// Restore the sysctls last, so that the proxy entries exist before an older release's proxy_arp is turned off.
-	return errors.Join(err, k.applyRootRoutes(r), k.applyProxyARP(r), k.undoUnplannedSysctls(r))
+	return errors.Join(err, k.applyHostRoutes(r), k.applyProxyARP(r), k.undoUnplannedSysctls(r))
 }
 
 // applyHostRoutes writes the host's routes and neighbour entries for the links to the VPCs, and its unreachable routes.
-func (k *Kernel) applyRootRoutes(r plan.HostNamespace) error {
+func (k *Kernel) applyHostRoutes(r plan.HostNamespace) error {
 	for _, l := range r.Links {
 		link, err := netlink.LinkByName(l.Name)
-		if err != nil && l.LeadsToBox() {
+		if err != nil && l.LeadsToVPNServer() {
 			continue // connectVPNToHost creates it later
 		}
 		if err != nil {
@@ -195,7 +195,7 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 		if slices.ContainsFunc(routes, func(r plan.Route) bool { return r.Unreachable && r.To == to }) {
 			continue
 		}
-		if err := k.do("delete route unreachable "+to.String(), func() error { return netlink.RouteDel(&route) }); err != nil {
+		if err := k.runStep("delete route unreachable "+to.String(), func() error { return netlink.RouteDel(&route) }); err != nil {
 			return err
 		}
 	}
@@ -204,7 +204,7 @@ func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 		if !r.Unreachable || seen[r.To] {
 			continue
 		}
-		err := k.do("add route "+r.String(), func() error {
+		err := k.runStep("add route "+r.String(), func() error {
 			return netlink.RouteAdd(&netlink.Route{Dst: ipnet(r.To), Type: unix.RTN_UNREACHABLE, Priority: k.routePriority()})
 		})
 		if err != nil {
@@ -224,9 +224,9 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 
 	l := r.Links[i]
 	link, err := netlink.LinkByName(l.Name)
-	if err == nil && (link.Type() != "veth" || !peerIn(n.Name, l.Peer, link.Attrs().Index)) {
+	if err == nil && (link.Type() != "veth" || !hasVethPeer(n.Name, l.Peer, link.Attrs().Index)) {
 		// The peer is missing, or another kind of device has this name. Create the pair again.
-		if err := k.do("delete link "+l.Name, func() error { return netlink.LinkDel(link) }); err != nil {
+		if err := k.runStep("delete link "+l.Name, func() error { return netlink.LinkDel(link) }); err != nil {
 			return err
 		}
 		link = nil
@@ -237,7 +237,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 	}
 
 	if link == nil {
-		if err := k.do("create link "+l.Name, func() error { return createVeth(l, n.Name) }); err != nil {
+		if err := k.runStep("create link "+l.Name, func() error { return createVeth(l, n.Name) }); err != nil {
 			return err
 		}
 		if link, err = netlink.LinkByName(l.Name); err != nil {
@@ -262,7 +262,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 }
 
 // hasVethPeer reports whether the device name in a namespace is the other end of the veth with the given index.
-func peerIn(namespace, name string, index int) bool {
+func hasVethPeer(namespace, name string, index int) bool {
 	var ok bool
 	err := netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(name)
@@ -289,7 +289,7 @@ func createVeth(l plan.Link, namespace string) error {
 
 // removeHostLinks deletes Mica's veths and taps in the host's namespace that the plan does not contain. It keeps all
 // taps while d.Keep lists a VPC that must stay unchanged, because they may belong to that VPC.
-func (k *Kernel) removeRootLinks(d plan.Desired) []error {
+func (k *Kernel) removeHostLinks(d plan.Desired) []error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return []error{err}
@@ -315,7 +315,7 @@ func (k *Kernel) removeRootLinks(d plan.Desired) []error {
 		if wanted[name] || (!veth.MatchString(name) && (len(d.Keep) > 0 || !k.isTapName(name))) {
 			continue
 		}
-		errs = append(errs, k.do("delete link "+name, func() error { return netlink.LinkDel(l) }))
+		errs = append(errs, k.runStep("delete link "+name, func() error { return netlink.LinkDel(l) }))
 	}
 
 	if len(d.Host.Routes) == 0 {

@@ -21,15 +21,15 @@ import (
 //
 // The file is created before Mica first changes the host's IPv6 settings, and deleted after its rules and proxy entries
 // are gone. Without the file, there is nothing to clean up.
-func (k *Kernel) root6File() string {
+func (k *Kernel) hostIPv6File() string {
 	return filepath.Join(k.cfg.StateDir, "ipv6-"+k.cfg.Prefix+".json")
 }
 
 // applyHostIPv6 applies the host's side of IPv6, except routes and neighbours. IPv6 is enabled on a link to a VPC only
 // while the host's firewall rules for that link exist.
-func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error {
-	var ours, want []proxy
-	text, err := os.ReadFile(k.root6File())
+func (k *Kernel) applyHostIPv6(ctx context.Context, r plan.HostNamespace) error {
+	var ours, want []ndpProxy
+	text, err := os.ReadFile(k.hostIPv6File())
 	used, wanted := !errors.Is(err, os.ErrNotExist), len(r.IPv6.Links) > 0
 	if !used && !wanted {
 		return nil
@@ -43,22 +43,22 @@ func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error 
 	}
 
 	for _, a := range r.IPv6.Proxies {
-		want = append(want, proxy{r.IPv6.ProxyLink, a})
+		want = append(want, ndpProxy{r.IPv6.ProxyLink, a})
 	}
 	// Record the new entries before adding them, so that a crash cannot leave an entry that nobody owns.
 	if changed := !slices.Equal(ours, want); changed || !used {
-		if err := k.noteProxies(slices.Concat(ours, want)); err != nil {
+		if err := k.saveProxies(slices.Concat(ours, want)); err != nil {
 			return err
 		}
 	}
 
-	if err := k.closeGateways6(r); err != nil {
+	if err := k.disableGateways6(r); err != nil {
 		return err
 	}
-	if err := k.applyWall6(ctx, r); err != nil {
+	if err := k.applyHostFilters6(ctx, r); err != nil {
 		return err
 	}
-	if err := k.openGateways6(r.IPv6); err != nil {
+	if err := k.enableGateways6(r.IPv6); err != nil {
 		return err
 	}
 
@@ -66,17 +66,17 @@ func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error 
 	case err != nil:
 		return err
 	case !wanted:
-		return os.Remove(k.root6File())
+		return os.Remove(k.hostIPv6File())
 	case !slices.Equal(ours, want):
-		return k.noteProxies(want)
+		return k.saveProxies(want)
 	}
 	return nil
 }
 
 // saveProxies writes the proxy entries to hostIPv6File, without duplicates.
-func (k *Kernel) noteProxies(list []proxy) error {
-	seen := map[proxy]bool{}
-	text, err := json.Marshal(slices.DeleteFunc(slices.Clone(list), func(p proxy) bool {
+func (k *Kernel) saveProxies(list []ndpProxy) error {
+	seen := map[ndpProxy]bool{}
+	text, err := json.Marshal(slices.DeleteFunc(slices.Clone(list), func(p ndpProxy) bool {
 		again := seen[p]
 		seen[p] = true
 		return again
@@ -84,12 +84,12 @@ func (k *Kernel) noteProxies(list []proxy) error {
 	if err != nil {
 		return err
 	}
-	return k.writeState(k.root6File(), text)
+	return k.writeState(k.hostIPv6File(), text)
 }
 
 // disableGateways6 disables IPv6 on the host's links to VPCs that should not have it, including links that are about to
 // be deleted.
-func (k *Kernel) closeGateways6(r plan.HostNamespace) error {
+func (k *Kernel) disableGateways6(r plan.HostNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return fmt.Errorf("list the links: %w", err)
@@ -104,7 +104,7 @@ func (k *Kernel) closeGateways6(r plan.HostNamespace) error {
 }
 
 // enableGateways6 enables IPv6 forwarding on the host, and IPv6 on the planned links to VPCs.
-func (k *Kernel) openGateways6(x plan.HostIPv6) error {
+func (k *Kernel) enableGateways6(x plan.HostIPv6) error {
 	if len(x.Links) == 0 {
 		return nil
 	}
@@ -121,18 +121,18 @@ func (k *Kernel) openGateways6(x plan.HostIPv6) error {
 
 // applyHostFilters6 does for ip6tables what applyHostFilters does for iptables. Chains and jumps change in one
 // transaction.
-func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
+func (k *Kernel) applyHostFilters6(ctx context.Context, r plan.HostNamespace) error {
 	const program, table = "ip6tables", "filter"
 	r.Tables, r.Jumps = r.IPv6.Tables, r.IPv6.Jumps
-	s := k.state("/" + program) // a separate cache entry; no namespace has this name
-	if k.untouched(s) && sameTables(s.ip, r.Tables) {
+	s := k.tableCache("/" + program) // a separate cache entry; no namespace has this name
+	if k.cacheIsCurrent(s) && sameTables(s.ip, r.Tables) {
 		return nil
 	}
 
-	s.wanted = false
+	s.valid = false
 	defer func(before int) { k.counts.HostExecs += k.counts.Execs - before }(k.counts.Execs)
-	gen, genErr := generation()
-	text, err := k.run(ctx, "", program+"-save")
+	gen, genErr := nftGeneration()
+	text, err := k.runCommand(ctx, "", program+"-save")
 	if err != nil {
 		return err
 	}
@@ -141,10 +141,10 @@ func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 	if len(r.Tables) > 0 {
 		want = r.Tables[0]
 	}
-	chains, names := s.diff(program, want, read[table].only(func(chain string) bool { return isOurs(r, chain) }))
+	chains, names := s.diff(program, want, read[table].filterChains(func(chain string) bool { return isMicaChain(r, chain) }))
 	jumps := diffJumps(r, read)
 	if len(names) == 0 && jumps.none() {
-		s.ip, s.generation, s.wanted = r.Tables, gen, genErr == nil
+		s.ip, s.generation, s.valid = r.Tables, gen, genErr == nil
 		return nil
 	}
 
@@ -161,8 +161,8 @@ func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 	}
 	input.WriteString("COMMIT\n")
 
-	err = k.do(program+"-restore "+strings.Join(append(names, moved...), ", "), func() error {
-		_, err := k.run(ctx, input.String(), program+"-restore", k.restoreArgs()...)
+	err = k.runStep(program+"-restore "+strings.Join(append(names, moved...), ", "), func() error {
+		_, err := k.runCommand(ctx, input.String(), program+"-restore", k.restoreArgs()...)
 		return err
 	})
 	if err == nil {
@@ -174,12 +174,12 @@ func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
 
 // withoutDisabledIPv6 removes from the plan the IPv6 routes and neighbours of links on which IPv6 could not be enabled,
 // so that IPv4 still works on those links.
-func withoutClosed6(r plan.HostNamespace) plan.HostNamespace {
+func withoutDisabledIPv6(r plan.HostNamespace) plan.HostNamespace {
 	open := map[string]bool{}
 	for _, l := range r.IPv6.Links {
 		open[l] = readSysctl(disableIPv6(l).Path) == "0"
 	}
-	r.Routes = only(r.Routes, func(x plan.Route) bool { return x.To.Addr().Is4() || open[x.Link] })
-	r.Neighbours = only(r.Neighbours, func(x plan.Neighbour) bool { return x.IP.Is4() || open[x.Link] })
+	r.Routes = filterSlice(r.Routes, func(x plan.Route) bool { return x.To.Addr().Is4() || open[x.Link] })
+	r.Neighbours = filterSlice(r.Neighbours, func(x plan.Neighbour) bool { return x.IP.Is4() || open[x.Link] })
 	return r
 }

@@ -14,13 +14,13 @@ import (
 
 // ndpProxy is an IPv6 address for which the host answers neighbour solicitations on a device. It is the IPv6 equivalent
 // of a proxy ARP entry.
-type proxy struct {
+type ndpProxy struct {
 	Link string
 	IP   netip.Addr
 }
 
 // applyProxies adds the entries in want, and deletes the other entries in ours. Entries that Mica did not add are kept.
-func (k *Kernel) applyProxies(ours, want []proxy) error {
+func (k *Kernel) applyProxies(ours, want []ndpProxy) error {
 	if len(ours)+len(want) == 0 {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (k *Kernel) applyProxies(ours, want []proxy) error {
 		have[place{e.LinkIndex, ip}] = true
 	}
 
-	wanted, links := map[proxy]bool{}, linksByName{}
+	wanted, links := map[ndpProxy]bool{}, linkCache{}
 	for _, p := range want {
 		wanted[p] = true
 	}
@@ -69,9 +69,9 @@ func (k *Kernel) applyProxies(ours, want []proxy) error {
 func (k *Kernel) setProxy(link *netlink.LinkAttrs, ip netip.Addr, answer bool) error {
 	entry := &netlink.Neigh{LinkIndex: link.Index, Family: netlink.FAMILY_V6, Flags: netlink.NTF_PROXY, IP: ip.AsSlice()}
 	if !answer {
-		return k.do(fmt.Sprintf("delete proxy %s on %s", ip, link.Name), func() error { return netlink.NeighDel(entry) })
+		return k.runStep(fmt.Sprintf("delete proxy %s on %s", ip, link.Name), func() error { return netlink.NeighDel(entry) })
 	}
-	return k.do(fmt.Sprintf("add proxy %s on %s", ip, link.Name), func() error {
+	return k.runStep(fmt.Sprintf("add proxy %s on %s", ip, link.Name), func() error {
 		if err := netlink.NeighSet(entry); err != nil {
 			return err
 		}

@@ -30,7 +30,7 @@ func (k *Kernel) forwardIPv6(proxyLink string) error {
 	switching := slices.ContainsFunc(want, func(s plan.Sysctl) bool {
 		return strings.HasSuffix(s.Path, "/forwarding") && readSysctl(s.Path) == "0"
 	})
-	listeners, err := k.advertisementListeners(switching)
+	listeners, err := k.acceptRASysctls(switching)
 	if err != nil {
 		return err
 	}
@@ -58,8 +58,8 @@ func proxySysctls6(link string) []plan.Sysctl {
 // is about to be enabled (switching), that is every device that accepts them now. It is also every device that Mica
 // changed earlier and another program has reset. A device on which the owner has enabled forwarding already ignores
 // advertisements, and is not changed.
-func (k *Kernel) advertisementListeners(switching bool) (out []plan.Sysctl, err error) {
-	changed, err := k.readSysctls()
+func (k *Kernel) acceptRASysctls(switching bool) (out []plan.Sysctl, err error) {
+	changed, err := k.readOriginalSysctls()
 	if err != nil {
 		return nil, err
 	}

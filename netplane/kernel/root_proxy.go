@@ -81,7 +81,7 @@ func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) err
 			continue
 		}
 
-		err := k.do(fmt.Sprintf("delete proxy %s", ip), func() error { return netlink.NeighDel(proxyEntry(entry.LinkIndex, ip)) })
+		err := k.runStep(fmt.Sprintf("delete proxy %s", ip), func() error { return netlink.NeighDel(proxyEntry(entry.LinkIndex, ip)) })
 		if err != nil {
 			return err
 		}
@@ -92,7 +92,7 @@ func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) err
 			continue
 		}
 
-		err := k.do(fmt.Sprintf("add proxy %s on %s", ip, r.ProxyLink), func() error { return netlink.NeighSet(proxyEntry(device, ip)) })
+		err := k.runStep(fmt.Sprintf("add proxy %s on %s", ip, r.ProxyLink), func() error { return netlink.NeighSet(proxyEntry(device, ip)) })
 		if err != nil {
 			return err
 		}
@@ -118,7 +118,7 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 
 	// A VPC whose plan is invalid stays as it is, so only the kernel knows its addresses.
 	for _, name := range r.KeepLinks {
-		kept, err := routesBy(name)
+		kept, err := routesThrough(name)
 		if err != nil {
 			return 0, nil, err
 		}
@@ -133,7 +133,7 @@ func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Add
 }
 
 // routesThrough returns the kernel's IPv4 routes through a link, or none if the link does not exist.
-func routesBy(name string) (routes []plan.Route, err error) {
+func routesThrough(name string) (routes []plan.Route, err error) {
 	link, err := netlink.LinkByName(name)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return nil, nil
@@ -176,7 +176,7 @@ func (k *Kernel) writePools(pools []netip.Prefix) error {
 
 // amendHostRoutes applies the changes to the host's routes to public addresses, and to the proxy ARP entries for those
 // addresses.
-func (k *Kernel) amendRootRoutes(was, is plan.HostNamespace) error {
+func (k *Kernel) amendHostRoutes(was, is plan.HostNamespace) error {
 	if err := k.amendRoutes(was.Routes, is.Routes, ""); err != nil {
 		return err
 	}

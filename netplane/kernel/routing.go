@@ -39,7 +39,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 	}
 	wanted, have := map[place]bool{}, map[string]bool{}
 	for _, r := range list {
-		if ours(r) {
+		if isManagedRoute(r) {
 			have[routeOf(r, names[r.LinkIndex]).String()] = true
 		}
 	}
@@ -60,25 +60,25 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 
 	for _, r := range list {
 		as := routeOf(r, names[r.LinkIndex])
-		if !ours(r) || wanted[place{as.To, as.Table}] {
+		if !isManagedRoute(r) || wanted[place{as.To, as.Table}] {
 			continue
 		}
-		err := k.do("delete route "+as.String()+in(n.Name), func() error { return netlink.RouteDel(&r) })
+		err := k.runStep("delete route "+as.String()+in(n.Name), func() error { return netlink.RouteDel(&r) })
 		if err != nil && !errors.Is(err, unix.ESRCH) {
 			return err
 		}
 	}
 
-	return k.applyPolicies(n)
+	return k.applyRoutingRules(n)
 }
 
 func (k *Kernel) setRoute(r plan.Route, as *netlink.Route, namespace string) error {
-	return k.do("add route "+r.String()+in(namespace), func() error { return netlink.RouteReplace(as) })
+	return k.runStep("add route "+r.String()+in(namespace), func() error { return netlink.RouteReplace(as) })
 }
 
 // isManagedRoute reports whether Mica manages a route according to the plan's routes. That excludes the routes that the
 // kernel adds for its addresses, and the routes of PrivateLink links.
-func ours(r netlink.Route) bool {
+func isManagedRoute(r netlink.Route) bool {
 	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Protocol != linkProtocol && r.Table != unix.RT_TABLE_LOCAL
 }
 
@@ -116,7 +116,7 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 
 // applyRoutingRules writes the policy routing rules that select a routing table by incoming bridge. They give each
 // subnet its own route table.
-func (k *Kernel) applyPolicies(n plan.Namespace) error {
+func (k *Kernel) applyRoutingRules(n plan.Namespace) error {
 	list, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_ALL) })
 	if err != nil {
 		return fmt.Errorf("list the routing rules: %w", err)
@@ -137,7 +137,7 @@ func (k *Kernel) applyPolicies(n plan.Namespace) error {
 			have[p] = true
 			continue
 		}
-		err := k.do("delete "+p.String()+in(n.Name), func() error { return netlink.RuleDel(&r) })
+		err := k.runStep("delete "+p.String()+in(n.Name), func() error { return netlink.RuleDel(&r) })
 		if err != nil {
 			return err
 		}
@@ -147,7 +147,7 @@ func (k *Kernel) applyPolicies(n plan.Namespace) error {
 		if have[p] {
 			continue
 		}
-		err := k.do("add "+p.String()+in(n.Name), func() error {
+		err := k.runStep("add "+p.String()+in(n.Name), func() error {
 			r := netlink.NewRule()
 			r.Family, r.IifName, r.Table, r.Priority = addressFamily(p.Family), p.Link, p.Table, policyPriority
 			return netlink.RuleAdd(r)

@@ -75,7 +75,7 @@ func withIPTables[T any](ctx context.Context, fn func(*iptables.IPTables) (T, er
 
 // changeRule runs fn, which adds or deletes one rule, as one step of Apply.
 func (k *Kernel) changeRule(ctx context.Context, step string, fn func(*iptables.IPTables) error) error {
-	return k.do(step, func() error {
+	return k.runStep(step, func() error {
 		k.counts.Execs++
 		_, err := withIPTables(ctx, func(ipt *iptables.IPTables) (any, error) { return nil, fn(ipt) })
 		return err
@@ -99,7 +99,7 @@ func TrySetMatch(ctx context.Context) error {
 		if err := createSet(plan.Set{Name: set, Type: plan.SetHashIP}); err != nil {
 			return nil, fmt.Errorf("create an ipset: %w", err)
 		}
-		if err := createSet(plan.Set{Name: plan.EndedSet(plan.IPv4), Type: plan.SetRecent}); err != nil {
+		if err := createSet(plan.Set{Name: plan.EndedSet(plan.IPv4), Type: plan.SetExpiring}); err != nil {
 			return nil, fmt.Errorf("create an ipset of connections: %w", err)
 		}
 

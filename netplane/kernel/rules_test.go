@@ -64,7 +64,7 @@ func TestHostJumps(t *testing.T) {
 				if err != nil {
 					return err
 				}
-				if err := k.applyRootFilters(t.Context(), c.plan); err != nil {
+				if err := k.applyHostFilters(t.Context(), c.plan); err != nil {
 					return err
 				}
 				rules, err := ListRules(t.Context(), "filter", "INPUT")

@@ -27,17 +27,17 @@ const (
 // firewall rules of both its namespaces have been applied.
 func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 	ready := map[string]bool{}
-	for _, b := range d.NATs {
-		ready[b.Name] = k.nats[b.ENI]
+	for _, b := range d.Services {
+		ready[b.Name] = k.appliedServices[b.ENI]
 	}
 
 	var errs []error
-	for _, step := range []func(plan.NATBox) error{
+	for _, step := range []func(plan.ServiceNamespace) error{
 		k.removeLinkEnds,
-		func(b plan.NATBox) error { return k.createLinks(b, ready) },
+		func(b plan.ServiceNamespace) error { return k.createLinks(b, ready) },
 		k.configureLinkEnds,
 	} {
-		for _, b := range d.NATs {
+		for _, b := range d.Services {
 			if !ready[b.Name] {
 				continue
 			}
@@ -50,7 +50,7 @@ func (k *Kernel) applyServiceLinks(d plan.Desired) error {
 }
 
 // removeLinkEnds deletes the service links and their routing rules that are not in the plan. It runs in b's namespace.
-func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
+func (k *Kernel) removeLinkEnds(b plan.ServiceNamespace) error {
 	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return fmt.Errorf("list the links: %w", err)
@@ -58,11 +58,11 @@ func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 
 	for _, link := range links {
 		name := link.Attrs().Name
-		at := slices.IndexFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Name == name })
-		if !strings.HasPrefix(name, plan.LinkPattern) || (at >= 0 && peerIn(b.Ends[at].Peer, name, link.Attrs().Index)) {
+		at := slices.IndexFunc(b.LinkEnds, func(e plan.LinkEnd) bool { return e.Name == name })
+		if !strings.HasPrefix(name, plan.ServiceLinkPattern) || (at >= 0 && hasVethPeer(b.LinkEnds[at].Peer, name, link.Attrs().Index)) {
 			continue
 		}
-		err := k.do("delete link "+name+in(b.Name), func() error { return netlink.LinkDel(link) })
+		err := k.runStep("delete link "+name+in(b.Name), func() error { return netlink.LinkDel(link) })
 		if err != nil && !errors.Is(err, unix.ENODEV) {
 			return err
 		}
@@ -73,10 +73,10 @@ func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
 		return fmt.Errorf("list the routing rules: %w", err)
 	}
 	for _, r := range rules {
-		if slices.ContainsFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Mark == r.Table }) {
+		if slices.ContainsFunc(b.LinkEnds, func(e plan.LinkEnd) bool { return e.Mark == r.Table }) {
 			continue
 		}
-		if err := k.do(fmt.Sprintf("delete rule fwmark %#x%s", r.Mark, in(b.Name)), func() error { return netlink.RuleDel(&r) }); err != nil {
+		if err := k.runStep(fmt.Sprintf("delete rule fwmark %#x%s", r.Mark, in(b.Name)), func() error { return netlink.RuleDel(&r) }); err != nil {
 			return err
 		}
 	}
@@ -91,8 +91,8 @@ func linkRules() ([]netlink.Rule, error) {
 
 // createLinks creates the missing service links of b, if the namespace at the other end is ready. It runs in b's
 // namespace.
-func (k *Kernel) createLinks(b plan.NATBox, ready map[string]bool) error {
-	for _, e := range b.Ends {
+func (k *Kernel) createLinks(b plan.ServiceNamespace, ready map[string]bool) error {
+	for _, e := range b.LinkEnds {
 		if _, err := netlink.LinkByName(e.Name); err == nil || !ready[e.Peer] {
 			continue
 		}
@@ -101,7 +101,7 @@ func (k *Kernel) createLinks(b plan.NATBox, ready map[string]bool) error {
 		if err != nil {
 			return err
 		}
-		err = k.do("create link "+e.Name+in(b.Name)+" to "+e.Peer, func() error {
+		err = k.runStep("create link "+e.Name+in(b.Name)+" to "+e.Peer, func() error {
 			return netlink.LinkAdd(&netlink.Veth{
 				LinkAttrs: netlink.LinkAttrs{Name: e.Name, HardwareAddr: e.MAC, MTU: b.MTU, TxQLen: -1},
 				PeerName:  e.Name, PeerHardwareAddr: e.PeerMAC, PeerNamespace: netlink.NsFd(peer.Fd()),
@@ -116,8 +116,8 @@ func (k *Kernel) createLinks(b plan.NATBox, ready map[string]bool) error {
 }
 
 // configureLinkEnds sets the addresses, routes and routing rules of b's service links. It runs in b's namespace.
-func (k *Kernel) configureLinkEnds(b plan.NATBox) error {
-	if len(b.Ends) == 0 {
+func (k *Kernel) configureLinkEnds(b plan.ServiceNamespace) error {
+	if len(b.LinkEnds) == 0 {
 		return nil
 	}
 	rules, err := linkRules()
@@ -125,7 +125,7 @@ func (k *Kernel) configureLinkEnds(b plan.NATBox) error {
 		return fmt.Errorf("list the routing rules: %w", err)
 	}
 
-	for _, e := range b.Ends {
+	for _, e := range b.LinkEnds {
 		link, err := netlink.LinkByName(e.Name)
 		if err != nil {
 			continue // the namespace at the other end is not ready
@@ -140,14 +140,14 @@ func (k *Kernel) configureLinkEnds(b plan.NATBox) error {
 		}
 		r := netlink.NewRule()
 		r.Family, r.Mark, r.Table, r.Priority = netlink.FAMILY_V4, uint32(e.Mark), e.Mark, linkPriority
-		if err := k.do(fmt.Sprintf("add rule fwmark %#x%s", e.Mark, in(b.Name)), func() error { return netlink.RuleAdd(r) }); err != nil {
+		if err := k.runStep(fmt.Sprintf("add rule fwmark %#x%s", e.Mark, in(b.Name)), func() error { return netlink.RuleAdd(r) }); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (k *Kernel) configureLinkEnd(b plan.NATBox, e plan.LinkEnd, link netlink.Link) error {
+func (k *Kernel) configureLinkEnd(b plan.ServiceNamespace, e plan.LinkEnd, link netlink.Link) error {
 	n := plan.Namespace{Name: b.Name}
 	if e.Address.IsValid() {
 		n.Addresses = []plan.Address{{Link: e.Name, Prefix: netip.PrefixFrom(e.Address, 32)}}

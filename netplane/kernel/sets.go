@@ -22,11 +22,11 @@ type setState map[string]observedSet
 type observedSet struct {
 	typ     string
 	ipv6    bool
-	members map[member]string // the value is the member's MAC, or "" if the set has no MACs
+	members map[memberKey]string // the value is the member's MAC, or "" if the set has no MACs
 }
 
 // memberKey identifies an entry of an ipset.
-type member struct {
+type memberKey struct {
 	ip   netip.Addr
 	bits int // the prefix length; only in a set of networks
 }
@@ -45,15 +45,15 @@ func observeSets() (setState, error) {
 	for _, r := range list { // the kernel returns a large set in several parts
 		s, ok := out[r.SetName]
 		if !ok {
-			s = observedSet{r.TypeName, r.Family == unix.AF_INET6, map[member]string{}}
+			s = observedSet{r.TypeName, r.Family == unix.AF_INET6, map[memberKey]string{}}
 			out[r.SetName] = s
 		}
-		if r.TypeName == plan.SetRecent { // firewall rules and revocations fill this set, so the plan does not list its members
+		if r.TypeName == plan.SetExpiring { // firewall rules and revocations fill this set, so the plan does not list its members
 			continue
 		}
 		for _, e := range r.Entries {
 			if a, ok := netip.AddrFromSlice(e.IP); ok {
-				m := member{ip: a}
+				m := memberKey{ip: a}
 				if r.TypeName == plan.SetHashNet {
 					m.bits = int(e.CIDR) % 128 // a single IPv6 address has 0 bits, as in plan.Member
 				}
@@ -87,7 +87,7 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 		have, ok := state[s.Name]
 		// Another program created it, so none of Mica's rules refers to it.
 		if ok && (have.typ != s.Type || have.ipv6 != (s.Family == plan.IPv6)) {
-			err := k.do(fmt.Sprintf("destroy set %s in %s, a %s", s.Name, n.Name, have.typ), func() error { return netlink.IpsetDestroy(s.Name) })
+			err := k.runStep(fmt.Sprintf("destroy set %s in %s, a %s", s.Name, n.Name, have.typ), func() error { return netlink.IpsetDestroy(s.Name) })
 			if err != nil {
 				return nil, fmt.Errorf("set %s is a %s, not a %s: %w", s.Name, have.typ, s.Type, err)
 			}
@@ -102,7 +102,7 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 		}
 
 		for _, m := range s.Members {
-			mac, there := have.members[member{m.IP, m.Bits}]
+			mac, there := have.members[memberKey{m.IP, m.Bits}]
 			if there && mac == m.MAC {
 				continue
 			}
@@ -125,13 +125,13 @@ func (k *Kernel) addMembers(was, n plan.Namespace) error {
 			}
 		}
 
-		gone, added := differences(before.Members, s.Members, sameMember, memberOf)
-		macs := map[member]plan.Member{}
+		gone, added := diffLists(before.Members, s.Members, sameMember, memberKeyOf)
+		macs := map[memberKey]plan.Member{}
 		for _, m := range gone {
-			macs[memberOf(m)] = m
+			macs[memberKeyOf(m)] = m
 		}
 		for _, m := range added {
-			other, held := macs[memberOf(m)]
+			other, held := macs[memberKeyOf(m)]
 			if err := k.addMember(s.Name, n.Name, m, other, held); err != nil {
 				return err
 			}
@@ -147,19 +147,19 @@ func (k *Kernel) dropMembers(was, n plan.Namespace) (dropped bool, err error) {
 	for _, s := range was.Sets {
 		now, there := wanted[s.Name]
 		if !there {
-			if err := k.do(fmt.Sprintf("destroy set %s in %s", s.Name, n.Name), func() error { return netlink.IpsetDestroy(s.Name) }); err != nil {
+			if err := k.runStep(fmt.Sprintf("destroy set %s in %s", s.Name, n.Name), func() error { return netlink.IpsetDestroy(s.Name) }); err != nil {
 				return false, err
 			}
 			continue
 		}
 
-		gone, added := differences(s.Members, now.Members, sameMember, memberOf)
+		gone, added := diffLists(s.Members, now.Members, sameMember, memberKeyOf)
 		for _, m := range gone {
 			dropped = true
-			if slices.ContainsFunc(added, func(a plan.Member) bool { return memberOf(a) == memberOf(m) }) {
+			if slices.ContainsFunc(added, func(a plan.Member) bool { return memberKeyOf(a) == memberKeyOf(m) }) {
 				continue // only its MAC changed, and addMembers has already replaced it
 			}
-			if err := k.do(fmt.Sprintf("remove %s from set %s in %s", m, s.Name, n.Name), func() error { return netlink.IpsetDel(s.Name, entry(m)) }); err != nil {
+			if err := k.runStep(fmt.Sprintf("remove %s from set %s in %s", m, s.Name, n.Name), func() error { return netlink.IpsetDel(s.Name, ipsetEntry(m)) }); err != nil {
 				return false, err
 			}
 		}
@@ -177,28 +177,28 @@ func setsByName(n plan.Namespace) map[string]plan.Set {
 
 func sameMember(a, b plan.Member) bool { return a == b }
 
-func memberOf(m plan.Member) member { return member{m.IP, m.Bits} }
+func memberKeyOf(m plan.Member) memberKey { return memberKey{m.IP, m.Bits} }
 
 func (k *Kernel) makeSet(s plan.Set, namespace string) error {
-	return k.do(fmt.Sprintf("create set %s in %s", s.Name, namespace), func() error { return createSet(s) })
+	return k.runStep(fmt.Sprintf("create set %s in %s", s.Name, namespace), func() error { return createSet(s) })
 }
 
 // addMember adds m to a set. If replace is true, it first deletes old, which has the same address but another MAC.
-func (k *Kernel) addMember(set, namespace string, m, other plan.Member, held bool) error {
-	return k.do(fmt.Sprintf("add %s to set %s in %s", m, set, namespace), func() error {
-		if held {
-			if err := netlink.IpsetDel(set, entry(other)); err != nil {
+func (k *Kernel) addMember(set, namespace string, m, old plan.Member, replace bool) error {
+	return k.runStep(fmt.Sprintf("add %s to set %s in %s", m, set, namespace), func() error {
+		if replace {
+			if err := netlink.IpsetDel(set, ipsetEntry(old)); err != nil {
 				return err
 			}
 		}
-		return netlink.IpsetAdd(set, entry(m))
+		return netlink.IpsetAdd(set, ipsetEntry(m))
 	})
 }
 
 // hasSurplus reports whether shrinkSets will remove a member.
-func (state setState) shrinks(n plan.Namespace) bool {
+func (state setState) hasSurplus(n plan.Namespace) bool {
 	for _, s := range n.Sets {
-		if len(surplus(state[s.Name], s)) > 0 {
+		if len(surplusMembers(state[s.Name], s)) > 0 {
 			return true
 		}
 	}
@@ -206,12 +206,12 @@ func (state setState) shrinks(n plan.Namespace) bool {
 }
 
 // surplusMembers returns the members that the kernel's set has and the planned set lacks.
-func surplus(have observedSet, want plan.Set) []member {
-	wanted := make(map[member]bool, len(want.Members))
+func surplusMembers(have observedSet, want plan.Set) []memberKey {
+	wanted := make(map[memberKey]bool, len(want.Members))
 	for _, m := range want.Members {
-		wanted[member{m.IP, m.Bits}] = true
+		wanted[memberKey{m.IP, m.Bits}] = true
 	}
-	var out []member
+	var out []memberKey
 	for a := range have.members {
 		if !wanted[a] {
 			out = append(out, a)
@@ -225,10 +225,10 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 	wanted := map[string]bool{}
 	for _, s := range n.Sets {
 		wanted[s.Name] = true
-		for _, a := range surplus(state[s.Name], s) {
+		for _, a := range surplusMembers(state[s.Name], s) {
 			m := plan.Member{IP: a.ip, Bits: a.bits, MAC: state[s.Name].members[a]}
-			err := k.do(fmt.Sprintf("remove %s from set %s in %s", m, s.Name, n.Name), func() error {
-				err := netlink.IpsetDel(s.Name, entry(m))
+			err := k.runStep(fmt.Sprintf("remove %s from set %s in %s", m, s.Name, n.Name), func() error {
+				err := netlink.IpsetDel(s.Name, ipsetEntry(m))
 				// On deletion, IPSET_ERR_EXIST means that the member does not exist.
 				if errors.Is(err, nl.IPSetError(nl.IPSET_ERR_EXIST)) {
 					return nil
@@ -245,7 +245,7 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 		if wanted[name] || !ownSets.MatchString(name) {
 			continue
 		}
-		err := k.do(fmt.Sprintf("destroy set %s in %s", name, n.Name), func() error { return netlink.IpsetDestroy(name) })
+		err := k.runStep(fmt.Sprintf("destroy set %s in %s", name, n.Name), func() error { return netlink.IpsetDestroy(name) })
 		if err != nil {
 			return err
 		}
@@ -253,7 +253,7 @@ func (k *Kernel) shrinkSets(n plan.Namespace, state setState) error {
 	return nil
 }
 
-func entry(m plan.Member) *netlink.IPSetEntry {
+func ipsetEntry(m plan.Member) *netlink.IPSetEntry {
 	e := &netlink.IPSetEntry{IP: m.IP.AsSlice(), CIDR: uint8(m.Bits)}
 	if m.MAC != "" {
 		e.MAC, _ = net.ParseMAC(m.MAC) // the plan formatted a valid MAC, so parsing cannot fail
@@ -265,7 +265,7 @@ func entry(m plan.Member) *netlink.IPSetEntry {
 const recentSeconds = 5
 
 func createSet(s plan.Set) error {
-	if s.Type == plan.SetRecent {
+	if s.Type == plan.SetExpiring {
 		family := [...]uint8{plan.IPv4: unix.AF_INET, plan.IPv6: unix.AF_INET6}[s.Family]
 		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: family, Timeout: new(uint32(recentSeconds))})
 	}

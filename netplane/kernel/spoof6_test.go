@@ -120,7 +120,7 @@ func TestForgedIPv6ReachesNobody(t *testing.T) {
 	t.Run("without source check, before Linux 5.18", func(t *testing.T) {
 		w := newWorld(t)
 		w.k.Old()
-		w.host.Unlocked = true
+		w.host.NoLockedPorts = true
 		forgedIPv6ReachesNobody(t, w, false)
 	})
 }

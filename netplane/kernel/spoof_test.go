@@ -165,7 +165,7 @@ func TestForgedFramesReachNobody(t *testing.T) {
 	t.Run("before Linux 5.18", func(t *testing.T) {
 		w := newWorld(t)
 		w.k.Old()
-		w.host.Unlocked = true
+		w.host.NoLockedPorts = true
 		forgedFramesReachNobody(t, w)
 	})
 }
@@ -191,7 +191,7 @@ func TestNoPortWithoutItsGuard(t *testing.T) {
 		}
 		return nil
 	}))
-	w.host.Unlocked = true
+	w.host.NoLockedPorts = true
 	w.apply()
 	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 }

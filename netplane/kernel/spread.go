@@ -18,18 +18,18 @@ import (
 
 // SetBalancerRules writes the NAT rules with which a load balancer node distributes connections to its targets, and closes the
 // flows to former targets. The targets are not part of the plan, because they change with every health check result.
-func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) error {
+func (k *Kernel) SetBalancerRules(ctx context.Context, eniID string, spread plan.BalancerRules) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 
-	at := slices.IndexFunc(k.desired.NATs, func(b plan.NATBox) bool { return b.ENI == eniID })
+	at := slices.IndexFunc(k.desired.Services, func(b plan.ServiceNamespace) bool { return b.ENI == eniID })
 	if at < 0 {
 		return fmt.Errorf("%s is not in this host's network plan", eniID)
 	}
-	b := k.desired.NATs[at]
+	b := k.desired.Services[at]
 
-	s, want := k.state(b.Name), []plan.Table{spread.Table(b.Address.Addr())}
-	if (spread.Empty() && s.nat == nil && !s.keepsNAT) || (s.nat != nil && reflect.DeepEqual(s.spread, spread)) {
+	s, want := k.tableCache(b.Name), []plan.Table{spread.Table(b.Address.Addr())}
+	if (spread.Empty() && s.nat == nil && !s.keepsNAT) || (s.nat != nil && reflect.DeepEqual(s.balancerRules, spread)) {
 		return nil
 	}
 
@@ -41,29 +41,29 @@ func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) e
 			return err
 		}
 
-		if _, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, strayUDP(spread.UDP), strayTCP(spread.TCP)); err != nil {
+		if _, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, staleUDPFlows(spread.UDP), staleTCPFlows(spread.TCP)); err != nil {
 			return fmt.Errorf("close the flows to former targets: %w", err)
 		}
-		s.nat, s.spread = want, spread
+		s.nat, s.balancerRules = want, spread
 		return nil
 	})
 }
 
 // staleUDPFlows matches the UDP flows whose replies come from an address that is no longer a target. It holds the
 // current targets, by listener port.
-type strayUDP map[uint16][]netip.AddrPort
+type staleUDPFlows map[uint16][]netip.AddrPort
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
-func (targets strayUDP) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
+func (targets staleUDPFlows) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
 	return f.Forward.Protocol == unix.IPPROTO_UDP && !slices.Contains(targets[f.Forward.DstPort], targetOf(f))
 }
 
 // staleTCPFlows matches the TCP connections to targets that are no longer in their group's Connected list. The
 // connections of a group that no listener uses any more continue.
-type strayTCP []plan.TCPGroup
+type staleTCPFlows []plan.TCPGroup
 
 // MatchConntrackFlow implements netlink.CustomConntrackFilter.
-func (groups strayTCP) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
+func (groups staleTCPFlows) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
 	return slices.ContainsFunc(groups, func(g plan.TCPGroup) bool { return f.Mark == g.Mark() && !slices.Contains(g.Connected, targetOf(f)) })
 }
 
@@ -75,14 +75,14 @@ func targetOf(f *netlink.ConntrackFlow) netip.AddrPort {
 
 // Forwarded returns how many bytes and connections the kernel has forwarded for a load balancer node. It reads them
 // from the counters of the node's iptables rules.
-func (k *Kernel) Forwarded(ctx context.Context, eniID string) (plan.Forwarded, error) {
+func (k *Kernel) Forwarded(ctx context.Context, eniID string) (plan.BalancerCounters, error) {
 	var text []byte
-	err := k.AtEndpoint(eniID, func() (err error) {
+	err := k.InServiceNamespace(eniID, func() (err error) {
 		text, err = exec.CommandContext(ctx, "iptables-save", "--counters").Output()
 		return err
 	})
 
-	counted := plan.Forwarded{Connections: map[string]uint64{}}
+	counted := plan.BalancerCounters{Connections: map[string]uint64{}}
 	for line := range strings.Lines(string(text)) {
 		var packets, bytes uint64
 		var chain string

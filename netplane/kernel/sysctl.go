@@ -44,7 +44,7 @@ func (k *Kernel) applySysctls(list []plan.Sysctl, where string) error {
 		if strings.TrimSpace(string(now)) == s.Value {
 			continue
 		}
-		err = k.do("set "+s.Path+" = "+s.Value+in(where), func() error { return os.WriteFile(path, []byte(s.Value), 0) })
+		err = k.runStep("set "+s.Path+" = "+s.Value+in(where), func() error { return os.WriteFile(path, []byte(s.Value), 0) })
 		if err != nil {
 			return err
 		}
@@ -66,7 +66,7 @@ func (k *Kernel) sysctlFile() string {
 }
 
 // readOriginalSysctls returns the recorded original values, by path.
-func (k *Kernel) readSysctls() (map[string]string, error) {
+func (k *Kernel) readOriginalSysctls() (map[string]string, error) {
 	was := map[string]string{}
 	b, err := os.ReadFile(k.sysctlFile())
 	if errors.Is(err, os.ErrNotExist) {
@@ -80,7 +80,7 @@ func (k *Kernel) readSysctls() (map[string]string, error) {
 
 // rememberSysctl records a sysctl's original value, unless a value is already recorded.
 func (k *Kernel) rememberSysctl(path, value string) error {
-	was, err := k.readSysctls()
+	was, err := k.readOriginalSysctls()
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (k *Kernel) rememberSysctl(path, value string) error {
 		return nil
 	}
 	was[path] = value
-	return k.writeSysctls(was)
+	return k.writeOriginalSysctls(was)
 }
 
 // writeState atomically replaces a file in StateDir.
@@ -105,7 +105,7 @@ func (k *Kernel) writeState(path string, b []byte) error {
 // restoreSysctls restores the host's original sysctl values. It skips that if another Mica installation has rules on
 // this host, because that installation still needs the current values.
 func (k *Kernel) restoreSysctls(ctx context.Context) error {
-	was, err := k.readSysctls()
+	was, err := k.readOriginalSysctls()
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (k *Kernel) restoreSysctls(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(rules, func(rule string) bool { return isOtherJump(strings.TrimPrefix(rule, "-A FORWARD ")) }) {
+		if slices.ContainsFunc(rules, func(rule string) bool { return isOtherMicaJump(strings.TrimPrefix(rule, "-A FORWARD ")) }) {
 			was = nil
 		}
 	}

@@ -30,7 +30,7 @@ var hostSysctls = map[string]struct {
 
 // undoUnplannedSysctls restores the original values of the host's sysctls that are no longer in the plan.
 func (k *Kernel) undoUnplannedSysctls(r plan.HostNamespace) error {
-	original, err := k.readSysctls()
+	original, err := k.readOriginalSysctls()
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func (k *Kernel) undoUnplannedSysctls(r plan.HostNamespace) error {
 		}
 
 		delete(original, name)
-		if err := k.writeSysctls(original); err != nil {
+		if err := k.writeOriginalSysctls(original); err != nil {
 			return err
 		}
 	}
@@ -59,14 +59,14 @@ func (k *Kernel) undoSysctl(name, original string) error {
 		return nil
 	}
 
-	err := k.do("restore "+name+" = "+original, func() error { return os.WriteFile(sysctlDir+name, []byte(original), 0) })
+	err := k.runStep("restore "+name+" = "+original, func() error { return os.WriteFile(sysctlDir+name, []byte(original), 0) })
 	if errors.Is(err, os.ErrNotExist) { // its device may be gone
 		return nil
 	}
 	return err
 }
 
-func (k *Kernel) writeSysctls(original map[string]string) error {
+func (k *Kernel) writeOriginalSysctls(original map[string]string) error {
 	text, err := json.Marshal(original)
 	if err != nil {
 		return err

@@ -17,48 +17,48 @@ import (
 
 // tableState caches what is known about one namespace's firewall rules, so that they need not be read again.
 type tableState struct {
-	nat    []plan.Table // the nat table that SetBalancerRules has added for a load balancer's targets
-	spread plan.Spread  // the input from which nat was built
+	nat           []plan.Table       // the nat table that SetBalancerRules has added for a load balancer's targets
+	balancerRules plan.BalancerRules // the input from which nat was built
 	// keepsNAT keeps an existing nat table even if nat is nil. An earlier agent process wrote that table, and the load
 	// balancer's HAProxy cannot connect without it.
 	keepsNAT bool
 	// generation is the nf_tables transaction count at the time when the kernel last matched this cache.
 	generation uint32
-	wanted     bool         // the cached tables and generation can be trusted
+	valid      bool         // the cached tables and generation can be trusted
 	ip, bridge []plan.Table // the last tables written with iptables and ip6tables, and with ebtables
 	ipv6       bool         // ip6tables may have rules, so it is read even if no IPv6 table is wanted
 	jumps      []plan.Jump  // only for the host's namespace: the jumps from built-in chains to Mica's chains
 	// printed records, by chainKey, how iptables-save prints each chain that Mica wrote. The two texts can differ, for
 	// example by a protocol's name instead of its number.
-	printed map[string]printed
+	printed map[string]printedChain
 	// rejected holds the rules that the kernel does not accept. They are tried again after retryIn more calls of
 	// applyTables.
-	refused  map[ruleOf]bool
-	patience int
+	rejected map[ruleKey]bool
+	retryIn  int
 }
 
 // printedChain holds a chain's rules as Mica wrote them, and as iptables-save prints them.
-type printed struct{ wrote, reads []string }
+type printedChain struct{ written, saved []string }
 
 // savedTables is the parsed output of iptables-save or ebtables-save, by table name.
-type chainsAsRead map[string]*tableAsRead
+type savedTables map[string]*savedTable
 
 // savedTable is one table of that output. Its maps are keyed by chain name.
-type tableAsRead struct {
+type savedTable struct {
 	order  []string          // the chain names, in the order of the output
 	policy map[string]string // "-" for chains that are not built in
 	rules  map[string][]string
 }
 
 // parseSave reads the output of iptables-save or ebtables-save.
-func parseSave(text string) chainsAsRead {
-	out := chainsAsRead{}
-	var t *tableAsRead
+func parseSave(text string) savedTables {
+	out := savedTables{}
+	var t *savedTable
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
 		switch {
 		case strings.HasPrefix(line, "*"):
-			t = &tableAsRead{policy: map[string]string{}, rules: map[string][]string{}}
+			t = &savedTable{policy: map[string]string{}, rules: map[string][]string{}}
 			out[line[1:]] = t
 		case t == nil:
 		case strings.HasPrefix(line, ":"):
@@ -76,7 +76,7 @@ func parseSave(text string) chainsAsRead {
 	return out
 }
 
-func (c chainsAsRead) rules(table, chain string) []string {
+func (c savedTables) rules(table, chain string) []string {
 	if t := c[table]; t != nil {
 		return t.rules[chain]
 	}
@@ -85,7 +85,7 @@ func (c chainsAsRead) rules(table, chain string) []string {
 
 // nftGeneration returns the generation number of the calling thread's namespace. nf_tables increments that number with
 // every transaction that changes the firewall.
-func generation() (uint32, error) {
+func nftGeneration() (uint32, error) {
 	const getGen, attrID = 16, 1 // NFT_MSG_GETGEN, NFTA_GEN_ID
 	req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_NFTABLES<<8|getGen, 0)
 	req.AddData(&nl.Nfgenmsg{Version: nl.NFNETLINK_V0})
@@ -109,21 +109,21 @@ func generation() (uint32, error) {
 }
 
 // tableCache returns the cached state of a namespace's rules, and creates it if necessary.
-func (k *Kernel) state(namespace string) *tableState {
+func (k *Kernel) tableCache(namespace string) *tableState {
 	s := k.tables[namespace]
 	if s == nil {
-		s = &tableState{printed: map[string]printed{}}
+		s = &tableState{printed: map[string]printedChain{}}
 		k.tables[namespace] = s
 	}
 	return s
 }
 
 // cacheIsCurrent reports whether the rules of the calling thread's namespace are unchanged since s was recorded.
-func (k *Kernel) untouched(s *tableState) bool {
-	if k.legacy || !s.wanted {
+func (k *Kernel) cacheIsCurrent(s *tableState) bool {
+	if k.legacyIPTables || !s.valid {
 		return false
 	}
-	g, err := generation()
+	g, err := nftGeneration()
 	return err == nil && g == s.generation
 }
 
@@ -138,24 +138,24 @@ func sameTables(a, b []plan.Table) bool {
 // writeTables makes the iptables (ip) and ebtables (bridge) tables of a namespace match the plan, and reports whether
 // it changed any. It runs in that namespace. Mica owns all tables there, so unplanned rules are removed.
 func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge []plan.Table) (bool, error) {
-	s := k.state(namespace)
+	s := k.tableCache(namespace)
 	wrote := false
 
 	// If the cache is current, the differences can be computed without reading the kernel's rules.
-	if k.untouched(s) && sameTables(s.bridge, bridge) {
+	if k.cacheIsCurrent(s) && sameTables(s.bridge, bridge) {
 		if sameTables(s.ip, ip) {
 			return false, nil
 		}
-		if known, err := k.change(ctx, s, namespace, ip); known || err != nil {
+		if known, err := k.writeChangedChains(ctx, s, namespace, ip); known || err != nil {
 			return true, err
 		}
 		wrote = true // another program wrote at the same time, so read everything below
 	}
 
-	s.wanted = false
+	s.valid = false
 	changed := false
 	for _, p := range s.programs(ip, bridge) {
-		differed, err := k.restore(ctx, s, p.name, namespace, p.tables)
+		differed, err := k.syncTables(ctx, s, p.name, namespace, p.tables)
 		if err != nil {
 			return false, err
 		}
@@ -168,11 +168,11 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 		if _, err := k.verify(ctx, s, namespace, ip, bridge); err != nil {
 			return false, err
 		}
-	} else if s.generation, err = generation(); err != nil && !k.legacy {
+	} else if s.generation, err = nftGeneration(); err != nil && !k.legacyIPTables {
 		return false, err
 	}
 
-	s.ip, s.bridge, s.wanted = ip, bridge, true
+	s.ip, s.bridge, s.valid = ip, bridge, true
 	s.ipv6 = len(plan.IPv6.Tables(ip)) > 0
 	return wrote || changed, nil
 }
@@ -201,35 +201,35 @@ func (s *tableState) programs(ip, bridge []plan.Table) []program {
 // writeChangedChains writes the chains that differ from the cache, without reading any rules from the kernel. It
 // reports whether the cache is still valid. Each table that is written advances the generation by one, so a larger
 // advance means that another program has also written.
-func (k *Kernel) change(ctx context.Context, s *tableState, namespace string, ip []plan.Table) (known bool, err error) {
-	s.wanted = false
+func (k *Kernel) writeChangedChains(ctx context.Context, s *tableState, namespace string, ip []plan.Table) (known bool, err error) {
+	s.valid = false
 	s.ipv6 = s.ipv6 || len(plan.IPv6.Tables(ip)) > 0
 
 	tables := 0
 	for _, f := range []plan.Family{plan.IPv4, plan.IPv6} {
-		n, err := k.changeFamily(ctx, s, namespace, f, f.Tables(ip))
+		n, err := k.writeChangedFamily(ctx, s, namespace, f, f.Tables(ip))
 		if err != nil {
 			return false, err
 		}
 		tables += n
 	}
 
-	now, err := generation()
+	now, err := nftGeneration()
 	if err != nil {
 		return false, err
 	}
 	known = now == s.generation+uint32(tables)
 	if known {
-		s.ip, s.generation, s.wanted = ip, now, true
+		s.ip, s.generation, s.valid = ip, now, true
 	}
 	return known, nil
 }
 
 // writeChangedFamily does the work of writeChangedChains for IPv4 or IPv6. It returns the number of transactions.
-func (k *Kernel) changeFamily(ctx context.Context, s *tableState, namespace string, f plan.Family, want []plan.Table) (int, error) {
-	read := chainsAsRead{}
+func (k *Kernel) writeChangedFamily(ctx context.Context, s *tableState, namespace string, f plan.Family, want []plan.Table) (int, error) {
+	read := savedTables{}
 	for _, t := range f.Tables(s.ip) {
-		read[t.Name] = asRead(t)
+		read[t.Name] = toSavedTable(t)
 	}
 
 	input, names, tables := restoreInput(s, f.Program(), want, read)
@@ -238,19 +238,19 @@ func (k *Kernel) changeFamily(ctx context.Context, s *tableState, namespace stri
 	}
 
 	if f == plan.IPv4 {
-		if done, err := k.rewriteTranslations(names, want, namespace); done || err != nil {
+		if done, err := k.rewriteNATChains(names, want, namespace); done || err != nil {
 			return 1, err
 		}
 	}
-	return tables, k.do(fmt.Sprintf("%s-restore %s%s", f.Program(), strings.Join(names, ", "), in(namespace)), func() error {
-		_, err := k.run(ctx, input, f.Program()+"-restore", k.restoreArgs()...)
+	return tables, k.runStep(fmt.Sprintf("%s-restore %s%s", f.Program(), strings.Join(names, ", "), in(namespace)), func() error {
+		_, err := k.runCommand(ctx, input, f.Program()+"-restore", k.restoreArgs()...)
 		return err
 	})
 }
 
 // toSavedTable converts a planned table to the form in which parseSave returns tables.
-func asRead(t plan.Table) *tableAsRead {
-	out := &tableAsRead{policy: map[string]string{}, rules: map[string][]string{}}
+func toSavedTable(t plan.Table) *savedTable {
+	out := &savedTable{policy: map[string]string{}, rules: map[string][]string{}}
 	for _, c := range t.Chains {
 		out.order = append(out.order, c.Name)
 		out.policy[c.Name], out.rules[c.Name] = cmp.Or(c.Policy, "-"), c.Rules
@@ -260,8 +260,8 @@ func asRead(t plan.Table) *tableAsRead {
 
 // verify reads back the chains that were written, checks the number of their rules, and records how iptables-save
 // prints them. It returns the parsed IPv4 tables, or nil if ip has none.
-func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip, bridge []plan.Table) (readIP chainsAsRead, err error) {
-	if s.generation, err = generation(); err != nil && !k.legacy {
+func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip, bridge []plan.Table) (readIP savedTables, err error) {
+	if s.generation, err = nftGeneration(); err != nil && !k.legacyIPTables {
 		return nil, err
 	}
 
@@ -269,7 +269,7 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 		if len(tables) == 0 {
 			continue
 		}
-		text, err := k.run(ctx, "", program+"-save")
+		text, err := k.runCommand(ctx, "", program+"-save")
 		if err != nil {
 			return nil, err
 		}
@@ -284,7 +284,7 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 				if !ok || len(have.rules[c.Name]) != len(c.Rules) {
 					return nil, fmt.Errorf("%s: chain %s of table %s%s does not contain the expected rules", program, c.Name, t.Name, in(namespace))
 				}
-				s.printed[chainKey(program, t.Name, c.Name)] = printed{c.Rules, have.rules[c.Name]}
+				s.printed[chainKey(program, t.Name, c.Name)] = printedChain{c.Rules, have.rules[c.Name]}
 			}
 		}
 	}
@@ -295,7 +295,7 @@ func chainKey(program, table, chain string) string { return program + " " + tabl
 
 // chainMatches reports whether the kernel's chain equals the planned chain c. It allows for rules that are printed
 // differently from how they were written.
-func (s *tableState) same(program, table string, c plan.Chain, have *tableAsRead) bool {
+func (s *tableState) chainMatches(program, table string, c plan.Chain, have *savedTable) bool {
 	if have == nil {
 		return false
 	}
@@ -310,7 +310,7 @@ func (s *tableState) same(program, table string, c plan.Chain, have *tableAsRead
 	}
 
 	p, ok := s.printed[chainKey(program, table, c.Name)]
-	return ok && slices.Equal(p.wrote, c.Rules) && slices.Equal(p.reads, rules)
+	return ok && slices.Equal(p.written, c.Rules) && slices.Equal(p.saved, rules)
 }
 
 var leadingNegation = regexp.MustCompile(`! (-\S+)`)
@@ -323,8 +323,8 @@ func sameButForNegation(read, written string) bool {
 
 // syncTables reads one program's tables and writes the chains that differ, in one transaction for each table. It
 // reports whether any chain differed.
-func (k *Kernel) restore(ctx context.Context, s *tableState, program, namespace string, tables []plan.Table) (bool, error) {
-	text, err := k.run(ctx, "", program+"-save")
+func (k *Kernel) syncTables(ctx context.Context, s *tableState, program, namespace string, tables []plan.Table) (bool, error) {
+	text, err := k.runCommand(ctx, "", program+"-save")
 	if err != nil {
 		return false, err
 	}
@@ -338,15 +338,15 @@ func (k *Kernel) restore(ctx context.Context, s *tableState, program, namespace 
 	if program == "ebtables" {
 		args = nil
 	}
-	return true, k.do(fmt.Sprintf("%s-restore %s%s", program, strings.Join(names, ", "), in(namespace)), func() error {
-		_, err := k.run(ctx, input, program+"-restore", args...)
+	return true, k.runStep(fmt.Sprintf("%s-restore %s%s", program, strings.Join(names, ", "), in(namespace)), func() error {
+		_, err := k.runCommand(ctx, input, program+"-restore", args...)
 		return err
 	})
 }
 
 // restoreInput returns the input for iptables-restore or ebtables-restore that turns the tables in read into those in
 // want. It also returns the names of the changed chains, and the number of changed tables.
-func restoreInput(s *tableState, program string, want []plan.Table, read chainsAsRead) (input string, names []string, tables int) {
+func restoreInput(s *tableState, program string, want []plan.Table, read savedTables) (input string, names []string, tables int) {
 	var b strings.Builder
 	for _, t := range want {
 		diff, what := s.diff(program, t, read[t.Name])
@@ -355,7 +355,7 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 		}
 		names = append(names, what...)
 		if program == "ebtables" {
-			diff = whole(t) // ebtables-restore cannot replace a single chain atomically
+			diff = ebtablesInput(t) // ebtables-restore cannot replace a single chain atomically
 		}
 		fmt.Fprintf(&b, "*%s\n%sCOMMIT\n", t.Name, diff)
 		tables++
@@ -365,7 +365,7 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 		if (name == "nat" && s.keepsNAT) || slices.ContainsFunc(want, func(t plan.Table) bool { return t.Name == name }) {
 			continue
 		}
-		if diff := t.empty(); diff != "" {
+		if diff := t.clearInput(); diff != "" {
 			names = append(names, name+" (foreign)")
 			fmt.Fprintf(&b, "*%s\n%sCOMMIT\n", name, diff)
 			tables++
@@ -376,11 +376,11 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 
 // diff returns the input for iptables-restore --noflush that turns the table have into t, and the names of the changed
 // chains.
-func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (string, []string) {
+func (s *tableState) diff(program string, t plan.Table, have *savedTable) (string, []string) {
 	var declare, flush, rules, drop strings.Builder
 	var names []string
 	for _, c := range t.Chains {
-		if s.same(program, t.Name, c, have) {
+		if s.chainMatches(program, t.Name, c, have) {
 			continue
 		}
 		names = append(names, t.Name+"/"+c.Name)
@@ -418,7 +418,7 @@ func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (stri
 }
 
 // ebtablesInput returns the input for ebtables-restore that replaces a whole table.
-func whole(t plan.Table) string {
+func ebtablesInput(t plan.Table) string {
 	var b strings.Builder
 	for _, c := range t.Chains {
 		fmt.Fprintf(&b, ":%s %s\n", c.Name, c.Policy)
@@ -433,7 +433,7 @@ func whole(t plan.Table) string {
 
 // clearInput returns the restore input that removes all rules and user-defined chains from a table, and resets its
 // policies to ACCEPT.
-func (t *tableAsRead) empty() string {
+func (t *savedTable) clearInput() string {
 	var policy, flush, drop strings.Builder
 	for _, name := range t.order {
 		switch {

@@ -15,7 +15,7 @@ func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 	if err != nil {
 		return nil, err
 	}
-	owners := k.outsideOwners()
+	owners := k.publicAddressOwners()
 
 	free := capacity
 	held := map[string]map[netip.Prefix]int{}
@@ -44,14 +44,14 @@ func (k *Kernel) Throttled(capacity int) ([]netip.Prefix, error) {
 }
 
 // addressOwners maps each address and delegated prefix that the host routes to a guest to the guest's account.
-type owners map[netip.Prefix]string
+type addressOwners map[netip.Prefix]string
 
-func (k *Kernel) outsideOwners() owners {
+func (k *Kernel) publicAddressOwners() addressOwners {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.addUp()
+	k.mergeDeltas()
 
-	out := owners{}
+	out := addressOwners{}
 	for _, route := range k.desired.Host.Routes {
 		if route.Link == "" {
 			continue
@@ -69,7 +69,7 @@ func (k *Kernel) outsideOwners() owners {
 }
 
 // find returns the address or delegated IPv6 prefix that contains a, and its account.
-func (o owners) find(a netip.Addr) (address netip.Prefix, account string, found bool) {
+func (o addressOwners) find(a netip.Addr) (address netip.Prefix, account string, found bool) {
 	address = netip.PrefixFrom(a, a.BitLen())
 	if account, found = o[address]; found || a.Is4() {
 		return address, account, found

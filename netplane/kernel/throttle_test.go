@@ -81,7 +81,7 @@ func TestFullVPCLeavesOthersAlone(t *testing.T) {
 		for n := 0; n <= capacity; n++ {
 			from := netip.AddrPortFrom(netip.AddrFrom4([4]byte{192, 88, 99, byte(n >> 16)}), uint16(n))
 			to := netip.MustParseAddrPort("10.9.0.11:22")
-			c := conntrack.Carried{
+			c := conntrack.MigratedFlow{
 				Protocol: unix.IPPROTO_TCP, From: from, To: to, ReplyFrom: to, ReplyTo: from, State: established, Status: assured, Seconds: 600,
 			}
 			if err := c.Restore(); err != nil {

@@ -17,13 +17,13 @@ import (
 )
 
 // natRule is a one-to-one NAT rule, which replaces one IPv4 address with another and has no other conditions.
-type translation struct {
+type natRule struct {
 	target   string // DNAT changes the destination, and SNAT the source
 	from, to netip.Addr
 }
 
 // parseNATRule parses a one-to-one NAT rule in iptables syntax. It returns false for any other rule.
-func translationOf(rule string) (t translation, ok bool) {
+func parseNATRule(rule string) (t natRule, ok bool) {
 	f := strings.Fields(rule)
 	if len(f) != 6 || f[2] != "-j" {
 		return t, false
@@ -48,7 +48,7 @@ func translationOf(rule string) (t translation, ok bool) {
 // rewriteNATChains rewrites chains of one-to-one NAT rules over netlink, in one transaction. These rules change
 // whenever an instance with a public address starts or stops, and starting iptables-restore would slow that down. If
 // any other change is needed, it writes nothing and returns false.
-func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namespace string) (done bool, err error) {
+func (k *Kernel) rewriteNATChains(names []string, tables []plan.Table, namespace string) (done bool, err error) {
 	var chains []plan.Chain
 	for _, t := range tables {
 		for _, c := range t.Chains {
@@ -68,7 +68,7 @@ func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namesp
 	for _, c := range chains {
 		rules += len(c.Rules)
 	}
-	conn, err := nftables.New(nftables.WithSockOptions(roomFor(rules)))
+	conn, err := nftables.New(nftables.WithSockOptions(socketBuffersFor(rules)))
 	if err != nil {
 		return false, fmt.Errorf("open nftables: %w", err)
 	}
@@ -78,20 +78,20 @@ func (k *Kernel) rewriteTranslations(names []string, tables []plan.Table, namesp
 		chain := &nftables.Chain{Table: nat, Name: c.Name}
 		conn.FlushChain(chain)
 		for _, r := range c.Rules {
-			t, ok := translationOf(r)
+			t, ok := parseNATRule(r)
 			if !ok {
 				return false, nil
 			}
 			conn.AddRule(&nftables.Rule{Table: nat, Chain: chain, Exprs: t.expressions()})
 		}
 	}
-	return true, k.do("rewrite "+strings.Join(names, ", ")+in(namespace), conn.Flush)
+	return true, k.runStep("rewrite "+strings.Join(names, ", ")+in(namespace), conn.Flush)
 }
 
 // socketBuffersFor returns a socket option that makes the buffers large enough for a transaction with that many rules.
 // The transaction is sent in one piece, and the kernel queues all replies before the first is read. The default buffers
 // overflow at a few hundred rules. The sizes are only limits, so unused space costs no memory.
-func roomFor(rules int) nftables.SockOption {
+func socketBuffersFor(rules int) nftables.SockOption {
 	const most = 4 << 10 // bytes for each rule, including the kernel's overhead for a message
 	size := 1<<20 + rules*most
 	return func(c *netlink.Conn) error {
@@ -100,7 +100,7 @@ func roomFor(rules int) nftables.SockOption {
 }
 
 // expressions returns the rule in the form in which iptables-nft writes it, so that iptables-save can still print it.
-func (t translation) expressions() []expr.Any {
+func (t natRule) expressions() []expr.Any {
 	const sourceOffset, destinationOffset = 12, 16 // in an IPv4 header
 	offset := uint32(destinationOffset)
 	target := &expr.Target{Name: t.target, Rev: 2, Info: &xt.NatRange2{NatRange: xt.NatRange{

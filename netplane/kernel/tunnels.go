@@ -37,8 +37,8 @@ var tunnelFlags = []nlmsg.PortFlag{
 // it brings the device up. It runs in the VPC's namespace. A device with the wrong network identifier (VNI) or local
 // address is recreated, because neither can be changed.
 func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports portState, namespace string) error {
-	if v, ok := link.(*netlink.Vxlan); link != nil && (!ok || !isTunnel(v, t)) {
-		if err := k.do("delete link "+t.Name+in(namespace), func() error { return netlink.LinkDel(link) }); err != nil {
+	if v, ok := link.(*netlink.Vxlan); link != nil && (!ok || !tunnelMatches(v, t)) {
+		if err := k.runStep("delete link "+t.Name+in(namespace), func() error { return netlink.LinkDel(link) }); err != nil {
 			return err
 		}
 		link = nil
@@ -46,7 +46,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 
 	var err error
 	if link == nil {
-		if err := k.do("create tunnel "+t.Name+in(namespace), func() error { return k.createTunnel(t) }); err != nil {
+		if err := k.runStep("create tunnel "+t.Name+in(namespace), func() error { return k.createTunnel(t) }); err != nil {
 			return err
 		}
 		if link, err = netlink.LinkByName(t.Name); err != nil {
@@ -56,7 +56,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 
 	index := link.Attrs().Index
 	if link.Attrs().MasterIndex != bridge.Attrs().Index {
-		err := k.do(fmt.Sprintf("put %s into %s%s", t.Name, t.Bridge, in(namespace)), func() error {
+		err := k.runStep(fmt.Sprintf("put %s into %s%s", t.Name, t.Bridge, in(namespace)), func() error {
 			return errors.Join(netlink.LinkSetDown(link), netlink.LinkSetMaster(link, bridge))
 		})
 		if err != nil {
@@ -70,8 +70,8 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 		}
 	}
 
-	if !ports.has(index, tunnelFlags) {
-		if err := k.do("guard port "+t.Name+in(namespace), func() error { return nlmsg.SetPortFlags(index, tunnelFlags) }); err != nil {
+	if !ports.hasFlags(index, tunnelFlags) {
+		if err := k.runStep("guard port "+t.Name+in(namespace), func() error { return nlmsg.SetPortFlags(index, tunnelFlags) }); err != nil {
 			return err
 		}
 	}
@@ -81,10 +81,10 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 	for _, f := range t.Entries {
 		macs = append(macs, f.MAC)
 	}
-	if err := k.applyFar(index, t, ports.fdb[index], ports.fdbPorts, namespace); err != nil {
+	if err := k.applyRemoteFDB(index, t, ports.fdb[index], ports.fdbPorts, namespace); err != nil {
 		return err
 	}
-	if err := k.applyStatic(index, t.Name, macs, ports.fdb[index], namespace); err != nil {
+	if err := k.applyStaticFDB(index, t.Name, macs, ports.fdb[index], namespace); err != nil {
 		return err
 	}
 
@@ -92,7 +92,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 }
 
 // tunnelMatches reports whether an existing VXLAN device has the planned settings.
-func isTunnel(v *netlink.Vxlan, t plan.Tunnel) bool {
+func tunnelMatches(v *netlink.Vxlan, t plan.Tunnel) bool {
 	local, _ := netip.AddrFromSlice(v.SrcAddr.To4())
 	return v.VxlanId == t.VNI && local == t.Local && v.Port == t.Port && !v.Learning
 }
@@ -108,7 +108,7 @@ func (k *Kernel) createTunnel(t plan.Tunnel) error {
 	defer here.Close()
 
 	return netns.OnThread(func() error {
-		if err := unix.Setns(int(k.host.Fd()), unix.CLONE_NEWNET); err != nil {
+		if err := unix.Setns(int(k.hostNetns.Fd()), unix.CLONE_NEWNET); err != nil {
 			return err
 		}
 		err := netlink.LinkAdd(&netlink.Vxlan{
@@ -125,7 +125,7 @@ func (k *Kernel) createTunnel(t plan.Tunnel) error {
 
 // applyRemoteFDB makes a VXLAN device's own forwarding entries match the plan. Each entry maps a MAC address to the
 // host that has it.
-func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports map[string]int, namespace string) error {
+func (k *Kernel) applyRemoteFDB(index int, t plan.Tunnel, list []netlink.Neigh, ports map[string]int, namespace string) error {
 	have := map[string]plan.FDBEntry{}
 	for _, e := range list {
 		if e.Flags&netlink.NTF_SELF == 0 || e.IP == nil {
@@ -142,7 +142,7 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 		}
 
 		e.Flags, e.Family = netlink.NTF_SELF, unix.AF_BRIDGE
-		err := k.do(fmt.Sprintf("delete fdb entry %s at %s on %s%s", e.HardwareAddr, to, t.Name, in(namespace)), func() error {
+		err := k.runStep(fmt.Sprintf("delete fdb entry %s at %s on %s%s", e.HardwareAddr, to, t.Name, in(namespace)), func() error {
 			return netlink.NeighDel(&e)
 		})
 		if err != nil && !errors.Is(err, unix.ENOENT) {
@@ -166,7 +166,7 @@ const ndaPort = 6
 
 // setFDBEntry tells a VXLAN device to which host and UDP port it must send the frames for a MAC.
 func (k *Kernel) setFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
-	return k.do(fmt.Sprintf("set fdb entry %s at %s on %s%s", f.MAC, f.At(), tunnel, in(namespace)), func() error {
+	return k.runStep(fmt.Sprintf("set fdb entry %s at %s on %s%s", f.MAC, f.Endpoint(), tunnel, in(namespace)), func() error {
 		return addFDBEntry(index, f, unix.NLM_F_REPLACE)
 	})
 }
@@ -230,7 +230,7 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 // deleteFDBEntry deletes both entries of a remote MAC: the tunnel's entry, which names the host, and the bridge's
 // entry, which names the tunnel.
 func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
-	return k.do(fmt.Sprintf("delete fdb entries %s at %s on %s%s", f.MAC, f.Host, tunnel, in(namespace)), func() error {
+	return k.runStep(fmt.Sprintf("delete fdb entries %s at %s on %s%s", f.MAC, f.Host, tunnel, in(namespace)), func() error {
 		entry := netlink.Neigh{LinkIndex: index, Family: unix.AF_BRIDGE, Flags: netlink.NTF_SELF, HardwareAddr: f.MAC, IP: f.Host.AsSlice()}
 		if err := netlink.NeighDel(&entry); err != nil {
 			return err

@@ -24,9 +24,9 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 
-	k.addUp()
-	before, settled := k.desired, k.settled
-	done, err := k.begin(d)
+	k.mergeDeltas()
+	before, settled := k.desired, k.inSync
+	done, err := k.beginApply(d)
 	if err != nil {
 		return err
 	}
@@ -34,65 +34,65 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 
 	// After a failure the kernel's state is unknown, so everything must be checked.
 	if !settled {
-		return errors.Join(k.applyAll(ctx, d), k.refusals())
+		return errors.Join(k.applyAll(ctx, d), k.rejectedRulesError())
 	}
 
-	rest := []error{k.applyRootFilters(ctx, d.Host)}
+	rest := []error{k.applyHostFilters(ctx, d.Host)}
 	if rest[0] != nil {
 		return rest[0]
 	}
 
 	whole, errs := k.updateNamespaces(ctx, before.Host, d)
-	if whole || !sameRoot(before.Host, d.Host) {
-		rest = append(rest, k.applyRootLinks(ctx, d.Host))
+	if whole || !sameHostSetup(before.Host, d.Host) {
+		rest = append(rest, k.applyHostLinks(ctx, d.Host))
 	} else {
-		rest = append(rest, k.amendRootRoutes(before.Host, d.Host))
+		rest = append(rest, k.amendHostRoutes(before.Host, d.Host))
 	}
 
-	if whole || !reflect.DeepEqual(before.Peers, d.Peers) || !reflect.DeepEqual(before.NATs, d.NATs) {
+	if whole || !reflect.DeepEqual(before.Peers, d.Peers) || !reflect.DeepEqual(before.Services, d.Services) {
 		rest = append(rest, k.applyPeers(d))
-		rest = append(rest, k.applyNATs(ctx, d))
+		rest = append(rest, k.applyServiceNamespaces(ctx, d))
 	}
 
-	rest = append(rest, k.dropRootTaps(before, d))
-	if !slices.Equal(namesOf(before), namesOf(d)) {
+	rest = append(rest, k.removeHostTaps(before, d))
+	if !slices.Equal(objectNames(before), objectNames(d)) {
 		rest = append(rest, k.removeOrphans(d))
 	}
 
 	err = errors.Join(rest...)
-	k.settled = err == nil
-	return errors.Join(errs, err, k.refusals())
+	k.inSync = err == nil
+	return errors.Join(errs, err, k.rejectedRulesError())
 }
 
 // updateNamespaces updates the namespace of each VPC, incrementally if possible. It reports whether any namespace
 // needed a full check.
-func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace, d plan.Desired) (whole bool, err error) {
+func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace, d plan.Desired) (fullCheck bool, err error) {
 	var errs []error
 	for _, n := range d.Namespaces {
 		was, known := k.applied[n.VPCID]
-		if known && amendable(was, n) && sameVeth(before, d.Host, n.Name) {
-			err := k.amend(ctx, was, n)
+		if known && canAmendVPC(was, n) && sameVeth(before, d.Host, n.Name) {
+			err := k.amendVPC(ctx, was, n)
 			if err == nil {
 				continue
 			}
 			k.log.Info("a VPC's network changed unexpectedly; running a full resync", "vpc_id", n.VPCID, "why", err)
 		}
 
-		whole = true
+		fullCheck = true
 		if err := k.applyNamespace(ctx, d, n); err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 		}
 	}
-	return whole, errors.Join(errs...)
+	return fullCheck, errors.Join(errs...)
 }
 
 // objectNames returns the names of the namespaces and host links that removeOrphans keeps. Ports are not included.
-func namesOf(d plan.Desired) []string {
+func objectNames(d plan.Desired) []string {
 	names := slices.Concat(d.Keep, d.Host.KeepLinks, d.MirrorNamespaces())
 	for _, n := range d.Namespaces {
 		names = append(names, n.Name)
 	}
-	for _, b := range d.NATs {
+	for _, b := range d.Services {
 		names = append(names, b.Name)
 	}
 	for _, l := range d.Host.Links {
@@ -103,17 +103,17 @@ func namesOf(d plan.Desired) []string {
 
 // sameHostSetup reports whether two plans for the host's namespace are equal, ignoring the parts that Update handles
 // separately: firewall rules, KeepLinks, and routes through links.
-func sameRoot(a, b plan.HostNamespace) bool {
+func sameHostSetup(a, b plan.HostNamespace) bool {
 	lasting := func(r plan.HostNamespace) plan.HostNamespace {
 		r.Tables, r.Jumps, r.KeepLinks = nil, nil, nil
-		r.Routes = only(r.Routes, func(r plan.Route) bool { return r.Unreachable })
+		r.Routes = filterSlice(r.Routes, func(r plan.Route) bool { return r.Unreachable })
 		return r
 	}
 	return reflect.DeepEqual(lasting(a), lasting(b))
 }
 
 // filterSlice returns a new slice with the values that keep accepts, or nil if there are none.
-func only[T any](list []T, keep func(T) bool) (out []T) {
+func filterSlice[T any](list []T, keep func(T) bool) (out []T) {
 	for _, v := range list {
 		if keep(v) {
 			out = append(out, v)
@@ -135,17 +135,17 @@ func sameVeth(a, b plan.HostNamespace, namespace string) bool {
 
 // canAmendVPC reports whether two plans of a VPC differ only in ways that amendVPC supports: set members, firewall
 // rules, neighbours, routes, and added or removed ports.
-func amendable(was, n plan.Namespace) bool {
-	return reflect.DeepEqual(lasting(was), lasting(n)) && sameSets(was, n) && samePorts(was, n)
+func canAmendVPC(was, n plan.Namespace) bool {
+	return reflect.DeepEqual(fixedPart(was), fixedPart(n)) && sameSets(was, n) && samePorts(was, n)
 }
 
 // fixedPart returns a plan without the parts that amendVPC can change. A field that is added to the plan stays in the
 // result, so a change of that field safely causes a full check.
-func lasting(n plan.Namespace) plan.Namespace {
-	n.Sets, n.Tables, n.Bridge, n.Ports, n.Routes, n.VPC = nil, nil, nil, nil, nil, plan.VPC{}
+func fixedPart(n plan.Namespace) plan.Namespace {
+	n.Sets, n.Tables, n.BridgeTables, n.Ports, n.Routes, n.VPC = nil, nil, nil, nil, nil, plan.VPC{}
 	n.Guard6 = nil // its bridges change only together with Addresses
 	// The plan lists the links to other namespaces only through their neighbour entries, so keep those entries.
-	n.Neighbours = only(n.Neighbours, func(nb plan.Neighbour) bool { return nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) })
+	n.Neighbours = filterSlice(n.Neighbours, func(nb plan.Neighbour) bool { return nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) })
 	n.Tunnels = slices.Clone(n.Tunnels)
 	for i := range n.Tunnels {
 		n.Tunnels[i].Entries = nil
@@ -167,7 +167,7 @@ func sameSets(was, n plan.Namespace) bool {
 
 // samePorts reports whether the ports that are in both plans are unchanged.
 func samePorts(was, n plan.Namespace) bool {
-	gone, added := differences(was.Ports, n.Ports, samePort, portName)
+	gone, added := diffLists(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
 		if slices.ContainsFunc(gone, func(o plan.Port) bool { return o.Name == p.Name }) {
 			return false
@@ -191,7 +191,7 @@ func sameFDBEntry(a, b plan.FDBEntry) bool {
 
 // diffLists returns the elements that are only in was, and those that are only in want. An element that changed but
 // kept its key is in both results. The function is fastest if both lists have the same order.
-func differences[T any, K comparable](was, want []T, same func(a, b T) bool, key func(T) K) (gone, added []T) {
+func diffLists[T any, K comparable](was, want []T, same func(a, b T) bool, key func(T) K) (gone, added []T) {
 	// Skip the common beginning and end, so that only the rest needs a map.
 	for len(was) > 0 && len(want) > 0 && same(was[0], want[0]) {
 		was, want = was[1:], want[1:]
@@ -221,7 +221,7 @@ func differences[T any, K comparable](was, want []T, same func(a, b T) bool, key
 }
 
 // amendVPC applies the differences between two complete plans of a VPC.
-func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
+func (k *Kernel) amendVPC(ctx context.Context, was, n plan.Namespace) error {
 	delete(k.applied, n.VPCID) // until it is applied completely again
 	return netns.In(n.Name, func() error {
 		ruled, dropped, err := k.amendObjects(ctx, was, n)
@@ -229,9 +229,9 @@ func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
 			return err
 		}
 		if ruled || dropped {
-			k.revoke(n.VPCID, nil)
+			k.scheduleRevocation(n.VPCID, nil)
 		}
-		k.inForce(n)
+		k.markApplied(n)
 		return nil
 	})
 }
@@ -239,19 +239,19 @@ func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
 // amendObjects applies the differences between two plans of a VPC, in the same order as applyNamespace. Set members are
 // added before the rules and devices that use them, and are removed last. The results report whether rules or routes
 // changed, and whether any set lost a member.
-func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (ruled, dropped bool, err error) {
+func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (rulesChanged, membersRemoved bool, err error) {
 	if err := k.addMembers(was, n); err != nil {
 		return false, false, err
 	}
 	if err := k.amendGuard6(was, n); err != nil {
 		return false, false, err
 	}
-	ruled, err = k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
+	rulesChanged, err = k.applyTables(ctx, n.Name, n.Tables, n.BridgeTables)
 	if err != nil {
 		return false, false, err
 	}
 
-	links := linksByName{}
+	links := linkCache{}
 	if err := k.amendPorts(was, n); err != nil {
 		return false, false, err
 	}
@@ -267,14 +267,14 @@ func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (ruled
 		}
 	}
 
-	dropped, err = k.dropMembers(was, n)
-	return ruled || !slices.Equal(was.Routes, n.Routes), dropped, err
+	membersRemoved, err = k.dropMembers(was, n)
+	return rulesChanged || !slices.Equal(was.Routes, n.Routes), membersRemoved, err
 }
 
 // linkCache caches the devices of one namespace by name.
-type linksByName map[string]netlink.Link
+type linkCache map[string]netlink.Link
 
-func (l linksByName) get(name string) (netlink.Link, error) {
+func (l linkCache) get(name string) (netlink.Link, error) {
 	if link := l[name]; link != nil {
 		return link, nil
 	}
@@ -289,7 +289,7 @@ func (l linksByName) get(name string) (netlink.Link, error) {
 // amendPorts removes the devices of ports that have left the plan. A new port needs no work here, because MoveTap
 // brings its tap later.
 func (k *Kernel) amendPorts(was, n plan.Namespace) error {
-	gone, added := differences(was.Ports, n.Ports, samePort, portName)
+	gone, added := diffLists(was.Ports, n.Ports, samePort, portName)
 	for _, p := range added {
 		if _, err := netlink.LinkByName(p.Name); err == nil {
 			return fmt.Errorf("link %s unexpectedly exists already", p.Name)
@@ -320,7 +320,7 @@ func (k *Kernel) amendPorts(was, n plan.Namespace) error {
 }
 
 // removeHostTaps deletes the taps whose ports left the plan before MoveTap took them out of the host's namespace.
-func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
+func (k *Kernel) removeHostTaps(before, d plan.Desired) error {
 	if len(d.Keep) > 0 {
 		return nil // a tap may belong to a VPC that must be left unchanged
 	}
@@ -331,7 +331,7 @@ func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
 			continue
 		}
 
-		gone, _ := differences(before.Namespaces[i].Ports, n.Ports, samePort, portName)
+		gone, _ := diffLists(before.Namespaces[i].Ports, n.Ports, samePort, portName)
 		for _, p := range gone {
 			if slices.Contains(d.Host.KeepLinks, p.Name) || slices.ContainsFunc(n.Ports, func(o plan.Port) bool { return o.Name == p.Name }) {
 				continue
@@ -344,7 +344,7 @@ func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
 			if err != nil {
 				return fmt.Errorf("find the link %s: %w", p.Name, err)
 			}
-			if err := k.do("delete link "+p.Name, func() error { return netlink.LinkDel(link) }); err != nil {
+			if err := k.runStep("delete link "+p.Name, func() error { return netlink.LinkDel(link) }); err != nil {
 				return err
 			}
 		}
@@ -353,13 +353,13 @@ func (k *Kernel) dropRootTaps(before, d plan.Desired) error {
 }
 
 // amendNeighbours applies the changes to the permanent neighbour entries, which map IP addresses to MAC addresses.
-func (k *Kernel) amendNeighbours(links linksByName, was, n plan.Namespace) error {
+func (k *Kernel) amendNeighbours(links linkCache, was, n plan.Namespace) error {
 	type place struct {
 		link string
 		ip   netip.Addr
 	}
 	at := func(nb plan.Neighbour) place { return place{nb.Link, nb.IP} }
-	gone, added := differences(was.Neighbours, n.Neighbours, sameNeighbour, at)
+	gone, added := diffLists(was.Neighbours, n.Neighbours, sameNeighbour, at)
 
 	held := map[place]bool{}
 	for _, nb := range added {
@@ -396,7 +396,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 		table int
 	}
 	at := func(r plan.Route) place { return place{r.To, r.Table} }
-	links := linksByName{}
+	links := linkCache{}
 	of := func(r plan.Route) (*netlink.Route, error) {
 		if r.Blackhole || r.Throw {
 			return kernelRoute(r, nil), nil
@@ -408,7 +408,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 		return kernelRoute(r, link), nil
 	}
 
-	gone, added := differences(was, want, func(a, b plan.Route) bool { return a == b }, at)
+	gone, added := diffLists(was, want, func(a, b plan.Route) bool { return a == b }, at)
 	held := map[place]bool{}
 	for _, r := range added {
 		held[at(r)] = true
@@ -429,7 +429,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 		if err != nil {
 			return err
 		}
-		if err := k.do("delete route "+r.String()+in(namespace), func() error { return netlink.RouteDel(route) }); err != nil {
+		if err := k.runStep("delete route "+r.String()+in(namespace), func() error { return netlink.RouteDel(route) }); err != nil {
 			return err
 		}
 	}
@@ -438,9 +438,9 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 
 // amendTunnel updates the forwarding entries of a VXLAN device for MAC addresses that were added on other hosts, moved
 // between hosts, or were removed.
-func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace string) error {
+func (k *Kernel) amendTunnel(links linkCache, was, t plan.Tunnel, namespace string) error {
 	mac := func(f plan.FDBEntry) string { return string(f.MAC) }
-	gone, added := differences(was.Entries, t.Entries, sameFDBEntry, mac)
+	gone, added := diffLists(was.Entries, t.Entries, sameFDBEntry, mac)
 	if len(gone)+len(added) == 0 {
 		return nil
 	}
@@ -464,7 +464,7 @@ func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace st
 			delete(moved, mac(f))
 			continue
 		}
-		if err := k.setStatic(index, t.Name, f.MAC, namespace); err != nil {
+		if err := k.addStaticFDB(index, t.Name, f.MAC, namespace); err != nil {
 			return err
 		}
 	}

@@ -38,8 +38,8 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 	}
 
 	// Add the device that the kernel really uses, which a VPN's routing rules may have changed.
-	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere) })
-	if err != nil && !noRoute(err) {
+	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(internetAddress) })
+	if err != nil && !isNoRoute(err) {
 		return nil, netip.Addr{}, fmt.Errorf("find the route to the internet: %w", err)
 	}
 	for _, r := range routes {
@@ -61,8 +61,8 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 		return nil, netip.Addr{}, nil
 	}
 
-	by, err := netlink.RouteGetWithOptions(somewhere, &netlink.RouteGetOptions{Oif: devices[0]})
-	if err != nil && !noRoute(err) {
+	by, err := netlink.RouteGetWithOptions(internetAddress, &netlink.RouteGetOptions{Oif: devices[0]})
+	if err != nil && !isNoRoute(err) {
 		return nil, netip.Addr{}, fmt.Errorf("find the host's address on %s: %w", devices[0], err)
 	}
 	if len(by) > 0 {
@@ -73,11 +73,11 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 
 // internetAddress stands for any address on the internet in route lookups. It is reserved for documentation (RFC 5737),
 // and nothing is sent to it.
-var somewhere = net.IPv4(192, 0, 2, 1)
+var internetAddress = net.IPv4(192, 0, 2, 1)
 
 // isNoRoute reports whether a route lookup failed because there is no route, or the route is unreachable, prohibit or
 // blackhole.
-func noRoute(err error) bool {
+func isNoRoute(err error) bool {
 	return errors.Is(err, unix.ENETUNREACH) || errors.Is(err, unix.EHOSTUNREACH) || errors.Is(err, unix.EACCES) || errors.Is(err, unix.EINVAL)
 }
 

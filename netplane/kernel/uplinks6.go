@@ -30,7 +30,7 @@ type Uplink6 struct {
 
 // internetAddress6 stands for any IPv6 address on the internet in route lookups. It is reserved for documentation (RFC
 // 9637), and nothing is sent to it.
-var somewhere6 = net.ParseIP("3fff:fff::1")
+var internetAddress6 = net.ParseIP("3fff:fff::1")
 
 // Uplinks6 reads the IPv6 connectivity of the calling thread's namespace. If there is no IPv6 default route, the
 // devices in fallback are used as the uplinks.
@@ -96,8 +96,8 @@ func uplinkDevices6(routes []netlink.Route, fallback []string) (out []*netlink.L
 		}
 	}
 
-	used, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere6) })
-	if err != nil && !noRoute(err) {
+	used, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(internetAddress6) })
+	if err != nil && !isNoRoute(err) {
 		return nil, fmt.Errorf("find the IPv6 route to the internet: %w", err)
 	}
 	for _, r := range used {

@@ -11,7 +11,7 @@ import (
 const chainACL = "acl"
 
 // allowsAll reports whether the ACL allows all traffic in both directions, and therefore needs no rules.
-func (a ACL) open() bool {
+func (a ACL) allowsAll() bool {
 	all := func(list []ACLEntry) bool {
 		return len(list) > 0 && list[0].Allow && list[0].Protocol == ProtocolAll && list[0].CIDR.Bits() == 0
 	}
@@ -21,7 +21,7 @@ func (a ACL) open() bool {
 // acl returns the subnet's network ACL. It returns false if the subnet has none, or if the ACL allows everything.
 func (v VPC) acl(s Subnet) (ACL, bool) {
 	i := slices.IndexFunc(v.ACLs, func(a ACL) bool { return a.ID == s.ACL })
-	if s.ACL == "" || i < 0 || v.ACLs[i].open() {
+	if s.ACL == "" || i < 0 || v.ACLs[i].allowsAll() {
 		return ACL{}, false
 	}
 	return v.ACLs[i], true
@@ -43,7 +43,7 @@ func (v VPC) aclChainsOf(bridges []string) (names []string) {
 // that its flow logs show a rejection. That host recognizes a routed packet by the router's source MAC. It skips
 // packets with a source address in the same subnet, because IPv6 and the packets of service namespaces are routed even
 // within a subnet.
-func (n *nsBuilder) aclChains() []Chain {
+func (n *namespaceBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}
 	used := map[string]bool{}
 	var routed []string
@@ -59,7 +59,7 @@ func (n *nsBuilder) aclChains() []Chain {
 		// A router is a guest that forwards packets for others, so its packets' source addresses do not show where they
 		// came from. Only the host that routes such a packet knows whether it enters the subnet.
 		atSource := n.vpc.hasRouter(s)
-		if n.joined(s) && !(atSource && n.host.ACLsAtSource) {
+		if n.hasOverlay(s) && !(atSource && n.host.ACLsAtSource) {
 			// Check the packets that another host has routed into the subnet.
 			find.Rules = append(find.Rules, fmt.Sprintf("! -s %s -o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in",
 				block, br, TunnelName(s.ID), n.routerMAC(), a.ID))
@@ -68,12 +68,12 @@ func (n *nsBuilder) aclChains() []Chain {
 		find.Rules = append(find.Rules, fmt.Sprintf("-i %s -o %s -m physdev ! --physdev-is-bridged -j RETURN", br, br))
 
 		routed = append(routed, fmt.Sprintf("-i %s -j %s-out", br, a.ID))
-		if atSource || !n.tunnelled() {
+		if atSource || !n.usesOverlay() {
 			routed = append(routed, fmt.Sprintf("-o %s -j %s-in", br, a.ID))
 			continue
 		}
 		routed = append(routed, fmt.Sprintf("-o %s -m set ! --match-set %s dst -j %s-in", br, n.family.set(setRemote), a.ID))
-		if n.vpc.hasDetours() { // a router in another subnet can send from this subnet's addresses
+		if n.vpc.hasMiddleboxes() { // a router in another subnet can send from this subnet's addresses
 			routed = append(routed, fmt.Sprintf("-s %s -o %s -j %s-in", block, br, a.ID))
 		}
 		for _, gateway := range n.unchecked() {
@@ -104,7 +104,7 @@ func (n *nsBuilder) aclChains() []Chain {
 // aclRules compiles an ACL's inbound or outbound entries. An allowed packet returns to the caller, because security
 // groups must still check it. An invalid entry ends the list, because later entries could allow traffic that it was
 // meant to deny.
-func (n *nsBuilder) aclRules(id string, entries []ACLEntry, ingress bool) []string {
+func (n *namespaceBuilder) aclRules(id string, entries []ACLEntry, ingress bool) []string {
 	var out []string
 	for _, e := range entries {
 		match, err := e.rule().match(n.family, ingress)
@@ -141,7 +141,7 @@ func (a ACL) Allows(ingress bool, peer netip.Addr, f Flow) (allowed bool, entry 
 		if r.check() != nil {
 			return false, n
 		}
-		if (judge{flow: f}).matches(r, peer) {
+		if (evaluator{flow: f}).matches(r, peer) {
 			return e.Allow, n
 		}
 	}
@@ -149,7 +149,7 @@ func (a ACL) Allows(ingress bool, peer netip.Addr, f Flow) (allowed bool, entry 
 }
 
 // aclDenial returns the reason why the subnet's ACL denies a packet, or "" if the ACL allows it.
-func (v VPC) crosses(s Subnet, ingress bool, peer netip.Addr, f Flow) string {
+func (v VPC) aclDenial(s Subnet, ingress bool, peer netip.Addr, f Flow) string {
 	a, ok := v.acl(s)
 	if !ok {
 		return ""

@@ -6,7 +6,7 @@ import "fmt"
 //
 // No ARP packet from a guest is ever delivered, so guests cannot spoof ARP. These rules answer requests for the router
 // and service addresses. The bridge answers requests for other guests from its neighbour table (proxy ARP).
-func (n *nsBuilder) bridgeTables() []Table {
+func (n *namespaceBuilder) bridgeTables() []Table {
 	arp := []string{}
 	mac := n.routerMAC()
 	for _, s := range n.vpc.Subnets {
@@ -20,7 +20,7 @@ func (n *nsBuilder) bridgeTables() []Table {
 	arp = append(arp, "-p ARP --arp-op Request -j ACCEPT", "-j DROP")
 
 	pre := []string{fmt.Sprintf("-i %s+ -j %s", n.tapPattern(), chainGuest)}
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		pre = append(pre, n.tooBigFrames()...)
 	}
 
@@ -28,14 +28,14 @@ func (n *nsBuilder) bridgeTables() []Table {
 	guest := []string{"-p ARP -j arp", "-p IPv4 -j RETURN"}
 	if len(n.vpc.CIDRs6) > 0 { // Guard6 checks IPv6 frames
 		guest = append(guest, "-p IPv6 -j RETURN")
-		if n.tunnelled() {
+		if n.usesOverlay() {
 			// IPv6 for a guest must be accepted before the rule below drops everything but IPv4 from tunnels.
 			pre = append(pre, fmt.Sprintf("-p IPv6 -d ! %s -i vx-+ -j ACCEPT", mac))
 		}
 	}
 	guest = append(guest, "-j DROP") // VLAN tags, 802.2, STP, LLDP and the rest
 
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		// The sending host has already routed the packet, so a frame from a tunnel must be addressed to a guest and not
 		// to the router.
 		pre = append(pre, "-p ! IPv4 -i vx-+ -j DROP", fmt.Sprintf("-d %s -i vx-+ -j DROP", mac))

@@ -11,10 +11,10 @@ import (
 // check validates the VPC, and returns an error if its namespace cannot be built safely. Invalid parts whose omission
 // allows no extra traffic are only removed, with a warning. seen holds the names and addresses that must be unique on
 // the whole host.
-func (n *nsBuilder) check(seen claims) error {
+func (n *namespaceBuilder) check(seen claims) error {
 	v := n.vpc
 	if !isID(v.ID) {
-		return fmt.Errorf("the ID does not match %s", idForm)
+		return fmt.Errorf("the ID does not match %s", idPattern)
 	}
 
 	errs := []error{
@@ -54,7 +54,7 @@ func (n *nsBuilder) check(seen claims) error {
 	return errors.Join(errs...)
 }
 
-func (n *nsBuilder) checkSubnet(s Subnet, local claims) error {
+func (n *namespaceBuilder) checkSubnet(s Subnet, local claims) error {
 	switch {
 	case !isID(s.ID):
 		return fmt.Errorf("invalid subnet ID %q", s.ID)
@@ -74,7 +74,7 @@ func (n *nsBuilder) checkSubnet(s Subnet, local claims) error {
 	return local.take("bridge", BridgeName(s.ID), s.ID)
 }
 
-func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
+func (n *namespaceBuilder) checkInterface(i Interface, local, seen claims) error {
 	s, ok := n.vpc.subnet(i.SubnetID)
 	switch {
 	case !isID(i.ID):
@@ -101,7 +101,7 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 		errs = append(errs, local.takeAddr("address", a.IP, i.ID))
 	}
 
-	for _, a := range n.vpc.public(i) {
+	for _, a := range n.vpc.publicAddresses(i) {
 		if n.host.PublicPool.IsValid() && !n.host.PublicPool.Contains(a.Public) {
 			errs = append(errs, fmt.Errorf("%s: public address %s is not in %s", i.ID, a.Public, n.host.PublicPool))
 		}
@@ -112,7 +112,7 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 
 // checkLists removes prefix lists and ACLs whose ID is invalid or a duplicate. Rules that refer to a missing prefix
 // list match nothing.
-func (n *nsBuilder) checkLists(local claims) {
+func (n *namespaceBuilder) checkLists(local claims) {
 	n.vpc.PrefixLists = slices.DeleteFunc(n.vpc.PrefixLists, func(l PrefixList) bool {
 		bad := !isID(l.ID) || local.take("prefix list", l.ID, l.ID) != nil
 		if bad {
@@ -132,10 +132,10 @@ func (n *nsBuilder) checkLists(local claims) {
 
 // checkRemotes validates the subnets' VXLAN identifiers, and removes invalid interfaces of other hosts. Those are not
 // an error, because another host's bad record must not take this host's network down.
-func (n *nsBuilder) checkRemotes(local, seen claims) error {
+func (n *namespaceBuilder) checkRemotes(local, seen claims) error {
 	var errs []error
 	for _, s := range n.vpc.Subnets {
-		if n.joined(s) {
+		if n.hasOverlay(s) {
 			if s.VNI >= 1<<24 {
 				errs = append(errs, fmt.Errorf("%s: VNI %d does not fit in 24 bits", s.ID, s.VNI))
 			}
@@ -149,7 +149,7 @@ func (n *nsBuilder) checkRemotes(local, seen claims) error {
 		switch {
 		case !n.host.Underlay.IsValid():
 			continue
-		case !ok || !n.joined(s) || !inSubnet(s, r.Addresses()) || !r.Host.Is4() || len(r.MAC) != 6 || r.MAC[0]&1 != 0 || isZero(r.MAC):
+		case !ok || !n.hasOverlay(s) || !inSubnet(s, r.Addresses()) || !r.Host.Is4() || len(r.MAC) != 6 || r.MAC[0]&1 != 0 || isZero(r.MAC):
 			n.warn("%s on another host is skipped: its subnet, address, MAC or host is invalid", r.ID)
 		case r.Host == n.host.Underlay:
 			n.warn("%s is skipped: it is listed as remote, but with this host's address", r.ID)
@@ -162,7 +162,7 @@ func (n *nsBuilder) checkRemotes(local, seen claims) error {
 		}
 
 		if r.forwards() {
-			n.vpc.skipped = append(n.vpc.skipped, r)
+			n.vpc.skippedForwarders = append(n.vpc.skippedForwarders, r)
 		}
 	}
 
@@ -185,4 +185,4 @@ func isZero(mac []byte) bool {
 }
 
 // hostPrefix returns the prefix that contains only a: a /32 for IPv4, or a /128 for IPv6.
-func host32(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, a.BitLen()) }
+func hostPrefix(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, a.BitLen()) }

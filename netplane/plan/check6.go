@@ -7,7 +7,7 @@ import (
 
 // checkIPv6 removes invalid IPv6 blocks, addresses and prefixes, with a warning. Removing them allows no extra traffic,
 // and the VPC's IPv4 keeps working.
-func (n *nsBuilder) checkIPv6() {
+func (n *namespaceBuilder) checkIPv6() {
 	v := &n.vpc
 	v.CIDRs6 = filtered(v.CIDRs6, n.checkBlock6)
 
@@ -54,12 +54,12 @@ func (n *nsBuilder) checkIPv6() {
 		*prefixes = filtered(*prefixes, func(p netip.Prefix) bool { return claim(id, subnet, p, isDelegated(p)) })
 	})
 	each(func(id, subnet string, addrs *[]netip.Addr, _ *[]netip.Prefix) {
-		*addrs = filtered(*addrs, func(a netip.Addr) bool { return claim(id, subnet, host32(a), a.Zone() == "") })
+		*addrs = filtered(*addrs, func(a netip.Addr) bool { return claim(id, subnet, hostPrefix(a), a.Zone() == "") })
 	})
 }
 
 // checkBlock6 reports whether this host can use an IPv6 block of the VPC, and records a warning if it cannot.
-func (n *nsBuilder) checkBlock6(c netip.Prefix) bool {
+func (n *namespaceBuilder) checkBlock6(c netip.Prefix) bool {
 	switch {
 	case n.host.NoIPv6:
 		n.warn("%v is skipped: this host cannot filter IPv6; run mica doctor on it", c)
@@ -79,7 +79,7 @@ func isBlock6(c netip.Prefix) bool {
 }
 
 // checkSubnet6 reports whether a subnet has a valid IPv6 block that overlaps none of the earlier subnets.
-func (n *nsBuilder) checkSubnet6(s Subnet, earlier []Subnet) bool {
+func (n *namespaceBuilder) checkSubnet6(s Subnet, earlier []Subnet) bool {
 	within := func(c netip.Prefix) bool { return c.Contains(s.CIDR6.Addr()) && c.Bits() <= s.CIDR6.Bits() }
 	switch {
 	case !s.CIDR6.IsValid() || len(n.vpc.CIDRs6) == 0:

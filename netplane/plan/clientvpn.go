@@ -20,7 +20,7 @@ const (
 // VPNServer is the part of a ServiceNamespace that only a Client VPN server has. Clients arrive over a separate link
 // from the host. The VPC therefore needs no internet gateway, and its security groups and ACLs see only the decrypted
 // traffic.
-type VPNBox struct {
+type VPNServer struct {
 	HostLink  Link         // the host's end of that link; the server's end is GatewayLink
 	Neighbour Neighbour    // the neighbour entry for the host, on GatewayLink
 	Public    netip.Prefix // the address that clients connect to, on GatewayLink
@@ -35,38 +35,38 @@ type VPNBox struct {
 
 // addVPNs adds the VPN settings to the namespaces of the VPC's VPN servers. An invalid server is skipped, so its
 // namespace accepts no connections.
-func (n *nsBuilder) addVPNs(root *HostNamespace) {
+func (n *namespaceBuilder) addVPNs(root *HostNamespace) {
 	for _, i := range n.vpc.Interfaces {
 		if i.ClientVPN == nil {
 			continue
 		}
 
-		at := slices.IndexFunc(n.nats, func(b NATBox) bool { return b.ENI == i.ID })
+		at := slices.IndexFunc(n.services, func(b ServiceNamespace) bool { return b.ENI == i.ID })
 		switch v := i.ClientVPN; {
 		case at < 0 || !v.Address.Is4() || !v.Clients.Addr().Is4() || v.Clients.Bits() > 29 || v.Port < 1 || v.Port > 65535:
 			n.warn("%s: the VPN server is skipped: its address, port or client block is invalid", i.ID)
 		case n.host.PublicPool.IsValid() && !n.host.PublicPool.Contains(v.Address):
 			n.warn("%s: the VPN server is skipped: its address %s is not in %s", i.ID, v.Address, n.host.PublicPool)
 		default:
-			n.addVPN(&n.nats[at], i, root)
+			n.addVPN(&n.services[at], i, root)
 		}
 	}
 }
 
 // addVPN plans one server's firewall and its link to the host, and makes the host route the server's public address to
 // it.
-func (n *nsBuilder) addVPN(b *NATBox, i Interface, root *HostNamespace) {
+func (n *namespaceBuilder) addVPN(b *ServiceNamespace, i Interface, root *HostNamespace) {
 	v, name := i.ClientVPN, GatewayName(n.host.Prefix, i.ID)
 	outer, inner := derivedMAC(n.host.Prefix, i.ID, "host"), derivedMAC(n.host.Prefix, i.ID, "gateway")
 	intoVPC := b.Route
 	intoVPC.Table = vpnRouteTable
 
-	b.VPN = &VPNBox{
+	b.VPN = &VPNServer{
 		HostLink:  Link{Name: name, Kind: KindVeth, MAC: outer, MTU: VPNMTU, Peer: GatewayLink, PeerMAC: inner, PeerIn: b.Name},
-		Neighbour: Neighbour{GatewayLink, hostHop, outer},
-		Public:    host32(v.Address),
+		Neighbour: Neighbour{GatewayLink, hostNextHop, outer},
+		Public:    hostPrefix(v.Address),
 		Tunnel:    netip.PrefixFrom(v.Clients.Masked().Addr().Next(), v.Clients.Bits()),
-		Routes:    []Route{{To: b.Route.To, Via: hostHop, Link: GatewayLink}, intoVPC},
+		Routes:    []Route{{To: b.Route.To, Via: hostNextHop, Link: GatewayLink}, intoVPC},
 		Rule:      RoutingRule{Link: VPNDevice, Table: vpnRouteTable},
 		Allowed:   intersection(v.Routes, v.Authorized),
 	}
@@ -74,8 +74,8 @@ func (n *nsBuilder) addVPN(b *NATBox, i Interface, root *HostNamespace) {
 
 	root.Links = append(root.Links, b.VPN.HostLink)
 	root.Sysctls = append(root.Sysctls, Sysctl{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true})
-	root.Neighbours = append(root.Neighbours, Neighbour{name, guestHop, inner})
-	root.Routes = append(root.Routes, Route{To: b.VPN.Public, Via: guestHop, Link: name, Source: n.host.Address})
+	root.Neighbours = append(root.Neighbours, Neighbour{name, vpcNextHop, inner})
+	root.Routes = append(root.Routes, Route{To: b.VPN.Public, Via: vpcNextHop, Link: name, Source: n.host.Address})
 }
 
 // vpnTables returns the firewall of a VPN server. It checks every packet of a client's connection against the allowed
@@ -155,9 +155,9 @@ func vpnLinks(prefix string, v VPC) (names []string) {
 
 // LeadsToVPNServer reports whether a link of the host leads to a VPN server. Such a link is created together with the
 // server's namespace.
-func (l Link) LeadsToBox() bool { return strings.Contains(l.PeerIn, "-eni-") }
+func (l Link) LeadsToVPNServer() bool { return strings.Contains(l.PeerIn, "-eni-") }
 
-func (v *VPNBox) write(b *strings.Builder, x NATBox) {
+func (v *VPNServer) write(b *strings.Builder, x ServiceNamespace) {
 	addresses := []Address{{x.Link.Name, x.Address}, {GatewayLink, v.Public}, {VPNDevice, v.Tunnel}}
 	writeLinks(b, []Link{x.Link}, addresses, v.Routes, []Neighbour{x.Router, v.Neighbour})
 	fmt.Fprintf(b, "  %s\n", v.Rule)

@@ -13,66 +13,66 @@ import (
 
 // WithDelta returns the full plan d with the change between two partial plans applied. Its cost grows with the size of
 // the VPCs that changed.
-func (d Desired) Amended(was, is Desired) Desired {
+func (d Desired) WithDelta(before, after Desired) Desired {
 	d.Namespaces = slices.Clone(d.Namespaces)
-	for i, n := range is.Namespaces {
-		if reflect.DeepEqual(was.Namespaces[i], n) {
+	for i, n := range after.Namespaces {
+		if reflect.DeepEqual(before.Namespaces[i], n) {
 			continue
 		}
 		at := slices.IndexFunc(d.Namespaces, func(o Namespace) bool { return o.Name == n.Name })
-		d.Namespaces[at] = d.Namespaces[at].Amended(was.Namespaces[i], n)
+		d.Namespaces[at] = d.Namespaces[at].WithDelta(before.Namespaces[i], n)
 	}
 
 	tables := d.Host.Tables // a partial plan has tunnel rules for only some of the other hosts
-	d.Host = is.Host
+	d.Host = after.Host
 	d.Host.Tables = tables
 	return d
 }
 
 // WithDelta returns the full plan of one VPC with the change between two partial plans applied.
-func (n Namespace) Amended(was, is Namespace) Namespace {
-	out := is
-	out.Sets = slices.Clone(is.Sets)
+func (n Namespace) WithDelta(oldPart, newPart Namespace) Namespace {
+	out := newPart
+	out.Sets = slices.Clone(newPart.Sets)
 	for i, s := range out.Sets {
-		out.Sets[i].Members = amended(membersOf(n, s.Name), membersOf(was, s.Name), s.Members, Member.key)
+		out.Sets[i].Members = applyDelta(membersOf(n, s.Name), membersOf(oldPart, s.Name), s.Members, Member.key)
 	}
 
-	out.Neighbours = amended(n.Neighbours, was.Neighbours, is.Neighbours, Neighbour.key)
-	if is.Guard6 != nil { // each delegated IPv6 prefix has a route, so a partial plan lacks some routes
-		out.Routes = amended(n.Routes, was.Routes, is.Routes, Route.key)
+	out.Neighbours = applyDelta(n.Neighbours, oldPart.Neighbours, newPart.Neighbours, Neighbour.key)
+	if newPart.Guard6 != nil { // each delegated IPv6 prefix has a route, so a partial plan lacks some routes
+		out.Routes = applyDelta(n.Routes, oldPart.Routes, newPart.Routes, Route.key)
 	}
 
-	out.Tunnels = slices.Clone(is.Tunnels)
+	out.Tunnels = slices.Clone(newPart.Tunnels)
 	for i, t := range out.Tunnels {
-		out.Tunnels[i].Entries = amended(entriesOf(n, t.Name), entriesOf(was, t.Name), t.Entries, FDBEntry.key)
+		out.Tunnels[i].Entries = applyDelta(entriesOf(n, t.Name), entriesOf(oldPart, t.Name), t.Entries, FDBEntry.key)
 	}
 
-	out.VPC.Remotes = amended(n.VPC.Remotes, was.VPC.Remotes, is.VPC.Remotes, func(r Remote) string { return r.ID })
-	out.VPC.Groups = slices.Clone(is.VPC.Groups)
+	out.VPC.Remotes = applyDelta(n.VPC.Remotes, oldPart.VPC.Remotes, newPart.VPC.Remotes, func(r Remote) string { return r.ID })
+	out.VPC.Groups = slices.Clone(newPart.VPC.Groups)
 	for i, g := range out.VPC.Groups {
-		all, before := n.VPC.group(g.ID), was.VPC.group(g.ID)
-		out.VPC.Groups[i].Members = amended(all.Members, before.Members, g.Members, func(a netip.Addr) netip.Addr { return a })
-		out.VPC.Groups[i].Prefixes6 = amended(all.Prefixes6, before.Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p })
+		all, before := n.VPC.group(g.ID), oldPart.VPC.group(g.ID)
+		out.VPC.Groups[i].Members = applyDelta(all.Members, before.Members, g.Members, func(a netip.Addr) netip.Addr { return a })
+		out.VPC.Groups[i].Prefixes6 = applyDelta(all.Prefixes6, before.Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p })
 	}
 	return out
 }
 
 // applyDelta updates the full list all. It removes the entries that are only in before, and adds or replaces the
 // entries that are in after. key identifies an entry.
-func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
-	if len(was)+len(is) == 0 || reflect.DeepEqual(was, is) { // most lists are not part of a change
+func applyDelta[T any, K comparable](all, before, after []T, key func(T) K) []T {
+	if len(before)+len(after) == 0 || reflect.DeepEqual(before, after) { // most lists are not part of a change
 		return all
 	}
 
-	now, had := make(map[K]T, len(is)), make(map[K]bool, len(was))
-	for _, v := range is {
+	now, had := make(map[K]T, len(after)), make(map[K]bool, len(before))
+	for _, v := range after {
 		now[key(v)] = v
 	}
-	for _, v := range was {
+	for _, v := range before {
 		had[key(v)] = true
 	}
 
-	out := make([]T, 0, len(all)+len(is))
+	out := make([]T, 0, len(all)+len(after))
 	for _, v := range all {
 		if v2, there := now[key(v)]; there {
 			out = append(out, v2)
@@ -83,7 +83,7 @@ func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
 	}
 
 	// The entries that remain in now are new.
-	for _, v := range is {
+	for _, v := range after {
 		if _, left := now[key(v)]; left {
 			out = append(out, v)
 		}
@@ -136,11 +136,11 @@ func (v VPC) group(id string) Group {
 // SameShape reports whether two partial plans are enough to apply a change. That holds if only individual members,
 // neighbours, routes or interfaces changed. It does not hold for a change that also affects members outside the
 // selection, such as a new security group rule.
-func SameShape(was, is Desired) bool {
-	return len(was.Keep)+len(is.Keep) == 0 && slices.Equal(was.Warnings, is.Warnings) &&
-		reflect.DeepEqual(was.NATs, is.NATs) && reflect.DeepEqual(was.Peers, is.Peers) &&
-		reflect.DeepEqual(was.Host.Tables, is.Host.Tables) && reflect.DeepEqual(was.Host.Jumps, is.Host.Jumps) &&
-		slices.EqualFunc(was.Namespaces, is.Namespaces, func(a, b Namespace) bool {
+func SameShape(before, after Desired) bool {
+	return len(before.Keep)+len(after.Keep) == 0 && slices.Equal(before.Warnings, after.Warnings) &&
+		reflect.DeepEqual(before.Services, after.Services) && reflect.DeepEqual(before.Peers, after.Peers) &&
+		reflect.DeepEqual(before.Host.Tables, after.Host.Tables) && reflect.DeepEqual(before.Host.Jumps, after.Host.Jumps) &&
+		slices.EqualFunc(before.Namespaces, after.Namespaces, func(a, b Namespace) bool {
 			return a.Name == b.Name && a.VPC.sameShape(b.VPC) &&
 				slices.EqualFunc(a.Sets, b.Sets, func(a, b Set) bool { return a.Name == b.Name && a.Type == b.Type && a.Range == b.Range }) &&
 				slices.EqualFunc(a.Tunnels, b.Tunnels, func(a, b Tunnel) bool { return a.Name == b.Name })
@@ -171,33 +171,33 @@ func Differences(have, want Desired) []string {
 		}
 		h := have.Namespaces[i]
 
-		tell := func(what string) {
+		report := func(what string) {
 			if what != "" {
 				out = append(out, w.Name+": "+what)
 			}
 		}
 		for _, s := range w.Sets {
-			tell(apart("set "+s.Name, membersOf(h, s.Name), s.Members, func(m Member) Member { return m }))
+			report(describeDifference("set "+s.Name, membersOf(h, s.Name), s.Members, func(m Member) Member { return m }))
 		}
-		tell(apart("neighbours", h.Neighbours, w.Neighbours, func(n Neighbour) [3]string { return [3]string{n.Link, n.IP.String(), string(n.MAC)} }))
+		report(describeDifference("neighbours", h.Neighbours, w.Neighbours, func(n Neighbour) [3]string { return [3]string{n.Link, n.IP.String(), string(n.MAC)} }))
 		for _, t := range w.Tunnels {
-			tell(apart("tunnel "+t.Name, entriesOf(h, t.Name), t.Entries, func(f FDBEntry) [2]string { return [2]string{string(f.MAC), f.At()} }))
+			report(describeDifference("tunnel "+t.Name, entriesOf(h, t.Name), t.Entries, func(f FDBEntry) [2]string { return [2]string{string(f.MAC), f.Endpoint()} }))
 		}
 
-		tell(apart("ports", h.Ports, w.Ports, func(p Port) string { return fmt.Sprint(p) }))
-		tell(apart("routes", h.Routes, w.Routes, func(r Route) Route { return r }))
-		tell(apart("interfaces elsewhere", h.VPC.Remotes, w.VPC.Remotes, func(r Remote) string { return fmt.Sprint(r) }))
+		report(describeDifference("ports", h.Ports, w.Ports, func(p Port) string { return fmt.Sprint(p) }))
+		report(describeDifference("routes", h.Routes, w.Routes, func(r Route) Route { return r }))
+		report(describeDifference("interfaces elsewhere", h.VPC.Remotes, w.VPC.Remotes, func(r Remote) string { return fmt.Sprint(r) }))
 		for _, g := range w.VPC.Groups {
-			tell(apart("group "+g.ID, h.VPC.group(g.ID).Members, g.Members, func(a netip.Addr) netip.Addr { return a }))
-			tell(apart("group "+g.ID, h.VPC.group(g.ID).Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p }))
+			report(describeDifference("group "+g.ID, h.VPC.group(g.ID).Members, g.Members, func(a netip.Addr) netip.Addr { return a }))
+			report(describeDifference("group "+g.ID, h.VPC.group(g.ID).Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p }))
 		}
 
-		if !reflect.DeepEqual(h.Tables, w.Tables) || !reflect.DeepEqual(h.Bridge, w.Bridge) || !reflect.DeepEqual(h.Guard6, w.Guard6) {
-			tell("rules differ")
+		if !reflect.DeepEqual(h.Tables, w.Tables) || !reflect.DeepEqual(h.BridgeTables, w.BridgeTables) || !reflect.DeepEqual(h.Guard6, w.Guard6) {
+			report("rules differ")
 		}
 	}
 
-	if r := apart("host's routes", have.Host.Routes, want.Host.Routes, func(r Route) Route { return r }); r != "" {
+	if r := describeDifference("host's routes", have.Host.Routes, want.Host.Routes, func(r Route) Route { return r }); r != "" {
 		out = append(out, r)
 	}
 	if !reflect.DeepEqual(have.Host.Tables, want.Host.Tables) {
@@ -208,7 +208,7 @@ func Differences(have, want Desired) []string {
 
 // describeDifference counts the missing and the extra entries of have, and gives an example of each. It returns "" if
 // both lists have the same entries.
-func apart[T any, K comparable](what string, have, want []T, key func(T) K) string {
+func describeDifference[T any, K comparable](what string, have, want []T, key func(T) K) string {
 	left := make(map[K]T, len(have))
 	for _, v := range have {
 		left[key(v)] = v

@@ -11,8 +11,8 @@ type Desired struct {
 	Prefix     string      // Host.Prefix, or its default
 	Namespaces []Namespace // one for each VPC, sorted by name
 	Host       HostNamespace
-	NATs       []NATBox   // NAT gateways, load balancer nodes and endpoints
-	Peers      []PeerLink // the links of VPC peerings
+	Services   []ServiceNamespace // NAT gateways, load balancer nodes and endpoints
+	Peers      []PeerLink         // the links of VPC peerings
 	// Keep names the namespaces that must be left unchanged, because their VPC's input was invalid. A bad record must
 	// not take a running network down.
 	Keep []string
@@ -23,17 +23,17 @@ type Desired struct {
 // Namespace is the network namespace of one VPC on this host. A namespace has its own devices, routes and firewall, so
 // VPCs can use the same addresses.
 type Namespace struct {
-	Name    string // <prefix>-<vpc id>
-	VPCID   string
-	Sysctls []Sysctl
-	Sets    []Set
-	Tables  []Table // iptables and ip6tables; Mica owns all their chains
-	Bridge  []Table // ebtables, the firewall for Ethernet frames; Mica owns all its chains
-	Guard6  *Guard6 // nftables rules for IPv6; nil unless the VPC has an IPv6 block
-	Meter   Meter
-	Links   []Link
-	Ports   []Port // the guests' tap devices, which QEMU opens and kernel.MoveTap moves here
-	Tunnels []Tunnel
+	Name         string // <prefix>-<vpc id>
+	VPCID        string
+	Sysctls      []Sysctl
+	Sets         []Set
+	Tables       []Table // iptables and ip6tables; Mica owns all their chains
+	BridgeTables []Table // ebtables, the firewall for Ethernet frames; Mica owns all its chains
+	Guard6       *Guard6 // nftables rules for IPv6; nil unless the VPC has an IPv6 block
+	Meter        Meter
+	Links        []Link
+	Ports        []Port // the guests' tap devices, which QEMU opens and kernel.MoveTap moves here
+	Tunnels      []Tunnel
 	// Addresses, Routes and Neighbours are configured on the devices in Links.
 	Addresses    []Address
 	Routes       []Route
@@ -91,16 +91,16 @@ type Link struct {
 // Port is a guest's tap device, attached to a subnet's bridge. A tap is the host's end of a virtual network card, so
 // the checks against forged frames are applied there.
 type Port struct {
-	Name   string // tap...
-	Bridge string
-	MAC    net.HardwareAddr // the guest's, the only one this port may send from
-	MTU    int
-	ENI    string // the ID of the network interface, eni-...
-	Rate   Rate
-	Ruled  bool   // firewall rules check the source MAC, because the bridge cannot
-	Shaper string // the instance or interface ID; ports with the same Shaper share Rate
-	Shared bool   // another port has the same Shaper
-	Mirror Mirror
+	Name              string // tap...
+	Bridge            string
+	MAC               net.HardwareAddr // the guest's, the only one this port may send from
+	MTU               int
+	ENI               string // the ID of the network interface, eni-...
+	Rate              Rate
+	MACCheckedByRules bool   // firewall rules check the source MAC, because the bridge cannot
+	Shaper            string // the instance or interface ID; ports with the same Shaper share Rate
+	SharesRate        bool   // another port has the same Shaper
+	Mirror            Mirror
 }
 
 // Tunnel is the VXLAN device that connects a subnet's bridge to the same subnet's bridges on other hosts. VXLAN wraps
@@ -163,7 +163,7 @@ const (
 	SetHashNet     = "hash:net"
 	// SetExpiring is a set whose members expire. Firewall rules and the kernel package add them, so the plan lists
 	// none.
-	SetRecent = "hash:ip,port,ip"
+	SetExpiring = "hash:ip,port,ip"
 )
 
 // Set is an ipset: a kernel set of addresses that one firewall rule can match. Its members can change without rewriting

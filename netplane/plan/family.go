@@ -153,7 +153,7 @@ func (v VPC) addressedByIPv6() VPC {
 		out.Interfaces = append(out.Interfaces, six)
 	}
 
-	out.skipped = filtered(v.skipped, func(r Remote) bool { return has[r.SubnetID] && r.Router })
+	out.skippedForwarders = filtered(v.skippedForwarders, func(r Remote) bool { return has[r.SubnetID] && r.Router })
 	out.Remotes = make([]Remote, 0, len(v.Remotes))
 	for _, r := range v.Remotes {
 		if has[r.SubnetID] {

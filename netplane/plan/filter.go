@@ -33,7 +33,7 @@ const untranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DRO
 // In the rules, -j calls a chain and -g (goto) continues in it without returning. The physdev match selects a bridge
 // port. "gw" is the link to the host, and a trailing + is a wildcard: px-+ matches peerings, br-+ bridges and vx-+
 // tunnels.
-func (n *nsBuilder) filterTable() Table {
+func (n *namespaceBuilder) filterTable() Table {
 	var forward []string
 	if n.family == IPv4 { // Guard6 checks the destination of bridged IPv6 packets
 		forward = append(forward, fmt.Sprintf("-m physdev --physdev-out %s+ --physdev-is-bridged -j %s", n.tapPattern(), chainBridged))
@@ -48,13 +48,13 @@ func (n *nsBuilder) filterTable() Table {
 	if len(n.vpc.Peerings) > 0 {
 		// A peered VPC may send only to subnets that route their replies back to it.
 		forward = append(forward, "-i px-+ -j "+chainPeered)
-		if n.tunnelled() {
+		if n.usesOverlay() {
 			// Packets that continue to another host are untracked (see peerOnlyRules).
 			forward = append(forward, "-i px-+ -m conntrack --ctstate UNTRACKED -j ACCEPT") // the destination's host checks them
 		}
 	}
 
-	if n.vpc.InternetGateway && (n.tunnelled() || n.vpc.hasDetours()) {
+	if n.vpc.InternetGateway && (n.usesOverlay() || n.vpc.hasMiddleboxes()) {
 		// Replies to a connection that left through the internet gateway must return through it. Otherwise, a reply
 		// that is routed to a router or NAT gateway would be delivered or lost depending on which host runs that
 		// interface.
@@ -65,7 +65,7 @@ func (n *nsBuilder) filterTable() Table {
 	forward = append(forward, n.trackedRules()...)
 	forward = append(forward, n.neverForwarded()...)
 
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		// The sender's host has checked the egress rules, so only the ingress rules remain.
 		forward = append(forward, fromTunnel+" -g "+chainIngress)
 	}
@@ -113,7 +113,7 @@ func (n *nsBuilder) filterTable() Table {
 
 	t.Chains = append(t.Chains,
 		Chain{Name: chainTransit, Rules: n.transitRules()},
-		Chain{Name: chainEgress, Rules: append([]string{isEstablished + " -j " + chainSenderState}, n.dispatch("src", "-out")...)},
+		Chain{Name: chainEgress, Rules: append([]string{isEstablished + " -j " + chainSenderState}, n.jumpToGroups("src", "-out")...)},
 		Chain{Name: chainIngress, Rules: n.ingressRules()},
 		Chain{Name: chainDelivered, Rules: n.deliveredRules()})
 	t.Chains = slices.Concat(t.Chains, n.trackingChains(), n.uncheckedChains(), n.gatewayChains6(), acls)
@@ -134,7 +134,7 @@ func (n *nsBuilder) filterTable() Table {
 
 // neverForwarded returns the rules that drop packets which must stay on their link, such as those with link-local
 // addresses.
-func (n *nsBuilder) neverForwarded() (out []string) {
+func (n *namespaceBuilder) neverForwarded() (out []string) {
 	if n.family == IPv6 { // neighbour discovery and MLD are untracked, so this stops forged router advertisements
 		out = append(out, "-m conntrack --ctstate UNTRACKED -j DROP")
 	}
@@ -145,11 +145,11 @@ func (n *nsBuilder) neverForwarded() (out []string) {
 }
 
 // unrouted are each family's link-local, service and unspecified addresses.
-var unrouted = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, host32(netip.IPv6Unspecified())}}
+var unrouted = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, hostPrefix(netip.IPv6Unspecified())}}
 
 // viaRealm matches packets whose route has a realm, which is a number that identifies the next hop. IPv6 routes have no
 // realm, so a packet mark replaces it (see Guard6.Hops).
-func (n *nsBuilder) viaRealm(realm int) string {
+func (n *namespaceBuilder) viaRealm(realm int) string {
 	if n.family == IPv6 {
 		return fmt.Sprintf("-m mark --mark %#x", realm)
 	}
@@ -160,9 +160,9 @@ func (n *nsBuilder) viaRealm(realm int) string {
 
 // ingressRules returns the rules that check the receiver of a packet. Packets whose receiver is not in this namespace
 // are accepted, because the receiver's side checks them.
-func (n *nsBuilder) ingressRules() []string {
+func (n *namespaceBuilder) ingressRules() []string {
 	var out []string
-	if n.vpc.InternetGateway || n.vpc.gateway6.open() {
+	if n.vpc.InternetGateway || n.vpc.gateway6.enabled() {
 		out = append(out, "-o gw -j ACCEPT")
 	}
 	if len(n.vpc.Peerings) > 0 {
@@ -170,7 +170,7 @@ func (n *nsBuilder) ingressRules() []string {
 	}
 
 	out = append(out, "-j "+chainDelivered)
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		out = append(out, // the host of the destination, or of the next hop, checks the ingress rules
 			n.viaRealm(realmElsewhere)+" -j ACCEPT",
 			toTunnel+" -j ACCEPT",
@@ -182,16 +182,16 @@ func (n *nsBuilder) ingressRules() []string {
 	out = append(out,
 		"-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP",
 		isEstablished+" -j "+chainReceiverState)
-	if n.vpc.hasDetours() {
+	if n.vpc.hasMiddleboxes() {
 		// A reset can arrive after its conntrack entry was deleted (see resets.go).
-		out = append(out, isRemembered(n.resetsOfSources())+" -j ACCEPT")
+		out = append(out, matchRecordedReset(n.resetsOfSources())+" -j ACCEPT")
 	}
-	return append(out, n.dispatch("dst", "-in")...)
+	return append(out, n.jumpToGroups("dst", "-in")...)
 }
 
 // jumpToGroups returns rules that call the chain of every security group that contains the packet's address. side is
 // "src" or "dst". If no group allows the packet, it is dropped.
-func (n *nsBuilder) dispatch(side, suffix string) []string {
+func (n *namespaceBuilder) jumpToGroups(side, suffix string) []string {
 	var out []string
 	for _, g := range n.vpc.Groups {
 		if g.VPC == "" || g.VPC == n.vpc.ID {
@@ -203,7 +203,7 @@ func (n *nsBuilder) dispatch(side, suffix string) []string {
 
 // bridgedRules drop frames whose destination MAC and destination address belong to different interfaces. Otherwise a
 // packet could be checked against one interface's security groups and delivered to another interface.
-func (n *nsBuilder) bridgedRules() []string {
+func (n *namespaceBuilder) bridgedRules() []string {
 	var out []string
 	for _, i := range n.unchecked() {
 		if i.NAT { // packets for other addresses may reach a NAT gateway only through the router
@@ -220,7 +220,7 @@ func (n *nsBuilder) bridgedRules() []string {
 
 // serviceRules let guests reach DHCP (port 67), metadata, time (NTP) and DNS. These services identify a guest by its
 // address, so the source address and MAC are checked here even without SourceDestCheck.
-func (n *nsBuilder) serviceRules() []string {
+func (n *namespaceBuilder) serviceRules() []string {
 	// A guest that asks for its first DHCP lease has no address yet.
 	out := []string{"-s 0.0.0.0/32 -p udp -m udp --sport 68 --dport 67 -j ACCEPT"}
 	for _, s := range n.vpc.Subnets {
@@ -246,9 +246,9 @@ func (n *nsBuilder) serviceRules() []string {
 
 // rawTable returns the iptables table that drops packets with forged sources. The raw table runs before connection
 // tracking, so such packets cannot create or change a conntrack entry.
-func (n *nsBuilder) rawTable() Table {
+func (n *namespaceBuilder) rawTable() Table {
 	pre := []string{fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainGuest)}
-	if n.host.Unlocked {
+	if n.host.NoLockedPorts {
 		pre = append([]string{fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainPorts)}, pre...)
 	}
 	pre = append(pre, n.borderRules()...)
@@ -292,12 +292,12 @@ func (n *nsBuilder) rawTable() Table {
 }
 
 // borderRules returns the rules of the raw table that check the addresses of packets from tunnels and peerings.
-func (n *nsBuilder) borderRules() (pre []string) {
+func (n *namespaceBuilder) borderRules() (pre []string) {
 	local := n.family.set(setLocal)
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		// Another host must not send from the address of a local interface, unless a router or NAT gateway there may be
 		// forwarding the packet.
-		if !n.vpc.hasDetours() {
+		if !n.vpc.hasMiddleboxes() {
 			pre = append(pre, fromTunnel+" -m set --match-set "+local+" src -j DROP")
 		}
 
@@ -310,7 +310,7 @@ func (n *nsBuilder) borderRules() (pre []string) {
 		for _, s := range n.vpc.Subnets {
 			// A packet from a tunnel must be for a local address, unless the subnet has a router or NAT gateway on this
 			// host.
-			if n.joined(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
+			if n.hasOverlay(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
 				pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set %s dst -j DROP", TunnelName(s.ID), local))
 			}
 		}
@@ -323,8 +323,8 @@ func (n *nsBuilder) borderRules() (pre []string) {
 }
 
 // rawChains returns the chains of the raw table that IPv4 and IPv6 have in common.
-func (n *nsBuilder) rawChains() (out []Chain) {
-	if n.host.Unlocked {
+func (n *namespaceBuilder) rawChains() (out []Chain) {
+	if n.host.NoLockedPorts {
 		out = append(out, Chain{Name: chainPorts, Rules: n.portRules()})
 	}
 	if len(n.vpc.Peerings) > 0 {
@@ -335,7 +335,7 @@ func (n *nsBuilder) rawChains() (out []Chain) {
 
 // portRules drop frames whose source MAC is not that of the sending interface. They replace the bridge's locked ports
 // on kernels before Linux 5.18.
-func (n *nsBuilder) portRules() []string {
+func (n *namespaceBuilder) portRules() []string {
 	var out []string
 	interfaces := n.vpc.Interfaces
 	if n.family == IPv6 { // interfaces without IPv6 can still send neighbour solicitations
@@ -350,7 +350,7 @@ func (n *nsBuilder) portRules() []string {
 // natTable returns the iptables table that implements the internet gateway. DNAT rewrites a public destination address
 // to the private one, and SNAT rewrites a private source address to the public one. A packet to another guest's public
 // address leaves the VPC and enters it again, so the receiver sees the sender's public address, as on EC2.
-func (n *nsBuilder) natTable() Table {
+func (n *namespaceBuilder) natTable() Table {
 	t := Table{Name: "nat", Family: n.family, Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{"-i gw -j " + chainInbound}},
 		{Name: "INPUT", Policy: "ACCEPT"},
@@ -360,11 +360,11 @@ func (n *nsBuilder) natTable() Table {
 
 	in, out := Chain{Name: chainInbound}, Chain{Name: chainOutbound}
 	for _, i := range n.vpc.Interfaces {
-		for _, a := range n.vpc.public(i) {
-			in.Rules = append(in.Rules, fmt.Sprintf("-d %s -j DNAT --to-destination %s", host32(a.Public), a.IP))
-			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", host32(a.IP), a.Public))
+		for _, a := range n.vpc.publicAddresses(i) {
+			in.Rules = append(in.Rules, fmt.Sprintf("-d %s -j DNAT --to-destination %s", hostPrefix(a.Public), a.IP))
+			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", hostPrefix(a.IP), a.Public))
 		}
-		shared, outside := n.vpc.sharedPrefixes(i)
+		shared, outside := n.vpc.masqueradedPrefixes(i)
 		for _, p := range shared {
 			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", p, outside))
 		}
@@ -376,17 +376,19 @@ func (n *nsBuilder) natTable() Table {
 
 // usesOverlay reports whether any subnet can have a tunnel to other hosts. It does not depend on whether other hosts
 // have interfaces now, so a launch on another host changes no rule.
-func (n *nsBuilder) tunnelled() bool { return slices.ContainsFunc(n.vpc.Subnets, n.joined) }
+func (n *namespaceBuilder) usesOverlay() bool {
+	return slices.ContainsFunc(n.vpc.Subnets, n.hasOverlay)
+}
 
 // knownGroups returns the interface's security groups that the input defines, sorted and without duplicates.
-func (n *nsBuilder) knownGroups(i Interface) []string {
+func (n *namespaceBuilder) knownGroups(i Interface) []string {
 	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(i.Groups))), func(g string) bool {
-		return !n.grouped[g]
+		return !n.definedGroups[g]
 	})
 }
 
-func (n *nsBuilder) tap(i Interface) string { return n.taps + tail(i.ID, 9) }
+func (n *namespaceBuilder) tap(i Interface) string { return n.tapPrefix + idSuffix(i.ID, 9) }
 
-func (n *nsBuilder) tapPattern() string { return n.taps }
+func (n *namespaceBuilder) tapPattern() string { return n.tapPrefix }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -34,43 +34,43 @@ type Verdict struct {
 	Reason  string
 }
 
-func no(format string, args ...any) Verdict  { return Verdict{false, fmt.Sprintf(format, args...)} }
-func yes(format string, args ...any) Verdict { return Verdict{true, fmt.Sprintf(format, args...)} }
+func deny(format string, args ...any) Verdict  { return Verdict{false, fmt.Sprintf(format, args...)} }
+func allow(format string, args ...any) Verdict { return Verdict{true, fmt.Sprintf(format, args...)} }
 
 // Allows decides in Go what the firewall rules from Build decide for a new connection on this host. It checks the
 // source's egress rules, the route, and the destination's ingress rules. It ignores network ACLs, because the kernel
 // checks those for every packet.
-func Allows(v VPC, f Flow) Verdict { return Judge(v)(f) }
+func Allows(v VPC, f Flow) Verdict { return Evaluator(v)(f) }
 
 // Evaluator returns a function that works like Allows. It prepares the VPC only once, so it is faster for many flows.
-func Judge(v VPC) func(Flow) Verdict {
-	of := judgesOf(v)
+func Evaluator(v VPC) func(Flow) Verdict {
+	of := evaluatorsFor(v)
 	return func(f Flow) Verdict { return of(f).allows() }
 }
 
 // newEvaluator returns an evaluator for one IP family of a VPC (see VPC.view).
-func newJudge(view VPC) judge {
-	return judge{v: view, members: view.groupMembers(), delegated: view.groupPrefixes(), detours: view.hasDetours()}
+func newEvaluator(view VPC) evaluator {
+	return evaluator{vpc: view, members: view.groupMembers(), delegated: view.groupPrefixes(), middleboxes: view.hasMiddleboxes()}
 }
 
 // evaluatorsFor returns a function that supplies the evaluator for a flow. The data for each IP family is prepared on
 // first use.
-func judgesOf(v VPC) func(Flow) judge {
-	judges := [...]func() judge{
-		IPv4: sync.OnceValue(func() judge { return newJudge(v.view(IPv4)) }),
-		IPv6: sync.OnceValue(func() judge { return newJudge(v.view(IPv6)) }),
+func evaluatorsFor(v VPC) func(Flow) evaluator {
+	judges := [...]func() evaluator{
+		IPv4: sync.OnceValue(func() evaluator { return newEvaluator(v.view(IPv4)) }),
+		IPv6: sync.OnceValue(func() evaluator { return newEvaluator(v.view(IPv6)) }),
 	}
-	return func(f Flow) judge {
+	return func(f Flow) evaluator {
 		j := judges[FamilyOf(f.Src)]()
 		j.flow = f
 		return j
 	}
 }
 
-func (j judge) allows() Verdict {
-	v, f := j.v, j.flow
+func (j evaluator) allows() Verdict {
+	v, f := j.vpc, j.flow
 	if j.isService() {
-		return yes("the destination is a service on the host")
+		return allow("the destination is a service on the host")
 	}
 	if node, ok := j.forwarder(); ok {
 		return j.forwarded(node)
@@ -78,76 +78,76 @@ func (j judge) allows() Verdict {
 
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
-	if reason := j.nat(src, srcHere, dst, dstHere); reason != "" {
-		return no("%s", reason)
+	if reason := j.staleNAT(src, srcHere, dst, dstHere); reason != "" {
+		return deny("%s", reason)
 	}
 
 	if blocks := unrouted[FamilyOf(f.Src)]; containsAddr(blocks, f.Dst) || containsAddr(blocks, f.Src) {
-		return no("link-local addresses are not routed")
+		return deny("link-local addresses are not routed")
 	}
 	// With routers or NAT gateways, the addresses do not tell which path an existing connection takes.
-	if f.Tracked && j.detours {
+	if f.Tracked && j.middleboxes {
 		return j.stillAllowed()
 	}
 
 	if ok, reason := j.egress(src, srcHere); !ok {
-		return no("%s", reason)
+		return deny("%s", reason)
 	}
 	if srcHere {
 		// Within the subnet, the packet is bridged and no route applies.
 		if s, _ := v.subnet(src.SubnetID); !s.CIDR.Contains(f.Dst) {
-			if h := v.hop(s, f.Dst); h.Kind != HopLocal {
-				return j.follow(h, src)
+			if h := v.lookupRoute(s, f.Dst); h.Kind != HopLocal {
+				return j.followRoute(h, src)
 			}
 		}
 		if f.NATSrc.IsValid() {
-			return no("the connection left the VPC as %s, but its route is now local", f.NATSrc)
+			return deny("the connection left the VPC as %s, but its route is now local", f.NATSrc)
 		}
 	}
 
-	if j.remote(f.Dst) {
-		if j.remote(f.Src) {
-			return no("neither endpoint is on this host")
+	if j.isRemote(f.Dst) {
+		if j.isRemote(f.Src) {
+			return deny("neither endpoint is on this host")
 		}
-		return yes("the destination's host checks ingress")
+		return allow("the destination's host checks ingress")
 	}
 	return j.ingress(dst, dstHere)
 }
 
 // followRoute evaluates a flow whose route is not the VPC's local route.
-func (j judge) follow(h Hop, src Interface) Verdict {
+func (j evaluator) followRoute(h Hop, src Interface) Verdict {
 	f := j.flow
 	if f.NATSrc.IsValid() && h.Kind != HopInternet {
-		return no("the connection left the VPC as %s, but its route has changed", f.NATSrc)
+		return deny("the connection left the VPC as %s, but its route has changed", f.NATSrc)
 	}
 
 	switch h.Kind {
 	case HopInternet:
-		pub, ok := j.v.publicOf(src, f.Src)
+		pub, ok := j.vpc.publicOf(src, f.Src)
 		switch {
-		case j.v.contains(f.Dst):
-			return no("traffic to the VPC's own addresses cannot leave the VPC")
+		case j.vpc.contains(f.Dst):
+			return deny("traffic to the VPC's own addresses cannot leave the VPC")
 		case ok && f.Tracked && !f.NATSrc.IsValid() && pub != f.Src:
-			return no("the connection did not leave the VPC as %s", pub)
+			return deny("the connection did not leave the VPC as %s", pub)
 		case ok:
-			return yes("leaves the VPC as %s", pub)
+			return allow("leaves the VPC as %s", pub)
 		}
 	case HopInterface:
-		for _, i := range j.v.unchecked() {
+		for _, i := range j.vpc.unchecked() {
 			switch {
 			case i.ID != h.ID:
 			case i.NAT:
-				return yes("via the NAT gateway at %s", i.ID)
+				return allow("via the NAT gateway at %s", i.ID)
 			default:
-				if r := j.anyRule(i, f.Src, true); r != "" {
-					return yes("%s can receive traffic for other addresses", i.ID)
+				if r := j.allowingRule(i, f.Src, true); r != "" {
+					return allow("%s can receive traffic for other addresses", i.ID)
 				}
-				return no("no ingress rule of %s allows it", i.ID)
+				return deny("no ingress rule of %s allows it", i.ID)
 			}
 		}
-		return yes("the host of %s checks ingress", h.ID)
+		return allow("the host of %s checks ingress", h.ID)
 	case HopPeering:
-		return yes("the peer VPC of %s checks ingress", h.ID)
+		return allow("the peer VPC of %s checks ingress", h.ID)
 	}
 
 	// The sender may have used the MAC of a router in its subnet, which needs no route.
@@ -155,60 +155,60 @@ func (j judge) follow(h Hop, src Interface) Verdict {
 		return v
 	}
 	if h.Kind == HopInternet {
-		return no("%s has no public address, so it cannot send traffic out of the VPC", f.Src)
+		return deny("%s has no public address, so it cannot send traffic out of the VPC", f.Src)
 	}
-	return no("the route table has no route to %s", f.Dst)
+	return deny("the route table has no route to %s", f.Dst)
 }
 
 // evaluator decides whether the security groups and routes of a VPC allow one flow.
-type judge struct {
-	v         VPC
-	members   map[string][]netip.Addr   // the addresses in each security group
-	delegated map[string][]netip.Prefix // the delegated IPv6 prefixes in each security group
-	detours   bool                      // the VPC has a router or a NAT gateway
-	flow      Flow
-	past      *Past // if set, these removed rules count too
+type evaluator struct {
+	vpc         VPC
+	members     map[string][]netip.Addr   // the addresses in each security group
+	delegated   map[string][]netip.Prefix // the delegated IPv6 prefixes in each security group
+	middleboxes bool                      // the VPC has a router or a NAT gateway
+	flow        Flow
+	removed     *RuleHistory // if set, these removed rules count too
 }
 
 // byAddress returns the interface on this host that has an address.
-func (j judge) byAddress(a netip.Addr) (Interface, bool) {
-	i := slices.IndexFunc(j.v.Interfaces, func(i Interface) bool { return i.Has(a) })
+func (j evaluator) byAddress(a netip.Addr) (Interface, bool) {
+	i := slices.IndexFunc(j.vpc.Interfaces, func(i Interface) bool { return i.Has(a) })
 	if i < 0 {
 		return Interface{}, false
 	}
-	return j.v.Interfaces[i], true
+	return j.vpc.Interfaces[i], true
 }
 
 // isRemote reports whether an interface on another host has the address.
-func (j judge) remote(a netip.Addr) bool {
-	return slices.ContainsFunc(j.v.Remotes, func(r Remote) bool { return r.has(a) })
+func (j evaluator) isRemote(a netip.Addr) bool {
+	return slices.ContainsFunc(j.vpc.Remotes, func(r Remote) bool { return r.has(a) })
 }
 
 // isService reports whether the flow's destination is the VPC's router or one of its services, to which security groups
 // do not apply.
-func (j judge) isService() bool {
+func (j evaluator) isService() bool {
 	d := j.flow.Dst
 	if d.Is6() {
-		return len(j.v.CIDRs) > 0 && (d == MetadataAddress6 || d == TimeAddress6 || d == DHCPServers6 || (j.v.DNS && d == DNSAddress6))
+		return len(j.vpc.CIDRs) > 0 && (d == MetadataAddress6 || d == TimeAddress6 || d == DHCPServers6 || (j.vpc.DNS && d == DNSAddress6))
 	}
 	return d == MetadataAddress || d == TimeAddress || d == broadcast ||
-		(j.v.DNS && (d == DNSAddress || d == DNSOf(j.v))) ||
-		slices.ContainsFunc(j.v.Subnets, func(s Subnet) bool { return s.Router == d })
+		(j.vpc.DNS && (d == DNSAddress || d == DNSOf(j.vpc))) ||
+		slices.ContainsFunc(j.vpc.Subnets, func(s Subnet) bool { return s.Router == d })
 }
 
 // staleNAT returns the reason why the flow's address translation is no longer valid, or "" if it is valid.
-func (j judge) nat(src Interface, srcHere bool, dst Interface, dstHere bool) string {
+func (j evaluator) staleNAT(src Interface, srcHere bool, dst Interface, dstHere bool) string {
 	f := j.flow
 	if f.NATDst.IsValid() {
-		if pub, ok := j.v.publicOf(dst, f.Dst); !dstHere || !ok || pub != f.NATDst {
+		if pub, ok := j.vpc.publicOf(dst, f.Dst); !dstHere || !ok || pub != f.NATDst {
 			return fmt.Sprintf("%s is not a public address of %s", f.NATDst, f.Dst)
 		}
-		if slices.ContainsFunc(j.v.Peerings, func(p Peering) bool { return containsAddr(p.CIDRs, f.Src) }) {
+		if slices.ContainsFunc(j.vpc.Peerings, func(p Peering) bool { return containsAddr(p.CIDRs, f.Src) }) {
 			return fmt.Sprintf("%s belongs to a peered VPC, but the packet came from outside", f.Src)
 		}
 	}
 	if f.NATSrc.IsValid() {
-		if pub, ok := j.v.publicOf(src, f.Src); !srcHere || !ok || pub != f.NATSrc {
+		if pub, ok := j.vpc.publicOf(src, f.Src); !srcHere || !ok || pub != f.NATSrc {
 			return fmt.Sprintf("%s is not a public address of %s", f.NATSrc, f.Src)
 		}
 	}
@@ -216,31 +216,31 @@ func (j judge) nat(src Interface, srcHere bool, dst Interface, dstHere bool) str
 }
 
 // egress reports whether the flow's source may send it, and why. here means that src is an interface on this host.
-func (j judge) egress(src Interface, here bool) (bool, string) {
+func (j evaluator) egress(src Interface, here bool) (bool, string) {
 	switch {
 	case here && src.NAT:
 		return true, "a NAT gateway"
 	case here:
-		if r := j.anyRule(src, j.flow.Dst, false); r != "" {
+		if r := j.allowingRule(src, j.flow.Dst, false); r != "" {
 			return true, r
 		}
 		return false, fmt.Sprintf("no egress rule of %s allows it", src.ID)
-	case j.remote(j.flow.Src):
+	case j.isRemote(j.flow.Src):
 		return true, "the source's host checked egress"
-	case j.v.contains(j.flow.Src): // the address is in the VPC, but no known interface has it
+	case j.vpc.contains(j.flow.Src): // the address is in the VPC, but no known interface has it
 	case j.fromOutside():
 		return true, "from outside, to a public address"
 	default:
-		if s, ok := j.v.subnetOf(j.flow.Dst); ok {
-			if p, ok := j.v.peer(s, j.flow.Src); ok {
+		if s, ok := j.vpc.subnetOf(j.flow.Dst); ok {
+			if p, ok := j.vpc.peeringFor(s, j.flow.Src); ok {
 				return true, p.VPC + " checked egress"
 			}
 		}
 	}
 
 	// An interface without SourceDestCheck may send from any address, if its egress rules allow the flow.
-	for _, i := range j.v.Interfaces {
-		if !i.SourceDestCheck && j.anyRule(i, j.flow.Dst, false) != "" {
+	for _, i := range j.vpc.Interfaces {
+		if !i.SourceDestCheck && j.allowingRule(i, j.flow.Dst, false) != "" {
 			return true, i.ID + " can send traffic from other addresses"
 		}
 	}
@@ -248,34 +248,34 @@ func (j judge) egress(src Interface, here bool) (bool, string) {
 }
 
 // ingress decides whether the flow's destination may receive it. here means that dst is an interface on this host.
-func (j judge) ingress(dst Interface, here bool) Verdict {
+func (j evaluator) ingress(dst Interface, here bool) Verdict {
 	if here {
-		if r := j.anyRule(dst, j.flow.Src, true); r != "" {
-			return yes("%s", r)
+		if r := j.allowingRule(dst, j.flow.Src, true); r != "" {
+			return allow("%s", r)
 		}
-		return no("no ingress rule of %s allows it", dst.ID)
+		return deny("no ingress rule of %s allows it", dst.ID)
 	}
 	return j.toUnchecked()
 }
 
 // toUnchecked decides whether a router or NAT gateway on this host may receive a flow that is addressed to someone
 // else.
-func (j judge) toUnchecked() Verdict {
-	for _, i := range j.v.unchecked() {
-		if i.NAT && !j.v.contains(j.flow.Dst) && j.remote(j.flow.Src) {
-			return yes("via the NAT gateway at %s", i.ID)
+func (j evaluator) toUnchecked() Verdict {
+	for _, i := range j.vpc.unchecked() {
+		if i.NAT && !j.vpc.contains(j.flow.Dst) && j.isRemote(j.flow.Src) {
+			return allow("via the NAT gateway at %s", i.ID)
 		}
-		if j.anyRule(i, j.flow.Src, true) != "" {
-			return yes("%s can receive traffic for other addresses", i.ID)
+		if j.allowingRule(i, j.flow.Src, true) != "" {
+			return allow("%s can receive traffic for other addresses", i.ID)
 		}
 	}
-	return no("no interface on this host has the destination address %s", j.flow.Dst)
+	return deny("no interface on this host has the destination address %s", j.flow.Dst)
 }
 
 // allowingRule describes the first rule of the interface's security groups that allows the flow. It returns "" if no
 // rule does. peer is the address of the other end.
-func (j judge) anyRule(i Interface, peer netip.Addr, ingress bool) string {
-	for _, g := range j.v.Groups {
+func (j evaluator) allowingRule(i Interface, peer netip.Addr, ingress bool) string {
+	for _, g := range j.vpc.Groups {
 		if !slices.Contains(i.Groups, g.ID) {
 			continue
 		}
@@ -284,32 +284,32 @@ func (j judge) anyRule(i Interface, peer netip.Addr, ingress bool) string {
 			rules = g.Ingress
 		}
 		for _, r := range rules {
-			if r.check() == nil && j.matches(r, peer) && j.bound(r, i) {
+			if r.check() == nil && j.matches(r, peer) && j.reachesRuleGroup(r, i) {
 				return fmt.Sprintf("rule %s of %s", r.ID, g.ID)
 			}
 		}
 	}
 
-	if j.past != nil {
-		return j.past.rule(j, i, peer, ingress)
+	if j.removed != nil {
+		return j.removed.allowingRule(j, i, peer, ingress)
 	}
 	return ""
 }
 
 // reachesRuleGroup reports whether a rule applies in the interface's subnet. A rule that names a group of a peered VPC
 // applies only if the subnet has a route to that VPC.
-func (j judge) bound(r Rule, i Interface) bool {
-	p, other := j.v.peerOfGroup(r.Group)
-	s, _ := j.v.subnet(i.SubnetID)
+func (j evaluator) reachesRuleGroup(r Rule, i Interface) bool {
+	p, other := j.vpc.peerOfGroup(r.Group)
+	s, _ := j.vpc.subnet(i.SubnetID)
 	return !other || slices.ContainsFunc(s.Routes, func(t SubnetRoute) bool { return t.Target == p.ID })
 }
 
 // matches reports whether a rule covers the peer's address and the flow's protocol, port or ICMP type.
-func (j judge) matches(r Rule, peer netip.Addr) bool {
+func (j evaluator) matches(r Rule, peer netip.Addr) bool {
 	f := j.flow
 	switch {
 	case r.Group != "" && !slices.Contains(j.members[r.Group], peer) && !containsAddr(j.delegated[r.Group], peer) && !j.forwardedBy(r.Group, peer),
-		r.PrefixList != "" && !containsAddr(j.v.prefixes(r.PrefixList), peer),
+		r.PrefixList != "" && !containsAddr(j.vpc.prefixes(r.PrefixList), peer),
 		r.CIDR.IsValid() && !r.CIDR.Contains(peer):
 		return false
 	}

@@ -33,16 +33,16 @@ func ForwarderOfMark(mark uint32) netip.Addr {
 }
 
 // markMatch returns the iptables match for the packets of the node's connections, in both directions.
-func (f Forwarder) marked() string { return fmt.Sprintf("-m connmark --mark %#x", f.mark()) }
+func (f Forwarder) markMatch() string { return fmt.Sprintf("-m connmark --mark %#x", f.mark()) }
 
 // tunnelMAC returns the source MAC that the node's forwarded frames have in a tunnel. Marks do not cross the network,
 // so the target's host recognizes the node by this MAC. A guest cannot send from it.
-func (f Forwarder) carrier() net.HardwareAddr {
+func (f Forwarder) tunnelMAC() net.HardwareAddr {
 	return append(net.HardwareAddr{0x0e, 0}, f.PrivateIP.AsSlice()...)
 }
 
 // buildForwarders adds the rules of the VPC's forwarders to its IPv4 tables.
-func (n *nsBuilder) buildForwarders() {
+func (n *namespaceBuilder) buildForwarders() {
 	var all []Forwarder
 	for _, f := range n.vpc.Forwarders {
 		if s, _ := n.vpc.subnet(f.SubnetID); isID(f.ID) && s.CIDR.Contains(f.PrivateIP) {
@@ -64,7 +64,7 @@ func (n *nsBuilder) buildForwarders() {
 		{Name: chainMark}, {Name: chainForwarded},
 	}})
 
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		raw := tableNamed(n.out.Tables, "raw")
 		raw.prepend("PREROUTING", "-m physdev --physdev-in vx-+ -m set --match-set local src -j "+chainFromNode)
 		raw.add(chainFromNode)
@@ -78,11 +78,11 @@ func (n *nsBuilder) buildForwarders() {
 		}
 		n.admitByGroup(f)
 	}
-	n.returnedACLs()
+	n.addReplyACLs()
 }
 
 // localForwarder lets a node on this host send from any address, within the egress rules of its groups, and receive the replies.
-func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
+func (n *namespaceBuilder) localForwarder(f Forwarder, i Interface) {
 	filter, raw, mangle := tableNamed(n.out.Tables, "filter"), tableNamed(n.out.Tables, "raw"), tableNamed(n.out.Tables, "mangle")
 	from := "-m physdev --physdev-in " + n.tap(i)
 
@@ -94,16 +94,16 @@ func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
 
 	// The source address is the client's, so the node's port and mark select its security groups.
 	for _, g := range n.knownGroups(i) {
-		filter.add(chainTransit, fmt.Sprintf("%s %s -j %s-out", from, f.marked(), g))
+		filter.add(chainTransit, fmt.Sprintf("%s %s -j %s-out", from, f.markMatch(), g))
 	}
-	filter.add(chainTransit, fmt.Sprintf("%s %s -j DROP", from, f.marked()))
+	filter.add(chainTransit, fmt.Sprintf("%s %s -j DROP", from, f.markMatch()))
 
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		// ebtables cannot read connection marks. A packet mark tells it which frames must get the node's tunnelMAC.
 		mangle.add(f.chain(), fmt.Sprintf("%s -j MARK --set-xmark %#x/0xffffffff", from, f.mark()))
-		nat, tunnel := tableNamed(n.out.Bridge, "nat"), fmt.Sprintf("-p IPv4 -o vx-+ --mark %#x", f.mark())
+		nat, tunnel := tableNamed(n.out.BridgeTables, "nat"), fmt.Sprintf("-p IPv4 -o vx-+ --mark %#x", f.mark())
 		nat.add("POSTROUTING",
-			fmt.Sprintf("%s -j snat --to-src %s --snat-target CONTINUE", tunnel, f.carrier()),
+			fmt.Sprintf("%s -j snat --to-src %s --snat-target CONTINUE", tunnel, f.tunnelMAC()),
 			tunnel+" -j mark --mark-set 0x0 --mark-target ACCEPT") // the host's own routing rules must not see the mark
 
 		// Replies from other hosts are addressed to the clients, so the checks of the destination address must let them
@@ -112,10 +112,10 @@ func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
 		pre := raw.chain("PREROUTING")
 		pre.Rules = slices.DeleteFunc(pre.Rules, func(r string) bool { return r == notLocal })
 
-		filter.prepend(chainBridged, fmt.Sprintf("-m physdev --physdev-out %s %s -j RETURN", n.tap(i), f.marked()))
+		filter.prepend(chainBridged, fmt.Sprintf("-m physdev --physdev-out %s %s -j RETURN", n.tap(i), f.markMatch()))
 		s, _ := n.vpc.subnet(f.SubnetID)
 		if filter.chain(chainACL) != nil { // replies within the subnet have the router's MAC too, but ACLs must not apply to them
-			filter.prepend(chainACL, fmt.Sprintf("-s %s %s -m conntrack --ctdir REPLY -j RETURN", s.CIDR.Masked(), f.marked()))
+			filter.prepend(chainACL, fmt.Sprintf("-s %s %s -m conntrack --ctdir REPLY -j RETURN", s.CIDR.Masked(), f.markMatch()))
 		}
 	}
 
@@ -123,11 +123,11 @@ func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
 }
 
 // remoteForwarder adds the rules for a node on another host, whose packets are recognized by its tunnelMAC.
-func (n *nsBuilder) remoteForwarder(f Forwarder) {
-	if !n.tunnelled() {
+func (n *namespaceBuilder) remoteForwarder(f Forwarder) {
+	if !n.usesOverlay() {
 		return
 	}
-	filter, from := tableNamed(n.out.Tables, "filter"), "-m physdev --physdev-in vx-+ -m mac --mac-source "+f.carrier().String()
+	filter, from := tableNamed(n.out.Tables, "filter"), "-m physdev --physdev-in vx-+ -m mac --mac-source "+f.tunnelMAC().String()
 	tableNamed(n.out.Tables, "raw").add(chainFromNode, from+" -j ACCEPT")
 	tableNamed(n.out.Tables, "mangle").add(chainMark, from+" "+f.setMark())
 
@@ -147,14 +147,14 @@ func (f Forwarder) setMark() string {
 }
 
 // chain returns the name of the node's chain in the mangle table.
-func (f Forwarder) chain() string { return "node-" + tail(f.ID, 17) }
+func (f Forwarder) chain() string { return "node-" + idSuffix(f.ID, 17) }
 
 // returnReplies sends a target's replies to the node instead of the client, and stops others from sending into the
 // node's connections. TEE sends a copy of the reply to the node, and the original is dropped. A routing rule would not
 // work, because a reply to a client in the target's subnet is bridged.
-func (n *nsBuilder) returnReplies(f Forwarder, fromNode string) {
+func (n *namespaceBuilder) returnReplies(f Forwarder, fromNode string) {
 	mangle, fromTap := tableNamed(n.out.Tables, "mangle"), fmt.Sprintf("-m physdev --physdev-in %s+", n.tapPattern())
-	mangle.add(chainForwarded, f.marked()+" -j "+f.chain())
+	mangle.add(chainForwarded, f.markMatch()+" -j "+f.chain())
 	mangle.add(f.chain(),
 		fromNode+" -j RETURN",
 		"-m conntrack --ctdir ORIGINAL -j DROP",
@@ -164,7 +164,7 @@ func (n *nsBuilder) returnReplies(f Forwarder, fromNode string) {
 
 // admitByGroup makes ingress rules that name one of the node's security groups match the node's connections. They would
 // not match by address, because the source is the client's.
-func (n *nsBuilder) admitByGroup(f Forwarder) {
+func (n *namespaceBuilder) admitByGroup(f Forwarder) {
 	filter := tableNamed(n.out.Tables, "filter")
 	for _, g := range n.vpc.Groups {
 		var rules []string
@@ -174,7 +174,7 @@ func (n *nsBuilder) admitByGroup(f Forwarder) {
 			}
 			r.Group, r.CIDR = "", netip.PrefixFrom(netip.IPv4Unspecified(), 0)
 			if match, err := r.match(IPv4, true); err == nil {
-				rules = append(rules, match+f.marked()+" -j ACCEPT")
+				rules = append(rules, match+f.markMatch()+" -j ACCEPT")
 			}
 		}
 
@@ -187,7 +187,7 @@ func (n *nsBuilder) admitByGroup(f Forwarder) {
 
 // addReplyACLs applies network ACLs to the copies of replies that TEE sends. These copies pass OUTPUT instead of
 // FORWARD, and are the only untracked packets there.
-func (n *nsBuilder) returnedACLs() {
+func (n *namespaceBuilder) addReplyACLs() {
 	var within, crossing []string
 	for _, s := range n.vpc.Subnets {
 		if a, ok := n.vpc.acl(s); ok {
@@ -236,26 +236,26 @@ func (t *Table) prepend(chain, rule string) {
 }
 
 // forwarder returns the load balancer node that opened the flow for a client, if any.
-func (j judge) forwarder() (Forwarder, bool) {
-	if i := slices.IndexFunc(j.v.Forwarders, func(f Forwarder) bool { return f.PrivateIP == j.flow.Via }); i >= 0 {
-		return j.v.Forwarders[i], true
+func (j evaluator) forwarder() (Forwarder, bool) {
+	if i := slices.IndexFunc(j.vpc.Forwarders, func(f Forwarder) bool { return f.PrivateIP == j.flow.Via }); i >= 0 {
+		return j.vpc.Forwarders[i], true
 	}
 	return Forwarder{}, false
 }
 
 // forwarded evaluates a flow that a node has opened, by the node's egress rules and the target's ingress rules.
-func (j judge) forwarded(f Forwarder) Verdict {
-	if node, here := j.byAddress(f.PrivateIP); here && j.anyRule(node, j.flow.Dst, false) == "" {
-		return no("no egress rule of %s allows it", node.ID)
+func (j evaluator) forwarded(f Forwarder) Verdict {
+	if node, here := j.byAddress(f.PrivateIP); here && j.allowingRule(node, j.flow.Dst, false) == "" {
+		return deny("no egress rule of %s allows it", node.ID)
 	}
-	if dst, here := j.byAddress(j.flow.Dst); here || !j.remote(j.flow.Dst) {
+	if dst, here := j.byAddress(j.flow.Dst); here || !j.isRemote(j.flow.Dst) {
 		return j.ingress(dst, here)
 	}
-	return yes("the destination's host checks ingress")
+	return allow("the destination's host checks ingress")
 }
 
 // forwardedBy reports whether a node in the security group forwards the flow, and peer is its client.
-func (j judge) forwardedBy(group string, peer netip.Addr) bool {
+func (j evaluator) forwardedBy(group string, peer netip.Addr) bool {
 	f, ok := j.forwarder()
 	return ok && peer == j.flow.Src && slices.Contains(f.Groups, group)
 }

@@ -17,8 +17,8 @@ const chainGateway = "gateway"
 // hostNextHop6 and vpcNextHop6 are the next hops that IPv6 routes use for the two ends of the link. No device has these
 // addresses.
 var (
-	hostHop6  = netip.MustParseAddr("fe80::a9fe:1")
-	guestHop6 = netip.MustParseAddr("fe80::a9fe:2")
+	hostNextHop6 = netip.MustParseAddr("fe80::a9fe:1")
+	vpcNextHop6  = netip.MustParseAddr("fe80::a9fe:2")
 )
 
 // gateway6 describes a VPC's IPv6 access to the outside. It is zero if the link to the host carries no IPv6.
@@ -31,7 +31,7 @@ type gateway6 struct {
 // gateway.
 func (v VPC) withGateway6(o Outside6) VPC {
 	v.gateway6 = gateway6{o, v.InternetGateway}
-	leaves := func(s Subnet) bool { return s.CIDR6.IsValid() && v.leaves6(s) }
+	leaves := func(s Subnet) bool { return s.CIDR6.IsValid() && v.hasGatewayRoute6(s) }
 	if len(v.CIDRs6) == 0 || !slices.ContainsFunc(v.Subnets, leaves) {
 		v.gateway6 = gateway6{}
 	}
@@ -39,26 +39,28 @@ func (v VPC) withGateway6(o Outside6) VPC {
 }
 
 // isTargetOf reports whether an IPv6 route leads to a working gateway.
-func (g gateway6) takes(r SubnetRoute) bool {
-	return g.open() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || (r.Target == TargetInternet && g.internet))
+func (g gateway6) isTargetOf(r SubnetRoute) bool {
+	return g.enabled() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || (r.Target == TargetInternet && g.internet))
 }
 
 // hasGatewayRoute6 reports whether a subnet has an IPv6 route to the internet gateway or to the egress-only gateway.
-func (v VPC) leaves6(s Subnet) bool { return slices.ContainsFunc(s.Routes, v.gateway6.takes) }
+func (v VPC) hasGatewayRoute6(s Subnet) bool {
+	return slices.ContainsFunc(s.Routes, v.gateway6.isTargetOf)
+}
 
 // hasOutsideAccess6 reports whether this host carries an interface's IPv6 traffic to and from the outside.
-func (v VPC) outward6(i Interface) bool {
+func (v VPC) hasOutsideAccess6(i Interface) bool {
 	s, ok := v.subnet(i.SubnetID)
-	return ok && v.leaves6(s) && !v.gateway6.Withdrawn[i.ID]
+	return ok && v.hasGatewayRoute6(s) && !v.gateway6.Withdrawn[i.ID]
 }
 
 // publicAddresses6 returns an interface's IPv6 addresses, each with the address under which it appears outside.
-func (v VPC) public6(i Interface) (out []PrivateAddress) {
-	if !v.outward6(i) {
+func (v VPC) publicAddresses6(i Interface) (out []PrivateAddress) {
+	if !v.hasOutsideAccess6(i) {
 		return nil
 	}
 	for _, a := range i.IPv6 {
-		if outside := v.gateway6.Of(a); outside.IsValid() {
+		if outside := v.gateway6.OutsideAddress(a); outside.IsValid() {
 			out = append(out, PrivateAddress{a, outside})
 		}
 	}
@@ -68,7 +70,7 @@ func (v VPC) public6(i Interface) (out []PrivateAddress) {
 // routedPrefixes returns an interface's delegated prefixes that the outside can reach without translation. That
 // requires routed mode, because on a LAN the host can answer neighbour solicitations only for single addresses.
 func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
-	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6Routed || !v.outward6(i) {
+	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6Routed || !v.hasOutsideAccess6(i) {
 		return nil
 	}
 	return i.Prefixes6
@@ -76,11 +78,11 @@ func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
 
 // masqueradedPrefixes returns an interface's delegated prefixes whose packets leave with the interface's first outside
 // address, and that address. This applies only in LAN mode. Nothing outside can open a connection to these prefixes.
-func (v VPC) sharedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
+func (v VPC) masqueradedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6LAN {
 		return nil, netip.Addr{}
 	}
-	public := v.public6(i)
+	public := v.publicAddresses6(i)
 	if len(public) == 0 {
 		return nil, netip.Addr{}
 	}
@@ -89,7 +91,7 @@ func (v VPC) sharedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
 
 // privateOf returns the interface's address that receives the connections to an outside address.
 func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
-	for _, a := range v.public(i) {
+	for _, a := range v.publicAddresses(i) {
 		if a.Public == public {
 			return a.IP, true
 		}
@@ -99,14 +101,14 @@ func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
 
 // admitsInbound6 reports whether an outside address can open connections to a subnet. The subnet must route the replies
 // to the internet gateway, and not to the egress-only gateway.
-func (v VPC) admits6(s Subnet, from netip.Addr) bool {
-	h := v.hop(s, from)
-	return h.Kind == HopInternet && h.ID == TargetInternet && !containsAddr(v.inside6(), from)
+func (v VPC) admitsInbound6(s Subnet, from netip.Addr) bool {
+	h := v.lookupRoute(s, from)
+	return h.Kind == HopInternet && h.ID == TargetInternet && !containsAddr(v.internalRanges6(), from)
 }
 
 // internalRanges6 returns the ranges that a packet from outside must not have as its source. Such a packet could pass
 // as a member of a security group.
-func (v VPC) inside6() []netip.Prefix {
+func (v VPC) internalRanges6() []netip.Prefix {
 	out := slices.Clone(v.CIDRs)
 	for _, p := range v.Peerings {
 		out = append(out, p.CIDRs...)
@@ -115,25 +117,25 @@ func (v VPC) inside6() []netip.Prefix {
 }
 
 // fromOutside reports whether a flow entered through the internet gateway and the gateway would still admit it.
-func (j judge) fromOutside() bool {
+func (j evaluator) fromOutside() bool {
 	f := j.flow
 	if f.Dst.Is4() {
 		return f.NATDst.IsValid()
 	}
 
 	i, here := j.byAddress(f.Dst)
-	inside, public := j.v.privateOf(i, cmp.Or(f.NATDst, f.Dst))
-	s, _ := j.v.subnet(i.SubnetID)
-	return here && public && inside == f.Dst && j.v.admits6(s, f.Src)
+	inside, public := j.vpc.privateOf(i, cmp.Or(f.NATDst, f.Dst))
+	s, _ := j.vpc.subnet(i.SubnetID)
+	return here && public && inside == f.Dst && j.vpc.admitsInbound6(s, f.Src)
 }
 
 // gatewayRaw6 returns the rules of the raw table that drop packets from outside with a forged internal source. Without
 // a gateway, they drop all IPv6 from the link.
-func (n *nsBuilder) gatewayRaw6() (out []string) {
-	if !n.vpc.gateway6.open() {
+func (n *namespaceBuilder) gatewayRaw6() (out []string) {
+	if !n.vpc.gateway6.enabled() {
 		return []string{"-i gw -j DROP"}
 	}
-	for _, c := range n.vpc.inside6() {
+	for _, c := range n.vpc.internalRanges6() {
 		out = append(out, fmt.Sprintf("-s %s -i gw -j DROP", c.Masked()))
 	}
 	return out
@@ -141,8 +143,8 @@ func (n *nsBuilder) gatewayRaw6() (out []string) {
 
 // gatewayForward6 returns the rules of FORWARD for new connections through the gateway. They run before the sender's
 // security groups are checked.
-func (n *nsBuilder) gatewayForward6() (out []string) {
-	if !n.vpc.gateway6.open() {
+func (n *namespaceBuilder) gatewayForward6() (out []string) {
+	if !n.vpc.gateway6.enabled() {
 		return []string{"-o gw -j DROP"}
 	}
 
@@ -165,14 +167,14 @@ func (n *nsBuilder) gatewayForward6() (out []string) {
 
 // gatewayChains6 returns chainGateway, which enforces admitsInbound6 in the kernel. It returns nil if there is no
 // gateway.
-func (n *nsBuilder) gatewayChains6() []Chain {
-	if !n.vpc.gateway6.open() {
+func (n *namespaceBuilder) gatewayChains6() []Chain {
+	if !n.vpc.gateway6.enabled() {
 		return nil
 	}
 
 	c := Chain{Name: chainGateway}
 	for _, s := range n.vpc.Subnets {
-		if !slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet && n.vpc.gateway6.takes(r) }) {
+		if !slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet && n.vpc.gateway6.isTargetOf(r) }) {
 			continue
 		}
 
@@ -199,8 +201,8 @@ func (n *nsBuilder) gatewayChains6() []Chain {
 
 // buildGateway6 adds the gateway's IPv6 routes, neighbour entries, ipset and NAT rules to the plans of the VPC and of
 // the host. It must run after the rest of the namespace is planned.
-func (n *nsBuilder) buildGateway6(root *HostNamespace) {
-	if !n.vpc.gateway6.open() {
+func (n *namespaceBuilder) buildGateway6(root *HostNamespace) {
+	if !n.vpc.gateway6.enabled() {
 		return
 	}
 
@@ -208,21 +210,21 @@ func (n *nsBuilder) buildGateway6(root *HostNamespace) {
 	if !n.vpc.gateway6.internet { // with an internet gateway, buildGateway has already added the link
 		root.Links = append(root.Links, link)
 	}
-	root.Neighbours = append(root.Neighbours, Neighbour{link.Name, guestHop6, link.PeerMAC})
-	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostHop6, link.MAC})
-	n.out.Routes = append(n.out.Routes, Route{To: IPv6.Everywhere(), Via: hostHop6, Link: GatewayLink})
+	root.Neighbours = append(root.Neighbours, Neighbour{link.Name, vpcNextHop6, link.PeerMAC})
+	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostNextHop6, link.MAC})
+	n.out.Routes = append(n.out.Routes, Route{To: IPv6.Everywhere(), Via: hostNextHop6, Link: GatewayLink})
 
 	public := Set{Name: IPv6.set(setPublic), Type: SetHashNet, Family: IPv6}
 	for _, i := range n.vpc.Interfaces {
-		for _, a := range n.vpc.public6(i) {
+		for _, a := range n.vpc.publicAddresses6(i) {
 			public.Members = append(public.Members, Member{IP: a.IP})
-			root.Routes = append(root.Routes, Route{To: host32(a.Public), Via: guestHop6, Link: link.Name})
+			root.Routes = append(root.Routes, Route{To: hostPrefix(a.Public), Via: vpcNextHop6, Link: link.Name})
 		}
 		for _, p := range n.vpc.routedPrefixes(i) {
 			public.Members = append(public.Members, Member{IP: p.Addr(), Bits: p.Bits()})
-			root.Routes = append(root.Routes, Route{To: p, Via: guestHop6, Link: link.Name})
+			root.Routes = append(root.Routes, Route{To: p, Via: vpcNextHop6, Link: link.Name})
 		}
-		shared, _ := n.vpc.sharedPrefixes(i)
+		shared, _ := n.vpc.masqueradedPrefixes(i)
 		for _, p := range shared {
 			public.Members = append(public.Members, Member{IP: p.Addr(), Bits: p.Bits()})
 		}

@@ -40,18 +40,18 @@ type Host struct {
 	Admission Admission
 	// NoVNIMatch means that the kernel lacks xt_u32, which iptables needs to match a VXLAN network identifier. The rule
 	// that drops tunnel packets from unknown hosts then also drops other software's VXLAN packets on the same port.
-	MixedTunnels bool
+	NoVNIMatch bool
 	// ClusterAddresses are the addresses of the cluster's hosts, servers and storage. Guests cannot reach them unless
 	// GuestReach allows it. Masqueraded packets have this host's address, so those machines would trust them.
-	Members []netip.Addr
-	MTU     int // the MTU that DHCP announces to guests, and that gateways have; 0 means 1500
+	ClusterAddresses []netip.Addr
+	MTU              int // the MTU that DHCP announces to guests, and that gateways have; 0 means 1500
 	// CarriedMTU is the size of the largest guest packet that reaches other hosts without fragmentation. 0 means MTU.
 	CarriedMTU int
 	// Throttled are the public addresses and prefixes whose new connections are dropped. See Throttle.
 	Throttled []netip.Prefix
 	// NoLockedPorts means that the kernel's bridges cannot restrict a port to one source MAC, as before Linux 5.18. A
 	// firewall rule for each port does that instead.
-	Unlocked bool
+	NoLockedPorts bool
 	// NoIPv6 says that the kernel cannot filter IPv6. VPCs are then planned without their IPv6 blocks.
 	NoIPv6 bool
 	// ACLsAtSource means that all hosts are recent enough to check the inbound ACL of a subnet with a router on the
@@ -83,7 +83,7 @@ type VPC struct {
 	gateway6 gateway6 // set by the builder
 	// skippedForwarders are the routers and NAT gateways on other hosts that validation removed from Remotes. They
 	// still count for hasMiddleboxes, so that a plan of a partial input gets the same rules as the full plan.
-	skipped []Remote
+	skippedForwarders []Remote
 }
 
 // Subnet is a subnet of a VPC. If Router is invalid, the router gets the subnet's first usable address.
@@ -149,7 +149,7 @@ type ClientVPN struct {
 }
 
 // HasServiceNamespace reports whether a ServiceNamespace is attached to the interface instead of a guest.
-func (i Interface) Boxed() bool { return i.NAT || i.Connect }
+func (i Interface) HasServiceNamespace() bool { return i.NAT || i.Connect }
 
 // PrivateAddress is a private address and its public address. Public is invalid if there is none.
 type PrivateAddress struct{ IP, Public netip.Addr }
@@ -168,7 +168,7 @@ func (i Interface) primary() netip.Addr { return cmp.Or(i.PrivateIP, i.privateIP
 // ownBlocks returns the interface's addresses as prefixes. For IPv6, it adds the delegated prefixes.
 func (i Interface) ownBlocks() (out []netip.Prefix) {
 	for _, a := range i.Addresses() {
-		out = append(out, host32(a.IP))
+		out = append(out, hostPrefix(a.IP))
 	}
 	if !i.PrivateIP.IsValid() {
 		out = append(out, i.Prefixes6...)

@@ -22,7 +22,7 @@ var (
 
 	linkLocal6 = netip.MustParsePrefix("fe80::/10")
 	// peerNextHop6 is the next hop of IPv6 routes to a peered VPC. No device has this address.
-	peerHop6 = netip.MustParseAddr("fe80::3")
+	peerNextHop6 = netip.MustParseAddr("fe80::3")
 )
 
 // Guard6 is the part of IPv6 filtering that ip6tables cannot express. The kernel package writes it as nftables rules.
@@ -57,7 +57,7 @@ func router6(block netip.Prefix) netip.Addr { return block.Masked().Addr().Next(
 
 // linkLocalOf derives a link-local address from a MAC (EUI-64). IPv6 routes to an interface use it as their next hop.
 // It has a permanent neighbour entry, so the guest need not configure it.
-func hopOf(mac net.HardwareAddr) netip.Addr {
+func linkLocalOf(mac net.HardwareAddr) netip.Addr {
 	if len(mac) != 6 {
 		return netip.Addr{}
 	}
@@ -66,11 +66,11 @@ func hopOf(mac net.HardwareAddr) netip.Addr {
 
 // buildIPv6 runs a second builder over the VPC's IPv6 addresses and rules (see VPC.view), and adds the result to the
 // namespace. IPv6 uses the devices that were planned for IPv4.
-func (n *nsBuilder) buildIPv6(root *HostNamespace) {
-	six := &nsBuilder{
-		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spans: n.spans, taps: n.taps, router: n.router, grouped: n.grouped, peered: n.peered,
+func (n *namespaceBuilder) buildIPv6(root *HostNamespace) {
+	six := &namespaceBuilder{
+		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spansHosts: n.spansHosts, tapPrefix: n.tapPrefix, router: n.router, definedGroups: n.definedGroups, peerGroups: n.peerGroups,
 	}
-	six.loose, six.members = six.vpc.unchecked(), six.vpc.groupMembers()
+	six.uncheckedInterfaces, six.members = six.vpc.unchecked(), six.vpc.groupMembers()
 
 	six.out.Sets = append(six.out.Sets, six.sets6()...)
 	filter := six.filterTable()
@@ -120,7 +120,7 @@ func withIPv6(list []Sysctl, forwarding string) []Sysctl {
 
 // sets6 returns the namespace's IPv6 ipsets. They have the type hash:net, because they hold delegated prefixes as well
 // as addresses.
-func (n *nsBuilder) sets6() []Set {
+func (n *namespaceBuilder) sets6() []Set {
 	set := func(name string, addrs []netip.Addr, prefixes []netip.Prefix) Set {
 		s := Set{Name: IPv6.set(name), Type: SetHashNet, Family: IPv6, Members: make([]Member, 0, len(addrs)+len(prefixes))}
 		for _, a := range addrs {
@@ -137,9 +137,9 @@ func (n *nsBuilder) sets6() []Set {
 	for _, i := range n.vpc.Interfaces {
 		addrs, prefixes = append(addrs, i.IPv6...), append(prefixes, i.Prefixes6...)
 	}
-	out := append([]Set{set(setLocal, addrs, prefixes)}, n.recentSets()...)
+	out := append([]Set{set(setLocal, addrs, prefixes)}, n.expiringSets()...)
 
-	if n.tunnelled() {
+	if n.usesOverlay() {
 		addrs, prefixes = nil, nil
 		for _, r := range n.vpc.Remotes {
 			addrs, prefixes = append(addrs, r.IPv6...), append(prefixes, r.Prefixes6...)
@@ -152,7 +152,7 @@ func (n *nsBuilder) sets6() []Set {
 		out = append(out, set(g, n.members[g], delegated[g]))
 	}
 
-	for _, l := range n.lists() {
+	for _, l := range n.referencedPrefixLists() {
 		out = append(out, Set{Name: IPv6.set(l), Type: SetHashNet, Family: IPv6, Members: n.listMembers(l)})
 	}
 	sortMembers(out)
@@ -180,7 +180,7 @@ func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 	for g, list := range out {
 		slices.SortFunc(list, comparePrefix)
 		out[g] = slices.DeleteFunc(slices.Compact(list), func(p netip.Prefix) bool {
-			return !isDelegated(p) || !containsAddr(blocks[g], p.Addr()) || v.ambiguous(g, p.Addr())
+			return !isDelegated(p) || !containsAddr(blocks[g], p.Addr()) || v.routedToOtherPeer(g, p.Addr())
 		})
 	}
 	return out
@@ -188,8 +188,8 @@ func (v VPC) groupPrefixes() map[string][]netip.Prefix {
 
 func isDelegated(p netip.Prefix) bool { return p.Bits() == DelegatedBits && p == p.Masked() }
 
-func (n *nsBuilder) guard6() *Guard6 {
-	g := &Guard6{Taps: n.taps, Router: n.router}
+func (n *namespaceBuilder) guard6() *Guard6 {
+	g := &Guard6{Taps: n.tapPrefix, Router: n.router}
 	for _, s := range n.vpc.Subnets {
 		g.Bridges = append(g.Bridges, BridgeName(s.ID))
 	}
@@ -197,7 +197,7 @@ func (n *nsBuilder) guard6() *Guard6 {
 	for _, i := range n.vpc.Interfaces {
 		port := n.tap(i)
 		for _, a := range i.IPv6 {
-			g.Owners = append(g.Owners, Owner{port, host32(a)})
+			g.Owners = append(g.Owners, Owner{port, hostPrefix(a)})
 		}
 		for _, p := range i.Prefixes6 {
 			g.Owners = append(g.Owners, Owner{port, p})
@@ -220,7 +220,7 @@ func (v VPC) routeTargets() map[string]bool {
 	out := map[string]bool{}
 	for _, s := range v.Subnets {
 		for _, r := range s.Routes {
-			if h := v.target(r); h.Kind == HopInterface {
+			if h := v.resolveTarget(r); h.Kind == HopInterface {
 				out[h.ID] = true
 			}
 		}
@@ -231,9 +231,9 @@ func (v VPC) routeTargets() map[string]bool {
 // buildAddresses6 adds the IPv6 addresses of the services and the router. The bridges get no link-local address. If
 // they had one, the kernel would prepare ICMPv6 redirects for packets within a subnet, and create a neighbour entry for
 // any destination that a guest invents.
-func (n *nsBuilder) buildAddresses6() {
+func (n *namespaceBuilder) buildAddresses6() {
 	for _, a := range n.serviceAddresses() {
-		n.out.Addresses = append(n.out.Addresses, Address{"lo", host32(a)})
+		n.out.Addresses = append(n.out.Addresses, Address{"lo", hostPrefix(a)})
 	}
 	for _, s := range n.vpc.Subnets {
 		n.out.Addresses = append(n.out.Addresses, Address{BridgeName(s.ID), netip.PrefixFrom(s.Router, s.CIDR.Bits())})
@@ -242,17 +242,17 @@ func (n *nsBuilder) buildAddresses6() {
 
 // buildNeighbours6 adds the neighbour entries of all interfaces, and the routes to their delegated prefixes. Those
 // routes are only in the main table. The subnets' tables pass lookups of local destinations on to it.
-func (n *nsBuilder) buildNeighbours6() {
+func (n *namespaceBuilder) buildNeighbours6() {
 	routers := n.vpc.routeTargets()
 	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
 		for _, a := range addrs {
 			n.out.Neighbours = append(n.out.Neighbours, Neighbour{bridge, a, mac})
 		}
 		if len(prefixes) > 0 || routers[id] {
-			n.out.Neighbours = append(n.out.Neighbours, Neighbour{bridge, hopOf(mac), mac})
+			n.out.Neighbours = append(n.out.Neighbours, Neighbour{bridge, linkLocalOf(mac), mac})
 		}
 		for _, p := range prefixes {
-			n.out.Routes = append(n.out.Routes, Route{To: p, Via: hopOf(mac), Link: bridge})
+			n.out.Routes = append(n.out.Routes, Route{To: p, Via: linkLocalOf(mac), Link: bridge})
 		}
 	}
 
@@ -280,7 +280,7 @@ func outputRules6() []string {
 // serviceRules6 let guests reach metadata, the API, time and DNS. Guard6 has already checked the source address. Router
 // solicitations and DHCPv6 requests need no rule, because the host agent reads them from packet sockets before the
 // firewall sees them.
-func (n *nsBuilder) serviceRules6() []string {
+func (n *namespaceBuilder) serviceRules6() []string {
 	out := []string{
 		"-p ipv6-icmp -m conntrack --ctstate RELATED -j ACCEPT", // such as Packet Too Big
 		fmt.Sprintf("-d %s/128 -p tcp -m tcp --dport 80 -j ACCEPT", MetadataAddress6),
@@ -297,9 +297,9 @@ func (n *nsBuilder) serviceRules6() []string {
 
 // rawTable6 returns the ip6tables table that drops forged packets before connections are tracked. A guest cannot evade
 // its rules: the kernel reassembles fragments first, and the matches skip extension headers.
-func (n *nsBuilder) rawTable6() Table {
+func (n *namespaceBuilder) rawTable6() Table {
 	var pre []string
-	if n.host.Unlocked {
+	if n.host.NoLockedPorts {
 		pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainPorts))
 	}
 	// A guest must not act as a DHCPv6 server.
@@ -312,7 +312,7 @@ func (n *nsBuilder) rawTable6() Table {
 }
 
 // withIPv6 gives the namespace of a load balancer node or an endpoint its IPv6 addresses and firewall. v is its VPC.
-func (b NATBox) withIPv6(v VPC, i Interface) NATBox {
+func (b ServiceNamespace) withIPv6(v VPC, i Interface) ServiceNamespace {
 	if i.NAT || len(i.IPv6) == 0 {
 		return b
 	}
@@ -345,10 +345,10 @@ func (b NATBox) withIPv6(v VPC, i Interface) NATBox {
 }
 
 // Network returns the addresses, routes and neighbour entries of the service's link to its VPC.
-func (b NATBox) Network() Namespace {
+func (b ServiceNamespace) Network() Namespace {
 	n := Namespace{Name: b.Name, Addresses: []Address{{b.Link.Name, b.Address}}, Routes: []Route{b.Route}, Neighbours: []Neighbour{b.Router}}
 	for _, a := range b.IPv6 {
-		n.Addresses = append(n.Addresses, Address{b.Link.Name, host32(a)})
+		n.Addresses = append(n.Addresses, Address{b.Link.Name, hostPrefix(a)})
 	}
 	if len(b.IPv6) > 0 {
 		n.Routes = append(n.Routes, Route{To: IPv6.Everywhere(), Via: RouterLinkLocal, Link: b.Link.Name})

@@ -11,24 +11,24 @@ func (s Subnet) ipv6Only() bool { return linkLocal.Contains(s.CIDR.Addr()) }
 // would otherwise route the whole shared block to this bridge.
 func (s Subnet) routerAddress() netip.Prefix {
 	if s.ipv6Only() {
-		return host32(s.Router)
+		return hostPrefix(s.Router)
 	}
 	return netip.PrefixFrom(s.Router, s.CIDR.Bits())
 }
 
 // routeLinkLocal adds a route for each interface in an IPv6-only subnet, so that the services' IPv4 replies reach the
 // right bridge.
-func (n *nsBuilder) routeLinkLocal() {
+func (n *namespaceBuilder) routeLinkLocal() {
 	for _, i := range n.vpc.Interfaces {
 		if linkLocal.Contains(i.PrivateIP) {
-			n.out.Routes = append(n.out.Routes, Route{To: host32(i.PrivateIP), Link: BridgeName(i.SubnetID)})
+			n.out.Routes = append(n.out.Routes, Route{To: hostPrefix(i.PrivateIP), Link: BridgeName(i.SubnetID)})
 		}
 	}
 }
 
 // ipv6OnlyRules drop all IPv4 packets that would be forwarded from an IPv6-only subnet. Interfaces without
 // SourceDestCheck could otherwise exchange packets between addresses that are not link-local.
-func (n *nsBuilder) ipv6OnlyRules() (out []string) {
+func (n *namespaceBuilder) ipv6OnlyRules() (out []string) {
 	for _, s := range n.vpc.Subnets {
 		if s.ipv6Only() {
 			out = append(out, "-i "+BridgeName(s.ID)+" -j DROP")

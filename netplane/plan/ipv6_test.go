@@ -142,10 +142,10 @@ func TestAmendedKeepsIPv6OutsideTheShare(t *testing.T) {
 	if !plan.SameShape(with(), with(added)) || plan.SameShape(mustBuild(t, shop()), mustBuild(t, dualShop())) {
 		t.Error("a new member must keep the shape, and a new block must change it")
 	}
-	if diff := plan.Differences(with(bystander).Amended(with(), with(added)), with(bystander, added)); len(diff) > 0 {
+	if diff := plan.Differences(with(bystander).WithDelta(with(), with(added)), with(bystander, added)); len(diff) > 0 {
 		t.Errorf("after adding: %q", diff)
 	}
-	if diff := plan.Differences(with(bystander, added).Amended(with(added), with()), with(bystander)); len(diff) > 0 {
+	if diff := plan.Differences(with(bystander, added).WithDelta(with(added), with()), with(bystander)); len(diff) > 0 {
 		t.Errorf("after removing: %q", diff)
 	}
 }

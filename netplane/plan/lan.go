@@ -21,14 +21,14 @@ type LANInterface struct {
 
 // LANNamespace is the kernel state of all local network interfaces of a host. The namespace has no addresses.
 type LANNamespace struct {
-	Name    string
-	Sysctls []Sysctl
-	Bridge  []Table // ebtables, the firewall for Ethernet frames
-	VLANs   []VLANLink
-	Ports   []LANPort
+	Name         string
+	Sysctls      []Sysctl
+	BridgeTables []Table // ebtables, the firewall for Ethernet frames
+	VLANs        []VLANLink
+	Ports        []LANPort
 	// HostAcceptRules are rules for the host's FORWARD chains. Bridged packets can pass through iptables, so a DROP
 	// policy, such as Docker's, would otherwise block the guests' traffic in the host's bridges.
-	Accept [][]string
+	HostAcceptRules [][]string
 }
 
 // VLANLink is a VLAN device that Mica creates, because the host has none for that VLAN. It lives in the LAN namespace, so
@@ -55,10 +55,10 @@ type LANPort struct {
 const KindMacvlan = "macvlan"
 
 // LANNamespaceName is the network namespace of a host's local network interfaces.
-func LANNamespaceName(prefix string) string { return orDefault(prefix) + "-lan" }
+func LANNamespaceName(prefix string) string { return prefixOrDefault(prefix) + "-lan" }
 
 // lanPeerPattern returns the beginning of the names of the veths that Mica attaches to the host's existing bridges.
-func lanPeerPattern(prefix string) string { return tag(orDefault(prefix)) + "l" }
+func lanPeerPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "l" }
 
 // LANAcceptRules returns the iptables FORWARD rules that accept packets to and from the veths that Mica attaches to the
 // host's existing bridges.
@@ -78,7 +78,7 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 	for _, i := range slices.SortedFunc(slices.Values(interfaces), func(a, b LANInterface) int { return cmp.Compare(a.ID, b.ID) }) {
 		p := LANPort{
 			ENI: i.ID, Tap: TapName(prefix, i.ID), MAC: i.MAC,
-			Bridge: Link{Name: "br-" + tail(i.ID, 11), Kind: KindBridge, MAC: lanMAC(0xfa, i.ID), MTU: 1500},
+			Bridge: Link{Name: "br-" + idSuffix(i.ID, 11), Kind: KindBridge, MAC: lanMAC(0xfa, i.ID), MTU: 1500},
 		}
 		out.connect(&p, prefix, i, links)
 		rules = append(rules, p.filter(i.SourceDestCheck)...)
@@ -86,7 +86,7 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 	}
 
 	// The namespace only bridges frames. It must neither receive nor send any itself.
-	out.Bridge = []Table{{Name: "filter", Chains: []Chain{
+	out.BridgeTables = []Table{{Name: "filter", Chains: []Chain{
 		{Name: "INPUT", Policy: "DROP"},
 		{Name: "FORWARD", Policy: "ACCEPT", Rules: rules},
 		{Name: "OUTPUT", Policy: "DROP"},
@@ -113,14 +113,14 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 		// A bridge without a fixed MAC takes the lowest MAC of its ports. The peer gets a high MAC, so that the host's
 		// bridge keeps its address.
 		p.Uplink = Link{
-			Name: "ve-" + tail(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
-			Peer: lanPeerPattern(prefix) + tail(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
+			Name: "ve-" + idSuffix(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
+			Peer: lanPeerPattern(prefix) + idSuffix(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
 		}
-		n.Accept = LANAcceptRules(prefix)
+		n.HostAcceptRules = LANAcceptRules(prefix)
 		return
 	}
 
-	p.Uplink = Link{Name: "mv-" + tail(i.ID, 11), Kind: KindMacvlan, MAC: i.MAC, MTU: device.MTU}
+	p.Uplink = Link{Name: "mv-" + idSuffix(i.ID, 11), Kind: KindMacvlan, MAC: i.MAC, MTU: device.MTU}
 	if !needsVLAN {
 		return
 	}
@@ -199,14 +199,14 @@ func (n LANNamespace) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "namespace %s\n", n.Name)
 	writeSysctls(&b, n.Sysctls)
-	writeTables(&b, "ebtables", n.Bridge)
+	writeTables(&b, "ebtables", n.BridgeTables)
 	for _, v := range n.VLANs {
 		fmt.Fprintf(&b, "  vlan %s id %d on %s\n", v.Name, v.ID, v.Parent.Name)
 	}
 	for _, p := range n.Ports {
 		fmt.Fprintf(&b, "  port %s of %s in %s mac %s mtu %d: %s\n", p.Tap, p.ENI, p.Bridge.Name, p.MAC, p.Bridge.MTU, p.Connection())
 	}
-	for _, rule := range n.Accept {
+	for _, rule := range n.HostAcceptRules {
 		fmt.Fprintf(&b, "host FORWARD %s\n", strings.Join(rule, " "))
 	}
 	return b.String()

@@ -23,7 +23,7 @@ type MeteredPeer struct {
 	Block      netip.Prefix
 }
 
-func (n *nsBuilder) meter() Meter {
+func (n *namespaceBuilder) meter() Meter {
 	m := Meter{Zones: map[string][]string{}}
 	for _, s := range n.vpc.Subnets {
 		m.Zones[s.Zone] = append(m.Zones[s.Zone], BridgeName(s.ID))

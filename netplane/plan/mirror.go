@@ -55,16 +55,16 @@ type MirrorCopy struct {
 
 // MirrorNamespace is the namespace from which an interface's mirrored packets are sent.
 func MirrorNamespace(prefix, eniID string) string {
-	return orDefault(prefix) + "-mirror-" + tail(eniID, 17)
+	return prefixOrDefault(prefix) + "-mirror-" + idSuffix(eniID, 17)
 }
 
-func (n *nsBuilder) mirror(i Interface) Mirror {
+func (n *namespaceBuilder) mirror(i Interface) Mirror {
 	if len(i.Mirrors) == 0 {
 		return Mirror{}
 	}
-	m := Mirror{Namespace: MirrorNamespace(n.host.Prefix, i.ID), Link: "mi-" + tail(i.ID, 11), Source: i.PrivateIP, Resolver: DNSOf(n.vpc)}
+	m := Mirror{Namespace: MirrorNamespace(n.host.Prefix, i.ID), Link: "mi-" + idSuffix(i.ID, 11), Source: i.PrivateIP, Resolver: DNSOf(n.vpc)}
 	for _, s := range i.Mirrors {
-		c := MirrorCopy{MirrorSession: s, Link: "ms-" + tail(s.ID, 11), NextHop: s.TargetMAC}
+		c := MirrorCopy{MirrorSession: s, Link: "ms-" + idSuffix(s.ID, 11), NextHop: s.TargetMAC}
 		if c.NextHop == nil {
 			c.NextHop = n.routerMAC()
 		}

@@ -37,8 +37,8 @@ type check struct {
 // kernel's bytecode for packet filters. egress selects the frames that the guest sends. A frame is mirrored only by the
 // first session that accepts it.
 func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
-	for _, clause := range slices.Concat(neverMirrored(egress), m.copies(egress)) {
-		program = append(program, when(clause, bpf.RetConstant{Val: skipPacket})...)
+	for _, clause := range slices.Concat(neverMirrored(egress), m.mirroredPacketClauses(egress)) {
+		program = append(program, compileClause(clause, bpf.RetConstant{Val: skipPacket})...)
 	}
 
 	for i, c := range m.Copies[:index+1] {
@@ -56,7 +56,7 @@ func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
 func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code []bpf.Instruction) {
 	var rejections []int
 	reject := func(clause []check) {
-		code = append(code, when(clause, bpf.Jump{})...)
+		code = append(code, compileClause(clause, bpf.Jump{})...)
 		rejections = append(rejections, len(code)-1)
 	}
 
@@ -70,7 +70,7 @@ func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code
 		switch {
 		case r.Egress != egress:
 		case r.Accept:
-			code = append(code, when(r.clause(), accept)...)
+			code = append(code, compileClause(r.clause(), accept)...)
 		default:
 			reject(r.clause())
 		}
@@ -108,7 +108,7 @@ func neverMirrored(egress bool) (clauses [][]check) {
 // mirroredPacketClauses returns clauses that match packets which are already copies, so that they are not mirrored
 // again. Outbound copies must go to one of the interface's own targets, so that a guest cannot hide other traffic by
 // imitating them. Inbound copies can have any source, because they may come through a load balancer.
-func (m Mirror) copies(egress bool) (clauses [][]check) {
+func (m Mirror) mirroredPacketClauses(egress bool) (clauses [][]check) {
 	marked := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP), masked(atTOS4, 1, 0xfc, MirrorTOS)}
 	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
 	laterFragment.cond = bpf.JumpNotEqual
@@ -187,7 +187,7 @@ func masked(offset uint32, size int, mask, value uint32) check {
 }
 
 // compileClause returns code that executes the instruction then if all checks pass, and skips it otherwise.
-func when(clause []check, then bpf.Instruction) (code []bpf.Instruction) {
+func compileClause(clause []check, then bpf.Instruction) (code []bpf.Instruction) {
 	left := 1
 	for _, c := range clause {
 		left += len(c.load) + 1

@@ -40,7 +40,7 @@ func (h Host) pathMTU() int {
 // tooBigFrames returns the ebtables rules that let a tunnel device's ICMP errors reach the router. If a packet is too
 // large and must not be fragmented, the device sends an error to the packet's source MAC. For a routed packet, that is
 // the router's MAC. The exception is safe, because FORWARD passes only errors about tracked connections.
-func (n *nsBuilder) tooBigFrames() []string {
+func (n *namespaceBuilder) tooBigFrames() []string {
 	const rule = "-p %s -d %s -i vx-+ %s -j ACCEPT"
 
 	out := []string{fmt.Sprintf(rule, "IPv4", n.routerMAC(), "--ip-proto icmp --ip-icmp-type fragmentation-needed")}
@@ -59,7 +59,7 @@ var headerSizes = [...]int{IPv4: 40, IPv6: 60}
 // clampMSS adds rules that lower the maximum segment size (MSS) in TCP's SYN packets, so that segments fit the path
 // whatever MTU the guest uses. Otherwise each connection would depend on ICMP errors, which many sites drop. The rules
 // never raise the MSS.
-func (n *nsBuilder) clampMSS() {
+func (n *namespaceBuilder) clampMSS() {
 	clamp := func(match string, mtu int) string {
 		return fmt.Sprintf("%s-p tcp -m tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss %d", match, mtu-headerSizes[n.family])
 	}
@@ -68,7 +68,7 @@ func (n *nsBuilder) clampMSS() {
 	if n.host.pathMTU() < JumboMTU {
 		rules = append(rules, clamp("", n.host.pathMTU()))
 	}
-	if n.host.MTU < n.host.pathMTU() && (n.vpc.InternetGateway || n.vpc.gateway6.open()) {
+	if n.host.MTU < n.host.pathMTU() && (n.vpc.InternetGateway || n.vpc.gateway6.enabled()) {
 		rules = append(rules, clamp("-o gw ", n.host.MTU))
 	}
 	if len(rules) == 0 {

@@ -11,7 +11,7 @@ const DefaultPrefix = "mica"
 
 // idSuffix returns the last n hex digits of a resource ID, padded with zeros on the left. Device names use it, because
 // Linux limits them to 15 characters.
-func tail(id string, n int) string {
+func idSuffix(id string, n int) string {
 	if _, hexpart, ok := strings.Cut(id, "-"); ok {
 		id = hexpart
 	}
@@ -24,7 +24,7 @@ func tail(id string, n int) string {
 // linkTag returns the short form of a prefix that begins device names in the host's namespace. A long prefix is hashed,
 // because device names have at most 15 characters. A prefix with a dash is hashed too, so that its devices cannot be
 // mistaken for those of a shorter prefix.
-func tag(prefix string) string {
+func linkTag(prefix string) string {
 	if len(prefix) <= 4 && !strings.Contains(prefix, "-") {
 		return prefix
 	}
@@ -33,30 +33,30 @@ func tag(prefix string) string {
 }
 
 // NamespaceName is the network namespace of a VPC.
-func NamespaceName(prefix, vpcID string) string { return orDefault(prefix) + "-" + vpcID }
+func NamespaceName(prefix, vpcID string) string { return prefixOrDefault(prefix) + "-" + vpcID }
 
 // BridgeName is the bridge of a subnet, inside the VPC's namespace.
-func BridgeName(subnetID string) string { return "br-" + tail(subnetID, 11) }
+func BridgeName(subnetID string) string { return "br-" + idSuffix(subnetID, 11) }
 
 // TunnelName is the VXLAN device of a subnet, inside the VPC's namespace.
-func TunnelName(subnetID string) string { return "vx-" + tail(subnetID, 11) }
+func TunnelName(subnetID string) string { return "vx-" + idSuffix(subnetID, 11) }
 
 // TapName returns the name of an interface's tap device. The name includes the prefix, because a tap is created in the
 // host's namespace, next to other software's devices.
-func TapName(prefix, eniID string) string { return TapPattern(prefix) + tail(eniID, 9) }
+func TapName(prefix, eniID string) string { return TapPattern(prefix) + idSuffix(eniID, 9) }
 
 // TapPattern returns the beginning of the names of Mica's taps. Nine hex digits follow it.
-func TapPattern(prefix string) string { return tag(orDefault(prefix)) + "t" }
+func TapPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "t" }
 
 // GatewayPattern returns the beginning that all results of GatewayName share.
-func GatewayPattern(prefix string) string { return tag(orDefault(prefix)) + "-" }
+func GatewayPattern(prefix string) string { return linkTag(prefixOrDefault(prefix)) + "-" }
 
 // GatewayName returns the name of the host's end of the veth pair that connects it to a VPC's namespace.
 func GatewayName(prefix, vpcID string) string {
-	return GatewayPattern(prefix) + tail(vpcID, 9)
+	return GatewayPattern(prefix) + idSuffix(vpcID, 9)
 }
 
-func orDefault(prefix string) string {
+func prefixOrDefault(prefix string) string {
 	if prefix == "" {
 		return DefaultPrefix
 	}

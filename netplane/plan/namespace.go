@@ -17,19 +17,19 @@ const (
 
 // build plans the VPC's namespace in n.out, and adds the host's end of its gateway to root. It plans IPv4 first, and
 // then IPv6 if the VPC has an IPv6 block.
-func (n *nsBuilder) build(root *HostNamespace) {
+func (n *namespaceBuilder) build(root *HostNamespace) {
 	whole := n.vpc.withGateway6(n.host.Outside6)
 	n.vpc = whole.view(IPv4)
 	n.members = n.vpc.groupMembers()
 	n.out = Namespace{
-		Name:    NamespaceName(n.host.Prefix, n.vpc.ID),
-		VPCID:   n.vpc.ID,
-		VPC:     whole,
-		Sysctls: namespaceSysctls(),
-		Sets:    n.sets(),
-		Tables:  []Table{n.filterTable(), n.rawTable(), n.natTable(), n.securityTable()},
-		Bridge:  n.bridgeTables(),
-		Meter:   n.meter(),
+		Name:         NamespaceName(n.host.Prefix, n.vpc.ID),
+		VPCID:        n.vpc.ID,
+		VPC:          whole,
+		Sysctls:      namespaceSysctls(),
+		Sets:         n.sets(),
+		Tables:       []Table{n.filterTable(), n.rawTable(), n.natTable(), n.securityTable()},
+		BridgeTables: n.bridgeTables(),
+		Meter:        n.meter(),
 	}
 	n.buildForwarders()
 	n.clampMSS()
@@ -46,7 +46,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	// The service addresses are on the loopback device. Each subnet is a bridge that has the router's address.
 	n.out.Links = append(n.out.Links, Link{Name: "lo", Kind: KindLoopback, MTU: 65536})
 	for _, a := range n.serviceAddresses() {
-		n.out.Addresses = append(n.out.Addresses, Address{"lo", host32(a)})
+		n.out.Addresses = append(n.out.Addresses, Address{"lo", hostPrefix(a)})
 	}
 	for _, s := range n.vpc.Subnets {
 		br := BridgeName(s.ID)
@@ -63,16 +63,16 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		br := BridgeName(i.SubnetID)
 		n.out.Ports = append(n.out.Ports, Port{
 			Name: n.tap(i), Bridge: br, MAC: i.MAC, MTU: n.host.subnetMTU(), ENI: i.ID, Rate: i.Rate,
-			Shaper: cmp.Or(i.Instance, i.ID), Ruled: n.host.Unlocked, Mirror: n.mirror(i),
+			Shaper: cmp.Or(i.Instance, i.ID), MACCheckedByRules: n.host.NoLockedPorts, Mirror: n.mirror(i),
 		})
 		for _, a := range i.Addresses() {
 			n.out.Neighbours = append(n.out.Neighbours, Neighbour{br, a.IP, i.MAC})
 		}
-		if i.Boxed() {
-			n.nats = append(n.nats, n.natBox(i).withIPv6(whole, i))
+		if i.HasServiceNamespace() {
+			n.services = append(n.services, n.serviceNamespace(i).withIPv6(whole, i))
 		}
 	}
-	share(n.out.Ports)
+	markSharedRates(n.out.Ports)
 
 	n.buildTunnels()
 	n.buildPeerings()
@@ -89,13 +89,13 @@ func (n *nsBuilder) build(root *HostNamespace) {
 }
 
 // hasOverlay reports whether a subnet can have a VXLAN tunnel to other hosts.
-func (n *nsBuilder) joined(s Subnet) bool { return s.VNI > 0 && n.host.Underlay.IsValid() }
+func (n *namespaceBuilder) hasOverlay(s Subnet) bool { return s.VNI > 0 && n.host.Underlay.IsValid() }
 
 // buildTunnels gives each subnet a VXLAN device, if the VPC or a peered VPC has interfaces on other hosts. Every host
 // runs the VPC's router, so a packet is routed on the sender's host and then tunnelled within the destination's subnet.
-func (n *nsBuilder) buildTunnels() {
+func (n *namespaceBuilder) buildTunnels() {
 	for _, s := range n.vpc.Subnets {
-		if !n.joined(s) || !n.spans {
+		if !n.hasOverlay(s) || !n.spansHosts {
 			continue
 		}
 		t := Tunnel{Name: TunnelName(s.ID), Bridge: BridgeName(s.ID), VNI: s.VNI, Local: n.host.Underlay, Port: n.host.TunnelPort, MTU: n.host.subnetMTU()}
@@ -112,7 +112,7 @@ func (n *nsBuilder) buildTunnels() {
 }
 
 // multiHostVPCs returns the IDs of the VPCs that have interfaces on other hosts, and of the VPCs peered with them.
-func spanning(all []VPC) map[string]bool {
+func multiHostVPCs(all []VPC) map[string]bool {
 	out := map[string]bool{}
 	for _, v := range all {
 		if len(v.Remotes) > 0 {
@@ -166,7 +166,7 @@ func namespaceSysctls() []Sysctl {
 }
 
 // serviceAddresses returns the addresses on which the host agent serves metadata, time and DNS inside the namespace.
-func (n *nsBuilder) serviceAddresses() []netip.Addr {
+func (n *namespaceBuilder) serviceAddresses() []netip.Addr {
 	out, dns := []netip.Addr{MetadataAddress, TimeAddress}, []netip.Addr{DNSAddress, DNSOf(n.vpc)}
 	if n.family == IPv6 {
 		out, dns = []netip.Addr{MetadataAddress6, TimeAddress6}, []netip.Addr{DNSAddress6}
@@ -179,7 +179,7 @@ func (n *nsBuilder) serviceAddresses() []netip.Addr {
 
 // sets returns the namespace's IPv4 ipsets. Rules match these sets instead of single addresses, so most launches only
 // add members.
-func (n *nsBuilder) sets() []Set {
+func (n *namespaceBuilder) sets() []Set {
 	local := Set{Name: setLocal, Type: SetHashIP}
 	public := Set{Name: setPublic, Type: SetHashIP}
 	local.Members = make([]Member, 0, len(n.vpc.Interfaces))
@@ -189,13 +189,13 @@ func (n *nsBuilder) sets() []Set {
 			local.Members = append(local.Members, Member{IP: a.IP})
 			pairs[i.SubnetID] = append(pairs[i.SubnetID], Member{IP: a.IP, MAC: i.MAC.String()})
 		}
-		for _, a := range n.vpc.public(i) {
+		for _, a := range n.vpc.publicAddresses(i) {
 			public.Members = append(public.Members, Member{IP: a.IP})
 		}
 	}
 
-	out := append([]Set{local, public}, n.recentSets()...)
-	if n.tunnelled() {
+	out := append([]Set{local, public}, n.expiringSets()...)
+	if n.usesOverlay() {
 		remote := Set{Name: setRemote, Type: SetHashIP}
 		for _, r := range n.vpc.Remotes {
 			for _, a := range r.Addresses() {
@@ -215,7 +215,7 @@ func (n *nsBuilder) sets() []Set {
 		}
 		out = append(out, set)
 	}
-	for _, l := range n.lists() {
+	for _, l := range n.referencedPrefixLists() {
 		out = append(out, Set{Name: l, Type: SetHashNet, Members: n.listMembers(l)})
 	}
 
@@ -231,7 +231,7 @@ func sortMembers(sets []Set) {
 
 // referencedPrefixLists returns the IDs of the prefix lists that security group rules name, including lists that the
 // input does not define.
-func (n *nsBuilder) lists() []string {
+func (n *namespaceBuilder) referencedPrefixLists() []string {
 	named := map[string]bool{}
 	for _, g := range n.vpc.Groups {
 		for _, r := range slices.Concat(g.Ingress, g.Egress) {
@@ -244,7 +244,7 @@ func (n *nsBuilder) lists() []string {
 }
 
 // listMembers returns the ipset members for a prefix list.
-func (n *nsBuilder) listMembers(id string) []Member {
+func (n *namespaceBuilder) listMembers(id string) []Member {
 	seen := map[netip.Prefix]bool{}
 	for _, c := range n.vpc.prefixes(id) {
 		switch {
@@ -276,33 +276,33 @@ func (v VPC) prefixes(list string) []netip.Prefix {
 }
 
 // pairsSet returns the name of the ipset that holds the (address, MAC) pairs of a subnet's local interfaces.
-func pairsSet(subnetID string) string { return "pairs-" + tail(subnetID, 11) }
+func pairsSet(subnetID string) string { return "pairs-" + idSuffix(subnetID, 11) }
 
 // buildGateway connects the namespace to the host with a veth pair. Each end has a permanent neighbour entry for the
 // other, so the link needs no ARP.
-func (n *nsBuilder) buildGateway(root *HostNamespace) {
+func (n *namespaceBuilder) buildGateway(root *HostNamespace) {
 	link := n.gatewayLink()
 	name, outer, inner := link.Name, link.MAC, link.PeerMAC
 	root.Links = append(root.Links, link)
-	if !n.out.VPC.gateway6.open() {
+	if !n.out.VPC.gateway6.enabled() {
 		// The host's IPv6 firewall does not cover this link, so IPv6 must be off on it.
 		root.Sysctls = append(root.Sysctls, Sysctl{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true})
 	}
 
-	root.Neighbours = append(root.Neighbours, Neighbour{name, guestHop, inner})
-	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostHop, outer})
-	n.out.Routes = append(n.out.Routes, Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: hostHop, Link: GatewayLink})
+	root.Neighbours = append(root.Neighbours, Neighbour{name, vpcNextHop, inner})
+	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostNextHop, outer})
+	n.out.Routes = append(n.out.Routes, Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: hostNextHop, Link: GatewayLink})
 
 	// The host routes each public address into the namespace, where NAT translates it.
 	for _, i := range n.vpc.Interfaces {
-		for _, a := range n.vpc.public(i) {
-			root.Routes = append(root.Routes, Route{To: host32(a.Public), Via: guestHop, Link: name, Source: n.host.Address})
+		for _, a := range n.vpc.publicAddresses(i) {
+			root.Routes = append(root.Routes, Route{To: hostPrefix(a.Public), Via: vpcNextHop, Link: name, Source: n.host.Address})
 		}
 	}
 }
 
 // gatewayLink is the host's end of the veth pair to the namespace.
-func (n *nsBuilder) gatewayLink() Link {
+func (n *namespaceBuilder) gatewayLink() Link {
 	return Link{
 		Name: GatewayName(n.host.Prefix, n.vpc.ID), Kind: KindVeth, MAC: derivedMAC(n.host.Prefix, n.vpc.ID, "host"), MTU: n.host.MTU,
 		Peer: GatewayLink, PeerMAC: derivedMAC(n.host.Prefix, n.vpc.ID, "gateway"), PeerIn: n.out.Name,
@@ -311,7 +311,7 @@ func (n *nsBuilder) gatewayLink() Link {
 
 // routerMAC returns the MAC of the VPC's bridges. It is the same on every host, so a guest's ARP cache stays valid when
 // the guest migrates.
-func (n *nsBuilder) routerMAC() net.HardwareAddr { return n.router }
+func (n *namespaceBuilder) routerMAC() net.HardwareAddr { return n.router }
 
 // derivedMAC hashes names into a stable, locally administered unicast MAC.
 func derivedMAC(parts ...string) net.HardwareAddr {

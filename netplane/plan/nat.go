@@ -13,7 +13,7 @@ import (
 // A NAT gateway replaces the source of each packet with its own private address, and sends the packet back to the VPC's
 // router. The internet gateway then translates that address like any other. The namespace has its own connection
 // tracking, so the VPC sees two separate connections.
-type NATBox struct {
+type ServiceNamespace struct {
 	Name    string // the namespace's name: <prefix>-eni-...
 	VPC     string // the name of the VPC's namespace
 	Port    string // the bridge port in the VPC's namespace; the other end of that veth is eth0
@@ -29,24 +29,24 @@ type NATBox struct {
 	// Relays is set for a load balancer node that keeps client addresses (a Forwarder). RelayRange is then local in the
 	// namespace. A connection from that range gets its original destination as its source address, unless the nat table
 	// has translated the source. See node.go.
-	Relays bool
-	Ends   []LinkEnd // its ends of PrivateLink connections (see ServiceLink)
-	VPN    *VPNBox   // nil unless it is a Client VPN server
+	Relays   bool
+	LinkEnds []LinkEnd  // its ends of PrivateLink connections (see ServiceLink)
+	VPN      *VPNServer // nil unless it is a Client VPN server
 }
 
 // ServiceNamespaceName returns the name of an interface's ServiceNamespace.
-func NATName(prefix, eniID string) string { return orDefault(prefix) + "-" + eniID }
+func ServiceNamespaceName(prefix, eniID string) string { return prefixOrDefault(prefix) + "-" + eniID }
 
 // serviceNamespace plans the namespace behind an interface. Its address is a /32 and its only neighbour is the router,
 // so it needs no ARP.
-func (n *nsBuilder) natBox(i Interface) NATBox {
+func (n *namespaceBuilder) serviceNamespace(i Interface) ServiceNamespace {
 	s, _ := n.vpc.subnet(i.SubnetID)
-	return NATBox{
-		Name: NATName(n.host.Prefix, i.ID), VPC: n.out.Name, Port: n.tap(i), ENI: i.ID, MTU: n.host.subnetMTU(),
-		Sysctls: natSysctls(i),
-		Tables:  boxTables(i),
+	return ServiceNamespace{
+		Name: ServiceNamespaceName(n.host.Prefix, i.ID), VPC: n.out.Name, Port: n.tap(i), ENI: i.ID, MTU: n.host.subnetMTU(),
+		Sysctls: serviceSysctls(i),
+		Tables:  serviceTables(i),
 		Link:    Link{Name: "eth0", Kind: KindVeth, MAC: i.MAC, MTU: n.host.subnetMTU()},
-		Address: host32(i.PrivateIP),
+		Address: hostPrefix(i.PrivateIP),
 		Route:   Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: s.Router, Link: "eth0"},
 		Router:  Neighbour{"eth0", s.Router, n.routerMAC()},
 	}
@@ -54,7 +54,7 @@ func (n *nsBuilder) natBox(i Interface) NATBox {
 
 // serviceTables returns the firewall inside a ServiceNamespace. Security groups are not part of it, because the VPC's
 // namespace checks them.
-func boxTables(i Interface) []Table {
+func serviceTables(i Interface) []Table {
 	// A load balancer node accepts all connections, and forwards only packets that its nat table has directed to a
 	// target.
 	if i.Balancer {
@@ -137,7 +137,7 @@ func udpTable(targets map[uint16][]netip.AddrPort) Table {
 
 // serviceSysctls returns the kernel settings of a ServiceNamespace. It forwards packets out of the device on which they
 // arrived, so it must not send ICMP redirects. namespaceSysctls explains the other settings.
-func natSysctls(i Interface) []Sysctl {
+func serviceSysctls(i Interface) []Sysctl {
 	// With tcp_loose, conntrack also tracks a connection that it first sees in the middle. NAT gateways and VPN servers
 	// need that so that the client gets a reset. The other services are the segment's destination, and send the reset
 	// themselves.

@@ -28,32 +28,32 @@ func RelayAddress(target netip.Addr) netip.Addr {
 }
 
 // BalancerRules describes the NAT rules of a load balancer node. They change whenever its targets change.
-type Spread struct {
+type BalancerRules struct {
 	UDP map[uint16][]netip.AddrPort // the targets that get new flows, by listener port
 	// ClientIPUDPPorts are the UDP listener ports whose target groups preserve the client's address.
-	KeptUDP []uint16
+	ClientIPUDPPorts []uint16
 	// Relayed are the targets that HAProxy reaches through their RelayAddress.
 	Relayed []netip.Addr
 	// ClientIPTargets are the targets that can see the client's address, because their hosts return replies to the
 	// node. All other targets see the node's address.
-	SeeClient []netip.Addr
+	ClientIPTargets []netip.Addr
 
 	TCP         []TCPGroup // the target groups for TCP
 	IdleSeconds int        // the longest idle timeout of the node's listeners
 }
 
 // Empty reports whether the node needs no rules.
-func (s Spread) Empty() bool { return len(s.UDP)+len(s.Relayed)+len(s.TCP) == 0 }
+func (s BalancerRules) Empty() bool { return len(s.UDP)+len(s.Relayed)+len(s.TCP) == 0 }
 
 // chainClient has the rules that preserve a client's address. All other connections get the node's address as their
 // source (masquerading).
 const chainClient = "client"
 
 // Table returns the node's iptables nat table. node is its private address.
-func (s Spread) Table(node netip.Addr) Table {
+func (s BalancerRules) Table(node netip.Addr) Table {
 	t, masquerade := udpTable(s.UDP), "-p udp -j MASQUERADE"
-	if len(s.Relayed)+len(s.KeptUDP) > 0 {
-		s.keepClients(&t)
+	if len(s.Relayed)+len(s.ClientIPUDPPorts) > 0 {
+		s.preserveClientIPs(&t)
 		masquerade = "-o eth0 -j MASQUERADE"
 	}
 	s.addTCP(&t, node)
@@ -62,7 +62,7 @@ func (s Spread) Table(node netip.Addr) Table {
 }
 
 // preserveClientIPs adds the rules that let targets see their clients' addresses.
-func (s Spread) keepClients(t *Table) {
+func (s BalancerRules) preserveClientIPs(t *Table) {
 	// Send each connection from a RelayAddress to the target that the address encodes.
 	for _, a := range s.Relayed {
 		t.add("OUTPUT",
@@ -71,7 +71,7 @@ func (s Spread) keepClients(t *Table) {
 	}
 
 	// A target that is its own client must see the node's address, because it would drop a packet from its own address.
-	for _, a := range s.SeeClient {
+	for _, a := range s.ClientIPTargets {
 		t.add("POSTROUTING", fmt.Sprintf("-d %[1]s/32 -m conntrack ! --ctorigsrc %[1]s ! --ctorigdst %[1]s -j %s", a, chainClient))
 	}
 
@@ -81,22 +81,22 @@ func (s Spread) keepClients(t *Table) {
 
 	// Choose a random source port. With the client's own port, the target could not tell its flows through two nodes
 	// apart.
-	for _, port := range s.KeptUDP {
+	for _, port := range s.ClientIPUDPPorts {
 		t.add(chainClient, fmt.Sprintf("-p udp -m conntrack --ctorigdstport %d -j SNAT --to-source :1024-65535 --random", port))
 	}
 }
 
 // completeBalancerNodes adds the rules for Forwarders and ServiceLinks to the service namespaces. A link can connect
 // two VPCs, so this runs after all VPCs are planned.
-func finishNodes(d *Desired) {
-	boxes := map[string]*NATBox{}
-	for i := range d.NATs {
-		boxes[d.NATs[i].ENI] = &d.NATs[i]
+func completeBalancerNodes(d *Desired) {
+	services := map[string]*ServiceNamespace{}
+	for i := range d.Services {
+		services[d.Services[i].ENI] = &d.Services[i]
 	}
 
 	for _, n := range d.Namespaces {
 		for _, f := range n.VPC.Forwarders {
-			if b := boxes[f.ID]; b != nil && b.VPC == n.Name {
+			if b := services[f.ID]; b != nil && b.VPC == n.Name {
 				b.Relays = true
 				// HAProxy addresses relayed packets to the client. Drop them until a NAT rule redirects them to the
 				// target.
@@ -105,7 +105,7 @@ func finishNodes(d *Desired) {
 		}
 
 		for _, l := range n.VPC.ServiceLinks {
-			if err := linkService(d, n, l, boxes); err != nil {
+			if err := linkService(d, n, l, services); err != nil {
 				d.Warnings = append(d.Warnings, fmt.Sprintf("%s: the link of %s is skipped: %v", n.VPCID, l.Endpoint, err))
 			}
 		}

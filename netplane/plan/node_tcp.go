@@ -35,7 +35,7 @@ func (g TCPGroup) Chain() string { return fmt.Sprintf("group-%x", g.Mark()) }
 
 // addTCP adds the rules that forward connections to the node's own address. Connections from a ServiceLink go to
 // HAProxy instead, because they already use the connection mark for routing.
-func (s Spread) addTCP(t *Table, node netip.Addr) {
+func (s BalancerRules) addTCP(t *Table, node netip.Addr) {
 	for _, g := range s.TCP {
 		if len(g.Ports) == 0 {
 			continue
@@ -67,7 +67,7 @@ func (s Spread) addTCP(t *Table, node netip.Addr) {
 }
 
 // Sysctls returns the settings of the node's connection tracker.
-func (s Spread) Sysctls() []Sysctl {
+func (s BalancerRules) Sysctls() []Sysctl {
 	if len(s.TCP) == 0 {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (s Spread) Sysctls() []Sysctl {
 
 // BalancerCounters has the traffic counters of a node's firewall rules. A counter returns to zero when its rule is
 // rewritten.
-type Forwarded struct {
+type BalancerCounters struct {
 	Bytes       uint64            // TCP and UDP bytes in both directions, including headers
 	Connections map[string]uint64 // new connections, by TCPGroup.Chain
 }

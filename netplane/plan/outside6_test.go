@@ -20,7 +20,7 @@ func outsideShop(mode plan.Mode6) plan.Host {
 	s.Routes = append(s.Routes,
 		plan.SubnetRoute{To: prefix("::/0"), Target: plan.TargetInternet},
 		plan.SubnetRoute{To: prefix("2001:db8:ee::/48"), Target: plan.TargetEgressOnly})
-	h.Members, h.GuestReach = addrs("2001:db8:7::2", "2001:db8:7::3"), []netip.Prefix{prefix("2001:db8:7::3/128")}
+	h.ClusterAddresses, h.GuestReach = addrs("2001:db8:7::2", "2001:db8:7::3"), []netip.Prefix{prefix("2001:db8:7::3/128")}
 	h.Outside6 = plan.Outside6{Mode: mode, Pool: prefix("2001:db8:1::/48"), Uplinks: []string{"eth0"}}
 	if mode == plan.Mode6LAN {
 		h.Outside6.LANPrefix, h.Outside6.LANLink = prefix("2001:db8:7::/64"), "eth0"
@@ -50,7 +50,7 @@ func genOutside6(t *rapid.T, v plan.VPC) plan.Outside6 {
 // arriving6 completes an IPv6 flow from outside. On a LAN, it is sent to the outside address that the plan translates to
 // its destination. Without such an address it arrives untranslated, as it does with a routed prefix.
 func arriving6(n plan.Namespace, o plan.Outside6, f plan.Flow) plan.Flow {
-	outside := o.Of(f.Dst)
+	outside := o.OutsideAddress(f.Dst)
 	if o.Mode == plan.Mode6LAN && outside.IsValid() && translation(n, "inbound", outside) == f.Dst {
 		f.NATDst = outside
 	}

@@ -10,7 +10,7 @@ import (
 
 // peerNextHop is the next hop of routes to a peered VPC. No device has this address. A permanent neighbour entry maps
 // it to the other end of the peering's link.
-var peerHop = netip.MustParseAddr("169.254.0.3")
+var peerNextHop = netip.MustParseAddr("169.254.0.3")
 
 // The chains for packets from peered VPCs. chainPeered (filter table) requires a route back to the peer. chainPeerOnly
 // (raw table) admits only packets between the two VPCs' addresses.
@@ -20,7 +20,7 @@ const (
 )
 
 // PeeringName returns the name of a peering's device, which is the same in both VPCs' namespaces.
-func PeeringName(id string) string { return "px-" + tail(id, 11) }
+func PeeringName(id string) string { return "px-" + idSuffix(id, 11) }
 
 // PeerLink is the veth pair (a virtual cable) that connects the namespaces of two peered VPCs.
 type PeerLink struct {
@@ -44,7 +44,7 @@ func (p PeerLink) String() string {
 // checkPeerings removes invalid peerings, such as those between VPCs with overlapping addresses. It also removes,
 // without a warning, a peering whose other side is missing from the host's input. Routes to a removed peering drop
 // their packets.
-func (n *nsBuilder) checkPeerings(local claims) {
+func (n *namespaceBuilder) checkPeerings(local claims) {
 	var kept []Peering
 	for _, p := range n.vpc.Peerings {
 		overlaps := slices.ContainsFunc(p.CIDRs, func(c netip.Prefix) bool {
@@ -71,17 +71,17 @@ func (n *nsBuilder) checkPeerings(local claims) {
 
 // buildPeerings adds a neighbour entry for the far end of each peering. The links belong to two namespaces, so
 // peerLinks plans them separately.
-func (n *nsBuilder) buildPeerings() {
+func (n *namespaceBuilder) buildPeerings() {
 	for _, p := range n.vpc.Peerings {
-		n.out.Neighbours = append(n.out.Neighbours, Neighbour{PeeringName(p.ID), n.peerHop(), peerMAC(n.host.Prefix, p.ID, p.VPC)})
+		n.out.Neighbours = append(n.out.Neighbours, Neighbour{PeeringName(p.ID), n.peerNextHop(), peerMAC(n.host.Prefix, p.ID, p.VPC)})
 	}
 }
 
-func (n *nsBuilder) peerHop() netip.Addr {
+func (n *namespaceBuilder) peerNextHop() netip.Addr {
 	if n.family == IPv6 {
-		return peerHop6
+		return peerNextHop6
 	}
-	return peerHop
+	return peerNextHop
 }
 
 func peerMAC(prefix, peering, vpc string) net.HardwareAddr { return derivedMAC(prefix, peering, vpc) }
@@ -108,13 +108,13 @@ func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 // peerOnlyRules admit a packet from a peering only if it goes from the peer's addresses to this VPC's addresses. A
 // packet that continues to another host is not tracked, because its replies cross the peering on that host and never
 // pass here. The destination's host checks its ingress rules.
-func (n *nsBuilder) peerOnlyRules() []string {
+func (n *namespaceBuilder) peerOnlyRules() []string {
 	var out []string
 	for _, p := range n.vpc.Peerings {
 		for _, from := range p.CIDRs {
 			for _, to := range n.vpc.CIDRs {
 				match := fmt.Sprintf("-s %s -d %s -i %s ", from.Masked(), to.Masked(), PeeringName(p.ID))
-				if n.tunnelled() {
+				if n.usesOverlay() {
 					out = append(out, match+"-m set --match-set "+n.family.set(setRemote)+" dst -j CT --notrack")
 				}
 				out = append(out, match+"-j RETURN")
@@ -126,7 +126,7 @@ func (n *nsBuilder) peerOnlyRules() []string {
 
 // peeredRules admit a packet from a peer only if the destination's subnet would route the reply to that peer. Two peers
 // may use the same addresses, and this ensures that a subnet hears each address from only one of them.
-func (n *nsBuilder) peeredRules() []string {
+func (n *namespaceBuilder) peeredRules() []string {
 	// Peering is not transitive: the packet must be for one of this VPC's subnets.
 	out := []string{"! -o br-+ -j DROP"}
 	for _, s := range n.vpc.Subnets {
@@ -142,7 +142,7 @@ func (n *nsBuilder) peeredRules() []string {
 			if r.To.Bits() == 0 {
 				match = ""
 			}
-			if n.vpc.target(r).Kind == HopPeering {
+			if n.vpc.resolveTarget(r).Kind == HopPeering {
 				out = append(out, fmt.Sprintf("%s-i %s -o %s -j RETURN", match, PeeringName(r.Target), BridgeName(s.ID)))
 			}
 			out = append(out, fmt.Sprintf("%s-o %s -j DROP", match, BridgeName(s.ID)))
@@ -152,8 +152,8 @@ func (n *nsBuilder) peeredRules() []string {
 }
 
 // peeringFor returns the peering through which a subnet reaches an address of another VPC.
-func (v VPC) peer(s Subnet, a netip.Addr) (Peering, bool) {
-	h := v.hop(s, a)
+func (v VPC) peeringFor(s Subnet, a netip.Addr) (Peering, bool) {
+	h := v.lookupRoute(s, a)
 	i := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.ID == h.ID })
 	if h.Kind != HopPeering || i < 0 || !containsAddr(v.Peerings[i].CIDRs, a) {
 		return Peering{}, false

@@ -25,8 +25,8 @@ var (
 	TimeAddress = netip.MustParseAddr("169.254.169.123")
 	// hostNextHop and vpcNextHop stand for the two ends of the link between the host and a VPC's namespace. No device
 	// has these addresses. Routes use them as next hops, and permanent neighbour entries supply their MACs.
-	hostHop  = netip.MustParseAddr("169.254.0.1")
-	guestHop = netip.MustParseAddr("169.254.0.2")
+	hostNextHop = netip.MustParseAddr("169.254.0.1")
+	vpcNextHop  = netip.MustParseAddr("169.254.0.2")
 
 	linkLocal = netip.MustParsePrefix("169.254.0.0/16")
 	broadcast = netip.MustParseAddr("255.255.255.255")
@@ -49,10 +49,10 @@ func RouterMAC(vpcID string) net.HardwareAddr { return derivedMAC(vpcID, "router
 // GatewayLink is the name of the device that connects a VPC's namespace to the host, and thereby to the internet.
 const GatewayLink = "gw"
 
-var prefixForm = regexp.MustCompile(`^[a-z]([a-z0-9-]{0,14}[a-z0-9])?$`)
+var prefixPattern = regexp.MustCompile(`^[a-z]([a-z0-9-]{0,14}[a-z0-9])?$`)
 
 // idPattern describes a valid resource ID in error messages.
-const idForm = "^[a-z]+-[0-9a-f]{8,17}$"
+const idPattern = "^[a-z]+-[0-9a-f]{8,17}$"
 
 // isID reports whether s matches idPattern. It avoids a regular expression, because it runs for every interface at
 // every change.
@@ -65,16 +65,16 @@ func isID(s string) bool {
 // Build computes the desired kernel state of a host. A VPC with invalid input is left unchanged and reported in
 // Warnings. An error means that the host cannot be planned at all.
 func Build(h Host) (Desired, error) {
-	h.Prefix = orDefault(h.Prefix)
-	if !prefixForm.MatchString(h.Prefix) {
-		return Desired{}, fmt.Errorf("invalid prefix %q: expected %s", h.Prefix, prefixForm)
+	h.Prefix = prefixOrDefault(h.Prefix)
+	if !prefixPattern.MatchString(h.Prefix) {
+		return Desired{}, fmt.Errorf("invalid prefix %q: expected %s", h.Prefix, prefixPattern)
 	}
 	if h.PublicPool.IsValid() && !h.PublicPool.Addr().Is4() {
 		return Desired{}, fmt.Errorf("public pool %s: expected IPv4", h.PublicPool)
 	}
 
 	h.MTU, h.TunnelPort = cmp.Or(h.MTU, 1500), cmp.Or(h.TunnelPort, TunnelPort)
-	d := Desired{Prefix: h.Prefix, Host: rootOf(h)}
+	d := Desired{Prefix: h.Prefix, Host: newHostNamespace(h)}
 
 	interfaces := 0
 	for _, v := range h.VPCs {
@@ -84,10 +84,10 @@ func Build(h Host) (Desired, error) {
 	var members []Remote
 	var vnis []int
 
-	spans := spanning(h.VPCs)
+	spans := multiHostVPCs(h.VPCs)
 	for _, v := range slices.SortedFunc(slices.Values(h.VPCs), func(a, b VPC) int { return cmp.Compare(a.ID, b.ID) }) {
 		n := newBuilder(h, v)
-		n.spans = spans[v.ID]
+		n.spansHosts = spans[v.ID]
 		if err := n.check(seen); err != nil {
 			// Without a valid ID, there is no namespace name to put into Keep.
 			if !isID(v.ID) {
@@ -96,8 +96,8 @@ func Build(h Host) (Desired, error) {
 
 			d.Keep = append(d.Keep, NamespaceName(h.Prefix, v.ID))
 			for _, i := range v.Interfaces {
-				if i.Boxed() {
-					d.Keep = append(d.Keep, NATName(h.Prefix, i.ID))
+				if i.HasServiceNamespace() {
+					d.Keep = append(d.Keep, ServiceNamespaceName(h.Prefix, i.ID))
 				}
 			}
 			d.Host.KeepLinks = append(d.Host.KeepLinks, GatewayName(h.Prefix, v.ID))
@@ -114,7 +114,7 @@ func Build(h Host) (Desired, error) {
 
 		n.build(&d.Host)
 		n.addVPNs(&d.Host)
-		d.NATs = append(d.NATs, n.nats...)
+		d.Services = append(d.Services, n.services...)
 		members = append(members, n.vpc.Remotes...)
 		for _, t := range n.out.Tunnels {
 			vnis = append(vnis, t.VNI)
@@ -124,14 +124,14 @@ func Build(h Host) (Desired, error) {
 	}
 
 	d.Peers = peerLinks(h, d.Namespaces)
-	finishNodes(&d)
+	completeBalancerNodes(&d)
 	for _, m := range members {
-		h.Members = append(h.Members, m.Host)
+		h.ClusterAddresses = append(h.ClusterAddresses, m.Host)
 	}
-	finishRoot(h, &d.Host)
-	finishRoot6(h, &d)
-	d.Host.guardTunnels(h, vnis, members)
-	d.Warnings = append(d.Warnings, unheard(h, members)...)
+	addHostRules(h, &d.Host)
+	addHostRules6(h, &d)
+	d.Host.addTunnelFilter(h, vnis, members)
+	d.Warnings = append(d.Warnings, tunnelPortWarnings(h, members)...)
 	return d, nil
 }
 
@@ -148,14 +148,14 @@ type claims map[claim]string
 
 // claim is a name or an address of some kind, such as "tap" or "public address".
 type claim struct {
-	what, name string
+	kind, name string
 	addr       netip.Addr
 }
 
-func (c claims) take(what, name, by string) error { return c.claim(claim{what: what, name: name}, by) }
+func (c claims) take(what, name, by string) error { return c.claim(claim{kind: what, name: name}, by) }
 
 func (c claims) takeAddr(what string, addr netip.Addr, by string) error {
-	return c.claim(claim{what: what, addr: addr}, by)
+	return c.claim(claim{kind: what, addr: addr}, by)
 }
 
 // claim records an owner for key. It returns an error if key already has an owner.
@@ -165,7 +165,7 @@ func (c claims) claim(key claim, by string) error {
 		if key.addr.IsValid() {
 			name = key.addr.String()
 		}
-		return fmt.Errorf("%s %s of %s is already used by %s", key.what, name, by, other)
+		return fmt.Errorf("%s %s of %s is already used by %s", key.kind, name, by, other)
 	}
 	c[key] = by
 	return nil
@@ -181,38 +181,38 @@ func (c claims) takeAll(what string, list []netip.Addr, by string) error {
 }
 
 // namespaceBuilder plans the namespace of one VPC, for one IP family.
-type nsBuilder struct {
-	host     Host
-	family   Family
-	vpc      VPC // during build, only the part for family (see VPC.view)
-	out      Namespace
-	members  map[string][]netip.Addr // the sorted addresses in each security group
-	nats     []NATBox
-	warnings []string
-	spans    bool // the VPC or a peered VPC has interfaces on other hosts
+type namespaceBuilder struct {
+	host       Host
+	family     Family
+	vpc        VPC // during build, only the part for family (see VPC.view)
+	out        Namespace
+	members    map[string][]netip.Addr // the sorted addresses in each security group
+	services   []ServiceNamespace
+	warnings   []string
+	spansHosts bool // the VPC or a peered VPC has interfaces on other hosts
 
 	// These values are cached, because they are needed for every interface.
-	taps    string // the names of all taps begin with this
-	router  net.HardwareAddr
-	loose   []Interface     // the local interfaces without SourceDestCheck
-	realmOf map[string]int  // the route realms of uncheckedInterfaces, by ID; see routedTo
-	grouped map[string]bool // the security groups that the input defines
-	peered  map[string]bool // the security groups that belong to peered VPCs
+	tapPrefix           string // the names of all taps begin with this
+	router              net.HardwareAddr
+	uncheckedInterfaces []Interface     // the local interfaces without SourceDestCheck
+	realmOf             map[string]int  // the route realms of uncheckedInterfaces, by ID; see routedTo
+	definedGroups       map[string]bool // the security groups that the input defines
+	peerGroups          map[string]bool // the security groups that belong to peered VPCs
 }
 
-func newBuilder(h Host, v VPC) *nsBuilder {
-	n := &nsBuilder{host: h, vpc: v.clone(), taps: TapPattern(h.Prefix), router: RouterMAC(v.ID), grouped: map[string]bool{}, peered: map[string]bool{}}
-	n.loose = n.vpc.unchecked()
+func newBuilder(h Host, v VPC) *namespaceBuilder {
+	n := &namespaceBuilder{host: h, vpc: v.clone(), tapPrefix: TapPattern(h.Prefix), router: RouterMAC(v.ID), definedGroups: map[string]bool{}, peerGroups: map[string]bool{}}
+	n.uncheckedInterfaces = n.vpc.unchecked()
 	for _, g := range n.vpc.Groups {
-		n.grouped[g.ID] = true
+		n.definedGroups[g.ID] = true
 		if g.VPC != "" && g.VPC != v.ID {
-			n.peered[g.ID] = true
+			n.peerGroups[g.ID] = true
 		}
 	}
 	return n
 }
 
-func (n *nsBuilder) warn(format string, args ...any) {
+func (n *namespaceBuilder) warn(format string, args ...any) {
 	n.warnings = append(n.warnings, n.vpc.ID+": "+fmt.Sprintf(format, args...))
 }
 
@@ -262,9 +262,9 @@ func (v VPC) subnetOf(a netip.Addr) (Subnet, bool) {
 
 // publicAddresses returns the interface's private addresses that have a working public address. That requires a route
 // from the subnet to a gateway.
-func (v VPC) public(i Interface) []PrivateAddress {
+func (v VPC) publicAddresses(i Interface) []PrivateAddress {
 	if v.family() == IPv6 {
-		return v.public6(i)
+		return v.publicAddresses6(i)
 	}
 	s, ok := v.subnet(i.SubnetID)
 	if !ok || !v.reachesInternet(s) {
@@ -275,7 +275,7 @@ func (v VPC) public(i Interface) []PrivateAddress {
 
 // publicOf returns the address under which a private address of the interface appears outside the VPC.
 func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
-	for _, a := range v.public(i) {
+	for _, a := range v.publicAddresses(i) {
 		if a.IP == private {
 			return a.Public, true
 		}
@@ -283,7 +283,7 @@ func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 	if containsAddr(v.routedPrefixes(i), private) {
 		return private, true
 	}
-	if shared, outside := v.sharedPrefixes(i); containsAddr(shared, private) {
+	if shared, outside := v.masqueradedPrefixes(i); containsAddr(shared, private) {
 		return outside, true
 	}
 	return netip.Addr{}, false
@@ -321,7 +321,7 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 
 	for g, addrs := range m {
 		slices.SortFunc(addrs, netip.Addr.Compare)
-		m[g] = slices.DeleteFunc(slices.Compact(addrs), func(a netip.Addr) bool { return !containsAddr(in[g], a) || v.ambiguous(g, a) })
+		m[g] = slices.DeleteFunc(slices.Compact(addrs), func(a netip.Addr) bool { return !containsAddr(in[g], a) || v.routedToOtherPeer(g, a) })
 	}
 	return m
 }
@@ -342,9 +342,9 @@ func (v VPC) groupBlocks() map[string][]netip.Prefix {
 // routedToOtherPeer reports whether the address of a member of a peered VPC's group is ambiguous. Two peers can use the
 // same addresses. If a subnet has a route to the group's VPC but routes this address elsewhere, the address does not
 // identify the member there.
-func (v VPC) ambiguous(group string, member netip.Addr) bool {
+func (v VPC) routedToOtherPeer(group string, member netip.Addr) bool {
 	p, other := v.peerOfGroup(group)
 	return other && slices.ContainsFunc(v.Subnets, func(s Subnet) bool {
-		return slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == p.ID }) && v.hop(s, member).ID != p.ID
+		return slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == p.ID }) && v.lookupRoute(s, member).ID != p.ID
 	})
 }

@@ -77,9 +77,9 @@ func TestGolden(t *testing.T) {
 		plan.Rule{ID: "sgr-9", Protocol: plan.ProtocolAll, CIDR: prefix("::/0")})
 	broken.VPCs = append(broken.VPCs, other)
 	beside := joined() // with other software's tunnels, a VPN, and Linux 5.15
-	beside.TunnelPort, beside.Uplinks, beside.GuestReach, beside.Unlocked = 8472, []string{"eth0", "wg0"}, []netip.Prefix{prefix("192.168.7.9/32")}, true
-	beside.Members = []netip.Addr{addr("192.168.7.1"), addr("192.168.7.2"), addr("192.168.7.3"), addr("192.168.8.1")}
-	beside.MixedTunnels = true
+	beside.TunnelPort, beside.Uplinks, beside.GuestReach, beside.NoLockedPorts = 8472, []string{"eth0", "wg0"}, []netip.Prefix{prefix("192.168.7.9/32")}, true
+	beside.ClusterAddresses = []netip.Addr{addr("192.168.7.1"), addr("192.168.7.2"), addr("192.168.7.3"), addr("192.168.8.1")}
+	beside.NoVNIMatch = true
 	for name, h := range map[string]plan.Host{
 		"beside": beside, "dual-stack": dualJoined(), "client-vpn": withClientVPN(),
 		"ipv6-routed": outsideShop(plan.Mode6Routed), "ipv6-lan": outsideShop(plan.Mode6LAN),
@@ -192,7 +192,7 @@ func TestNamesFit(t *testing.T) {
 				t.Errorf("tap %s", port.Name)
 			}
 		}
-		for _, tb := range append(append(n.Tables, n.Bridge...), d.Host.Tables...) {
+		for _, tb := range append(append(n.Tables, n.BridgeTables...), d.Host.Tables...) {
 			for _, c := range tb.Chains {
 				if len(c.Name) > 28 {
 					t.Errorf("chain %s", c.Name)

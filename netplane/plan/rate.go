@@ -49,7 +49,7 @@ func RateName(shaper string) string { return "up-" + shaper[max(0, len(shaper)-1
 func SharedRateName(shaper string) string { return "dn-" + shaper[max(0, len(shaper)-11):] }
 
 // markSharedRates sets SharesRate on the ports that share a bandwidth limit with another port.
-func share(ports []Port) {
+func markSharedRates(ports []Port) {
 	of := map[string]int{}
 	for _, p := range ports {
 		if p.Rate != (Rate{}) {
@@ -57,6 +57,6 @@ func share(ports []Port) {
 		}
 	}
 	for i := range ports {
-		ports[i].Shared = of[ports[i].Shaper] > 1
+		ports[i].SharesRate = of[ports[i].Shaper] > 1
 	}
 }

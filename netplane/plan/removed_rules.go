@@ -7,7 +7,7 @@ import (
 
 // RemovedRule is a rule that was removed from a security group. As on EC2, the connections that it admitted continue,
 // unless EC2 would not have tracked them (see RuleHistory.Allows).
-type LapsedRule struct {
+type RemovedRule struct {
 	Owner   string // the ID of the group that had the rule
 	Ingress bool
 	Rule    Rule
@@ -18,9 +18,9 @@ type LapsedRule struct {
 
 // RemovedRules returns the rules that were removed from a VPC's security groups between two of its states. It ignores
 // groups that are missing from now, because their rules were not removed: the local interfaces have left those groups.
-func Lapsed(was, now VPC) []LapsedRule {
-	var out []LapsedRule
-	var judges []judge // one for each IP family, created on first use
+func RemovedRules(was, now VPC) []RemovedRule {
+	var out []RemovedRule
+	var judges []evaluator // one for each IP family, created on first use
 	for i, old := range was.Groups {
 		if i >= len(now.Groups) || now.Groups[i].ID != old.ID { // search only if the group's index has changed
 			i = slices.IndexFunc(now.Groups, func(g Group) bool { return g.ID == old.ID })
@@ -39,16 +39,16 @@ func Lapsed(was, now VPC) []LapsedRule {
 
 			left := map[Rule]bool{}
 			for _, r := range side.now {
-				left[r.unnamed()] = true
+				left[r.withoutID()] = true
 			}
 			for _, r := range side.old {
-				if left[r.unnamed()] || r.check() != nil {
+				if left[r.withoutID()] || r.check() != nil {
 					continue
 				}
 				if judges == nil {
-					judges = []judge{newJudge(was.view(IPv4)), newJudge(was.view(IPv6))}
+					judges = []evaluator{newEvaluator(was.view(IPv4)), newEvaluator(was.view(IPv6))}
 				}
-				out = append(out, LapsedRule{Owner: old.ID, Ingress: side.ingress, Rule: r.unnamed(), Peers: was.peersOf(r, judges)})
+				out = append(out, RemovedRule{Owner: old.ID, Ingress: side.ingress, Rule: r.withoutID(), Peers: was.peersOf(r, judges)})
 			}
 		}
 	}
@@ -56,24 +56,24 @@ func Lapsed(was, now VPC) []LapsedRule {
 }
 
 // Restored reports whether the group has the rule again, possibly under another ID.
-func (l LapsedRule) Restored(v VPC) bool {
+func (l RemovedRule) Restored(v VPC) bool {
 	return slices.ContainsFunc(v.Groups, func(g Group) bool {
 		rules := g.Egress
 		if l.Ingress {
 			rules = g.Ingress
 		}
-		return g.ID == l.Owner && slices.ContainsFunc(rules, func(r Rule) bool { return r.unnamed() == l.Rule })
+		return g.ID == l.Owner && slices.ContainsFunc(rules, func(r Rule) bool { return r.withoutID() == l.Rule })
 	})
 }
 
 // withoutID returns the rule without its ID, so that a rule and an identical replacement compare as equal.
-func (r Rule) unnamed() Rule {
+func (r Rule) withoutID() Rule {
 	r.ID = ""
 	return r
 }
 
 // peersOf returns the addresses in the group or prefix list that a rule refers to.
-func (v VPC) peersOf(r Rule, judges []judge) []netip.Prefix {
+func (v VPC) peersOf(r Rule, judges []evaluator) []netip.Prefix {
 	if r.PrefixList != "" {
 		return slices.Clone(v.prefixes(r.PrefixList))
 	}
@@ -81,7 +81,7 @@ func (v VPC) peersOf(r Rule, judges []judge) []netip.Prefix {
 	var out []netip.Prefix
 	for _, j := range judges {
 		for _, a := range j.members[r.Group] {
-			out = append(out, host32(a))
+			out = append(out, hostPrefix(a))
 		}
 		out = append(out, j.delegated[r.Group]...)
 	}
@@ -90,45 +90,45 @@ func (v VPC) peersOf(r Rule, judges []judge) []netip.Prefix {
 
 // RuleHistory evaluates connections against both the current and the removed rules. It decides whether a connection
 // that the current rules deny may continue.
-type Past struct {
-	judge func(Flow) judge
-	rules []LapsedRule
-	used  []bool // for each of rules, whether a connection still depends on it
-	hits  []int  // the indexes of the rules that the current flow has matched
-	loose bool   // the current flow has matched a rule under which EC2 would not track it
+type RuleHistory struct {
+	evaluatorFor func(Flow) evaluator
+	rules        []RemovedRule
+	used         []bool // for each of rules, whether a connection still depends on it
+	hits         []int  // the indexes of the rules that the current flow has matched
+	untrackedHit bool   // the current flow has matched a rule under which EC2 would not track it
 }
 
 // NewRuleHistory returns the RuleHistory of a VPC with the given removed rules.
-func NewPast(v VPC, rules []LapsedRule) *Past {
-	return &Past{judge: judgesOf(v), rules: rules, used: make([]bool, len(rules))}
+func NewRuleHistory(v VPC, rules []RemovedRule) *RuleHistory {
+	return &RuleHistory{evaluatorFor: evaluatorsFor(v), rules: rules, used: make([]bool, len(rules))}
 }
 
 // Allows reports whether the flow would be allowed if no rule had been removed, and whether EC2 would track it. EC2
 // does not track a TCP or UDP flow if one rule allows it for all addresses and another rule allows all replies. Such a
 // flow ends when its rule is removed.
-func (p *Past) Allows(f Flow) (allowed, tracked bool) {
+func (p *RuleHistory) Allows(f Flow) (allowed, tracked bool) {
 	if len(p.rules) == 0 {
 		return false, false
 	}
 
-	p.hits, p.loose = p.hits[:0], false
-	j := p.judge(f)
-	j.past = p
+	p.hits, p.untrackedHit = p.hits[:0], false
+	j := p.evaluatorFor(f)
+	j.removed = p
 	if !j.allows().Allowed {
 		return false, false
 	}
 
-	if !p.loose {
+	if !p.untrackedHit {
 		for _, n := range p.hits {
 			p.used[n] = true
 		}
 	}
-	return true, !p.loose
+	return true, !p.untrackedHit
 }
 
 // Used returns the removed rules on which a tracked flow depends. The caller can forget the other rules.
-func (p *Past) Used() []LapsedRule {
-	var out []LapsedRule
+func (p *RuleHistory) Used() []RemovedRule {
+	var out []RemovedRule
 	for n, r := range p.rules {
 		if p.used[n] {
 			out = append(out, r)
@@ -139,11 +139,11 @@ func (p *Past) Used() []LapsedRule {
 
 // allowingRule describes a removed rule of the interface's groups that allows j's flow, and records the match. It
 // returns "" if there is none.
-func (p *Past) rule(j judge, i Interface, peer netip.Addr, ingress bool) string {
+func (p *RuleHistory) allowingRule(j evaluator, i Interface, peer netip.Addr, ingress bool) string {
 	for n, l := range p.rules {
-		if l.Ingress == ingress && slices.Contains(i.Groups, l.Owner) && p.matches(j, l, peer) && j.bound(l.Rule, i) {
+		if l.Ingress == ingress && slices.Contains(i.Groups, l.Owner) && p.matches(j, l, peer) && j.reachesRuleGroup(l.Rule, i) {
 			p.hits = append(p.hits, n)
-			p.loose = p.loose || p.untracked(j, i, peer, ingress)
+			p.untrackedHit = p.untrackedHit || p.untracked(j, i, peer, ingress)
 			return "a rule that " + l.Owner + " had"
 		}
 	}
@@ -152,10 +152,10 @@ func (p *Past) rule(j judge, i Interface, peer netip.Addr, ingress bool) string 
 
 // matches reports whether a removed rule covers the flow. If the rule's group or prefix list is no longer known, it
 // uses the saved Peers.
-func (p *Past) matches(j judge, l LapsedRule, peer netip.Addr) bool {
+func (p *RuleHistory) matches(j evaluator, l RemovedRule, peer netip.Addr) bool {
 	r := l.Rule
 	_, known := j.members[r.Group]
-	if (r.Group != "" && !known) || (r.PrefixList != "" && !slices.ContainsFunc(j.v.PrefixLists, func(o PrefixList) bool { return o.ID == r.PrefixList })) {
+	if (r.Group != "" && !known) || (r.PrefixList != "" && !slices.ContainsFunc(j.vpc.PrefixLists, func(o PrefixList) bool { return o.ID == r.PrefixList })) {
 		if !containsAddr(l.Peers, peer) && !j.forwardedBy(r.Group, peer) {
 			return false
 		}
@@ -166,7 +166,7 @@ func (p *Past) matches(j judge, l LapsedRule, peer netip.Addr) bool {
 
 // untracked reports whether EC2 would leave the flow untracked. That is so if the interface's rules allow the flow for
 // all addresses, and allow all ports of its protocol in the other direction.
-func (p *Past) untracked(j judge, i Interface, peer netip.Addr, ingress bool) bool {
+func (p *RuleHistory) untracked(j evaluator, i Interface, peer netip.Addr, ingress bool) bool {
 	if j.flow.Protocol != ProtocolTCP && j.flow.Protocol != ProtocolUDP {
 		return false
 	}
@@ -175,12 +175,12 @@ func (p *Past) untracked(j judge, i Interface, peer netip.Addr, ingress bool) bo
 	back := func(r Rule) bool {
 		return open(r) && (r.Protocol == ProtocolAll || (r.Protocol == j.flow.Protocol && r.allPorts()))
 	}
-	return p.any(j, i, ingress, there) && p.any(j, i, !ingress, back)
+	return p.hasRule(j, i, ingress, there) && p.hasRule(j, i, !ingress, back)
 }
 
 // hasRule reports whether a current or removed rule of the interface's groups satisfies the predicate is.
-func (p *Past) any(j judge, i Interface, ingress bool, is func(Rule) bool) bool {
-	for _, g := range j.v.Groups {
+func (p *RuleHistory) hasRule(j evaluator, i Interface, ingress bool, is func(Rule) bool) bool {
+	for _, g := range j.vpc.Groups {
 		rules := g.Egress
 		if ingress {
 			rules = g.Ingress
@@ -189,15 +189,15 @@ func (p *Past) any(j judge, i Interface, ingress bool, is func(Rule) bool) bool 
 			return true
 		}
 	}
-	return slices.ContainsFunc(p.rules, func(l LapsedRule) bool {
+	return slices.ContainsFunc(p.rules, func(l RemovedRule) bool {
 		return l.Ingress == ingress && slices.Contains(i.Groups, l.Owner) && is(l.Rule)
 	})
 }
 
 // LocalInterfaces returns the IDs of the flow's source and destination interfaces. An ID is "" if that end is not on
 // this host.
-func (v VPC) Ends(f Flow) [2]string {
-	j := judge{v: v}
+func (v VPC) LocalInterfaces(f Flow) [2]string {
+	j := evaluator{vpc: v}
 	src, _ := j.byAddress(f.Src)
 	dst, _ := j.byAddress(f.Dst)
 	return [2]string{src.ID, dst.ID}

@@ -15,30 +15,30 @@ const setResets = "resets"
 const replyKey = "src,dst,dst"
 
 // resetsOfSources returns the name of the set of resets that may return to a connection's source.
-func (n *nsBuilder) resetsOfSources() string { return n.family.set(setResets) }
+func (n *namespaceBuilder) resetsOfSources() string { return n.family.set(setResets) }
 
 // resetsOf returns the name of the set of resets that may pass a router.
-func (n *nsBuilder) resetsOf(router Interface) string {
-	return n.family.set(setResets + "-" + tail(router.ID, 17))
+func (n *namespaceBuilder) resetsOf(router Interface) string {
+	return n.family.set(setResets + "-" + idSuffix(router.ID, 17))
 }
 
 // expiringSets returns the ipsets whose members expire. The sets for resets are needed only if the VPC has a router or
 // a NAT gateway.
-func (n *nsBuilder) recentSets() []Set {
-	out := []Set{{Name: EndedSet(n.family), Type: SetRecent, Family: n.family}}
-	if !n.vpc.hasDetours() {
+func (n *namespaceBuilder) expiringSets() []Set {
+	out := []Set{{Name: EndedSet(n.family), Type: SetExpiring, Family: n.family}}
+	if !n.vpc.hasMiddleboxes() {
 		return out
 	}
 
-	out = append(out, Set{Name: n.resetsOfSources(), Type: SetRecent, Family: n.family})
+	out = append(out, Set{Name: n.resetsOfSources(), Type: SetExpiring, Family: n.family})
 	for _, r := range n.routers() {
-		out = append(out, Set{Name: n.resetsOf(r), Type: SetRecent, Family: n.family})
+		out = append(out, Set{Name: n.resetsOf(r), Type: SetExpiring, Family: n.family})
 	}
 	return out
 }
 
 // resetRules add a reset to the set of each interface that has admitted its connection.
-func (n *nsBuilder) resetRules() []string {
+func (n *namespaceBuilder) resetRules() []string {
 	remember := func(label int, set string) string {
 		return fmt.Sprintf("%s -j SET --add-set %s %s --exist", hasLabel(label), set, replyKey)
 	}
@@ -52,6 +52,6 @@ func (n *nsBuilder) resetRules() []string {
 }
 
 // matchRecordedReset returns the iptables match for a reset that resetRules has added to a set.
-func isRemembered(set string) string {
+func matchRecordedReset(set string) string {
 	return fmt.Sprintf("%s -m set --match-set %s %s", isReset, set, replyKey)
 }

@@ -7,31 +7,31 @@ import "slices"
 // So only the interfaces that have admitted it are checked. The labels in its State say which interfaces those are.
 
 // stillAllowed decides whether a connection keeps its entry in the kernel's connection tracker (conntrack).
-func (j judge) stillAllowed() Verdict {
+func (j evaluator) stillAllowed() Verdict {
 	f := j.flow
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
 
 	// Check the route only if the source has sent through this entry. A guest that has just migrated here has no labels
 	// yet.
-	sentHere := srcHere && (f.State.holds(labelSource) || f.State.has(labelSourceMidstream))
+	sentHere := srcHere && (f.State.admittedBy(labelSource) || f.State.has(labelSourceMidstream))
 	if sentHere && !f.State.has(labelBridged) {
-		if reason := j.rerouted(src); reason != "" {
-			return no("%s", reason)
+		if reason := j.routeConflict(src); reason != "" {
+			return deny("%s", reason)
 		}
 	}
-	if srcHere && f.State.holds(labelSource) {
+	if srcHere && f.State.admittedBy(labelSource) {
 		if ok, reason := j.egress(src, true); !ok {
-			return no("%s", reason)
+			return deny("%s", reason)
 		}
 	}
 
-	if dstHere && f.State.holds(labelDestination) {
+	if dstHere && f.State.admittedBy(labelDestination) {
 		if v := j.ingress(dst, true); !v.Allowed {
 			return v
 		}
-		if s, _ := j.v.subnet(dst.SubnetID); f.Dst.Is6() && j.v.hop(s, f.Src).ID == TargetEgressOnly {
-			return no("%s no longer admits connections from outside", s.ID)
+		if s, _ := j.vpc.subnet(dst.SubnetID); f.Dst.Is6() && j.vpc.lookupRoute(s, f.Src).ID == TargetEgressOnly {
+			return deny("%s no longer admits connections from outside", s.ID)
 		}
 	}
 
@@ -40,28 +40,28 @@ func (j judge) stillAllowed() Verdict {
 	// removed.
 	oneWay := f.Protocol == ProtocolTCP && f.Unanswered && f.State.has(labelPartial)
 	if oneWay && !srcHere && (dstHere || j.endIsGone(labelDestination)) {
-		return no("its destination may have changed")
+		return deny("its destination may have changed")
 	}
 
 	// If a router sees only the replies, the entry has the wrong direction, which causes the same problem. Removing it
 	// is harmless, because the next segment creates it again.
 	if oneWay && !f.Handshake {
-		return no("it has neither a beginning nor an answer")
+		return deny("it has neither a beginning nor an answer")
 	}
 
-	if !srcHere && !dstHere && !slices.ContainsFunc(j.v.unchecked(), j.mayCarry) {
-		return no("no interface on this host carries it")
+	if !srcHere && !dstHere && !slices.ContainsFunc(j.vpc.unchecked(), j.mayCarry) {
+		return deny("no interface on this host carries it")
 	}
-	return yes("its interfaces on this host still allow it")
+	return allow("its interfaces on this host still allow it")
 }
 
 // routeConflict returns the reason why a connection's address translation no longer fits its source's route, or "" if
 // it still fits. Conntrack cannot change the translation of an open connection, so such a connection must end.
-func (j judge) rerouted(src Interface) string {
+func (j evaluator) routeConflict(src Interface) string {
 	f := j.flow
-	s, _ := j.v.subnet(src.SubnetID)
-	leaves := !s.CIDR.Contains(f.Dst) && j.v.hop(s, f.Dst).Kind == HopInternet
-	public, hasPublic := j.v.publicOf(src, f.Src)
+	s, _ := j.vpc.subnet(src.SubnetID)
+	leaves := !s.CIDR.Contains(f.Dst) && j.vpc.lookupRoute(s, f.Dst).Kind == HopInternet
+	public, hasPublic := j.vpc.publicOf(src, f.Src)
 
 	switch {
 	case f.NATSrc.IsValid() && !leaves:
@@ -73,28 +73,28 @@ func (j judge) rerouted(src Interface) string {
 }
 
 // mayCarry reports whether a router or a NAT gateway may be forwarding the connection.
-func (j judge) mayCarry(i Interface) bool {
-	return i.NAT || j.flow.State.unlabelled() || len(j.flow.State.among(labelsOf(i))) > 0
+func (j evaluator) mayCarry(i Interface) bool {
+	return i.NAT || j.flow.State.unlabelled() || len(j.flow.State.presentLabels(labelsOf(i))) > 0
 }
 
 // DeniedByGroups reports whether the security groups of a local source or destination forbid a connection. This tells a
 // forbidden connection from one that lost its entry only because an end moved. The packets of the latter may still
 // cross this host.
-func (p *Past) DeniedByGroups(f Flow) bool {
-	j := p.judge(f)
+func (p *RuleHistory) DeniedByGroups(f Flow) bool {
+	j := p.evaluatorFor(f)
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
 
 	sends := srcHere && !src.NAT && !f.Via.IsValid()
-	return (sends && j.anyRule(src, f.Dst, false) == "") || (dstHere && j.anyRule(dst, f.Src, true) == "")
+	return (sends && j.allowingRule(src, f.Dst, false) == "") || (dstHere && j.allowingRule(dst, f.Src, true) == "")
 }
 
 // Remaining returns the labels that a connection keeps after a change. A router loses its labels if it has left this
 // host, or if its groups no longer allow the connection. An address that no interface has loses its label, because its
 // next owner would otherwise inherit the connection.
-func (p *Past) Remaining(f Flow) State {
-	j := p.judge(f)
-	if !j.detours || f.State.unlabelled() {
+func (p *RuleHistory) Remaining(f Flow) State {
+	j := p.evaluatorFor(f)
+	if !j.middleboxes || f.State.unlabelled() {
 		return f.State
 	}
 
@@ -105,7 +105,7 @@ func (p *Past) Remaining(f Flow) State {
 		}
 	}
 
-	for _, r := range filtered(j.v.Interfaces, Interface.isRouter) {
+	for _, r := range filtered(j.vpc.Interfaces, Interface.isRouter) {
 		labels := labelsOf(r)
 		if f.State.has(labels.received) && p.routerAllows(j, r, true) {
 			kept = kept.with(labels.received)
@@ -123,7 +123,7 @@ func (p *Past) Remaining(f Flow) State {
 
 // endIsGone reports whether label is that of the source or destination, and that end's address is in the VPC but
 // belongs to no interface.
-func (j judge) endIsGone(label int) bool {
+func (j evaluator) endIsGone(label int) bool {
 	address := j.flow.Src
 	switch label {
 	case labelSource:
@@ -134,19 +134,19 @@ func (j judge) endIsGone(label int) bool {
 	}
 
 	_, here := j.byAddress(address)
-	return j.v.contains(address) && !here && !j.remote(address)
+	return j.vpc.contains(address) && !here && !j.isRemote(address)
 }
 
 // routerAllows reports whether a router's ingress or egress rules allow the flow. Removed rules count too, if EC2 would
 // have tracked the connection under them.
-func (p *Past) routerAllows(j judge, router Interface, ingress bool) bool {
+func (p *RuleHistory) routerAllows(j evaluator, router Interface, ingress bool) bool {
 	peer := j.flow.Dst
 	if ingress {
 		peer = j.flow.Src
 	}
 
-	p.hits, p.loose, j.past = p.hits[:0], false, p
-	if j.anyRule(router, peer, ingress) == "" || p.loose {
+	p.hits, p.untrackedHit, j.removed = p.hits[:0], false, p
+	if j.allowingRule(router, peer, ingress) == "" || p.untrackedHit {
 		return false
 	}
 

@@ -9,9 +9,9 @@ import (
 )
 
 // newHostNamespace returns the plan of the host's own namespace before any VPC is added.
-func rootOf(h Host) HostNamespace {
+func newHostNamespace(h Host) HostNamespace {
 	return HostNamespace{
-		LinkPattern: tag(h.Prefix) + "-",
+		LinkPattern: linkTag(h.Prefix) + "-",
 		TapPattern:  TapPattern(h.Prefix),
 		ChainPrefix: strings.ToUpper(h.Prefix) + "-",
 	}
@@ -19,7 +19,7 @@ func rootOf(h Host) HostNamespace {
 
 // addHostRules makes the host forward IPv4 between its VPCs and the outside, and protects the host's own services and
 // networks from guests. It changes nothing if no VPC has a link to the host.
-func finishRoot(h Host, r *HostNamespace) {
+func addHostRules(h Host, r *HostNamespace) {
 	if len(r.Links)+len(r.KeepLinks) == 0 {
 		return
 	}
@@ -86,14 +86,14 @@ func finishRoot(h Host, r *HostNamespace) {
 
 	// A routed pool needs no masquerading, and its addresses on other hosts are reached through the router.
 	if h.PublicPool.IsValid() && !h.PoolRouted {
-		finishPool(h, r)
+		addPoolRules(h, r)
 	}
 }
 
 // memberChain returns the chain that drops packets for the cluster's own machines.
 func (r *HostNamespace) memberChain(h Host) Chain {
 	c := Chain{Name: r.ChainPrefix + "MEMBERS"}
-	for _, p := range merge(h.Members) {
+	for _, p := range aggregateAddresses(h.ClusterAddresses) {
 		c.Rules = append(c.Rules, fmt.Sprintf("-d %s -j DROP", p))
 	}
 	return c
@@ -101,11 +101,11 @@ func (r *HostNamespace) memberChain(h Host) Chain {
 
 // aggregateAddresses returns the fewest prefixes that contain exactly the given IPv4 addresses. Machines often have
 // consecutive addresses, so this saves rules.
-func merge(all []netip.Addr) []netip.Prefix {
+func aggregateAddresses(all []netip.Addr) []netip.Prefix {
 	have := map[netip.Prefix]bool{}
 	for _, a := range all {
 		if a.Is4() {
-			have[host32(a)] = true
+			have[hostPrefix(a)] = true
 		}
 	}
 
@@ -132,7 +132,7 @@ func merge(all []netip.Addr) []netip.Prefix {
 // addPoolRules connects a public pool for which the site's routers have no route. Outbound packets are masqueraded,
 // which means that they leave with the host's address. If the pool is part of a LAN, the host instead answers ARP for
 // its guests' addresses on that LAN.
-func finishPool(h Host, r *HostNamespace) {
+func addPoolRules(h Host, r *HostNamespace) {
 	pool, ours := h.PublicPool.Masked(), r.LinkPattern+"+"
 	masquerade := []string{fmt.Sprintf("-s %s ! -d %s ! -o %s -j MASQUERADE", pool, pool, ours)}
 

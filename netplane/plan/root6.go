@@ -22,18 +22,18 @@ type HostIPv6 struct {
 }
 
 // enabled reports whether guests can currently reach the outside over IPv6.
-func (o Outside6) open() bool {
+func (o Outside6) enabled() bool {
 	return o.Mode == Mode6Routed || (o.Mode == Mode6LAN && o.LANPrefix.Addr().Is6() && o.LANPrefix.Bits() == 64 && o.LANLink != "")
 }
 
 // OutsideAddress returns the address under which a guest's address appears outside. It is invalid if there is none.
-func (o Outside6) Of(a netip.Addr) netip.Addr {
+func (o Outside6) OutsideAddress(a netip.Addr) netip.Addr {
 	if o.Mode == Mode6Routed {
 		return a
 	}
 
 	id, known := o.LANIDs[a]
-	if !known || !o.open() {
+	if !known || !o.enabled() {
 		return netip.Addr{}
 	}
 	b := o.LANPrefix.Addr().As16()
@@ -43,7 +43,7 @@ func (o Outside6) Of(a netip.Addr) netip.Addr {
 
 // addHostRules6 plans the host's IPv6 firewall. It includes the VPCs that are left unchanged because of invalid input,
 // since their links still exist.
-func finishRoot6(h Host, d *Desired) {
+func addHostRules6(h Host, d *Desired) {
 	var vpcs []VPC
 	for _, n := range d.Namespaces {
 		vpcs = append(vpcs, n.VPC)
@@ -55,11 +55,11 @@ func finishRoot6(h Host, d *Desired) {
 	}
 
 	slices.SortFunc(vpcs, func(a, b VPC) int { return strings.Compare(a.ID, b.ID) })
-	d.Host.wall6(h, vpcs)
+	d.Host.addFirewall6(h, vpcs)
 }
 
 // addFirewall6 plans the host's side of the VPCs' IPv6 gateways: its ip6tables chains and proxy entries.
-func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
+func (r *HostNamespace) addFirewall6(h Host, vpcs []VPC) {
 	o, ours := h.Outside6, r.LinkPattern+"+"
 
 	// The chain SOURCES lets each VPC send only from its own blocks, or from the LAN's prefix if addresses are
@@ -70,7 +70,7 @@ func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 		blocks = append(blocks, o.Pool.Masked())
 	}
 	for _, v := range vpcs {
-		if !v.gateway6.open() {
+		if !v.gateway6.enabled() {
 			continue
 		}
 
@@ -103,7 +103,7 @@ func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 		// Guests cannot connect to the host. Neighbour discovery needs no exception, because both ends of a link know
 		// each other's MAC.
 		{Name: r.ChainPrefix + "INPUT", Rules: []string{replies, fmt.Sprintf("-i %s -j DROP", ours)}},
-		{Name: r.ChainPrefix + "MEMBERS", Rules: memberRules6(h.Members)},
+		{Name: r.ChainPrefix + "MEMBERS", Rules: memberRules6(h.ClusterAddresses)},
 		sources,
 	}}}
 	r.IPv6.Jumps = []Jump{{"filter", "FORWARD", r.ChainPrefix + "FORWARD"}, {"filter", "INPUT", r.ChainPrefix + "INPUT"}}
@@ -113,7 +113,7 @@ func (r *HostNamespace) wall6(h Host, vpcs []VPC) {
 func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 	x.ProxyLink = o.LANLink
 	for _, i := range v.Interfaces {
-		for _, a := range v.public6(i) {
+		for _, a := range v.publicAddresses6(i) {
 			x.Proxies = append(x.Proxies, a.Public)
 		}
 	}

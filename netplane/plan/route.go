@@ -33,7 +33,7 @@ type Hop struct {
 
 // lookupRoute returns where a subnet's route table sends packets for an address. The longest matching prefix wins. An
 // explicit route wins over the VPC's local route of the same length.
-func (v VPC) hop(s Subnet, to netip.Addr) Hop {
+func (v VPC) lookupRoute(s Subnet, to netip.Addr) Hop {
 	var best Hop
 	for _, c := range v.CIDRs {
 		if c.Contains(to) {
@@ -50,7 +50,7 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 			continue
 		}
 		matched, static = true, true
-		best = v.target(r)
+		best = v.resolveTarget(r)
 	}
 
 	// A route to an interface with SourceDestCheck drops packets, except those for the interface's own addresses.
@@ -62,10 +62,10 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 
 // resolveTarget returns the next hop of a route. Its Kind is HopNone if the target is missing or cannot receive the
 // packets.
-func (v VPC) target(r SubnetRoute) Hop {
+func (v VPC) resolveTarget(r SubnetRoute) Hop {
 	h := Hop{HopNone, r.Target, r.To.Masked()}
 	switch {
-	case r.Target == TargetInternet && v.InternetGateway, v.gateway6.takes(r):
+	case r.Target == TargetInternet && v.InternetGateway, v.gateway6.isTargetOf(r):
 		h.Kind = HopInternet
 	case strings.HasPrefix(r.Target, "eni-"):
 		if _, _, ok := v.nextHop(r.Target); ok {
@@ -84,7 +84,7 @@ func (v VPC) target(r SubnetRoute) Hop {
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	via := func(private netip.Addr, mac net.HardwareAddr) netip.Addr {
 		if v.family() == IPv6 {
-			return hopOf(mac)
+			return linkLocalOf(mac)
 		}
 		return private
 	}
@@ -104,7 +104,7 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 
 // RouteTable returns the number of a subnet's kernel routing table in its VPC's namespace.
 func RouteTable(subnetID string) int {
-	n, _ := strconv.ParseUint(tail(subnetID, 7), 16, 32)
+	n, _ := strconv.ParseUint(idSuffix(subnetID, 7), 16, 32)
 	return 1<<28 | int(n)
 }
 
@@ -114,7 +114,7 @@ const realmElsewhere = 1
 // realms assigns a realm to each local router and NAT gateway, by interface ID. A realm is a 16-bit tag on a route that
 // firewall rules can match. It tells them which interface will receive a packet, which the destination address does
 // not.
-func (n *nsBuilder) realms() map[string]int {
+func (n *namespaceBuilder) realms() map[string]int {
 	out, taken := map[string]int{}, map[int]bool{}
 	for _, i := range n.unchecked() {
 		sum := sha256.Sum256([]byte(i.ID))
@@ -129,7 +129,7 @@ func (n *nsBuilder) realms() map[string]int {
 
 // buildRoutes gives each subnet its own kernel routing table, which applies to the packets that arrive from the
 // subnet's bridge.
-func (n *nsBuilder) buildRoutes() {
+func (n *namespaceBuilder) buildRoutes() {
 	realms := n.realms()
 	for _, s := range n.vpc.Subnets {
 		table := RouteTable(s.ID)
@@ -147,7 +147,7 @@ func (n *nsBuilder) buildRoutes() {
 			// Mica routes IPv6 even within a subnet, but the subnet's route table must not apply to that traffic.
 			ownSubnet := n.family == IPv6 && s.CIDR.Contains(r.To.Addr()) && r.To.Bits() >= s.CIDR.Bits()
 			if r.To.IsValid() && !r.To.Addr().Is4In6() && !ownSubnet {
-				add(n.route(n.vpc.target(r), realms))
+				add(n.route(n.vpc.resolveTarget(r), realms))
 			}
 		}
 		for _, r := range n.routesToChecked(s) {
@@ -156,7 +156,7 @@ func (n *nsBuilder) buildRoutes() {
 
 		// The local routes lead to the subnets' bridges.
 		for _, o := range n.vpc.Subnets {
-			switch local := n.vpc.hop(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
+			switch local := n.vpc.lookupRoute(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
 				add(Route{To: o.CIDR.Masked(), Link: BridgeName(o.ID)})
 			case n.family == IPv6 && (local || o.ID == s.ID): // continue in the main table, which also has the delegated prefixes
@@ -178,7 +178,7 @@ func (n *nsBuilder) buildRoutes() {
 
 // routesToChecked returns routes for the own addresses of interfaces that are a route's target but have
 // SourceDestCheck. A route to such an interface drops all other packets.
-func (n *nsBuilder) routesToChecked(s Subnet) (out []Route) {
+func (n *namespaceBuilder) routesToChecked(s Subnet) (out []Route) {
 	for _, r := range s.Routes {
 		if !strings.HasPrefix(r.Target, "eni-") {
 			continue
@@ -191,7 +191,7 @@ func (n *nsBuilder) routesToChecked(s Subnet) (out []Route) {
 		target := n.vpc.Interfaces[at]
 		for _, own := range target.ownBlocks() {
 			switch {
-			case n.vpc.hop(s, own.Addr()).ID != target.ID:
+			case n.vpc.lookupRoute(s, own.Addr()).ID != target.ID:
 			case n.family == IPv6:
 				out = append(out, Route{To: own, Throw: true})
 			default:
@@ -203,11 +203,11 @@ func (n *nsBuilder) routesToChecked(s Subnet) (out []Route) {
 }
 
 // route converts a Hop to a kernel route.
-func (n *nsBuilder) route(h Hop, realms map[string]int) Route {
+func (n *namespaceBuilder) route(h Hop, realms map[string]int) Route {
 	r := Route{To: h.Route}
 	switch h.Kind {
 	case HopInternet:
-		r.Via, r.Link = [...]netip.Addr{IPv4: hostHop, IPv6: hostHop6}[n.family], GatewayLink
+		r.Via, r.Link = [...]netip.Addr{IPv4: hostNextHop, IPv6: hostNextHop6}[n.family], GatewayLink
 	case HopInterface:
 		via, subnet, _ := n.vpc.nextHop(h.ID)
 		r.Via, r.Link = via, BridgeName(subnet)
@@ -215,7 +215,7 @@ func (n *nsBuilder) route(h Hop, realms map[string]int) Route {
 			r.Realm = cmp.Or(realms[h.ID], realmElsewhere)
 		}
 	case HopPeering:
-		r.Via, r.Link = n.peerHop(), PeeringName(h.ID)
+		r.Via, r.Link = n.peerNextHop(), PeeringName(h.ID)
 	default:
 		r.Blackhole = true
 	}

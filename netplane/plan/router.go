@@ -13,10 +13,12 @@ import (
 func (i Interface) isRouter() bool { return !i.SourceDestCheck && !i.NAT }
 
 // routers returns the routers on this host.
-func (n *nsBuilder) routers() []Interface { return filtered(n.loose, Interface.isRouter) }
+func (n *namespaceBuilder) routers() []Interface {
+	return filtered(n.uncheckedInterfaces, Interface.isRouter)
+}
 
 // unchecked returns the routers and NAT gateways on this host.
-func (n *nsBuilder) unchecked() []Interface { return n.loose }
+func (n *namespaceBuilder) unchecked() []Interface { return n.uncheckedInterfaces }
 
 func (v VPC) unchecked() []Interface {
 	var out []Interface
@@ -30,7 +32,7 @@ func (v VPC) unchecked() []Interface {
 
 // hasMiddleboxes reports whether the VPC has a router or a NAT gateway on any host. Only then can an interface send
 // from another's address, or a packet cross a host twice.
-func (v VPC) hasDetours() bool {
+func (v VPC) hasMiddleboxes() bool {
 	return slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return !i.SourceDestCheck }) ||
 		v.anyRemote(Remote.forwards)
 }
@@ -38,7 +40,7 @@ func (v VPC) hasDetours() bool {
 func (r Remote) forwards() bool { return r.Router || r.NAT }
 
 func (v VPC) anyRemote(is func(Remote) bool) bool {
-	return slices.ContainsFunc(v.Remotes, is) || slices.ContainsFunc(v.skipped, is)
+	return slices.ContainsFunc(v.Remotes, is) || slices.ContainsFunc(v.skippedForwarders, is)
 }
 
 // hasRouter reports whether any host has a router in a subnet.
@@ -48,22 +50,24 @@ func (v VPC) hasRouter(s Subnet) bool {
 }
 
 // fromChain returns the name of the chain for the packets that a router or NAT gateway sends.
-func fromChain(i Interface) string { return "from-" + tail(i.ID, 17) }
+func fromChain(i Interface) string { return "from-" + idSuffix(i.ID, 17) }
 
 // toChain returns the name of the chain for the packets that a router or NAT gateway receives.
-func toChain(i Interface) string { return "to-" + tail(i.ID, 17) }
+func toChain(i Interface) string { return "to-" + idSuffix(i.ID, 17) }
 
 // fromInterface matches the packets that an interface sends.
-func (n *nsBuilder) fromInterface(i Interface) string { return "-m physdev --physdev-in " + n.tap(i) }
+func (n *namespaceBuilder) fromInterface(i Interface) string {
+	return "-m physdev --physdev-in " + n.tap(i)
+}
 
 // toInterface returns the matches for bridged and for routed packets to a router or a NAT gateway.
-func (n *nsBuilder) toInterface(i Interface) []string {
+func (n *namespaceBuilder) toInterface(i Interface) []string {
 	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.routedTo(i)}
 }
 
 // routedTo matches the packets that are routed to a router or a NAT gateway. The firewall sees a routed packet before
 // its bridge port is chosen. So the match uses the route's realm, a tag that identifies the next hop.
-func (n *nsBuilder) routedTo(i Interface) string {
+func (n *namespaceBuilder) routedTo(i Interface) string {
 	if n.realmOf == nil {
 		n.realmOf = n.realms()
 	}
@@ -72,7 +76,7 @@ func (n *nsBuilder) routedTo(i Interface) string {
 
 // ownAddressRules returns a rule for each address and delegated prefix of an interface. flag is -s (source) or -d
 // (destination).
-func ownRules(i Interface, flag, target string) (out []string) {
+func ownAddressRules(i Interface, flag, target string) (out []string) {
 	for _, own := range i.ownBlocks() {
 		out = append(out, fmt.Sprintf("%s %s %s", flag, own, target))
 	}
@@ -80,7 +84,7 @@ func ownRules(i Interface, flag, target string) (out []string) {
 }
 
 // transitRules send the packets from each router and NAT gateway to its fromChain.
-func (n *nsBuilder) transitRules() (out []string) {
+func (n *namespaceBuilder) transitRules() (out []string) {
 	for _, i := range n.unchecked() {
 		out = append(out, n.fromInterface(i)+" -g "+fromChain(i))
 	}
@@ -88,7 +92,7 @@ func (n *nsBuilder) transitRules() (out []string) {
 }
 
 // deliveredRules send the packets for each router and NAT gateway to its toChain.
-func (n *nsBuilder) deliveredRules() (out []string) {
+func (n *namespaceBuilder) deliveredRules() (out []string) {
 	for _, i := range n.unchecked() {
 		for _, match := range n.toInterface(i) {
 			out = append(out, match+" -g "+toChain(i))
@@ -98,7 +102,7 @@ func (n *nsBuilder) deliveredRules() (out []string) {
 }
 
 // uncheckedChains returns the two chains of each router and NAT gateway.
-func (n *nsBuilder) uncheckedChains() (out []Chain) {
+func (n *namespaceBuilder) uncheckedChains() (out []Chain) {
 	for _, i := range n.unchecked() {
 		from, to := natGatewayRules(i)
 		if !i.NAT {
@@ -112,20 +116,20 @@ func (n *nsBuilder) uncheckedChains() (out []Chain) {
 // routerRules check the packets that a router forwards. Packets with the router's own addresses return to the ordinary
 // checks. Other packets pass if a connection label shows that the router has admitted their connection, or if its
 // security groups allow them.
-func (n *nsBuilder) routerRules(r Interface) (from, to []string) {
+func (n *namespaceBuilder) routerRules(r Interface) (from, to []string) {
 	labels := labelsOf(r)
 
 	// A router cannot send to the internet gateway ("gw") for others. The gateway translates only the addresses on this
 	// host, so the result would depend on where the guests run.
-	from = append(ownRules(r, "-s", "-j RETURN"),
+	from = append(ownAddressRules(r, "-s", "-j RETURN"),
 		"-o gw -j DROP",
 		isOriginal+" "+hasLabel(labels.sent)+" -g "+chainIngress,
 		isReply+" "+hasLabel(labels.received)+" -g "+chainIngress,
-		isRemembered(n.resetsOf(r))+" -g "+chainIngress)
-	to = append(ownRules(r, "-d", "-j RETURN"),
+		matchRecordedReset(n.resetsOf(r))+" -g "+chainIngress)
+	to = append(ownAddressRules(r, "-d", "-j RETURN"),
 		isOriginal+" "+hasLabel(labels.received)+" -j ACCEPT",
 		isReply+" "+hasLabel(labels.sent)+" -j ACCEPT",
-		isRemembered(n.resetsOf(r))+" -j ACCEPT")
+		matchRecordedReset(n.resetsOf(r))+" -j ACCEPT")
 
 	for _, g := range n.knownGroups(r) {
 		from = append(from, "-j "+g+"-out")
@@ -137,7 +141,7 @@ func (n *nsBuilder) routerRules(r Interface) (from, to []string) {
 // natGatewayRules check a NAT gateway's packets. It has no security groups. It may send from its own address, and pass
 // replies back to its clients. It receives packets for any other address, but only replies at its own.
 func natGatewayRules(i Interface) (from, to []string) {
-	from = append(ownRules(i, "-s", "-g "+chainIngress), isReply+" -g "+chainIngress, "-j DROP")
-	to = append(ownRules(i, "-d", "-j RETURN"), "-j ACCEPT")
+	from = append(ownAddressRules(i, "-s", "-g "+chainIngress), isReply+" -g "+chainIngress, "-j DROP")
+	to = append(ownAddressRules(i, "-d", "-j RETURN"), "-j ACCEPT")
 	return from, to
 }

@@ -9,7 +9,7 @@ import (
 
 // groupRules compiles a security group's ingress or egress rules into iptables rules. An invalid rule is skipped with a
 // warning, because iptables would otherwise reject the valid rules with it.
-func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []string {
+func (n *namespaceBuilder) groupRules(group string, rules []Rule, ingress bool) []string {
 	out := slices.Grow([]string(nil), len(rules))
 	for _, r := range rules {
 		match, err := r.match(n.family, ingress)
@@ -24,7 +24,7 @@ func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []strin
 		if ingress {
 			target = "-j ACCEPT"
 		}
-		for _, at := range n.qualified(r, ingress) {
+		for _, at := range n.subnetMatches(r, ingress) {
 			out = append(out, at+match+target)
 		}
 	}
@@ -34,13 +34,13 @@ func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []strin
 }
 
 // anySubnet is the result of subnetMatches for a rule that applies in all subnets.
-var unqualified = []string{""}
+var anySubnet = []string{""}
 
 // subnetMatches returns the iptables matches that restrict a rule to certain subnets. A rule that names a group of a
 // peered VPC applies only in subnets with a route to that VPC, because another peer may use the same addresses.
-func (n *nsBuilder) qualified(r Rule, ingress bool) []string {
-	if !n.peered[r.Group] {
-		return unqualified
+func (n *namespaceBuilder) subnetMatches(r Rule, ingress bool) []string {
+	if !n.peerGroups[r.Group] {
+		return anySubnet
 	}
 
 	p, _ := n.vpc.peerOfGroup(r.Group)

@@ -14,7 +14,7 @@ import (
 // balancer tells connections apart by the link's address, and routes replies by a mark on the connection (ADR 207).
 
 // ServiceLinkPattern begins the device names of both ends of a ServiceLink.
-const LinkPattern = "pl-"
+const ServiceLinkPattern = "pl-"
 
 // overlapSource replaces a consumer's source address if the load balancer node has the same address. The node would
 // otherwise drop the packet as coming from itself.
@@ -33,40 +33,42 @@ type LinkEnd struct {
 
 // Route returns the default route that leads into the link, in the routing table with the number Mark.
 func (e LinkEnd) Route() Route {
-	return Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: peerHop, Link: e.Name, Table: e.Mark}
+	return Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: peerNextHop, Link: e.Name, Table: e.Mark}
 }
 
 // Neighbour returns the permanent neighbour entry for the next hop of Route.
-func (e LinkEnd) Neighbour() Neighbour { return Neighbour{Link: e.Name, IP: peerHop, MAC: e.PeerMAC} }
+func (e LinkEnd) Neighbour() Neighbour {
+	return Neighbour{Link: e.Name, IP: peerNextHop, MAC: e.PeerMAC}
+}
 
 // linkService adds a ServiceLink to the namespaces of its endpoint and its load balancer node. It does nothing while
 // either is on another host.
-func linkService(d *Desired, consumer Namespace, l ServiceLink, boxes map[string]*NATBox) error {
-	endpoint, node := boxes[l.Endpoint], boxes[l.Node]
+func linkService(d *Desired, consumer Namespace, l ServiceLink, services map[string]*ServiceNamespace) error {
+	endpoint, node := services[l.Endpoint], services[l.Node]
 	if endpoint == nil || node == nil || endpoint.VPC != consumer.Name {
 		return nil
 	}
 
 	provider := d.Namespaces[slices.IndexFunc(d.Namespaces, func(n Namespace) bool { return n.Name == node.VPC })].VPC
 	balancer := provider.Interfaces[slices.IndexFunc(provider.Interfaces, func(i Interface) bool { return i.ID == l.Node })]
-	if !linkLocal.Contains(l.Address) || l.Address.As4()[2] == 0 || !balancer.Balancer || len(endpoint.Ends) > 0 {
+	if !linkLocal.Contains(l.Address) || l.Address.As4()[2] == 0 || !balancer.Balancer || len(endpoint.LinkEnds) > 0 {
 		return fmt.Errorf("its address %v or its node %s is invalid", l.Address, l.Node)
 	}
 
-	name, mark := LinkPattern+tail(l.Endpoint, 11), int(l.Address.As4()[2])<<8|int(l.Address.As4()[3])
-	if slices.ContainsFunc(node.Ends, func(e LinkEnd) bool { return e.Mark == mark || e.Name == name }) {
+	name, mark := ServiceLinkPattern+idSuffix(l.Endpoint, 11), int(l.Address.As4()[2])<<8|int(l.Address.As4()[3])
+	if slices.ContainsFunc(node.LinkEnds, func(e LinkEnd) bool { return e.Mark == mark || e.Name == name }) {
 		return fmt.Errorf("%s has another link with the same name or address", l.Node)
 	}
 
 	near, far := derivedMAC(l.Endpoint, "endpoint"), derivedMAC(l.Endpoint, "service")
-	endpoint.Ends = []LinkEnd{{Name: name, Peer: node.Name, MAC: near, PeerMAC: far, Mark: mark}}
+	endpoint.LinkEnds = []LinkEnd{{Name: name, Peer: node.Name, MAC: near, PeerMAC: far, Mark: mark}}
 	admitted := []string{"-j ACCEPT"}
 	if l.Filtered {
-		admitted = provider.admitted(balancer)
+		admitted = provider.consumerIngressRules(balancer)
 	}
-	endpoint.Tables = endpointTables(endpoint.Ends[0], l.Address, balancer.PrivateIP, admitted)
+	endpoint.Tables = endpointTables(endpoint.LinkEnds[0], l.Address, balancer.PrivateIP, admitted)
 
-	if len(node.Ends) == 0 {
+	if len(node.LinkEnds) == 0 {
 		// Copy the connection's mark to each reply, so that the reply is routed into the link that the request came
 		// from.
 		restore := "-m conntrack --ctdir REPLY -j CONNMARK --restore-mark --nfmask 0xffffffff --ctmask 0xffffffff"
@@ -78,7 +80,7 @@ func linkService(d *Desired, consumer Namespace, l ServiceLink, boxes map[string
 		tableNamed(node.Tables, "filter").add("INPUT", fmt.Sprintf("-d %s -i eth0 -j DROP", linkLocal))
 	}
 
-	node.Ends = append(node.Ends, LinkEnd{Name: name, Peer: endpoint.Name, MAC: far, PeerMAC: near, Address: l.Address, Mark: mark})
+	node.LinkEnds = append(node.LinkEnds, LinkEnd{Name: name, Peer: endpoint.Name, MAC: far, PeerMAC: near, Address: l.Address, Mark: mark})
 	tableNamed(node.Tables, "mangle").add("PREROUTING", fmt.Sprintf("-i %s -j CONNMARK --set-xmark %#x/0xffffffff", name, mark))
 	return nil
 }
@@ -118,7 +120,7 @@ func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []
 
 // consumerIngressRules compiles an interface's ingress rules for clients in other VPCs. It skips rules that name a
 // security group, because no such client is a member.
-func (v VPC) admitted(i Interface) []string {
+func (v VPC) consumerIngressRules(i Interface) []string {
 	var out []string
 	for _, g := range v.Groups {
 		if !slices.Contains(i.Groups, g.ID) {
@@ -142,11 +144,11 @@ func (v VPC) admitted(i Interface) []string {
 }
 
 // writeNode prints the settings that only load balancer nodes and PrivateLink endpoints have.
-func (x NATBox) writeNode(b *strings.Builder) {
+func (x ServiceNamespace) writeNode(b *strings.Builder) {
 	if x.Relays {
 		fmt.Fprintf(b, "  relays from %s\n", RelayRange)
 	}
-	for _, e := range x.Ends {
+	for _, e := range x.LinkEnds {
 		fmt.Fprintf(b, "  link %s mac %s to %s mark %#x", e.Name, e.MAC, e.Peer, e.Mark)
 		if e.Address.IsValid() {
 			fmt.Fprintf(b, " address %s", e.Address)

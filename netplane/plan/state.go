@@ -56,11 +56,11 @@ func (s State) with(labels ...int) State {
 func (s State) unlabelled() bool { return s == State{} }
 
 // admittedBy reports whether one end has admitted the connection. end is labelSource or labelDestination.
-func (s State) holds(end int) bool { return s.has(end) || s.unlabelled() }
+func (s State) admittedBy(end int) bool { return s.has(end) || s.unlabelled() }
 
 // HasEnd reports whether the source or the destination has admitted the connection. Such a conntrack entry has seen
 // both directions, whereas the entry of a router may have seen only one.
-func (s State) HasEnd() bool { return s.holds(labelSource) || s.holds(labelDestination) }
+func (s State) HasEnd() bool { return s.admittedBy(labelSource) || s.admittedBy(labelDestination) }
 
 // Union merges two hosts' states of the same connection, as is needed when a guest migrates.
 func (s State) Union(other State) State {
@@ -100,22 +100,22 @@ func (s State) Reversed() State {
 
 // ExportState returns the state that a migrating guest takes to its new host. owns reports whether an address is the
 // guest's. The bool is false if the guest has not admitted the connection.
-func (v VPC) Leaving(f Flow, owns func(netip.Addr) bool) (State, bool) {
-	_, admitted := v.share(f, owns)
+func (v VPC) ExportState(f Flow, owns func(netip.Addr) bool) (State, bool) {
+	_, admitted := v.guestLabels(f, owns)
 	return f.State, admitted
 }
 
 // ImportState returns the part of a connection's state that this host accepts from a guest that migrates here. The bool
 // is false if the guest has not admitted the connection.
-func (v VPC) Arriving(f Flow, owns func(netip.Addr) bool) (State, bool) {
-	share, admitted := v.share(f, owns)
+func (v VPC) ImportState(f Flow, owns func(netip.Addr) bool) (State, bool) {
+	share, admitted := v.guestLabels(f, owns)
 
 	// If the other end is on this host, only this host knows whether that end has admitted the connection.
 	other := f.Src
 	if owns(f.Src) {
 		other = f.Dst
 	}
-	if _, otherHere := (judge{v: v}).byAddress(other); otherHere || f.State.has(labelPartial) {
+	if _, otherHere := (evaluator{vpc: v}).byAddress(other); otherHere || f.State.has(labelPartial) {
 		return share, admitted
 	}
 
@@ -124,20 +124,20 @@ func (v VPC) Arriving(f Flow, owns func(netip.Addr) bool) (State, bool) {
 
 // guestLabels returns the labels of a connection that belong to one guest, plus labelPartial. admitted is false if the
 // guest has no label.
-func (v VPC) share(f Flow, owns func(netip.Addr) bool) (share State, admitted bool) {
-	if owns(f.Src) && f.State.holds(labelSource) {
+func (v VPC) guestLabels(f Flow, owns func(netip.Addr) bool) (share State, admitted bool) {
+	if owns(f.Src) && f.State.admittedBy(labelSource) {
 		share = share.with(labelSource)
 	}
 	if owns(f.Src) && f.State.has(labelBridged) {
 		share = share.with(labelBridged)
 	}
-	if owns(f.Dst) && f.State.holds(labelDestination) {
+	if owns(f.Dst) && f.State.admittedBy(labelDestination) {
 		share = share.with(labelDestination)
 	}
 
 	for _, i := range v.Interfaces {
 		if i.isRouter() && owns(i.PrivateIP) {
-			share = share.with(f.State.among(labelsOf(i))...)
+			share = share.with(f.State.presentLabels(labelsOf(i))...)
 		}
 	}
 
@@ -145,7 +145,7 @@ func (v VPC) share(f Flow, owns func(netip.Addr) bool) (share State, admitted bo
 }
 
 // presentLabels returns the labels of a router that are set in s.
-func (s State) among(r routerLabels) []int {
+func (s State) presentLabels(r routerLabels) []int {
 	return slices.DeleteFunc([]int{r.received, r.sent}, func(label int) bool { return !s.has(label) })
 }
 

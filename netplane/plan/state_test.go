@@ -38,7 +38,7 @@ func TestArrivingState(t *testing.T) {
 			State{}.with(labelPartial, router.received, router.sent), true,
 		},
 	} {
-		got, admitted := v.Arriving(c.flow, func(a netip.Addr) bool { return a == mover })
+		got, admitted := v.ImportState(c.flow, func(a netip.Addr) bool { return a == mover })
 		if admitted != c.admitted || (admitted && got != c.want) {
 			t.Errorf("a connection %s: got %x and %t, want %x and %t", name, got, admitted, c.want, c.admitted)
 		}

@@ -14,7 +14,7 @@ func (d Desired) String() string {
 	for _, n := range d.Namespaces {
 		n.write(&b)
 	}
-	for _, x := range d.NATs {
+	for _, x := range d.Services {
 		x.write(&b)
 	}
 	for _, p := range d.Peers {
@@ -50,7 +50,7 @@ func (n Namespace) write(b *strings.Builder) {
 	}
 
 	writeTables(b, "iptables", n.Tables)
-	writeTables(b, "ebtables", n.Bridge)
+	writeTables(b, "ebtables", n.BridgeTables)
 	n.Guard6.write(b)
 	n.Meter.write(b)
 	writeLinks(b, n.Links, n.Addresses, n.Routes, n.Neighbours)
@@ -62,7 +62,7 @@ func (n Namespace) write(b *strings.Builder) {
 		fmt.Fprintf(b, "  port %s of %s in %s mac %s mtu %d", p.Name, p.ENI, p.Bridge, p.MAC, p.MTU)
 		if p.Rate != (Rate{}) {
 			fmt.Fprintf(b, " rate %s", p.Rate)
-			if p.Shared {
+			if p.SharesRate {
 				fmt.Fprintf(b, " with all of %s", p.Shaper)
 			}
 		}
@@ -72,12 +72,12 @@ func (n Namespace) write(b *strings.Builder) {
 	for _, t := range n.Tunnels {
 		fmt.Fprintf(b, "  tunnel %s in %s vni %d from %s port %d mtu %d\n", t.Name, t.Bridge, t.VNI, t.Local, t.Port, t.MTU)
 		for _, f := range t.Entries {
-			fmt.Fprintf(b, "    %s is at %s\n", f.MAC, f.At())
+			fmt.Fprintf(b, "    %s is at %s\n", f.MAC, f.Endpoint())
 		}
 	}
 }
 
-func (x NATBox) write(b *strings.Builder) {
+func (x ServiceNamespace) write(b *strings.Builder) {
 	fmt.Fprintf(b, "namespace %s behind %s of %s\n", x.Name, x.Port, x.VPC)
 	writeSysctls(b, x.Sysctls)
 	writeTables(b, "iptables", x.Tables)

@@ -48,9 +48,9 @@ func EndedSet(f Family) string { return f.set("ended") }
 
 // trackedRules returns the rules of FORWARD that handle packets by their conntrack state. Most packets are accepted by
 // the rule for connections without labelPartial.
-func (n *nsBuilder) trackedRules() []string {
+func (n *namespaceBuilder) trackedRules() []string {
 	var out []string
-	if n.vpc.hasDetours() {
+	if n.vpc.hasMiddleboxes() {
 		out = append(out, isReset+" "+isReply+" -j "+chainResets)
 	}
 
@@ -68,7 +68,7 @@ func (n *nsBuilder) trackedRules() []string {
 }
 
 // trackingChains returns the chains that trackedRules and the egress and ingress chains call.
-func (n *nsBuilder) trackingChains() []Chain {
+func (n *namespaceBuilder) trackingChains() []Chain {
 	out := []Chain{
 		{Name: chainTracked, Rules: []string{
 			// RELATED packets are ICMP errors about a tracked connection.
@@ -91,7 +91,7 @@ func (n *nsBuilder) trackingChains() []Chain {
 	if len(n.routers()) > 0 {
 		out = append(out, Chain{Name: chainComplete, Rules: n.completeRules()})
 	}
-	if n.vpc.hasDetours() {
+	if n.vpc.hasMiddleboxes() {
 		out = append(out, Chain{Name: chainResets, Rules: n.resetRules()})
 	}
 	return out
@@ -100,7 +100,7 @@ func (n *nsBuilder) trackingChains() []Chain {
 // invalidRules handle packets that conntrack calls invalid. TCP segments and echo replies go on to the security groups,
 // because all packets look invalid to a router that sees only one direction of a connection. Invalid packets must not
 // cross the gateway ("gw"), because NAT cannot translate them.
-func (n *nsBuilder) invalidRules() []string {
+func (n *namespaceBuilder) invalidRules() []string {
 	echoReply := Rule{ICMPType: [...]int{IPv4: 0, IPv6: 129}[n.family], ICMPCode: -1}
 
 	return []string{
@@ -114,7 +114,7 @@ func (n *nsBuilder) invalidRules() []string {
 
 // completeRules accept a packet unless it comes from or goes to a router, which is a guest that forwards packets for
 // others.
-func (n *nsBuilder) completeRules() []string {
+func (n *namespaceBuilder) completeRules() []string {
 	out := []string{lacksLabel(labelSource) + " -j ACCEPT"} // an entry from an earlier release of Mica has no labels
 	for _, r := range n.routers() {
 		for _, match := range append(n.toInterface(r), n.fromInterface(r)) {
@@ -126,7 +126,7 @@ func (n *nsBuilder) completeRules() []string {
 
 // securityTable returns the iptables table that records which interfaces have admitted a connection. Only packets in
 // the original direction set labels. Otherwise a server's reply would reopen a connection whose rule was removed.
-func (n *nsBuilder) securityTable() Table {
+func (n *namespaceBuilder) securityTable() Table {
 	const admitted = "admitted"
 
 	forward := []string{
@@ -147,7 +147,7 @@ func (n *nsBuilder) securityTable() Table {
 		isMidstream + " " + setLabel(labelDestinationMidstream) + " -j RETURN",
 		setLabel(labelDestination),
 	}
-	if n.vpc.hasDetours() && n.family == IPv4 {
+	if n.vpc.hasMiddleboxes() && n.family == IPv4 {
 		ownerSent = slices.Insert(ownerSent, 0, "-m physdev --physdev-is-bridged "+setLabel(labelBridged))
 	}
 
@@ -163,48 +163,48 @@ func (n *nsBuilder) securityTable() Table {
 
 // sentRules set the label for a packet's sender, which can be a local router, a router on another host, or the
 // interface that has the source address.
-func (n *nsBuilder) sentRules() (out []string) {
+func (n *namespaceBuilder) sentRules() (out []string) {
 	for _, r := range n.routers() {
 		out = append(out, n.fromInterface(r)+" -g "+fromChain(r))
 	}
-	if n.tunnelled() && n.vpc.hasDetours() {
-		out = append(out, n.detourRule(fromTunnel, "src"))
+	if n.usesOverlay() && n.vpc.hasMiddleboxes() {
+		out = append(out, n.markPartialRule(fromTunnel, "src"))
 	}
 	return append(out, "-g "+chainOwnerSent)
 }
 
 // receivedRules set the label for a packet's receiver, which can be a local router, a NAT gateway, a router on another
 // host, or the interface that has the destination address.
-func (n *nsBuilder) receivedRules() (out []string) {
+func (n *namespaceBuilder) receivedRules() (out []string) {
 	for _, i := range n.unchecked() {
 		for _, match := range n.toInterface(i) {
 			if i.NAT {
-				out = append(out, n.detourRule(match, "dst"))
+				out = append(out, n.markPartialRule(match, "dst"))
 			} else {
 				out = append(out, match+" -g "+toChain(i))
 			}
 		}
 	}
-	if n.tunnelled() {
-		out = append(out, n.detourRule(n.viaRealm(realmElsewhere), "dst"), n.detourRule(toTunnel, "dst"))
+	if n.usesOverlay() {
+		out = append(out, n.markPartialRule(n.viaRealm(realmElsewhere), "dst"), n.markPartialRule(toTunnel, "dst"))
 	}
 	return append(out, "-g "+chainOwnerReceived)
 }
 
 // markPartialRule returns a rule that sets labelPartial. It is for packets whose source or destination (side) is a
 // local address, but which a router or NAT gateway sends or receives in place of that address's interface.
-func (n *nsBuilder) detourRule(match, side string) string {
+func (n *namespaceBuilder) markPartialRule(match, side string) string {
 	return fmt.Sprintf("%s -m set --match-set %s %s %s -j RETURN", match, n.family.set(setLocal), side, setLabel(labelPartial))
 }
 
 // routerLabelChains returns the chains that set a router's sent and received labels. For packets with its own
 // addresses, a router gets the labels of an ordinary interface.
-func (n *nsBuilder) routerLabelChains() (out []Chain) {
+func (n *namespaceBuilder) routerLabelChains() (out []Chain) {
 	for _, r := range n.routers() {
 		labels := labelsOf(r)
 		out = append(out,
-			Chain{Name: fromChain(r), Rules: append(ownRules(r, "-s", "-g "+chainOwnerSent), setLabel(labels.sent)+" "+setLabel(labelPartial))},
-			Chain{Name: toChain(r), Rules: append(ownRules(r, "-d", "-g "+chainOwnerReceived), setLabel(labels.received)+" "+setLabel(labelPartial))})
+			Chain{Name: fromChain(r), Rules: append(ownAddressRules(r, "-s", "-g "+chainOwnerSent), setLabel(labels.sent)+" "+setLabel(labelPartial))},
+			Chain{Name: toChain(r), Rules: append(ownAddressRules(r, "-d", "-g "+chainOwnerReceived), setLabel(labels.received)+" "+setLabel(labelPartial))})
 	}
 	return out
 }

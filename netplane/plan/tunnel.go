@@ -12,7 +12,7 @@ import (
 const TunnelPort = 4789
 
 // Endpoint returns the address of the entry's host. It includes the port only if that is not the standard port.
-func (f FDBEntry) At() string {
+func (f FDBEntry) Endpoint() string {
 	if f.Port == TunnelPort {
 		return f.Host.String()
 	}
@@ -35,7 +35,7 @@ func (h Host) tunnelPorts() []int {
 // authentication, so any other sender could inject frames into a VPC. vnis are the VXLAN network identifiers of Mica's
 // tunnels, and members are the interfaces on other hosts. Other software's tunnels keep working if the kernel can match
 // packets by VNI.
-func (r *HostNamespace) guardTunnels(h Host, vnis []int, members []Remote) {
+func (r *HostNamespace) addTunnelFilter(h Host, vnis []int, members []Remote) {
 	vnis = slices.DeleteFunc(vnis, func(v int) bool { return v <= 0 || v >= 1<<24 })
 	if len(vnis) == 0 {
 		return
@@ -61,7 +61,7 @@ func (r *HostNamespace) guardTunnels(h Host, vnis []int, members []Remote) {
 		}
 	}
 
-	if h.MixedTunnels {
+	if h.NoVNIMatch {
 		guard.Rules = append(guard.Rules, "-j DROP")
 	} else {
 		guard.Rules = append(guard.Rules, dropVNIs(vnis)...)
@@ -105,7 +105,7 @@ func dropVNIs(vnis []int) []string {
 
 // tunnelPortWarnings warns about hosts that cannot reach this host's tunnels. Older versions of Mica send only to the
 // standard VXLAN port, so they fail if this host listens on another port.
-func unheard(h Host, members []Remote) []string {
+func tunnelPortWarnings(h Host, members []Remote) []string {
 	if h.TunnelPort == TunnelPort {
 		return nil
 	}

@@ -338,7 +338,7 @@ func TestLaunchAddsNoRule(t *testing.T) {
 		after, err := plan.Build(host(v))
 		require.NoError(t, err)
 		a, b := before.Namespaces[0], after.Namespaces[0]
-		if fmt.Sprint(a.Tables, a.Bridge, before.Host.Tables) != fmt.Sprint(b.Tables, b.Bridge, after.Host.Tables) {
+		if fmt.Sprint(a.Tables, a.BridgeTables, before.Host.Tables) != fmt.Sprint(b.Tables, b.BridgeTables, after.Host.Tables) {
 			t.Fatalf("before:\n%s\nafter:\n%s", before, after)
 		}
 		if len(b.Ports) != len(a.Ports)+1 {

@@ -94,11 +94,11 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 func joinsAnother(c *settings.Config, up *serverlink.Link) bool {
 	for _, text := range c.Join { // also without a token
 		if address, err := join.Address(text); err == nil {
-			up.Seed([]string{address})
+			up.AddServers([]string{address})
 		}
 	}
 	token, _, err := c.ParseJoin()
-	return err == nil && !up.Knows(token.Digest)
+	return err == nil && !up.KnowsCA(token.Digest)
 }
 
 // These files in the agent's directory hold this host's ID, and the new ID that the host requests after it was removed.
@@ -193,7 +193,7 @@ func serveHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, role
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	if cfg.Underlay == "" {
-		followAddress(ctx, &cfg.Agent, log, up.Source, func() { fail(errReaddressed) })
+		followAddress(ctx, &cfg.Agent, log, up.SourceAddress, func() { fail(errReaddressed) })
 	}
 	metrics := newRegistry()
 	if cfg.ListenMetrics != "" {
@@ -206,10 +206,10 @@ func serveHost(ctx context.Context, cfg *settings.Config, log *slog.Logger, role
 	var admitted atomic.Bool // a host that is removed while it runs must not come straight back
 	found := func(servers *agentpb.Servers) {
 		admitted.Store(true)
-		up.Found(servers)
+		up.UpdateServers(servers)
 	}
 	removed := func(err error) string {
-		advice := up.Removed(err)
+		advice := up.RemovalAdvice(err)
 		if advice != "" && role.mayRejoin && !admitted.Load() {
 			fail(errWasRemoved)
 			return ""

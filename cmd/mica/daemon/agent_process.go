@@ -168,7 +168,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *settings.Config, log *s
 		return nil, err
 	}
 	base := agent.Config{
-		Name: name, Arch: string(cfg.Arch()), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
+		Name: name, Arch: string(cfg.Arch()), Version: Version, Servers: l.servers, Dial: l.dial, OnServers: l.found, RemovalAdvice: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
 		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, Repository: cfg.Snapshots,
 		Settings: hostnet.Settings{
 			PublicPool: cfg.Pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.GuestNetworks, Resolvers: cfg.Resolvers,

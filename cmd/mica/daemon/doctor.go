@@ -26,7 +26,7 @@ func doctorConfig(cfg *settings.Config) doctor.Config {
 		Arch: cfg.Arch(), Cores: cfg.GuestCores,
 		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.Pool, PoolOnLAN: cfg.PoolOnLAN,
 		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: serverAlone(cfg), DedicatedCPUs: cfg.DedicatedCPUs,
-		BGP: len(cfg.BGP.Peers) > 0, Outside6: cfg.Outside6().Way, Incoming: incomingPorts(cfg),
+		BGP: len(cfg.BGP.Peers) > 0, Outside6: cfg.Outside6().Resolve, Incoming: incomingPorts(cfg),
 		OtherCloud: func(ctx context.Context) error { return refuseOtherCloud(ctx, cfg) },
 		VPCs:       []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
 	}

@@ -105,7 +105,7 @@ func receiveFile(images *imagestore.Store, blank bool) func(context.Context, adm
 }
 
 func importOptions(in adminapi.Image, blank bool) imagestore.Options {
-	return imagestore.Options{SHA256: in.SHA256, Format: imagestore.Format(in.Format), Size: in.SizeBytes, Bootable: true, Blank: blank, AllDisks: true}
+	return imagestore.Options{SHA256: in.SHA256, Format: imagestore.Format(in.Format), Size: in.SizeBytes, Bootable: true, AllowBlank: blank, AllDisks: true}
 }
 
 // stored adds the store's information about the file to an image's description.

@@ -25,7 +25,7 @@ func ensureRoot(tx *store.Tx, account, key, secret string) error {
 		}
 		key, secret = auth.NewKey()
 	}
-	return control.RootAccount(tx, account, key, secret)
+	return control.EnsureRootAccount(tx, account, key, secret)
 }
 
 // rootSettings are the settings that have the operator's key.

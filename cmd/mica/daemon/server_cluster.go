@@ -145,7 +145,7 @@ func firstMember(cfg *settings.Config, ca *pki.Authority, had string) (*pki.Memb
 // finishUpgrades activates new schemas when they are due. It acts only on the leader.
 func (s *serverProcess) finishUpgrades(ctx context.Context) {
 	s.sealer = cluster.NewSealer(s.node, s.keys, s.log)
-	u := &cluster.Upgrader{Node: s.node, Programs: s.dispatch.Programs, Grace: s.cfg.UpgradeGrace}
+	u := &cluster.Upgrader{Node: s.node, Programs: s.dispatch.AgentVersions, Grace: s.cfg.UpgradeGrace}
 	if s.cluster != nil {
 		u.Servers, s.sealer.Servers, s.sealer.Find = s.cluster.Members, s.cluster.Members, s.cluster.Find
 	} else {

@@ -56,9 +56,9 @@ type serverProcess struct {
 	ca        *pki.Authority
 	bg        *group
 	fronts    *group
-	listeners []net.Listener     // of the API, HTTPS last
-	visitors  *dispatch.Visitors // where guests reach the API
-	cluster   *cluster.Cluster   // nil for a server without a cluster port
+	listeners []net.Listener          // of the API, HTTPS last
+	visitors  *dispatch.GuestListener // where guests reach the API
+	cluster   *cluster.Cluster        // nil for a server without a cluster port
 	mark      *cluster.LogMark
 	id        string
 	since     time.Time    // cluster.UsedSince of the data folder
@@ -101,7 +101,7 @@ type serverProcess struct {
 // startServer opens the state and starts the subsystems that use it. The API is served later, when the hosts have
 // connected.
 func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *settings.Config, log *slog.Logger) (*serverProcess, error) {
-	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: newRegistry(), visitors: dispatch.NewVisitors()}
+	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: newRegistry(), visitors: dispatch.NewGuestListener()}
 	s.mainAddress, s.stored.clusterListen = detectedAddress(cfg), cfg.ClusterListen
 	var err error
 	if s.certs, err = openCertificates(cfg, log); err != nil {
@@ -159,7 +159,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.dispatch.Lines = stores.lines.Write
+	s.dispatch.AppendLogEvents = stores.lines.Write
 	if cfg.GuestMetrics && !cfg.Witness {
 		s.dispatch.Metrics = stores.samples
 	}
@@ -198,9 +198,9 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 // newDispatch builds the service that hosts connect to.
 func (s *serverProcess) newDispatch() *dispatch.Server {
 	d := &dispatch.Server{
-		Name: s.id, Lease: s.cfg.HostLease, Keys: s.keys, Visitors: s.visitors, Authorities: s.ca.Trusted,
-		Operator: s.cfg.AccountID, SnapshotQuota: ec2.SnapshotQuota(s.cfg.Quotas),
-		Role: guestRole, SentKeys: sentKeys(&instanceconnect.Signer{Authority: s.ca, Domain: "amazonaws.com"}),
+		Name: s.id, Lease: s.cfg.HostLease, Keys: s.keys, GuestListener: s.visitors, Authorities: s.ca.Trusted,
+		OperatorAccount: s.cfg.AccountID, SnapshotQuota: ec2.SnapshotQuota(s.cfg.Quotas),
+		IssueRoleCredentials: guestRole, InstanceConnectKeys: sentKeys(&instanceconnect.Signer{Authority: s.ca, Domain: "amazonaws.com"}),
 	}
 	s.metrics.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "mica_dispatch_differences_total", Help: "Hosts whose assignments differed from the state. This indicates a bug in Mica.",

@@ -385,7 +385,7 @@ func TestClientTokensEnd(t *testing.T) {
 
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		loops := &control.Control{DB: f.db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+		loops := &control.Control{DB: f.db, Log: slog.New(slog.DiscardHandler), EnsureAccounts: func(*store.Tx) error { return nil }}
 		reconcile.Runner{DB: f.db, Log: loops.Log, Interval: 5 * time.Second}.Run(ctx, loops.Loops()...)
 
 		rows := 0

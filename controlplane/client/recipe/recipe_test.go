@@ -61,7 +61,7 @@ func (c *cloud) RoundTrip(r *http.Request) (*http.Response, error) {
 				err = errors.Join(err, lifecycle.NodeTable(n.ID).Put(tx, &next))
 			case model.NATDeleting: // a node without a host ends at once
 				next.State, next.Host = model.NATAvailable, ""
-				err = errors.Join(err, lifecycle.NodeTable(n.ID).Put(tx, &next), lifecycle.EndNAT(tx, n.ID))
+				err = errors.Join(err, lifecycle.NodeTable(n.ID).Put(tx, &next), lifecycle.DeleteNetworkNode(tx, n.ID))
 			}
 		}
 		return err

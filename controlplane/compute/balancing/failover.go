@@ -19,7 +19,7 @@ func CrossZone(b *model.LoadBalancer, g *model.TargetGroup) bool {
 // NodesInDNS returns the nodes whose addresses a load balancer's name has. A node is left out if its zone is below a target
 // group's DNS failover threshold, unless that would leave out all nodes.
 func NodesInDNS(r store.Reader, b *model.LoadBalancer) []*model.NetworkNode {
-	nodes := slices.DeleteFunc(lifecycle.Nodes(r, b.ID), func(n *model.NetworkNode) bool { return n.Host == "" || n.State != model.NATAvailable })
+	nodes := slices.DeleteFunc(lifecycle.BalancerNodes(r, b.ID), func(n *model.NetworkNode) bool { return n.Host == "" || n.State != model.NATAvailable })
 	groups := GroupsOf(r, b.ID)
 	passing := slices.DeleteFunc(slices.Clone(nodes), func(n *model.NetworkNode) bool {
 		at := slices.IndexFunc(b.Subnets, func(s model.BalancerSubnet) bool { return s.Subnet == n.Subnet })

@@ -22,7 +22,7 @@ const (
 
 // StateOf returns the state of a load balancer, and the reason if something keeps it from being Active.
 func StateOf(r store.Reader, b *model.LoadBalancer) (state, reason string) {
-	nodes, started := lifecycle.Nodes(r, b.ID), 0
+	nodes, started := lifecycle.BalancerNodes(r, b.ID), 0
 	for _, n := range nodes {
 		if n.State == model.NATAvailable {
 			started++

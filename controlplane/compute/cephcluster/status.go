@@ -197,7 +197,7 @@ func problemOf(m ceph.Member, h *model.Host, node ceph.Node, silent error) strin
 	case h.Underlay != m.Address && len(m.Disks) > 0:
 		return fmt.Sprintf("its address is %s, but its Ceph daemons need %s", h.Underlay, m.Address)
 	case node.Serving && h.Storage == "":
-		return lifecycle.Waits(h)
+		return lifecycle.PendingApproval(h)
 	}
 	return node.Problem
 }

@@ -27,7 +27,7 @@ type Control struct {
 	Log *slog.Logger
 	// EnsureAccounts creates the default resources that every account must have. It runs at startup, and then
 	// periodically.
-	Ensure func(tx *store.Tx) error
+	EnsureAccounts func(tx *store.Tx) error
 	// Fenced reports whether a host has been silent for so long that it has certainly ended its recoverable guests. If
 	// Fenced is nil, no host is considered fenced.
 	Fenced func(host string) bool
@@ -43,40 +43,40 @@ const retryAfter = time.Second
 func (c *Control) Loops() []reconcile.Loop {
 	soon := backoff.Between(100*time.Millisecond, 5*time.Second)
 	return []reconcile.Loop{
-		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Interval: time.Minute, Workers: 4,
+		{Name: "instance", Keys: c.instancesWithWork, Do: c.reconcileInstance, Hint: hintInstance, Interval: time.Minute, Workers: 4,
 			Account: store.Instances.Account, Urgent: true},
-		{Name: "accounts", Keys: reconcile.One, Do: c.ensure, Interval: 10 * time.Second, Backoff: backoff.Between(50*time.Millisecond, 5*time.Second)},
-		{Name: "client tokens", Keys: reconcile.One, Do: forgetTokens, Interval: 10 * time.Minute, Timeout: time.Minute},
-		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},
-		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Interval: time.Minute, Backoff: soon},
-		{Name: "drain", Keys: draining, Do: c.evacuate, Backoff: soon},
-		{Name: "hosts", Keys: reconcile.One, Do: c.index, Interval: 2 * time.Second},
+		{Name: "accounts", Keys: reconcile.One, Do: c.maintainAccounts, Interval: 10 * time.Second, Backoff: backoff.Between(50*time.Millisecond, 5*time.Second)},
+		{Name: "client tokens", Keys: reconcile.One, Do: deleteExpiredTokens, Interval: 10 * time.Minute, Timeout: time.Minute},
+		{Name: "recovery", Keys: c.lostInstances, Do: c.recoverInstance, Backoff: soon},
+		{Name: "migration", Keys: incomingBoots, Do: c.reconcileMigration, Hint: hintMigration, Interval: time.Minute, Backoff: soon},
+		{Name: "drain", Keys: drainingHosts, Do: c.evacuate, Backoff: soon},
+		{Name: "hosts", Keys: reconcile.One, Do: c.reconcileHosts, Interval: 2 * time.Second},
 		{Name: "capacity reservation", Keys: reconcile.Rows(store.CapacityReservations, nil),
-			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
+			Do: whenDue("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
 				return lifecycle.ReconcileReservation(tx, c.Placement, id)
 			})},
-		{Name: "NAT gateway", Keys: reconcile.Rows(store.NATGateways, nil), Do: reconcileNAT},
-		{Name: "instance connect endpoint", Keys: reconcile.Rows(store.ConnectEndpoints, nil), Do: reconcileNAT},
-		{Name: "load balancer node", Keys: reconcile.Rows(store.BalancerNodes, nil), Do: reconcileNAT},
-		{Name: "VPC endpoint node", Keys: reconcile.Rows(store.EndpointNodes, nil), Do: reconcileNAT},
-		{Name: "Client VPN target network", Keys: reconcile.Rows(store.ClientVPNNodes, nil), Do: reconcileNAT},
-		{Name: "mount target", Keys: reconcile.Rows(store.MountTargets, nil), Do: reconcileNAT},
-		{Name: "file system", Keys: reconcile.Rows(store.FileSystems, nil), Do: c.fileSystem},
+		{Name: "NAT gateway", Keys: reconcile.Rows(store.NATGateways, nil), Do: reconcileNetworkNode},
+		{Name: "instance connect endpoint", Keys: reconcile.Rows(store.ConnectEndpoints, nil), Do: reconcileNetworkNode},
+		{Name: "load balancer node", Keys: reconcile.Rows(store.BalancerNodes, nil), Do: reconcileNetworkNode},
+		{Name: "VPC endpoint node", Keys: reconcile.Rows(store.EndpointNodes, nil), Do: reconcileNetworkNode},
+		{Name: "Client VPN target network", Keys: reconcile.Rows(store.ClientVPNNodes, nil), Do: reconcileNetworkNode},
+		{Name: "mount target", Keys: reconcile.Rows(store.MountTargets, nil), Do: reconcileNetworkNode},
+		{Name: "file system", Keys: reconcile.Rows(store.FileSystems, nil), Do: c.reconcileFileSystem},
 		{Name: "target", Keys: reconcile.Rows(store.Targets, nil), Hint: hintTarget, Interval: time.Minute,
-			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
+			Do: whenDue("ForgetTarget", ignoreNow(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: reconcile.Rows(store.Peerings, nil),
-			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
-		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Interval: 6 * time.Second},
-		{Name: "snapshot upload", Keys: uploads, Do: when("AbandonUpload", always(lifecycle.UploadDue), lifecycle.AbandonUpload), Interval: 6 * time.Second},
+			Do: whenDue("TendPeering", ignoreNow(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
+		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: whenDue("EmptyRecycleBin", ignoreNow(lifecycle.BinExpiry), lifecycle.EmptyBin), Interval: 6 * time.Second},
+		{Name: "snapshot upload", Keys: openUploads, Do: whenDue("AbandonUpload", ignoreNow(lifecycle.UploadDue), lifecycle.AbandonUpload), Interval: 6 * time.Second},
 	}
 }
 
 // reconcileNetworkNode does the work that is due for a NAT gateway, a load balancer node or a similar service in a VPC.
-var reconcileNAT = when("TendNATGateway", lifecycle.NATDue, func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcileNAT(tx, id) })
+var reconcileNetworkNode = whenDue("TendNATGateway", lifecycle.NetworkNodeDue, func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcileNetworkNode(tx, id) })
 
 // whenDue builds a loop's Do function. That function waits until the time that due returns, and then runs do in a
 // transaction. The zero time means that there is nothing to do.
-func when(action string, due func(r store.Reader, id string, now time.Time) time.Time, do func(tx *store.Tx, id string, now time.Time) error) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
+func whenDue(action string, due func(r store.Reader, id string, now time.Time) time.Time, do func(tx *store.Tx, id string, now time.Time) error) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
 	return func(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 		at := due(db.Stale(), id, now)
 		if at.IsZero() {
@@ -91,7 +91,7 @@ func when(action string, due func(r store.Reader, id string, now time.Time) time
 }
 
 // ignoreNow adapts a function that does not need the current time, so that it can be passed to whenDue.
-func always(due func(store.Reader, string) time.Time) func(store.Reader, string, time.Time) time.Time {
+func ignoreNow(due func(store.Reader, string) time.Time) func(store.Reader, string, time.Time) time.Time {
 	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
 }
 
@@ -123,11 +123,11 @@ func hintMigration(_ store.View, w store.Write, hint func(string)) {
 }
 
 // instancesWithWork yields the instances that have a deadline or are queued to start.
-func (c *Control) instances(v store.View) iter.Seq[string] {
+func (c *Control) instancesWithWork(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		now := v.Now()
 		for i := range store.Instances.List(v) {
-			if waits(v, i) || !lifecycle.DueAt(v, i.ID, now).IsZero() {
+			if isQueued(v, i) || !lifecycle.DueAt(v, i.ID, now).IsZero() {
 				if !yield(i.ID) {
 					return
 				}
@@ -137,16 +137,16 @@ func (c *Control) instances(v store.View) iter.Seq[string] {
 }
 
 // isQueued reports whether an instance should run, but is waiting in a queue for its turn or for capacity.
-func waits(v store.View, i *model.Instance) bool {
+func isQueued(v store.View, i *model.Instance) bool {
 	b := lifecycle.Boot(v, i)
 	return b != nil && b.Waits() && b.Phase < model.PhaseEnded && i.Effective() == model.WantRunning
 }
 
 // reconcileInstance advances an instance's lifecycle, if a step is due. It returns the delay until the next check.
-func (c *Control) instance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+func (c *Control) reconcileInstance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	due := lifecycle.DueAt(v, id, now)
-	if i := store.Instances.Get(v, id); i != nil && waits(v, i) && (due.IsZero() || due.Sub(now) > retryAfter) {
+	if i := store.Instances.Get(v, id); i != nil && isQueued(v, i) && (due.IsZero() || due.Sub(now) > retryAfter) {
 		return retryAfter, nil // poll, because the instances ahead in the queue do not change this row
 	}
 
@@ -159,7 +159,7 @@ func (c *Control) instance(ctx context.Context, db store.DB, id string, now time
 
 	again := false
 	err := db.Update(ctx, store.Meta{Action: "Settle", Actor: "control"}, func(tx *store.Tx) (err error) {
-		if err := lifecycle.PlaceAnew(tx, id, c.Placement); err != nil {
+		if err := lifecycle.Reschedule(tx, id, c.Placement); err != nil {
 			return err
 		}
 		again, err = lifecycle.SettleAt(tx, id, now)
@@ -173,12 +173,12 @@ func (c *Control) instance(ctx context.Context, db store.DB, id string, now time
 }
 
 // tokenBatchSize limits how many client tokens one transaction deletes.
-const forgetAtOnce = 1000
+const tokenBatchSize = 1000
 
 // deleteExpiredTokens deletes the client tokens that are older than a day. A client token makes an API request
 // idempotent. Nearly every launch has a token, so the search runs outside the transaction, where it does not block
 // other writes.
-func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+func deleteExpiredTokens(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 	const life = 24 * time.Hour
 	var old []string
 	for t := range store.ClientTokens.List(db.Stale()) {
@@ -187,7 +187,7 @@ func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (ti
 		}
 	}
 
-	for some := range slices.Chunk(old, forgetAtOnce) {
+	for some := range slices.Chunk(old, tokenBatchSize) {
 		err := db.Update(ctx, store.Meta{Action: "ForgetClientTokens", Actor: "control"}, func(tx *store.Tx) error {
 			for _, id := range some {
 				// Otherwise the token was reused meanwhile.
@@ -207,19 +207,19 @@ func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (ti
 }
 
 // maintainAccounts deletes expired Dedicated Hosts and finished tasks, and runs EnsureAccounts.
-func (c *Control) ensure(ctx context.Context, db store.DB, _ string, _ time.Time) (time.Duration, error) {
+func (c *Control) maintainAccounts(ctx context.Context, db store.DB, _ string, _ time.Time) (time.Duration, error) {
 	return 0, db.Update(ctx, store.Meta{Action: "EnsureAccounts", Actor: "control"}, func(tx *store.Tx) error {
 		if err := errors.Join(lifecycle.ForgetReleased(tx), lifecycle.ForgetTasks(tx)); err != nil {
 			return err
 		}
-		return c.Ensure(tx)
+		return c.EnsureAccounts(tx)
 	})
 }
 
 // EnsureRootAccount creates the operator's account and its access key from the server's configuration. It updates the
 // key if the secret has changed, and keeps the account's other keys. It does not change a key that was deleted or is
 // being replaced.
-func RootAccount(tx *store.Tx, account, key, secret string) error {
+func EnsureRootAccount(tx *store.Tx, account, key, secret string) error {
 	if store.Accounts.Get(tx, account) == nil {
 		if err := store.Accounts.Put(tx, &model.Account{ID: account, Name: "root", Created: tx.Now()}); err != nil {
 			return err

@@ -40,7 +40,7 @@ func TestTimeAlone(t *testing.T) {
 			return lifecycle.Begin(tx, i, lifecycle.Size{VCPUs: 1, MemoryMiB: 128}, "host-1", "")
 		})
 		var ensured atomic.Int32
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { ensured.Add(1); return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), EnsureAccounts: func(*store.Tx) error { ensured.Add(1); return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
 		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
@@ -59,7 +59,7 @@ func TestTimeAlone(t *testing.T) {
 		update(t, db, func(tx *store.Tx) error {
 			return lifecycle.ReportBoot(tx, "host-1", lifecycle.BootReport{Instance: id, Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndFailed})
 		})
-		time.Sleep(lifecycle.TerminatedShown - time.Minute)
+		time.Sleep(lifecycle.TerminatedVisibleFor - time.Minute)
 		if i := store.Instances.Get(db.Stale(), id); i == nil {
 			t.Fatal("a terminated instance is not shown for an hour")
 		}
@@ -81,14 +81,14 @@ func TestTokensExpire(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := store.NewMemory()
 		update(t, db, func(tx *store.Tx) error {
-			for i := range forgetAtOnce { // more than fit into one update
+			for i := range tokenBatchSize { // more than fit into one update
 				if err := store.ClientTokens.Put(tx, &model.ClientToken{ID: fmt.Sprint("a/r/CreateVpc/", i), At: tx.Now()}); err != nil {
 					return err
 				}
 			}
 			return store.ClientTokens.Put(tx, &model.ClientToken{ID: "a/r/RunInstances/t", At: tx.Now()})
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), EnsureAccounts: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithTimeout(t.Context(), 25*time.Hour)
 		defer cancel()
 		var wg sync.WaitGroup
@@ -108,12 +108,12 @@ func TestTokensExpire(t *testing.T) {
 func TestRootAccount(t *testing.T) {
 	db := store.NewMemory()
 	for _, secret := range []string{"one", "one", "two"} {
-		update(t, db, func(tx *store.Tx) error { return RootAccount(tx, "123456789012", "AKIA", secret) })
+		update(t, db, func(tx *store.Tx) error { return EnsureRootAccount(tx, "123456789012", "AKIA", secret) })
 		if k := store.AccessKeys.Get(db.Stale(), "AKIA"); k.Secret != secret || k.User != "root" {
 			t.Errorf("%+v", k)
 		}
 	}
-	changes, err := store.Rehearse(db.Stale(), func(tx *store.Tx) error { return RootAccount(tx, "123456789012", "AKIA", "two") })
+	changes, err := store.Rehearse(db.Stale(), func(tx *store.Tx) error { return EnsureRootAccount(tx, "123456789012", "AKIA", "two") })
 	if err != nil || len(changes) != 0 {
 		t.Errorf("done again it changes %v, %v", changes, err)
 	}
@@ -135,7 +135,7 @@ func TestReservedCapacity(t *testing.T) {
 			row := &model.CapacityReservation{ID: "cr-1", Owned: model.Owned{Account: "1", Region: "r"}, Zone: "ra", Arch: "x86_64", VCPUs: 1, MemoryMiB: 1024, Total: 2, State: model.ReservationActive, End: end, Created: tx.Now()}
 			return store.CapacityReservations.Put(tx, row)
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), EnsureAccounts: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
 		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
@@ -176,7 +176,7 @@ func TestReservedCapacity(t *testing.T) {
 		if u := store.HostUsage.Get(db.Stale(), "host-2"); u.Reserved != 0 || u.ReservedMemoryMiB != 0 {
 			t.Errorf("held after the end: %+v", u)
 		}
-		time.Sleep(lifecycle.ReservationShown + 10*time.Second)
+		time.Sleep(lifecycle.ReservationVisibleFor + 10*time.Second)
 		if row() != nil {
 			t.Error("it is never forgotten")
 		}

@@ -9,12 +9,12 @@ import (
 )
 
 // reconcileFileSystem places, moves, recovers or removes an EFS file system, if such a step is due.
-func (c *Control) fileSystem(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
-	if lifecycle.FileSystemStep(db.Stale(), id, now, c.Placement, c.serverEnded(db.Stale(), id)) == nil {
+func (c *Control) reconcileFileSystem(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	if lifecycle.FileSystemStep(db.Stale(), id, now, c.Placement, c.fileServerFenced(db.Stale(), id)) == nil {
 		return 0, nil
 	}
 	return 0, db.Update(ctx, store.Meta{Action: "TendFileSystem", Actor: "control"}, func(tx *store.Tx) error {
-		if step := lifecycle.FileSystemStep(tx, id, now, c.Placement, c.serverEnded(tx, id)); step != nil {
+		if step := lifecycle.FileSystemStep(tx, id, now, c.Placement, c.fileServerFenced(tx, id)); step != nil {
 			return step(tx)
 		}
 		return nil
@@ -23,6 +23,6 @@ func (c *Control) fileSystem(ctx context.Context, db store.DB, id string, now ti
 
 // fileServerFenced returns a function that reports whether a host has been silent for so long that it has certainly
 // stopped its server for a file system.
-func (c *Control) serverEnded(r store.Reader, id string) func(host string) bool {
+func (c *Control) fileServerFenced(r store.Reader, id string) func(host string) bool {
 	return func(host string) bool { return c.fenced(host) && !lifecycle.MayServeUnguarded(r, id, host) }
 }

@@ -11,11 +11,11 @@ import (
 )
 
 // indexBatchSize limits how many hosts one transaction updates in the scheduler's index.
-const indexBatch = 500
+const indexBatchSize = 500
 
 // reconcileHosts updates the scheduler's index of free capacity from the hosts' rows. It also allows a trial launch on
 // each host whose backoff after failed launches has expired.
-func (c *Control) index(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+func (c *Control) reconcileHosts(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	var stale []string
 	for h := range store.Hosts.List(v) {
@@ -30,14 +30,14 @@ func (c *Control) index(ctx context.Context, db store.DB, _ string, now time.Tim
 	}
 
 	// Each host's row records the QEMU machine type (the virtual chipset's version) for its new guests.
-	if !lifecycle.MachinesChosen(v) {
-		if err := db.Update(ctx, store.Meta{Action: "ChooseMachines", Actor: "control"}, lifecycle.ChooseMachines); err != nil {
+	if !lifecycle.MachineTypesChosen(v) {
+		if err := db.Update(ctx, store.Meta{Action: "ChooseMachines", Actor: "control"}, lifecycle.ChooseMachineTypes); err != nil {
 			return 0, err
 		}
 	}
 
 	for len(stale) > 0 {
-		batch := stale[:min(indexBatch, len(stale))]
+		batch := stale[:min(indexBatchSize, len(stale))]
 		stale = stale[len(batch):]
 		err := db.Update(ctx, store.Meta{Action: "IndexHosts", Actor: "control"}, func(tx *store.Tx) error {
 			for _, id := range batch {

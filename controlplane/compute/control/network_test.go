@@ -32,10 +32,10 @@ func TestNetworksLive(t *testing.T) {
 				store.Subnets.Put(tx, &model.Subnet{ID: "subnet-1", Owned: owned, VPC: "vpc-1", Zone: "ra", VNI: 5000}),
 				store.Interfaces.Put(tx, &model.Interface{ID: "eni-1", Owned: owned, VPC: "vpc-1", Subnet: "subnet-1", MAC: "x", Kind: "nat_gateway"}),
 				store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", Owned: owned, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-1", State: model.NATPending}),
-				store.Peerings.Put(tx, &model.Peering{ID: "pcx-1", Owned: owned, Requester: side, Accepter: side, State: model.PeeringPending, Expires: tx.Now().Add(lifecycle.PeeringWaits)}),
+				store.Peerings.Put(tx, &model.Peering{ID: "pcx-1", Owned: owned, Requester: side, Accepter: side, State: model.PeeringPending, Expires: tx.Now().Add(lifecycle.PeeringRequestTimeout)}),
 			)
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), EnsureAccounts: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
 		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log, Interval: 30 * time.Second}.Run(ctx, c.Loops()...) })
@@ -51,7 +51,7 @@ func TestNetworksLive(t *testing.T) {
 		want("", model.NATPending)
 		host("host-1", true)
 		want("host-1", model.NATPending)
-		update(t, db, func(tx *store.Tx) error { return lifecycle.ReportNAT(tx, "host-1", "nat-1", false) })
+		update(t, db, func(tx *store.Tx) error { return lifecycle.ReportNetworkNode(tx, "host-1", "nat-1", false) })
 		want("host-1", model.NATAvailable)
 		host("host-2", true)
 		host("host-1", false)
@@ -63,22 +63,22 @@ func TestNetworksLive(t *testing.T) {
 		if db.Stale().Version() != before {
 			t.Error("the loops write though there is nothing to do")
 		}
-		update(t, db, func(tx *store.Tx) error { return lifecycle.EndNAT(tx, "nat-1") })
+		update(t, db, func(tx *store.Tx) error { return lifecycle.DeleteNetworkNode(tx, "nat-1") })
 		want("host-2", model.NATDeleting)
 		update(t, db, func(tx *store.Tx) error { return store.Hosts.Delete(tx, "host-2") })
 		want("", model.NATDeleted)
 		if store.Interfaces.Get(db.Stale(), "eni-1") != nil {
 			t.Error("its interface is still there")
 		}
-		time.Sleep(lifecycle.NATShown)
+		time.Sleep(lifecycle.NodeVisibleFor)
 		if store.NATGateways.Get(db.Stale(), "nat-1") != nil {
 			t.Error("a deleted NAT gateway is shown for ever")
 		}
-		time.Sleep(lifecycle.PeeringWaits)
+		time.Sleep(lifecycle.PeeringRequestTimeout)
 		if p := store.Peerings.Get(db.Stale(), "pcx-1"); p == nil || p.State != model.PeeringExpired {
 			t.Fatalf("after a week the request is %+v", p)
 		}
-		time.Sleep(lifecycle.PeeringShownLater + time.Hour)
+		time.Sleep(lifecycle.RejectedPeeringVisibleFor + time.Hour)
 		if store.Peerings.Get(db.Stale(), "pcx-1") != nil {
 			t.Error("an expired request is shown for ever")
 		}

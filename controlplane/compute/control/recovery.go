@@ -14,12 +14,12 @@ func (c *Control) fenced(host string) bool { return c.Fenced != nil && c.Fenced(
 
 // lostInstances yields the instances whose guests have certainly been ended because their hosts lost contact with the
 // cluster.
-func (c *Control) lost(v store.View) iter.Seq[string] {
+func (c *Control) lostInstances(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		each := func(boots iter.Seq[*model.Boot]) bool {
 			for b := range boots {
 				i := store.Instances.Get(v, b.Instance)
-				if i != nil && i.Epoch == b.Epoch && lifecycle.Lost(v, i, c.fenced) && !yield(i.ID) {
+				if i != nil && i.Epoch == b.Epoch && lifecycle.NeedsRecovery(v, i, c.fenced) && !yield(i.ID) {
 					return false
 				}
 			}
@@ -41,9 +41,9 @@ func (c *Control) lost(v store.View) iter.Seq[string] {
 }
 
 // recoverInstance restarts an instance whose guest was ended because its host lost contact with the cluster.
-func (c *Control) recover(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
+func (c *Control) recoverInstance(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 	v := db.Stale()
-	if i := store.Instances.Get(v, id); i == nil || !lifecycle.Lost(v, i, c.fenced) {
+	if i := store.Instances.Get(v, id); i == nil || !lifecycle.NeedsRecovery(v, i, c.fenced) {
 		return 0, nil
 	}
 	return 0, db.Update(ctx, store.Meta{Action: "RecoverInstance", Actor: "control"}, func(tx *store.Tx) error {

@@ -8,6 +8,6 @@ import (
 )
 
 // openUploads yields the unfinished snapshots that clients are uploading block by block.
-func uploads(v store.View) iter.Seq[string] {
+func openUploads(v store.View) iter.Seq[string] {
 	return reconcile.Where(store.Snapshots, store.SnapshotsByOpen.All(v, "open"), nil)
 }

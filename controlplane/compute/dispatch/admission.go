@@ -16,7 +16,7 @@ import (
 const leaderWait = 2 * time.Second
 
 // authenticateHost checks that a caller is the host that it claims to be.
-func (s *Server) prove(ctx context.Context, host string) error {
+func (s *Server) authenticateHost(ctx context.Context, host string) error {
 	if s.HostOf == nil {
 		return nil
 	}
@@ -28,24 +28,24 @@ func (s *Server) prove(ctx context.Context, host string) error {
 
 // registerOrRedirect registers a host, or returns a redirect to another server. A successful registration proves that
 // this server is the leader, even if it had nothing to write.
-func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
+func (s *Server) registerOrRedirect(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
 	for {
 		if elsewhere := s.redirect(ctx); elsewhere != nil {
 			return elsewhere, nil
 		}
 
 		// Register the host, but give up if this server loses the leadership meanwhile.
-		own, cancel := context.WithCancel(ctx)
+		registerCtx, cancel := context.WithCancel(ctx)
 		moved := make(chan struct{})
 		go func() {
 			defer close(moved)
 			select {
-			case <-s.displaced(own): // a write can block for a long time without a quorum
+			case <-s.leadershipLost(registerCtx): // a write can block for a long time without a quorum
 				cancel()
-			case <-own.Done():
+			case <-registerCtx.Done():
 			}
 		}()
-		err := s.register(own, hello)
+		err := s.register(registerCtx, hello)
 		cancel()
 		<-moved
 
@@ -86,7 +86,7 @@ func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 }
 
 // leadershipLost returns a channel that is closed when this server stops serving agents.
-func (s *Server) displaced(ctx context.Context) <-chan struct{} {
+func (s *Server) leadershipLost(ctx context.Context) <-chan struct{} {
 	over := make(chan struct{})
 	if s.Leader == nil {
 		return over

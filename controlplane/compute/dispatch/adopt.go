@@ -17,7 +17,7 @@ import (
 func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) { return adoption(stray) }
 
 func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
-	g := guest(stray)
+	g := savedAssignment(stray)
 	b, m := g.Boot, g.Boot.GetMetadata()
 	if len(b.GetInterfaces()) == 0 || m.GetAccount() == "" || g.Volume == nil {
 		return nil, fmt.Errorf("%s: the host did not report enough information to adopt the guest", stray.Instance)
@@ -52,11 +52,11 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	}
 
 	if g.Volume.Label != nil {
-		out.Volume = attachedAs(stray, g.Volume, &agentpb.Disk{Device: b.RootDevice})
+		out.Volume = attachedVolumeRow(stray, g.Volume, &agentpb.Disk{Device: b.RootDevice})
 	}
 	for _, d := range b.Disks {
 		if at := slices.IndexFunc(g.Disks, func(v *agentpb.Volume) bool { return v.Id == d.VolumeId && v.Label != nil }); at >= 0 {
-			out.Disks = append(out.Disks, attachedAs(stray, g.Disks[at], d))
+			out.Disks = append(out.Disks, attachedVolumeRow(stray, g.Disks[at], d))
 		}
 	}
 
@@ -89,8 +89,8 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 
 // attachedVolumeRow returns the row of a volume that is attached to a stray guest. If the volume's label does not name
 // the guest's instance, the attachment is taken from the guest's disk d.
-func attachedAs(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.Volume {
-	v := fromLabelled(stray.Host, in)
+func attachedVolumeRow(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.Volume {
+	v := volumeFromLabel(stray.Host, in)
 	if v.Instance != stray.Instance {
 		v.Instance, v.Device, v.Attachment, v.Hotplugged = stray.Instance, d.Device, d.Attachment, d.Hotplugged
 		v.Attached, v.DeleteOnTermination = time.Time{}, false
@@ -99,7 +99,7 @@ func attachedAs(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.V
 }
 
 // parseAddr parses an IP address. It returns the zero Addr if the text is invalid.
-func addr(text string) netip.Addr {
+func parseAddr(text string) netip.Addr {
 	a, _ := netip.ParseAddr(text)
 	return a
 }

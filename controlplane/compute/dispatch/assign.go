@@ -30,47 +30,47 @@ func (a *assigner) put(key string, item *agentpb.Item) {
 
 // addSource adds the items that the host receives because of a row, and reports whether the row exists and concerns
 // this host.
-func (a *assigner) because(of source) bool {
+func (a *assigner) addSource(of source) bool {
 	switch of.kind {
-	case ofBoots:
-		return a.boots(of.id)
-	case ofVolume:
+	case sourceBoots:
+		return a.addBoots(of.id)
+	case sourceVolume:
 		v := store.Volumes.Get(a.r, of.id)
 		switch {
 		case v == nil || !slices.Contains(v.Hosts(), a.host):
 			return false
 		case v.Host == a.host:
-			a.volume(v, false)
+			a.addVolume(v, false)
 		default:
-			a.elsewhere(v)
+			a.addForeignVolume(v)
 		}
-	case ofNAT:
-		return a.nat(of.id)
-	case ofStray:
-		return a.stray(of.id)
-	case ofSnapshot:
-		return a.snapshot(of.id)
-	case ofExport:
-		return a.export(of.id)
-	case ofLine:
-		return a.line(of.id)
-	case ofHost:
+	case sourceNetworkNode:
+		return a.addNetworkNode(of.id)
+	case sourceStray:
+		return a.needStrayNetworks(of.id)
+	case sourceSnapshot:
+		return a.addSnapshot(of.id)
+	case sourceExport:
+		return a.addExport(of.id)
+	case sourceSnapshotLine:
+		return a.addSnapshotLine(of.id)
+	case sourceHost:
 		h := store.Hosts.Get(a.r, a.host)
 		// Underlay is the host's address for the tunnels between hosts.
 		if h != nil && h.Underlay.IsValid() {
-			a.needs[machines] = true
+			a.needs[machineAddressesName] = true
 			if slices.Contains(h.Features, model.FeatureEncryptedTunnels) {
-				a.needs[tunnelKeys] = true
+				a.needs[tunnelKeysName] = true
 			}
 		}
 		if h != nil && slices.Contains(h.Features, model.FeatureHostedZones) {
-			a.needs[answersZones] = true
+			a.needs[zonesSupportedName] = true
 		}
 		if h != nil && slices.Contains(h.Features, model.FeatureLAN) {
-			a.lans(h)
+			a.addLANs(h)
 		}
 		if h != nil && slices.Contains(h.Features, model.FeatureSavedMemory) {
-			a.templates(h)
+			a.addTemplates(h)
 		}
 	}
 	return true
@@ -79,7 +79,7 @@ func (a *assigner) because(of source) bool {
 // addBoots adds the newest boot of an instance on this host, unless that boot is released, which means that the host
 // has finished with it. The host finishes older boots before it starts a newer boot, so they are left out too. addBoots
 // reports whether the instance has any boot on this host.
-func (a *assigner) boots(instance string) (there bool) {
+func (a *assigner) addBoots(instance string) (exists bool) {
 	var released int64
 	for b := range store.BootsByInstance.All(a.r, instance) {
 		if b.Host == a.host && b.Phase >= model.PhaseReleased {
@@ -92,16 +92,16 @@ func (a *assigner) boots(instance string) (there bool) {
 			continue
 		}
 
-		there = true
+		exists = true
 		i := store.Instances.Get(a.r, instance)
 		// A boot that waits in a queue is not sent until its turn comes.
 		if b.Epoch <= released || i == nil || (b.Waits() && b.Epoch == i.Epoch && i.Effective() == model.WantRunning) {
 			continue
 		}
 
-		a.boot(b, i)
-		a.flowLogs(i)
-		a.mirrors(i)
+		a.addBoot(b, i)
+		a.needFlowLogs(i)
+		a.addMirrors(i)
 		a.needs["vpc "+i.VPCID] = true
 		for _, n := range a.interfaces(i) {
 			for _, g := range n.Groups {
@@ -109,34 +109,34 @@ func (a *assigner) boots(instance string) (there bool) {
 			}
 		}
 	}
-	return there
+	return exists
 }
 
 // buildShared builds an item that many hosts receive. It also returns the names of the other shared items that those
 // hosts need, and the VPCs whose interfaces must be merged into the item.
-func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) {
+func (a *assigner) buildShared(name string) (item *agentpb.Item, needs, vpcIDs []string) {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
 	case "vpc":
-		item = a.vpc(id)
-		return item, append(a.peers(id), a.addZones(item)...), a.namesFrom(id)
+		item = a.vpcItem(id)
+		return item, append(a.peerVPCNames(id), a.addZones(item)...), a.resolvableVPCs(id)
 	case "zone":
 		return nil, nil, nil
 	case "rules", "members":
-		return a.group(id, kind == "rules")
+		return a.groupItem(id, kind == "rules")
 	case "list":
-		return a.list(id), nil, nil
+		return a.prefixListItem(id), nil, nil
 	case "encryption":
-		return a.encryption(), nil, nil
+		return a.encryptionItem(), nil, nil
 	case "flowlog":
-		return a.flowLog(id), nil, nil
+		return a.flowLogItem(id), nil, nil
 	}
-	return a.members(), nil, nil
+	return a.machineAddressesItem(), nil, nil
 }
 
 // addVolume adds a volume that this host must provide. incoming means that the volume belongs to a guest that is
 // migrating to this host.
-func (a *assigner) volume(v *model.Volume, incoming bool) {
+func (a *assigner) addVolume(v *model.Volume, incoming bool) {
 	if incoming {
 		v = v.OnBase()
 	}
@@ -156,13 +156,13 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 		out.Replaces = v.Ancestors[0]
 	}
 
-	a.origin(v, out)
-	a.cd(v, out)
+	a.setOrigin(v, out)
+	a.setCD(v, out)
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
 // setOrigin describes in out the snapshot from which a volume is created, if there is one.
-func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
+func (a *assigner) setOrigin(v *model.Volume, out *agentpb.Volume) {
 	if v.ImageDigest != "" || v.Source() == "" {
 		return
 
@@ -180,24 +180,24 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 		// the base of a migration, because the guest's variables have migrated with the guest.
 		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume)
 		own = own && s.ID == v.SnapshotID
-		out.SnapshotVariables = v.Attachment != "" && own && a.uefiRootOf(v)
+		out.SnapshotVariables = v.Attachment != "" && own && a.isUEFIRoot(v)
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
-		out.SnapshotAt, out.SnapshotRepository = a.peerWith(v, s), replicaRepository(s)
+		out.SnapshotAt, out.SnapshotRepository = a.snapshotPeerForVolume(v, s), replicaRepository(s)
 	}
 }
 
 // snapshotPeerForVolume returns the host from which this host reads a volume's snapshot. It returns nil if this host
 // reads its own snapshot repository, or no longer needs the snapshot.
-func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRepository {
+func (a *assigner) snapshotPeerForVolume(v *model.Volume, s *model.Snapshot) *agentpb.PeerRepository {
 	if !v.Loading && v.Made { // a root volume needs the snapshot's UEFI variables until its first guest runs
 		return nil
 	}
-	return a.servedFrom(s)
+	return a.snapshotPeer(s)
 }
 
 // snapshotPeer returns another host that can serve a snapshot to this host. It returns nil if this host can read the
 // snapshot directly, or if no host can serve it.
-func (a *assigner) servedFrom(s *model.Snapshot) *agentpb.PeerRepository {
+func (a *assigner) snapshotPeer(s *model.Snapshot) *agentpb.PeerRepository {
 	if h := store.Hosts.Get(a.r, a.host); h == nil || h.MountsSnapshot(s) {
 		return nil
 	}
@@ -209,12 +209,12 @@ func (a *assigner) servedFrom(s *model.Snapshot) *agentpb.PeerRepository {
 
 // addForeignVolume adds a volume that belongs to another host, but still has a file on this host. This host must either
 // copy the file to that host, or delete the file.
-func (a *assigner) elsewhere(v *model.Volume) {
+func (a *assigner) addForeignVolume(v *model.Volume) {
 	out := &agentpb.Volume{Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Exists: true, Encrypted: v.KMSKey != ""}
 	if v.From == a.host {
 		out.To, out.Label = v.Host, toLabel(v)
 		if v.Loading { // the file must finish loading before it is copied
-			a.origin(v, out)
+			a.setOrigin(v, out)
 		}
 	} else {
 		out.Deleted = true
@@ -227,7 +227,7 @@ func (a *assigner) elsewhere(v *model.Volume) {
 
 // desiredBootState returns the state to which the host must bring a boot's guest. A boot that a newer boot has replaced
 // is destroyed, and a boot that has ended never runs again.
-func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
+func desiredBootState(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 	if b.Incoming() {
 		return agentpb.Boot_WANT_RUNNING
 	}
@@ -245,14 +245,14 @@ func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 }
 
 // addBoot adds the item that describes a guest to its host: its size, hardware, disks, interfaces and metadata.
-func (a *assigner) boot(b *model.Boot, i *model.Instance) {
+func (a *assigner) addBoot(b *model.Boot, i *model.Instance) {
 	key := "boot/" + i.ID
 	if other := a.items[key]; other != nil && other.GetBoot().Epoch > b.Epoch {
 		return // the agent ends the guests of older epochs before it starts the newer boot
 	}
 
 	out := &agentpb.Boot{
-		InstanceId: i.ID, Epoch: b.Epoch, Want: want(a.r, b, i), RebootCount: i.RebootCount,
+		InstanceId: i.ID, Epoch: b.Epoch, Want: desiredBootState(a.r, b, i), RebootCount: i.RebootCount,
 		Vcpus: int32(b.GuestVCPUs()), MemoryMib: int64(b.MemoryMiB), MaxInterfaces: int32(b.Network.Interfaces),
 		BaselineMbps: int32(b.Network.BaselineMbps), BurstMbps: int32(b.Network.BurstMbps),
 		RootVolume: i.RootVolume, RootDevice: i.RootDevice, Machine: b.Machine, Firmware: i.Firmware,
@@ -271,7 +271,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		}
 	}
 
-	a.move(b, i, out)
+	a.addMigration(b, i, out)
 	out.Disks = a.disks(b, i)
 	out.Devices = toBootDevices(b.Devices)
 	for _, n := range a.interfaces(i) {
@@ -297,7 +297,7 @@ func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk)
 
 		d := &agentpb.Disk{VolumeId: v.ID, Device: v.Device, Attachment: v.Attachment, Hotplugged: v.Hotplugged}
 		if !moves {
-			d.Detach = detaches[v.Leaving]
+			d.Detach = detachModes[v.Leaving]
 		}
 		out = append(out, d)
 	}
@@ -317,7 +317,7 @@ func (a *assigner) interfaces(i *model.Instance) []*model.Interface {
 }
 
 // addrString formats an address. It returns "" for the zero Addr.
-func text(a netip.Addr) string {
+func addrString(a netip.Addr) string {
 	if !a.IsValid() {
 		return ""
 	}

@@ -14,76 +14,76 @@ import (
 //
 // Each cell records which rows it read, and the store reports which rows a commit wrote. A commit therefore recomputes
 // only the cells that it affects, and its cost does not depend on the size of the state.
-type sets struct {
+type assignmentCache struct {
 	mu      sync.Mutex
-	feed    *store.Follower        // delivers the commits; nil if the cache is computed for one fixed view
-	view    store.View             // the version of the state that the cells reflect
-	readers map[store.Mark]readers // the cells that have read each row or index key
-	stale   []cell                 // the cells that must be recomputed
-	hosts   map[string]*hostSet    // by host ID
-	shared  map[string]*shared     // by name; see sharedItemKey
-	vpcs    map[string]*vpcSet     // by VPC ID
-	zones   map[string]*zoneSet    // by the ID of the Route 53 hosted zone
+	feed    *store.Follower             // delivers the commits; nil if the cache is computed for one fixed view
+	view    store.View                  // the version of the state that the cells reflect
+	readers map[store.Mark]cellSet      // the cells that have read each row or index key
+	dirty   []cell                      // the cells that must be recomputed
+	hosts   map[string]*hostAssignments // by host ID
+	shared  map[string]*sharedItem      // by name; see sharedItemKey
+	vpcs    map[string]*vpcInterfaces   // by VPC ID
+	zones   map[string]*zoneRecords     // by the ID of the Route 53 hosted zone
 	// needsChanged contains the hosts whose list of required shared items may have changed.
-	unsettled map[*hostSet]struct{}
-	lost      bool // changes were missed, so all hosts need a new complete update
+	needsChanged map[*hostAssignments]struct{}
+	invalid      bool // changes were missed, so all hosts need a new complete update
 }
 
-func newSets(v store.View) *sets {
-	return &sets{
-		view: v, readers: map[store.Mark]readers{}, unsettled: map[*hostSet]struct{}{},
-		hosts: map[string]*hostSet{}, shared: map[string]*shared{}, vpcs: map[string]*vpcSet{}, zones: map[string]*zoneSet{},
+func newAssignmentCache(v store.View) *assignmentCache {
+	return &assignmentCache{
+		view: v, readers: map[store.Mark]cellSet{}, needsChanged: map[*hostAssignments]struct{}{},
+		hosts: map[string]*hostAssignments{}, shared: map[string]*sharedItem{}, vpcs: map[string]*vpcInterfaces{}, zones: map[string]*zoneRecords{},
 	}
 }
 
 // Assignments returns all items that are assigned to a host, by key. The result depends only on the state.
 func Assignments(v store.View, host string) map[string]*agentpb.Item {
-	return assignments(v, host, whole)
+	return computeAssignments(v, host, formMerged)
 }
 
 // FlatAssignments is like Assignments, for a host that receives the interfaces of its VPCs as individual items.
 func FlatAssignments(v store.View, host string) map[string]*agentpb.Item {
-	return assignments(v, host, flat)
+	return computeAssignments(v, host, formFlat)
 }
 
 // computeAssignments computes a host's assignments from scratch, in a temporary cache.
-func assignments(v store.View, host string, as form) map[string]*agentpb.Item {
-	s := newSets(v)
-	out, _, _ := s.all(s.enter(host, as))
+func computeAssignments(v store.View, host string, as interfaceForm) map[string]*agentpb.Item {
+	s := newAssignmentCache(v)
+	out, _, _ := s.allItems(s.addHost(host, as))
 	return out
 }
 
 // cell is a value that is computed from rows, and is recomputed when a row that it read is written.
 type cell interface {
 	// dependencies returns the record of what the cell has read.
-	seen() *notes
+	dependencies() *readSet
 	// recompute computes the cell's value from the cache's current view.
-	make(s *sets)
+	recompute(s *assignmentCache)
 }
 
 // readSet records the rows and index keys that a cell has read.
-type notes struct {
+type readSet struct {
 	marks []store.Mark // sorted
-	stale bool         // the cell must be recomputed
+	dirty bool         // the cell must be recomputed
 }
 
-func (n *notes) seen() *notes { return n }
+func (n *readSet) dependencies() *readSet { return n }
 
 // cellSet contains the cells that have read one row or index key. There are usually few, so it starts as a slice. It
 // becomes a map for a row with many readers, such as a VPC's row, which all its interfaces read.
-type readers struct {
+type cellSet struct {
 	few  []cell
 	many map[cell]struct{}
 }
 
 // maxCellsInSlice is the size above which a cellSet becomes a map.
-const fewReaders = 16
+const maxCellsInSlice = 16
 
-func (r readers) with(c cell) readers {
+func (r cellSet) with(c cell) cellSet {
 	switch {
 	case r.many != nil:
 		r.many[c] = struct{}{}
-	case len(r.few) < fewReaders:
+	case len(r.few) < maxCellsInSlice:
 		r.few = append(r.few, c)
 	default:
 		r.many = map[cell]struct{}{c: {}}
@@ -95,7 +95,7 @@ func (r readers) with(c cell) readers {
 	return r
 }
 
-func (r readers) without(c cell) readers {
+func (r cellSet) without(c cell) cellSet {
 	delete(r.many, c)
 	if i := slices.Index(r.few, c); i >= 0 {
 		r.few = slices.Delete(r.few, i, i+1)
@@ -105,18 +105,18 @@ func (r readers) without(c cell) readers {
 
 // trackReads runs fn on the cache's view of the state, and records the rows that fn reads as the dependencies of c.
 // host is empty for a cell that belongs to no host.
-func (s *sets) look(c cell, host string, fn func(a *assigner)) {
+func (s *assignmentCache) trackReads(c cell, host string, fn func(a *assigner)) {
 	var read store.Notes
 	fn(&assigner{r: s.view.Noting(&read), host: host, items: map[string]*agentpb.Item{}, needs: map[string]bool{}})
-	s.relate(c, read.Marks())
+	s.setDependencies(c, read.Marks())
 }
 
 // setDependencies replaces the record of what a cell has read, and marks the cell as up to date. now must be sorted.
 // With nil, no write affects the cell any more.
-func (s *sets) relate(c cell, now []store.Mark) {
-	n := c.seen()
+func (s *assignmentCache) setDependencies(c cell, now []store.Mark) {
+	n := c.dependencies()
 	before := n.marks
-	n.stale = false
+	n.dirty = false
 	if slices.Equal(before, now) {
 		return
 	}
@@ -141,132 +141,132 @@ func (s *sets) relate(c cell, now []store.Mark) {
 }
 
 // markDirty queues a cell for recomputation.
-func (s *sets) soil(c cell) {
-	if n := c.seen(); !n.stale {
-		n.stale = true
-		s.stale = append(s.stale, c)
+func (s *assignmentCache) markDirty(c cell) {
+	if n := c.dependencies(); !n.dirty {
+		n.dirty = true
+		s.dirty = append(s.dirty, c)
 	}
 }
 
 // run updates the cache after commits until stop is closed.
-func (s *sets) run(db store.DB, stop <-chan struct{}) {
+func (s *assignmentCache) run(db store.DB, stop <-chan struct{}) {
 	for range store.Commits(db, stop) {
-		s.turn()
+		s.advance()
 	}
 }
 
 // advance updates the cache to the latest state, and wakes the sessions of the affected hosts.
-func (s *sets) turn() {
+func (s *assignmentCache) advance() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	schema := s.view.Schema()
 	wrote, known := s.feed.Next()
-	s.view, s.lost = s.feed.View(), s.lost || !known
-	all := s.lost || s.view.Schema() != schema
+	s.view, s.invalid = s.feed.View(), s.invalid || !known
+	all := s.invalid || s.view.Schema() != schema
 
 	for _, x := range wrote {
-		if matters(x) {
-			s.touch(x)
+		if affectsAssignments(x) {
+			s.invalidate(x)
 		}
 	}
-	s.renew()
+	s.recomputeDirty()
 
 	if all {
 		for _, h := range s.hosts {
-			h.hint()
+			h.notify()
 		}
 	}
 }
 
 // invalidate marks as dirty all cells that a write may change. It creates the cells of new rows.
-func (s *sets) touch(x store.Write) {
-	for host, of := range sources(x) {
+func (s *assignmentCache) invalidate(x store.Write) {
+	for host, of := range sourcesOf(x) {
 		if h := s.hosts[host]; h != nil {
-			s.soil(h.part(of))
+			s.markDirty(h.cellFor(of))
 		}
 	}
 	for vpc, id := range interfacesOf(x) {
 		if v := s.vpcs[vpc]; v != nil {
-			s.soil(v.nic(id))
+			s.markDirty(v.cellFor(id))
 		}
 	}
-	s.touchRecords(x)
+	s.invalidateRecord(x)
 
 	for m := range x.Marks {
 		r := s.readers[m]
 		for _, c := range r.few {
-			s.soil(c)
+			s.markDirty(c)
 		}
 		for c := range r.many {
-			s.soil(c)
+			s.markDirty(c)
 		}
 	}
 }
 
 // recomputeDirty recomputes dirty cells until none is left. It also updates the hosts' shared items, whenever those
 // cells need other shared items than before.
-func (s *sets) renew() {
-	for len(s.stale)+len(s.unsettled) > 0 {
-		if last := len(s.stale) - 1; last >= 0 {
-			c := s.stale[last]
-			s.stale[last] = nil
-			s.stale = s.stale[:last]
-			if c.seen().stale { // otherwise the cell was dropped or is already recomputed
-				c.make(s)
+func (s *assignmentCache) recomputeDirty() {
+	for len(s.dirty)+len(s.needsChanged) > 0 {
+		if last := len(s.dirty) - 1; last >= 0 {
+			c := s.dirty[last]
+			s.dirty[last] = nil
+			s.dirty = s.dirty[:last]
+			if c.dependencies().dirty { // otherwise the cell was dropped or is already recomputed
+				c.recompute(s)
 			}
 			continue
 		}
 
-		for h := range s.unsettled {
-			delete(s.unsettled, h)
-			h.settle(s)
+		for h := range s.needsChanged {
+			delete(s.needsChanged, h)
+			h.updateSharedItems(s)
 		}
 	}
 }
 
 // runningCache is an assignmentCache whose goroutines keep it up to date. It exists while at least one host is
 // connected.
-type following struct {
-	*sets
+type runningCache struct {
+	*assignmentCache
 	users int // the sessions that use the cache
 	stop  chan struct{}
 }
 
 // acquireCache returns the cache of this server's assignments, and starts a new cache if there is no valid one. The
 // caller must call done when it no longer uses the cache.
-func (s *Server) follow() (all *sets, done func()) {
+func (s *Server) acquireCache() (all *assignmentCache, done func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	f := s.follows
-	if f == nil || f.isLost() {
+	f := s.cache
+	if f == nil || f.isInvalid() {
 		feed := s.DB.Follow()
-		f = &following{sets: newSets(feed.View()), stop: make(chan struct{})}
+		f = &runningCache{assignmentCache: newAssignmentCache(feed.View()), stop: make(chan struct{})}
 		f.feed = feed
-		f.soil(new(everybody))
-		f.renew()
-		s.follows = f
+		f.markDirty(new(membershipCell))
+		f.recomputeDirty()
+		s.cache = f
 		go f.run(s.DB, f.stop)
-		go f.judge(s.Log, func() { s.differences.Add(1) }, f.stop)
+		go f.checkConsistency(s.Log, func() { s.differences.Add(1) }, f.stop)
 	}
 
 	f.users++
-	return f.sets, func() {
+	return f.assignmentCache, func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		f.users--
 		if f.users == 0 {
 			close(f.stop)
-			if s.follows == f {
-				s.follows = nil
+			if s.cache == f {
+				s.cache = nil
 			}
 		}
 	}
 }
 
-func (s *sets) isLost() bool {
+func (s *assignmentCache) isInvalid() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.lost
+	return s.invalid
 }

@@ -18,7 +18,7 @@ import (
 )
 
 // forms are how hosts take interfaces; others do with their VPCs.
-var forms = map[string]form{"host-1": flat, "host-2": alone}
+var forms = map[string]interfaceForm{"host-1": formFlat, "host-2": formNone}
 
 // fleet is a set of fake hosts that receive the updates that a store's changes cause.
 type fleet struct {
@@ -27,8 +27,8 @@ type fleet struct {
 		Fatalf(string, ...any)
 	}
 	db  store.DB
-	all *sets
-	at  map[string]*hostSet
+	all *assignmentCache
+	at  map[string]*hostAssignments
 	had map[string]map[string]*agentpb.Item
 }
 
@@ -37,10 +37,10 @@ func newFleet(t interface {
 	Fatalf(string, ...any)
 }, db store.DB, hosts ...string) *fleet {
 	feed := db.Follow()
-	f := &fleet{testing: t, db: db, all: newSets(feed.View()), at: map[string]*hostSet{}, had: map[string]map[string]*agentpb.Item{}}
+	f := &fleet{testing: t, db: db, all: newAssignmentCache(feed.View()), at: map[string]*hostAssignments{}, had: map[string]map[string]*agentpb.Item{}}
 	f.all.feed = feed
 	for _, host := range hosts {
-		f.at[host], f.had[host] = f.all.enter(host, forms[host]), map[string]*agentpb.Item{}
+		f.at[host], f.had[host] = f.all.addHost(host, forms[host]), map[string]*agentpb.Item{}
 	}
 	return f
 }
@@ -49,7 +49,7 @@ func newFleet(t interface {
 func (f *fleet) send(host string) *agentpb.Update {
 	f.testing.Helper()
 	f.woken(host)
-	u, _, err := f.all.next(f.at[host])
+	u, _, err := f.all.nextUpdate(f.at[host])
 	if err != nil {
 		f.testing.Fatalf("%s: %v", host, err)
 	}
@@ -69,7 +69,7 @@ func (f *fleet) send(host string) *agentpb.Update {
 
 // woken reports whether there may be something to send.
 func (f *fleet) woken(host string) (yes bool) {
-	for _, c := range []chan struct{}{f.at[host].wake, f.at[host].soon} {
+	for _, c := range []chan struct{}{f.at[host].wake, f.at[host].wakeLater} {
 		select {
 		case <-c:
 			yes = true
@@ -81,7 +81,7 @@ func (f *fleet) woken(host string) (yes bool) {
 
 func (f *fleet) compare(host string) {
 	f.testing.Helper()
-	want := assignments(f.all.view, host, forms[host])
+	want := computeAssignments(f.all.view, host, forms[host])
 	for _, key := range slices.Sorted(maps.Keys(want)) {
 		if !proto.Equal(f.had[host][key], want[key]) {
 			f.testing.Fatalf("%s has\n%v\nand should have\n%v", host, f.had[host][key], want[key])
@@ -204,9 +204,9 @@ func TestSetsFollowTheState(t *testing.T) {
 		}
 		for range rapid.IntRange(1, 8).Draw(t, "turns") {
 			change(3)
-			f.all.turn()
+			f.all.advance()
 			for _, host := range hosts {
-				if len(f.at[host].wake)+len(f.at[host].soon) == 0 {
+				if len(f.at[host].wake)+len(f.at[host].wakeLater) == 0 {
 					f.compare(host)
 				} else if rapid.IntRange(0, 2).Draw(t, "behind") > 0 {
 					f.send(host)
@@ -214,7 +214,7 @@ func TestSetsFollowTheState(t *testing.T) {
 			}
 		}
 		for _, host := range hosts {
-			f.all.leave(f.at[host])
+			f.all.removeHost(f.at[host])
 		}
 		if s := f.all; len(s.readers)+len(s.shared)+len(s.vpcs)+len(s.hosts) > 0 {
 			t.Fatalf("without hosts there are still %d rows read, %d shared items and %d VPCs", len(s.readers), len(s.shared), len(s.vpcs))

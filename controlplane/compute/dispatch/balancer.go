@@ -20,12 +20,12 @@ import (
 // in one zone. It returns nil if the row is not an active load balancer node.
 func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balancer {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
-	if b == nil || !works(node) {
+	if b == nil || !nodeShouldRun(node) {
 		return nil
 	}
 
 	out := &agentpb.Balancer{Arn: b.ID, Attributes: b.AllAttributes(), DualStack: b.DualStack, Peers: map[string]string{}}
-	if lifecycle.MisreadsBalancer(a.r, store.Hosts.Get(a.r, a.host), b.ID) {
+	if lifecycle.LacksBalancerFeatures(a.r, store.Hosts.Get(a.r, a.host), b.ID) {
 		return out // the host is too old for this configuration, so it gets no listeners
 	}
 
@@ -39,11 +39,11 @@ func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balan
 	for _, g := range balancing.GroupsOf(a.r, b.ID) {
 		out.Groups = append(out.Groups, a.targetGroup(b, g, zone))
 		if g.ClientAddress == model.ClientAddressKept {
-			out.PrivateIp = text(node.PrivateIP)
+			out.PrivateIp = addrString(node.PrivateIP)
 		}
 	}
 
-	for _, n := range lifecycle.Nodes(a.r, b.ID) {
+	for _, n := range lifecycle.BalancerNodes(a.r, b.ID) {
 		if h := store.Hosts.Get(a.r, n.Host); h != nil && h.ID != a.host && h.Underlay.IsValid() {
 			out.Peers[h.ID] = netip.AddrPortFrom(h.Underlay, uint16(cmp.Or(h.TunnelPort, vxlanPort))).String()
 		}

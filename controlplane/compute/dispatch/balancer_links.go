@@ -18,8 +18,8 @@ func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
 		if !balancing.Forwards(a.r, b) {
 			continue
 		}
-		for _, n := range lifecycle.Nodes(a.r, b.ID) {
-			out = append(out, &agentpb.Forwarder{Id: n.Interface, SubnetId: n.Subnet, PrivateIp: text(n.PrivateIP), Groups: b.Groups})
+		for _, n := range lifecycle.BalancerNodes(a.r, b.ID) {
+			out = append(out, &agentpb.Forwarder{Id: n.Interface, SubnetId: n.Subnet, PrivateIp: addrString(n.PrivateIP), Groups: b.Groups})
 		}
 	}
 	slices.SortFunc(out, func(x, y *agentpb.Forwarder) int { return cmp.Compare(x.Id, y.Id) })
@@ -35,6 +35,6 @@ func (a *assigner) serviceLink(n *model.NetworkNode) *agentpb.ServiceLink {
 		return &agentpb.ServiceLink{}
 	}
 	return &agentpb.ServiceLink{
-		Node: node.Interface, Address: text(n.LinkAddress), Filtered: b.Attributes[model.AttributePrivateLinkRules] != "off",
+		Node: node.Interface, Address: addrString(n.LinkAddress), Filtered: b.Attributes[model.AttributePrivateLinkRules] != "off",
 	}
 }

@@ -50,7 +50,7 @@ func BenchmarkCommit(b *testing.B) {
 				began := used()
 				for n := 0; b.Loop(); n++ {
 					f.update(func(tx *store.Tx) error { return c.change(tx, n) })
-					f.all.turn()
+					f.all.advance()
 					if told := f.tell(f.hosts[n%hosts/10*10:][:10]); told < c.told || (c.told == 0 && told > 0) {
 						b.Fatalf("%d hosts received it, want %d", told, c.told)
 					}
@@ -74,8 +74,8 @@ func used() time.Duration {
 type benchFleet struct {
 	b         *testing.B
 	db        *store.Memory
-	all       *sets
-	hosts     []*hostSet
+	all       *assignmentCache
+	hosts     []*hostAssignments
 	instances []string // one a host
 }
 
@@ -106,10 +106,10 @@ func newBenchFleet(b *testing.B, hosts int) *benchFleet {
 		return nil
 	})
 	feed := f.db.Follow()
-	f.all = newSets(feed.View())
+	f.all = newAssignmentCache(feed.View())
 	f.all.feed = feed
 	for k := range hosts {
-		f.hosts = append(f.hosts, f.all.enter(benchHost(k), flat))
+		f.hosts = append(f.hosts, f.all.addHost(benchHost(k), formFlat))
 	}
 	f.tell(f.hosts)
 	return f
@@ -131,18 +131,18 @@ func (f *benchFleet) launch(tx *store.Tx, id string, host, address int) error {
 }
 
 // tell sends those of hosts that were woken what they are to have, and returns how many those were.
-func (f *benchFleet) tell(hosts []*hostSet) (told int) {
+func (f *benchFleet) tell(hosts []*hostAssignments) (told int) {
 	for _, h := range hosts {
-		if len(h.wake)+len(h.soon) == 0 {
+		if len(h.wake)+len(h.wakeLater) == 0 {
 			continue
 		}
-		for _, c := range []chan struct{}{h.wake, h.soon} {
+		for _, c := range []chan struct{}{h.wake, h.wakeLater} {
 			select {
 			case <-c:
 			default:
 			}
 		}
-		if u, _, err := f.all.next(h); err != nil {
+		if u, _, err := f.all.nextUpdate(h); err != nil {
 			f.b.Fatal(err)
 		} else if u != nil {
 			told++

@@ -26,23 +26,23 @@ type Buckets interface {
 	WriteExport(ctx context.Context, t *model.ImageTask, file io.Reader, size int64) error
 }
 
-var errNotYourTask = status.Error(codes.PermissionDenied, "the task is not assigned to this host")
+var errTaskNotAssigned = status.Error(codes.PermissionDenied, "the task is not assigned to this host")
 
 // authorizeBucketAccess checks that a host may use the buckets. It also confirms that this server is still the leader,
 // because an outdated state could lack a new log, or a new denial in a bucket policy.
-func (s *Server) admitToBuckets(ctx context.Context, host string) error {
-	if err := s.prove(ctx, host); err != nil {
+func (s *Server) authorizeBucketAccess(ctx context.Context, host string) error {
+	if err := s.authenticateHost(ctx, host); err != nil {
 		return err
 	}
 	if s.Buckets == nil {
 		return status.Error(codes.Unimplemented, "this server does not store objects")
 	}
-	if s.Confirm != nil {
-		if err := s.Confirm(ctx); err != nil {
+	if s.ConfirmLeadership != nil {
+		if err := s.ConfirmLeadership(ctx); err != nil {
 			return status.Error(codes.Unavailable, err.Error())
 		}
 	}
-	if removed(s.DB.Stale(), host) {
+	if isHostRemoved(s.DB.Stale(), host) {
 		return errRemoved.Denial()
 	}
 	return nil
@@ -64,7 +64,7 @@ func bucketStatus(err error) error {
 // lines can arrive after the guest or the load balancer has left the host, so the host proves its permission with the
 // token from its assignment.
 func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Stored, error) {
-	if err := s.admitToBuckets(ctx, in.HostId); err != nil {
+	if err := s.authorizeBucketAccess(ctx, in.HostId); err != nil {
 		return nil, err
 	}
 	if len(in.Lines) > agentpb.MaxLogBatch {
@@ -91,13 +91,13 @@ func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Sto
 
 // ReadObject implements agentpb.ControlServer. It sends a disk image from a bucket to the host that imports it.
 func (s *Server) ReadObject(in *agentpb.ObjectData, stream agentpb.Control_ReadObjectServer) error {
-	if err := s.admitToBuckets(stream.Context(), in.HostId); err != nil {
+	if err := s.authorizeBucketAccess(stream.Context(), in.HostId); err != nil {
 		return err
 	}
 
 	snapshot := store.Snapshots.Get(s.DB.Stale(), in.Task)
 	if snapshot == nil || snapshot.Host != in.HostId || snapshot.State != model.SnapshotPending || !snapshot.Import.Grant.Is() {
-		return errNotYourTask
+		return errTaskNotAssigned
 	}
 
 	file, size, err := s.Buckets.ReadImport(stream.Context(), snapshot)
@@ -114,13 +114,13 @@ func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 	if err != nil {
 		return err
 	}
-	if err := s.admitToBuckets(stream.Context(), first.HostId); err != nil {
+	if err := s.authorizeBucketAccess(stream.Context(), first.HostId); err != nil {
 		return err
 	}
 
-	t := s.exportOf(first)
+	t := s.exportTask(first)
 	if t == nil {
-		return errNotYourTask
+		return errTaskNotAssigned
 	}
 	if first.Size < 0 {
 		return status.Error(codes.InvalidArgument, "the size is negative")
@@ -128,8 +128,8 @@ func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 
 	file := &agentpb.ObjectReader{Missing: first.Size, Recv: func() (*agentpb.ObjectData, error) {
 		next, err := stream.Recv()
-		if s.exportOf(first) == nil { // fail the upload if the task was canceled, so that no object remains
-			return nil, errNotYourTask
+		if s.exportTask(first) == nil { // fail the upload if the task was canceled, so that no object remains
+			return nil, errTaskNotAssigned
 		}
 		return next, err
 	}}
@@ -140,7 +140,7 @@ func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
 }
 
 // exportTask returns the export task that a message names, or nil unless that task is active on the sending host.
-func (s *Server) exportOf(in *agentpb.ObjectData) *model.ImageTask {
+func (s *Server) exportTask(in *agentpb.ObjectData) *model.ImageTask {
 	if t := store.ImageTasks.Get(s.DB.Stale(), in.Task); t != nil && t.Exports() && t.Host == in.HostId && t.Grant.Is() {
 		return t
 	}

@@ -8,7 +8,7 @@ import (
 
 // maxPartBytes is the size above which an update is sent in parts. The server and the agent refuse a message above
 // maxMessageBytes, and the assignments of a host with many guests can exceed that limit.
-const maxPart = 2 << 20
+const maxPartBytes = 2 << 20
 
 // sendUpdate sends an update. It splits a large update into parts if the host accepts parts.
 func sendUpdate(stream agentpb.Control_SessionServer, u *agentpb.Update, parts bool) error {
@@ -23,7 +23,7 @@ func sendUpdate(stream agentpb.Control_SessionServer, u *agentpb.Update, parts b
 	for more := true; more; {
 		part := proto.CloneOf(u)
 		n, size := 0, 0
-		for n < len(put) && (n == 0 || size < maxPart) {
+		for n < len(put) && (n == 0 || size < maxPartBytes) {
 			size += proto.Size(put[n])
 			n++
 		}

@@ -13,7 +13,7 @@ import (
 // subnet). It also marks the flow logs of the server's interface as needed. It returns nil for other kinds of nodes,
 // for a target network that is being removed, and for a suspended account.
 func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agentpb.ClientVPN {
-	if node.ClientVPN == "" || !works(node) {
+	if node.ClientVPN == "" || !nodeShouldRun(node) {
 		return nil
 	}
 	e := store.ClientVPNEndpoints.Get(a.r, node.ClientVPN)
@@ -21,11 +21,11 @@ func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agent
 		return nil
 	}
 
-	a.flowLogsOf(n)
+	a.needInterfaceFlowLogs(n)
 	out := &agentpb.ClientVPN{
 		Id: e.ID, Address: e.Address.String(), Protocol: e.Protocol, Port: int32(e.Port), Clients: e.Clients.String(),
-		Routes: texts(e.RoutesThrough(node.Subnet)), Authorized: texts(e.Authorized()),
-		SplitTunnel: e.SplitTunnel, DnsServers: texts(e.DNSServers), Banner: e.Banner,
+		Routes: toStrings(e.RoutesThrough(node.Subnet)), Authorized: toStrings(e.Authorized()),
+		SplitTunnel: e.SplitTunnel, DnsServers: toStrings(e.DNSServers), Banner: e.Banner,
 		ClientAuthorities: clientvpn.PEM(clientvpn.Authorities(store.Certificates.Get(a.r, e.ClientAuthority))),
 		Revocations:       []byte(e.Revocations),
 		SessionSeconds:    int32(e.SessionHours * 3600), DisconnectOnTimeout: e.DisconnectOnTimeout,
@@ -50,10 +50,10 @@ func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NetworkNode {
 // writeVPNLogLines writes the log lines of a Client VPN server, if the state confirms that the server runs on the
 // sending host. group and stream are the destination of flow log lines. Connection log lines go to the endpoint's log
 // group.
-func (s *Server) keepVPNLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement, group, stream string) error {
+func (s *Server) writeVPNLogLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement, group, stream string) error {
 	node := vpnNodeOf(v, m)
 	e := store.ClientVPNEndpoints.Get(v, node.ClientVPN)
-	if e == nil || node.Host != host || s.Lines == nil {
+	if e == nil || node.Host != host || s.AppendLogEvents == nil {
 		return nil
 	}
 
@@ -63,5 +63,5 @@ func (s *Server) keepVPNLines(ctx context.Context, v store.View, host string, m 
 	if group == "" {
 		return nil
 	}
-	return s.Lines(ctx, s.DB, e.Owned, group, stream, logEvents(m))
+	return s.AppendLogEvents(ctx, s.DB, e.Owned, group, stream, logEvents(m))
 }

@@ -9,7 +9,7 @@ import (
 
 // observeHostClock passes a host's wall clock time to the cluster's clock, which compares the machines' times. It
 // ignores an old agent, which reports no time, and an agent without a certificate, which runs on this machine.
-func (s *Server) hearClock(ctx context.Context, name string, unixNano int64) {
+func (s *Server) observeHostClock(ctx context.Context, name string, unixNano int64) {
 	remote := true
 	if s.HostOf != nil {
 		_, remote = s.HostOf(ctx)
@@ -22,18 +22,18 @@ func (s *Server) hearClock(ctx context.Context, name string, unixNano int64) {
 
 // recordClockOffset records how far the host's wall clock is ahead of now, the cluster's time. A small offset counts as
 // zero.
-func (s *session) noteClock(unixNano int64, now time.Time) {
+func (s *session) recordClockOffset(unixNano int64, now time.Time) {
 	ahead := time.Unix(0, unixNano).Sub(now)
 	if unixNano == 0 || ahead.Abs() <= clock.Tolerance {
 		ahead = 0
 	}
-	s.ahead.Store(int64(ahead))
+	s.clockOffset.Store(int64(ahead))
 }
 
 // toClusterTime converts a time from the host's wall clock to the cluster's clock. The zero time stays zero.
-func (s *session) cloudTime(t time.Time) time.Time {
+func (s *session) toClusterTime(t time.Time) time.Time {
 	if t.IsZero() {
 		return t
 	}
-	return t.Add(-time.Duration(s.ahead.Load()))
+	return t.Add(-time.Duration(s.clockOffset.Load()))
 }

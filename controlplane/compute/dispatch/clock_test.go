@@ -19,7 +19,7 @@ func TestAnUploadStaysActiveOnAHostWhoseClockIsBehind(t *testing.T) {
 	require.NoError(t, s.DB.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Snapshots.Put(tx, upload) }))
 
 	ses, hostsTime := newSession(hostA, nil), now.Add(-8*time.Hour)
-	ses.noteClock(hostsTime.UnixNano(), now)
+	ses.recordClockOffset(hostsTime.UnixNano(), now)
 	status := &agentpb.SnapshotStatus{Id: "snap", State: agentpb.SnapshotStatus_PENDING, Written: hostsTime.Unix()}
 	require.NoError(t, s.report(t.Context(), ses, &agentpb.Report{Snapshots: []*agentpb.SnapshotStatus{status}}))
 

@@ -18,12 +18,12 @@ import (
 )
 
 // AgentVersions returns the versions of the connected agents, by host ID.
-func (s *Server) Programs() map[string]string {
+func (s *Server) AgentVersions() map[string]string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := map[string]string{}
 	for host, ses := range s.sessions {
-		out[host] = ses.program
+		out[host] = ses.agentVersion
 	}
 	return out
 }
@@ -47,19 +47,19 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 
 	reply := make(chan *agentpb.Reply, 1)
 	ses.mu.Lock()
-	ses.last++
-	c.Id = ses.last
-	ses.waiting[c.Id] = reply
+	ses.lastCommandID++
+	c.Id = ses.lastCommandID
+	ses.pendingReplies[c.Id] = reply
 	ses.mu.Unlock()
 	defer func() {
 		ses.mu.Lock()
-		delete(ses.waiting, c.Id)
+		delete(ses.pendingReplies, c.Id)
 		ses.mu.Unlock()
 	}()
 
 	select {
-	case ses.out <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Command{Command: c}}:
-	case <-ses.gone:
+	case ses.outbox <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Command{Command: c}}:
+	case <-ses.done:
 		return nil, fmt.Errorf("%s: %w", host, ErrNoHost)
 	case <-ctx.Done():
 		return nil, ctx.Err()
@@ -71,7 +71,7 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 			return nil, &agentpb.Error{Code: r.Code, Message: r.Error}
 		}
 		return r, nil
-	case <-ses.gone:
+	case <-ses.done:
 		return nil, fmt.Errorf("%s: %w", host, ErrNoHost)
 	case <-ctx.Done():
 		return nil, ctx.Err()
@@ -79,11 +79,11 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 }
 
 // deliverReply passes a host's reply to the call of Command that waits for it.
-func (s *session) answer(r *agentpb.Reply) {
+func (s *session) deliverReply(r *agentpb.Reply) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if ch := s.waiting[r.Id]; ch != nil {
-		delete(s.waiting, r.Id)
+	if ch := s.pendingReplies[r.Id]; ch != nil {
+		delete(s.pendingReplies, r.Id)
 		ch <- r
 	}
 }
@@ -160,21 +160,21 @@ func (s *Server) EndWatch(ctx context.Context, host string, w *agentpb.EndWatch)
 // and Write sends data to the guest.
 type Tunnel struct {
 	stream agentpb.Control_TunnelServer
-	rest   []byte // received data that Read has not returned yet
+	unread []byte // received data that Read has not returned yet
 	done   chan struct{}
 	once   sync.Once
 }
 
 // OpenConsole returns a connection to a guest's serial port.
 func (s *Server) OpenConsole(ctx context.Context, host, instance string) (io.ReadWriteCloser, error) {
-	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenConsole{OpenConsole: &agentpb.OpenConsole{InstanceId: instance, Tunnel: tunnel}}}
 	})
 }
 
 // OpenScreen returns a connection to a guest's screen.
 func (s *Server) OpenScreen(ctx context.Context, host, instance string) (io.ReadWriteCloser, error) {
-	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenScreen{OpenScreen: &agentpb.OpenScreen{InstanceId: instance, Tunnel: tunnel}}}
 	})
 }
@@ -182,21 +182,21 @@ func (s *Server) OpenScreen(ctx context.Context, host, instance string) (io.Read
 // OpenTunnel returns a connection to an address in a VPC. The host connects from eni, the interface of an EC2 Instance
 // Connect Endpoint.
 func (s *Server) OpenTunnel(ctx context.Context, host, eni string, to netip.AddrPort) (io.ReadWriteCloser, error) {
-	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenTunnel{OpenTunnel: &agentpb.OpenTunnel{Tunnel: tunnel, InterfaceId: eni, Address: to.Addr().String(), Port: int32(to.Port())}}}
 	})
 }
 
 // OpenGuestStream starts a script in a guest, and returns a connection to the script's file descriptor 3.
 func (s *Server) OpenGuestStream(ctx context.Context, host string, script *agentpb.GuestExec) (io.ReadWriteCloser, error) {
-	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenGuestStream{OpenGuestStream: &agentpb.OpenGuestStream{Exec: script, Tunnel: tunnel}}}
 	})
 }
 
 // requestTunnel asks a host to open a tunnel to this server, and waits for it. The host makes the connection, so it
 // needs no open port. newCommand builds the request, given the random name that identifies the tunnel.
-func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) *agentpb.Command) (io.ReadWriteCloser, error) {
+func (s *Server) requestTunnel(ctx context.Context, host string, newCommand func(tunnel string) *agentpb.Command) (io.ReadWriteCloser, error) {
 	name, ch := rand.Text(), make(chan *Tunnel, 1)
 	s.mu.Lock()
 	if s.tunnels == nil {
@@ -211,7 +211,7 @@ func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) 
 		s.mu.Unlock()
 	}()
 
-	if _, err := s.Command(ctx, host, ask(name)); err != nil {
+	if _, err := s.Command(ctx, host, newCommand(name)); err != nil {
 		return nil, err
 	}
 	select {
@@ -249,7 +249,7 @@ func (s *Server) Tunnel(stream agentpb.Control_TunnelServer) error {
 
 // Read implements io.Reader.
 func (t *Tunnel) Read(p []byte) (int, error) {
-	for len(t.rest) == 0 {
+	for len(t.unread) == 0 {
 		c, err := t.stream.Recv()
 		if err != nil {
 			return 0, err
@@ -260,11 +260,11 @@ func (t *Tunnel) Read(p []byte) (int, error) {
 		if c.End {
 			return 0, io.EOF
 		}
-		t.rest = c.Data
+		t.unread = c.Data
 	}
 
-	n := copy(p, t.rest)
-	t.rest = t.rest[n:]
+	n := copy(p, t.unread)
+	t.unread = t.unread[n:]
 	return n, nil
 }
 

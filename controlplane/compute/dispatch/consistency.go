@@ -12,13 +12,13 @@ import (
 // The consistency check compares the cached assignments with a full computation. It checks one host at a time, and
 // rarely enough to add no noticeable load.
 const (
-	judgeEach  = time.Hour // how often each host is checked, if the checks are fast
-	judgeShare = 200       // the checks use at most 1/checkTimeDivisor of the time
+	checkInterval    = time.Hour // how often each host is checked, if the checks are fast
+	checkTimeDivisor = 200       // the checks use at most 1/checkTimeDivisor of the time
 )
 
 // checkConsistency compares the hosts' cached assignments with full computations until stop is closed. A difference is
 // a bug. It is logged, found is called, and all hosts must reconnect for a complete update.
-func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
+func (s *assignmentCache) checkConsistency(log *slog.Logger, found func(), stop <-chan struct{}) {
 	last, pause := "", time.Minute
 	for {
 		select {
@@ -27,26 +27,26 @@ func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
 		case <-time.After(pause):
 		}
 
-		h, all := s.after(last)
+		h, all := s.nextHostToCheck(last)
 		if h == nil {
 			continue
 		}
 		last = h.id
 
 		began := time.Now()
-		if differs := s.compare(h); len(differs) > 0 {
+		if differs := s.differingKeys(h); len(differs) > 0 {
 			found()
 			log.Error("assignments sent to a host differ from the cluster state; resending all assignments to all hosts; please report this bug",
 				"host_id", h.id, "differs", differs[:min(len(differs), 10)], "of", len(differs))
-			s.lose()
+			s.invalidateAll()
 		}
 
-		pause = max(judgeEach/time.Duration(all), judgeShare*time.Since(began))
+		pause = max(checkInterval/time.Duration(all), checkTimeDivisor*time.Since(began))
 	}
 }
 
 // nextHostToCheck returns the host that follows the ID last in a round-robin order, and the number of hosts.
-func (s *sets) after(last string) (*hostSet, int) {
+func (s *assignmentCache) nextHostToCheck(last string) (*hostAssignments, int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	ids := slices.Sorted(maps.Keys(s.hosts))
@@ -62,13 +62,13 @@ func (s *sets) after(last string) (*hostSet, int) {
 }
 
 // differingKeys returns the keys whose cached items for a host differ from a full computation.
-func (s *sets) compare(h *hostSet) (differs []string) {
-	have, view, here := s.all(h)
+func (s *assignmentCache) differingKeys(h *hostAssignments) (differs []string) {
+	have, view, here := s.allItems(h)
 	if !here {
 		return nil
 	}
 
-	want := assignments(view, h.id, h.form)
+	want := computeAssignments(view, h.id, h.form)
 	for key, item := range want {
 		if !proto.Equal(have[key], item) {
 			differs = append(differs, key)
@@ -85,11 +85,11 @@ func (s *sets) compare(h *hostSet) (differs []string) {
 }
 
 // invalidateAll marks the cache as invalid, so that all hosts reconnect and receive a complete update.
-func (s *sets) lose() {
+func (s *assignmentCache) invalidateAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.lost = true
+	s.invalid = true
 	for _, h := range s.hosts {
-		h.hint()
+		h.notify()
 	}
 }

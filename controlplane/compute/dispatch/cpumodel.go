@@ -16,25 +16,25 @@ func toCPUModel(m model.CPUModel) *agentpb.CPUModel {
 }
 
 func fromCPUModel(m *agentpb.CPUModel) model.CPUModel {
-	return model.CPUModel{Vendor: string(cpuNames(m.GetVendor())), Name: string(cpuNames(m.GetName())), Features: cpuNames(m.GetFeatures()...)}
+	return model.CPUModel{Vendor: string(sanitizeCPUNames(m.GetVendor())), Name: string(sanitizeCPUNames(m.GetName())), Features: sanitizeCPUNames(m.GetFeatures()...)}
 }
 
 func fromProcessor(p *agentpb.Processor) model.Processor {
 	return model.Processor{
-		Vendor: string(cpuNames(p.GetVendor())), Models: cpuNames(p.GetModels()...), Features: cpuNames(p.GetFeatures()...),
-		NestedFeatures: cpuNames(p.GetNestedFeatures()...), NestedByDefault: p.GetNestedByDefault(),
+		Vendor: string(sanitizeCPUNames(p.GetVendor())), Models: sanitizeCPUNames(p.GetModels()...), Features: sanitizeCPUNames(p.GetFeatures()...),
+		NestedFeatures: sanitizeCPUNames(p.GetNestedFeatures()...), NestedByDefault: p.GetNestedByDefault(),
 	}
 }
 
 // cpuNamePattern matches a valid name of a CPU vendor, model or feature.
-var cpuName = lazy.Regexp(`^[A-Za-z0-9_.-]{1,64}$`)
+var cpuNamePattern = lazy.Regexp(`^[A-Za-z0-9_.-]{1,64}$`)
 
 // maxCPUNames limits a host's list of CPU models or features. libvirt knows far fewer.
 const maxCPUNames = 1024
 
 // sanitizeCPUNames drops malformed names from a host's report, because the names are passed on to other hosts and shown
 // in the operator's terminal.
-func cpuNames(names ...string) model.Words {
+func sanitizeCPUNames(names ...string) model.Words {
 	names = slices.Clone(names[:min(len(names), maxCPUNames)])
-	return model.WordsOf(slices.DeleteFunc(names, func(name string) bool { return !cpuName.MatchString(name) }))
+	return model.WordsOf(slices.DeleteFunc(names, func(name string) bool { return !cpuNamePattern.MatchString(name) }))
 }

@@ -13,7 +13,7 @@ import (
 
 // Meter implements agentpb.ControlServer. It records for billing how many bytes each VPC has transferred on a host.
 func (s *Server) Meter(ctx context.Context, in *agentpb.MeterReport) (*agentpb.MeasureReply, error) {
-	if err := s.prove(ctx, in.GetHostId()); err != nil {
+	if err := s.authenticateHost(ctx, in.GetHostId()); err != nil {
 		return nil, err
 	}
 	if s.ChargeTransfer == nil {

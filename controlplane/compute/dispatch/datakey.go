@@ -32,15 +32,15 @@ func plainKey(s *model.Snapshot) []byte {
 // Key implements agentpb.ControlServer. It returns the key that decrypts a volume or a snapshot. A host gets a key only
 // if the state shows that the host uses that volume or snapshot, and only while the KMS key is usable.
 func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.DataKey, error) {
-	if err := s.prove(ctx, in.HostId); err != nil {
+	if err := s.authenticateHost(ctx, in.HostId); err != nil {
 		return nil, err
 	}
 	if s.Keys == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not provide data keys")
 	}
 
-	if s.Confirm != nil {
-		if err := s.Confirm(ctx); err != nil { // a former leader may not know that the KMS key was disabled
+	if s.ConfirmLeadership != nil {
+		if err := s.ConfirmLeadership(ctx); err != nil { // a former leader may not know that the KMS key was disabled
 			return nil, status.Error(codes.Unavailable, err.Error())
 		}
 	}
@@ -58,21 +58,21 @@ func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.Data
 	return &agentpb.DataKey{Key: key}, nil
 }
 
-var errNoKeyForYou = status.Error(codes.PermissionDenied, "this host is not authorized to use the requested data key")
+var errKeyDenied = status.Error(codes.PermissionDenied, "this host is not authorized to use the requested data key")
 
 // dataKey returns the passphrase of a volume or the key of a snapshot, if the host is authorized to have it.
 func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) {
-	if removed(r, host) {
-		return nil, errNoKeyForYou
+	if isHostRemoved(r, host) {
+		return nil, errKeyDenied
 	}
 
 	if ids.Valid(ids.Volume, id) {
 		v := store.Volumes.Get(r, id)
 		if v == nil {
-			v = heldAs(r, host, id)
+			v = heldDiskVolume(r, host, id)
 		}
-		if v == nil || v.KMSKey == "" || (!slices.Contains(v.Hosts(), host) && !comes(r, v, host)) {
-			return nil, errNoKeyForYou
+		if v == nil || v.KMSKey == "" || (!slices.Contains(v.Hosts(), host) && !hasBootOnHost(r, v, host)) {
+			return nil, errKeyDenied
 		}
 
 		key, err := envelope.DataKey(r, keys, v.DataKey)
@@ -84,8 +84,8 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 	}
 
 	s := store.Snapshots.Get(r, id)
-	if s == nil || !uses(r, s, host) {
-		return nil, errNoKeyForYou
+	if s == nil || !needsSnapshotKey(r, s, host) {
+		return nil, errKeyDenied
 	}
 
 	switch {
@@ -99,7 +99,7 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 
 // heldDiskVolume returns a temporary row with the keys of a held disk, or nil if the host has no held disk with that
 // ID. A held disk is a volume's old file, which the host keeps until it has converted the file into a snapshot.
-func heldAs(r store.View, host, id string) *model.Volume {
+func heldDiskVolume(r store.View, host, id string) *model.Volume {
 	for s := range store.SnapshotsByBusy.All(r, host) {
 		if s.IsHeld() && s.Held.File == id {
 			return &model.Volume{ID: id, Host: s.Host, KMSKey: s.KMSKey, DataKey: s.Key, EncryptedAs: s.Held.EncryptedAs}
@@ -110,7 +110,7 @@ func heldAs(r store.View, host, id string) *model.Volume {
 
 // hasBootOnHost reports whether a volume's instance has a boot on a host that the host has not finished with. That is
 // true, for example, while the instance migrates to that host.
-func comes(r store.View, v *model.Volume, host string) bool {
+func hasBootOnHost(r store.View, v *model.Volume, host string) bool {
 	for b := range store.BootsByInstance.All(r, v.Instance) {
 		if b.Host == host && b.Phase < model.PhaseReleased {
 			return true
@@ -122,7 +122,7 @@ func comes(r store.View, v *model.Volume, host string) bool {
 // needsSnapshotKey reports whether a host needs a snapshot's key. It does if it creates, copies or deletes the
 // snapshot, works on another snapshot that shares its blocks (the same Line), or has a volume that was created from the
 // snapshot.
-func uses(r store.View, s *model.Snapshot, host string) bool {
+func needsSnapshotKey(r store.View, s *model.Snapshot, host string) bool {
 	if s.Busy() && s.Host == host {
 		return true
 	}
@@ -139,5 +139,5 @@ func uses(r store.View, s *model.Snapshot, host string) bool {
 
 	// A migrating volume can be rebuilt from this snapshot on the destination host.
 	v := store.Volumes.Get(r, s.Volume)
-	return v != nil && v.Base == s.ID && comes(r, v, host)
+	return v != nil && v.Base == s.ID && hasBootOnHost(r, v, host)
 }

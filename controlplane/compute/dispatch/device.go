@@ -15,28 +15,28 @@ import (
 // receives from the host may call reportDevices.
 func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentpb.HostStatus) error {
 	if status != nil {
-		ses.devices = status
+		ses.pendingDevices = status
 	}
-	if ses.devices == nil || !s.DB.Stale().Knows(schema.Devices) {
+	if ses.pendingDevices == nil || !s.DB.Stale().Knows(schema.Devices) {
 		return nil
 	}
 
 	var found []model.FoundDevice
-	for _, d := range ses.devices.Devices {
+	for _, d := range ses.pendingDevices.Devices {
 		found = append(found, model.FoundDevice{
 			DeviceRef:   model.DeviceRef{Kind: d.Kind, Name: d.Id, Identity: d.Identity},
 			Description: d.Description, Aliases: d.Aliases, Members: d.Members, Parents: d.Parents, Refusal: d.Refusal,
 			NUMANode: int(d.NumaNode), GPU: d.Gpu, Network: d.Network, SizeMiB: int(d.SizeMib),
 		})
 	}
-	ses.devices = nil
+	ses.pendingDevices = nil
 
 	if len(found) == 0 && store.HostDevices.Get(s.DB.Stale(), ses.host) == nil {
 		return nil
 	}
 
 	return s.DB.Update(ctx, store.Meta{Action: "ReportDevices", Actor: ses.host}, func(tx *store.Tx) error {
-		if !s.current(ses) {
+		if !s.isCurrentSession(ses) {
 			return nil // do not overwrite the report of a newer session
 		}
 		return lifecycle.ReportDevices(tx, ses.host, found)

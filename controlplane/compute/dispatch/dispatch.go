@@ -43,7 +43,7 @@ type Server struct {
 	Lease time.Duration // a host that sends nothing for this long is marked as down
 	// ConfirmLeadership returns nil if this server was the leader at some time after the call began. It must not rely
 	// on replies to leadership checks that were sent before the call. If it is nil, hosts get no leases.
-	Confirm func(context.Context) error
+	ConfirmLeadership func(context.Context) error
 	// Leader reports whether this server serves agents and, if it does not, the leader's address if that is known.
 	// changed is closed when the result may have changed. If Leader is nil, this server always serves agents.
 	Leader func() (here bool, leader string, changed <-chan struct{})
@@ -53,10 +53,10 @@ type Server struct {
 
 	// IssueRoleCredentials issues the credentials for an instance's instance profile. If it is nil, the server provides
 	// no roles.
-	Role func(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error)
+	IssueRoleCredentials func(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error)
 	// InstanceConnectKeys returns the SSH keys that were sent to an instance with Instance Connect. If it is nil, the
 	// server provides no such keys.
-	SentKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
+	InstanceConnectKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
 	// SnapshotQuota limits imports. If it is nil, there is no limit.
 	SnapshotQuota lifecycle.SnapshotQuota
 	// Keys encrypts and decrypts the data keys of encrypted volumes. If it is nil, the server provides no data keys.
@@ -64,33 +64,33 @@ type Server struct {
 	// Metrics stores the hosts' measurements. If it is nil, they are not stored.
 	Metrics metric.Store
 	// OperatorAccount is the account that owns the metrics of the hosts themselves.
-	Operator string
+	OperatorAccount string
 	// ChargeTransfer records the network traffic that a host has metered in the billing ledger. It may be nil.
 	ChargeTransfer func(tx *store.Tx, host string, readings []model.MeterReading) error
 	// AppendLogEvents appends events to a stream of a CloudWatch Logs group. If it is nil, the log lines that hosts
 	// send for such groups are dropped.
-	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
+	AppendLogEvents func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
 	// Buckets stores the hosts' logs and exported images in S3 buckets, and reads imported disks from them. It is nil
 	// if the server stores no objects.
 	Buckets Buckets
 
 	// GuestListener accepts guests' connections to the API, and Authorities returns the CA certificates (PEM) that the
 	// guests' clients must trust. If GuestListener is nil, guests cannot reach the API.
-	Visitors    *Visitors
-	Authorities func() []byte
+	GuestListener *GuestListener
+	Authorities   func() []byte
 
-	roll        roll
-	cloud       atomic.Pointer[string] // cached by the method history; nil until an account exists
+	serverList  serverListCache
+	clusterID   atomic.Pointer[string] // cached by the method history; nil until an account exists
 	differences atomic.Int64           // see Differences
 
-	mu       sync.Mutex
-	follows  *following              // nil while no host is connected
-	sessions map[string]*session     // by host
-	seen     map[string]time.Time    // when each host last sent a message
-	tunnels  map[string]chan *Tunnel // requested tunnels that hosts have not opened yet, by name
-	watching time.Time               // when LeaseLoop started; zero while it is not running
-	asked    map[*session]uint64     // the number of the heartbeat that each session's next lease answers
-	asking   bool                    // whether grantLeases is running
+	mu             sync.Mutex
+	cache          *runningCache           // nil while no host is connected
+	sessions       map[string]*session     // by host
+	lastSeen       map[string]time.Time    // when each host last sent a message
+	tunnels        map[string]chan *Tunnel // requested tunnels that hosts have not opened yet, by name
+	trackingSince  time.Time               // when LeaseLoop started; zero while it is not running
+	leaseRequests  map[*session]uint64     // the number of the heartbeat that each session's next lease answers
+	grantingLeases bool                    // whether grantLeases is running
 }
 
 // Differences returns how often the consistency check found that a host's assignments differed from the state. A value
@@ -99,42 +99,42 @@ func (s *Server) Differences() int64 { return s.differences.Load() }
 
 // session is the server's side of one agent's connection.
 type session struct {
-	host    string // the host's ID
-	name    string // the host's name
-	program string
-	out     chan *agentpb.ToAgent // commands and leases; Server.send writes updates to the stream directly
-	gone    <-chan struct{}       // closed when the session ends
+	host         string // the host's ID
+	hostName     string // the host's name
+	agentVersion string
+	outbox       chan *agentpb.ToAgent // commands and leases; Server.send writes updates to the stream directly
+	done         <-chan struct{}       // closed when the session ends
 	// acceptsParts is true if the host can reassemble a large update from several messages.
-	parts bool
+	acceptsParts bool
 	// form is the form in which the host receives the interfaces of VPCs.
-	form form
+	form interfaceForm
 	// replaced is closed when the host has a newer session.
 	replaced chan struct{}
 	// flush makes Server.send send its pending changes before the next command.
 	flush chan struct{}
 	// guardCheck wakes maintainGuards. stopping means that the agent is about to exit.
-	guards   chan struct{}
-	stopping atomic.Bool
+	guardCheck chan struct{}
+	stopping   atomic.Bool
 	// clockOffset is the time.Duration by which the host's wall clock is ahead of the cluster's clock.
-	ahead atomic.Int64
+	clockOffset atomic.Int64
 
-	mu      sync.Mutex
-	last    uint64
-	waiting map[uint64]chan *agentpb.Reply // the commands that await a reply, by ID
+	mu             sync.Mutex
+	lastCommandID  uint64
+	pendingReplies map[uint64]chan *agentpb.Reply // the commands that await a reply, by ID
 	// committedAt records when this server first saw each boot committed, by boot ID, for the boot's timeline. An entry
 	// is kept until the host reports that the boot runs or has ended.
-	sent map[string]time.Time
+	committedAt map[string]time.Time
 	// strays is the host's latest list of the guests that it has but the state does not know. straysWritten is set once
 	// that list has been written to the state.
-	kept        *agentpb.KeptGuests
-	keptWritten bool
-	devices     *agentpb.HostStatus // a status whose devices are not written yet; see reportDevices
+	strays         *agentpb.KeptGuests
+	straysWritten  bool
+	pendingDevices *agentpb.HostStatus // a status whose devices are not written yet; see reportDevices
 }
 
 func newSession(host string, gone <-chan struct{}) *session {
 	return &session{
-		host: host, out: make(chan *agentpb.ToAgent, 16), gone: gone, replaced: make(chan struct{}),
-		waiting: map[uint64]chan *agentpb.Reply{}, sent: map[string]time.Time{}, flush: make(chan struct{}), guards: make(chan struct{}, 1),
+		host: host, outbox: make(chan *agentpb.ToAgent, 16), done: gone, replaced: make(chan struct{}),
+		pendingReplies: map[uint64]chan *agentpb.Reply{}, committedAt: map[string]time.Time{}, flush: make(chan struct{}), guardCheck: make(chan struct{}, 1),
 	}
 }
 
@@ -158,12 +158,12 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 		return status.Error(codes.InvalidArgument, "the first message must be a Hello with a host ID")
 	}
 
-	if err := s.prove(stream.Context(), hello.HostId); err != nil {
+	if err := s.authenticateHost(stream.Context(), hello.HostId); err != nil {
 		return err
 	}
 
-	s.hearClock(stream.Context(), hello.Name, hello.ClockUnixNano) // a newly elected leader may be waiting to compare clocks
-	if elsewhere, err := s.admit(stream.Context(), hello); errors.Is(err, errRemoved) {
+	s.observeHostClock(stream.Context(), hello.Name, hello.ClockUnixNano) // a newly elected leader may be waiting to compare clocks
+	if elsewhere, err := s.registerOrRedirect(stream.Context(), hello); errors.Is(err, errRemoved) {
 		return errRemoved.Denial()
 	} else if err != nil {
 		return status.Errorf(codes.Unavailable, "register: %v", err)
@@ -181,11 +181,11 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	ctx, cancel := context.WithCancel(stream.Context())
 	defer cancel()
 	ses := newSession(hello.HostId, ctx.Done())
-	ses.name, ses.program = hello.Name, hello.Version
-	ses.noteClock(hello.ClockUnixNano, s.DB.Stale().Now())
-	ses.parts, ses.form = hello.Parts, formOf(hello)
-	s.enter(ses)
-	defer s.leave(ses)
+	ses.hostName, ses.agentVersion = hello.Name, hello.Version
+	ses.recordClockOffset(hello.ClockUnixNano, s.DB.Stale().Now())
+	ses.acceptsParts, ses.form = hello.Parts, formOf(hello)
+	s.addSession(ses)
+	defer s.removeSession(ses)
 
 	welcome.History, welcome.ClockUnixNano = s.history(s.DB.Stale()), s.DB.Stale().Now().UnixNano()
 	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Welcome{Welcome: welcome}}); err != nil {
@@ -193,7 +193,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	}
 
 	if slices.Contains(hello.Features, model.FeatureGuardRelease) {
-		go s.keepGuards(ctx, ses)
+		go s.maintainGuards(ctx, ses)
 	}
 
 	sent := make(chan error, 1)
@@ -210,7 +210,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 		return errors.Join(err, <-sent)
 	case err = <-sent: // sending failed: end the session now, so that the host notices at once
 		return err
-	case <-s.displaced(ctx):
+	case <-s.leadershipLost(ctx):
 		return status.Error(codes.Unavailable, "this server is not the leader")
 	case <-ses.replaced:
 		return status.Error(codes.Unavailable, "this host has a newer session")
@@ -218,7 +218,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 }
 
 // isHostRemoved reports whether the operator has removed a host with `mica host remove` or `mica cluster remove`.
-func removed(r store.Reader, host string) bool {
+func isHostRemoved(r store.Reader, host string) bool {
 	m := store.Memberships.Get(r, host)
 	return store.RemovedHosts.Get(r, host) != nil || (m != nil && !m.Removed.IsZero())
 }
@@ -226,7 +226,7 @@ func removed(r store.Reader, host string) bool {
 // register writes the host's row, and marks the host as up.
 func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 	return s.DB.Update(ctx, store.Meta{Action: "RegisterHost", Actor: h.HostId}, func(tx *store.Tx) error {
-		if removed(tx, h.HostId) {
+		if isHostRemoved(tx, h.HostId) {
 			return errRemoved
 		}
 		if other := store.HostsByName.First(tx, h.Name); other != nil && other.ID != h.HostId {
@@ -234,7 +234,7 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 				"or run `mica host remove %[1]s --lost` if this machine replaces that host", h.Name, other.ID)
 		}
 
-		if err := lifecycle.NoteStorage(tx, h.HostId, h.Storage); err != nil {
+		if err := lifecycle.HandleStorageChange(tx, h.HostId, h.Storage); err != nil {
 			return err
 		}
 
@@ -260,9 +260,9 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		if m := store.Memberships.Get(tx, h.HostId); m != nil {
 			fixed = m.Fixed
 		}
-		lifecycle.Claim(&row, fixed, model.Claims{Zone: h.Zone, Storage: h.Storage, VCPUs: int(h.Vcpus), MemoryMiB: int(h.MemoryMib)}, tx.Now())
+		lifecycle.ApplyClaims(&row, fixed, model.Claims{Zone: h.Zone, Storage: h.Storage, VCPUs: int(h.Vcpus), MemoryMiB: int(h.MemoryMib)}, tx.Now())
 		row.Underlay, _ = netip.ParseAddr(h.Underlay)
-		row.TunnelPort, row.Addresses = int(h.TunnelPort), addresses(h.Addresses)
+		row.TunnelPort, row.Addresses = int(h.TunnelPort), parseAddrs(h.Addresses)
 
 		if err := noteRestores(tx, &row); err != nil {
 			return err
@@ -275,30 +275,30 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 }
 
 // addSession makes a session the host's current session, and ends the host's previous session.
-func (s *Server) enter(ses *session) {
+func (s *Server) addSession(ses *session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.sessions == nil {
-		s.sessions, s.seen, s.tunnels = map[string]*session{}, map[string]time.Time{}, map[string]chan *Tunnel{}
+		s.sessions, s.lastSeen, s.tunnels = map[string]*session{}, map[string]time.Time{}, map[string]chan *Tunnel{}
 	}
 
 	if old := s.sessions[ses.host]; old != nil { // a broken connection can still look open
 		close(old.replaced)
 	}
 	s.sessions[ses.host] = ses
-	s.seen[ses.host] = time.Now()
+	s.lastSeen[ses.host] = time.Now()
 	s.Log.Info("host connected", "host_id", ses.host)
 }
 
 // isCurrentSession reports whether the host has no newer session.
-func (s *Server) current(ses *session) bool {
+func (s *Server) isCurrentSession(ses *session) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sessions[ses.host] == ses
 }
 
 // removeSession forgets a session that has ended.
-func (s *Server) leave(ses *session) {
+func (s *Server) removeSession(ses *session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.sessions[ses.host] == ses {
@@ -310,35 +310,35 @@ func (s *Server) leave(ses *session) {
 // send sends the host its assignments, and then an update whenever a change affects the host.
 func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer, ses *session) error {
 	var known *agentpb.Servers
-	inForce := s.DB.Stale().Schema()
-	all, done := s.follow()
+	initialSchema := s.DB.Stale().Schema()
+	cache, done := s.acquireCache()
 	defer done()
 	// Until all servers are upgraded, the host may be rolled back to a release that cannot read individual interfaces.
 	if !s.DB.Stale().Knows(schema.HostJournal) {
-		ses.form = whole
+		ses.form = formMerged
 	}
 
-	host := all.enter(ses.host, ses.form)
-	defer all.leave(host)
+	host := cache.addHost(ses.host, ses.form)
+	defer cache.removeHost(host)
 
-	var gathered <-chan time.Time // fires when the changes caused by other hosts have waited long enough
-	var last time.Time            // when the last update was sent
+	var batchTimer <-chan time.Time // fires when the changes caused by other hosts have waited long enough
+	var last time.Time              // when the last update was sent
 	for {
-		if s.DB.Stale().Schema() > inForce { // the new schema can store more of the host's reports
+		if s.DB.Stale().Schema() > initialSchema { // the new schema can store more of the host's reports
 			return status.Error(codes.Unavailable, "all servers have been upgraded; reconnect and send a full report")
 		}
-		if removed(s.DB.Stale(), ses.host) {
+		if isHostRemoved(s.DB.Stale(), ses.host) {
 			return errRemoved.Denial()
 		}
 
-		update, from, err := all.next(host)
+		update, from, err := cache.nextUpdate(host)
 		if err != nil {
 			return status.Error(codes.Unavailable, err.Error())
 		}
 		if update != nil {
 			update.History = s.history(from)
-			ses.note(update, time.Now())
-			if err := sendUpdate(stream, update, ses.parts); err != nil {
+			ses.recordCommitTimes(update, time.Now())
+			if err := sendUpdate(stream, update, ses.acceptsParts); err != nil {
 				return err
 			}
 			last = time.Now()
@@ -353,19 +353,19 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 		}
 
 		// Forward commands and leases until there is a reason to compute the next update.
-		for looks := false; !looks; {
+		for woken := false; !woken; {
 			select {
 			case <-host.wake:
-				looks = true
+				woken = true
 			case <-ses.flush:
-				looks = true
-			case <-host.soon:
-				if gathered == nil {
-					gathered = time.After(gather - time.Since(last))
+				woken = true
+			case <-host.wakeLater:
+				if batchTimer == nil {
+					batchTimer = time.After(batchDelay - time.Since(last))
 				}
-			case <-gathered:
-				gathered, looks = nil, true
-			case msg := <-ses.out:
+			case <-batchTimer:
+				batchTimer, woken = nil, true
+			case msg := <-ses.outbox:
 				if err := stream.Send(msg); err != nil {
 					return err
 				}
@@ -378,7 +378,7 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 
 // batchDelay is the minimum delay between an update and the next update, if the next update contains only changes
 // caused by other hosts. Many launches in a VPC thus reach each of its hosts as one update.
-const gather = 50 * time.Millisecond
+const batchDelay = 50 * time.Millisecond
 
 // receive handles the host's reports, replies and heartbeats until the stream ends.
 func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServer, ses *session) error {
@@ -392,7 +392,7 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 		}
 
 		s.mu.Lock()
-		s.seen[ses.host] = time.Now()
+		s.lastSeen[ses.host] = time.Now()
 		s.mu.Unlock()
 		switch k := msg.Kind.(type) {
 		case *agentpb.FromAgent_Report:
@@ -401,19 +401,19 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 				return status.Errorf(codes.Unavailable, "report: %v", err)
 			}
 		case *agentpb.FromAgent_Reply:
-			ses.answer(k.Reply)
+			ses.deliverReply(k.Reply)
 		case *agentpb.FromAgent_Heartbeat:
-			s.hearClock(ctx, ses.name, k.Heartbeat.ClockUnixNano)
+			s.observeHostClock(ctx, ses.hostName, k.Heartbeat.ClockUnixNano)
 			ses.stopping.Store(k.Heartbeat.Stopping)
 			ses.checkGuards()
-			s.hearClock(ctx, ses.name, k.Heartbeat.ClockUnixNano)
-			ses.noteClock(k.Heartbeat.ClockUnixNano, s.DB.Stale().Now())
+			s.observeHostClock(ctx, ses.hostName, k.Heartbeat.ClockUnixNano)
+			ses.recordClockOffset(k.Heartbeat.ClockUnixNano, s.DB.Stale().Now())
 			ses.stopping.Store(k.Heartbeat.Stopping)
 			ses.checkGuards()
 			if k.Heartbeat.Number != 0 {
-				s.askLease(ses, k.Heartbeat.Number)
+				s.requestLease(ses, k.Heartbeat.Number)
 			}
-			if err := errors.Join(s.strays(ctx, ses, nil), s.reportDevices(ctx, ses, nil)); err != nil {
+			if err := errors.Join(s.reportStrays(ctx, ses, nil), s.reportDevices(ctx, ses, nil)); err != nil {
 				return status.Errorf(codes.Unavailable, "report: %v", err)
 			}
 		default:
@@ -424,26 +424,26 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 
 // recordCommitTimes records now as the commit time of each running boot in an update, unless the boot already has a
 // commit time. It ignores a complete update, whose boots may be old.
-func (s *session) note(u *agentpb.Update, now time.Time) {
+func (s *session) recordCommitTimes(u *agentpb.Update, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, item := range u.Put {
 		if b := item.GetBoot(); b != nil && !u.Complete && b.Want == agentpb.Boot_WANT_RUNNING {
-			if id := model.BootID(b.InstanceId, b.Epoch); s.sent[id].IsZero() {
-				s.sent[id] = now
+			if id := model.BootID(b.InstanceId, b.Epoch); s.committedAt[id].IsZero() {
+				s.committedAt[id] = now
 			}
 		}
 	}
 }
 
 // commitTime returns when a boot was first seen as committed. It forgets the time once the boot runs or has ended.
-func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
+func (s *session) commitTime(r lifecycle.BootReport) (time.Time, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	id := model.BootID(r.Instance, r.Epoch)
-	at, ok := s.sent[id]
+	at, ok := s.committedAt[id]
 	if r.Phase >= model.PhaseRunning {
-		delete(s.sent, id)
+		delete(s.committedAt, id)
 	}
 	return at, ok
 }
@@ -460,7 +460,7 @@ func (s *Server) LeaseLoop() reconcile.Loop {
 		}
 		for h := range store.Hosts.List(s.DB.Stale()) {
 			s.mu.Lock()
-			last := s.seen[h.ID]
+			last := s.lastSeen[h.ID]
 			s.mu.Unlock()
 
 			if last.Before(begun) && !h.Up { // the host was already down, and has not contacted this leader
@@ -471,17 +471,17 @@ func (s *Server) LeaseLoop() reconcile.Loop {
 				last = begun
 			}
 			if up := time.Since(last) < s.Lease; up != h.Up {
-				err = errors.Join(err, s.mark(ctx, h.ID, up))
+				err = errors.Join(err, s.setHostUp(ctx, h.ID, up))
 			}
 		}
 		return err
 	})
-	l.Begin, l.End = func() { begun = s.watch() }, s.unwatch
+	l.Begin, l.End = func() { begun = s.startLeaseTracking() }, s.stopLeaseTracking
 	return l
 }
 
 // setHostUp records in the state whether a host is up.
-func (s *Server) mark(ctx context.Context, host string, up bool) error {
+func (s *Server) setHostUp(ctx context.Context, host string, up bool) error {
 	return s.DB.Update(ctx, store.Meta{Action: "HostLease", Actor: s.Name}, func(tx *store.Tx) error {
 		h := store.Hosts.Get(tx, host)
 		if h == nil || h.Up == up {

@@ -518,7 +518,7 @@ func TestOnlyWhomItConcerns(t *testing.T) {
 		}, true, []string{"group/sg-lb"}},
 	} {
 		update(t, db, c.fn)
-		f.all.turn()
+		f.all.advance()
 		if a, b := f.woken(hostA), f.woken(hostB); a != c.wakes || b {
 			t.Errorf("%s: the host is woken: %v, the other: %v", c.name, a, b)
 		}
@@ -571,7 +571,7 @@ func TestRemotes(t *testing.T) {
 	})
 	f := newFleet(t, db, hostA, hostB)
 	remotes := func(host string) (out []string) {
-		f.all.turn()
+		f.all.advance()
 		f.send(host)
 		for key, item := range f.had[host] {
 			if r := item.GetRemote(); r != nil {

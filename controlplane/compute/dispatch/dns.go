@@ -13,7 +13,7 @@ import (
 )
 
 // dnsNames returns the DNS names of an interface in its VPC's resolver, with one entry for each private address.
-func (a *assigner) names(n *model.Interface) []*agentpb.Name {
+func (a *assigner) dnsNames(n *model.Interface) []*agentpb.Name {
 	if n.IPv6Only() {
 		return a.ipv6OnlyNames(n)
 	}
@@ -23,7 +23,7 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 		out = append(out, &agentpb.Name{Host: model.PrivateHostname(ip), Ip: ip.String()})
 	}
 
-	if n.DeviceIndex == 0 && a.byResource(n) {
+	if n.DeviceIndex == 0 && a.hasResourceNameRecord(n) {
 		out[0].Resource = n.Instance
 	}
 	a.addAAAA(out[0], n)
@@ -51,7 +51,7 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 
 // resolvableVPCs returns the VPCs whose names a VPC's DNS resolver knows. The first is the VPC itself. The others are
 // the peered VPCs that allow it to resolve their public names to private addresses.
-func (a *assigner) namesFrom(vpc string) []string {
+func (a *assigner) resolvableVPCs(vpc string) []string {
 	out := []string{vpc}
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if other := p.Other(vpc); p.State == model.PeeringActive && other != nil && other.RemoteDNS && !slices.Contains(out, other.VPC) {
@@ -63,7 +63,7 @@ func (a *assigner) namesFrom(vpc string) []string {
 
 // hasResourceNameRecord reports whether the instance of a primary interface has an A record under its instance ID,
 // which EC2 calls the resource name.
-func (a *assigner) byResource(n *model.Interface) bool {
+func (a *assigner) hasResourceNameRecord(n *model.Interface) bool {
 	i := store.Instances.Get(a.r, n.Instance)
 	switch {
 	case i == nil:
@@ -94,7 +94,7 @@ func publicNames(v *model.VPC, n *model.Interface) []string {
 }
 
 // amazonProvidedDNS is EC2's name for the VPC's own resolver.
-const provided = "AmazonProvidedDNS"
+const amazonProvidedDNS = "AmazonProvidedDNS"
 
 // dhcpOptions returns the options that the VPC's DHCP server sends besides addresses. If the option set's row does not
 // exist, the VPC gets the defaults of a new VPC.
@@ -105,7 +105,7 @@ func (a *assigner) dhcpOptions(v *model.VPC) *agentpb.DHCPOptions {
 
 	row := store.DHCPOptions.Get(a.r, v.DHCPOptions)
 	if row == nil {
-		return &agentpb.DHCPOptions{DomainName: model.PrivateDomain(v.Region), DomainNameServers: []string{provided}}
+		return &agentpb.DHCPOptions{DomainName: model.PrivateDomain(v.Region), DomainNameServers: []string{amazonProvidedDNS}}
 	}
 
 	// The domain names may be separate values, or one value with spaces.

@@ -11,18 +11,18 @@ import (
 
 // tunnelKeysName is the name of the shared item with the encryption settings of the tunnels between hosts, and all
 // hosts' public keys.
-const tunnelKeys = "encryption all"
+const tunnelKeysName = "encryption all"
 
 // encryptionItem builds the item with the tunnels' encryption settings and the hosts' public keys. It returns nil if
 // encryption was never enabled in the cluster.
-func (a *assigner) encryption() *agentpb.Item {
+func (a *assigner) encryptionItem() *agentpb.Item {
 	s := store.TunnelEncryption.Get(a.r, model.TunnelEncryptionID)
 	if s == nil {
 		return nil
 	}
 
 	out := &agentpb.Encryption{Step: s.Step, Send: s.Send, Accept: s.Accept}
-	item := &agentpb.Item{Key: keyOf(tunnelKeys), Value: &agentpb.Item_Encryption{Encryption: out}}
+	item := &agentpb.Item{Key: sharedItemKey(tunnelKeysName), Value: &agentpb.Item_Encryption{Encryption: out}}
 	if s.Next != s.Send {
 		out.Probe = s.Next
 	}

@@ -31,7 +31,7 @@ func (a *assigner) endpointNames(node *model.NetworkNode, n *model.Interface) []
 // the connection.
 func endpointClient(r store.Reader, in *agentpb.Visitor, from netip.AddrPort) (guestAddress, error) {
 	n := store.EndpointNodes.Get(r, in.GetEndpointNode())
-	if n == nil || n.Host != in.GetHostId() || !works(n) || n.ServiceBalancer != "" || !from.Addr().Is4() {
+	if n == nil || n.Host != in.GetHostId() || !nodeShouldRun(n) || n.ServiceBalancer != "" || !from.Addr().Is4() {
 		return "", status.Error(codes.PermissionDenied, "that node of a VPC endpoint is not running on this host")
 	}
 	return guestAddress(fmt.Sprintf("%s%%%s+%s:%d", from.Addr(), n.VPC, n.Endpoint, from.Port())), nil

@@ -40,7 +40,7 @@ func TestIPv6PrefixListsDoNotReachHosts(t *testing.T) {
 	})
 	require.NoError(t, err)
 	a := &assigner{r: db.Stale()}
-	if cidrs, routes := a.list("pl-6").GetPrefixList().GetCidrs(), a.routes(&model.Subnet{VPC: "vpc-1"}, nil, false); len(cidrs)+len(routes) > 0 {
+	if cidrs, routes := a.prefixListItem("pl-6").GetPrefixList().GetCidrs(), a.routes(&model.Subnet{VPC: "vpc-1"}, nil, false); len(cidrs)+len(routes) > 0 {
 		t.Errorf("a host gets the entries %v and the routes %v", cidrs, routes)
 	}
 }

@@ -10,7 +10,7 @@ import (
 // ReadFiles has a host read a directory listing or a file from the file system inside snapshots, and returns the data
 // as a stream.
 func (s *Server) ReadFiles(ctx context.Context, host string, in *agentpb.ReadFiles) (io.ReadCloser, error) {
-	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_ReadFiles{ReadFiles: &agentpb.ReadFiles{
 			Tunnel: tunnel, Snapshots: in.Snapshots, Filesystem: in.Filesystem, Path: in.Path, Want: in.Want,
 		}}}

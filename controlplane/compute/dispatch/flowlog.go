@@ -7,14 +7,14 @@ import (
 )
 
 // needFlowLogs makes the host receive the flow logs that cover an instance's interfaces.
-func (a *assigner) flowLogs(i *model.Instance) {
+func (a *assigner) needFlowLogs(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
-		a.flowLogsOf(n)
+		a.needInterfaceFlowLogs(n)
 	}
 }
 
 // needInterfaceFlowLogs makes the host receive the flow logs of an interface, its subnet and its VPC.
-func (a *assigner) flowLogsOf(n *model.Interface) {
+func (a *assigner) needInterfaceFlowLogs(n *model.Interface) {
 	for _, resource := range []string{n.ID, n.Subnet, n.VPC} {
 		for f := range store.FlowLogsByResource.All(a.r, resource) {
 			a.needs["flowlog "+f.ID] = true
@@ -23,7 +23,7 @@ func (a *assigner) flowLogsOf(n *model.Interface) {
 }
 
 // flowLogItem builds the item with a flow log's settings. It returns nil if the flow log does not exist.
-func (a *assigner) flowLog(id string) *agentpb.Item {
+func (a *assigner) flowLogItem(id string) *agentpb.Item {
 	f := store.FlowLogs.Get(a.r, id)
 	if f == nil {
 		return nil

@@ -21,12 +21,12 @@ import (
 // restart of the agent. A host marks the guests that its guardian must end. See ADR 241.
 
 // serverStopTimeout is how long a server may take to exit. It is systemd's TimeoutStopSec.
-const serverStop = time.Minute
+const serverStopTimeout = time.Minute
 
 // guard returns the message that tells this host whether a guest or a file server is released from the guardian. It
 // returns nil if the host does not support releases.
 func (a *assigner) guard(g model.Guard) *agentpb.Guard {
-	if !lifecycle.FollowsGuards(a.r, store.Hosts.Get(a.r, a.host)) {
+	if !lifecycle.SupportsGuardRelease(a.r, store.Hosts.Get(a.r, a.host)) {
 		return nil
 	}
 	return &agentpb.Guard{Round: g.Round, Released: g.Released}
@@ -35,19 +35,19 @@ func (a *assigner) guard(g model.Guard) *agentpb.Guard {
 // checkGuards wakes maintainGuards.
 func (s *session) checkGuards() {
 	select {
-	case s.guards <- struct{}{}:
+	case s.guardCheck <- struct{}{}:
 	default:
 	}
 }
 
 // maintainGuards records in the state which of a host's guests are released from its guardian, until the session ends.
 // It runs after each update and each heartbeat, so a failure is retried with the next heartbeat.
-func (s *Server) keepGuards(ctx context.Context, ses *session) {
+func (s *Server) maintainGuards(ctx context.Context, ses *session) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-ses.guards:
+		case <-ses.guardCheck:
 		}
 
 		exit := lifecycle.Exit{Agent: ses.stopping.Load()}
@@ -72,7 +72,7 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 	hosts := slices.Sorted(maps.Keys(s.sessions))
 	s.mu.Unlock()
 
-	exit := lifecycle.Exit{Server: serverStop}
+	exit := lifecycle.Exit{Server: serverStopTimeout}
 	for _, host := range hosts {
 		if !lifecycle.GuardsAreDue(s.DB.Stale(), host, exit) {
 			continue
@@ -89,11 +89,11 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 	// Wait for the hosts to confirm, except for old agents, which never do.
 	_ = backoff.Between(20*time.Millisecond, 200*time.Millisecond).Poll(ctx, func() (bool, error) {
 		v := s.DB.Stale()
-		return !slices.ContainsFunc(withMarks(v, hosts), func(h *model.Host) bool { return lifecycle.FollowsGuards(v, h) }), nil
+		return !slices.ContainsFunc(hostsWithMarkedGuests(v, hosts), func(h *model.Host) bool { return lifecycle.SupportsGuardRelease(v, h) }), nil
 	})
 
 	var names []string
-	for _, h := range withMarks(s.DB.Stale(), hosts) {
+	for _, h := range hostsWithMarkedGuests(s.DB.Stale(), hosts) {
 		names = append(names, h.Name)
 	}
 	if len(names) > 0 {
@@ -103,7 +103,7 @@ func (s *Server) ReleaseAll(ctx context.Context) error {
 }
 
 // hostsWithMarkedGuests returns the hosts in a list whose guardians would still end a guest or a file server.
-func withMarks(v store.View, hosts []string) (out []*model.Host) {
+func hostsWithMarkedGuests(v store.View, hosts []string) (out []*model.Host) {
 	for _, id := range hosts {
 		if h := store.Hosts.Get(v, id); h != nil && lifecycle.GuardedOn(v, h).Marked > 0 {
 			out = append(out, h)
@@ -113,25 +113,25 @@ func withMarks(v store.View, hosts []string) (out []*model.Host) {
 }
 
 // restoreCount returns how many times the state was restored from a backup or recovered after a loss of quorum.
-func restoresOf(v store.View) int64 { return v.Version().Epoch / store.Generation }
+func restoreCount(v store.View) int64 { return v.Version().Epoch / store.Generation }
 
 // noteRestores updates the restore count in the row of a registering host. A restored state does not know which guests
 // were released after the backup, so it stops relying on the host's guardian until the host reports again.
 func noteRestores(tx *store.Tx, h *model.Host) error {
-	if !tx.Knows(schema.GuardRelease) || h.Restores == restoresOf(tx.View) {
+	if !tx.Knows(schema.GuardRelease) || h.Restores == restoreCount(tx.View) {
 		return nil
 	}
 
-	h.Restores = restoresOf(tx.View)
-	if !lifecycle.FollowsGuards(tx, h) {
+	h.Restores = restoreCount(tx.View)
+	if !lifecycle.SupportsGuardRelease(tx, h) {
 		return nil
 	}
-	return lifecycle.DoubtGuards(tx, h)
+	return lifecycle.RequireGuardConfirmation(tx, h)
 }
 
 // mayHaveForgottenRelease reports whether the state was restored after a host last connected. The host's guests may
 // then have been released from the guardian after the backup, and may still run although the host is silent.
 func mayHaveForgottenRelease(v store.View, host string) bool {
 	h := store.Hosts.Get(v, host)
-	return lifecycle.FollowsGuards(v, h) && h.Restores != restoresOf(v)
+	return lifecycle.SupportsGuardRelease(v, h) && h.Restores != restoreCount(v)
 }

@@ -69,7 +69,7 @@ func TestARestoredStateDoesNotCountOnGuardians(t *testing.T) {
 		}
 		open(1)
 		s, hello := guardedHost(t, store.MemoryOf(replica))
-		s.watch()
+		s.startLeaseTracking()
 		time.Sleep(time.Minute)
 		if !s.Fenced(hostA) {
 			t.Fatal("a silent host is not fenced")

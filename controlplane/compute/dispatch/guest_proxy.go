@@ -18,21 +18,21 @@ import (
 
 // GuestListener is a net.Listener for guests' connections to the API. Each guest's host forwards the connection over
 // gRPC.
-type Visitors struct {
+type GuestListener struct {
 	conns  chan net.Conn
 	closed context.Context
 	close  context.CancelFunc
 }
 
 // NewGuestListener returns a listener without connections.
-func NewVisitors() *Visitors {
-	v := &Visitors{conns: make(chan net.Conn)}
+func NewGuestListener() *GuestListener {
+	v := &GuestListener{conns: make(chan net.Conn)}
 	v.closed, v.close = context.WithCancel(context.Background())
 	return v
 }
 
 // Accept implements net.Listener.
-func (v *Visitors) Accept() (net.Conn, error) {
+func (v *GuestListener) Accept() (net.Conn, error) {
 	select {
 	case c := <-v.conns:
 		return c, nil
@@ -42,10 +42,10 @@ func (v *Visitors) Accept() (net.Conn, error) {
 }
 
 // Close implements net.Listener.
-func (v *Visitors) Close() error { v.close(); return nil }
+func (v *GuestListener) Close() error { v.close(); return nil }
 
 // Addr implements net.Listener.
-func (v *Visitors) Addr() net.Addr { return guestAddress("guests") }
+func (v *GuestListener) Addr() net.Addr { return guestAddress("guests") }
 
 // guestAddress is a guest's address and port, in the form IP%VPC:PORT. It includes the VPC, because different VPCs may
 // use the same addresses. If the guest connected through a VPC endpoint, the form is IP%VPC+ENDPOINT:PORT.
@@ -55,13 +55,13 @@ func (guestAddress) Network() string  { return "guest" }
 func (a guestAddress) String() string { return string(a) }
 
 // guestConn is one connection from a guest to the API.
-type visit struct {
+type guestConn struct {
 	net.Conn
 	from guestAddress
 }
 
 // RemoteAddr implements net.Conn.
-func (v visit) RemoteAddr() net.Addr { return v.from }
+func (v guestConn) RemoteAddr() net.Addr { return v.from }
 
 var errNoGuest = status.Error(codes.PermissionDenied, "no guest with that address is running on this host")
 
@@ -73,10 +73,10 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 		return err
 	}
 
-	if s.Visitors == nil {
+	if s.GuestListener == nil {
 		return status.Error(codes.Unimplemented, "this server does not accept connections from guests")
 	}
-	from, err := s.guestOf(ctx, first.Visitor)
+	from, err := s.verifyGuest(ctx, first.Visitor)
 	if err != nil {
 		return err
 	}
@@ -84,8 +84,8 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	ours, theirs := net.Pipe()
 	defer ours.Close()
 	select {
-	case s.Visitors.conns <- visit{theirs, from}:
-	case <-s.Visitors.closed.Done():
+	case s.GuestListener.conns <- guestConn{theirs, from}:
+	case <-s.GuestListener.closed.Done():
 		return status.Error(codes.Unavailable, "this server is shutting down")
 	case <-ctx.Done():
 		return ctx.Err()
@@ -126,8 +126,8 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 
 // verifyGuest returns the address of a guest that connects to the API, after checking in the state that the calling
 // host runs a guest with that address.
-func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress, error) {
-	if err := s.prove(ctx, in.GetHostId()); err != nil {
+func (s *Server) verifyGuest(ctx context.Context, in *agentpb.Visitor) (guestAddress, error) {
+	if err := s.authenticateHost(ctx, in.GetHostId()); err != nil {
 		return "", err
 	}
 	at, err := netip.ParseAddrPort(in.GetAddress())
@@ -157,7 +157,7 @@ func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress
 // Trust implements agentpb.ControlServer. It returns the CA certificates that guests need to verify the API's
 // certificate.
 func (s *Server) Trust(context.Context, *agentpb.TrustRequest) (*agentpb.TrustReply, error) {
-	if s.Visitors == nil {
+	if s.GuestListener == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not accept connections from guests")
 	}
 	return &agentpb.TrustReply{Pem: s.Authorities()}, nil

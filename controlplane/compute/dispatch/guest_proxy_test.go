@@ -22,7 +22,7 @@ import (
 func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 	db, who := store.NewMemory(), hostA
 	world(t, db)
-	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Lease: time.Minute, Visitors: NewVisitors(), Authorities: func() []byte { return []byte("PEM") },
+	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Lease: time.Minute, GuestListener: NewGuestListener(), Authorities: func() []byte { return []byte("PEM") },
 		HostOf: func(context.Context) (string, bool) { return who, true }}
 	c := dial(t, s)
 	var at, vpc string
@@ -51,7 +51,7 @@ func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 	who = hostA
 
 	stream := visit(hostA, instance, at+":1000")
-	guest, err := s.Visitors.Accept()
+	guest, err := s.GuestListener.Accept()
 	require.NoError(t, err)
 	if got, want := guest.RemoteAddr().String(), fmt.Sprintf("%s%%%s:1000", at, vpc); got != want {
 		t.Errorf("it comes from %s, want %s", got, want)
@@ -86,7 +86,7 @@ func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 		err = stream.Send(&agentpb.Chunk{Visitor: &agentpb.Visitor{HostId: hostA, InstanceId: instance, Address: at + ":1001"}})
 	}
 	require.NoError(t, err)
-	if guest, err = s.Visitors.Accept(); err != nil {
+	if guest, err = s.GuestListener.Accept(); err != nil {
 		t.Fatal(err)
 	}
 	cancel()

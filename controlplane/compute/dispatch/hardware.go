@@ -6,7 +6,7 @@ import (
 )
 
 // nestedVirtualization maps the setting that lets a guest run its own virtual machines to its value in the protocol.
-var nesting = map[string]agentpb.Hardware_Nested{
+var nestedVirtualization = map[string]agentpb.Hardware_Nested{
 	model.NestedEnabled:  agentpb.Hardware_ENABLED,
 	model.NestedDisabled: agentpb.Hardware_DISABLED,
 }
@@ -16,7 +16,7 @@ func toHardware(h model.Hardware) *agentpb.Hardware {
 		return nil
 	}
 	return &agentpb.Hardware{
-		Cores: int32(h.Cores), Threads: int32(h.Threads), Nested: nesting[h.Nested],
+		Cores: int32(h.Cores), Threads: int32(h.Threads), Nested: nestedVirtualization[h.Nested],
 		NetQueues: int32(h.NetQueues), IoThreads: int32(h.IOThreads), Peripherals: toPeripherals(h.Peripherals),
 		CpuModel: toCPUModel(h.CPUModel),
 	}
@@ -28,7 +28,7 @@ func fromHardware(h *agentpb.Hardware) model.Hardware {
 		Peripherals: fromPeripherals(h.GetPeripherals()),
 		CPUModel:    fromCPUModel(h.GetCpuModel()),
 	}
-	for name, value := range nesting {
+	for name, value := range nestedVirtualization {
 		if value == h.GetNested() {
 			out.Nested = name
 		}

@@ -18,7 +18,7 @@ import (
 // belongs to a cluster rejects that state.
 func (s *Server) history(v store.View) *agentpb.History {
 	out := &agentpb.History{Epoch: v.Version().Epoch, Rev: v.Version().Rev}
-	if known := s.cloud.Load(); known != nil {
+	if known := s.clusterID.Load(); known != nil {
 		out.Cluster = *known
 		return out
 	}
@@ -33,7 +33,7 @@ func (s *Server) history(v store.View) *agentpb.History {
 	if first != nil {
 		sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", first.ID, first.Created.UnixNano()))
 		out.Cluster = hex.EncodeToString(sum[:8])
-		s.cloud.Store(&out.Cluster)
+		s.clusterID.Store(&out.Cluster)
 	}
 	return out
 }

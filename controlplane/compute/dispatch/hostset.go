@@ -13,118 +13,118 @@ import (
 )
 
 // hostAssignments contains one host's assignments, and tracks which items its session has sent.
-type hostSet struct {
-	id    string
-	wake  chan struct{}            // signaled when there may be something to send
-	parts map[source]*part         // one cell for each row that concerns the host
-	own   map[string]*agentpb.Item // the items of those cells, by key
-	needs map[string]int           // how many of those cells need each shared item, by name
-	has   map[string]*shared       // the host's shared items and their dependencies, by key
-	hears map[*stream]struct{}     // the streams to which the host subscribes
-	form  form                     // the form in which the host receives interfaces
-	soon  chan struct{}            // like wake, for changes caused by other hosts, which can be batched
-	ended bool                     // the host was removed from the cache
-	late  bool                     // the host has missed changes, and needs a new complete update
+type hostAssignments struct {
+	id            string
+	wake          chan struct{}            // signaled when there may be something to send
+	cells         map[source]*sourceCell   // one cell for each row that concerns the host
+	ownItems      map[string]*agentpb.Item // the items of those cells, by key
+	needs         map[string]int           // how many of those cells need each shared item, by name
+	sharedItems   map[string]*sharedItem   // the host's shared items and their dependencies, by key
+	subscriptions map[*itemStream]struct{} // the streams to which the host subscribes
+	form          interfaceForm            // the form in which the host receives interfaces
+	wakeLater     chan struct{}            // like wake, for changes caused by other hosts, which can be batched
+	removed       bool                     // the host was removed from the cache
+	missedChanges bool                     // the host has missed changes, and needs a new complete update
 
-	changed map[string]struct{}      // keys whose items may have to be sent again
-	gone    map[string]struct{}      // keys of the items from cancelled subscriptions, which the host must drop
-	sent    map[string]*agentpb.Item // the last item sent under each key, except the items of streams
-	seq     uint64                   // the number of the last update; 0 before the first update
+	changed     map[string]struct{}      // keys whose items may have to be sent again
+	droppedKeys map[string]struct{}      // keys of the items from cancelled subscriptions, which the host must drop
+	sent        map[string]*agentpb.Item // the last item sent under each key, except the items of streams
+	seq         uint64                   // the number of the last update; 0 before the first update
 }
 
 // interfaceForm is the form in which a host learns about the network interfaces of its VPCs.
-type form byte
+type interfaceForm byte
 
 const (
-	whole form = iota // merged into the items of their VPCs and security groups
-	flat              // as individual items
-	alone             // not at all, because the host's guests are simulated and have no network
+	formMerged interfaceForm = iota // merged into the items of their VPCs and security groups
+	formFlat                        // as individual items
+	formNone                        // not at all, because the host's guests are simulated and have no network
 )
 
-func formOf(h *agentpb.Hello) form {
+func formOf(h *agentpb.Hello) interfaceForm {
 	switch {
 	case h.Flat && h.Alone:
-		return alone
+		return formNone
 	case h.Flat:
-		return flat
+		return formFlat
 	}
-	return whole
+	return formMerged
 }
 
 // addHost computes a host's assignments, and keeps them up to date from now on. It replaces any earlier entry of that
 // host.
-func (s *sets) enter(host string, as form) *hostSet {
+func (s *assignmentCache) addHost(host string, as interfaceForm) *hostAssignments {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	if old := s.hosts[host]; old != nil {
-		old.end(s)
+		old.remove(s)
 	}
 
-	h := &hostSet{
-		id: host, form: as, wake: make(chan struct{}, 1), soon: make(chan struct{}, 1), parts: map[source]*part{}, own: map[string]*agentpb.Item{}, needs: map[string]int{}, has: map[string]*shared{},
-		hears: map[*stream]struct{}{}, changed: map[string]struct{}{}, gone: map[string]struct{}{}, sent: map[string]*agentpb.Item{},
+	h := &hostAssignments{
+		id: host, form: as, wake: make(chan struct{}, 1), wakeLater: make(chan struct{}, 1), cells: map[source]*sourceCell{}, ownItems: map[string]*agentpb.Item{}, needs: map[string]int{}, sharedItems: map[string]*sharedItem{},
+		subscriptions: map[*itemStream]struct{}{}, changed: map[string]struct{}{}, droppedKeys: map[string]struct{}{}, sent: map[string]*agentpb.Item{},
 	}
 	s.hosts[host] = h
 
 	// Create a cell for each existing row that concerns the host.
-	s.soil(h.part(source{ofHost, host}))
+	s.markDirty(h.cellFor(source{sourceHost, host}))
 	for b := range store.BootsByHost.All(s.view, host) {
-		s.soil(h.part(source{ofBoots, b.Instance}))
+		s.markDirty(h.cellFor(source{sourceBoots, b.Instance}))
 	}
 	for v := range store.VolumesByHost.All(s.view, host) {
-		s.soil(h.part(source{ofVolume, v.ID}))
+		s.markDirty(h.cellFor(source{sourceVolume, v.ID}))
 	}
 	for _, byHost := range lifecycle.NodesByHost {
 		for g := range byHost.All(s.view, host) {
-			s.soil(h.part(source{ofNAT, g.ID}))
+			s.markDirty(h.cellFor(source{sourceNetworkNode, g.ID}))
 		}
 	}
 	for x := range store.StraysByHost.All(s.view, host) {
-		s.soil(h.part(source{ofStray, x.ID}))
+		s.markDirty(h.cellFor(source{sourceStray, x.ID}))
 	}
 	for x := range store.SnapshotsByBusy.All(s.view, host) {
-		s.soil(h.part(source{ofSnapshot, x.ID}))
-		s.soil(h.part(source{ofLine, x.Line}))
+		s.markDirty(h.cellFor(source{sourceSnapshot, x.ID}))
+		s.markDirty(h.cellFor(source{sourceSnapshotLine, x.Line}))
 	}
 	for x := range store.ImageTasksByBusy.All(s.view, host) {
-		s.soil(h.part(source{ofExport, x.ID}))
+		s.markDirty(h.cellFor(source{sourceExport, x.ID}))
 	}
 
-	s.renew()
+	s.recomputeDirty()
 	return h
 }
 
 // removeHost stops updating a host's assignments.
-func (s *sets) leave(h *hostSet) {
+func (s *assignmentCache) removeHost(h *hostAssignments) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	h.end(s)
+	h.remove(s)
 }
 
 // remove removes the host, its cells and its subscriptions from the cache.
-func (h *hostSet) end(s *sets) {
-	if h.ended {
+func (h *hostAssignments) remove(s *assignmentCache) {
+	if h.removed {
 		return
 	}
 
-	h.ended = true
+	h.removed = true
 	delete(s.hosts, h.id)
-	delete(s.unsettled, h)
+	delete(s.needsChanged, h)
 
-	for _, p := range h.parts {
-		s.relate(p, nil)
+	for _, p := range h.cells {
+		s.setDependencies(p, nil)
 	}
-	for x := range h.hears {
-		delete(x.hosts, h)
+	for x := range h.subscriptions {
+		delete(x.positions, h)
 	}
-	for _, x := range h.has {
-		x.leave(s, h)
+	for _, x := range h.sharedItems {
+		x.removeHost(s, h)
 	}
 }
 
 // notify wakes the host's session.
-func (h *hostSet) hint() {
+func (h *hostAssignments) notify() {
 	select {
 	case h.wake <- struct{}{}:
 	default:
@@ -132,43 +132,43 @@ func (h *hostSet) hint() {
 }
 
 // notifyLater wakes the host's session once batchDelay has passed since its last update.
-func (h *hostSet) hintLater() {
+func (h *hostAssignments) notifyLater() {
 	select {
-	case h.soon <- struct{}{}:
+	case h.wakeLater <- struct{}{}:
 	default:
 	}
 }
 
 // markChanged records that the item with a key may have changed, and wakes the host's session.
-func (h *hostSet) differs(key string) {
+func (h *hostAssignments) markChanged(key string) {
 	h.changed[key] = struct{}{}
-	h.hint()
+	h.notify()
 }
 
 // sourceCell is a cache cell with the items that a host receives because of one row, such as an instance or a volume.
-type part struct {
-	notes
-	host  *hostSet
-	of    source
-	items []*agentpb.Item
-	needs []string // the names of the shared items that these items require
+type sourceCell struct {
+	readSet
+	host   *hostAssignments
+	source source
+	items  []*agentpb.Item
+	needs  []string // the names of the shared items that these items require
 }
 
 // cellFor returns the host's cell for a row. A new cell is empty until it is computed.
-func (h *hostSet) part(of source) *part {
-	p := h.parts[of]
+func (h *hostAssignments) cellFor(of source) *sourceCell {
+	p := h.cells[of]
 	if p == nil {
-		p = &part{host: h, of: of}
-		h.parts[of] = p
+		p = &sourceCell{host: h, source: of}
+		h.cells[of] = p
 	}
 	return p
 }
 
 // recompute implements cell.
-func (p *part) make(s *sets) {
+func (p *sourceCell) recompute(s *assignmentCache) {
 	h, there := p.host, false
 	var a *assigner
-	s.look(p, h.id, func(x *assigner) { a, there = x, x.because(p.of) })
+	s.trackReads(p, h.id, func(x *assigner) { a, there = x, x.addSource(p.source) })
 
 	// An unchanged item keeps its pointer, so that it is not sent again.
 	before := p.items
@@ -179,123 +179,123 @@ func (p *part) make(s *sets) {
 			item = before[i]
 		}
 		p.items = append(p.items, item)
-		if h.own[key] != item {
-			h.own[key] = item
-			h.differs(key)
+		if h.ownItems[key] != item {
+			h.ownItems[key] = item
+			h.markChanged(key)
 		}
 	}
 
 	for _, had := range before {
-		if a.items[had.Key] == nil && h.own[had.Key] == had { // otherwise another cell has taken over the key
-			delete(h.own, had.Key)
-			h.differs(had.Key)
+		if a.items[had.Key] == nil && h.ownItems[had.Key] == had { // otherwise another cell has taken over the key
+			delete(h.ownItems, had.Key)
+			h.markChanged(had.Key)
 		}
 	}
 
 	needed := p.needs
 	p.needs = slices.Sorted(maps.Keys(a.needs))
 	if !slices.Equal(needed, p.needs) {
-		h.need(s, p.needs, 1)
-		h.need(s, needed, -1)
+		h.addNeeds(s, p.needs, 1)
+		h.addNeeds(s, needed, -1)
 	}
 
 	if !there {
-		s.relate(p, nil)
-		delete(h.parts, p.of)
+		s.setDependencies(p, nil)
+		delete(h.cells, p.source)
 	}
 }
 
 // addNeeds adds delta to the host's reference count of each named shared item.
-func (h *hostSet) need(s *sets, names []string, more int) {
+func (h *hostAssignments) addNeeds(s *assignmentCache, names []string, delta int) {
 	for _, name := range names {
 		had := h.needs[name]
-		if h.needs[name] += more; h.needs[name] == 0 {
+		if h.needs[name] += delta; h.needs[name] == 0 {
 			delete(h.needs, name)
 		}
-		if had == 0 || had+more == 0 {
-			s.unsettled[h] = struct{}{}
+		if had == 0 || had+delta == 0 {
+			s.needsChanged[h] = struct{}{}
 		}
 	}
 }
 
 // updateSharedItems gives the host the shared items that its cells need, and the dependencies of those items. It
 // removes the host's other shared items.
-func (h *hostSet) settle(s *sets) {
+func (h *hostAssignments) updateSharedItems(s *assignmentCache) {
 	// A security group has two names with one key. A direct need ("rules ID") takes precedence over a dependency
 	// ("members ID").
 	want := map[string]string{} // names by key
 	for name := range h.needs {
-		want[keyOf(name)] = name
+		want[sharedItemKey(name)] = name
 	}
 	for name := range h.needs {
-		for _, more := range s.get(name).needs {
-			if key := keyOf(more); want[key] == "" {
+		for _, more := range s.getShared(name).needs {
+			if key := sharedItemKey(more); want[key] == "" {
 				want[key] = more
 			}
 		}
 	}
 
-	var left []*shared
-	for key, x := range h.has {
+	var left []*sharedItem
+	for key, x := range h.sharedItems {
 		if want[key] != x.name {
 			left = append(left, x)
-			delete(h.has, key)
-			h.differs(key)
+			delete(h.sharedItems, key)
+			h.markChanged(key)
 		}
 	}
 
 	for key, name := range want {
-		if h.has[key] == nil {
-			x := s.get(name)
+		if h.sharedItems[key] == nil {
+			x := s.getShared(name)
 			x.hosts[h] = struct{}{}
-			h.has[key] = x
-			h.differs(key)
+			h.sharedItems[key] = x
+			h.markChanged(key)
 		}
 	}
 
-	h.listen(s)
+	h.updateSubscriptions(s)
 	for _, x := range left {
-		x.leave(s, h)
+		x.removeHost(s, h)
 	}
 }
 
 // updateSubscriptions subscribes the host to the item streams of its VPCs, and cancels its other subscriptions. The
 // streams carry DNS records, interfaces and, if the host has tunnels to other hosts, the location of each interface.
-func (h *hostSet) listen(s *sets) {
-	want := map[*stream]bool{}
-	for _, x := range h.has {
+func (h *hostAssignments) updateSubscriptions(s *assignmentCache) {
+	want := map[*itemStream]bool{}
+	for _, x := range h.sharedItems {
 		if records := s.zoneStream(h, x.name); records != nil {
 			want[records] = true
 		}
-		if len(x.in) == 0 {
+		if len(x.vpcIDs) == 0 {
 			continue
 		}
-		v := s.vpcs[x.in[0]]
-		want[&v.all] = h.form == flat
-		if x.core.GetGroup() == nil && h.needs[machines] > 0 && h.form != alone {
-			want[&v.remotes] = true
+		v := s.vpcs[x.vpcIDs[0]]
+		want[&v.details] = h.form == formFlat
+		if x.base.GetGroup() == nil && h.needs[machineAddressesName] > 0 && h.form != formNone {
+			want[&v.locations] = true
 		}
 	}
 
-	for x := range h.hears {
+	for x := range h.subscriptions {
 		if !want[x] {
-			x.leave(h)
+			x.unsubscribe(h)
 		}
 	}
 	for x, hear := range want {
-		if _, hears := h.hears[x]; hear && !hears {
-			x.join(h)
+		if _, hears := h.subscriptions[x]; hear && !hears {
+			x.subscribe(h)
 		}
 	}
 }
 
 // item returns the item that is assigned to the host under a key, or nil. It does not cover the items of streams, such
 // as other hosts' interfaces.
-func (h *hostSet) item(s *sets, key string) *agentpb.Item {
-	if item := h.own[key]; item != nil {
+func (h *hostAssignments) item(s *assignmentCache, key string) *agentpb.Item {
+	if item := h.ownItems[key]; item != nil {
 		return item
 	}
-	if x := h.has[key]; x != nil {
+	if x := h.sharedItems[key]; x != nil {
 		return x.item(s, h)
 	}
 	return nil
@@ -303,42 +303,42 @@ func (h *hostSet) item(s *sets, key string) *agentpb.Item {
 
 // allItems returns all items that are assigned to a host, by key, and the state from which they were computed. It
 // returns false if the host was removed from the cache.
-func (s *sets) all(h *hostSet) (map[string]*agentpb.Item, store.View, bool) {
+func (s *assignmentCache) allItems(h *hostAssignments) (map[string]*agentpb.Item, store.View, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	out := maps.Clone(h.own)
-	for key, x := range h.has {
+	out := maps.Clone(h.ownItems)
+	for key, x := range h.sharedItems {
 		if item := x.item(s, h); item != nil {
 			out[key] = item
 		}
 	}
 
-	for x := range h.hears {
-		for key, p := range x.now {
+	for x := range h.subscriptions {
+		for key, p := range x.items {
 			if p.visible(h.id) {
 				out[key] = p.item
 			}
 		}
 	}
-	return out, s.view, !h.ended
+	return out, s.view, !h.removed
 }
 
 // errMissedChanges means that a host must reconnect to receive a complete update.
-var errBehind = errors.New("this session has missed changes; reconnect to resynchronize")
+var errMissedChanges = errors.New("this session has missed changes; reconnect to resynchronize")
 
 // nextUpdate returns the differences between the items last sent to a host and its current assignments, or nil if
 // nothing has changed. It also returns the state from which the update was computed.
-func (s *sets) next(h *hostSet) (*agentpb.Update, store.View, error) {
+func (s *assignmentCache) nextUpdate(h *hostAssignments) (*agentpb.Update, store.View, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	if s.lost || h.late || h.ended {
-		return nil, s.view, errBehind
+	if s.invalid || h.missedChanges || h.removed {
+		return nil, s.view, errMissedChanges
 	}
 
-	put, del := map[string]*agentpb.Item{}, h.gone
-	h.gone = map[string]struct{}{}
+	put, del := map[string]*agentpb.Item{}, h.droppedKeys
+	h.droppedKeys = map[string]struct{}{}
 	for key := range h.changed {
 		switch had, now := h.sent[key], h.item(s, key); {
 		case now == nil && had != nil:
@@ -353,7 +353,7 @@ func (s *sets) next(h *hostSet) (*agentpb.Update, store.View, error) {
 	}
 	clear(h.changed)
 
-	for x := range h.hears {
+	for x := range h.subscriptions {
 		x.addUnsent(h, put, del)
 	}
 	if h.seq > 0 && len(put)+len(del) == 0 {

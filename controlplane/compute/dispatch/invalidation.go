@@ -23,43 +23,43 @@ type source struct {
 type sourceKind byte
 
 const (
-	ofHost     sourceKind = iota // the host's own row
-	ofBoots                      // an instance's boots on the host
-	ofVolume                     // a volume with a file on the host
-	ofNAT                        // a NAT gateway, load balancer node or other network service that the host runs
-	ofStray                      // a guest that the host has but the state does not know
-	ofSnapshot                   // a snapshot that the host must create
-	ofExport                     // an image that the host must export to a bucket
-	ofLine                       // a chain of snapshots that share blocks, some of which the host must delete
+	sourceHost         sourceKind = iota // the host's own row
+	sourceBoots                          // an instance's boots on the host
+	sourceVolume                         // a volume with a file on the host
+	sourceNetworkNode                    // a NAT gateway, load balancer node or other network service that the host runs
+	sourceStray                          // a guest that the host has but the state does not know
+	sourceSnapshot                       // a snapshot that the host must create
+	sourceExport                         // an image that the host must export to a bucket
+	sourceSnapshotLine                   // a chain of snapshots that share blocks, some of which the host must delete
 )
 
 // sourcesOf yields the hosts that a written row concerns, before or after the write. Each host comes with the source
 // that identifies the row.
-func sources(x store.Write) iter.Seq2[string, source] {
+func sourcesOf(x store.Write) iter.Seq2[string, source] {
 	return func(yield func(string, source) bool) {
-		_ = each(store.Boots, x, func(b *model.Boot) bool { return yield(b.Host, source{ofBoots, b.Instance}) }) &&
-			each(store.Volumes, x, func(v *model.Volume) bool {
-				return !slices.ContainsFunc(v.Hosts(), func(h string) bool { return !yield(h, source{ofVolume, v.ID}) })
+		_ = eachVersion(store.Boots, x, func(b *model.Boot) bool { return yield(b.Host, source{sourceBoots, b.Instance}) }) &&
+			eachVersion(store.Volumes, x, func(v *model.Volume) bool {
+				return !slices.ContainsFunc(v.Hosts(), func(h string) bool { return !yield(h, source{sourceVolume, v.ID}) })
 			}) &&
 			!slices.ContainsFunc(lifecycle.NodesByHost, func(index *store.Index[*model.NetworkNode]) bool {
-				return !each(index.Table(), x, func(g *model.NetworkNode) bool { return yield(g.Host, source{ofNAT, g.ID}) })
+				return !eachVersion(index.Table(), x, func(g *model.NetworkNode) bool { return yield(g.Host, source{sourceNetworkNode, g.ID}) })
 			}) &&
-			each(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{ofStray, s.ID}) }) &&
-			each(store.Snapshots, x, func(s *model.Snapshot) bool {
+			eachVersion(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{sourceStray, s.ID}) }) &&
+			eachVersion(store.Snapshots, x, func(s *model.Snapshot) bool {
 				return !slices.ContainsFunc(s.BusyHosts(), func(h string) bool {
-					return !yield(h, source{ofSnapshot, s.ID}) || !yield(h, source{ofLine, s.Line})
+					return !yield(h, source{sourceSnapshot, s.ID}) || !yield(h, source{sourceSnapshotLine, s.Line})
 				})
 			}) &&
-			each(store.ImageTasks, x, func(t *model.ImageTask) bool { return !t.Exports() || yield(t.Host, source{ofExport, t.ID}) })
+			eachVersion(store.ImageTasks, x, func(t *model.ImageTask) bool { return !t.Exports() || yield(t.Host, source{sourceExport, t.ID}) })
 	}
 }
 
 // interfacesOf yields the VPC and the ID of each interface in a written row, before or after the write.
 func interfacesOf(x store.Write) iter.Seq2[string, string] {
 	return func(yield func(vpc, id string) bool) {
-		_ = each(store.Interfaces, x, func(n *model.Interface) bool { return yield(n.VPC, n.ID) }) &&
-			each(store.Strays, x, func(s *model.Stray) bool {
-				for _, n := range guest(s).GetBoot().GetInterfaces() {
+		_ = eachVersion(store.Interfaces, x, func(n *model.Interface) bool { return yield(n.VPC, n.ID) }) &&
+			eachVersion(store.Strays, x, func(s *model.Stray) bool {
+				for _, n := range savedAssignment(s).GetBoot().GetInterfaces() {
 					if !yield(n.VpcId, n.Id) {
 						return false
 					}
@@ -71,28 +71,28 @@ func interfacesOf(x store.Write) iter.Seq2[string, string] {
 
 // eachVersion calls fn with the old and the new version of a write's row, if the write was to table t. It stops when fn
 // returns false.
-func each[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
+func eachVersion[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
 	was, is, ok := t.In(x)
 	return !ok || ((was == nil || fn(was)) && (is == nil || fn(is)))
 }
 
 // membershipCell is a cache cell without a value. It wakes all sessions when the cluster's servers, removed members or
 // CA certificates change, because every session sends those to its host besides the assignments.
-type everybody struct{ notes }
+type membershipCell struct{ readSet }
 
 // recompute implements cell.
-func (e *everybody) make(s *sets) {
-	s.look(e, "", func(a *assigner) { members(a.r) })
+func (e *membershipCell) recompute(s *assignmentCache) {
+	s.trackReads(e, "", func(a *assigner) { buildServerList(a.r) })
 	for _, h := range s.hosts {
-		h.hint()
+		h.notify()
 	}
 }
 
 // affectsAssignments reports whether a write can change any host's assignments. Many cells read the rows of hosts and
 // networks. Those rows often change only in fields that no assignment uses, such as free space or tags.
-func matters(x store.Write) bool {
+func affectsAssignments(x store.Write) bool {
 	if was, is, ok := store.Hosts.In(x); ok {
-		return !alike(was, is, func(h *model.Host) {
+		return !equalIgnoring(was, is, func(h *model.Host) {
 			h.Up, h.UpChanged, h.Cordoned, h.Draining = false, h.Registered, false, false
 			h.DiskMiB, h.FreeMiB, h.GrowthMiB, h.Unready, h.Machines, h.CPU = 0, 0, 0, "", nil, ""
 			h.MemoryPressure = ""
@@ -105,22 +105,22 @@ func matters(x store.Write) bool {
 		})
 	}
 	if was, is, ok := store.VPCs.In(x); ok {
-		return !alike(was, is, func(v *model.VPC) { v.Tags = nil })
+		return !equalIgnoring(was, is, func(v *model.VPC) { v.Tags = nil })
 	}
 	if was, is, ok := store.HostedZones.In(x); ok { // the zone's serial number changes with every record
-		return !alike(was, is, func(z *model.HostedZone) { z.Serial, z.Comment, z.Tags, z.Authorized = 0, "", nil, nil })
+		return !equalIgnoring(was, is, func(z *model.HostedZone) { z.Serial, z.Comment, z.Tags, z.Authorized = 0, "", nil, nil })
 	}
 	if was, is, ok := store.Subnets.In(x); ok {
-		return !alike(was, is, func(s *model.Subnet) { s.Tags = nil })
+		return !equalIgnoring(was, is, func(s *model.Subnet) { s.Tags = nil })
 	}
 	if was, is, ok := store.SecurityGroups.In(x); ok {
-		return !alike(was, is, func(g *model.SecurityGroup) { g.Tags = nil })
+		return !equalIgnoring(was, is, func(g *model.SecurityGroup) { g.Tags = nil })
 	}
 	return true
 }
 
 // equalIgnoring reports whether two rows are equal, ignoring the fields that strip clears.
-func alike[R any](was, is *R, strip func(*R)) bool {
+func equalIgnoring[R any](was, is *R, strip func(*R)) bool {
 	if was == nil || is == nil {
 		return was == is
 	}

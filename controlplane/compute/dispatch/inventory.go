@@ -18,7 +18,7 @@ import (
 
 // rejoinWindow is how long after its registration a host that was removed and has rejoined is asked for the volumes
 // that it still has.
-const justJoined = 10 * time.Minute
+const rejoinWindow = 10 * time.Minute
 
 // needsInventory reports whether a host may have guests or volumes that the state does not know. That happens after the
 // state is restored from a backup, and when a removed host rejoins.
@@ -30,7 +30,7 @@ func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 	}
 
 	restores := v.Version().Epoch / store.Generation
-	return was.Epoch/store.Generation < restores || (hello.Rejoined && (restores > 0 || v.Now().Sub(h.Registered) < justJoined))
+	return was.Epoch/store.Generation < restores || (hello.Rejoined && (restores > 0 || v.Now().Sub(h.Registered) < rejoinWindow))
 }
 
 // takeInventory asks a host for its guests and volumes, and records them before the host gets any assignments. It
@@ -65,20 +65,20 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	}
 
 	err = s.updateInventory(ctx, host, func(tx *store.Tx) error {
-		if err := endRenaming(tx, renamed); err != nil {
+		if err := markRenamed(tx, renamed); err != nil {
 			return err
 		}
 		if err := regainKeptDisks(tx, host, regained); err != nil {
 			return err
 		}
-		return lifecycle.NoteAbsent(tx, host, listed)
+		return lifecycle.MarkUnlistedMissing(tx, host, listed)
 	})
 	if err != nil {
 		return nil, err
 	}
 
-	for _, found := range s.groups(host, in, listed) {
-		if err := s.takeFound(ctx, host, found); err != nil {
+	for _, found := range s.groupInventory(host, in, listed) {
+		if err := s.recordFound(ctx, host, found); err != nil {
 			return nil, err
 		}
 	}
@@ -96,8 +96,8 @@ func (s *Server) updateInventory(ctx context.Context, host string, fn func(*stor
 
 // recordFound records one instance with its volumes, or one detached volume. If the guest cannot be adopted, for
 // example because its subnet is unknown, recordFound records the rest without the guest.
-func (s *Server) takeFound(ctx context.Context, host string, found lifecycle.Found) error {
-	take := func(tx *store.Tx) error { return lifecycle.TakeFound(tx, host, found) }
+func (s *Server) recordFound(ctx context.Context, host string, found lifecycle.InventoryEntry) error {
+	take := func(tx *store.Tx) error { return lifecycle.ApplyInventoryEntry(tx, host, found) }
 	err := s.updateInventory(ctx, host, take)
 	if err == nil || found.Guest == nil || ctx.Err() != nil || errors.Is(err, store.ErrNotLeader) || errors.Is(err, store.ErrUnknownOutcome) {
 		return err
@@ -110,19 +110,19 @@ func (s *Server) takeFound(ctx context.Context, host string, found lifecycle.Fou
 
 // groupInventory splits an inventory into one entry for each instance with its volumes, and one entry for each detached
 // volume.
-func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bool) (out []lifecycle.Found) {
-	groups, volumes := map[string]lifecycle.Found{}, map[string]*agentpb.Volume{}
+func (s *Server) groupInventory(host string, in *agentpb.Inventory, listed map[string]bool) (out []lifecycle.InventoryEntry) {
+	groups, volumes := map[string]lifecycle.InventoryEntry{}, map[string]*agentpb.Volume{}
 	for _, v := range in.Volumes {
 		volumes[v.Id] = v
 	}
 
 	for _, b := range in.Boots {
-		found := lifecycle.Found{
+		found := lifecycle.InventoryEntry{
 			Instance: b.InstanceId, Epoch: b.Epoch, LastEpoch: b.LastEpoch, Cause: model.EndCause(b.Cause), DiskDeleted: b.DiskDeleted,
 			Assigned: b.Assigned != nil,
 		}
 		if b.Assigned != nil && found.Cause != model.EndMoved {
-			found.Guest = guestOf(host, b.Assigned, volumes)
+			found.Guest = adoptionOf(host, b.Assigned, volumes)
 		}
 		groups[b.InstanceId] = found
 	}
@@ -135,7 +135,7 @@ func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bo
 		found := groups[key]
 		found.Instance = v.Label.Instance
 		found.Volumes = append(found.Volumes, lifecycle.FoundVolume{
-			Volume: fromLabelled(host, v), Copying: v.To != "", BaseRepository: v.SnapshotRepository, BaseKey: v.SnapshotKey,
+			Volume: volumeFromLabel(host, v), Copying: v.To != "", BaseRepository: v.SnapshotRepository, BaseKey: v.SnapshotKey,
 		})
 		groups[key] = found
 	}
@@ -148,7 +148,7 @@ func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bo
 
 // adoptionOf rebuilds a guest's rows from the assignment that its host has saved. It returns nil if the assignment is
 // incomplete.
-func guestOf(host string, b *agentpb.Boot, volumes map[string]*agentpb.Volume) *lifecycle.Adoption {
+func adoptionOf(host string, b *agentpb.Boot, volumes map[string]*agentpb.Volume) *lifecycle.Adoption {
 	g := &agentpb.KeptGuest{Boot: b, Volume: volumes[b.RootVolume], Phase: int32(model.PhaseRunning)}
 	for _, d := range b.Disks {
 		if v := volumes[d.VolumeId]; v != nil {

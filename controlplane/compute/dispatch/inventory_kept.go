@@ -86,7 +86,7 @@ func regainKeptDisks(tx *store.Tx, host string, ids []string) error {
 }
 
 // markRenamed records that the files of some kept volumes have been renamed.
-func endRenaming(tx *store.Tx, ids []string) error {
+func markRenamed(tx *store.Tx, ids []string) error {
 	for _, id := range ids {
 		kept := store.Volumes.Get(tx, id)
 		if kept == nil {

@@ -14,9 +14,9 @@ import (
 const icmpv6 = 58
 
 // egressOnlyTarget is the target of routes to an egress-only internet gateway.
-const egressOnly = "eigw"
+const egressOnlyTarget = "eigw"
 
-func texts[T fmt.Stringer](all []T) (out []string) {
+func toStrings[T fmt.Stringer](all []T) (out []string) {
 	for _, x := range all {
 		out = append(out, x.String())
 	}
@@ -61,13 +61,13 @@ func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agen
 //
 // For IPv4, VPC Block Public Access removes the public addresses. IPv6 has no separate public addresses, so its routes
 // to gateways become blackholes instead. NAT gateways and gateway endpoints do not support IPv6.
-func (a *assigner) ipv6Target(s *model.Subnet, id string, gateways map[string]bool) string {
+func (a *assigner) ipv6RouteTarget(s *model.Subnet, id string, gateways map[string]bool) string {
 	mode := func() model.BlockMode { return store.BlockModeOf(a.r, s.Owned, s.VPC, s.ID) }
 	switch {
 	case gateways[id] && mode() == model.BlockOff:
-		return internet
+		return internetTarget
 	case ids.Valid(ids.EgressOnly, id) && store.EgressOnlyGateways.Get(a.r, id) != nil && mode() != model.BlockBidirectional:
-		return egressOnly
+		return egressOnlyTarget
 	case ids.Valid(ids.Interface, id), ids.Valid(ids.Peering, id):
 		return id
 	}
@@ -103,7 +103,7 @@ func peeredName(name *agentpb.Name) *agentpb.Name {
 // toInterface.
 func fromIPv6(n *agentpb.Interface) (addresses []model.IPv6Address, prefixes []netip.Prefix) {
 	for k, s := range n.Ipv6Addresses {
-		a := model.IPv6Address{IP: addr(s)}
+		a := model.IPv6Address{IP: parseAddr(s)}
 		a.Chosen = k >= len(n.Ipv6LanIds) || n.Ipv6LanIds[k] != a.LANID()
 		addresses = append(addresses, a)
 	}

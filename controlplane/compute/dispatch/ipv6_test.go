@@ -29,7 +29,7 @@ func TestAVPCWithoutABlockGetsNothingOfIPv6(t *testing.T) {
 	})
 	require.NoError(t, err)
 	a := &assigner{r: db.Stale()}
-	item, needs, _ := a.group("sg-1", true)
+	item, needs, _ := a.groupItem("sg-1", true)
 	if rules := item.GetGroup().Rules; len(rules) != 1 || rules[0].Id != "sgr-3" || len(needs) != 0 {
 		t.Errorf("the host gets the rules %v and %v", rules, needs)
 	}
@@ -77,16 +77,16 @@ func TestDualStackAssignments(t *testing.T) {
 			}),
 		)
 	})
-	vpc := a.vpc("vpc-1").GetVpc()
+	vpc := a.vpcItem("vpc-1").GetVpc()
 	if acl, s := vpc.Acls[0], vpc.Subnets[0]; len(acl.Entries)+len(s.Routes) != 0 || s.PublicRoute || s.Ipv6Cidr != "2001:db8::/64" ||
 		len(acl.Ipv6Entries) != 1 || acl.Ipv6Entries[0].FromPort != 128 {
 		t.Errorf("the VPC is %v", vpc)
 	}
-	item, needs, _ := a.group("sg-1", true)
+	item, needs, _ := a.groupItem("sg-1", true)
 	if g := item.GetGroup(); len(g.Rules) != 0 || g.Ipv6Rules[0].Protocol != icmpv6 || !slices.Equal(needs, []string{"members sg-2"}) {
 		t.Errorf("the group is %v and needs %v", g, needs)
 	}
-	if n, _ := a.nic("vpc-1", "eni-1"); n.names[0].Resource != "" || n.names[0].Ipv6Resource != "i-1" || !slices.Equal(n.names[0].Ipv6, n.ipv6) {
+	if n, _ := a.describeInterface("vpc-1", "eni-1"); n.names[0].Resource != "" || n.names[0].Ipv6Resource != "i-1" || !slices.Equal(n.names[0].Ipv6, n.ipv6) {
 		t.Errorf("the interface has the names %v", n.names)
 	}
 	for mode, want := range map[model.BlockMode]string{
@@ -96,7 +96,7 @@ func TestDualStackAssignments(t *testing.T) {
 			return store.PublicAccessOptions.Put(tx, &model.PublicAccessOptions{ID: store.Key(owner.Account, owner.Region), Owned: owner, Mode: mode})
 		})
 		var targets []string
-		for _, r := range a.vpc("vpc-1").GetVpc().Subnets[0].Ipv6Routes {
+		for _, r := range a.vpcItem("vpc-1").GetVpc().Subnets[0].Ipv6Routes {
 			targets = append(targets, r.Target)
 		}
 		if got := strings.Join(targets, " "); got != want {

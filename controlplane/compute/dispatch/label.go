@@ -22,7 +22,7 @@ func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 }
 
 // volumeFromLabel rebuilds a volume's row from the assignment and the label that a host has saved.
-func fromLabelled(host string, in *agentpb.Volume) model.Volume {
+func volumeFromLabel(host string, in *agentpb.Volume) model.Volume {
 	l := in.Label
 	v := model.Volume{
 		ID: in.Id, Owned: model.Owned{Account: l.Account, Region: l.Region}, Zone: l.Zone, Host: host,

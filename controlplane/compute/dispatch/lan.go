@@ -9,7 +9,7 @@ import (
 
 // addLANs adds the physical networks (LANs) for which a host has a network device, so that the host checks and reports
 // whether guests can join them.
-func (a *assigner) lans(h *model.Host) {
+func (a *assigner) addLANs(h *model.Host) {
 	for l := range store.LANs.List(a.r) {
 		if device := l.DeviceOn(h); device != "" {
 			a.put("lan/"+l.ID, &agentpb.Item{Value: &agentpb.Item_Lan{Lan: toLAN(l, device)}})

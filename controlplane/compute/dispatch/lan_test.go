@@ -43,7 +43,7 @@ func TestLANAssignments(t *testing.T) {
 		{"removed", func(tx *store.Tx) error { return store.LANs.Delete(tx, lan.ID) }, "", ""},
 	} {
 		update(t, db, step.change)
-		f.all.turn()
+		f.all.advance()
 		f.send(hostA)
 		f.send(hostB)
 		boot := f.had[hostA]["boot/"+instance].GetBoot()

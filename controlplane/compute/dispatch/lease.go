@@ -21,53 +21,53 @@ import (
 func (s *Server) Margin() time.Duration { return max(s.Lease/2, time.Second) }
 
 // confirmTimeout is the timeout of a leadership check. The host asks for a lease again with its next heartbeat.
-const confirmLimit = 5 * time.Second
+const confirmTimeout = 5 * time.Second
 
 // confirmRetryDelay is the delay before a failed leadership check is repeated.
-const askPause = 20 * time.Millisecond
+const confirmRetryDelay = 20 * time.Millisecond
 
 // requestLease answers a heartbeat with a lease as soon as leadership is confirmed. All waiting sessions share one
 // leadership check.
-func (s *Server) askLease(ses *session, number uint64) {
-	if s.Confirm == nil {
+func (s *Server) requestLease(ses *session, number uint64) {
+	if s.ConfirmLeadership == nil {
 		return
 	}
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.asked == nil {
-		s.asked = map[*session]uint64{}
+	if s.leaseRequests == nil {
+		s.leaseRequests = map[*session]uint64{}
 	}
-	s.asked[ses] = number
-	if !s.asking {
-		s.asking = true
-		go s.giveLeases()
+	s.leaseRequests[ses] = number
+	if !s.grantingLeases {
+		s.grantingLeases = true
+		go s.grantLeases()
 	}
 }
 
 // grantLeases confirms leadership and grants leases until no session is waiting.
-func (s *Server) giveLeases() {
+func (s *Server) grantLeases() {
 	for {
 		s.mu.Lock()
-		waiting := s.asked
-		s.asked, s.asking = nil, len(waiting) > 0
+		waiting := s.leaseRequests
+		s.leaseRequests, s.grantingLeases = nil, len(waiting) > 0
 		s.mu.Unlock()
 		if len(waiting) == 0 {
 			return
 		}
 
-		ctx, cancel := context.WithTimeout(context.Background(), confirmLimit)
-		err := s.Confirm(ctx)
+		ctx, cancel := context.WithTimeout(context.Background(), confirmTimeout)
+		err := s.ConfirmLeadership(ctx)
 		cancel()
 		if err != nil {
-			s.askAgain(waiting)
+			s.requeueLeaseRequests(waiting)
 			continue
 		}
 
 		for ses, number := range waiting {
 			select {
-			case ses.out <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Lease{Lease: &agentpb.Lease{Number: number, TtlMs: s.Lease.Milliseconds()}}}:
-			case <-ses.gone:
+			case ses.outbox <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Lease{Lease: &agentpb.Lease{Number: number, TtlMs: s.Lease.Milliseconds()}}}:
+			case <-ses.done:
 			default: // the session's queue is full; the host will ask again
 			}
 		}
@@ -76,7 +76,7 @@ func (s *Server) giveLeases() {
 
 // requeueLeaseRequests requeues the sessions whose leadership check failed, for example because the servers were busy.
 // It does nothing if this server is no longer the leader, because the new leader grants the next lease.
-func (s *Server) askAgain(waiting map[*session]uint64) {
+func (s *Server) requeueLeaseRequests(waiting map[*session]uint64) {
 	if s.Leader == nil {
 		return
 	}
@@ -84,34 +84,34 @@ func (s *Server) askAgain(waiting map[*session]uint64) {
 		return
 	}
 
-	time.Sleep(askPause)
+	time.Sleep(confirmRetryDelay)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for ses, number := range waiting {
 		select {
-		case <-ses.gone:
+		case <-ses.done:
 			continue
 		default:
 		}
-		if s.asked == nil {
-			s.asked = map[*session]uint64{}
+		if s.leaseRequests == nil {
+			s.leaseRequests = map[*session]uint64{}
 		}
-		s.asked[ses] = max(s.asked[ses], number)
+		s.leaseRequests[ses] = max(s.leaseRequests[ses], number)
 	}
 }
 
 // startLeaseTracking records that this server has begun to track leases as the leader, and returns the current time.
-func (s *Server) watch() time.Time {
+func (s *Server) startLeaseTracking() time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.watching = time.Now()
-	return s.watching
+	s.trackingSince = time.Now()
+	return s.trackingSince
 }
 
-func (s *Server) unwatch() {
+func (s *Server) stopLeaseTracking() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.watching = time.Time{}
+	s.trackingSince = time.Time{}
 }
 
 // Fenced reports whether a host has certainly ended the guests that need a lease. That is true if the host has sent
@@ -123,12 +123,12 @@ func (s *Server) Fenced(host string) bool {
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.watching.IsZero() {
+	if s.trackingSince.IsZero() {
 		return false
 	}
 
-	since := s.watching
-	if last := s.seen[host]; last.After(since) {
+	since := s.trackingSince
+	if last := s.lastSeen[host]; last.After(since) {
 		since = last
 	}
 	return time.Since(since) >= s.Lease+s.Margin()

@@ -20,7 +20,7 @@ func TestLeasesRestOnLeadership(t *testing.T) {
 		var questions atomic.Int32
 		leads := atomic.Bool{}
 		release := make(chan struct{})
-		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 30 * time.Second, Confirm: func(context.Context) error {
+		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 30 * time.Second, ConfirmLeadership: func(context.Context) error {
 			questions.Add(1)
 			<-release
 			if leads.Load() {
@@ -30,27 +30,27 @@ func TestLeasesRestOnLeadership(t *testing.T) {
 		}}
 		ses := newSession("", t.Context().Done())
 		other := newSession("", t.Context().Done())
-		s.askLease(ses, 1)
+		s.requestLease(ses, 1)
 		synctest.Wait()
 		// These heartbeats arrive during a leadership check, which must not count for them.
-		s.askLease(ses, 2)
-		s.askLease(other, 7)
+		s.requestLease(ses, 2)
+		s.requestLease(other, 7)
 		release <- struct{}{}
 		synctest.Wait()
-		if len(ses.out) != 0 || questions.Load() != 2 {
-			t.Fatalf("%d leases without leadership, %d questions", len(ses.out), questions.Load())
+		if len(ses.outbox) != 0 || questions.Load() != 2 {
+			t.Fatalf("%d leases without leadership, %d questions", len(ses.outbox), questions.Load())
 		}
 		leads.Store(true)
 		release <- struct{}{}
 		synctest.Wait()
-		if l := (<-ses.out).GetLease(); l.GetNumber() != 2 || l.TtlMs != 30000 {
+		if l := (<-ses.outbox).GetLease(); l.GetNumber() != 2 || l.TtlMs != 30000 {
 			t.Errorf("the lease is %v", l)
 		}
-		if l := (<-other.out).GetLease(); l.GetNumber() != 7 {
+		if l := (<-other.outbox).GetLease(); l.GetNumber() != 7 {
 			t.Errorf("the other's is %v", l)
 		}
-		if len(ses.out) != 0 || questions.Load() != 2 {
-			t.Errorf("%d more leases, %d questions", len(ses.out), questions.Load())
+		if len(ses.outbox) != 0 || questions.Load() != 2 {
+			t.Errorf("%d more leases, %d questions", len(ses.outbox), questions.Load())
 		}
 	})
 }
@@ -59,7 +59,7 @@ func TestLeasesRestOnLeadership(t *testing.T) {
 func TestFenced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 20 * time.Second}
-		s.enter(newSession(hostA, nil))
+		s.addSession(newSession(hostA, nil))
 		time.Sleep(time.Hour)
 		if s.Fenced(hostA) {
 			t.Fatal("a server that does not watch takes a host for fenced")
@@ -75,7 +75,7 @@ func TestFenced(t *testing.T) {
 		if !s.Fenced(hostA) {
 			t.Fatal("after them it is not fenced")
 		}
-		s.enter(newSession(hostA, nil)) // it is back
+		s.addSession(newSession(hostA, nil)) // it is back
 		if s.Fenced(hostA) {
 			t.Fatal("a host that is heard is fenced")
 		}
@@ -93,7 +93,7 @@ func TestFenced(t *testing.T) {
 func TestAQuestionWithoutAnswerIsAskedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		questions, here := 0, true
-		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 30 * time.Second, Confirm: func(context.Context) error {
+		s := &Server{DB: store.NewMemory(), Log: slog.New(slog.DiscardHandler), Lease: 30 * time.Second, ConfirmLeadership: func(context.Context) error {
 			questions++
 			if questions < 3 {
 				return context.DeadlineExceeded
@@ -101,19 +101,19 @@ func TestAQuestionWithoutAnswerIsAskedAgain(t *testing.T) {
 			return nil
 		}, Leader: func() (bool, string, <-chan struct{}) { return here, "", nil }}
 		ses := newSession(hostA, t.Context().Done())
-		s.askLease(ses, 4)
+		s.requestLease(ses, 4)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		if len(ses.out) != 1 || (<-ses.out).GetLease().GetNumber() != 4 || questions != 3 {
-			t.Errorf("%d leases after %d questions", len(ses.out), questions)
+		if len(ses.outbox) != 1 || (<-ses.outbox).GetLease().GetNumber() != 4 || questions != 3 {
+			t.Errorf("%d leases after %d questions", len(ses.outbox), questions)
 		}
 		// A deposed leader grants no lease, and stops retrying.
 		questions, here = 0, false
-		s.askLease(ses, 5)
+		s.requestLease(ses, 5)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		if len(ses.out) != 0 || questions != 1 {
-			t.Errorf("%d leases after %d questions of a server that does not lead", len(ses.out), questions)
+		if len(ses.outbox) != 0 || questions != 1 {
+			t.Errorf("%d leases after %d questions of a server that does not lead", len(ses.outbox), questions)
 		}
 	})
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // parseAddrs parses the addresses that a host reports, and drops those that are invalid.
-func addresses(all []string) []netip.Addr {
+func parseAddrs(all []string) []netip.Addr {
 	var out []netip.Addr
 	for _, s := range all {
 		if a, err := netip.ParseAddr(s); err == nil {
@@ -23,7 +23,7 @@ func addresses(all []string) []netip.Addr {
 
 // machineAddressesItem builds the item with the addresses of all hosts and servers, which hosts block guests from
 // reaching. It returns nil if the state has fewer than two hosts and servers in total.
-func (a *assigner) members() *agentpb.Item {
+func (a *assigner) machineAddressesItem() *agentpb.Item {
 	known := map[netip.Addr]bool{}
 	n := 0
 	aclsAtSource := true

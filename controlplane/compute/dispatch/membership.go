@@ -10,25 +10,25 @@ import (
 
 // serverListCache caches the list of servers that all hosts receive. The list is rebuilt when one of the tables that it
 // is built from has changed.
-type roll struct {
+type serverListCache struct {
 	sync.Mutex
-	of    store.View // the state for which list is valid
-	known *agentpb.Servers
+	view store.View // the state for which list is valid
+	list *agentpb.Servers
 }
 
 // servers returns the servers that agents can connect to, and the removed members that agents must not trust.
 func (s *Server) servers(v store.View) *agentpb.Servers {
-	s.roll.Lock()
-	defer s.roll.Unlock()
-	if was := s.roll.of; s.roll.known == nil || !store.Servers.Same(was, v) || !store.Memberships.Same(was, v) || !store.RemovedHosts.Same(was, v) || !store.Authorities.Same(was, v) {
-		s.roll.known = members(v)
+	s.serverList.Lock()
+	defer s.serverList.Unlock()
+	if was := s.serverList.view; s.serverList.list == nil || !store.Servers.Same(was, v) || !store.Memberships.Same(was, v) || !store.RemovedHosts.Same(was, v) || !store.Authorities.Same(was, v) {
+		s.serverList.list = buildServerList(v)
 	}
-	s.roll.of = v
-	return s.roll.known
+	s.serverList.view = v
+	return s.serverList.list
 }
 
 // buildServerList returns the cluster's servers, its removed members and the IDs of its CAs.
-func members(v store.Reader) *agentpb.Servers {
+func buildServerList(v store.Reader) *agentpb.Servers {
 	out := &agentpb.Servers{}
 	for s := range store.Servers.List(v) {
 		known := &agentpb.Server{Id: s.ID, Address: s.Address}

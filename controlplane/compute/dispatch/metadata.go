@@ -61,8 +61,8 @@ func (a *assigner) blockDevices(i *model.Instance) map[string]string {
 func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 	meta := &agentpb.InterfaceMeta{
 		Id: e.ID, Mac: e.MAC, DeviceIndex: int32(e.DeviceIndex), SubnetId: e.Subnet, VpcId: e.VPC,
-		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account, Local: e.LAN != "",
-		Ipv6Addresses: texts(e.IPv6Addrs()), Ipv6Prefixes: texts(e.IPv6Prefixes),
+		PrivateIp: addrString(e.PrivateIP), PublicIp: addrString(e.PublicIP), GroupIds: e.Groups, Owner: e.Account, Local: e.LAN != "",
+		Ipv6Addresses: toStrings(e.IPv6Addrs()), Ipv6Prefixes: toStrings(e.IPv6Prefixes),
 	}
 
 	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
@@ -72,7 +72,7 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 		for _, c := range v.CIDRs() {
 			meta.VpcCidrs = append(meta.VpcCidrs, c.String())
 		}
-		meta.PublicHostname, meta.VpcIpv6Cidrs = store.CloudDomain(a.r).Shown(publicNames(v, e)[0]), texts(v.IPv6CIDRs())
+		meta.PublicHostname, meta.VpcIpv6Cidrs = store.CloudDomain(a.r).Shown(publicNames(v, e)[0]), toStrings(v.IPv6CIDRs())
 	}
 
 	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
@@ -81,7 +81,7 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 	}
 
 	for _, s := range e.Secondary {
-		meta.Secondary = append(meta.Secondary, &agentpb.AddressMeta{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
+		meta.Secondary = append(meta.Secondary, &agentpb.AddressMeta{PrivateIp: addrString(s.IP), PublicIp: addrString(s.Public)})
 	}
 	for _, id := range e.Groups {
 		if g := store.SecurityGroups.Get(a.r, id); g != nil {

@@ -19,7 +19,7 @@ import (
 
 // Measure implements agentpb.ControlServer. It stores the metrics and log lines that a host has collected.
 func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentpb.MeasureReply, error) {
-	if err := s.prove(ctx, in.GetHostId()); err != nil {
+	if err := s.authenticateHost(ctx, in.GetHostId()); err != nil {
 		return nil, err
 	}
 	if s.Metrics == nil {
@@ -35,15 +35,15 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 		}
 
 		if len(m.Lines) > 0 {
-			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // a retry would duplicate the lines already written
+			if err := s.writeLogLines(ctx, v, in.HostId, m); err != nil { // a retry would duplicate the lines already written
 				s.Log.Warn("dropped log events for a log group", "host_id", in.HostId, "of", m.Of, "err", err)
 			}
 			continue
 		}
 
-		owner, metrics := measured(v, in.HostId, m)
+		owner, metrics := metricsFor(v, in.HostId, m)
 		if h := store.Hosts.Get(v, in.HostId); h != nil && m.Of == h.ID {
-			owner, metrics = model.Owned{Account: s.Operator, Region: h.Region}, []model.Metric{metric.Named("Mica/Hosts", "", "HostId", h.ID)}
+			owner, metrics = model.Owned{Account: s.OperatorAccount, Region: h.Region}, []model.Metric{metric.Named("Mica/Hosts", "", "HostId", h.ID)}
 		}
 
 		for name, value := range m.Values {
@@ -61,7 +61,7 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 
 // writeLogLines writes the console or flow log lines that a host sent for a guest to their log group. It drops the
 // lines unless the state shows that guest on that host.
-func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
+func (s *Server) writeLogLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
 	i, group, stream := store.Instances.Get(v, m.Of), model.ConsoleGroup, m.Of
 	if m.FlowLog != "" {
 		f, n := store.FlowLogs.Get(v, m.FlowLog), store.Interfaces.Get(v, m.Of)
@@ -72,16 +72,16 @@ func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *ag
 	}
 
 	if vpnNodeOf(v, m) != nil {
-		return s.keepVPNLines(ctx, v, host, m, group, stream)
+		return s.writeVPNLogLines(ctx, v, host, m, group, stream)
 	}
 
-	if i == nil || s.Lines == nil {
+	if i == nil || s.AppendLogEvents == nil {
 		return nil
 	}
 	if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
 		return nil
 	}
-	return s.Lines(ctx, s.DB, i.Owned, group, stream, logEvents(m))
+	return s.AppendLogEvents(ctx, s.DB, i.Owned, group, stream, logEvents(m))
 }
 
 func logEvents(m *agentpb.Measurement) []model.LogEvent {
@@ -94,7 +94,7 @@ func logEvents(m *agentpb.Measurement) []model.LogEvent {
 
 // metricsFor returns the owner of a measurement, and the CloudWatch namespaces and dimensions under which it is stored.
 // It returns no metrics unless the state shows the measured resource on that host.
-func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
+func metricsFor(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
 	if i := store.Instances.Get(v, m.Of); i != nil {
 		if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
 			return owner, nil

@@ -12,7 +12,7 @@ import (
 
 // addMirrors adds the Traffic Mirroring sessions of an instance's interfaces. A session copies an interface's packets
 // to another interface.
-func (a *assigner) mirrors(i *model.Instance) {
+func (a *assigner) addMirrors(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
 		sessions := slices.SortedFunc(store.MirrorSessionsByInterface.All(a.r, n.ID), func(a, b *model.MirrorSession) int { return cmp.Compare(a.Number, b.Number) })
 		if len(sessions) == 0 {

@@ -11,7 +11,7 @@ import (
 
 // addMigration adds the other end of a live migration to a boot's assignment. On the destination host, it sets From and
 // adds the guest's volumes. On the source host, it sets To once the destination is ready or the migration is cancelled.
-func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
+func (a *assigner) addMigration(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
 	// Set From even if the migration has failed, because this may be the host's first assignment of the boot. Without
 	// From, the host would tell a server restored from a backup that this is the instance's latest boot, and that
 	// server would end the guest on the source host.
@@ -23,7 +23,7 @@ func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
 		for v := range store.VolumesByInstance.All(a.r, i.ID) {
 			// Skip volumes that are already assigned to this host, or that do not migrate with the guest.
 			if !slices.Contains(v.Hosts(), a.host) && !v.Arriving {
-				a.volume(v, true)
+				a.addVolume(v, true)
 			}
 		}
 		return

@@ -13,18 +13,18 @@ import (
 )
 
 // detachModes maps the ways to detach an interface or a volume to their values in the protocol.
-var detaches = map[model.Leaving]agentpb.Interface_Detach{
+var detachModes = map[model.Leaving]agentpb.Interface_Detach{
 	model.LeaveAsked: agentpb.Interface_ASKED, model.LeaveForced: agentpb.Interface_FORCED,
 }
 
 func toInterface(n *model.Interface) *agentpb.Interface {
 	out := &agentpb.Interface{
-		Id: n.ID, Mac: n.MAC, VpcId: n.VPC, SubnetId: n.Subnet, PrivateIp: text(n.PrivateIP), PublicIp: text(n.PublicIP),
+		Id: n.ID, Mac: n.MAC, VpcId: n.VPC, SubnetId: n.Subnet, PrivateIp: addrString(n.PrivateIP), PublicIp: addrString(n.PublicIP),
 		Groups: n.Groups, SourceDestCheck: n.SourceDestCheck, DeviceIndex: int32(n.DeviceIndex),
-		Attachment: n.AttachmentID, Detach: detaches[n.Leaving],
+		Attachment: n.AttachmentID, Detach: detachModes[n.Leaving],
 	}
 
-	out.Ipv6Addresses, out.Ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
+	out.Ipv6Addresses, out.Ipv6Prefixes = toStrings(n.IPv6Addrs()), toStrings(n.IPv6Prefixes)
 	for _, a := range n.IPv6 {
 		out.Ipv6LanIds = append(out.Ipv6LanIds, a.LANID())
 	}
@@ -32,20 +32,20 @@ func toInterface(n *model.Interface) *agentpb.Interface {
 		out.Lan = &agentpb.LAN{Id: n.LAN}
 	}
 	for _, s := range n.Secondary {
-		out.Secondary = append(out.Secondary, &agentpb.PrivateAddress{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
+		out.Secondary = append(out.Secondary, &agentpb.PrivateAddress{PrivateIp: addrString(s.IP), PublicIp: addrString(s.Public)})
 	}
 	return out
 }
 
 // nodeShouldRun reports whether a network node, such as a NAT gateway, has a host and should be running there.
-func works(g *model.NetworkNode) bool {
+func nodeShouldRun(g *model.NetworkNode) bool {
 	return g.Host != "" && (g.State == model.NATPending || g.State == model.NATAvailable)
 }
 
 // addNetworkNode adds a network node that this host must run or remove, and reports whether the node is on this host. A
 // network node is a service with an interface in a VPC, such as a NAT gateway, a load balancer or a VPC endpoint. All
 // kinds use the message NATGateway.
-func (a *assigner) nat(id string) (there bool) {
+func (a *assigner) addNetworkNode(id string) (exists bool) {
 	g, endpoint := lifecycle.NodeTable(id).Get(a.r, id), lifecycle.NodeTable(id) != store.NATGateways
 	if g == nil || g.Host != a.host {
 		return false
@@ -53,7 +53,7 @@ func (a *assigner) nat(id string) (there bool) {
 
 	n := store.Interfaces.Get(a.r, g.Interface)
 	deleted := g.State == model.NATDeleting
-	if n == nil || (!works(g) && !deleted) {
+	if n == nil || (!nodeShouldRun(g) && !deleted) {
 		return true
 	}
 
@@ -72,16 +72,16 @@ func (a *assigner) nat(id string) (there bool) {
 		ClientVpn: a.clientVPN(g, n), FileSystem: g.FileSystem,
 	}}})
 
-	box := a.items["nat/"+n.ID].GetNat()
+	node := a.items["nat/"+n.ID].GetNat()
 	if g.ServiceBalancer != "" { // a PrivateLink endpoint leads to a load balancer, not to the API
-		box.VpcEndpoint, box.ServiceLink = "", a.serviceLink(g)
+		node.VpcEndpoint, node.ServiceLink = "", a.serviceLink(g)
 	}
 	return true
 }
 
 // peerVPCNames returns the names of the shared items for a VPC's peers. A packet crosses into the peer VPC on the host
 // that sends it, so that host needs the peer VPC's item too.
-func (a *assigner) peers(vpc string) (out []string) {
+func (a *assigner) peerVPCNames(vpc string) (out []string) {
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if p.State == model.PeeringActive {
 			out = append(out, "vpc "+p.Other(vpc).VPC)
@@ -98,7 +98,7 @@ func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 		if p.State != model.PeeringActive || other == nil {
 			continue
 		}
-		x := &agentpb.Peering{Id: p.ID, VpcId: other.ID, Names: p.Other(vpc).RemoteDNS, Ipv6Cidrs: texts(other.IPv6CIDRs())}
+		x := &agentpb.Peering{Id: p.ID, VpcId: other.ID, Names: p.Other(vpc).RemoteDNS, Ipv6Cidrs: toStrings(other.IPv6CIDRs())}
 		for _, c := range other.CIDRs() {
 			x.Cidrs = append(x.Cidrs, c.String())
 		}
@@ -109,7 +109,7 @@ func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 }
 
 // routeTableOf returns a subnet's route table. Without an explicit association, that is the VPC's main route table.
-func (a *assigner) tableOf(s *model.Subnet) *model.RouteTable {
+func (a *assigner) routeTableOf(s *model.Subnet) *model.RouteTable {
 	var table *model.RouteTable
 	for t := range store.RouteTablesByVPC.All(a.r, s.VPC) {
 		if _, explicit := t.Subnets[s.ID]; explicit {
@@ -125,7 +125,7 @@ func (a *assigner) tableOf(s *model.Subnet) *model.RouteTable {
 // routes returns a subnet's routes of one address family, except the local routes, with prefix lists expanded. Routes
 // to CIDR blocks come before routes from prefix lists.
 func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) []*agentpb.Route {
-	table := a.tableOf(s)
+	table := a.routeTableOf(s)
 	if table == nil {
 		return nil
 	}
@@ -136,9 +136,9 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 			continue
 		}
 
-		target := a.target(r.Target, gateways)
+		target := a.routeTarget(r.Target, gateways)
 		if ipv6 {
-			target = a.ipv6Target(s, r.Target, gateways)
+			target = a.ipv6RouteTarget(s, r.Target, gateways)
 		}
 
 		if r.PrefixList == "" {
@@ -155,17 +155,17 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 }
 
 // internetTarget is the target of routes to the VPC's internet gateway.
-const internet = "igw"
+const internetTarget = "igw"
 
 // routeTarget returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a
 // NAT gateway, or the ID of an interface or a peering. Any other target, such as a deleted gateway, becomes
 // "blackhole", which drops the packets.
-func (a *assigner) target(id string, gateways map[string]bool) string {
+func (a *assigner) routeTarget(id string, gateways map[string]bool) string {
 	switch {
 	case gateways[id]:
-		return internet
+		return internetTarget
 	case strings.HasPrefix(id, "nat-"):
-		if g := store.NATGateways.Get(a.r, id); g != nil && works(g) {
+		if g := store.NATGateways.Get(a.r, id); g != nil && nodeShouldRun(g) {
 			return g.Interface
 		}
 	case strings.HasPrefix(id, "eni-"), strings.HasPrefix(id, "pcx-"):
@@ -216,7 +216,7 @@ func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 }
 
 // prefixListItem builds the item for a prefix list. The item is empty if the list is deleted or is owned by AWS.
-func (a *assigner) list(id string) *agentpb.Item {
+func (a *assigner) prefixListItem(id string) *agentpb.Item {
 	out := &agentpb.PrefixList{Id: id}
 	if l := store.PrefixLists.Get(a.r, id); l != nil {
 		for _, e := range l.Entries {
@@ -234,12 +234,12 @@ func (a *assigner) list(id string) *agentpb.Item {
 // It reverses toInterface.
 func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
 	out := model.Interface{
-		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: addr(n.PrivateIp), PublicIP: addr(n.PublicIp), Groups: n.Groups,
+		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: parseAddr(n.PrivateIp), PublicIP: parseAddr(n.PublicIp), Groups: n.Groups,
 		SourceDestCheck: n.SourceDestCheck, Instance: s.Instance, DeviceIndex: int(n.DeviceIndex), AttachmentID: cmp.Or(n.Attachment, ids.New(ids.Attachment)),
 		DeleteOnTermination: true, LAN: n.Lan.GetId(),
 	}
 	for _, a := range n.Secondary {
-		out.Secondary = append(out.Secondary, model.PrivateAddress{IP: addr(a.PrivateIp), Public: addr(a.PublicIp)})
+		out.Secondary = append(out.Secondary, model.PrivateAddress{IP: parseAddr(a.PrivateIp), Public: parseAddr(a.PublicIp)})
 	}
 	out.IPv6, out.IPv6Prefixes = fromIPv6(n)
 	return out

@@ -31,7 +31,7 @@ func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
 
 // setCD marks a volume that is in a guest's CD drive. If the guest is migrating to a host with other storage, setCD
 // also has the destination copy the CD's file from the source.
-func (a *assigner) cd(v *model.Volume, out *agentpb.Volume) {
+func (a *assigner) setCD(v *model.Volume, out *agentpb.Volume) {
 	if out.Cd = v.IsCD(); !out.Cd || v.Arriving {
 		return
 	}
@@ -50,19 +50,19 @@ func (a *assigner) cd(v *model.Volume, out *agentpb.Volume) {
 }
 
 // isUEFIRoot reports whether a volume is the root volume of an instance that boots with UEFI.
-func (a *assigner) uefiRootOf(v *model.Volume) bool {
+func (a *assigner) isUEFIRoot(v *model.Volume) bool {
 	i := store.Instances.Get(a.r, v.Instance)
 	return i != nil && i.RootVolume == v.ID && slices.Contains(i.Firmware, model.FirmwareUEFI)
 }
 
 // needsUEFIVariables reports whether the host must report the guest's UEFI variables with a snapshot. It must if the
 // snapshot is of the root volume and CreateImage is creating an image from it.
-func (a *assigner) reportsVariables(s *model.Snapshot) bool {
+func (a *assigner) needsUEFIVariables(s *model.Snapshot) bool {
 	if s.Moment == "" {
 		return false
 	}
 	v := store.Volumes.Get(a.r, s.Volume)
-	return v != nil && a.uefiRootOf(v) && lifecycle.ImageAwaiting(a.r, s) != nil
+	return v != nil && a.isUEFIRoot(v) && lifecycle.ImageAwaiting(a.r, s) != nil
 }
 
 // withHardwareTags adds to an adopted instance's tags the tags that select the guest's current virtual hardware, so

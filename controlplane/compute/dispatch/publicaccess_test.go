@@ -82,7 +82,7 @@ func TestBlockPublicAccessWithholdsAddresses(t *testing.T) {
 		{"blocking is off", block(owner, model.BlockOff), all},
 	} {
 		update(t, db, step.change)
-		f.all.turn()
+		f.all.advance()
 		for _, host := range []string{hostA, hostB} {
 			if atOnce := len(f.at[host].wake) > 0; f.send(host) != nil && !atOnce {
 				t.Errorf("%s: the update of %s was not urgent", step.name, host)

@@ -11,7 +11,7 @@ import (
 )
 
 // contactTimeout limits ContactHosts. It is longer than a host's own timeout for connecting to an address.
-const reachLimit = 10 * time.Second
+const contactTimeout = 10 * time.Second
 
 // HostContact is a host's response to ContactHosts.
 type HostContact struct {
@@ -25,17 +25,17 @@ type HostContact struct {
 // ContactHosts sends the list of servers to all hosts, and waits for their replies. If address is set, each host also
 // tries to connect to it. It must be called on the leader.
 func (s *Server) ContactHosts(ctx context.Context, address string) []HostContact {
-	ctx, cancel := context.WithTimeout(ctx, reachLimit)
+	ctx, cancel := context.WithTimeout(ctx, contactTimeout)
 	defer cancel()
 
 	v := s.DB.Stale()
 	all := make([]HostContact, 0, store.Hosts.Len(v))
 	var wg sync.WaitGroup
 	for h := range store.Hosts.List(v) {
-		if !removed(v, h.ID) {
+		if !isHostRemoved(v, h.ID) {
 			all = append(all, HostContact{Name: h.Name})
 			c := &all[len(all)-1]
-			wg.Go(func() { c.Answered, c.Problem = s.contact(ctx, h.ID, address) })
+			wg.Go(func() { c.Answered, c.Problem = s.contactHost(ctx, h.ID, address) })
 		}
 	}
 	wg.Wait()
@@ -43,7 +43,7 @@ func (s *Server) ContactHosts(ctx context.Context, address string) []HostContact
 }
 
 // contactHost does the work of ContactHosts for one host.
-func (s *Server) contact(ctx context.Context, host, address string) (answered bool, problem string) {
+func (s *Server) contactHost(ctx context.Context, host, address string) (answered bool, problem string) {
 	s.mu.Lock()
 	ses := s.sessions[host]
 	s.mu.Unlock()
@@ -55,7 +55,7 @@ func (s *Server) contact(ctx context.Context, host, address string) (answered bo
 	// confirms the list, even an error from an old agent that does not know the command.
 	select {
 	case ses.flush <- struct{}{}:
-	case <-ses.gone:
+	case <-ses.done:
 		return false, ""
 	case <-ctx.Done():
 		return false, ""

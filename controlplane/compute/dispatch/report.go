@@ -16,14 +16,14 @@ import (
 
 // maxStatusesPerUpdate limits the size of a transaction, so that one host's report does not delay other updates for
 // long.
-const statusesAtOnce = 32
+const maxStatusesPerUpdate = 32
 
 // report writes a host's report. Several statuses share one store update, so that a host with many guests does not wait
 // for a disk write for each status. If one status is refused, each is retried in its own update, so that the refused
 // status does not block the others.
 func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) error {
 	meta := store.Meta{Action: "Report", Actor: ses.host}
-	for some := range slices.Chunk(s.writesOf(ses, r), statusesAtOnce) {
+	for some := range slices.Chunk(s.reportWrites(ses, r), maxStatusesPerUpdate) {
 		together := func(tx *store.Tx) error {
 			for _, write := range some {
 				if err := write(tx); err != nil {
@@ -50,16 +50,16 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 		}
 	}
 
-	return errors.Join(s.strays(ctx, ses, r.Kept), s.reportDevices(ctx, ses, r.Host))
+	return errors.Join(s.reportStrays(ctx, ses, r.Kept), s.reportDevices(ctx, ses, r.Host))
 }
 
 // reportWrites returns a write for each status in a report. A status is a complete value and not a difference, so
 // repeating a write is harmless.
-func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx) error) {
+func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*store.Tx) error) {
 	host := ses.host
 	for _, b := range r.Boots {
-		st := fromStatus(b)
-		if at, ok := ses.committed(st); ok {
+		st := fromBootStatus(b)
+		if at, ok := ses.commitTime(st); ok {
 			st.Steps = append(st.Steps, model.BootEvent{Name: "committed", At: at.UTC()})
 		}
 		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportBoot(tx, host, st) })
@@ -80,7 +80,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 
 	for _, n := range r.Nats {
 		out = append(out, func(tx *store.Tx) error {
-			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
+			return lifecycle.ReportNetworkNode(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
 		})
 	}
 	for _, n := range r.Nodes {
@@ -97,13 +97,13 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 
 	for _, x := range r.Snapshots {
 		st := fromSnapshotStatus(x)
-		st.Written = ses.cloudTime(st.Written)
+		st.Written = ses.toClusterTime(st.Written)
 		out = append(out, func(tx *store.Tx) error { return s.reportSnapshot(tx, host, st) })
 	}
 
 	if h := r.Host; h != nil {
 		out = append(out, func(tx *store.Tx) error {
-			if !s.current(ses) {
+			if !s.isCurrentSession(ses) {
 				return nil // a status has no timestamp, so it could overwrite that of a newer session
 			}
 			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
@@ -122,10 +122,10 @@ var volumeStates = map[agentpb.VolumeStatus_State]string{
 	agentpb.VolumeStatus_CREATED: "created", agentpb.VolumeStatus_DELETED: "deleted", agentpb.VolumeStatus_FAILED: "failed",
 }
 
-func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
+func fromBootStatus(b *agentpb.BootStatus) lifecycle.BootReport {
 	out := lifecycle.BootReport{
 		Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(b.Phase), Cause: model.EndCause(b.Cause), Guarded: b.Guarded, Impaired: b.Impaired,
-		Machine: b.Machine, Ready: b.Ready, Stays: b.Stays, Why: b.StaysMessage, DiskDeleted: b.DiskDeleted,
+		Machine: b.Machine, Ready: b.Ready, AbortedEpoch: b.Stays, AbortReason: b.StaysMessage, DiskDeleted: b.DiskDeleted,
 		Reason:       model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
 		PasswordData: b.PasswordData,
 		GuardRound:   b.GuardRound,

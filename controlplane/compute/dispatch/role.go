@@ -15,20 +15,20 @@ import (
 // Credentials implements agentpb.ControlServer. It returns temporary credentials for an instance's IAM role. A host
 // gets them only if the state shows that the instance runs on that host.
 func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest) (*agentpb.RoleCredentials, error) {
-	if err := s.prove(ctx, in.HostId); err != nil {
+	if err := s.authenticateHost(ctx, in.HostId); err != nil {
 		return nil, err
 	}
-	if s.Role == nil {
+	if s.IssueRoleCredentials == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not provide role credentials")
 	}
 
 	var out *agentpb.RoleCredentials
 	err := s.DB.Update(ctx, store.Meta{Action: "GuestCredentials", Actor: in.HostId}, func(tx *store.Tx) (err error) {
 		i := store.Instances.Get(tx, in.InstanceId)
-		if i == nil || removed(tx, in.HostId) || !runsOn(lifecycle.Boot(tx, i), in.HostId) || i.Profile.ID == "" {
-			return errNotYours
+		if i == nil || isHostRemoved(tx, in.HostId) || !runsOn(lifecycle.Boot(tx, i), in.HostId) || i.Profile.ID == "" {
+			return errCredentialsDenied
 		}
-		out, err = s.Role(tx, i)
+		out, err = s.IssueRoleCredentials(tx, i)
 		return err
 	})
 	return out, err
@@ -37,10 +37,10 @@ func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest
 // ConnectKeys implements agentpb.ControlServer. It returns the SSH keys that EC2 Instance Connect has sent to an
 // instance. A host gets them only if the state shows that the instance runs on that host.
 func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest) (*agentpb.ConnectKeysReply, error) {
-	if err := s.prove(ctx, in.HostId); err != nil {
+	if err := s.authenticateHost(ctx, in.HostId); err != nil {
 		return nil, err
 	}
-	if s.SentKeys == nil {
+	if s.InstanceConnectKeys == nil {
 		return nil, status.Error(codes.Unimplemented, "this server does not provide Instance Connect keys")
 	}
 
@@ -52,10 +52,10 @@ func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest
 	if i == nil || !runsOn(lifecycle.Boot(v, i), in.HostId) {
 		return nil, errNoGuest
 	}
-	return s.SentKeys(v, i)
+	return s.InstanceConnectKeys(v, i)
 }
 
-var errNotYours = status.Error(codes.PermissionDenied, "the instance is not running on this host or has no instance profile")
+var errCredentialsDenied = status.Error(codes.PermissionDenied, "the instance is not running on this host or has no instance profile")
 
 // runsOn reports whether a boot is on a host, and the host has not finished with it. b may be nil.
 func runsOn(b *model.Boot, host string) bool {

@@ -28,7 +28,7 @@ func TestCredentialsAreTheHostsOwnGuests(t *testing.T) {
 	}
 	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Lease: time.Minute,
 		HostOf: func(context.Context) (string, bool) { return who, true },
-		Role: func(_ *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error) {
+		IssueRoleCredentials: func(_ *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error) {
 			return &agentpb.RoleCredentials{Role: "deploy", AccessKey: "ASIA" + i.ID}, nil
 		}}
 	c := dial(t, s)

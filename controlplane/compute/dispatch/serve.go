@@ -11,14 +11,14 @@ import (
 
 // maxMessageBytes is the maximum size of a gRPC message. The complete assignments of a host with many guests can be a
 // single message.
-const maxMessage = 64 << 20
+const maxMessageBytes = 64 << 20
 
 // NewServer creates the gRPC server for agents. It sends keepalive pings to silent agents, and allows agents to ping
 // frequently. By default, gRPC treats more than one ping in five minutes as abuse, and would end the sessions of idle
 // hosts.
 func (s *Server) NewServer(opts ...grpc.ServerOption) *grpc.Server {
 	g := grpc.NewServer(append([]grpc.ServerOption{
-		grpc.MaxRecvMsgSize(maxMessage), grpc.MaxSendMsgSize(maxMessage),
+		grpc.MaxRecvMsgSize(maxMessageBytes), grpc.MaxSendMsgSize(maxMessageBytes),
 		grpc.StaticStreamWindowSize(agentpb.StreamWindow), grpc.StaticConnWindowSize(agentpb.ConnectionWindow),
 		grpc.KeepaliveParams(keepalive.ServerParameters{Time: 10 * time.Second, Timeout: 5 * time.Second}),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: time.Second, PermitWithoutStream: true}),

@@ -11,29 +11,29 @@ import (
 
 // sharedItem is a cache cell for an item that many hosts receive, such as a VPC or a security group. It is computed
 // once for all those hosts.
-type shared struct {
-	notes
-	name  string                // the kind and the ID, such as "vpc vpc-123"
-	core  *agentpb.Item         // the item without interfaces; nil if the resource does not exist
-	needs []string              // the other shared items that this item's hosts need
-	hosts map[*hostSet]struct{} // the hosts that receive the item
+type sharedItem struct {
+	readSet
+	name  string                        // the kind and the ID, such as "vpc vpc-123"
+	base  *agentpb.Item                 // the item without interfaces; nil if the resource does not exist
+	needs []string                      // the other shared items that this item's hosts need
+	hosts map[*hostAssignments]struct{} // the hosts that receive the item
 
 	// flat is the item for hosts that receive interfaces as individual items.
 	flat *agentpb.Item
 	// merged is the item for hosts that need the interfaces merged in. It is nil if it must be rebuilt. vpcIDs lists
 	// the VPCs whose interfaces are merged in.
-	in    []string
-	whole *agentpb.Item
-	last  *agentpb.Item // the previous value of merged, which is reused if nothing has changed
+	vpcIDs     []string
+	merged     *agentpb.Item
+	lastMerged *agentpb.Item // the previous value of merged, which is reused if nothing has changed
 }
 
 // machineAddressesName is the name of the shared item with the addresses of the cluster's hosts and servers. A host
 // needs that item if it has an address for tunnels to other hosts.
-const machines = "machines all"
+const machineAddressesName = "machines all"
 
 // sharedItemKey converts the name of a shared item to the key under which hosts receive it. A security group has two
 // names with the same key: "rules ID" includes the group's rules, and "members ID" only its members.
-func keyOf(name string) string {
+func sharedItemKey(name string) string {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
 	case "rules", "members":
@@ -45,58 +45,58 @@ func keyOf(name string) string {
 }
 
 // getShared returns the shared item with a name, and computes it if it is not cached.
-func (s *sets) get(name string) *shared {
+func (s *assignmentCache) getShared(name string) *sharedItem {
 	x := s.shared[name]
 	if x == nil {
-		x = &shared{name: name, hosts: map[*hostSet]struct{}{}}
+		x = &sharedItem{name: name, hosts: map[*hostAssignments]struct{}{}}
 		s.shared[name] = x
-		x.make(s)
+		x.recompute(s)
 	}
 	return x
 }
 
 // removeHost records that a host no longer receives the item. An item without hosts is dropped from the cache.
-func (x *shared) leave(s *sets, h *hostSet) {
+func (x *sharedItem) removeHost(s *assignmentCache, h *hostAssignments) {
 	delete(x.hosts, h)
 	if len(x.hosts) == 0 {
 		delete(s.shared, x.name)
-		s.relate(x, nil)
-		x.use(s, nil)
+		s.setDependencies(x, nil)
+		x.setVPCs(s, nil)
 		s.forgetZone(x.name)
 	}
 }
 
 // recompute implements cell.
-func (x *shared) make(s *sets) {
+func (x *sharedItem) recompute(s *assignmentCache) {
 	var core *agentpb.Item
 	var needs, in []string
-	s.look(x, "", func(a *assigner) { core, needs, in = a.shared(x.name) })
+	s.trackReads(x, "", func(a *assigner) { core, needs, in = a.buildShared(x.name) })
 
-	if !proto.Equal(x.core, core) {
-		x.core, x.flat = core, flatten(core)
-		x.differs()
+	if !proto.Equal(x.base, core) {
+		x.base, x.flat = core, flatten(core)
+		x.markChanged()
 	}
 
 	if !slices.Equal(x.needs, needs) {
 		x.needs = needs
 		for h := range x.hosts {
-			s.unsettled[h] = struct{}{}
+			s.needsChanged[h] = struct{}{}
 		}
 	}
 
-	if !slices.Equal(x.in, in) {
-		x.use(s, in)
-		x.differs()
+	if !slices.Equal(x.vpcIDs, in) {
+		x.setVPCs(s, in)
+		x.markChanged()
 		for h := range x.hosts {
-			s.unsettled[h] = struct{}{}
+			s.needsChanged[h] = struct{}{}
 		}
 	}
 }
 
 // setVPCs sets the VPCs whose interfaces are merged into the item. A VPC that no item uses is dropped from the cache.
-func (x *shared) use(s *sets, in []string) {
-	before := x.in
-	x.in = in
+func (x *sharedItem) setVPCs(s *assignmentCache, in []string) {
+	before := x.vpcIDs
+	x.vpcIDs = in
 	for _, id := range in {
 		s.vpc(id).users[x] = struct{}{}
 	}
@@ -108,26 +108,26 @@ func (x *shared) use(s *sets, in []string) {
 		v := s.vpcs[id]
 		delete(v.users, x)
 		if len(v.users) == 0 {
-			v.forget(s)
+			v.remove(s)
 		}
 	}
 }
 
 // markChanged tells all the item's hosts that the item may have changed.
-func (x *shared) differs() {
-	x.whole = nil
+func (x *sharedItem) markChanged() {
+	x.merged = nil
 	for h := range x.hosts {
-		h.differs(keyOf(x.name))
+		h.markChanged(sharedItemKey(x.name))
 	}
 }
 
 // markInterfacesChanged records that one of the item's interfaces has changed. That affects only the hosts that receive
 // the interfaces merged into the item.
-func (x *shared) joins() {
-	x.whole = nil
+func (x *sharedItem) markInterfacesChanged() {
+	x.merged = nil
 	for h := range x.hosts {
-		if h.form == whole {
-			h.differs(keyOf(x.name))
+		if h.form == formMerged {
+			h.markChanged(sharedItemKey(x.name))
 		}
 	}
 }
@@ -147,26 +147,26 @@ func flatten(core *agentpb.Item) *agentpb.Item {
 }
 
 // item returns the item in the form that a host receives. It returns the same pointer while the item is unchanged.
-func (x *shared) item(s *sets, h *hostSet) *agentpb.Item {
-	if h.form != whole || x.core == nil || len(x.in) == 0 {
+func (x *sharedItem) item(s *assignmentCache, h *hostAssignments) *agentpb.Item {
+	if h.form != formMerged || x.base == nil || len(x.vpcIDs) == 0 {
 		return x.flat
 	}
-	if x.whole == nil {
-		x.whole = x.join(s)
-		if proto.Equal(x.whole, x.last) {
-			x.whole = x.last
+	if x.merged == nil {
+		x.merged = x.mergeInterfaces(s)
+		if proto.Equal(x.merged, x.lastMerged) {
+			x.merged = x.lastMerged
 		}
-		x.last = x.whole
+		x.lastMerged = x.merged
 	}
-	return x.whole
+	return x.merged
 }
 
 // mergeInterfaces returns a copy of the item with its interfaces merged in. A VPC gets their DNS names, and a security
 // group gets its members' addresses.
-func (x *shared) join(s *sets) *agentpb.Item {
-	out := proto.CloneOf(x.core)
+func (x *sharedItem) mergeInterfaces(s *assignmentCache) *agentpb.Item {
+	out := proto.CloneOf(x.base)
 	if g := out.GetGroup(); g != nil {
-		for _, n := range s.vpcs[x.in[0]].nics {
+		for _, n := range s.vpcs[x.vpcIDs[0]].nics {
 			if slices.Contains(n.groups, g.Id) {
 				g.Members = append(g.Members, n.addresses...)
 				g.Ipv6Members = append(append(g.Ipv6Members, n.ipv6...), n.ipv6Prefixes...)
@@ -182,7 +182,7 @@ func (x *shared) join(s *sets) *agentpb.Item {
 		return out
 	}
 
-	for i, id := range x.in {
+	for i, id := range x.vpcIDs {
 		for n := range s.vpcs[id].sorted() {
 			for _, name := range n.names {
 				switch {

@@ -12,7 +12,7 @@ import (
 
 // addSnapshot adds a snapshot that this host must create, or must receive from another host as a replica. It reports
 // whether there is such work.
-func (a *assigner) snapshot(id string) (there bool) {
+func (a *assigner) addSnapshot(id string) (exists bool) {
 	s := store.Snapshots.Get(a.r, id)
 	if s != nil && s.State == model.SnapshotPending && s.Peer == a.host {
 		a.put("replica/"+id, &agentpb.Item{Value: &agentpb.Item_IncomingReplica{IncomingReplica: &agentpb.IncomingReplica{Host: s.Host}}})
@@ -23,12 +23,12 @@ func (a *assigner) snapshot(id string) (there bool) {
 		return false
 	}
 	if s.IsHeld() {
-		a.heldDisk(s)
+		a.addHeldDisk(s)
 		return true
 	}
 
 	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
-	out.ReportVariables, out.Replica = a.reportsVariables(s), s.Replica != ""
+	out.ReportVariables, out.Replica = a.needsUEFIVariables(s), s.Replica != ""
 	out.Resumable, out.Reuses, out.BandwidthKib = s.Transfer.Resumable, s.Transfer.Reuses, int64(s.Transfer.BandwidthKiB)
 
 	if s.Peer != "" {
@@ -38,7 +38,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 		}
 	}
 	if source := store.Snapshots.Get(a.r, s.Source); source != nil {
-		out.SourceAt = a.servedFrom(source)
+		out.SourceAt = a.snapshotPeer(source)
 	}
 
 	if s.Copied {
@@ -61,7 +61,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 
 // addHeldDisk adds the old file of a volume that has moved to another host. This host must keep the file, and convert
 // it into a snapshot that serves as the volume's replica.
-func (a *assigner) heldDisk(s *model.Snapshot) {
+func (a *assigner) addHeldDisk(s *model.Snapshot) {
 	out := &agentpb.HeldDisk{
 		Snapshot:   &agentpb.Snapshot{Id: s.ID, VolumeId: s.Volume, Parent: s.Parent, Key: plainKey(s), Replica: true},
 		Repository: s.Repository,
@@ -71,7 +71,7 @@ func (a *assigner) heldDisk(s *model.Snapshot) {
 }
 
 // addExport adds an image that the host must export to a bucket.
-func (a *assigner) export(id string) (there bool) {
+func (a *assigner) addExport(id string) (exists bool) {
 	t := store.ImageTasks.Get(a.r, id)
 	if t == nil || !t.Exports() || t.Host != a.host {
 		return false
@@ -88,12 +88,12 @@ func (a *assigner) export(id string) (there bool) {
 // addSnapshotLine adds the snapshots that this host must delete from a line, which is a chain of snapshots that share
 // blocks. The item also lists the heirs: the snapshots whose blocks must be kept. A deleted snapshot counts as an heir
 // while a pending snapshot or a volume still reads from it.
-func (a *assigner) line(id string) (there bool) {
+func (a *assigner) addSnapshotLine(id string) (exists bool) {
 	out := &agentpb.Line{Id: id}
 	for s := range store.SnapshotsByLine.All(a.r, id) {
 		wasCompleted := s.State == model.SnapshotError && s.Replica != "" && !s.Completed.IsZero() // see lifecycle.InterruptReplica
 		switch {
-		case s.State == model.SnapshotCompleted, (s.State == model.SnapshotDeleted || wasCompleted) && lifecycle.Followed(a.r, s):
+		case s.State == model.SnapshotCompleted, (s.State == model.SnapshotDeleted || wasCompleted) && lifecycle.HasDependents(a.r, s):
 			// A snapshot that was not copied has no list of blocks, and would block every cleanup.
 			if s.Damage != model.DamageNotCopied {
 				out.Heirs = append(out.Heirs, s.ID)
@@ -102,13 +102,13 @@ func (a *assigner) line(id string) (there bool) {
 			out.Deleted, out.Key = append(out.Deleted, s.ID), plainKey(s)
 			out.Repository = replicaRepository(s)
 		}
-		there = there || (s.State == model.SnapshotDeleted && s.Host == a.host)
+		exists = exists || (s.State == model.SnapshotDeleted && s.Host == a.host)
 	}
 
 	if len(out.Deleted) > 0 {
 		a.put("line/"+id, &agentpb.Item{Value: &agentpb.Item_Line{Line: out}})
 	}
-	return there
+	return exists
 }
 
 var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
@@ -118,14 +118,14 @@ var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
 
 func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
 	return lifecycle.SnapshotReport{
-		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
+		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: fromUnixSeconds(x.Written),
 		Appliance: fromAppliance(x.Appliance), DataMiB: int(x.DataMib), NoRoom: x.NoRoom, Interrupted: x.Interrupted,
 		SizeGiB: int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum, ISO: x.Iso, UefiData: x.UefiData,
 	}
 }
 
 // fromUnixSeconds converts a Unix time that a host reports. Zero becomes the zero Time.
-func minute(unix int64) time.Time {
+func fromUnixSeconds(unix int64) time.Time {
 	if unix == 0 {
 		return time.Time{}
 	}

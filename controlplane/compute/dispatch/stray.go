@@ -19,13 +19,13 @@ import (
 // reportStrays records a host's strays: the guests that the host has but the state does not know, for example after a
 // restore from a backup. kept is the host's new list, or nil to retry the previous list. During an upgrade, the session
 // keeps the list until all servers support the table of strays.
-func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGuests) error {
+func (s *Server) reportStrays(ctx context.Context, ses *session, kept *agentpb.KeptGuests) error {
 	ses.mu.Lock()
 	if kept != nil {
-		ses.kept, ses.keptWritten = kept, false
+		ses.strays, ses.straysWritten = kept, false
 	}
-	kept = ses.kept
-	written := ses.keptWritten
+	kept = ses.strays
+	written := ses.straysWritten
 	ses.mu.Unlock()
 
 	if written || kept == nil || !s.DB.Stale().Knows(schema.Strays) {
@@ -68,7 +68,7 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 
 	ses.mu.Lock()
 	defer ses.mu.Unlock()
-	ses.keptWritten = ses.kept == kept
+	ses.straysWritten = ses.strays == kept
 	return nil
 }
 
@@ -130,7 +130,7 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 
 // savedAssignment returns the last assignment that a stray's host received for the stray. The result is empty if the
 // assignment cannot be decoded.
-func guest(s *model.Stray) *agentpb.KeptGuest {
+func savedAssignment(s *model.Stray) *agentpb.KeptGuest {
 	out := new(agentpb.KeptGuest)
 	if err := proto.Unmarshal(s.Assignment, out); err != nil {
 		return new(agentpb.KeptGuest)
@@ -141,7 +141,7 @@ func guest(s *model.Stray) *agentpb.KeptGuest {
 // needStrayNetworks makes the host receive a stray's VPCs and security groups, if they exist in the state. The guest's
 // firewall thus follows changes to its groups, and the guest can reach the rest of its VPC. needStrayNetworks reports
 // whether the stray is on this host.
-func (a *assigner) stray(id string) (there bool) {
+func (a *assigner) needStrayNetworks(id string) (exists bool) {
 	s := store.Strays.Get(a.r, id)
 	if s == nil || s.Host != a.host {
 		return false
@@ -162,17 +162,17 @@ func (a *assigner) stray(id string) (there bool) {
 
 // describeStrayInterface returns what other hosts need to know about an interface of a stray, and whether a stray has
 // that interface in the VPC.
-func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
+func (a *assigner) describeStrayInterface(vpc, id string) (out interfaceDetails, exists bool) {
 	for s := range store.Strays.List(a.r) {
 		if !slices.Contains(s.VPCs, vpc) {
 			continue
 		}
-		for _, n := range guest(s).GetBoot().GetInterfaces() {
+		for _, n := range savedAssignment(s).GetBoot().GetInterfaces() {
 			if n.Id != id || n.VpcId != vpc {
 				continue
 			}
 
-			there = true
+			exists = true
 			if n.Lan != nil {
 				continue
 			}
@@ -188,9 +188,9 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 
 			if host := store.Hosts.Get(a.r, s.Host); s.Holds() && host != nil && host.Underlay.IsValid() {
 				r.Host, r.Port = host.Underlay.String(), int32(host.TunnelPort)
-				out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.Id, Value: &agentpb.Item_Remote{Remote: r}}}
+				out.remote = locatedItem{host.ID, &agentpb.Item{Key: "remote/" + n.Id, Value: &agentpb.Item_Remote{Remote: r}}}
 			}
 		}
 	}
-	return out, there
+	return out, exists
 }

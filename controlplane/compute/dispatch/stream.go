@@ -11,100 +11,102 @@ import (
 
 // itemStream is a set of items to which many hosts subscribe, with a log of recent changes. A host can thus be sent one
 // changed item without examining the other items.
-type stream struct {
-	now   map[string]place // by key
-	log   []step           // oldest first
-	first int              // the number of changes that were dropped from the start of the log
-	hosts map[*hostSet]int // each host's position in the log, including the dropped changes
+type itemStream struct {
+	items     map[string]locatedItem   // by key
+	log       []itemChange             // oldest first
+	logOffset int                      // the number of changes that were dropped from the start of the log
+	positions map[*hostAssignments]int // each host's position in the log, including the dropped changes
 }
 
-func newStream() stream { return stream{now: map[string]place{}, hosts: map[*hostSet]int{}} }
+func newItemStream() itemStream {
+	return itemStream{items: map[string]locatedItem{}, positions: map[*hostAssignments]int{}}
+}
 
 // locatedItem is an item that describes a resource, with the host that has the resource. That host does not receive the
 // item.
-type place struct {
+type locatedItem struct {
 	host string        // empty if all subscribers receive the item
 	item *agentpb.Item // nil if the item does not exist
 }
 
 // visible reports whether a host receives the item.
-func (p place) visible(host string) bool { return p.item != nil && p.host != host }
+func (p locatedItem) visible(host string) bool { return p.item != nil && p.host != host }
 
 // itemChange is an entry in a stream's log.
-type step struct {
-	key     string
-	was, is place
+type itemChange struct {
+	key           string
+	before, after locatedItem
 }
 
 // nothingSent is the log position of a host that has not received any item yet.
-const nothing = -1
+const nothingSent = -1
 
 // maxBacklog is how many changes a host may fall behind before it can need a new complete update.
-const longest = 1 << 16
+const maxBacklog = 1 << 16
 
 // set stores an item, and notifies the subscribers that can see the change. A nil item deletes the key.
-func (x *stream) set(key string, is place) {
-	was := x.now[key]
+func (x *itemStream) set(key string, is locatedItem) {
+	was := x.items[key]
 	if was.host == is.host && proto.Equal(was.item, is.item) {
 		return
 	}
 
-	x.now[key] = is
+	x.items[key] = is
 	if is.item == nil {
-		delete(x.now, key)
+		delete(x.items, key)
 	}
-	x.log = append(x.log, step{key, was, is})
-	for h := range x.hosts {
+	x.log = append(x.log, itemChange{key, was, is})
+	for h := range x.positions {
 		if was.visible(h.id) || is.visible(h.id) {
-			h.hintLater()
+			h.notifyLater()
 		}
 	}
 
 	// Trim the log. A host that still needs the dropped changes must reconnect.
-	if len(x.log) > 2*longest {
-		x.first, x.log = x.first+longest, slices.Clone(x.log[longest:])
-		for h, at := range x.hosts {
-			if at != nothing && at < x.first {
-				h.late = true
-				h.hint()
+	if len(x.log) > 2*maxBacklog {
+		x.logOffset, x.log = x.logOffset+maxBacklog, slices.Clone(x.log[maxBacklog:])
+		for h, at := range x.positions {
+			if at != nothingSent && at < x.logOffset {
+				h.missedChanges = true
+				h.notify()
 			}
 		}
 	}
 }
 
 // subscribe subscribes a host to the stream. Its next update contains all items.
-func (x *stream) join(h *hostSet) {
-	x.hosts[h] = nothing
-	h.hears[x] = struct{}{}
-	h.hint()
+func (x *itemStream) subscribe(h *hostAssignments) {
+	x.positions[h] = nothingSent
+	h.subscriptions[x] = struct{}{}
+	h.notify()
 }
 
 // unsubscribe unsubscribes a host, and has it drop all items that it received from the stream.
-func (x *stream) leave(h *hostSet) {
-	for key := range x.told(h) {
-		h.gone[key] = struct{}{}
+func (x *itemStream) unsubscribe(h *hostAssignments) {
+	for key := range x.sentKeys(h) {
+		h.droppedKeys[key] = struct{}{}
 	}
-	delete(x.hosts, h)
-	delete(h.hears, x)
-	h.hint()
+	delete(x.positions, h)
+	delete(h.subscriptions, x)
+	h.notify()
 }
 
 // sentKeys yields the keys of the items that a host has received and still has, as of its position in the log.
-func (x *stream) told(h *hostSet) iter.Seq[string] {
+func (x *itemStream) sentKeys(h *hostAssignments) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		if x.hosts[h] == nothing {
+		if x.positions[h] == nothingSent {
 			return
 		}
 
 		// Find the value that each changed item had at the host's position.
-		then := map[string]place{}
-		for _, s := range x.log[max(x.hosts[h]-x.first, 0):] {
+		then := map[string]locatedItem{}
+		for _, s := range x.log[max(x.positions[h]-x.logOffset, 0):] {
 			if _, ok := then[s.key]; !ok {
-				then[s.key] = s.was
+				then[s.key] = s.before
 			}
 		}
 
-		for key, p := range x.now {
+		for key, p := range x.items {
 			if _, ok := then[key]; !ok && p.visible(h.id) && !yield(key) {
 				return
 			}
@@ -118,11 +120,11 @@ func (x *stream) told(h *hostSet) iter.Seq[string] {
 }
 
 // addUnsent adds to an update the changes that a host has not received yet.
-func (x *stream) addUnsent(h *hostSet, put map[string]*agentpb.Item, del map[string]struct{}) {
-	at := x.hosts[h]
-	x.hosts[h] = x.first + len(x.log)
-	if at == nothing {
-		for key, p := range x.now {
+func (x *itemStream) addUnsent(h *hostAssignments, put map[string]*agentpb.Item, del map[string]struct{}) {
+	at := x.positions[h]
+	x.positions[h] = x.logOffset + len(x.log)
+	if at == nothingSent {
+		for key, p := range x.items {
 			if p.visible(h.id) {
 				put[key] = p.item
 			}
@@ -131,15 +133,15 @@ func (x *stream) addUnsent(h *hostSet, put map[string]*agentpb.Item, del map[str
 	}
 
 	// Find the value that each changed item had at the host's position.
-	then := map[string]place{}
-	for _, s := range x.log[max(at-x.first, 0):] {
+	then := map[string]locatedItem{}
+	for _, s := range x.log[max(at-x.logOffset, 0):] {
 		if _, ok := then[s.key]; !ok {
-			then[s.key] = s.was
+			then[s.key] = s.before
 		}
 	}
 
 	for key, was := range then {
-		if is := x.now[key]; is.visible(h.id) {
+		if is := x.items[key]; is.visible(h.id) {
 			put[key] = is.item
 		} else if was.visible(h.id) {
 			del[key] = struct{}{}

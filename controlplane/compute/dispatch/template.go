@@ -13,7 +13,7 @@ import (
 
 // addTemplates adds a template for each image with fast launch that this host could run. The host boots a template once
 // and saves its memory, so that later launches resume from that memory instead of booting.
-func (a *assigner) templates(h *model.Host) {
+func (a *assigner) addTemplates(h *model.Host) {
 	for f := range store.FastLaunchesByRegion.All(a.r, h.Region) {
 		image := store.Images.Get(a.r, f.Image)
 		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || !h.RunsGuests() || f.MemoryMiB > h.MemoryMiB ||
@@ -41,7 +41,7 @@ func (a *assigner) templates(h *model.Host) {
 			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())
 		}
 
-		a.origin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
+		a.setOrigin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
 		a.put("template/"+f.ID, &agentpb.Item{Value: &agentpb.Item_Template{Template: t}})
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 // vpcItem builds the item for a VPC with its subnets, routes and network ACLs, but without its interfaces. It returns
 // nil if the VPC does not exist.
-func (a *assigner) vpc(id string) *agentpb.Item {
+func (a *assigner) vpcItem(id string) *agentpb.Item {
 	v := store.VPCs.Get(a.r, id)
 	if v == nil {
 		return nil
@@ -25,7 +25,7 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 		out.Cidrs = append(out.Cidrs, c.String())
 	}
 	acls, aclOf := a.acls(id, v.DualStack())
-	out.Acls, out.Ipv6Cidrs = acls, texts(v.IPv6CIDRs())
+	out.Acls, out.Ipv6Cidrs = acls, toStrings(v.IPv6CIDRs())
 	out.Forwarders = a.forwarders(id)
 
 	gateways := map[string]bool{}
@@ -43,7 +43,7 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 			continue
 		}
 		subnet.Routes = a.routes(s, gateways, false)
-		subnet.PublicRoute = slices.ContainsFunc(subnet.Routes, func(r *agentpb.Route) bool { return r.Target == internet })
+		subnet.PublicRoute = slices.ContainsFunc(subnet.Routes, func(r *agentpb.Route) bool { return r.Target == internetTarget })
 		out.Subnets = append(out.Subnets, subnet)
 	}
 
@@ -52,34 +52,34 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 }
 
 // describeInterface returns what other hosts need to know about an interface, and whether the interface is in the VPC.
-func (a *assigner) nic(vpc, id string) (out facts, there bool) {
+func (a *assigner) describeInterface(vpc, id string) (out interfaceDetails, exists bool) {
 	n := store.Interfaces.Get(a.r, id)
 	if n == nil {
-		return a.strayNIC(vpc, id)
+		return a.describeStrayInterface(vpc, id)
 	}
 	if n.VPC != vpc {
-		_, there = a.strayNIC(vpc, id) // keep watching for an unknown guest that has this interface in this VPC
-		return out, there
+		_, exists = a.describeStrayInterface(vpc, id) // keep watching for an unknown guest that has this interface in this VPC
+		return out, exists
 	}
 	if n.LAN != "" {
 		return out, true // it is on a physical LAN, which the VPC cannot reach
 	}
 
-	out.names, out.groups = a.names(n), n.Groups
-	out.ipv6, out.ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
+	out.names, out.groups = a.dnsNames(n), n.Groups
+	out.ipv6, out.ipv6Prefixes = toStrings(n.IPv6Addrs()), toStrings(n.IPv6Prefixes)
 	for _, ip := range n.PrivateIPs() {
 		out.addresses = append(out.addresses, ip.String())
 	}
 
 	// Other hosts send the interface's packets through a tunnel to the underlay (physical network) address of its host.
-	if host := a.whereIs(n); host != nil && host.Underlay.IsValid() {
+	if host := a.hostOfInterface(n); host != nil && host.Underlay.IsValid() {
 		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
 		r.Ipv6Addresses, r.Ipv6Prefixes = out.ipv6, out.ipv6Prefixes
 		r.Router, r.Nat = n.Instance != "" && !n.SourceDestCheck, a.isNATGateway(n)
 		for _, s := range n.Secondary {
 			r.Secondary = append(r.Secondary, s.IP.String())
 		}
-		out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.ID, Value: &agentpb.Item_Remote{Remote: r}}}
+		out.remote = locatedItem{host.ID, &agentpb.Item{Key: "remote/" + n.ID, Value: &agentpb.Item_Remote{Remote: r}}}
 	}
 	return out, true
 }
@@ -94,7 +94,7 @@ func (a *assigner) isNATGateway(n *model.Interface) bool {
 
 // hostOfInterface returns the host that runs the interface's instance or network service, such as a NAT gateway. It
 // returns nil if there is none.
-func (a *assigner) whereIs(n *model.Interface) *model.Host {
+func (a *assigner) hostOfInterface(n *model.Interface) *model.Host {
 	if n.Instance == "" {
 		if g := lifecycle.NodeOf(a.r, n.ID); g != nil {
 			return store.Hosts.Get(a.r, g.Host)
@@ -116,7 +116,7 @@ func (a *assigner) whereIs(n *model.Interface) *model.Host {
 
 // groupItem builds a security group without its members. If rules is set, the item includes the group's rules, and
 // needs names the groups and prefix lists that those rules refer to. vpcIDs contains the group's VPC.
-func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in []string) {
+func (a *assigner) groupItem(id string, rules bool) (item *agentpb.Item, needs, vpcIDs []string) {
 	g := store.SecurityGroups.Get(a.r, id)
 	if g == nil {
 		return nil, nil, nil

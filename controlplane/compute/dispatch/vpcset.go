@@ -12,54 +12,54 @@ import (
 )
 
 // vpcInterfaces caches a VPC's network interfaces for the hosts that have guests in the VPC.
-type vpcSet struct {
-	id      string
-	nics    map[string]*nic      // by interface ID
-	users   map[*shared]struct{} // the VPC and security group items that include these interfaces
-	remotes stream               // the host on which each interface is
-	all     stream               // each interface's addresses, DNS names and security groups
+type vpcInterfaces struct {
+	id        string
+	nics      map[string]*interfaceCell // by interface ID
+	users     map[*sharedItem]struct{}  // the VPC and security group items that include these interfaces
+	locations itemStream                // the host on which each interface is
+	details   itemStream                // each interface's addresses, DNS names and security groups
 }
 
 // vpc returns a VPC's interfaces, and loads them if they are not cached.
-func (s *sets) vpc(id string) *vpcSet {
+func (s *assignmentCache) vpc(id string) *vpcInterfaces {
 	v := s.vpcs[id]
 	if v == nil {
-		v = &vpcSet{id: id, nics: map[string]*nic{}, users: map[*shared]struct{}{}, remotes: newStream(), all: newStream()}
+		v = &vpcInterfaces{id: id, nics: map[string]*interfaceCell{}, users: map[*sharedItem]struct{}{}, locations: newItemStream(), details: newItemStream()}
 		s.vpcs[id] = v
 
 		for n := range store.InterfacesByVPC.All(s.view, id) {
-			v.nic(n.ID).make(s)
+			v.cellFor(n.ID).recompute(s)
 		}
 
 		// A stray is a guest that a host has but the state does not know, so its interfaces may have no rows.
 		for x := range store.Strays.List(s.view) {
-			for _, n := range guest(x).GetBoot().GetInterfaces() {
+			for _, n := range savedAssignment(x).GetBoot().GetInterfaces() {
 				if n.VpcId == id {
-					v.nic(n.Id).make(s)
+					v.cellFor(n.Id).recompute(s)
 				}
 			}
 		}
 
-		v.remotes.log, v.all.log = nil, nil // no host has received anything yet
+		v.locations.log, v.details.log = nil, nil // no host has received anything yet
 	}
 	return v
 }
 
 // remove drops the VPC's interfaces from the cache, and cancels the hosts' subscriptions.
-func (v *vpcSet) forget(s *sets) {
+func (v *vpcInterfaces) remove(s *assignmentCache) {
 	delete(s.vpcs, v.id)
-	for _, x := range []*stream{&v.remotes, &v.all} {
-		for h := range x.hosts {
-			x.leave(h)
+	for _, x := range []*itemStream{&v.locations, &v.details} {
+		for h := range x.positions {
+			x.unsubscribe(h)
 		}
 	}
 	for _, n := range v.nics {
-		s.relate(n, nil)
+		s.setDependencies(n, nil)
 	}
 }
 
-func (v *vpcSet) sorted() iter.Seq[*nic] {
-	return func(yield func(*nic) bool) {
+func (v *vpcInterfaces) sorted() iter.Seq[*interfaceCell] {
+	return func(yield func(*interfaceCell) bool) {
 		for _, id := range slices.Sorted(maps.Keys(v.nics)) {
 			if !yield(v.nics[id]) {
 				return
@@ -69,44 +69,44 @@ func (v *vpcSet) sorted() iter.Seq[*nic] {
 }
 
 // interfaceCell is a cache cell with what the hosts of a VPC need to know about one of its network interfaces.
-type nic struct {
-	notes
-	vpc *vpcSet
+type interfaceCell struct {
+	readSet
+	vpc *vpcInterfaces
 	id  string
-	facts
+	interfaceDetails
 }
 
 // interfaceDetails are the properties of an interface that other hosts need.
-type facts struct {
-	remote             place           // where to send its packets; empty if other hosts cannot reach it
+type interfaceDetails struct {
+	remote             locatedItem     // where to send its packets; empty if other hosts cannot reach it
 	names              []*agentpb.Name // DNS names
 	groups, addresses  []string        // security group IDs, and private IPv4 addresses
 	ipv6, ipv6Prefixes []string
 }
 
 // cellFor returns the cell of an interface. A new cell is empty until it is computed.
-func (v *vpcSet) nic(id string) *nic {
+func (v *vpcInterfaces) cellFor(id string) *interfaceCell {
 	n := v.nics[id]
 	if n == nil {
-		n = &nic{vpc: v, id: id}
+		n = &interfaceCell{vpc: v, id: id}
 		v.nics[id] = n
 	}
 	return n
 }
 
 // recompute implements cell.
-func (n *nic) make(s *sets) {
-	var now facts
-	there, was, v := false, n.facts, n.vpc
-	s.look(n, "", func(a *assigner) { now, there = a.nic(v.id, n.id) })
-	n.facts = now
+func (n *interfaceCell) recompute(s *assignmentCache) {
+	var now interfaceDetails
+	there, was, v := false, n.interfaceDetails, n.vpc
+	s.trackReads(n, "", func(a *assigner) { now, there = a.describeInterface(v.id, n.id) })
+	n.interfaceDetails = now
 
 	if !there {
-		s.relate(n, nil)
+		s.setDependencies(n, nil)
 		delete(v.nics, n.id)
 	}
 
-	v.remotes.set("remote/"+n.id, now.remote)
+	v.locations.set("remote/"+n.id, now.remote)
 
 	named := !slices.EqualFunc(was.names, now.names, func(a, b *agentpb.Name) bool { return proto.Equal(a, b) })
 	member := !slices.Equal(was.groups, now.groups) || !slices.Equal(was.addresses, now.addresses) ||
@@ -123,12 +123,12 @@ func (n *nic) make(s *sets) {
 			Ipv6Addresses: now.ipv6, Ipv6Prefixes: now.ipv6Prefixes,
 		}}}
 	}
-	v.all.set("nic/"+n.id, place{item: item})
+	v.details.set("nic/"+n.id, locatedItem{item: item})
 
 	// The other hosts receive it as part of its VPC and its security groups.
 	for x := range v.users {
-		if g := x.core.GetGroup(); (g == nil && named) || (g != nil && member && (slices.Contains(was.groups, g.Id) || slices.Contains(now.groups, g.Id))) {
-			x.joins()
+		if g := x.base.GetGroup(); (g == nil && named) || (g != nil && member && (slices.Contains(was.groups, g.Id) || slices.Contains(now.groups, g.Id))) {
+			x.markInterfacesChanged()
 		}
 	}
 }

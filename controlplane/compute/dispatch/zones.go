@@ -13,8 +13,8 @@ import (
 // depends on "zone ID" for each of its Route 53 hosted zones, which subscribes the VPC's hosts to the zone's records. A
 // host is subscribed only if it also depends on zonesSupportedName, which means that its agent supports hosted zones.
 const (
-	zonePrefix   = "zone "
-	answersZones = zonePrefix + "feature"
+	zonePrefix         = "zone "
+	zonesSupportedName = zonePrefix + "feature"
 )
 
 // addZones lists a VPC's hosted zones in its item, and returns the names of their shared items.
@@ -36,25 +36,25 @@ func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 
 // zoneRecords caches a hosted zone's record sets while a host subscribes to them. Each record set is a separate cell,
 // so a change costs the same in a zone of any size.
-type zoneSet struct {
+type zoneRecords struct {
 	records map[string]*recordCell // by the rows' IDs
-	stream  stream
+	stream  itemStream
 }
 
 // zoneStream returns the stream of record sets for the shared item "zone ID", and loads the zone if it is not cached.
 // It returns nil for any other name, and for a host that does not receive records.
-func (s *sets) zoneStream(h *hostSet, name string) *stream {
+func (s *assignmentCache) zoneStream(h *hostAssignments, name string) *itemStream {
 	id, ok := strings.CutPrefix(name, zonePrefix)
-	if !ok || name == answersZones || h.needs[answersZones] == 0 || h.form == alone {
+	if !ok || name == zonesSupportedName || h.needs[zonesSupportedName] == 0 || h.form == formNone {
 		return nil
 	}
 
 	z := s.zones[id]
 	if z == nil {
-		z = &zoneSet{records: map[string]*recordCell{}, stream: newStream()}
+		z = &zoneRecords{records: map[string]*recordCell{}, stream: newItemStream()}
 		s.zones[id] = z
 		for row := range store.RecordSetsByZone.All(s.view, id) {
-			z.record(row).make(s)
+			z.cellFor(row).recompute(s)
 		}
 		z.stream.log = nil // no host has received anything yet
 	}
@@ -62,31 +62,31 @@ func (s *sets) zoneStream(h *hostSet, name string) *stream {
 }
 
 // forgetZone drops a zone's record sets from the cache, given the name of its shared item. It ignores other names.
-func (s *sets) forgetZone(name string) {
+func (s *assignmentCache) forgetZone(name string) {
 	id, ok := strings.CutPrefix(name, zonePrefix)
 	if z := s.zones[id]; ok && z != nil {
 		delete(s.zones, id)
 		for _, c := range z.records {
-			s.relate(c, nil)
+			s.setDependencies(c, nil)
 		}
 	}
 }
 
 // invalidateRecord marks the cell of a written record set as dirty, and creates the cell if the record set is new.
-func (s *sets) touchRecords(x store.Write) {
+func (s *assignmentCache) invalidateRecord(x store.Write) {
 	if _, row, _ := store.RecordSets.In(x); row != nil && s.zones[row.Zone] != nil {
-		s.soil(s.zones[row.Zone].record(row))
+		s.markDirty(s.zones[row.Zone].cellFor(row))
 	}
 }
 
 // recordCell is a cache cell for one DNS record set.
 type recordCell struct {
-	notes
-	zone    *zoneSet
+	readSet
+	zone    *zoneRecords
 	id, key string // the row's ID, and the item's key
 }
 
-func (z *zoneSet) record(row *model.RecordSet) *recordCell {
+func (z *zoneRecords) cellFor(row *model.RecordSet) *recordCell {
 	c := z.records[row.ID]
 	if c == nil {
 		// The key is unique although a DNS name can contain slashes: only the name's final dot is followed by a slash
@@ -98,17 +98,17 @@ func (z *zoneSet) record(row *model.RecordSet) *recordCell {
 }
 
 // recompute implements cell.
-func (c *recordCell) make(s *sets) {
+func (c *recordCell) recompute(s *assignmentCache) {
 	var item *agentpb.Item
-	s.look(c, "", func(a *assigner) {
+	s.trackReads(c, "", func(a *assigner) {
 		if row := store.RecordSets.Get(a.r, c.id); row != nil {
 			item = &agentpb.Item{Key: c.key, Value: &agentpb.Item_RecordSet{RecordSet: nameserver.Resolve(a.r, row)}}
 		}
 	})
 
 	if item == nil {
-		s.relate(c, nil)
+		s.setDependencies(c, nil)
 		delete(c.zone.records, c.id)
 	}
-	c.zone.stream.set(c.key, place{item: item})
+	c.zone.stream.set(c.key, locatedItem{item: item})
 }

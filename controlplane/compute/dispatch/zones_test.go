@@ -34,7 +34,7 @@ func TestRecordSetsGoOneByOne(t *testing.T) {
 	step := func(what string, put, deleted int, write func(*store.Tx) error) {
 		t.Helper()
 		update(t, db, write)
-		f.all.turn()
+		f.all.advance()
 		if u := f.send(hostA); len(u.GetPut()) != put || len(u.GetDel()) != deleted {
 			t.Errorf("%s: %d items were sent and %d deleted, want %d and %d", what, len(u.GetPut()), len(u.GetDel()), put, deleted)
 		}
@@ -74,7 +74,7 @@ func TestAliasFollowsTheLANPrefix(t *testing.T) {
 		update(t, db, func(tx *store.Tx) error {
 			return change(tx, store.Hosts, "host-edge", func(h *model.Host) { h.Edge.IPv6 = model.HostIPv6{Mode: model.IPv6OutsideLAN, LANPrefix: prefix} })
 		})
-		f.all.turn()
+		f.all.advance()
 		put := f.send(hostA).GetPut()
 		if len(put) != 1 || len(put[0].GetRecordSet().GetData()) != 1 || !prefix.Contains(netip.AddrFrom16([16]byte(put[0].GetRecordSet().Data[0]))) {
 			t.Errorf("with the prefix %s, the host was sent %v", prefix, put)
@@ -92,14 +92,14 @@ func TestZonesFollowTheState(t *testing.T) {
 		f.send(hostA)
 		for range 30 {
 			update(t, db, func(tx *store.Tx) error { return anyZoneWrite(rt, tx) })
-			f.all.turn()
-			if len(f.at[hostA].wake)+len(f.at[hostA].soon) == 0 {
+			f.all.advance()
+			if len(f.at[hostA].wake)+len(f.at[hostA].wakeLater) == 0 {
 				f.compare(hostA)
 			} else if rapid.Bool().Draw(rt, "send") {
 				f.send(hostA)
 			}
 		}
-		f.all.leave(f.at[hostA])
+		f.all.removeHost(f.at[hostA])
 		if len(f.all.readers)+len(f.all.zones) > 0 {
 			rt.Fatalf("without hosts there are still %d rows read and %d zones", len(f.all.readers), len(f.all.zones))
 		}

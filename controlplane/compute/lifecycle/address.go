@@ -34,8 +34,8 @@ func AssignPublicAddress(tx *store.Tx, pool netip.Prefix, eni string) error {
 // The first two addresses of the pool and the last address are never assigned. They are the network address, the host's
 // address and the broadcast address.
 const (
-	poolFirst = 2
-	poolLast  = 1
+	reservedAtPoolStart = 2
+	reservedAtPoolEnd   = 1
 )
 
 // PickPublicAddress returns an unused address from the pool. The search starts at a random position, so that a released
@@ -46,14 +46,14 @@ func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 	}
 
 	n := uint32(1) << (32 - pool.Bits())
-	if n <= poolFirst+poolLast {
+	if n <= reservedAtPoolStart+reservedAtPoolEnd {
 		return netip.Addr{}, fmt.Errorf("%w: the pool %s is too small", ErrNoPublicAddress, pool)
 	}
 
-	usable := n - poolFirst - poolLast
+	usable := n - reservedAtPoolStart - reservedAtPoolEnd
 	start := rand.Uint32N(usable)
 	for k := range usable {
-		if a := nth(pool, poolFirst+(start+k)%usable); publicFree(tx, a) {
+		if a := addressAt(pool, reservedAtPoolStart+(start+k)%usable); publicFree(tx, a) {
 			return a, nil
 		}
 	}
@@ -61,12 +61,12 @@ func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 }
 
 // IsPublicAddressAssignable reports whether an address is in the pool's assignable range and is unused.
-func CanHavePublic(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
+func IsPublicAddressAssignable(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
 	if !pool.IsValid() || !a.Is4() || !pool.Contains(a) {
 		return false
 	}
-	last := nth(pool, uint32(1)<<(32-pool.Bits())-poolLast)
-	return !a.Less(nth(pool, poolFirst)) && a.Less(last) && publicFree(tx, a)
+	last := addressAt(pool, uint32(1)<<(32-pool.Bits())-reservedAtPoolEnd)
+	return !a.Less(addressAt(pool, reservedAtPoolStart)) && a.Less(last) && publicFree(tx, a)
 }
 
 // publicFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or stray guest
@@ -88,7 +88,7 @@ func ReleasePublicAddress(tx *store.Tx, eni string) error {
 }
 
 // addressAt returns the address at offset n in a prefix.
-func nth(p netip.Prefix, n uint32) netip.Addr {
+func addressAt(p netip.Prefix, n uint32) netip.Addr {
 	b := p.Masked().Addr().As4()
 	v := uint32(b[0])<<24 | uint32(b[1])<<16 | uint32(b[2])<<8 | uint32(b[3])
 	v += n
@@ -100,7 +100,7 @@ func nth(p netip.Prefix, n uint32) netip.Addr {
 func dropInterfaces(tx *store.Tx, i *model.Instance) error {
 	for eni := range store.InterfacesByInstance.All(tx, i.ID) {
 		if eni.DeleteOnTermination {
-			if err := errorsOf(LooseElasticIPs(tx, eni.ID, nil), EndMirrorSessions(tx, eni.ID), store.Interfaces.Delete(tx, eni.ID)); err != nil {
+			if err := firstError(ClearElasticIPAssociations(tx, eni.ID, nil), EndMirrorSessions(tx, eni.ID), store.Interfaces.Delete(tx, eni.ID)); err != nil {
 				return err
 			}
 			continue
@@ -109,7 +109,7 @@ func dropInterfaces(tx *store.Tx, i *model.Instance) error {
 		if err := ReleasePublicAddress(tx, eni.ID); err != nil {
 			return err
 		}
-		if err := store.Interfaces.Put(tx, free(store.Interfaces.Get(tx, eni.ID))); err != nil {
+		if err := store.Interfaces.Put(tx, withoutAttachment(store.Interfaces.Get(tx, eni.ID))); err != nil {
 			return err
 		}
 	}

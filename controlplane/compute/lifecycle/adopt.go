@@ -29,7 +29,7 @@ func (a *Adoption) volumes() []model.Volume { return append([]model.Volume{a.Vol
 
 // skippedEpochs is how many epochs an adopted instance skips if the cluster state had no row for it. Failed migrations
 // may have used those epochs, and a host never runs an epoch twice.
-const unknownEpochs = 100
+const skippedEpochs = 100
 
 // Adopt turns a stray guest into an instance, without stopping the guest. Rows that the state already has for the
 // instance are kept and merged with the host's information. The notes describe anything that could not be preserved.
@@ -60,7 +60,7 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 			return nil, err
 		}
 	} else {
-		i.LastEpoch = i.Epoch + unknownEpochs
+		i.LastEpoch = i.Epoch + skippedEpochs
 	}
 	i.DesiredAt = tx.Now()
 
@@ -83,14 +83,14 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 
 	b := a.Boot
 	b.LastChange = tx.Now()
-	i.Devices = needsOf(tx, &b)
+	i.Devices = deviceNeedsOf(tx, &b)
 	i.ImageRequirements = ImageRequirements(store.Images.Get(tx, i.ImageID)).String()
 	if b.Phase < model.PhaseEnded {
-		if err := hold(tx, &b); err != nil {
+		if err := reserveResources(tx, &b); err != nil {
 			return nil, err
 		}
 	}
-	if err := errorsOf(store.Boots.Put(tx, &b), store.Instances.Put(tx, i)); err != nil {
+	if err := firstError(store.Boots.Put(tx, &b), store.Instances.Put(tx, i)); err != nil {
 		return nil, err
 	}
 
@@ -115,7 +115,7 @@ func retireBoots(tx *store.Tx, instance string, adopted int64) error {
 		}
 		next := *b
 		next.Phase, next.Cause, next.LastChange = model.PhaseEnded, model.EndAsked, tx.Now()
-		if err := errorsOf(releaseUsage(tx, b), store.Boots.Put(tx, &next)); err != nil {
+		if err := firstError(releaseUsage(tx, b), store.Boots.Put(tx, &next)); err != nil {
 			return err
 		}
 	}
@@ -204,8 +204,8 @@ func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
 	case cannotLoad(tx, v):
 		return notAdopted(s, "its volume %s is still loading from a snapshot that the state does not have; try again later", v.ID)
 	case row == nil:
-		row = freeVolume(tx, v)
-	case row.Instance != "" && row.Instance != s.Instance && inGuest(tx, row.Instance):
+		row = detachedCopy(tx, v)
+	case row.Instance != "" && row.Instance != s.Instance && hasLiveBoot(tx, row.Instance):
 		return notAdopted(s, "its volume %s is attached to %s", v.ID, row.Instance)
 	case Obsolete(row, s.Host, v.Filled):
 		return notAdopted(s, "its volume %s has since been restored from a backup; end the guest instead", v.ID)
@@ -213,7 +213,7 @@ func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
 		row = withFile(tx, row, s.Host, v)
 	}
 
-	if err := errorsOf(store.Volumes.Put(tx, row), attachFound(tx, v)); err != nil {
+	if err := firstError(store.Volumes.Put(tx, row), attachFound(tx, v)); err != nil {
 		return err
 	}
 	if store.Volumes.Get(tx, v.ID).Instance != s.Instance {

@@ -17,7 +17,7 @@ type AttachmentReport struct {
 
 // hasLiveBoot reports whether an instance's current boot has not ended, so that a guest may be using its interfaces and
 // volumes. A boot is one run of the instance's guest on a host.
-func inGuest(r store.Reader, instance string) bool {
+func hasLiveBoot(r store.Reader, instance string) bool {
 	i := store.Instances.Get(r, instance)
 	if i == nil {
 		return false
@@ -33,8 +33,8 @@ func Detach(tx *store.Tx, eni string, force bool) error {
 	switch {
 	case i == nil || i.Instance == "" || i.Leaving == model.LeaveForced || (i.Leaving == model.LeaveAsked && !force):
 		return nil
-	case !inGuest(tx, i.Instance):
-		return detached(tx, eni)
+	case !hasLiveBoot(tx, i.Instance):
+		return completeInterfaceDetach(tx, eni)
 	}
 
 	next := *i
@@ -47,7 +47,7 @@ func Detach(tx *store.Tx, eni string, force bool) error {
 
 // completeInterfaceDetach ends an interface's attachment. It is called when the guest can no longer send packets
 // through the interface.
-func detached(tx *store.Tx, eni string) error {
+func completeInterfaceDetach(tx *store.Tx, eni string) error {
 	if err := ReleasePublicAddress(tx, eni); err != nil {
 		return err
 	}
@@ -60,11 +60,11 @@ func detached(tx *store.Tx, eni string) error {
 			return err
 		}
 	}
-	return store.Interfaces.Put(tx, free(row))
+	return store.Interfaces.Put(tx, withoutAttachment(row))
 }
 
 // withoutAttachment returns a copy of an interface without its attachment.
-func free(i *model.Interface) *model.Interface {
+func withoutAttachment(i *model.Interface) *model.Interface {
 	next := *i
 	next.Instance, next.AttachmentID, next.DeviceIndex, next.DeleteOnTermination = "", "", 0, false
 	next.Arriving, next.Leaving, next.LAN = false, model.LeaveNot, ""
@@ -73,8 +73,8 @@ func free(i *model.Interface) *model.Interface {
 
 // reportAttachments applies a host's reports about the attachments of a guest that it runs. A report about an
 // attachment that has since been replaced is ignored. An attachment ends only if a detachment was requested.
-func reportAttachments(tx *store.Tx, instance string, said []AttachmentReport) error {
-	for _, s := range said {
+func reportAttachments(tx *store.Tx, instance string, reports []AttachmentReport) error {
+	for _, s := range reports {
 		for i := range store.InterfacesByInstance.All(tx, instance) {
 			if i.AttachmentID != s.ID {
 				continue
@@ -104,7 +104,7 @@ func reportAttachments(tx *store.Tx, instance string, said []AttachmentReport) e
 func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 	switch {
 	case gone && i.Leaving != model.LeaveNot:
-		return detached(tx, i.ID)
+		return completeInterfaceDetach(tx, i.ID)
 	case !gone && i.Arriving:
 		next := *i
 		next.Arriving = false
@@ -116,13 +116,13 @@ func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 // finishPendingAttachments completes the pending attachments and detachments of an instance whose guest has ended. The
 // next guest has the attached devices from its start. If restarting is set, the next guest is about to start, so
 // attachments stay pending until its host reports them.
-func guestGone(tx *store.Tx, instance string, again bool) error {
+func finishPendingAttachments(tx *store.Tx, instance string, restarting bool) error {
 	for i := range store.InterfacesByInstance.All(tx, instance) {
 		var err error
 		switch {
 		case i.Leaving != model.LeaveNot:
-			err = detached(tx, i.ID)
-		case i.Arriving && !again:
+			err = completeInterfaceDetach(tx, i.ID)
+		case i.Arriving && !restarting:
 			err = reportAttachment(tx, i, false)
 		}
 		if err != nil {
@@ -134,11 +134,11 @@ func guestGone(tx *store.Tx, instance string, again bool) error {
 		var err error
 		switch {
 		case v.Leaving != model.LeaveNot:
-			err = volumeDetached(tx, v)
-		case !again:
+			err = completeVolumeDetach(tx, v)
+		case !restarting:
 			next := *v
 			next.Arriving = false
-			changeDone(&next, tx.Now())
+			completeModification(&next, tx.Now())
 			err = putVolume(tx, v, &next)
 		}
 		if err != nil {

@@ -10,26 +10,26 @@ import (
 
 // rescueCooldown is how long a load balancer's nodes are not rebalanced after RescueNodes has moved one of them. By
 // then a dead host is marked as down, so the node does not return to that host.
-const rescuedStays = 5 * time.Minute
+const rescueCooldown = 5 * time.Minute
 
 // BalancerNodes returns the nodes of a load balancer, except those that are being deleted. A node is the part of a load
 // balancer that serves one subnet, and runs on one host.
-func Nodes(r store.Reader, balancer string) []*model.NetworkNode {
-	return slices.DeleteFunc(slices.Collect(store.BalancerNodesByBalancer.All(r, balancer)), func(n *model.NetworkNode) bool { return !natWorks(n) })
+func BalancerNodes(r store.Reader, balancer string) []*model.NetworkNode {
+	return slices.DeleteFunc(slices.Collect(store.BalancerNodesByBalancer.All(r, balancer)), func(n *model.NetworkNode) bool { return !isNodeActive(n) })
 }
 
 // balancerNodeHost returns the host for a load balancer's node, or "" if no host can run it. Any host of the region is
 // acceptable, because a small cloud has fewer hosts than zones. A move ends the node's connections, so a node leaves a
 // working host only if another node of the load balancer is on the same host.
-func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Time) string {
+func balancerNodeHost(r store.Reader, n *model.NetworkNode, unresponsive []string, now time.Time) string {
 	can := func(h *model.Host) bool {
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureBalancer) &&
-			!slices.Contains(silent, h.ID) && !MisreadsBalancer(r, h, n.Balancer)
+			!slices.Contains(unresponsive, h.ID) && !LacksBalancerFeatures(r, h, n.Balancer)
 	}
 
 	siblings, settling := map[string]int{}, false
-	for _, o := range Nodes(r, n.Balancer) {
-		settling = settling || now.Sub(o.Rescued) < rescuedStays
+	for _, o := range BalancerNodes(r, n.Balancer) {
+		settling = settling || now.Sub(o.Rescued) < rescueCooldown
 		if o.ID != n.ID {
 			siblings[o.Host]++
 		}
@@ -56,13 +56,13 @@ func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Ti
 
 // RescueNodes moves a load balancer's nodes away from unresponsive hosts, long before those hosts are marked as down. A
 // node is stateless, so the move is harmless if such a host is still alive.
-func RescueNodes(tx *store.Tx, balancer string, silent []string) error {
-	for _, n := range Nodes(tx, balancer) {
-		if !slices.Contains(silent, n.Host) {
+func RescueNodes(tx *store.Tx, balancer string, unresponsive []string) error {
+	for _, n := range BalancerNodes(tx, balancer) {
+		if !slices.Contains(unresponsive, n.Host) {
 			continue
 		}
 		next := *n
-		if next.Host, next.Rescued = nodeHost(tx, n, silent, tx.Now()), tx.Now(); next.Host == "" {
+		if next.Host, next.Rescued = balancerNodeHost(tx, n, unresponsive, tx.Now()), tx.Now(); next.Host == "" {
 			continue
 		}
 		if err := store.BalancerNodes.Put(tx, &next); err != nil {

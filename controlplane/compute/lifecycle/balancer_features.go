@@ -11,7 +11,7 @@ import (
 // LacksBalancerFeatures reports whether a host's release is too old to run a load balancer correctly. An old host would
 // ignore regular expressions and transforms in rules, and would let clients forge a renamed header. A host without IPv6
 // cannot run a dual-stack load balancer.
-func MisreadsBalancer(r store.Reader, h *model.Host, balancer string) bool {
+func LacksBalancerFeatures(r store.Reader, h *model.Host, balancer string) bool {
 	if b := store.LoadBalancers.Get(r, balancer); h != nil && b != nil && b.DualStack && !slices.Contains(h.Features, model.FeatureIPv6) {
 		return true
 	}

@@ -12,27 +12,27 @@ import (
 
 // maxHostsToScan is the largest number of hosts in a region for which the scheduler examines every host. Up to this
 // number, a scan is as fast as the index, and the scheduler can explain its decision for every host.
-const few = 64
+const maxHostsToScan = 64
 
 // View returns the scheduler's input: the hosts of a region and their remaining capacity.
 func View(r store.Reader, region string, policy scheduler.Policy) scheduler.View {
-	many := store.HostsByZone.Count(r, store.Key(region, "")) > few
-	return scheduler.View{Hosts: &hosts{r: r, region: region, many: many}, Policy: policy}
+	many := store.HostsByZone.Count(r, store.Key(region, "")) > maxHostsToScan
+	return scheduler.View{Hosts: &storeHosts{r: r, region: region, useIndex: many}, Policy: policy}
 }
 
 // storeHosts implements scheduler.Hosts on top of the store.
-type hosts struct {
-	r      store.Reader
-	region string
-	many   bool // the region has more than maxHostsToScan hosts
+type storeHosts struct {
+	r        store.Reader
+	region   string
+	useIndex bool // the region has more than maxHostsToScan hosts
 }
 
-func (s *hosts) rows() iter.Seq[*model.Host] {
+func (s *storeHosts) rows() iter.Seq[*model.Host] {
 	return store.HostsByZone.Prefix(s.r, store.Key(s.region, ""))
 }
 
 // Get implements scheduler.Hosts.
-func (s *hosts) Get(id string) (scheduler.Host, bool) {
+func (s *storeHosts) Get(id string) (scheduler.Host, bool) {
 	h := store.Hosts.Get(s.r, id)
 	if h == nil || h.Region != s.region {
 		return scheduler.Host{}, false
@@ -42,7 +42,7 @@ func (s *hosts) Get(id string) (scheduler.Host, bool) {
 }
 
 // All implements scheduler.Hosts. Hosts are sorted by zone and then by ID.
-func (s *hosts) All() iter.Seq[scheduler.Host] {
+func (s *storeHosts) All() iter.Seq[scheduler.Host] {
 	return func(yield func(scheduler.Host) bool) {
 		for h := range s.rows() {
 			if u := usage(s.r, h.ID); !yield(s.toHost(h, &u)) {
@@ -54,8 +54,8 @@ func (s *hosts) All() iter.Seq[scheduler.Host] {
 
 // Ordered implements scheduler.Hosts. It yields the hosts in the order of a store index, or returns false if the region
 // is small enough to scan.
-func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
-	if !s.many {
+func (s *storeHosts) Ordered(x scheduler.IndexQuery) (iter.Seq[scheduler.Host], bool) {
+	if !s.useIndex {
 		return nil, false
 	}
 
@@ -79,9 +79,9 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 }
 
 // toHost converts a host to the scheduler's representation.
-func (s *hosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
+func (s *storeHosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	out := toHost(h, u)
-	out.Trust = trustIn(s.r, h)
+	out.LaunchHealth = trustIn(s.r, h)
 	if h.HasCPUModels() {
 		out.Processor = &h.Processor
 	}
@@ -90,13 +90,13 @@ func (s *hosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 
 func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	return scheduler.Host{
-		ID: h.ID, Zone: h.Zone, Rack: h.Rack, Arch: h.Arch, Accel: h.Accel, Up: h.Up, Closed: h.Cordoned || h.Draining,
+		ID: h.ID, Zone: h.Zone, Rack: h.Rack, Arch: h.Arch, Accel: h.Accel, Up: h.Up, Cordoned: h.Cordoned || h.Draining,
 		VCPUs: h.VCPUs, MemoryMiB: max(h.MemoryMiB-h.CephMiB, 0), VCPURatio: h.VCPURatio, MemoryPercent: h.MemoryPercent,
 		Devices: u.Devices, LockedMiB: u.LockedMiB,
-		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
-		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h) || !h.RunsGuests(), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
+		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, ReservedSlots: u.Reserved,
+		Owner: u.Owner, AllocatedTo: u.AllocatedTo, Unready: h.Unready != "" || hasUnapprovedLocation(h) || !h.RunsGuests(), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
 		Pools: h.Pools, MemoryPressure: h.MemoryPressure != "",
-		Firmware: h.Firmware, LANs: h.LANs.Usable, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
+		Firmware: h.Firmware, LANs: h.LANs.Usable, Features: h.Features, MaxDisks: h.Disks, CPU: h.CPU,
 	}
 }
 
@@ -116,7 +116,7 @@ type Size struct {
 }
 
 // putUsage writes a host's usage, and updates the fields that position the host in the scheduler's index.
-func change(tx *store.Tx, u model.HostUsage) error {
+func putUsage(tx *store.Tx, u model.HostUsage) error {
 	if u.Dedicated == 0 {
 		u.Owner = ""
 	}
@@ -129,13 +129,13 @@ func change(tx *store.Tx, u model.HostUsage) error {
 // Indexed reports whether a host's entry in the scheduler's index is up to date.
 func Indexed(r store.Reader, policy scheduler.Policy, id string) bool {
 	u := usage(r, id)
-	return u.Room == roomOf(r, policy, &u)
+	return u.Room == indexEntryOf(r, policy, &u)
 }
 
 // Index updates a host's entry in the scheduler's index from the host's row.
 func Index(tx *store.Tx, policy scheduler.Policy, id string) error {
 	u := usage(tx, id)
-	room := roomOf(tx, policy, &u)
+	room := indexEntryOf(tx, policy, &u)
 	switch {
 	case u.Room == room:
 		return nil
@@ -143,12 +143,12 @@ func Index(tx *store.Tx, policy scheduler.Policy, id string) error {
 		return store.HostUsage.Delete(tx, id)
 	}
 	u.Room = room
-	return change(tx, u)
+	return putUsage(tx, u)
 }
 
 // indexEntryOf computes a host's entry in the scheduler's index: its location, its capacity, and whether it accepts
 // guests.
-func roomOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) model.Room {
+func indexEntryOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) model.Room {
 	row := store.Hosts.Get(r, u.ID)
 	if row == nil {
 		return model.Room{}
@@ -157,7 +157,7 @@ func roomOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) model.R
 	h := toHost(row, u)
 	out := model.Room{
 		Region: row.Region, Zone: row.Zone, Arch: row.Arch,
-		Open:  h.Up && !h.Closed && h.Allocated == "" && !h.Unready && !h.MemoryPressure && policy.HasDiskRoom(&h),
+		Open:  h.Up && !h.Cordoned && h.AllocatedTo == "" && !h.Unready && !h.MemoryPressure && policy.HasDiskRoom(&h),
 		VCPUs: policy.VCPUs(&h), MemoryMiB: policy.MemoryMiB(&h),
 	}
 	out.LeftMiB = out.MemoryMiB - h.UsedMemoryMiB
@@ -176,16 +176,16 @@ func Allocate(tx *store.Tx, host, id, account string) error {
 	if id != "" {
 		u.Room.Open = false // close the host immediately; after a release, the control loop reopens it
 	}
-	return change(tx, u)
+	return putUsage(tx, u)
 }
 
 // ReleasedHostVisibleFor is how long a released Dedicated Host stays visible.
-const ReleasedShown = time.Hour
+const ReleasedHostVisibleFor = time.Hour
 
 // ForgetReleased deletes the Dedicated Hosts that were released at least ReleasedHostVisibleFor ago.
 func ForgetReleased(tx *store.Tx) error {
 	for d := range store.DedicatedHosts.List(tx) {
-		if !d.Released.IsZero() && tx.Now().Sub(d.Released) >= ReleasedShown {
+		if !d.Released.IsZero() && tx.Now().Sub(d.Released) >= ReleasedHostVisibleFor {
 			if err := store.DedicatedHosts.Delete(tx, d.ID); err != nil {
 				return err
 			}
@@ -196,7 +196,7 @@ func ForgetReleased(tx *store.Tx) error {
 
 // reserveResources reserves the resources of a boot: capacity on its host or a slot of its capacity reservation, its
 // devices, and its position in the placement group.
-func hold(tx *store.Tx, b *model.Boot) error {
+func reserveResources(tx *store.Tx, b *model.Boot) error {
 	if b.Reservation != "" {
 		if err := takeSlot(tx, b.Reservation, b.Host); err != nil {
 			return err
@@ -216,10 +216,10 @@ func hold(tx *store.Tx, b *model.Boot) error {
 	if err := holdDevices(tx, b, &u); err != nil {
 		return err
 	}
-	if err := errorsOf(change(tx, u), tryOut(tx, b)); err != nil {
+	if err := firstError(putUsage(tx, u), recordTrialLaunch(tx, b)); err != nil {
 		return err
 	}
-	return joinGroup(tx, b, 1)
+	return addGroupBoots(tx, b, 1)
 }
 
 // releaseUsage releases the resources that reserveResources reserved for a boot, except its devices.
@@ -240,18 +240,18 @@ func releaseUsage(tx *store.Tx, b *model.Boot) error {
 		if err := store.HostUsage.Delete(tx, b.Host); err != nil {
 			return err
 		}
-	} else if err := change(tx, u); err != nil {
+	} else if err := putUsage(tx, u); err != nil {
 		return err
 	}
 
-	if err := joinGroup(tx, b, -1); err != nil || b.Reservation == "" {
+	if err := addGroupBoots(tx, b, -1); err != nil || b.Reservation == "" {
 		return err
 	}
-	return giveSlot(tx, b.Reservation, b.Host)
+	return returnSlot(tx, b.Reservation, b.Host)
 }
 
 // addGroupBoots adds n to the number of boots that a boot's placement group has on the boot's host.
-func joinGroup(tx *store.Tx, b *model.Boot, n int) error {
+func addGroupBoots(tx *store.Tx, b *model.Boot, n int) error {
 	if b.Group == "" {
 		return nil
 	}

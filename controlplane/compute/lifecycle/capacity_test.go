@@ -43,7 +43,7 @@ func fleet(t fataler, n int, policy scheduler.Policy) *store.Memory {
 func TestIndexIsWhatHostsAre(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		policy := scheduler.Policy{VCPURatio: 2, Strategy: rapid.SampledFrom([]scheduler.Strategy{scheduler.Spread, scheduler.Pack}).Draw(t, "strategy")}
-		db := fleet(t, few+6, policy)
+		db := fleet(t, maxHostsToScan+6, policy)
 		update := func(fn func(*store.Tx) error) {
 			if err := db.Update(context.Background(), store.Meta{}, fn); err != nil {
 				t.Fatalf("%v", err)
@@ -53,7 +53,7 @@ func TestIndexIsWhatHostsAre(t *testing.T) {
 			size := Size{VCPUs: rapid.SampledFrom([]int{1, 2, 8}).Draw(t, "vcpus"), MemoryMiB: rapid.SampledFrom([]int{512, 2048, 7000}).Draw(t, "mib")}
 			switch rapid.IntRange(0, 3).Draw(t, "op") {
 			case 0: // an operator
-				id := fmt.Sprintf("host-%04d", rapid.IntRange(0, few+5).Draw(t, "host"))
+				id := fmt.Sprintf("host-%04d", rapid.IntRange(0, maxHostsToScan+5).Draw(t, "host"))
 				update(func(tx *store.Tx) error {
 					h := *store.Hosts.Get(tx, id)
 					h.Cordoned = !h.Cordoned
@@ -92,9 +92,9 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 	all := View(v, "r", policy)
 	for _, zone := range []string{"ra", "rb"} {
 		for _, s := range []scheduler.Strategy{scheduler.Spread, scheduler.Pack} {
-			hosts, ok := all.Hosts.Ordered(scheduler.Index{Zone: zone, Arch: "x86_64", Strategy: s, MemoryMiB: 512})
+			hosts, ok := all.Hosts.Ordered(scheduler.IndexQuery{Zone: zone, Arch: "x86_64", Strategy: s, MemoryMiB: 512})
 			if !ok {
-				t.Fatalf("no index of %d hosts", few+6)
+				t.Fatalf("no index of %d hosts", maxHostsToScan+6)
 			}
 			last, seen := -1, map[string]bool{}
 			for h := range hosts {
@@ -102,7 +102,7 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 				if s == scheduler.Pack {
 					figure = policy.MemoryMiB(&h) - h.UsedMemoryMiB
 				}
-				if figure < last || seen[h.ID] || h.Zone != zone || h.Closed {
+				if figure < last || seen[h.ID] || h.Zone != zone || h.Cordoned {
 					t.Fatalf("%s by %s: %+v after %d", zone, s, h, last)
 				}
 				last, seen[h.ID] = figure, true
@@ -113,7 +113,7 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 					t.Fatalf("over capacity: %+v", h)
 				}
 				// A host without free memory can be in the index for spreading, and is skipped.
-				if want := h.Zone == zone && !h.Closed && left >= 512 && h.UsedVCPUs < policy.VCPUs(&h); want && !seen[h.ID] {
+				if want := h.Zone == zone && !h.Cordoned && left >= 512 && h.UsedVCPUs < policy.VCPUs(&h); want && !seen[h.ID] {
 					t.Fatalf("%s by %s lacks %+v", zone, s, h)
 				}
 			}
@@ -125,9 +125,9 @@ func checkIndex(t *rapid.T, v store.View, policy scheduler.Policy) {
 // incomplete.
 func TestFewHostsAreAllNamed(t *testing.T) {
 	for n, want := range map[int]string{
-		few:     "0 of 64 hosts have capacity: 32 in other zones, 32 with insufficient memory",
-		few + 1: "0 of 65 hosts have capacity: 32 in other zones, 33 with insufficient memory",
-		1500:    "0 of 1000 examined hosts have capacity: 250 in other zones, 750 with insufficient memory",
+		maxHostsToScan:     "0 of 64 hosts have capacity: 32 in other zones, 32 with insufficient memory",
+		maxHostsToScan + 1: "0 of 65 hosts have capacity: 32 in other zones, 33 with insufficient memory",
+		1500:               "0 of 1000 examined hosts have capacity: 250 in other zones, 750 with insufficient memory",
 	} {
 		v := View(fleet(t, n, scheduler.Policy{}).Stale(), "r", scheduler.Policy{})
 		_, e := scheduler.Place(v, scheduler.Request{Zones: []string{"ra"}, Arch: "x86_64", VCPUs: 1, MemoryMiB: 1 << 20, Min: 1, Max: 1})

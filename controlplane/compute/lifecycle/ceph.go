@@ -11,12 +11,12 @@ import (
 // hibernated instance cannot be imported, because its saved memory refers to its disks as files.
 func importsIntoCeph(r store.Reader, v *model.Volume, h *model.Host) bool {
 	i := store.Instances.Get(r, v.Instance)
-	return fencesInCeph(h) && (i == nil || !i.Hibernated())
+	return usesManagedCeph(h) && (i == nil || !i.Hibernated())
 }
 
 // usesManagedCeph reports whether a host keeps its volumes in the Ceph cluster that Mica manages. Before such a host
 // uses a volume, it has Ceph block the volume's previous client, so that two guests cannot write to it.
-func fencesInCeph(h *model.Host) bool {
+func usesManagedCeph(h *model.Host) bool {
 	return slices.Contains(h.Features, model.FeatureCeph) && slices.Contains(h.Features, model.FeatureManagedCeph)
 }
 
@@ -32,7 +32,7 @@ func handOverCeph(tx *store.Tx, id string) error {
 // HandleStorageChange must be called before a host registers with the name of its storage. A Ceph member that was
 // reinstalled reports no storage at first. Its volumes are intact in Ceph, so they are reassigned instead of being
 // marked as missing.
-func NoteStorage(tx *store.Tx, id, storage string) error {
+func HandleStorageChange(tx *store.Tx, id, storage string) error {
 	if h := store.Hosts.Get(tx, id); h != nil && h.CephMiB > 0 && h.Storage != "" && storage == "" {
 		return leaveCeph(tx, h)
 	}
@@ -44,11 +44,11 @@ func NoteStorage(tx *store.Tx, id, storage string) error {
 func leaveCeph(tx *store.Tx, h *model.Host) error {
 	id, heir := h.ID, ""
 	for other := range store.HostsByZone.All(tx, store.Key(h.Region, h.Zone)) {
-		if other.ID != id && fencesInCeph(other) && sameStorage(tx, id, other.ID) && (heir == "" || other.Up) {
+		if other.ID != id && usesManagedCeph(other) && sameStorage(tx, id, other.ID) && (heir == "" || other.Up) {
 			heir = other.ID
 		}
 	}
-	if heir == "" && (!fencesInCeph(h) || store.VolumesByHost.First(tx, id) != nil) {
+	if heir == "" && (!usesManagedCeph(h) || store.VolumesByHost.First(tx, id) != nil) {
 		return nil
 	}
 

@@ -18,12 +18,12 @@ func TestVolumesInCephOutliveTheirHost(t *testing.T) {
 		lost.Storage, lost.Features = "ceph-1", []string{model.FeatureCeph, model.FeatureManagedCeph}
 		heir := lost
 		heir.ID, heir.Name, lost.Up, lost.CephMiB = "host-heir", "heir", false, 1
-		w.update(func(tx *store.Tx) error { return errorsOf(store.Hosts.Put(tx, &lost), store.Hosts.Put(tx, &heir)) })
+		w.update(func(tx *store.Tx) error { return firstError(store.Hosts.Put(tx, &lost), store.Hosts.Put(tx, &heir)) })
 		w.refusesRemoval("member of Ceph")
 
 		w.update(func(tx *store.Tx) error {
 			if reinstalled {
-				return NoteStorage(tx, lost.ID, "")
+				return HandleStorageChange(tx, lost.ID, "")
 			}
 			lost.CephMiB = 0
 			put := store.Hosts.Put(tx, &lost)
@@ -31,7 +31,7 @@ func TestVolumesInCephOutliveTheirHost(t *testing.T) {
 			if len(loss) > 0 {
 				t.Errorf("lost: %+v", loss)
 			}
-			return errorsOf(put, err)
+			return firstError(put, err)
 		})
 		w.wantState("i", "stopped")
 		if v := store.Volumes.Get(w.view(), w.instance("i").RootVolume); v.Host != heir.ID || v.Restore != "" || v.Missing {

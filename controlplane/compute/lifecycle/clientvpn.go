@@ -12,7 +12,7 @@ import (
 // removed. They are sorted by age, and the oldest runs the VPN server.
 func VPNNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 	all := slices.Collect(store.ClientVPNNodesByEndpoint.All(r, endpoint))
-	all = slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !natWorks(n) })
+	all = slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !isNodeActive(n) })
 	slices.SortFunc(all, func(a, b *model.NetworkNode) int {
 		return cmp.Or(a.Created.Compare(b.Created), cmp.Compare(a.ID, b.ID))
 	})
@@ -61,7 +61,7 @@ func vpnHost(r store.Reader, n *model.NetworkNode) string {
 // host.
 func ReconcileVPN(tx *store.Tx, endpoint string) error {
 	for _, n := range VPNNodes(tx, endpoint) {
-		if err := ReconcileNAT(tx, n.ID); err != nil {
+		if err := ReconcileNetworkNode(tx, n.ID); err != nil {
 			return err
 		}
 	}
@@ -72,7 +72,7 @@ func ReconcileVPN(tx *store.Tx, endpoint string) error {
 // has the server is ignored.
 func ReportVPN(tx *store.Tx, host, id, failure string) error {
 	n := store.ClientVPNNodes.Get(tx, id)
-	if n == nil || n.Host != host || !natWorks(n) {
+	if n == nil || n.Host != host || !isNodeActive(n) {
 		return nil
 	}
 

@@ -50,9 +50,9 @@ func AllNodes(h *model.Host) (nodes []scheduler.Node) {
 			node.Cores = append(node.Cores, core)
 		}
 		for _, p := range n.HugePages {
-			node.Pools = append(node.Pools, scheduler.Pool{PageKiB: p.SizeKiB, FreeMiB: p.MiB()})
+			node.HugePages = append(node.HugePages, scheduler.HugePagePool{PageKiB: p.SizeKiB, FreeMiB: p.MiB()})
 		}
-		slices.SortFunc(node.Pools, func(a, b scheduler.Pool) int { return cmp.Compare(b.PageKiB, a.PageKiB) })
+		slices.SortFunc(node.HugePages, func(a, b scheduler.HugePagePool) int { return cmp.Compare(b.PageKiB, a.PageKiB) })
 		nodes = append(nodes, node)
 	}
 	return nodes
@@ -95,7 +95,7 @@ func DedicatedGuests(r store.Reader, host string) (guests []DedicatedGuest) {
 
 // Nodes implements scheduler.NodeSource. It returns the free resources of each NUMA node of a host, including the free
 // devices that the request can use.
-func (s *hosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
+func (s *storeHosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
 	h := store.Hosts.Get(s.r, id)
 	if h == nil {
 		return nil
@@ -124,7 +124,7 @@ func (s *hosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
 // scheduler.AnyNode.
 func deviceNodes(r store.Reader, host string) map[string]int {
 	nodes := map[string]int{}
-	for _, f := range FoundOn(r, host) {
+	for _, f := range ReportedDevices(r, host) {
 		nodes[f.Name] = max(f.NUMANode, scheduler.AnyNode)
 	}
 	return nodes
@@ -138,11 +138,11 @@ func nearDevices(r store.Reader, b *model.Boot, free []*model.Device) []*model.D
 	}
 	nodeOf := deviceNodes(r, b.Host)
 	local := func(d *model.Device) bool { return nodeOf[d.Name] == b.Pinning.Node }
-	return firstThose(slices.DeleteFunc(free, func(d *model.Device) bool { return !local(d) && nodeOf[d.Name] != scheduler.AnyNode }), local)
+	return matchingFirst(slices.DeleteFunc(free, func(d *model.Device) bool { return !local(d) && nodeOf[d.Name] != scheduler.AnyNode }), local)
 }
 
 // matchingFirst returns a copy of a list with the matching devices first, and otherwise in the same order.
-func firstThose(all []*model.Device, match func(*model.Device) bool) []*model.Device {
+func matchingFirst(all []*model.Device, match func(*model.Device) bool) []*model.Device {
 	matching := slices.DeleteFunc(slices.Clone(all), func(d *model.Device) bool { return !match(d) })
 	return append(matching, slices.DeleteFunc(slices.Clone(all), match)...)
 }
@@ -157,7 +157,7 @@ func pinningOf(a scheduler.Assignment) model.Pinning {
 // pinningForRestart returns the cores for the restart of a guest that has just ended. They are chosen again, because
 // the host may have come back with another setting or CPU topology. If no cores are free, it returns the old cores. The
 // host refuses them if they are no longer dedicated, and the next attempt chooses again.
-func pinAgain(r store.Reader, i *model.Instance, old *model.Boot) model.Pinning {
+func pinningForRestart(r store.Reader, i *model.Instance, old *model.Boot) model.Pinning {
 	h := store.Hosts.Get(r, old.Host)
 	if h == nil || !old.Pinning.IsSet() {
 		return old.Pinning

@@ -27,18 +27,18 @@ func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 
 // maxMiBWithCPUModel is the most memory that a guest with a named CPU model can have. Such a model has 40 physical
 // address bits, or 1 TiB, and memory-mapped devices need part of that range.
-const maxModelMiB = 896 << 10
+const maxMiBWithCPUModel = 896 << 10
 
 // needsHostCPU reports whether a guest needs the host's own processor with all its address bits, instead of a named CPU
 // model. That is true of a very large guest, and of a guest with a host device, such as a GPU, which cannot migrate
 // anyway.
-func needsOwnProcessor(i *model.Instance, memoryMiB int) bool {
-	return len(i.Devices) > 0 || memoryMiB > maxModelMiB
+func needsHostCPU(i *model.Instance, memoryMiB int) bool {
+	return len(i.Devices) > 0 || memoryMiB > maxMiBWithCPUModel
 }
 
 // whyCPUIncompatible says why a running guest's processor prevents a migration from source to h, or returns "". A guest
 // reads the CPU's features when it boots, and would crash if one of them disappeared.
-func unfitCPU(i *model.Instance, b *model.Boot, was, h *model.Host) string {
+func whyCPUIncompatible(i *model.Instance, b *model.Boot, source, h *model.Host) string {
 	m := b.Hardware.CPUModel
 	switch {
 	case m.Name != "" && !slices.Contains(h.Features, model.FeatureCPUModel):
@@ -54,20 +54,20 @@ func unfitCPU(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 
 	// The guest has no named model, so it sees the source's own processor. The destination needs the same processor.
 	advice := ""
-	common := CPUModelFor(was, b.Hardware.Nested, Requirements(i).CPULevel)
-	if common.Name != "" && b.MemoryMiB <= maxModelMiB && h.HasCPUModels() && h.Processor.Lacks(common) == "" {
+	common := CPUModelFor(source, b.Hardware.Nested, Requirements(i).CPULevel)
+	if common.Name != "" && b.MemoryMiB <= maxMiBWithCPUModel && h.HasCPUModels() && h.Processor.Lacks(common) == "" {
 		advice = fmt.Sprintf("; stop and start the instance to give it the zone's CPU model %s", common.Name)
 	}
-	if was.CPU != "" && h.CPU != "" && was.CPU != h.CPU {
-		return fmt.Sprintf("its processor is %s, but the guest was started on %s%s", h.CPU, was.CPU, advice)
+	if source.CPU != "" && h.CPU != "" && source.CPU != h.CPU {
+		return fmt.Sprintf("its processor is %s, but the guest was started on %s%s", h.CPU, source.CPU, advice)
 	}
 
-	if !was.HasCPUModels() || !h.HasCPUModels() {
+	if !source.HasCPUModels() || !h.HasCPUModels() {
 		return ""
 	}
 	// The microcode, the kernel and QEMU also decide which features a guest sees.
-	if lacks := was.Processor.Features.Without(h.Processor.Features); len(lacks) > 0 {
-		return fmt.Sprintf("its processor lacks %s, which the guest has on %s%s", model.NameSome(lacks), was.ID, advice)
+	if lacks := source.Processor.Features.Without(h.Processor.Features); len(lacks) > 0 {
+		return fmt.Sprintf("its processor lacks %s, which the guest has on %s%s", model.NameSome(lacks), source.ID, advice)
 	}
 	return ""
 }

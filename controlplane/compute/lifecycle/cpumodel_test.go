@@ -119,7 +119,7 @@ func TestHibernationKeepsTheCPUModel(t *testing.T) {
 	w.update(func(tx *store.Tx) error { return Hibernate(tx, store.Instances.Get(tx, "i")) })
 	for host, fits := range map[string]bool{"host-2": true, "host-3": false} {
 		request := scheduler.Request{
-			Hosts: []string{host}, Arch: "x86_64", VCPUs: 1, MemoryMiB: 1, Min: 1, Max: 1, Processor: ProcessorToWake(w.view(), w.instance("i")),
+			Hosts: []string{host}, Arch: "x86_64", VCPUs: 1, MemoryMiB: 1, Min: 1, Max: 1, Processor: ProcessorToResume(w.view(), w.instance("i")),
 		}
 		if place, why := scheduler.Place(View(w.view(), "r", scheduler.Policy{}), request); (len(place.Assignments) == 1) != fits || why.NoProcessor() == fits {
 			t.Errorf("%s: %v", host, why)

@@ -63,7 +63,7 @@ func recountDevices(tx *store.Tx, host string) error {
 		return nil
 	}
 	u.Devices = counts
-	return change(tx, u)
+	return putUsage(tx, u)
 }
 
 // pickDevices chooses the devices of a new boot. It prefers devices that the account used last, because they need no
@@ -76,7 +76,7 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	used := func(d *model.Device) bool { return d.Pool().Account != "" }
 	free, preferred := freeDevicesOf(tx, b.Host), func(*model.Device) bool { return true }
 	if b.Pinning.IsSet() { // for a guest with dedicated cores, the NUMA node matters more
-		free = slices.Values(nearDevices(tx, b, firstThose(slices.Collect(free), used)))
+		free = slices.Values(nearDevices(tx, b, matchingFirst(slices.Collect(free), used)))
 	} else if slices.ContainsFunc(usage(tx, b.Host).Devices, func(f model.FreeDevices) bool { return f.Account == i.Account }) {
 		preferred = used // set only if such a device is free, so that the search can stop early
 	}
@@ -155,7 +155,7 @@ func holdsDevices(r store.Reader, b *model.Boot) bool {
 }
 
 // instanceHoldsDevices reports whether any boot of an instance still holds devices.
-func awaitsDevices(r store.Reader, instance string) bool {
+func instanceHoldsDevices(r store.Reader, instance string) bool {
 	for b := range store.BootsByInstance.All(r, instance) {
 		if holdsDevices(r, b) {
 			return true
@@ -166,7 +166,7 @@ func awaitsDevices(r store.Reader, instance string) bool {
 
 // devicesTakenByOther reports whether another guest has one of a boot's devices. That happens only after the cluster
 // state was restored from a backup. The boot is then not restarted.
-func lostDevices(r store.Reader, b *model.Boot) bool {
+func devicesTakenByOther(r store.Reader, b *model.Boot) bool {
 	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
 		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
 		return d != nil && (d.Holder != holderOf(b) || StrayWith(r, d) != nil)
@@ -221,7 +221,7 @@ func freeDevices(tx *store.Tx, host string, st BootReport) error {
 
 // updateStrayDevices marks the devices of a stray guest as used by its account, and recounts the host's free devices.
 // Call it after writing or deleting the stray guest's row.
-func strayDevices(tx *store.Tx, s *model.Stray) error {
+func updateStrayDevices(tx *store.Tx, s *model.Stray) error {
 	if len(s.Devices) == 0 {
 		return nil
 	}
@@ -243,7 +243,7 @@ func strayDevices(tx *store.Tx, s *model.Stray) error {
 // DeviceOwner returns the instance that a device belongs to, or "". It is meant for a device that the operator has
 // granted to one account. An instance keeps such a device while it is stopped, until it is terminated or its tag no
 // longer names the device.
-func DeviceKeeper(r store.Reader, d *model.Device) string {
+func DeviceOwner(r store.Reader, d *model.Device) string {
 	if d.Holder.Instance != "" {
 		return d.Holder.Instance
 	}
@@ -263,7 +263,7 @@ func DeviceKeeper(r store.Reader, d *model.Device) string {
 // deviceNeedsOf derives an instance's device requirements from the devices of a guest that was found running. A device
 // that is not in the inventory gets a class that cannot exist, so that the instance is not restarted elsewhere without
 // the device. The next start by the user derives the requirements from the instance type and the tag again.
-func needsOf(r store.Reader, b *model.Boot) (needs []model.DeviceNeed) {
+func deviceNeedsOf(r store.Reader, b *model.Boot) (needs []model.DeviceNeed) {
 	for _, ref := range b.Devices {
 		need := model.DeviceNeed{Class: "(unknown)"}
 		if d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name)); d != nil {

@@ -20,7 +20,7 @@ import (
 const maxFoundDevices = 4096
 
 // ReportedDevices returns the devices that a host last reported.
-func FoundOn(r store.Reader, host string) []model.FoundDevice {
+func ReportedDevices(r store.Reader, host string) []model.FoundDevice {
 	if row := store.HostDevices.Get(r, host); row != nil {
 		return row.Found
 	}
@@ -32,19 +32,19 @@ func FoundOn(r store.Reader, host string) []model.FoundDevice {
 // the problem is gone.
 func ReportDevices(tx *store.Tx, host string, found []model.FoundDevice) error {
 	found = found[:min(len(found), maxFoundDevices)]
-	if was := FoundOn(tx, host); store.Hosts.Get(tx, host) == nil || len(was)+len(found) == 0 || reflect.DeepEqual(was, found) {
+	if was := ReportedDevices(tx, host); store.Hosts.Get(tx, host) == nil || len(was)+len(found) == 0 || reflect.DeepEqual(was, found) {
 		return nil
 	}
 	if err := store.HostDevices.Put(tx, &model.HostDevices{ID: host, Found: found}); err != nil {
 		return err
 	}
-	return reviewDevices(tx, host)
+	return updateDeviceFaults(tx, host)
 }
 
 // updateDeviceFaults sets or clears the Fault of each device in a host's inventory, according to the host's last
 // report.
-func reviewDevices(tx *store.Tx, host string) error {
-	found := FoundOn(tx, host)
+func updateDeviceFaults(tx *store.Tx, host string) error {
+	found := ReportedDevices(tx, host)
 	for d := range DevicesOf(tx, host) {
 		next := *d
 		if next.Fault = faultOf(tx, d, found); next.Fault == d.Fault {
@@ -64,7 +64,7 @@ func faultOf(r store.Reader, d *model.Device, found []model.FoundDevice) string 
 		return "the host no longer finds it"
 	}
 	f := &found[n]
-	switch parent := offeredParent(r, d.Host, f); {
+	switch parent := parentInInventory(r, d.Host, f); {
 	case f.DeviceRef != d.DeviceRef:
 		return clip(fmt.Sprintf("the host now has different hardware there (%s); remove the device and add it again", f.Description))
 	case f.Refusal != "":
@@ -77,7 +77,7 @@ func faultOf(r store.Reader, d *model.Device, found []model.FoundDevice) string 
 
 // parentInInventory returns the name of a device in the inventory through which f is connected, such as its USB
 // controller, or "".
-func offeredParent(r store.Reader, host string, f *model.FoundDevice) string {
+func parentInInventory(r store.Reader, host string, f *model.FoundDevice) string {
 	for _, name := range f.Parents {
 		if store.Devices.Get(r, model.DeviceID(host, name)) != nil {
 			return name
@@ -106,7 +106,7 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 		return nil, apierr.New("Unsupported", "host %s runs a release without device passthrough; upgrade its agent", h.Name)
 	}
 
-	f, err := findFound(tx, h, o.Kind, o.Name)
+	f, err := findReportedDevice(tx, h, o.Kind, o.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -122,11 +122,11 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 		return nil, apierr.New("InvalidParameterValue", "%s of host %s is already in the class %s; to change it, run `mica host device rm` first",
 			f.Name, h.Name, old.Class)
 	}
-	if why := refusal(tx, d, f); why != "" {
+	if why := whyCannotAddDevice(tx, d, f); why != "" {
 		return nil, apierr.New("InvalidParameterValue", "cannot add %s of host %s: %s", f.Name, h.Name, why)
 	}
 
-	for _, b := range live(tx, h.ID) { // a guest that was found running may already use the device
+	for _, b := range liveBoots(tx, h.ID) { // a guest that was found running may already use the device
 		if slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool { return ref.Name == d.Name }) {
 			d = heldBy(d, b)
 		}
@@ -134,12 +134,12 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 	if s := StrayWith(tx, d); s != nil {
 		d.UsedBy = s.Account
 	}
-	return d, errorsOf(store.Devices.Put(tx, d), recountDevices(tx, h.ID))
+	return d, firstError(store.Devices.Put(tx, d), recountDevices(tx, h.ID))
 }
 
 // whyCannotAddDevice says why the reported device f cannot be added to the inventory as d, or returns "".
-func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
-	switch parent := offeredParent(r, d.Host, f); {
+func whyCannotAddDevice(r store.Reader, d *model.Device, f *model.FoundDevice) string {
+	switch parent := parentInInventory(r, d.Host, f); {
 	case f.Refusal != "":
 		return f.Refusal
 	case parent != "":
@@ -150,7 +150,7 @@ func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 		return fmt.Sprintf("account %s already has a device named %s; each granted device needs its own class", d.Grant, d.Class)
 	}
 
-	for _, child := range FoundOn(r, d.Host) {
+	for _, child := range ReportedDevices(r, d.Host) {
 		if slices.Contains(child.Parents, d.Name) && store.Devices.Get(r, model.DeviceID(d.Host, child.Name)) != nil {
 			return fmt.Sprintf("%s is connected through it and is already in the inventory; a guest with this device would take it away", child.Name)
 		}
@@ -167,8 +167,8 @@ func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 }
 
 // findReportedDevice returns the reported device with the given name or, failing that, the only device with that alias.
-func findFound(r store.Reader, h *model.Host, kind, name string) (*model.FoundDevice, error) {
-	found := FoundOn(r, h.ID)
+func findReportedDevice(r store.Reader, h *model.Host, kind, name string) (*model.FoundDevice, error) {
+	found := ReportedDevices(r, h.ID)
 	var matches []*model.FoundDevice
 	var names []string
 	for n := range found {
@@ -210,7 +210,7 @@ func FindDevice(r store.Reader, h *model.Host, name string) (*model.Device, erro
 			h.Name, len(ofClass), name, ofClass[0].Name)
 	}
 
-	f, err := findFound(r, h, "", name)
+	f, err := findReportedDevice(r, h, "", name)
 	if err != nil {
 		return nil, err
 	}
@@ -238,7 +238,7 @@ func RemoveDevice(tx *store.Tx, d *model.Device) error {
 	if err := checkUnused(tx, d); err != nil {
 		return err
 	}
-	return errorsOf(store.Devices.Delete(tx, d.ID), reviewDevices(tx, d.Host))
+	return firstError(store.Devices.Delete(tx, d.ID), updateDeviceFaults(tx, d.Host))
 }
 
 // EnableDevice makes a device available or unavailable to new guests. A guest that has the device keeps it. If wiped is
@@ -252,7 +252,7 @@ func EnableDevice(tx *store.Tx, d *model.Device, enabled, wiped bool) error {
 		}
 		next.UsedBy = ""
 	}
-	return errorsOf(store.Devices.Put(tx, &next), recountDevices(tx, d.Host))
+	return firstError(store.Devices.Put(tx, &next), recountDevices(tx, d.Host))
 }
 
 // forgetDevices deletes the devices of a host that is being removed.

@@ -22,7 +22,7 @@ func (w *world) finds(host string, found ...model.FoundDevice) {
 	w.update(func(tx *store.Tx) error {
 		h := *store.Hosts.Get(tx, host)
 		h.Features = []string{model.FeatureHostDevices}
-		return errorsOf(store.Hosts.Put(tx, &h), ReportDevices(tx, host, found))
+		return firstError(store.Hosts.Put(tx, &h), ReportDevices(tx, host, found))
 	})
 }
 
@@ -115,13 +115,19 @@ func TestDeviceOfAFencedHost(t *testing.T) {
 	report("host-2", 4, model.PhaseReleased, model.EndHost)
 	w.terminate("i")
 	report("host-2", 5, model.PhaseReleased, model.EndAsked)
-	w.update(func(tx *store.Tx) error { _, err := SettleAt(tx, "i", tx.Now().Add(2*TerminatedShown)); return err })
+	w.update(func(tx *store.Tx) error {
+		_, err := SettleAt(tx, "i", tx.Now().Add(2*TerminatedVisibleFor))
+		return err
+	})
 	w.hostUp("host-1", true)
 	w.wantFree("host-2", "1", 1, "after the termination")
 	w.wantFree("host-1", "1", 0, "before the fenced host has reported")
 	report("host-1", 2, model.PhaseReleased, model.EndFenced)
 	w.wantFree("host-1", "1", 1, "after the fenced host has reported")
-	w.update(func(tx *store.Tx) error { _, err := SettleAt(tx, "i", tx.Now().Add(2*TerminatedShown)); return err })
+	w.update(func(tx *store.Tx) error {
+		_, err := SettleAt(tx, "i", tx.Now().Add(2*TerminatedVisibleFor))
+		return err
+	})
 	w.wantState("i", "gone")
 }
 
@@ -143,7 +149,7 @@ func TestDeviceOfAStray(t *testing.T) {
 	w.wantFree("host-1", "1", 0, "after another account's stray had it")
 
 	w.update(func(tx *store.Tx) error {
-		if err := errorsOf(RemoveDevice(tx, w.gpu("host-1")), KeepStray(tx, s), store.Accounts.Put(tx, &model.Account{ID: "2"})); err != nil {
+		if err := firstError(RemoveDevice(tx, w.gpu("host-1")), KeepStray(tx, s), store.Accounts.Put(tx, &model.Account{ID: "2"})); err != nil {
 			return err
 		}
 		_, err := Adopt(tx, s, &Adoption{
@@ -175,8 +181,8 @@ func TestDeviceThatChangesIsOutOfService(t *testing.T) {
 		w.finds("host-1", foundGPU("g"))
 		w.wantFree("host-1", "1", 1, "after it has returned")
 	}
-	w.update(func(tx *store.Tx) error { return errorsOf(Cordon(tx, "host-1", true), Remove(tx, "host-1")) })
-	if w.gpu("host-1") != nil || FoundOn(w.view(), "host-1") != nil {
+	w.update(func(tx *store.Tx) error { return firstError(Cordon(tx, "host-1", true), Remove(tx, "host-1")) })
+	if w.gpu("host-1") != nil || ReportedDevices(w.view(), "host-1") != nil {
 		t.Error("a removed host still has devices")
 	}
 }
@@ -244,15 +250,15 @@ func TestDrainStopsAGuestWithDevices(t *testing.T) {
 func TestDevicesAreFoundByIndex(t *testing.T) {
 	for _, strategy := range []scheduler.Strategy{scheduler.Spread, scheduler.Pack} {
 		w, policy := newWorld(t), scheduler.Policy{Strategy: strategy}
-		for n := range 3 * few {
+		for n := range 3 * maxHostsToScan {
 			h := &model.Host{ID: fmt.Sprint("h", n), Region: "r", Zone: "ra", Arch: "x86_64", VCPUs: 8, MemoryMiB: 8192, Up: true}
-			w.update(func(tx *store.Tx) error { return errorsOf(store.Hosts.Put(tx, h), Index(tx, policy, h.ID)) })
+			w.update(func(tx *store.Tx) error { return firstError(store.Hosts.Put(tx, h), Index(tx, policy, h.ID)) })
 		}
 		for host, usedBy := range map[string]string{"h7": "", "h70": "1", "h170": "2", "h171": ""} {
 			w.hasGPU(host)
 			d := *w.gpu(host)
 			d.UsedBy = usedBy
-			w.update(func(tx *store.Tx) error { return errorsOf(store.Devices.Put(tx, &d), recountDevices(tx, host)) })
+			w.update(func(tx *store.Tx) error { return firstError(store.Devices.Put(tx, &d), recountDevices(tx, host)) })
 		}
 		r := scheduler.Request{Account: "1", Zones: []string{"rb", "ra"}, Arch: "x86_64", VCPUs: 1, MemoryMiB: 512, Min: 1, Max: 9, Devices: oneGPU}
 		p, why := scheduler.Place(View(w.view(), "r", policy), r)

@@ -31,7 +31,7 @@ func (d Departure) Stops() bool { return d.To == "" }
 // the guests that migrated to them.
 func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departure, error) {
 	plan := []Departure{}
-	for _, b := range live(tx, id) {
+	for _, b := range liveBoots(tx, id) {
 		i := store.Instances.Get(tx, b.Instance)
 		if i == nil || i.Epoch != b.Epoch || i.Effective() != model.WantRunning {
 			continue
@@ -41,7 +41,7 @@ func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departur
 		wasProtected := RecoveryPoint(tx, i) != nil
 		var err error
 		if IncomingMigration(tx, i.ID) == nil {
-			if d.Why, _, err = leave(tx, i, b, policy); err != nil {
+			if d.Why, _, err = startDrainMigration(tx, i, b, policy); err != nil {
 				return nil, err
 			}
 		}

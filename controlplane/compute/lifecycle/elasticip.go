@@ -44,10 +44,10 @@ func DisassociateAddress(tx *store.Tx, elastic string) error {
 			return err
 		}
 	}
-	return store.ElasticIPs.Put(tx, loose(old))
+	return store.ElasticIPs.Put(tx, withoutAssociation(old))
 }
 
-func loose(e *model.ElasticIP) *model.ElasticIP {
+func withoutAssociation(e *model.ElasticIP) *model.ElasticIP {
 	next := *e
 	next.Association, next.Interface, next.PrivateIP = "", "", netip.Addr{}
 	return &next
@@ -55,12 +55,12 @@ func loose(e *model.ElasticIP) *model.ElasticIP {
 
 // ClearElasticIPAssociations clears the associations in the rows of an interface's Elastic IPs. If only is not nil, it
 // clears just the associations with those private addresses. The caller must update or delete the interface's row.
-func LooseElasticIPs(tx *store.Tx, eni string, of []netip.Addr) error {
+func ClearElasticIPAssociations(tx *store.Tx, eni string, only []netip.Addr) error {
 	for e := range store.ElasticIPsByInterface.All(tx, eni) {
-		if of != nil && !slices.Contains(of, e.PrivateIP) {
+		if only != nil && !slices.Contains(only, e.PrivateIP) {
 			continue
 		}
-		if err := store.ElasticIPs.Put(tx, loose(e)); err != nil {
+		if err := store.ElasticIPs.Put(tx, withoutAssociation(e)); err != nil {
 			return err
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // endpoint in one subnet, and runs on one host.
 func EndpointNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 	all := slices.Collect(store.EndpointNodesByEndpoint.All(r, endpoint))
-	return slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !natWorks(n) })
+	return slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !isNodeActive(n) })
 }
 
 // endpointHost returns the host for an endpoint's node, or "" if no host can run it. It prefers the subnet's zone, but
@@ -50,7 +50,7 @@ func EndEndpoint(tx *store.Tx, e *model.VPCEndpoint) error {
 		return err
 	}
 	for _, n := range EndpointNodes(tx, e.ID) {
-		if err := EndNAT(tx, n.ID); err != nil {
+		if err := DeleteNetworkNode(tx, n.ID); err != nil {
 			return err
 		}
 	}
@@ -59,7 +59,7 @@ func EndEndpoint(tx *store.Tx, e *model.VPCEndpoint) error {
 
 // removeEndpointNode deletes a node that no host runs any more.
 func removeEndpointNode(tx *store.Tx, n *model.NetworkNode) error {
-	return errorsOf(store.Interfaces.Delete(tx, n.Interface), store.EndpointNodes.Delete(tx, n.ID), removeEndedEndpoint(tx, n.Endpoint))
+	return firstError(store.Interfaces.Delete(tx, n.Interface), store.EndpointNodes.Delete(tx, n.ID), removeEndedEndpoint(tx, n.Endpoint))
 }
 
 // removeEndedEndpoint deletes the row of an endpoint that is being deleted, once its last node is gone.

@@ -14,12 +14,12 @@ import (
 // Limits for draining a host: how many guests migrate away at the same time, and how many migrations of a guest may
 // fail before the guest is stopped.
 const (
-	leavingAtOnce = 2
-	leavingTries  = 2
+	maxDrainMigrations = 2
+	maxDrainAttempts   = 2
 )
 
 // drainRequester is the requester recorded for migrations that a drain starts.
-const byDrain = "drain"
+const drainRequester = "drain"
 
 // Evacuated is the result of one call to Evacuate.
 type Evacuated struct {
@@ -46,9 +46,9 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 
 	out.Stopped, out.Stuck = map[string]string{}, map[string]string{}
 	leaving := 0
-	for _, b := range live(tx, id) {
+	for _, b := range liveBoots(tx, id) {
 		if b.Incoming() { // a guest is migrating to the draining host
-			if err := CancelMove(tx, b, "host "+id+" is being drained"); err != nil {
+			if err := CancelMigration(tx, b, "host "+id+" is being drained"); err != nil {
 				return out, err
 			}
 		}
@@ -57,18 +57,18 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 		}
 	}
 
-	for _, b := range live(tx, id) {
+	for _, b := range liveBoots(tx, id) {
 		i := store.Instances.Get(tx, b.Instance)
 		switch {
 		case i == nil || i.Epoch != b.Epoch || i.Effective() != model.WantRunning || IncomingMigration(tx, i.ID) != nil:
 			continue
 		// A guest that is starting, or whose volumes are changing, migrates later.
-		case leaving >= leavingAtOnce || b.Phase < model.PhaseRunning || changesDisks(tx, i.ID) || loadsVolume(tx, i.ID) != nil || ReplacingRoot(tx, i.ID) != nil:
+		case leaving >= maxDrainMigrations || b.Phase < model.PhaseRunning || hasPendingDiskChange(tx, i.ID) || loadingVolume(tx, i.ID) != nil || ReplacingRoot(tx, i.ID) != nil:
 			out.Waiting = append(out.Waiting, i.ID)
 			continue
 		}
 
-		why, final, err := leave(tx, i, b, policy)
+		why, final, err := startDrainMigration(tx, i, b, policy)
 		if err != nil {
 			return out, err
 		}
@@ -78,7 +78,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			continue
 		}
 
-		if !final && away(tx, h) {
+		if !final && mayMigrateSoon(tx, h) {
 			out.Waiting = append(out.Waiting, i.ID)
 			continue
 		}
@@ -87,7 +87,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			continue
 		}
 		out.Stopped[i.ID] = why
-		if err := stopFor(tx, i, model.WantStopped, retired(why)); err != nil {
+		if err := stopFor(tx, i, model.WantStopped, drainStopReason(why)); err != nil {
 			return out, err
 		}
 	}
@@ -97,12 +97,12 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 // mayMigrateSoon reports whether a guest that cannot migrate from a host now may be able to migrate soon. Hosts
 // disconnect briefly whenever the leader changes, and migrating guests hold capacity on both hosts. Neither is a reason
 // to stop a guest.
-func away(r store.Reader, from *model.Host) bool {
+func mayMigrateSoon(r store.Reader, from *model.Host) bool {
 	for h := range store.HostsByZone.All(r, store.Key(from.Region, from.Zone)) {
 		if !h.Up && (h.ID == from.ID || !h.Cordoned) {
 			return true
 		}
-		for _, b := range live(r, h.ID) {
+		for _, b := range liveBoots(r, h.ID) {
 			if i := store.Instances.Get(r, b.Instance); i == nil || i.Epoch != b.Epoch {
 				return true
 			}
@@ -114,20 +114,20 @@ func away(r store.Reader, from *model.Host) bool {
 // startDrainMigration starts the migration of an instance away from a draining host. If the instance cannot migrate, it
 // returns the reason and whether that reason is permanent. A lack of capacity and a host that is down are not
 // permanent.
-func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
+func startDrainMigration(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
 	failed, last, since := 0, "", hostOf(tx, i).Maintenance // failures before this maintenance do not count
 	for b := range store.BootsByInstance.All(tx, i.ID) {
-		hasFailed := b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded
+		hasFailed := b.Move.By == drainRequester && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded
 		if hasFailed && !b.Created.Before(since) && !hadOutage(tx, b) {
 			failed, last = failed+1, b.Reason.Message
 		}
 	}
-	if failed >= leavingTries {
+	if failed >= maxDrainAttempts {
 		return last, true, nil
 	}
 
-	if err = tied(tx, i, current); err == nil {
-		_, err = migrate(tx, current, "", byDrain, policy)
+	if err = checkCanLeaveHost(tx, i, current); err == nil {
+		_, err = migrate(tx, current, "", drainRequester, policy)
 	}
 	if refused, ok := errors.AsType[*apierr.Error](err); ok {
 		return strings.TrimSuffix(refused.Message, stopInstead), refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
@@ -158,8 +158,8 @@ func hostOf(r store.Reader, i *model.Instance) model.Host {
 }
 
 // NeedsEvacuation reports whether Evacuate has work to do on a host.
-func Leaving(r store.Reader, h *model.Host) bool {
-	return h.Draining && slices.ContainsFunc(live(r, h.ID), func(b *model.Boot) bool {
+func NeedsEvacuation(r store.Reader, h *model.Host) bool {
+	return h.Draining && slices.ContainsFunc(liveBoots(r, h.ID), func(b *model.Boot) bool {
 		i := store.Instances.Get(r, b.Instance)
 		return (b.Incoming() && b.Move.Cancel == "") || (i != nil && i.Epoch == b.Epoch && i.Effective() == model.WantRunning && IncomingMigration(r, i.ID) == nil)
 	})
@@ -167,8 +167,8 @@ func Leaving(r store.Reader, h *model.Host) bool {
 
 // drainStopReason returns the state reason for an instance that is stopped because its host is draining and it cannot
 // migrate.
-func retired(why string) model.Reason {
-	out := Retired
+func drainStopReason(why string) model.Reason {
+	out := DrainReason
 	out.Message += ", and the instance cannot be migrated: " + strings.TrimPrefix(why, out.Code+": ")
 	return out
 }

@@ -33,7 +33,7 @@ func TestEvacuate(t *testing.T) {
 		t.Fatalf("begun: %+v", out)
 	}
 	out.Waiting = slices.DeleteFunc(out.Waiting, func(id string) bool { return id == "new" }) // it moves when it runs
-	if h := store.Hosts.Get(w.view(), "host-1"); !h.Cordoned || !h.Draining || !Leaving(w.view(), h) {
+	if h := store.Hosts.Get(w.view(), "host-1"); !h.Cordoned || !h.Draining || !NeedsEvacuation(w.view(), h) {
 		t.Errorf("the host is %+v", h)
 	}
 	// When one guest has migrated, the next starts.
@@ -47,13 +47,13 @@ func TestEvacuate(t *testing.T) {
 	}
 	// A guest whose migration fails twice is stopped, and its user is told why.
 	stubborn := again.Moving[0]
-	for range leavingTries {
+	for range maxDrainAttempts {
 		b := IncomingMigration(w.view(), stubborn)
 		if b == nil {
 			t.Fatal("it was not tried again")
 		}
 		w.update(func(tx *store.Tx) error {
-			return ReportBoot(tx, "host-1", BootReport{Instance: stubborn, Epoch: 1, Phase: model.PhaseRunning, Stays: b.Epoch, Why: "no wire"})
+			return ReportBoot(tx, "host-1", BootReport{Instance: stubborn, Epoch: 1, Phase: model.PhaseRunning, AbortedEpoch: b.Epoch, AbortReason: "no wire"})
 		})
 		w.evacuate("host-1")
 	}
@@ -74,7 +74,7 @@ func TestEvacuate(t *testing.T) {
 	w.update(func(tx *store.Tx) error {
 		return ReportBoot(tx, "host-1", BootReport{Instance: "new", Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndMoved})
 	})
-	if h := store.Hosts.Get(w.view(), "host-1"); Leaving(w.view(), h) {
+	if h := store.Hosts.Get(w.view(), "host-1"); NeedsEvacuation(w.view(), h) {
 		t.Error("there is always something left to do")
 	}
 	if len(w.evacuate("host-1").Moving) != 0 {
@@ -130,14 +130,14 @@ func TestEvacuateForgivesAnOutage(t *testing.T) {
 		})
 	}
 
-	for range leavingTries + 1 {
+	for range maxDrainAttempts + 1 {
 		if out := w.evacuate("host-1"); !slices.Equal(out.Moving, []string{"i"}) {
 			t.Fatalf("%+v, want another migration", out)
 		}
 		b := IncomingMigration(w.view(), "i")
 		setUp(b.Host, false)
 		w.update(func(tx *store.Tx) error {
-			return ReportBoot(tx, "host-1", BootReport{Instance: "i", Epoch: 1, Phase: model.PhaseRunning, Stays: b.Epoch, Why: "no answer"})
+			return ReportBoot(tx, "host-1", BootReport{Instance: "i", Epoch: 1, Phase: model.PhaseRunning, AbortedEpoch: b.Epoch, AbortReason: "no answer"})
 		})
 		w.update(func(tx *store.Tx) error {
 			return ReportBoot(tx, b.Host, BootReport{Instance: "i", Epoch: b.Epoch, Phase: model.PhaseReleased})

@@ -23,8 +23,8 @@ type FailoverRequest struct {
 	All bool
 	// HasStopped reports whether a guest or a file server has certainly stopped. guarded means that the host's
 	// guardian, a watchdog process, kills it when the host loses contact with the cluster.
-	Ended  func(guarded bool) bool
-	Policy scheduler.Policy
+	HasStopped func(guarded bool) bool
+	Policy     scheduler.Policy
 }
 
 // FailoverResult lists every instance and file system that a failover has considered.
@@ -62,7 +62,7 @@ func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverR
 	}
 
 	if o.host.Storage != "" {
-		err := o.onSharedStorage()
+		err := o.recoverOnSharedStorage()
 		return o.FailoverResult, err
 	}
 
@@ -71,7 +71,7 @@ func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverR
 		if !o.includes(f.ID) {
 			continue
 		}
-		if err := o.files(f); err != nil {
+		if err := o.failOverFileSystem(f); err != nil {
 			return o.FailoverResult, err
 		}
 	}
@@ -79,7 +79,7 @@ func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverR
 		if !o.includes(i.ID) {
 			continue
 		}
-		if err := o.instance(i); err != nil {
+		if err := o.failOverInstance(i); err != nil {
 			return o.FailoverResult, err
 		}
 	}
@@ -107,7 +107,7 @@ func ResidentsOf(r store.Reader, host string) (instances []*model.Instance, file
 			add(i)
 		}
 	}
-	for _, b := range live(r, host) {
+	for _, b := range liveBoots(r, host) {
 		if i := store.Instances.Get(r, b.Instance); i != nil && i.Epoch == b.Epoch {
 			add(i)
 		}
@@ -119,10 +119,10 @@ func (o *failover) includes(id string) bool { return len(o.Only) == 0 || slices.
 
 // explicitlyRequested reports whether the operator has asked for a resource by its ID or with All. That overrides the
 // default selection.
-func (o *failover) wants(id string) bool { return o.All || slices.Contains(o.Only, id) }
+func (o *failover) explicitlyRequested(id string) bool { return o.All || slices.Contains(o.Only, id) }
 
 // leaveOnHost records that a resource is not failed over, and why. c is its newest copy, and may be nil.
-func (o *failover) leave(item copies.Item, c *copies.Copy, why string) {
+func (o *failover) leaveOnHost(item copies.Item, c *copies.Copy, why string) {
 	item.Left = why
 	if c != nil {
 		item.Saved = c.Points[0].Snapshot.Created
@@ -131,20 +131,20 @@ func (o *failover) leave(item copies.Item, c *copies.Copy, why string) {
 }
 
 // failOverInstance fails an instance over, or records why the instance stays on the host.
-func (o *failover) instance(i *model.Instance) error {
+func (o *failover) failOverInstance(i *model.Instance) error {
 	item := copies.InstanceItem(i)
 	c, why := instanceCopy(o.tx, i, o.host)
 	switch b := Boot(o.tx, i); {
 	case c == nil:
-		o.leave(item, nil, why)
+		o.leaveOnHost(item, nil, why)
 		return nil
-	case !o.wants(i.ID) && ReplicaInterval(o.tx, i) == 0:
-		o.leave(item, c, notReplicated)
+	case !o.explicitlyRequested(i.ID) && ReplicaInterval(o.tx, i) == 0:
+		o.leaveOnHost(item, c, notReplicated)
 		return nil
-	case !o.wants(i.ID) && i.Memory != "":
-		o.leave(item, c, isHibernated)
+	case !o.explicitlyRequested(i.ID) && i.Memory != "":
+		o.leaveOnHost(item, c, isHibernated)
 		return nil
-	case b != nil && b.Phase < model.PhaseEnded && !o.Ended(b.Guarded):
+	case b != nil && b.Phase < model.PhaseEnded && !o.HasStopped(b.Guarded):
 		return apierr.New("IncorrectState", "the guest of %s may still run on %s, and would then run twice; "+
 			"turn that machine off, and repeat the command with --host-is-off", i.ID, o.host.Name)
 	}

@@ -16,7 +16,7 @@ const FailoverDelay = 5 * time.Minute
 // failsOverAutomatically reports whether an instance on local disks restarts from its replica, without an operator's
 // command, if its host fails. That needs the host's guardian, a watchdog process that kills the guest when the host
 // loses contact, so that the guest never runs twice.
-func failsOverByItself(r store.Reader, i *model.Instance, h *model.Host) bool {
+func failsOverAutomatically(r store.Reader, i *model.Instance, h *model.Host) bool {
 	return h.Guardian && ReplicaInterval(r, i) > 0 && ReplicationSettings(r).Automatic
 }
 
@@ -56,7 +56,7 @@ func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy sched
 
 // RecoversAutomatically reports whether an instance is set up to restart on another host, without an operator's
 // command, if its host fails now. It does not check that another host has capacity. RehearseLoss does.
-func RecoversByItself(r store.Reader, i *model.Instance, b *model.Boot) bool {
+func RecoversAutomatically(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if b == nil || !b.Guarded || b.Phase >= model.PhaseEnded || !Recoverable(r, i, b) {
 		return false
 	}

@@ -25,7 +25,7 @@ func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
 // filesCopy returns the newest copy of a file system that another host can serve now, or nil.
 func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
 	v := store.Volumes.Get(r, f.Volume)
-	if v.From != "" || whyNotKept(r, v) != "" {
+	if v.From != "" || whyCannotKeepDisk(r, v) != "" {
 		return nil
 	}
 
@@ -39,17 +39,17 @@ func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
 }
 
 // failOverFileSystem fails a file system over, or records why the file system stays on the host.
-func (o *failover) files(f *model.FileSystem) error {
+func (o *failover) failOverFileSystem(f *model.FileSystem) error {
 	item := copies.ItemOf(store.Volumes.Get(o.tx, f.Volume))
 	c := filesCopy(o.tx, f)
 	switch {
 	case c == nil:
-		o.leave(item, nil, "it has no copy that another host can serve now")
+		o.leaveOnHost(item, nil, "it has no copy that another host can serve now")
 		return nil
-	case !o.wants(item.ID) && FileReplicaInterval(o.tx, f) == 0:
-		o.leave(item, c, notReplicated)
+	case !o.explicitlyRequested(item.ID) && FileReplicaInterval(o.tx, f) == 0:
+		o.leaveOnHost(item, c, notReplicated)
 		return nil
-	case !o.Ended(f.Server.Host == o.host.ID && f.Server.Guarded):
+	case !o.HasStopped(f.Server.Host == o.host.ID && f.Server.Guarded):
 		return apierr.New("IncorrectState", "%s may still serve the file system %s; "+
 			"turn that machine off, and repeat the command with --host-is-off", o.host.Name, f.ID)
 	}
@@ -77,7 +77,7 @@ func failOverFiles(tx *store.Tx, f *model.FileSystem, c *copies.Copy) (copies.It
 		return item, err
 	}
 
-	tags := asideTags(f.ID, "before the failover")
+	tags := keptFileSystemTags(f.ID, "before the failover")
 	if err := putAsFileSystem(tx, keptDisk(tx, v), ids.New(ids.FileSystem), tags); err != nil {
 		return item, err
 	}

@@ -41,7 +41,7 @@ func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copie
 		return nil, "no other host that is up has a copy of all its disks from one moment"
 	}
 	for _, p := range c.Points {
-		if why := whyNotKept(r, p.Volume); why != "" {
+		if why := whyCannotKeepDisk(r, p.Volume); why != "" {
 			return nil, why
 		}
 	}
@@ -49,7 +49,7 @@ func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copie
 }
 
 // whyCannotKeepDisk says why a failover could not keep a volume's old disk as a separate volume, or returns "".
-func whyNotKept(r store.Reader, v *model.Volume) string {
+func whyCannotKeepDisk(r store.Reader, v *model.Volume) string {
 	// Keeping the disk renames its file. A file that is still loading finds its snapshot by the volume's ID, and an
 	// older agent does not update that link in a rename.
 	if v.Loading && (v.Restore != "" || !copies.Written(r, v) || !usesBases(store.Hosts.Get(r, v.Host))) {
@@ -64,12 +64,12 @@ func whyNotKept(r store.Reader, v *model.Volume) string {
 // awaitsRename reports whether a volume's host still has to rename the volume's old file after a failover. Until then,
 // the file with the volume's name contains the disk from before the failover.
 func awaitsRename(r store.Reader, v *model.Volume) bool {
-	return !v.Filled.IsZero() && KeptFrom(r, v.Host, v.ID) != nil
+	return !v.Filled.IsZero() && VolumeAwaitingRename(r, v.Host, v.ID) != nil
 }
 
 // VolumeAwaitingRename returns the volume that will own a host's file of the given volume once the host has renamed
 // that file, or nil. See keptDisk.
-func KeptFrom(r store.Reader, host, volume string) *model.Volume {
+func VolumeAwaitingRename(r store.Reader, host, volume string) *model.Volume {
 	for kept := range store.VolumesByHost.All(r, host) {
 		if kept.Renames == volume {
 			return kept
@@ -81,7 +81,7 @@ func KeptFrom(r store.Reader, host, volume string) *model.Volume {
 // failOver ends an instance's current run, replaces its disks with the snapshots of a copy, and starts the instance if
 // it should be running. It returns one item for the instance, followed by one for each restored volume.
 func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.Policy) ([]copies.Item, error) {
-	host := HomeOf(tx, i).ID
+	host := RootVolumeHost(tx, i).ID
 	item := copies.InstanceItem(i)
 	item.Saved = c.Points[0].Snapshot.Created
 	items := []copies.Item{item}
@@ -95,7 +95,7 @@ func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.
 			return nil, err
 		}
 	}
-	if i.Store.Disks > 0 && inGuest(tx, i.ID) {
+	if i.Store.Disks > 0 && hasLiveBoot(tx, i.ID) {
 		notes = append(notes, "its instance store is empty again")
 	}
 
@@ -105,7 +105,7 @@ func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.
 	for _, v := range volumesOf(tx, i.ID) {
 		s := c.Of(v)
 		if s == nil {
-			note, err := leaveVolume(tx, v, host)
+			note, err := detachUncopiedVolume(tx, v, host)
 			if err != nil {
 				return nil, err
 			}
@@ -124,7 +124,7 @@ func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.
 	}
 	items[0].Note = strings.Join(notes, "; ")
 
-	if err := startAnew(tx, &items[0], host, "", policy); err != nil {
+	if err := restartRestored(tx, &items[0], host, "", policy); err != nil {
 		return nil, err
 	}
 	_, err := Settle(tx, i.ID)
@@ -159,15 +159,15 @@ func rootEndedByFailover(tx *store.Tx, i *model.Instance, task *model.RootTask) 
 
 // detachUncopiedVolume detaches a volume that has no snapshot in the copy, so that the instance can run without the
 // failed host. It returns a note for the owner. A volume that has no file on that host stays attached.
-func leaveVolume(tx *store.Tx, v *model.Volume, host string) (notes []string, err error) {
+func detachUncopiedVolume(tx *store.Tx, v *model.Volume, host string) (notes []string, err error) {
 	switch {
 	case v.IsCD():
-		return []string{"its CD " + v.ID + " is ejected"}, volumeDetached(tx, v)
+		return []string{"its CD " + v.ID + " is ejected"}, completeVolumeDetach(tx, v)
 	case v.Host != host || v.State == model.VolumeDeleting:
 		return nil, nil
 	}
 	note := fmt.Sprintf("%s was attached at %s after that time, and stays behind as a detached volume", v.ID, v.Device)
-	return []string{note}, volumeDetached(tx, v)
+	return []string{note}, completeVolumeDetach(tx, v)
 }
 
 // replaceDisk restores a volume from a snapshot, and keeps its old disk as another volume. The volume's pending

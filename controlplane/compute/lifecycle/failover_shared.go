@@ -13,13 +13,13 @@ import (
 // need no copy, and lose no writes. The leader normally does this automatically. It cannot if the host's guardian (the
 // watchdog that kills guests when the host loses contact) was turned off for them, for example because Mica was stopped
 // on purpose.
-func (o *failover) onSharedStorage() error {
+func (o *failover) recoverOnSharedStorage() error {
 	instances, fileSystems := ResidentsOf(o.tx, o.host.ID)
 	for _, f := range fileSystems {
 		if !o.includes(f.ID) {
 			continue
 		}
-		if err := o.sharedFiles(f); err != nil {
+		if err := o.recoverSharedFileSystem(f); err != nil {
 			return err
 		}
 	}
@@ -28,7 +28,7 @@ func (o *failover) onSharedStorage() error {
 		if !o.includes(i.ID) {
 			continue
 		}
-		if err := o.sharedInstance(i); err != nil {
+		if err := o.recoverSharedInstance(i); err != nil {
 			return err
 		}
 	}
@@ -44,15 +44,15 @@ func (o *failover) mayStillRun(what string) error {
 }
 
 // recoverSharedFileSystem moves a file system's server to another host with the same storage, or records why it cannot.
-func (o *failover) sharedFiles(f *model.FileSystem) error {
-	if !o.Ended(!MayServeUnguarded(o.tx, f.ID, o.host.ID)) {
+func (o *failover) recoverSharedFileSystem(f *model.FileSystem) error {
+	if !o.HasStopped(!MayServeUnguarded(o.tx, f.ID, o.host.ID)) {
 		return o.mayStillRun("the server of " + f.ID)
 	}
 
 	item := copies.ItemOf(store.Volumes.Get(o.tx, f.Volume))
 	step := FileSystemStep(o.tx, f.ID, o.tx.Now(), o.Policy, o.isFailedHost)
 	if step == nil {
-		o.leave(item, nil, "no other host with the same storage can serve it")
+		o.leaveOnHost(item, nil, "no other host with the same storage can serve it")
 		return nil
 	}
 
@@ -62,16 +62,16 @@ func (o *failover) sharedFiles(f *model.FileSystem) error {
 }
 
 // recoverSharedInstance restarts an instance on another host with the same storage, or records why it cannot.
-func (o *failover) sharedInstance(i *model.Instance) error {
+func (o *failover) recoverSharedInstance(i *model.Instance) error {
 	item, b := copies.InstanceItem(i), Boot(o.tx, i)
 	switch {
 	case b == nil || b.Host != o.host.ID || (b.Phase >= model.PhaseEnded && b.Cause != model.EndFenced):
-		o.leave(item, nil, "it has no guest there, and can start on any host with the same storage")
+		o.leaveOnHost(item, nil, "it has no guest there, and can start on any host with the same storage")
 		return nil
 	case i.AutoRecovery == "disabled":
-		o.leave(item, nil, "its automatic recovery is disabled; set AutoRecovery=default, and repeat the command")
+		o.leaveOnHost(item, nil, "its automatic recovery is disabled; set AutoRecovery=default, and repeat the command")
 		return nil
-	case b.Phase < model.PhaseEnded && !o.Ended(b.Guarded):
+	case b.Phase < model.PhaseEnded && !o.HasStopped(b.Guarded):
 		return o.mayStillRun("the guest of " + i.ID)
 	}
 
@@ -86,7 +86,7 @@ func (o *failover) sharedInstance(i *model.Instance) error {
 	if next := Boot(o.tx, store.Instances.Get(o.tx, i.ID)); next.Epoch != b.Epoch {
 		item.StartsOn = store.Hosts.Get(o.tx, next.Host).Name
 	} else if i.Effective() == model.WantRunning {
-		o.leave(item, nil, "no other host with the same storage has room")
+		o.leaveOnHost(item, nil, "no other host with the same storage has room")
 		return o.tx.RollBack(before)
 	}
 

@@ -23,12 +23,12 @@ func CreateFileSystem(tx *store.Tx, f *model.FileSystem, v model.Volume, policy 
 	}
 	v.Host, v.Zone = h.ID, h.Zone
 	_, err = CreateVolume(tx, v)
-	return errorsOf(err, store.FileSystems.Put(tx, f))
+	return firstError(err, store.FileSystems.Put(tx, f))
 }
 
 // canServeFileSystem reports whether a host has the NFS server that a file system's volume needs. It is true for all
 // other volumes.
-func canServe(h *model.Host, v *model.Volume) bool {
+func canServeFileSystem(h *model.Host, v *model.Volume) bool {
 	return v.FileSystem == "" || slices.Contains(h.Features, model.FeatureFileSystems)
 }
 
@@ -36,12 +36,12 @@ func canServe(h *model.Host, v *model.Volume) bool {
 func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (best *model.Host, err error) {
 	installed := false
 	for h := range store.Hosts.List(r) {
-		if h.Region != v.Region || (v.Zone != "" && h.Zone != v.Zone) || !canServe(h, v) {
+		if h.Region != v.Region || (v.Zone != "" && h.Zone != v.Zone) || !canServeFileSystem(h, v) {
 			continue
 		}
 		installed = true
-		_, hasRoom := policy.ChoosePool(h.AllPools(), toPlace(v))
-		if hasRoom && h.Up && !h.Cordoned && h.Unready == "" && (best == nil || freeFor(h, v) > freeFor(best, v)) {
+		_, hasRoom := policy.ChoosePool(h.AllPools(), schedulerVolume(v))
+		if hasRoom && h.Up && !h.Cordoned && h.Unready == "" && (best == nil || poolFreeMiB(h, v) > poolFreeMiB(best, v)) {
 			best = h
 		}
 	}
@@ -72,7 +72,7 @@ func RetagFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy sche
 			return apierr.New("InsufficientVolumeCapacity", "The host of %s has no room for another %d GiB.", f.ID, more)
 		}
 	}
-	return errorsOf(putVolume(tx, v, &next), store.FileSystems.Put(tx, f))
+	return firstError(putVolume(tx, v, &next), store.FileSystems.Put(tx, f))
 }
 
 // DeleteFileSystem tells the hosts to delete a file system's data. The row stays, marked as Deleting, until they have
@@ -168,7 +168,7 @@ func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped i
 	case s == f.Server:
 		return nil
 	}
-	return errorsOf(err, store.FileSystems.Put(tx, &next))
+	return firstError(err, store.FileSystems.Put(tx, &next))
 }
 
 // mountTargetHost returns the host for a mount target, which is the host with the file system's data. It does so even

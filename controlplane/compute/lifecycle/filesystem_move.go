@@ -39,7 +39,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 
 	case h.Storage != "" && fenced(h.ID):
 		if to := fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage && !fenced(to.ID) }); to != "" {
-			return func(tx *store.Tx) error { return errorsOf(moveFileSystem(tx, f, ""), bringVolume(tx, v, to)) }
+			return func(tx *store.Tx) error { return firstError(moveFileSystem(tx, f, ""), bringVolume(tx, v, to)) }
 		}
 
 	case !h.Up:
@@ -63,7 +63,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 // as draining.
 func DrainsTo(r store.Reader, v *model.Volume) string {
 	h := store.Hosts.Get(r, v.Host)
-	if h == nil || (!h.Draining && canServe(h, v)) {
+	if h == nil || (!h.Draining && canServeFileSystem(h, v)) {
 		return ""
 	}
 	return cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))
@@ -81,9 +81,9 @@ func fileDestination(r store.Reader, v *model.Volume, suits func(*model.Host) bo
 
 // canHoldFileSystem reports whether a host can serve the file system in a volume, and has space for its files. It is
 // true for a volume without a file system.
-func canHold(r store.Reader, h *model.Host, v *model.Volume) bool {
+func canHoldFileSystem(r store.Reader, h *model.Host, v *model.Volume) bool {
 	f := FileSystemOf(r, v)
-	return f == nil || (canServe(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(freeFor(h, v))<<20 > f.Server.UsedBytes))
+	return f == nil || (canServeFileSystem(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(poolFreeMiB(h, v))<<20 > f.Server.UsedBytes))
 }
 
 // moveFileSystem asks a file system's host to stop the NFS server, so that the volume can then move to the host to. If

@@ -16,12 +16,12 @@ func putAsFileSystem(tx *store.Tx, v *model.Volume, id string, tags model.Tags) 
 	next := *v
 	next.FileSystem, next.Tags = id, tags
 	f := &model.FileSystem{ID: id, Owned: v.Owned, Volume: v.ID, Token: id, Created: tx.Now(), Tags: tags}
-	return errorsOf(store.Volumes.Put(tx, &next), store.FileSystems.Put(tx, f))
+	return firstError(store.Volumes.Put(tx, &next), store.FileSystems.Put(tx, f))
 }
 
 // keptFileSystemTags returns the tags of a file system that preserves the data which the file system original had
 // before a restore or a failover. when is appended to the name.
-func asideTags(original, when string) model.Tags {
+func keptFileSystemTags(original, when string) model.Tags {
 	return model.Tags{"Name": original + " " + when, model.TagKeptFrom: original, model.TagReplicate: "off"}
 }
 
@@ -47,12 +47,12 @@ func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
 	if err := store.FileSystems.Put(tx, &next); err != nil || earlier == nil {
 		return err
 	}
-	return putAsFileSystem(tx, earlier, ids.New(ids.FileSystem), asideTags(f.ID, "before the restore"))
+	return putAsFileSystem(tx, earlier, ids.New(ids.FileSystem), keptFileSystemTags(f.ID, "before the restore"))
 }
 
 // newRestoredFileVolume returns the row of a new volume, which a host in the zone will fill from a file system's
 // snapshot.
-func restoredFiles(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume, error) {
+func newRestoredFileVolume(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume, error) {
 	v := &model.Volume{
 		ID: ids.New(ids.Volume), FileSystem: s.FileSystem, Owned: s.Owned, Zone: zone, Type: model.VolumeTypeEFS, SizeGiB: s.SizeGiB,
 		State: model.VolumeAvailable, SnapshotID: s.ID, Loading: true, Restore: model.RestoreLoading, Created: tx.Now(), Filled: tx.Now(),
@@ -68,7 +68,7 @@ func restoredFiles(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume,
 
 // RestoreFileSystem creates a new file system from a file system's snapshot, and returns its ID.
 func RestoreFileSystem(tx *store.Tx, s *model.Snapshot, zone string, tags model.Tags) (string, error) {
-	v, err := restoredFiles(tx, s, zone)
+	v, err := newRestoredFileVolume(tx, s, zone)
 	if err != nil {
 		return "", err
 	}
@@ -89,21 +89,21 @@ func RevertFileSystem(tx *store.Tx, s *model.Snapshot, discard bool) (kept strin
 			f.ID, h.Name)
 	}
 
-	v, err := restoredFiles(tx, s, old.Zone)
+	v, err := newRestoredFileVolume(tx, s, old.Zone)
 	if err != nil {
 		return "", err
 	}
 	v.SizeGiB, v.Tags, v.Pool = max(v.SizeGiB, old.SizeGiB), f.Tags, old.Pool
-	Succeed(tx, v, old)
+	InheritLineage(tx, v, old)
 
 	if discard || !old.Made {
 		err = deleteVolume(tx, old)
 	} else {
 		kept = ids.New(ids.FileSystem)
-		err = putAsFileSystem(tx, old, kept, asideTags(f.ID, "before the restore"))
+		err = putAsFileSystem(tx, old, kept, keptFileSystemTags(f.ID, "before the restore"))
 	}
 
 	next := *f
 	next.Volume, next.MoveTo, next.Server = v.ID, "", model.FileServer{}
-	return kept, errorsOf(err, cancelReplica(tx, f.ID), store.Volumes.Put(tx, v), store.FileSystems.Put(tx, &next))
+	return kept, firstError(err, cancelReplica(tx, f.ID), store.Volumes.Put(tx, v), store.FileSystems.Put(tx, &next))
 }

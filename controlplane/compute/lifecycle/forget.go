@@ -7,7 +7,7 @@ import (
 
 // HostAwaitingCleanup returns a host that has not yet confirmed that it has removed an instance's guest and freed its
 // devices, or "".
-func HostWithRemains(r store.Reader, i *model.Instance) string {
+func HostAwaitingCleanup(r store.Reader, i *model.Instance) string {
 	for b := range store.BootsByInstance.All(r, i.ID) {
 		unreleased := (b.Epoch == i.Epoch || b.Migrating()) && b.Phase < model.PhaseReleased && store.Hosts.Get(r, b.Host) != nil
 		if unreleased || b.Phase < model.PhaseEnded || holdsDevices(r, b) {
@@ -20,7 +20,7 @@ func HostWithRemains(r store.Reader, i *model.Instance) string {
 // ForgetInstance deletes the rows of a terminated instance now, instead of keeping it visible for TerminatedVisibleFor.
 // HostAwaitingCleanup must have returned "".
 func ForgetInstance(tx *store.Tx, id string) error {
-	_, err := SettleAt(tx, id, tx.Now().Add(TerminatedShown))
+	_, err := SettleAt(tx, id, tx.Now().Add(TerminatedVisibleFor))
 	return err
 }
 
@@ -36,5 +36,5 @@ func ForgetDeviceAccount(tx *store.Tx, d *model.Device, account string) error {
 	}
 	next := *d
 	next.UsedBy = deletedAccount
-	return errorsOf(store.Devices.Put(tx, &next), recountDevices(tx, d.Host))
+	return firstError(store.Devices.Put(tx, &next), recountDevices(tx, d.Host))
 }

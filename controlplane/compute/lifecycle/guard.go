@@ -19,7 +19,7 @@ import (
 // host's reports repeat, so that outdated reports are ignored. See ADR 241.
 
 // SupportsGuardRelease reports whether a host can mark and unmark guests while they run, as their model.Guard requests.
-func FollowsGuards(r store.Reader, h *model.Host) bool {
+func SupportsGuardRelease(r store.Reader, h *model.Host) bool {
 	return h != nil && r.Knows(schema.GuardRelease) && slices.Contains(h.Features, model.FeatureGuardRelease)
 }
 
@@ -34,7 +34,7 @@ type Exit struct {
 }
 
 // guardTarget is a guest or a file server that a guardian may have to kill.
-type subject struct {
+type guardTarget struct {
 	guard       model.Guard
 	guarded     bool // the cluster relies on the guardian to kill it
 	recoverable bool // it would be restarted on another host if its host failed
@@ -43,14 +43,14 @@ type subject struct {
 }
 
 // guardTargetsOn returns the guests and file servers that a host may be running.
-func subjectsOn(r store.Reader, h *model.Host) (all []subject) {
+func guardTargetsOn(r store.Reader, h *model.Host) (all []guardTarget) {
 	for b := range store.BootsByHost.All(r, h.ID) {
 		i := store.Instances.Get(r, b.Instance)
 		if i == nil || b.Phase >= model.PhaseEnded || b.Waits() {
 			continue
 		}
 
-		all = append(all, subject{b.Guard, b.Guarded, Recoverable(r, i, b), func(tx *store.Tx, g model.Guard) error {
+		all = append(all, guardTarget{b.Guard, b.Guarded, Recoverable(r, i, b), func(tx *store.Tx, g model.Guard) error {
 			next := *b
 			next.Guard, next.Guarded = g, b.Guarded && g.Round == b.Guard.Round
 			return store.Boots.Put(tx, &next)
@@ -59,7 +59,7 @@ func subjectsOn(r store.Reader, h *model.Host) (all []subject) {
 
 	for _, f := range servedBy(r, h.ID) {
 		guarded := f.Server.Host == h.ID && f.Server.Guarded
-		all = append(all, subject{f.Guard, guarded, GuardsFiles(r, f, h), func(tx *store.Tx, g model.Guard) error {
+		all = append(all, guardTarget{f.Guard, guarded, GuardsFiles(r, f, h), func(tx *store.Tx, g model.Guard) error {
 			next := *f
 			next.Guard, next.Server.Guarded = g, f.Server.Guarded && g.Round == f.Guard.Round
 			return store.FileSystems.Put(tx, &next)
@@ -80,7 +80,7 @@ func servedBy(r store.Reader, host string) (all []*model.FileSystem) {
 
 // nextGuard returns the Guard that the target should have now. The target is released if it is not recoverable, or
 // during a planned exit.
-func (s subject) nextGuard(exit Exit, now time.Time) model.Guard {
+func (s guardTarget) nextGuard(exit Exit, now time.Time) model.Guard {
 	g := s.guard
 	mayBeMarked := s.guarded || s.recoverable || g.Round != 0
 	release := !s.recoverable || exit != Exit{} || now.Before(g.Until)
@@ -104,12 +104,12 @@ func nextRound(g model.Guard, now time.Time) int64 { return max(g.Round+1, now.U
 // GuardsAreDue reports whether UpdateGuards would change anything.
 func GuardsAreDue(r store.Reader, host string, exit Exit) bool {
 	h := store.Hosts.Get(r, host)
-	if !FollowsGuards(r, h) {
+	if !SupportsGuardRelease(r, h) {
 		return false
 	}
 
 	now := r.Now()
-	return slices.ContainsFunc(subjectsOn(r, h), func(s subject) bool { return s.nextGuard(exit, now) != s.guard })
+	return slices.ContainsFunc(guardTargetsOn(r, h), func(s guardTarget) bool { return s.nextGuard(exit, now) != s.guard })
 }
 
 // UpdateGuards releases the guests and file servers of a host that need no guardian now, and has the host mark the
@@ -117,11 +117,11 @@ func GuardsAreDue(r store.Reader, host string, exit Exit) bool {
 // its guests, and a release would prevent their recovery.
 func UpdateGuards(tx *store.Tx, host string, exit Exit) error {
 	h := store.Hosts.Get(tx, host)
-	if !FollowsGuards(tx, h) {
+	if !SupportsGuardRelease(tx, h) {
 		return nil
 	}
 
-	for _, s := range subjectsOn(tx, h) {
+	for _, s := range guardTargetsOn(tx, h) {
 		if next := s.nextGuard(exit, tx.Now()); next != s.guard {
 			if err := s.put(tx, next); err != nil {
 				return err
@@ -133,8 +133,8 @@ func UpdateGuards(tx *store.Tx, host string, exit Exit) error {
 
 // RequireGuardConfirmation stops relying on a host's guardian until the host reports its marks again. Call it after
 // restoring the cluster state from a backup, which does not contain later releases.
-func DoubtGuards(tx *store.Tx, h *model.Host) error {
-	for _, s := range subjectsOn(tx, h) {
+func RequireGuardConfirmation(tx *store.Tx, h *model.Host) error {
+	for _, s := range guardTargetsOn(tx, h) {
 		if !s.guarded && s.guard.Round == 0 {
 			continue
 		}
@@ -146,7 +146,7 @@ func DoubtGuards(tx *store.Tx, h *model.Host) error {
 }
 
 // GuardCounts counts the guests and file servers on a host by what their guardian will do.
-type Guarded struct {
+type GuardCounts struct {
 	// Marked counts those that the guardian may kill when the host's lease expires. It includes those whose release the
 	// host has not confirmed.
 	Marked int
@@ -157,9 +157,9 @@ type Guarded struct {
 }
 
 // GuardedOn returns the GuardCounts of a host.
-func GuardedOn(r store.Reader, h *model.Host) (n Guarded) {
-	for _, s := range subjectsOn(r, h) {
-		marked := s.guarded || (s.guard.Released && !s.guard.Confirmed && FollowsGuards(r, h))
+func GuardedOn(r store.Reader, h *model.Host) (n GuardCounts) {
+	for _, s := range guardTargetsOn(r, h) {
+		marked := s.guarded || (s.guard.Released && !s.guard.Confirmed && SupportsGuardRelease(r, h))
 		if marked {
 			n.Marked++
 		}
@@ -175,7 +175,7 @@ func GuardedOn(r store.Reader, h *model.Host) (n Guarded) {
 
 // confirmGuard applies the round number in a host's report to a Guard. counts is true if the report may set Guarded: it
 // is for the current round, and that round is not a release.
-func confirm(g model.Guard, round int64) (next model.Guard, counts bool) {
+func confirmGuard(g model.Guard, round int64) (next model.Guard, counts bool) {
 	if round != g.Round {
 		return g, false
 	}
@@ -188,13 +188,13 @@ func confirm(g model.Guard, round int64) (next model.Guard, counts bool) {
 // set Guarded.
 func ReportFileGuard(tx *store.Tx, host, volume string, round int64) (counts bool, err error) {
 	v := store.Volumes.Get(tx, volume)
-	if v == nil || v.Host != host || FileSystemOf(tx, v) == nil || !FollowsGuards(tx, store.Hosts.Get(tx, host)) {
+	if v == nil || v.Host != host || FileSystemOf(tx, v) == nil || !SupportsGuardRelease(tx, store.Hosts.Get(tx, host)) {
 		return true, nil
 	}
 
 	f := FileSystemOf(tx, v)
 	next := *f
-	if next.Guard, counts = confirm(f.Guard, round); next.Guard == f.Guard {
+	if next.Guard, counts = confirmGuard(f.Guard, round); next.Guard == f.Guard {
 		return counts, nil
 	}
 	return counts, store.FileSystems.Put(tx, &next)

@@ -109,11 +109,11 @@ func TestAReleasedGuestOnSharedStorageNeedsTheOperatorsWord(t *testing.T) {
 	w.hostUp("host-1", false)
 
 	w.update(func(tx *store.Tx) error {
-		if _, err := FailOverHost(tx, "host-1", FailoverRequest{Ended: func(guarded bool) bool { return guarded }}); err == nil {
+		if _, err := FailOverHost(tx, "host-1", FailoverRequest{HasStopped: func(guarded bool) bool { return guarded }}); err == nil {
 			t.Error("a released guest fails over on the guardian's word")
 		}
 
-		result, err := FailOverHost(tx, "host-1", FailoverRequest{Ended: func(bool) bool { return true }})
+		result, err := FailOverHost(tx, "host-1", FailoverRequest{HasStopped: func(bool) bool { return true }})
 		if len(result.Returned) != 1 || result.Returned[0].Lost() {
 			t.Errorf("the result is %+v", result)
 		}

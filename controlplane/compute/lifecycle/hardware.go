@@ -18,7 +18,7 @@ func hardwareOn(i *model.Instance, h *model.Host, memoryMiB int) model.Hardware 
 		return model.Hardware{}
 	}
 	hardware := WithPeripherals(i.CPU.Hardware(), i, h)
-	if !needsOwnProcessor(i, memoryMiB) {
+	if !needsHostCPU(i, memoryMiB) {
 		hardware.CPUModel = CPUModelFor(h, i.CPU.Nested, Requirements(i).CPULevel)
 	}
 	return hardware
@@ -39,7 +39,7 @@ func savedGuest(r store.Reader, b *model.Boot) model.SavedGuest {
 
 // ProcessorToResume returns the processor that a hibernated guest needs, because its kernel still relies on the CPU
 // features that it found at boot. It is zero if any host can start the instance.
-func ProcessorToWake(r store.Reader, i *model.Instance) scheduler.Processor {
+func ProcessorToResume(r store.Reader, i *model.Instance) scheduler.Processor {
 	if !i.HasSavedGuest() {
 		return scheduler.Processor{}
 	}

@@ -50,7 +50,7 @@ func TestAGuestHibernatedBeforeSchema6NeedsItsHostsProcessor(t *testing.T) {
 	})
 	i := *w.instance("i")
 	i.Memory = model.BootID(i.ID, i.Epoch)
-	if got := ProcessorToWake(w.view(), &i); got.Model != "GenuineIntel 6-85-7" {
+	if got := ProcessorToResume(w.view(), &i); got.Model != "GenuineIntel 6-85-7" {
 		t.Errorf("it needs %+v", got)
 	}
 }
@@ -61,7 +61,7 @@ func TestKeptHardwareNeedsANewerHost(t *testing.T) {
 	if hardwareOn(i, old, 512).Peripherals.Watchdog {
 		t.Error("a restart on an older host claims a watchdog")
 	}
-	if why := unfit(i, &model.Boot{Hardware: model.Hardware{Peripherals: i.Peripherals()}}, old, old); !strings.Contains(why, "watchdog") {
+	if why := whyCannotMigrateTo(i, &model.Boot{Hardware: model.Hardware{Peripherals: i.Peripherals()}}, old, old); !strings.Contains(why, "watchdog") {
 		t.Errorf("a migration to an older host: %q", why)
 	}
 }
@@ -77,7 +77,7 @@ func TestNoGuestMovesToAHostUnderMemoryPressure(t *testing.T) {
 	if _, err := w.migrate("host-2"); err == nil || !strings.Contains(err.Error(), "under memory pressure") {
 		t.Fatalf("a move to a host under pressure: %v", err)
 	}
-	if got := Trouble(store.Hosts.Get(w.view(), "host-2")); !strings.Contains(got, "little memory") {
+	if got := WhySkipped(store.Hosts.Get(w.view(), "host-2")); !strings.Contains(got, "little memory") {
 		t.Errorf("the operator sees %q", got)
 	}
 

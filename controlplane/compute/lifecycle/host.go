@@ -13,7 +13,7 @@ import (
 )
 
 // DrainReason is the state reason for an instance that is stopped because its host is being drained.
-var Retired = model.ReasonFor("Server.ScheduledStop", "Stopped due to a scheduled retirement: its host is being drained")
+var DrainReason = model.ReasonFor("Server.ScheduledStop", "Stopped due to a scheduled retirement: its host is being drained")
 
 // Cordon cordons or uncordons a host. A cordoned host accepts no new guests, and its running guests are unaffected.
 // Uncordoning also ends a drain and clears the host's record of failed launches.
@@ -49,12 +49,12 @@ func Drain(tx *store.Tx, id string) (stopped []string, err error) {
 		}
 	}
 
-	for _, b := range live(tx, id) {
+	for _, b := range liveBoots(tx, id) {
 		i := store.Instances.Get(tx, b.Instance)
 		if i == nil || i.Epoch != b.Epoch || i.Effective() != model.WantRunning {
 			continue
 		}
-		if err := stopFor(tx, i, model.WantStopped, Retired); err != nil {
+		if err := stopFor(tx, i, model.WantStopped, DrainReason); err != nil {
 			return nil, err
 		}
 		stopped = append(stopped, i.ID)
@@ -75,7 +75,7 @@ func stopFor(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason)
 }
 
 // liveBoots returns the boots on a host that have not ended. A boot is one run of an instance's guest.
-func live(r store.Reader, host string) []*model.Boot {
+func liveBoots(r store.Reader, host string) []*model.Boot {
 	var out []*model.Boot
 	for b := range store.BootsByHost.All(r, host) {
 		if b.Phase < model.PhaseEnded {
@@ -93,14 +93,14 @@ func Remove(tx *store.Tx, id string) error { return removeHost(tx, id, false) }
 // RemoveLost removes a host that is down and will not come back. Its volumes are restored from their snapshots, and
 // data without another copy is abandoned. It returns the affected resources and the outcome for each.
 func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item, error) {
-	if err := errorsOf(handOverCeph(tx, id), mayGiveUp(tx, id)); err != nil {
+	if err := firstError(handOverCeph(tx, id), checkAbandonable(tx, id)); err != nil {
 		return nil, err
 	}
 	items, err := reviveLost(tx, copies.Machine{Host: id}, policy)
 	if err != nil {
 		return nil, err
 	}
-	if err := GiveUp(tx, id); err != nil {
+	if err := AbandonHost(tx, id); err != nil {
 		return nil, err
 	}
 	return items, removeHost(tx, id, true)
@@ -141,7 +141,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	}
 
 	const advice = "run `mica host retire` to move them to other hosts, or use --lost if the host will not come back"
-	switch boots, only := live(tx, id), copies.Without(tx, copies.Machine{Host: id}); {
+	switch boots, only := liveBoots(tx, id), copies.Without(tx, copies.Machine{Host: id}); {
 	case h.CephMiB > 0:
 		return held("it is a member of Ceph; run `mica storage ceph remove %s` first, with --lost if it will not return", h.Name)
 	case !h.Cordoned:
@@ -166,7 +166,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 		return held("it holds %d capacity reservation slots, and no other host has capacity for them yet", u.Reserved)
 	}
 
-	if err := errorsOf(promoteCopiesOf(tx, id), loseSnapshots(tx, id)); err != nil {
+	if err := firstError(promoteCopiesOf(tx, id), loseSnapshots(tx, id)); err != nil {
 		return err
 	}
 	for _, v := range leftovers {
@@ -174,14 +174,14 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 			return err
 		}
 	}
-	if err := errorsOf(forgetDevices(tx, id), store.HostUsage.Delete(tx, id)); err != nil {
+	if err := firstError(forgetDevices(tx, id), store.HostUsage.Delete(tx, id)); err != nil {
 		return err
 	}
 
 	if err := store.RemovedHosts.Put(tx, &model.RemovedHost{ID: id, Name: h.Name, Removed: tx.Now()}); err != nil {
 		return err
 	}
-	return errorsOf(store.Hosts.Delete(tx, id), markUnreachable(tx))
+	return firstError(store.Hosts.Delete(tx, id), markUnreachable(tx))
 }
 
 // lostReason returns the state reason for an instance that is terminated because its host was lost.
@@ -192,8 +192,8 @@ func lostReason(host string) model.Reason {
 // AbandonHost abandons everything on a host that is down and will not come back. It terminates the host's instances,
 // deletes its volumes or marks them as lost, and releases its Dedicated Host. It refuses a host with shared storage,
 // because Recover can move that host's instances.
-func GiveUp(tx *store.Tx, id string) error {
-	if err := mayGiveUp(tx, id); err != nil || store.Hosts.Get(tx, id) == nil {
+func AbandonHost(tx *store.Tx, id string) error {
+	if err := checkAbandonable(tx, id); err != nil || store.Hosts.Get(tx, id) == nil {
 		return err
 	}
 
@@ -203,7 +203,7 @@ func GiveUp(tx *store.Tx, id string) error {
 	if err := loseVolumes(tx, id, slices.Collect(store.VolumesByHost.All(tx, id))); err != nil {
 		return err
 	}
-	for _, b := range live(tx, id) { // these remaining guests have their root volumes on other hosts
+	for _, b := range liveBoots(tx, id) { // these remaining guests have their root volumes on other hosts
 		if err := abandonBoot(tx, b); err != nil {
 			return err
 		}
@@ -231,7 +231,7 @@ func GiveUp(tx *store.Tx, id string) error {
 }
 
 // checkAbandonable returns an error unless a host is down and has only local storage, as AbandonHost requires.
-func mayGiveUp(r store.Reader, id string) error {
+func checkAbandonable(r store.Reader, id string) error {
 	switch h := store.Hosts.Get(r, id); {
 	case h == nil:
 		return nil
@@ -254,7 +254,7 @@ func abandonBoot(tx *store.Tx, b *model.Boot) error {
 // root volume.
 func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
 	for _, v := range volumes {
-		if err := giveUp(tx, v, host); err != nil {
+		if err := terminateIfRootLost(tx, v, host); err != nil {
 			return err
 		}
 	}
@@ -267,7 +267,7 @@ func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
 }
 
 // terminateIfRootLost terminates an instance whose root volume is lost with a host.
-func giveUp(tx *store.Tx, v *model.Volume, host string) error {
+func terminateIfRootLost(tx *store.Tx, v *model.Volume, host string) error {
 	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID && v.Holder() == host {
 		if i.Terminated.IsZero() { // terminate first, or the instance would be restarted
 			if err := stopFor(tx, i, model.WantTerminated, lostReason(host)); err != nil {
@@ -305,7 +305,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 		return store.Volumes.Put(tx, &next)
 	}
 
-	lost := freeVolume(tx, &next)
+	lost := detachedCopy(tx, &next)
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
 	lost.Missing, lost.Loading, lost.Base = false, false, ""
 	lost.Fault, lost.Restore = "the volume's host was lost, together with the data written there", ""

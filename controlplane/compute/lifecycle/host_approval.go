@@ -14,9 +14,9 @@ import (
 
 // ApplyClaims writes the zone, storage and size that a host has reported to its row, within the limits that the
 // operator has fixed. A report that conflicts with those limits is kept in Claimed for approval.
-func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
+func ApplyClaims(row *model.Host, fixed, reported model.Claims, now time.Time) {
 	had := model.Claims{Zone: row.Zone, Storage: row.Storage, VCPUs: row.VCPUs, MemoryMiB: row.MemoryMiB}
-	use := said
+	use := reported
 	if fixed.Zone != "" {
 		use.Zone = fixed.Zone
 	}
@@ -24,17 +24,17 @@ func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 		use.Storage = strings.TrimPrefix(fixed.Storage, model.OwnStorage)
 	}
 	if fixed.VCPUs > 0 {
-		use.VCPUs = min(fixed.VCPUs, said.VCPUs)
+		use.VCPUs = min(fixed.VCPUs, reported.VCPUs)
 	}
 	if fixed.MemoryMiB > 0 {
-		use.MemoryMiB = min(fixed.MemoryMiB, said.MemoryMiB)
+		use.MemoryMiB = min(fixed.MemoryMiB, reported.MemoryMiB)
 	}
 
 	row.Claimed = (model.Claims{})
-	if use != said {
-		row.Claimed = said
+	if use != reported {
+		row.Claimed = reported
 	}
-	if what := changes(had, use); had.Zone != "" && what != "" {
+	if what := describeClaimChanges(had, use); had.Zone != "" && what != "" {
 		row.Changed = now.UTC().Format(time.RFC3339) + ": " + what
 	}
 
@@ -43,7 +43,7 @@ func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 }
 
 // describeClaimChanges describes the differences in zone, storage and size between from and to.
-func changes(from, to model.Claims) string {
+func describeClaimChanges(from, to model.Claims) string {
 	var out []string
 	if from.Zone != to.Zone {
 		out = append(out, fmt.Sprintf("zone %s instead of %s", to.Zone, from.Zone))
@@ -61,13 +61,13 @@ func changes(from, to model.Claims) string {
 }
 
 // PendingApproval returns a message that describes the change of a host that awaits the operator's approval, or "".
-func Waits(h *model.Host) string {
+func PendingApproval(h *model.Host) string {
 	if h.Claimed == (model.Claims{}) {
 		return ""
 	}
 	in := model.Claims{Zone: h.Zone, Storage: h.Storage, VCPUs: h.VCPUs, MemoryMiB: h.MemoryMiB}
-	out := fmt.Sprintf("the host reports %s. Run `mica host approve %s` to accept the change", changes(in, h.Claimed), h.Name)
-	if misplaced(h) {
+	out := fmt.Sprintf("the host reports %s. Run `mica host approve %s` to accept the change", describeClaimChanges(in, h.Claimed), h.Name)
+	if hasUnapprovedLocation(h) {
 		out += "; until then the host accepts no new instances"
 	}
 	return out
@@ -75,7 +75,7 @@ func Waits(h *model.Host) string {
 
 // hasUnapprovedLocation reports whether a host reports a different zone or storage than the operator has fixed. Guests
 // that are placed on such a host might not find their volumes or other resources.
-func misplaced(h *model.Host) bool {
+func hasUnapprovedLocation(h *model.Host) bool {
 	return h.Claimed != (model.Claims{}) && (h.Claimed.Zone != h.Zone || h.Claimed.Storage != h.Storage)
 }
 
@@ -111,6 +111,6 @@ func Approve(tx *store.Tx, id string) error {
 	}
 
 	next := *h
-	Claim(&next, model.Claims{}, h.Claimed, tx.Now())
+	ApplyClaims(&next, model.Claims{}, h.Claimed, tx.Now())
 	return store.Hosts.Put(tx, &next)
 }

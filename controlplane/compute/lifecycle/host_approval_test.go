@@ -28,12 +28,12 @@ func TestWhatAHostMaySayOfItself(t *testing.T) {
 		{"more than it has", model.Claims{VCPUs: 16, MemoryMiB: 5000}, said, "", false},
 	} {
 		h := model.Host{ID: "host-1", Name: "h"}
-		Claim(&h, c.fixed, said, now)
+		ApplyClaims(&h, c.fixed, said, now)
 		if got := (model.Claims{Zone: h.Zone, Storage: h.Storage, VCPUs: h.VCPUs, MemoryMiB: h.MemoryMiB}); got != c.want || h.Region != "r1" {
 			t.Errorf("%s: %+v in %s", c.name, got, h.Region)
 		}
-		if waits := Waits(&h); (waits == "") != (c.waits == "") || !strings.Contains(waits, c.waits) || misplaced(&h) != c.closed || toHost(&h, &model.HostUsage{}).Unready != c.closed {
-			t.Errorf("%s: waits %q, closed %v", c.name, waits, misplaced(&h))
+		if waits := PendingApproval(&h); (waits == "") != (c.waits == "") || !strings.Contains(waits, c.waits) || hasUnapprovedLocation(&h) != c.closed || toHost(&h, &model.HostUsage{}).Unready != c.closed {
+			t.Errorf("%s: waits %q, closed %v", c.name, waits, hasUnapprovedLocation(&h))
 		}
 		if h.Changed != "" {
 			t.Errorf("%s: a new host has changed: %s", c.name, h.Changed)
@@ -50,15 +50,15 @@ func TestWhatAHostMaySayOfItself(t *testing.T) {
 		})
 		require.NoError(t, err)
 		approved := *store.Hosts.Get(db.Stale(), h.ID)
-		Claim(&approved, store.Memberships.Get(db.Stale(), h.ID).Fixed, said, now)
-		if Waits(&approved) != "" || approved.Zone != said.Zone || approved.Storage != said.Storage || approved.VCPUs != said.VCPUs {
+		ApplyClaims(&approved, store.Memberships.Get(db.Stale(), h.ID).Fixed, said, now)
+		if PendingApproval(&approved) != "" || approved.Zone != said.Zone || approved.Storage != said.Storage || approved.VCPUs != said.VCPUs {
 			t.Errorf("%s: approved, it is %+v", c.name, approved)
 		}
 	}
 	h := model.Host{}
-	Claim(&h, model.Claims{}, said, now)
+	ApplyClaims(&h, model.Claims{}, said, now)
 	said.VCPUs = 16
-	Claim(&h, model.Claims{}, said, now)
+	ApplyClaims(&h, model.Claims{}, said, now)
 	if !strings.Contains(h.Changed, "16 CPUs instead of 8") {
 		t.Errorf("a change is not shown: %q", h.Changed)
 	}

@@ -17,9 +17,9 @@ import (
 // A failure counts only if it is the host's own fault: the host reported that its disk is full, or the same launch
 // later succeeded on another host. Otherwise one unbootable image would exclude every host.
 const (
-	failingFrom  = 2
-	failingFirst = time.Minute
-	failingMost  = 30 * time.Minute
+	failureThreshold = 2
+	minHostBackoff   = time.Minute
+	maxHostBackoff   = 30 * time.Minute
 )
 
 // codeDiskFull is the reason code that a host reports when its disk has no space for a new guest.
@@ -29,7 +29,7 @@ const codeDiskFull = "Server.InsufficientVolumeCapacity"
 const codeNoImage = "Client.InvalidSnapshot.NotFound"
 
 // recordLaunchFailure counts a failed launch against a host.
-func blame(tx *store.Tx, host string, why model.Reason) error {
+func recordLaunchFailure(tx *store.Tx, host string, why model.Reason) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
 		return nil
@@ -37,15 +37,15 @@ func blame(tx *store.Tx, host string, why model.Reason) error {
 
 	next := *h
 	next.Failing = model.Failing{Launches: h.Failing.Launches + 1, Why: why}
-	if more := next.Failing.Launches - failingFrom; more >= 0 {
-		pause := backoff.Between(failingFirst, failingMost).After(more + 1)
+	if more := next.Failing.Launches - failureThreshold; more >= 0 {
+		pause := backoff.Between(minHostBackoff, maxHostBackoff).After(more + 1)
 		next.Failing.Until = tx.Now().Add(pause)
 	}
 	return store.Hosts.Put(tx, &next)
 }
 
 // clearLaunchFailures clears a host's record of failed launches.
-func acquit(tx *store.Tx, host string) error {
+func clearLaunchFailures(tx *store.Tx, host string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil || h.Failing == (model.Failing{}) {
 		return nil
@@ -56,10 +56,10 @@ func acquit(tx *store.Tx, host string) error {
 }
 
 // recordLaunchOutcome updates the hosts' records of failed launches after a boot has started to run or has failed.
-func verdictOn(tx *store.Tx, b *model.Boot) error {
+func recordLaunchOutcome(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseEnded {
 		if b.Cause == model.EndFailed && b.Reason.Code == codeDiskFull {
-			return blame(tx, b.Host, b.Reason)
+			return recordLaunchFailure(tx, b.Host, b.Reason)
 		}
 		return nil
 	}
@@ -68,18 +68,18 @@ func verdictOn(tx *store.Tx, b *model.Boot) error {
 		if a.Reason.Code == codeDiskFull || a.Reason.Code == codeNoImage {
 			continue // a full disk was already counted, and a missing image is not the host's fault
 		}
-		if err := blame(tx, a.Host, a.Reason); err != nil {
+		if err := recordLaunchFailure(tx, a.Host, a.Reason); err != nil {
 			return err
 		}
 	}
-	return acquit(tx, b.Host)
+	return clearLaunchFailures(tx, b.Host)
 }
 
 // recordTrialLaunch records a boot as the single trial launch that a failing host is allowed. It does nothing for other
 // hosts.
-func tryOut(tx *store.Tx, b *model.Boot) error {
+func recordTrialLaunch(tx *store.Tx, b *model.Boot) error {
 	h := store.Hosts.Get(tx, b.Host)
-	if h == nil || h.Failing.Launches < failingFrom {
+	if h == nil || h.Failing.Launches < failureThreshold {
 		return nil
 	}
 	next := *h
@@ -104,15 +104,15 @@ func Retry(tx *store.Tx, id string) error {
 }
 
 // WhySkipped returns a message that explains why the scheduler skips a host that is up and not cordoned, or "".
-func Trouble(h *model.Host) string {
+func WhySkipped(h *model.Host) string {
 	switch {
 	case h.Unready != "":
 		return "the host cannot start guests: " + h.Unready
-	case misplaced(h):
-		return Waits(h)
+	case hasUnapprovedLocation(h):
+		return PendingApproval(h)
 	case h.MemoryPressure != "":
 		return "the host is under memory pressure and gets no new guests: " + h.MemoryPressure
-	case h.Failing.Launches < failingFrom:
+	case h.Failing.Launches < failureThreshold:
 		return ""
 	}
 
@@ -125,10 +125,10 @@ func Trouble(h *model.Host) string {
 
 // trustIn returns whether the scheduler may place guests on a host freely, one at a time, or not at all, according to
 // its failed launches.
-func trustIn(r store.Reader, h *model.Host) scheduler.Trust {
+func trustIn(r store.Reader, h *model.Host) scheduler.LaunchHealth {
 	switch {
-	case h.Failing.Launches < failingFrom:
-		return scheduler.Trusted
+	case h.Failing.Launches < failureThreshold:
+		return scheduler.Healthy
 	case !h.Failing.Until.IsZero():
 		return scheduler.Failing
 	}

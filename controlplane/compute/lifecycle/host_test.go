@@ -43,7 +43,7 @@ func TestDrain(t *testing.T) {
 		t.Fatalf("%+v", h)
 	}
 	i := w.instance("i")
-	if WantOf(w.view(), i, Boot(w.view(), i)) != End || model.StateReasonOf(i) != Retired || i.Transition != "Server.ScheduledStop" {
+	if WantOf(w.view(), i, Boot(w.view(), i)) != End || model.StateReasonOf(i) != DrainReason || i.Transition != "Server.ScheduledStop" {
 		t.Errorf("wanted %v, reason %+v", WantOf(w.view(), i, Boot(w.view(), i)), model.StateReasonOf(i))
 	}
 	w.update(func(tx *store.Tx) (err error) { stopped, err = Drain(tx, "host-1"); return err })
@@ -81,7 +81,7 @@ func TestGiveUp(t *testing.T) {
 	w.reported("off", 1, model.PhaseReleased, model.EndAsked)
 	give := func() error {
 		return w.try(func(tx *store.Tx) error {
-			if err := GiveUp(tx, "host-1"); err != nil {
+			if err := AbandonHost(tx, "host-1"); err != nil {
 				return err
 			}
 			return Remove(tx, "host-1")

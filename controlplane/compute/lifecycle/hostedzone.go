@@ -8,7 +8,7 @@ import (
 
 // RequireHostedZones restricts a scheduler request to the hosts whose DNS resolver supports Route 53 hosted zones, if
 // the VPC has a private hosted zone.
-func RequireZones(r store.Reader, vpc string, request *scheduler.Request) {
+func RequireHostedZones(r store.Reader, vpc string, request *scheduler.Request) {
 	if store.HostedZonesByVPC.Has(r, vpc) {
 		request.Features = append(request.Features, model.FeatureHostedZones)
 	}

@@ -100,7 +100,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if !tx.Knows(schema.Copies) || next.Repository == "" || next.Repository == h.Repository || (plan != nil && plan.Repository == next.Repository) {
 		return nil
 	}
-	return errorsOf(promoteCopies(tx, h.LastRepository, ""), markUnreachable(tx))
+	return firstError(promoteCopies(tx, h.LastRepository, ""), markUnreachable(tx))
 }
 
 func totalFree(h *model.Host) (mib int) {
@@ -115,8 +115,8 @@ func totalFree(h *model.Host) (mib int) {
 // type that all hosts of their zone support.
 
 // MachineTypesChosen reports whether every host already has the machine type that ChooseMachineTypes would select.
-func MachinesChosen(r store.Reader) bool {
-	for h, machine := range machines(r) {
+func MachineTypesChosen(r store.Reader) bool {
+	for h, machine := range machineTypes(r) {
 		if h.Machine != machine {
 			return false
 		}
@@ -125,8 +125,8 @@ func MachinesChosen(r store.Reader) bool {
 }
 
 // ChooseMachineTypes records the machine type for new guests in each host's row.
-func ChooseMachines(tx *store.Tx) error {
-	for h, machine := range machines(tx) {
+func ChooseMachineTypes(tx *store.Tx) error {
+	for h, machine := range machineTypes(tx) {
 		if h.Machine == machine {
 			continue
 		}
@@ -141,7 +141,7 @@ func ChooseMachines(tx *store.Tx) error {
 
 // machineTypes yields each host's machine type for new guests. It is "" if fewer than two hosts of the zone report
 // their machine types.
-func machines(r store.Reader) iter.Seq2[*model.Host, string] {
+func machineTypes(r store.Reader) iter.Seq2[*model.Host, string] {
 	type group struct{ region, zone, arch, hypervisor string }
 	type common struct {
 		hosts int
@@ -171,7 +171,7 @@ func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 		for _, h := range hosts {
 			machine := ""
 			if c := found[of(h)]; c != nil && c.hosts > 1 && len(c.all) > 0 && len(h.Machines) > 0 {
-				machine = slices.MaxFunc(c.all, newer)
+				machine = slices.MaxFunc(c.all, compareMachineTypes)
 			}
 			if !yield(h, machine) {
 				return
@@ -181,13 +181,13 @@ func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 }
 
 // upstreamMachineType matches upstream QEMU's names of machine types. Distributions add types with their own names.
-var upstream = regexp.MustCompile(`^(pc-q35|virt)-(\d+)\.(\d+)$`)
+var upstreamMachineType = regexp.MustCompile(`^(pc-q35|virt)-(\d+)\.(\d+)$`)
 
 var digits = regexp.MustCompile(`\d+`)
 
 // compareMachineTypes compares machine types. Upstream types rank above those of distributions, because hosts that join
 // later are more likely to support them.
-func newer(a, b string) int {
+func compareMachineTypes(a, b string) int {
 	version := func(s string) (out []int) {
 		for _, d := range digits.FindAllString(s, -1) {
 			n, _ := strconv.Atoi(d)
@@ -196,7 +196,7 @@ func newer(a, b string) int {
 		return out
 	}
 	own := func(s string) int {
-		if upstream.MatchString(s) {
+		if upstreamMachineType.MatchString(s) {
 			return 1
 		}
 		return 0

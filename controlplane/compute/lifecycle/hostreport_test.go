@@ -54,16 +54,16 @@ func TestFullDiskTakesNothing(t *testing.T) {
 func TestRoomAgain(t *testing.T) {
 	w := several(t, nil)
 	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 100})
-	for range failingFrom {
-		w.update(func(tx *store.Tx) error { return blame(tx, "host-1", diskFull) })
+	for range failureThreshold {
+		w.update(func(tx *store.Tx) error { return recordLaunchFailure(tx, "host-1", diskFull) })
 	}
-	trust := func() scheduler.Trust { return trustIn(w.view(), store.Hosts.Get(w.view(), "host-1")) }
+	trust := func() scheduler.LaunchHealth { return trustIn(w.view(), store.Hosts.Get(w.view(), "host-1")) }
 	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 50})
 	if trust() != scheduler.Failing {
 		t.Error("trusted with a disk that is still full")
 	}
 	w.hostSays("host-1", HostReport{DiskMiB: 10000, FreeMiB: 5000})
-	if trust() != scheduler.Trusted {
+	if trust() != scheduler.Healthy {
 		t.Error("not trusted although there is room")
 	}
 }
@@ -74,10 +74,10 @@ func TestMachines(t *testing.T) {
 	w := several(t, func(h *model.Host) { h.Migration = "10.0.0.1:7446" })
 	choose := func(want string) {
 		t.Helper()
-		if MachinesChosen(w.view()) == (want != store.Hosts.Get(w.view(), "host-1").Machine) {
+		if MachineTypesChosen(w.view()) == (want != store.Hosts.Get(w.view(), "host-1").Machine) {
 			t.Error("MachinesChosen does not know")
 		}
-		w.update(ChooseMachines)
+		w.update(ChooseMachineTypes)
 		if got := store.Hosts.Get(w.view(), "host-1").Machine; got != want {
 			t.Errorf("new guests get %q, want %q", got, want)
 		}
@@ -125,7 +125,7 @@ func TestMachines(t *testing.T) {
 func TestNewerMachine(t *testing.T) {
 	order := []string{"pc-q35-jammy", "pc-q35-rhel9.2.0", "pc-q35-rhel9.10.0", "pc-q35-2.12", "pc-q35-7.2", "pc-q35-10.0"}
 	for n := 1; n < len(order); n++ {
-		if newer(order[n-1], order[n]) >= 0 || newer(order[n], order[n-1]) <= 0 {
+		if compareMachineTypes(order[n-1], order[n]) >= 0 || compareMachineTypes(order[n], order[n-1]) <= 0 {
 			t.Errorf("%s is not newer than %s", order[n], order[n-1])
 		}
 	}
@@ -140,7 +140,7 @@ func TestMachinesOfTwoArchitectures(t *testing.T) {
 	w.hostSays("host-1", HostReport{Machines: []string{"pc-q35-7.2"}})
 	w.hostSays("host-2", HostReport{Machines: []string{"virt-10.0", "virt-7.2", "virt-9.1", "virt-rhel9.4.0"}})
 	w.hostSays("host-3", HostReport{Machines: []string{"virt-7.2", "virt-9.1", "virt-rhel9.4.0"}})
-	w.update(ChooseMachines)
+	w.update(ChooseMachineTypes)
 	for host, want := range map[string]string{"host-1": "", "host-2": "virt-9.1", "host-3": "virt-9.1"} {
 		if got := store.Hosts.Get(w.view(), host).Machine; got != want {
 			t.Errorf("new guests on %s get %q, want %q", host, got, want)

@@ -13,7 +13,7 @@ import (
 )
 
 // TaskVisibleFor is how long an import or export task stays visible after it has ended.
-const TasksShown = 7 * 24 * time.Hour
+const TaskVisibleFor = 7 * 24 * time.Hour
 
 // ImportSnapshot creates a pending snapshot, and assigns a host to import it from a disk image file. The caller must
 // have set the owner, the file's location, the details that the user supplied, and the encryption.
@@ -38,18 +38,18 @@ func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Hos
 		return h.Repository != "" && slices.Contains(h.Features, model.FeatureOVADisks) && supportsGrant(h, from.Grant)
 	}
 	if from.OVA.All { // the file may be an OVA; older hosts can import any other
-		if h := carrier(r, region, readsOVA); h != nil {
+		if h := transferHost(r, region, readsOVA); h != nil {
 			return h, nil
 		}
 	}
 
 	fits := func(h *model.Host) bool { return h.Repository != "" && canImport(h, from) }
 	knowsISOs := func(h *model.Host) bool { return fits(h) && slices.Contains(h.Features, model.FeaturePeripherals) }
-	if h := cmp.Or(carrier(r, region, knowsISOs), carrier(r, region, fits)); h != nil {
+	if h := cmp.Or(transferHost(r, region, knowsISOs), transferHost(r, region, fits)); h != nil {
 		return h, nil
 	}
 
-	if carrier(r, region, func(h *model.Host) bool { return h.Repository != "" }) != nil {
+	if transferHost(r, region, func(h *model.Host) bool { return h.Repository != "" }) != nil {
 		return nil, fmt.Errorf("%w: the hosts must be upgraded before they can verify a checksum or import an upload, an ISO or an S3 object", ErrNoRepository)
 	}
 	return nil, fmt.Errorf("%w: no host that is up has a repository and supports disk imports", ErrNoRepository)
@@ -75,7 +75,7 @@ func supportsGrant(h *model.Host, g model.BucketGrant) bool {
 
 // transferHost returns a host of a region that is up, supports disk imports and exports, and satisfies fits. It chooses
 // the host with the fewest snapshots and tasks in progress, and returns nil if no host is suitable.
-func carrier(r store.Reader, region string, fits func(*model.Host) bool) (best *model.Host) {
+func transferHost(r store.Reader, region string, fits func(*model.Host) bool) (best *model.Host) {
 	least := 0
 	for h := range store.Hosts.List(r) {
 		if !h.Up || !h.Transfers || h.Region != region || !fits(h) {
@@ -104,7 +104,7 @@ func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 // exporter returns a host other than besides that can access the image that a task exports, or "".
 func exporter(r store.Reader, t *model.ImageTask, besides string) string {
 	s := store.Snapshots.Get(r, t.SnapshotID)
-	h := carrier(r, t.Region, func(h *model.Host) bool {
+	h := transferHost(r, t.Region, func(h *model.Host) bool {
 		return h.ID != besides && supportsGrant(h, t.Grant) && (t.Digest != "" || (s != nil && h.Repository == s.Repository))
 	})
 	if h == nil {
@@ -233,14 +233,14 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 		})
 	}
 
-	if err := describeMachine(tx, t, root, i); err != nil {
+	if err := applyOVASettings(tx, t, root, i); err != nil {
 		return err
 	}
 	t.Image, i.Source = i.ID, root.Import.Checksum
 	if t.Result != (model.ImportedImage{}) {
-		describeImported(tx, i, t.Result)
+		applyImportOptions(tx, i, t.Result)
 	}
-	describeISOs(tx, i)
+	convertISOsToCDs(tx, i)
 
 	if err := endTask(tx, t, model.TaskCompleted, ""); err != nil {
 		return err
@@ -250,7 +250,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 
 // applyImportOptions gives a new image the name and settings that its import task requested. If another image has taken
 // the name since the task began, the end of the new image's ID is appended to the name.
-func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) {
+func applyImportOptions(r store.Reader, i *model.Image, want model.ImportedImage) {
 	i.Name, i.Public, i.Requirements = cmp.Or(want.Name, i.Name), want.Public, want.Requirements
 	for other := range store.ImagesByName.All(r, store.Key(i.Account, i.Region, i.Name)) {
 		if other.State != ImageDeregistered {
@@ -268,7 +268,7 @@ func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) 
 
 // reassignTransfers reassigns the imports and exports of a lost or removed host to other hosts. A transfer that no
 // other host can take over fails.
-func loseTransfers(tx *store.Tx, host string) error {
+func reassignTransfers(tx *store.Tx, host string) error {
 	for _, t := range slices.Collect(store.ImageTasksByBusy.All(tx, host)) {
 		next := *t
 		if next.Host = exporter(tx, t, host); next.Host == "" {
@@ -284,7 +284,7 @@ func loseTransfers(tx *store.Tx, host string) error {
 		if s.State != model.SnapshotPending || !s.Import.Is() {
 			continue
 		}
-		other := carrier(tx, s.Region, func(h *model.Host) bool {
+		other := transferHost(tx, s.Region, func(h *model.Host) bool {
 			return h.ID != host && h.Repository == s.Repository && canImport(h, &s.Import)
 		})
 		if other == nil {
@@ -302,7 +302,7 @@ func loseTransfers(tx *store.Tx, host string) error {
 // ForgetTasks deletes the tasks that ended at least TaskVisibleFor ago.
 func ForgetTasks(tx *store.Tx) error {
 	for t := range store.ImageTasks.List(tx) {
-		if !t.Ended.IsZero() && tx.Now().Sub(t.Ended) >= TasksShown {
+		if !t.Ended.IsZero() && tx.Now().Sub(t.Ended) >= TaskVisibleFor {
 			if err := store.ImageTasks.Delete(tx, t.ID); err != nil {
 				return err
 			}

@@ -66,7 +66,7 @@ func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snaps
 
 // applyOVASettings sets the platform of an imported image. It also applies the settings of an OVA's descriptor that the
 // task does not specify.
-func describeMachine(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *model.Image) error {
+func applyOVASettings(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *model.Image) error {
 	a := root.Import.Appliance
 	if t.BootMode == "" && i.BootMode == "uefi" {
 		i.SecureBoot = a.SecureBoot

@@ -46,7 +46,7 @@ func formerDevice(v *model.Volume, i *model.Instance) string {
 }
 
 // rememberFormerDisk records the device name and the ancestors of a volume that is about to be detached.
-func vacate(tx *store.Tx, v *model.Volume, i *model.Instance) error {
+func rememberFormerDisk(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	if v.IsCD() {
 		return nil
 	}
@@ -59,7 +59,7 @@ func vacate(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 
 // inheritFormerDisk is called when v is being attached, and forgets the disk that was last detached from the same
 // device. If v is a new volume from a snapshot of that disk, v becomes its successor and gets it as an ancestor.
-func occupy(tx *store.Tx, v *model.Volume, i *model.Instance) error {
+func inheritFormerDisk(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	if store.Inheritances.Get(tx, i.ID) == nil {
 		return nil
 	}

@@ -10,7 +10,7 @@ import (
 
 // InventoryEntry is a host's record of one instance or one detached volume. The cluster state may be older than this
 // record, because the state was restored from a backup, or newer, because the host was off. See DESIGN.md.
-type Found struct {
+type InventoryEntry struct {
 	Instance string
 	Volumes  []FoundVolume
 
@@ -26,7 +26,7 @@ type Found struct {
 }
 
 // ApplyInventoryEntry updates the state from one entry of a host's inventory.
-func TakeFound(tx *store.Tx, host string, f Found) error {
+func ApplyInventoryEntry(tx *store.Tx, host string, f InventoryEntry) error {
 	i := store.Instances.Get(tx, f.Instance)
 	if i == nil && f.Assigned && f.Cause == model.EndNone {
 		// The cluster state does not know this instance, so its guest is listed as a stray guest. Skip its unknown
@@ -42,12 +42,12 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 		}
 	}
 
-	if i != nil && !speaksFor(tx, host, i) {
+	if i != nil && !mayUpdateInstance(tx, host, i) {
 		i = nil
 	}
 
 	for _, v := range f.Volumes {
-		if err := takeVolume(tx, host, f, v, i); err != nil {
+		if err := applyInventoryVolume(tx, host, f, v, i); err != nil {
 			return err
 		}
 		for _, id := range v.Ancestors {
@@ -60,7 +60,7 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 	if i == nil || i.Effective() == model.WantTerminated {
 		return nil
 	}
-	if err := takeBoot(tx, host, f); err != nil {
+	if err := applyInventoryBoot(tx, host, f); err != nil {
 		return err
 	}
 	_, err := Settle(tx, i.ID)
@@ -69,20 +69,20 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 
 // restoreInProgress reports whether the operator is restoring the cloud from a backup. Only during a restore may a host
 // claim resources that the cluster state places on another host, or have its guests adopted automatically.
-func restoreRuns(r store.Reader) bool {
+func restoreInProgress(r store.Reader) bool {
 	p := store.BackupPlans.Get(r, model.BackupPlanID)
 	return p != nil && p.Restore.Running()
 }
 
 // mayUpdateInstance reports whether a host's inventory may change an instance.
-func speaksFor(r store.Reader, host string, i *model.Instance) bool {
+func mayUpdateInstance(r store.Reader, host string, i *model.Instance) bool {
 	root := store.Volumes.Get(r, i.RootVolume)
-	return restoreRuns(r) || root == nil || root.Missing || slices.Contains(root.Hosts(), host)
+	return restoreInProgress(r) || root == nil || root.Missing || slices.Contains(root.Hosts(), host)
 }
 
 // applyInventoryBoot makes the host's latest boot the instance's current boot, if it is later than the boot in the
 // state.
-func takeBoot(tx *store.Tx, host string, f Found) error {
+func applyInventoryBoot(tx *store.Tx, host string, f InventoryEntry) error {
 	i := store.Instances.Get(tx, f.Instance)
 	b := Boot(tx, i)
 	same := b != nil && b.Epoch == f.Epoch && b.Host == host
@@ -102,20 +102,20 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 		return nil
 	case same && runsThere && !terminated && endedWithoutItsDisk(tx, i, f):
 		// Do not restart the instance here. It may have failed over to a host that has not connected yet.
-		return stopAt(tx, i, host, f.Epoch)
+		return stopAtEpoch(tx, i, host, f.Epoch)
 	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
 		return detachUnused(tx, f) // the host's boot reports update everything else
 	}
 
-	if err := stopAt(tx, i, host, f.Epoch); err != nil {
+	if err := stopAtEpoch(tx, i, host, f.Epoch); err != nil {
 		return err
 	}
 	if terminated {
-		_, err := endedBefore(tx, store.Instances.Get(tx, i.ID), true)
+		_, err := recordEndAfterBackup(tx, store.Instances.Get(tx, i.ID), true)
 		return err
 	}
 
-	if f.Guest == nil || !restoreRuns(tx) || !hasItsVolumes(tx, host, f.Guest) {
+	if f.Guest == nil || !restoreInProgress(tx) || !hasItsVolumes(tx, host, f.Guest) {
 		return nil // a running guest is listed as a stray guest, for the operator to adopt or end
 	}
 	if _, err := Adopt(tx, &model.Stray{Host: host, Instance: i.ID, Epoch: f.Epoch}, f.Guest); err != nil {
@@ -126,7 +126,7 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 
 // winsTie reports whether a host's boot replaces a stored boot that has the same epoch. After a restore, the servers do
 // not know the latest epochs, and may have reused one on another host. The host with the newer root volume wins.
-func winsTie(r store.Reader, i *model.Instance, host string, f Found) bool {
+func winsTie(r store.Reader, i *model.Instance, host string, f InventoryEntry) bool {
 	b := Boot(r, i)
 	if b == nil || b.Epoch != f.Epoch || b.Host == host || b.Phase >= model.PhaseEnded {
 		return false
@@ -136,14 +136,14 @@ func winsTie(r store.Reader, i *model.Instance, host string, f Found) bool {
 }
 
 // endedWithoutItsDisk reports whether a host's guest has ended, and the host no longer has its root volume.
-func endedWithoutItsDisk(r store.Reader, i *model.Instance, f Found) bool {
+func endedWithoutItsDisk(r store.Reader, i *model.Instance, f InventoryEntry) bool {
 	root := store.Volumes.Get(r, i.RootVolume)
 	return f.Cause != model.EndNone && root != nil && root.Missing
 }
 
 // restoredSince reports whether an instance's root volume was restored on another host after the latest change that
 // this host knows of.
-func restoredSince(r store.Reader, i *model.Instance, host string, f Found) bool {
+func restoredSince(r store.Reader, i *model.Instance, host string, f InventoryEntry) bool {
 	var known time.Time
 	for _, v := range f.Volumes {
 		known = slices.MaxFunc([]time.Time{known, v.Filled, v.Attached}, time.Time.Compare)
@@ -160,7 +160,7 @@ func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 }
 
 // stopAtEpoch releases all boots of an instance, and leaves the instance stopped at the given epoch.
-func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
+func stopAtEpoch(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	last := model.Boot{Instance: i.ID, Account: i.Account}
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, i.ID)) {
 		if b.Epoch == i.Epoch {
@@ -174,7 +174,7 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	last.ID = model.BootID(i.ID, epoch)
 	if epoch > i.Epoch {
 		last.Epoch, last.Host, last.Phase, last.Cause, last.Created, last.LastChange = epoch, host, model.PhaseReleased, model.EndAsked, tx.Now(), tx.Now()
-		if err := errorsOf(store.Boots.Put(tx, &last), dropTPM(tx, i.ID)); err != nil {
+		if err := firstError(store.Boots.Put(tx, &last), dropTPM(tx, i.ID)); err != nil {
 			return err
 		}
 	}
@@ -183,7 +183,7 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	next.Epoch, next.Desired, next.DesiredAt, next.ForceStop, next.Outcome = epoch, model.WantStopped, tx.Now(), false, model.Outcome{}
 	next.Reason = model.ReasonFor("Server.Restored", "the servers were restored from an earlier state, and no host has reported a running guest")
 	next.Transition, next.Memory, next.Saved = next.Reason.Code, "", model.SavedGuest{}
-	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next), guestGone(tx, i.ID, false))
+	return firstError(store.Instances.Put(tx, &next), releaseAddresses(tx, &next), finishPendingAttachments(tx, i.ID, false))
 }
 
 // releaseBoot marks a boot as released and frees its resources, without a report from its host. The boot must have
@@ -200,5 +200,5 @@ func releaseBoot(tx *store.Tx, b *model.Boot) error {
 			return err
 		}
 	}
-	return errorsOf(store.Boots.Put(tx, &end), freeDevices(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: end.Phase}))
+	return firstError(store.Boots.Put(tx, &end), freeDevices(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: end.Phase}))
 }

@@ -14,10 +14,10 @@ func TestAnInstanceThatWasStoppedAfterAFailoverStaysStopped(t *testing.T) {
 	oldHost := func(w *world, hasRenamed bool) {
 		w.update(func(tx *store.Tx) error {
 			listed := map[string]bool{"vol-a": true, "vol-b": !hasRenamed}
-			if err := NoteAbsent(tx, "host-1", listed); err != nil {
+			if err := MarkUnlistedMissing(tx, "host-1", listed); err != nil {
 				return err
 			}
-			return TakeFound(tx, "host-1", Found{Instance: "b", Epoch: 1, LastEpoch: 1, Cause: model.EndHost})
+			return ApplyInventoryEntry(tx, "host-1", InventoryEntry{Instance: "b", Epoch: 1, LastEpoch: 1, Cause: model.EndHost})
 		})
 		w.update(func(tx *store.Tx) error {
 			return ReportBoot(tx, "host-1", BootReport{Instance: "b", Epoch: 1, Phase: model.PhaseEnded, Cause: model.EndHost})
@@ -28,7 +28,7 @@ func TestAnInstanceThatWasStoppedAfterAFailoverStaysStopped(t *testing.T) {
 		found := FoundVolume{Volume: *w.volume("vol-b")}
 		found.Host, found.Made, found.Filled = "host-2", true, time.Now()
 		w.update(func(tx *store.Tx) error {
-			return TakeFound(tx, "host-2", Found{Instance: "b", Epoch: 2, LastEpoch: 2, Cause: model.EndAsked, Volumes: []FoundVolume{found}})
+			return ApplyInventoryEntry(tx, "host-2", InventoryEntry{Instance: "b", Epoch: 2, LastEpoch: 2, Cause: model.EndAsked, Volumes: []FoundVolume{found}})
 		})
 	}
 

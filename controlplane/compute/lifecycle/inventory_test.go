@@ -30,7 +30,7 @@ func (w *world) claims(host string, change func(*FoundVolume)) {
 	found.Host = host
 	change(&found)
 	w.update(func(tx *store.Tx) error {
-		return TakeFound(tx, host, Found{Instance: "a", Volumes: []FoundVolume{found}})
+		return ApplyInventoryEntry(tx, host, InventoryEntry{Instance: "a", Volumes: []FoundVolume{found}})
 	})
 }
 
@@ -66,7 +66,7 @@ func TestInventoryFindsTheLatestFile(t *testing.T) {
 		}, "host-2"},
 		"no restore runs": {false, func(w *world) { w.claims("host-2", moves(1, false)) }, "host-1"},
 		"no restore runs, but its host lacks it": {false, func(w *world) {
-			w.update(func(tx *store.Tx) error { return NoteAbsent(tx, "host-1", nil) })
+			w.update(func(tx *store.Tx) error { return MarkUnlistedMissing(tx, "host-1", nil) })
 			w.claims("host-2", moves(1, false))
 		}, "host-2"},
 	} {
@@ -86,7 +86,9 @@ func TestALostVolumeReturnsOnlyIfItsFileIsComplete(t *testing.T) {
 		found := FoundVolume{Volume: *w.volume("vol-a")}
 		found.Host, found.Loading, found.SnapshotID = "host-2", loading, "snap-deleted"
 		w.update(func(tx *store.Tx) error { return LoseContent(tx, w.volume("vol-a"), "its host was removed") })
-		w.update(func(tx *store.Tx) error { return TakeFound(tx, "host-2", Found{Volumes: []FoundVolume{found}}) })
+		w.update(func(tx *store.Tx) error {
+			return ApplyInventoryEntry(tx, "host-2", InventoryEntry{Volumes: []FoundVolume{found}})
+		})
 		if got := w.volume("vol-a").State; got != want {
 			t.Errorf("loading: %v: the volume is %s, want %s", loading, got, want)
 		}
@@ -100,9 +102,9 @@ func TestARestoreFromADeletedSnapshotEnds(t *testing.T) {
 		var lines []string
 		w.update(func(tx *store.Tx) (err error) {
 			v := &model.Volume{ID: "vol-x", Host: "host-1", State: model.VolumeAvailable, SnapshotID: "deleted", Loading: true, Restore: model.RestoreFetching}
-			err = errorsOf(store.Volumes.Put(tx, v), store.Snapshots.Put(tx, &model.Snapshot{ID: "deleted", Volume: v.ID, State: model.SnapshotCompleted, Damage: "gone"}))
+			err = firstError(store.Volumes.Put(tx, v), store.Snapshots.Put(tx, &model.Snapshot{ID: "deleted", Volume: v.ID, State: model.SnapshotCompleted, Damage: "gone"}))
 			if hasBackup {
-				err = errorsOf(err, store.Snapshots.Put(tx, &model.Snapshot{ID: "saved", Volume: v.ID, State: model.SnapshotCompleted, Backup: "backup-1"}))
+				err = firstError(err, store.Snapshots.Put(tx, &model.Snapshot{ID: "saved", Volume: v.ID, State: model.SnapshotCompleted, Backup: "backup-1"}))
 			}
 			if err == nil {
 				lines, err = LoseUnreadable(tx)
@@ -123,8 +125,8 @@ func TestAHostEndsItsBootWithoutTheVolumes(t *testing.T) {
 	found := FoundVolume{Volume: *w.volume("vol-b")}
 	found.Host, found.Made, found.Moves, found.Filled = "host-2", true, 1, time.Now()
 	w.update(func(tx *store.Tx) error {
-		return errorsOf(TakeFound(tx, "host-2", Found{Instance: "b", Volumes: []FoundVolume{found}}),
-			TakeFound(tx, "host-1", Found{Instance: "b", Epoch: 2, LastEpoch: 2, Cause: model.EndAsked}))
+		return firstError(ApplyInventoryEntry(tx, "host-2", InventoryEntry{Instance: "b", Volumes: []FoundVolume{found}}),
+			ApplyInventoryEntry(tx, "host-1", InventoryEntry{Instance: "b", Epoch: 2, LastEpoch: 2, Cause: model.EndAsked}))
 	})
 	w.wantState("b", "stopped")
 }
@@ -147,7 +149,7 @@ func TestARestoredServerDoesNotGiveUpACopy(t *testing.T) {
 		copying := *w.volume("vol-a")
 		copying.Host, copying.From, copying.Made = "host-2", "host-1", true
 		w.update(func(tx *store.Tx) error {
-			return errorsOf(store.Volumes.Put(tx, &copying), ReportVolume(tx, "host-1", VolumeReport{ID: "vol-a", Missing: true}))
+			return firstError(store.Volumes.Put(tx, &copying), ReportVolume(tx, "host-1", VolumeReport{ID: "vol-a", Missing: true}))
 		})
 		if got := w.volume("vol-a").Host; got != want {
 			t.Errorf("a restore runs: %v: the volume is to be on %s, want %s", restoreRuns, got, want)
@@ -162,8 +164,8 @@ func TestTheVolumeOfAnInterruptedRollbackIsForgotten(t *testing.T) {
 		unused, listed := restored, restored
 		unused.ID, unused.Tags = "vol-unused", model.Tags{model.TagOrigin: "vol-a"}
 		listed.ID, listed.Tags = "vol-listed", unused.Tags
-		return errorsOf(store.Volumes.Put(tx, &restored), store.Volumes.Put(tx, &unused), store.Volumes.Put(tx, &listed),
-			NoteAbsent(tx, "host-2", map[string]bool{listed.ID: true}))
+		return firstError(store.Volumes.Put(tx, &restored), store.Volumes.Put(tx, &unused), store.Volumes.Put(tx, &listed),
+			MarkUnlistedMissing(tx, "host-2", map[string]bool{listed.ID: true}))
 	})
 	for id, want := range map[string]bool{"vol-restored": true, "vol-listed": true, "vol-unused": false} {
 		if exists := w.volume(id) != nil; exists != want {
@@ -186,7 +188,7 @@ func TestAStateFromTheMiddleOfALaunch(t *testing.T) {
 func TestInventoryOfATerminatedInstance(t *testing.T) {
 	w := restoredWorld(t, true)
 	w.update(func(tx *store.Tx) error {
-		return TakeFound(tx, "host-1", Found{Instance: "a", Epoch: 3, LastEpoch: 3, Cause: model.EndAsked, DiskDeleted: true})
+		return ApplyInventoryEntry(tx, "host-1", InventoryEntry{Instance: "a", Epoch: 3, LastEpoch: 3, Cause: model.EndAsked, DiskDeleted: true})
 	})
 	w.wantState("a", "terminated")
 	w.wantUsage()

@@ -28,12 +28,12 @@ func Obsolete(row *model.Volume, host string, filled time.Time) bool {
 
 // MarkUnlistedMissing marks a volume as missing if the state places it on a host and the host's inventory does not list
 // it. Another host may have the volume.
-func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
+func MarkUnlistedMissing(tx *store.Tx, host string, listed map[string]bool) error {
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, host)) {
 		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting {
 			continue
 		}
-		if awaitsRollback(v) && restoreRuns(tx) { // the rollback job has ended, and its snapshot may be gone
+		if awaitsRollback(v) && restoreInProgress(tx) { // the rollback job has ended, and its snapshot may be gone
 			if err := store.Volumes.Delete(tx, v.ID); err != nil {
 				return err
 			}
@@ -45,7 +45,7 @@ func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 
 		next := *v
 		next.Missing, next.Fault = true, "its host no longer has it: it was moved or deleted after the restored state was saved"
-		if err := errorsOf(store.Volumes.Put(tx, &next), forgetReplaced(tx, v.ID)); err != nil {
+		if err := firstError(store.Volumes.Put(tx, &next), forgetReplaced(tx, v.ID)); err != nil {
 			return err
 		}
 	}
@@ -65,7 +65,7 @@ func forgetReplaced(tx *store.Tx, id string) error {
 	}
 	for v := range store.Volumes.List(tx) {
 		if slices.Contains(v.Ancestors, id) && !lastAttachmentChange(v).IsZero() {
-			return errorsOf(detachAt(tx, id, tx.Now()), store.Volumes.Delete(tx, id))
+			return firstError(detachAt(tx, id, tx.Now()), store.Volumes.Delete(tx, id))
 		}
 	}
 	return nil
@@ -73,7 +73,7 @@ func forgetReplaced(tx *store.Tx, id string) error {
 
 // applyInventoryVolume records on which host a volume is, and to which instance it is attached. i is nil if this host
 // may not change the instance.
-func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.Instance) error {
+func applyInventoryVolume(tx *store.Tx, host string, f InventoryEntry, found FoundVolume, i *model.Instance) error {
 	row := store.Volumes.Get(tx, found.ID)
 	switch {
 	case cannotLoad(tx, &found.Volume):
@@ -81,15 +81,15 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 	case row == nil && store.Accounts.Get(tx, found.Account) == nil:
 		return nil
 	case row == nil:
-		row = freeVolume(tx, &found.Volume)
+		row = detachedCopy(tx, &found.Volume)
 		row.Attached, row.Detached = time.Time{}, time.Time{}
-	case !isLater(tx, host, f, found, row, i):
+	case !isFileCurrent(tx, host, f, found, row, i):
 		return nil
 	default:
 		row = withFile(tx, row, host, &found.Volume)
 	}
 
-	if err := errorsOf(store.Volumes.Put(tx, row), adoptFileSystem(tx, row), adoptBase(tx, found)); err != nil {
+	if err := firstError(store.Volumes.Put(tx, row), adoptFileSystem(tx, row), adoptBase(tx, found)); err != nil {
 		return err
 	}
 
@@ -112,12 +112,12 @@ func cannotLoad(r store.Reader, found *model.Volume) bool {
 
 // isFileCurrent reports whether a host's file of a volume is at least as recent as the file that the volume's row
 // describes. It compares the times of the last restore first, and then the numbers of moves between hosts.
-func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model.Volume, i *model.Instance) bool {
+func isFileCurrent(r store.Reader, host string, f InventoryEntry, found FoundVolume, row *model.Volume, i *model.Instance) bool {
 	migrated := f.Assigned && f.Cause == model.EndMoved
 	switch own := slices.Contains(row.Hosts(), host); {
 	case row.Filled.After(found.Filled), row.Account != found.Account, own && row.State == model.VolumeDeleting:
 		return false
-	case row.Host == "", found.Filled.After(row.Filled) && (row.Missing || restoreRuns(r)):
+	case row.Host == "", found.Filled.After(row.Filled) && (row.Missing || restoreInProgress(r)):
 		return true
 	case found.Moves < row.Moves, found.Moves == row.Moves && found.Copying && row.Host != host && !row.Missing:
 		return false
@@ -126,7 +126,7 @@ func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model
 	case sameStorage(r, row.Host, host), !found.Made, migrated && (i == nil || i.Epoch > f.Epoch):
 		return false
 	default:
-		return own || row.Missing || restoreRuns(r)
+		return own || row.Missing || restoreInProgress(r)
 	}
 }
 
@@ -175,7 +175,7 @@ func lastAttachmentChange(v *model.Volume) time.Time {
 // detachAt detaches a volume as of an earlier time, so that later changes that another host reports still apply.
 func detachAt(tx *store.Tx, id string, at time.Time) error {
 	if v := store.Volumes.Get(tx, id); v.Instance != "" {
-		if err := volumeDetached(tx, v); err != nil {
+		if err := completeVolumeDetach(tx, v); err != nil {
 			return err
 		}
 	}
@@ -208,13 +208,13 @@ func attachFound(tx *store.Tx, found *model.Volume) error {
 	if v.Device == i.RootDevice {
 		i.RootVolume = v.ID
 	}
-	return errorsOf(store.Volumes.Put(tx, &v), store.Instances.Put(tx, &i))
+	return firstError(store.Volumes.Put(tx, &v), store.Instances.Put(tx, &i))
 }
 
 // detachUnused detaches the volumes that the cluster state shows as attached, but that the reported guest no longer
 // has.
-func detachUnused(tx *store.Tx, f Found) error {
-	if f.Guest == nil || !inGuest(tx, f.Instance) {
+func detachUnused(tx *store.Tx, f InventoryEntry) error {
+	if f.Guest == nil || !hasLiveBoot(tx, f.Instance) {
 		return nil
 	}
 	for _, v := range DataVolumes(tx, store.Instances.Get(tx, f.Instance)) {

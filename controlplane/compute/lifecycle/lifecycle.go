@@ -32,9 +32,9 @@ const (
 	HibernateLimit = 30 * time.Minute
 	// UnresponsiveLimit is how long a host may take to end a guest before users are told that the host is not
 	// responding.
-	SilenceLimit = 10 * time.Minute
+	UnresponsiveLimit = 10 * time.Minute
 	// TerminatedVisibleFor is how long a terminated instance stays visible.
-	TerminatedShown = time.Hour
+	TerminatedVisibleFor = time.Hour
 )
 
 // Boot returns the boot of an instance's current epoch, or nil.
@@ -82,18 +82,18 @@ func Begin(tx *store.Tx, i *model.Instance, size Size, host, why string) error {
 
 // BeginIn is like Begin, for a boot to which the scheduler assigned a partition or a slot of a capacity reservation.
 func BeginIn(tx *store.Tx, i *model.Instance, size Size, assignment scheduler.Assignment) error {
-	return start(tx, i, newBoot(tx, i, i.Epoch, size, assignment))
+	return createBoot(tx, i, newBoot(tx, i, i.Epoch, size, assignment))
 }
 
 // createBoot writes an instance's new boot, and reserves the boot's resources.
-func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
+func createBoot(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if err := pickDevices(tx, i, b); err != nil {
 		return err
 	}
 	if err := store.Boots.Put(tx, b); err != nil {
 		return err
 	}
-	if err := errorsOf(hold(tx, b), bringVolumes(tx, i.ID, b.Host)); err != nil {
+	if err := firstError(reserveResources(tx, b), bringVolumes(tx, i.ID, b.Host)); err != nil {
 		return err
 	}
 	return forgetBoots(tx, i)
@@ -153,7 +153,7 @@ func Stop(tx *store.Tx, i *model.Instance, force bool) error {
 		dropMemory(&next, "User initiated shutdown")
 		return store.Instances.Put(tx, &next)
 	}
-	return want(tx, i, model.WantStopped, force)
+	return setDesiredState(tx, i, model.WantStopped, force)
 }
 
 // Terminate sets an instance's desired state to terminated. It changes nothing if that is already the desired state.
@@ -161,11 +161,11 @@ func Terminate(tx *store.Tx, i *model.Instance, force bool) error {
 	if i.Effective() == model.WantTerminated {
 		return nil
 	}
-	return want(tx, i, model.WantTerminated, force)
+	return setDesiredState(tx, i, model.WantTerminated, force)
 }
 
 // setDesiredState records a user's request to stop or terminate an instance, and applies the transitions that follow.
-func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
+func setDesiredState(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	next := *i
 	next.Desired, next.DesiredAt, next.ForceStop = d, tx.Now(), force
 	next.Reason = model.ReasonFor("Client.UserInitiatedShutdown", "User initiated shutdown")
@@ -178,8 +178,8 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 		return err
 	}
 
-	if !inGuest(tx, i.ID) { // the instance was waiting for its next boot
-		if err := errorsOf(releaseAddresses(tx, i), guestGone(tx, i.ID, false)); err != nil {
+	if !hasLiveBoot(tx, i.ID) { // the instance was waiting for its next boot
+		if err := firstError(releaseAddresses(tx, i), finishPendingAttachments(tx, i.ID, false)); err != nil {
 			return err
 		}
 	}

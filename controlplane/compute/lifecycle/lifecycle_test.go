@@ -485,10 +485,10 @@ func TestEveryStateHasADeadline(t *testing.T) {
 						v, due := decide(situation{i: i, b: b}, now)
 						state := model.StateOf(i, b)
 						final := state == model.StateRunning || state == model.StateStopped || state == model.StateTerminated
-						if !final && v == nothing && due.IsZero() {
+						if !final && v == noTransition && due.IsZero() {
 							t.Errorf("%s (want %q, outcome %q, %v, %q, force %v) has no deadline", state.Name, want, out, phase, cause, force)
 						}
-						if state == model.StateRunning && v != nothing {
+						if state == model.StateRunning && v != noTransition {
 							t.Errorf("running, and yet verdict %d", v)
 						}
 					}

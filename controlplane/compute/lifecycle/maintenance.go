@@ -11,7 +11,7 @@ import (
 
 // forMaintenance is the state reason of an instance that is stopped for its host's maintenance. The maintenance job
 // starts such instances again afterwards.
-var forMaintenance = model.ReasonFor(Retired.Code, "Stopped for the maintenance of its host")
+var forMaintenance = model.ReasonFor(DrainReason.Code, "Stopped for the maintenance of its host")
 
 // BeginMaintenance marks a host as draining for maintenance. Instances that cannot migrate keep running until the
 // maintenance job stops them.
@@ -42,7 +42,7 @@ func ScheduleStop(tx *store.Tx, host, instance string, at time.Time) error {
 
 // cancelStops cancels the scheduled stops of all guests on a host.
 func cancelStops(tx *store.Tx, host string) error {
-	for _, b := range live(tx, host) {
+	for _, b := range liveBoots(tx, host) {
 		if b.ScheduledStop.IsZero() {
 			continue
 		}

@@ -16,12 +16,12 @@ const codeHibernated = "Client.UserInitiatedHibernate"
 func Hibernate(tx *store.Tx, i *model.Instance) error {
 	next := *i
 	next.Memory, next.Saved = model.BootID(i.ID, i.Epoch), savedGuest(tx, Boot(tx, i))
-	return want(tx, &next, model.WantStopped, false)
+	return setDesiredState(tx, &next, model.WantStopped, false)
 }
 
 // updateSavedMemory discards an instance's saved memory when a host's report shows that a guest has resumed from it, or
 // that saving it failed. It returns the updated instance.
-func followMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instance, error) {
+func updateSavedMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instance, error) {
 	if i.Memory == "" {
 		return i, nil
 	}

@@ -22,7 +22,7 @@ import (
 // request to cancel a migration goes to the source host.
 
 // MigrationLimit is how long a migration may take before it is cancelled.
-const MoveLimit = 30 * time.Minute
+const MigrationLimit = 30 * time.Minute
 
 // Migrate starts the live migration of a running instance, and returns the destination boot. to is the ID of the
 // destination host. If it is empty, the scheduler chooses the host. by names the requester.
@@ -38,7 +38,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Policy) (*model.Boot, error) {
 	id := old.Instance
 	i, was := store.Instances.Get(tx, id), store.Hosts.Get(tx, old.Host)
-	request := shelter(tx, i, old, was)
+	request := sharedStorageRequest(tx, i, old, was)
 	request.Cores = coresOfGuest(old)
 	if was.Storage == "" {
 		request.Volumes = volumesToPlace(tx, id)
@@ -53,7 +53,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		if to == old.Host {
 			return nil, apierr.New("InvalidParameterValue", "instance %s is already on host %s", id, to)
 		}
-		if why := unfit(i, old, was, store.Hosts.Get(tx, to)); why != "" {
+		if why := whyCannotMigrateTo(i, old, was, store.Hosts.Get(tx, to)); why != "" {
 			return nil, apierr.New("InvalidParameterValue", "instance %s cannot migrate to host %s: %s", id, to, why)
 		}
 		request.Hosts = []string{to}
@@ -69,7 +69,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 
 	next := *i
 	next.LastEpoch = i.NextEpoch()
-	if err := errorsOf(store.Instances.Put(tx, &next), cancelReplica(tx, id)); err != nil {
+	if err := firstError(store.Instances.Put(tx, &next), cancelReplica(tx, id)); err != nil {
 		return nil, err
 	}
 	assignment := place.Assignments[0]
@@ -87,10 +87,10 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		return nil, err
 	}
 
-	if err := note(tx, old.ID, "moving", fmt.Sprintf("to %s as boot %d, requested by %s", b.Host, b.Epoch, by)); err != nil {
+	if err := addTimelineEvent(tx, old.ID, "moving", fmt.Sprintf("to %s as boot %d, requested by %s", b.Host, b.Epoch, by)); err != nil {
 		return nil, err
 	}
-	return b, hold(tx, b)
+	return b, reserveResources(tx, b)
 }
 
 // movable returns the current boot of an instance that can migrate, or an error that says why it cannot.
@@ -105,17 +105,17 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if m := IncomingMigration(r, i.ID); m != nil {
 		return nil, apierr.New("IncorrectInstanceState", "instance %s is already migrating to host %s", i.ID, m.Host)
 	}
-	if err := tied(r, i, b); err != nil {
+	if err := checkCanLeaveHost(r, i, b); err != nil {
 		return nil, err
 	}
 
-	if changesDisks(r, i.ID) {
+	if hasPendingDiskChange(r, i.ID) {
 		return nil, apierr.New("IncorrectState", "instance %s is attaching or detaching a volume; try again when that is complete", i.ID)
 	}
 	if ReplacingRoot(r, i.ID) != nil {
 		return nil, apierr.New("IncorrectState", "instance %s is replacing its root volume; try again when that is complete", i.ID)
 	}
-	if v := loadsVolume(r, i.ID); v != nil {
+	if v := loadingVolume(r, i.ID); v != nil {
 		return nil, apierr.New("IncorrectState",
 			"volume %s of instance %s is still loading from its snapshot (%d%%); try again when it is fully loaded", v.ID, i.ID, v.Loaded)
 	}
@@ -128,7 +128,7 @@ const stopInstead = "; stop and start the instance instead"
 
 // checkCanLeaveHost returns an error if a guest cannot migrate, even after its pending operations are complete. For
 // example, QEMU cannot copy the internal state of a physical device that is passed through to the guest.
-func tied(r store.Reader, i *model.Instance, b *model.Boot) error {
+func checkCanLeaveHost(r store.Reader, i *model.Instance, b *model.Boot) error {
 	if len(b.Devices) > 0 {
 		return apierr.New("IncorrectInstanceState",
 			"instance %s has a device of its host, which cannot be migrated"+stopInstead, i.ID)
@@ -165,13 +165,13 @@ func IncomingMigration(r store.Reader, instance string) *model.Boot {
 
 // destinations returns the hosts of the instance's zone to which its guest can migrate. It also returns a message that
 // explains why one of the other hosts is unsuitable.
-func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.Host) (out []string, others string) {
+func destinations(r store.Reader, i *model.Instance, b *model.Boot, source *model.Host) (out []string, others string) {
 	out = []string{}
 	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
-		if h.ID == was.ID {
+		if h.ID == source.ID {
 			continue
 		}
-		if why := unfit(i, b, was, h); why == "" {
+		if why := whyCannotMigrateTo(i, b, source, h); why == "" {
 			out = append(out, h.ID)
 		} else if others == "" {
 			others = fmt.Sprintf("; %s is not suitable because %s", h.ID, why)
@@ -182,19 +182,19 @@ func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.H
 
 // whyCannotMigrateTo returns the reason that a running guest cannot migrate from source to h, or "". The destination
 // must be able to create exactly the same virtual hardware.
-func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
+func whyCannotMigrateTo(i *model.Instance, b *model.Boot, source, h *model.Host) string {
 	machine := cmp.Or(b.MachineSeen, b.Machine)
 	switch {
 	case h == nil:
 		return "the host does not exist"
-	case h.Zone != was.Zone:
+	case h.Zone != source.Zone:
 		return "it is in a different zone"
-	case h.Arch != was.Arch:
-		return fmt.Sprintf("its architecture is %s, but the guest's is %s", h.Arch, was.Arch)
-	case h.Hypervisor != was.Hypervisor || h.Accel != was.Accel:
-		return fmt.Sprintf("it runs guests with %s/%s, but %s uses %s/%s", h.Hypervisor, h.Accel, was.ID, was.Hypervisor, was.Accel)
-	case h.Storage != was.Storage:
-		return fmt.Sprintf("its storage is %s, but that of %s is %s", cmp.Or(h.Storage, "local"), was.ID, cmp.Or(was.Storage, "local"))
+	case h.Arch != source.Arch:
+		return fmt.Sprintf("its architecture is %s, but the guest's is %s", h.Arch, source.Arch)
+	case h.Hypervisor != source.Hypervisor || h.Accel != source.Accel:
+		return fmt.Sprintf("it runs guests with %s/%s, but %s uses %s/%s", h.Hypervisor, h.Accel, source.ID, source.Hypervisor, source.Accel)
+	case h.Storage != source.Storage:
+		return fmt.Sprintf("its storage is %s, but that of %s is %s", cmp.Or(h.Storage, "local"), source.ID, cmp.Or(source.Storage, "local"))
 	case h.Migration == "":
 		return "it cannot connect to other hosts (see --underlay)"
 	case !h.Up:
@@ -212,14 +212,14 @@ func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 		return "it runs an older release, which cannot provide the guest's SCSI disks, watchdog or SMBIOS identity"
 	case b.Hardware.Peripherals.AmazonFirmware && !slices.Contains(h.Features, model.FeatureAmazonFirmware):
 		return "it runs an older release, which cannot show the guest Amazon's name in SMBIOS"
-	case unfitCPU(i, b, was, h) != "":
-		return unfitCPU(i, b, was, h)
+	case whyCPUIncompatible(i, b, source, h) != "":
+		return whyCPUIncompatible(i, b, source, h)
 	}
 	return ""
 }
 
 // CancelMigration requests the cancellation of a migration. If it is too late to cancel, the migration continues.
-func CancelMove(tx *store.Tx, b *model.Boot, why string) error {
+func CancelMigration(tx *store.Tx, b *model.Boot, why string) error {
 	if !b.Incoming() || b.Move.Cancel != "" {
 		return nil
 	}
@@ -230,36 +230,36 @@ func CancelMove(tx *store.Tx, b *model.Boot, why string) error {
 
 // MigrationCancelDue returns the reason that a migration must be cancelled now. If there is no reason, it returns ""
 // and the time at which to check again.
-func MoveDue(r store.Reader, b *model.Boot, now time.Time) (why string, due time.Time) {
+func MigrationCancelDue(r store.Reader, b *model.Boot, now time.Time) (why string, due time.Time) {
 	if !b.Incoming() || b.Move.Cancel != "" {
 		return "", time.Time{}
 	}
 	to := store.Hosts.Get(r, b.Host)
 	i := store.Instances.Get(r, b.Instance)
-	switch due = b.Created.Add(MoveLimit); {
+	switch due = b.Created.Add(MigrationLimit); {
 	case to == nil || !to.Up:
 		return fmt.Sprintf("host %s is down", b.Host), now
 	case i == nil || i.Effective() != model.WantRunning:
 		return "the instance is being stopped or terminated", now
 	case !now.Before(due):
-		return fmt.Sprintf("the migration took longer than %v", MoveLimit), now
+		return fmt.Sprintf("the migration took longer than %v", MigrationLimit), now
 	}
 	return "", due
 }
 
 // reportIncoming applies a host's report about the destination boot of a migration. If that boot ends before the source
 // host has given up the guest, the instance is unaffected.
-func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
+func reportIncoming(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase >= model.PhaseEnded {
 		why := st.Reason.Message
 		if why == "" {
 			why = "the destination host abandoned the migration"
 		}
-		return stays(tx, b, st.Phase, why)
+		return failMigration(tx, b, st.Phase, why)
 	}
 
 	st.Phase = min(st.Phase, model.PhasePreparing)
-	next, changed := merge(*b, st, tx.Now())
+	next, changed := mergeBootReport(*b, st, tx.Now())
 	if st.Ready && !b.Move.Ready {
 		next.Move.Ready, changed = true, true
 	}
@@ -271,31 +271,31 @@ func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
 }
 
 // failMigration ends a migration as failed. The guest stays on the source host.
-func stays(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
+func failMigration(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	next := *b
 	next.Phase, next.Cause, next.LastChange = phase, model.EndFailed, tx.Now()
 	next.Reason = model.ReasonFor("Server.MigrationFailed", clip(why))
 	if err := store.Boots.Put(tx, &next); err != nil {
 		return err
 	}
-	if err := errorsOf(releaseUsage(tx, b), dropBases(tx, b.Instance), bringVolumes(tx, b.Instance, b.Move.From)); err != nil {
+	if err := firstError(releaseUsage(tx, b), dropBases(tx, b.Instance), bringVolumes(tx, b.Instance, b.Move.From)); err != nil {
 		return err
 	}
-	return note(tx, model.BootID(b.Instance, b.Move.Epoch), fmt.Sprintf("stays (boot %d)", b.Epoch), why)
+	return addTimelineEvent(tx, model.BootID(b.Instance, b.Move.Epoch), fmt.Sprintf("stays (boot %d)", b.Epoch), why)
 }
 
 // reportMigrationAborted applies a source host's report that its guest will not migrate to the boot of the given epoch.
-func staysBySource(tx *store.Tx, source *model.Boot, epoch int64, why string) error {
+func reportMigrationAborted(tx *store.Tx, source *model.Boot, epoch int64, why string) error {
 	b := store.Boots.Get(tx, model.BootID(source.Instance, epoch))
 	if b == nil || !b.Incoming() || b.Move.Epoch != source.Epoch {
 		return nil
 	}
-	return stays(tx, b, model.PhaseEnded, why)
+	return failMigration(tx, b, model.PhaseEnded, why)
 }
 
 // completeMigration makes the destination boot of a completed migration the instance's current boot. If that boot no
 // longer exists, the guest is lost, and moved returns the reason.
-func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason, err error) {
+func completeMigration(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason, err error) {
 	b := IncomingMigration(tx, i.ID)
 	if b == nil || b.Move.Epoch != old.Epoch {
 		why := "the destination host released the guest after the migration"
@@ -327,21 +327,21 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 
 	inst := *i
 	inst.Epoch = b.Epoch
-	return nil, errorsOf(store.Instances.Put(tx, &inst), bringVolumes(tx, i.ID, b.Host))
+	return nil, firstError(store.Instances.Put(tx, &inst), bringVolumes(tx, i.ID, b.Host))
 }
 
 // abortMigration fails the migration of a boot that has ended before the migration was complete, because its guest
 // exited or its host was lost.
-func dropComing(tx *store.Tx, old *model.Boot, why string) error {
+func abortMigration(tx *store.Tx, old *model.Boot, why string) error {
 	b := IncomingMigration(tx, old.Instance)
 	if b == nil || b.Move.Epoch != old.Epoch {
 		return nil
 	}
-	return stays(tx, b, model.PhaseEnded, why)
+	return failMigration(tx, b, model.PhaseEnded, why)
 }
 
 // addTimelineEvent adds an event to a boot's timeline.
-func note(tx *store.Tx, id, name, detail string) error {
+func addTimelineEvent(tx *store.Tx, id, name, detail string) error {
 	b := store.Boots.Get(tx, id)
 	if b == nil || len(b.Steps) >= maxSteps {
 		return nil

@@ -12,11 +12,11 @@ import (
 // drained, until the source returned.
 func IsStranded(r store.Reader, b *model.Boot, now time.Time) bool {
 	source := store.Hosts.Get(r, b.Move.From)
-	return b.Incoming() && source != nil && !source.Up && now.Sub(b.Created) >= MoveLimit
+	return b.Incoming() && source != nil && !source.Up && now.Sub(b.Created) >= MigrationLimit
 }
 
 // EndStranded fails a migration for which IsStranded is true, and frees the destination's capacity. The disks stay on
 // the source. If the source had already handed over the guest, the instance stops when that host returns.
 func EndStranded(tx *store.Tx, b *model.Boot) error {
-	return stays(tx, b, model.PhaseEnded, "the source host went down during the migration")
+	return failMigration(tx, b, model.PhaseEnded, "the source host went down during the migration")
 }

@@ -100,7 +100,7 @@ func TestMigrate(t *testing.T) {
 func TestMigrationFails(t *testing.T) {
 	for name, fail := range map[string]func(w *world) error{
 		"the source says that it stays": func(w *world) error {
-			return w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, Stays: 2, Why: "no route"})
+			return w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, AbortedEpoch: 2, AbortReason: "no route"})
 		},
 		"the destination lets go": func(w *world) error {
 			return w.say("host-2", BootReport{Epoch: 2, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: model.Reason{Code: "x", Message: "no route"}})
@@ -124,7 +124,7 @@ func TestMigrationFails(t *testing.T) {
 				t.Errorf("the next migration is to boot %d", again.Epoch)
 			}
 			// A late report about the first attempt does not affect the second.
-			w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, Stays: 2}))
+			w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, AbortedEpoch: 2}))
 			if err := w.say("host-2", BootReport{Epoch: 2, Phase: model.PhaseReleased}); err != nil && !errors.Is(err, ErrStale) {
 				t.Error(err)
 			}
@@ -140,7 +140,7 @@ func TestAFailedMigrationIsReleasedWithALaterOne(t *testing.T) {
 	for _, epoch := range []int64{2, 3} {
 		_, err := w.migrate("host-2")
 		w.must(err)
-		w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, Stays: epoch, Why: "no route"}))
+		w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, AbortedEpoch: epoch, AbortReason: "no route"}))
 	}
 	w.must(w.say("host-2", BootReport{Epoch: 3, Phase: model.PhaseReleased}))
 	if b := store.Boots.Get(w.view(), model.BootID("i", 2)); (b != nil && b.Phase != model.PhaseReleased) || w.held("host-2") != 0 {
@@ -204,18 +204,18 @@ func TestCancelMove(t *testing.T) {
 	_, err := w.migrate("host-2")
 	w.must(err)
 	b := IncomingMigration(w.view(), "i")
-	if why, due := MoveDue(w.view(), b, b.Created); why != "" || !due.Equal(b.Created.Add(MoveLimit)) {
+	if why, due := MigrationCancelDue(w.view(), b, b.Created); why != "" || !due.Equal(b.Created.Add(MigrationLimit)) {
 		t.Errorf("cancelled at once: %q, or at %v", why, due)
 	}
-	if why, _ := MoveDue(w.view(), b, b.Created.Add(MoveLimit)); why == "" {
+	if why, _ := MigrationCancelDue(w.view(), b, b.Created.Add(MigrationLimit)); why == "" {
 		t.Error("it may take for ever")
 	}
 	w.hostUp("host-2", false)
-	why, _ := MoveDue(w.view(), b, b.Created)
+	why, _ := MigrationCancelDue(w.view(), b, b.Created)
 	if !strings.Contains(why, "host-2 is down") {
 		t.Fatalf("with its destination down: %q", why)
 	}
-	w.update(func(tx *store.Tx) error { return CancelMove(tx, store.Boots.Get(tx, b.ID), why) })
+	w.update(func(tx *store.Tx) error { return CancelMigration(tx, store.Boots.Get(tx, b.ID), why) })
 	if b = IncomingMigration(w.view(), "i"); b == nil || b.Move.Cancel == "" {
 		t.Fatal("it was decided without the source")
 	}

@@ -51,7 +51,7 @@ var (
 func NodeOf(r store.Reader, eni string) *model.NetworkNode {
 	for _, index := range nodesByInterface {
 		for n := range index.All(r, eni) {
-			if natWorks(n) && n.Host != "" {
+			if isNodeActive(n) && n.Host != "" {
 				return n
 			}
 		}
@@ -60,12 +60,12 @@ func NodeOf(r store.Reader, eni string) *model.NetworkNode {
 }
 
 // NodeVisibleFor is how long a deleted or failed network node stays visible.
-const NATShown = time.Hour
+const NodeVisibleFor = time.Hour
 
 // networkNodeHost returns the host that should run a network node, or "" if no host can. Most kinds have their own
 // rule. A NAT gateway or an Instance Connect Endpoint keeps its host while that host is usable, and otherwise gets the
 // zone's host with the fewest NAT gateways. Nodes reserve no capacity.
-func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
+func networkNodeHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	if n.FileSystem != "" {
 		return mountTargetHost(r, n)
 	}
@@ -73,7 +73,7 @@ func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 		return vpnHost(r, n)
 	}
 	if n.Balancer != "" {
-		return nodeHost(r, n, nil, now)
+		return balancerNodeHost(r, n, nil, now)
 	}
 	if n.Endpoint != "" {
 		return endpointHost(r, n)
@@ -120,19 +120,19 @@ func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 }
 
 // isNodeActive reports whether a node is pending or available, and so should run on a host.
-func natWorks(n *model.NetworkNode) bool {
+func isNodeActive(n *model.NetworkNode) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable
 }
 
 // NetworkNodeDue returns the time at which ReconcileNetworkNode next has work to do if the state does not change. The
 // time may be in the past. Zero means never.
-func NATDue(r store.Reader, id string, now time.Time) time.Time {
+func NetworkNodeDue(r store.Reader, id string, now time.Time) time.Time {
 	n := NodeTable(id).Get(r, id)
 	switch {
 	case n == nil:
 		return time.Time{}
-	case natWorks(n):
-		if natHost(r, n, now) != n.Host {
+	case isNodeActive(n):
+		if networkNodeHost(r, n, now) != n.Host {
 			return now
 		}
 		return time.Time{}
@@ -142,30 +142,30 @@ func NATDue(r store.Reader, id string, now time.Time) time.Time {
 		}
 		return time.Time{}
 	}
-	return n.Deleted.Add(NATShown)
+	return n.Deleted.Add(NodeVisibleFor)
 }
 
 // ReconcileNetworkNode assigns a host to a node that has no host, or whose host can no longer run it. It completes the
 // deletion of a node whose host was removed, and deletes the row of a deleted or failed node after NodeVisibleFor.
-func ReconcileNAT(tx *store.Tx, id string) error {
+func ReconcileNetworkNode(tx *store.Tx, id string) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {
 	case n == nil:
 		return nil
 	case n.State == model.NATDeleting:
 		if store.Hosts.Get(tx, n.Host) == nil {
-			return natGone(tx, n)
+			return finishNodeDeletion(tx, n)
 		}
 		return nil
-	case !natWorks(n):
-		if tx.Now().Before(n.Deleted.Add(NATShown)) {
+	case !isNodeActive(n):
+		if tx.Now().Before(n.Deleted.Add(NodeVisibleFor)) {
 			return nil
 		}
 		return NodeTable(id).Delete(tx, id)
 	}
 
 	next := *n
-	if next.Host = natHost(tx, n, tx.Now()); next.Host == n.Host {
+	if next.Host = networkNodeHost(tx, n, tx.Now()); next.Host == n.Host {
 		return nil
 	}
 	return NodeTable(next.ID).Put(tx, &next)
@@ -173,7 +173,7 @@ func ReconcileNAT(tx *store.Tx, id string) error {
 
 // ReportNetworkNode applies a host's report that it runs a node or, if gone is set, has removed the node. It returns
 // errors that wrap ErrStale, and store errors.
-func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
+func ReportNetworkNode(tx *store.Tx, host, id string, gone bool) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {
 	case n == nil:
@@ -181,7 +181,7 @@ func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
 	case n.Host != host:
 		return fmt.Errorf("NAT gateway %s: %w; it belongs to %q", id, ErrWrongHost, n.Host)
 	case gone && n.State == model.NATDeleting:
-		return natGone(tx, n)
+		return finishNodeDeletion(tx, n)
 	case !gone && n.State == model.NATPending:
 		next := *n
 		next.State = model.NATAvailable
@@ -192,13 +192,13 @@ func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
 
 // DeleteNetworkNode starts the deletion of a node. Routes to a NAT gateway become blackholes immediately. The node
 // keeps its addresses until its host has removed it.
-func EndNAT(tx *store.Tx, id string) error {
+func DeleteNetworkNode(tx *store.Tx, id string) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {
 	case n == nil || n.State == model.NATDeleted || n.State == model.NATDeleting:
 		return nil
 	case n.Host == "":
-		return natGone(tx, n)
+		return finishNodeDeletion(tx, n)
 	}
 	next := *n
 	next.State = model.NATDeleting
@@ -207,14 +207,14 @@ func EndNAT(tx *store.Tx, id string) error {
 
 // finishNodeDeletion deletes a node's interface and disassociates its Elastic IP. The rows of endpoint nodes and mount
 // targets are deleted at once. Other nodes stay visible as deleted for NodeVisibleFor.
-func natGone(tx *store.Tx, n *model.NetworkNode) error {
+func finishNodeDeletion(tx *store.Tx, n *model.NetworkNode) error {
 	if n.Endpoint != "" {
 		return removeEndpointNode(tx, n)
 	}
 	if n.FileSystem != "" {
-		return errorsOf(store.Interfaces.Delete(tx, n.Interface), store.MountTargets.Delete(tx, n.ID))
+		return firstError(store.Interfaces.Delete(tx, n.Interface), store.MountTargets.Delete(tx, n.ID))
 	}
 	next := *n
 	next.State, next.Host, next.Deleted = model.NATDeleted, "", tx.Now()
-	return errorsOf(LooseElasticIPs(tx, n.Interface, nil), store.Interfaces.Delete(tx, n.Interface), NodeTable(next.ID).Put(tx, &next))
+	return firstError(ClearElasticIPAssociations(tx, n.Interface, nil), store.Interfaces.Delete(tx, n.Interface), NodeTable(next.ID).Put(tx, &next))
 }

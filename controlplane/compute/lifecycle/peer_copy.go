@@ -42,7 +42,7 @@ func promoteCopies(tx *store.Tx, lost, besides string) error {
 	}
 
 	for line, to := range successors {
-		keeper := ptr.Val(KeeperOf(tx, to, besides)).ID
+		keeper := ptr.Val(HostWithRepository(tx, to, besides)).ID
 		for _, s := range slices.Collect(store.SnapshotsByLine.All(tx, line)) {
 			if s.Repository != lost {
 				continue
@@ -63,7 +63,7 @@ func promoted(s model.Snapshot, to, keeper string) *model.Snapshot {
 		s.State, s.Message = model.SnapshotError, "the host was lost before the snapshot was complete"
 	case !copied:
 		s.Damage = model.DamageNotCopied
-	case strings.HasPrefix(s.Damage, leftBehind):
+	case strings.HasPrefix(s.Damage, unreachablePrefix):
 		s.Damage = ""
 	}
 

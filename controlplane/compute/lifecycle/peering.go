@@ -10,9 +10,9 @@ import (
 // How long a peering request waits for acceptance, and how long an ended peering connection stays visible (Amazon VPC
 // peering guide, "VPC peering connection lifecycle").
 const (
-	PeeringWaits      = 7 * 24 * time.Hour
-	PeeringShown      = 2 * time.Hour      // deleted or failed
-	PeeringShownLater = 2 * 24 * time.Hour // rejected or expired
+	PeeringRequestTimeout     = 7 * 24 * time.Hour
+	DeletedPeeringVisibleFor  = 2 * time.Hour      // deleted or failed
+	RejectedPeeringVisibleFor = 2 * 24 * time.Hour // rejected or expired
 )
 
 // PeeringDue returns the time at which ReconcilePeering next has work to do if the state does not change. The time may
@@ -26,9 +26,9 @@ func PeeringDue(r store.Reader, id string) time.Time {
 	case model.PeeringPending:
 		return p.Expires
 	case model.PeeringDeleted, model.PeeringFailed:
-		return p.Changed.Add(PeeringShown)
+		return p.Changed.Add(DeletedPeeringVisibleFor)
 	case model.PeeringRejected, model.PeeringExpired:
-		return p.Changed.Add(PeeringShownLater)
+		return p.Changed.Add(RejectedPeeringVisibleFor)
 	}
 	return time.Time{}
 }

@@ -31,7 +31,7 @@ func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) 
 // BootedPeripherals returns the peripherals of an instance's running or hibernated guest. booted is false if it has
 // neither.
 func BootedPeripherals(r store.Reader, i *model.Instance) (p model.Peripherals, booted bool) {
-	if inGuest(r, i.ID) {
+	if hasLiveBoot(r, i.ID) {
 		return Boot(r, i).Hardware.Peripherals, true
 	}
 	return i.Saved.Hardware.Peripherals, i.HasSavedGuest()
@@ -49,7 +49,7 @@ func ImageAwaiting(r store.Reader, s *model.Snapshot) *model.Image {
 
 // storeUEFIVariables stores a guest's UEFI variables, such as its boot entries and Secure Boot keys, in the pending
 // image whose root snapshot is s. data has the variables from the time of the snapshot.
-func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
+func storeUEFIVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 	if len(data) == 0 {
 		return nil
 	}
@@ -67,7 +67,7 @@ func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 //
 // If the image has a root disk, an ISO stays a disk unless it was imported with the format ISO. The guest may have no
 // driver for a CD drive, and cloud-init can also read its configuration ISO from a disk.
-func describeISOs(r store.Reader, i *model.Image) {
+func convertISOsToCDs(r store.Reader, i *model.Image) {
 	free := slices.DeleteFunc(slices.Clone(model.CDDevices), func(device string) bool {
 		return slices.ContainsFunc(i.Devices, func(d model.ImageDevice) bool { return d.Device == device })
 	})

@@ -22,21 +22,21 @@ type PoolMoveReport struct {
 }
 
 // schedulerVolume describes a volume to the scheduler.
-func toPlace(v *model.Volume) scheduler.Volume {
+func schedulerVolume(v *model.Volume) scheduler.Volume {
 	return scheduler.Volume{Type: v.Type, Pool: v.PreferredPool(), MiB: v.SizeGiB << 10}
 }
 
 // volumesToPlace returns the volumes that an instance brings to a new host.
 func volumesToPlace(r store.Reader, instance string) (all []scheduler.Volume) {
 	for v := range store.VolumesByInstance.All(r, instance) {
-		all = append(all, toPlace(v))
+		all = append(all, schedulerVolume(v))
 	}
 	return all
 }
 
 // poolFreeMiB returns the free space of the pool that a volume would get on a host. It is -1 if all such pools are
 // offline.
-func freeFor(h *model.Host, v *model.Volume) int {
+func poolFreeMiB(h *model.Host, v *model.Volume) int {
 	pools, mib := h.AllPools(), -1
 	for _, n := range model.PoolsFor(pools, v.Type, v.PreferredPool()) {
 		if pools[n].Problem == "" {
@@ -75,7 +75,7 @@ func poolOf(v *model.Volume) string { return cmp.Or(v.Pool, model.DefaultPool) }
 // beginPoolMove sets a volume's PoolMove, which tells its host to move the file. If preferred is empty, the volume's
 // type selects the pool.
 func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred string, policy scheduler.Policy) error {
-	if err := Usable(v); err != nil {
+	if err := CheckVolumeUsable(v); err != nil {
 		return err
 	}
 
@@ -98,7 +98,7 @@ func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred strin
 
 // movePoolIfNeeded starts to move a modified volume if its new type or its pool tag requires another pool. Other
 // modifications do not undo a move that the operator has made.
-func moveForChange(tx *store.Tx, v, next *model.Volume, policy scheduler.Policy) error {
+func movePoolIfNeeded(tx *store.Tx, v, next *model.Volume, policy scheduler.Policy) error {
 	next.PoolMove.OfChange = false
 	h := store.Hosts.Get(tx, v.Host)
 	if h == nil || len(h.Pools) == 0 || !copies.Written(tx, v) {

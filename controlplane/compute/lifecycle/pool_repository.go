@@ -64,7 +64,7 @@ func forgetLostReplicas(tx *store.Tx) error {
 	exists := copies.Repositories(tx, "")
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		lost := s.Replica != "" && s.State == model.SnapshotDeleted && !exists[s.Repository]
-		if !lost || store.Hosts.Get(tx, s.Host) != nil || Followed(tx, s) {
+		if !lost || store.Hosts.Get(tx, s.Host) != nil || HasDependents(tx, s) {
 			continue
 		}
 		if err := store.Snapshots.Delete(tx, s.ID); err != nil {

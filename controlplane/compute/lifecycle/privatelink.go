@@ -20,7 +20,7 @@ func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
 	}
 
 	var best *model.NetworkNode
-	for _, node := range Nodes(r, n.ServiceBalancer) {
+	for _, node := range BalancerNodes(r, n.ServiceBalancer) {
 		if in := store.Subnets.Get(r, node.Subnet); best == nil || (in != nil && in.Zone == subnet.Zone) {
 			best = node
 		}

@@ -21,12 +21,12 @@ func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 		return false
 	}
 	h := store.Hosts.Get(r, b.Host)
-	return h != nil && (h.Storage != "" || failsOverByItself(r, i, h))
+	return h != nil && (h.Storage != "" || failsOverAutomatically(r, i, h))
 }
 
 // NeedsRecovery reports whether an instance is waiting for Recover. Either the host's guardian has ended the guest, or
 // the guardian must have ended it because fenced returns true for the host.
-func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool {
+func NeedsRecovery(r store.Reader, i *model.Instance, fenced func(host string) bool) bool {
 	b := Boot(r, i)
 	if b == nil || i.Effective() != model.WantRunning {
 		return false
@@ -48,7 +48,7 @@ func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool
 // is true.
 func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host string) bool) error {
 	i := store.Instances.Get(tx, id)
-	if i == nil || !Lost(tx, i, fenced) {
+	if i == nil || !NeedsRecovery(tx, i, fenced) {
 		return nil // the host came back, or the instance has changed since
 	}
 
@@ -58,7 +58,7 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 		return nil
 	}
 
-	request := shelter(tx, i, old, was)
+	request := sharedStorageRequest(tx, i, old, was)
 	if was.Storage == "" && !was.Up {
 		return failOverLost(tx, i, was, policy)
 	} else if was.Storage == "" { // the host is back, and its disks have the newest data
@@ -90,7 +90,7 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
 	b.Restart = model.Restart{Why: "its host " + old.Host + " was lost", ByHost: true, After: tx.Now()}
-	if err := start(tx, &next, b); err != nil {
+	if err := createBoot(tx, &next, b); err != nil {
 		return err
 	}
 	_, err := Settle(tx, id)
@@ -111,7 +111,7 @@ func endFenced(tx *store.Tx, id, why string) error {
 	if err := store.Boots.Put(tx, &end); err != nil {
 		return err
 	}
-	return errorsOf(releaseCapacity(tx, i, old), guestGone(tx, id, true), dropComing(tx, old, "host "+old.Host+" was lost"))
+	return firstError(releaseCapacity(tx, i, old), finishPendingAttachments(tx, id, true), abortMigration(tx, old, "host "+old.Host+" was lost"))
 }
 
 // HostWithRoom returns the ID of a host among hosts that has capacity for an instance and for new copies of its
@@ -134,11 +134,11 @@ func HostWithRoom(r store.Reader, i *model.Instance, hosts []*model.Host, policy
 
 // sharedStorageRequest returns a scheduler request for an instance's next boot, restricted to the hosts that share the
 // storage of source.
-func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) scheduler.Request {
+func sharedStorageRequest(tx *store.Tx, i *model.Instance, old *model.Boot, source *model.Host) scheduler.Request {
 	r := requestOf(tx, i, old)
 	r.Hosts = []string{}
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
-		if h.Storage != "" && h.Storage == was.Storage {
+		if h.Storage != "" && h.Storage == source.Storage {
 			r.Hosts = append(r.Hosts, h.ID)
 		}
 	}
@@ -148,11 +148,11 @@ func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) 
 // requestOf returns a scheduler request for a new boot with the same requirements as an instance's current boot.
 func requestOf(tx store.Reader, i *model.Instance, old *model.Boot) scheduler.Request {
 	r := scheduler.Request{Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: old.VCPUs, MemoryMiB: old.MemoryMiB, Min: 1, Max: 1, Firmware: i.Firmware, Features: i.Needs(), Disks: len(DataVolumes(tx, i))}
-	r.Processor, r.CPULevel = ProcessorToWake(tx, i), Requirements(i).CPULevel
+	r.Processor, r.CPULevel = ProcessorToResume(tx, i), Requirements(i).CPULevel
 	RequireLANs(tx, i, &r)
 	RequireIPv6(tx, i, &r)
 	RequireMirroring(tx, i, &r)
-	RequireZones(tx, i.VPCID, &r)
+	RequireHostedZones(tx, i.VPCID, &r)
 	r.Devices = i.Devices
 	r.Cores = CoresOf(i)
 
@@ -160,7 +160,7 @@ func requestOf(tx store.Reader, i *model.Instance, old *model.Boot) scheduler.Re
 	case "dedicated":
 		r.Tenancy = scheduler.Dedicated
 	case "host":
-		r.Tenancy = scheduler.OnHost
+		r.Tenancy = scheduler.OnDedicatedHost
 	}
 
 	if g := store.PlacementGroups.Get(tx, old.Group); g != nil {

@@ -30,7 +30,7 @@ func retention(r store.Reader, of model.Owned, resourceType string, tags model.T
 
 // newBinEntry returns the Recycle Bin retention period for a resource that is deleted now. It is zero if no retention
 // rule applies.
-func bin(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) model.Bin {
+func newBinEntry(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) model.Bin {
 	if days := retention(tx, of, resourceType, tags); days > 0 {
 		return model.Bin{Entered: tx.Now(), Leaves: tx.Now().AddDate(0, 0, days)}
 	}
@@ -41,7 +41,7 @@ func bin(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) mod
 // applies.
 func DiscardSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	next := *s
-	if next.Bin = bin(tx, s.Owned, model.RetainSnapshots, s.Tags); s.State != model.SnapshotCompleted || !next.Bin.Holds() {
+	if next.Bin = newBinEntry(tx, s.Owned, model.RetainSnapshots, s.Tags); s.State != model.SnapshotCompleted || !next.Bin.Holds() {
 		return DeleteSnapshot(tx, s)
 	}
 	next.Users, next.Public, next.FastRestores = nil, false, nil
@@ -51,13 +51,13 @@ func DiscardSnapshot(tx *store.Tx, s *model.Snapshot) error {
 // discardVolume deletes a volume at its user's request, or together with its instance. The volume goes to the recycle
 // bin if a retention rule applies.
 func discardVolume(tx *store.Tx, v *model.Volume) error {
-	kept := bin(tx, v.Owned, model.RetainVolumes, v.Tags)
+	kept := newBinEntry(tx, v.Owned, model.RetainVolumes, v.Tags)
 	if !kept.Holds() || (v.State != model.VolumeAvailable && v.State != model.VolumeInUse) {
 		return deleteVolume(tx, v)
 	}
 	next := *v
 	if v.Instance != "" {
-		next = *freeVolume(tx, v)
+		next = *detachedCopy(tx, v)
 	}
 	next.Bin = kept
 	return store.Volumes.Put(tx, &next)
@@ -69,9 +69,9 @@ func DeregisterImage(tx *store.Tx, i *model.Image) error {
 	next := *i
 	next.State, next.Deregistered = ImageDeregistered, tx.Now()
 	if i.State == ImageAvailable {
-		next.Bin = bin(tx, i.Owned, model.RetainImages, i.Tags)
+		next.Bin = newBinEntry(tx, i.Owned, model.RetainImages, i.Tags)
 	}
-	return errorsOf(store.Images.Put(tx, &next), endFastLaunches(tx, i))
+	return firstError(store.Images.Put(tx, &next), endFastLaunches(tx, i))
 }
 
 // Binned yields the IDs of the snapshots, volumes and images in the recycle bin.
@@ -96,7 +96,7 @@ func Binned(r store.Reader) iter.Seq[string] {
 }
 
 // BinExpiry returns the time at which a resource's retention period ends, or zero if it is not in the recycle bin.
-func LeavesBin(r store.Reader, id string) time.Time {
+func BinExpiry(r store.Reader, id string) time.Time {
 	if s := store.Snapshots.Get(r, id); s != nil {
 		return s.Bin.Leaves
 	}
@@ -111,7 +111,7 @@ func LeavesBin(r store.Reader, id string) time.Time {
 
 // EmptyBin permanently deletes a resource in the recycle bin if its retention period has ended.
 func EmptyBin(tx *store.Tx, id string, now time.Time) error {
-	if leaves := LeavesBin(tx, id); leaves.IsZero() || now.Before(leaves) {
+	if leaves := BinExpiry(tx, id); leaves.IsZero() || now.Before(leaves) {
 		return nil
 	}
 	if s := store.Snapshots.Get(tx, id); s != nil {

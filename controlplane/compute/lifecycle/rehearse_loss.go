@@ -50,7 +50,7 @@ func RehearseLoss(tx *store.Tx, m copies.Machine, hasLeader bool, policy schedul
 		return loss, nil
 	}
 
-	request := FailoverRequest{Ended: func(bool) bool { return true }, Policy: policy}
+	request := FailoverRequest{HasStopped: func(bool) bool { return true }, Policy: policy}
 	first, err := FailOverHost(tx, h.ID, request)
 	if err != nil {
 		return loss, err
@@ -159,7 +159,7 @@ func whyNotRecovered(tx *store.Tx, i *model.Instance, b *model.Boot, dead *model
 	case !b.Guarded:
 		return "its host's guardian does not fence it"
 	}
-	_, why := scheduler.Place(View(tx, i.Region, policy), shelter(tx, i, b, dead))
+	_, why := scheduler.Place(View(tx, i.Region, policy), sharedStorageRequest(tx, i, b, dead))
 	return fmt.Sprintf("no other host has room: %s", why)
 }
 
@@ -173,12 +173,12 @@ func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 		}
 		instances, fileSystems := ResidentsOf(r, h.ID)
 		for _, i := range instances {
-			if b := Boot(r, i); b != nil && b.Host == h.ID && mayBeMarked(b.Guarded, b.Guard) && b.Phase < model.PhaseEnded {
+			if b := Boot(r, i); b != nil && b.Host == h.ID && mayBeGuarded(b.Guarded, b.Guard) && b.Phase < model.PhaseEnded {
 				items = append(items, copies.InstanceItem(i))
 			}
 		}
 		for _, f := range fileSystems {
-			if f.Server.Host == h.ID && mayBeMarked(f.Server.Guarded, f.Guard) {
+			if f.Server.Host == h.ID && mayBeGuarded(f.Server.Guarded, f.Guard) {
 				items = append(items, copies.ItemOf(store.Volumes.Get(r, f.Volume)))
 			}
 		}
@@ -188,4 +188,4 @@ func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 
 // mayBeGuarded reports whether a guardian may kill a guest. A guest that was released from the guardian stays at risk
 // until its host has confirmed the release.
-func mayBeMarked(guarded bool, g model.Guard) bool { return guarded || (g.Released && !g.Confirmed) }
+func mayBeGuarded(guarded bool, g model.Guard) bool { return guarded || (g.Released && !g.Confirmed) }

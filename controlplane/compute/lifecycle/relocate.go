@@ -44,7 +44,7 @@ func MoveStopped(tx *store.Tx, i *model.Instance, to string, policy scheduler.Po
 // MoveVolume begins to copy a volume that no guest uses to a host, and returns that host. If to is empty, it chooses
 // the host of the instance's root volume, or else the host with the most free space.
 func MoveVolume(tx *store.Tx, v *model.Volume, to string) (string, error) {
-	if v.Instance != "" && inGuest(tx, v.Instance) {
+	if v.Instance != "" && hasLiveBoot(tx, v.Instance) {
 		return "", apierr.New("IncorrectState", "volume %s is in use by %s; migrate the instance instead", v.ID, v.Instance)
 	}
 	hosts, err := destinationsFor(tx, []*model.Volume{v}, to, func(h *model.Host) bool { return to != "" || h.ID != v.Host })
@@ -70,7 +70,7 @@ func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits
 		return nil, apierr.New("IncorrectState", "it has no volumes")
 	}
 	for _, v := range volumes {
-		if err := Usable(v); err != nil {
+		if err := CheckVolumeUsable(v); err != nil {
 			return nil, err
 		}
 		if v.From != "" {
@@ -81,7 +81,9 @@ func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits
 	var hosts []*model.Host
 	for h := range store.HostsByZone.All(r, store.Key(volumes[0].Region, volumes[0].Zone)) {
 		ready := h.Up && !h.Cordoned && h.Unready == "" && (only == "" || h.ID == only)
-		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool { return !CanBring(r, v, h.ID) || freeFor(h, v) < 0 || !canHold(r, h, v) }) {
+		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool {
+			return !CanBring(r, v, h.ID) || poolFreeMiB(h, v) < 0 || !canHoldFileSystem(r, h, v)
+		}) {
 			hosts = append(hosts, h)
 		}
 	}
@@ -95,7 +97,7 @@ func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits
 	}
 
 	largest := slices.MaxFunc(volumes, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
-	slices.SortFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(freeFor(b, largest), freeFor(a, largest)) })
+	slices.SortFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(poolFreeMiB(b, largest), poolFreeMiB(a, largest)) })
 	ids := make([]string, len(hosts))
 	for n, h := range hosts {
 		ids[n] = h.ID

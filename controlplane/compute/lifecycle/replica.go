@@ -131,7 +131,7 @@ func ReplicatedVolumes(r store.Reader, instance string) []*model.Volume {
 }
 
 // RootVolumeHost returns the host that has an instance's root volume, or nil.
-func HomeOf(r store.Reader, i *model.Instance) *model.Host {
+func RootVolumeHost(r store.Reader, i *model.Instance) *model.Host {
 	if root := store.Volumes.Get(r, i.RootVolume); root != nil {
 		return store.Hosts.Get(r, root.Holder())
 	}
@@ -140,7 +140,7 @@ func HomeOf(r store.Reader, i *model.Instance) *model.Host {
 
 // HostWithRepository returns a host other than besides that has a snapshot repository, even if the repository is not
 // mounted now, or nil. It prefers a host that is up.
-func KeeperOf(r store.Reader, repository, besides string) (found *model.Host) {
+func HostWithRepository(r store.Reader, repository, besides string) (found *model.Host) {
 	for h := range store.Hosts.List(r) {
 		if h.ID != besides && slices.Contains(h.Repositories(), repository) && (found == nil || !found.Up) {
 			found = h

@@ -48,7 +48,7 @@ func holdDisks(tx *store.Tx, id, from, to string, volumes []*model.Volume) error
 
 	for _, v := range volumes {
 		repository := repositoryForHeld(source, x, v)
-		if v.Holder() != from || v.Arriving || Usable(v) != nil || repository == "" {
+		if v.Holder() != from || v.Arriving || CheckVolumeUsable(v) != nil || repository == "" {
 			continue
 		}
 
@@ -87,7 +87,7 @@ func needsHeldDisks(r store.Reader, x Replicated, host string) bool {
 func heldTime(tx *store.Tx, x Replicated) time.Time {
 	at := tx.Now()
 	for _, v := range x.Volumes {
-		if (v.Arriving || !written(v)) && !v.Attached.After(at) {
+		if (v.Arriving || !mayHaveData(v)) && !v.Attached.After(at) {
 			at = v.Attached.Add(-time.Nanosecond)
 		}
 	}

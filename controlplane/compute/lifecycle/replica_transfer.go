@@ -44,14 +44,14 @@ func nextTransfer(tx *store.Tx, x Replicated) (t model.ReplicaTransfer) {
 	t.BandwidthKiB = ReplicationSettings(tx).BandwidthKiB
 
 	if all := Replicas(tx, x.ID); len(all) > 0 && all[0].Has(model.SnapshotError) {
-		t.Furthest, t.Stalls = max(all[0][0].Transfer.Furthest, all[0].Percent()), all[0].Stalls()
+		t.Furthest, t.Stalls = max(all[0][0].Transfer.Furthest, all[0].Percent()), all[0].StalledAttempts()
 	}
 	return t
 }
 
 // StalledAttempts returns how many consecutive attempts, up to this replica, have failed without getting further than
 // an earlier attempt.
-func (r Replica) Stalls() int {
+func (r Replica) StalledAttempts() int {
 	before := r[0].Transfer
 	switch {
 	case r.Has(model.SnapshotPending):

@@ -30,7 +30,7 @@ func ReplicatedOf(r store.Reader, id string) Replicated {
 	if i := store.Instances.Get(r, id); i != nil {
 		return Replicated{
 			ID: id, Instance: i, Account: i.Account, Name: i.Tags["Name"], Every: ReplicaInterval(r, i), Late: i.ReplicaLate,
-			Region: i.Region, Plan: i.ReplicaPlan, Home: HomeOf(r, i), Volumes: ReplicatedVolumes(r, id),
+			Region: i.Region, Plan: i.ReplicaPlan, Home: RootVolumeHost(r, i), Volumes: ReplicatedVolumes(r, id),
 		}
 	}
 	f := store.FileSystems.Get(r, id)
@@ -77,7 +77,7 @@ func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
 	survives := copies.Repositories(r, host)
 	for _, replica := range all {
 		lacks := slices.ContainsFunc(x.Volumes, func(v *model.Volume) bool { return replica.Of(v) == nil })
-		unkept := slices.ContainsFunc(replica, func(s *model.Snapshot) bool { return KeeperOf(r, s.Repository, host) == nil })
+		unkept := slices.ContainsFunc(replica, func(s *model.Snapshot) bool { return HostWithRepository(r, s.Repository, host) == nil })
 		if !lacks && !unkept && replica.Protects() && replica.IsIn(survives) {
 			return replica
 		}

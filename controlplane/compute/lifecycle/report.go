@@ -29,19 +29,19 @@ var (
 // BootReport is a host's report about a boot, which is one run of an instance's guest. It is a complete status and not
 // a delta, so repeating it changes nothing.
 type BootReport struct {
-	Instance   string
-	Epoch      int64 // the boot's sequence number within its instance
-	Phase      model.Phase
-	Cause      model.EndCause // why it ended, from PhaseEnded on
-	Reason     model.Reason   // what went wrong, if anything
-	Impaired   string         // why the running guest is impaired, if it is
-	Guarded    bool           // a watchdog on the host kills the guest if the host loses contact: see guard.go
-	GuardRound int64          // the Guard.Round that the host has applied
-	Ready      bool           // the destination of a migration is ready to receive the guest
-	Machine    string         // the guest's QEMU machine type, if known
-	Stays      int64          // the epoch of the destination boot of a migration that the source has aborted
-	Why        string         // why that migration was aborted
-	Steps      []model.BootEvent
+	Instance     string
+	Epoch        int64 // the boot's sequence number within its instance
+	Phase        model.Phase
+	Cause        model.EndCause // why it ended, from PhaseEnded on
+	Reason       model.Reason   // what went wrong, if anything
+	Impaired     string         // why the running guest is impaired, if it is
+	Guarded      bool           // a watchdog on the host kills the guest if the host loses contact: see guard.go
+	GuardRound   int64          // the Guard.Round that the host has applied
+	Ready        bool           // the destination of a migration is ready to receive the guest
+	Machine      string         // the guest's QEMU machine type, if known
+	AbortedEpoch int64          // the epoch of the destination boot of a migration that the source has aborted
+	AbortReason  string         // why that migration was aborted
+	Steps        []model.BootEvent
 	// DiskDeleted means that the boot ended on request, and that the host has also deleted its root volume.
 	DiskDeleted bool
 	// Ran is how long the guest of an ended boot ran, by the host's monotonic clock. Zero means unknown.
@@ -68,7 +68,7 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 		return err
 	}
 	// Free devices last, because a restart keeps them.
-	return errorsOf(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st))
+	return firstError(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st))
 }
 
 // releaseFailedMoves releases the destination boots of earlier migrations to a host that has released a later boot. The
@@ -98,17 +98,17 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	case b.Host != host:
 		return fmt.Errorf("boot %s: %w; it belongs to %s", b.ID, ErrWrongHost, b.Host)
 	case b.Incoming():
-		return reportComing(tx, b, st)
+		return reportIncoming(tx, b, st)
 	case b.Epoch != i.Epoch && b.Migrating(): // the destination boot of a failed migration
-		return endOld(tx, b, st)
+		return endOldBoot(tx, b, st)
 	case b.Epoch < i.Epoch && st.Phase < model.PhaseEnded:
 		return fmt.Errorf("boot %s: %w; the current epoch is %d", b.ID, ErrOldEpoch, i.Epoch)
 	case b.Epoch < i.Epoch:
-		return endOld(tx, b, st)
+		return endOldBoot(tx, b, st)
 	}
 
-	if st.Stays != 0 {
-		if err := staysBySource(tx, b, st.Stays, st.Why); err != nil {
+	if st.AbortedEpoch != 0 {
+		if err := reportMigrationAborted(tx, b, st.AbortedEpoch, st.AbortReason); err != nil {
 			return err
 		}
 		b = store.Boots.Get(tx, b.ID)
@@ -124,7 +124,7 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		return err
 	}
 
-	next, changed := merge(*b, st, tx.Now())
+	next, changed := mergeBootReport(*b, st, tx.Now())
 	if probed := reportProbe(tx, &next, st); !changed && !probed {
 		return nil
 	}
@@ -135,7 +135,7 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		next.LastChange = tx.Now()
 	}
 	if ended && next.Cause == model.EndNone {
-		next.Cause = causeUnsaid(i, b)
+		next.Cause = inferEndCause(i, b)
 	}
 	if ended && next.Cause == model.EndFailed && b.Phase >= model.PhaseRunning {
 		// The host has lost its record of a guest that was running, and reports a failed start. Count this as a crash,
@@ -145,19 +145,19 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	// The guest ended on request, but the cluster state contains no such request. The state was restored from an older
 	// backup.
 	if ended && next.Cause == model.EndAsked && i.Effective() == model.WantRunning && ReplacingRoot(tx, i.ID) == nil {
-		if i, err = endedBefore(tx, i, st.DiskDeleted); err != nil {
+		if i, err = recordEndAfterBackup(tx, i, st.DiskDeleted); err != nil {
 			return err
 		}
 	}
 
-	i, err = followMemory(tx, i, &next)
+	i, err = updateSavedMemory(tx, i, &next)
 	if err != nil {
 		return err
 	}
 
 	if ended {
-		next.Elsewhere = next.Restart.Why == "" && goesElsewhere(tx, i, &next)
-		if err := errorsOf(endPresent(tx, i, b, &next), verdictOn(tx, &next)); err != nil {
+		next.Elsewhere = next.Restart.Why == "" && shouldReschedule(tx, i, &next)
+		if err := firstError(endCurrentBoot(tx, i, b, &next), recordLaunchOutcome(tx, &next)); err != nil {
 			return err
 		}
 	} else if err := store.Boots.Put(tx, &next); err != nil {
@@ -165,7 +165,7 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	}
 
 	if next.Phase == model.PhaseRunning && forward {
-		if err := errorsOf(volumesRun(tx, i.ID), rootRuns(tx, i.ID), dropTPM(tx, i.ID), back(tx, i.ID, &next), verdictOn(tx, &next)); err != nil {
+		if err := firstError(markVolumesInUse(tx, i.ID), finishRootTask(tx, i.ID), dropTPM(tx, i.ID), clearLateReason(tx, i.ID, &next), recordLaunchOutcome(tx, &next)); err != nil {
 			return err
 		}
 	}
@@ -176,21 +176,21 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 
 // endCurrentBoot records the end of an instance's current boot. It releases the boot's resources, or passes them to the
 // next boot. before is the boot as it was before the report.
-func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
+func endCurrentBoot(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	hasMoved, gone := b.Cause == model.EndMoved, false
 	if hasMoved {
-		lost, err := moved(tx, i, b)
+		lost, err := completeMigration(tx, i, b)
 		if err != nil {
 			return err
 		}
 		if lost != nil {
-			hasMoved, gone, b.Cause, b.Reason = false, true, causeUnsaid(i, b), *lost
+			hasMoved, gone, b.Cause, b.Reason = false, true, inferEndCause(i, b), *lost
 		}
 	}
 
-	next, restarts := again(tx, i, before, b)
-	if next.Count > crashesInRow {
-		b.Reason = fault(b.Reason, "the guest exited unexpectedly")
+	next, restarts := planRestart(tx, i, before, b)
+	if next.Count > maxConsecutiveCrashes {
+		b.Reason = faultReason(b.Reason, "the guest exited unexpectedly")
 		b.Reason.Message += fmt.Sprintf(" (%d times in a row: it will not be restarted)", next.Count)
 	}
 	if err := store.Boots.Put(tx, b); err != nil {
@@ -201,7 +201,7 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 		gone = false // the disk is on shared storage
 	}
 	if restarts && !gone { // a guest that was lost in a migration may have no disk
-		if err := errorsOf(guestGone(tx, i.ID, true), dropComing(tx, b, "the guest exited: "+string(b.Cause)), rootBetween(tx, i.ID)); err != nil {
+		if err := firstError(finishPendingAttachments(tx, i.ID, true), abortMigration(tx, b, "the guest exited: "+string(b.Cause)), advanceRootTask(tx, i.ID)); err != nil {
 			return err
 		}
 		return restart(tx, i.ID, b, next)
@@ -218,19 +218,19 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	if hasMoved {
 		return forgetBoots(tx, store.Instances.Get(tx, i.ID))
 	}
-	if err := rootRuns(tx, i.ID); err != nil {
+	if err := finishRootTask(tx, i.ID); err != nil {
 		return err
 	}
 	recovers := b.Elsewhere || (b.Cause == model.EndFenced && i.Effective() == model.WantRunning)
-	if err := guestGone(tx, i.ID, recovers); err != nil {
+	if err := finishPendingAttachments(tx, i.ID, recovers); err != nil {
 		return err
 	}
-	return dropComing(tx, b, "the guest exited: "+string(b.Cause))
+	return abortMigration(tx, b, "the guest exited: "+string(b.Cause))
 }
 
 // recordEndAfterBackup records that an instance was stopped or terminated by a request that the state does not contain,
 // because the state was restored from a backup that is older than the request.
-func endedBefore(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Instance, error) {
+func recordEndAfterBackup(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Instance, error) {
 	next := *i
 	next.Outcome = outcome(tx, i, model.WantStopped, model.ReasonFor("Client.UserInitiatedShutdown",
 		"this cloud was restored from a backup, and the instance was stopped after that backup was created"))
@@ -243,7 +243,7 @@ func endedBefore(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Inst
 
 // inferEndCause infers why a boot ended when its host reports no cause. An end that nobody requested counts as a
 // failure or a crash.
-func causeUnsaid(i *model.Instance, before *model.Boot) model.EndCause {
+func inferEndCause(i *model.Instance, before *model.Boot) model.EndCause {
 	switch {
 	case i.Effective() != model.WantRunning:
 		return model.EndAsked
@@ -255,7 +255,7 @@ func causeUnsaid(i *model.Instance, before *model.Boot) model.EndCause {
 
 // endOldBoot records that a host has ended or released a boot that is not its instance's current boot. The instance is
 // unaffected.
-func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
+func endOldBoot(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase <= b.Phase || st.Phase > model.PhaseReleased {
 		return nil
 	}
@@ -272,7 +272,7 @@ func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 }
 
 // mergeBootReport returns a boot updated from a report, and whether the report changed it.
-func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
+func mergeBootReport(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	changed := false
 	if st.Phase > b.Phase && st.Phase <= model.PhaseReleased {
 		b.RunTime = runTimeAfter(&b, st, now)
@@ -285,7 +285,7 @@ func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	if st.Machine != "" && st.Machine != cmp.Or(b.MachineSeen, b.Machine) {
 		b.MachineSeen, changed = clip(st.Machine), true
 	}
-	guard, counts := confirm(b.Guard, st.GuardRound)
+	guard, counts := confirmGuard(b.Guard, st.GuardRound)
 	if guard != b.Guard {
 		b.Guard, changed = guard, true
 	}
@@ -341,14 +341,14 @@ func clip(s string) string {
 // release frees the resources of a boot whose guest has ended: the host's capacity and the auto-assigned public
 // addresses.
 func release(tx *store.Tx, i *model.Instance, b *model.Boot) error {
-	return errorsOf(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
+	return firstError(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
 }
 
 // clearLateReason removes the message that a restart is overdue, now that the guest runs. The transition setLateReason
 // recorded it.
-func back(tx *store.Tx, id string, b *model.Boot) error {
+func clearLateReason(tx *store.Tx, id string, b *model.Boot) error {
 	i := store.Instances.Get(tx, id)
-	if i.Transition != late(b) {
+	if i.Transition != lateReason(b) {
 		return nil
 	}
 	next := *i

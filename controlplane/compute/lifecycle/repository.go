@@ -12,7 +12,7 @@ import (
 
 // unreachablePrefix starts the Damage message of a snapshot whose repository, the store that holds its blocks, can no
 // longer be read.
-const leftBehind = "its repository is out of reach: "
+const unreachablePrefix = "its repository is out of reach: "
 
 // RepositoryMoved records that a host now uses the repository to, and that the repositories in copied were copied into
 // it. left maps each repository that could not be copied to the reason. Repeating the call changes nothing.
@@ -36,11 +36,11 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 		next := *s
 		if s.Repository == to || slices.Contains(copied, s.Repository) {
 			next.Repository = to
-			if strings.HasPrefix(s.Damage, leftBehind) {
+			if strings.HasPrefix(s.Damage, unreachablePrefix) {
 				next.Damage = ""
 			}
 		} else if why := left[s.Repository]; why != "" && s.State == model.SnapshotCompleted && s.Damage == "" {
-			next.Damage = clip(leftBehind + why)
+			next.Damage = clip(unreachablePrefix + why)
 		}
 
 		if next.Repository == to {
@@ -70,7 +70,7 @@ func AdoptDeleted(tx *store.Tx, repository string) error {
 	if err := forgetLostReplicas(tx); err != nil {
 		return err
 	}
-	host := reaches(tx, repository, "")
+	host := hostMounting(tx, repository, "")
 	if host == "" {
 		return nil
 	}
@@ -102,10 +102,10 @@ func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) err
 		switch {
 		case !concerned(s.Repository):
 			continue
-		case exists[s.Repository] && strings.HasPrefix(s.Damage, leftBehind+noHostHasIt):
+		case exists[s.Repository] && strings.HasPrefix(s.Damage, unreachablePrefix+noHostHasIt):
 			next.Damage = ""
 		case !exists[s.Repository] && s.Usable():
-			next.Damage = leftBehind + noHostHasIt
+			next.Damage = unreachablePrefix + noHostHasIt
 		default:
 			continue
 		}
@@ -119,13 +119,13 @@ func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) err
 const noHostHasIt = "no host has it any more"
 
 // supportsPeerStorage reports whether a host can exchange volumes and snapshots with other hosts over the network.
-func sharesStorage(h *model.Host) bool {
+func supportsPeerStorage(h *model.Host) bool {
 	return h != nil && h.Migration != "" && slices.Contains(h.Features, model.FeaturePeerStorage)
 }
 
 // PeerWith returns a host that serves a snapshot's repository to other hosts, or nil. The host may be down.
 func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
-	serves := func(h *model.Host) bool { return sharesStorage(h) && h.Mounts(s.Repository) }
+	serves := func(h *model.Host) bool { return supportsPeerStorage(h) && h.Mounts(s.Repository) }
 	if h := store.Hosts.Get(r, s.Host); serves(h) {
 		return h
 	}
@@ -143,7 +143,7 @@ func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
 	if h == nil || h.MountsSnapshot(s) {
 		return h != nil
 	}
-	if !sharesStorage(h) {
+	if !supportsPeerStorage(h) {
 		return false
 	}
 	peer := PeerWith(r, s)

@@ -17,15 +17,15 @@ import (
 
 // maxLaunchHosts is the number of hosts on which a boot is attempted. If it fails on that many, the hosts are probably
 // not the cause.
-const maxHosts = 3
+const maxLaunchHosts = 3
 
 // reconnectGrace is how long a boot that finds no capacity waits for hosts that have just disconnected. All hosts
 // disconnect briefly when the leader changes.
-const backSoon = time.Minute
+const reconnectGrace = time.Minute
 
 // shouldReschedule reports whether an ended boot should be retried on another host.
-func goesElsewhere(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
-	if !tx.Knows(schema.BootRetries) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxHosts {
+func shouldReschedule(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
+	if !tx.Knows(schema.BootRetries) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxLaunchHosts {
 		return false
 	}
 	if i.Placement.Tenancy == "host" { // the account has chosen this Dedicated Host
@@ -56,12 +56,12 @@ func hostsWithVolume(r store.Reader, i *model.Instance, b *model.Boot) []string 
 	if b.IsFirst() && (!shared || v == nil || v.State == model.VolumeCreating) {
 		return nil // the volume has no data yet
 	}
-	return WithVolume(r, i, b.Host)
+	return HostsSharingStorage(r, i, b.Host)
 }
 
 // HostsSharingStorage returns the hosts on which an instance can start if its root volume is on the given host: that
 // host, and the hosts that share its storage.
-func WithVolume(r store.Reader, i *model.Instance, host string) []string {
+func HostsSharingStorage(r store.Reader, i *model.Instance, host string) []string {
 	out := []string{host}
 	was := store.Hosts.Get(r, host)
 	if was == nil || was.Storage == "" {
@@ -77,7 +77,7 @@ func WithVolume(r store.Reader, i *model.Instance, host string) []string {
 
 // Reschedule creates the next boot of an instance on another host, after its host could not start the guest. If no host
 // has capacity, the boot fails permanently. Reschedule does nothing for an instance in any other state.
-func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
+func Reschedule(tx *store.Tx, id string, policy scheduler.Policy) error {
 	i := store.Instances.Get(tx, id)
 	if i == nil || i.Effective() != model.WantRunning {
 		return nil
@@ -88,13 +88,13 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	}
 
 	attempts := append(slices.Clone(old.Attempts), model.Attempt{Host: old.Host, Reason: old.Reason})
-	request := placeAgain(tx, i, old, attempts)
+	request := rescheduleRequest(tx, i, old, attempts)
 	place, why := scheduler.Place(View(tx, i.Region, policy), request)
 	if len(place.Assignments) == 0 {
-		if backWithin(tx, i, backSoon) {
+		if hostWentDownWithin(tx, i, reconnectGrace) {
 			return nil
 		}
-		return nowhere(tx, i, old, why.String())
+		return failUnplaceable(tx, i, old, why.String())
 	}
 
 	assignment := place.Assignments[0]
@@ -125,7 +125,7 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 
 // rescheduleRequest returns a scheduler request that avoids the hosts on which the instance has already failed to
 // start.
-func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []model.Attempt) scheduler.Request {
+func rescheduleRequest(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []model.Attempt) scheduler.Request {
 	r := requestOf(tx, i, old)
 	r.Hosts = hostsWithVolume(tx, i, old)
 	for _, a := range attempts {
@@ -160,7 +160,7 @@ func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
 
 // hostWentDownWithin reports whether an uncordoned host of the instance's zone went down less than d ago, and so may
 // return soon.
-func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
+func hostWentDownWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if !h.Up && !h.Cordoned && tx.Now().Sub(h.UpChanged) < d {
 			return true
@@ -172,15 +172,15 @@ func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 // failUnplaceable fails a boot for which no other host is available. The scheduler's explanation reveals other
 // accounts' use of the hosts. It therefore goes into the boot's timeline, which operators see, and not into the state
 // reason, which the instance's account sees.
-func nowhere(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error {
-	if err := note(tx, old.ID, "no host", why); err != nil {
+func failUnplaceable(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error {
+	if err := addTimelineEvent(tx, old.ID, "no host", why); err != nil {
 		return err
 	}
 
 	old = store.Boots.Get(tx, old.ID)
 	next := *old
 	next.Elsewhere = false
-	next.Reason = fault(old.Reason, "the guest could not be started")
+	next.Reason = faultReason(old.Reason, "the guest could not be started")
 	next.Reason.Message = clip(next.Reason.Message + "; no other host can run the instance")
 	if err := store.Boots.Put(tx, &next); err != nil {
 		return err

@@ -43,7 +43,7 @@ func (w *world) failed(id string, why model.Reason) *model.Boot {
 
 func (w *world) again(id string) *model.Boot {
 	w.update(func(tx *store.Tx) error {
-		if err := PlaceAnew(tx, id, scheduler.Policy{}); err != nil {
+		if err := Reschedule(tx, id, scheduler.Policy{}); err != nil {
 			return err
 		}
 		_, err := Settle(tx, id)
@@ -105,7 +105,7 @@ func TestNotForEver(t *testing.T) {
 	w := several(t, nil)
 	reason := model.Reason{Code: "Server.InternalError", Message: "no good"}
 	seen := map[string]bool{}
-	for n := range maxHosts {
+	for n := range maxLaunchHosts {
 		b := Boot(w.view(), w.instance("i"))
 		if seen[b.Host] || b.Epoch != int64(n+1) {
 			t.Fatalf("try %d: %+v", n, b)
@@ -138,7 +138,7 @@ func TestNowhereElse(t *testing.T) {
 		})
 		w.failed("i", diskFull)
 		w.wantState("i", "pending")
-		time.Sleep(backSoon)
+		time.Sleep(reconnectGrace)
 		w.again("i")
 		w.wantState("i", "terminated")
 		r := model.StateReasonOf(w.instance("i"))
@@ -198,7 +198,7 @@ func TestStoppedWhileItWaits(t *testing.T) {
 func TestFailingHost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := several(t, nil)
-		trust := func() scheduler.Trust {
+		trust := func() scheduler.LaunchHealth {
 			return trustIn(w.view(), store.Hosts.Get(w.view(), "host-1"))
 		}
 		wait := func(d time.Duration) {
@@ -216,21 +216,21 @@ func TestFailingHost(t *testing.T) {
 			}
 		}
 		w.failed("i", diskFull)
-		if trust() != scheduler.Trusted {
+		if trust() != scheduler.Healthy {
 			t.Fatal("passed over after one failure")
 		}
 		w.launch("j", inZone)
 		w.failed("j", diskFull)
-		wait(failingFirst)
+		wait(minHostBackoff)
 		w.launch("k", inZone) // the trial
 		if trust() != scheduler.Failing {
 			t.Fatal("given a second boot before the first has run")
 		}
 		w.failed("k", diskFull)
-		wait(2 * failingFirst)
+		wait(2 * minHostBackoff)
 		w.launch("l", inZone)
 		w.runs("l")
-		if h := store.Hosts.Get(w.view(), "host-1"); trust() != scheduler.Trusted || h.Failing != (model.Failing{}) {
+		if h := store.Hosts.Get(w.view(), "host-1"); trust() != scheduler.Healthy || h.Failing != (model.Failing{}) {
 			t.Errorf("a guest runs there, and it is %v: %+v", trust(), h.Failing)
 		}
 	})

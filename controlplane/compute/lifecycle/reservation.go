@@ -50,12 +50,12 @@ func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 // slotHosts returns the hosts that have slots of a reservation. Hosts that accept no guests come first.
 func slotHosts(r store.Reader, row *model.CapacityReservation) []string {
 	hosts := slices.Sorted(maps.Keys(row.Slots))
-	slices.SortStableFunc(hosts, func(a, b string) int { return rank(r, a) - rank(r, b) })
+	slices.SortStableFunc(hosts, func(a, b string) int { return availabilityRank(r, a) - availabilityRank(r, b) })
 	return hosts
 }
 
 // availabilityRank returns 1 for a host that accepts new guests, and otherwise 0.
-func rank(r store.Reader, host string) int {
+func availabilityRank(r store.Reader, host string) int {
 	if h := store.Hosts.Get(r, host); h == nil || !h.Up || h.Cordoned || h.Draining {
 		return 0
 	}
@@ -75,7 +75,7 @@ func reserve(tx *store.Tx, r *model.CapacityReservation, host string, n int) err
 	if n < 0 && store.Hosts.Get(tx, host) == nil && u.Boots <= 0 && u.Reserved <= 0 {
 		return store.HostUsage.Delete(tx, host)
 	}
-	return change(tx, u)
+	return putUsage(tx, u)
 }
 
 // takeSlot consumes a slot of a reservation for a guest on a host. If that host has no slot, it consumes a slot on
@@ -104,7 +104,7 @@ func takeSlot(tx *store.Tx, id, host string) error {
 }
 
 // returnSlot returns the capacity of a guest that has ended to its reservation as a free slot.
-func giveSlot(tx *store.Tx, id, host string) error {
+func returnSlot(tx *store.Tx, id, host string) error {
 	old := store.CapacityReservations.Get(tx, id)
 	if old == nil {
 		return nil
@@ -141,21 +141,21 @@ func ReservationDue(r store.Reader, id string, now time.Time) time.Time {
 	case row == nil:
 		return time.Time{}
 	case row.State != model.ReservationActive:
-		return row.Ended.Add(ReservationShown)
-	case wanting(r, row) > 0:
+		return row.Ended.Add(ReservationVisibleFor)
+	case missingSlots(r, row) > 0:
 		return now
 	}
 	return row.End
 }
 
 // ReservationVisibleFor is how long an ended capacity reservation stays visible.
-const ReservationShown = time.Hour
+const ReservationVisibleFor = time.Hour
 
 // missingSlots returns how many slots of a reservation are missing or are on hosts that accept no guests.
-func wanting(r store.Reader, row *model.CapacityReservation) int {
+func missingSlots(r store.Reader, row *model.CapacityReservation) int {
 	n := row.Total - row.Used
 	for host, slots := range row.Slots {
-		if rank(r, host) > 0 {
+		if availabilityRank(r, host) > 0 {
 			n -= slots
 		}
 	}
@@ -170,7 +170,7 @@ func ReconcileReservation(tx *store.Tx, policy scheduler.Policy, id string) erro
 	case row == nil:
 		return nil
 	case row.State != model.ReservationActive:
-		if row.Used > 0 || tx.Now().Before(row.Ended.Add(ReservationShown)) {
+		if row.Used > 0 || tx.Now().Before(row.Ended.Add(ReservationVisibleFor)) {
 			return nil
 		}
 		return store.CapacityReservations.Delete(tx, id)
@@ -178,7 +178,7 @@ func ReconcileReservation(tx *store.Tx, policy scheduler.Policy, id string) erro
 		return EndReservation(tx, id, model.ReservationExpired)
 	}
 
-	n := wanting(tx, row)
+	n := missingSlots(tx, row)
 	if n <= 0 {
 		return nil
 	}

@@ -20,21 +20,21 @@ import (
 
 const (
 	// stableRunTime is how long a guest must run before its count of consecutive crashes is reset.
-	steady = 10 * time.Minute
+	stableRunTime = 10 * time.Minute
 	// maxConsecutiveCrashes is the maximum number of restarts after consecutive crashes.
-	crashesInRow = 10
+	maxConsecutiveCrashes = 10
 	// maxStartsWithoutFile is how many restarts are tried while a volume's file is missing from a local disk. The disk
 	// may only be mounted late.
-	startsWithoutFile = 3
+	maxStartsWithoutFile = 3
 	// firstPause is the delay between the first crash and the restart. It doubles with each crash, up to longestPause.
 	firstPause   = 5 * time.Second
 	longestPause = 10 * time.Minute
 	// hostReportWindow is how long restarts wait after a host's reboot, so that the host can report all its guests.
 	// Routers do not wait, and so start first.
-	gathering = 2 * time.Second
+	hostReportWindow = 2 * time.Second
 	// maxStartingTime is how long a boot counts as starting if it makes no progress, or if its guest sends no DHCP
 	// request.
-	bootingFor = time.Minute
+	maxStartingTime = time.Minute
 	// bootedStep is the timeline event after which a boot no longer counts as starting. A DHCP request shows that the
 	// guest's operating system is up.
 	bootedStep = "dhcp-answered"
@@ -42,17 +42,17 @@ const (
 
 // planRestart decides whether and when an instance is restarted after its current boot has ended. b is the ended boot,
 // and before is the same boot's row from before it ended.
-func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.Restart, ok bool) {
+func planRestart(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.Restart, ok bool) {
 	now := tx.Now()
 	switch {
-	case i.Effective() != model.WantRunning, lostDevices(tx, b):
+	case i.Effective() != model.WantRunning, devicesTakenByOther(tx, b):
 		return next, false
 	case b.Cause != model.EndMoved && b.Cause != model.EndFenced && ReplacingRoot(tx, i.ID) != nil:
 		return model.Restart{Why: "its root volume is being replaced", After: now}, true
 	case b.Cause == model.EndHost:
 		next = model.Restart{Why: "its host was restarted", ByHost: true, After: now}
-		if !routes(tx, i) {
-			next.After = now.Add(gathering)
+		if !mayBeRouter(tx, i) {
+			next.After = now.Add(hostReportWindow)
 		}
 		return next, true
 	case b.Cause == model.EndCrashed && i.AutoRecovery != "disabled":
@@ -64,15 +64,15 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 	}
 
 	next.Count = before.Restart.Count + 1
-	if before.Phase == model.PhaseRunning && now.Sub(before.LastChange) >= steady {
+	if before.Phase == model.PhaseRunning && now.Sub(before.LastChange) >= stableRunTime {
 		next.Count = 1
 	}
-	if h := store.Hosts.Get(tx, b.Host); next.Count > startsWithoutFile && h != nil && h.Storage == "" && lacksFile(tx, i.ID) {
+	if h := store.Hosts.Get(tx, b.Host); next.Count > maxStartsWithoutFile && h != nil && h.Storage == "" && lacksFile(tx, i.ID) {
 		return next, false
 	}
 
 	next.After = now.Add(backoff.Between(firstPause, longestPause).After(next.Count))
-	return next, next.Count <= crashesInRow && tx.Knows(schema.BootRetries) // earlier schemas cannot count the crashes
+	return next, next.Count <= maxConsecutiveCrashes && tx.Knows(schema.BootRetries) // earlier schemas cannot count the crashes
 }
 
 // lacksFile reports whether a host cannot find the file of one of an instance's volumes.
@@ -92,20 +92,20 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	assignment := scheduler.Assignment{Host: old.Host, Partition: old.Partition, Reservation: old.Reservation, Why: "restarted on the same host: " + r.Why}
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
-	b.Pinning = pinAgain(tx, &next, old)
+	b.Pinning = pinningForRestart(tx, &next, old)
 	if old.Cause == model.EndFailed || lacksFile(tx, id) {
 		// The instance is listed as running while it waits for the next attempt, so its status check must say why the
 		// guest is not running.
 		b.Impaired, b.ImpairedSince = old.Reason.Message, tx.Now()
 	}
 	if r.Count > 1 {
-		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, crashesInRow)
+		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, maxConsecutiveCrashes)
 	}
 
 	if err := inheritDevices(tx, old, b); err != nil {
 		return err
 	}
-	if err := errorsOf(store.Boots.Put(tx, b), bringVolumes(tx, id, b.Host)); err != nil {
+	if err := firstError(store.Boots.Put(tx, b), bringVolumes(tx, id, b.Host)); err != nil {
 		return err
 	}
 	return forgetBoots(tx, &next)
@@ -113,11 +113,11 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 
 // earliestStart returns the time at which a queued boot may start. Zero means that it must wait for other boots or for
 // its host.
-func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.Time {
-	if b.AwaitsRoom && roomHeld(r, b) {
+func earliestStart(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.Time {
+	if b.AwaitsRoom && awaitsSpotInterruption(r, b) {
 		return time.Time{}
 	}
-	if paused(b, now) {
+	if inRestartBackoff(b, now) {
 		return b.Restart.After
 	}
 	h := store.Hosts.Get(r, b.Host)
@@ -126,19 +126,19 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 	}
 
 	// Count the boots that are starting or are ahead in the queue. A host starts one guest per CPU at a time.
-	mine, ahead := place(r, i), 0
+	mine, ahead := queuePositionOf(r, i), 0
 	for o := range store.BootsByHost.All(r, b.Host) {
 		other := store.Instances.Get(r, o.Instance)
 		if o.ID == b.ID || other == nil || o.Phase >= model.PhaseEnded || other.Epoch != o.Epoch {
 			continue
 		}
-		waits := o.Waits() && !o.AwaitsRoom && other.Effective() == model.WantRunning && !paused(o, now)
-		if !waits && !boots(o, now) {
+		waits := o.Waits() && !o.AwaitsRoom && other.Effective() == model.WantRunning && !inRestartBackoff(o, now)
+		if !waits && !isStarting(o, now) {
 			continue
 		}
 
-		theirs := place(r, other)
-		if theirs.routes && !mine.routes {
+		theirs := queuePositionOf(r, other)
+		if theirs.isRouter && !mine.isRouter {
 			return time.Time{} // routers go first, because other guests depend on them
 		}
 		if !waits || theirs.before(mine) {
@@ -154,38 +154,40 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 
 // inRestartBackoff reports whether a boot's restart delay is still in effect. A boot with a creation time in the future
 // was created by a server whose clock was ahead, so its delay is ignored.
-func paused(b *model.Boot, now time.Time) bool {
+func inRestartBackoff(b *model.Boot, now time.Time) bool {
 	return now.Before(b.Restart.After) && !now.Before(b.Created)
 }
 
 // isStarting reports whether a boot's guest is starting, and so counts toward its host's limit on concurrent starts.
-func boots(b *model.Boot, now time.Time) bool {
+func isStarting(b *model.Boot, now time.Time) bool {
 	if b.Waits() || b.Incoming() || b.Phase > model.PhaseRunning {
 		return false
 	}
 	since := now.Sub(b.LastChange)
-	return since >= 0 && since < bootingFor && !slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == bootedStep })
+	return since >= 0 && since < maxStartingTime && !slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == bootedStep })
 }
 
 // queuePosition is an instance's position in a host's restart queue.
-type queued struct {
-	routes   bool
+type queuePosition struct {
+	isRouter bool
 	launched time.Time
 	id       string
 }
 
-func place(r store.Reader, i *model.Instance) queued { return queued{routes(r, i), i.LaunchTime, i.ID} }
+func queuePositionOf(r store.Reader, i *model.Instance) queuePosition {
+	return queuePosition{mayBeRouter(r, i), i.LaunchTime, i.ID}
+}
 
-func (q queued) before(o queued) bool {
-	if q.routes != o.routes {
-		return q.routes
+func (q queuePosition) before(o queuePosition) bool {
+	if q.isRouter != o.isRouter {
+		return q.isRouter
 	}
 	return cmp.Or(q.launched.Compare(o.launched), cmp.Compare(q.id, o.id)) < 0
 }
 
 // mayBeRouter reports whether an instance may be a router or a NAT instance, that is, whether it has an interface whose
 // source/destination check is disabled.
-func routes(r store.Reader, i *model.Instance) bool {
+func mayBeRouter(r store.Reader, i *model.Instance) bool {
 	return slices.ContainsFunc(i.Interfaces, func(id string) bool {
 		eni := store.Interfaces.Get(r, id)
 		return eni != nil && !eni.SourceDestCheck
@@ -193,7 +195,7 @@ func routes(r store.Reader, i *model.Instance) bool {
 }
 
 // dequeueBoot takes a boot out of the restart queue, so that it is sent to its host.
-func begun(tx *store.Tx, b *model.Boot) error {
+func dequeueBoot(tx *store.Tx, b *model.Boot) error {
 	next := *b
 	next.Restart.Begun, next.LastChange = tx.Now(), tx.Now()
 	next.Steps = append(slices.Clone(b.Steps), model.BootEvent{Name: "its-turn", At: tx.Now(), Detail: fmt.Sprintf("after %v", tx.Now().Sub(b.Created).Round(time.Millisecond))})
@@ -201,6 +203,6 @@ func begun(tx *store.Tx, b *model.Boot) error {
 }
 
 // lateReason returns the state transition reason for an instance whose restart is overdue.
-func late(b *model.Boot) string {
+func lateReason(b *model.Boot) string {
 	return fmt.Sprintf("Server.InternalError: host %s has not restarted the instance yet; it will do so as soon as possible", b.Host)
 }

@@ -74,7 +74,7 @@ func TestWhatRanRunsAgain(t *testing.T) {
 		if now := store.Interfaces.Get(w.view(), "eni-i").PublicIP; now != was || !now.IsValid() {
 			t.Errorf("the address was %v and is %v", was, now)
 		}
-		time.Sleep(gathering)
+		time.Sleep(hostReportWindow)
 		w.reconcile()
 		if b = w.present("i"); b.Waits() {
 			t.Errorf("it still waits: %+v", b)
@@ -111,7 +111,7 @@ func TestNotAllAtOnce(t *testing.T) {
 			}
 		}
 		want("i3")
-		time.Sleep(gathering)
+		time.Sleep(hostReportWindow)
 		want("i3")
 		w.update(func(tx *store.Tx) error {
 			return ReportBoot(tx, "host-1", BootReport{Instance: "i3", Epoch: 2, Phase: model.PhaseRunning, Steps: []model.BootEvent{{Name: bootedStep, At: tx.Now()}}})
@@ -119,7 +119,7 @@ func TestNotAllAtOnce(t *testing.T) {
 		want("i0", "i1")
 		w.reported("i0", 2, model.PhaseRunning, "") // a guest that reports nothing counts as starting for a minute
 		want("i1")
-		time.Sleep(bootingFor)
+		time.Sleep(maxStartingTime)
 		want("i1", "i2")
 	})
 }
@@ -145,11 +145,11 @@ func TestCrashLoopEnds(t *testing.T) {
 		if a, b, c := crash(), crash(), crash(); a != firstPause || b != 2*a || c != 2*b {
 			t.Errorf("pauses of %v, %v, %v", a, b, c)
 		}
-		time.Sleep(steady)
+		time.Sleep(stableRunTime)
 		if again := crash(); again != firstPause {
 			t.Errorf("after a long run it paused for %v", again)
 		}
-		for range crashesInRow - 1 {
+		for range maxConsecutiveCrashes - 1 {
 			if crash() > longestPause {
 				t.Error("a pause is too long")
 			}
@@ -224,7 +224,7 @@ func TestRecoveredFromTheRecovery(t *testing.T) {
 			w := shared(t, nil)
 			w.died("i", true)
 			if sent {
-				time.Sleep(gathering)
+				time.Sleep(hostReportWindow)
 				w.reconcile()
 			}
 			if b := w.present("i"); b.Waits() == sent {

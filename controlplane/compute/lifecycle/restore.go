@@ -21,7 +21,7 @@ const awaitsHost = "Server.Restoring: waiting for a host that reaches the backup
 
 // CheckVolumeUsable returns an error if a volume's file is missing, or if a restore has not yet removed the volume's
 // earlier content.
-func Usable(v *model.Volume) error {
+func CheckVolumeUsable(v *model.Volume) error {
 	if v != nil && v.Missing {
 		return apierr.New("IncorrectState", "The file of the volume '%s' was not found on its host. The operator must mount the host's storage, "+
 			"or run `mica host restore %s` if it is gone.", v.ID, v.Host)
@@ -38,7 +38,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 	i := store.Instances.Get(tx, id)
 	runs := i.Effective() == model.WantRunning
 	if b := Boot(tx, i); b != nil {
-		if err := endThere(tx, i, b.Host); err != nil {
+		if err := releaseBootOnLostHost(tx, i, b.Host); err != nil {
 			return err
 		}
 	}
@@ -68,7 +68,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 	if err := store.Instances.Put(tx, &next); err != nil || next.Effective() == model.WantRunning {
 		return err
 	}
-	return errorsOf(releaseAddresses(tx, &next), guestGone(tx, id, false))
+	return firstError(releaseAddresses(tx, &next), finishPendingAttachments(tx, id, false))
 }
 
 // RestoreVolume marks a volume whose hosts no longer exist to be restored from a snapshot.
@@ -81,7 +81,7 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	if v.State == model.VolumeDeleting || v.Bin.Holds() {
 		return store.Volumes.Delete(tx, v.ID)
 	}
-	if err := volumeDetached(tx, v); err != nil {
+	if err := completeVolumeDetach(tx, v); err != nil {
 		return err
 	}
 
@@ -97,7 +97,7 @@ func Unreadable(r store.Reader, v *model.Volume) bool {
 	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot keeps its row while volumes load from it
 	// A volume that is being restored from a damaged backup keeps waiting, because the operator may repair the backup.
 	readable := s != nil && s.State != model.SnapshotError && (s.Damage == "" || (v.Restore != "" && s.Backup != ""))
-	return v.Loading && !readable && v.State != model.VolumeDeleting && !copies.Written(r, v) && !inGuest(r, v.Instance)
+	return v.Loading && !readable && v.State != model.VolumeDeleting && !copies.Written(r, v) && !hasLiveBoot(r, v.Instance)
 }
 
 // LoseUnreadable marks the volumes for which Unreadable is true as lost. A volume that was already being restored is
@@ -148,7 +148,7 @@ func ForgetHost(tx *store.Tx, id string) error {
 		}
 	}
 
-	return errorsOf(GiveUp(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id), forgetCeph(tx))
+	return firstError(AbandonHost(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id), forgetCeph(tx))
 }
 
 // AwaitsHost reports whether an instance was running when the backup was created, and has not been started since the
@@ -162,7 +162,7 @@ func AwaitsHost(r store.Reader, i *model.Instance) bool {
 func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
 	s := store.Snapshots.Get(r, v.SnapshotID)
 	for h := range store.HostsByZone.All(r, store.Key(v.Region, v.Zone)) {
-		if s != nil && h.Up && CanRead(r, s, h) && canServe(h, v) && slices.Contains(h.Features, model.FeatureBackups) {
+		if s != nil && h.Up && CanRead(r, s, h) && canServeFileSystem(h, v) && slices.Contains(h.Features, model.FeatureBackups) {
 			hosts = append(hosts, h)
 		}
 	}
@@ -210,7 +210,7 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	}
 
 	room := func(h *model.Host) int {
-		mib := freeFor(h, v)
+		mib := poolFreeMiB(h, v)
 		for other := range store.VolumesByHost.All(tx, h.ID) {
 			if other.Restore != "" {
 				mib -= other.SizeGiB << 10
@@ -251,7 +251,7 @@ func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 // empty, Prefetch chooses a host.
 func Prefetch(tx *store.Tx, id string, old *model.Volume, preferred string) (host string, err error) {
 	v := *store.Volumes.Get(tx, id)
-	Succeed(tx, &v, old)
+	InheritLineage(tx, &v, old)
 	v.Host = preferred
 	if !v.Loading { // the volume is based on an image file, so there is no snapshot to read
 		return preferred, store.Volumes.Put(tx, &v)

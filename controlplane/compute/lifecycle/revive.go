@@ -21,7 +21,7 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		if item.Lost() {
 			lacks[item.Instance] = item.ID
 		}
-		if err := countAsOn(tx, item, host); err != nil {
+		if err := assignToLostHost(tx, item, host); err != nil {
 			return err
 		}
 	}
@@ -56,7 +56,7 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		if item.Kind != copies.Instance || item.Lost() {
 			continue
 		}
-		if err := startAnew(tx, &items[n], host, lacks[item.ID], policy); err != nil {
+		if err := restartRestored(tx, &items[n], host, lacks[item.ID], policy); err != nil {
 			return err
 		}
 	}
@@ -65,7 +65,7 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 
 // assignToLostHost assigns a volume to a lost host if the volume depends on a snapshot there, but has no file there.
 // The volume is then restored or lost like the host's own volumes.
-func countAsOn(tx *store.Tx, item copies.Item, host string) error {
+func assignToLostHost(tx *store.Tx, item copies.Item, host string) error {
 	v := store.Volumes.Get(tx, item.VolumeID())
 	if v == nil || v.Holder() == host {
 		return nil
@@ -85,7 +85,7 @@ func endWithoutDisk(tx *store.Tx, i *model.Instance, host string) error {
 			return err
 		}
 	}
-	return endThere(tx, i, host)
+	return releaseBootOnLostHost(tx, i, host)
 }
 
 // RestoreMissing abandons the volume files that a host cannot find, for example after a reinstallation. The volumes are
@@ -94,7 +94,7 @@ func endWithoutDisk(tx *store.Tx, i *model.Instance, host string) error {
 func RestoreMissing(tx *store.Tx, host string, policy scheduler.Policy) ([]copies.Item, error) {
 	items := copies.Missing(tx, host)
 	for _, item := range items {
-		if i := store.Instances.Get(tx, item.Instance); i != nil && inGuest(tx, i.ID) && Boot(tx, i).Phase >= model.PhaseRunning {
+		if i := store.Instances.Get(tx, item.Instance); i != nil && hasLiveBoot(tx, i.ID) && Boot(tx, i).Phase >= model.PhaseRunning {
 			return nil, apierr.New("IncorrectState", "the guest of %s still runs, and has the only copy of %s open; "+
 				"copy its data and stop the instance first", i.ID, item.ID)
 		}
@@ -119,10 +119,10 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
 	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
 	next.Renames = "" // cancel a pending rename, which on the next host could take the wrong file
-	changeDone(&next, tx.Now())
+	completeModification(&next, tx.Now())
 	endPoolMove(tx, &next, "the volume was restored before the move was complete")
 	next.SnapshotID, next.Base, next.ImageDigest, next.SizeGiB = s.ID, "", "", max(v.SizeGiB, s.SizeGiB)
-	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loads(tx, &next), 0
+	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loadsFromSnapshot(tx, &next), 0
 
 	if v.Instance != "" {
 		next.State, next.Arriving, next.Attachment = model.VolumeInUse, false, ids.New(ids.VolumeAttach)
@@ -135,7 +135,7 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 
 // releaseBootOnLostHost records that an instance's current boot (one run of its guest) has ended, if that boot is on a
 // host that is gone.
-func endThere(tx *store.Tx, i *model.Instance, host string) error {
+func releaseBootOnLostHost(tx *store.Tx, i *model.Instance, host string) error {
 	b := Boot(tx, i)
 	if b == nil || b.Host != host || b.Phase >= model.PhaseReleased {
 		return nil
@@ -149,13 +149,13 @@ func endThere(tx *store.Tx, i *model.Instance, host string) error {
 	if b.Phase >= model.PhaseEnded {
 		return nil
 	}
-	return errorsOf(releaseCapacity(tx, i, b), guestGone(tx, i.ID, true), dropComing(tx, b, "host "+host+" was lost"))
+	return firstError(releaseCapacity(tx, i, b), finishPendingAttachments(tx, i.ID, true), abortMigration(tx, b, "host "+host+" was lost"))
 }
 
 // restartRestored starts a restored instance that should be running. The instance stays stopped if no host has
 // capacity. It also stays stopped if one of its volumes was lost, because its programs might otherwise start over with
 // empty data. restartRestored writes the outcome into the instance's item.
-func startAnew(tx *store.Tx, item *copies.Item, host, lostVolume string, policy scheduler.Policy) error {
+func restartRestored(tx *store.Tx, item *copies.Item, host, lostVolume string, policy scheduler.Policy) error {
 	id := item.ID
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)
@@ -200,7 +200,7 @@ func startAnew(tx *store.Tx, item *copies.Item, host, lostVolume string, policy 
 	}
 
 	next.Desired, next.DesiredAt, next.Transition = model.WantStopped, tx.Now(), next.Reason.Code
-	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next))
+	return firstError(store.Instances.Put(tx, &next), releaseAddresses(tx, &next))
 }
 
 // startRevived creates the next boot of a restored instance on the assigned host.
@@ -217,5 +217,5 @@ func startRevived(tx *store.Tx, i *model.Instance, old *model.Boot, assigned sch
 
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
 	b.Restart = model.Restart{Why: "its host " + old.Host + " was lost", ByHost: true, After: tx.Now()}
-	return start(tx, &next, b)
+	return createBoot(tx, &next, b)
 }

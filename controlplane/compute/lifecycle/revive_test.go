@@ -50,7 +50,7 @@ func TestRevive(t *testing.T) {
 		t.Errorf("it starts as %+v", b)
 	}
 	for id, from := range map[string]string{"vol-ran": "new", "vol-off": "off"} {
-		if v := w.volume(id); v == nil || v.SnapshotID != from || v.ImageDigest != "" || written(v) || v.State != model.VolumeInUse {
+		if v := w.volume(id); v == nil || v.SnapshotID != from || v.ImageDigest != "" || mayHaveData(v) || v.State != model.VolumeInUse {
 			t.Errorf("%s is %+v", id, v)
 		}
 	}

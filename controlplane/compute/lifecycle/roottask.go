@@ -16,8 +16,8 @@ import (
 // ReplaceRoot creates the volume v and starts to replace the root volume of a running instance with it. The caller must
 // have set the new volume's attributes, and the task's owner and parameters.
 func ReplaceRoot(tx *store.Tx, t model.RootTask, v model.Volume) (*model.RootTask, error) {
-	v.State, v.Created, v.Loading = model.VolumeCreating, tx.Now(), loads(tx, &v)
-	Succeed(tx, &v, store.Volumes.Get(tx, t.Old))
+	v.State, v.Created, v.Loading = model.VolumeCreating, tx.Now(), loadsFromSnapshot(tx, &v)
+	InheritLineage(tx, &v, store.Volumes.Get(tx, t.Old))
 	if err := store.Volumes.Put(tx, &v); err != nil {
 		return nil, err
 	}
@@ -34,15 +34,15 @@ func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.Root
 		}
 	}
 	t.New, t.Created, t.State = volume, tx.Now(), model.RootTaskInProgress
-	return &t, errorsOf(store.RootTasks.Put(tx, &t), forgetRootTasks(tx, t.Instance))
+	return &t, firstError(store.RootTasks.Put(tx, &t), forgetRootTasks(tx, t.Instance))
 }
 
 // maxRootTasksKept is how many replacements of one instance are remembered.
-const rootTasksShown = 20
+const maxRootTasksKept = 20
 
 func forgetRootTasks(tx *store.Tx, instance string) error {
 	all := slices.SortedFunc(store.RootTasksByInstance.All(tx, instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
-	for _, t := range all[min(len(all), rootTasksShown):] {
+	for _, t := range all[min(len(all), maxRootTasksKept):] {
 		if err := store.RootTasks.Delete(tx, t.ID); err != nil {
 			return err
 		}
@@ -52,7 +52,7 @@ func forgetRootTasks(tx *store.Tx, instance string) error {
 
 // InheritLineage records that a new volume replaces the volume old as the same disk, so that the disk's backups and TPM
 // state carry over to it. old may be nil.
-func Succeed(tx *store.Tx, v, old *model.Volume) {
+func InheritLineage(tx *store.Tx, v, old *model.Volume) {
 	if !tx.Knows(schema.Copies) {
 		return
 	}
@@ -90,12 +90,12 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 		image := map[string]string{t.New: t.Image, t.Old: i.ImageID}[to.ID]
 		root.ImageRequirements = ImageRequirements(store.Images.Get(tx, image)).String()
 	}
-	return true, errorsOf(store.Volumes.Put(tx, freeVolume(tx, from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
+	return true, firstError(store.Volumes.Put(tx, detachedCopy(tx, from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
 }
 
 // advanceRootTask continues a root volume replacement after the instance's guest has ended. It swaps in the new volume
 // or, if the guest failed with the new volume, swaps the old volume back and fails the task.
-func rootBetween(tx *store.Tx, instance string) error {
+func advanceRootTask(tx *store.Tx, instance string) error {
 	t := ReplacingRoot(tx, instance)
 	if t == nil {
 		return nil
@@ -110,7 +110,7 @@ func rootBetween(tx *store.Tx, instance string) error {
 
 // finishRootTask ends a root volume replacement when the guest runs with the new volume, or the instance should no
 // longer run.
-func rootRuns(tx *store.Tx, instance string) error {
+func finishRootTask(tx *store.Tx, instance string) error {
 	t := ReplacingRoot(tx, instance)
 	switch {
 	case t == nil:

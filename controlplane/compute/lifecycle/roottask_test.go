@@ -100,20 +100,20 @@ func TestASnapshotStaysWhileAVolumeLoads(t *testing.T) {
 		}
 		return DeleteSnapshot(tx, store.Snapshots.Get(tx, "snap"))
 	})
-	followed := func() bool { return Followed(w.view(), w.snapshot("snap")) }
+	followed := func() bool { return HasDependents(w.view(), w.snapshot("snap")) }
 	if !followed() {
 		t.Error("before the volume has a file, its snapshot may go")
 	}
 	w.update(func(tx *store.Tx) error {
 		return ReportVolume(tx, "host-1", VolumeReport{ID: "v", State: VolumeCreated, Loading: true, Loaded: 40})
 	})
-	if v := w.volume("v"); !followed() || !v.Loading || v.Loaded != 40 || loadsVolume(w.view(), "i") == nil {
+	if v := w.volume("v"); !followed() || !v.Loading || v.Loaded != 40 || loadingVolume(w.view(), "i") == nil {
 		t.Errorf("while it loads: %+v", v)
 	}
 	w.update(func(tx *store.Tx) error {
 		return ReportVolume(tx, "host-1", VolumeReport{ID: "v", State: VolumeCreated})
 	})
-	if v := w.volume("v"); followed() || v.Loading || v.Loaded != 0 || loadsVolume(w.view(), "i") != nil {
+	if v := w.volume("v"); followed() || v.Loading || v.Loaded != 0 || loadingVolume(w.view(), "i") != nil {
 		t.Errorf("when it has all: %+v", v)
 	}
 }

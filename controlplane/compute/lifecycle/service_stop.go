@@ -9,8 +9,8 @@ import (
 )
 
 // EndWithReason stops or terminates an instance without a user's request, and records the state reason.
-func EndBecause(tx *store.Tx, i *model.Instance, to model.Desired, why model.Reason) error {
-	if err := want(tx, i, to, false); err != nil {
+func EndWithReason(tx *store.Tx, i *model.Instance, to model.Desired, why model.Reason) error {
+	if err := setDesiredState(tx, i, to, false); err != nil {
 		return err
 	}
 	next := *store.Instances.Get(tx, i.ID)
@@ -20,7 +20,7 @@ func EndBecause(tx *store.Tx, i *model.Instance, to model.Desired, why model.Rea
 
 // SuspendScalingGroup suspends the processes with which an Auto Scaling group would replace or terminate stopped
 // instances. It keeps the reasons of processes that are already suspended.
-func HoldGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
+func SuspendScalingGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
 	next := *g
 	next.Suspended = map[string]string{}
 	for _, process := range []string{"HealthCheck", "Launch", "Terminate"} {

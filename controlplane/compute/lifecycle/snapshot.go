@@ -58,10 +58,10 @@ func BeginFullSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.
 }
 
 func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (*model.Snapshot, error) {
-	if err := Usable(v); err != nil {
+	if err := CheckVolumeUsable(v); err != nil {
 		return nil, err
 	}
-	v, err := settled(tx, v)
+	v, err := ensureVolumeHost(tx, v)
 	if err == nil && s.Replica == "" { // interrupt a replica in progress, which would delay this snapshot
 		err = cancelReplica(tx, cmp.Or(v.Instance, v.FileSystem))
 	}
@@ -111,7 +111,7 @@ const UnknownVolume = "vol-ffffffff"
 
 // ensureVolumeHost assigns a host to a volume that no guest has used yet, so that the host creates the volume's file.
 // It chooses the host of the volume's instance, or else a host that can read the volume's source snapshot.
-func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
+func ensureVolumeHost(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	if v.Host != "" {
 		return v, nil
 	}
@@ -174,7 +174,7 @@ func isDamagedLine(r store.Reader, line string) bool {
 // other snapshot refers to.
 func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	next := *s
-	next.Owned, next.State, next.Tags, next.Host, next.Bin = model.Owned{}, model.SnapshotDeleted, nil, collector(tx, s), model.Bin{}
+	next.Owned, next.State, next.Tags, next.Host, next.Bin = model.Owned{}, model.SnapshotDeleted, nil, repositoryHostFor(tx, s), model.Bin{}
 	next.Backup = ""
 	if err := store.Snapshots.Put(tx, &next); err != nil || !s.Import.Is() {
 		return err
@@ -185,14 +185,14 @@ func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 // repositoryHostFor returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own
 // host, and also falls back to that host if no host is suitable. For a replica, it falls back to the host that stores
 // the repository, even if that host is down.
-func collector(r store.Reader, s *model.Snapshot) string {
+func repositoryHostFor(r store.Reader, s *model.Snapshot) string {
 	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Mounts(s.Repository) {
 		return h.ID
 	}
-	if keeper := KeeperOf(r, s.Repository, ""); keeper != nil && s.Replica != "" { // the host that sent a replica cannot delete it
+	if keeper := HostWithRepository(r, s.Repository, ""); keeper != nil && s.Replica != "" { // the host that sent a replica cannot delete it
 		return keeper.ID
 	}
-	return cmp.Or(reaches(r, s.Repository, s.Host), s.Host)
+	return cmp.Or(hostMounting(r, s.Repository, s.Host), s.Host)
 }
 
 // ReportSnapshot applies a host's report about a snapshot. Repeating a report changes nothing.
@@ -226,7 +226,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 		next.Progress, next.Message, next.Begun = max(s.Progress, min(r.Progress, 99)), clip(r.Message), s.Begun || r.Begun
 	case r.State == model.SnapshotCompleted:
 		next.State, next.Progress, next.Message, next.Stored, next.Completed = r.State, 100, "", r.Stored, tx.Now()
-		if err := keepVariables(tx, s, r.UefiData); err != nil {
+		if err := storeUEFIVariables(tx, s, r.UefiData); err != nil {
 			return err
 		}
 	case r.State == model.SnapshotError:
@@ -262,7 +262,7 @@ func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
 
 // reassignPendingSnapshots reassigns a volume's pending snapshots to another host, which shares the volume's storage
 // and now has its guest.
-func handOver(tx *store.Tx, v *model.Volume, host string) error {
+func reassignPendingSnapshots(tx *store.Tx, v *model.Volume, host string) error {
 	if v.Host == host || !sameStorage(tx, v.Host, host) {
 		return nil
 	}
@@ -286,20 +286,20 @@ func handOver(tx *store.Tx, v *model.Volume, host string) error {
 // loseSnapshots handles the snapshot work of a lost or removed host. The snapshots that it was creating fail, unless
 // another host can continue their upload or import. Another host takes over its deletions.
 func loseSnapshots(tx *store.Tx, host string) error {
-	if err := loseTransfers(tx, host); err != nil {
+	if err := reassignTransfers(tx, host); err != nil {
 		return err
 	}
 
 	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 		next := *s
 		var err error
-		if other := reaches(tx, s.Repository, host); s.State == model.SnapshotPending && s.Upload.Patience > 0 && other != "" {
+		if other := hostMounting(tx, s.Repository, host); s.State == model.SnapshotPending && s.Upload.Patience > 0 && other != "" {
 			next.Host = other
 			err = store.Snapshots.Put(tx, &next)
 		} else if s.State == model.SnapshotPending {
 			next.State, next.Message = model.SnapshotError, "the host was lost before the snapshot was complete"
 			err = putSnapshot(tx, &next)
-		} else if next.Host = reaches(tx, s.Repository, host); next.Host == "" {
+		} else if next.Host = hostMounting(tx, s.Repository, host); next.Host == "" {
 			err = store.Snapshots.Delete(tx, s.ID)
 		} else {
 			err = store.Snapshots.Put(tx, &next)
@@ -312,7 +312,7 @@ func loseSnapshots(tx *store.Tx, host string) error {
 }
 
 // hostMounting returns a host other than besides that is up and mounts the given repository, or "".
-func reaches(r store.Reader, repository, besides string) string {
+func hostMounting(r store.Reader, repository, besides string) string {
 	for h := range store.Hosts.List(r) {
 		if h.Up && h.ID != besides && h.Mounts(repository) {
 			return h.ID
@@ -360,7 +360,7 @@ func settleImages(tx *store.Tx, s *model.Snapshot) error {
 // HasDependents reports whether a snapshot's data must be kept for work in progress. It may be the parent or the source
 // of a pending snapshot, a volume may still be loading from it, or a migration may be sending only the changes since
 // it.
-func Followed(r store.Reader, s *model.Snapshot) bool {
+func HasDependents(r store.Reader, s *model.Snapshot) bool {
 	for range store.VolumesByLoading.All(r, s.ID) {
 		return true
 	}
@@ -382,12 +382,12 @@ func Followed(r store.Reader, s *model.Snapshot) bool {
 
 // HasLaterSharers reports whether a later snapshot may share the blocks of a deleted snapshot. The deleted snapshot's
 // row then stays for as long as those blocks are needed.
-func Inherited(r store.Reader, s *model.Snapshot) bool {
+func HasLaterSharers(r store.Reader, s *model.Snapshot) bool {
 	for x := range store.SnapshotsByLine.All(r, s.Line) {
 		if x.ID == s.ID || x.Created.Before(s.Created) {
 			continue
 		}
-		if x.State == model.SnapshotCompleted || (x.State == model.SnapshotDeleted && Followed(r, x)) {
+		if x.State == model.SnapshotCompleted || (x.State == model.SnapshotDeleted && HasDependents(r, x)) {
 			return true
 		}
 	}

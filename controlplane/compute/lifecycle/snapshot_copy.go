@@ -51,5 +51,5 @@ func copier(r store.Reader, of *model.Snapshot, region string) (best *model.Host
 	if hasHosts {
 		return best
 	}
-	return store.Hosts.Get(r, reaches(r, of.Repository, ""))
+	return store.Hosts.Get(r, hostMounting(r, of.Repository, ""))
 }

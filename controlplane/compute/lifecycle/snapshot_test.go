@@ -44,7 +44,7 @@ func TestSnapshotsOfALostHost(t *testing.T) {
 		return store.Images.Put(tx, &model.Image{ID: "ami-1", Owned: account, SnapshotID: "pending", State: ImagePending})
 	})
 	w.hostUp("host-1", false)
-	w.update(func(tx *store.Tx) error { return errors.Join(GiveUp(tx, "host-1"), Remove(tx, "host-1")) })
+	w.update(func(tx *store.Tx) error { return errors.Join(AbandonHost(tx, "host-1"), Remove(tx, "host-1")) })
 	if s := w.snapshot("pending"); s.State != model.SnapshotError || s.Message == "" {
 		t.Errorf("%+v", s)
 	}

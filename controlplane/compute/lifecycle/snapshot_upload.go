@@ -17,7 +17,7 @@ func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*mode
 	s.Upload.Written = tx.Now()
 	if parent != nil {
 		s.Parent, s.Line, s.Key, s.KMSKey, s.Repository = parent.ID, parent.Line, parent.Key, parent.KMSKey, parent.Repository
-		if h := store.Hosts.Get(tx, collector(tx, parent)); h != nil && h.Up && h.Repository == parent.Repository {
+		if h := store.Hosts.Get(tx, repositoryHostFor(tx, parent)); h != nil && h.Up && h.Repository == parent.Repository {
 			s.Host = h.ID
 		}
 	} else {
@@ -43,14 +43,14 @@ func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*mode
 // CloseSnapshot has a host complete a snapshot from the blocks that were uploaded.
 func CloseSnapshot(tx *store.Tx, s *model.Snapshot, blocks int64, checksum []byte) error {
 	next := *s
-	next.Host = Reader(tx, s)
+	next.Host = SnapshotReaderHost(tx, s)
 	next.Upload.Sent, next.Upload.Blocks, next.Upload.Checksum = true, blocks, checksum
 	return store.Snapshots.Put(tx, &next)
 }
 
 // SnapshotReaderHost returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own
 // host, and also falls back to that host if no host is suitable.
-func Reader(r store.Reader, s *model.Snapshot) string { return collector(r, s) }
+func SnapshotReaderHost(r store.Reader, s *model.Snapshot) string { return repositoryHostFor(r, s) }
 
 // UploadDue returns the time at which a snapshot's upload times out, or zero if the snapshot is not waiting for blocks.
 func UploadDue(r store.Reader, id string) time.Time {

@@ -26,43 +26,43 @@ func (a amount) plus(b *model.Boot, times int) amount {
 }
 
 // fractionOf returns the share of all that a uses: its share of the vCPUs or of the memory, whichever is larger.
-func (a amount) of(all amount) float64 {
+func (a amount) fractionOf(all amount) float64 {
 	return max(float64(a.vcpus)/float64(max(all.vcpus, 1)), float64(a.mib)/float64(max(all.mib, 1)))
 }
 
 // SpotCapacity is the capacity and the usage of a set of hosts.
-type Room struct {
-	all      amount
-	used     amount        // excludes Spot guests that are being interrupted or stopped
-	onDemand amount        // the part of the usage that is not by Spot guests
-	Lent     []*model.Boot // the Spot guests that are not being interrupted or stopped
+type SpotCapacity struct {
+	total     amount
+	used      amount        // excludes Spot guests that are being interrupted or stopped
+	onDemand  amount        // the part of the usage that is not by Spot guests
+	SpotBoots []*model.Boot // the Spot guests that are not being interrupted or stopped
 }
 
 // add adds a host's capacity and usage.
-func (z *Room) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
+func (z *SpotCapacity) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
 	h := toHost(row, new(usage(r, row.ID)))
-	z.all = amount{z.all.vcpus + policy.VCPUs(&h), z.all.mib + policy.MemoryMiB(&h)}
+	z.total = amount{z.total.vcpus + policy.VCPUs(&h), z.total.mib + policy.MemoryMiB(&h)}
 	held := &model.Boot{VCPUs: h.UsedVCPUs, MemoryMiB: h.UsedMemoryMiB}
 	z.used, z.onDemand = z.used.plus(held, 1), z.onDemand.plus(held, 1)
 	for b := range store.BootsBySpot.All(r, row.ID) {
 		z.onDemand = z.onDemand.plus(b, -1)
-		if leaving(r, b) {
+		if isSpotEnding(r, b) {
 			z.used = z.used.plus(b, -1)
 		} else {
-			z.Lent = append(z.Lent, b)
+			z.SpotBoots = append(z.SpotBoots, b)
 		}
 	}
 }
 
 // isSpotEnding reports whether a Spot guest has an interruption notice, or is being stopped or terminated.
-func leaving(r store.Reader, b *model.Boot) bool {
+func isSpotEnding(r store.Reader, b *model.Boot) bool {
 	i := store.Instances.Get(r, b.Instance)
 	return i == nil || !i.Spot.Ends.IsZero() || i.Effective() != model.WantRunning
 }
 
 // SpotCapacityIn returns the capacity and the usage of a zone's hosts that accept instances.
-func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room {
-	z := new(Room)
+func SpotCapacityIn(r store.Reader, policy scheduler.Policy, region, zone string) *SpotCapacity {
+	z := new(SpotCapacity)
 	for h := range store.HostsByZone.All(r, store.Key(region, zone)) {
 		if h.Up && !h.Cordoned && !h.Draining {
 			z.add(r, policy, h)
@@ -75,27 +75,29 @@ func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room 
 // Headroom returns how many more Spot instances of a size may start. They must leave twice the Spot reserve free, which
 // is the percentage of capacity that is kept for On-Demand launches. Without that margin, each On-Demand launch would
 // interrupt a Spot instance, and another Spot instance would start as soon as the first had ended.
-func (z *Room) Takes(policy scheduler.Policy, size Size) int {
+func (z *SpotCapacity) Headroom(policy scheduler.Policy, size Size) int {
 	percent := 100 - 2*policy.SpotReserve
-	return max(0, min((z.all.vcpus*percent/100-z.used.vcpus)/max(size.VCPUs, 1), (z.all.mib*percent/100-z.used.mib)/max(size.MemoryMiB, 1)))
+	return max(0, min((z.total.vcpus*percent/100-z.used.vcpus)/max(size.VCPUs, 1), (z.total.mib*percent/100-z.used.mib)/max(size.MemoryMiB, 1)))
 }
 
 // Price returns the Spot price as a fraction of the On-Demand price. It indicates how likely an interruption is.
-func (z *Room) Price() float64 { return 0.2 + 0.8*math.Pow(min(z.onDemand.of(z.all), 1), 3) }
+func (z *SpotCapacity) Price() float64 {
+	return 0.2 + 0.8*math.Pow(min(z.onDemand.fractionOf(z.total), 1), 3)
+}
 
 // ToInterrupt returns the Spot guests to interrupt so that the given percentage of the capacity is free. It selects the
 // youngest guests, and then spares each guest whose capacity is not needed because a larger guest was also selected.
-func (z *Room) Over(free float64) (out []*model.Boot) {
+func (z *SpotCapacity) ToInterrupt(free float64) (out []*model.Boot) {
 	used := z.used
-	fits := func(a amount) bool { return a.of(z.all) <= 1-free/100 }
+	fits := func(a amount) bool { return a.fractionOf(z.total) <= 1-free/100 }
 
-	slices.SortStableFunc(z.Lent, func(a, b *model.Boot) int { return b.Created.Compare(a.Created) })
+	slices.SortStableFunc(z.SpotBoots, func(a, b *model.Boot) int { return b.Created.Compare(a.Created) })
 	taken := 0
-	for ; taken < len(z.Lent) && !fits(used); taken++ {
-		used = used.plus(z.Lent[taken], -1)
+	for ; taken < len(z.SpotBoots) && !fits(used); taken++ {
+		used = used.plus(z.SpotBoots[taken], -1)
 	}
 
-	for _, b := range slices.Backward(z.Lent[:taken]) {
+	for _, b := range slices.Backward(z.SpotBoots[:taken]) {
 		if fits(used.plus(b, 1)) {
 			used = used.plus(b, 1)
 		} else {
@@ -106,7 +108,7 @@ func (z *Room) Over(free float64) (out []*model.Boot) {
 }
 
 // MarkAtRisk tells a Spot instance that an interruption is likely. EC2 calls this a rebalance recommendation.
-func Warn(tx *store.Tx, instance string) error {
+func MarkAtRisk(tx *store.Tx, instance string) error {
 	i := *store.Instances.Get(tx, instance)
 	if !i.Spot.AtRisk.IsZero() {
 		return nil
@@ -122,7 +124,7 @@ func GiveNotice(tx *store.Tx, instance, why string) error {
 		return nil
 	}
 	i.Spot.Ends, i.Spot.Why = tx.Now().Add(SpotNotice), why
-	return errorsOf(store.Instances.Put(tx, &i), Warn(tx, instance))
+	return firstError(store.Instances.Put(tx, &i), MarkAtRisk(tx, instance))
 }
 
 // Interrupt stops or terminates a Spot instance, according to its interruption behavior.
@@ -131,7 +133,7 @@ func Interrupt(tx *store.Tx, i *model.Instance) error {
 	if i.Spot.Action == "stop" {
 		to, why = model.WantStopped, model.ReasonFor("Server.SpotInstanceShutdown", "Spot instance shutdown")
 	}
-	return EndBecause(tx, i, to, why)
+	return EndWithReason(tx, i, to, why)
 }
 
 // PlaceOverSpot places On-Demand guests for which there was too little capacity, as if no Spot guest were running. It
@@ -180,13 +182,13 @@ func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 		return nil
 	}
 
-	b, z := *Boot(tx, i), new(Room)
+	b, z := *Boot(tx, i), new(SpotCapacity)
 	z.add(tx, policy, store.Hosts.Get(tx, b.Host))
-	if u := usage(tx, b.Host); (amount{u.VCPUs + u.ReservedVCPUs, u.MemoryMiB + u.ReservedMemoryMiB}).of(z.all) <= 1 {
+	if u := usage(tx, b.Host); (amount{u.VCPUs + u.ReservedVCPUs, u.MemoryMiB + u.ReservedMemoryMiB}).fractionOf(z.total) <= 1 {
 		return nil
 	}
 
-	for _, guest := range z.Over(0) {
+	for _, guest := range z.ToInterrupt(0) {
 		if err := GiveNotice(tx, guest.Instance, SpotNoCapacity); err != nil {
 			return err
 		}
@@ -197,9 +199,9 @@ func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 
 // awaitsSpotInterruption reports whether a new guest must still wait for Spot guests that were interrupted to free its
 // capacity.
-func roomHeld(r store.Reader, b *model.Boot) bool {
+func awaitsSpotInterruption(r store.Reader, b *model.Boot) bool {
 	for o := range store.BootsBySpot.All(r, b.Host) {
-		if i := store.Instances.Get(r, o.Instance); i != nil && leaving(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNotice)) {
+		if i := store.Instances.Get(r, o.Instance); i != nil && isSpotEnding(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNotice)) {
 			return true
 		}
 	}

@@ -20,10 +20,10 @@ func KeepStray(tx *store.Tx, s *model.Stray) error {
 		return nil
 	}
 
-	if err := strayRoom(tx, old, &next); err != nil {
+	if err := updateStrayUsage(tx, old, &next); err != nil {
 		return err
 	}
-	return errorsOf(store.Strays.Put(tx, &next), strayDevices(tx, &next))
+	return firstError(store.Strays.Put(tx, &next), updateStrayDevices(tx, &next))
 }
 
 // ForgetStray deletes the row of a stray guest that no longer exists or is no longer a stray.
@@ -32,14 +32,14 @@ func ForgetStray(tx *store.Tx, id string) error {
 	if old == nil {
 		return nil
 	}
-	if err := strayRoom(tx, old, nil); err != nil {
+	if err := updateStrayUsage(tx, old, nil); err != nil {
 		return err
 	}
-	return errorsOf(store.Strays.Delete(tx, id), strayDevices(tx, old))
+	return firstError(store.Strays.Delete(tx, id), updateStrayDevices(tx, old))
 }
 
 // updateStrayUsage updates a host's usage when a stray guest's row changes from old to next. Either may be nil.
-func strayRoom(tx *store.Tx, old, next *model.Stray) error {
+func updateStrayUsage(tx *store.Tx, old, next *model.Stray) error {
 	var host string
 	var boots, vcpus, memory int
 	count := func(s *model.Stray, sign int) {
@@ -62,7 +62,7 @@ func strayRoom(tx *store.Tx, old, next *model.Stray) error {
 
 	u := usage(tx, host)
 	u.Boots, u.VCPUs, u.MemoryMiB = u.Boots+boots, u.VCPUs+vcpus, u.MemoryMiB+memory
-	return change(tx, u)
+	return putUsage(tx, u)
 }
 
 // Superseded reports whether a stray guest must be ended, because the state shows that its instance was terminated or

@@ -53,7 +53,7 @@ func TestStrays(t *testing.T) {
 	}
 	holds(1, 1024, false)
 	w.update(func(tx *store.Tx) error {
-		return errorsOf(store.Accounts.Put(tx, &model.Account{ID: "1"}), store.Subnets.Put(tx, &model.Subnet{ID: "subnet-1", VPC: "vpc-1", Zone: "ra"}),
+		return firstError(store.Accounts.Put(tx, &model.Account{ID: "1"}), store.Subnets.Put(tx, &model.Subnet{ID: "subnet-1", VPC: "vpc-1", Zone: "ra"}),
 			store.SecurityGroups.Put(tx, &model.SecurityGroup{ID: "sg-default", VPC: "vpc-1", Name: "default"}))
 	})
 	w.update(adopt)

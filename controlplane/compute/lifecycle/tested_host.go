@@ -17,7 +17,7 @@ func TestedHost(r store.Reader, account string) string {
 // ignoreSelfTest subtracts the guests of a host's self-test from the usage. They end within minutes, so they may use
 // the capacity that is kept free for On-Demand launches. Counting them would interrupt Spot instances, and raise the
 // Spot price.
-func (z *Room) ignoreSelfTest(r store.Reader, host string) {
+func (z *SpotCapacity) ignoreSelfTest(r store.Reader, host string) {
 	if store.JobsByLock.First(r, model.LockMachines) == nil { // no self-test runs, so the boots need not be read
 		return
 	}

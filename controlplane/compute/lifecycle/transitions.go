@@ -10,37 +10,37 @@ import (
 )
 
 // GuestShutdownReason is the state reason for an instance whose guest shut down without being asked to.
-var ShutByItself = model.ReasonFor("Client.InstanceInitiatedShutdown", "Instance initiated shutdown")
+var GuestShutdownReason = model.ReasonFor("Client.InstanceInitiatedShutdown", "Instance initiated shutdown")
 
 // nextAction is the transition to apply to an instance next.
-type verdict int
+type nextAction int
 
 const (
-	nothing     verdict = iota
-	recovered           // its host lost contact: Recover or PlaceRestored creates the next boot
-	elsewhere           // its host could not start the guest: Reschedule creates the next boot
-	endedItself         // the guest shut down: stop or terminate, according to the shutdown behavior
-	crashed             // the guest crashed: stop, and record the reason
-	failed              // the guest never ran: terminate if this was the first launch, otherwise stop
-	timedOut            // the launch took too long: handled like failed
-	force               // the guest did not shut down in time: destroy it
-	forceItself         // the same, for a guest that shuts down by itself
-	complain            // tell the user that the host is not responding
-	letGo               // the guest has ended: release a terminated instance's interfaces and volumes
-	forget              // remove the rows
-	begin               // a queued restart may start now
-	sayLate             // tell the user that the restart is overdue
+	noTransition          nextAction = iota
+	awaitRecovery                    // its host lost contact: Recover or PlaceRestored creates the next boot
+	awaitReschedule                  // its host could not start the guest: Reschedule creates the next boot
+	handleGuestShutdown              // the guest shut down: stop or terminate, according to the shutdown behavior
+	handleCrash                      // the guest crashed: stop, and record the reason
+	handleStartFailure               // the guest never ran: terminate if this was the first launch, otherwise stop
+	handleLaunchTimeout              // the launch took too long: handled like failed
+	forceOff                         // the guest did not shut down in time: destroy it
+	forceOffGuestShutdown            // the same, for a guest that shuts down by itself
+	setUnresponsiveReason            // tell the user that the host is not responding
+	releaseTerminated                // the guest has ended: release a terminated instance's interfaces and volumes
+	deleteRows                       // remove the rows
+	startQueued                      // a queued restart may start now
+	setLateReason                    // tell the user that the restart is overdue
 )
 
 // situation is the input of decide. It contains an instance and its current boot, which is one run of its guest on a
 // host.
 type situation struct {
-	i        *model.Instance
-	b        *model.Boot // nil if the instance never had a boot, or the boot was deleted
-	hostGone bool        // the boot's host was removed from the cluster
-	devices  bool        // the instance is terminated, and a host has not confirmed that its devices are free
-	fetches  bool        // a volume of the instance is still being copied to the host
-	turn     time.Time   // when a queued boot may start; zero if it must wait for other boots
+	i              *model.Instance
+	b              *model.Boot // nil if the instance never had a boot, or the boot was deleted
+	hostGone       bool        // the boot's host was removed from the cluster
+	holdsDevices   bool        // the instance is terminated, and a host has not confirmed that its devices are free
+	copyingVolumes bool        // a volume of the instance is still being copied to the host
+	startAt        time.Time   // when a queued boot may start; zero if it must wait for other boots
 }
 
 // alive reports whether the instance has a boot that has not ended.
@@ -49,21 +49,21 @@ func (s situation) alive() bool { return s.b != nil && s.b.Phase < model.PhaseEn
 // rules are the immediate transitions. The first rule that matches applies.
 var rules = []struct {
 	when func(situation) bool
-	then verdict
+	then nextAction
 }{
 	{func(s situation) bool {
 		return s.i.Effective() == model.WantTerminated && !s.alive() && s.i.Terminated.IsZero()
-	}, letGo},
-	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndPoweroff }, endedItself},
+	}, releaseTerminated},
+	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndPoweroff }, handleGuestShutdown},
 	{func(s situation) bool {
 		return s.ended() && (s.b.Cause == model.EndFenced || s.b.Cause == model.EndRestored)
-	}, recovered},
-	{func(s situation) bool { return s.ended() && s.b.Elsewhere }, elsewhere},
-	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndFailed }, failed},
-	{func(s situation) bool { return s.ended() }, crashed},
+	}, awaitRecovery},
+	{func(s situation) bool { return s.ended() && s.b.Elsewhere }, awaitReschedule},
+	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndFailed }, handleStartFailure},
+	{func(s situation) bool { return s.ended() }, handleCrash},
 	{func(s situation) bool {
 		return s.i.Effective() == model.WantRunning && s.b != nil && s.b.Phase < model.PhaseRunning && s.b.Reason.Code != ""
-	}, failed},
+	}, handleStartFailure},
 }
 
 // ended reports whether the guest has ended although the instance should be running.
@@ -78,48 +78,52 @@ var deadlines = []struct {
 	when  func(situation) bool // nil means always
 	since func(situation) time.Time
 	after time.Duration
-	then  verdict
+	then  nextAction
 }{
-	{model.StatePending, func(s situation) bool { return !s.fetches }, func(s situation) time.Time { return s.i.LaunchTime }, LaunchLimit, timedOut},
-	{model.StateRunning, notBack, func(s situation) time.Time { return s.b.Restart.Begun }, LaunchLimit, sayLate},
-	{model.StateStopping, itself, lastChange, StopLimit, forceItself},
-	{model.StateShuttingDown, itself, lastChange, StopLimit, forceItself},
-	{model.StateStopping, gently, decided, StopLimit, force},
-	{model.StateStopping, saving, decided, HibernateLimit, force},
-	{model.StateShuttingDown, gently, decided, StopLimit, force},
-	{model.StateStopping, unsaid, decided, SilenceLimit, complain},
-	{model.StateShuttingDown, unsaid, decided, SilenceLimit, complain},
-	{model.StateTerminated, removable, func(s situation) time.Time { return s.i.Terminated }, TerminatedShown, forget},
+	{model.StatePending, func(s situation) bool { return !s.copyingVolumes }, func(s situation) time.Time { return s.i.LaunchTime }, LaunchLimit, handleLaunchTimeout},
+	{model.StateRunning, needsLateReason, func(s situation) time.Time { return s.b.Restart.Begun }, LaunchLimit, setLateReason},
+	{model.StateStopping, guestInitiated, lastChange, StopLimit, forceOffGuestShutdown},
+	{model.StateShuttingDown, guestInitiated, lastChange, StopLimit, forceOffGuestShutdown},
+	{model.StateStopping, gracefulShutdown, endDecidedAt, StopLimit, forceOff},
+	{model.StateStopping, savingMemory, endDecidedAt, HibernateLimit, forceOff},
+	{model.StateShuttingDown, gracefulShutdown, endDecidedAt, StopLimit, forceOff},
+	{model.StateStopping, needsUnresponsiveReason, endDecidedAt, UnresponsiveLimit, setUnresponsiveReason},
+	{model.StateShuttingDown, needsUnresponsiveReason, endDecidedAt, UnresponsiveLimit, setUnresponsiveReason},
+	{model.StateTerminated, removable, func(s situation) time.Time { return s.i.Terminated }, TerminatedVisibleFor, deleteRows},
 }
 
 // guestInitiated reports whether the guest is shutting down without being asked to.
-func itself(s situation) bool { return s.i.Effective() == model.WantRunning }
+func guestInitiated(s situation) bool { return s.i.Effective() == model.WantRunning }
 
 // gracefulShutdown reports whether the guest was asked to shut down and has not been forced off yet.
-func gently(s situation) bool { return !itself(s) && !s.i.ForceStop && !saving(s) }
+func gracefulShutdown(s situation) bool {
+	return !guestInitiated(s) && !s.i.ForceStop && !savingMemory(s)
+}
 
 // savingMemory reports whether the guest's memory is being saved.
-func saving(s situation) bool { return s.i.Hibernated() && !s.i.ForceStop }
+func savingMemory(s situation) bool { return s.i.Hibernated() && !s.i.ForceStop }
 
 // needsUnresponsiveReason reports whether the guest was told to end, and the user has not yet been told that its host
 // is not responding.
-func unsaid(s situation) bool { return !itself(s) && !saving(s) && s.i.Transition != silent(s.b) }
+func needsUnresponsiveReason(s situation) bool {
+	return !guestInitiated(s) && !savingMemory(s) && s.i.Transition != unresponsiveReason(s.b)
+}
 
 // needsLateReason reports whether a restart was sent to the host, the guest is not running yet, and the user has not
 // been told of the delay.
-func notBack(s situation) bool {
-	return s.b.Phase < model.PhaseRunning && !s.b.Waits() && s.i.Transition != late(s.b)
+func needsLateReason(s situation) bool {
+	return s.b.Phase < model.PhaseRunning && !s.b.Waits() && s.i.Transition != lateReason(s.b)
 }
 
 // removable reports whether no host can still have any resource of a terminated instance.
 func removable(s situation) bool {
-	return !s.i.Terminated.IsZero() && !s.devices && (s.b == nil || s.b.Phase == model.PhaseReleased || s.hostGone)
+	return !s.i.Terminated.IsZero() && !s.holdsDevices && (s.b == nil || s.b.Phase == model.PhaseReleased || s.hostGone)
 }
 
 func lastChange(s situation) time.Time { return s.b.LastChange }
 
 // endDecidedAt returns the time of the decision to end the guest.
-func decided(s situation) time.Time {
+func endDecidedAt(s situation) time.Time {
 	if s.i.Outcome.Epoch == s.i.Epoch && s.i.Outcome.At.After(s.i.DesiredAt) {
 		return s.i.Outcome.At
 	}
@@ -128,25 +132,25 @@ func decided(s situation) time.Time {
 
 // unresponsiveReason returns the state transition reason for an instance whose host has not confirmed the end of its
 // guest.
-func silent(b *model.Boot) string {
+func unresponsiveReason(b *model.Boot) string {
 	return fmt.Sprintf(
 		"Server.InternalError: host %s has not confirmed that the guest has stopped; the instance stays in this state until it does", b.Host)
 }
 
 // decide returns the action to take for an instance now. If there is no action, due is the time at which to check
 // again, or zero if only a change of the state can require an action.
-func decide(s situation, now time.Time) (v verdict, due time.Time) {
+func decide(s situation, now time.Time) (v nextAction, due time.Time) {
 	for _, r := range rules {
 		if r.when(s) {
 			return r.then, now
 		}
 	}
 
-	if !s.turn.IsZero() {
-		if !now.Before(s.turn) {
-			return begin, now
+	if !s.startAt.IsZero() {
+		if !now.Before(s.startAt) {
+			return startQueued, now
 		}
-		due = s.turn
+		due = s.startAt
 	}
 
 	state := model.StateOf(s.i, s.b)
@@ -162,19 +166,19 @@ func decide(s situation, now time.Time) (v verdict, due time.Time) {
 			due = at
 		}
 	}
-	return nothing, due
+	return noTransition, due
 }
 
 // observe reads an instance's situation from the store.
-func look(r store.Reader, i *model.Instance, now time.Time) situation {
+func observe(r store.Reader, i *model.Instance, now time.Time) situation {
 	s := situation{i: i, b: Boot(r, i)}
 	s.hostGone = s.b != nil && store.Hosts.Get(r, s.b.Host) == nil
-	s.devices = !i.Terminated.IsZero() && awaitsDevices(r, i.ID)
-	s.fetches = s.alive() && s.b.Phase < model.PhaseRunning && slices.ContainsFunc(volumesOf(r, i.ID), func(v *model.Volume) bool {
+	s.holdsDevices = !i.Terminated.IsZero() && instanceHoldsDevices(r, i.ID)
+	s.copyingVolumes = s.alive() && s.b.Phase < model.PhaseRunning && slices.ContainsFunc(volumesOf(r, i.ID), func(v *model.Volume) bool {
 		return v.From != "" || fetchesFromPeer(r, v)
 	})
 	if s.alive() && s.b.Waits() && i.Effective() == model.WantRunning {
-		s.turn = turn(r, i, s.b, now)
+		s.startAt = earliestStart(r, i, s.b, now)
 	}
 	return s
 }
@@ -186,7 +190,7 @@ func DueAt(r store.Reader, id string, now time.Time) time.Time {
 	if i == nil {
 		return time.Time{}
 	}
-	_, due := decide(look(r, i, now), now)
+	_, due := decide(observe(r, i, now), now)
 	return due
 }
 
@@ -212,42 +216,42 @@ func settleOnce(tx *store.Tx, id string, now time.Time) (changed bool, err error
 		return false, nil
 	}
 
-	s := look(tx, i, now)
+	s := observe(tx, i, now)
 	v, _ := decide(s, now)
 	next := *i
 	switch v {
-	case nothing, recovered, elsewhere:
+	case noTransition, awaitRecovery, awaitReschedule:
 		return false, nil
-	case endedItself, forceItself:
-		next.Outcome = outcome(tx, i, shutdownOutcome(i), ShutByItself)
-		next.ForceStop = next.ForceStop || v == forceItself
-	case crashed:
-		next.Outcome = outcome(tx, i, model.WantStopped, fault(s.b.Reason, "the guest exited unexpectedly"))
-	case failed:
-		next.Outcome = outcome(tx, i, failedOutcome(s), fault(s.b.Reason, "the guest could not be started"))
-	case timedOut:
-		next.Outcome = outcome(tx, i, failedOutcome(s), fault(model.Reason{}, timeoutText(s.b)))
-	case force:
+	case handleGuestShutdown, forceOffGuestShutdown:
+		next.Outcome = outcome(tx, i, shutdownOutcome(i), GuestShutdownReason)
+		next.ForceStop = next.ForceStop || v == forceOffGuestShutdown
+	case handleCrash:
+		next.Outcome = outcome(tx, i, model.WantStopped, faultReason(s.b.Reason, "the guest exited unexpectedly"))
+	case handleStartFailure:
+		next.Outcome = outcome(tx, i, failedOutcome(s), faultReason(s.b.Reason, "the guest could not be started"))
+	case handleLaunchTimeout:
+		next.Outcome = outcome(tx, i, failedOutcome(s), faultReason(model.Reason{}, timeoutText(s.b)))
+	case forceOff:
 		next.ForceStop = true
-	case complain:
-		next.Transition = silent(s.b)
-	case begin:
-		return true, begun(tx, s.b)
-	case sayLate:
-		next.Transition = late(s.b)
-	case letGo:
-		if err := errorsOf(dropInterfaces(tx, i), dropVolumes(tx, i)); err != nil {
+	case setUnresponsiveReason:
+		next.Transition = unresponsiveReason(s.b)
+	case startQueued:
+		return true, dequeueBoot(tx, s.b)
+	case setLateReason:
+		next.Transition = lateReason(s.b)
+	case releaseTerminated:
+		if err := firstError(dropInterfaces(tx, i), dropVolumes(tx, i)); err != nil {
 			return false, err
 		}
 		next.Interfaces, next.Terminated = nil, tx.Now()
-	case forget:
-		return true, remove(tx, i)
+	case deleteRows:
+		return true, deleteInstanceRows(tx, i)
 	}
 	return true, store.Instances.Put(tx, &next)
 }
 
 // firstError returns the first error that is not nil.
-func errorsOf(errs ...error) error {
+func firstError(errs ...error) error {
 	for _, err := range errs {
 		if err != nil {
 			return err
@@ -281,7 +285,7 @@ func failedOutcome(s situation) model.Desired {
 
 // faultReason returns the state reason for an end that nobody requested. It uses the host's code and message if the
 // host gave any.
-func fault(host model.Reason, otherwise string) model.Reason {
+func faultReason(host model.Reason, otherwise string) model.Reason {
 	code, message := host.Code, host.Message
 	if code == "" {
 		code = "Server.InternalError"
@@ -301,7 +305,7 @@ func timeoutText(b *model.Boot) string {
 
 // deleteInstanceRows deletes the rows of a terminated instance. A reservation is deleted together with its last
 // instance.
-func remove(tx *store.Tx, i *model.Instance) error {
+func deleteInstanceRows(tx *store.Tx, i *model.Instance) error {
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if err := store.Boots.Delete(tx, b.ID); err != nil {
 			return err

@@ -69,7 +69,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	case v.State == model.VolumeCreating:
 		next.State = model.VolumeInUse
 	case v.Restore != "" && r.Impaired != "": // a failed restore has left no file, so Made must stay unset
-	case v.Attachment != "" && !begins(tx, v.Instance):
+	case v.Attachment != "" && !neverRan(tx, v.Instance):
 		next.Made = true
 	}
 
@@ -78,7 +78,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		if !r.Loading {
 			next.Base = ""
 			// Fully loaded, so its snapshot may now be deleted.
-			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !begins(tx, v.Instance)
+			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !neverRan(tx, v.Instance)
 		}
 	}
 
@@ -95,7 +95,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	}
 
 	i := store.Instances.Get(tx, v.Instance) // the copy is complete, but the guest may have moved again since
-	if i == nil || !inGuest(tx, i.ID) || IncomingMigration(tx, i.ID) != nil {
+	if i == nil || !hasLiveBoot(tx, i.ID) || IncomingMigration(tx, i.ID) != nil {
 		return nil
 	}
 	return bringVolumes(tx, i.ID, Boot(tx, i).Host)
@@ -123,7 +123,7 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // an outdated report: the volume was deleted or restored since
 		return nil
 	}
-	if v.From != "" && restoreRuns(tx) { // the copy may have completed after the backup; the destination will report that
+	if v.From != "" && restoreInProgress(tx) { // the copy may have completed after the backup; the destination will report that
 		return nil
 	}
 
@@ -145,7 +145,7 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 
 // neverRan reports whether an instance has never run, so that the files that its host created for it may be created
 // again on another host.
-func begins(r store.Reader, instance string) bool {
+func neverRan(r store.Reader, instance string) bool {
 	i := store.Instances.Get(r, instance)
 	if i == nil {
 		return false
@@ -215,7 +215,7 @@ func DataVolumes(r store.Reader, i *model.Instance) []*model.Volume {
 }
 
 // markVolumesInUse records that the guest of an instance is running with its volumes.
-func volumesRun(tx *store.Tx, instance string) error {
+func markVolumesInUse(tx *store.Tx, instance string) error {
 	for _, v := range volumesOf(tx, instance) {
 		next := *v
 		if v.State == model.VolumeCreating {
@@ -236,7 +236,7 @@ func dropVolumes(tx *store.Tx, i *model.Instance) error {
 		if v.DeleteOnTermination {
 			err = discardVolume(tx, v)
 		} else {
-			err = store.Volumes.Put(tx, freeVolume(tx, v))
+			err = store.Volumes.Put(tx, detachedCopy(tx, v))
 		}
 		if err != nil {
 			return err

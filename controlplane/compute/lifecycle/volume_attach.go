@@ -13,19 +13,19 @@ import (
 // CreateVolume stores a new volume, which is available immediately. An empty volume has no host and no file until a
 // guest first uses it.
 func CreateVolume(tx *store.Tx, v model.Volume) (*model.Volume, error) {
-	v.State, v.Created, v.Loading = model.VolumeAvailable, tx.Now(), loads(tx, &v)
+	v.State, v.Created, v.Loading = model.VolumeAvailable, tx.Now(), loadsFromSnapshot(tx, &v)
 	return &v, store.Volumes.Put(tx, &v)
 }
 
 // loadsFromSnapshot reports whether a new volume depends on its snapshot until its host reports it as loaded. A volume
 // that is based on an image's file does not load from a repository.
-func loads(tx *store.Tx, v *model.Volume) bool {
+func loadsFromSnapshot(tx *store.Tx, v *model.Volume) bool {
 	return tx.Knows(schema.LazyVolumes) && v.ImageDigest == "" && store.Snapshots.Get(tx, v.SnapshotID) != nil
 }
 
 // LaunchVolume stores a volume that is created during the first boot of its instance.
 func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
-	v.State, v.Created, v.Attached, v.Loading = model.VolumeCreating, tx.Now(), tx.Now(), loads(tx, &v)
+	v.State, v.Created, v.Attached, v.Loading = model.VolumeCreating, tx.Now(), tx.Now(), loadsFromSnapshot(tx, &v)
 	if !root {
 		v.Attachment = ids.New(ids.VolumeAttach)
 	}
@@ -69,9 +69,9 @@ func DiscardUnused(tx *store.Tx, v *model.Volume) error {
 func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device string) (*model.Volume, error) {
 	next := *v
 	next.State, next.Instance, next.Device = model.VolumeInUse, i.ID, device
-	next.Attachment, next.Attached, next.Arriving = ids.New(ids.VolumeAttach), tx.Now(), inGuest(tx, i.ID)
+	next.Attachment, next.Attached, next.Arriving = ids.New(ids.VolumeAttach), tx.Now(), hasLiveBoot(tx, i.ID)
 	next.Fault, next.Hotplugged = "", next.Arriving || i.HasSavedGuest()
-	if err := occupy(tx, &next, i); err != nil {
+	if err := inheritFormerDisk(tx, &next, i); err != nil {
 		return nil, err
 	}
 	if err := store.Volumes.Put(tx, &next); err != nil {
@@ -104,8 +104,8 @@ func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 	switch {
 	case v.Instance == "" || v.Leaving == model.LeaveForced || (v.Leaving == model.LeaveAsked && !force):
 		return nil
-	case !inGuest(tx, v.Instance):
-		return volumeDetached(tx, v)
+	case !hasLiveBoot(tx, v.Instance):
+		return completeVolumeDetach(tx, v)
 	}
 	next := *v
 	next.Leaving = model.LeaveAsked
@@ -116,10 +116,10 @@ func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 }
 
 // completeVolumeDetach ends a volume's attachment: no guest writes to it any more.
-func volumeDetached(tx *store.Tx, v *model.Volume) error {
+func completeVolumeDetach(tx *store.Tx, v *model.Volume) error {
 	i := store.Instances.Get(tx, v.Instance)
 	if i != nil {
-		if err := vacate(tx, v, i); err != nil {
+		if err := rememberFormerDisk(tx, v, i); err != nil {
 			return err
 		}
 	}
@@ -131,13 +131,13 @@ func volumeDetached(tx *store.Tx, v *model.Volume) error {
 		}
 	}
 
-	next := freeVolume(tx, v)
-	changeDone(next, tx.Now())
+	next := detachedCopy(tx, v)
+	completeModification(next, tx.Now())
 	return store.Volumes.Put(tx, next)
 }
 
 // detachedCopy returns a copy of a volume without its attachment.
-func freeVolume(tx *store.Tx, v *model.Volume) *model.Volume {
+func detachedCopy(tx *store.Tx, v *model.Volume) *model.Volume {
 	next := *v
 	next.Detached = tx.Now()
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
@@ -151,7 +151,7 @@ func freeVolume(tx *store.Tx, v *model.Volume) *model.Volume {
 func reportVolumeAttachment(tx *store.Tx, v *model.Volume, gone bool) error {
 	switch {
 	case gone && v.Leaving != model.LeaveNot:
-		return volumeDetached(tx, v)
+		return completeVolumeDetach(tx, v)
 	case !gone && v.Arriving:
 		next := *v
 		next.Arriving, next.Made, next.Fault = false, true, ""
@@ -166,7 +166,7 @@ func CanReach(r store.Reader, v *model.Volume, host string) bool {
 	switch {
 	case v.Host == host || sameStorage(r, v.Host, host):
 		return true
-	case v.Host != "" && written(v):
+	case v.Host != "" && mayHaveData(v):
 		return false
 	}
 	s := store.Snapshots.Get(r, v.SnapshotID)
@@ -174,7 +174,7 @@ func CanReach(r store.Reader, v *model.Volume, host string) bool {
 }
 
 // mayHaveData reports whether a volume may contain data.
-func written(v *model.Volume) bool { return v.Made || (v.Attachment == "" && v.Instance != "") }
+func mayHaveData(v *model.Volume) bool { return v.Made || (v.Attachment == "" && v.Instance != "") }
 
 // CanBring reports whether a host can use a volume, if necessary after copying the volume's file from its current host.
 func CanBring(r store.Reader, v *model.Volume, host string) bool {
@@ -182,7 +182,7 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return true
 	}
 	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
-	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || (!copiesVolumes(to) && !importsIntoCeph(r, v, to)) || v.Missing || v.Renames != "" || !written(v) {
+	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || (!copiesVolumes(to) && !importsIntoCeph(r, v, to)) || v.Missing || v.Renames != "" || !mayHaveData(v) {
 		return false
 	}
 
@@ -190,7 +190,7 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 	// volume.
 	i := store.Instances.Get(r, v.Instance)
 	hasFiles := i != nil && i.RootVolume == v.ID && (len(i.Firmware) > 0 || i.Hibernated())
-	return !hasFiles || (sharesStorage(from) && sharesStorage(to))
+	return !hasFiles || (supportsPeerStorage(from) && supportsPeerStorage(to))
 }
 
 // copiesVolumes reports whether a host can copy volume files to and from other hosts. Hosts that use Ceph have no such
@@ -228,7 +228,7 @@ func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 		if v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
 			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // that host may have just created the file
 		}
-		if err := handOver(tx, v, host); err != nil {
+		if err := reassignPendingSnapshots(tx, v, host); err != nil {
 			return err
 		}
 	case CanBring(tx, v, host):
@@ -283,12 +283,12 @@ func keepsVolumes(r store.Reader, instance string) bool {
 }
 
 // hasPendingDiskChange reports whether a volume of an instance is being attached or detached.
-func changesDisks(r store.Reader, instance string) bool {
+func hasPendingDiskChange(r store.Reader, instance string) bool {
 	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Arriving || v.Leaving != model.LeaveNot })
 }
 
 // loadingVolume returns a volume of an instance that is still loading from its snapshot, or nil.
-func loadsVolume(r store.Reader, instance string) *model.Volume {
+func loadingVolume(r store.Reader, instance string) *model.Volume {
 	for v := range store.VolumesByInstance.All(r, instance) {
 		if v.Loading {
 			return v

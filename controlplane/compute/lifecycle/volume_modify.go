@@ -13,18 +13,18 @@ import (
 // modification completes immediately, and the file grows before the next guest starts. A move to another storage pool
 // follows in the background.
 func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume, policy scheduler.Policy) (*model.Volume, error) {
-	if err := moveForChange(tx, v, &next, policy); err != nil {
+	if err := movePoolIfNeeded(tx, v, &next, policy); err != nil {
 		return nil, err
 	}
 	next.Change = model.VolumeChange{From: v.Shape(), To: next.Shape(), Begun: tx.Now()}
-	if next.SizeGiB == v.SizeGiB || v.Instance == "" || !inGuest(tx, v.Instance) {
+	if next.SizeGiB == v.SizeGiB || v.Instance == "" || !hasLiveBoot(tx, v.Instance) {
 		next.Change.Ended = tx.Now()
 	}
 	return &next, store.Volumes.Put(tx, &next)
 }
 
 // completeModification completes a volume modification that was waiting for a guest that has ended.
-func changeDone(v *model.Volume, now time.Time) {
+func completeModification(v *model.Volume, now time.Time) {
 	if v.Change.Running() {
 		v.Change.Ended = now
 	}

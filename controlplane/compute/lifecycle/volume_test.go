@@ -75,7 +75,7 @@ func TestALostVolumeIsShown(t *testing.T) {
 	})
 	w.hostUp("host-1", false)
 	w.update(func(tx *store.Tx) error {
-		if err := GiveUp(tx, "host-1"); err != nil {
+		if err := AbandonHost(tx, "host-1"); err != nil {
 			return err
 		}
 		return Remove(tx, "host-1")

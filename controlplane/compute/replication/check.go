@@ -43,7 +43,7 @@ func (r *Replicator) check(ctx context.Context, db store.DB, id string, now time
 
 // readerOf returns the peer that can read a snapshot of a recovery point now, or nil.
 func readerOf(v store.Reader, x lifecycle.Replicated, s *model.Snapshot) *model.Host {
-	keeper := lifecycle.KeeperOf(v, s.Repository, x.Home.ID)
+	keeper := lifecycle.HostWithRepository(v, s.Repository, x.Home.ID)
 	if !keeper.Up || !keeper.Mounts(s.Repository) || keeper.Hypervisor == "sim" {
 		return nil
 	}

@@ -148,7 +148,7 @@ func (p *placement) waitsFor(earlier lifecycle.Replica, hosts []*model.Host) str
 		if slices.ContainsFunc(hosts, func(h *model.Host) bool { return h.Mounts(s.Repository) }) {
 			continue
 		}
-		keeper := lifecycle.KeeperOf(p.v, s.Repository, p.x.Home.ID)
+		keeper := lifecycle.HostWithRepository(p.v, s.Repository, p.x.Home.ID)
 		if keeper == nil || (len(hosts) > 0 && p.now.Sub(keeper.UpChanged) >= peerPatience) {
 			continue
 		}

@@ -55,7 +55,7 @@ func (s Status) ID() string { return cmp.Or(s.Instance, s.FileSystem) }
 func All(v store.Reader, now time.Time) []Status {
 	all := []Status{}
 	for i := range store.Instances.List(v) {
-		if home := lifecycle.HomeOf(v, i); lifecycle.ReplicaInterval(v, i) > 0 && (home == nil || home.Storage == "") {
+		if home := lifecycle.RootVolumeHost(v, i); lifecycle.ReplicaInterval(v, i) > 0 && (home == nil || home.Storage == "") {
 			all = append(all, statusOf(v, lifecycle.ReplicatedOf(v, i.ID), now))
 		}
 	}
@@ -114,7 +114,7 @@ func statusOf(v store.Reader, x lifecycle.Replicated, now time.Time) Status {
 		s.Problem, s.Stuck = "", false
 	}
 	b := lifecycle.Boot(v, i)
-	s.Automatic = lifecycle.RecoversByItself(v, i, b)
+	s.Automatic = lifecycle.RecoversAutomatically(v, i, b)
 
 	// An instance that has just started again has written nothing since its last replica.
 	since := s.At
@@ -152,9 +152,9 @@ func (s *Status) describeNext(p *placement) (lasting string) {
 
 	failure, isNew := describeFailure(p, last)
 	stalled := ""
-	if last != nil && last.Stalls() >= maxStalls {
+	if last != nil && last.StalledAttempts() >= maxStalls {
 		stalled = fmt.Sprintf("its copy has been interrupted %d times without progress; leave more time between its snapshots, "+
-			"or raise the bandwidth", last.Stalls())
+			"or raise the bandwidth", last.StalledAttempts())
 	}
 
 	blocked := cmp.Or(p.x.Plan.OverQuota, noPlace)
@@ -183,7 +183,7 @@ func (s *Status) describePlace(v store.Reader, x lifecycle.Replicated, replica l
 	s.Peer, s.Pools, s.SizeMiB = "", nil, 0
 	for _, snapshot := range replica {
 		s.SizeMiB += snapshot.Transfer.DataMiB
-		keeper := lifecycle.KeeperOf(v, snapshot.Repository, x.Home.ID)
+		keeper := lifecycle.HostWithRepository(v, snapshot.Repository, x.Home.ID)
 		if keeper == nil {
 			continue
 		}

@@ -115,7 +115,7 @@ func lineIn(r store.Reader, first *model.Snapshot, host string) (ids []string, b
 		}
 	}
 	for c := range store.PeerCopiesOf.All(r, model.PeerSnapshots.Key(first.Line)) { // the deletion could hit the moved blocks
-		h := lifecycle.KeeperOf(r, c.Repository, host)
+		h := lifecycle.HostWithRepository(r, c.Repository, host)
 		busy = busy || (c.Removing && h != nil && h.Up)
 	}
 

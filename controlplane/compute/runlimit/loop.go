@@ -112,14 +112,14 @@ func end(ctx context.Context, db store.DB, seen *model.Instance, r rules, e endi
 			return nil
 		}
 		if e.terminate {
-			return lifecycle.EndBecause(tx, i, model.WantTerminated, e.reason)
+			return lifecycle.EndWithReason(tx, i, model.WantTerminated, e.reason)
 		}
 		if member := store.ScalingInstances.Get(tx, i.ID); member != nil && e.operator {
 			why := "the operator's limit for this account stopped " + i.ID
-			if err := lifecycle.HoldGroup(tx, store.ScalingGroups.Get(tx, member.Group), why); err != nil {
+			if err := lifecycle.SuspendScalingGroup(tx, store.ScalingGroups.Get(tx, member.Group), why); err != nil {
 				return err
 			}
 		}
-		return lifecycle.EndBecause(tx, i, model.WantStopped, e.reason)
+		return lifecycle.EndWithReason(tx, i, model.WantStopped, e.reason)
 	})
 }

@@ -41,7 +41,7 @@ func quiet(string, string, time.Time) float64 { return 1 }
 func (c *cloud) lead() {
 	var ctx context.Context
 	ctx, c.resign = context.WithCancel(c.t.Context())
-	core := &control.Control{DB: c.DB, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+	core := &control.Control{DB: c.DB, Log: slog.New(slog.DiscardHandler), EnsureAccounts: func(*store.Tx) error { return nil }}
 	go reconcile.Runner{DB: c.DB, Log: core.Log, Interval: time.Minute}.Run(ctx, append(core.Loops(), c.Env.Loops()...)...)
 	synctest.Wait()
 }

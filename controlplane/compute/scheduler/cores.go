@@ -18,9 +18,9 @@ type Cores struct {
 // Node contains the free resources for dedicated guests in one NUMA node. A NUMA node is a group of a host's cores with
 // the memory that is closest to them.
 type Node struct {
-	ID    int
-	Cores [][]int // the CPU numbers (hardware threads) of each free core
-	Pools []Pool  // largest page size first
+	ID        int
+	Cores     [][]int        // the CPU numbers (hardware threads) of each free core
+	HugePages []HugePagePool // largest page size first
 	// Devices counts the free devices that the request may take, by class.
 	Devices map[string]int
 }
@@ -30,7 +30,7 @@ type Node struct {
 const AnyNode = -1
 
 // HugePagePool is the free memory in a node's huge pages of one size.
-type Pool struct{ PageKiB, FreeMiB int }
+type HugePagePool struct{ PageKiB, FreeMiB int }
 
 // Pinning lists the host CPUs and the huge page size that one boot gets in a NUMA node.
 type Pinning struct {
@@ -70,47 +70,47 @@ func (e Explanation) NoNode() string {
 
 // prepareDedicatedCores changes a request with Cores so that it needs no shared vCPUs or memory. Its memory comes from
 // huge pages instead.
-func (p *placer) dedicate() {
-	if p.r.Cores.Count > 0 {
-		p.hugeMiB, p.r.VCPUs, p.r.MemoryMiB = p.r.MemoryMiB, 0, 0
-		p.r.Slots = nil // a reservation holds only shared capacity, which this request cannot use
+func (p *placer) prepareDedicatedCores() {
+	if p.request.Cores.Count > 0 {
+		p.hugePagesMiB, p.request.VCPUs, p.request.MemoryMiB = p.request.MemoryMiB, 0, 0
+		p.request.Slots = nil // a reservation holds only shared capacity, which this request cannot use
 	}
 }
 
 // lacksNodes reports whether the request needs dedicated cores and the host has none at all. It loads Host.Nodes.
 func (p *placer) lacksNodes(h *Host) bool {
-	if p.r.Cores.Count == 0 {
+	if p.request.Cores.Count == 0 {
 		return false
 	}
 	if source, ok := p.Hosts.(NodeSource); ok && h.Nodes == nil {
-		h.Nodes = source.Nodes(h.ID, p.r)
+		h.Nodes = source.Nodes(h.ID, p.request)
 	}
 	return h.Nodes == nil
 }
 
 // missingDedicatedCapacity returns the reason that a host has too little capacity for one more boot with dedicated
 // cores, or "" if it has enough.
-func (p *placer) shortOfCores(h *Host) string {
-	if pin, why := choose(h.Nodes, p.r.Cores, p.hugeMiB, p.r.Devices); pin == nil {
+func (p *placer) missingDedicatedCapacity(h *Host) string {
+	if pin, why := chooseNode(h.Nodes, p.request.Cores, p.hugePagesMiB, p.request.Devices); pin == nil {
 		return why
 	}
-	if p.fullDisk(h) {
-		return noDisk
+	if p.lacksDiskSpace(h) {
+		return noDiskSpace
 	}
 	return ""
 }
 
 // allocateCores subtracts the cores, huge pages and devices of one boot from a host, which must have enough of them. It
 // returns nil for a request without Cores.
-func (p *placer) pin(h *Host) *Pinning {
-	if p.r.Cores.Count == 0 {
+func (p *placer) allocateCores(h *Host) *Pinning {
+	if p.request.Cores.Count == 0 {
 		return nil
 	}
 
-	pin, _ := choose(h.Nodes, p.r.Cores, p.hugeMiB, p.r.Devices)
-	h.Nodes = Without(h.Nodes, *pin, p.hugeMiB)
+	pin, _ := chooseNode(h.Nodes, p.request.Cores, p.hugePagesMiB, p.request.Devices)
+	h.Nodes = Without(h.Nodes, *pin, p.hugePagesMiB)
 
-	for _, need := range p.r.Devices {
+	for _, need := range p.request.Devices {
 		missing := need.Count
 		for _, id := range []int{pin.Node, AnyNode} {
 			if at := slices.IndexFunc(h.Nodes, func(n Node) bool { return n.ID == id && n.Devices[need.Class] > 0 }); at >= 0 {
@@ -127,7 +127,7 @@ func (p *placer) pin(h *Host) *Pinning {
 
 // compareCores orders hosts for a request with Cores: the most free cores first under Spread, the fewest under Pack.
 func (p *placer) compareCores(a, b *Host) int {
-	if p.r.Cores.Count == 0 {
+	if p.request.Cores.Count == 0 {
 		return 0
 	}
 	free := func(h *Host) (cores int) {
@@ -136,7 +136,7 @@ func (p *placer) compareCores(a, b *Host) int {
 		}
 		return cores
 	}
-	if p.e.Strategy == Pack {
+	if p.explanation.Strategy == Pack {
 		return cmp.Compare(free(a), free(b))
 	}
 	return cmp.Compare(free(b), free(a))
@@ -144,12 +144,12 @@ func (p *placer) compareCores(a, b *Host) int {
 
 // Pin chooses the cores and huge pages for one guest from a host's nodes. It returns nil if the guest does not fit.
 func Pin(nodes []Node, c Cores, memoryMiB int) *Pinning {
-	pin, _ := choose(nodes, c, memoryMiB, nil)
+	pin, _ := chooseNode(nodes, c, memoryMiB, nil)
 	return pin
 }
 
 // CountFitting returns how many guests of a size fit in a host's nodes.
-func Fits(nodes []Node, c Cores, memoryMiB int) (guests int) {
+func CountFitting(nodes []Node, c Cores, memoryMiB int) (guests int) {
 	for pin := Pin(nodes, c, memoryMiB); pin != nil; pin = Pin(nodes, c, memoryMiB) {
 		nodes, guests = Without(nodes, *pin, memoryMiB), guests+1
 	}
@@ -158,7 +158,7 @@ func Fits(nodes []Node, c Cores, memoryMiB int) (guests int) {
 
 // chooseNode pins a guest to the suitable node with the fewest free cores, which keeps the other nodes for larger
 // guests. If no node is suitable, it returns nil and what the closest match lacks.
-func choose(nodes []Node, c Cores, memoryMiB int, devices []model.DeviceNeed) (best *Pinning, why string) {
+func chooseNode(nodes []Node, c Cores, memoryMiB int, devices []model.DeviceNeed) (best *Pinning, why string) {
 	why, fewest := noCores, 0
 	for _, n := range nodes {
 		pin, lacking := n.pin(c, memoryMiB)
@@ -212,7 +212,7 @@ func (n Node) pin(c Cores, memoryMiB int) (*Pinning, string) {
 	}
 
 	// The guest's memory must be a whole number of pages.
-	for _, pool := range n.Pools {
+	for _, pool := range n.HugePages {
 		if pool.FreeMiB >= memoryMiB && memoryMiB<<10%pool.PageKiB == 0 {
 			pin.PageKiB = pool.PageKiB
 			return pin, ""
@@ -229,9 +229,9 @@ func Without(nodes []Node, pin Pinning, memoryMiB int) []Node {
 	for at := range nodes {
 		n := &nodes[at]
 		n.Cores = slices.DeleteFunc(slices.Clone(n.Cores), func(core []int) bool { return slices.ContainsFunc(core, held) })
-		if pool := slices.IndexFunc(n.Pools, func(p Pool) bool { return p.PageKiB == pin.PageKiB }); pool >= 0 && n.ID == pin.Node {
-			n.Pools = slices.Clone(n.Pools)
-			n.Pools[pool].FreeMiB = max(n.Pools[pool].FreeMiB-memoryMiB, 0)
+		if pool := slices.IndexFunc(n.HugePages, func(p HugePagePool) bool { return p.PageKiB == pin.PageKiB }); pool >= 0 && n.ID == pin.Node {
+			n.HugePages = slices.Clone(n.HugePages)
+			n.HugePages[pool].FreeMiB = max(n.HugePages[pool].FreeMiB-memoryMiB, 0)
 		}
 	}
 	return nodes

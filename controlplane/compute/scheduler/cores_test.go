@@ -16,8 +16,8 @@ func pinnable(id string, nodes ...Node) Host {
 }
 
 func TestPin(t *testing.T) {
-	small := []Pool{{2048, 4096}}
-	paired := Node{Cores: [][]int{{2, 6}, {3, 7}}, Pools: small}
+	small := []HugePagePool{{2048, 4096}}
+	paired := Node{Cores: [][]int{{2, 6}, {3, 7}}, HugePages: small}
 	for name, c := range map[string]struct {
 		nodes []Node
 		cores Cores
@@ -26,14 +26,14 @@ func TestPin(t *testing.T) {
 	}{
 		"siblings stay siblings": {[]Node{paired}, Cores{2, 2}, 512, "&{0 [2 6 3 7] [] 2048}"},
 		"one thread a core":      {[]Node{paired}, Cores{2, 1}, 512, "&{0 [2 3] [6 7] 2048}"},
-		"host without SMT":       {[]Node{{Cores: [][]int{{1}, {2}, {3}}, Pools: small}}, Cores{1, 2}, 512, "&{0 [1 2] [] 2048}"},
-		"hybrid, two threads":    {[]Node{{Cores: [][]int{{8}, {2, 3}}, Pools: small}}, Cores{1, 2}, 512, "&{0 [2 3] [] 2048}"},
-		"hybrid, one thread":     {[]Node{{Cores: [][]int{{2, 3}, {8}}, Pools: small}}, Cores{1, 1}, 512, "&{0 [8] [] 2048}"},
-		"smallest node":          {[]Node{paired, {ID: 1, Cores: [][]int{{4, 5}}, Pools: small}}, Cores{1, 2}, 512, "&{1 [4 5] [] 2048}"},
-		"largest pages":          {[]Node{{Cores: paired.Cores, Pools: []Pool{{1 << 20, 2048}, small[0]}}}, Cores{1, 2}, 1024, "&{0 [2 6] [] 1048576}"},
-		"pages that divide it":   {[]Node{{Cores: paired.Cores, Pools: []Pool{{1 << 20, 2048}, small[0]}}}, Cores{1, 2}, 1536, "&{0 [2 6] [] 2048}"},
-		"never two nodes":        {[]Node{paired, {ID: 1, Cores: [][]int{{4, 5}}, Pools: small}}, Cores{3, 2}, 512, noCores},
-		"pages on another node":  {[]Node{{Cores: paired.Cores}, {ID: 1, Pools: small}}, Cores{1, 2}, 512, noHugePages},
+		"host without SMT":       {[]Node{{Cores: [][]int{{1}, {2}, {3}}, HugePages: small}}, Cores{1, 2}, 512, "&{0 [1 2] [] 2048}"},
+		"hybrid, two threads":    {[]Node{{Cores: [][]int{{8}, {2, 3}}, HugePages: small}}, Cores{1, 2}, 512, "&{0 [2 3] [] 2048}"},
+		"hybrid, one thread":     {[]Node{{Cores: [][]int{{2, 3}, {8}}, HugePages: small}}, Cores{1, 1}, 512, "&{0 [8] [] 2048}"},
+		"smallest node":          {[]Node{paired, {ID: 1, Cores: [][]int{{4, 5}}, HugePages: small}}, Cores{1, 2}, 512, "&{1 [4 5] [] 2048}"},
+		"largest pages":          {[]Node{{Cores: paired.Cores, HugePages: []HugePagePool{{1 << 20, 2048}, small[0]}}}, Cores{1, 2}, 1024, "&{0 [2 6] [] 1048576}"},
+		"pages that divide it":   {[]Node{{Cores: paired.Cores, HugePages: []HugePagePool{{1 << 20, 2048}, small[0]}}}, Cores{1, 2}, 1536, "&{0 [2 6] [] 2048}"},
+		"never two nodes":        {[]Node{paired, {ID: 1, Cores: [][]int{{4, 5}}, HugePages: small}}, Cores{3, 2}, 512, noCores},
+		"pages on another node":  {[]Node{{Cores: paired.Cores}, {ID: 1, HugePages: small}}, Cores{1, 2}, 512, noHugePages},
 		"no setting":             {nil, Cores{1, 1}, 512, noDedicated},
 	} {
 		place, why := Place(View{Hosts: List{pinnable("h", c.nodes...)}}, Request{Cores: c.cores, VCPUs: 4, MemoryMiB: c.mib, Min: 1, Max: 1})
@@ -49,7 +49,7 @@ func TestPin(t *testing.T) {
 
 func TestDevicesComeFromTheNodeOfTheCores(t *testing.T) {
 	node := func(id, gpus int, cores ...[]int) Node {
-		return Node{ID: id, Cores: cores, Pools: []Pool{{2048, 4096}}, Devices: map[string]int{"gpu": gpus}}
+		return Node{ID: id, Cores: cores, HugePages: []HugePagePool{{2048, 4096}}, Devices: map[string]int{"gpu": gpus}}
 	}
 	h := pinnable("h", node(0, 0, []int{1}), node(1, 1, []int{4}, []int{5}, []int{6}), node(2, 1))
 	h.Devices = []model.FreeDevices{{DevicePool: model.DevicePool{Class: "gpu"}, Count: 3}}
@@ -73,7 +73,7 @@ func TestCoresProperty(t *testing.T) {
 		var all []Node
 		threads, cpu := rapid.SampledFrom([]int{1, 2, 4, 0}).Draw(t, "threads, or 0 for mixed"), 0
 		for id := range rapid.IntRange(1, 3).Draw(t, "nodes") {
-			n := Node{ID: id, Pools: []Pool{{1 << 20, 1024 * rapid.IntRange(0, 3).Draw(t, "GiB")}, {2048, 256 * rapid.IntRange(0, 12).Draw(t, "small")}}}
+			n := Node{ID: id, HugePages: []HugePagePool{{1 << 20, 1024 * rapid.IntRange(0, 3).Draw(t, "GiB")}, {2048, 256 * rapid.IntRange(0, 12).Draw(t, "small")}}}
 			for range rapid.IntRange(0, 8).Draw(t, "cores") {
 				var core []int
 				for range max(threads, rapid.IntRange(1, 2).Draw(t, "mixed")*boolInt(threads == 0)) {
@@ -88,7 +88,7 @@ func TestCoresProperty(t *testing.T) {
 			mib int
 		}
 		var guests []guest
-		left := func(n Node, pool Pool) (cores, mib int) {
+		left := func(n Node, pool HugePagePool) (cores, mib int) {
 			cores, mib = len(n.Cores), pool.FreeMiB
 			for _, g := range guests {
 				if g.Node == n.ID {
@@ -127,7 +127,7 @@ func TestCoresProperty(t *testing.T) {
 					return
 				}
 				for _, n := range all {
-					for _, pool := range n.Pools {
+					for _, pool := range n.HugePages {
 						cores, mib := left(n, pool)
 						if cores >= c.Count*((c.Threads+threads-1)/threads) && mib >= r.MemoryMiB && r.MemoryMiB<<10%pool.PageKiB == 0 {
 							t.Fatalf("node %d could take one more of %+v", n.ID, r)
@@ -151,7 +151,7 @@ func TestCoresProperty(t *testing.T) {
 							t.Fatalf("the core %v is split", core)
 						}
 					}
-					for _, pool := range n.Pools {
+					for _, pool := range n.HugePages {
 						if _, mib := left(n, pool); mib < 0 {
 							t.Fatalf("node %d lacks %d MiB", n.ID, -mib)
 						}

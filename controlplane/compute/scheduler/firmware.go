@@ -14,8 +14,8 @@ func (e Explanation) NoFirmware() bool { return e.refusedFor(noFirmware) }
 // refusedFor reports whether a request was refused for the given reason, and not for lack of capacity: at least one
 // host was rejected for that reason, and no host was rejected for being full.
 func (e Explanation) refusedFor(reason string) bool {
-	full := e.Rejected[noCPUs] + e.Rejected[noMemory] + e.Rejected[noVCPUs] + e.Rejected[noDisk] +
-		e.Rejected[noCores] + e.Rejected[noHugePages] + e.Rejected[noNodeDevices] + e.Rejected[noPressure]
+	full := e.Rejected[noCPUs] + e.Rejected[noMemory] + e.Rejected[noVCPUs] + e.Rejected[noDiskSpace] +
+		e.Rejected[noCores] + e.Rejected[noHugePages] + e.Rejected[noNodeDevices] + e.Rejected[underMemoryPressure]
 	return e.Fit == 0 && full == 0 && e.Rejected[reason] > 0
 }
 

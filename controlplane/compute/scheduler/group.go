@@ -36,35 +36,35 @@ type Member struct {
 }
 
 // faultDomain is the unit that a placement group keeps together or apart: a rack or a single host.
-type domain struct{ zone, rack, host string }
+type faultDomain struct{ zone, rack, host string }
 
-func domainOf(s GroupStrategy, zone, rack, host string) domain {
+func domainOf(s GroupStrategy, zone, rack, host string) faultDomain {
 	switch {
 	case s == SpreadHost:
-		return domain{zone, "", host}
+		return faultDomain{zone, "", host}
 	case rack != "" || s == Cluster:
-		return domain{zone, rack, ""}
+		return faultDomain{zone, rack, ""}
 	}
-	return domain{zone, "", host}
+	return faultDomain{zone, "", host}
 }
 
 // groupUsage records where a placement group's boots are, including the boots that are being placed.
-type members struct {
+type groupUsage struct {
 	*Group
-	domains    map[domain]int         // the domains in use, each with its partition or 0
+	domains    map[faultDomain]int    // the domains in use, each with its partition or 0
 	zones      map[string]int         // the number of boots by zone
 	partitions map[string]map[int]int // the number of boots by zone and partition
 }
 
-func (g *Group) members() *members {
-	m := &members{Group: g, domains: map[domain]int{}, zones: map[string]int{}, partitions: map[string]map[int]int{}}
+func (g *Group) usage() *groupUsage {
+	m := &groupUsage{Group: g, domains: map[faultDomain]int{}, zones: map[string]int{}, partitions: map[string]map[int]int{}}
 	for _, x := range g.Members {
 		m.add(x)
 	}
 	return m
 }
 
-func (m *members) add(x Member) {
+func (m *groupUsage) add(x Member) {
 	m.domains[domainOf(m.Strategy, x.Zone, x.Rack, x.Host)] = x.Partition
 	m.zones[x.Zone] += x.Boots
 	if m.partitions[x.Zone] == nil {
@@ -74,8 +74,8 @@ func (m *members) add(x Member) {
 }
 
 // clone returns a deep copy, which an attempt to place boots in a zone can change.
-func (m *members) clone() *members {
-	c := &members{Group: m.Group, domains: map[domain]int{}, zones: map[string]int{}, partitions: map[string]map[int]int{}}
+func (m *groupUsage) clone() *groupUsage {
+	c := &groupUsage{Group: m.Group, domains: map[faultDomain]int{}, zones: map[string]int{}, partitions: map[string]map[int]int{}}
 	for k, v := range m.domains {
 		c.domains[k] = v
 	}
@@ -93,7 +93,7 @@ func (m *members) clone() *members {
 
 // allows reports whether the group's strategy allows one more boot on a host. partition matters only for the strategy
 // Partition.
-func (m *members) takes(h *Host, partition int) bool {
+func (m *groupUsage) allows(h *Host, partition int) bool {
 	d := domainOf(m.Strategy, h.Zone, h.Rack, h.ID)
 	have, used := m.domains[d]
 	switch m.Strategy {
@@ -109,9 +109,9 @@ func (m *members) takes(h *Host, partition int) bool {
 
 // allowsAnyPartition reports whether the group allows one more boot on a host, in any partition that the request
 // permits.
-func (m *members) may(h *Host) bool {
+func (m *groupUsage) allowsAnyPartition(h *Host) bool {
 	if m.Strategy != Partition {
-		return m.takes(h, 0)
+		return m.allows(h, 0)
 	}
 	have, used := m.domains[domainOf(Partition, h.Zone, h.Rack, h.ID)]
 	return !used || m.Partition == 0 || have == m.Partition
@@ -119,7 +119,7 @@ func (m *members) may(h *Host) bool {
 
 // partitionOrder returns the partitions that the next boot may join, starting with the partition that has the fewest
 // boots in the zone. It returns only 0 if the group has no partitions.
-func (m *members) order(zone string) []int {
+func (m *groupUsage) partitionOrder(zone string) []int {
 	if m.Strategy != Partition {
 		return []int{0}
 	}

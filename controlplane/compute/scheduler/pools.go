@@ -15,12 +15,12 @@ type Volume struct {
 }
 
 // maxDiskReserveMiB is the most free space that PoolMiB holds back in a storage pool.
-const reserveMiB = 4096
+const maxDiskReserveMiB = 4096
 
 // PoolMiB returns how much all volumes in a storage pool may grow in total, including new volumes. It holds back 5% of
 // the disk, but at most maxDiskReserveMiB, for the guests that are already running.
 func (p Policy) PoolMiB(pool model.StoragePool) int {
-	free := pool.FreeMiB - min(pool.DiskMiB/20, reserveMiB)
+	free := pool.FreeMiB - min(pool.DiskMiB/20, maxDiskReserveMiB)
 	return max(free, 0) * cmp.Or(p.DiskPercent, DefaultDiskPercent) / 100
 }
 
@@ -54,10 +54,10 @@ func (p Policy) HasDiskRoom(h *Host) bool {
 
 // poolsAfterBoot returns the Host.GrowthMiB and Host.Pools that a host would have with one more boot, and whether that
 // boot's disks fit. It does not change h.
-func (p *placer) afterBoot(h *Host) (growthMiB int, others []model.StoragePool, ok bool) {
-	need := p.r.DiskMiB
+func (p *placer) poolsAfterBoot(h *Host) (growthMiB int, others []model.StoragePool, ok bool) {
+	need := p.request.DiskMiB
 	if len(h.Pools) == 0 { // this is the usual case, and it allocates nothing
-		for _, v := range p.r.Volumes {
+		for _, v := range p.request.Volumes {
 			need += v.MiB
 		}
 		return h.GrowthMiB + need, nil, need == 0 || p.HasRoom(h.defaultPool(), need)
@@ -66,7 +66,7 @@ func (p *placer) afterBoot(h *Host) (growthMiB int, others []model.StoragePool, 
 	pools := append([]model.StoragePool{h.defaultPool()}, h.Pools...)
 	ok = need == 0 || p.HasRoom(pools[0], need)
 	pools[0].GrowthMiB += need
-	for _, v := range p.r.Volumes {
+	for _, v := range p.request.Volumes {
 		n, found := p.ChoosePool(pools, v)
 		pools[n].GrowthMiB += v.MiB
 		ok = ok && found
@@ -75,7 +75,7 @@ func (p *placer) afterBoot(h *Host) (growthMiB int, others []model.StoragePool, 
 }
 
 // lacksDiskSpace reports whether a host has no room for the disks of one more boot.
-func (p *placer) fullDisk(h *Host) bool {
-	_, _, ok := p.afterBoot(h)
+func (p *placer) lacksDiskSpace(h *Host) bool {
+	_, _, ok := p.poolsAfterBoot(h)
 	return !ok
 }

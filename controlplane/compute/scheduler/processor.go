@@ -27,7 +27,7 @@ func (e Explanation) NoProcessor() bool { return e.refusedFor(noProcessor) }
 
 // belowCPULevel reports whether a host's processor is known to be older than an x86-64 microarchitecture level, such as
 // 3 for x86-64-v3.
-func (h *Host) below(level int) bool {
+func (h *Host) belowCPULevel(level int) bool {
 	return level > 1 && h.Processor != nil && h.Processor.Features.X86Level() < level
 }
 

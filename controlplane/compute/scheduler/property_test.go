@@ -16,17 +16,17 @@ type indexed struct {
 	Policy
 }
 
-func (x indexed) Ordered(q Index) (iter.Seq[Host], bool) {
+func (x indexed) Ordered(q IndexQuery) (iter.Seq[Host], bool) {
 	var out []Host
-	p := &placer{Policy: x.Policy, r: &Request{}}
+	p := &placer{Policy: x.Policy, request: &Request{}}
 	for _, h := range x.List {
-		if h.Zone == q.Zone && h.Arch == q.Arch && h.Owner == q.Owner && h.Allocated == "" && h.Up && !h.Closed && p.left(&h) >= q.MemoryMiB {
+		if h.Zone == q.Zone && h.Arch == q.Arch && h.Owner == q.Owner && h.AllocatedTo == "" && h.Up && !h.Cordoned && p.freeMemoryMiB(&h) >= q.MemoryMiB {
 			out = append(out, h)
 		}
 	}
 	slices.SortFunc(out, func(a, b Host) int {
 		if q.Strategy == Pack {
-			return p.left(&a) - p.left(&b)
+			return p.freeMemoryMiB(&a) - p.freeMemoryMiB(&b)
 		}
 		return p.load(&a) - p.load(&b)
 	})
@@ -43,13 +43,13 @@ func drawHost(t *rapid.T, i int, p Policy) Host {
 		Arch:      rapid.SampledFrom([]string{"x86_64", "x86_64", "x86_64", "arm64"}).Draw(t, "arch"),
 		Accel:     rapid.SampledFrom([]string{"kvm", "tcg"}).Draw(t, "accel"),
 		Up:        rapid.IntRange(0, 5).Draw(t, "up") > 0,
-		Closed:    rapid.IntRange(0, 5).Draw(t, "closed") == 0,
+		Cordoned:  rapid.IntRange(0, 5).Draw(t, "closed") == 0,
 		VCPUs:     rapid.IntRange(1, 16).Draw(t, "vcpus"),
 		MemoryMiB: rapid.IntRange(256, 8192).Draw(t, "mem"),
 		VCPURatio: rapid.SampledFrom([]int{0, 0, 1, 8}).Draw(t, "own ratio"),
 		// Include memory overcommit.
 		MemoryPercent: rapid.SampledFrom([]int{0, 0, 80, 150}).Draw(t, "own percent"),
-		Trust:         rapid.SampledFrom([]Trust{Trusted, Trusted, Trusted, Failing, OnTrial}).Draw(t, "trust"),
+		LaunchHealth:  rapid.SampledFrom([]LaunchHealth{Healthy, Healthy, Healthy, Failing, OnTrial}).Draw(t, "trust"),
 		Unready:       rapid.IntRange(0, 9).Draw(t, "unready") == 0,
 	}
 	if rapid.Bool().Draw(t, "disk") {
@@ -60,7 +60,7 @@ func drawHost(t *rapid.T, i int, p Policy) Host {
 	switch rapid.IntRange(0, 5).Draw(t, "use") {
 	case 0:
 	case 1:
-		h.Allocated = rapid.SampledFrom([]string{account, "222222222222"}).Draw(t, "allocated")
+		h.AllocatedTo = rapid.SampledFrom([]string{account, "222222222222"}).Draw(t, "allocated")
 	case 2:
 		h.Owner, h.Boots = rapid.SampledFrom([]string{account, "222222222222"}).Draw(t, "owner"), 1
 		fallthrough
@@ -69,7 +69,7 @@ func drawHost(t *rapid.T, i int, p Policy) Host {
 		h.UsedMemoryMiB = rapid.IntRange(0, p.MemoryMiB(&h)).Draw(t, "usedmem")
 		h.Boots = max(h.Boots, rapid.IntRange(0, 3).Draw(t, "boots"))
 		if h.Boots == 0 && h.UsedVCPUs+h.UsedMemoryMiB > 0 {
-			h.Reserved = rapid.IntRange(1, 3).Draw(t, "reserved")
+			h.ReservedSlots = rapid.IntRange(1, 3).Draw(t, "reserved")
 		}
 	}
 	return h
@@ -84,13 +84,13 @@ func drawGroup(t *rapid.T, hosts List) *Group {
 		g.Partitions = rapid.IntRange(1, 7).Draw(t, "partitions")
 		g.Partition = rapid.IntRange(0, g.Partitions).Draw(t, "partition")
 	}
-	m := g.members()
+	m := g.usage()
 	for _, h := range hosts { // existing members that satisfy the group's rules
 		partition := 0
 		if g.Strategy == Partition {
 			partition = rapid.IntRange(1, g.Partitions).Draw(t, "member's")
 		}
-		if rapid.IntRange(0, 3).Draw(t, "member") == 0 && m.takes(&h, partition) {
+		if rapid.IntRange(0, 3).Draw(t, "member") == 0 && m.allows(&h, partition) {
 			x := Member{Host: h.ID, Rack: h.Rack, Zone: h.Zone, Partition: partition, Boots: 1}
 			m.add(x)
 			g.Members = append(g.Members, x)
@@ -115,17 +115,17 @@ func drawRequest(t *rapid.T, hosts List) Request {
 		Group:     drawGroup(t, hosts),
 	}
 	r.Max = r.Min + rapid.IntRange(0, 6).Draw(t, "more")
-	if r.Tenancy == OnHost {
+	if r.Tenancy == OnDedicatedHost {
 		r.Hosts = []string{}
 		for _, h := range hosts {
-			if h.Allocated == account {
+			if h.AllocatedTo == account {
 				r.Hosts = append(r.Hosts, h.ID)
 			}
 		}
 	}
 	for _, h := range hosts {
-		if h.Reserved > 0 && rapid.Bool().Draw(t, "slot") {
-			r.Slots = append(r.Slots, Slot{Reservation: "cr-" + h.ID, Host: h.ID, Count: rapid.IntRange(1, h.Reserved).Draw(t, "slots")})
+		if h.ReservedSlots > 0 && rapid.Bool().Draw(t, "slot") {
+			r.Slots = append(r.Slots, Slot{Reservation: "cr-" + h.ID, Host: h.ID, Count: rapid.IntRange(1, h.ReservedSlots).Draw(t, "slots")})
 		}
 	}
 	r.SlotsOnly = r.Slots != nil && rapid.Bool().Draw(t, "slots only")
@@ -188,8 +188,8 @@ func mostIn(hosts List, policy Policy, r Request) int {
 			if r.Tenancy == Dedicated {
 				h.Owner = r.Account
 			}
-			if h.Trust == OnTrial {
-				h.Trust = Failing
+			if h.LaunchHealth == OnTrial {
+				h.LaunchHealth = Failing
 			}
 		}
 	}
@@ -212,19 +212,19 @@ func (p Policy) grows(h Host, r Request) bool {
 
 // may reports whether a host is eligible for a request. It is written independently of the scheduler.
 func may(h Host, r Request) bool {
-	if !h.Up || h.Closed || h.Unready || h.Trust == Failing || slices.Contains(r.Avoid, h.ID) || h.Arch != r.Arch || (r.Accel != "" && h.Accel != r.Accel) || r.VCPUs > max(h.VCPUs, 2) ||
+	if !h.Up || h.Cordoned || h.Unready || h.LaunchHealth == Failing || slices.Contains(r.Avoid, h.ID) || h.Arch != r.Arch || (r.Accel != "" && h.Accel != r.Accel) || r.VCPUs > max(h.VCPUs, 2) ||
 		(len(r.Zones) > 0 && !slices.Contains(r.Zones, h.Zone)) || (r.Hosts != nil && !slices.Contains(r.Hosts, h.ID)) {
 		return false
 	}
 	switch r.Tenancy {
-	case OnHost:
-		return h.Allocated == r.Account
-	case Whole:
-		return h.Allocated == "" && h.Boots == 0 && h.Reserved == 0
+	case OnDedicatedHost:
+		return h.AllocatedTo == r.Account
+	case WholeHost:
+		return h.AllocatedTo == "" && h.Boots == 0 && h.ReservedSlots == 0
 	case Dedicated:
-		return h.Allocated == "" && (h.Owner == r.Account || (h.Owner == "" && h.Boots == 0 && h.Reserved == 0))
+		return h.AllocatedTo == "" && (h.Owner == r.Account || (h.Owner == "" && h.Boots == 0 && h.ReservedSlots == 0))
 	}
-	return h.Allocated == "" && h.Owner == ""
+	return h.AllocatedTo == "" && h.Owner == ""
 }
 
 // holds puts boots on their hosts one by one, and checks each step against the rules.
@@ -251,10 +251,10 @@ func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
 		}
 		if s.Reservation != "" {
 			slots[s.Reservation]--
-			if slots[s.Reservation] < 0 || s.Reservation != "cr-"+h.ID || !h.Up || h.Closed || h.Unready || h.Trust == Failing || h.Arch != r.Arch {
+			if slots[s.Reservation] < 0 || s.Reservation != "cr-"+h.ID || !h.Up || h.Cordoned || h.Unready || h.LaunchHealth == Failing || h.Arch != r.Arch {
 				t.Fatalf("%+v takes a slot that is not there", s)
 			}
-			h.Reserved--
+			h.ReservedSlots--
 		} else {
 			if r.SlotsOnly || !may(h, r) {
 				t.Fatalf("%s must not have %+v: %+v", h.ID, r, h)
@@ -270,8 +270,8 @@ func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
 		}
 		h.Boots++
 		h.GrowthMiB += r.DiskMiB
-		if h.Trust == OnTrial {
-			h.Trust = Failing
+		if h.LaunchHealth == OnTrial {
+			h.LaunchHealth = Failing
 		}
 		if r.Tenancy == Dedicated {
 			h.Owner = r.Account

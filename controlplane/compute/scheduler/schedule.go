@@ -14,15 +14,15 @@ import (
 
 // Host contains the properties and the capacity of one host.
 type Host struct {
-	ID     string
-	Zone   string
-	Rack   string // set by the operator; empty if unknown
-	Arch   string
-	Accel  string // kvm (hardware virtualization), tcg (QEMU's emulation) or sim (no real guests)
-	CPU    string // the processor model that guests see under KVM; empty if unknown
-	Up     bool
-	Closed bool // cordoned or draining
-	Trust  Trust
+	ID           string
+	Zone         string
+	Rack         string // set by the operator; empty if unknown
+	Arch         string
+	Accel        string // kvm (hardware virtualization), tcg (QEMU's emulation) or sim (no real guests)
+	CPU          string // the processor model that guests see under KVM; empty if unknown
+	Up           bool
+	Cordoned     bool // cordoned or draining
+	LaunchHealth LaunchHealth
 	// Unready is true if the host has reported a problem that prevents it from starting guests.
 	Unready bool
 	// MemoryPressure is true if the host is short of memory now, regardless of how much its boots have reserved.
@@ -36,7 +36,7 @@ type Host struct {
 	// LANs are the IDs of the physical networks that guests on this host can join.
 	LANs []string
 	// MaxDisks is how many disks a guest can have, including its root disk. 0 allows only the root disk.
-	Disks int
+	MaxDisks int
 
 	VCPUs, MemoryMiB int // physical
 	// VCPURatio and MemoryPercent override the Policy's overcommit limits for this host, unless they are 0.
@@ -56,28 +56,28 @@ type Host struct {
 	UsedVCPUs     int
 	UsedMemoryMiB int
 	Boots         int
-	Reserved      int // the number of unused slots of capacity reservations
+	ReservedSlots int // the number of unused slots of capacity reservations
 
 	Devices   []model.FreeDevices // free passthrough devices, such as GPUs; must not be changed
 	LockedMiB int                 // the part of UsedMemoryMiB that is locked in RAM for passthrough devices
 	placed    int                 // the current request's boots on this host, whose devices are still in Devices
 
-	Owner     string // the account whose dedicated-tenancy boots run here; empty if there are none
-	Allocated string // the account that has allocated this Dedicated Host; empty for other hosts
+	Owner       string // the account whose dedicated-tenancy boots run here; empty if there are none
+	AllocatedTo string // the account that has allocated this Dedicated Host; empty for other hosts
 }
 
 // LaunchHealth says whether launches have recently failed on a host, which limits the boots that it gets.
-type Trust int
+type LaunchHealth int
 
 // The values of LaunchHealth.
 const (
-	Trusted Trust = iota // no limit
-	Failing              // launches fail repeatedly, so the host gets no boots
-	OnTrial              // the host gets one boot, to test whether launches work again
+	Healthy LaunchHealth = iota // no limit
+	Failing                     // launches fail repeatedly, so the host gets no boots
+	OnTrial                     // the host gets one boot, to test whether launches work again
 )
 
 // empty reports whether the host has no boots or reservations, and is not allocated as a Dedicated Host.
-func (h *Host) empty() bool { return h.Boots == 0 && h.Reserved == 0 && h.Allocated == "" }
+func (h *Host) empty() bool { return h.Boots == 0 && h.ReservedSlots == 0 && h.AllocatedTo == "" }
 
 // Hosts provides the hosts from which Place chooses. Its results must not change while Place runs.
 type Hosts interface {
@@ -87,11 +87,11 @@ type Hosts interface {
 	All() iter.Seq[Host]
 	// Ordered yields the hosts that match x, best first. It may leave out hosts that are certainly unsuitable. If the
 	// implementation has no index, ok is false, and Place uses All instead.
-	Ordered(x Index) (hosts iter.Seq[Host], ok bool)
+	Ordered(x IndexQuery) (hosts iter.Seq[Host], ok bool)
 }
 
 // IndexQuery selects hosts from an index, and sets their order.
-type Index struct {
+type IndexQuery struct {
 	Zone, Arch string
 	Owner      string   // the account of dedicated-tenancy boots; empty selects hosts that any account can use
 	Strategy   Strategy // Spread: lowest Load first; Pack: least free memory first
@@ -116,7 +116,7 @@ func (l List) Get(id string) (Host, bool) {
 func (l List) All() iter.Seq[Host] { return slices.Values(l) }
 
 // Ordered implements Hosts. It returns false, because a List has no index.
-func (List) Ordered(Index) (iter.Seq[Host], bool) { return nil, false }
+func (List) Ordered(IndexQuery) (iter.Seq[Host], bool) { return nil, false }
 
 // View contains the hosts and the policy on which a placement is based.
 type View struct {
@@ -165,7 +165,7 @@ func (p Policy) MemoryMiB(h *Host) int {
 }
 
 // fullLoad is the Load of a host without free capacity.
-const full = 1_000_000
+const fullLoad = 1_000_000
 
 // Load returns the used fraction of a host's vCPUs or of its memory, whichever is greater. The result is in millionths,
 // rounded up, so it is 0 only if nothing is used.
@@ -175,9 +175,9 @@ func Load(usedVCPUs, vcpus, usedMiB, mib int) int {
 		case used <= 0:
 			return 0
 		case used >= all:
-			return full
+			return fullLoad
 		}
-		return (used*full + all - 1) / all
+		return (used*fullLoad + all - 1) / all
 	}
 	return max(of(usedVCPUs, vcpus), of(usedMiB, mib))
 }
@@ -187,10 +187,10 @@ type Tenancy int
 
 // The tenancies.
 const (
-	Shared    Tenancy = iota // any account's boots of shared tenancy
-	Dedicated                // only the same account's dedicated boots
-	OnHost                   // the boots run on one of the account's Dedicated Hosts, listed in Request.Hosts
-	Whole                    // none: the request allocates an empty host as a Dedicated Host
+	Shared          Tenancy = iota // any account's boots of shared tenancy
+	Dedicated                      // only the same account's dedicated boots
+	OnDedicatedHost                // the boots run on one of the account's Dedicated Hosts, listed in Request.Hosts
+	WholeHost                      // none: the request allocates an empty host as a Dedicated Host
 )
 
 // Request asks for between Min and Max boots of one size, all in one zone.

@@ -49,7 +49,7 @@ type roots struct {
 	JoinToken           cluster.NewToken
 	Joining             daemon.Joining
 	HostCheck           doctor.Check
-	OnHost              agent.OnHost
+	OnHost              agent.InstanceDetails
 	LogRecord           consensus.LogRecord
 	Fleet               adminapi.Fleet
 	FleetInstance       adminapi.FleetInstance

@@ -163,7 +163,7 @@ func (c *cloud) settle() {
 		}
 		for i := range store.Instances.List(c.db.Stale()) {
 			c.update(func(tx *store.Tx) error {
-				if err := lifecycle.PlaceAnew(tx, i.ID, scheduler.Policy{}); err != nil {
+				if err := lifecycle.Reschedule(tx, i.ID, scheduler.Policy{}); err != nil {
 					return err
 				}
 				_, err := lifecycle.SettleAt(tx, i.ID, time.Now())

@@ -68,7 +68,7 @@ func statusOf(r store.Reader, p *model.RecoveryPoint) (status, message string) {
 
 	for _, id := range p.Snapshots {
 		x := store.Snapshots.Get(r, id)
-		if keeper := lifecycle.KeeperOf(r, x.Repository, ""); keeper != nil && x.PeerCopy == "" && !copies.Repositories(r, keeper.ID)[x.Repository] {
+		if keeper := lifecycle.HostWithRepository(r, x.Repository, ""); keeper != nil && x.PeerCopy == "" && !copies.Repositories(r, keeper.ID)[x.Repository] {
 			message = "Only one host has the data now."
 		} else if x.PeerCopy == "" && !copies.Repositories(r, p.Host)[x.Repository] && store.Hosts.Get(r, p.Host) != nil {
 			message = "Only the resource's host has the data now."

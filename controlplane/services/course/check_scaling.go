@@ -33,7 +33,7 @@ func (s *student) shop() (*shop, error) {
 	}
 	for l := range store.ListenersByBalancer.All(s, b.ID) {
 		if groups := model.GroupsOf(l.Actions); l.Port == 80 && len(groups) > 0 {
-			return &shop{LoadBalancer: b, nodes: lifecycle.Nodes(s, b.ID), targetGroups: groups}, nil
+			return &shop{LoadBalancer: b, nodes: lifecycle.BalancerNodes(s, b.ID), targetGroups: groups}, nil
 		}
 	}
 	return nil, missing("The load balancer has no listener on port 80 that forwards to a target group.")

@@ -100,7 +100,7 @@ func (a *api) ask(c *action.Call, s *model.Snapshot, command *agentpb.Command) (
 	if a.env.Command == nil {
 		return nil, invalid("This server cannot access snapshots on the hosts.")
 	}
-	r, err := a.env.Command(c, lifecycle.Reader(c, s), command)
+	r, err := a.env.Command(c, lifecycle.SnapshotReaderHost(c, s), command)
 	if err != nil {
 		return nil, unavailable(s.ID, err)
 	}

@@ -67,7 +67,7 @@ func (r *accessOf) launch(l *launch) {
 // launchNetwork adds the interfaces, subnets and security groups that a launch has in a zone.
 func (r *accessOf) launchNetwork(l launch, zone string) {
 	l.nics = slices.Clone(l.nics)
-	if r.api.settleNetwork(&l, r.Call, zone) != nil {
+	if r.api.resolveSubnetsAndGroups(&l, r.Call, zone) != nil {
 		return // the launch fails in this zone
 	}
 	for _, n := range l.nics {
@@ -162,7 +162,7 @@ func (r *accessOf) unresolvedLaunch(in *gen.RunInstancesRequest) {
 	r.makes("instance", k)
 	image := ptr.Val(in.ImageId)
 	var parameterErr error
-	name, byName := strings.CutPrefix(image, byParameter)
+	name, byName := strings.CutPrefix(image, ssmImagePrefix)
 	if byName && r.api.env.Parameter != nil {
 		image, parameterErr = r.api.env.Parameter(r.Call, name)
 	}

@@ -87,10 +87,10 @@ func runVPNNodes(tx *store.Tx) (err error) {
 	}
 	for n := range store.ClientVPNNodes.List(tx) {
 		if n.State == model.NATDeleting {
-			err = errors.Join(err, lifecycle.ReportNAT(tx, n.Host, n.ID, true))
+			err = errors.Join(err, lifecycle.ReportNetworkNode(tx, n.Host, n.ID, true))
 			continue
 		}
-		err = errors.Join(err, lifecycle.ReconcileNAT(tx, n.ID))
+		err = errors.Join(err, lifecycle.ReconcileNetworkNode(tx, n.ID))
 		if host := store.ClientVPNNodes.Get(tx, n.ID).Host; host != "" {
 			err = errors.Join(err, lifecycle.ReportVPN(tx, host, n.ID, ""))
 		}

@@ -15,7 +15,7 @@ import (
 func playEndpoints(tx *store.Tx) error {
 	for e := range store.ConnectEndpoints.List(tx) {
 		if e.Host != "" {
-			if err := lifecycle.ReportNAT(tx, e.Host, e.ID, e.State == model.NATDeleting); err != nil {
+			if err := lifecycle.ReportNetworkNode(tx, e.Host, e.ID, e.State == model.NATDeleting); err != nil {
 				return err
 			}
 		}

@@ -9,8 +9,8 @@ import (
 // volume with its instance. Earlier releases kept it, so the operator of an upgraded cloud decides when that changes.
 func newDataVolume(r store.Reader, device string) volumeSpec {
 	return volumeSpec{
-		device: device,
-		shape:  model.VolumeShape{Type: oldVolumeType},
-		delete: store.CloudSetting(r, model.OptionDataVolumes) == model.DataVolumesDelete,
+		device:              device,
+		shape:               model.VolumeShape{Type: oldVolumeType},
+		deleteOnTermination: store.CloudSetting(r, model.OptionDataVolumes) == model.DataVolumesDelete,
 	}
 }

@@ -173,7 +173,7 @@ func usableKey(k *model.KMSKey) error {
 
 // opensVolume refuses a volume that no guest could read: its key cannot be used, or its restore has just begun.
 func opensVolume(c *action.Call, v *model.Volume) error {
-	if err := lifecycle.Usable(v); err != nil || v == nil || v.KMSKey == "" {
+	if err := lifecycle.CheckVolumeUsable(v); err != nil || v == nil || v.KMSKey == "" {
 		return err
 	}
 	_, err := keyOf(c, v.KMSKey)

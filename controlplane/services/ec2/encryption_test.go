@@ -84,7 +84,7 @@ func TestEncryptedVolumes(t *testing.T) {
 	}
 	ok[gen.DeleteSnapshotResult](c, "DeleteSnapshot", "SnapshotId", p.ID)
 	c.update(func(tx *store.Tx) error {
-		if !lifecycle.Followed(tx, store.Snapshots.Get(tx, p.ID)) {
+		if !lifecycle.HasDependents(tx, store.Snapshots.Get(tx, p.ID)) {
 			t.Error("the source is taken away while it is copied")
 		}
 		return nil

@@ -91,7 +91,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 	}
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), scheduler.Request{
 		Account: c.Account, Zones: []string{zone}, Arch: instanceType.Arch, Accel: instanceType.Accel,
-		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: n, Max: n, Tenancy: scheduler.Whole,
+		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: n, Max: n, Tenancy: scheduler.WholeHost,
 		Devices: instanceType.deviceNeeds(),
 		Cores:   instanceType.dedicatedCores(),
 	})
@@ -265,8 +265,8 @@ func (a *API) toDedicatedHost(c *action.Call, d *model.DedicatedHost) *gen.Host 
 		total, left := min(vcpus/t.VCPUs, mib/t.MemoryMiB), max(0, min((vcpus-h.UsedVCPUs)/t.VCPUs, (mib-h.UsedMemoryMiB)/t.MemoryMiB))
 		if t.Dedicated && supports(d, t) {
 			row := store.Hosts.Get(c, d.Host)
-			total = scheduler.Fits(lifecycle.AllNodes(row), t.dedicatedCores(), t.MemoryMiB)
-			left = scheduler.Fits(lifecycle.FreeNodes(c, row), t.dedicatedCores(), t.MemoryMiB)
+			total = scheduler.CountFitting(lifecycle.AllNodes(row), t.dedicatedCores(), t.MemoryMiB)
+			left = scheduler.CountFitting(lifecycle.FreeNodes(c, row), t.dedicatedCores(), t.MemoryMiB)
 		}
 		if supports(d, t) && total > 0 {
 			out.AvailableCapacity.AvailableInstanceCapacity = append(out.AvailableCapacity.AvailableInstanceCapacity,

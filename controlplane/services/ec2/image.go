@@ -119,7 +119,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 		if root.shape, err = shapeOf(root.shape.Type, int64(in.RootGiB), shapeRequest{}); err != nil {
 			return nil, err
 		}
-		i.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
+		i.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.deleteOnTermination}
 	}
 	return i, store.Images.Put(tx, i)
 }
@@ -343,7 +343,7 @@ func imageMapping(i *model.Image) []*gen.BlockDeviceMapping {
 	out := []*gen.BlockDeviceMapping{{
 		DeviceName: &i.RootDevice,
 		Ebs: &gen.EbsBlockDevice{
-			DeleteOnTermination: &root.delete, SnapshotId: &i.SnapshotID, VolumeSize: new(int64(root.shape.SizeGiB)),
+			DeleteOnTermination: &root.deleteOnTermination, SnapshotId: &i.SnapshotID, VolumeSize: new(int64(root.shape.SizeGiB)),
 			VolumeType: &root.shape.Type, Iops: rate(root.shape.IOPS), Throughput: rate(root.shape.ThroughputMiB), Encrypted: &i.Encrypted,
 		},
 	}}

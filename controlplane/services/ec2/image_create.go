@@ -159,17 +159,17 @@ func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*
 		if err != nil {
 			return err
 		}
-		spec := volumeSpec{device: v.Device, shape: v.Shape(), delete: v.DeleteOnTermination, from: content{snapshot: s.ID, sizeGiB: v.SizeGiB}}
+		spec := volumeSpec{device: v.Device, shape: v.Shape(), deleteOnTermination: v.DeleteOnTermination, from: content{snapshot: s.ID, sizeGiB: v.SizeGiB}}
 		if x != nil && x.Ebs != nil {
 			if x.Ebs.SnapshotId != nil {
 				return apierr.New("InvalidBlockDeviceMapping",
 					"You cannot specify a snapshot for the device '%s', because the image uses a new snapshot of the attached volume.", v.Device)
 			}
-			if err := spec.mapped(m.c, x.Ebs); err != nil {
+			if err := spec.applyMapping(m.c, x.Ebs); err != nil {
 				return err
 			}
 		}
-		m.image.Devices = append(m.image.Devices, model.ImageDevice{Device: v.Device, Shape: spec.shape, SnapshotID: s.ID, DeleteOnTermination: spec.delete, Encrypted: s.KMSKey != ""})
+		m.image.Devices = append(m.image.Devices, model.ImageDevice{Device: v.Device, Shape: spec.shape, SnapshotID: s.ID, DeleteOnTermination: spec.deleteOnTermination, Encrypted: s.KMSKey != ""})
 	}
 	var more []*gen.BlockDeviceMapping
 	for _, x := range mappings {
@@ -196,11 +196,11 @@ func (m *imageMaker) root(v *model.Volume, x *gen.BlockDeviceMapping) error {
 			"Volume of size %dGB is smaller than the root volume, expect size >= %dGB", *x.Ebs.VolumeSize, v.SizeGiB)
 	default:
 		root := rootVolume(m.image)
-		if err := root.mapped(m.c, x.Ebs); err != nil {
+		if err := root.applyMapping(m.c, x.Ebs); err != nil {
 			return err
 		}
 		m.image.VirtualBytes = int64(root.shape.SizeGiB) << 30
-		m.image.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
+		m.image.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.deleteOnTermination}
 	}
 
 	s, err := m.of(v)

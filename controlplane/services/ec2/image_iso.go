@@ -22,7 +22,7 @@ const isoRootGiB = 20
 // contentVolume returns a volume with an image's own content: its root volume, or the CD of an ISO.
 func contentVolume(image *model.Image, device string) volumeSpec {
 	return volumeSpec{
-		device: device, delete: true, from: content{image.SnapshotID, image.Digest, sizeGiB(image)},
+		device: device, deleteOnTermination: true, from: content{image.SnapshotID, image.Digest, sizeGiB(image)},
 		shape: model.VolumeShape{Type: defaultVolumeType, SizeGiB: sizeGiB(image), IOPS: model.GP3IOPS, ThroughputMiB: model.GP3ThroughputMiB},
 	}
 }
@@ -32,7 +32,7 @@ func isoMappings(root *gen.BlockDeviceMapping, image *model.Image) []*gen.BlockD
 	cd := contentVolume(image, model.CDDevices[0])
 	root.Ebs.SnapshotId, root.Ebs.Encrypted = nil, new(false)
 	return []*gen.BlockDeviceMapping{root, {DeviceName: &cd.device, Ebs: &gen.EbsBlockDevice{
-		DeleteOnTermination: &cd.delete, SnapshotId: &image.SnapshotID, VolumeSize: new(int64(cd.shape.SizeGiB)),
+		DeleteOnTermination: &cd.deleteOnTermination, SnapshotId: &image.SnapshotID, VolumeSize: new(int64(cd.shape.SizeGiB)),
 		VolumeType: &cd.shape.Type, Iops: rate(cd.shape.IOPS), Throughput: rate(cd.shape.ThroughputMiB), Encrypted: &image.Encrypted,
 	}}}
 }

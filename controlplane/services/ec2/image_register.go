@@ -76,10 +76,10 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 		return nil, err
 	}
 	root := rootVolume(&next)
-	if err := root.mapped(c, settings); err != nil {
+	if err := root.applyMapping(c, settings); err != nil {
 		return nil, err
 	}
-	next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
+	next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.deleteOnTermination}
 	// Terraform replaces an image whose attributes differ from its request.
 	next.ENASupport, next.BootMode = ptr.Or(in.EnaSupport, true), mode
 	return &gen.RegisterImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)

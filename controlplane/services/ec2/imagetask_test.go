@@ -154,7 +154,7 @@ func TestExportImage(t *testing.T) {
 		if err := store.Hosts.Put(tx, &h); err != nil {
 			return err
 		}
-		return lifecycle.GiveUp(tx, h.ID)
+		return lifecycle.AbandonHost(tx, h.ID)
 	})
 	if x := c.task(moved); x.Host != "host-a2" || x.State != model.TaskActive {
 		t.Errorf("the task of a host that was lost: %+v", x)

@@ -251,7 +251,7 @@ func reasonOf(i *instanceRow) model.Reason {
 	case i.state == model.StateRunning:
 		return model.Reason{}
 	case i.state != model.StatePending && i.Effective() == model.WantRunning:
-		return lifecycle.ShutByItself // nobody asked for it, and it has not ended yet
+		return lifecycle.GuestShutdownReason // nobody asked for it, and it has not ended yet
 	}
 	return model.StateReasonOf(i.Instance)
 }

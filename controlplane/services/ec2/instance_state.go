@@ -151,7 +151,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	if err := a.network.AssignPublicAddresses(c, next.Interfaces); err != nil {
 		return err
 	}
-	return a.begin(c, &next, instanceType, assignment)
+	return a.beginBoot(c, &next, instanceType, assignment)
 }
 
 // placeStart places a start on a host that has the instance's volumes, or else on a host to which they can move. The
@@ -164,13 +164,13 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	}
 	request.Devices, request.CPULevel = i.Devices, lifecycle.Requirements(i).CPULevel
 	request.SlotsOnly, request.Firmware, request.Disks = false, i.Firmware, len(lifecycle.DataVolumes(c, i))
-	request.Features, request.DiskMiB, request.Processor = i.Needs(), i.Store.MiB(), lifecycle.ProcessorToWake(c, i)
+	request.Features, request.DiskMiB, request.Processor = i.Needs(), i.Store.MiB(), lifecycle.ProcessorToResume(c, i)
 	if request.Cores = lifecycle.CoresOf(i); request.Cores.Count > 0 {
 		request.Slots = nil
 	}
 	lifecycle.RequireIPv6(c, i, &request)
 	lifecycle.RequireMirroring(c, i, &request)
-	lifecycle.RequireZones(c, i.VPCID, &request)
+	lifecycle.RequireHostedZones(c, i.VPCID, &request)
 	if err := requireLANsToStart(c, i, &request); err != nil {
 		return scheduler.Assignment{}, err
 	}

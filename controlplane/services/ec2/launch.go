@@ -26,7 +26,7 @@ func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
 	wire.Check(r, "RunInstances", checkRunInstances)
 	wire.Replay(r, "RunInstances", a.replayRun)
 	wire.TokenScope(r, "RunInstances", a.zoneOfLaunch)
-	wire.DryRun(r, "RunInstances", a.tryRun)
+	wire.DryRun(r, "RunInstances", a.dryRunInstances)
 }
 
 // zoneOfLaunch returns the Availability Zone that a request names, directly or through a subnet. A client token is
@@ -74,27 +74,27 @@ type launch struct {
 
 // nic describes one network interface of the new instances: either an existing interface, or one to create.
 type nic struct {
-	existing *model.Interface
-	subnet   *model.Subnet      // nil means the default subnet of the chosen zone
-	groups   []string           // security group IDs; without IDs or names, the VPC's default group is used
-	names    []string           // security group names, until resolveSubnetsAndGroups converts them to IDs
-	index    int                // the device index; 0 is the primary interface
-	wanted   vpc.AddressRequest // the requested private IPv4 addresses
-	ipv6     vpc.IPv6Request
-	public   *bool // whether to assign a public address; nil means the subnet's default
-	delete   bool
-	text     string
-	tracking *gen.ConnectionTrackingSpecificationRequest
+	existing            *model.Interface
+	subnet              *model.Subnet      // nil means the default subnet of the chosen zone
+	groups              []string           // security group IDs; without IDs or names, the VPC's default group is used
+	groupNames          []string           // security group names, until resolveSubnetsAndGroups converts them to IDs
+	index               int                // the device index; 0 is the primary interface
+	ipv4                vpc.AddressRequest // the requested private IPv4 addresses
+	ipv6                vpc.IPv6Request
+	public              *bool // whether to assign a public address; nil means the subnet's default
+	deleteOnTermination bool
+	description         string
+	tracking            *gen.ConnectionTrackingSpecificationRequest
 }
 
 // dryRunInstances answers a dry run by looking up everything that the request names. Like EC2, it does not check for
 // capacity.
-func (a *API) tryRun(c *action.Call, in *gen.RunInstancesRequest) error {
+func (a *API) dryRunInstances(c *action.Call, in *gen.RunInstancesRequest) error {
 	l, err := a.resolve(c, in)
 	if err != nil {
 		return err
 	}
-	return a.settleNetwork(l, c, l.zones[0])
+	return a.resolveSubnetsAndGroups(l, c, l.zones[0])
 }
 
 // runInstances resolves the request, chooses hosts, and stores the new instances. The hosts start the guests
@@ -107,7 +107,7 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 
 	// Refuse a launch that cannot fit into one state update before placing it, because placement blocks all other
 	// writes.
-	if least := int(ptr.Val(l.in.MinCount)); least*l.size() > store.MaxUpdate {
+	if least := int(ptr.Val(l.in.MinCount)); least*l.minStoredBytes() > store.MaxUpdate {
 		return nil, store.ErrTooLarge
 	}
 
@@ -120,11 +120,11 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 
 // launchAt creates the instances on the chosen hosts. The earlier phases of a launch write nothing.
 func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*gen.Reservation, error) {
-	if err := a.settleNetwork(l, c, place.Zone); err != nil {
+	if err := a.resolveSubnetsAndGroups(l, c, place.Zone); err != nil {
 		return nil, err
 	}
 
-	l.ids = ascending(len(place.Assignments))
+	l.ids = sortedInstanceIDs(len(place.Assignments))
 	res := &model.Reservation{ID: ids.New(ids.Reservation), Owned: c.Owner(), Created: c.Now()}
 	if err := store.Reservations.Put(c.Tx, res); err != nil {
 		return nil, err
@@ -142,7 +142,7 @@ func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*g
 
 // sortedInstanceIDs returns n new instance IDs in ascending order. Listings are sorted by ID, so they then show a
 // reservation's instances in the order of their launch indexes.
-func ascending(n int) []string {
+func sortedInstanceIDs(n int) []string {
 	out := make([]string, n)
 	for i := range out {
 		out[i] = ids.New(ids.Instance)
@@ -153,7 +153,7 @@ func ascending(n int) []string {
 
 // minStoredBytes returns a lower bound for the bytes that each instance adds to the state: its user data, and the tags
 // of the instance and its resources.
-func (l *launch) size() int {
+func (l *launch) minStoredBytes() int {
 	n := len(l.userData)
 	for kind, tags := range l.tags {
 		times := 1
@@ -196,7 +196,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err != nil {
 		return nil, err
 	}
-	if err := refuse(in); err != nil {
+	if err := refuseUnsupported(in); err != nil {
 		return nil, err
 	}
 
@@ -350,7 +350,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	request.CPULevel = l.requirements().CPULevel
 	l.requireLANs(&request)
 	if subnet := l.nics[0].subnetIn(c, zones[0]); subnet != nil {
-		lifecycle.RequireZones(c, subnet.VPC, &request)
+		lifecycle.RequireHostedZones(c, subnet.VPC, &request)
 	}
 	if l.dualStack(c, zones) {
 		request.Features = append(request.Features, model.FeatureIPv6)
@@ -358,7 +358,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	request.Features = append(request.Features, l.peripheralFeatures()...)
 
 	// Try the hosts that have the volumes' snapshots locally first.
-	near, able, err := reaching(c, l.volumes)
+	near, able, err := hostsWithSnapshots(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
 	}
@@ -389,7 +389,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		if err := a.checkOfferedIn(c, l.instanceType.Name, l.instanceType.Arch, zones); err != nil {
 			return place, err
 		}
-		return place, withDeviceAdvice(c, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), able), l.devices, zones)
+		return place, withDeviceAdvice(c, explainSnapshotAccess(noRoom(l.place, l.instanceType.Name, zones, why), able), l.devices, zones)
 	}
 
 	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
@@ -466,19 +466,19 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		return err
 	}
 
-	if err := a.makeVolumes(c, l, i, assignment.Host); err != nil {
+	if err := a.createVolumes(c, l, i, assignment.Host); err != nil {
 		return err
 	}
 
 	if err := errors.Join(fulfil(c, l.spot, i), store.Instances.Put(c.Tx, i)); err != nil {
 		return err
 	}
-	return a.begin(c, i, l.instanceType, assignment)
+	return a.beginBoot(c, i, l.instanceType, assignment)
 }
 
 // beginBoot assigns an instance's next boot (one run, from start to stop) to a host, and interrupts Spot Instances if
 // the host needs their capacity.
-func (a *API) begin(c *action.Call, i *model.Instance, instanceType *InstanceType, at scheduler.Assignment) error {
+func (a *API) beginBoot(c *action.Call, i *model.Instance, instanceType *InstanceType, at scheduler.Assignment) error {
 	if err := lifecycle.BeginIn(c.Tx, i, instanceType.size(), at); err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 	if in.ImageId == nil && in.LaunchTemplate == nil {
 		return resource.MissingParameter("ImageId")
 	}
-	if in.ImageId != nil && !ids.Valid(ids.Image, *in.ImageId) && !strings.HasPrefix(*in.ImageId, byParameter) {
+	if in.ImageId != nil && !ids.Valid(ids.Image, *in.ImageId) && !strings.HasPrefix(*in.ImageId, ssmImagePrefix) {
 		return resource.Images.Kind.Check(*in.ImageId)
 	}
 	if in.SubnetId != nil && !ids.Valid(ids.Subnet, *in.SubnetId) {
@@ -201,7 +201,7 @@ func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int,
 
 // refuseUnsupported returns an EC2 error if the request uses a feature that Mica lacks, so that no option is silently
 // ignored.
-func refuse(in *gen.RunInstancesRequest) error {
+func refuseUnsupported(in *gen.RunInstancesRequest) error {
 	unsupported := func(what string) error {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: %s.", what)
 	}

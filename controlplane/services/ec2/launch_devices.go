@@ -102,7 +102,7 @@ func checkGranted(c *action.Call, d *model.Device, name, instance string) error 
 			"Ask the operator of this cloud to grant it.", apierr.Clip(name), model.TagDevices, c.Region)
 	}
 
-	keeper := lifecycle.DeviceKeeper(c, d)
+	keeper := lifecycle.DeviceOwner(c, d)
 	if keeper == "" || keeper == instance {
 		return nil
 	}

@@ -11,11 +11,11 @@ import (
 )
 
 // ssmImagePrefix starts an ImageId that names a Parameter Store parameter, whose value is the image's ID.
-const byParameter = "resolve:ssm:"
+const ssmImagePrefix = "resolve:ssm:"
 
 // launchImage returns the image that a launch names, either by ID or through a parameter.
 func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
-	name, ok := strings.CutPrefix(id, byParameter)
+	name, ok := strings.CutPrefix(id, ssmImagePrefix)
 	if !ok {
 		return getImage(c, id)
 	}

@@ -37,7 +37,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 			return err
 		}
 		if len(l.in.NetworkInterfaces) == 0 {
-			n.names = l.in.SecurityGroups
+			n.groupNames = l.in.SecurityGroups
 		}
 
 		if int(n.index) >= l.instanceType.Interfaces {
@@ -67,12 +67,12 @@ func (n nic) addresses() int {
 	if n.existing != nil {
 		return len(n.existing.PrivateIPs())
 	}
-	return n.wanted.Total()
+	return n.ipv4.Total()
 }
 
 // resolveNIC looks up the existing interface or the subnet that an interface specification names.
 func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (nic, error) {
-	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, text: ptr.Val(s.Description)}
+	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, description: ptr.Val(s.Description)}
 	if s.NetworkInterfaceId != nil {
 		eni, err := resource.Interfaces.Require(c, *s.NetworkInterfaceId)
 		if err != nil {
@@ -84,14 +84,14 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 		if eni.Instance != "" {
 			return n, apierr.New("InvalidNetworkInterface.InUse", "Interface: [%s] in use.", eni.ID)
 		}
-		n.existing, n.delete = eni, ptr.Val(s.DeleteOnTermination)
+		n.existing, n.deleteOnTermination = eni, ptr.Val(s.DeleteOnTermination)
 		n.subnet, err = resource.Subnets.Require(c, eni.Subnet)
 		return n, err
 	}
 
-	n.delete, n.tracking = ptr.Or(s.DeleteOnTermination, true), s.ConnectionTrackingSpecification
+	n.deleteOnTermination, n.tracking = ptr.Or(s.DeleteOnTermination, true), s.ConnectionTrackingSpecification
 	var err error
-	if n.wanted, err = vpc.ParseAddressRequest(s.PrivateIpAddress, s.PrivateIpAddresses, s.SecondaryPrivateIpAddressCount); err != nil {
+	if n.ipv4, err = vpc.ParseAddressRequest(s.PrivateIpAddress, s.PrivateIpAddresses, s.SecondaryPrivateIpAddressCount); err != nil {
 		return n, err
 	}
 	if s.SubnetId != nil {
@@ -121,15 +121,15 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 		return err
 	}
 
-	zone, defaultVPC := "", ""
+	zone, vpcID := "", ""
 	for _, n := range l.nics {
 		if n.subnet == nil {
 			continue
 		}
-		if (zone != "" && n.subnet.Zone != zone) || (defaultVPC != "" && n.subnet.VPC != defaultVPC) {
+		if (zone != "" && n.subnet.Zone != zone) || (vpcID != "" && n.subnet.VPC != vpcID) {
 			return apierr.New("InvalidParameterCombination", "All network interfaces of an instance must be in one Availability Zone and one VPC.")
 		}
-		zone, defaultVPC = n.subnet.Zone, n.subnet.VPC
+		zone, vpcID = n.subnet.Zone, n.subnet.VPC
 	}
 
 	switch {
@@ -161,8 +161,8 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
 	for _, n := range l.nics {
-		if s := n.subnetIn(c, zone); s != nil && n.existing == nil && n.wanted.AutoAssigned() > 0 {
-			per[s.ID] += n.wanted.AutoAssigned()
+		if s := n.subnetIn(c, zone); s != nil && n.existing == nil && n.ipv4.AutoAssigned() > 0 {
+			per[s.ID] += n.ipv4.AutoAssigned()
 			subnets[s.ID] = s
 		}
 	}
@@ -176,7 +176,7 @@ func (l *launch) freeAddresses(c *action.Call, zone string) int {
 
 // resolveSubnetsAndGroups completes the new interfaces once the zone is chosen. It fills in default subnets, and looks
 // up the security groups in each subnet's VPC.
-func (a *API) settleNetwork(l *launch, c *action.Call, zone string) error {
+func (a *API) resolveSubnetsAndGroups(l *launch, c *action.Call, zone string) error {
 	for k := range l.nics {
 		n := &l.nics[k]
 		if n.existing != nil {
@@ -190,14 +190,14 @@ func (a *API) settleNetwork(l *launch, c *action.Call, zone string) error {
 			n.subnet = s
 		}
 
-		if len(n.names) > 0 && l.in.SubnetId != nil && !isDefaultVPC(c, n.subnet.VPC) {
+		if len(n.groupNames) > 0 && l.in.SubnetId != nil && !isDefaultVPC(c, n.subnet.VPC) {
 			return apierr.New("InvalidParameterCombination", "The parameter groupName cannot be used with the parameter subnet")
 		}
-		groups, err := a.network.ResolveGroups(c, n.subnet.VPC, n.groups, n.names)
+		groups, err := a.network.ResolveGroups(c, n.subnet.VPC, n.groups, n.groupNames)
 		if err != nil {
 			return err
 		}
-		n.groups, n.names = groups, nil
+		n.groups, n.groupNames = groups, nil
 	}
 	return nil
 }
@@ -211,7 +211,7 @@ func isDefaultVPC(c *action.Call, id string) bool {
 func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model.Interface, error) {
 	if n.existing != nil {
 		eni := *n.existing
-		eni.Instance, eni.DeviceIndex, eni.DeleteOnTermination = i.ID, n.index, n.delete
+		eni.Instance, eni.DeviceIndex, eni.DeleteOnTermination = i.ID, n.index, n.deleteOnTermination
 		eni.AttachmentID, eni.Attached, eni.Arriving = ids.New(ids.Attachment), c.Now(), true
 		if eni.LAN = n.lan(); eni.LAN != "" {
 			eni.AutoPublicIP = false
@@ -219,9 +219,9 @@ func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model
 		return &eni, store.Interfaces.Put(c.Tx, &eni)
 	}
 	return vpc.CreateInterface(c.Tx, i.Owned, vpc.InterfaceSpec{
-		Subnet: n.subnet, PrivateIP: n.wanted.Primary, Secondary: n.wanted.Secondary, SecondaryCount: n.wanted.SecondaryCount, Groups: n.groups, Description: n.text,
+		Subnet: n.subnet, PrivateIP: n.ipv4.Primary, Secondary: n.ipv4.Secondary, SecondaryCount: n.ipv4.SecondaryCount, Groups: n.groups, Description: n.description,
 		IPv6:            n.ipv6.InSubnet(n.subnet),
 		AutoPublicIP:    n.index == 0 && n.lan() == "" && ptr.Or(n.public, n.subnet.MapPublicIP),
-		SourceDestCheck: true, Instance: i.ID, DeviceIndex: n.index, DeleteOnTermination: n.delete, Tags: tags, Tracking: n.tracking,
+		SourceDestCheck: true, Instance: i.ID, DeviceIndex: n.index, DeleteOnTermination: n.deleteOnTermination, Tags: tags, Tracking: n.tracking,
 	})
 }

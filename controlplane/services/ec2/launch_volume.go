@@ -21,11 +21,11 @@ import (
 
 // volumeSpec describes a volume to create for each instance of a launch.
 type volumeSpec struct {
-	device string
-	root   bool
-	shape  model.VolumeShape // the type, size and performance
-	from   content           // the snapshot or image that the volume is created from; zero for an empty volume
-	delete bool              // delete the volume when its instance terminates
+	device              string
+	root                bool
+	shape               model.VolumeShape // the type, size and performance
+	from                content           // the snapshot or image that the volume is created from; zero for an empty volume
+	deleteOnTermination bool              // delete the volume when its instance terminates
 
 	encryption encryption
 }
@@ -38,7 +38,7 @@ func rootVolume(image *model.Image) volumeSpec {
 		s.from, s.shape.SizeGiB = content{}, isoRootGiB
 	}
 	if image.Root.Device != "" {
-		s.shape, s.delete = image.Root.Shape, image.Root.DeleteOnTermination
+		s.shape, s.deleteOnTermination = image.Root.Shape, image.Root.DeleteOnTermination
 	}
 	return s
 }
@@ -51,7 +51,7 @@ func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
 	}
 
 	for _, d := range image.Devices {
-		s := volumeSpec{device: d.Device, shape: d.Shape, delete: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
+		s := volumeSpec{device: d.Device, shape: d.Shape, deleteOnTermination: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
 		// The snapshot's owner does not matter, because the caller may use the image.
 		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil {
 			s.from = content{made.ID, "", made.SizeGiB}
@@ -76,10 +76,10 @@ func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (o
 			continue
 		}
 		s := newDataVolume(c, *m.DeviceName)
-		if err := s.mapped(c, m.Ebs); err != nil {
+		if err := s.applyMapping(c, m.Ebs); err != nil {
 			return nil, err
 		}
-		out = append(out, model.ImageDevice{Device: s.device, Shape: s.shape, SnapshotID: s.from.snapshot, DeleteOnTermination: s.delete, Encrypted: s.encrypts(c), KMSKey: s.encryption.key})
+		out = append(out, model.ImageDevice{Device: s.device, Shape: s.shape, SnapshotID: s.from.snapshot, DeleteOnTermination: s.deleteOnTermination, Encrypted: s.encrypts(c), KMSKey: s.encryption.key})
 	}
 	if out != nil && !c.Knows(schema.Volumes) {
 		return nil, store.ErrUpgrading
@@ -123,7 +123,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 		if at >= 0 {
 			s = out[at]
 		}
-		if err := s.mapped(c, m.Ebs); err != nil {
+		if err := s.applyMapping(c, m.Ebs); err != nil {
 			return nil, err
 		}
 		if at >= 0 {
@@ -140,7 +140,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 }
 
 // applyMapping overrides the volume's settings with those of a block device mapping.
-func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
+func (s *volumeSpec) applyMapping(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 	invalid := func(format string, args ...any) error {
 		return apierr.New("InvalidBlockDeviceMapping", format, args...)
 	}
@@ -175,7 +175,7 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 		}
 	}
 
-	s.delete = ptr.Or(e.DeleteOnTermination, s.delete)
+	s.deleteOnTermination = ptr.Or(e.DeleteOnTermination, s.deleteOnTermination)
 	if e.Encrypted != nil {
 		s.encryption = encryptionOf(e.Encrypted, e.KmsKeyId)
 	}
@@ -230,11 +230,11 @@ func (s *volumeSpec) encrypts(c *action.Call) bool {
 }
 
 // createVolumes stores the volumes of a new instance, and assigns them to its host.
-func (a *API) makeVolumes(c *action.Call, l *launch, i *model.Instance, host string) error {
+func (a *API) createVolumes(c *action.Call, l *launch, i *model.Instance, host string) error {
 	for _, s := range l.volumes {
 		v := model.Volume{
 			ID: ids.Beside(ids.Volume, i.ID), Owned: i.Owned, Zone: i.Zone, Host: host, ImageDigest: s.from.digest, SnapshotID: s.from.snapshot,
-			Instance: i.ID, Device: s.device, DeleteOnTermination: s.delete, Tags: l.tags["volume"].Clone(),
+			Instance: i.ID, Device: s.device, DeleteOnTermination: s.deleteOnTermination, Tags: l.tags["volume"].Clone(),
 		}
 		if s.root {
 			v.ID = i.RootVolume
@@ -272,7 +272,7 @@ func (l *launch) volumesToPlace() []scheduler.Volume {
 // hostsWithSnapshots returns the hosts that can create a launch's volumes from their snapshots. The hosts in near have
 // all the snapshots in their own repository. The hosts in able can read them, possibly from another host. A nil list
 // means all hosts.
-func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err error) {
+func hostsWithSnapshots(c *action.Call, volumes []volumeSpec) (near, able []string, err error) {
 	var of []*model.Snapshot
 	for _, v := range volumes {
 		if s := store.Snapshots.Get(c, v.from.snapshot); s != nil && v.from.digest == "" {
@@ -308,7 +308,7 @@ func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err er
 
 // explainSnapshotAccess adds to a capacity error that only some hosts can read the snapshots. reach lists these hosts,
 // or is nil if all hosts can.
-func explainReach(err error, reach []string) error {
+func explainSnapshotAccess(err error, reach []string) error {
 	if reach == nil || !apierr.Is(err, "InsufficientInstanceCapacity") {
 		return err
 	}

@@ -115,19 +115,19 @@ func (a *API) reconcileZones(c *action.Call) error {
 	var errs []error
 	prices := price.Current(c)
 	for _, zone := range a.zonesOf(c.Region) {
-		room, reserve := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone), float64(a.deps.Placement.SpotReserve)
+		room, reserve := lifecycle.SpotCapacityIn(c, a.deps.Placement, c.Region, zone), float64(a.deps.Placement.SpotReserve)
 		errs = append(errs, notePrice(c.Tx, zone, room.Price()))
-		for _, b := range room.Lent {
+		for _, b := range room.SpotBoots {
 			i := store.Instances.Get(c, b.Instance)
 			if !pays(store.SpotRequests.Get(c, i.Spot.Request), a.spotPrice(c, zone, prices.Instance(i.Type, b.VCPUs, b.MemoryMiB))) {
 				errs = append(errs, lifecycle.GiveNotice(c.Tx, b.Instance, lifecycle.SpotByPrice))
 			}
 		}
-		room = lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone)
-		for _, b := range room.Over(1.5 * reserve) {
-			errs = append(errs, lifecycle.Warn(c.Tx, b.Instance))
+		room = lifecycle.SpotCapacityIn(c, a.deps.Placement, c.Region, zone)
+		for _, b := range room.ToInterrupt(1.5 * reserve) {
+			errs = append(errs, lifecycle.MarkAtRisk(c.Tx, b.Instance))
 		}
-		for _, b := range room.Over(reserve) {
+		for _, b := range room.ToInterrupt(reserve) {
 			errs = append(errs, lifecycle.GiveNotice(c.Tx, b.Instance, lifecycle.SpotNoCapacity))
 		}
 	}

@@ -25,7 +25,7 @@ func playNATs(tx *store.Tx) error {
 		if n.Host == "" {
 			continue
 		}
-		if err := lifecycle.ReportNAT(tx, n.Host, n.ID, n.State == model.NATDeleting); err != nil {
+		if err := lifecycle.ReportNetworkNode(tx, n.Host, n.ID, n.State == model.NATDeleting); err != nil {
 			return err
 		}
 	}
@@ -141,7 +141,7 @@ func TestNatGatewayMoves(t *testing.T) {
 	one, two := *c.nat("SubnetId", s, "ConnectivityType", "private").NatGatewayId, *c.nat("SubnetId", s, "ConnectivityType", "private").NatGatewayId
 	want := func(id, host, state string) {
 		t.Helper()
-		c.update(func(tx *store.Tx) error { return lifecycle.ReconcileNAT(tx, id) })
+		c.update(func(tx *store.Tx) error { return lifecycle.ReconcileNetworkNode(tx, id) })
 		if n := store.NATGateways.Get(c.db.Stale(), id); n.Host != host || n.State != state {
 			t.Errorf("%s is %s on %q, want %s on %q", id, n.State, n.Host, state, host)
 		}
@@ -154,7 +154,7 @@ func TestNatGatewayMoves(t *testing.T) {
 		})
 	}
 	said := func(host, id string, gone bool) error {
-		return c.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return lifecycle.ReportNAT(tx, host, id, gone) })
+		return c.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return lifecycle.ReportNetworkNode(tx, host, id, gone) })
 	}
 	want(one, "host-a1", model.NATAvailable)
 	want(two, "host-a2", model.NATAvailable) // the host with fewer gateways
@@ -193,7 +193,7 @@ func TestNatGatewayMoves(t *testing.T) {
 	c.update(func(tx *store.Tx) error { return store.Hosts.Delete(tx, "host-a1") })
 	want(three, "", model.NATDeleted)
 	want(one, "", model.NATAvailable)
-	if due := lifecycle.NATDue(c.db.Stale(), one, c.db.Stale().Time()); !due.IsZero() {
+	if due := lifecycle.NetworkNodeDue(c.db.Stale(), one, c.db.Stale().Time()); !due.IsZero() {
 		t.Errorf("with no host to go to it is due at %v", due)
 	}
 }

@@ -135,7 +135,7 @@ func TestPeeringInTime(t *testing.T) {
 		c.update(func(tx *store.Tx) error { return lifecycle.ReconcilePeering(tx, id) })
 		return store.Peerings.Get(c.db.Stale(), id)
 	}
-	back(lifecycle.PeeringWaits - time.Minute)
+	back(lifecycle.PeeringRequestTimeout - time.Minute)
 	if p := reconcile(); p.State != model.PeeringPending {
 		t.Fatalf("a minute before its time it is %s", p.State)
 	}
@@ -144,7 +144,7 @@ func TestPeeringInTime(t *testing.T) {
 	if p := reconcile(); p.State != model.PeeringExpired {
 		t.Fatalf("after its time it is %s", p.State)
 	}
-	back(lifecycle.PeeringShownLater - time.Minute)
+	back(lifecycle.RejectedPeeringVisibleFor - time.Minute)
 	if reconcile() == nil {
 		t.Fatal("an expired request is not shown for two days")
 	}

@@ -94,7 +94,7 @@ func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *
 	case resource.TenancyDedicated:
 		r.Tenancy = scheduler.Dedicated
 	case resource.TenancyHost:
-		r.Tenancy = scheduler.OnHost
+		r.Tenancy = scheduler.OnDedicatedHost
 		if r.Hosts = hostsFor(c, p, instanceType); len(r.Hosts) == 0 {
 			return r, apierr.New("IncompatibleHostRequirements",
 				"No Dedicated Host is available for the instance type %s. "+

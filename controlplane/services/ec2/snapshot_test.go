@@ -64,7 +64,7 @@ func TestSnapshots(t *testing.T) {
 	c.fails("InvalidSnapshot.NotFound", first, "DeleteSnapshot", "SnapshotId", first)
 	c.update(func(tx *store.Tx) error {
 		a, b := store.Snapshots.Get(tx, first), store.Snapshots.Get(tx, second)
-		if b.Parent != first || b.Line != a.Line || string(b.Key) != string(a.Key) || !lifecycle.Followed(tx, a) {
+		if b.Parent != first || b.Line != a.Line || string(b.Key) != string(a.Key) || !lifecycle.HasDependents(tx, a) {
 			t.Errorf("%+v does not follow %+v", b, a)
 		}
 		return nil
@@ -74,7 +74,7 @@ func TestSnapshots(t *testing.T) {
 		t.Errorf("a failed one: %+v", s)
 	}
 	c.update(func(tx *store.Tx) error {
-		if lifecycle.Followed(tx, store.Snapshots.Get(tx, first)) {
+		if lifecycle.HasDependents(tx, store.Snapshots.Get(tx, first)) {
 			t.Error("it is still followed")
 		}
 		return nil
@@ -248,7 +248,7 @@ func TestCopySnapshot(t *testing.T) {
 	made := *ok[gen.CopySnapshotResult](c, "CopySnapshot", "SourceSnapshotId", of, "SourceRegion", region, "Description", "kept").SnapshotId
 	ok[gen.DeleteSnapshotResult](c, "DeleteSnapshot", "SnapshotId", of)
 	c.update(func(tx *store.Tx) error {
-		if !lifecycle.Followed(tx, store.Snapshots.Get(tx, of)) {
+		if !lifecycle.HasDependents(tx, store.Snapshots.Get(tx, of)) {
 			t.Error("what is being copied may be removed")
 		}
 		return nil

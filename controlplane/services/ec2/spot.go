@@ -101,7 +101,7 @@ func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, instanceType *Inst
 	for _, zone := range zones {
 		price := a.spotPrice(c, zone, onDemand)
 		lowest = min(lowest, price)
-		if n := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Takes(a.deps.Placement, instanceType.size()); n >= least && pays(r, price) {
+		if n := lifecycle.SpotCapacityIn(c, a.deps.Placement, c.Region, zone).Headroom(a.deps.Placement, instanceType.size()); n >= least && pays(r, price) {
 			out[zone] = n
 		}
 	}
@@ -193,7 +193,7 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 		return nil, err
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, resource.SpotRequests.Name)
-	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0]), a.moreOpenRequests(c, l.instanceType, n),
+	if err := cmp.Or(err, a.resolveSubnetsAndGroups(l, c, l.zones[0]), a.moreOpenRequests(c, l.instanceType, n),
 		a.env.Access.CheckControl(c, a.launchAccess(c, "ec2:RunInstances", spotLaunch(in)))); err != nil {
 		return nil, err
 	}

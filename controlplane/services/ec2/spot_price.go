@@ -36,7 +36,7 @@ func (a *API) prices(c *action.Call, zone string) []model.PricePoint {
 	if len(history) > 0 && store.SpotRequestsByRegion.Has(c, c.Region) {
 		return history
 	}
-	return append(slices.Clip(history), model.PricePoint{At: c.Now().Truncate(priceEvery), Share: lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Price()})
+	return append(slices.Clip(history), model.PricePoint{At: c.Now().Truncate(priceEvery), Share: lifecycle.SpotCapacityIn(c, a.deps.Placement, c.Region, zone).Price()})
 }
 
 // spotPrice returns the current Spot price in a zone of an instance with the given On-Demand price.

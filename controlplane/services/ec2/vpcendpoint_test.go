@@ -31,10 +31,10 @@ func runEndpointNodes(tx *store.Tx) error {
 		}
 	}
 	for n := range store.EndpointNodes.List(tx) {
-		if err := lifecycle.ReconcileNAT(tx, n.ID); err != nil {
+		if err := lifecycle.ReconcileNetworkNode(tx, n.ID); err != nil {
 			return err
 		}
-		if err := lifecycle.ReportNAT(tx, store.EndpointNodes.Get(tx, n.ID).Host, n.ID, n.State == model.NATDeleting); err != nil {
+		if err := lifecycle.ReportNetworkNode(tx, store.EndpointNodes.Get(tx, n.ID).Host, n.ID, n.State == model.NATDeleting); err != nil {
 			return err
 		}
 	}

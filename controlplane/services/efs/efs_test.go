@@ -125,7 +125,7 @@ func TestMountTargetsHoldTheirNetwork(t *testing.T) {
 	c.Refused("DependencyViolation", `ec2:DeleteSecurityGroup {"GroupId":"$group"}`)
 
 	c.Do(`DeleteMountTarget {"MountTargetId":%q}`, target)
-	c.Update(func(tx *store.Tx) error { return lifecycle.ReportNAT(tx, "host-1", target, true) })
+	c.Update(func(tx *store.Tx) error { return lifecycle.ReportNetworkNode(tx, "host-1", target, true) })
 	c.Do(`ec2:DeleteSubnet {"SubnetId":"$subnet"}`)
 	c.Do(`ec2:DeleteSecurityGroup {"GroupId":"$group"}`)
 	c.Do(`DeleteFileSystem {"FileSystemId":"$fs"}`)

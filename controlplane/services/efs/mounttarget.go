@@ -69,7 +69,7 @@ func (s *service) createMountTarget(c *action.Call, in *api.CreateMountTargetReq
 	}
 	eni := *created
 	eni.Kind, n.Interface, n.PrivateIP = model.KindMountTarget, eni.ID, eni.PrivateIP
-	return showTarget(c, n), errors.Join(store.Interfaces.Put(c.Tx, &eni), store.MountTargets.Put(c.Tx, n), lifecycle.ReconcileNAT(c.Tx, n.ID))
+	return showTarget(c, n), errors.Join(store.Interfaces.Put(c.Tx, &eni), store.MountTargets.Put(c.Tx, n), lifecycle.ReconcileNetworkNode(c.Tx, n.ID))
 }
 
 // subnetFor returns a subnet in which a file system may get a mount target.
@@ -174,7 +174,7 @@ func (s *service) deleteMountTarget(c *action.Call, in *api.DeleteMountTargetReq
 		return nil, err
 	}
 
-	return nil, lifecycle.EndNAT(c.Tx, n.ID)
+	return nil, lifecycle.DeleteNetworkNode(c.Tx, n.ID)
 }
 
 func (s *service) describeGroups(c *action.Call, in *api.DescribeMountTargetSecurityGroupsRequest) (*api.DescribeMountTargetSecurityGroupsResponse, error) {

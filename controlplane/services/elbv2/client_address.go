@@ -54,7 +54,7 @@ func takeClientAddress(c *action.Call, g *model.TargetGroup, all map[string]stri
 	case !c.Knows(schema.ClientAddresses):
 		return store.ErrUpgrading
 	}
-	for _, n := range lifecycle.Nodes(c, balancing.BalancerOf(c, g.ID)) {
+	for _, n := range lifecycle.BalancerNodes(c, balancing.BalancerOf(c, g.ID)) {
 		if h := store.Hosts.Get(c, n.Host); h != nil && !slices.Contains(h.Features, model.FeatureClientAddress) {
 			return apierr.New("InvalidConfigurationRequest",
 				"The load balancer runs on a host that cannot preserve client IP addresses. Ask your operator to run 'mica doctor' on the hosts")

@@ -106,7 +106,7 @@ func enableIPv6(c *action.Call, b *model.LoadBalancer) error {
 			return err
 		}
 	}
-	for _, n := range lifecycle.Nodes(c, b.ID) {
+	for _, n := range lifecycle.BalancerNodes(c, b.ID) {
 		if h := store.Hosts.Get(c, n.Host); h != nil && !slices.Contains(h.Features, model.FeatureIPv6) {
 			return misconfigured("The load balancer runs on a host that does not support IPv6. Ask your operator to upgrade all hosts")
 		}

@@ -33,7 +33,7 @@ func dualStackSetup(t *testing.T) *servicetest.Caller {
 // nodeAddresses returns the IPv6 addresses of a load balancer's nodes.
 func nodeAddresses(c *servicetest.Caller, balancer string) (out []netip.Addr) {
 	v := c.DB.Stale()
-	for _, n := range lifecycle.Nodes(v, c.Vars[balancer]) {
+	for _, n := range lifecycle.BalancerNodes(v, c.Vars[balancer]) {
 		out = append(out, store.Interfaces.Get(v, n.Interface).IPv6Addrs()...)
 	}
 	return out
@@ -124,7 +124,7 @@ func TestOutsideIPv6FollowsTheHost(t *testing.T) {
 			return store.Hosts.Put(tx, &h)
 		})
 		v := c.DB.Stale()
-		if got := balancing.OutsideIPv6(v, store.LoadBalancers.Get(v, c.Vars["nlb"]), lifecycle.Nodes(v, c.Vars["nlb"])[0]); got != x.want {
+		if got := balancing.OutsideIPv6(v, store.LoadBalancers.Get(v, c.Vars["nlb"]), lifecycle.BalancerNodes(v, c.Vars["nlb"])[0]); got != x.want {
 			t.Errorf("%+v: got %v, want %v", x.edge, got, x.want)
 		}
 	}

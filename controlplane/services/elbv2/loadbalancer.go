@@ -271,8 +271,8 @@ func deleteLoadBalancer(c *action.Call, in *elb.DeleteLoadBalancerInput) (*elb.D
 			return nil, err
 		}
 	}
-	for _, n := range lifecycle.Nodes(c, b.ID) {
-		if err := lifecycle.EndNAT(c.Tx, n.ID); err != nil {
+	for _, n := range lifecycle.BalancerNodes(c, b.ID) {
+		if err := lifecycle.DeleteNetworkNode(c.Tx, n.ID); err != nil {
 			return nil, err
 		}
 	}

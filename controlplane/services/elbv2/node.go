@@ -40,10 +40,10 @@ func (nodes Nodes) put(tx *store.Tx, b *model.LoadBalancer) error {
 	if len(missing) == 1 && b.Type == model.BalancerApplication {
 		missing = append(missing, missing[0])
 	}
-	for _, n := range lifecycle.Nodes(tx, b.ID) {
+	for _, n := range lifecycle.BalancerNodes(tx, b.ID) {
 		var err error
 		if at := slices.IndexFunc(missing, func(s model.BalancerSubnet) bool { return s.Subnet == n.Subnet }); at < 0 {
-			err = lifecycle.EndNAT(tx, n.ID)
+			err = lifecycle.DeleteNetworkNode(tx, n.ID)
 		} else {
 			err = putInterface(tx, b, missing[at], *store.Interfaces.Get(tx, n.Interface))
 			missing = slices.Delete(missing, at, at+1)
@@ -84,7 +84,7 @@ func (nodes Nodes) add(tx *store.Tx, b *model.LoadBalancer, s model.BalancerSubn
 		return err
 	}
 	n := &model.NetworkNode{ID: ids.New(ids.BalancerNode), Owned: b.Owned, Balancer: b.ID, VPC: b.VPC, Subnet: s.Subnet, Interface: eni.ID, PrivateIP: eni.PrivateIP, State: model.NATPending, Created: tx.Now()}
-	return errors.Join(store.BalancerNodes.Put(tx, n), lifecycle.ReconcileNAT(tx, n.ID))
+	return errors.Join(store.BalancerNodes.Put(tx, n), lifecycle.ReconcileNetworkNode(tx, n.ID))
 }
 
 // Keys yields the load balancers without nodes, which were made before schema 5.

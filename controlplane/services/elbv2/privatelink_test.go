@@ -166,7 +166,7 @@ func TestPrivateLink(t *testing.T) {
 	c.Do(connections).Want("VpcEndpointConnections.0.VpcEndpointOwner", servicetest.Operator)
 	c.Do(decide, "Accept")
 	c.Do(permit, "Remove", root) // which does not affect the endpoint
-	node := lifecycle.Nodes(c.DB.Stale(), v["nlb"])[0]
+	node := lifecycle.BalancerNodes(c.DB.Stale(), v["nlb"])[0]
 	if l := linkOf(c, "host-1"); l.GetNode() != node.Interface || !l.Filtered || !netip.MustParseAddr(l.Address).IsLinkLocalUnicast() {
 		t.Errorf("the accepted endpoint has the link %v", l)
 	}
@@ -176,7 +176,7 @@ func TestPrivateLink(t *testing.T) {
 		h := *store.Hosts.Get(tx, "host-1")
 		h.ID, h.Name = "host-2", "host-2"
 		return errors.Join(store.Hosts.Put(tx, &h), lifecycle.RescueNodes(tx, v["nlb"], []string{"host-1"}),
-			lifecycle.ReconcileNAT(tx, lifecycle.EndpointNodes(tx, v["endpoint"])[0].ID))
+			lifecycle.ReconcileNetworkNode(tx, lifecycle.EndpointNodes(tx, v["endpoint"])[0].ID))
 	})
 	if l := linkOf(c, "host-2"); l.GetNode() != node.Interface || l.Filtered || linkOf(c, "host-1") != nil {
 		t.Errorf("after the load balancer has moved, its host has the link %v", l)

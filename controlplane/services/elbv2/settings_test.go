@@ -31,7 +31,7 @@ func setFeatures(c *servicetest.Caller, place bool, features ...string) {
 		err := store.Hosts.Put(tx, &h)
 		for _, n := range slices.Collect(store.BalancerNodes.List(tx)) {
 			if place {
-				err = errors.Join(err, lifecycle.ReconcileNAT(tx, n.ID))
+				err = errors.Join(err, lifecycle.ReconcileNetworkNode(tx, n.ID))
 			}
 		}
 		return err

@@ -96,7 +96,7 @@ func requireUpgraded(c *action.Call, balancer string) error {
 	if balancer == "" {
 		return nil
 	}
-	for _, n := range lifecycle.Nodes(c, balancer) {
+	for _, n := range lifecycle.BalancerNodes(c, balancer) {
 		if h := store.Hosts.Get(c, n.Host); h != nil && !slices.Contains(h.Features, model.FeatureBalancerRewrites) {
 			return apierr.New("InvalidConfigurationRequest",
 				"The load balancer runs on a host whose Mica release does not support this setting. Ask your operator to upgrade all hosts")

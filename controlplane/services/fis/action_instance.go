@@ -131,7 +131,7 @@ func recommendRebalance(a *actionRun, role *action.Call) error {
 		if err := requireInterruption(a, role, i); err != nil {
 			return err
 		}
-		if err := lifecycle.Warn(a.tx, id); err != nil {
+		if err := lifecycle.MarkAtRisk(a.tx, id); err != nil {
 			return err
 		}
 	}

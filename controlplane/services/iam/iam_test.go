@@ -199,7 +199,7 @@ func TestAccessKeys(t *testing.T) {
 	if l := ok[iam.ListAccessKeysResponse](w, "ListAccessKeys"); len(l.AccessKeyMetadata) != 1 {
 		t.Errorf("the account's own keys are %v", l.AccessKeyMetadata)
 	}
-	require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return control.RootAccount(tx, me, old, "s") }))
+	require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return control.EnsureRootAccount(tx, me, old, "s") }))
 	if k, err := auth.FromStore(w.db)(context.Background(), old); k != nil || err != nil {
 		t.Errorf("a server that starts brings a deleted key back: %v, %v", k, err)
 	}

@@ -167,7 +167,7 @@ func tradeRoles(tx *store.Tx, attached, detached string) error {
 
 	// The disk continues under another volume ID, and its snapshots and backups must still be found.
 	if inUse.Filled.IsZero() && inUse.SnapshotID == "" {
-		lifecycle.Succeed(tx, &inUse, d)
+		lifecycle.InheritLineage(tx, &inUse, d)
 	}
 	inUse.Tags = withUserTags(a, successorTags(d))
 	kept.Tags = withUserTags(d, keptTags(tx, a, attached))

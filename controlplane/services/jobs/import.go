@@ -100,7 +100,7 @@ func (p *machineImport) awaitUpload(r *job.Run) (waiting error) {
 		case x.State == model.SnapshotError:
 			return fmt.Errorf("the upload failed: %s; run mica import again to copy the machine from the start", x.Message)
 		case x.State == model.SnapshotCompleted:
-		case hostUp(r, lifecycle.Reader(r, x)) != nil:
+		case hostUp(r, lifecycle.SnapshotReaderHost(r, x)) != nil:
 			waiting = job.Trouble(importPatience, "the host is down")
 		case !x.Open():
 			waiting = job.Wait("verifying")

@@ -189,7 +189,7 @@ func reportGuests(tx *store.Tx, host string) (err error) {
 	}
 	for _, byHost := range lifecycle.NodesByHost {
 		for n := range byHost.All(tx, host) {
-			err = errors.Join(err, lifecycle.ReportNAT(tx, host, n.ID, n.State == model.NATDeleting))
+			err = errors.Join(err, lifecycle.ReportNetworkNode(tx, host, n.ID, n.State == model.NATDeleting))
 		}
 	}
 	return err
@@ -205,7 +205,7 @@ func reportDisks(tx *store.Tx, host string) (err error) {
 	}
 	for s := range store.SnapshotsByBusy.All(tx, host) {
 		r := lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted}
-		if s.State == model.SnapshotDeleted && !lifecycle.Followed(tx, s) && !isParent(tx, s) {
+		if s.State == model.SnapshotDeleted && !lifecycle.HasDependents(tx, s) && !isParent(tx, s) {
 			r.State = model.SnapshotDeleted
 		}
 		err = errors.Join(err, lifecycle.ReportSnapshot(tx, host, r))

@@ -271,7 +271,7 @@ func TestDeletionWaitsForHost(t *testing.T) {
 		t.Error("a deletion that waits writes to the log")
 	}
 
-	c.update(func(tx *store.Tx) error { return lifecycle.GiveUp(tx, host.ID) })
+	c.update(func(tx *store.Tx) error { return lifecycle.AbandonHost(tx, host.ID) })
 	c.step(c.db, a, 0)
 	waitsFor("is down", false)
 	waitsFor("1 unknown guest", true)

@@ -18,7 +18,7 @@ func endInstance(p *pass, i *model.Instance) error {
 			return err
 		}
 	}
-	if host := lifecycle.HostWithRemains(p, store.Instances.Get(p, i.ID)); host != "" {
+	if host := lifecycle.HostAwaitingCleanup(p, store.Instances.Get(p, i.ID)); host != "" {
 		p.await(host, waitInstance)
 		return nil
 	}
@@ -51,7 +51,7 @@ func nodeEnded(n *model.NetworkNode) bool { return n.State == model.NATDeleted }
 func endNode(p *pass, n *model.NetworkNode) error {
 	table := lifecycle.NodeTable(n.ID)
 	if n.State != model.NATDeleting && !nodeEnded(n) {
-		if err := p.change(func() error { return lifecycle.EndNAT(p.Tx, n.ID) }); err != nil {
+		if err := p.change(func() error { return lifecycle.DeleteNetworkNode(p.Tx, n.ID) }); err != nil {
 			return err
 		}
 	}
@@ -177,7 +177,7 @@ func awaitSnapshots(p *pass) error {
 			continue
 		}
 		left = append(left, id)
-		if store.Hosts.Get(p, s.Host) != nil && !lifecycle.Followed(p, s) && !lifecycle.Inherited(p, s) {
+		if store.Hosts.Get(p, s.Host) != nil && !lifecycle.HasDependents(p, s) && !lifecycle.HasLaterSharers(p, s) {
 			p.await(s.Host, waitSnapshot)
 		}
 	}

@@ -20,7 +20,7 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 	}
 	reason = cmp.Or(reason, "The operator stopped all instances of the account")
 	for g := range store.ScalingGroupsByName.Prefix(tx, store.Key(account, "")) {
-		if err := lifecycle.HoldGroup(tx, g, reason); err != nil {
+		if err := lifecycle.SuspendScalingGroup(tx, g, reason); err != nil {
 			return nil, err
 		}
 	}

@@ -11,11 +11,11 @@ import (
 // by its History: the cluster's ID and the version of its state.
 
 // errStaleServer means that a server's state is older than what this host has already received.
-var errForgot = errors.New("the server's state is older than this host's, or the server belongs to another cluster")
+var errStaleServer = errors.New("the server's state is older than this host's, or the server belongs to another cluster")
 
 // CheckHistory returns nil if a server with the history h belongs to this host's cluster, and has a state at least as
 // new as this host last received. Older servers send no history, and are accepted.
-func (a *Set) Knows(h *agentpb.History) error {
+func (a *Set) CheckHistory(h *agentpb.History) error {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	was := a.history
@@ -23,9 +23,9 @@ func (a *Set) Knows(h *agentpb.History) error {
 	case was == nil || h == nil:
 		return nil
 	case h.Cluster != was.Cluster:
-		return fmt.Errorf("%w: the server's cluster is %q, this host's is %q", errForgot, h.Cluster, was.Cluster)
+		return fmt.Errorf("%w: the server's cluster is %q, this host's is %q", errStaleServer, h.Cluster, was.Cluster)
 	case h.Epoch < was.Epoch, h.Epoch == was.Epoch && h.Rev < was.Rev:
-		return fmt.Errorf("%w: the server is at revision %d.%d, this host has already received %d.%d", errForgot, h.Epoch, h.Rev, was.Epoch, was.Rev)
+		return fmt.Errorf("%w: the server is at revision %d.%d, this host has already received %d.%d", errStaleServer, h.Epoch, h.Rev, was.Epoch, was.Rev)
 	}
 	return nil
 }
@@ -39,8 +39,8 @@ func (a *Set) History() *agentpb.History {
 
 // ForgetHistory erases the saved history, so that CheckHistory accepts the next server whatever its state.
 func (a *Set) ForgetHistory() error {
-	a.writing.Lock()
-	defer a.writing.Unlock()
+	a.writeMu.Lock()
+	defer a.writeMu.Unlock()
 	if err := a.save(a.All(), nil); err != nil {
 		return err
 	}

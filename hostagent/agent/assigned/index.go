@@ -11,7 +11,7 @@ import (
 // the assignments of guests change.
 func (a *Set) Index() *Index {
 	a.mu.RLock()
-	found := a.found
+	found := a.index
 	a.mu.RUnlock()
 	if found != nil {
 		return found
@@ -19,10 +19,10 @@ func (a *Set) Index() *Index {
 
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.found == nil {
-		a.found = newIndex(a.items)
+	if a.index == nil {
+		a.index = newIndex(a.items)
 	}
-	return a.found
+	return a.index
 }
 
 // Index finds the guest that sent a packet. Addresses are unique only within a VPC, so the keys have the form "VPC

@@ -20,24 +20,24 @@ import (
 // update with its length and checksum. A journal that begins with a different checksum belongs to an older set, and is
 // ignored.
 type journal struct {
-	path string
-	base [sha256.Size]byte // the checksum of the set's file
-	file *os.File          // nil if the file is not open
-	size int64             // 0 if the journal is empty
-	most int64             // above this size, the whole set is written again
+	path        string
+	setChecksum [sha256.Size]byte // the checksum of the set's file
+	file        *os.File          // nil if the file is not open
+	size        int64             // 0 if the journal is empty
+	maxSize     int64             // above this size, the whole set is written again
 }
 
 const (
-	recordHead  = 4 + sha256.Size // an update's length and checksum
-	leastOfMost = 1 << 20         // the journal may always grow to this size, even if the set is smaller
+	recordHeaderSize = 4 + sha256.Size // an update's length and checksum
+	minJournalLimit  = 1 << 20         // the journal may always grow to this size, even if the set is smaller
 )
 
-func journalOf(set string) string { return set + ".updates" }
+func journalPath(set string) string { return set + ".updates" }
 
 // reset deletes the journal after the whole set has been written with the given checksum and size.
-func (j *journal) begin(set string, base [sha256.Size]byte, size int) error {
+func (j *journal) reset(set string, base [sha256.Size]byte, size int) error {
 	j.close()
-	*j = journal{path: journalOf(set), base: base, most: max(int64(size), leastOfMost)}
+	*j = journal{path: journalPath(set), setChecksum: base, maxSize: max(int64(size), minJournalLimit)}
 	if err := os.Remove(j.path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -54,7 +54,7 @@ func (j *journal) close() {
 // load returns the updates since the set was written. It ignores an incomplete last record. A power cut can leave such
 // a record, and the agent never acted on it.
 func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*agentpb.Update, err error) {
-	*j = journal{path: journalOf(set), base: base, most: max(int64(size), leastOfMost)}
+	*j = journal{path: journalPath(set), setChecksum: base, maxSize: max(int64(size), minJournalLimit)}
 
 	b, err := os.ReadFile(j.path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -69,8 +69,8 @@ func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*age
 	}
 
 	at := sha256.Size
-	for len(b)-at >= recordHead {
-		n, from := int(binary.BigEndian.Uint32(b[at:])), at+recordHead
+	for len(b)-at >= recordHeaderSize {
+		n, from := int(binary.BigEndian.Uint32(b[at:])), at+recordHeaderSize
 		if n > len(b)-from {
 			break
 		}
@@ -94,17 +94,17 @@ func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*age
 
 // add appends an update. It returns false and writes nothing if the caller must write the whole set instead.
 func (j *journal) add(u *agentpb.Update, sync bool) (bool, error) {
-	if j.path == "" || j.size > j.most {
+	if j.path == "" || j.size > j.maxSize {
 		return false, nil
 	}
 
-	b := make([]byte, recordHead, recordHead+256)
+	b := make([]byte, recordHeaderSize, recordHeaderSize+256)
 	b, err := proto.MarshalOptions{}.MarshalAppend(b, u)
 	if err != nil {
 		return false, err
 	}
-	binary.BigEndian.PutUint32(b, uint32(len(b)-recordHead))
-	sum := sha256.Sum256(b[recordHead:])
+	binary.BigEndian.PutUint32(b, uint32(len(b)-recordHeaderSize))
+	sum := sha256.Sum256(b[recordHeaderSize:])
 	copy(b[4:], sum[:])
 
 	if err := j.write(b, sync); err != nil {
@@ -127,7 +127,7 @@ func (j *journal) write(b []byte, sync bool) error {
 		}
 		j.file = f
 		if j.size == 0 {
-			b, made = append(j.base[:], b...), true
+			b, made = append(j.setChecksum[:], b...), true
 		}
 		// Cut off an incomplete last record, or the contents of an outdated journal.
 		if err := f.Truncate(j.size); err != nil {

@@ -116,12 +116,12 @@ func TestOneMoreNeighbour(t *testing.T) {
 	if n := len(a.Members()["sg-1"]); n != 5003 {
 		t.Errorf("the group has %d members", n)
 	}
-	log, err := os.ReadFile(journalOf(path))
+	log, err := os.ReadFile(journalPath(path))
 	if err != nil || len(log) > 4096 {
 		t.Fatalf("three neighbours took %d bytes, %v", len(log), err)
 	}
 	count := func(log []byte) (int, error) {
-		require.NoError(t, os.WriteFile(journalOf(path), log, 0o600))
+		require.NoError(t, os.WriteFile(journalPath(path), log, 0o600))
 		next := &Set{opts: Options{Path: path}}
 		err := next.load()
 		return len(next.nics) - 5000, err

@@ -8,49 +8,49 @@ import (
 
 // nameLog lists the most recent changes to network interfaces, so that DNS can update its names without reading all
 // interfaces. The changes are numbered consecutively.
-type renamed struct {
+type nameLog struct {
 	first uint64 // the number of the last change before the oldest entry in log
 	log   []struct{ was, is *agentpb.Neighbour }
 }
 
-const mostRenamed = 4096
+const maxNameLog = 4096
 
 // record logs the change of an interface from was to is. Either may be nil.
-func (r *renamed) changed(was, is *agentpb.Item) {
+func (r *nameLog) record(was, is *agentpb.Item) {
 	if was.GetNeighbour() == nil && is.GetNeighbour() == nil {
 		return
 	}
-	if len(r.log) >= mostRenamed {
-		r.first += mostRenamed / 2
-		r.log = append(r.log[:0:0], r.log[mostRenamed/2:]...)
+	if len(r.log) >= maxNameLog {
+		r.first += maxNameLog / 2
+		r.log = append(r.log[:0:0], r.log[maxNameLog/2:]...)
 	}
 	r.log = append(r.log, struct{ was, is *agentpb.Neighbour }{was.GetNeighbour(), is.GetNeighbour()})
 }
 
 // invalidate empties the log, so that every reader has to fetch all names again.
-func (r *renamed) forget() { r.first, r.log = r.first+uint64(len(r.log))+1, nil }
+func (r *nameLog) invalidate() { r.first, r.log = r.first+uint64(len(r.log))+1, nil }
 
 // Names implements dns.VPCs. It returns the DNS names of interfaces that were removed from and added to a VPC after the
 // change numbered since, and the number to pass next time. If the log does not reach back that far, all is true and
 // added contains every name.
-func (a *Set) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
+func (a *Set) Names(vpcID string, since uint64) (removed, added []*agentpb.Name, now uint64, all bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 
 	v := a.items["vpc/"+vpcID].GetVpc()
-	now = a.renamed.first + uint64(len(a.renamed.log))
-	if since < a.renamed.first || since == 0 || since > now {
+	now = a.nameLog.first + uint64(len(a.nameLog.log))
+	if since < a.nameLog.first || since == 0 || since > now {
 		for _, item := range a.nics {
-			come = append(come, namesIn(v, item.GetNeighbour())...)
+			added = append(added, namesIn(v, item.GetNeighbour())...)
 		}
-		a.read.Add(int64(len(a.nics)))
-		return nil, come, now, true
+		a.nicsRead.Add(int64(len(a.nics)))
+		return nil, added, now, true
 	}
 
-	for _, c := range a.renamed.log[since-a.renamed.first:] {
-		gone, come = append(gone, namesIn(v, c.was)...), append(come, namesIn(v, c.is)...)
+	for _, c := range a.nameLog.log[since-a.nameLog.first:] {
+		removed, added = append(removed, namesIn(v, c.was)...), append(added, namesIn(v, c.is)...)
 	}
-	return gone, come, now, false
+	return removed, added, now, false
 }
 
 // namesIn returns the DNS names of an interface that resolve inside the VPC v. In the interface's own VPC, all its

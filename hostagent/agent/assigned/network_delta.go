@@ -13,15 +13,15 @@ import (
 // That subset, before and after the change, is enough to plan the change.
 
 // deltaTracker records the changes since the last call of NextView. It does not exist before the first call.
-type shares struct {
-	items map[string]*agentpb.Item   // all items except interfaces, as they were in the last view
-	since map[string]*agentpb.Item   // the changed interfaces, with their items from the last view; nil for a new interface
-	at    map[string][]string        // the keys of interfaces, by IP or MAC address; see addressesOf
-	near  map[string]map[string]bool // the keys of interfaces, by category; see categoriesOf
+type deltaTracker struct {
+	items       map[string]*agentpb.Item   // all items except interfaces, as they were in the last view
+	changedFrom map[string]*agentpb.Item   // the changed interfaces, with their items from the last view; nil for a new interface
+	byAddress   map[string][]string        // the keys of interfaces, by IP or MAC address; see addressesOf
+	byCategory  map[string]map[string]bool // the keys of interfaces, by category; see categoriesOf
 }
 
 // addressesOf returns the IP and MAC addresses in an interface's item, each prefixed with the VPC's ID.
-func claims(item *agentpb.Item) (out []string) {
+func addressesOf(item *agentpb.Item) (out []string) {
 	if r := item.GetRemote(); r != nil {
 		out = append(out, r.VpcId+"/"+r.PrivateIp, r.VpcId+"/"+r.Mac)
 		for _, a := range slices.Concat(r.Secondary, r.Ipv6Addresses, r.Ipv6Prefixes) {
@@ -37,7 +37,7 @@ func claims(item *agentpb.Item) (out []string) {
 }
 
 // localAddressesOf is like addressesOf, for an interface on this host.
-func claimsOf(n *agentpb.Interface) []string {
+func localAddressesOf(n *agentpb.Interface) []string {
 	out := []string{n.VpcId + "/" + n.PrivateIp, n.VpcId + "/" + n.Mac}
 	for _, a := range n.Secondary {
 		out = append(out, n.VpcId+"/"+a.PrivateIp)
@@ -51,7 +51,7 @@ func claimsOf(n *agentpb.Interface) []string {
 // categoriesOf returns the categories to which an interface on another host belongs: its VPC, its host, and possibly
 // the routers of its subnet and the NAT gateways of its VPC. The host's network rules depend on whether each category
 // is empty.
-func company(item *agentpb.Item) []string {
+func categoriesOf(item *agentpb.Item) []string {
 	r := item.GetRemote()
 	if r == nil {
 		return nil
@@ -72,50 +72,50 @@ func routersOf(subnet string) string { return "routers of " + subnet }
 func natGatewaysOf(vpc string) string { return "NAT gateways of " + vpc }
 
 // add adds an interface to the indexes.
-func (s *shares) enter(key string, item *agentpb.Item) {
-	for _, c := range claims(item) {
-		s.at[c] = append(s.at[c], key)
+func (s *deltaTracker) add(key string, item *agentpb.Item) {
+	for _, c := range addressesOf(item) {
+		s.byAddress[c] = append(s.byAddress[c], key)
 	}
-	for _, c := range company(item) {
-		if s.near[c] == nil {
-			s.near[c] = map[string]bool{}
+	for _, c := range categoriesOf(item) {
+		if s.byCategory[c] == nil {
+			s.byCategory[c] = map[string]bool{}
 		}
-		s.near[c][key] = true
+		s.byCategory[c][key] = true
 	}
 }
 
 // remove removes an interface from the indexes.
-func (s *shares) leave(key string, item *agentpb.Item) {
-	for _, c := range claims(item) {
+func (s *deltaTracker) remove(key string, item *agentpb.Item) {
+	for _, c := range addressesOf(item) {
 		var left []string
-		for _, k := range s.at[c] {
+		for _, k := range s.byAddress[c] {
 			if k != key {
 				left = append(left, k)
 			}
 		}
-		s.at[c] = left
+		s.byAddress[c] = left
 		if left == nil {
-			delete(s.at, c)
+			delete(s.byAddress, c)
 		}
 	}
-	for _, c := range company(item) {
-		delete(s.near[c], key)
-		if len(s.near[c]) == 0 {
-			delete(s.near, c)
+	for _, c := range categoriesOf(item) {
+		delete(s.byCategory[c], key)
+		if len(s.byCategory[c]) == 0 {
+			delete(s.byCategory, c)
 		}
 	}
 }
 
 // record notes that an interface's item has changed from was to is. Either may be nil.
-func (s *shares) changed(key string, was, is *agentpb.Item) {
+func (s *deltaTracker) record(key string, was, is *agentpb.Item) {
 	if s == nil {
 		return
 	}
-	if _, noted := s.since[key]; !noted {
-		s.since[key] = was
+	if _, noted := s.changedFrom[key]; !noted {
+		s.changedFrom[key] = was
 	}
-	s.leave(key, was)
-	s.enter(key, is)
+	s.remove(key, was)
+	s.add(key, is)
 }
 
 // View is a snapshot of the assignments from which the host's network is configured.
@@ -123,9 +123,9 @@ type View struct {
 	// Before and After contain only the interfaces that are affected by the changes since the last view, and all other
 	// kinds of network items. They are nil if an incremental update is not possible. All contains every interface, and
 	// is nil unless it was requested or After is nil.
-	Was, Is, All *Set
-	Rev          uint64 // the set's Revision
-	Found        *Index // the index of this host's guests
+	Before, After, All *Set
+	Rev                uint64 // the set's Revision
+	Index              *Index // the index of this host's guests
 }
 
 // Current returns the current assignments: All if the view has it, and otherwise After.
@@ -133,55 +133,55 @@ func (v View) Current() *Set {
 	if v.All != nil {
 		return v.All
 	}
-	return v.Is
+	return v.After
 }
 
 // NextView returns a view with the changes since the previous view. A caller that has not applied a view must call
 // ResetDelta. The view includes all interfaces if whole is true, or if an incremental update is impossible or too
 // large.
-func (a *Set) Look(whole bool) View {
+func (a *Set) NextView(whole bool) View {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.found == nil {
-		a.found = newIndex(a.items)
+	if a.index == nil {
+		a.index = newIndex(a.items)
 	}
 
-	v := View{Rev: a.rev, Found: a.found}
-	if s := a.shares; s != nil && (len(s.since) < 1000 || len(s.since) < len(a.nics)/4) {
-		v.Was, v.Is = a.share(s)
+	v := View{Rev: a.rev, Index: a.index}
+	if s := a.tracker; s != nil && (len(s.changedFrom) < 1000 || len(s.changedFrom) < len(a.nics)/4) {
+		v.Before, v.After = a.delta(s)
 	}
-	if whole || v.Is == nil {
+	if whole || v.After == nil {
 		v.All = &Set{items: a.items, nics: maps.Clone(a.nics)}
-		a.read.Add(int64(len(a.nics)))
+		a.nicsRead.Add(int64(len(a.nics)))
 	}
 
-	if a.shares == nil {
-		a.shares = &shares{at: map[string][]string{}, near: map[string]map[string]bool{}}
+	if a.tracker == nil {
+		a.tracker = &deltaTracker{byAddress: map[string][]string{}, byCategory: map[string]map[string]bool{}}
 		for key, item := range a.nics {
-			a.shares.enter(key, item)
+			a.tracker.add(key, item)
 		}
 	}
-	a.shares.items, a.shares.since = a.items, map[string]*agentpb.Item{}
+	a.tracker.items, a.tracker.changedFrom = a.items, map[string]*agentpb.Item{}
 
 	return v
 }
 
 // ResetDelta makes the next view a complete view instead of an incremental one.
-func (a *Set) Unshare() {
+func (a *Set) ResetDelta() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.shares = nil
+	a.tracker = nil
 }
 
 // delta returns the interfaces that are affected by the changes, before and after them. The caller holds mu.
-func (a *Set) share(s *shares) (was, is *Set) {
+func (a *Set) delta(s *deltaTracker) (was, is *Set) {
 	was, is = &Set{items: s.items, nics: map[string]*agentpb.Item{}}, &Set{items: a.items, nics: map[string]*agentpb.Item{}}
-	keys := a.concerned(s)
-	a.read.Add(int64(len(keys)))
+	keys := a.affected(s)
+	a.nicsRead.Add(int64(len(keys)))
 
 	for key := range keys {
 		now := a.nics[key]
-		old, changed := s.since[key]
+		old, changed := s.changedFrom[key]
 		if !changed {
 			old = now
 		}
@@ -199,9 +199,9 @@ func (a *Set) share(s *shares) (was, is *Set) {
 // interfaces, this host's interfaces, the targets of routes, and any interface that shares an address with one of them.
 // It adds one unchanged interface of each category (see categoriesOf), so that a category does not wrongly appear to
 // become empty or non-empty.
-func (a *Set) concerned(s *shares) map[string]bool {
+func (a *Set) affected(s *deltaTracker) map[string]bool {
 	// Covered is true for the categories that have an unchanged interface in keys.
-	keys, near, next := map[string]bool{}, map[string]bool{}, []string(nil)
+	keys, covered, next := map[string]bool{}, map[string]bool{}, []string(nil)
 	take := func(key string) {
 		if !keys[key] {
 			keys[key], next = true, append(next, key)
@@ -209,14 +209,14 @@ func (a *Set) concerned(s *shares) map[string]bool {
 	}
 	claimed := func(claims []string) {
 		for _, c := range claims {
-			for _, key := range s.at[c] {
+			for _, key := range s.byAddress[c] {
 				take(key)
 			}
 		}
 	}
 
 	// Start with the changed interfaces, the local interfaces and the targets of routes.
-	for key := range s.since {
+	for key := range s.changedFrom {
 		take(key)
 	}
 	for _, set := range []map[string]*agentpb.Item{s.items, a.items} {
@@ -228,12 +228,12 @@ func (a *Set) concerned(s *shares) map[string]bool {
 			for _, n := range here {
 				take("nic/" + n.Id)
 				take("remote/" + n.Id)
-				claimed(claimsOf(n))
+				claimed(localAddressesOf(n))
 			}
 			if v := item.GetVpc(); v != nil {
-				near[v.Id], near[natGatewaysOf(v.Id)] = false, false
+				covered[v.Id], covered[natGatewaysOf(v.Id)] = false, false
 				for _, subnet := range v.AllSubnets() {
-					near[routersOf(subnet.Id)] = false
+					covered[routersOf(subnet.Id)] = false
 					for _, r := range slices.Concat(subnet.Routes, subnet.Ipv6Routes) {
 						take("remote/" + r.Target)
 					}
@@ -247,21 +247,21 @@ func (a *Set) concerned(s *shares) map[string]bool {
 		for len(next) > 0 {
 			key := next[len(next)-1]
 			next = next[:len(next)-1]
-			old, changed := s.since[key]
+			old, changed := s.changedFrom[key]
 			for _, item := range []*agentpb.Item{old, a.nics[key]} {
-				claimed(claims(item))
-				for _, c := range company(item) {
-					near[c] = near[c] || !changed
+				claimed(addressesOf(item))
+				for _, c := range categoriesOf(item) {
+					covered[c] = covered[c] || !changed
 				}
 			}
 		}
 
-		for c, there := range near {
+		for c, there := range covered {
 			if there {
 				continue
 			}
-			for key := range s.near[c] {
-				if _, changed := s.since[key]; !changed {
+			for key := range s.byCategory[c] {
+				if _, changed := s.changedFrom[key]; !changed {
 					take(key)
 					break
 				}

@@ -49,7 +49,7 @@ func TestRecords(t *testing.T) {
 	check("after a restart")
 	apply(&agentpb.Update{Complete: true, Seq: 1})
 	check("for a kept guest")
-	require.NoError(t, a.Dismiss(instance))
+	require.NoError(t, a.ForgetKept(instance))
 	if _, exists := a.Records("Z", "z."); exists {
 		t.Error("the zone stays after its last guest has gone")
 	}

@@ -15,42 +15,42 @@ import (
 
 // keepRunning copies to next the running guests of previous that the servers no longer assign, and the items that they
 // need.
-func (a *Set) keep(next, had map[string]*agentpb.Item) {
-	for key, old := range had {
+func (a *Set) keepRunning(next, previous map[string]*agentpb.Item) {
+	for key, old := range previous {
 		if b := old.GetBoot(); b != nil && next[key] == nil && (old.Kept || (a.opts.Runs != nil && a.opts.Runs(b))) {
-			next[key] = kept(old)
+			next[key] = markKept(old)
 		}
 	}
-	provide(next, had)
+	keepDependencies(next, previous)
 }
 
 // keepDependencies copies to next the items of previous that kept guests need, and drops the kept items that are no
 // longer needed.
-func provide(next, had map[string]*agentpb.Item) {
+func keepDependencies(next, previous map[string]*agentpb.Item) {
 	need, vpcs := map[string]bool{}, map[string]bool{}
 	for _, item := range next {
 		if item.Kept && item.GetBoot() != nil {
-			needs(item.GetBoot(), need, vpcs, func(key string) *agentpb.Item {
+			addDependencies(item.GetBoot(), need, vpcs, func(key string) *agentpb.Item {
 				if named := next[key]; named != nil {
 					return named
 				}
-				return had[key]
+				return previous[key]
 			})
 		}
 	}
 
-	for key, item := range had {
+	for key, item := range previous {
 		// Keep a VPC's interfaces and NAT gateways only if the servers no longer send the VPC. Otherwise their list is
 		// authoritative.
 		if vpc := item.GetRemote().GetVpcId() + item.GetNeighbour().GetVpcId() + item.GetNat().GetInterface().GetVpcId(); vpcs[vpc] && (next["vpc/"+vpc] == nil || next["vpc/"+vpc].Kept) {
 			need[key] = true
 		}
 	}
-	needRecords(need, vpcs, next, had)
+	needRecords(need, vpcs, next, previous)
 
 	for key := range need {
-		if next[key] == nil && had[key] != nil {
-			next[key] = kept(had[key])
+		if next[key] == nil && previous[key] != nil {
+			next[key] = markKept(previous[key])
 		}
 	}
 
@@ -62,7 +62,7 @@ func provide(next, had map[string]*agentpb.Item) {
 }
 
 // markKept returns a copy of an item with the flag Kept, or the item itself if it already has the flag.
-func kept(item *agentpb.Item) *agentpb.Item {
+func markKept(item *agentpb.Item) *agentpb.Item {
 	if item.Kept {
 		return item
 	}
@@ -73,7 +73,7 @@ func kept(item *agentpb.Item) *agentpb.Item {
 
 // addDependencies adds to need the keys of a guest's volumes, VPCs, security groups and prefix lists. It adds the IDs
 // of its VPCs and their peers to vpcs.
-func needs(b *agentpb.Boot, need, vpcs map[string]bool, item func(key string) *agentpb.Item) {
+func addDependencies(b *agentpb.Boot, need, vpcs map[string]bool, item func(key string) *agentpb.Item) {
 	for _, v := range VolumesOf(b) {
 		need["volume/"+v] = true
 	}
@@ -105,7 +105,7 @@ func (a *Set) KeptBoot(instance string) *agentpb.Boot {
 
 // EndKept marks a kept guest for destruction, and optionally its root volume for deletion. Like an update from the
 // servers, the change is saved before the agent acts on it.
-func (a *Set) End(instance string, deleteVolume bool) error {
+func (a *Set) EndKept(instance string, deleteVolume bool) error {
 	return a.edit(func(next, _ map[string]*agentpb.Item) error {
 		item := next["boot/"+instance]
 		if !item.GetKept() {
@@ -125,21 +125,21 @@ func (a *Set) End(instance string, deleteVolume bool) error {
 }
 
 // ForgetKept removes a kept guest whose resources have been released, and the items that only this guest needed.
-func (a *Set) Dismiss(instance string) error {
+func (a *Set) ForgetKept(instance string) error {
 	return a.edit(func(next, had map[string]*agentpb.Item) error {
 		if next["boot/"+instance].GetKept() {
 			delete(next, "boot/"+instance)
 		}
-		provide(next, had)
+		keepDependencies(next, had)
 		return nil
 	})
 }
 
 // HasKept reports whether the set has any item that the servers no longer assign.
-func (a *Set) KeepsSome() bool {
+func (a *Set) HasKept() bool {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
-	return a.keeps
+	return a.anyKept
 }
 
 // Members returns, by security group, the addresses and delegated prefixes of members that the group's own item does

@@ -17,11 +17,11 @@ type Keys interface {
 
 // sealedPrefix begins each encrypted secret on disk. After a downgrade, an older agent mistakes encrypted user data for
 // the guest's real user data. That lasts only until it connects, and the servers resend the assignments.
-var sealedMark = []byte("\x00mica sealed\x00")
+var sealedPrefix = []byte("\x00mica sealed\x00")
 
 // sealSecrets returns the items as they are saved on disk: with their secrets encrypted, if a key is available. It does
 // not change the originals.
-func (a *Set) onDisk(items []*agentpb.Item) []*agentpb.Item {
+func (a *Set) sealSecrets(items []*agentpb.Item) []*agentpb.Item {
 	if a.opts.Keys == nil {
 		return items
 	}
@@ -35,7 +35,7 @@ func (a *Set) onDisk(items []*agentpb.Item) []*agentpb.Item {
 		out[i] = proto.CloneOf(item)
 		for _, secret := range secretsIn(out[i]) {
 			if sealed, err := a.opts.Keys.Seal(*secret, "agent/"+item.Key); err == nil {
-				*secret = append(bytes.Clone(sealedMark), sealed...)
+				*secret = append(bytes.Clone(sealedPrefix), sealed...)
 			}
 		}
 	}
@@ -69,9 +69,9 @@ func secretsIn(item *agentpb.Item) (out []*[]byte) {
 }
 
 // unsealSecrets decrypts, in place, the secrets that sealSecrets has encrypted.
-func (a *Set) fromDisk(item *agentpb.Item) (err error) {
+func (a *Set) unsealSecrets(item *agentpb.Item) (err error) {
 	for _, secret := range secretsIn(item) {
-		if sealed, ok := bytes.CutPrefix(*secret, sealedMark); ok && a.opts.Keys != nil {
+		if sealed, ok := bytes.CutPrefix(*secret, sealedPrefix); ok && a.opts.Keys != nil {
 			if *secret, err = a.opts.Keys.Open(sealed, "agent/"+item.Key); err != nil {
 				return fmt.Errorf("%s: %w. If the key is lost, move the file away, and the servers will resend its contents", a.opts.Path, err)
 			}

@@ -45,23 +45,23 @@ type Options struct {
 type Set struct {
 	opts Options
 
-	writing sync.Mutex // serializes changes
+	writeMu sync.Mutex // serializes changes
 	journal journal
 	mu      sync.RWMutex
 	seq     uint64                   // the sequence number of the session's last update
 	rev     uint64                   // see Revision
 	items   map[string]*agentpb.Item // copy-on-write, unless Options.InPlace is set
 	// nics holds the items of network interfaces. There may be thousands, so this map is changed in place.
-	nics    map[string]*agentpb.Item
-	flat    bool // the servers send each interface as its own item, instead of inside its VPC
-	keeps   bool // some item is kept although the servers no longer assign it
-	renamed renamed
-	records records
+	nics         map[string]*agentpb.Item
+	separateNICs bool // the servers send each interface as its own item, instead of inside its VPC
+	anyKept      bool // some item is kept although the servers no longer assign it
+	nameLog      nameLog
+	records      records
 	// history is the cluster ID and state version of the latest update, or nil if no server has sent them.
-	history *agentpb.History
-	found   *Index // built on demand; nil after a boot has changed
-	shares  *shares
-	read    atomic.Int64 // how many interface items have been read so far; see Cost
+	history  *agentpb.History
+	index    *Index // built on demand; nil after a boot has changed
+	tracker  *deltaTracker
+	nicsRead atomic.Int64 // how many interface items have been read so far; see Cost
 }
 
 // isNIC reports whether a key belongs to a network interface: "nic/" for its addresses, names and groups, or "remote/"
@@ -80,23 +80,23 @@ func Open(opts Options) (*Set, error) {
 // Of returns a read-only set of the given items, by key. It exists only in memory.
 func Of(items map[string]*agentpb.Item) *Set {
 	a := new(Set)
-	a.hold(items)
+	a.replaceAll(items)
 	return a
 }
 
 // Cost returns how many interface items have been read so far, and the size of the journal in bytes. Tests use it to
 // check that the cost of an update does not grow with the size of a VPC.
 func (a *Set) Cost() (read, appended int64) {
-	a.writing.Lock()
-	defer a.writing.Unlock()
-	return a.read.Load(), a.journal.size
+	a.writeMu.Lock()
+	defer a.writeMu.Unlock()
+	return a.nicsRead.Load(), a.journal.size
 }
 
 // load reads the set's file, which is a SHA-256 checksum followed by one complete update, and replays the journal.
 func (a *Set) load() error {
 	all := map[string]*agentpb.Item{}
 	a.rev = 1
-	defer func() { a.hold(all) }()
+	defer func() { a.replaceAll(all) }()
 
 	b, err := os.ReadFile(a.opts.Path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -121,7 +121,7 @@ func (a *Set) load() error {
 
 	for _, u := range append([]*agentpb.Update{&whole}, later...) {
 		for _, item := range u.Put {
-			if err := a.fromDisk(item); err != nil {
+			if err := a.unsealSecrets(item); err != nil {
 				return err
 			}
 			all[item.Key] = item
@@ -135,8 +135,8 @@ func (a *Set) load() error {
 }
 
 // replaceAll replaces the set's contents in memory. The caller holds mu, or is the only user of the set.
-func (a *Set) hold(all map[string]*agentpb.Item) {
-	a.items, a.nics, a.flat, a.keeps = map[string]*agentpb.Item{}, map[string]*agentpb.Item{}, false, false
+func (a *Set) replaceAll(all map[string]*agentpb.Item) {
+	a.items, a.nics, a.separateNICs, a.anyKept = map[string]*agentpb.Item{}, map[string]*agentpb.Item{}, false, false
 	a.records = records{}
 
 	for key, item := range all {
@@ -148,11 +148,11 @@ func (a *Set) hold(all map[string]*agentpb.Item) {
 		default:
 			a.items[key] = item
 		}
-		a.flat, a.keeps = a.flat || item.GetVpc().GetFlat(), a.keeps || item.Kept
+		a.separateNICs, a.anyKept = a.separateNICs || item.GetVpc().GetFlat(), a.anyKept || item.Kept
 	}
 
-	a.found, a.shares = nil, nil
-	a.renamed.forget()
+	a.index, a.tracker = nil, nil
+	a.nameLog.invalidate()
 }
 
 // All returns a copy of the set.
@@ -167,8 +167,8 @@ func (a *Set) All() map[string]*agentpb.Item {
 
 // Close closes the journal's file. A later update opens it again.
 func (a *Set) Close() {
-	a.writing.Lock()
-	defer a.writing.Unlock()
+	a.writeMu.Lock()
+	defer a.writeMu.Unlock()
 	a.journal.close()
 }
 
@@ -182,8 +182,8 @@ func (a *Set) Item(key string) *agentpb.Item {
 // Apply applies an update from the servers, and returns the keys of the items that have changed. The update is on disk
 // when Apply returns.
 func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
-	a.writing.Lock()
-	defer a.writing.Unlock()
+	a.writeMu.Lock()
+	defer a.writeMu.Unlock()
 
 	a.mu.RLock()
 	if !u.Complete && u.Seq != a.seq+1 {
@@ -192,7 +192,7 @@ func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
 	}
 	a.mu.RUnlock()
 
-	if changed, ok, err := a.advance(u); ok || err != nil {
+	if changed, ok, err := a.applyIncremental(u); ok || err != nil {
 		return changed, err
 	}
 
@@ -208,15 +208,15 @@ func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
 		delete(next, key)
 	}
 
-	a.keep(next, had)
+	a.keepRunning(next, had)
 	return a.install(next, u.Seq, u.History)
 }
 
 // applyIncremental applies an update by appending it to the journal, without reading the rest of the set. If ok is
 // false, nothing has changed and the caller must rebuild the whole set. That is the case for a complete update, when a
 // guest is or must be kept, when the servers send interfaces inside their VPCs, and when the journal is full.
-func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) {
-	if u.Complete || !a.flat || a.keeps {
+func (a *Set) applyIncremental(u *agentpb.Update) (changed []string, ok bool, err error) {
+	if u.Complete || !a.separateNICs || a.anyKept {
 		return nil, false, nil
 	}
 	for _, key := range u.Del {
@@ -229,7 +229,7 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 	if h.GetCluster() == "" {
 		h = a.history
 	}
-	if ok, err = a.journal.add(&agentpb.Update{Put: a.onDisk(u.Put), Del: u.Del, History: h}, !a.opts.Volatile); !ok {
+	if ok, err = a.journal.add(&agentpb.Update{Put: a.sealSecrets(u.Put), Del: u.Del, History: h}, !a.opts.Volatile); !ok {
 		return nil, false, err
 	}
 
@@ -249,8 +249,8 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 
 		in := a.nics
 		if isNIC(key) {
-			a.shares.changed(key, had, item)
-			a.renamed.changed(had, item)
+			a.tracker.record(key, had, item)
+			a.nameLog.record(had, item)
 		} else {
 			if !copied {
 				next, copied = maps.Clone(next), true
@@ -273,7 +273,7 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 
 	a.items, a.seq, a.history = next, u.Seq, h
 	if boots {
-		a.found = nil
+		a.index = nil
 	}
 	a.rev++
 	slices.Sort(changed)
@@ -282,8 +282,8 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 
 // edit makes a local change to the set, one that did not come from the servers, and saves it.
 func (a *Set) edit(fn func(next, had map[string]*agentpb.Item) error) error {
-	a.writing.Lock()
-	defer a.writing.Unlock()
+	a.writeMu.Lock()
+	defer a.writeMu.Unlock()
 	had := a.All()
 	next := maps.Clone(had)
 	if err := fn(next, had); err != nil {
@@ -320,7 +320,7 @@ func (a *Set) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.Hist
 
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.hold(next)
+	a.replaceAll(next)
 	a.seq, a.history = seq, h
 	a.rev++
 	return slices.Sorted(maps.Keys(changed)), nil
@@ -332,7 +332,7 @@ func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	for _, k := range slices.Sorted(maps.Keys(items)) {
 		u.Put = append(u.Put, items[k])
 	}
-	u.Put = a.onDisk(u.Put)
+	u.Put = a.sealSecrets(u.Put)
 	b, err := proto.MarshalOptions{Deterministic: true}.Marshal(u)
 	if err != nil {
 		return err
@@ -349,7 +349,7 @@ func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	if err := write(a.opts.Path, append(sum[:], b...), 0o600); err != nil {
 		return err
 	}
-	return a.journal.begin(a.opts.Path, sum, len(b))
+	return a.journal.reset(a.opts.Path, sum, len(b))
 }
 
 // Boot returns an instance's assignment on this host, or nil. For a kept guest, which the servers no longer assign, it
@@ -381,7 +381,7 @@ func (a *Set) Each(prefix string, fn func(*agentpb.Item)) {
 	a.mu.RUnlock()
 
 	if isNIC(prefix) {
-		a.read.Add(int64(len(found)))
+		a.nicsRead.Add(int64(len(found)))
 	}
 
 	slices.SortFunc(found, func(x, y *agentpb.Item) int { return cmp.Compare(x.Key, y.Key) })
@@ -398,7 +398,7 @@ func (a *Set) VPC(id string) *agentpb.VPC {
 }
 
 // InterfaceCount returns the number of items that describe network interfaces.
-func (a *Set) Interfaces() int {
+func (a *Set) InterfaceCount() int {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return len(a.nics)

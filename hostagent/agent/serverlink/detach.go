@@ -13,7 +13,7 @@ func Detach(dir string, addresses []string, log *slog.Logger) (*Link, error) {
 	if u, err := Open(dir, log); err != nil {
 		return nil, err
 	} else if u != nil {
-		u.Seed(addresses) // the saved addresses may be outdated, from an earlier removal of this machine's server
+		u.AddServers(addresses) // the saved addresses may be outdated, from an earlier removal of this machine's server
 		return u, nil
 	}
 	if m, err := pki.OpenMember(dir); m == nil || err != nil {

@@ -48,7 +48,7 @@ func (u *Link) Accept(who pki.Identity) error {
 
 // UpdateServers saves the current servers and the removed members, as a server has sent them, and follows a rotation of
 // the cluster's CA.
-func (u *Link) Found(in *agentpb.Servers) {
+func (u *Link) UpdateServers(in *agentpb.Servers) {
 	if len(in.Servers) == 0 {
 		return
 	}
@@ -81,12 +81,12 @@ func (u *Link) Found(in *agentpb.Servers) {
 	}
 
 	u.dropHint()
-	u.follow(in.Authorities)
+	u.followCAs(in.Authorities)
 }
 
 // followCAs makes this host trust the same CAs as the cluster. With one CA, the host drops any other. With several, a
 // rotation is in progress, and the host needs a certificate from the last CA.
-func (u *Link) follow(authorities []string) {
+func (u *Link) followCAs(authorities []string) {
 	switch len(authorities) {
 	case 0:
 	case 1:
@@ -95,7 +95,7 @@ func (u *Link) follow(authorities []string) {
 		}
 	default:
 		select {
-		case u.next <- authorities[len(authorities)-1]:
+		case u.nextCA <- authorities[len(authorities)-1]:
 		default: // the channel is full, usually with the same CA
 		}
 	}
@@ -103,23 +103,23 @@ func (u *Link) follow(authorities []string) {
 
 // adoptNewCAs runs until ctx ends. Whenever the cluster has a new CA, it gets a certificate from that CA and confirms
 // that to the servers.
-func (u *Link) adopt(ctx context.Context) {
-	var next, said string
+func (u *Link) adoptNewCAs(ctx context.Context) {
+	var next, confirmed string
 	for {
 		var again <-chan time.Time
-		if next != said {
+		if next != confirmed {
 			if err := u.adoptOnce(ctx, next); err != nil {
 				u.log.Warn("cannot get a certificate from the cluster's new CA yet", "err", err)
 				again = time.After(5 * time.Second)
 			} else {
-				said = next
+				confirmed = next
 				u.log.Info("received a certificate from the cluster's new CA", "authority", next)
 			}
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case next = <-u.next:
+		case next = <-u.nextCA:
 		case <-again:
 		}
 	}
@@ -135,11 +135,11 @@ func (u *Link) adoptOnce(ctx context.Context, next string) error {
 			return err
 		}
 	}
-	return u.ask(ctx, u.client, join.PathAdopted, struct{}{}, &struct{}{})
+	return u.post(ctx, u.client, join.PathAdopted, struct{}{}, &struct{}{})
 }
 
 // KnowsCA reports whether a digest, as found in a join token, identifies a current or former CA of this cluster.
-func (u *Link) Knows(authority string) bool {
+func (u *Link) KnowsCA(authority string) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	return slices.Contains(u.member.Authorities(), authority) || slices.Contains(u.cluster.Former, authority)

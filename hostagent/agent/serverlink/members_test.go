@@ -31,8 +31,8 @@ func TestWhomAHostListensTo(t *testing.T) {
 	u, err := Open(dir, log)
 	require.NoError(t, err)
 	servers := []*agentpb.Server{{Id: "server-1", Address: "a:1", Keys: []string{"k"}}, {Id: "server-2", Address: "b:1"}}
-	u.Found(&agentpb.Servers{Servers: servers, Removed: []string{"server-3", "host-3"}, Authorities: []string{ca.Digest()}})
-	u.Found(&agentpb.Servers{Servers: servers}) // a follower that says who leads
+	u.UpdateServers(&agentpb.Servers{Servers: servers, Removed: []string{"server-3", "host-3"}, Authorities: []string{ca.Digest()}})
+	u.UpdateServers(&agentpb.Servers{Servers: servers}) // a follower that says who leads
 	if u, err = Open(dir, log); err != nil {
 		t.Fatal(err)
 	}
@@ -49,7 +49,7 @@ func TestWhomAHostListensTo(t *testing.T) {
 	if err := u.Accept(pki.Identity{Role: pki.RoleServer, ID: "server-1", Key: "new"}); err != nil {
 		t.Errorf("the operator's word: %v", err)
 	}
-	if !u.Knows(ca.Digest()) || u.Knows("another") {
+	if !u.KnowsCA(ca.Digest()) || u.KnowsCA("another") {
 		t.Error("which cluster it is in is not known")
 	}
 }

@@ -14,12 +14,12 @@ import (
 )
 
 // removalCheckTimeout limits how long WasRemoved waits for the servers.
-const probing = time.Second
+const removalCheckTimeout = time.Second
 
 // RemovalAdvice returns advice for the operator if a server's error means that this host was removed from the cluster.
 // It returns "" for other errors.
-func (u *Link) Removed(err error) string {
-	if !u.saysRemoved(err) {
+func (u *Link) RemovalAdvice(err error) string {
+	if !u.meansRemoved(err) {
 		return ""
 	}
 	return fmt.Sprintf("this host was removed from the cluster, and the servers reject it; guests are not affected. To rejoin as a new host: "+
@@ -30,8 +30,8 @@ func (u *Link) Removed(err error) string {
 // meansRemoved reports whether an error means that this host was removed. A server says so either with an error code,
 // or by rejecting the host's certificate. The rejection of an expired certificate counts only if a server has also
 // refused to renew it.
-func (u *Link) saysRemoved(err error) bool {
-	for _, e := range flat(err) {
+func (u *Link) meansRemoved(err error) bool {
+	for _, e := range flattenErrors(err) {
 		if status.Code(e) == codes.PermissionDenied && agentpb.HasCode(e, agentpb.CodeHostRemoved) {
 			return true
 		}
@@ -39,14 +39,14 @@ func (u *Link) saysRemoved(err error) bool {
 
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return pki.Refused(err) && (u.out || !u.member.Ended())
+	return pki.Refused(err) && (u.renewalRefused || !u.member.Ended())
 }
 
 // flattenErrors returns the individual errors inside an error from errors.Join, recursively.
-func flat(err error) (out []error) {
+func flattenErrors(err error) (out []error) {
 	if all, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, e := range all.Unwrap() {
-			out = append(out, flat(e)...)
+			out = append(out, flattenErrors(e)...)
 		}
 		return out
 	}
@@ -58,12 +58,12 @@ func flat(err error) (out []error) {
 func (u *Link) WasRemoved(ctx context.Context) bool {
 	client := u.client
 	if u.member.Ended() {
-		client = u.late
+		client = u.renewalClient
 	}
 
 	answers := make(chan bool)
 	servers := u.Servers()
-	ctx, cancel := context.WithTimeout(ctx, probing)
+	ctx, cancel := context.WithTimeout(ctx, removalCheckTimeout)
 	defer cancel()
 	for _, address := range servers {
 		go func() {

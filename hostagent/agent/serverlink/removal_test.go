@@ -29,7 +29,7 @@ func TestWhichErrorsSayRemoved(t *testing.T) {
 		return &Link{member: m, cluster: clusterInfo{Addresses: []string{"10.0.0.1:7443"}}}
 	}
 	good, ended, out := with(time.Hour), with(-time.Hour), with(-time.Hour)
-	out.out = true
+	out.renewalRefused = true
 	alert := status.Error(codes.Unavailable, "error reading server preface: remote error: tls: bad certificate")
 	for _, c := range []struct {
 		name string
@@ -44,7 +44,7 @@ func TestWhichErrorsSayRemoved(t *testing.T) {
 		{"it has ended and is not renewed", out, alert, true},
 		{"nobody leads", good, status.Error(codes.Unavailable, "no leader"), false},
 	} {
-		if got := c.of.Removed(c.err) != ""; got != c.want {
+		if got := c.of.RemovalAdvice(c.err) != ""; got != c.want {
 			t.Errorf("%s: %v", c.name, got)
 		}
 	}

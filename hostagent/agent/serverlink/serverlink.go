@@ -35,19 +35,19 @@ import (
 
 // Link is a host's membership in a cluster: its certificate and the list of servers. Both are stored in a folder.
 type Link struct {
-	dir    string
-	member *pki.Member
-	log    *slog.Logger
-	client *http.Client
-	late   *http.Client // used when the certificate has expired; the servers then allow only its renewal
+	dir           string
+	member        *pki.Member
+	log           *slog.Logger
+	client        *http.Client
+	renewalClient *http.Client // used when the certificate has expired; the servers then allow only its renewal
 
-	mu      sync.Mutex
-	cluster clusterInfo
-	turn    int // the position in the round robin of nextServer
+	mu          sync.Mutex
+	cluster     clusterInfo
+	serverIndex int // the position in the round robin of nextServer
 	// renewalRefused is true if a server refused to renew this host's certificate because the host is not a member.
-	out bool
+	renewalRefused bool
 
-	next chan string // receives the digest of a new CA from which this host must get a certificate
+	nextCA chan string // receives the digest of a new CA from which this host must get a certificate
 }
 
 // clusterInfo is what the host knows about the cluster. It is saved in cluster.json.
@@ -66,7 +66,7 @@ func Open(dir string, log *slog.Logger) (*Link, error) {
 		return nil, err
 	}
 
-	u := &Link{dir: dir, member: m, log: log, next: make(chan string, 1)}
+	u := &Link{dir: dir, member: m, log: log, nextCA: make(chan string, 1)}
 	b, err := os.ReadFile(u.file())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil // there is a certificate but no list of servers, so the host must join again
@@ -78,7 +78,7 @@ func Open(dir string, log *slog.Logger) (*Link, error) {
 		return nil, fmt.Errorf("%s: %w", u.file(), err)
 	}
 
-	u.client, u.late = u.clientFor(join.ProtoHTTP), u.clientFor(pki.ProtoRenew)
+	u.client, u.renewalClient = u.clientFor(join.ProtoHTTP), u.clientFor(pki.ProtoRenew)
 	return u, nil
 }
 
@@ -143,7 +143,7 @@ func (u *Link) Member() *pki.Member { return u.member }
 func (u *Link) Digest() string { return u.member.Digest() }
 
 // AddServers adds server addresses in memory. It is needed when none of the saved addresses works any more.
-func (u *Link) Seed(addresses []string) {
+func (u *Link) AddServers(addresses []string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	for _, a := range addresses {
@@ -161,13 +161,13 @@ func (u *Link) nextServer() string {
 	all := u.Servers()
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	u.turn++
-	return all[u.turn%len(all)]
+	u.serverIndex++
+	return all[u.serverIndex%len(all)]
 }
 
 // SourceAddress returns the local address that this machine uses to reach a server. Connecting a UDP socket only looks
 // up the route, so no packet is sent.
-func (u *Link) Source() (_ netip.Addr, err error) {
+func (u *Link) SourceAddress() (_ netip.Addr, err error) {
 	for range u.Servers() { // try each server, because an old or future address may have no route
 		var c net.Conn
 		if c, err = net.Dial("udp", u.nextServer()); err == nil {
@@ -253,7 +253,7 @@ func (u *Link) Get(ctx context.Context, path string) (io.ReadCloser, error) {
 // Run renews the host's certificate, and switches to a new CA when the cluster rotates its CA, until ctx ends.
 func (u *Link) Run(ctx context.Context) {
 	var wg sync.WaitGroup
-	wg.Go(func() { u.adopt(ctx) })
+	wg.Go(func() { u.adoptNewCAs(ctx) })
 	u.member.KeepFresh(ctx, u.log, func(ctx context.Context, request []byte) ([]byte, error) {
 		out, err := u.renew(ctx, join.Renewal{DER: request})
 		return out.DER, err
@@ -265,14 +265,14 @@ func (u *Link) Run(ctx context.Context) {
 func (u *Link) renew(ctx context.Context, request join.Renewal) (join.Renewal, error) {
 	client := u.client
 	if u.member.Ended() {
-		client = u.late
+		client = u.renewalClient
 	}
 	var out join.Renewal
-	return out, u.ask(ctx, client, join.PathRenew, request, &out)
+	return out, u.post(ctx, client, join.PathRenew, request, &out)
 }
 
 // post sends a POST request to each server in turn, until one of them succeeds.
-func (u *Link) ask(ctx context.Context, client *http.Client, path string, in, out any) error {
+func (u *Link) post(ctx context.Context, client *http.Client, path string, in, out any) error {
 	var failed error
 	for range u.Servers() {
 		ctx, cancel := context.WithTimeout(ctx, 15*time.Second)
@@ -285,7 +285,7 @@ func (u *Link) ask(ctx context.Context, client *http.Client, path string, in, ou
 
 		if no, is := errors.AsType[*join.Refusal](err); pki.Refused(err) || (is && no.Status == http.StatusForbidden) {
 			u.mu.Lock()
-			u.out = true
+			u.renewalRefused = true
 			u.mu.Unlock()
 		}
 		failed = errors.Join(failed, fmt.Errorf("%s: %w", address, err))

@@ -41,7 +41,7 @@ func TestAttachmentsAreToldAsTheGuestHasThem(t *testing.T) {
 func TestAGuestThatLetsNothingGo(t *testing.T) {
 	w := newWorld(t.TempDir())
 	mustSettle(t, w, rewired(boot(1, running), 1, 2))
-	w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+	w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 	says := func(b *agentpb.Boot, steps int) string {
 		t.Helper()
 		last := ""
@@ -107,7 +107,7 @@ func TestDisksAreToldAsTheGuestHasThem(t *testing.T) {
 	w.diskErrs = nil
 	told(disked(one(), 1, 2, 3), "a1 attached, d1 attached, d2 attached, d3 attached")
 	told(detachingDisk(disked(one(), 1, 2), agentpb.Interface_ASKED), "a1 attached, d1 detached, d2 attached")
-	w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+	w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 	told(detachingDisk(disked(one(), 2), agentpb.Interface_ASKED), "a1 attached")
 	told(detachingDisk(disked(one(), 2, 1), agentpb.Interface_FORCED), "a1 attached, d2 detached, d1 attached")
 	if at := w.disk(volumeID(2)); at != hypervisor.Down {

@@ -227,8 +227,8 @@ func TestAnyLifeEndsClean(t *testing.T) {
 					w.reboot()
 				}
 			},
-			"lose causes": func(*rapid.T) { w.hyp.LoseCauses() },
-			"deaf":        func(t *rapid.T) { w.hyp.Inject(testInstance, sim.Fault{Deaf: rapid.Bool().Draw(t, "deaf")}) },
+			"lose causes": func(*rapid.T) { w.hyp.ForgetEndReasons() },
+			"deaf":        func(t *rapid.T) { w.hyp.Inject(testInstance, sim.Fault{Unresponsive: rapid.Bool().Draw(t, "deaf")}) },
 			"away":        func(t *rapid.T) { w.hyp.Fail(awayOrNot(rapid.Bool().Draw(t, "away"))) },
 			"ask reboot":  func(*rapid.T) { want.RebootCount++ },
 			"rewire": func(t *rapid.T) {

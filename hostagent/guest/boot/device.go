@@ -14,7 +14,7 @@ import (
 type device interface {
 	id() string  // the ID of the interface or the volume
 	key() string // the hypervisor's identifier: the MAC address or the serial number
-	parting() Parting
+	unplugProgress() Parting
 }
 
 // Parting is the progress of a hot unplug, which needs the guest's cooperation. It is part of the boot record.
@@ -48,9 +48,9 @@ type NIC struct {
 	Lost time.Time `json:"lost,omitzero"`
 }
 
-func (n NIC) id() string       { return n.ID }
-func (n NIC) key() string      { return n.MAC }
-func (n NIC) parting() Parting { return n.Parting }
+func (n NIC) id() string              { return n.ID }
+func (n NIC) key() string             { return n.MAC }
+func (n NIC) unplugProgress() Parting { return n.Parting }
 
 // forGuest converts the interface to the hypervisor's type.
 func (n NIC) forGuest() hypervisor.NIC {
@@ -67,9 +67,9 @@ type Disk struct {
 	Parting
 }
 
-func (d Disk) id() string       { return d.ID }
-func (d Disk) key() string      { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
-func (d Disk) parting() Parting { return d.Parting }
+func (d Disk) id() string              { return d.ID }
+func (d Disk) key() string             { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
+func (d Disk) unplugProgress() Parting { return d.Parting }
 
 // cdDrives maps the device name of each CD drive to its serial number. A CD has no serial number, so it is identified
 // by its drive.
@@ -90,7 +90,7 @@ func Serial(volume string) string {
 
 // volumeOf returns the ID of the assigned volume with a serial number. The default is the root volume.
 func volumeOf(serial string, b *agentpb.Boot) string {
-	for _, a := range assignedTo(b) {
+	for _, a := range assignedDevices(b) {
 		if a.key == serial {
 			return a.id
 		}
@@ -155,7 +155,7 @@ func (r *Record) remove(d device) {
 
 // unplugProgressOf returns a pointer to a device's unplug progress in the record. For an unknown device, it returns a
 // throwaway value.
-func (r *Record) part(d device) *Parting {
+func (r *Record) unplugProgressOf(d device) *Parting {
 	for i := range r.NICs {
 		if r.NICs[i].ID == d.id() {
 			return &r.NICs[i].Parting
@@ -185,19 +185,19 @@ func without[D device](all []D, id string) []D {
 }
 
 // assignedDevice has the fields that an assignment's interfaces and disks have in common.
-type assigned struct {
+type assignedDevice struct {
 	id, key, attachment string
 	detach              agentpb.Interface_Detach
 }
 
 // assignedDevices returns an assignment's interfaces and disks, except the root disk.
-func assignedTo(want *agentpb.Boot) []assigned {
-	var out []assigned
+func assignedDevices(want *agentpb.Boot) []assignedDevice {
+	var out []assignedDevice
 	for _, i := range want.GetInterfaces() {
-		out = append(out, assigned{i.GetId(), i.GetMac(), i.GetAttachment(), i.GetDetach()})
+		out = append(out, assignedDevice{i.GetId(), i.GetMac(), i.GetAttachment(), i.GetDetach()})
 	}
 	for _, d := range want.GetDisks() {
-		out = append(out, assigned{d.GetVolumeId(), diskOf(d).key(), d.GetAttachment(), d.GetDetach()})
+		out = append(out, assignedDevice{d.GetVolumeId(), diskOf(d).key(), d.GetAttachment(), d.GetDetach()})
 	}
 	return out
 }

@@ -56,40 +56,40 @@ type Executor struct {
 	Now     func() time.Time // the default is time.Now
 	// HostRun identifies the host's current uptime period, and ShuttingDown reports whether the host is shutting down.
 	// If they are nil, the real machine is asked.
-	HostRun   func() string
-	GoingDown func(context.Context) bool
+	HostRun      func() string
+	ShuttingDown func(context.Context) bool
 	// Offline decides whether the host may restart a guest by itself after the host has rebooted. If it is nil, only
 	// the control plane restarts guests.
 	Offline func(*agentpb.Boot) Offline
 	// Uptime is the time since the host started. If it is nil, run times are not measured.
 	Uptime func() time.Duration
 
-	sightings sightings
-	held      held
-	starting  starting
+	samples      runTimeSamples
+	openVolumes  openVolumes
+	deviceClaims deviceClaims
 
-	mu   sync.Mutex
-	live map[string]*live // by instance ID
+	mu     sync.Mutex
+	caches map[string]*bootCache // by instance ID
 }
 
 // bootCache is the in-memory state of one boot. Losing it in an agent restart only causes some steps to be repeated.
-type live struct {
+type bootCache struct {
 	epoch         int64
 	image, volume bool   // whether the image and the volumes are ready
 	network       string // the nicsKey for which the network was applied; empty if it was not applied
 	reboots       int    // how many of hypervisor.Guest.Reboots the record already counts
 	// pendingEvents are timeline events that are written with the next save of the record. They do not justify their
 	// own fsync, because a repeated step adds them again.
-	moments []Moment
-	resumed time.Time                         // when this process last resumed the guest
-	stalled bool                              // whether a disk error had paused the guest at the last observation
-	paused  bool                              // whether the guest was paused at the last observation
-	disks   map[string]hypervisor.DeviceState // the guest's disks at the last observation, by serial number
-	shapes  map[string]hypervisor.Shape       // the size and I/O limits that were applied, by volume ID
-	held    map[string]time.Time              // when to retry each device whose last step failed
-	fenced  map[string]bool                   // the volumes whose earlier writers were blocked
-	copying *copying                          // the save or restore of guest memory in progress, or nil
-	going   *attempt                          // this process's outgoing migration, or nil
+	pendingEvents []TimelineEvent
+	resumed       time.Time                         // when this process last resumed the guest
+	stalled       bool                              // whether a disk error had paused the guest at the last observation
+	paused        bool                              // whether the guest was paused at the last observation
+	disks         map[string]hypervisor.DeviceState // the guest's disks at the last observation, by serial number
+	shapes        map[string]hypervisor.Shape       // the size and I/O limits that were applied, by volume ID
+	retryAt       map[string]time.Time              // when to retry each device whose last step failed
+	fenced        map[string]bool                   // the volumes whose earlier writers were blocked
+	memoryCopy    *memoryCopy                       // the save or restore of guest memory in progress, or nil
+	migration     *migrationAttempt                 // this process's outgoing migration, or nil
 }
 
 // records returns e.Records, and sets it to the file-based default if it is nil.
@@ -97,7 +97,7 @@ func (e *Executor) records() Records {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.Records == nil {
-		e.Records = &files{dir: filepath.Join(e.DataDir, "instances"), log: e.log()}
+		e.Records = &fileRecords{dir: filepath.Join(e.DataDir, "instances"), log: e.log()}
 	}
 	return e.Records
 }
@@ -152,7 +152,7 @@ func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance s
 
 	// An error here is only logged. A full disk can keep the record from being saved, and that must not keep the guest
 	// from stopping.
-	waits, guardErr := e.followGuard(want)
+	waits, guardErr := e.syncGuard(want)
 	status, again, err := e.nextStep(ctx, want, instance)
 	if guardErr != nil {
 		e.log().Warn("cannot mark or release a guest", "instance_id", instance, "boot", want.GetEpoch(), "err", guardErr)
@@ -185,15 +185,15 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 
 	before := statusOf(o, want) // reported after a failure, because a failed step may have changed the record without saving it
 	t := &task{Executor: e, o: &o, at: o.Now, want: want, instance: instance}
-	defer func() { err = errors.Join(err, t.write()) }()
+	defer func() { err = errors.Join(err, t.flush()) }()
 
 	for n, step := range steps {
 		if n > 0 && (!e.Exclusive || step.Op == OpWait || step.Op == OpRefuse) {
 			break
 		}
-		over, err := t.step(ctx, step)
+		over, err := t.runStep(ctx, step)
 		switch {
-		case err != nil && t.hold(step, err):
+		case err != nil && t.deferRetry(step, err):
 			return before, Again, nil
 		case errors.Is(err, ErrNotYet):
 			return before, o.Limits.Poll, nil
@@ -210,7 +210,7 @@ func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance st
 
 // runStep runs one step. If the step fails permanently before the guest has run, runStep ends the boot and returns
 // true, and the rest of the plan must be skipped.
-func (t *task) step(ctx context.Context, step Step) (over bool, err error) {
+func (t *task) runStep(ctx context.Context, step Step) (over bool, err error) {
 	if log := t.log(); log.Enabled(ctx, slog.LevelDebug) {
 		log.Debug("boot step", "instance_id", t.instance, "boot", step.Epoch, "step", step.String())
 	}
@@ -220,7 +220,7 @@ func (t *task) step(ctx context.Context, step Step) (over bool, err error) {
 	failpoint.Hit("boot.after." + string(step.Op))
 
 	if failure, ok := errors.AsType[*Failure](err); ok && t.o.Record != nil && !t.o.Record.Resuming && t.o.Record.Ended == nil {
-		return true, t.end(Ending{Cause: CauseFailed, Code: failure.Code, Message: failure.Error()})
+		return true, t.recordEnd(Ending{Cause: CauseFailed, Code: failure.Code, Message: failure.Error()})
 	}
 	return false, err
 }
@@ -232,7 +232,7 @@ func (e *Executor) Runs(instance string, epoch int64) bool {
 }
 
 // RootVolume returns the root volume of an instance's last boot on this host, or "" if it is unknown.
-func (e *Executor) Root(instance string) string {
+func (e *Executor) RootVolume(instance string) string {
 	if instance == "" {
 		return ""
 	}
@@ -245,7 +245,7 @@ func (e *Executor) Root(instance string) string {
 
 // Stalled reports whether an instance's guest was paused by a full or failing disk when it was last observed.
 func (e *Executor) Stalled(instance string) bool {
-	l := e.seen(instance, 0)
+	l := e.cacheFor(instance, 0)
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return l.stalled
@@ -256,13 +256,13 @@ func (e *Executor) Paused(instance string) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 
-	l := e.live[instance]
+	l := e.caches[instance]
 	return l != nil && l.paused
 }
 
 // HasVolume reports whether a volume was plugged into an instance's guest when the guest was last observed.
-func (e *Executor) Has(instance, volume string) bool {
-	l := e.seen(instance, 0)
+func (e *Executor) HasVolume(instance, volume string) bool {
+	l := e.cacheFor(instance, 0)
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return l.disks[Serial(volume)] != hypervisor.Gone
@@ -293,11 +293,11 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 		o.Guest = &guests[0]
 	}
 
-	if err := e.host(ctx, &o, want); err != nil {
+	if err := e.observeHost(ctx, &o, want); err != nil {
 		return o, err
 	}
 	if r, g := o.Record, o.Guest; r != nil && r.Ended == nil && g != nil && g.Epoch == r.Epoch && g.State != hypervisor.Ended {
-		e.sight(r)
+		e.sampleRunTime(r)
 	}
 	e.observeUSB(want, &o)
 
@@ -323,14 +323,14 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	}
 
 	// Add the state that only this process has.
-	l := e.seen(instance, want.GetEpoch())
+	l := e.cacheFor(instance, want.GetEpoch())
 	if o.Record != nil && o.Record.Epoch == l.epoch {
-		for _, m := range l.moments {
+		for _, m := range l.pendingEvents {
 			o.Record.markOnce(m.Name, m.At, m.Detail)
 		}
 	}
 	o.ImageReady, o.VolumeReady, o.LastResume = l.image, l.volume, l.resumed
-	o.Held = maps.Clone(l.held)
+	o.RetryAt = maps.Clone(l.retryAt)
 
 	e.mu.Lock()
 	l.stalled, l.disks = false, nil
@@ -342,19 +342,19 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 
 	// Find the disks whose size or I/O limits differ from those last applied.
 	if o.Guest != nil && o.Guest.State == hypervisor.Running {
-		o.Shapeless = map[string]bool{}
-		for _, a := range append(assignedTo(want), assigned{id: want.GetRootVolume(), key: Serial(want.GetRootVolume())}) {
+		o.NeedsShape = map[string]bool{}
+		for _, a := range append(assignedDevices(want), assignedDevice{id: want.GetRootVolume(), key: Serial(want.GetRootVolume())}) {
 			if o.Guest.Disks[a.key] == hypervisor.Up && e.Volumes.Shape(a.id) != l.shapes[a.id] {
-				o.Shapeless[a.id] = true
+				o.NeedsShape[a.id] = true
 			}
 		}
 	}
 
 	o.NetworkReady = l.network != "" && l.network == nicsKey(want)
-	o.Going, o.GivenUp, o.GoingError = l.going.state()
-	o.Expected = want != nil && e.Mover != nil && e.Mover.Expects(instance, want.GetEpoch())
+	o.Migration, o.MigrationCancelled, o.MigrationError = l.migration.state()
+	o.ExpectsIncoming = want != nil && e.Mover != nil && e.Mover.Expects(instance, want.GetEpoch())
 	if r := o.Record; r != nil && r.Epoch == want.GetEpoch() { // images and volumes are files, so they survive an agent restart
-		o.ImageReady, o.VolumeReady = o.ImageReady || r.has(StepImage), o.VolumeReady || r.has(StepVolume)
+		o.ImageReady, o.VolumeReady = o.ImageReady || r.hasEvent(StepImage), o.VolumeReady || r.hasEvent(StepVolume)
 	}
 
 	return o, errors.Join(e.countReboots(&o, l), e.noteWatchdog(o.Record, o.Guest), e.notePanic(o.Record, o.Guest))
@@ -366,7 +366,7 @@ func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
 	if r == nil || g == nil || g.Epoch != r.Epoch || g.LastWatchdog.IsZero() {
 		return nil
 	}
-	if slices.ContainsFunc(r.Timeline, func(m Moment) bool { return m.Name == StepWatchdog && m.At.Equal(g.LastWatchdog) }) {
+	if slices.ContainsFunc(r.Timeline, func(m TimelineEvent) bool { return m.Name == StepWatchdog && m.At.Equal(g.LastWatchdog) }) {
 		return nil
 	}
 
@@ -377,7 +377,7 @@ func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
 }
 
 // countReboots adds the guest's reboots since the last observation to the record.
-func (e *Executor) countReboots(o *Observed, l *live) error {
+func (e *Executor) countReboots(o *Observed, l *bootCache) error {
 	r, g := o.Record, o.Guest
 	if r == nil || g == nil || g.Epoch != r.Epoch || r.Ended != nil || g.Reboots <= l.reboots {
 		return nil
@@ -398,25 +398,25 @@ func (e *Executor) load(instance string) (*Record, error) { return e.records().L
 // save replaces an instance's record.
 func (e *Executor) save(r *Record) error {
 	if err := e.records().Save(r); err != nil {
-		e.held.unknown()
+		e.openVolumes.invalidate()
 		return err
 	}
-	e.held.saved(r.Instance, r)
+	e.openVolumes.update(r.Instance, r)
 	return nil
 }
 
 // cacheFor returns the in-memory state of an instance's boot. A different epoch gets an empty cache. Epoch 0 (no
 // assignment) matches any existing cache.
-func (e *Executor) seen(instance string, epoch int64) *live {
+func (e *Executor) cacheFor(instance string, epoch int64) *bootCache {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	l := e.live[instance]
+	l := e.caches[instance]
 	if l == nil || (epoch != 0 && l.epoch != epoch) {
-		l = &live{epoch: epoch}
-		if e.live == nil {
-			e.live = map[string]*live{}
+		l = &bootCache{epoch: epoch}
+		if e.caches == nil {
+			e.caches = map[string]*bootCache{}
 		}
-		e.live[instance] = l
+		e.caches[instance] = l
 	}
 	return l
 }
@@ -427,13 +427,13 @@ func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 	switch r := o.Record; {
 	case r != nil && (want == nil || r.Epoch == want.GetEpoch()):
 		s := r.status()
-		s.Ready = o.Expected && r.Incoming != nil && r.Ended == nil
+		s.Ready = o.ExpectsIncoming && r.Incoming != nil && r.Ended == nil
 		s.Attachments = o.attachments(want)
 		if o.Guest != nil && o.Guest.Epoch == r.Epoch {
 			s.Machine = o.Guest.Machine
 		}
 		return s
-	case want != nil && o.newest() <= want.GetEpoch():
+	case want != nil && o.newestEpoch() <= want.GetEpoch():
 		return &agentpb.BootStatus{InstanceId: want.GetInstanceId(), Epoch: want.GetEpoch(), Phase: PhaseAssigned}
 	}
 	return nil

@@ -92,7 +92,7 @@ func TestTheGuestsOwnEndIsTold(t *testing.T) {
 	}{
 		{"poweroff", func(h *sim.Hypervisor) { h.PowerOff(testInstance) }, CausePoweroff, "Client.InstanceInitiatedShutdown"},
 		{"crash", func(h *sim.Hypervisor) { h.Crash(testInstance) }, CauseCrashed, "Server.InternalError"},
-		{"power cut", func(h *sim.Hypervisor) { h.PowerOff(testInstance); h.LoseCauses() }, CauseCrashed, "Server.InternalError"},
+		{"power cut", func(h *sim.Hypervisor) { h.PowerOff(testInstance); h.ForgetEndReasons() }, CauseCrashed, "Server.InternalError"},
 	} {
 		t.Run(c.reason, func(t *testing.T) {
 			w := newWorld(t.TempDir())
@@ -115,7 +115,7 @@ func TestTheGuestsOwnEndIsTold(t *testing.T) {
 func TestAPoweroffThatRacesAStopHasOneCause(t *testing.T) {
 	for after := range 8 { // the guest powers itself off after so many steps of the stop
 		w := newWorld(t.TempDir())
-		w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+		w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 		mustSettle(t, w, boot(1, running))
 		causes := map[string]bool{}
 		for i := range 20 {
@@ -140,7 +140,7 @@ func TestAPoweroffThatRacesAStopHasOneCause(t *testing.T) {
 
 func TestADeafGuestIsEndedAtTheDeadline(t *testing.T) {
 	w := newWorld(t.TempDir())
-	w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+	w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 	mustSettle(t, w, boot(1, running))
 	began := w.now
 	s := mustSettle(t, w, boot(1, ended))
@@ -149,7 +149,7 @@ func TestADeafGuestIsEndedAtTheDeadline(t *testing.T) {
 		t.Fatalf("it took %v, want the stop limit of 2m", took)
 	}
 	w = newWorld(t.TempDir())
-	w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+	w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 	mustSettle(t, w, boot(1, running))
 	began = w.now
 	mustSettle(t, w, boot(1, destroyed))
@@ -181,7 +181,7 @@ func TestRebootsAreDoneOnceAndCounted(t *testing.T) {
 		t.Fatalf("the guest's own reboot is not in the timeline: %v", s.GetSteps())
 	}
 	w.now = w.now.Add(time.Second)
-	w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+	w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 	before, n := w.now, w.guest().Reboots
 	b.RebootCount = 5
 	mustSettle(t, w, b)

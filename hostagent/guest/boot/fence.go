@@ -9,7 +9,7 @@ func (t *task) fence(ctx context.Context, disks ...Disk) error {
 	if t.Fence == nil {
 		return nil
 	}
-	l := t.seen(t.instance, t.want.GetEpoch())
+	l := t.cacheFor(t.instance, t.want.GetEpoch())
 	if l.fenced == nil {
 		l.fenced = map[string]bool{}
 	}

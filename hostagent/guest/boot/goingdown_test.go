@@ -28,7 +28,7 @@ func TestAShutdownIsSeenWhenSystemdDoesNotAnswer(t *testing.T) {
 			err = errors.Join(err, os.WriteFile(filepath.Join(run, "nologin"), nil, 0o644))
 		}
 		require.NoError(t, err)
-		if got := goingDownIn(t.Context(), run); got != c.want {
+		if got := shuttingDownIn(t.Context(), run); got != c.want {
 			t.Errorf("systemctl says %q, /run/nologin exists: %t: got %t, want %t", c.answer, c.nologin, got, c.want)
 		}
 	}

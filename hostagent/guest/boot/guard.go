@@ -31,7 +31,7 @@ func (t *task) guard() error {
 
 // awaitLease returns ErrNotYet unless the host has a lease and its guardian is running.
 func (t *task) awaitLease() error {
-	if err := t.Guardian.May(); err != nil {
+	if err := t.Guardian.CheckLease(); err != nil {
 		t.log().Warn("a guest is waiting for the host's lease and guardian", "instance_id", t.instance, "boot", t.o.Record.Epoch, "why", err)
 		return ErrNotYet
 	}
@@ -59,7 +59,7 @@ func (e *Executor) recordGuard(r *Record, guarded bool, round int64) error {
 // syncGuard removes a guest's mark, or marks a guest that is already running, as its assignment says. It is not a step
 // of the plan, because it must work while the hypervisor is unresponsive. waits means that the guest still has to be
 // marked once the host has a lease.
-func (e *Executor) followGuard(want *agentpb.Boot) (waits bool, err error) {
+func (e *Executor) syncGuard(want *agentpb.Boot) (waits bool, err error) {
 	g := want.GetGuard()
 	if e.Guardian == nil || g == nil {
 		return false, nil

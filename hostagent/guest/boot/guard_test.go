@@ -19,7 +19,7 @@ func (l *lender) Mark(instance string, epoch int64) error { l.marked[instance] =
 func (l *lender) Unmark(instance string) error            { delete(l.marked, instance); return nil }
 func (l *lender) Ended(_ string, epoch int64) bool        { return l.ended[epoch] }
 func (l *lender) MayMarkRunning() bool                    { return l.lease }
-func (l *lender) May() error {
+func (l *lender) CheckLease() error {
 	if l.lease {
 		return nil
 	}

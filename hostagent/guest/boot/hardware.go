@@ -36,7 +36,7 @@ func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 // that it was saved with.
 func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Hardware) string {
 	spec := WithHardware(hypervisor.Spec{}, h)
-	if c, ok := hv.(hypervisor.Configured); ok {
+	if c, ok := hv.(hypervisor.HostSettingsProvider); ok {
 		spec.Host = c.Host()
 	}
 	if m := spec.CPUModel; m.Name != "" {

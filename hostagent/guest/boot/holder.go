@@ -10,24 +10,24 @@ import (
 
 // openVolumes caches which volumes each guest on this host may have open. A host may have thousands of records, so they
 // are read once, on first use, and each save updates the cache.
-type held struct {
-	mu sync.Mutex
-	by map[string][]string // volume IDs by instance; nil until the records are read
+type openVolumes struct {
+	mu         sync.Mutex
+	byInstance map[string][]string // volume IDs by instance; nil until the records are read
 }
 
 // Holder returns the instance whose guest may have a volume's file open, or "" if there is none.
 func (e *Executor) Holder(volume string) (string, error) {
-	e.held.mu.Lock()
-	defer e.held.mu.Unlock()
-	if e.held.by == nil {
-		by, err := e.readHeld()
+	e.openVolumes.mu.Lock()
+	defer e.openVolumes.mu.Unlock()
+	if e.openVolumes.byInstance == nil {
+		by, err := e.readOpenVolumes()
 		if err != nil {
 			return "", err
 		}
-		e.held.by = by
+		e.openVolumes.byInstance = by
 	}
 
-	for instance, volumes := range e.held.by {
+	for instance, volumes := range e.openVolumes.byInstance {
 		if slices.Contains(volumes, volume) {
 			return instance, nil
 		}
@@ -35,7 +35,7 @@ func (e *Executor) Holder(volume string) (string, error) {
 	return "", nil
 }
 
-func (e *Executor) readHeld() (map[string][]string, error) {
+func (e *Executor) readOpenVolumes() (map[string][]string, error) {
 	here, err := e.records().Instances()
 	if err != nil {
 		return nil, err
@@ -55,23 +55,23 @@ func (e *Executor) readHeld() (map[string][]string, error) {
 }
 
 // update updates the cache after a record was saved. r is nil if the record was deleted.
-func (h *held) saved(instance string, r *Record) {
+func (h *openVolumes) update(instance string, r *Record) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	switch {
-	case h.by == nil:
+	case h.byInstance == nil:
 	case r == nil || !r.Released.IsZero():
-		delete(h.by, instance)
+		delete(h.byInstance, instance)
 	default:
-		h.by[instance] = r.volumes()
+		h.byInstance[instance] = r.volumes()
 	}
 }
 
 // invalidate clears the cache, so that the next lookup reads all records again.
-func (h *held) unknown() {
+func (h *openVolumes) invalidate() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.by = nil
+	h.byInstance = nil
 }
 
 // DiscardEnded removes the records and console logs of the matching instances, so that they can start here again with

@@ -27,24 +27,24 @@ func HostRun() string {
 }
 
 // currentHostRun caches HostRun, which cannot change during the life of this process.
-var thisRun = sync.OnceValue(HostRun)
+var currentHostRun = sync.OnceValue(HostRun)
 
 // shutdownCache caches for one second whether the host is shutting down, because many guests end at the same time in a
 // shutdown.
-type hostState struct {
+type shutdownCache struct {
 	mu   sync.Mutex
 	at   time.Time
 	down bool
 }
 
 // hostShutdown is global, because all simulated hosts in a process share one machine.
-var machine hostState
+var hostShutdown shutdownCache
 
-func (h *hostState) goingDown(ctx context.Context) bool {
+func (h *shutdownCache) shuttingDown(ctx context.Context) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if time.Since(h.at) > time.Second {
-		h.down = goingDown(ctx)
+		h.down = shuttingDown(ctx)
 		h.at = time.Now()
 	}
 	return h.down
@@ -53,9 +53,9 @@ func (h *hostState) goingDown(ctx context.Context) bool {
 // shuttingDown reports whether the host is shutting down. It asks systemd, which knows as soon as a shutdown begins. If
 // systemd is absent or too busy to answer, it checks for /run/nologin, which is conventionally created at the start of
 // a shutdown (by systemd-user-sessions under systemd).
-func goingDown(ctx context.Context) bool { return goingDownIn(ctx, "/run") }
+func shuttingDown(ctx context.Context) bool { return shuttingDownIn(ctx, "/run") }
 
-func goingDownIn(ctx context.Context, run string) bool {
+func shuttingDownIn(ctx context.Context, run string) bool {
 	if _, err := os.Stat(run + "/systemd/system"); err == nil {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
@@ -73,25 +73,25 @@ func (e *Executor) hostRun() string {
 	if e.HostRun != nil {
 		return e.HostRun()
 	}
-	return thisRun()
+	return currentHostRun()
 }
 
 // HostIsShuttingDown reports whether the machine is shutting down or rebooting.
-func (e *Executor) HostIsGoingDown(ctx context.Context) bool {
-	if e.GoingDown != nil {
-		return e.GoingDown(ctx)
+func (e *Executor) HostIsShuttingDown(ctx context.Context) bool {
+	if e.ShuttingDown != nil {
+		return e.ShuttingDown(ctx)
 	}
-	return machine.goingDown(ctx)
+	return hostShutdown.shuttingDown(ctx)
 }
 
 // observeHost adds the host's state to o, and updates the record if the host has restarted. It checks for a shutdown
 // only if a boot is about to begin or its guest has ended.
-func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) error {
+func (e *Executor) observeHost(ctx context.Context, o *Observed, want *agentpb.Boot) error {
 	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
 	gone := g == nil || g.State == hypervisor.Ended
 	if gone && (r == nil || r.Epoch < want.GetEpoch() || (r.Resuming && r.Ended == nil)) {
-		o.GoingDown = e.HostIsGoingDown(ctx)
+		o.HostShuttingDown = e.HostIsShuttingDown(ctx)
 	}
 	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.Offline != nil {
 		o.Offline = e.Offline(want)
@@ -112,7 +112,7 @@ func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) er
 
 // endedByHost returns the ending of a guest that was ended by its host's shutdown, or by another program on the host.
 // Otherwise it returns false.
-func (o *Observed) byHost() (Ending, bool) {
+func (o *Observed) endedByHost() (Ending, bool) {
 	ending := func(cause, why string) (Ending, bool) {
 		const code = "Server.HostInitiatedShutdown"
 		return Ending{Cause: cause, Code: code, Message: code + ": " + why}, true
@@ -130,11 +130,11 @@ func (o *Observed) byHost() (Ending, bool) {
 		return ending(CauseHost, "the host was shut down")
 	case end == hypervisor.EndPoweroff:
 		return Ending{}, false
-	case o.GoingDown:
+	case o.HostShuttingDown:
 		return ending(CauseHost, "the host was shut down")
-	case end == hypervisor.EndOutside:
+	case end == hypervisor.EndHostShutdown:
 		return ending(CauseOutside, "the guest was shut down on its host by virsh or another program")
-	case end == hypervisor.EndUnseen:
+	case end == hypervisor.EndUnattributed:
 		return ending(CauseOutside, "the guest shut down while Mica was not monitoring it; the cause is unknown")
 	}
 	return Ending{}, false

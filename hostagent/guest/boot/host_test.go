@@ -26,7 +26,7 @@ func TestWhatEndsAGuestFromItsHost(t *testing.T) {
 		{"killed late in the host's shutdown", func(w *world) { w.down = true; w.hyp.Crash(testInstance) }, CauseHost},
 		{"the same, the agent gone first", func(w *world) { w.hyp.ShutDown(testInstance); w.reboot() }, CauseHost},
 		{"a power cut", func(w *world) { w.reboot() }, CauseHost},
-		{"a restart of libvirtd that lost the cause", func(w *world) { w.hyp.Crash(testInstance); w.hyp.LoseCauses() }, CauseCrashed},
+		{"a restart of libvirtd that lost the cause", func(w *world) { w.hyp.Crash(testInstance); w.hyp.ForgetEndReasons() }, CauseCrashed},
 	} {
 		t.Run(c.reason, func(t *testing.T) {
 			w := newWorld(t.TempDir())
@@ -77,7 +77,7 @@ func TestABootThatItsHostInterruptedHasItsTimeAgain(t *testing.T) {
 // the guest itself fails the boot quickly.
 func TestPassingErrorsEndNoBoot(t *testing.T) {
 	w := newWorld(t.TempDir())
-	busy := fmt.Errorf("%w: cannot acquire state change lock", hypervisor.ErrPassing)
+	busy := fmt.Errorf("%w: cannot acquire state change lock", hypervisor.ErrTransient)
 	w.hyp.Inject(testInstance, sim.Fault{Start: busy, StartTimes: 20})
 	if s, err := w.settle(boot(1, running)); err != nil || s.GetPhase() != PhaseRunning {
 		t.Fatal(s, err)
@@ -104,7 +104,7 @@ func TestAGuestGetsBackAnInterfaceWhoseTapWasDeleted(t *testing.T) {
 	if s, err := w.settle(boot(1, running)); err != nil || s.GetImpaired() != "" {
 		t.Fatal(s, err)
 	}
-	w.hyp.Inject(testInstance, sim.Fault{Deaf: true})
+	w.hyp.Inject(testInstance, sim.Fault{Unresponsive: true})
 	clearTaps(w)
 	var s *agentpb.BootStatus
 	for range 20 {

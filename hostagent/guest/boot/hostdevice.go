@@ -27,7 +27,7 @@ const (
 
 // maxDeviceDelays is how many times a start is postponed for an unavailable host device before the boot fails. The
 // pauses add up to about a minute, which a USB device may need to appear after the host boots.
-const deviceDelays = 5
+const maxDeviceDelays = 5
 
 var (
 	errDeviceTaken = errors.New("is in use by another guest")
@@ -36,32 +36,32 @@ var (
 
 // deviceClaims reserves host devices (physical hardware that is passed through to a guest) for the guests that this
 // process is starting. The hypervisor does not list these guests yet.
-type starting struct {
-	mu sync.Mutex
-	by map[string]string // the instance, by device ID
+type deviceClaims struct {
+	mu       sync.Mutex
+	byDevice map[string]string // the instance, by device ID
 }
 
 // claim reserves a device for an instance. It returns false if another instance has reserved one of the overlapping
 // devices.
-func (s *starting) claim(instance, id string, overlaps []string) bool {
+func (s *deviceClaims) claim(instance, id string, overlaps []string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if slices.ContainsFunc(overlaps, func(id string) bool { return s.by[id] != "" && s.by[id] != instance }) {
+	if slices.ContainsFunc(overlaps, func(id string) bool { return s.byDevice[id] != "" && s.byDevice[id] != instance }) {
 		return false
 	}
-	if s.by == nil {
-		s.by = map[string]string{}
+	if s.byDevice == nil {
+		s.byDevice = map[string]string{}
 	}
-	s.by[id] = instance
+	s.byDevice[id] = instance
 	return true
 }
 
-func (s *starting) release(instance string) {
+func (s *deviceClaims) release(instance string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for id, holder := range s.by {
+	for id, holder := range s.byDevice {
 		if holder == instance {
-			delete(s.by, id)
+			delete(s.byDevice, id)
 		}
 	}
 }
@@ -75,7 +75,7 @@ func (t *task) launchWithDevices(ctx context.Context, spec hypervisor.Spec) erro
 		return t.launch(ctx, spec)
 	}
 
-	defer t.starting.release(t.instance)
+	defer t.deviceClaims.release(t.instance)
 	for _, want := range t.want.GetDevices() {
 		d, err := t.claimDevice(ctx, want)
 		if err != nil {
@@ -97,7 +97,7 @@ func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hyper
 	if err != nil {
 		return d, err
 	}
-	if !t.starting.claim(t.instance, d.ID, overlaps) {
+	if !t.deviceClaims.claim(t.instance, d.ID, overlaps) {
 		return d, errDeviceTaken
 	}
 
@@ -124,8 +124,8 @@ func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
 
 	t.log().Warn("a guest cannot have a host device", "instance_id", t.instance, "boot", t.want.GetEpoch(), "device", want.GetId(), "why", err)
 	message := fmt.Sprintf("the %s device %s %v", want.GetKind(), want.GetId(), reasons[at])
-	if t.o.Record.Delays < deviceDelays {
-		return fmt.Errorf("%w: %s", hypervisor.ErrPassing, message)
+	if t.o.Record.Delays < maxDeviceDelays {
+		return fmt.Errorf("%w: %s", hypervisor.ErrTransient, message)
 	}
 	return &Failure{Code: "Server.InsufficientInstanceCapacity", Message: message + "; ask the operator to check `mica host device ls`"}
 }
@@ -155,7 +155,7 @@ func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) {
 
 // planUSBReconnect gives a running guest its USB devices again after they were reset or reconnected. libvirt does not
 // do that by itself.
-func followUSB(o Observed) []Step {
+func planUSBReconnect(o Observed) []Step {
 	var steps []Step
 	for _, has := range o.Guest.HostDevices {
 		addresses, isUSB := o.USB[has.ID]
@@ -170,10 +170,10 @@ func followUSB(o Observed) []Step {
 		if len(addresses) > 0 {
 			do = append(do, Step{Op: OpPlugUSB, Epoch: o.Record.Epoch, USB: has.ID})
 		}
-		if left := o.Held[has.ID].Sub(o.Now); left > 0 && len(do) > 0 {
+		if left := o.RetryAt[has.ID].Sub(o.Now); left > 0 && len(do) > 0 {
 			do = append([]Step{{Op: OpWait, After: left, Why: "before retrying " + has.ID}}, do...)
 		}
-		steps = abreast(steps, do)
+		steps = mergePlans(steps, do)
 	}
 	return steps
 }
@@ -183,7 +183,7 @@ func followUSB(o Observed) []Step {
 func (t *task) usbStep(ctx context.Context, s Step) (err error) {
 	d, state, moment := hypervisor.HostDevice{ID: s.USB}, hypervisor.Gone, StepUSBLost
 	if s.Op == OpPlugUSB {
-		defer t.starting.release(t.instance)
+		defer t.deviceClaims.release(t.instance)
 		at := slices.IndexFunc(t.want.GetDevices(), func(d *agentpb.BootDevice) bool { return d.GetId() == s.USB })
 		if d, err = t.claimDevice(ctx, t.want.GetDevices()[at]); err != nil {
 			return fmt.Errorf("the USB device %s: %w", s.USB, err)

@@ -52,7 +52,7 @@ func (w *deviceWorld) other(t *testing.T, device string) {
 func (w *deviceWorld) expectUSB(t *testing.T) {
 	t.Helper()
 	addresses, _ := w.host.USBAddresses(w.usb)
-	want := hypervisor.HeldDevice{ID: w.usb, USB: append(addresses, hypervisor.USBAddress{})[0]}
+	want := hypervisor.AssignedDevice{ID: w.usb, USB: append(addresses, hypervisor.USBAddress{})[0]}
 	if has := w.guest().HostDevices; len(has) != 3 || !slices.Contains(has, want) {
 		t.Errorf("the guest has %v, want three devices with %v", has, want)
 	}
@@ -81,7 +81,7 @@ func TestAGuestDoesNotStartWithoutItsDevice(t *testing.T) {
 			w.host.Change(w.disk, func(d *hostdev.Device) { d.Report.Parents = []string{w.gpu} })
 			w.other(t, w.disk)
 		}, "another guest"},
-		{"another guest is starting with it", func(_ *testing.T, w *deviceWorld) { w.exec.starting.claim("i-other", w.usb, nil) }, "another guest"},
+		{"another guest is starting with it", func(_ *testing.T, w *deviceWorld) { w.exec.deviceClaims.claim("i-other", w.usb, nil) }, "another guest"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDeviceWorld(t)
@@ -124,7 +124,7 @@ func (s startSpy) Start(ctx context.Context, spec hypervisor.Spec) error {
 
 func TestADeviceIsClaimedDuringTheStart(t *testing.T) {
 	w := newDeviceWorld(t)
-	free := func() bool { return w.exec.starting.claim("i-other", w.gpu, []string{w.gpu}) }
+	free := func() bool { return w.exec.deviceClaims.claim("i-other", w.gpu, []string{w.gpu}) }
 	w.exec.Hypervisor = startSpy{w.exec.Hypervisor, func() {
 		if free() {
 			t.Error("another start can claim the GPU before the hypervisor lists this guest")
@@ -158,7 +158,7 @@ func TestAUSBDeviceIsPluggedInAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if has := w.guest().HostDevices; !slices.Contains(has, hypervisor.HeldDevice{ID: w.usb}) {
+	if has := w.guest().HostDevices; !slices.Contains(has, hypervisor.AssignedDevice{ID: w.usb}) {
 		t.Errorf("the guest has %v, want the stick unplugged while the host uses it", has)
 	}
 	w.host.Change(w.usb, func(d *hostdev.Device) { d.Report.Refusal = "" })

@@ -20,7 +20,7 @@ func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
 		d := hypervisor.Disk{Format: "raw", Serial: fmt.Sprintf("ephemeral%d", n)}
 		if !t.Exclusive {
 			d.Path = filepath.Join(t.storeDir(), d.Serial)
-			if err := sparse(d.Path, int64(t.want.GetStoreGb())*1e9); err != nil {
+			if err := createSparse(d.Path, int64(t.want.GetStoreGb())*1e9); err != nil {
 				return nil, err
 			}
 		}
@@ -30,7 +30,7 @@ func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
 }
 
 // createSparse creates a file of the given size that takes up no disk space until it is written.
-func sparse(path string, size int64) error {
+func createSparse(path string, size int64) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o711); err != nil {
 		return err
 	}

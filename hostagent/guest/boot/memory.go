@@ -10,7 +10,7 @@ import (
 
 // memoryCopy is a save or restore of a guest's memory. It runs in the background, because it can take longer than a
 // step may block.
-type copying struct {
+type memoryCopy struct {
 	cancel context.CancelFunc
 	done   chan struct{}
 	err    error
@@ -19,11 +19,11 @@ type copying struct {
 // copyMemory starts do in the background, unless a copy is already running. It waits a few seconds, and returns the
 // copy's result, or ErrNotYet if the copy is still running.
 func (t *task) copyMemory(ctx context.Context, do func(context.Context) error) error {
-	l := t.seen(t.instance, t.want.GetEpoch())
-	if l.copying == nil {
+	l := t.cacheFor(t.instance, t.want.GetEpoch())
+	if l.memoryCopy == nil {
 		ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-		c := &copying{cancel: cancel, done: make(chan struct{})}
-		l.copying = c
+		c := &memoryCopy{cancel: cancel, done: make(chan struct{})}
+		l.memoryCopy = c
 		go func() {
 			defer cancel()
 			defer close(c.done)
@@ -32,22 +32,22 @@ func (t *task) copyMemory(ctx context.Context, do func(context.Context) error) e
 	}
 
 	select {
-	case <-l.copying.done:
-		err := l.copying.err
-		l.copying = nil
+	case <-l.memoryCopy.done:
+		err := l.memoryCopy.err
+		l.memoryCopy = nil
 		return err
-	case <-time.After(t.o.Limits.Force): // return to the planner, because a forced stop may have been requested meanwhile
+	case <-time.After(t.o.Limits.ForceDetach): // return to the planner, because a forced stop may have been requested meanwhile
 	case <-ctx.Done():
 	}
 	return ErrNotYet
 }
 
 // cancelMemoryCopy cancels a running copy, and waits for it to end.
-func (t *task) endCopying() {
-	if l := t.seen(t.instance, t.want.GetEpoch()); l.copying != nil {
-		l.copying.cancel()
-		<-l.copying.done
-		l.copying = nil
+func (t *task) cancelMemoryCopy() {
+	if l := t.cacheFor(t.instance, t.want.GetEpoch()); l.memoryCopy != nil {
+		l.memoryCopy.cancel()
+		<-l.memoryCopy.done
+		l.memoryCopy = nil
 	}
 }
 
@@ -90,8 +90,8 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 // launch starts the guest paused. It restores the saved memory that the assignment names, if any, and otherwise boots
 // the guest normally.
 func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
-	r, l := t.o.Record, t.seen(t.instance, t.want.GetEpoch())
-	if l.copying == nil {
+	r, l := t.o.Record, t.cacheFor(t.instance, t.want.GetEpoch())
+	if l.memoryCopy == nil {
 		if r.Restoring && t.o.Guest != nil { // a partly restored guest, left by a failed attempt or a crashed agent
 			if err := t.Hypervisor.Signal(ctx, t.instance, r.Epoch, hypervisor.Destroy); err != nil {
 				return err
@@ -125,17 +125,17 @@ func (t *task) launch(ctx context.Context, spec hypervisor.Spec) error {
 
 // restorable reports whether the guest should be restored from saved memory. The last start attempt always boots
 // normally. If a requested restore is not possible, the reason is added to the timeline.
-func (t *task) restorable(l *live) (bool, error) {
+func (t *task) restorable(l *bootCache) (bool, error) {
 	if t.Memories == nil || t.want.GetMemory() == "" {
 		return false, nil
 	}
-	if r := t.o.Record; r.Starts >= max(t.o.Limits.Starts-1, 1) {
-		t.note(l, StepNotRestored, r.StartError)
+	if r := t.o.Record; r.Starts >= max(t.o.Limits.MaxStarts-1, 1) {
+		t.addEvent(l, StepNotRestored, r.StartError)
 		return false, nil
 	}
 	has, err := t.Memories.Has(t.want)
 	if err == nil && !has {
-		t.note(l, StepNotRestored, "the saved memory is not on this host")
+		t.addEvent(l, StepNotRestored, "the saved memory is not on this host")
 	}
 	return has, err
 }

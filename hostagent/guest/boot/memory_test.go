@@ -30,7 +30,7 @@ func (m memories) Forget(*agentpb.Boot) error {
 	return m.w.effect(func() error { m.w.memory = ""; return nil })
 }
 
-func (memories) Woke(*agentpb.Boot) {}
+func (memories) OnResume(*agentpb.Boot) {}
 
 // sleep hibernates a world's guest, and wake starts the next one.
 func (w *world) sleep(t *testing.T) *agentpb.BootStatus {

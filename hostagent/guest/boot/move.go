@@ -12,52 +12,52 @@ import (
 
 // migrationAttempt is an outgoing live migration that runs in the background. It does not survive a restart of this
 // process.
-type attempt struct {
+type migrationAttempt struct {
 	cancel context.CancelFunc
 
-	mu      sync.Mutex
-	done    bool
-	givenUp bool            // cancel was called before the attempt finished
-	sent    hypervisor.Sent // after a success, the handle of the paused guest on this host
-	err     error
+	mu        sync.Mutex
+	done      bool
+	cancelled bool                 // cancel was called before the attempt finished
+	sent      hypervisor.SentGuest // after a success, the handle of the paused guest on this host
+	err       error
 }
 
 // state returns the attempt's progress, and its error text if it failed. a may be nil.
-func (a *attempt) state() (g Going, givenUp bool, failure string) {
+func (a *migrationAttempt) state() (g MigrationState, givenUp bool, failure string) {
 	if a == nil {
-		return GoingNot, false, ""
+		return MigrationNone, false, ""
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	switch {
 	case !a.done:
-		return GoingOn, a.givenUp, ""
+		return MigrationInProgress, a.cancelled, ""
 	case a.err != nil:
-		return GoingFailed, a.givenUp, a.err.Error()
+		return MigrationFailed, a.cancelled, a.err.Error()
 	}
-	return GoingGone, a.givenUp, ""
+	return MigrationCompleted, a.cancelled, ""
 }
 
 // migrationStep runs one step of a live migration.
-func (t *task) move(ctx context.Context, s Step) error {
-	r, l := t.o.Record, t.seen(t.instance, t.want.GetEpoch())
+func (t *task) migrationStep(ctx context.Context, s Step) error {
+	r, l := t.o.Record, t.cacheFor(t.instance, t.want.GetEpoch())
 	switch s.Op {
-	case OpReceive:
-		return t.receive(ctx, l)
-	case OpArrive:
+	case OpPrepareIncoming:
+		return t.prepareIncoming(ctx, l)
+	case OpRecordArrival:
 		r.Arrived = t.now()
 		r.markOnce(StepArrived, r.Arrived, "from "+r.Incoming.Host)
 		l.network = "" // apply the network again, because it was prepared before the guest's interfaces moved here
 		return t.save()
-	case OpGo:
-		return t.begin(l, s.Count)
-	case OpGiveUp:
-		l.going.mu.Lock()
-		l.going.givenUp = true
-		l.going.mu.Unlock()
-		l.going.cancel()
+	case OpMigrateOut:
+		return t.startMigration(l, s.Count)
+	case OpCancelMigration:
+		l.migration.mu.Lock()
+		l.migration.cancelled = true
+		l.migration.mu.Unlock()
+		l.migration.cancel()
 		return nil
-	case OpStay:
+	case OpRecordMigrationFailure:
 		if h, ok := t.Hypervisor.(hypervisor.ChangeSender); ok {
 			if err := h.EndSending(ctx, t.instance, s.Epoch); err != nil {
 				return err
@@ -69,10 +69,10 @@ func (t *task) move(ctx context.Context, s Step) error {
 		if err := t.save(); err != nil {
 			return err
 		}
-		l.going = nil
+		l.migration = nil
 		return nil
-	case OpLetGo:
-		return t.letGo(ctx, l, s)
+	case OpDestroySource:
+		return t.destroySource(ctx, l, s)
 	}
 
 	// The remaining step is OpDropVolumes.
@@ -88,7 +88,7 @@ func (t *task) move(ctx context.Context, s Step) error {
 
 // prepareIncoming makes this host ready to receive a migrating guest. The guest is marked for the guardian first, so
 // that it never exists here without fencing.
-func (t *task) receive(ctx context.Context, l *live) error {
+func (t *task) prepareIncoming(ctx context.Context, l *bootCache) error {
 	if t.Mover == nil {
 		return &Failure{Code: "Server.InternalError", Message: "this host does not accept incoming migrations"}
 	}
@@ -102,14 +102,14 @@ func (t *task) receive(ctx context.Context, l *live) error {
 	}
 
 	t.Mover.Expect(spec, t.want.GetFrom())
-	t.o.Expected = true
-	t.note(l, StepReady, "")
+	t.o.ExpectsIncoming = true
+	t.addEvent(l, StepReadyToReceive, "")
 	return nil
 }
 
 // startMigration starts an outgoing migration in the background. The attempt is saved in the record first, so that the
 // next agent process can resolve it if this process crashes.
-func (t *task) begin(l *live, epoch int64) error {
+func (t *task) startMigration(l *bootCache, epoch int64) error {
 	r := t.o.Record
 	r.Going, r.GoingShared = epoch, t.want.GetTo().GetShared()
 	if err := t.save(); err != nil {
@@ -117,22 +117,22 @@ func (t *task) begin(l *live, epoch int64) error {
 	}
 
 	if t.Mover == nil {
-		l.going = &attempt{done: true, err: errors.New("this host does not support outgoing migrations")}
+		l.migration = &migrationAttempt{done: true, err: errors.New("this host does not support outgoing migrations")}
 		return nil
 	}
 	if len(t.want.GetDevices()) > 0 {
-		l.going = &attempt{done: true, err: errHasDevices}
+		l.migration = &migrationAttempt{done: true, err: errHasDevices}
 		return nil
 	}
 
 	ctx, cancel := context.WithCancel(context.Background())
-	a := &attempt{cancel: cancel}
-	l.going = a
+	a := &migrationAttempt{cancel: cancel}
+	l.migration = a
 
 	b, hint := proto.CloneOf(t.want), t.Hint
 	go func() {
 		defer cancel()
-		sent, err := t.Mover.Go(ctx, b)
+		sent, err := t.Mover.Send(ctx, b)
 		a.mu.Lock()
 		a.done, a.sent, a.err = true, sent, err
 		a.mu.Unlock()
@@ -145,10 +145,10 @@ func (t *task) begin(l *live, epoch int64) error {
 
 // destroySource destroys the paused guest that a completed migration leaves on the source. It confirms the migration to
 // the hypervisor if this process ran the attempt. Otherwise, or if that fails, it kills the guest.
-func (t *task) letGo(ctx context.Context, l *live, s Step) error {
-	if l.going != nil && l.going.sent != nil {
-		sent := l.going.sent
-		l.going = nil
+func (t *task) destroySource(ctx context.Context, l *bootCache, s Step) error {
+	if l.migration != nil && l.migration.sent != nil {
+		sent := l.migration.sent
+		l.migration = nil
 		if err := sent.Release(ctx); err == nil {
 			return nil
 		}

@@ -15,7 +15,7 @@ func (e *Executor) notePanic(r *Record, g *hypervisor.Guest) error {
 	if r == nil || g == nil || g.Epoch != r.Epoch || g.LastPanic.IsZero() {
 		return nil
 	}
-	if slices.ContainsFunc(r.Timeline, func(m Moment) bool { return m.Name == StepPanic && m.At.Equal(g.LastPanic) }) {
+	if slices.ContainsFunc(r.Timeline, func(m TimelineEvent) bool { return m.Name == StepPanic && m.At.Equal(g.LastPanic) }) {
 		return nil
 	}
 

@@ -11,18 +11,18 @@ import (
 
 // Limits has the timeouts and retry intervals of a boot. A zero field takes the default in parentheses.
 type Limits struct {
-	Prepare time.Duration // from the assignment to a running guest, including the image's download (30 min)
-	Starts  int           // failed starts before the boot fails, not counting temporary errors (3)
-	Pause   time.Duration // after the first failed start; doubles with each further failure, up to 16 times this value (2 s)
-	Stop    time.Duration // from the first press of the power button until the guest is destroyed (2 min)
-	Reboot  time.Duration // from a reboot request until the guest is reset (2 min)
-	Button  time.Duration // between presses of the power button, which a booting guest misses, and between other retries (10 s)
-	Stall   time.Duration // between attempts to resume a guest that a disk error has paused (10 s)
-	Arrive  time.Duration // for a migrated guest to resume on its destination (1 min)
-	Poll    time.Duration // between checks on background work (1 s)
-	Unplug  time.Duration // for a guest to release a device before the device is reported as stuck (2 min)
-	Force   time.Duration // for a guest to release a device before a forced detach cuts it off (5 s)
-	Keep    time.Duration // how long the console log of an unassigned boot is kept (7 days)
+	Prepare              time.Duration // from the assignment to a running guest, including the image's download (30 min)
+	MaxStarts            int           // failed starts before the boot fails, not counting temporary errors (3)
+	StartBackoff         time.Duration // after the first failed start; doubles with each further failure, up to 16 times this value (2 s)
+	Stop                 time.Duration // from the first press of the power button until the guest is destroyed (2 min)
+	Reboot               time.Duration // from a reboot request until the guest is reset (2 min)
+	RetryInterval        time.Duration // between presses of the power button, which a booting guest misses, and between other retries (10 s)
+	StallRetry           time.Duration // between attempts to resume a guest that a disk error has paused (10 s)
+	ResumeAfterMigration time.Duration // for a migrated guest to resume on its destination (1 min)
+	Poll                 time.Duration // between checks on background work (1 s)
+	Unplug               time.Duration // for a guest to release a device before the device is reported as stuck (2 min)
+	ForceDetach          time.Duration // for a guest to release a device before a forced detach cuts it off (5 s)
+	ConsoleRetention     time.Duration // how long the console log of an unassigned boot is kept (7 days)
 }
 
 func (l Limits) withDefaults() Limits {
@@ -33,19 +33,19 @@ func (l Limits) withDefaults() Limits {
 	}
 
 	pick(&l.Prepare, 30*time.Minute)
-	pick(&l.Pause, 2*time.Second)
+	pick(&l.StartBackoff, 2*time.Second)
 	pick(&l.Stop, 2*time.Minute)
 	pick(&l.Reboot, 2*time.Minute)
-	pick(&l.Button, 10*time.Second)
-	pick(&l.Stall, 10*time.Second)
-	pick(&l.Arrive, time.Minute)
+	pick(&l.RetryInterval, 10*time.Second)
+	pick(&l.StallRetry, 10*time.Second)
+	pick(&l.ResumeAfterMigration, time.Minute)
 	pick(&l.Poll, time.Second)
 	pick(&l.Unplug, 2*time.Minute)
-	pick(&l.Force, 5*time.Second)
-	pick(&l.Keep, 7*24*time.Hour)
+	pick(&l.ForceDetach, 5*time.Second)
+	pick(&l.ConsoleRetention, 7*24*time.Hour)
 
-	if l.Starts <= 0 {
-		l.Starts = 3
+	if l.MaxStarts <= 0 {
+		l.MaxStarts = 3
 	}
 	return l
 }
@@ -65,26 +65,26 @@ type Observed struct {
 	ImageReady, VolumeReady, NetworkReady bool
 	LastResume                            time.Time // when this process last resumed the guest; zero if it has not
 	// RetryAt has the time of the next attempt for each device whose last step failed, by device ID.
-	Held map[string]time.Time
+	RetryAt map[string]time.Time
 	// NeedsShape is the set of a running guest's volumes whose current shape (size and I/O limits) this process has not
 	// applied yet.
-	Shapeless map[string]bool
+	NeedsShape map[string]bool
 	// USB has the addresses at which the host finds each USB device of a running guest, by the device's ID.
 	USB map[string][]hypervisor.USBAddress
 	// HostRun identifies the host's current uptime period, and changes when the host restarts. HostShuttingDown is
 	// looked up only if it can affect the plan.
-	HostRun   string
-	GoingDown bool
+	HostRun          string
+	HostShuttingDown bool
 	// Offline says whether the host may restart the guest without the control plane. It is looked up only for a guest
 	// that ran and has ended.
 	Offline Offline
 
 	// ExpectsIncoming means that this process is ready to receive the guest by live migration. The other fields
 	// describe this process's attempt to migrate the guest to another host.
-	Expected   bool
-	Going      Going
-	GivenUp    bool
-	GoingError string
+	ExpectsIncoming    bool
+	Migration          MigrationState
+	MigrationCancelled bool
+	MigrationError     string
 }
 
 // Op is a kind of step.
@@ -92,36 +92,36 @@ type Op string
 
 // The kinds of steps.
 const (
-	OpAccept       Op = "accept"        // create the record for a new epoch
-	OpImage        Op = "image"         // make sure that the image is on this host
-	OpVolume       Op = "volume"        // make sure that the volumes are on this host
-	OpNetwork      Op = "network"       // set up the guest's VPC on this host
-	OpTap          Op = "tap"           // create a tap device, which is the host's end of a guest's network interface
-	OpStart        Op = "start"         // start the guest, paused
-	OpAttach       Op = "attach"        // move a tap into its VPC's network namespace
-	OpResume       Op = "resume"        // let the paused guest run
-	OpSeen         Op = "seen"          // record that the guest is running
-	OpReboot       Op = "reboot"        // ask the guest to reboot
-	OpReset        Op = "reset"         // reset the guest, as the reset button of a physical machine does
-	OpDone         Op = "done"          // record that the reboot is complete
-	OpButton       Op = "button"        // press the virtual power button, which asks the guest to shut down
-	OpSave         Op = "save"          // pause the guest and save its memory
-	OpDestroy      Op = "destroy"       // kill the guest at once, like pulling its power cord
-	OpEnd          Op = "end"           // record the end and its cause
-	OpForget       Op = "forget"        // remove the ended guest's definition from the hypervisor
-	OpDeleteTap    Op = "delete-tap"    // remove a tap
-	OpRecordDevice Op = "record-device" // add an interface or a disk to the record
-	OpForgetDevice Op = "forget-device" // remove a device from the record once it is cleaned up
-	OpPlug         Op = "plug"          // hot-plug a device into a running guest; an interface's link stays down
-	OpLink         Op = "link"          // bring a hot-plugged interface's link up
-	OpUnplug       Op = "unplug"        // ask a running guest to release a device
-	OpStuck        Op = "stuck"         // record that the guest has not released a device in time
-	OpShape        Op = "shape"         // apply a disk's size and I/O limits in a running guest
-	OpCut          Op = "cut"           // cut off a device that the guest has not released, and record that
-	OpRelease      Op = "release"       // record that the cleanup is complete; only the console log and the record remain
-	OpDiscard      Op = "discard"       // remove the console log and the record
-	OpWait         Op = "wait"          // do nothing, and plan again later
-	OpRefuse       Op = "refuse"        // ignore the assignment, because this host has a newer epoch
+	OpAccept        Op = "accept"        // create the record for a new epoch
+	OpEnsureImage   Op = "image"         // make sure that the image is on this host
+	OpEnsureVolumes Op = "volume"        // make sure that the volumes are on this host
+	OpApplyNetwork  Op = "network"       // set up the guest's VPC on this host
+	OpCreateTap     Op = "tap"           // create a tap device, which is the host's end of a guest's network interface
+	OpStart         Op = "start"         // start the guest, paused
+	OpAttachTap     Op = "attach"        // move a tap into its VPC's network namespace
+	OpResume        Op = "resume"        // let the paused guest run
+	OpRecordRunning Op = "seen"          // record that the guest is running
+	OpReboot        Op = "reboot"        // ask the guest to reboot
+	OpReset         Op = "reset"         // reset the guest, as the reset button of a physical machine does
+	OpRecordReboot  Op = "done"          // record that the reboot is complete
+	OpPowerButton   Op = "button"        // press the virtual power button, which asks the guest to shut down
+	OpSaveMemory    Op = "save"          // pause the guest and save its memory
+	OpDestroy       Op = "destroy"       // kill the guest at once, like pulling its power cord
+	OpRecordEnd     Op = "end"           // record the end and its cause
+	OpUndefine      Op = "forget"        // remove the ended guest's definition from the hypervisor
+	OpDeleteTap     Op = "delete-tap"    // remove a tap
+	OpRecordDevice  Op = "record-device" // add an interface or a disk to the record
+	OpForgetDevice  Op = "forget-device" // remove a device from the record once it is cleaned up
+	OpPlug          Op = "plug"          // hot-plug a device into a running guest; an interface's link stays down
+	OpLinkUp        Op = "link"          // bring a hot-plugged interface's link up
+	OpUnplug        Op = "unplug"        // ask a running guest to release a device
+	OpRecordStuck   Op = "stuck"         // record that the guest has not released a device in time
+	OpApplyShape    Op = "shape"         // apply a disk's size and I/O limits in a running guest
+	OpForceDetach   Op = "cut"           // cut off a device that the guest has not released, and record that
+	OpRelease       Op = "release"       // record that the cleanup is complete; only the console log and the record remain
+	OpDiscard       Op = "discard"       // remove the console log and the record
+	OpWait          Op = "wait"          // do nothing, and plan again later
+	OpRefuse        Op = "refuse"        // ignore the assignment, because this host has a newer epoch
 )
 
 // Step is one action of a plan. Op determines which of the other fields are set.
@@ -140,20 +140,20 @@ type Step struct {
 // String returns the step as a line of a plan.
 func (s Step) String() string {
 	switch s.Op {
-	case OpTap, OpAttach, OpDeleteTap, OpRecordDevice, OpForgetDevice, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
+	case OpCreateTap, OpAttachTap, OpDeleteTap, OpRecordDevice, OpForgetDevice, OpPlug, OpLinkUp, OpUnplug, OpRecordStuck, OpForceDetach, OpApplyShape:
 		if s.Disk.ID != "" {
 			return fmt.Sprintf("%s %s (%s)", s.Op, s.Disk.ID, s.Disk.Device)
 		}
 		return fmt.Sprintf("%s %s (%s)", s.Op, s.NIC.Tap, s.NIC.ID)
 	case OpUnplugUSB, OpPlugUSB:
 		return fmt.Sprintf("%s %s", s.Op, s.USB)
-	case OpGo:
+	case OpMigrateOut:
 		return fmt.Sprintf("go epoch %d, as %d", s.Epoch, s.Count)
-	case OpStay:
+	case OpRecordMigrationFailure:
 		return fmt.Sprintf("stay epoch %d, not %d: %s", s.Epoch, s.Count, s.Why)
-	case OpReboot, OpReset, OpDone:
+	case OpReboot, OpReset, OpRecordReboot:
 		return fmt.Sprintf("%s epoch %d, count %d", s.Op, s.Epoch, s.Count)
-	case OpEnd:
+	case OpRecordEnd:
 		return fmt.Sprintf("end epoch %d: %s", s.Epoch, s.Ending.Cause)
 	case OpWait:
 		return fmt.Sprintf("wait %v %s", s.After, s.Why)
@@ -165,7 +165,7 @@ func (s Step) String() string {
 }
 
 // stepFor returns a step that acts on a device.
-func about(op Op, epoch int64, d device) Step {
+func stepFor(op Op, epoch int64, d device) Step {
 	s := Step{Op: op, Epoch: epoch}
 	switch d := d.(type) {
 	case NIC:
@@ -196,24 +196,24 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	}
 
 	if want == nil {
-		return orphan(o)
+		return planUnassigned(o)
 	}
 
 	epoch := want.GetEpoch()
-	if known := o.newest(); known > epoch {
+	if known := o.newestEpoch(); known > epoch {
 		return []Step{{Op: OpRefuse, Epoch: epoch, Why: fmt.Sprintf("epoch %d is on this host", known)}}
 	}
 
 	// A new epoch begins. The previous epoch is removed first.
 	var steps []Step
 	if o.Record == nil || o.Record.Epoch < epoch {
-		if o.GoingDown {
-			return []Step{{Op: OpWait, After: o.Limits.Button, Why: "for the host to restart, because it is shutting down"}}
+		if o.HostShuttingDown {
+			return []Step{{Op: OpWait, After: o.Limits.RetryInterval, Why: "for the host to restart, because it is shutting down"}}
 		}
 		if o.Guest == nil || o.Guest.Epoch < epoch {
-			steps = retire(&o)
+			steps = removeOldEpoch(&o)
 			if o.Record != nil { // only the older record knows which files its migration has left here
-				steps = append(steps, drops(want, o)...)
+				steps = append(steps, planDropVolumes(want, o)...)
 			}
 		}
 		steps = append(steps, Step{Op: OpAccept, Epoch: epoch})
@@ -225,35 +225,35 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 		return steps
 	}
 	if r.Ended != nil {
-		return append(steps, clearFor(want, o)...)
+		return append(steps, planCleanupFor(want, o)...)
 	}
 
 	// An outgoing migration takes precedence over everything below.
-	if move, busy := going(want, o); busy {
+	if move, busy := planOutgoing(want, o); busy {
 		return append(steps, move...)
 	}
 
 	switch {
 	case r.Resuming && (o.Guest == nil || o.Guest.State == hypervisor.Ended):
-		return append(steps, afterEnd(want, o)...)
+		return append(steps, planAfterEnd(want, o)...)
 	case r.Incoming != nil && !r.Resumed && want.GetWant() == agentpb.Boot_WANT_ENDED && r.StopAsked.IsZero() && o.Guest != nil && o.Guest.State == hypervisor.Paused:
 		// A stop was requested during the migration: resume the guest first, so that it can shut down.
 		return append(steps, planIncoming(want, o)...)
 	case want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero():
-		return append(steps, stop(want, o)...)
+		return append(steps, planStop(want, o)...)
 	case r.Incoming != nil && r.Arrived.IsZero():
 		return append(steps, planIncoming(want, o)...)
 	case r.Incoming != nil && !r.Resumed && (o.Guest == nil || o.Guest.State != hypervisor.Running):
-		return append(steps, arrived(want, o)...)
+		return append(steps, planAfterArrival(want, o)...)
 	case r.Resuming || (o.Guest != nil && o.Guest.State == hypervisor.Running):
-		return append(steps, keep(want, o)...)
+		return append(steps, planRunning(want, o)...)
 	default:
-		return append(steps, prepare(want, o)...)
+		return append(steps, planStart(want, o)...)
 	}
 }
 
 // newestEpoch returns the highest epoch of the instance that is known on this host.
-func (o *Observed) newest() int64 {
+func (o *Observed) newestEpoch() int64 {
 	var e int64
 	if o.Record != nil {
 		e = o.Record.Epoch
@@ -300,23 +300,23 @@ func nicOf(i *agentpb.Interface, tap func(eni string) string) NIC {
 
 // removeOldEpoch returns the steps that clean up an older epoch. Its guest is destroyed before the newer guest starts,
 // so the two never run together. It updates o to the state after these steps.
-func retire(o *Observed) []Step {
+func removeOldEpoch(o *Observed) []Step {
 	var steps []Step
 	if g := o.Guest; g != nil {
 		if g.State != hypervisor.Ended {
 			steps = append(steps, Step{Op: OpDestroy, Epoch: g.Epoch, Why: "a newer epoch is assigned"})
 		}
-		steps = append(steps, Step{Op: OpForget, Epoch: g.Epoch})
+		steps = append(steps, Step{Op: OpUndefine, Epoch: g.Epoch})
 		o.Guest = nil
 	}
 	if o.Record != nil {
-		steps = append(steps, deleteTap(o)...)
+		steps = append(steps, planDeleteTaps(o)...)
 	}
 	return steps
 }
 
 // planDeleteTaps returns the steps that delete the record's taps, and marks the taps as absent in o.
-func deleteTap(o *Observed) []Step {
+func planDeleteTaps(o *Observed) []Step {
 	var steps []Step
 	taps := map[string]TapState{}
 	for id, t := range o.Taps {
@@ -338,15 +338,15 @@ func deleteTap(o *Observed) []Step {
 //
 // The guest starts paused, because QEMU opens its taps in the host's network namespace. The guest must not send a frame
 // until the taps have moved into the VPC's namespace, behind its firewall rules.
-func prepare(want *agentpb.Boot, o Observed) []Step {
-	if why, over := hopeless(o); over {
-		return finish(o, Ending{Cause: CauseFailed, Code: "Server.InternalError", Message: "Server.InternalError: " + why})
+func planStart(want *agentpb.Boot, o Observed) []Step {
+	if why, over := startFailure(o); over {
+		return planEnd(o, Ending{Cause: CauseFailed, Code: "Server.InternalError", Message: "Server.InternalError: " + why})
 	}
 
-	steps := o.reassign(want)
+	steps := o.syncDevices(want)
 	r, g := o.Record, o.Guest
 	if failed := r.Starts + r.Delays; failed > 0 && (g == nil || g.State == hypervisor.Ended) {
-		pause := backoff.Between(o.Limits.Pause, 16*o.Limits.Pause).After(failed)
+		pause := backoff.Between(o.Limits.StartBackoff, 16*o.Limits.StartBackoff).After(failed)
 		// The failure's own events wake the loop at once, so the wait is explicit.
 		if left := r.StartTried.Add(pause).Sub(o.Now); left > 0 {
 			steps = append(steps, Step{Op: OpWait, After: left, Why: "before starting it again"})
@@ -356,10 +356,10 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 	add := func(op Op) { steps = append(steps, Step{Op: op, Epoch: r.Epoch}) }
 	paused := g != nil && g.State == hypervisor.Paused && !r.Restoring
 	if !paused && !o.ImageReady {
-		add(OpImage)
+		add(OpEnsureImage)
 	}
 	if !paused && !o.VolumeReady {
-		add(OpVolume)
+		add(OpEnsureVolumes)
 	}
 
 	// QEMU cannot reopen a deleted tap, so the paused guest must be started again.
@@ -378,7 +378,7 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 				steps = append(steps, Step{Op: OpDeleteTap, Epoch: r.Epoch, NIC: n})
 			}
 			if o.Taps[n.ID] != TapInHost {
-				steps = append(steps, Step{Op: OpTap, Epoch: r.Epoch, NIC: n})
+				steps = append(steps, Step{Op: OpCreateTap, Epoch: r.Epoch, NIC: n})
 			}
 		}
 		add(OpStart)
@@ -386,16 +386,16 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 
 	// The network is needed only when the taps move into it. It is set up in the background while QEMU starts.
 	if !o.NetworkReady && !(paused && o.allAttached()) {
-		add(OpNetwork)
+		add(OpApplyNetwork)
 	}
 	for _, n := range r.NICs {
 		if !paused || o.Taps[n.ID] == TapInHost {
-			steps = append(steps, Step{Op: OpAttach, Epoch: r.Epoch, NIC: n})
+			steps = append(steps, Step{Op: OpAttachTap, Epoch: r.Epoch, NIC: n})
 		}
 	}
 
 	add(OpResume)
-	add(OpSeen)
+	add(OpRecordRunning)
 	return steps
 }
 
@@ -410,9 +410,9 @@ func (o *Observed) allAttached() bool {
 }
 
 // startFailure reports whether a boot has used up its attempts or its time to start, and returns the reason.
-func hopeless(o Observed) (string, bool) {
+func startFailure(o Observed) (string, bool) {
 	r := o.Record
-	if r.Starts >= o.Limits.Starts {
+	if r.Starts >= o.Limits.MaxStarts {
 		return fmt.Sprintf("the guest failed to start after %d attempts: %s", r.Starts, r.StartError), true
 	}
 
@@ -436,18 +436,18 @@ func hopeless(o Observed) (string, bool) {
 
 // planRunning plans for a guest that is running or was about to be resumed: reboots, device changes, and recovery from
 // disk errors.
-func keep(want *agentpb.Boot, o Observed) []Step {
+func planRunning(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	switch {
 	case g.State == hypervisor.Running && !r.Resumed:
-		return append([]Step{{Op: OpSeen, Epoch: r.Epoch}}, abreast(reboots(want, o), rewire(want, o))...)
+		return append([]Step{{Op: OpRecordRunning, Epoch: r.Epoch}}, mergePlans(planReboot(want, o), planHotplug(want, o))...)
 	case g.State == hypervisor.Running:
-		return abreast(abreast(reboots(want, o), rewire(want, o)), followUSB(o))
+		return mergePlans(mergePlans(planReboot(want, o), planHotplug(want, o)), planUSBReconnect(o))
 	case !r.Resumed: // the agent stopped between saving Resuming and resuming the guest
-		return []Step{{Op: OpResume, Epoch: r.Epoch}, {Op: OpSeen, Epoch: r.Epoch}}
+		return []Step{{Op: OpResume, Epoch: r.Epoch}, {Op: OpRecordRunning, Epoch: r.Epoch}}
 	case g.Stalled: // QEMU paused the guest because its disk is full or failing; resuming retries the I/O
 		resume := []Step{{Op: OpResume, Epoch: r.Epoch}}
-		if left := o.LastResume.Add(o.Limits.Stall).Sub(o.Now); left > 0 {
+		if left := o.LastResume.Add(o.Limits.StallRetry).Sub(o.Now); left > 0 {
 			return append([]Step{{Op: OpWait, After: left, Why: "for the guest's disk"}}, resume...)
 		}
 		return resume
@@ -458,13 +458,13 @@ func keep(want *agentpb.Boot, o Observed) []Step {
 
 // planReboot plans a reboot if the assignment's reboot count is ahead of the record's. One reboot satisfies all pending
 // requests. A guest that does not reboot in time is reset.
-func reboots(want *agentpb.Boot, o Observed) []Step {
+func planReboot(want *agentpb.Boot, o Observed) []Step {
 	r, n := o.Record, want.GetRebootCount()
 	if n <= r.RebootsDone {
 		return nil
 	}
 
-	done := Step{Op: OpDone, Epoch: r.Epoch, Count: n}
+	done := Step{Op: OpRecordReboot, Epoch: r.Epoch, Count: n}
 	hard := []Step{{Op: OpReset, Epoch: r.Epoch, Count: n}, done}
 	wait := func(d time.Duration) Step { return Step{Op: OpWait, After: d, Why: "for the guest to reboot"} }
 

@@ -14,7 +14,7 @@ import (
 func nicsKey(want *agentpb.Boot) string {
 	var ids []string
 	for _, i := range want.GetInterfaces() {
-		if Served(i) {
+		if CarriesTraffic(i) {
 			ids = append(ids, i.GetId())
 		}
 	}
@@ -24,12 +24,12 @@ func nicsKey(want *agentpb.Boot) string {
 
 // CarriesTraffic reports whether an assigned interface should carry traffic. In a normal detach, it does until the
 // guest releases it. Only a forced detach cuts it off earlier.
-func Served(i *agentpb.Interface) bool { return i.GetDetach() != agentpb.Interface_FORCED }
+func CarriesTraffic(i *agentpb.Interface) bool { return i.GetDetach() != agentpb.Interface_FORCED }
 
 // detachOf returns the detach mode that the assignment gives a device. A device that is missing from the assignment
 // counts as a normal detach: the control plane has forgotten it, and only the cleanup remains.
 func detachOf(want *agentpb.Boot, id string) agentpb.Interface_Detach {
-	for _, a := range assignedTo(want) {
+	for _, a := range assignedDevices(want) {
 		if a.id == id {
 			return a.detach
 		}
@@ -46,15 +46,15 @@ func (o *Observed) attachments(want *agentpb.Boot) []*agentpb.AttachmentStatus {
 	}
 
 	var out []*agentpb.AttachmentStatus
-	for _, a := range assignedTo(want) {
+	for _, a := range assignedDevices(want) {
 		d, there := find(r.devices(), a.id)
-		at := o.has(a.key)
+		at := o.deviceState(a.key)
 		state := agentpb.AttachmentStatus_ATTACHED
 		switch {
 		// An interface's link is up only after its firewall rules are in place.
-		case a.detach == agentpb.Interface_NO && there && d.parting().Leaving.IsZero() && r.Resumed && at == hypervisor.Up:
+		case a.detach == agentpb.Interface_NO && there && d.unplugProgress().Leaving.IsZero() && r.Resumed && at == hypervisor.Up:
 		case a.detach != agentpb.Interface_NO && !there && at == hypervisor.Gone && o.Taps[a.id] == TapAbsent,
-			a.detach == agentpb.Interface_FORCED && there && !d.parting().Cut.IsZero():
+			a.detach == agentpb.Interface_FORCED && there && !d.unplugProgress().Cut.IsZero():
 			state = agentpb.AttachmentStatus_DETACHED
 		default:
 			continue
@@ -67,7 +67,7 @@ func (o *Observed) attachments(want *agentpb.Boot) []*agentpb.AttachmentStatus {
 
 // deviceState returns the state of a device in the guest. The key is an interface's MAC address or a disk's serial
 // number.
-func (o *Observed) has(key string) hypervisor.DeviceState {
+func (o *Observed) deviceState(key string) hypervisor.DeviceState {
 	if o.Guest == nil {
 		return hypervisor.Gone
 	}
@@ -79,7 +79,7 @@ func (o *Observed) recordDevice(d device) Step {
 	r := *o.Record
 	r.put(d)
 	o.Record = &r
-	return about(OpRecordDevice, r.Epoch, d)
+	return stepFor(OpRecordDevice, r.Epoch, d)
 }
 
 // forgetDevice returns the step that removes a device from the record, and updates o to the state after that step.
@@ -87,39 +87,39 @@ func (o *Observed) forgetDevice(d device) Step {
 	r := *o.Record
 	r.remove(d)
 	o.Record = &r
-	return about(OpForgetDevice, r.Epoch, d)
+	return stepFor(OpForgetDevice, r.Epoch, d)
 }
 
 // syncDevices makes the record's devices match the assignment, including their order, for a guest that has not run yet.
 // A guest that was already started paused is destroyed, so that it starts again with the new devices.
-func (o *Observed) reassign(want *agentpb.Boot) []Step {
+func (o *Observed) syncDevices(want *agentpb.Boot) []Step {
 	wanted := newRecord(want, o.Now, o.TapName)
-	if alike(o.Record.devices(), wanted.devices()) {
+	if sameDevices(o.Record.devices(), wanted.devices()) {
 		return nil
 	}
 
 	var steps []Step
 	if o.Guest != nil && o.Guest.State == hypervisor.Paused {
 		steps = append(steps, Step{Op: OpDestroy, Epoch: o.Record.Epoch, Why: "its devices changed before it first ran"})
-		*o = o.ended()
+		*o = o.withGuestEnded()
 	}
 
 	for _, d := range o.Record.devices() {
 		if _, keep := find(wanted.devices(), d.id()); keep {
 			continue
 		}
-		steps = append(steps, o.clearDevice(d)...)
+		steps = append(steps, o.cleanUpDevice(d)...)
 	}
 
-	steps = append(steps, enlistAll(o, wanted.NICs, func(r *Record) []NIC { return r.NICs })...)
-	return append(steps, enlistAll(o, wanted.Disks, func(r *Record) []Disk { return r.Disks })...)
+	steps = append(steps, recordInOrder(o, wanted.NICs, func(r *Record) []NIC { return r.NICs })...)
+	return append(steps, recordInOrder(o, wanted.Disks, func(r *Record) []Disk { return r.Disks })...)
 }
 
 // recordInOrder moves each wanted device to the end of the record's list, until the list equals wanted.
-func enlistAll[D device](o *Observed, wanted []D, have func(*Record) []D) []Step {
+func recordInOrder[D device](o *Observed, wanted []D, have func(*Record) []D) []Step {
 	var steps []Step
 	for _, d := range wanted {
-		if !alike(have(o.Record), wanted) {
+		if !sameDevices(have(o.Record), wanted) {
 			steps = append(steps, o.recordDevice(d))
 		}
 	}
@@ -127,32 +127,32 @@ func enlistAll[D device](o *Observed, wanted []D, have func(*Record) []D) []Step
 }
 
 // sameDevices reports whether two lists have the same device IDs in the same order.
-func alike[D device](a, b []D) bool {
+func sameDevices[D device](a, b []D) bool {
 	return slices.EqualFunc(a, b, func(a, b D) bool { return a.id() == b.id() })
 }
 
 // cleanUpDevice returns the steps that remove a device's tap and record entry, once the guest no longer has the device.
-func (o *Observed) clearDevice(d device) []Step {
+func (o *Observed) cleanUpDevice(d device) []Step {
 	var steps []Step
 	if o.Taps[d.id()] != TapAbsent {
-		steps = append(steps, about(OpDeleteTap, o.Record.Epoch, d))
+		steps = append(steps, stepFor(OpDeleteTap, o.Record.Epoch, d))
 	}
 	return append(steps, o.forgetDevice(d))
 }
 
 // planHotplug plugs and unplugs devices until a running guest has exactly its assigned devices. A device that has to
 // wait does not delay the others.
-func rewire(want *agentpb.Boot, o Observed) []Step {
+func planHotplug(want *agentpb.Boot, o Observed) []Step {
 	wanted := newRecord(want, o.Now, o.TapName).devices()
 	had := o.Record.devices()
 
 	var steps, waits []Step
 	add := func(d device, do []Step) {
-		if left := o.Held[d.id()].Sub(o.Now); left > 0 && len(do) > 0 && do[0].Op != OpWait {
+		if left := o.RetryAt[d.id()].Sub(o.Now); left > 0 && len(do) > 0 && do[0].Op != OpWait {
 			do = append([]Step{{Op: OpWait, After: left, Why: "before retrying " + d.id()}}, do...)
 		}
 		if len(do) > 0 && do[0].Op == OpWait {
-			waits = abreast(waits, do)
+			waits = mergePlans(waits, do)
 		} else {
 			steps = append(steps, do...)
 		}
@@ -160,15 +160,15 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 
 	// Unplug the devices that are no longer wanted. An unplug that has begun always runs to completion.
 	for _, d := range had {
-		if _, keep := find(wanted, d.id()); !keep || !d.parting().Leaving.IsZero() {
-			add(d, leave(&o, d, detachOf(want, d.id()) == agentpb.Interface_FORCED))
+		if _, keep := find(wanted, d.id()); !keep || !d.unplugProgress().Leaving.IsZero() {
+			add(d, planUnplug(&o, d, detachOf(want, d.id()) == agentpb.Interface_FORCED))
 		}
 	}
 
 	// Plug in the missing devices, and apply changed sizes and I/O limits.
 	for _, d := range wanted {
 		have, there := find(had, d.id())
-		if there && !have.parting().Leaving.IsZero() {
+		if there && !have.unplugProgress().Leaving.IsZero() {
 			continue // it is plugged in again after its unplug completes
 		}
 		if !there && slices.ContainsFunc(o.Record.Disks, func(other Disk) bool { return other.key() == d.key() }) {
@@ -180,29 +180,29 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 
 		switch d := d.(type) {
 		case NIC:
-			add(d, join(&o, d))
+			add(d, planPlugNIC(&o, d))
 		case Disk:
 			switch {
-			case o.has(d.key()) == hypervisor.Gone:
-				add(d, []Step{about(OpPlug, o.Record.Epoch, d)})
-			case o.Shapeless[d.ID] && !d.isCD():
-				add(d, []Step{about(OpShape, o.Record.Epoch, d)})
+			case o.deviceState(d.key()) == hypervisor.Gone:
+				add(d, []Step{stepFor(OpPlug, o.Record.Epoch, d)})
+			case o.NeedsShape[d.ID] && !d.isCD():
+				add(d, []Step{stepFor(OpApplyShape, o.Record.Epoch, d)})
 			}
 		}
 	}
 
-	if root := (Disk{ID: want.GetRootVolume(), Device: want.GetRootDevice()}); o.Shapeless[root.ID] {
-		add(root, []Step{about(OpShape, o.Record.Epoch, root)})
+	if root := (Disk{ID: want.GetRootVolume(), Device: want.GetRootDevice()}); o.NeedsShape[root.ID] {
+		add(root, []Step{stepFor(OpApplyShape, o.Record.Epoch, root)})
 	}
 
-	return abreast(steps, waits)
+	return mergePlans(steps, waits)
 }
 
 // planPlugNIC hot-plugs a network interface into a running guest. The link comes up only after the tap (the host's end
 // of the interface) is in its VPC, where the firewall filters its packets.
-func join(o *Observed, n NIC) []Step {
+func planPlugNIC(o *Observed, n NIC) []Step {
 	epoch := o.Record.Epoch
-	at, tap := o.has(n.MAC), o.Taps[n.ID]
+	at, tap := o.deviceState(n.MAC), o.Taps[n.ID]
 	step := func(op Op) Step { return Step{Op: op, Epoch: epoch, NIC: n} }
 
 	var steps []Step
@@ -220,7 +220,7 @@ func join(o *Observed, n NIC) []Step {
 	}
 
 	if tap == TapAbsent {
-		steps, tap = append(steps, step(OpTap)), TapInHost
+		steps, tap = append(steps, step(OpCreateTap)), TapInHost
 	}
 	if at == hypervisor.Gone {
 		steps = append(steps, step(OpPlug))
@@ -228,15 +228,15 @@ func join(o *Observed, n NIC) []Step {
 
 	if tap == TapInHost {
 		if !o.NetworkReady {
-			steps, o.NetworkReady = append(steps, Step{Op: OpNetwork, Epoch: epoch}), true
+			steps, o.NetworkReady = append(steps, Step{Op: OpApplyNetwork, Epoch: epoch}), true
 		}
-		steps = append(steps, step(OpAttach))
+		steps = append(steps, step(OpAttachTap))
 	}
 
 	if at == hypervisor.Up { // the link is already up; someone had only moved the tap
 		return steps
 	}
-	return append(steps, step(OpLink))
+	return append(steps, step(OpLinkUp))
 }
 
 const lostTap = "its tap was deleted"
@@ -258,33 +258,33 @@ func (r *Record) impaired() string {
 // planUnplug removes a device from a running guest. A hot unplug needs the guest's cooperation, so the request is
 // repeated until the guest releases the device. With force, the device is cut off after a short wait: the interface's
 // traffic is blocked, or the volume's file is closed. The guest may then still list the device, but cannot use it.
-func leave(o *Observed, d device, force bool) []Step {
-	epoch, p := o.Record.Epoch, d.parting()
-	after := o.clearDevice(d) // the tap is deleted last, because QEMU has it open
-	if o.has(d.key()) == hypervisor.Gone {
+func planUnplug(o *Observed, d device, force bool) []Step {
+	epoch, p := o.Record.Epoch, d.unplugProgress()
+	after := o.cleanUpDevice(d) // the tap is deleted last, because QEMU has it open
+	if o.deviceState(d.key()) == hypervisor.Gone {
 		return after
 	}
 
 	wait := Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to release " + d.id()}
-	again := o.Limits.Button
+	again := o.Limits.RetryInterval
 	if !p.Leaving.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.Unplug { // overdue
 		wait.Why += fmt.Sprintf(": not released within %v", o.Limits.Unplug)
-		wait.After, again = o.Limits.Button, o.Limits.Unplug
+		wait.After, again = o.Limits.RetryInterval, o.Limits.Unplug
 		if p.Stuck.IsZero() {
-			return append([]Step{about(OpStuck, epoch, d), wait}, after...)
+			return append([]Step{stepFor(OpRecordStuck, epoch, d), wait}, after...)
 		}
 	}
 
 	if p.Leaving.IsZero() || o.Now.Sub(p.Asked) >= again {
-		return append([]Step{about(OpUnplug, epoch, d), wait}, after...)
+		return append([]Step{stepFor(OpUnplug, epoch, d), wait}, after...)
 	}
 
-	if force && p.Cut.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.Force {
+	if force && p.Cut.IsZero() && o.Now.Sub(p.Leaving) >= o.Limits.ForceDetach {
 		var cut []Step
 		if _, nic := d.(NIC); nic && !o.NetworkReady {
-			cut, o.NetworkReady = append(cut, Step{Op: OpNetwork, Epoch: epoch}), true
+			cut, o.NetworkReady = append(cut, Step{Op: OpApplyNetwork, Epoch: epoch}), true
 		}
-		return append(append(cut, about(OpCut, epoch, d), wait), after...)
+		return append(append(cut, stepFor(OpForceDetach, epoch, d), wait), after...)
 	}
 
 	return append([]Step{wait}, after...)
@@ -292,7 +292,7 @@ func leave(o *Observed, d device, force bool) []Step {
 
 // mergePlans concatenates two independent plans. Only the first step of a plan is run, so b goes first if a begins with
 // a wait and b can proceed sooner.
-func abreast(a, b []Step) []Step {
+func mergePlans(a, b []Step) []Step {
 	waits := func(s []Step) bool { return len(s) > 0 && s[0].Op == OpWait }
 	switch {
 	case len(a) == 0:

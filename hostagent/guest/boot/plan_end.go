@@ -9,15 +9,15 @@ import (
 
 // planStop plans a requested stop. It hibernates the guest or presses its power button, and destroys a guest that does
 // not power off in time. A forced stop destroys the guest at once.
-func stop(want *agentpb.Boot, o Observed) []Step {
+func planStop(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
-	asked := r.asked()
+	asked := r.requestedEnding()
 	if g == nil || g.State == hypervisor.Ended {
-		return finish(o, asked)
+		return planEnd(o, asked)
 	}
 
 	destroy := func(why string) []Step {
-		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: why}}, finish(o.ended(), asked)...)
+		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: why}}, planEnd(o.withGuestEnded(), asked)...)
 	}
 	switch {
 	case want.GetWant() == agentpb.Boot_WANT_DESTROYED:
@@ -26,12 +26,12 @@ func stop(want *agentpb.Boot, o Observed) []Step {
 		return destroy("its memory is saved")
 	case want.GetHibernate() && r.Resumed && r.SaveError == "":
 		asked = hibernated
-		return append([]Step{{Op: OpSave, Epoch: r.Epoch}}, destroy("its memory is saved")...)
+		return append([]Step{{Op: OpSaveMemory, Epoch: r.Epoch}}, destroy("its memory is saved")...)
 	case g.State != hypervisor.Running:
 		return destroy("it is not running, so it cannot shut down gracefully")
 	case r.StopAsked.IsZero():
-		button := []Step{{Op: OpButton, Epoch: r.Epoch}, {Op: OpWait, After: o.Limits.Button, Why: "for the guest to power off"}}
-		return append(button, finish(o.ended(), asked)...)
+		button := []Step{{Op: OpPowerButton, Epoch: r.Epoch}, {Op: OpWait, After: o.Limits.RetryInterval, Why: "for the guest to power off"}}
+		return append(button, planEnd(o.withGuestEnded(), asked)...)
 	}
 
 	left := r.StopAsked.Add(o.Limits.Stop).Sub(o.Now)
@@ -40,20 +40,20 @@ func stop(want *agentpb.Boot, o Observed) []Step {
 	}
 
 	// The button is pressed repeatedly, because a guest that is still booting misses a press.
-	again := r.Button.Add(o.Limits.Button).Sub(o.Now)
+	again := r.Button.Add(o.Limits.RetryInterval).Sub(o.Now)
 	wait := Step{Op: OpWait, After: min(left, max(again, 0)), Why: "for the guest to power off"}
 	if again <= 0 {
-		wait.After = min(left, o.Limits.Button)
-		return append([]Step{{Op: OpButton, Epoch: r.Epoch}, wait}, finish(o.ended(), asked)...)
+		wait.After = min(left, o.Limits.RetryInterval)
+		return append([]Step{{Op: OpPowerButton, Epoch: r.Epoch}, wait}, planEnd(o.withGuestEnded(), asked)...)
 	}
-	return append([]Step{wait}, finish(o.ended(), asked)...)
+	return append([]Step{wait}, planEnd(o.withGuestEnded(), asked)...)
 }
 
 // hibernated is the ending of a guest whose memory was saved. The control plane recognizes it by its code.
 var hibernated = Ending{Cause: CauseAsked, Code: "Client.UserInitiatedHibernate"}
 
 // requestedEnding returns the ending of a guest whose stop was requested.
-func (r *Record) asked() Ending {
+func (r *Record) requestedEnding() Ending {
 	switch {
 	case r.Saved:
 		return hibernated
@@ -65,7 +65,7 @@ func (r *Record) asked() Ending {
 }
 
 // withGuestEnded returns a copy of o in which the guest has ended, for planning the steps that follow its end.
-func (o Observed) ended() Observed {
+func (o Observed) withGuestEnded() Observed {
 	if o.Guest != nil {
 		g := *o.Guest
 		g.State = hypervisor.Ended
@@ -75,38 +75,38 @@ func (o Observed) ended() Observed {
 }
 
 // planEnd returns the steps that record a boot's end and then clean up.
-func finish(o Observed, e Ending) []Step {
-	return append([]Step{{Op: OpEnd, Epoch: o.Record.Epoch, Ending: e}}, clear(o)...)
+func planEnd(o Observed, e Ending) []Step {
+	return append([]Step{{Op: OpRecordEnd, Epoch: o.Record.Epoch, Ending: e}}, planCleanup(o)...)
 }
 
 // planCleanup returns the steps that remove an ended boot's guest, taps and leftover files.
-func clear(o Observed) []Step { return clearFor(nil, o) }
+func planCleanup(o Observed) []Step { return planCleanupFor(nil, o) }
 
 // planCleanupFor is planCleanup with the assignment, which may be nil. After a migration, the assignment determines
 // when the source may remove its volume files.
-func clearFor(want *agentpb.Boot, o Observed) []Step {
+func planCleanupFor(want *agentpb.Boot, o Observed) []Step {
 	r := o.Record
 	var steps []Step
 	if g := o.Guest; g != nil {
 		if g.State != hypervisor.Ended {
 			if r.Ended != nil && r.Ended.Cause == CauseMoved {
-				steps = append(steps, Step{Op: OpLetGo, Epoch: g.Epoch})
+				steps = append(steps, Step{Op: OpDestroySource, Epoch: g.Epoch})
 			}
 			steps = append(steps, Step{Op: OpDestroy, Epoch: g.Epoch, Why: "its boot has ended"})
 		}
-		steps = append(steps, Step{Op: OpForget, Epoch: g.Epoch})
+		steps = append(steps, Step{Op: OpUndefine, Epoch: g.Epoch})
 	}
 
-	steps = append(steps, deleteTap(&o)...)
-	steps = append(steps, drops(want, o)...)
+	steps = append(steps, planDeleteTaps(&o)...)
+	steps = append(steps, planDropVolumes(want, o)...)
 	return append(steps, Step{Op: OpRelease, Epoch: r.Epoch})
 }
 
 // endReason works out why a guest that was running has ended.
-func (o *Observed) ending(want *agentpb.Boot) Ending {
+func (o *Observed) endReason(want *agentpb.Boot) Ending {
 	r, g := o.Record, o.Guest
 	if (want != nil && want.GetWant() != agentpb.Boot_WANT_RUNNING) || !r.StopAsked.IsZero() {
-		return r.asked()
+		return r.requestedEnding()
 	}
 
 	end := hypervisor.EndUnknown
@@ -120,7 +120,7 @@ func (o *Observed) ending(want *agentpb.Boot) Ending {
 	if r.Incoming != nil && !r.Arrived.IsZero() && !r.Resumed {
 		return lostOnArrival("it could not be resumed")
 	}
-	if e, ok := o.byHost(); ok {
+	if e, ok := o.endedByHost(); ok {
 		return e
 	}
 
@@ -141,7 +141,7 @@ func (o *Observed) ending(want *agentpb.Boot) Ending {
 
 // planUnassigned plans for an instance that is no longer assigned to this host. A running guest keeps running. An ended
 // guest is cleaned up, and its console log is kept for a while.
-func orphan(o Observed) []Step {
+func planUnassigned(o Observed) []Step {
 	r, g := o.Record, o.Guest
 	if r == nil && g == nil {
 		return nil
@@ -149,28 +149,28 @@ func orphan(o Observed) []Step {
 
 	if g != nil && g.State == hypervisor.Paused && r != nil && r.Incoming != nil && r.Arrived.IsZero() {
 		return append([]Step{{Op: OpDestroy, Epoch: g.Epoch, Why: "its incoming " +
-			"migration was cancelled"}}, finish(o.ended(), notArrived("its assignment was withdrawn"))...)
+			"migration was cancelled"}}, planEnd(o.withGuestEnded(), notArrived("its assignment was withdrawn"))...)
 	}
 
 	if g != nil && g.State != hypervisor.Ended {
 		return nil
 	}
 	if r == nil {
-		return []Step{{Op: OpForget, Epoch: g.Epoch}}
+		return []Step{{Op: OpUndefine, Epoch: g.Epoch}}
 	}
 
 	switch {
 	case r.Released.IsZero() && r.Ended == nil:
 		e := Ending{Cause: CauseAsked, Message: "its assignment was withdrawn before it ran"}
 		if r.Resuming {
-			e = o.ending(nil)
+			e = o.endReason(nil)
 		}
-		return finish(o, e)
+		return planEnd(o, e)
 	case r.Released.IsZero():
-		return clear(o)
+		return planCleanup(o)
 	}
 
-	if left := r.Released.Add(o.Limits.Keep).Sub(o.Now); left > 0 {
+	if left := r.Released.Add(o.Limits.ConsoleRetention).Sub(o.Now); left > 0 {
 		return []Step{{Op: OpWait, After: left, Why: "to keep the console"}, {Op: OpDiscard, Epoch: r.Epoch}}
 	}
 	return []Step{{Op: OpDiscard, Epoch: r.Epoch}}

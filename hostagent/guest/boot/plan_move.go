@@ -9,25 +9,25 @@ import (
 )
 
 // MigrationState is the state of this process's attempt to live-migrate a guest to another host.
-type Going int
+type MigrationState int
 
 // The states of an outgoing migration.
 const (
-	GoingNot    Going = iota // no attempt exists
-	GoingOn                  // the guest is being copied to the destination
-	GoingFailed              // the guest remains on this host
-	GoingGone                // the destination has the guest's complete state, and the guest is paused here
+	MigrationNone       MigrationState = iota // no attempt exists
+	MigrationInProgress                       // the guest is being copied to the destination
+	MigrationFailed                           // the guest remains on this host
+	MigrationCompleted                        // the destination has the guest's complete state, and the guest is paused here
 )
 
 // The steps of a live migration, which copies a running guest from a source host to a destination host.
 const (
-	OpReceive Op = "receive" // destination: get ready to accept the guest
-	OpArrive  Op = "arrive"  // destination: record that the guest now belongs to this host
-	OpGo      Op = "go"      // source: start copying the guest to the destination
-	OpGiveUp  Op = "give-up" // source: cancel the attempt in progress
-	OpStay    Op = "stay"    // source: record that the attempt is over and the guest stays here
-	OpLetGo   Op = "let-go"  // source: destroy the paused guest that a completed migration leaves behind
-	OpDrop    Op = "drop"    // either host: remove the files of volumes that belong to the other host
+	OpPrepareIncoming        Op = "receive" // destination: get ready to accept the guest
+	OpRecordArrival          Op = "arrive"  // destination: record that the guest now belongs to this host
+	OpMigrateOut             Op = "go"      // source: start copying the guest to the destination
+	OpCancelMigration        Op = "give-up" // source: cancel the attempt in progress
+	OpRecordMigrationFailure Op = "stay"    // source: record that the attempt is over and the guest stays here
+	OpDestroySource          Op = "let-go"  // source: destroy the paused guest that a completed migration leaves behind
+	OpDropVolumes            Op = "drop"    // either host: remove the files of volumes that belong to the other host
 )
 
 // planIncoming plans the destination's side of a live migration. It prepares the host and then waits. The guest is
@@ -39,30 +39,30 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 
 	switch {
 	case !r.Arrived.IsZero():
-		return arrived(want, o)
+		return planAfterArrival(want, o)
 	case want.GetFrom() == nil: // the control plane has handed the guest over to this host
 		next := *r
 		next.Arrived = o.Now
 		o.Record, o.NetworkReady = &next, false
-		return append([]Step{step(OpArrive)}, arrived(want, o)...)
+		return append([]Step{step(OpRecordArrival)}, planAfterArrival(want, o)...)
 	case g != nil && g.State == hypervisor.Running: // someone resumed the guest by hand, and it may also be running on the source
 		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: "it was resumed before the " +
-			"migration finished"}}, finish(o.ended(), notArrived("it was resumed during the migration"))...)
+			"migration finished"}}, planEnd(o.withGuestEnded(), notArrived("it was resumed during the migration"))...)
 	case g != nil && g.State == hypervisor.Ended:
-		return finish(o, notArrived("its process on the destination host exited"))
+		return planEnd(o, notArrived("its process on the destination host exited"))
 	case g != nil:
 		return []Step{{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to arrive"}}
 	}
 
 	var steps []Step
 	if !o.ImageReady {
-		steps = append(steps, step(OpImage))
+		steps = append(steps, step(OpEnsureImage))
 	}
 	if !o.VolumeReady {
-		steps = append(steps, step(OpVolume))
+		steps = append(steps, step(OpEnsureVolumes))
 	}
 	if !o.NetworkReady {
-		steps = append(steps, step(OpNetwork))
+		steps = append(steps, step(OpApplyNetwork))
 	}
 
 	// QEMU can open only a tap in the host's network namespace, so a tap that is already in its VPC is recreated.
@@ -71,12 +71,12 @@ func planIncoming(want *agentpb.Boot, o Observed) []Step {
 			steps = append(steps, Step{Op: OpDeleteTap, Epoch: r.Epoch, NIC: n})
 		}
 		if o.Taps[n.ID] != TapInHost {
-			steps = append(steps, Step{Op: OpTap, Epoch: r.Epoch, NIC: n})
+			steps = append(steps, Step{Op: OpCreateTap, Epoch: r.Epoch, NIC: n})
 		}
 	}
 
-	if !o.Expected {
-		steps = append(steps, step(OpReceive))
+	if !o.ExpectsIncoming {
+		steps = append(steps, step(OpPrepareIncoming))
 	}
 	return append(steps, Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to arrive"})
 }
@@ -99,26 +99,26 @@ func lostOnArrival(why string) Ending {
 //
 // An interface that was force-detached during the migration is skipped, because the network no longer includes it. It
 // is unplugged once the guest runs.
-func arrived(want *agentpb.Boot, o Observed) []Step {
+func planAfterArrival(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	lost := func(why string) []Step {
 		e := lostOnArrival(why)
 		if g == nil || g.State == hypervisor.Ended {
-			return finish(o, e)
+			return planEnd(o, e)
 		}
-		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: why}}, finish(o.ended(), e)...)
+		return append([]Step{{Op: OpDestroy, Epoch: r.Epoch, Why: why}}, planEnd(o.withGuestEnded(), e)...)
 	}
 
 	switch {
 	case g == nil || g.State == hypervisor.Ended:
 		return lost("its process exited")
-	case !r.Arrived.IsZero() && o.Now.Sub(r.Arrived) >= o.Limits.Arrive:
-		return lost(fmt.Sprintf("it did not resume within %v", o.Limits.Arrive))
+	case !r.Arrived.IsZero() && o.Now.Sub(r.Arrived) >= o.Limits.ResumeAfterMigration:
+		return lost(fmt.Sprintf("it did not resume within %v", o.Limits.ResumeAfterMigration))
 	}
 
 	var steps []Step
 	if !o.NetworkReady {
-		steps = append(steps, Step{Op: OpNetwork, Epoch: r.Epoch})
+		steps = append(steps, Step{Op: OpApplyNetwork, Epoch: r.Epoch})
 	}
 	for _, n := range r.NICs {
 		if detachOf(want, n.ID) == agentpb.Interface_FORCED {
@@ -128,28 +128,28 @@ func arrived(want *agentpb.Boot, o Observed) []Step {
 		case TapAbsent:
 			return lost("its tap device no longer exists")
 		case TapInHost:
-			steps = append(steps, Step{Op: OpAttach, Epoch: r.Epoch, NIC: n})
+			steps = append(steps, Step{Op: OpAttachTap, Epoch: r.Epoch, NIC: n})
 		}
 	}
 
-	return append(steps, Step{Op: OpResume, Epoch: r.Epoch}, Step{Op: OpSeen, Epoch: r.Epoch})
+	return append(steps, Step{Op: OpResume, Epoch: r.Epoch}, Step{Op: OpRecordRunning, Epoch: r.Epoch})
 }
 
 // planOutgoing plans the source's side of a live migration: it starts, cancels or completes an attempt, or records its
 // failure. It returns false if no migration needs attention.
-func going(want *agentpb.Boot, o Observed) ([]Step, bool) {
+func planOutgoing(want *agentpb.Boot, o Observed) ([]Step, bool) {
 	r, g := o.Record, o.Guest
 	to := want.GetTo()
 	wanted := to != nil && !to.GetCancel() && want.GetWant() == agentpb.Boot_WANT_RUNNING && r.StopAsked.IsZero()
 	wait := Step{Op: OpWait, After: o.Limits.Poll, Why: "for the guest to move"}
 
-	switch o.Going {
-	case GoingGone:
+	switch o.Migration {
+	case MigrationCompleted:
 		// The end is saved first, so that this host never resumes the guest, even after a crash.
-		return append([]Step{{Op: OpEnd, Epoch: r.Epoch, Ending: Ending{Cause: CauseMoved}}, {Op: OpLetGo, Epoch: r.Epoch}}, clear(o)...), true
-	case GoingOn:
-		if !wanted && !o.GivenUp {
-			return []Step{{Op: OpGiveUp, Epoch: r.Epoch}, wait}, true
+		return append([]Step{{Op: OpRecordEnd, Epoch: r.Epoch, Ending: Ending{Cause: CauseMoved}}, {Op: OpDestroySource, Epoch: r.Epoch}}, planCleanup(o)...), true
+	case MigrationInProgress:
+		if !wanted && !o.MigrationCancelled {
+			return []Step{{Op: OpCancelMigration, Epoch: r.Epoch}, wait}, true
 		}
 		return []Step{wait}, true
 	}
@@ -164,22 +164,22 @@ func going(want *agentpb.Boot, o Observed) ([]Step, bool) {
 		return nil, false
 	}
 	if !begun && wanted && r.Resumed && g.State == hypervisor.Running {
-		return []Step{{Op: OpGo, Epoch: r.Epoch, Count: to.GetEpoch()}, wait}, true
+		return []Step{{Op: OpMigrateOut, Epoch: r.Epoch, Count: to.GetEpoch()}, wait}, true
 	}
 
 	var steps []Step
 	if begun && g.State == hypervisor.Paused { // the failed attempt paused the guest, and the destination will never run it
 		steps = append(steps, Step{Op: OpResume, Epoch: r.Epoch})
 	}
-	return append(steps, stay(to, r, o)), true
+	return append(steps, migrationFailureStep(to, r, o)), true
 }
 
 // migrationFailureStep returns the step that records why the guest stays on this host.
-func stay(to *agentpb.To, r *Record, o Observed) Step {
-	s := Step{Op: OpStay, Epoch: r.Epoch, Count: max(r.Going, to.GetEpoch())}
+func migrationFailureStep(to *agentpb.To, r *Record, o Observed) Step {
+	s := Step{Op: OpRecordMigrationFailure, Epoch: r.Epoch, Count: max(r.Going, to.GetEpoch())}
 	switch {
-	case o.Going == GoingFailed:
-		s.Why = o.GoingError
+	case o.Migration == MigrationFailed:
+		s.Why = o.MigrationError
 	case r.Going > r.Stays:
 		s.Why = "the host agent restarted during the migration"
 	case to.GetCancel():
@@ -193,17 +193,17 @@ func stay(to *agentpb.To, r *Record, o Observed) Step {
 // planDropVolumes removes the volume files that a migration leaves behind. The source removes its files once the
 // control plane has confirmed the migration. The destination removes its files if the guest never arrived. Files on
 // shared storage are kept.
-func drops(want *agentpb.Boot, o Observed) []Step {
+func planDropVolumes(want *agentpb.Boot, o Observed) []Step {
 	r := o.Record
 	switch {
 	case r.Volume == "": // already removed
 	case r.Ended != nil && r.Ended.Cause == CauseMoved && !r.GoingShared:
 		if want.GetEpoch() == r.Epoch && want.GetWant() == agentpb.Boot_WANT_RUNNING {
-			return []Step{{Op: OpWait, After: 10 * time.Second, Why: "for the control plane to confirm the migration"}, {Op: OpDrop, Epoch: r.Epoch}}
+			return []Step{{Op: OpWait, After: 10 * time.Second, Why: "for the control plane to confirm the migration"}, {Op: OpDropVolumes, Epoch: r.Epoch}}
 		}
-		return []Step{{Op: OpDrop, Epoch: r.Epoch}}
+		return []Step{{Op: OpDropVolumes, Epoch: r.Epoch}}
 	case r.Incoming != nil && !r.Incoming.Shared && r.Arrived.IsZero():
-		return []Step{{Op: OpDrop, Epoch: r.Epoch}}
+		return []Step{{Op: OpDropVolumes, Epoch: r.Epoch}}
 	}
 	return nil
 }

@@ -44,15 +44,15 @@ func TestPlanMove(t *testing.T) {
 	}{
 		{"a guest is to come: all is made ready, and nothing started", comes, Observed{},
 			"accept epoch 3; image epoch 3; volume epoch 3; network epoch 3; tap tap00000000001 (eni-00000000001); tap tap00000000002 (eni-00000000002); receive epoch 3; " + await},
-		{"it is on its way: it is not touched", comes, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost(), Expected: true}, await},
+		{"it is on its way: it is not touched", comes, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost(), ExpectsIncoming: true}, await},
 		{"nobody waits for it any more in this process, and it is there", comes, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost()}, await},
-		{"somebody resumed it by hand while the source may run", comes, Observed{Record: rec(3, incoming), Guest: on, Taps: inHost(), Expected: true},
+		{"somebody resumed it by hand while the source may run", comes, Observed{Record: rec(3, incoming), Guest: on, Taps: inHost(), ExpectsIncoming: true},
 			"destroy epoch 3: it was resumed before the migration finished; end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
-		{"its process here died", comes, Observed{Record: rec(3, incoming), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: inHost(), Expected: true},
+		{"its process here died", comes, Observed{Record: rec(3, incoming), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: inHost(), ExpectsIncoming: true},
 			"end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
-		{"it is not to come any more: it ends, and its disk goes", destroyed, Observed{Record: rec(3, func(r *Record) { incoming(r); r.Volume = "vol-1" }), Guest: paused, Taps: inHost(), Expected: true},
+		{"it is not to come any more: it ends, and its disk goes", destroyed, Observed{Record: rec(3, func(r *Record) { incoming(r); r.Volume = "vol-1" }), Guest: paused, Taps: inHost(), ExpectsIncoming: true},
 			"destroy epoch 3: a forced stop was requested; end epoch 3: asked; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
-		{"the same on shared storage: the disk is the source's", destroyed, Observed{Record: rec(3, func(r *Record) { incoming(r); r.Volume, r.Incoming.Shared = "vol-1", true }), Guest: paused, Taps: inHost(), Expected: true},
+		{"the same on shared storage: the disk is the source's", destroyed, Observed{Record: rec(3, func(r *Record) { incoming(r); r.Volume, r.Incoming.Shared = "vol-1", true }), Guest: paused, Taps: inHost(), ExpectsIncoming: true},
 			"destroy epoch 3: a forced stop was requested; end epoch 3: asked; forget epoch 3; " + deleteTaps + "release epoch 3"},
 		{"nobody assigns it any more: it never ran", nil, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost()},
 			"destroy epoch 3: its incoming migration was cancelled; end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
@@ -75,19 +75,19 @@ func TestPlanMove(t *testing.T) {
 			"arrive epoch 3; network epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
 
 		{"a guest is to go", goes, Observed{Record: rec(3, ran), Guest: on, Taps: attached()}, "go epoch 3, as 4; " + wait},
-		{"it goes, and is paused for the last of it", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Going: GoingOn}, wait},
-		{"it goes, and is to be stopped", stopping, Observed{Record: rec(3, begun), Guest: on, Taps: attached(), Going: GoingOn}, "give-up epoch 3; " + wait},
-		{"it was given up", stays, Observed{Record: rec(3, begun), Guest: on, Taps: attached(), Going: GoingOn, GivenUp: true}, wait},
-		{"it failed", goes, Observed{Record: rec(3, begun), Guest: on, Taps: attached(), Going: GoingFailed, GoingError: "no wire"}, "stay epoch 3, not 4: no wire"},
-		{"it failed and left the guest paused", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Going: GoingFailed, GoingError: "no wire"},
+		{"it goes, and is paused for the last of it", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Migration: MigrationInProgress}, wait},
+		{"it goes, and is to be stopped", stopping, Observed{Record: rec(3, begun), Guest: on, Taps: attached(), Migration: MigrationInProgress}, "give-up epoch 3; " + wait},
+		{"it was given up", stays, Observed{Record: rec(3, begun), Guest: on, Taps: attached(), Migration: MigrationInProgress, MigrationCancelled: true}, wait},
+		{"it failed", goes, Observed{Record: rec(3, begun), Guest: on, Taps: attached(), Migration: MigrationFailed, MigrationError: "no wire"}, "stay epoch 3, not 4: no wire"},
+		{"it failed and left the guest paused", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Migration: MigrationFailed, MigrationError: "no wire"},
 			"resume epoch 3; stay epoch 3, not 4: no wire"},
 		{"the agent died when the guest was paused on both hosts", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached()},
 			"resume epoch 3; stay epoch 3, not 4: the host agent restarted during the migration"},
 		{"an attempt that failed is not repeated", goes, Observed{Record: rec(3, func(r *Record) { begun(r); r.Stays = 4 }), Guest: on, Taps: attached()}, ""},
 		{"it is not to go any more before it began", stays, Observed{Record: rec(3, ran), Guest: on, Taps: attached()}, "stay epoch 3, not 4: the migration was cancelled before it started"},
-		{"the guest died on its way", goes, Observed{Record: rec(3, begun), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: attached(), Going: GoingFailed},
+		{"the guest died on its way", goes, Observed{Record: rec(3, begun), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: attached(), Migration: MigrationFailed},
 			"end epoch 3: crashed; forget epoch 3; " + deleteTaps + "release epoch 3"},
-		{"the other host has all of it: that is written down first", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Going: GoingGone},
+		{"the other host has all of it: that is written down first", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Migration: MigrationCompleted},
 			"end epoch 3: moved; let-go epoch 3; destroy epoch 3: its boot has ended; forget epoch 3; " + deleteTaps + "release epoch 3"},
 		{"the agent died when it was written down: never again", goes, Observed{Record: rec(3, gone), Guest: paused, Taps: attached()},
 			"let-go epoch 3; destroy epoch 3: its boot has ended; forget epoch 3; " + deleteTaps + "wait 10s for the control plane to confirm the migration; drop epoch 3; release epoch 3"},
@@ -119,7 +119,7 @@ func TestLostOnArrivalSaysSo(t *testing.T) {
 		r.Resumed = c.resumed
 		var code string
 		for _, s := range PlanBoot(want, Observed{Record: r, Guest: guest(3, hypervisor.Ended, hypervisor.EndDestroyed), Taps: attached(), Now: at}) {
-			if s.Op == OpEnd {
+			if s.Op == OpRecordEnd {
 				code = s.Ending.Code
 			}
 		}

@@ -294,7 +294,7 @@ func TestPlanBoot(t *testing.T) {
 		{"the agent died after recording it", disked(boot(3, running), 1),
 			Observed{Record: withDisk(0), Guest: guest(3, hypervisor.Running, ""), Taps: attached()}, "plug " + volume1},
 		{"its file is not there yet: it holds up nothing else", disked(boot(3, running), 1, 2),
-			Observed{Record: withDisk(0), Guest: guest(3, hypervisor.Running, ""), Taps: attached(), Held: map[string]time.Time{volumeID(1): at.Add(time.Second)}},
+			Observed{Record: withDisk(0), Guest: guest(3, hypervisor.Running, ""), Taps: attached(), RetryAt: map[string]time.Time{volumeID(1): at.Add(time.Second)}},
 			"record-device " + volume2 + "; plug " + volume2 + "; wait 1s before retrying " + volumeID(1) + "; plug " + volume1},
 		{"a volume is asked of a guest that runs", disked(boot(3, running)),
 			Observed{Record: withDisk(0), Guest: disks(guest(3, hypervisor.Running, ""), 1), Taps: attached()},

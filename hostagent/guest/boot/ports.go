@@ -39,7 +39,7 @@ type Memories interface {
 	// Forget durably removes all saved memory that is stored with the boot's volumes.
 	Forget(b *agentpb.Boot) error
 	// OnResume is called when a restored guest has been resumed.
-	Woke(b *agentpb.Boot)
+	OnResume(b *agentpb.Boot)
 }
 
 // Mover performs live migrations between hosts.
@@ -52,10 +52,10 @@ type Mover interface {
 	Forget(instance string)
 	// RestoreConnections adds a migrated guest's open connections to this host's stateful firewall, before the guest
 	// resumes.
-	Settle(ctx context.Context, b *agentpb.Boot) error
+	RestoreConnections(ctx context.Context, b *agentpb.Boot) error
 	// Send migrates a guest to the destination that the assignment names. On success, the destination has the guest's
 	// complete state, and the guest is paused here. After an error, the guest remains on this host.
-	Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error)
+	Send(ctx context.Context, b *agentpb.Boot) (hypervisor.SentGuest, error)
 }
 
 // Network connects a boot's interfaces. Each interface has a tap: a virtual Ethernet device on the host, through which
@@ -83,7 +83,7 @@ type Guardian interface {
 	// Unmark removes an instance's mark.
 	Unmark(instance string) error
 	// CheckLease returns nil if a marked guest may start now.
-	May() error
+	CheckLease() error
 	// MayMarkRunning reports whether a guest that already runs can be marked without being ended at once.
 	MayMarkRunning() bool
 	// Ended reports whether the guardian has killed a boot's guest.

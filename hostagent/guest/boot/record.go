@@ -32,17 +32,17 @@ const (
 
 // The names of the events that a host adds to a boot's timeline.
 const (
-	StepImage   = "image-ready"
-	StepVolume  = "volume-ready"
-	StepNetwork = "network-ready"
-	StepStarted = "domain-started"
-	StepResumed = "resumed"
-	StepReboot  = "rebooted"
-	StepLost    = "interface-lost" // the interface's tap device was deleted, so the interface is unplugged and plugged in again
-	StepStopped = "stopped"
-	StepReady   = "ready-to-receive"
-	StepArrived = "arrived"
-	StepLeft    = "sent"
+	StepImage          = "image-ready"
+	StepVolume         = "volume-ready"
+	StepNetwork        = "network-ready"
+	StepStarted        = "domain-started"
+	StepResumed        = "resumed"
+	StepReboot         = "rebooted"
+	StepInterfaceLost  = "interface-lost" // the interface's tap device was deleted, so the interface is unplugged and plugged in again
+	StepStopped        = "stopped"
+	StepReadyToReceive = "ready-to-receive"
+	StepArrived        = "arrived"
+	StepSent           = "sent"
 
 	StepSaved       = "memory-saved"
 	StepRestored    = "memory-restored"
@@ -53,10 +53,10 @@ const (
 
 // The hot-plug events of a device. In the timeline, they have the prefix "interface-" or "disk-".
 const (
-	devicePlugged = "plugged"
-	deviceLetGo   = "unplugged"
-	deviceStuck   = "not-released" // the guest has not released the device within the time limit
-	deviceCut     = "cut-off"      // the device was force-detached before the guest released it
+	devicePlugged   = "plugged"
+	deviceUnplugged = "unplugged"
+	deviceStuck     = "not-released" // the guest has not released the device within the time limit
+	deviceCutOff    = "cut-off"      // the device was force-detached before the guest released it
 )
 
 // markDevice adds a device's hot-plug event to the timeline.
@@ -147,7 +147,7 @@ type Record struct {
 	// Ran is how long the guest ran, or 0 if that is unknown. It is saved with Interrupted and Ended.
 	Ran time.Duration `json:"ran,omitempty"`
 
-	Timeline []Moment `json:"timeline,omitempty"`
+	Timeline []TimelineEvent `json:"timeline,omitempty"`
 }
 
 // IncomingMigration identifies the source of a live migration: the host, and the guest's epoch there.
@@ -166,7 +166,7 @@ type Ending struct {
 }
 
 // TimelineEvent is an entry in a boot's timeline.
-type Moment struct {
+type TimelineEvent struct {
 	Name   string    `json:"name"`
 	At     time.Time `json:"at"`
 	Detail string    `json:"detail,omitempty"`
@@ -176,25 +176,25 @@ type Moment struct {
 func (r *Record) mark(name string, at time.Time, detail string) {
 	for i := range r.Timeline {
 		if r.Timeline[i].Name == name {
-			r.Timeline[i] = Moment{name, at, detail}
+			r.Timeline[i] = TimelineEvent{name, at, detail}
 			return
 		}
 	}
 
-	r.Timeline = append(r.Timeline, Moment{name, at, detail})
+	r.Timeline = append(r.Timeline, TimelineEvent{name, at, detail})
 }
 
 // markOnce adds an event unless the timeline already has it, so a step that is repeated after an agent restart keeps
 // its first time.
 func (r *Record) markOnce(name string, at time.Time, detail string) {
-	if !r.has(name) {
+	if !r.hasEvent(name) {
 		r.mark(name, at, detail)
 	}
 }
 
 // hasEvent reports whether the timeline has an event with the given name.
-func (r *Record) has(name string) bool {
-	return slices.ContainsFunc(r.Timeline, func(m Moment) bool { return m.Name == name })
+func (r *Record) hasEvent(name string) bool {
+	return slices.ContainsFunc(r.Timeline, func(m TimelineEvent) bool { return m.Name == name })
 }
 
 // phase derives the boot's phase from the record.

@@ -25,7 +25,7 @@ type Records interface {
 }
 
 // fileRecords implements Records on a real host. Each instance has a directory with boot.json and the console log.
-type files struct {
+type fileRecords struct {
 	dir      string // the parent of the instances' directories
 	volatile bool   // skips fsync, for records that need not survive a power failure
 	log      *slog.Logger
@@ -34,13 +34,13 @@ type files struct {
 const recordFile = "boot.json"
 
 // Make implements Records.
-func (f *files) Make(instance string) error {
+func (f *fileRecords) Make(instance string) error {
 	dir := filepath.Join(f.dir, instance)
 	if err := os.MkdirAll(dir, 0o711); err != nil { // QEMU's user must traverse the directory to reach its files
 		return err
 	}
 
-	if selinux() {
+	if selinuxEnabled() {
 		if err := labelConsole(dir); err != nil { // not fatal: the guest can run without a console log
 			f.log.Warn("virtlogd may be unable to write a console log", "instance_id", instance, "err", err)
 		}
@@ -50,7 +50,7 @@ func (f *files) Make(instance string) error {
 }
 
 // Load implements Records.
-func (f *files) Load(instance string) (*Record, error) {
+func (f *fileRecords) Load(instance string) (*Record, error) {
 	path := filepath.Join(f.dir, instance, recordFile)
 	b, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -68,10 +68,10 @@ func (f *files) Load(instance string) (*Record, error) {
 }
 
 // Save implements Records.
-func (f *files) Save(r *Record) error {
+func (f *fileRecords) Save(r *Record) error {
 	b, err := json.MarshalIndent(r, "", " ")
 	if err == nil {
-		err = replace(filepath.Join(f.dir, r.Instance, recordFile), append(b, '\n'), !f.volatile)
+		err = replaceFile(filepath.Join(f.dir, r.Instance, recordFile), append(b, '\n'), !f.volatile)
 	}
 	if err != nil {
 		return fmt.Errorf("boot record: %w", err)
@@ -80,7 +80,7 @@ func (f *files) Save(r *Record) error {
 }
 
 // Forget implements Records.
-func (f *files) Forget(instance string) error {
+func (f *fileRecords) Forget(instance string) error {
 	if err := os.RemoveAll(filepath.Join(f.dir, instance)); err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (f *files) Forget(instance string) error {
 }
 
 // Instances implements Records.
-func (f *files) Instances() ([]string, error) {
+func (f *fileRecords) Instances() ([]string, error) {
 	dirs, err := os.ReadDir(f.dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("list this host's instances: %w", err)
@@ -103,7 +103,7 @@ func (f *files) Instances() ([]string, error) {
 	return out, nil
 }
 
-func (f *files) sync() error {
+func (f *fileRecords) sync() error {
 	if f.volatile {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (f *files) sync() error {
 
 // replaceFile replaces a file atomically, by renaming a temporary file over it. With sync, the change also survives a
 // power failure.
-func replace(path string, content []byte, sync bool) error {
+func replaceFile(path string, content []byte, sync bool) error {
 	tmp := path + ".new"
 	f, err := os.OpenFile(tmp, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {

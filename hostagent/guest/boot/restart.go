@@ -19,8 +19,8 @@ type Offline struct {
 
 // The steps of a restart without a server.
 const (
-	OpInterrupt Op = "interrupt" // record that the host's shutdown has ended the guest
-	OpRestart   Op = "restart"   // reset the record, so that the same epoch is launched again
+	OpRecordInterruption Op = "interrupt" // record that the host's shutdown has ended the guest
+	OpRestart            Op = "restart"   // reset the record, so that the same epoch is launched again
 )
 
 // StepRestarted is the timeline event of a boot that its host restarted without a server.
@@ -28,38 +28,38 @@ const StepRestarted = "restarted-without-server"
 
 // planAfterEnd plans for a guest that ran and has ended. Usually it records the end. If the host's shutdown ended the
 // guest and no server answers, the host may restart the guest instead.
-func afterEnd(want *agentpb.Boot, o Observed) []Step {
-	r, ending := o.Record, o.ending(want)
+func planAfterEnd(want *agentpb.Boot, o Observed) []Step {
+	r, ending := o.Record, o.endReason(want)
 	if ending.Cause != CauseHost || !o.Offline.Allowed {
-		return finish(o, ending)
+		return planEnd(o, ending)
 	}
 
 	// The end is not reported during a shutdown. Otherwise the server would withdraw the assignment, which the host
 	// needs if it comes back before the server does.
 	var steps []Step
 	if !r.Interrupted {
-		steps = append(steps, Step{Op: OpInterrupt, Epoch: r.Epoch})
+		steps = append(steps, Step{Op: OpRecordInterruption, Epoch: r.Epoch})
 	}
 	switch {
-	case o.GoingDown:
-		return append(append(steps, retire(&o)...), Step{Op: OpWait, After: o.Limits.Button, Why: "for the host to restart"})
+	case o.HostShuttingDown:
+		return append(append(steps, removeOldEpoch(&o)...), Step{Op: OpWait, After: o.Limits.RetryInterval, Why: "for the host to restart"})
 	case o.Offline.ServerAnswers:
-		return finish(o, ending)
+		return planEnd(o, ending)
 	case o.Offline.Wait > 0:
 		return append(steps, Step{Op: OpWait, After: o.Offline.Wait, Why: "for a server"})
 	}
-	return append(append(steps, retire(&o)...), Step{Op: OpRestart, Epoch: r.Epoch})
+	return append(append(steps, removeOldEpoch(&o)...), Step{Op: OpRestart, Epoch: r.Epoch})
 }
 
 // recordInterruption records that the host's shutdown ended the guest, and saves the run time so far.
-func (t *task) interrupt() error {
+func (t *task) recordInterruption() error {
 	r := t.o.Record
 	r.Ran += t.runTime(r)
 	r.Interrupted, r.Stopwatch = true, Stopwatch{}
 	if err := t.save(); err != nil {
 		return err
 	}
-	t.forgetSighting(t.instance)
+	t.forgetSample(t.instance)
 	return nil
 }
 
@@ -70,7 +70,7 @@ func (t *task) restart() error {
 		return err
 	}
 	t.mu.Lock()
-	delete(t.live, t.instance)
+	delete(t.caches, t.instance)
 	t.mu.Unlock()
 
 	old, r := t.o.Record, newRecord(t.want, t.at, t.TapName)

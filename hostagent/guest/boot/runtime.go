@@ -12,12 +12,12 @@ import (
 )
 
 const (
-	sightingsFile = "run-times.json"
+	runTimesFile = "run-times.json"
 	// saveEvery is how often run times are saved. A power failure loses at most this much run time, plus the time
 	// between two observations.
 	saveEvery = 10 * time.Second
 	// maxUnobserved is the longest time that a guest is assumed to have run after it was last seen.
-	unwatched = 15 * time.Second
+	maxUnobserved = 15 * time.Second
 )
 
 // Stopwatch records the host's uptime when a guest was first resumed. Unlike the wall clock, uptime cannot be set. It
@@ -28,7 +28,7 @@ type Stopwatch struct {
 }
 
 // A runTimeSample is how long a guest had run when it was last seen.
-type sighting struct {
+type runTimeSample struct {
 	Epoch int64         `json:"epoch"`
 	Ran   time.Duration `json:"ran"`
 	// Unknown is set for a guest that survived a restart of the host, for example because libvirt saved and restored
@@ -38,20 +38,20 @@ type sighting struct {
 
 // runTimeSamples has the latest sample of every guest. They are saved in one file, so that the number of writes does
 // not grow with the number of guests.
-type sightings struct {
+type runTimeSamples struct {
 	mu         sync.Mutex
-	byInstance map[string]sighting // nil until the file is read
+	byInstance map[string]runTimeSample // nil until the file is read
 	changed    bool
 }
 
 // withSamples calls fn with the lock held. It loads the samples from their file on first use.
-func (e *Executor) withSightings(fn func(s *sightings)) {
-	s := &e.sightings
+func (e *Executor) withSamples(fn func(s *runTimeSamples)) {
+	s := &e.samples
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	if s.byInstance == nil {
-		data, err := os.ReadFile(filepath.Join(e.DataDir, sightingsFile))
+		data, err := os.ReadFile(filepath.Join(e.DataDir, runTimesFile))
 		if err == nil {
 			err = json.Unmarshal(data, &s.byInstance)
 		}
@@ -59,7 +59,7 @@ func (e *Executor) withSightings(fn func(s *sightings)) {
 			e.log().Warn("cannot read the run times of guests", "err", err)
 		}
 		if s.byInstance == nil {
-			s.byInstance = map[string]sighting{}
+			s.byInstance = map[string]runTimeSample{}
 		}
 	}
 
@@ -81,19 +81,21 @@ func (e *Executor) elapsed(w Stopwatch) (time.Duration, bool) {
 }
 
 // sampleRunTime stores the current run time of a guest that was just seen running.
-func (e *Executor) sight(r *Record) {
+func (e *Executor) sampleRunTime(r *Record) {
 	if r.Stopwatch == (Stopwatch{}) {
 		return
 	}
 	ran, known := e.elapsed(r.Stopwatch)
-	e.withSightings(func(s *sightings) { s.byInstance[r.Instance], s.changed = sighting{r.Epoch, ran, !known}, true })
+	e.withSamples(func(s *runTimeSamples) {
+		s.byInstance[r.Instance], s.changed = runTimeSample{r.Epoch, ran, !known}, true
+	})
 }
 
 // SawProcess notes that an instance's QEMU process still exists. It keeps the run time current while the hypervisor is
 // unreachable.
 func (e *Executor) SawProcess(instance string) {
 	if r, err := e.load(instance); err == nil && r != nil && r.Ended == nil {
-		e.sight(r)
+		e.sampleRunTime(r)
 	}
 }
 
@@ -106,25 +108,25 @@ func (e *Executor) runTime(r *Record) time.Duration {
 		return 0
 	}
 
-	var last sighting
-	e.withSightings(func(s *sightings) { last = s.byInstance[r.Instance] })
+	var last runTimeSample
+	e.withSamples(func(s *runTimeSamples) { last = s.byInstance[r.Instance] })
 	if last.Epoch != r.Epoch {
-		last = sighting{}
+		last = runTimeSample{}
 	}
 	if last.Unknown {
 		return 0
 	}
 
 	// If the guest was seen recently, assume that it ran until now.
-	if ran, known := e.elapsed(r.Stopwatch); known && ran-last.Ran <= unwatched {
+	if ran, known := e.elapsed(r.Stopwatch); known && ran-last.Ran <= maxUnobserved {
 		last.Ran = ran
 	}
 	return max(last.Ran, time.Nanosecond)
 }
 
 // forgetSample removes an instance's sample, once the final run time is in the record.
-func (e *Executor) forgetSighting(instance string) {
-	e.withSightings(func(s *sightings) {
+func (e *Executor) forgetSample(instance string) {
+	e.withSamples(func(s *runTimeSamples) {
 		if _, ok := s.byInstance[instance]; ok {
 			delete(s.byInstance, instance)
 			s.changed = true
@@ -143,7 +145,7 @@ func (e *Executor) SaveRunTimes(ctx context.Context) {
 			return
 		}
 
-		err := e.saveSightings()
+		err := e.saveSamples()
 		if err != nil && !failing {
 			e.log().Warn("cannot save the run times of guests", "err", err)
 		}
@@ -151,9 +153,9 @@ func (e *Executor) SaveRunTimes(ctx context.Context) {
 	}
 }
 
-func (e *Executor) saveSightings() (err error) {
+func (e *Executor) saveSamples() (err error) {
 	var data []byte
-	e.withSightings(func(s *sightings) {
+	e.withSamples(func(s *runTimeSamples) {
 		if s.changed {
 			data, err = json.Marshal(s.byInstance)
 		}
@@ -162,5 +164,5 @@ func (e *Executor) saveSightings() (err error) {
 	if data == nil {
 		return err
 	}
-	return replace(filepath.Join(e.DataDir, sightingsFile), data, true)
+	return replaceFile(filepath.Join(e.DataDir, runTimesFile), data, true)
 }

@@ -27,12 +27,12 @@ func TestRunTime(t *testing.T) {
 		e := agent("first")
 		r := &Record{Instance: "i-1", Epoch: 1, Stopwatch: e.startStopwatch()}
 		uptime += time.Hour
-		e.sight(r)
-		require.NoError(t, e.saveSightings())
+		e.sampleRunTime(r)
+		require.NoError(t, e.saveSamples())
 		uptime += c.later
 		e = agent(c.hostRun)
 		if c.running {
-			e.sight(r)
+			e.sampleRunTime(r)
 		}
 		if got := e.runTime(r); got != c.want {
 			t.Errorf("%s: the run time is %v, want %v", name, got, c.want)

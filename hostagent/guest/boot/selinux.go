@@ -13,7 +13,7 @@ import (
 const consoleLabel = "system_u:object_r:virt_log_t:s0"
 
 // selinuxEnabled reports whether SELinux is enabled in the kernel.
-func selinux() bool {
+func selinuxEnabled() bool {
 	_, err := os.Stat("/sys/fs/selinux/enforce")
 	return err == nil
 }

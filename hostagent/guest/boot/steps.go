@@ -29,19 +29,19 @@ func (t *task) do(ctx context.Context, s Step) error {
 	switch s.Op {
 	case OpAccept:
 		return t.accept()
-	case OpInterrupt:
-		return t.interrupt()
+	case OpRecordInterruption:
+		return t.recordInterruption()
 	case OpRestart:
 		return t.restart()
-	case OpImage, OpVolume, OpNetwork:
-		return t.ready(ctx, s.Op)
-	case OpTap:
+	case OpEnsureImage, OpEnsureVolumes, OpApplyNetwork:
+		return t.ensure(ctx, s.Op)
+	case OpCreateTap:
 		return t.Network.CreateTap(ctx, s.NIC)
-	case OpAttach:
+	case OpAttachTap:
 		return t.Network.AttachTap(ctx, s.NIC)
 	case OpDeleteTap:
 		return t.Network.RemoveTap(ctx, s.NIC)
-	case OpRecordDevice, OpForgetDevice, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
+	case OpRecordDevice, OpForgetDevice, OpPlug, OpLinkUp, OpUnplug, OpRecordStuck, OpForceDetach, OpApplyShape:
 		return t.deviceStep(ctx, s)
 	case OpUnplugUSB, OpPlugUSB:
 		return t.usbStep(ctx, s)
@@ -49,7 +49,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 		return t.start(ctx)
 	case OpResume:
 		return t.resume(ctx, s)
-	case OpSeen:
+	case OpRecordRunning:
 		t.o.Record.Resuming, t.o.Record.Resumed = true, true
 		t.o.Record.markOnce(StepResumed, t.at, "")
 		return t.save()
@@ -63,26 +63,26 @@ func (t *task) do(ctx context.Context, s Step) error {
 		if err := signal(hypervisor.Reset); err != nil {
 			return err
 		}
-		return t.rebooted(s.Count)
-	case OpDone:
-		return t.rebooted(s.Count)
-	case OpButton:
-		return t.button(signal)
-	case OpSave:
+		return t.recordReboot(s.Count)
+	case OpRecordReboot:
+		return t.recordReboot(s.Count)
+	case OpPowerButton:
+		return t.pressPowerButton(signal)
+	case OpSaveMemory:
 		return t.hibernate(ctx)
 	case OpDestroy:
 		t.log().Info("destroying a guest", "instance_id", t.instance, "boot", s.Epoch, "why", s.Why)
 		return signal(hypervisor.Destroy)
-	case OpEnd:
+	case OpRecordEnd:
 		// A guest that the guardian killed, because the host was cut off, would otherwise look like a crash.
-		if unasked(s.Ending.Cause) && t.Guardian != nil && t.Guardian.Ended(t.instance, s.Epoch) {
+		if couldBeFencing(s.Ending.Cause) && t.Guardian != nil && t.Guardian.Ended(t.instance, s.Epoch) {
 			s.Ending = Ending{Cause: CauseFenced, Code: "Server.HostLost", Message: "Server.HostLost: the host lost contact with the control " +
 				"plane, and its lease expired"}
 		}
-		return t.end(s.Ending)
-	case OpReceive, OpArrive, OpGo, OpGiveUp, OpStay, OpLetGo, OpDrop:
-		return t.move(ctx, s)
-	case OpForget:
+		return t.recordEnd(s.Ending)
+	case OpPrepareIncoming, OpRecordArrival, OpMigrateOut, OpCancelMigration, OpRecordMigrationFailure, OpDestroySource, OpDropVolumes:
+		return t.migrationStep(ctx, s)
+	case OpUndefine:
 		return signal(hypervisor.Forget)
 	case OpRelease:
 		if t.Guardian != nil {
@@ -112,7 +112,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 
 // couldBeFencing reports whether an end with this cause may really be a kill by the guardian, which ends guests when
 // the host's lease expires.
-func unasked(cause string) bool {
+func couldBeFencing(cause string) bool {
 	return cause == CauseCrashed || cause == CauseHost || cause == CauseOutside
 }
 
@@ -126,7 +126,7 @@ func (t *task) save() error {
 }
 
 // flush writes the record if save has deferred that.
-func (t *task) write() error {
+func (t *task) flush() error {
 	if !t.unsaved || t.o.Record == nil {
 		return nil
 	}
@@ -157,42 +157,42 @@ func (t *task) accept() error {
 }
 
 // ensure prepares one of the guest's prerequisites: its image, its volumes or its network.
-func (t *task) ready(ctx context.Context, op Op) error {
-	l := t.seen(t.instance, t.want.GetEpoch())
+func (t *task) ensure(ctx context.Context, op Op) error {
+	l := t.cacheFor(t.instance, t.want.GetEpoch())
 	switch op {
-	case OpImage:
+	case OpEnsureImage:
 		if err := t.Volumes.Image(ctx, t.want.GetRootVolume()); err != nil {
 			return err
 		}
 		l.image = true
-		t.note(l, StepImage, "")
-	case OpVolume:
+		t.addEvent(l, StepImage, "")
+	case OpEnsureVolumes:
 		disks, err := t.disks(ctx, t.o.Record.Incoming != nil && !t.o.Record.Incoming.Shared)
 		if err != nil {
 			return err
 		}
 		l.volume = true
-		t.note(l, StepVolume, disks[0].Path)
+		t.addEvent(l, StepVolume, disks[0].Path)
 	default:
 		if err := t.Network.Apply(ctx, t.want); err != nil {
 			return err
 		}
 		if r := t.o.Record; r.Incoming != nil && !r.Arrived.IsZero() && t.Mover != nil {
-			if err := t.Mover.Settle(ctx, t.want); err != nil { // not fatal: losing connections is better than losing the guest
+			if err := t.Mover.RestoreConnections(ctx, t.want); err != nil { // not fatal: losing connections is better than losing the guest
 				t.log().Warn("cannot restore the tracked connections of a migrated guest", "instance_id", t.instance, "boot", r.Epoch, "err", err)
 			}
 		}
 		l.network = nicsKey(t.want)
-		t.note(l, StepNetwork, "")
+		t.addEvent(l, StepNetwork, "")
 	}
 	return nil
 }
 
 // addEvent adds an event to the timeline without saving the record. The next save includes the event.
-func (t *task) note(l *live, name, detail string) {
+func (t *task) addEvent(l *bootCache, name, detail string) {
 	at := t.now()
 	t.o.Record.markOnce(name, at, detail)
-	l.moments = append(l.moments, Moment{name, at, detail})
+	l.pendingEvents = append(l.pendingEvents, TimelineEvent{name, at, detail})
 }
 
 // start starts the guest paused. It counts a failure in the record, so that the planner can back off and eventually
@@ -214,15 +214,15 @@ func (t *task) start(ctx context.Context) error {
 	switch {
 	case err == nil:
 		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes, without the instance store's disks
-			t.shaped(volumeOf(d.Serial, t.want), d.Shape)
+			t.rememberShape(volumeOf(d.Serial, t.want), d.Shape)
 		}
-		t.note(t.seen(t.instance, t.want.GetEpoch()), StepStarted, "paused")
+		t.addEvent(t.cacheFor(t.instance, t.want.GetEpoch()), StepStarted, "paused")
 		return nil
 	case errors.Is(err, ErrNotYet), errors.Is(err, hypervisor.ErrUnavailable), errors.Is(err, hypervisor.ErrEpoch), ctx.Err() != nil:
 		return err
 	}
 
-	if errors.Is(err, hypervisor.ErrPassing) {
+	if errors.Is(err, hypervisor.ErrTransient) {
 		t.o.Record.Delays++
 	} else {
 		t.o.Record.Starts++
@@ -323,27 +323,27 @@ func (t *task) resume(ctx context.Context, s Step) error {
 		return err
 	}
 
-	l := t.seen(t.instance, t.want.GetEpoch())
+	l := t.cacheFor(t.instance, t.want.GetEpoch())
 	l.resumed = t.now()
 	if !t.o.Record.Resumed {
 		t.o.Record.Resumed = true
-		t.note(l, StepResumed, "")
-		if t.o.Record.has(StepRestored) {
-			t.Memories.Woke(t.want)
+		t.addEvent(l, StepResumed, "")
+		if t.o.Record.hasEvent(StepRestored) {
+			t.Memories.OnResume(t.want)
 		}
 	}
 	return nil
 }
 
 // recordReboot records that the requested reboots up to count are complete.
-func (t *task) rebooted(count int64) error {
+func (t *task) recordReboot(count int64) error {
 	t.o.Record.RebootsDone, t.o.Record.RebootAsked = count, time.Time{}
 	return t.save()
 }
 
 // pressPowerButton asks the guest to shut down. It saves the time of the request first, so that the guest's end counts
 // as a requested stop even if the agent crashes.
-func (t *task) button(signal func(hypervisor.Signal) error) error {
+func (t *task) pressPowerButton(signal func(hypervisor.Signal) error) error {
 	if t.o.Record.StopAsked.IsZero() {
 		t.o.Record.StopAsked = t.at
 	}
@@ -360,8 +360,8 @@ func (t *task) button(signal func(hypervisor.Signal) error) error {
 }
 
 // recordEnd saves the boot's ending and its total run time.
-func (t *task) end(e Ending) error {
-	t.endCopying()
+func (t *task) recordEnd(e Ending) error {
+	t.cancelMemoryCopy()
 	if e.At.IsZero() {
 		e.At = t.at
 	}
@@ -386,20 +386,20 @@ func (t *task) end(e Ending) error {
 	if err := t.save(); err != nil {
 		return err
 	}
-	t.forgetSighting(t.instance)
+	t.forgetSample(t.instance)
 	return nil
 }
 
 // discard removes everything that remains of an instance on this host, including its record and console log.
 func (t *task) discard() error {
 	t.mu.Lock()
-	delete(t.live, t.instance)
+	delete(t.caches, t.instance)
 	t.mu.Unlock()
 	if err := t.records().Forget(t.instance); err != nil {
-		t.held.unknown()
+		t.openVolumes.invalidate()
 		return err
 	}
-	t.held.saved(t.instance, nil)
+	t.openVolumes.update(t.instance, nil)
 	t.o.Record = nil
 	return nil
 }

@@ -17,10 +17,10 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 		r.put(d)
 	case OpForgetDevice:
 		if r.Resuming {
-			r.markDevice(d, deviceLetGo, t.at)
+			r.markDevice(d, deviceUnplugged, t.at)
 		}
 		r.remove(d)
-		delete(t.seen(t.instance, t.want.GetEpoch()).fenced, d.id())
+		delete(t.cacheFor(t.instance, t.want.GetEpoch()).fenced, d.id())
 	case OpPlug:
 		// An interface is plugged in with its link down, because its tap is not yet behind the firewall.
 		if _, nic := d.(NIC); nic {
@@ -30,14 +30,14 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 			return err
 		}
 		r.markDevice(d, devicePlugged, t.at)
-	case OpShape:
+	case OpApplyShape:
 		shape := t.Volumes.Shape(d.id())
 		if err := t.Hypervisor.Plug(ctx, t.instance, s.Epoch, hypervisor.Disk{Serial: d.key(), Shape: shape}, hypervisor.Up); err != nil {
 			return err
 		}
-		t.shaped(d.id(), shape)
+		t.rememberShape(d.id(), shape)
 		return nil
-	case OpLink:
+	case OpLinkUp:
 		if err := t.plug(ctx, s, hypervisor.Up); err != nil {
 			return err
 		}
@@ -45,19 +45,19 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 	case OpUnplug:
 		// The record is saved before the guest is asked. If the device is assigned again meanwhile, the unplug must
 		// still complete first.
-		p := r.part(d)
+		p := r.unplugProgressOf(d)
 		if p.Leaving.IsZero() {
 			p.Leaving = t.at
 		}
 		p.Asked = t.at
 		if s.Why != "" {
-			t.lost(s)
+			t.markInterfaceLost(s)
 		}
 		if err := t.save(); err != nil {
 			return err
 		}
 		return t.plug(ctx, s, hypervisor.Gone)
-	case OpCut:
+	case OpForceDetach:
 		// A disk is cut off by closing its file. An interface was already cut off when the network was applied without
 		// it.
 		if _, disk := d.(Disk); disk {
@@ -65,10 +65,10 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 				return err
 			}
 		}
-		r.part(d).Cut = t.at
-		r.markDevice(d, deviceCut, t.at)
-	case OpStuck:
-		r.part(d).Stuck = t.at
+		r.unplugProgressOf(d).Cut = t.at
+		r.markDevice(d, deviceCutOff, t.at)
+	case OpRecordStuck:
+		r.unplugProgressOf(d).Stuck = t.at
 		r.markDevice(d, deviceStuck, t.at)
 		t.log().Warn("a guest has not released a detached device", "instance_id", t.instance, "boot", s.Epoch, "device", d.id())
 	}
@@ -76,12 +76,12 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 }
 
 // markInterfaceLost records that a running guest has lost an interface because its tap was deleted.
-func (t *task) lost(s Step) {
+func (t *task) markInterfaceLost(s Step) {
 	r := t.o.Record
 	for i := range r.NICs {
 		if n := &r.NICs[i]; n.ID == s.NIC.ID && n.Lost.IsZero() {
 			n.Lost = t.at
-			r.mark(StepLost, t.at, n.ID+": "+s.Why)
+			r.mark(StepInterfaceLost, t.at, n.ID+": "+s.Why)
 			t.log().Warn("a running guest lost an interface", "instance_id", t.instance, "boot", s.Epoch, "interface", n.ID, "why", s.Why)
 		}
 	}
@@ -116,8 +116,8 @@ func (t *task) disk(ctx context.Context, d Disk) (hypervisor.Disk, error) {
 }
 
 // rememberShape caches the size and I/O limits that were applied to a volume, so that they are not applied again.
-func (t *task) shaped(volume string, shape hypervisor.Shape) {
-	l := t.seen(t.instance, t.want.GetEpoch())
+func (t *task) rememberShape(volume string, shape hypervisor.Shape) {
+	l := t.cacheFor(t.instance, t.want.GetEpoch())
 	if l.shapes == nil {
 		l.shapes = map[string]hypervisor.Shape{}
 	}
@@ -126,14 +126,14 @@ func (t *task) shaped(volume string, shape hypervisor.Shape) {
 
 // deferRetry postpones the next attempt for a device whose step failed, so that the device does not block the others.
 // It returns false if the step or the error is not specific to a device.
-func (t *task) hold(s Step, err error) bool {
+func (t *task) deferRetry(s Step, err error) bool {
 	switch s.Op {
-	case OpPlug, OpLink, OpUnplug, OpCut, OpShape, OpPlugUSB, OpUnplugUSB:
+	case OpPlug, OpLinkUp, OpUnplug, OpForceDetach, OpApplyShape, OpPlugUSB, OpUnplugUSB:
 	default:
 		return false
 	}
 
-	pause := t.o.Limits.Button
+	pause := t.o.Limits.RetryInterval
 	switch {
 	case errors.Is(err, ErrNotYet):
 		pause = t.o.Limits.Poll
@@ -144,10 +144,10 @@ func (t *task) hold(s Step, err error) bool {
 		t.log().Warn("a device change failed; will retry", "instance_id", t.instance, "boot", s.Epoch, "step", s.String(), "err", err)
 	}
 
-	l := t.seen(t.instance, t.want.GetEpoch())
-	if l.held == nil {
-		l.held = map[string]time.Time{}
+	l := t.cacheFor(t.instance, t.want.GetEpoch())
+	if l.retryAt == nil {
+		l.retryAt = map[string]time.Time{}
 	}
-	l.held[cmp.Or(s.USB, s.device().id())] = t.now().Add(pause)
+	l.retryAt[cmp.Or(s.USB, s.device().id())] = t.now().Add(pause)
 	return true
 }

@@ -73,11 +73,11 @@ func (w *world) restart() {
 	w.exec = &Executor{
 		Hypervisor: watchedHyp{w.hyp, w}, Memories: memories{w}, Volumes: w, Network: w, DataDir: w.dir, RunDir: w.dir,
 		Accel: hypervisor.TCG, Now: func() time.Time { return w.now }, Log: slog.New(slog.DiscardHandler),
-		HostRun: func() string { return fmt.Sprint(w.run) }, GoingDown: func(context.Context) bool { return w.down },
+		HostRun: func() string { return fmt.Sprint(w.run) }, ShuttingDown: func(context.Context) bool { return w.down },
 		Offline: func(*agentpb.Boot) Offline { return w.offline },
 	}
 	// Only the agent crashes here, never the machine.
-	w.exec.Records = &files{dir: filepath.Join(w.dir, "instances"), volatile: true, log: w.exec.Log}
+	w.exec.Records = &fileRecords{dir: filepath.Join(w.dir, "instances"), volatile: true, log: w.exec.Log}
 	if w.simulated {
 		disk, err := simdisk.Open(filepath.Join(w.dir, "disk"))
 		if err != nil {
@@ -90,7 +90,7 @@ func (w *world) restart() {
 // reboot is the host's: guests and taps are gone, and libvirt knows no causes.
 func (w *world) reboot() {
 	w.hyp.Crash(testInstance)
-	w.hyp.LoseCauses()
+	w.hyp.ForgetEndReasons()
 	clearTaps(w)
 	w.run, w.down = w.run+1, false
 	w.restart()
@@ -230,7 +230,7 @@ func (w *world) Apply(_ context.Context, b *agentpb.Boot) error {
 		if w.networkErr == nil {
 			w.served = map[string]bool{}
 			for _, i := range b.Interfaces {
-				w.served[i.Id] = Served(i)
+				w.served[i.Id] = CarriesTraffic(i)
 			}
 		}
 		return w.networkErr

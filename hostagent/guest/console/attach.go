@@ -25,8 +25,8 @@ const backlog = 256 << 10
 // serialConns has this process's open console connections, by socket path. QEMU serves only one client at a time, so
 // all sessions of a guest share one connection.
 var (
-	linesMu sync.Mutex
-	lines   = map[string]*line{}
+	serialConnsMu sync.Mutex
+	serialConns   = map[string]*serialConn{}
 )
 
 // Attach opens a session on a guest's serial port. The session returns the end of the console log first, and then live
@@ -54,23 +54,23 @@ func Attach(ctx context.Context, socket, log string) (*Session, error) {
 // join adds the session to the socket's shared connection. If there is none yet, conn becomes the shared connection, or
 // join returns false if conn is nil. If another session has connected first, conn is closed.
 func (s *Session) join(socket string, conn net.Conn) bool {
-	linesMu.Lock()
-	defer linesMu.Unlock()
+	serialConnsMu.Lock()
+	defer serialConnsMu.Unlock()
 
-	l := lines[socket]
+	l := serialConns[socket]
 	switch {
 	case l != nil && conn != nil:
 		_ = conn.Close()
 	case l == nil && conn == nil:
 		return false
 	case l == nil:
-		l = &line{socket: socket, conn: conn, sessions: map[*Session]struct{}{}}
-		lines[socket] = l
-		go l.pump()
+		l = &serialConn{socket: socket, conn: conn, sessions: map[*Session]struct{}{}}
+		serialConns[socket] = l
+		go l.broadcast()
 	}
 
 	l.sessions[s] = struct{}{}
-	s.line = l
+	s.serial = l
 	return true
 }
 
@@ -87,19 +87,19 @@ func dial(ctx context.Context, socket string) (net.Conn, error) {
 }
 
 // serialConn is the shared connection to a guest's serial port. serialConnsMu guards its sessions.
-type line struct {
+type serialConn struct {
 	socket   string
 	conn     net.Conn
 	sessions map[*Session]struct{}
-	write    sync.Mutex
+	writeMu  sync.Mutex
 }
 
 // broadcast copies the guest's output to every session until the connection ends.
-func (l *line) pump() {
+func (l *serialConn) broadcast() {
 	buf := make([]byte, 16<<10)
 	for {
 		n, err := l.conn.Read(buf)
-		linesMu.Lock()
+		serialConnsMu.Lock()
 		for s := range l.sessions {
 			s.add(buf[:n])
 		}
@@ -108,26 +108,26 @@ func (l *line) pump() {
 				s.end(io.EOF)
 			}
 			l.drop()
-			linesMu.Unlock()
+			serialConnsMu.Unlock()
 			return
 		}
-		linesMu.Unlock()
+		serialConnsMu.Unlock()
 	}
 }
 
 // drop closes the connection and unregisters it. The caller holds serialConnsMu.
-func (l *line) drop() {
+func (l *serialConn) drop() {
 	_ = l.conn.Close()
-	if lines[l.socket] == l {
-		delete(lines, l.socket)
+	if serialConns[l.socket] == l {
+		delete(serialConns, l.socket)
 	}
 	clear(l.sessions)
 }
 
 // Session is one client's attachment to a console. One goroutine may read while another writes.
 type Session struct {
-	line *line
-	wake chan struct{}
+	serial *serialConn
+	wake   chan struct{}
 
 	mu    sync.Mutex
 	ready bool   // the output from the log has been inserted at the start of out
@@ -164,9 +164,9 @@ func (s *Session) Write(b []byte) (int, error) {
 		return 0, err
 	}
 
-	s.line.write.Lock()
-	defer s.line.write.Unlock()
-	n, err := s.line.conn.Write(b)
+	s.serial.writeMu.Lock()
+	defer s.serial.writeMu.Unlock()
+	n, err := s.serial.conn.Write(b)
 	if err != nil {
 		return n, fmt.Errorf("console: %w", err)
 	}
@@ -175,12 +175,12 @@ func (s *Session) Write(b []byte) (int, error) {
 
 // Close ends the session. Closing a guest's last session also closes the connection to QEMU.
 func (s *Session) Close() error {
-	linesMu.Lock()
-	defer linesMu.Unlock()
-	if _, open := s.line.sessions[s]; open {
-		delete(s.line.sessions, s)
-		if len(s.line.sessions) == 0 {
-			s.line.drop()
+	serialConnsMu.Lock()
+	defer serialConnsMu.Unlock()
+	if _, open := s.serial.sessions[s]; open {
+		delete(s.serial.sessions, s)
+		if len(s.serial.sessions) == 0 {
+			s.serial.drop()
 		}
 	}
 	s.end(net.ErrClosed)
@@ -199,7 +199,7 @@ func (s *Session) add(b []byte) {
 	} else {
 		s.out = append(s.out, b...)
 	}
-	s.poke()
+	s.wakeReader()
 }
 
 // prepend inserts the output from the log before the live output that has arrived so far, and removes their overlap.
@@ -212,7 +212,7 @@ func (s *Session) prepend(scroll []byte) {
 	}
 	s.out = append(scroll, s.out[n:]...)
 	s.ready = true
-	s.poke()
+	s.wakeReader()
 }
 
 func (s *Session) end(err error) {
@@ -222,11 +222,11 @@ func (s *Session) end(err error) {
 		s.err = err
 	}
 	s.ready = true
-	s.poke()
+	s.wakeReader()
 }
 
 // wakeReader wakes a blocked Read. The caller holds mu.
-func (s *Session) poke() {
+func (s *Session) wakeReader() {
 	select {
 	case s.wake <- struct{}{}:
 	default:

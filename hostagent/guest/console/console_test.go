@@ -238,10 +238,10 @@ func TestManySessionsComeAndGo(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	linesMu.Lock()
-	defer linesMu.Unlock()
-	if len(lines) != 0 {
-		t.Errorf("%d lines left open", len(lines))
+	serialConnsMu.Lock()
+	defer serialConnsMu.Unlock()
+	if len(serialConns) != 0 {
+		t.Errorf("%d lines left open", len(serialConns))
 	}
 }
 
@@ -265,6 +265,6 @@ func TestFollow(t *testing.T) {
 	write(t, path, long+"\n")
 	want(long)
 	f = new(Follower)
-	f.SkipTo(path)
+	f.SkipToEnd(path)
 	want("")
 }

@@ -10,14 +10,14 @@ import (
 
 // Follower reads a console's log as it grows. The zero value begins with the last MaxTail bytes.
 type Follower struct {
-	file os.FileInfo // identifies the file that was last read, to detect rotation
-	at   int64       // the offset of the next read
+	file   os.FileInfo // identifies the file that was last read, to detect rotation
+	offset int64       // the offset of the next read
 }
 
 // SkipToEnd makes the follower ignore what the log already contains.
-func (f *Follower) SkipTo(path string) {
+func (f *Follower) SkipToEnd(path string) {
 	if info, err := os.Stat(path); err == nil {
-		f.file, f.at = info, info.Size()
+		f.file, f.offset = info, info.Size()
 	}
 }
 
@@ -37,14 +37,14 @@ func (f *Follower) Lines(path string) (out []string, err error) {
 		return nil, err
 	}
 
-	if f.file == nil || !os.SameFile(f.file, info) || info.Size() < f.at { // the log was rotated or truncated
-		f.at = 0
+	if f.file == nil || !os.SameFile(f.file, info) || info.Size() < f.offset { // the log was rotated or truncated
+		f.offset = 0
 	}
-	f.file, f.at = info, max(f.at, info.Size()-MaxTail)
+	f.file, f.offset = info, max(f.offset, info.Size()-MaxTail)
 
-	text, err := io.ReadAll(io.NewSectionReader(file, f.at, info.Size()-f.at))
+	text, err := io.ReadAll(io.NewSectionReader(file, f.offset, info.Size()-f.offset))
 	text = text[:bytes.LastIndexByte(text, '\n')+1]
-	f.at += int64(len(text))
+	f.offset += int64(len(text))
 
 	for line := range strings.Lines(string(text)) {
 		if line = strings.TrimRight(escapes.ReplaceAllString(strings.ToValidUTF8(line, "\uFFFD"), ""), " \n"); line != "" {

@@ -19,7 +19,7 @@ func FuzzScreen(f *testing.F) {
 			io.Reader
 			io.Writer
 		}{strings.NewReader(text), io.Discard}
-		if n := boundedtest.Allocated(func() { _, _ = Screenshot(server) }); n > boundedtest.Limit(len(text))+4*largestScreen {
+		if n := boundedtest.Allocated(func() { _, _ = Screenshot(server) }); n > boundedtest.Limit(len(text))+4*maxScreenPixels {
 			t.Errorf("%d MiB were allocated", n>>20)
 		}
 	})

@@ -13,15 +13,15 @@ import (
 
 const (
 	// maxScreenPixels limits memory use, because the guest chooses the size of its screen.
-	largestScreen = 4096 * 2304
+	maxScreenPixels = 4096 * 2304
 	// maxScreenshotBytes is EC2's limit. The JPEG quality is lowered until the picture fits.
-	largestScreenshot = 100 << 10
+	maxScreenshotBytes = 100 << 10
 )
 
 // Screenshot reads one picture from QEMU's VNC server (RFC 6143), and returns it as a JPEG. Other viewers stay connected.
 func Screenshot(vnc io.ReadWriter) ([]byte, error) {
-	c := &viewer{r: bufio.NewReader(vnc), w: vnc}
-	picture := c.look()
+	c := &vncClient{r: bufio.NewReader(vnc), w: vnc}
+	picture := c.readScreen()
 	if c.err != nil {
 		return nil, fmt.Errorf("guest display: %w", c.err)
 	}
@@ -29,7 +29,7 @@ func Screenshot(vnc io.ReadWriter) ([]byte, error) {
 	var out bytes.Buffer
 	for _, quality := range []int{85, 60, 35, 10} {
 		out.Reset()
-		if err := jpeg.Encode(&out, picture, &jpeg.Options{Quality: quality}); err != nil || out.Len() <= largestScreenshot {
+		if err := jpeg.Encode(&out, picture, &jpeg.Options{Quality: quality}); err != nil || out.Len() <= maxScreenshotBytes {
 			return out.Bytes(), err
 		}
 	}
@@ -37,13 +37,13 @@ func Screenshot(vnc io.ReadWriter) ([]byte, error) {
 }
 
 // vncClient is a minimal VNC client. After the first error, it reads and writes nothing.
-type viewer struct {
+type vncClient struct {
 	r   *bufio.Reader
 	w   io.Writer
 	err error
 }
 
-func (c *viewer) read(n int) []byte {
+func (c *vncClient) read(n int) []byte {
 	b := make([]byte, n)
 	if c.err == nil {
 		_, c.err = io.ReadFull(c.r, b)
@@ -51,26 +51,26 @@ func (c *viewer) read(n int) []byte {
 	return b
 }
 
-func (c *viewer) skip(n uint32) {
+func (c *vncClient) skip(n uint32) {
 	if c.err == nil {
 		_, c.err = io.CopyN(io.Discard, c.r, int64(n))
 	}
 }
 
-func (c *viewer) write(b ...byte) {
+func (c *vncClient) write(b ...byte) {
 	if c.err == nil {
 		_, c.err = c.w.Write(b)
 	}
 }
 
-func (c *viewer) fail(why string) {
+func (c *vncClient) fail(why string) {
 	if c.err == nil {
 		c.err = errors.New(why)
 	}
 }
 
 // readScreen performs the VNC handshake and reads one full picture. The caller must check c.err.
-func (c *viewer) look() *image.RGBA {
+func (c *vncClient) readScreen() *image.RGBA {
 	u16 := func(b []byte) int { return int(binary.BigEndian.Uint16(b)) }
 	const noPassword, shared = 1, 1
 
@@ -88,7 +88,7 @@ func (c *viewer) look() *image.RGBA {
 	head := c.read(24)
 	c.skip(binary.BigEndian.Uint32(head[20:])) // the name is not needed
 	size := image.Rect(0, 0, u16(head), u16(head[2:]))
-	if size.Empty() || size.Dx()*size.Dy() > largestScreen {
+	if size.Empty() || size.Dx()*size.Dy() > maxScreenPixels {
 		c.fail(fmt.Sprintf("unsupported size of %d by %d pixels", size.Dx(), size.Dy()))
 		return nil
 	}

@@ -64,7 +64,7 @@ func (g *Guardian) Run(ctx context.Context) error {
 
 		over := Now() >= g.Folder.Until()
 		if over {
-			g.endAll()
+			g.killAll()
 		}
 		if over != expired {
 			g.Log.Info("lease state changed", "run_out", over)
@@ -84,7 +84,7 @@ func (g *Guardian) Run(ctx context.Context) error {
 
 // killAll kills all marked guests. It signals all of them before it waits for any, so that a stuck process does not
 // delay the others.
-func (g *Guardian) endAll() {
+func (g *Guardian) killAll() {
 	marks, err := g.Folder.Marks()
 	if err != nil {
 		g.Log.Error("cannot read the record of a guarded guest", "err", err)
@@ -199,13 +199,13 @@ func (QEMUs) Kill(pid int, domain string) (func() error, error) {
 	}
 	return func() error {
 		defer unix.Close(fd)
-		return gone(fd)
+		return waitForExit(fd)
 	}, nil
 }
 
 // waitForExit waits up to two seconds for a killed process to exit, which makes its pidfd readable. A process that is
 // blocked on a hung disk cannot be killed, so the guardian tries again at the next tick.
-func gone(fd int) error {
+func waitForExit(fd int) error {
 	fds := []unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}
 	for deadline := time.Now().Add(2 * time.Second); ; {
 		n, err := unix.Poll(fds, int(time.Until(deadline).Milliseconds()))

@@ -107,7 +107,7 @@ func TestMay(t *testing.T) {
 	require.NoError(t, f.Make())
 	may := func(step string, wanted bool, about string) {
 		t.Helper()
-		err := f.May()
+		err := f.CheckLease()
 		if (err == nil) != wanted || (err != nil && (!errors.Is(err, ErrNoLease) || !strings.Contains(err.Error(), about))) {
 			t.Errorf("%s: %v", step, err)
 		}

@@ -148,7 +148,7 @@ func (f Folder) Alive(within time.Duration) bool {
 const aliveWithin = 2 * time.Second
 
 // CheckLease returns nil if a marked guest may start now. That requires a valid lease and a running guardian.
-func (f Folder) May() error {
+func (f Folder) CheckLease() error {
 	if Now() >= f.Until() {
 		return fmt.Errorf("%w: its lease expired because the control plane has not acknowledged its heartbeats", ErrNoLease)
 	}

@@ -14,7 +14,7 @@ import (
 
 // processID returns a random ID that changes when the agent restarts. It is part of each response to a write, so that
 // the writer notices a restart, which may have lost unsynced writes.
-func (m *Mover) run() string {
+func (m *Mover) processID() string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.runID == "" {
@@ -51,7 +51,7 @@ func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest
 		return response{Error: err.Error()}, nil
 	}
 
-	out := response{Run: m.run()}
+	out := response{Run: m.processID()}
 	if limited, ok := blobs.(interface{ Room() (int64, bool) }); ok && in.Delete != "" {
 		if room, known := limited.Room(); known {
 			out.Room = &room
@@ -71,7 +71,7 @@ type Inbox struct {
 
 // OpenInbox opens another host's repository, to write a snapshot that it expects from this host.
 func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (Inbox, error) {
-	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, at: at}}
+	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, remote: at}}
 	// Deleting a blob that does not exist checks the permission to write, and returns the free space.
 	probe, err := remote.change(ctx, blobRequest{Delete: snapshot + "/probe"})
 	if err != nil {
@@ -91,8 +91,8 @@ func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snaps
 // remoteInbox adds writing to remoteBlobs. It fails once the other host's agent has restarted.
 type remoteInbox struct {
 	*remoteBlobs
-	first sync.Once
-	run   string
+	first     sync.Once
+	processID string
 }
 
 func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
@@ -102,13 +102,13 @@ func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
 
 // change sends a write request, and checks that the same agent process has answered all writes.
 func (r *remoteInbox) change(ctx context.Context, in blobRequest) (response, error) {
-	out, _, err := r.ask(ctx, in)
+	out, _, err := r.requestWithRetry(ctx, in)
 	if err != nil {
 		return out, err
 	}
-	r.first.Do(func() { r.run = out.Run })
-	if out.Run != r.run || out.Run == "" {
-		return out, fmt.Errorf("%w: host %s has restarted", repository.ErrAbsent, r.at.Host)
+	r.first.Do(func() { r.processID = out.Run })
+	if out.Run != r.processID || out.Run == "" {
+		return out, fmt.Errorf("%w: host %s has restarted", repository.ErrAbsent, r.remote.Host)
 	}
 	return out, nil
 }

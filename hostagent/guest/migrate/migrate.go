@@ -66,29 +66,29 @@ type Mover struct {
 	Socket func(instance string, epoch int64, stream string) string
 	// FlowsDir is where the tracked connections of incoming guests are saved, in case this process exits before it
 	// restores them. If it is empty, they are kept only in memory.
-	Keep string
-	Log  *slog.Logger
+	FlowsDir string
+	Log      *slog.Logger
 
 	mu       sync.Mutex
-	expected map[string]*expected // by instance
+	expected map[string]*incomingGuest // by instance
 	runID    string
 }
 
 var _ boot.Mover = (*Mover)(nil)
 
 // incomingGuest is a guest that this host is ready to receive, or has received.
-type expected struct {
-	spec  hypervisor.Spec
-	from  *agentpb.From
-	taken bool   // the source has opened the control stream
-	flows []byte // the guest's tracked connections, from Flows.Dump on the source
+type incomingGuest struct {
+	spec    hypervisor.Spec
+	from    *agentpb.From
+	started bool   // the source has opened the control stream
+	flows   []byte // the guest's tracked connections, from Flows.Dump on the source
 }
 
 // How long the source waits for the destination to answer the prepare and finish requests. The guest is paused during
 // the finish request.
 const (
-	prepareLimit = 3 * time.Minute // libvirt may first have to ask QEMU what it can do
-	finishLimit  = 30 * time.Second
+	prepareTimeout = 3 * time.Minute // libvirt may first have to ask QEMU what it can do
+	finishTimeout  = 30 * time.Second
 )
 
 // Expect implements boot.Mover.
@@ -96,10 +96,10 @@ func (m *Mover) Expect(spec hypervisor.Spec, from *agentpb.From) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.expected == nil {
-		m.expected = map[string]*expected{}
+		m.expected = map[string]*incomingGuest{}
 	}
 	if e := m.expected[spec.Instance]; e == nil || e.spec.Epoch != spec.Epoch {
-		m.expected[spec.Instance] = &expected{spec: spec, from: from}
+		m.expected[spec.Instance] = &incomingGuest{spec: spec, from: from}
 	}
 }
 
@@ -116,26 +116,28 @@ func (m *Mover) Forget(instance string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.expected, instance)
-	if m.Keep != "" {
-		_ = os.Remove(m.kept(instance)) // a leftover file is harmless: the next migration replaces it
+	if m.FlowsDir != "" {
+		_ = os.Remove(m.flowsPath(instance)) // a leftover file is harmless: the next migration replaces it
 	}
 }
 
-func (m *Mover) kept(instance string) string { return filepath.Join(m.Keep, instance+".flows") }
+func (m *Mover) flowsPath(instance string) string {
+	return filepath.Join(m.FlowsDir, instance+".flows")
+}
 
 // saveFlows stores an incoming guest's tracked connections. The file must survive only an agent restart, so it is not
 // synced.
-func (m *Mover) keep(e *expected, flows []byte) {
+func (m *Mover) saveFlows(e *incomingGuest, flows []byte) {
 	m.mu.Lock()
 	e.flows = flows
 	m.mu.Unlock()
 
-	if m.Keep == "" {
+	if m.FlowsDir == "" {
 		return
 	}
-	err := os.MkdirAll(m.Keep, 0o700)
+	err := os.MkdirAll(m.FlowsDir, 0o700)
 	if err == nil {
-		err = os.WriteFile(m.kept(e.spec.Instance), flows, 0o600)
+		err = os.WriteFile(m.flowsPath(e.spec.Instance), flows, 0o600)
 	}
 	if err != nil {
 		m.Log.Warn("cannot save the tracked connections of an incoming guest", "instance_id", e.spec.Instance, "err", err)
@@ -143,7 +145,7 @@ func (m *Mover) keep(e *expected, flows []byte) {
 }
 
 // RestoreConnections implements boot.Mover.
-func (m *Mover) Settle(ctx context.Context, b *agentpb.Boot) error {
+func (m *Mover) RestoreConnections(ctx context.Context, b *agentpb.Boot) error {
 	m.mu.Lock()
 	var flows []byte
 	if e := m.expected[b.InstanceId]; e != nil && e.spec.Epoch == b.Epoch {
@@ -154,8 +156,8 @@ func (m *Mover) Settle(ctx context.Context, b *agentpb.Boot) error {
 	if m.Flows == nil {
 		return nil
 	}
-	if len(flows) == 0 && m.Keep != "" {
-		flows, _ = os.ReadFile(m.kept(b.InstanceId)) // an earlier agent process received the guest
+	if len(flows) == 0 && m.FlowsDir != "" {
+		flows, _ = os.ReadFile(m.flowsPath(b.InstanceId)) // an earlier agent process received the guest
 	}
 	return m.Flows.Restore(ctx, b, flows)
 }
@@ -182,7 +184,7 @@ func (m *Mover) route(instance string, epoch int64, shared bool) (hypervisor.Rou
 }
 
 // Send implements boot.Mover.
-func (m *Mover) Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error) {
+func (m *Mover) Send(ctx context.Context, b *agentpb.Boot) (hypervisor.SentGuest, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	to := b.To
@@ -191,17 +193,17 @@ func (m *Mover) Go(ctx context.Context, b *agentpb.Boot) (hypervisor.Sent, error
 		return nil, err
 	}
 
-	if err := sweep(route); err != nil { // a crashed agent leaves its sockets behind
+	if err := removeSockets(route); err != nil { // a crashed agent leaves its sockets behind
 		return nil, err
 	}
-	defer func() { _ = sweep(route) }()
+	defer func() { _ = removeSockets(route) }()
 
 	// The control stream carries the requests to the destination. If it closes, the migration is cancelled.
 	c, err := m.open(ctx, b, streamControl)
 	if err != nil {
 		return nil, err
 	}
-	other := newCaller(c, cancel)
+	other := newControlClient(c, cancel)
 	defer other.close()
 
 	// QEMU connects to local sockets, and its memory and disk streams are relayed from there.
@@ -238,15 +240,15 @@ func (m *Mover) open(ctx context.Context, b *agentpb.Boot, stream string) (net.C
 // receiver implements hypervisor.Receiver on the source, by forwarding the hypervisor's requests to the destination
 // host.
 type receiver struct {
-	m     *Mover
-	b     *agentpb.Boot
-	other *caller
+	m           *Mover
+	b           *agentpb.Boot
+	destination *controlClient
 }
 
 // Prepare implements hypervisor.Receiver.
 func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
 	failpoint.Hit("move.before.prepare")
-	out, err := r.other.call(ctx, prepareLimit, request{Offer: &o, Changes: r.m.Bases != nil})
+	out, err := r.destination.call(ctx, prepareTimeout, request{Offer: &o, Changes: r.m.Bases != nil})
 	failpoint.Hit("move.after.prepare")
 	if err != nil {
 		return hypervisor.Answer{}, err
@@ -271,7 +273,7 @@ func (r receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) err
 		in.Credits = r.m.ExportCredits(r.b)
 	}
 	failpoint.Hit("move.before.finish")
-	_, err := r.other.call(ctx, finishLimit, in)
+	_, err := r.destination.call(ctx, finishTimeout, in)
 	failpoint.Hit("move.after.finish")
 	return err
 }
@@ -299,7 +301,7 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 
 	switch h.Stream {
 	case streamVolume, streamCompanion:
-		return m.give(host, h, c)
+		return m.sendVolume(host, h, c)
 	case streamRepository:
 		return m.serveRepository(ctx, h.Repository, host, c)
 	}
@@ -307,9 +309,9 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 	// Accept a migration only for the expected boot, and only from the expected host.
 	m.mu.Lock()
 	e := m.expected[h.Instance]
-	ok := e != nil && e.spec.Epoch == h.Epoch && e.from.Host == host && (h.Stream != streamControl || !e.taken)
+	ok := e != nil && e.spec.Epoch == h.Epoch && e.from.Host == host && (h.Stream != streamControl || !e.started)
 	if ok && h.Stream == streamControl {
-		e.taken = true // an attempt is never repeated: a retry has a new epoch
+		e.started = true // an attempt is never repeated: a retry has a new epoch
 	}
 	m.mu.Unlock()
 	if !ok {
@@ -318,10 +320,10 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 
 	route, err := m.route(h.Instance, h.Epoch, e.from.Shared)
 	if h.Stream == streamControl {
-		if err = errors.Join(err, sweep(route)); err != nil {
+		if err = errors.Join(err, removeSockets(route)); err != nil {
 			return err
 		}
-		return m.control(ctx, c, e, route)
+		return m.serveControl(ctx, c, e, route)
 	}
 
 	// Relay a memory or disk stream to the socket on which the incoming QEMU listens.
@@ -335,20 +337,20 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 		return err
 	}
 	defer local.Close()
-	join(c, local)
+	relay(c, local)
 	return nil
 }
 
 // serveControl answers the source's requests on the control stream. When the stream closes, a guest that has not
 // arrived completely is destroyed.
-func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hypervisor.Route) error {
+func (m *Mover) serveControl(ctx context.Context, c net.Conn, e *incomingGuest, route hypervisor.Route) error {
 	bases := m.basesOf(e.spec)
-	var guest hypervisor.Arriving
+	var guest hypervisor.IncomingGuest
 	defer func() {
 		if guest != nil {
 			guest.Close()
 		}
-		_ = sweep(route)
+		_ = removeSockets(route)
 	}()
 
 	for {
@@ -374,7 +376,7 @@ func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hype
 				out.Error = err.Error()
 			}
 		case in.Finish && guest != nil:
-			m.keep(e, in.Flows)
+			m.saveFlows(e, in.Flows)
 			if len(in.Credits) > 0 && m.ImportCredits != nil {
 				m.ImportCredits(e.spec.Instance, e.spec.Epoch, in.Credits)
 			}

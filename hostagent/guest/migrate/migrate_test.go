@@ -38,7 +38,7 @@ type carrier struct {
 }
 
 // Send implements hypervisor.Migrator.
-func (c *carrier) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
+func (c *carrier) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	return c.Hypervisor.Send(ctx, instance, epoch, route, copying{c, route, to})
 }
 
@@ -81,7 +81,7 @@ func (s copying) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.An
 }
 
 // Receive implements hypervisor.Migrator.
-func (c *carrier) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, o hypervisor.Offer) (hypervisor.Arriving, error) {
+func (c *carrier) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, o hypervisor.Offer) (hypervisor.IncomingGuest, error) {
 	for _, path := range []string{route.Memory, route.Disks} {
 		l, err := net.Listen("unix", path)
 		if err != nil {
@@ -179,7 +179,7 @@ func state(t *testing.T, h *carrier) string {
 func TestGo(t *testing.T) {
 	p := newPair(t)
 	p.expect(hostA)
-	s, err := p.a.Go(t.Context(), p.boot)
+	s, err := p.a.Send(t.Context(), p.boot)
 	require.NoError(t, err)
 	for range 2 {
 		if got := <-p.hb.received; !bytes.Equal(got, p.ha.memory) {
@@ -223,7 +223,7 @@ func TestWhoMayBring(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newPair(t)
 			c.change(p)
-			if _, err := p.a.Go(t.Context(), p.boot); err == nil || !strings.Contains(err.Error(), c.about) {
+			if _, err := p.a.Send(t.Context(), p.boot); err == nil || !strings.Contains(err.Error(), c.about) {
 				t.Errorf("%v", err)
 			}
 			if a, b := state(t, p.ha), state(t, p.hb); a != "running" || b != "none" {
@@ -240,10 +240,10 @@ func TestWhoMayBring(t *testing.T) {
 		t.Error("a caller without a certificate was let in")
 	}
 	p.expect(hostA)
-	if _, err := p.a.Go(t.Context(), p.boot); err != nil {
+	if _, err := p.a.Send(t.Context(), p.boot); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.a.Go(t.Context(), p.boot); err == nil {
+	if _, err := p.a.Send(t.Context(), p.boot); err == nil {
 		t.Error("one boot was taken twice")
 	}
 }
@@ -256,7 +256,7 @@ func TestGivenUp(t *testing.T) {
 	p.ha.stall = make(chan struct{})
 	ctx, cancel := context.WithCancel(t.Context())
 	failed := make(chan error, 1)
-	go func() { _, err := p.a.Go(ctx, p.boot); failed <- err }()
+	go func() { _, err := p.a.Send(ctx, p.boot); failed <- err }()
 	testkit.Wait(t, 20*time.Second, "the guest to be on its way", func() bool { return state(t, p.hb) == "paused" })
 	cancel()
 	if err := <-failed; err == nil {

@@ -53,7 +53,7 @@ func (m *Mover) serveRepository(ctx context.Context, id, host string, c net.Conn
 			continue
 		}
 
-		out, blob, err := m.answer(ctx, id, in)
+		out, blob, err := m.answerRead(ctx, id, in)
 		out.Absent = errors.Is(err, repository.ErrNotFound)
 		if err != nil {
 			out.Error = err.Error()
@@ -68,7 +68,7 @@ func (m *Mover) serveRepository(ctx context.Context, id, host string, c net.Conn
 }
 
 // answerRead serves a Get or List request from this host's repository.
-func (m *Mover) answer(ctx context.Context, id string, in blobRequest) (out response, blob []byte, err error) {
+func (m *Mover) answerRead(ctx context.Context, id string, in blobRequest) (out response, blob []byte, err error) {
 	if m.Repository == nil {
 		return out, nil, errors.New("this host has no repository")
 	}
@@ -94,7 +94,7 @@ func (m *Mover) answer(ctx context.Context, id string, in blobRequest) (out resp
 
 // OpenRepository opens another host's repository for reading. Call done afterwards.
 func (m *Mover) OpenRepository(ctx context.Context, at *agentpb.PeerRepository) (r *repository.Repository, done func(), err error) {
-	remote := &remoteBlobs{peers: m.Peers, at: at}
+	remote := &remoteBlobs{peers: m.Peers, remote: at}
 	if r, err = repository.Open(ctx, repository.ReadOnly(remote), at.Id); err != nil {
 		remote.close()
 		return nil, nil, err
@@ -105,8 +105,8 @@ func (m *Mover) OpenRepository(ctx context.Context, at *agentpb.PeerRepository) 
 // remoteBlobs reads another host's repository. It implements only the methods of Blobs that ReadOnly passes on.
 type remoteBlobs struct {
 	repository.Blobs
-	peers Peers
-	at    *agentpb.PeerRepository
+	peers  Peers
+	remote *agentpb.PeerRepository
 
 	mu       sync.Mutex
 	idle     []net.Conn
@@ -117,24 +117,24 @@ type remoteBlobs struct {
 const (
 	// restartGrace is how long a request is retried if the other agent has answered before, so that a long transfer
 	// survives that agent's restart.
-	restartPatience = time.Minute
+	restartGrace = time.Minute
 	// blobTimeout is how long the other host has for one answer. Its repository may be a bucket that retries.
-	blobLimit = 6 * time.Minute
+	blobTimeout = 6 * time.Minute
 )
 
 // String implements repository.Blobs.
-func (r *remoteBlobs) String() string { return "the repository of host " + r.at.Host }
+func (r *remoteBlobs) String() string { return "the repository of host " + r.remote.Host }
 
 // Get implements repository.Blobs.
 func (r *remoteBlobs) Get(ctx context.Context, name string) ([]byte, error) {
-	_, blob, err := r.ask(ctx, blobRequest{Get: name})
+	_, blob, err := r.requestWithRetry(ctx, blobRequest{Get: name})
 	return blob, err
 }
 
 // List implements repository.Blobs.
 func (r *remoteBlobs) List(ctx context.Context, folder string) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
-		out, _, err := r.ask(ctx, blobRequest{List: folder})
+		out, _, err := r.requestWithRetry(ctx, blobRequest{List: folder})
 		if err != nil {
 			yield("", err)
 			return
@@ -154,12 +154,12 @@ func (r *remoteBlobs) Folders(context.Context) ([]string, error) {
 
 // requestWithRetry sends a request. After a connection error, it retries for up to restartGrace if the host has
 // answered before.
-func (r *remoteBlobs) ask(ctx context.Context, in blobRequest) (response, []byte, error) {
+func (r *remoteBlobs) requestWithRetry(ctx context.Context, in blobRequest) (response, []byte, error) {
 	for began := time.Now(); ; {
 		out, blob, err := r.exchange(ctx, in)
 		r.mu.Lock()
 		r.answered = r.answered || err == nil
-		patient := r.answered && time.Since(began) < restartPatience
+		patient := r.answered && time.Since(began) < restartGrace
 		r.mu.Unlock()
 
 		switch {
@@ -168,11 +168,11 @@ func (r *remoteBlobs) ask(ctx context.Context, in blobRequest) (response, []byte
 		case err == nil && strings.HasPrefix(out.Error, repository.ErrFull.Error()):
 			return out, nil, fmt.Errorf("%w%s", repository.ErrFull, strings.TrimPrefix(out.Error, repository.ErrFull.Error()))
 		case err == nil && out.Error != "":
-			return out, nil, fmt.Errorf("%w: host %s reports: %s", repository.ErrAbsent, r.at.Host, out.Error)
+			return out, nil, fmt.Errorf("%w: host %s reports: %s", repository.ErrAbsent, r.remote.Host, out.Error)
 		case err == nil:
 			return out, blob, nil
 		case !patient:
-			return out, nil, fmt.Errorf("%w: connect to host %s at %s: %w", repository.ErrAbsent, r.at.Host, r.at.Address, err)
+			return out, nil, fmt.Errorf("%w: connect to host %s at %s: %w", repository.ErrAbsent, r.remote.Host, r.remote.Address, err)
 		}
 
 		if !backoff.Sleep(ctx, time.Second) {
@@ -188,7 +188,7 @@ func (r *remoteBlobs) exchange(ctx context.Context, in blobRequest) (out respons
 		return out, nil, err
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, blobLimit)
+	ctx, cancel := context.WithTimeout(ctx, blobTimeout)
 	defer cancel()
 	keep := context.AfterFunc(ctx, func() { c.Close() })
 	defer func() { r.release(c, keep() && err == nil) }()
@@ -224,11 +224,11 @@ func (r *remoteBlobs) connect(ctx context.Context) (net.Conn, error) {
 
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	c, err := r.peers.Dial(ctx, r.at.Host, r.at.Address)
+	c, err := r.peers.Dial(ctx, r.remote.Host, r.remote.Address)
 	if err != nil {
 		return nil, err
 	}
-	if err := writeFrame(c, hello{Stream: streamRepository, Repository: r.at.Id}); err != nil {
+	if err := writeFrame(c, hello{Stream: streamRepository, Repository: r.remote.Id}); err != nil {
 		c.Close()
 		return nil, err
 	}

@@ -99,29 +99,29 @@ func readFrame(r io.Reader, v any) error {
 
 // controlClient sends requests on the control stream, one at a time. If the connection closes, it cancels the
 // migration.
-type caller struct {
+type controlClient struct {
 	c       net.Conn
 	answers chan response
-	gone    chan struct{}
+	closed  chan struct{}
 	once    sync.Once
 }
 
 // errDisconnected means that the control connection to the other host has closed.
-var errGone = errors.New("the connection to the other host was closed")
+var errDisconnected = errors.New("the connection to the other host was closed")
 
-func newCaller(c net.Conn, cancel context.CancelCauseFunc) *caller {
-	o := &caller{c: c, answers: make(chan response), gone: make(chan struct{})}
+func newControlClient(c net.Conn, cancel context.CancelCauseFunc) *controlClient {
+	o := &controlClient{c: c, answers: make(chan response), closed: make(chan struct{})}
 	go func() {
 		for {
 			var in response
 			if err := readFrame(c, &in); err != nil {
-				cancel(fmt.Errorf("%w: %w", errGone, err))
+				cancel(fmt.Errorf("%w: %w", errDisconnected, err))
 				o.close()
 				return
 			}
 			select {
 			case o.answers <- in:
-			case <-o.gone:
+			case <-o.closed:
 				return
 			}
 		}
@@ -129,20 +129,20 @@ func newCaller(c net.Conn, cancel context.CancelCauseFunc) *caller {
 	return o
 }
 
-func (o *caller) close() {
+func (o *controlClient) close() {
 	o.once.Do(func() {
-		close(o.gone)
+		close(o.closed)
 		o.c.Close()
 	})
 }
 
 // call sends a request and waits for the response. A timeout closes the connection, because a late response would be
 // mistaken for the response to the next request.
-func (o *caller) call(ctx context.Context, limit time.Duration, in request) (response, error) {
+func (o *controlClient) call(ctx context.Context, limit time.Duration, in request) (response, error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	if err := writeFrame(o.c, in); err != nil {
-		return response{}, fmt.Errorf("%w: %w", errGone, err)
+		return response{}, fmt.Errorf("%w: %w", errDisconnected, err)
 	}
 
 	select {
@@ -151,8 +151,8 @@ func (o *caller) call(ctx context.Context, limit time.Duration, in request) (res
 			return out, errors.New("the other host reported: " + out.Error)
 		}
 		return out, nil
-	case <-o.gone:
-		return response{}, errGone
+	case <-o.closed:
+		return response{}, errDisconnected
 	case <-ctx.Done():
 		o.close()
 		return response{}, ctx.Err()
@@ -172,7 +172,7 @@ func streams(r hypervisor.Route) map[string]string {
 }
 
 // removeSockets deletes a route's socket files, if they exist.
-func sweep(r hypervisor.Route) error {
+func removeSockets(r hypervisor.Route) error {
 	for _, path := range streams(r) {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
@@ -209,7 +209,7 @@ func (m *Mover) forward(ctx context.Context, b *agentpb.Boot, name, path string,
 				defer c.Close()
 				end := context.AfterFunc(ctx, func() { c.Close(); local.Close() })
 				defer end()
-				join(c, local)
+				relay(c, local)
 			})
 		}
 	})
@@ -218,7 +218,7 @@ func (m *Mover) forward(ctx context.Context, b *agentpb.Boot, name, path string,
 
 // relay copies data between two connections in both directions, until both directions have ended. It passes on a
 // half-close if it can.
-func join(a, b net.Conn) {
+func relay(a, b net.Conn) {
 	var both sync.WaitGroup
 	one := func(to, from net.Conn) {
 		_, _ = io.Copy(to, from)

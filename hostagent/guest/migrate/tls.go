@@ -29,11 +29,11 @@ type TLS struct {
 
 // ackTimeout is how long sent data may stay unacknowledged before the connection fails. It is short because the guest
 // may be paused meanwhile.
-const silence = 15 * time.Second
+const ackTimeout = 15 * time.Second
 
 // Serve implements Peers.
 func (t *TLS) Serve(ctx context.Context, accept func(host string, c net.Conn)) error {
-	lc := net.ListenConfig{Control: impatient, KeepAliveConfig: keepAlive}
+	lc := net.ListenConfig{Control: setAckTimeout, KeepAliveConfig: keepAlive}
 	l, err := lc.Listen(ctx, "tcp", t.Listen)
 	if err != nil {
 		return err
@@ -52,7 +52,7 @@ func (t *TLS) Serve(ctx context.Context, accept func(host string, c net.Conn)) e
 			return err
 		}
 		all.Go(func() {
-			host, conn, err := t.admit(ctx, c)
+			host, conn, err := t.handshake(ctx, c)
 			if err != nil {
 				c.Close()
 				return
@@ -64,11 +64,11 @@ func (t *TLS) Serve(ctx context.Context, accept func(host string, c net.Conn)) e
 
 // handshake authenticates an incoming connection, and returns the ID of the remote host. Only hosts of this cluster
 // pass.
-func (t *TLS) admit(ctx context.Context, c net.Conn) (string, net.Conn, error) {
+func (t *TLS) handshake(ctx context.Context, c net.Conn) (string, net.Conn, error) {
 	host := ""
 	conn := tls.Server(c, t.Member.PeerServerConfig(proto, func(who pki.Identity) error {
 		host = who.ID
-		return t.accept(who)
+		return t.checkPeer(who)
 	}))
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -79,7 +79,7 @@ func (t *TLS) admit(ctx context.Context, c net.Conn) (string, net.Conn, error) {
 }
 
 // checkPeer returns an error unless the identity belongs to a host that is still a member of the cluster.
-func (t *TLS) accept(who pki.Identity) error {
+func (t *TLS) checkPeer(who pki.Identity) error {
 	if who.Role != pki.RoleHost {
 		return fmt.Errorf("%v is not a host", who)
 	}
@@ -96,9 +96,9 @@ func (t *TLS) Dial(ctx context.Context, host, address string) (net.Conn, error) 
 	}
 
 	d := tls.Dialer{
-		NetDialer: &net.Dialer{Control: impatient, KeepAliveConfig: keepAlive},
+		NetDialer: &net.Dialer{Control: setAckTimeout, KeepAliveConfig: keepAlive},
 		Config: t.Member.PeerClientConfig(proto, func(who pki.Identity) error {
-			if err := t.accept(who); err != nil {
+			if err := t.checkPeer(who); err != nil {
 				return err
 			}
 			if who.ID != host {
@@ -114,10 +114,10 @@ var keepAlive = net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interva
 
 // setAckTimeout sets TCP_USER_TIMEOUT, which closes a connection whose data is not acknowledged. By default, TCP
 // retransmits for about 15 minutes.
-func impatient(_, _ string, c syscall.RawConn) error {
+func setAckTimeout(_, _ string, c syscall.RawConn) error {
 	var failed error
 	err := c.Control(func(fd uintptr) {
-		failed = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(silence.Milliseconds()))
+		failed = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(ackTimeout.Milliseconds()))
 	})
 	return errors.Join(err, failed)
 }

@@ -30,7 +30,7 @@ const streamVolume = "volume"
 const streamCompanion = "companion"
 
 // sendVolume sends a volume's file to the host that requested it.
-func (m *Mover) give(host string, h hello, c net.Conn) error {
+func (m *Mover) sendVolume(host string, h hello, c net.Conn) error {
 	if m.Files == nil {
 		return errors.New("this host does not send volumes to other hosts")
 	}
@@ -63,16 +63,16 @@ func (m *Mover) give(host string, h hello, c net.Conn) error {
 
 // FetchVolume copies a volume's file from another host, and passes the content to read. The reader returns io.EOF only
 // if the file is complete and its checksum matches, so the data must not be used before that.
-func (m *Mover) Take(ctx context.Context, host, address, volume string, move int64, read func(io.Reader) error) error {
-	return m.take(ctx, host, address, hello{Volume: volume, Epoch: move, Stream: streamVolume}, read)
+func (m *Mover) FetchVolume(ctx context.Context, host, address, volume string, move int64, read func(io.Reader) error) error {
+	return m.fetch(ctx, host, address, hello{Volume: volume, Epoch: move, Stream: streamVolume}, read)
 }
 
 // FetchCompanion is FetchVolume for one of a volume's auxiliary files. If the volume has no such file, read gets nil.
-func (m *Mover) TakeCompanion(ctx context.Context, host, address, volume, companion string, read func(io.Reader) error) error {
-	return m.take(ctx, host, address, hello{Volume: volume, Companion: companion, Stream: streamCompanion}, read)
+func (m *Mover) FetchCompanion(ctx context.Context, host, address, volume, companion string, read func(io.Reader) error) error {
+	return m.fetch(ctx, host, address, hello{Volume: volume, Companion: companion, Stream: streamCompanion}, read)
 }
 
-func (m *Mover) take(ctx context.Context, host, address string, h hello, read func(io.Reader) error) error {
+func (m *Mover) fetch(ctx context.Context, host, address string, h hello, read func(io.Reader) error) error {
 	dial, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	c, err := m.Peers.Dial(dial, host, address)
@@ -96,19 +96,19 @@ func (m *Mover) take(ctx context.Context, host, address string, h hello, read fu
 	if out.Absent {
 		return read(nil)
 	}
-	return read(&checked{from: c, left: out.Size, sum: sha256.New()})
+	return read(&verifyingReader{from: c, left: out.Size, sum: sha256.New()})
 }
 
 // verifyingReader reads a known number of bytes, followed by their SHA-256. It returns io.EOF only if the checksum
 // matches.
-type checked struct {
+type verifyingReader struct {
 	from io.Reader
 	left int64
 	sum  hash.Hash
 }
 
 // Read implements io.Reader.
-func (r *checked) Read(b []byte) (int, error) {
+func (r *verifyingReader) Read(b []byte) (int, error) {
 	if r.left == 0 {
 		theirs := make([]byte, sha256.Size)
 		if _, err := io.ReadFull(r.from, theirs); err != nil {

@@ -37,13 +37,13 @@ const (
 )
 
 // probeSource has the source addresses that the host uses in its requests to a guest.
-type asker struct {
+type probeSource struct {
 	mac        net.HardwareAddr
 	ipv4, ipv6 netip.Addr
 }
 
 // request returns an ARP request or a neighbour solicitation for target, addressed to the guest's MAC address.
-func (a asker) request(guest net.HardwareAddr, target netip.Addr) []byte {
+func (a probeSource) request(guest net.HardwareAddr, target netip.Addr) []byte {
 	if target.Is4() {
 		// The EtherType, then Ethernet and IPv4 with the lengths of their addresses.
 		header := []byte{0x08, 0x06, 0, 1, 0x08, 0, 6, 4, 0, arpRequest}
@@ -103,7 +103,7 @@ func parseClaim(frame []byte) (c claim, ok bool) {
 }
 
 // answers reports whether the claim is addressed to the probe's source, and so is a reply to a probe.
-func (c claim) answers(a asker) bool { return bytes.Equal(c.to, a.mac) }
+func (c claim) answers(a probeSource) bool { return bytes.Equal(c.to, a.mac) }
 
 // filter returns a BPF program, which the kernel runs on every frame that the guest sends. It passes only ARP replies
 // and neighbour advertisements, and optionally their requests, so other traffic is never copied to this process.

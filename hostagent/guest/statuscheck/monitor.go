@@ -19,7 +19,7 @@ const (
 	// bootInterval replaces Interval until a guest first answers, because scripts wait for that answer.
 	bootInterval = time.Second
 	// maxConcurrentCloses bounds the threads that wait in close(2). The kernel needs milliseconds to release a packet socket.
-	closingAtOnce = 64
+	maxConcurrentCloses = 64
 )
 
 // A Probe checks whether one guest responds on the network. One goroutine uses it at a time.
@@ -43,7 +43,7 @@ type Config struct {
 	// NewProbe returns a probe for a guest. If it is nil, guests are simulated.
 	NewProbe func() Probe
 	// RunnableShare returns the share of the time in which a guest can run, from 0 for a paused guest to 1.
-	Pace func(b *agentpb.Boot) float64
+	RunnableShare func(b *agentpb.Boot) float64
 	// Changed is called when Track has a new result for an instance.
 	Changed func(instance string)
 }
@@ -55,12 +55,12 @@ type Monitor struct {
 	wake    chan struct{}
 
 	mu     sync.Mutex
-	guests map[string]*tracked // by instance
-	ended  []*tracked          // forgotten guests whose probes still have to be closed
+	guests map[string]*trackedGuest // by instance
+	ended  []*trackedGuest          // forgotten guests whose probes still have to be closed
 }
 
 // trackedGuest is the monitor's state for one guest.
-type tracked struct {
+type trackedGuest struct {
 	// Monitor.mu guards these fields.
 	Guest
 	verdict verdict
@@ -73,7 +73,7 @@ type tracked struct {
 
 // NewMonitor returns a monitor without guests.
 func NewMonitor(cfg Config) *Monitor {
-	return &Monitor{cfg: cfg, created: time.Now(), wake: make(chan struct{}, 1), guests: map[string]*tracked{}}
+	return &Monitor{cfg: cfg, created: time.Now(), wake: make(chan struct{}, 1), guests: map[string]*trackedGuest{}}
 }
 
 // Track begins or continues to probe a guest, and returns its current result.
@@ -84,7 +84,7 @@ func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
 	t := m.guests[g.Boot.InstanceId]
 	if t == nil || t.Boot.Epoch != g.Boot.Epoch {
 		m.forget(g.Boot.InstanceId)
-		t = &tracked{}
+		t = &trackedGuest{}
 		if g.Booted.Before(m.created) {
 			t.Booted = g.Booted // the guest booted before this agent started, so this is not a new boot
 		}
@@ -102,8 +102,8 @@ func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
 	if m.cfg.NewProbe == nil && (simulated{}).Ask(g.Boot) == Answered {
 		t.verdict.add(Answered, 0, g.HasCD)
 	}
-	if t.verdict.waits() {
-		m.hint()
+	if t.verdict.awaitsFirstAnswer() {
+		m.wakeUp()
 	}
 
 	return &agentpb.StatusCheck{Result: t.verdict.result}
@@ -124,11 +124,11 @@ func (m *Monitor) forget(instance string) {
 
 	delete(m.guests, instance)
 	m.ended = append(m.ended, t)
-	m.hint() // an open socket keeps a deleted VPC's namespace alive
+	m.wakeUp() // an open socket keeps a deleted VPC's namespace alive
 }
 
 // wakeUp makes Run continue without waiting for the next interval.
-func (m *Monitor) hint() {
+func (m *Monitor) wakeUp() {
 	select {
 	case m.wake <- struct{}{}:
 	default:
@@ -178,9 +178,9 @@ func (m *Monitor) round(all bool) (waiting bool) {
 }
 
 // ask probes a guest if a probe is due, and reports whether the guest's first answer is still expected.
-func (m *Monitor) ask(t *tracked, all bool) (waits bool) {
+func (m *Monitor) ask(t *trackedGuest, all bool) (waits bool) {
 	m.mu.Lock()
-	b, stale, due := t.Boot, t.stale, all || t.verdict.waits()
+	b, stale, due := t.Boot, t.stale, all || t.verdict.awaitsFirstAnswer()
 	if due {
 		t.stale = false
 	}
@@ -199,7 +199,7 @@ func (m *Monitor) ask(t *tracked, all bool) (waits bool) {
 	ran := min(time.Since(t.asked), Interval+bootInterval)
 	t.asked = time.Now()
 	if reply != Answered {
-		ran = time.Duration(float64(ran) * m.cfg.Pace(b))
+		ran = time.Duration(float64(ran) * m.cfg.RunnableShare(b))
 	}
 
 	m.mu.Lock()
@@ -207,7 +207,7 @@ func (m *Monitor) ask(t *tracked, all bool) (waits bool) {
 	if !stale && !t.stale {
 		t.verdict.add(reply, ran, t.HasCD)
 	}
-	changed, waits := t.verdict.result != was, t.verdict.waits()
+	changed, waits := t.verdict.result != was, t.verdict.awaitsFirstAnswer()
 	m.mu.Unlock()
 
 	if changed {
@@ -231,7 +231,7 @@ func (m *Monitor) closeEnded() {
 	m.mu.Unlock()
 
 	var closing errgroup.Group
-	closing.SetLimit(closingAtOnce)
+	closing.SetLimit(maxConcurrentCloses)
 	for _, t := range ended {
 		if t.probe != nil {
 			closing.Go(func() error {

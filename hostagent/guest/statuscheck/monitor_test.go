@@ -192,7 +192,7 @@ func runScenario(t *testing.T, scenario func(*host)) {
 			h.change(func() { h.open++ })
 			return h
 		},
-		Pace: func(*agentpb.Boot) (pace float64) {
+		RunnableShare: func(*agentpb.Boot) (pace float64) {
 			h.change(func() { pace = h.pace })
 			return pace
 		},
@@ -215,7 +215,7 @@ func runScenario(t *testing.T, scenario func(*host)) {
 func TestSimulatedGuestsHangOnRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := &host{t: t, guest: Guest{Boot: &agentpb.Boot{}, Booted: time.Now()}}
-		h.monitor = NewMonitor(Config{Pace: func(*agentpb.Boot) float64 { return 1 }, Changed: func(string) {}})
+		h.monitor = NewMonitor(Config{RunnableShare: func(*agentpb.Boot) float64 { return 1 }, Changed: func(string) {}})
 		go h.monitor.Run(t.Context())
 		h.after(0, answers)
 

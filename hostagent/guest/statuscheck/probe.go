@@ -23,8 +23,8 @@ const (
 // machine. RFC 3927 reserves the first 256 link-local addresses. The sender 0.0.0.0 would look like an address conflict
 // to a guest that is just configuring its address.
 var (
-	lanAskerIPv4 = netip.MustParseAddr("169.254.0.254")
-	lanAskerIPv6 = netip.MustParseAddr("fe80::f86d:69ff:fe63:6101")
+	lanSourceIPv4 = netip.MustParseAddr("169.254.0.254")
+	lanSourceIPv6 = netip.MustParseAddr("fe80::f86d:69ff:fe63:6101")
 )
 
 // Network describes the network of a host with real guests.
@@ -51,12 +51,12 @@ type tapProbe struct {
 type port struct {
 	id     string
 	socket socket
-	asker  asker
+	source probeSource
 	mac    net.HardwareAddr // the guest's
 	// learned has the addresses that the guest has used on a LAN, the latest first.
 	learned []netip.Addr
 	// hasAnswered means that the guest has answered a request on this interface before, so silence indicates a failure.
-	proven bool
+	hasAnswered bool
 }
 
 // Ask implements Probe.
@@ -83,7 +83,7 @@ func (p *tapProbe) Ask(b *agentpb.Boot) Reply {
 			continue
 		}
 
-		proven = proven || o.proven
+		proven = proven || o.hasAnswered
 		onLAN = onLAN || i.Lan != nil
 	}
 
@@ -124,7 +124,7 @@ func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
 		namespace, askerOf = plan.LANNamespaceName(p.network.Prefix), p.network.bridgeOf
 	}
 	o := &port{id: i.Id, mac: mac}
-	if o.asker, err = askerOf(i); err != nil {
+	if o.source, err = askerOf(i); err != nil {
 		return nil, err
 	}
 
@@ -146,16 +146,16 @@ func (p *tapProbe) drop(id string) {
 
 // routerOf returns the addresses of the subnet's router, as the source of probes. The guest already knows these
 // addresses, so the requests add nothing to its neighbour cache.
-func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
+func (n Network) routerOf(i *agentpb.Interface) (probeSource, error) {
 	for _, s := range n.VPC(i.VpcId).AllSubnets() {
 		if s.Id != i.SubnetId {
 			continue
 		}
 		block, err := netip.ParsePrefix(s.Cidr)
 		if err != nil {
-			return asker{}, err
+			return probeSource{}, err
 		}
-		router := asker{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}
+		router := probeSource{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}
 
 		// Prefer the router's global IPv6 address. The VPC's namespace does not own the link-local address, and would
 		// answer each reply to it with an ICMP error. The link-local address is only the fallback for a subnet that
@@ -166,17 +166,17 @@ func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
 		return router, nil
 	}
 
-	return asker{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)
+	return probeSource{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)
 }
 
 // bridgeOf returns the source of probes for an interface on a LAN. It has the MAC address of the interface's bridge, so
 // that the replies end there and are not flooded to the LAN.
-func (n Network) bridgeOf(i *agentpb.Interface) (asker, error) {
+func (n Network) bridgeOf(i *agentpb.Interface) (probeSource, error) {
 	port, planned := n.LANPort(i.Id)
 	if !planned {
-		return asker{}, fmt.Errorf("%s has no bridge yet", i.Id)
+		return probeSource{}, fmt.Errorf("%s has no bridge yet", i.Id)
 	}
-	return asker{mac: port.Bridge.MAC, ipv4: lanAskerIPv4, ipv6: lanAskerIPv6}, nil
+	return probeSource{mac: port.Bridge.MAC, ipv4: lanSourceIPv4, ipv6: lanSourceIPv6}, nil
 }
 
 // listen reads the frames that arrived since the previous probe, and reports whether they show a configured interface.
@@ -192,8 +192,8 @@ func (o *port) listen(i *agentpb.Interface) (heard bool) {
 			continue
 		}
 
-		if c.answers(o.asker) {
-			heard, o.proven = true, true
+		if c.answers(o.source) {
+			heard, o.hasAnswered = true, true
 		}
 		if i.Lan != nil {
 			heard = true
@@ -224,7 +224,7 @@ func (o *port) ask(i *agentpb.Interface) error {
 	}
 
 	for _, target := range targets {
-		if err := o.socket.send(o.asker.request(o.mac, target)); err != nil {
+		if err := o.socket.send(o.source.request(o.mac, target)); err != nil {
 			return err
 		}
 	}

@@ -53,7 +53,7 @@ func (v *verdict) boot() {
 }
 
 // awaitsFirstAnswer reports whether the guest has not answered yet and is still within its time limit.
-func (v *verdict) waits() bool {
+func (v *verdict) awaitsFirstAnswer() bool {
 	return v.result == agentpb.StatusCheck_PENDING || v.result == agentpb.StatusCheck_BOOTING
 }
 
@@ -77,7 +77,7 @@ func (v *verdict) add(reply Reply, ran time.Duration, hasCD bool) {
 	// A guest that was found running may be in the middle of a boot, so it also gets the longer limit.
 	v.silence += ran
 	switch {
-	case v.waits() && v.silence >= forBoot:
+	case v.awaitsFirstAnswer() && v.silence >= forBoot:
 		v.result = agentpb.StatusCheck_NEVER_ANSWERED
 	case v.result == agentpb.StatusCheck_ANSWERS && v.silence >= forSilence:
 		v.result = agentpb.StatusCheck_FELL_SILENT

@@ -42,12 +42,12 @@ const Limit = 3 * time.Second
 
 // attemptTimeouts is the wall time that each attempt of the probe may take. The first attempt warms the disk cache for
 // the second.
-var patience = []time.Duration{Limit, 5 * Limit}
+var attemptTimeouts = []time.Duration{Limit, 5 * Limit}
 
 // rhelQEMU is where Red Hat's distributions install QEMU, outside of PATH.
 var rhelQEMU = "/usr/libexec/qemu-kvm" // tests override it
 
-var device = "/dev/kvm" // tests override it
+var kvmDevice = "/dev/kvm" // tests override it
 
 // Result says whether this host uses KVM or TCG, and why.
 type Result struct {
@@ -57,11 +57,11 @@ type Result struct {
 	// Degraded is set by Cached if KVM passed the probe on this host before, and did not now.
 	Degraded bool `json:"-"`
 
-	probe error // why the probe's last attempt failed; nil if it passed or was not needed
+	probeErr error // why the probe's last attempt failed; nil if it passed or was not needed
 }
 
 // Denied reports whether KVM was not measured because this user may not use it.
-func (r Result) Denied() bool { return errors.Is(r.probe, os.ErrPermission) }
+func (r Result) Denied() bool { return errors.Is(r.probeErr, os.ErrPermission) }
 
 var (
 	// ErrTooSlow means that the probe did not finish within its time limit.
@@ -95,9 +95,9 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	}
 
 	var took time.Duration
-	err := openable(device)
+	err := checkKVMDevice(kvmDevice)
 	if err == nil {
-		for _, limit := range patience {
+		for _, limit := range attemptTimeouts {
 			if took, err = Probe(ctx, Program(probeArch, qemu), KVM, limit); err == nil {
 				break
 			}
@@ -111,17 +111,17 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 		return Result{Accel: KVM, Duration: took, Reason: fmt.Sprintf("KVM ran the probe in %v", took.Round(time.Millisecond))}, nil
 	case mode == KVM && errors.Is(err, ErrTooSlow):
 		reason := fmt.Sprintf("KVM was requested, but it is slow (%v); TCG may be faster", err)
-		return Result{Accel: KVM, Duration: took, Reason: reason, probe: err}, nil
+		return Result{Accel: KVM, Duration: took, Reason: reason, probeErr: err}, nil
 	case mode == KVM:
 		return Result{}, fmt.Errorf("%w: %w", ErrUnusable, err)
 	}
 
 	reason := fmt.Sprintf("TCG is used because KVM is unavailable or too slow: %v", err)
-	return Result{Accel: TCG, Duration: took, Reason: reason, probe: err}, nil
+	return Result{Accel: TCG, Duration: took, Reason: reason, probeErr: err}, nil
 }
 
 // checkKVMDevice opens the KVM device, and explains the common reasons for a failure.
-func openable(path string) error {
+func checkKVMDevice(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	switch {
 	case errors.Is(err, os.ErrNotExist):
@@ -214,7 +214,7 @@ func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
 }
 
 // cachedResult is a stored Result, with the conditions under which it stays valid.
-type cache struct {
+type cachedResult struct {
 	// Boot is the kernel's boot ID. Older releases cached the result of a single slow attempt. They used another JSON
 	// key, so their entries never match.
 	Boot   string `json:"boot_id"`
@@ -231,9 +231,9 @@ type cache struct {
 // reported as Degraded.
 func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	qemu = Program(probeArch, qemu)
-	now := cache{Boot: bootID(), Device: identity(device), QEMU: qemu + " " + identity(lookPath(qemu)), Mode: mode}
+	now := cachedResult{Boot: bootID(), Device: fileFingerprint(kvmDevice), QEMU: qemu + " " + fileFingerprint(lookPath(qemu)), Mode: mode}
 	if b, err := os.ReadFile(file); err == nil {
-		var then cache
+		var then cachedResult
 		if json.Unmarshal(b, &then) == nil && then.Boot == now.Boot && then.Device == now.Device && then.QEMU == now.QEMU && then.Mode == mode {
 			return then.Result, nil
 		}
@@ -247,11 +247,11 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	passed := file + ".had-kvm"
 	_, err = os.Stat(passed)
 	switch hadKVM := err == nil; {
-	case r.probe == nil && !hadKVM:
-		return r, remember(passed, nil)
-	case r.probe != nil && hadKVM:
+	case r.probeErr == nil && !hadKVM:
+		return r, writeCacheFile(passed, nil)
+	case r.probeErr != nil && hadKVM:
 		return degraded(r), nil
-	case !errors.Is(r.probe, errCPUTime):
+	case !errors.Is(r.probeErr, errCPUTime):
 		return r, nil
 	}
 
@@ -260,23 +260,23 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 	if err != nil {
 		return r, err
 	}
-	return r, remember(file, b)
+	return r, writeCacheFile(file, b)
 }
 
 // degraded adjusts the result of a failed probe for a host on which KVM has worked before.
 func degraded(r Result) Result {
 	r.Degraded = true
-	if errors.Is(r.probe, ErrTooSlow) {
-		r.Accel, r.Reason = KVM, fmt.Sprintf("KVM is used because it worked on this host before, but the probe failed (%v)", r.probe)
+	if errors.Is(r.probeErr, ErrTooSlow) {
+		r.Accel, r.Reason = KVM, fmt.Sprintf("KVM is used because it worked on this host before, but the probe failed (%v)", r.probeErr)
 	} else {
-		r.Reason = fmt.Sprintf("KVM worked on this host before, but now guests are emulated by TCG, which does not isolate them: %v", r.probe)
+		r.Reason = fmt.Sprintf("KVM worked on this host before, but now guests are emulated by TCG, which does not isolate them: %v", r.probeErr)
 	}
 	return r
 }
 
 // writeCacheFile writes a file. A missing directory is not an error, because `mica doctor` may run before Mica's first
 // start.
-func remember(file string, content []byte) error {
+func writeCacheFile(file string, content []byte) error {
 	if err := atomicfile.Write(file, content, 0o600); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
@@ -294,7 +294,7 @@ func lookPath(program string) string {
 }
 
 // fileFingerprint returns a string that changes when the file is replaced or its mode changes.
-func identity(path string) string {
+func fileFingerprint(path string) string {
 	info, err := os.Stat(path)
 	if err != nil {
 		return "none"

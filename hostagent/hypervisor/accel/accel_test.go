@@ -18,8 +18,8 @@ const qemu = "qemu-system-x86_64"
 
 func TestBootSector(t *testing.T) {
 	b := bootSector()
-	if len(b) != 512 || len(code) > 440 || b[510] != 0x55 || b[511] != 0xaa {
-		t.Errorf("%d bytes, code %d, signature %x", len(b), len(code), b[510:])
+	if len(b) != 512 || len(x86Code) > 440 || b[510] != 0x55 || b[511] != 0xaa {
+		t.Errorf("%d bytes, code %d, signature %x", len(b), len(x86Code), b[510:])
 	}
 }
 
@@ -33,18 +33,18 @@ func TestProbeRunsUnderTCG(t *testing.T) {
 
 func TestProbeSeesWhatDoesNotRun(t *testing.T) {
 	testkit.NeedProgram(t, qemu)
-	whole := code
-	t.Cleanup(func() { code = whole })
+	whole := x86Code
+	t.Cleanup(func() { x86Code = whole })
 
-	code = []byte{0xf4, 0xeb, 0xfd} // hlt forever: a guest that is too slow
+	x86Code = []byte{0xf4, 0xeb, 0xfd} // hlt forever: a guest that is too slow
 	if _, err := Probe(t.Context(), qemu, TCG, time.Second); !errors.Is(err, ErrTooSlow) {
 		t.Errorf("a guest that stands still: %v", err)
 	}
-	code = []byte{0xb0, 0x11, 0xe6, 0xf4} // another exit status
+	x86Code = []byte{0xb0, 0x11, 0xe6, 0xf4} // another exit status
 	if took, err := Probe(t.Context(), qemu, TCG, time.Minute); err == nil {
 		t.Errorf("a guest that fails passed in %v", took)
 	}
-	code = whole
+	x86Code = whole
 	if _, err := Probe(t.Context(), qemu, "nosuch", time.Minute); err == nil || !strings.Contains(err.Error(), "nosuch") {
 		t.Errorf("an accelerator that does not exist: %v", err)
 	}
@@ -64,8 +64,8 @@ func stub(t *testing.T, script string) string {
 }
 
 func TestMeasure(t *testing.T) {
-	device = os.DevNull // it can be opened, and the stubs do not look at it
-	t.Cleanup(func() { device = "/dev/kvm" })
+	kvmDevice = os.DevNull // it can be opened, and the stubs do not look at it
+	t.Cleanup(func() { kvmDevice = "/dev/kvm" })
 	fast, slow, broken := stub(t, "exit 33"), stub(t, "exec sleep 60"), stub(t, "echo no kvm >&2; exit 1")
 	for _, c := range []struct {
 		name, qemu string
@@ -106,20 +106,20 @@ func TestMeasureThisHost(t *testing.T) {
 
 func TestSlowResultsAreRemembered(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "accel.json")
-	now := cache{Boot: bootID(), Device: identity(device), Mode: Auto, Result: Result{Accel: TCG, Duration: Limit, Reason: "remembered"}}
+	now := cachedResult{Boot: bootID(), Device: fileFingerprint(kvmDevice), Mode: Auto, Result: Result{Accel: TCG, Duration: Limit, Reason: "remembered"}}
 	program := stub(t, "exit 1")
-	now.QEMU = program + " " + identity(program)
-	save := func(c cache) {
+	now.QEMU = program + " " + fileFingerprint(program)
+	save := func(c cachedResult) {
 		b, err := json.Marshal(c)
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(file, b, 0o600))
 	}
-	for name, change := range map[string]func(*cache){
-		"":        func(*cache) {},
-		"reboot":  func(c *cache) { c.Boot = "other" },
-		"device":  func(c *cache) { c.Device = "other" },
-		"program": func(c *cache) { c.QEMU = "other" },
-		"mode":    func(c *cache) { c.Mode = KVM },
+	for name, change := range map[string]func(*cachedResult){
+		"":        func(*cachedResult) {},
+		"reboot":  func(c *cachedResult) { c.Boot = "other" },
+		"device":  func(c *cachedResult) { c.Device = "other" },
+		"program": func(c *cachedResult) { c.QEMU = "other" },
+		"mode":    func(c *cachedResult) { c.Mode = KVM },
 	} {
 		c := now
 		change(&c)

@@ -11,7 +11,7 @@ import (
 )
 
 // Stand-ins for QEMU that hang need not be waited for as long as a real one.
-func init() { patience = []time.Duration{time.Second, Limit} }
+func init() { attemptTimeouts = []time.Duration{time.Second, Limit} }
 
 // host is a machine whose /dev/kvm opens, and whose QEMU runs a script that the test can change.
 type host struct {
@@ -20,9 +20,9 @@ type host struct {
 }
 
 func newHost(t *testing.T) *host {
-	was := device
-	device = os.DevNull
-	t.Cleanup(func() { device = was })
+	was := kvmDevice
+	kvmDevice = os.DevNull
+	t.Cleanup(func() { kvmDevice = was })
 	return &host{t: t, qemu: stub(t, `. "$0.script"`), cache: filepath.Join(t.TempDir(), "accel")}
 }
 
@@ -52,13 +52,13 @@ func TestAHostThatHadKVMNeverFallsBackQuietly(t *testing.T) {
 }
 
 func TestAProbeThatUsesUpItsCPUTimeIsRemembered(t *testing.T) {
-	was := patience
-	patience = []time.Duration{10 * time.Minute} // only the CPU time can end it
-	t.Cleanup(func() { patience = was })
+	was := attemptTimeouts
+	attemptTimeouts = []time.Duration{10 * time.Minute} // only the CPU time can end it
+	t.Cleanup(func() { attemptTimeouts = was })
 	h := newHost(t)
 	h.start(spins, TCG, false)
 	h.start(works, TCG, false)
-	if r, err := Measure(t.Context(), h.qemu, Auto); r.Accel != KVM || errors.Join(err, r.probe) != nil {
+	if r, err := Measure(t.Context(), h.qemu, Auto); r.Accel != KVM || errors.Join(err, r.probeErr) != nil {
 		t.Errorf("measured again: %+v, %v", r, err)
 	}
 }

@@ -18,16 +18,16 @@ type Pair struct {
 }
 
 // RunMigrations runs the migration tests. It calls open for a new Pair in each test.
-func RunMoves(t *testing.T, open func(t *testing.T) *Pair) {
+func RunMigrations(t *testing.T, open func(t *testing.T) *Pair) {
 	for _, c := range []struct {
 		name string
 		test func(*testing.T, *Pair)
 	}{
-		{"a guest that was sent is paused on both hosts until it is released and resumed", sent},
-		{"a guest whose receiver refuses runs on", refused},
-		{"a guest whose receiver is lost at the end runs on, and nothing of it is there", lostAtTheEnd},
-		{"a guest of another epoch, or that does not run, is not sent", notSent},
-		{"a guest is not received over another", occupied},
+		{"a guest that was sent is paused on both hosts until it is released and resumed", testMigration},
+		{"a guest whose receiver refuses runs on", testRefusedMigration},
+		{"a guest whose receiver is lost at the end runs on, and nothing of it is there", testFailedFinish},
+		{"a guest of another epoch, or that does not run, is not sent", testUnsendableGuest},
+		{"a guest is not received over another", testOccupiedDestination},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, open(t)) })
 	}
@@ -35,18 +35,18 @@ func RunMoves(t *testing.T, open func(t *testing.T) *Pair) {
 
 // receiver is a hypervisor.Receiver that calls the destination's hypervisor directly, without a network.
 type receiver struct {
-	m      hypervisor.Migrator
-	spec   hypervisor.Spec
-	route  hypervisor.Route
-	guest  hypervisor.Arriving
-	refuse error // if set, Prepare returns it
-	lose   error // if set, Finish discards the guest and returns it
+	m          hypervisor.Migrator
+	spec       hypervisor.Spec
+	route      hypervisor.Route
+	guest      hypervisor.IncomingGuest
+	prepareErr error // if set, Prepare returns it
+	finishErr  error // if set, Finish discards the guest and returns it
 }
 
 // Prepare implements hypervisor.Receiver.
 func (r *receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
-	if r.refuse != nil {
-		return hypervisor.Answer{}, r.refuse
+	if r.prepareErr != nil {
+		return hypervisor.Answer{}, r.prepareErr
 	}
 	var err error
 	if r.guest, err = r.m.Receive(ctx, r.spec, r.route, o); err != nil {
@@ -57,9 +57,9 @@ func (r *receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.
 
 // Finish implements hypervisor.Receiver.
 func (r *receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
-	if r.lose != nil {
+	if r.finishErr != nil {
 		r.guest.Close()
-		return r.lose
+		return r.finishErr
 	}
 	return r.guest.Finish(ctx, cookie, cancelled)
 }
@@ -76,13 +76,13 @@ func (p *Pair) begin(t *testing.T) (spec hypervisor.Spec, to *receiver, route hy
 	return spec, &receiver{m: p.To.Hypervisor.(hypervisor.Migrator), spec: there, route: at}, from
 }
 
-func (p *Pair) send(t *testing.T, spec hypervisor.Spec, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
+func (p *Pair) send(t *testing.T, spec hypervisor.Spec, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	t.Helper()
 	return p.From.Hypervisor.(hypervisor.Migrator).Send(t.Context(), spec.Instance, spec.Epoch, route, to)
 }
 
 // stateOf returns the name of a guest's state, or "none" if the host has no such guest.
-func (b *Bench) in(t *testing.T, instance string) string {
+func (b *Bench) stateOf(t *testing.T, instance string) string {
 	t.Helper()
 	if g := b.guest(t, instance); g != nil {
 		return g.State.String()
@@ -90,54 +90,54 @@ func (b *Bench) in(t *testing.T, instance string) string {
 	return "none"
 }
 
-func (p *Pair) are(t *testing.T, instance, from, to string) {
+func (p *Pair) waitForStates(t *testing.T, instance, from, to string) {
 	t.Helper()
-	testkit.Wait(t, p.From.Patience, "the guest to be "+from+" here and "+to+" there", func() bool {
-		return p.From.in(t, instance) == from && p.To.in(t, instance) == to
+	testkit.Wait(t, p.From.Timeout, "the guest to be "+from+" here and "+to+" there", func() bool {
+		return p.From.stateOf(t, instance) == from && p.To.stateOf(t, instance) == to
 	})
 }
 
-func sent(t *testing.T, p *Pair) {
+func testMigration(t *testing.T, p *Pair) {
 	spec, to, route := p.begin(t)
 	s, err := p.send(t, spec, route, to)
 	require.NoError(t, err)
-	p.are(t, spec.Instance, "paused", "paused")
+	p.waitForStates(t, spec.Instance, "paused", "paused")
 
 	to.guest.Close() // Close does nothing after a successful Finish
-	p.are(t, spec.Instance, "paused", "paused")
+	p.waitForStates(t, spec.Instance, "paused", "paused")
 
 	require.NoError(t, s.Release(t.Context()))
-	p.are(t, spec.Instance, "ended", "paused")
+	p.waitForStates(t, spec.Instance, "ended", "paused")
 
 	p.To.signal(t, to.spec, hypervisor.Resume)
-	p.are(t, spec.Instance, "ended", "running")
+	p.waitForStates(t, spec.Instance, "ended", "running")
 	if g := p.To.guest(t, spec.Instance); g.Epoch != 2 {
 		t.Errorf("it is boot %d there", g.Epoch)
 	}
 
 	p.From.signal(t, spec, hypervisor.Forget)
-	p.are(t, spec.Instance, "none", "running")
+	p.waitForStates(t, spec.Instance, "none", "running")
 }
 
-func refused(t *testing.T, p *Pair) {
+func testRefusedMigration(t *testing.T, p *Pair) {
 	spec, to, route := p.begin(t)
-	to.refuse = errors.New("no room")
-	if _, err := p.send(t, spec, route, to); !errors.Is(err, to.refuse) {
+	to.prepareErr = errors.New("no room")
+	if _, err := p.send(t, spec, route, to); !errors.Is(err, to.prepareErr) {
 		t.Errorf("%v", err)
 	}
-	p.are(t, spec.Instance, "running", "none")
+	p.waitForStates(t, spec.Instance, "running", "none")
 }
 
-func lostAtTheEnd(t *testing.T, p *Pair) {
+func testFailedFinish(t *testing.T, p *Pair) {
 	spec, to, route := p.begin(t)
-	to.lose = errors.New("no wire")
-	if _, err := p.send(t, spec, route, to); !errors.Is(err, to.lose) {
+	to.finishErr = errors.New("no wire")
+	if _, err := p.send(t, spec, route, to); !errors.Is(err, to.finishErr) {
 		t.Errorf("%v", err)
 	}
-	p.are(t, spec.Instance, "running", "none")
+	p.waitForStates(t, spec.Instance, "running", "none")
 }
 
-func notSent(t *testing.T, p *Pair) {
+func testUnsendableGuest(t *testing.T, p *Pair) {
 	spec, to, route := p.begin(t)
 	other := spec
 	other.Epoch = 7
@@ -146,18 +146,18 @@ func notSent(t *testing.T, p *Pair) {
 	}
 
 	p.From.signal(t, spec, hypervisor.Destroy)
-	p.are(t, spec.Instance, "ended", "none")
+	p.waitForStates(t, spec.Instance, "ended", "none")
 	if _, err := p.send(t, spec, route, to); !errors.Is(err, hypervisor.ErrState) {
 		t.Errorf("one that has ended: %v", err)
 	}
 }
 
-func occupied(t *testing.T, p *Pair) {
+func testOccupiedDestination(t *testing.T, p *Pair) {
 	spec, to, route := p.begin(t)
 	older := p.To.Spec(t, 1)
 	p.To.start(t, older)
 	if _, err := p.send(t, spec, route, to); !errors.Is(err, hypervisor.ErrEpoch) {
 		t.Errorf("%v", err)
 	}
-	p.are(t, spec.Instance, "running", "paused")
+	p.waitForStates(t, spec.Instance, "running", "paused")
 }

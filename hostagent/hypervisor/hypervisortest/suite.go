@@ -30,7 +30,7 @@ type Bench struct {
 	// Disk returns an unused disk.
 	Disk func(t *testing.T) hypervisor.Disk
 	// Timeout limits each wait for a guest.
-	Patience time.Duration
+	Timeout time.Duration
 }
 
 // Run runs the conformance tests. It calls open for a new Bench in each test.
@@ -39,21 +39,21 @@ func Run(t *testing.T, open func(t *testing.T) *Bench) {
 		name string
 		test func(*testing.T, *Bench)
 	}{
-		{"a started guest is paused and has run nothing", startsPaused},
-		{"start is idempotent for an epoch and refuses another", startTwice},
-		{"a signal of another epoch touches nothing", otherEpoch},
-		{"a guest that could not start says so and can be started over", failedStart},
-		{"a guest that was not resumed can be destroyed and started over", startOver},
-		{"the power button ends a guest, which stays known until forgotten", powerButton},
-		{"a guest that its host shuts down is distinguished from one that powered off", shutDown},
-		{"a guest that is destroyed is distinguished from one that powered off", destroyed},
-		{"a guest whose process is killed has crashed", killed},
-		{"reboots are counted, whoever asked, and end nothing", reboots},
-		{"interfaces are plugged into a running guest and let go", plugs},
-		{"disks are plugged into a running guest and let go", plugsDisks},
-		{"events hint at changes", events},
-		{"a context that has ended stops calls", ended},
-		{"a guest can be described", described},
+		{"a started guest is paused and has run nothing", testStartsPaused},
+		{"start is idempotent for an epoch and refuses another", testStartTwice},
+		{"a signal of another epoch touches nothing", testOtherEpoch},
+		{"a guest that could not start says so and can be started over", testFailedStart},
+		{"a guest that was not resumed can be destroyed and started over", testStartAfterDestroy},
+		{"the power button ends a guest, which stays known until forgotten", testPowerButton},
+		{"a guest that its host shuts down is distinguished from one that powered off", testHostShutdown},
+		{"a guest that is destroyed is distinguished from one that powered off", testDestroy},
+		{"a guest whose process is killed has crashed", testKilledProcess},
+		{"reboots are counted, whoever asked, and end nothing", testReboots},
+		{"interfaces are plugged into a running guest and let go", testPlugNICs},
+		{"disks are plugged into a running guest and let go", testPlugDisks},
+		{"events hint at changes", testEvents},
+		{"a context that has ended stops calls", testCancelledContext},
+		{"a guest can be described", testDescribe},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, open(t)) })
 	}
@@ -99,7 +99,7 @@ func (b *Bench) guest(t *testing.T, instance string) *hypervisor.Guest {
 	return &one[0]
 }
 
-func (b *Bench) want(t *testing.T, s hypervisor.Spec, state hypervisor.State, end hypervisor.End) {
+func (b *Bench) requireState(t *testing.T, s hypervisor.Spec, state hypervisor.State, end hypervisor.End) {
 	t.Helper()
 	g := b.guest(t, s.Instance)
 	if g == nil {
@@ -111,35 +111,35 @@ func (b *Bench) want(t *testing.T, s hypervisor.Spec, state hypervisor.State, en
 }
 
 // waitForState waits until the guest is in a state, and then checks its End.
-func (b *Bench) become(t *testing.T, s hypervisor.Spec, state hypervisor.State, end hypervisor.End) {
+func (b *Bench) waitForState(t *testing.T, s hypervisor.Spec, state hypervisor.State, end hypervisor.End) {
 	t.Helper()
-	testkit.Wait(t, b.Patience, "the guest to be "+state.String(), func() bool {
+	testkit.Wait(t, b.Timeout, "the guest to be "+state.String(), func() bool {
 		g := b.guest(t, s.Instance)
 		return g != nil && g.State == state
 	})
-	b.want(t, s, state, end)
+	b.requireState(t, s, state, end)
 }
 
-func (b *Bench) refuses(t *testing.T, s hypervisor.Spec, sig hypervisor.Signal, want error) {
+func (b *Bench) requireSignalError(t *testing.T, s hypervisor.Spec, sig hypervisor.Signal, want error) {
 	t.Helper()
 	if err := b.Hypervisor.Signal(t.Context(), s.Instance, s.Epoch, sig); !errors.Is(err, want) {
 		t.Fatalf("%s: %v, want %v", sig, err, want)
 	}
 }
 
-func startsPaused(t *testing.T, b *Bench) {
+func testStartsPaused(t *testing.T, b *Bench) {
 	s := b.Spec(t, 3)
 	if g := b.guest(t, s.Instance); g != nil {
 		t.Fatalf("before the start: %+v", g)
 	}
-	b.refuses(t, s, hypervisor.Resume, hypervisor.ErrNoGuest)
+	b.requireSignalError(t, s, hypervisor.Resume, hypervisor.ErrNoGuest)
 
 	b.start(t, s)
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Paused, hypervisor.EndNone)
 	for _, sig := range []hypervisor.Signal{hypervisor.Forget, hypervisor.Shutdown, hypervisor.Reboot, hypervisor.Reset} {
-		b.refuses(t, s, sig, hypervisor.ErrState)
+		b.requireSignalError(t, s, sig, hypervisor.ErrState)
 	}
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Paused, hypervisor.EndNone)
 
 	if out, err := os.ReadFile(s.ConsoleLog); err == nil && len(out) > 0 {
 		t.Fatalf("a guest that was not resumed said %q", out)
@@ -147,25 +147,25 @@ func startsPaused(t *testing.T, b *Bench) {
 
 	b.signal(t, s, hypervisor.Resume)
 	b.signal(t, s, hypervisor.Resume)
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
-	b.refuses(t, s, hypervisor.Forget, hypervisor.ErrState)
+	b.requireState(t, s, hypervisor.Running, hypervisor.EndNone)
+	b.requireSignalError(t, s, hypervisor.Forget, hypervisor.ErrState)
 }
 
-func startTwice(t *testing.T, b *Bench) {
+func testStartTwice(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.start(t, s)
 	b.start(t, s)
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Paused, hypervisor.EndNone)
 
 	b.signal(t, s, hypervisor.Resume)
 	b.start(t, s)
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone) // the repeated Start did not restart it
+	b.requireState(t, s, hypervisor.Running, hypervisor.EndNone) // the repeated Start did not restart it
 
 	newer := b.Spec(t, 2)
 	if err := b.Hypervisor.Start(t.Context(), newer); !errors.Is(err, hypervisor.ErrEpoch) {
 		t.Fatalf("start of a newer epoch beside an older: %v", err)
 	}
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Running, hypervisor.EndNone)
 
 	b.signal(t, s, hypervisor.Destroy)
 	if err := b.Hypervisor.Start(t.Context(), newer); !errors.Is(err, hypervisor.ErrEpoch) {
@@ -174,10 +174,10 @@ func startTwice(t *testing.T, b *Bench) {
 
 	b.signal(t, s, hypervisor.Forget)
 	b.start(t, newer)
-	b.want(t, newer, hypervisor.Paused, hypervisor.EndNone)
+	b.requireState(t, newer, hypervisor.Paused, hypervisor.EndNone)
 }
 
-func otherEpoch(t *testing.T, b *Bench) {
+func testOtherEpoch(t *testing.T, b *Bench) {
 	s := b.Spec(t, 5)
 	b.run(t, s)
 
@@ -185,17 +185,17 @@ func otherEpoch(t *testing.T, b *Bench) {
 		other := s
 		other.Epoch = epoch
 		for _, sig := range []hypervisor.Signal{hypervisor.Resume, hypervisor.Shutdown, hypervisor.Reboot, hypervisor.Reset, hypervisor.Destroy, hypervisor.Forget} {
-			b.refuses(t, other, sig, hypervisor.ErrEpoch)
+			b.requireSignalError(t, other, sig, hypervisor.ErrEpoch)
 		}
 	}
 
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Running, hypervisor.EndNone)
 	if g := b.guest(t, s.Instance); g.Reboots != 0 {
 		t.Fatalf("it was rebooted: %+v", g)
 	}
 }
 
-func failedStart(t *testing.T, b *Bench) {
+func testFailedStart(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	bad := s
 	bad.Disks = []hypervisor.Disk{{Path: s.Disks[0].Path + ".missing", Format: "qcow2"}}
@@ -208,62 +208,62 @@ func failedStart(t *testing.T, b *Bench) {
 	}
 
 	b.start(t, s)
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Paused, hypervisor.EndNone)
 }
 
-func startOver(t *testing.T, b *Bench) {
+func testStartAfterDestroy(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.start(t, s)
 	b.signal(t, s, hypervisor.Destroy)
 	b.signal(t, s, hypervisor.Destroy)
-	b.want(t, s, hypervisor.Ended, hypervisor.EndDestroyed)
+	b.requireState(t, s, hypervisor.Ended, hypervisor.EndDestroyed)
 	b.start(t, s)
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Paused, hypervisor.EndNone)
 }
 
-func powerButton(t *testing.T, b *Bench) {
+func testPowerButton(t *testing.T, b *Bench) {
 	s := b.Spec(t, 2)
 	b.run(t, s)
 	b.Ready(t, s)
 	b.signal(t, s, hypervisor.Shutdown)
-	b.become(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
+	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
 
 	for _, sig := range []hypervisor.Signal{hypervisor.Resume, hypervisor.Shutdown, hypervisor.Reboot, hypervisor.Reset} {
-		b.refuses(t, s, sig, hypervisor.ErrState)
+		b.requireSignalError(t, s, sig, hypervisor.ErrState)
 	}
 	b.signal(t, s, hypervisor.Destroy) // does nothing, and keeps the reason for the end
-	b.want(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
+	b.requireState(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
 
 	b.signal(t, s, hypervisor.Forget)
 	if g := b.guest(t, s.Instance); g != nil {
 		t.Fatalf("forgotten, and still there: %+v", g)
 	}
-	b.refuses(t, s, hypervisor.Forget, hypervisor.ErrNoGuest)
+	b.requireSignalError(t, s, hypervisor.Forget, hypervisor.ErrNoGuest)
 }
 
-func shutDown(t *testing.T, b *Bench) {
+func testHostShutdown(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.run(t, s)
 	b.Ready(t, s)
 	b.ShutDown(t, s)
-	b.become(t, s, hypervisor.Ended, hypervisor.EndOutside)
+	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndHostShutdown)
 }
 
-func destroyed(t *testing.T, b *Bench) {
+func testDestroy(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.run(t, s)
 	b.signal(t, s, hypervisor.Destroy)
-	b.want(t, s, hypervisor.Ended, hypervisor.EndDestroyed)
+	b.requireState(t, s, hypervisor.Ended, hypervisor.EndDestroyed)
 }
 
-func killed(t *testing.T, b *Bench) {
+func testKilledProcess(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.run(t, s)
 	b.Kill(t, s)
-	b.become(t, s, hypervisor.Ended, hypervisor.EndCrashed)
+	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndCrashed)
 }
 
-func reboots(t *testing.T, b *Bench) {
+func testReboots(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.run(t, s)
 
@@ -278,8 +278,8 @@ func reboots(t *testing.T, b *Bench) {
 		b.Ready(t, s)
 		before := time.Now()
 		c.do()
-		testkit.Wait(t, b.Patience, "a reboot by "+c.who, func() bool { return b.guest(t, s.Instance).Reboots > i })
-		b.become(t, s, hypervisor.Running, hypervisor.EndNone)
+		testkit.Wait(t, b.Timeout, "a reboot by "+c.who, func() bool { return b.guest(t, s.Instance).Reboots > i })
+		b.waitForState(t, s, hypervisor.Running, hypervisor.EndNone)
 		g := b.guest(t, s.Instance)
 		if g.Reboots != i+1 || g.LastReboot.Before(before) || g.LastReboot.After(time.Now()) {
 			t.Fatalf("%s: %d reboots, the last at %v, want %d, after %v", c.who, g.Reboots, g.LastReboot, i+1, before)
@@ -288,7 +288,7 @@ func reboots(t *testing.T, b *Bench) {
 
 	b.Ready(t, s)
 	b.PowerOff(t, s) // a power-off must not count as a reboot
-	b.become(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
+	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndPoweroff)
 
 	b.signal(t, s, hypervisor.Forget)
 	s = b.Spec(t, 2)
@@ -298,14 +298,14 @@ func reboots(t *testing.T, b *Bench) {
 	}
 }
 
-func events(t *testing.T, b *Bench) {
+func testEvents(t *testing.T, b *Bench) {
 	ctx, cancel := context.WithCancel(t.Context())
 	ch := b.Hypervisor.Events(ctx)
 	s := b.Spec(t, 1)
 
 	hint := func(after string) {
 		t.Helper()
-		limit := time.After(b.Patience)
+		limit := time.After(b.Timeout)
 		for {
 			select {
 			case e, ok := <-ch:
@@ -327,10 +327,10 @@ func events(t *testing.T, b *Bench) {
 	hint("resume")
 	b.Kill(t, s)
 	hint("kill")
-	b.become(t, s, hypervisor.Ended, hypervisor.EndCrashed)
+	b.waitForState(t, s, hypervisor.Ended, hypervisor.EndCrashed)
 
 	cancel()
-	limit := time.After(b.Patience)
+	limit := time.After(b.Timeout)
 	for {
 		select {
 		case _, ok := <-ch:
@@ -343,7 +343,7 @@ func events(t *testing.T, b *Bench) {
 	}
 }
 
-func ended(t *testing.T, b *Bench) {
+func testCancelledContext(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	b.start(t, s)
 
@@ -358,10 +358,10 @@ func ended(t *testing.T, b *Bench) {
 	if err := b.Hypervisor.Start(ctx, s); !errors.Is(err, context.Canceled) {
 		t.Errorf("start: %v", err)
 	}
-	b.want(t, s, hypervisor.Paused, hypervisor.EndNone) // a call with a live context still works
+	b.requireState(t, s, hypervisor.Paused, hypervisor.EndNone) // a call with a live context still works
 }
 
-func described(t *testing.T, b *Bench) {
+func testDescribe(t *testing.T, b *Bench) {
 	s := b.Spec(t, 1)
 	h, ok := b.Hypervisor.(hypervisor.Describer)
 	if !ok {
@@ -385,14 +385,14 @@ func (b *Bench) plug(t *testing.T, s hypervisor.Spec, nic hypervisor.NIC, want h
 	require.NoError(t, b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, nic, want))
 }
 
-func (b *Bench) has(t *testing.T, s hypervisor.Spec, nic hypervisor.NIC, want hypervisor.DeviceState) {
+func (b *Bench) requireNICState(t *testing.T, s hypervisor.Spec, nic hypervisor.NIC, want hypervisor.DeviceState) {
 	t.Helper()
 	if got := b.guest(t, s.Instance).NICs[nic.MAC]; got != want {
 		t.Fatalf("interface %s is %v, want %v", nic.MAC, got, want)
 	}
 }
 
-func plugs(t *testing.T, b *Bench) {
+func testPlugNICs(t *testing.T, b *Bench) {
 	s := b.Spec(t, 4)
 	first, second := b.NIC(t), b.NIC(t)
 	s.NICs, s.MaxNICs = []hypervisor.NIC{first}, 2
@@ -405,7 +405,7 @@ func plugs(t *testing.T, b *Bench) {
 
 	refuses(4, hypervisor.ErrNoGuest)
 	b.run(t, s)
-	b.has(t, s, first, hypervisor.Up)
+	b.requireNICState(t, s, first, hypervisor.Up)
 	refuses(3, hypervisor.ErrEpoch)
 
 	b.Ready(t, s)
@@ -413,28 +413,28 @@ func plugs(t *testing.T, b *Bench) {
 		b.plug(t, s, second, hypervisor.Gone)
 		b.plug(t, s, second, hypervisor.Down)
 		b.plug(t, s, second, hypervisor.Down)
-		b.has(t, s, second, hypervisor.Down)
+		b.requireNICState(t, s, second, hypervisor.Down)
 		b.plug(t, s, second, hypervisor.Up)
 		b.plug(t, s, second, hypervisor.Up)
-		b.has(t, s, second, hypervisor.Up)
+		b.requireNICState(t, s, second, hypervisor.Up)
 		if err := b.Hypervisor.Plug(t.Context(), s.Instance, 4, b.NIC(t), hypervisor.Down); err == nil {
 			t.Fatal("there was a slot for one more than MaxNICs")
 		}
 		b.plug(t, s, second, hypervisor.Gone)
 		b.plug(t, s, second, hypervisor.Gone) // repeated while the removal is in progress
-		testkit.Wait(t, b.Patience, "the guest to let go", func() bool {
+		testkit.Wait(t, b.Timeout, "the guest to let go", func() bool {
 			_, there := b.guest(t, s.Instance).NICs[second.MAC]
 			return !there
 		})
-		b.has(t, s, first, hypervisor.Up)
+		b.requireNICState(t, s, first, hypervisor.Up)
 	}
 
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Running, hypervisor.EndNone)
 	b.signal(t, s, hypervisor.Destroy)
 	refuses(4, hypervisor.ErrState)
 }
 
-func plugsDisks(t *testing.T, b *Bench) {
+func testPlugDisks(t *testing.T, b *Bench) {
 	s := b.Spec(t, 4)
 	first, second, third := b.Disk(t), b.Disk(t), b.Disk(t)
 	second.Name = "vdf"
@@ -465,7 +465,7 @@ func plugsDisks(t *testing.T, b *Bench) {
 		}
 		plug(second, hypervisor.Gone)
 		plug(second, hypervisor.Gone)
-		testkit.Wait(t, b.Patience, "the guest to let go", func() bool {
+		testkit.Wait(t, b.Timeout, "the guest to let go", func() bool {
 			_, there := b.guest(t, s.Instance).Disks[second.Serial]
 			return !there
 		})
@@ -477,5 +477,5 @@ func plugsDisks(t *testing.T, b *Bench) {
 	if err := b.Hypervisor.Plug(t.Context(), s.Instance, 4, lost, hypervisor.Up); err == nil {
 		t.Fatal("a disk without its file was plugged")
 	}
-	b.want(t, s, hypervisor.Running, hypervisor.EndNone)
+	b.requireState(t, s, hypervisor.Running, hypervisor.EndNone)
 }

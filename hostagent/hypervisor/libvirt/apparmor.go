@@ -19,18 +19,18 @@ import (
 // profileDir is a directory of AppArmor profiles. Each profile confines one guest's QEMU to that guest's files. libvirt
 // writes libvirt-UUID there when a guest first starts, and never deletes it. The guest's rules are in
 // libvirt-UUID.files, which exists only while the guest runs.
-type profiles string
+type profileDir string
 
-const hostProfiles profiles = "/etc/apparmor.d/libvirt"
+const hostProfiles profileDir = "/etc/apparmor.d/libvirt"
 
 // micaProfilePattern matches the profiles of Mica's guests, whose UUIDs come from hypervisor.UUID.
-const ownProfiles = "libvirt-ec2?????-????-8???-????-????????????"
+const micaProfilePattern = "libvirt-ec2?????-????-8???-????-????????????"
 
 func profileName(instance string) string { return "libvirt-" + hypervisor.UUID(instance) }
 
 // remove deletes the profile of a guest that is not running, unless the operator has edited it. libvirt writes a new profile
 // at the guest's next start.
-func (p profiles) remove(name string) error {
+func (p profileDir) remove(name string) error {
 	path := filepath.Join(string(p), name)
 	profile, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -59,8 +59,8 @@ func (p profiles) remove(name string) error {
 
 // removeUnused deletes the profiles of Mica's guests that libvirt no longer has. An older release or a crash can leave
 // such profiles.
-func (p profiles) sweep(defined func() ([]golibvirt.Domain, error)) error {
-	paths, err := filepath.Glob(filepath.Join(string(p), ownProfiles))
+func (p profileDir) removeUnused(defined func() ([]golibvirt.Domain, error)) error {
+	paths, err := filepath.Glob(filepath.Join(string(p), micaProfilePattern))
 	if err != nil || len(paths) == 0 {
 		return err
 	}
@@ -87,10 +87,10 @@ func (p profiles) sweep(defined func() ([]golibvirt.Domain, error)) error {
 
 // removeUnusedProfiles must run before a new session is put to use, because no guest of this driver can be starting
 // then.
-func (v *supervisor) sweepProfiles(ctx context.Context, s *session) {
-	err := hostProfiles.sweep(func() ([]golibvirt.Domain, error) {
+func (v *supervisor) removeUnusedProfiles(ctx context.Context, s *session) {
+	err := hostProfiles.removeUnused(func() ([]golibvirt.Domain, error) {
 		var listed []golibvirt.Domain
-		err := s.within(ctx, v.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+		err := s.callWithTimeout(ctx, v.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 			listed, _, err = l.ConnectListAllDomains(1, 0)
 			return err
 		})
@@ -107,7 +107,7 @@ func (v *supervisor) sweepProfiles(ctx context.Context, s *session) {
 // explainSlowCall returns the likely reason that libvirt has not finished a call for a guest. libvirt recompiles a
 // guest's AppArmor profile for every file that it gives to QEMU, so this function looks for AppArmor's tools with that
 // profile in their arguments.
-func whySlow(instance string) string {
+func explainSlowCall(instance string) string {
 	commands, _ := filepath.Glob("/proc/[0-9]*/cmdline")
 	for _, path := range commands {
 		line, _ := os.ReadFile(path)

@@ -25,12 +25,12 @@ var _ hypervisor.Backuper = (*Driver)(nil)
 // backupSocket returns the path of the NBD socket for a guest's backup. AppArmor lets QEMU bind only certain names: see
 // socketDir.
 func (d *Driver) backupSocket(instance string) string {
-	return fmt.Sprintf("%s/backup.tunnelmigrate.dest.%s", migrateDir, DomainName(d.opt.Prefix, instance))
+	return fmt.Sprintf("%s/backup.tunnelmigrate.dest.%s", socketDir, DomainName(d.opt.Prefix, instance))
 }
 
 // BeginBackup implements hypervisor.Backuper. It also creates a libvirt checkpoint: from then on, a dirty bitmap in
 // each volume's qcow2 file marks the blocks that the guest writes. The next backup needs to read only those blocks.
-func (d *Driver) BeginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
+func (d *Driver) BeginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	name, views, err := d.beginBackup(ctx, instance, epoch, b)
 	if err != nil {
 		return "", nil, fmt.Errorf("back up %s/%d: %w", instance, epoch, err)
@@ -46,20 +46,20 @@ func (d *Driver) lockDisks(instance string) (unlock func()) {
 	return lock.(*sync.Mutex).Unlock
 }
 
-func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
+func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	unlock := d.lockDisks(instance)
 	defer func() { unlock() }()
-	dom, disks, err := d.backedUp(ctx, instance, epoch)
+	dom, disks, err := d.diskNamesByPath(ctx, instance, epoch)
 	if err != nil {
 		return "", nil, err
 	}
 
 	socket := d.backupSocket(instance)
-	running, err := d.backup(ctx, dom)
+	running, err := d.activeBackup(ctx, dom)
 	if err != nil {
 		return "", nil, err
 	} else if running != nil {
-		return underWay(running, socket, b)
+		return existingExports(running, socket, b)
 	}
 
 	if err := d.clearForBackup(ctx, socket, b); err != nil {
@@ -71,17 +71,17 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	}
 	defer allow()
 
-	d.forgetMoment(ctx, dom, b.Name) // left over if the agent died before it could record an earlier attempt
+	d.deleteCheckpoint(ctx, dom, b.Name) // left over if the agent died before it could record an earlier attempt
 	for i, x := range b.Disks {
 		if disks[x.Path] == "" {
 			return "", nil, fmt.Errorf("the guest does not have the disk %s", x.Path)
 		}
-		if x.Since != "" && !d.knowMoment(ctx, dom, x) {
+		if x.Since != "" && !d.ensureCheckpoint(ctx, dom, x) {
 			b.Disks[i].Since = ""
 		}
 	}
 
-	if ownsScratch(b) {
+	if micaCreatesScratch(b) {
 		defer d.removeScratch(ctx, dom, b)
 
 		// Creating a LUKS (encryption) header takes seconds on a busy host, and attaching a disk must not wait for
@@ -94,7 +94,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 		}
 
 		// The disks may have changed while the lock was released.
-		if _, disks, err = d.backedUp(ctx, instance, epoch); err != nil {
+		if _, disks, err = d.diskNamesByPath(ctx, instance, epoch); err != nil {
 			return "", nil, err
 		}
 		if n := slices.IndexFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return disks[x.Path] == "" }); n >= 0 {
@@ -102,7 +102,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 		}
 	}
 
-	if !b.Unfrozen {
+	if !b.SkipFreeze {
 		defer d.freeze(ctx, instance, dom)()
 	}
 
@@ -110,7 +110,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	if err != nil && ctx.Err() == nil && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Since != "" }) {
 		// A bitmap may be unusable, for example after a crash of QEMU. Fall back to a full backup.
 		for i, x := range b.Disks {
-			d.forgetMoment(ctx, dom, x.Since)
+			d.deleteCheckpoint(ctx, dom, x.Since)
 			b.Disks[i].Since = ""
 		}
 		err = d.startBackup(ctx, instance, dom, socket, b, disks)
@@ -119,18 +119,18 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 		return "", nil, err
 	}
 
-	views := make([]hypervisor.View, len(b.Disks))
+	views := make([]hypervisor.BackupExport, len(b.Disks))
 	for i, x := range b.Disks {
-		views[i] = hypervisor.View{Socket: socket, Export: exportName(x.Export, b.Name)}
+		views[i] = hypervisor.BackupExport{Socket: socket, Export: exportName(x.Export, b.Name)}
 		if x.Since != "" {
-			views[i].Bitmap = bitmapOf(disks[x.Path])
+			views[i].Bitmap = exportBitmapName(disks[x.Path])
 		}
 	}
 	return b.Name, views, nil
 }
 
 // exportBitmapName returns the name under which NBD clients find the dirty bitmap of a disk such as vda.
-func bitmapOf(dev string) string { return "backup-" + dev }
+func exportBitmapName(dev string) string { return "backup-" + dev }
 
 // exportName returns the name of a disk's NBD export. It includes the backup's name, because libvirt has no other place
 // to store that.
@@ -138,15 +138,15 @@ func exportName(export, backup string) string { return export + "@" + backup }
 
 // clearForBackup prepares the socket's directory, and removes the files that a backup leaves behind if its guest ends.
 func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor.Backup) error {
-	if err := os.MkdirAll(migrateDir, 0o700); err != nil {
+	if err := os.MkdirAll(socketDir, 0o700); err != nil {
 		return err
 	}
 
-	s, err := d.own(ctx)
+	s, err := d.openSession(ctx)
 	if err != nil {
 		return err
 	}
-	err = d.lend(ctx, s, hypervisor.Route{Memory: socket})
+	err = d.chownSocketDir(ctx, s, hypervisor.Route{Memory: socket})
 	_ = s.conn.Close()
 	if err != nil {
 		return err
@@ -165,8 +165,8 @@ func (d *Driver) clearForBackup(ctx context.Context, socket string, b hypervisor
 }
 
 // diskNamesByPath returns a guest's domain, and a map from each disk's path to its device name, such as vda.
-func (d *Driver) backedUp(ctx context.Context, instance string, epoch int64) (dom golibvirt.Domain, disks map[string]string, err error) {
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+func (d *Driver) diskNamesByPath(ctx context.Context, instance string, epoch int64) (dom golibvirt.Domain, disks map[string]string, err error) {
+	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
 		return dom, nil, err
 	}
@@ -185,7 +185,7 @@ func (d *Driver) backedUp(ctx context.Context, instance string, epoch int64) (do
 }
 
 // activeBackup returns the guest's backup that is in progress, or nil.
-func (d *Driver) backup(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.DomainBackup, error) {
+func (d *Driver) activeBackup(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.DomainBackup, error) {
 	var text string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		text, err = l.DomainBackupGetXMLDesc(dom, 0)
@@ -194,15 +194,15 @@ func (d *Driver) backup(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.
 	if hasCode(err, golibvirt.ErrNoDomainBackup) {
 		return nil, nil
 	} else if err != nil {
-		return nil, noGuest(err)
+		return nil, mapNoDomain(err)
 	}
 	b := &libvirtxml.DomainBackup{}
 	return b, b.Unmarshal(text)
 }
 
 // existingExports returns the name of a backup that is already in progress, and its exports of the disks in b.
-func underWay(running *libvirtxml.DomainBackup, socket string, b hypervisor.Backup) (name string, views []hypervisor.View, err error) {
-	views = make([]hypervisor.View, len(b.Disks))
+func existingExports(running *libvirtxml.DomainBackup, socket string, b hypervisor.Backup) (name string, views []hypervisor.BackupExport, err error) {
+	views = make([]hypervisor.BackupExport, len(b.Disks))
 	if running.Pull == nil || running.Pull.Disks == nil {
 		return "", nil, errForeignBackup
 	}
@@ -214,7 +214,7 @@ func underWay(running *libvirtxml.DomainBackup, socket string, b hypervisor.Back
 		}
 		name = of
 		if i := slices.IndexFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Export == export }); i >= 0 {
-			views[i] = hypervisor.View{Socket: socket, Export: disk.ExportName, Bitmap: disk.ExportBitmap, Resumed: true}
+			views[i] = hypervisor.BackupExport{Socket: socket, Export: disk.ExportName, Bitmap: disk.ExportBitmap, Resumed: true}
 		}
 	}
 
@@ -245,9 +245,9 @@ func backupXML(socket string, b hypervisor.Backup, disks map[string]string) (*li
 			}
 			disk.Backup, disk.BackupMode, disk.ExportName = "yes", "full", exportName(x.Export, b.Name)
 			disk.Driver = &libvirtxml.DomainBackupDiskDriver{Type: "qcow2"}
-			disk.Scratch = &libvirtxml.DomainDiskSource{File: &libvirtxml.DomainDiskSourceFile{File: x.Scratch}, Encryption: luks(x.Scratch, x.Passphrase)}
+			disk.Scratch = &libvirtxml.DomainDiskSource{File: &libvirtxml.DomainDiskSourceFile{File: x.Scratch}, Encryption: luksEncryption(x.Scratch, x.Passphrase)}
 			if x.Since != "" {
-				disk.BackupMode, disk.Incremental, disk.ExportBitmap = "incremental", x.Since, bitmapOf(disk.Name)
+				disk.BackupMode, disk.Incremental, disk.ExportBitmap = "incremental", x.Since, exportBitmapName(disk.Name)
 			}
 		}
 
@@ -286,14 +286,14 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 
 	// ReuseExternal makes libvirt open the existing scratch files instead of creating them.
 	var flags golibvirt.DomainBackupBeginFlags
-	if ownsScratch(b) {
+	if micaCreatesScratch(b) {
 		flags = golibvirt.DomainBackupBeginReuseExternal
 	}
 
 	return d.withSecrets(ctx, secrets, func() error {
 		// The guest's QEMU writes the headers of scratch files that Mica did not create. libvirt removes them after a failure.
 		return imagestore.FormatLUKS(func() error {
-			return d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
+			return d.callQEMU(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
 				return l.DomainBackupBegin(dom, what, moment, flags)
 			})
 		})
@@ -303,31 +303,31 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 // ensureCheckpoint reports whether the earlier checkpoint b.Since is usable. libvirt forgets its checkpoints with the
 // domain, but their bitmaps stay in the volume's file. So ensureCheckpoint defines a missing checkpoint again from its
 // saved XML. The flag Redefine creates no new bitmap, and RedefineValidate checks that the existing bitmap is intact.
-func (d *Driver) knowMoment(ctx context.Context, dom golibvirt.Domain, b hypervisor.BackupDisk) bool {
+func (d *Driver) ensureCheckpoint(ctx context.Context, dom golibvirt.Domain, b hypervisor.BackupDisk) bool {
 	const again = uint32(golibvirt.DomainCheckpointCreateRedefine | golibvirt.DomainCheckpointCreateRedefineValidate)
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		_, err := l.DomainCheckpointLookupByName(dom, b.Since, 0)
-		if hasCode(err, golibvirt.ErrNoDomainCheckpoint) && b.Moment != "" {
-			_, err = l.DomainCheckpointCreateXML(dom, b.Moment, again)
+		if hasCode(err, golibvirt.ErrNoDomainCheckpoint) && b.SinceDefinition != "" {
+			_, err = l.DomainCheckpointCreateXML(dom, b.SinceDefinition, again)
 		}
 		return err
 	})
 
 	// The bitmap is unusable, and should stop recording. Define its checkpoint without validation, so that libvirt can
 	// delete both.
-	if err != nil && b.Moment != "" && ctx.Err() == nil {
+	if err != nil && b.SinceDefinition != "" && ctx.Err() == nil {
 		_ = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
-			_, err := l.DomainCheckpointCreateXML(dom, b.Moment, uint32(golibvirt.DomainCheckpointCreateRedefine))
+			_, err := l.DomainCheckpointCreateXML(dom, b.SinceDefinition, uint32(golibvirt.DomainCheckpointCreateRedefine))
 			return err
 		})
-		d.forgetMoment(ctx, dom, b.Since)
+		d.deleteCheckpoint(ctx, dom, b.Since)
 	}
 	return err == nil
 }
 
 // deleteCheckpoint deletes a checkpoint and its bitmap. If that fails because the bitmap is missing, it deletes only
 // libvirt's metadata. The caller has called stopPulls.
-func (d *Driver) forgetMoment(ctx context.Context, dom golibvirt.Domain, name string) {
+func (d *Driver) deleteCheckpoint(ctx context.Context, dom golibvirt.Domain, name string) {
 	if name == "" {
 		return
 	}
@@ -357,12 +357,12 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 		return "", fail(err)
 	}
 
-	running, err := d.backup(ctx, dom)
+	running, err := d.activeBackup(ctx, dom)
 	if err != nil {
 		return "", fail(err)
 	}
 	if running != nil {
-		if of, _, err := underWay(running, "", hypervisor.Backup{}); err == nil && of == name {
+		if of, _, err := existingExports(running, "", hypervisor.Backup{}); err == nil && of == name {
 			if err := d.abortBackup(ctx, dom); err != nil {
 				return "", fail(err)
 			}
@@ -376,12 +376,12 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 	defer allow()
 
 	if !use {
-		d.forgetMoment(ctx, dom, name)
+		d.deleteCheckpoint(ctx, dom, name)
 		return "", nil
 	}
 
 	for _, x := range earlier {
-		d.forgetMoment(ctx, dom, x)
+		d.deleteCheckpoint(ctx, dom, x)
 	}
 
 	// Return the checkpoint's XML for ensureCheckpoint. NoDomain omits the copy of the domain's definition.
@@ -395,19 +395,19 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 	if err != nil {
 		return "", fail(err)
 	}
-	return parent.ReplaceAllString(moment, ""), nil
+	return parentElement.ReplaceAllString(moment, ""), nil
 }
 
 // parentElement matches a checkpoint's reference to its predecessor. EndBackup removes it, so that each checkpoint can
 // be redefined without the earlier checkpoints.
-var parent = regexp.MustCompile(`(?s)\s*<parent>.*</parent>`)
+var parentElement = regexp.MustCompile(`(?s)\s*<parent>.*</parent>`)
 
 // abortBackup ends a backup, and waits until libvirt has cleaned up. A backup in pull mode never ends by itself, so
 // aborting is its normal end.
 func (d *Driver) abortBackup(ctx context.Context, dom golibvirt.Domain) error {
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return l.DomainAbortJob(dom) })
 	for err == nil {
-		running, look := d.backup(ctx, dom)
+		running, look := d.activeBackup(ctx, dom)
 		if running == nil || look != nil {
 			return look
 		}

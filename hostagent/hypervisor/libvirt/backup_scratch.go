@@ -15,7 +15,7 @@ import (
 // micaCreatesScratch reports whether Mica, instead of QEMU, creates a backup's scratch files. QEMU would stop its guest
 // for several seconds to create the LUKS header of each encrypted file. libvirt accepts existing scratch files only for
 // all disks together, and does not remove them.
-func ownsScratch(b hypervisor.Backup) bool {
+func micaCreatesScratch(b hypervisor.Backup) bool {
 	return !b.InFirmware && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Passphrase != "" })
 }
 
@@ -32,7 +32,7 @@ func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hype
 			err = imagestore.CreateScratch(ctx, x.Scratch, int64(size), string(x.Passphrase))
 		}
 		if err != nil {
-			return fmt.Errorf("create the scratch file of %s: %w", disks[x.Path], noGuest(err))
+			return fmt.Errorf("create the scratch file of %s: %w", disks[x.Path], mapNoDomain(err))
 		}
 	}
 	return nil
@@ -40,7 +40,7 @@ func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hype
 
 // removeScratch removes the scratch files unless the backup may have begun.
 func (d *Driver) removeScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup) {
-	if running, err := d.backup(ctx, dom); err == nil && running == nil {
+	if running, err := d.activeBackup(ctx, dom); err == nil && running == nil {
 		for _, x := range b.Disks {
 			_ = os.Remove(x.Scratch) // the next backup tries again
 		}

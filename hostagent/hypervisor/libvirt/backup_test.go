@@ -33,10 +33,10 @@ func (b *backupBench) write(word, dev string, mib int) {
 // disk returns data disk 1 or 2 as part of a backup.
 func (b *backupBench) disk(n int, since, moment string) hypervisor.BackupDisk {
 	path := b.spec.Disks[n].Path
-	return hypervisor.BackupDisk{Export: fmt.Sprint("snap-", n), Path: path, Scratch: path + ".scratch", Since: since, Moment: moment}
+	return hypervisor.BackupDisk{Export: fmt.Sprint("snap-", n), Path: path, Scratch: path + ".scratch", Since: since, SinceDefinition: moment}
 }
 
-func (b *backupBench) begin(name string, disks ...hypervisor.BackupDisk) (string, []hypervisor.View) {
+func (b *backupBench) begin(name string, disks ...hypervisor.BackupDisk) (string, []hypervisor.BackupExport) {
 	b.t.Helper()
 	name, views, err := b.BeginBackup(b.t.Context(), b.instance, b.spec.Epoch, hypervisor.Backup{Name: name, Disks: disks})
 	require.NoError(b.t, err)
@@ -53,7 +53,7 @@ func (b *backupBench) end(name string, use bool, earlier ...string) string {
 }
 
 // shows checks that a view has a word at an offset in MiB, and that the number of changed bytes is within a limit.
-func (b *backupBench) shows(v hypervisor.View, word string, mib, most int64) {
+func (b *backupBench) shows(v hypervisor.BackupExport, word string, mib, most int64) {
 	b.t.Helper()
 	c, err := blocks.Dial(b.t.Context(), v.Socket, v.Export, v.Bitmap)
 	require.NoError(b.t, err)

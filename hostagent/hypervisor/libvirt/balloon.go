@@ -12,7 +12,7 @@ import (
 // before it runs out. The device also reports the guest's memory statistics, every 10 seconds.
 //
 // PCI passthrough (VFIO) locks all of a guest's memory, so such a guest has no balloon.
-func balloon(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addBalloon(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
 		d.Devices.MemBalloon = &libvirtxml.DomainMemBalloon{Model: "none"}
 		return

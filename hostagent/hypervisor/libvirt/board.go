@@ -10,7 +10,7 @@ import (
 
 // setBoard sets the architecture, the machine type (the virtual chipset), the interrupt controller and the timers. The
 // machine type is q35 on x86-64, and virt on arm64. virt has PCIe like q35, but no ISA bus, SATA, VGA, PS/2 or BIOS.
-func board(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func setBoard(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	// "hvm" is a fully virtualized machine, which runs an unmodified operating system. ACPI gives it a power button and
 	// hot-plugging. Its hardware clock starts at UTC.
 	arch := spec.Host.Arch

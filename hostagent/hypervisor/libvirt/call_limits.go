@@ -20,16 +20,16 @@ const maxIdle = 4
 // connPool holds the libvirtd connections for calls that a guest's QEMU must answer. QEMU hangs while its storage
 // hangs, and libvirtd serves only five calls at a time on each connection. On the main connection, five hung guests
 // would therefore block the calls for all others.
-type lanes struct {
-	mu    sync.Mutex
-	idle  []*session
-	open  map[*session]bool
-	stuck map[string]stuck // by instance
-	ended bool
+type connPool struct {
+	mu     sync.Mutex
+	idle   []*session
+	open   map[*session]bool
+	stuck  map[string]stuckGuest // by instance
+	closed bool
 }
 
 // stuckGuest is a guest whose QEMU does not respond.
-type stuck struct {
+type stuckGuest struct {
 	since   time.Time
 	calls   int  // calls that are still waiting for QEMU
 	killing bool // one of those calls destroys the guest
@@ -38,19 +38,19 @@ type stuck struct {
 // callQEMU runs a libvirt call that the instance's QEMU must answer. If the call exceeds limit, callQEMU returns
 // ErrUnavailable, and the call continues in the background. Until it returns, further calls for the guest are refused,
 // except for one call that destroys the guest (kill). An event reports when the call has returned.
-func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration, kill bool, call func(*golibvirt.Libvirt) error) error {
-	if err := d.lanes.refuse(instance, kill); err != nil {
-		return fmt.Errorf("%w: %s", err, whySlow(instance))
+func (d *Driver) callQEMU(ctx context.Context, instance string, limit time.Duration, kill bool, call func(*golibvirt.Libvirt) error) error {
+	if err := d.pool.checkCallAllowed(instance, kill); err != nil {
+		return fmt.Errorf("%w: %s", err, explainSlowCall(instance))
 	}
-	s, err := d.lane(ctx)
+	s, err := d.pooledSession(ctx)
 	if err != nil {
 		return err
 	}
 
 	done := make(chan error, 1)
 	go func() {
-		err := s.within(context.Background(), sendLimit, call)
-		d.lanes.back(s)
+		err := s.callWithTimeout(context.Background(), longCallTimeout, call)
+		d.pool.put(s)
 		done <- err
 	}()
 
@@ -64,38 +64,38 @@ func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration
 	}
 
 	// libvirt cannot cancel a call. Count the guest as stuck until the call returns.
-	d.lanes.wait(instance, kill, 1)
+	d.pool.addStuckCalls(instance, kill, 1)
 	go func() {
 		<-done
-		d.lanes.wait(instance, kill, -1)
+		d.pool.addStuckCalls(instance, kill, -1)
 		d.report(instance, "QEMU is responding again or has exited")
 	}()
-	return fmt.Errorf("%w: libvirt has not finished a call for the guest: %s", hypervisor.ErrUnavailable, whySlow(instance))
+	return fmt.Errorf("%w: libvirt has not finished a call for the guest: %s", hypervisor.ErrUnavailable, explainSlowCall(instance))
 }
 
 // pooledSession takes an idle connection from the pool, or opens a new connection.
-func (d *Driver) lane(ctx context.Context) (*session, error) {
-	if s := d.lanes.take(); s != nil {
+func (d *Driver) pooledSession(ctx context.Context) (*session, error) {
+	if s := d.pool.take(); s != nil {
 		return s, nil
 	}
 
-	s, err := d.own(ctx)
+	s, err := d.openSession(ctx)
 	if err != nil {
 		return nil, err
 	}
 
-	d.lanes.mu.Lock()
-	defer d.lanes.mu.Unlock()
-	if d.lanes.ended {
+	d.pool.mu.Lock()
+	defer d.pool.mu.Unlock()
+	if d.pool.closed {
 		_ = s.conn.Close()
 		return nil, fmt.Errorf("%w: the driver is closed", hypervisor.ErrUnavailable)
 	}
-	d.lanes.open[s] = true
+	d.pool.open[s] = true
 	return s, nil
 }
 
 // take removes a live connection from the idle list. It returns nil if there is none.
-func (l *lanes) take() *session {
+func (l *connPool) take() *session {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for len(l.idle) > 0 {
@@ -111,10 +111,10 @@ func (l *lanes) take() *session {
 
 // put returns a connection to the pool. It closes the connection instead if it is dead, or if the pool is full or
 // closed.
-func (l *lanes) back(s *session) {
+func (l *connPool) put(s *session) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.ended || !s.alive() || len(l.idle) >= maxIdle {
+	if l.closed || !s.alive() || len(l.idle) >= maxIdle {
 		l.drop(s)
 		return
 	}
@@ -122,14 +122,14 @@ func (l *lanes) back(s *session) {
 }
 
 // drop closes a connection; the caller holds mu.
-func (l *lanes) drop(s *session) {
+func (l *connPool) drop(s *session) {
 	delete(l.open, s)
 	_ = s.conn.Close()
 }
 
 // checkCallAllowed returns an error if the guest's QEMU is stuck, or if too many others are. A call that destroys the
 // guest (kill) is refused only if another such call is waiting.
-func (l *lanes) refuse(instance string, kill bool) error {
+func (l *connPool) checkCallAllowed(instance string, kill bool) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if s, is := l.stuck[instance]; is && (s.killing || !kill) {
@@ -142,7 +142,7 @@ func (l *lanes) refuse(instance string, kill bool) error {
 }
 
 // addStuckCalls adds n, which is 1 or -1, to the number of calls that wait for a guest's QEMU.
-func (l *lanes) wait(instance string, kill bool, n int) {
+func (l *connPool) addStuckCalls(instance string, kill bool, n int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
@@ -161,10 +161,10 @@ func (l *lanes) wait(instance string, kill bool, n int) {
 }
 
 // close closes all connections, which also ends the calls that are still waiting.
-func (l *lanes) close() {
+func (l *connPool) close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.ended = true
+	l.closed = true
 	for s := range l.open {
 		l.drop(s)
 	}

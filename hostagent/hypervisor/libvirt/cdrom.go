@@ -26,7 +26,7 @@ func cdBus(spec hypervisor.Spec) string {
 //
 // The root disk comes first unless the spec says otherwise. The firmware skips an empty disk, so the guest boots from
 // an installer CD only until the system is installed.
-func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addCDDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.CDDrives {
 		return
 	}
@@ -78,18 +78,18 @@ func withMedium(drive libvirtxml.DomainDisk, v hypervisor.Disk) libvirtxml.Domai
 	drive.Driver = &libvirtxml.DomainDiskDriver{Name: "qemu", Type: "raw"}
 	drive.Source, drive.BackingStore, drive.Auth, drive.Encryption = nil, nil, nil, nil
 	if v.Path != "" {
-		drive.Driver.Type, drive.Source, drive.BackingStore = v.Format, source(v), backing(v.Backing)
+		drive.Driver.Type, drive.Source, drive.BackingStore = v.Format, diskSource(v), backingChain(v.Backing)
 	}
 	return drive
 }
 
-func isDrive(d libvirtxml.DomainDisk) bool { return d.Device == "cdrom" }
+func isCDDrive(d libvirtxml.DomainDisk) bool { return d.Device == "cdrom" }
 
 // isEmptyDrive reports whether a device is a CD drive without a medium. A medium that the guest has ejected stays in
 // the open tray, so that drive is not empty.
 func isEmptyDrive(d libvirtxml.DomainDisk) bool {
 	s := d.Source
-	return isDrive(d) && (s == nil || ((s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == "")))
+	return isCDDrive(d) && (s == nil || ((s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == "")))
 }
 
 // changeMedium returns the call that inserts or ejects a CD. The flag Force makes it work even if the guest has locked
@@ -121,9 +121,9 @@ var _ hypervisor.Keyboard = (*Driver)(nil)
 // PressEnter implements hypervisor.Keyboard.
 func (d *Driver) PressEnter(ctx context.Context, instance string, epoch int64) error {
 	const keyEnter = 28 // in Linux's input-event-codes.h
-	dom, _, err := d.domainNow(ctx, instance, epoch)
+	dom, _, err := d.activeDomain(ctx, instance, epoch)
 	if err == nil {
-		err = noGuest(d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+		err = mapNoDomain(d.callQEMU(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
 			return l.DomainSendKey(dom, uint32(golibvirt.KeycodeSetLinux), 0, []uint32{keyEnter}, 0)
 		}))
 	}

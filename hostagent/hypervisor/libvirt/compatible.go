@@ -52,7 +52,7 @@ func nextSATATarget(d *libvirtxml.Domain) *libvirtxml.DomainDiskTarget {
 
 // onSATA reports whether a device is a SATA disk. A CD drive is not.
 func onSATA(d libvirtxml.DomainDisk) bool {
-	return !isDrive(d) && d.Target != nil && d.Target.Bus == "sata"
+	return !isCDDrive(d) && d.Target != nil && d.Target.Bus == "sata"
 }
 
 // isCompatible reports whether a guest booted with the compatible hardware set.

@@ -22,43 +22,43 @@ import (
 // fails. A closed session is never reopened; the supervisor creates a new session.
 type session struct {
 	lib  *golibvirt.Libvirt
-	conn *watched
+	conn *watchedConn
 }
 
 // watchedConn is a net.Conn that signals its end, and extracts QEMU's events from the data that it reads. go-libvirt
 // has its own signal for a lost connection, but that is not usable while it connects.
-type watched struct {
+type watchedConn struct {
 	net.Conn
 	once sync.Once
 	dead chan struct{} // closed when the connection has ended
 
-	hear   atomic.Pointer[func(qemuEvent)]
-	events eavesdropper
+	onEvent atomic.Pointer[func(qemuEvent)]
+	events  eventParser
 }
 
 // Read passes the received data to the event parser, and marks the connection as dead after an error.
-func (w *watched) Read(b []byte) (int, error) {
+func (w *watchedConn) Read(b []byte) (int, error) {
 	n, err := w.Conn.Read(b)
 	w.events.read(b[:n], w.report)
 	if err != nil {
-		w.end()
+		w.markDead()
 	}
 	return n, err
 }
 
-func (w *watched) report(e qemuEvent) {
-	if hear := w.hear.Load(); hear != nil {
+func (w *watchedConn) report(e qemuEvent) {
+	if hear := w.onEvent.Load(); hear != nil {
 		(*hear)(e)
 	}
 }
 
 // Close ends the connection.
-func (w *watched) Close() error {
-	w.end()
+func (w *watchedConn) Close() error {
+	w.markDead()
 	return w.Conn.Close()
 }
 
-func (w *watched) end() { w.once.Do(func() { close(w.dead) }) }
+func (w *watchedConn) markDead() { w.once.Do(func() { close(w.dead) }) }
 
 // connect opens a session on the first socket that accepts it.
 func connect(ctx context.Context, sockets []string, uri string, limit time.Duration) (*session, error) {
@@ -84,9 +84,9 @@ func open(ctx context.Context, path, uri string, limit time.Duration) (*session,
 		return nil, err
 	}
 
-	s := &session{conn: &watched{Conn: c, dead: make(chan struct{})}}
+	s := &session{conn: &watchedConn{Conn: c, dead: make(chan struct{})}}
 	s.lib = golibvirt.NewWithDialer(dialers.NewAlreadyConnected(s.conn))
-	err = s.within(ctx, limit, func(l *golibvirt.Libvirt) error { return l.ConnectToURI(golibvirt.ConnectURI(uri)) })
+	err = s.callWithTimeout(ctx, limit, func(l *golibvirt.Libvirt) error { return l.ConnectToURI(golibvirt.ConnectURI(uri)) })
 	if err != nil {
 		_ = s.conn.Close()
 		return nil, err
@@ -97,7 +97,7 @@ func open(ctx context.Context, path, uri string, limit time.Duration) (*session,
 // callWithTimeout runs a call with a time limit, because go-libvirt has none. If the limit expires, it closes the whole
 // session, because libvirtd is probably stuck. If ctx ends, it returns early, but leaves the session open for other
 // callers.
-func (s *session) within(ctx context.Context, limit time.Duration, call func(*golibvirt.Libvirt) error) error {
+func (s *session) callWithTimeout(ctx context.Context, limit time.Duration, call func(*golibvirt.Libvirt) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func (s *session) within(ctx context.Context, limit time.Duration, call func(*go
 
 	select {
 	case err := <-done:
-		return s.answer(err)
+		return s.classifyError(err)
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-s.conn.dead:
@@ -120,7 +120,7 @@ func (s *session) within(ctx context.Context, limit time.Duration, call func(*go
 
 	select {
 	case err := <-done: // the call finished in time, or failed because the connection ended
-		return s.answer(err)
+		return s.classifyError(err)
 	case <-time.After(time.Second): // go-libvirt did not notice the closed connection
 		return fmt.Errorf("%w: no response", hypervisor.ErrUnavailable)
 	}
@@ -128,7 +128,7 @@ func (s *session) within(ctx context.Context, limit time.Duration, call func(*go
 
 // classifyError returns an error from libvirt unchanged. Any other error is treated as a broken connection:
 // classifyError closes the session and returns ErrUnavailable.
-func (s *session) answer(err error) error {
+func (s *session) classifyError(err error) error {
 	if _, ok := errors.AsType[golibvirt.Error](err); err == nil || ok {
 		return err
 	}
@@ -160,7 +160,7 @@ func (v *supervisor) run(ctx context.Context) {
 
 		if err == nil {
 			v.log.Info("connected to libvirt", "uri", v.opt.URI)
-			v.sweepProfiles(ctx, s)
+			v.removeUnusedProfiles(ctx, s)
 			v.set(s, nil)
 			failures = 1
 			v.watch(ctx, s)
@@ -181,7 +181,7 @@ func (v *supervisor) run(ctx context.Context) {
 func (v *supervisor) watch(ctx context.Context, s *session) {
 	defer s.conn.Close()
 
-	ping := time.NewTicker(v.opt.Ping)
+	ping := time.NewTicker(v.opt.PingInterval)
 	defer ping.Stop()
 	for {
 		select {
@@ -190,7 +190,7 @@ func (v *supervisor) watch(ctx context.Context, s *session) {
 		case <-s.conn.dead:
 			return
 		case <-ping.C:
-			err := s.within(ctx, v.opt.CallLimit, func(l *golibvirt.Libvirt) error {
+			err := s.callWithTimeout(ctx, v.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 				_, err := l.ConnectGetLibVersion()
 				return err
 			})
@@ -211,7 +211,7 @@ func (v *supervisor) set(s *session, err error) {
 
 // call runs f on the current session. If there is no session, it waits up to Options.ConnectWait for one.
 func (v *supervisor) call(ctx context.Context, limit time.Duration, f func(*golibvirt.Libvirt) error) error {
-	wait := time.NewTimer(v.opt.Wait)
+	wait := time.NewTimer(v.opt.ConnectWait)
 	defer wait.Stop()
 	for {
 		v.mu.Lock()
@@ -219,7 +219,7 @@ func (v *supervisor) call(ctx context.Context, limit time.Duration, f func(*goli
 		v.mu.Unlock()
 
 		if s != nil {
-			return s.within(ctx, limit, f)
+			return s.callWithTimeout(ctx, limit, f)
 		}
 		select {
 		case <-changed:

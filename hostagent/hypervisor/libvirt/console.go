@@ -9,7 +9,7 @@ import (
 // output to a log. virtlogd rotates the log by max_size (2 MiB) and max_backups (3) in /etc/libvirt/virtlogd.conf, so a
 // guest can use only 8 MiB of the host's disk. This requires that stdio_handler in qemu.conf has its default value,
 // logd.
-func console(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addConsole(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	port := uint(0)
 	d.Devices.Serials = []libvirtxml.DomainSerial{{
 		Source: &libvirtxml.DomainChardevSource{UNIX: &libvirtxml.DomainChardevSourceUNIX{Mode: "bind", Path: spec.ConsoleSocket}},

@@ -27,7 +27,7 @@ import (
 const repinEvery = 5 * time.Second
 
 // coreState is the driver's state for placing guests on the host's CPUs.
-type cores struct {
+type coreState struct {
 	mu sync.Mutex
 	// leftover are CPUs that are no longer in --dedicated-cpus, but that running dedicated guests still hold. The set
 	// only shrinks.
@@ -40,12 +40,12 @@ type cores struct {
 
 // startTuned fills in spec.Tuning, which has the guest's host CPUs and CPU weight, and calls start. If libvirt cannot
 // set a CPU weight, it calls start again without the weight.
-func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hypervisor.Spec) error) error {
+func (d *Driver) startTuned(ctx context.Context, spec hypervisor.Spec, start func(hypervisor.Spec) error) error {
 	var err error
 	if spec.Pinning != nil {
 		if err = d.cores.claim(spec.Instance, spec.Pinning.CPUs()); err == nil {
 			defer d.cores.release(spec.Instance)
-			err = d.clearCores(ctx, spec)
+			err = d.vacateCores(ctx, spec)
 		}
 	}
 	if err == nil {
@@ -55,7 +55,7 @@ func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hyp
 		return fmt.Errorf("choose the CPUs of %s/%d: %w", spec.Instance, spec.Epoch, err)
 	}
 
-	if err = start(spec); spec.Tuning.Shares == 0 || !refusesWeight(err) {
+	if err = start(spec); spec.Tuning.Shares == 0 || !isWeightUnsupported(err) {
 		return err
 	}
 
@@ -68,14 +68,14 @@ func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hyp
 // isWeightUnsupported reports whether err means that libvirt cannot use the cpu cgroup controller, because qemu.conf
 // disables it or a container does not delegate it. Under systemd, libvirt sets the weight as a property of the guest's
 // scope, so the error can name that property.
-func refusesWeight(err error) bool {
+func isWeightUnsupported(err error) bool {
 	e, ok := errors.AsType[golibvirt.Error](err)
 	return ok && slices.ContainsFunc([]string{"CPU tuning is not available", "cpu.weight", "cpu.shares", "CPUWeight", "CPUShares"},
 		func(words string) bool { return strings.Contains(e.Message, words) })
 }
 
 // claim reserves CPUs for a dedicated guest while it starts, so that two concurrent starts cannot take the same cores.
-func (c *cores) claim(instance string, cpus cpuset.Set) error {
+func (c *coreState) claim(instance string, cpus cpuset.Set) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for other, theirs := range c.starting {
@@ -90,34 +90,34 @@ func (c *cores) claim(instance string, cpus cpuset.Set) error {
 	return nil
 }
 
-func (c *cores) release(instance string) {
+func (c *coreState) release(instance string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.starting, instance)
 }
 
 // errCoresBusy does not name the other guest, because the instance's owner can read it.
-var errCoresBusy = fmt.Errorf("%w: another guest still uses the dedicated cores", hypervisor.ErrPassing)
+var errCoresBusy = fmt.Errorf("%w: another guest still uses the dedicated cores", hypervisor.ErrTransient)
 
 // vacateCores moves other guests' threads off a dedicated guest's cores. It returns nil only if no other guest can run
 // on those cores.
-func (d *Driver) clearCores(ctx context.Context, spec hypervisor.Spec) error {
+func (d *Driver) vacateCores(ctx context.Context, spec hypervisor.Spec) error {
 	host, cpus := d.opt.Topology, cpuset.Set(spec.Pinning.CPUs())
 	if !slices.Equal(host.WholeCores(cpus).Intersect(host.Dedicated).Intersect(host.NodeCPUs(spec.Pinning.Node)), cpus) ||
 		!slices.Equal(host.WholeCores(cpus), cpus) {
 		return fmt.Errorf("the CPUs %v are no longer whole dedicated cores of NUMA node %d; start the instance again", cpus, spec.Pinning.Node)
 	}
 
-	guests, err := d.readPins(ctx)
+	guests, err := d.readAffinities(ctx)
 	if err != nil {
 		return err
 	}
 
 	for _, g := range guests {
-		if g.instance == spec.Instance || !g.reaches(host).Overlaps(cpus) {
+		if g.instance == spec.Instance || !g.usableCPUs(host).Overlaps(cpus) {
 			continue
 		}
-		if g.held(host).Overlaps(cpus) {
+		if g.dedicatedCPUs(host).Overlaps(cpus) {
 			return errCoresBusy
 		}
 		if err := d.repin(ctx, g); err != nil {
@@ -157,7 +157,7 @@ func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, er
 	if !known {
 		// On a host without dedicated cores, one unreadable guest must not prevent all others from starting. If that
 		// guest holds leftover CPUs, repinExistingGuests later moves the new guests off them.
-		if _, err := d.readPins(ctx); err != nil && len(d.opt.Topology.Dedicated) > 0 {
+		if _, err := d.readAffinities(ctx); err != nil && len(d.opt.Topology.Dedicated) > 0 {
 			return nil, err
 		}
 		leftover, _ = d.cores.leftovers()
@@ -177,14 +177,14 @@ func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, er
 	return shared, nil
 }
 
-func (c *cores) leftovers() (cpus cpuset.Set, known bool) {
+func (c *coreState) leftovers() (cpus cpuset.Set, known bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.leftover, c.known
 }
 
 // guestAffinity says on which host CPUs each thread of a running guest may run. An empty set means any CPU.
-type pins struct {
+type guestAffinity struct {
 	instance  string
 	dom       golibvirt.Domain
 	dedicated bool
@@ -195,7 +195,7 @@ type pins struct {
 
 // affinityOf reads the CPU affinity from the definition of a running domain. libvirt writes CPU lists in the kernel's
 // syntax, such as "0-3,8".
-func pinsOf(d *libvirtxml.Domain) (g pins, err error) {
+func affinityOf(d *libvirtxml.Domain) (g guestAffinity, err error) {
 	if d.VCPU == nil {
 		return g, errors.New("the domain has no vCPUs")
 	}
@@ -234,7 +234,7 @@ func pinsOf(d *libvirtxml.Domain) (g pins, err error) {
 }
 
 // dedicatedCPUs returns all CPUs of a dedicated guest's cores, and nil for other guests.
-func (g pins) held(host topology.Host) cpuset.Set {
+func (g guestAffinity) dedicatedCPUs(host topology.Host) cpuset.Set {
 	if !g.dedicated {
 		return nil
 	}
@@ -242,8 +242,8 @@ func (g pins) held(host topology.Host) cpuset.Set {
 }
 
 // usableCPUs returns the CPUs that the guest holds or can run on.
-func (g pins) reaches(host topology.Host) cpuset.Set {
-	all := g.held(host)
+func (g guestAffinity) usableCPUs(host topology.Host) cpuset.Set {
+	all := g.dedicatedCPUs(host)
 	for _, set := range slices.Concat(g.vcpus, g.ioThreads, []cpuset.Set{g.emulator}) {
 		if len(set) == 0 {
 			return host.Online()
@@ -254,7 +254,7 @@ func (g pins) reaches(host topology.Host) cpuset.Set {
 }
 
 // readAffinities returns the CPU affinity of each of this driver's running guests, and updates the leftover CPUs.
-func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
+func (d *Driver) readAffinities(ctx context.Context) (guests []guestAffinity, err error) {
 	var doms []golibvirt.Domain
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		doms, _, err = l.ConnectListAllDomains(1, golibvirt.ConnectListDomainsActive)
@@ -285,12 +285,12 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 		if def.ID == nil || !strings.EqualFold(def.UUID, hypervisor.UUID(instance)) {
 			continue // the domain has ended meanwhile, or is not Mica's despite its name
 		}
-		g, err := pinsOf(&def)
+		g, err := affinityOf(&def)
 		if err != nil {
 			return nil, err
 		}
 		g.instance, g.dom = instance, dom
-		guests, held = append(guests, g), held.Union(g.held(d.opt.Topology))
+		guests, held = append(guests, g), held.Union(g.dedicatedCPUs(d.opt.Topology))
 	}
 
 	d.cores.mu.Lock()
@@ -304,13 +304,13 @@ func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
 }
 
 // repin moves the threads of a running guest, except dedicated vCPUs, to the shared CPUs.
-func (d *Driver) repin(ctx context.Context, g pins) error {
+func (d *Driver) repin(ctx context.Context, g guestAffinity) error {
 	host := d.opt.Topology
-	if !g.reaches(host).Overlaps(host.Online()) {
+	if !g.usableCPUs(host).Overlaps(host.Online()) {
 		return nil // the guest runs on the board's other kind of core (big.LITTLE), and cannot leave it
 	}
 
-	want, err := d.sharedCPUs(ctx, g.held(host))
+	want, err := d.sharedCPUs(ctx, g.dedicatedCPUs(host))
 	if err != nil {
 		return err
 	}
@@ -338,13 +338,13 @@ func (d *Driver) repin(ctx context.Context, g pins) error {
 
 // pinThreads has libvirt move QEMU's main thread, its I/O threads and the vCPUs in g.vcpus to cpus. AffectLive changes
 // the running guest, and not its stored definition.
-func (d *Driver) pinThreads(ctx context.Context, g pins, cpus cpuset.Set) error {
+func (d *Driver) pinThreads(ctx context.Context, g guestAffinity, cpus cpuset.Set) error {
 	mask := make([]byte, cpus[len(cpus)-1]/8+1)
 	for _, cpu := range cpus {
 		mask[cpu/8] |= 1 << (cpu % 8)
 	}
 
-	return d.reach(ctx, g.instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+	return d.callQEMU(ctx, g.instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
 		for n := range g.vcpus {
 			if err := l.DomainPinVcpuFlags(g.dom, uint32(n), mask, uint32(golibvirt.DomainAffectLive)); err != nil {
 				return err
@@ -361,9 +361,9 @@ func (d *Driver) pinThreads(ctx context.Context, g pins, cpus cpuset.Set) error 
 
 // repinExistingGuests moves the guests that were already running to the current shared CPUs, because --dedicated-cpus
 // may have changed. It returns when all have moved and no guest holds leftover CPUs, or when ctx ends.
-func (d *Driver) followSetting(ctx context.Context) {
+func (d *Driver) repinExistingGuests(ctx context.Context) {
 	for logged := false; len(d.opt.Topology.Nodes) > 0; {
-		guests, err := d.readPins(ctx)
+		guests, err := d.readAffinities(ctx)
 		leftover, _ := d.cores.leftovers()
 		for _, g := range guests {
 			err = errors.Join(err, d.repin(ctx, g))

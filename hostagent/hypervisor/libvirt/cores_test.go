@@ -51,7 +51,7 @@ func TestTuningOf(t *testing.T) {
 func TestWeightOfGuests(t *testing.T) {
 	refusal := golibvirt.Error{Code: uint32(golibvirt.ErrConfigUnsupported), Message: "unsupported configuration: CPU tuning is not available on this host"}
 	start := func(d *Driver, burstable bool, answer error) (tried []int, err error) {
-		err = d.tuned(t.Context(), hypervisor.Spec{Burstable: burstable}, func(spec hypervisor.Spec) error {
+		err = d.startTuned(t.Context(), hypervisor.Spec{Burstable: burstable}, func(spec hypervisor.Spec) error {
 			tried = append(tried, spec.Tuning.Shares)
 			if spec.Tuning.Shares > 0 {
 				return answer
@@ -91,13 +91,13 @@ func TestOnlyWholeDedicatedCoresAreGiven(t *testing.T) {
 	for name, p := range map[string]hypervisor.Pinning{
 		"shared core": {VCPUs: []int{0, 1}}, "half a core": {VCPUs: []int{2}}, "other node": {VCPUs: []int{6, 7}}, "no such CPU": {VCPUs: []int{9}},
 	} {
-		err := d.tuned(t.Context(), hypervisor.Spec{Instance: "i-1", Pinning: &p}, func(hypervisor.Spec) error { return nil })
+		err := d.startTuned(t.Context(), hypervisor.Spec{Instance: "i-1", Pinning: &p}, func(hypervisor.Spec) error { return nil })
 		if err == nil || !strings.Contains(err.Error(), "no longer whole dedicated cores") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	require.NoError(t, d.cores.claim("i-1", cpuset.Of(2, 3)))
-	if err := d.cores.claim("i-2", cpuset.Of(2, 3)); !errors.Is(err, hypervisor.ErrPassing) {
+	if err := d.cores.claim("i-2", cpuset.Of(2, 3)); !errors.Is(err, hypervisor.ErrTransient) {
 		t.Errorf("two guests start on one core at once: %v", err)
 	}
 }
@@ -108,7 +108,7 @@ func TestPinsAfterAMigration(t *testing.T) {
 	theirs := mustXML(t, spec)
 	spec.Pinning = &hypervisor.Pinning{Node: 1, VCPUs: []int{12, 14}, Idle: []int{13, 15}, PageKiB: 2048}
 	spec.Tuning.SharedCPUs = "8-9"
-	moved, err := rehome("mica", theirs, spec)
+	moved, err := destinationXML("mica", theirs, spec)
 	require.NoError(t, err)
 	for text, want := range map[string][2]string{
 		moved:                                  {"12-15", "8-9,12-15"},
@@ -117,8 +117,8 @@ func TestPinsAfterAMigration(t *testing.T) {
 	} {
 		var d libvirtxml.Domain
 		require.NoError(t, d.Unmarshal(text))
-		g, err := pinsOf(&d)
-		if got := [2]string{g.held(host).String(), g.reaches(host).String()}; err != nil || got != want {
+		g, err := affinityOf(&d)
+		if got := [2]string{g.dedicatedCPUs(host).String(), g.usableCPUs(host).String()}; err != nil || got != want {
 			t.Errorf("the guest holds and reaches %q, want %q: %v", got, want, err)
 		}
 	}
@@ -141,7 +141,7 @@ func TestLoadOfTheSharedCPUs(t *testing.T) {
 func TestOrdinaryHostDoesNotNeedThePinsOfOtherGuests(t *testing.T) {
 	for _, dedicated := range []cpuset.Set{nil, cpuset.Of(2, 3)} {
 		d := Open(Options{
-			Sockets: []string{t.TempDir() + "/missing"}, Wait: time.Millisecond,
+			Sockets: []string{t.TempDir() + "/missing"}, ConnectWait: time.Millisecond,
 			Topology: topology.Simulated(4, dedicated, 512), Log: slog.New(slog.DiscardHandler),
 		})
 		got, err := d.tuningOf(t.Context(), hypervisor.Spec{})

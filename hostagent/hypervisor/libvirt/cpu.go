@@ -7,7 +7,7 @@ import (
 
 // setCPU sets the processor that the guest sees. If the spec names no CPU model, the guest gets the host's processor
 // under KVM ("host-passthrough"), and every feature that QEMU can emulate under TCG ("maximum").
-func cpu(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func setCPU(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.ARM64() {
 		d.CPU = arm64CPU(spec)
 		return

@@ -28,7 +28,7 @@ var derivedFeatures = []string{"ht", "cmp_legacy"}
 // features differently even if the guest sees no difference. So portableCPU turns that check off, and checkFeaturesKept
 // replaces it.
 func portableCPU(recorded *libvirtxml.DomainCPU) *libvirtxml.DomainCPU {
-	if !isNamed(recorded) {
+	if !hasNamedModel(recorded) {
 		return recorded
 	}
 
@@ -43,7 +43,7 @@ func portableCPU(recorded *libvirtxml.DomainCPU) *libvirtxml.DomainCPU {
 
 // incomingCPU returns the cookie with which to accept a migration, and the CPU that libvirt will request from QEMU. The
 // cookie is the XML that the source's libvirt sends to the destination's libvirt.
-func arrivingCPU(offered []byte, definition string) ([]byte, *libvirtxml.DomainCPU, error) {
+func incomingCPU(offered []byte, definition string) ([]byte, *libvirtxml.DomainCPU, error) {
 	cookie, c, err := portableCookie(offered)
 	if err != nil || c != nil {
 		return cookie, c, err
@@ -115,7 +115,7 @@ func replaceCPU(cookie []byte, start, end int64) ([]byte, *libvirtxml.DomainCPU,
 // the guest had. compareCPU has already checked libvirt's prediction, including the features that the model implies.
 // This function checks what the started QEMU really provides.
 func (d *Driver) checkFeaturesKept(ctx context.Context, instance string, had *libvirtxml.DomainCPU) error {
-	if !isNamed(had) {
+	if !hasNamedModel(had) {
 		return nil
 	}
 

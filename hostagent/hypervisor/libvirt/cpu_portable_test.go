@@ -56,7 +56,7 @@ func TestSavedMemoryOfEveryLibvirtGetsTheSameCPU(t *testing.T) {
 			require.NoError(t, was.Unmarshal(saved))
 
 			nic := was.Devices.Interfaces[0]
-			def, _, err := restored("mica", saved, hypervisor.Spec{
+			def, _, err := restoreDefinition("mica", saved, hypervisor.Spec{
 				Instance: strings.TrimPrefix(was.Name, "mica-"), Epoch: 2, Accel: hypervisor.TCG,
 				VCPUs: 2, Threads: 2, MemoryMiB: 512,
 				Disks:         []hypervisor.Disk{{Path: "/b/root.qcow2", Format: "qcow2"}},
@@ -77,7 +77,7 @@ func TestMigrationFromEveryLibvirtGetsTheSameCPU(t *testing.T) {
 		t.Run(version, func(t *testing.T) {
 			offered := []byte(writtenBy(t, version, "cookie") + "\x00")
 
-			cookie, requested, err := arrivingCPU(offered, "")
+			cookie, requested, err := incomingCPU(offered, "")
 			require.NoError(t, err)
 			wantPortable(t, requested)
 

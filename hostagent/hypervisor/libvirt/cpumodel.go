@@ -42,10 +42,12 @@ func customCPU(model string) *libvirtxml.DomainCPU {
 	return &libvirtxml.DomainCPU{Mode: "custom", Match: "exact", Model: &libvirtxml.DomainCPUModel{Fallback: "forbid", Value: model}}
 }
 
-func isNamed(c *libvirtxml.DomainCPU) bool { return c != nil && c.Mode == "custom" && c.Model != nil }
+func hasNamedModel(c *libvirtxml.DomainCPU) bool {
+	return c != nil && c.Mode == "custom" && c.Model != nil
+}
 
 // requiredFeatures returns the sorted names of the features that a CPU requires, without topologyFeatures.
-func required(c *libvirtxml.DomainCPU) (names []string) {
+func requiredFeatures(c *libvirtxml.DomainCPU) (names []string) {
 	for _, f := range c.Features {
 		if f.Policy == "require" && !slices.Contains(topologyFeatures, f.Name) {
 			names = append(names, f.Name)
@@ -122,7 +124,7 @@ func (q cpuQuery) expand(c *libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error)
 }
 
 // hostProcessor returns the host's processor, with all of its features listed.
-func (q cpuQuery) ownProcessor() (*libvirtxml.DomainCPU, error) {
+func (q cpuQuery) hostProcessor() (*libvirtxml.DomainCPU, error) {
 	own, _, err := q.capabilities()
 	if err != nil {
 		return nil, err
@@ -134,12 +136,12 @@ func (q cpuQuery) ownProcessor() (*libvirtxml.DomainCPU, error) {
 // processor.
 func (q cpuQuery) hasFeatures(cpu string) bool {
 	var theirs libvirtxml.DomainCPU
-	own, err := q.ownProcessor()
+	own, err := q.hostProcessor()
 	if err != nil || theirs.Unmarshal(cpu) != nil {
 		return false
 	}
-	has := required(own)
-	return !slices.ContainsFunc(required(&theirs), func(name string) bool { return !slices.Contains(has, name) })
+	has := requiredFeatures(own)
+	return !slices.ContainsFunc(requiredFeatures(&theirs), func(name string) bool { return !slices.Contains(has, name) })
 }
 
 // Processor implements hypervisor.CPUModeler. arm64 has no CPU models, because KVM can only pass the host's processor
@@ -149,14 +151,14 @@ func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.
 		return hypervisor.Processor{}, nil
 	}
 
-	s, err := d.own(ctx) // libvirt may have to start QEMU to answer, which is slow
+	s, err := d.openSession(ctx) // libvirt may have to start QEMU to answer, which is slow
 	if err != nil {
 		return hypervisor.Processor{}, err
 	}
 	defer s.conn.Close()
 
 	var out hypervisor.Processor
-	err = s.within(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
+	err = s.callWithTimeout(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
 		q := d.cpuQuery(l, virtType(a))
 		own, usable, err := q.capabilities()
 		if err == nil {
@@ -181,7 +183,7 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 		return out, err
 	}
 
-	for _, name := range required(all) {
+	for _, name := range requiredFeatures(all) {
 		if hypervisor.IsNestedFeature(name) {
 			out.NestedFeatures = append(out.NestedFeatures, name)
 		} else {
@@ -197,7 +199,7 @@ func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCaps
 		} else if err != nil {
 			return out, err
 		}
-		if features := required(c); slices.Contains(features, "lm") { // "lm" is long mode, so this is a 64-bit model
+		if features := requiredFeatures(c); slices.Contains(features, "lm") { // "lm" is long mode, so this is a 64-bit model
 			const ownVendor = 10_000 // more than any number of features
 			rank[m.Name] = len(features)
 			if m.Vendor == own.Vendor {
@@ -233,12 +235,12 @@ func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, e
 	if err != nil || def.CPU == nil {
 		return "", err
 	}
-	if isNamed(def.CPU) {
-		return forComparison(def.CPU)
+	if hasNamedModel(def.CPU) {
+		return comparableCPUXML(def.CPU)
 	}
 
 	// The guest has the host's processor, so describe that.
-	own, err := d.cpuQuery(l, def.Type).ownProcessor()
+	own, err := d.cpuQuery(l, def.Type).hostProcessor()
 	if err != nil {
 		return "", err
 	}
@@ -249,11 +251,11 @@ func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, e
 			own.Features[i].Policy = "disable"
 		}
 	}
-	return forComparison(own)
+	return comparableCPUXML(own)
 }
 
 // comparableCPUXML returns the XML of a CPU's model and features, with topologyFeatures disabled.
-func forComparison(c *libvirtxml.DomainCPU) (string, error) {
+func comparableCPUXML(c *libvirtxml.DomainCPU) (string, error) {
 	out := customCPU(c.Model.Value)
 	out.Features = slices.Clone(c.Features)
 	for i, f := range out.Features {
@@ -309,7 +311,7 @@ func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (st
 	}
 
 	live, err := liveDomain(l, dom)
-	if err != nil || !isNamed(live.CPU) || d.opt.Host.Arch == cpuarch.ARM64 {
+	if err != nil || !hasNamedModel(live.CPU) || d.opt.Host.Arch == cpuarch.ARM64 {
 		return withCPU(text, d.opt.Host.CPU), err
 	}
 
@@ -323,10 +325,10 @@ func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (st
 
 // compareSavedCPU calls compareCPU for a saved guest, if that guest has a named CPU model.
 func (d *Driver) compareSavedCPU(ctx context.Context, spec hypervisor.Spec, def *libvirtxml.Domain) error {
-	if !isNamed(def.CPU) || spec.ARM64() {
+	if !hasNamedModel(def.CPU) || spec.ARM64() {
 		return nil
 	}
-	cpu, err := forComparison(def.CPU)
+	cpu, err := comparableCPUXML(def.CPU)
 	if err != nil {
 		return err
 	}

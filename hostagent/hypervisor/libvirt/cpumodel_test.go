@@ -33,12 +33,12 @@ func TestNamedCPU(t *testing.T) {
 	} {
 		c.spec.VCPUs, c.spec.Accel, c.spec.Host, c.spec.CPUModel = 2, hypervisor.KVM, host, m
 		var d libvirtxml.Domain
-		cpu(&d, c.spec)
+		setCPU(&d, c.spec)
 		var got []string
 		for _, f := range d.CPU.Features {
 			got = append(got, f.Policy+" "+f.Name)
 		}
-		if !isNamed(d.CPU) || d.CPU.Model.Value != "EPYC" || d.CPU.Topology == nil || strings.Join(got, ", ") != c.want {
+		if !hasNamedModel(d.CPU) || d.CPU.Model.Value != "EPYC" || d.CPU.Topology == nil || strings.Join(got, ", ") != c.want {
 			t.Errorf("%s: %+v", c.reason, d.CPU)
 		}
 	}
@@ -60,7 +60,7 @@ func TestProcessorOfLibvirt(t *testing.T) {
 	}
 	compare := func(m hypervisor.CPUModel) error {
 		spec := hypervisor.Spec{Accel: hypervisor.TCG, CPUModel: m, Nesting: hypervisor.NestingOn}
-		text, err := forComparison(namedCPU(spec))
+		text, err := comparableCPUXML(namedCPU(spec))
 		require.NoError(t, err)
 		return r.compareCPU(t.Context(), spec, text)
 	}
@@ -114,7 +114,7 @@ func TestOwnProcessorIsComparedByItsFeatures(t *testing.T) {
 	for feature, want := range map[string]error{"sse2": nil, "avx512f": hypervisor.ErrCPU} {
 		c := customCPU("Skylake-Server") // which the emulator cannot run
 		c.Features = []libvirtxml.DomainCPUFeature{{Policy: "require", Name: feature}}
-		text, err := forComparison(c)
+		text, err := comparableCPUXML(c)
 		if err == nil {
 			err = r.compareCPU(t.Context(), hypervisor.Spec{Accel: hypervisor.TCG}, text)
 		}

@@ -62,7 +62,7 @@ func (d *Driver) ShareCPU(ctx context.Context, instance string, share hypervisor
 		}
 		return l.DomainSetSchedulerParametersFlags(dom, changes, uint32(golibvirt.DomainAffectLive))
 	})
-	if err != nil && (share.Limit > 0 || !refusesWeight(err)) {
+	if err != nil && (share.Limit > 0 || !isWeightUnsupported(err)) {
 		return fmt.Errorf("set the CPU share of %s: %w", instance, err)
 	}
 	return nil

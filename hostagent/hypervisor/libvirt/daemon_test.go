@@ -20,7 +20,7 @@ func ownRig(t *testing.T) (*testkit.Libvirtd, *rig) {
 }
 
 func options(d *testkit.Libvirtd, limit time.Duration) Options {
-	return Options{Prefix: "mt-hv", Sockets: []string{d.Socket()}, CallLimit: limit, Ping: 300 * time.Millisecond, Wait: 30 * time.Second}
+	return Options{Prefix: "mt-hv", Sockets: []string{d.Socket()}, CallLimit: limit, PingInterval: 300 * time.Millisecond, ConnectWait: 30 * time.Second}
 }
 
 func (r *rig) run(t *testing.T, epoch int64) hypervisor.Spec {
@@ -84,8 +84,8 @@ func TestGuestsAndTheDriverOutliveLibvirtd(t *testing.T) {
 	testkit.Wait(t, 2*time.Minute, "the guest to halt", func() bool { return strings.Contains(r.log(t), "reboot: Power down") })
 	d.Start()
 	testkit.Wait(t, 30*time.Second, "the guest to be seen off", func() bool { return r.guest(t).State == hypervisor.Ended })
-	if g := r.guest(t); g.End != hypervisor.EndUnseen {
-		t.Fatalf("it ended as %q, want %q", g.End, hypervisor.EndUnseen)
+	if g := r.guest(t); g.End != hypervisor.EndUnattributed {
+		t.Fatalf("it ended as %q, want %q", g.End, hypervisor.EndUnattributed)
 	}
 	// The next restart forgets the cause, and nothing else.
 	d.Kill()

@@ -13,13 +13,13 @@ import (
 )
 
 // addDisks adds all volumes except CDs. Only the first disk is bootable.
-func disks(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addDisks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.IOThreads = uint(spec.IOThreads)
 	for i, v := range spec.Disks {
 		if v.IsCD() {
 			continue
 		}
-		disk := newDisk(v, freeName(d.Devices.Disks, v.Name))
+		disk := newDisk(v, freeDiskName(d.Devices.Disks, v.Name))
 		if spec.Compatible && !v.Hotplugged {
 			disk.Target = nextSATATarget(d)
 		} else if !spec.IdleIOThreads {
@@ -51,8 +51,8 @@ func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
 			Name: "qemu", Type: v.Format, Cache: "writeback", Discard: "unmap",
 			ErrorPolicy: onWrite, RErrorPolicy: onRead,
 		},
-		Source:       source(v),
-		BackingStore: backing(v.Backing),
+		Source:       diskSource(v),
+		BackingStore: backingChain(v.Backing),
 		Target:       &libvirtxml.DomainDiskTarget{Dev: name, Bus: "virtio"},
 		Serial:       v.Serial,
 		IOTune:       ioTune(v.Shape),
@@ -60,8 +60,8 @@ func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
 }
 
 // diskSource returns the source element for a volume: a file, or an RBD image in Ceph.
-func source(v hypervisor.Disk) *libvirtxml.DomainDiskSource {
-	s := &libvirtxml.DomainDiskSource{Encryption: luks(v.Path, v.Passphrase)}
+func diskSource(v hypervisor.Disk) *libvirtxml.DomainDiskSource {
+	s := &libvirtxml.DomainDiskSource{Encryption: luksEncryption(v.Path, v.Passphrase)}
 	if v.Ceph == nil {
 		s.File = &libvirtxml.DomainDiskSourceFile{File: v.Path}
 		return s
@@ -80,17 +80,17 @@ func ioTune(s hypervisor.Shape) *libvirtxml.DomainDiskIOTune {
 	}
 	t := &libvirtxml.DomainDiskIOTune{TotalIopsSec: uint64(s.IOPS), TotalBytesSec: uint64(s.ThroughputMiB) << 20}
 	if s.IOPS != 0 {
-		t.SizeIopsSec = operation
+		t.SizeIopsSec = ioOperationSize
 	}
 	return t
 }
 
 // ioOperationSize is the largest read or write that EC2 counts as one operation.
-const operation = 256 << 10
+const ioOperationSize = 256 << 10
 
 // resizeAndThrottle returns the call that applies the wanted I/O limits and size to an attached disk. The domain's XML
 // does not contain the current size, so the call asks QEMU for it.
-func shape(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
+func resizeAndThrottle(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 	name, limits := have.Target.Dev, cmp.Or(ioTune(want), &libvirtxml.DomainDiskIOTune{})
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 		if now := cmp.Or(have.IOTune, &libvirtxml.DomainDiskIOTune{}); now.TotalIopsSec != limits.TotalIopsSec || now.TotalBytesSec != limits.TotalBytesSec {
@@ -138,12 +138,12 @@ func (q qmp) dropBrokenBitmaps() error {
 			Inconsistent bool
 		} `json:"dirty-bitmaps"`
 	}
-	err := q.do("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
+	err := q.execute("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
 
 	for _, n := range nodes {
 		for _, b := range n.Bitmaps {
 			if b.Inconsistent {
-				err = errors.Join(err, q.do("block-dirty-bitmap-remove", map[string]any{"node": n.Name, "name": b.Name}, nil))
+				err = errors.Join(err, q.execute("block-dirty-bitmap-remove", map[string]any{"node": n.Name, "name": b.Name}, nil))
 			}
 		}
 	}
@@ -151,15 +151,15 @@ func (q qmp) dropBrokenBitmaps() error {
 }
 
 // virtioDiskName matches the valid names of a virtio disk.
-var diskName = regexp.MustCompile(`^vd[a-z]{1,2}$`)
+var virtioDiskName = regexp.MustCompile(`^vd[a-z]{1,2}$`)
 
 // freeDiskName returns the wanted name if it is valid and unused, and otherwise the first unused name.
-func freeName(have []libvirtxml.DomainDisk, want string) string {
+func freeDiskName(have []libvirtxml.DomainDisk, want string) string {
 	free := func(name string) bool {
 		return !slices.ContainsFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == name })
 	}
 
-	if diskName.MatchString(want) && free(want) {
+	if virtioDiskName.MatchString(want) && free(want) {
 		return want
 	}
 	for n := 0; ; n++ {
@@ -178,7 +178,7 @@ func freeName(have []libvirtxml.DomainDisk, want string) string {
 //
 // Backing files are shared between guests. Relabel "no" keeps root as their owner, because libvirt would otherwise give
 // them to QEMU's user, who could then write to an image.
-func backing(v *hypervisor.Disk) *libvirtxml.DomainDiskBackingStore {
+func backingChain(v *hypervisor.Disk) *libvirtxml.DomainDiskBackingStore {
 	if v == nil {
 		return &libvirtxml.DomainDiskBackingStore{}
 	}
@@ -199,6 +199,6 @@ func backing(v *hypervisor.Disk) *libvirtxml.DomainDiskBackingStore {
 			File:     v.Path,
 			SecLabel: []libvirtxml.DomainDeviceSecLabel{{Model: "dac", Relabel: "no"}},
 		}},
-		BackingStore: backing(v.Backing),
+		BackingStore: backingChain(v.Backing),
 	}
 }

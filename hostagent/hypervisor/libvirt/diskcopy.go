@@ -15,7 +15,7 @@ import (
 var _ hypervisor.DiskCopier = (*Driver)(nil)
 
 // diskWithSerial returns the disk with a serial number. The result's Target is nil if there is no such disk.
-func diskWith(all []libvirtxml.DomainDisk, serial string) libvirtxml.DomainDisk {
+func diskWithSerial(all []libvirtxml.DomainDisk, serial string) libvirtxml.DomainDisk {
 	if at := slices.IndexFunc(all, func(d libvirtxml.DomainDisk) bool { return d.Serial == serial }); at >= 0 {
 		return all[at]
 	}
@@ -32,16 +32,16 @@ func fileOf(s *libvirtxml.DomainDiskSource) string {
 // DiskCopy implements hypervisor.DiskCopier.
 func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, serial string) (out hypervisor.DiskCopy, err error) {
 	// While an earlier call is stuck, that call may still switch the disk to its copy.
-	if err := d.lanes.refuse(instance, false); err != nil {
+	if err := d.pool.checkCallAllowed(instance, false); err != nil {
 		return out, err
 	}
 
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
 		return out, err
 	}
 
-	disk := diskWith(have.Disks, serial)
+	disk := diskWithSerial(have.Disks, serial)
 	out.Path = fileOf(disk.Source)
 	if disk.Mirror == nil {
 		return out, nil
@@ -53,45 +53,45 @@ func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, ser
 
 	out.Target, out.Ready = fileOf(disk.Mirror.Source), disk.Mirror.Ready == "yes"
 	var done, all uint64
-	err = d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
+	err = d.callQEMU(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
 		_, _, _, done, all, err = l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0)
 		return err
 	})
 	if err == nil && all > 0 {
 		out.Percent = int(min(done*100/all, 99))
 	}
-	return out, noGuest(err)
+	return out, mapNoDomain(err)
 }
 
 // withExclusiveDiskJobs runs a call for a disk, and prevents a backup, migration or block pull from starting meanwhile.
 // It returns ErrBusy if one is in progress. pull.go explains why they must not overlap.
-func (d *Driver) withOnlyCopies(ctx context.Context, instance string, epoch int64, serial string, call func(*golibvirt.Libvirt, golibvirt.Domain, string) error) error {
+func (d *Driver) withExclusiveDiskJobs(ctx context.Context, instance string, epoch int64, serial string, call func(*golibvirt.Libvirt, golibvirt.Domain, string) error) error {
 	lock := d.pullLock(instance)
 	if !lock.TryLock() {
 		return hypervisor.ErrBusy
 	}
 	defer lock.Unlock()
 
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
 		return err
 	}
-	backup, err := d.backup(ctx, dom)
-	disk := diskWith(have.Disks, serial)
+	backup, err := d.activeBackup(ctx, dom)
+	disk := diskWithSerial(have.Disks, serial)
 	switch {
 	case err != nil:
 		return err
 	case disk.Target == nil:
 		return errors.New("the disk is not attached to the guest")
-	case backup != nil || slices.ContainsFunc(have.Disks, served):
+	case backup != nil || slices.ContainsFunc(have.Disks, isLoading):
 		return hypervisor.ErrBusy
 	}
-	return noGuest(d.reach(ctx, instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom, disk.Target.Dev) }))
+	return mapNoDomain(d.callQEMU(ctx, instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom, disk.Target.Dev) }))
 }
 
 // StartCopy implements hypervisor.DiskCopier.
 func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to hypervisor.Disk) error {
-	text, err := (&libvirtxml.DomainDisk{Driver: &libvirtxml.DomainDiskDriver{Type: to.Format}, Source: source(to), BackingStore: backing(to.Backing)}).Marshal()
+	text, err := (&libvirtxml.DomainDisk{Driver: &libvirtxml.DomainDiskDriver{Type: to.Format}, Source: diskSource(to), BackingStore: backingChain(to.Backing)}).Marshal()
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to
 	// of a persistent domain.
 	const flags = golibvirt.DomainBlockCopyShallow | golibvirt.DomainBlockCopyReuseExt | golibvirt.DomainBlockCopyTransientJob
 	return d.withSecrets(ctx, secretsOf([]hypervisor.Disk{to}), func() error {
-		return d.withOnlyCopies(ctx, instance, epoch, to.Serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
+		return d.withExclusiveDiskJobs(ctx, instance, epoch, to.Serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
 			return l.DomainBlockCopy(dom, dev, text, nil, flags)
 		})
 	})
@@ -109,7 +109,7 @@ func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to
 
 // SwitchToCopy implements hypervisor.DiskCopier.
 func (d *Driver) SwitchToCopy(ctx context.Context, instance string, epoch int64, serial string) error {
-	return d.withOnlyCopies(ctx, instance, epoch, serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
+	return d.withExclusiveDiskJobs(ctx, instance, epoch, serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
 		if err := l.DomainSuspend(dom); err != nil {
 			return err
 		}
@@ -120,11 +120,11 @@ func (d *Driver) SwitchToCopy(ctx context.Context, instance string, epoch int64,
 
 // CancelCopy implements hypervisor.DiskCopier.
 func (d *Driver) CancelCopy(ctx context.Context, instance string, epoch int64, serial string) error {
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
 		return err
 	}
-	return d.cancelCopies(ctx, instance, dom, diskWith(have.Disks, serial))
+	return d.cancelCopies(ctx, instance, dom, diskWithSerial(have.Disks, serial))
 }
 
 func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvirt.Domain, disks ...libvirtxml.DomainDisk) error {
@@ -132,7 +132,7 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 		if disk.Mirror == nil {
 			continue
 		}
-		err := d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
+		err := d.callQEMU(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
 			err := l.DomainBlockJobAbort(dom, disk.Target.Dev, 0)
 			if found, _, _, _, _, asked := l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0); asked == nil && found == 0 {
 				return nil // no job is left; the copy may have failed just before the abort
@@ -140,7 +140,7 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 			return err
 		})
 		if err != nil {
-			return fmt.Errorf("cancel the copy of %s: %w", disk.Serial, noGuest(err))
+			return fmt.Errorf("cancel the copy of %s: %w", disk.Serial, mapNoDomain(err))
 		}
 	}
 	return nil
@@ -160,7 +160,7 @@ func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Do
 	}
 	if err != nil {
 		allow()
-		return nil, noGuest(err)
+		return nil, mapNoDomain(err)
 	}
 
 	if _, err := d.takeDisks(ctx, dom); err != nil { // QEMU may have access anyway

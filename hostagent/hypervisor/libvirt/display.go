@@ -8,7 +8,7 @@ import (
 // addDisplay adds a graphics card and a VNC server, if the spec asks for them. The server never listens on a TCP port.
 // It uses a Unix socket in the domain's private directory, whose path and permissions libvirt sets. Start omits the
 // display if QEMU was built without VNC.
-func display(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addDisplay(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.Devices.Videos = []libvirtxml.DomainVideo{{Model: libvirtxml.DomainVideoModel{Type: "none"}}}
 	if !spec.VNC {
 		return
@@ -24,7 +24,7 @@ func display(d *libvirtxml.Domain, spec hypervisor.Spec) {
 }
 
 // vncSocketOf returns the VNC socket from the definition of a running guest, or "" if the guest has no screen.
-func screenOf(definition string) string {
+func vncSocketOf(definition string) string {
 	var d libvirtxml.Domain
 	if err := d.Unmarshal(definition); err != nil || d.Devices == nil {
 		return ""

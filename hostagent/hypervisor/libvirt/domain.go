@@ -10,13 +10,13 @@ import (
 )
 
 // A configurator adds one device or feature to a domain's definition. Most have their own small file.
-type device func(d *libvirtxml.Domain, spec hypervisor.Spec)
+type configurator func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
 // configurators build a guest's hardware. Their order is the order of the PCI slots. addRootPorts is last, because it
 // counts the other devices.
-var devices = []device{
-	smbios, loader, cpu, hyperV, disks, scsi, cdDrives, nics, console, display, tablet, rng, balloon, panics, watchdog, tpm, guestAgent,
-	tuning, memorySharing, hostDevices, ports,
+var configurators = []configurator{
+	setSMBIOS, setFirmware, setCPU, addHyperV, addDisks, moveDisksToSCSI, addCDDrives, addNICs, addConsole, addDisplay, addTablet, addRNG, addBalloon, addPanicDevice, addWatchdog, addTPM, addGuestAgentChannel,
+	setTuning, setMemorySharing, addHostDevices, addRootPorts,
 }
 
 // DomainXML returns libvirt's definition of a guest, which libvirt calls a domain. The definition is complete, so
@@ -56,11 +56,11 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 		},
 	}
 
-	board(d, spec)
-	for _, add := range devices {
+	setBoard(d, spec)
+	for _, add := range configurators {
 		add(d, spec)
 	}
-	if err := vfio(d, spec); err != nil {
+	if err := addVFIODevices(d, spec); err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}
 

@@ -79,12 +79,12 @@ func TestEveryDeviceOnAPort(t *testing.T) {
 			if !strings.Contains(string(b), `="virtio"`) {
 				continue
 			}
-			if onPorts(&alone) == 0 {
+			if usedRootPorts(&alone) == 0 {
 				t.Errorf("%s: onPorts does not count %s", name, kind)
 			}
 			slot := &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Bus: new(uint(i))}}
 			addressOf(all.Field(i)).Set(reflect.ValueOf(slot))
-			moved, err := inherit("mica", &d, spec)
+			moved, err := inheritHardware("mica", &d, spec)
 			require.NoError(t, err)
 			if addressOf(reflect.ValueOf(moved.Devices).Elem().Field(i)).Interface() != slot {
 				t.Errorf("%s: inherit does not keep the address of %s", name, kind)
@@ -190,10 +190,10 @@ func TestRebootsAreBursts(t *testing.T) {
 		{at: 8.2, n: 3, began: 8},
 	} {
 		if step.asked {
-			c = c.over()
+			c = c.endBurst()
 		}
-		if c = c.add(at(step.at)); c.n != step.n || !c.began.Equal(at(step.began)) {
-			t.Errorf("a reset at %v: %d reboots, the last at %v; want %+v", step.at, c.n, c.began, step)
+		if c = c.add(at(step.at)); c.n != step.n || !c.burstStart.Equal(at(step.began)) {
+			t.Errorf("a reset at %v: %d reboots, the last at %v; want %+v", step.at, c.n, c.burstStart, step)
 		}
 	}
 }

@@ -24,19 +24,19 @@ import (
 
 // Options configure the connection to libvirtd and its timeouts. A zero field takes the default that its comment names.
 type Options struct {
-	Sockets    []string        // tried in order; default libvirtd's socket, then virtqemud's
-	URI        string          // default qemu:///system
-	Prefix     string          // prefix of domain names; default mica
-	TPMs       string          // libvirt's directory of TPM states, by domain UUID; default /var/lib/libvirt/swtpm
-	CallLimit  time.Duration   // timeout of an ordinary call; default 30 s
-	GuestLimit time.Duration   // timeout of a call that a guest's QEMU answers; default 10 s
-	StartLimit time.Duration   // timeout of a guest's start, before which libvirt may probe QEMU; default 3 min
-	Ping       time.Duration   // interval of checks that libvirtd is alive; default 10 s
-	Wait       time.Duration   // how long a call waits for a connection; default 2 s
-	Backoff    backoff.Policy  // pause between connection attempts; default from 100 ms to 5 s
-	Log        *slog.Logger    // default slog.Default()
-	Host       hypervisor.Host // settings of all guests
-	Topology   topology.Host   // the host's CPUs and dedicated cores; zero leaves all guests unpinned
+	Sockets      []string        // tried in order; default libvirtd's socket, then virtqemud's
+	URI          string          // default qemu:///system
+	Prefix       string          // prefix of domain names; default mica
+	TPMDir       string          // libvirt's directory of TPM states, by domain UUID; default /var/lib/libvirt/swtpm
+	CallLimit    time.Duration   // timeout of an ordinary call; default 30 s
+	GuestLimit   time.Duration   // timeout of a call that a guest's QEMU answers; default 10 s
+	StartLimit   time.Duration   // timeout of a guest's start, before which libvirt may probe QEMU; default 3 min
+	PingInterval time.Duration   // interval of checks that libvirtd is alive; default 10 s
+	ConnectWait  time.Duration   // how long a call waits for a connection; default 2 s
+	Backoff      backoff.Policy  // pause between connection attempts; default from 100 ms to 5 s
+	Log          *slog.Logger    // default slog.Default()
+	Host         hypervisor.Host // settings of all guests
+	Topology     topology.Host   // the host's CPUs and dedicated cores; zero leaves all guests unpinned
 }
 
 func (o Options) withDefaults() Options {
@@ -48,8 +48,8 @@ func (o Options) withDefaults() Options {
 	set(&o.CallLimit, 30*time.Second)
 	set(&o.GuestLimit, 10*time.Second)
 	set(&o.StartLimit, 3*time.Minute)
-	set(&o.Ping, 10*time.Second)
-	set(&o.Wait, 2*time.Second)
+	set(&o.PingInterval, 10*time.Second)
+	set(&o.ConnectWait, 2*time.Second)
 	set(&o.Backoff.First, 100*time.Millisecond)
 	set(&o.Backoff.Longest, 5*time.Second)
 
@@ -59,8 +59,8 @@ func (o Options) withDefaults() Options {
 	if o.URI == "" {
 		o.URI = string(golibvirt.QEMUSystem)
 	}
-	if o.TPMs == "" {
-		o.TPMs = "/var/lib/libvirt/swtpm"
+	if o.TPMDir == "" {
+		o.TPMDir = "/var/lib/libvirt/swtpm"
 	}
 	if o.Prefix == "" {
 		o.Prefix = "mica"
@@ -78,32 +78,32 @@ type Driver struct {
 	stop context.CancelFunc
 	done chan struct{}
 
-	ioThreadsSince int // the first major version of QEMU that gets I/O threads; tests lower it
+	minIOThreadQEMU int // the first major version of QEMU that gets I/O threads; tests lower it
 
-	lanes     lanes
-	groups    groups
-	cores     cores
-	measuring measuring
-	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
-	surviving sync.Map // instances for which ensureResetAfterPanic is running
-	execCalls execCalls
-	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
-	diskLocks sync.Map // *sync.Mutex by instance: see lockDisks
+	pool         connPool
+	userCache    qemuUserCache
+	cores        coreState
+	measurements measurementSet
+	freezing     sync.Map // instances whose file systems this process is freezing or thawing now
+	panicRepairs sync.Map // instances for which ensureResetAfterPanic is running
+	execCalls    execLimiter
+	pullLocks    sync.Map // *sync.RWMutex by instance: see pullLock
+	diskLocks    sync.Map // *sync.Mutex by instance: see lockDisks
 
-	mu      sync.Mutex
-	subs    map[chan hypervisor.Event]struct{}
-	reboots map[string]rebootCount // by instance
+	mu          sync.Mutex
+	subscribers map[chan hypervisor.Event]struct{}
+	reboots     map[string]rebootCount // by instance
 	// shutdowns has QEMU's shutdown events by instance. listeningSince is when the current session subscribed to them.
-	words     map[string]*lastWords
-	listening time.Time
+	shutdowns      map[string]*shutdownEvents
+	listeningSince time.Time
 }
 
 // rebootCount counts a guest's reboots. One reboot can cause a burst of reset events, because the BIOS (SeaBIOS) resets
 // the machine a few more times after a soft reset.
 type rebootCount struct {
-	n     int
-	began time.Time // the first reset of the latest burst
-	reset time.Time // the last reset of that burst
+	n          int
+	burstStart time.Time // the first reset of the latest burst
+	lastReset  time.Time // the last reset of that burst
 
 	watchdog time.Time // when the watchdog last expired
 	panicked time.Time // when the kernel last panicked
@@ -111,27 +111,27 @@ type rebootCount struct {
 
 // resetBurstGap is the longest interval between two resets of the same reboot. A small guest on a fast host can boot
 // within that time, so a requested reboot ends the previous burst explicitly.
-const burst = 3 * time.Second
+const resetBurstGap = 3 * time.Second
 
 // endBurst makes the next reset count as a new reboot.
-func (c rebootCount) over() rebootCount {
-	c.reset = time.Time{}
+func (c rebootCount) endBurst() rebootCount {
+	c.lastReset = time.Time{}
 	return c
 }
 
 // add records a reset, and counts a reboot unless the reset belongs to the current burst.
 func (c rebootCount) add(now time.Time) rebootCount {
-	if c.n == 0 || now.Sub(c.reset) > burst {
-		c.n, c.began = c.n+1, now
+	if c.n == 0 || now.Sub(c.lastReset) > resetBurstGap {
+		c.n, c.burstStart = c.n+1, now
 	}
-	c.reset = now
+	c.lastReset = now
 	return c
 }
 
 var (
-	_ hypervisor.Hypervisor = (*Driver)(nil)
-	_ hypervisor.Describer  = (*Driver)(nil)
-	_ hypervisor.Configured = (*Driver)(nil)
+	_ hypervisor.Hypervisor           = (*Driver)(nil)
+	_ hypervisor.Describer            = (*Driver)(nil)
+	_ hypervisor.HostSettingsProvider = (*Driver)(nil)
 )
 
 // Open returns a driver that connects to libvirtd in the background, and reconnects whenever the connection is lost.
@@ -139,15 +139,15 @@ var (
 func Open(opt Options) *Driver {
 	ctx, cancel := context.WithCancel(context.Background())
 	d := &Driver{
-		opt:     opt.withDefaults(),
-		stop:    cancel,
-		done:    make(chan struct{}),
-		subs:    map[chan hypervisor.Event]struct{}{},
-		reboots: map[string]rebootCount{},
-		words:   map[string]*lastWords{},
-		lanes:   lanes{open: map[*session]bool{}, stuck: map[string]stuck{}},
+		opt:         opt.withDefaults(),
+		stop:        cancel,
+		done:        make(chan struct{}),
+		subscribers: map[chan hypervisor.Event]struct{}{},
+		reboots:     map[string]rebootCount{},
+		shutdowns:   map[string]*shutdownEvents{},
+		pool:        connPool{open: map[*session]bool{}, stuck: map[string]stuckGuest{}},
 	}
-	d.ioThreadsSince = ioThreadsSince
+	d.minIOThreadQEMU = minIOThreadQEMU
 
 	d.conn.opt, d.conn.log, d.conn.changed = d.opt, d.opt.Log, make(chan struct{})
 	d.conn.lastErr = errors.New("not connected yet")
@@ -157,7 +157,7 @@ func Open(opt Options) *Driver {
 		defer close(d.done)
 		var following sync.WaitGroup
 		defer following.Wait()
-		following.Go(func() { d.followSetting(ctx) })
+		following.Go(func() { d.repinExistingGuests(ctx) })
 		d.conn.run(ctx)
 	}()
 	return d
@@ -166,7 +166,7 @@ func Open(opt Options) *Driver {
 // Close closes the connections to libvirtd. Guests keep running.
 func (d *Driver) Close() {
 	d.stop()
-	d.lanes.close()
+	d.pool.close()
 	<-d.done
 }
 
@@ -175,14 +175,14 @@ func (d *Driver) Host() hypervisor.Host { return d.opt.Host }
 
 // Start implements hypervisor.Hypervisor.
 func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
-	return d.tuned(ctx, spec, func(spec hypervisor.Spec) error { return d.boot(ctx, spec) })
+	return d.startTuned(ctx, spec, func(spec hypervisor.Spec) error { return d.boot(ctx, spec) })
 }
 
 // boot starts a guest from its disks.
 func (d *Driver) boot(ctx context.Context, spec hypervisor.Spec) error {
 	return d.start(ctx, spec, func() (string, error) {
-		spec := d.onThisHost(ctx, spec)
-		spec.VNC = spec.VNC && d.vnc(ctx, spec.Accel)
+		spec := d.withHostSettings(ctx, spec)
+		spec.VNC = spec.VNC && d.supportsVNC(ctx, spec.Accel)
 		return DomainXML(d.opt.Prefix, spec)
 	})
 }
@@ -212,7 +212,7 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 		return err
 	})
 	if err != nil {
-		return fail(passing(err))
+		return fail(markTransient(err))
 	}
 
 	if spec.TPM() != "" {
@@ -222,24 +222,24 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 	}
 
 	d.forgetReboots(spec.Instance)
-	d.startAnew(spec.Instance)
+	d.resetShutdownEvents(spec.Instance)
 
 	// "Create" starts QEMU. Start the guest paused, because its tap devices are still in the host's network namespace.
 	// It must not send a frame before the caller has moved them behind the VPC's firewall.
 	err = d.withSecrets(ctx, secretsOf(spec.Disks), func() error {
-		return d.reach(ctx, spec.Instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error {
+		return d.callQEMU(ctx, spec.Instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error {
 			_, err := l.DomainCreateWithFlags(dom, uint32(golibvirt.DomainStartPaused))
 			return err
 		})
 	})
 	if err != nil {
-		return fail(passing(err))
+		return fail(markTransient(err))
 	}
 	return nil
 }
 
 // supportsVNC reports whether this host's QEMU has a VNC server. It returns false if libvirt does not answer.
-func (d *Driver) vnc(ctx context.Context, a hypervisor.Accel) bool {
+func (d *Driver) supportsVNC(ctx context.Context, a hypervisor.Accel) bool {
 	var caps string
 	var emulator golibvirt.OptString
 	if d.opt.Host.Emulator != "" {
@@ -264,7 +264,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 		if err != nil {
 			return nil, fmt.Errorf("observe %s: %w", instance, err)
 		}
-		d.thawLeft(ctx, dom, g)
+		d.thawIfLeftFrozen(ctx, dom, g)
 		return []hypervisor.Guest{g}, nil
 	}
 
@@ -283,7 +283,7 @@ func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Gue
 		if !ours {
 			continue
 		}
-		g, err := d.look(ctx, dom, id)
+		g, err := d.observeDomain(ctx, dom, id)
 		switch {
 		case errors.Is(err, hypervisor.ErrNoGuest), errors.Is(err, errNotOurs):
 			continue // deleted meanwhile, or not Mica's despite its name
@@ -303,15 +303,15 @@ func (d *Driver) find(ctx context.Context, instance string) (golibvirt.Domain, h
 		return err
 	})
 	if err != nil {
-		return dom, hypervisor.Guest{}, noGuest(err)
+		return dom, hypervisor.Guest{}, mapNoDomain(err)
 	}
-	g, err := d.look(ctx, dom, instance)
+	g, err := d.observeDomain(ctx, dom, instance)
 	return dom, g, err
 }
 
 // observeDomain reads a domain's epoch, state and devices. It reads the reboot count before the state, so the count is
 // never newer than the state.
-func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string) (hypervisor.Guest, error) {
+func (d *Driver) observeDomain(ctx context.Context, dom golibvirt.Domain, instance string) (hypervisor.Guest, error) {
 	var meta string
 	var state, reason int32
 	d.mu.Lock()
@@ -319,7 +319,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 	d.mu.Unlock()
 
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
-		meta, err = l.DomainGetMetadata(dom, int32(golibvirt.DomainMetadataElement), golibvirt.OptString{namespace}, golibvirt.DomainAffectCurrent)
+		meta, err = l.DomainGetMetadata(dom, int32(golibvirt.DomainMetadataElement), golibvirt.OptString{metadataNamespace}, golibvirt.DomainAffectCurrent)
 		if err == nil {
 			state, reason, err = l.DomainGetState(dom, 0)
 		}
@@ -329,7 +329,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 		return hypervisor.Guest{}, fmt.Errorf("domain %s: %w", dom.Name, errNotOurs)
 	}
 	if err != nil {
-		return hypervisor.Guest{}, noGuest(err)
+		return hypervisor.Guest{}, mapNoDomain(err)
 	}
 
 	e, err := parseMetadata(meta)
@@ -340,27 +340,27 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 		return hypervisor.Guest{}, fmt.Errorf("the metadata of domain %s names instance %s: %w", dom.Name, e.Instance, errNotOurs)
 	}
 
-	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.began, LastWatchdog: reboots.watchdog}
+	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.burstStart, LastWatchdog: reboots.watchdog}
 	g.LastPanic = reboots.panicked
 	g.Owner = hypervisor.Owner{HostID: e.HostID, DataDir: e.DataDir}
 
 	if g.State, g.End, g.Stalled = guestState(state, reason); g.State == hypervisor.Ended {
 		if g.End == hypervisor.EndPoweroff {
-			g.End = d.whoShutDown(ctx, instance)
+			g.End = d.shutdownCause(ctx, instance)
 		}
 		return g, nil
 	}
 
 	for id := range strings.FieldsSeq(e.Devices) {
-		g.HostDevices = append(g.HostDevices, hypervisor.HeldDevice{ID: id})
+		g.HostDevices = append(g.HostDevices, hypervisor.AssignedDevice{ID: id})
 	}
 
 	definition, err := d.definition(ctx, dom)
 	if err != nil {
-		return hypervisor.Guest{}, noGuest(err)
+		return hypervisor.Guest{}, mapNoDomain(err)
 	}
-	d.survivePanics(ctx, dom, instance, definition, haltedByPanic(state, reason))
-	return g, readParts(definition, &g)
+	d.ensureResetAfterPanic(ctx, dom, instance, definition, haltedByPanic(state, reason))
+	return g, readDevices(definition, &g)
 }
 
 // Describe implements hypervisor.Describer.
@@ -376,11 +376,11 @@ func (d *Driver) Describe(ctx context.Context, instance string) (hypervisor.Desc
 		return err
 	})
 	if err != nil {
-		return hypervisor.Description{}, fmt.Errorf("describe %s: %w", instance, noGuest(err))
+		return hypervisor.Description{}, fmt.Errorf("describe %s: %w", instance, mapNoDomain(err))
 	}
 
 	virsh := "virsh -c " + d.opt.URI + " "
-	return hypervisor.Description{Definition: xml, Screen: screenOf(xml), Commands: []string{
+	return hypervisor.Description{Definition: xml, Screen: vncSocketOf(xml), Commands: []string{
 		virsh + "domstate --reason " + dom.Name,
 		virsh + "dumpxml " + dom.Name,
 		virsh + "domblklist --details " + dom.Name,
@@ -399,7 +399,7 @@ func hasCode(err error, code golibvirt.ErrorNumber) bool {
 
 // mapNoDomain converts libvirt's error for a missing domain to hypervisor.ErrNoGuest, and returns other errors
 // unchanged.
-func noGuest(err error) error {
+func mapNoDomain(err error) error {
 	if hasCode(err, golibvirt.ErrNoDomain) {
 		return hypervisor.ErrNoGuest
 	}

@@ -15,12 +15,12 @@ import (
 func (d *Driver) Events(ctx context.Context) <-chan hypervisor.Event {
 	ch := make(chan hypervisor.Event, 256)
 	d.mu.Lock()
-	d.subs[ch] = struct{}{}
+	d.subscribers[ch] = struct{}{}
 	d.mu.Unlock()
 	context.AfterFunc(ctx, func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		delete(d.subs, ch)
+		delete(d.subscribers, ch)
 		close(ch)
 	})
 	return ch
@@ -31,7 +31,7 @@ func (d *Driver) Events(ctx context.Context) <-chan hypervisor.Event {
 func (d *Driver) report(instance, what string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	for ch := range d.subs {
+	for ch := range d.subscribers {
 		select {
 		case ch <- hypervisor.Event{Instance: instance, What: what}:
 		default:
@@ -44,8 +44,8 @@ func (d *Driver) report(instance, what string) {
 // go-libvirt's reader on a live connection.
 func (d *Driver) subscribe(s *session) error {
 	forever := context.Background()
-	err := s.within(forever, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
-		if err := d.listen(s, l); err != nil {
+	err := s.callWithTimeout(forever, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
+		if err := d.subscribeQEMUEvents(s, l); err != nil {
 			return err
 		}
 
@@ -55,8 +55,8 @@ func (d *Driver) subscribe(s *session) error {
 		}
 		go func() {
 			for e := range life {
-				d.notePanic(e)
-				d.event(e.Dom.Name, lifecycleWord(e.Event), false)
+				d.handlePanicEvent(e)
+				d.handleEvent(e.Dom.Name, lifecycleEventName(e.Event), false)
 			}
 		}()
 
@@ -67,7 +67,7 @@ func (d *Driver) subscribe(s *session) error {
 		go func() {
 			for e := range reboots {
 				if m, ok := e.(*golibvirt.DomainEventCallbackRebootMsg); ok {
-					d.event(m.Msg.Dom.Name, "rebooted", true)
+					d.handleEvent(m.Msg.Dom.Name, "rebooted", true)
 				}
 			}
 		}()
@@ -80,7 +80,7 @@ func (d *Driver) subscribe(s *session) error {
 		go func() {
 			for e := range removed {
 				if m, ok := e.(*golibvirt.DomainEventCallbackDeviceRemovedMsg); ok {
-					d.event(m.Msg.Dom.Name, "released "+m.Msg.DevAlias, false)
+					d.handleEvent(m.Msg.Dom.Name, "released "+m.Msg.DevAlias, false)
 				}
 			}
 		}()
@@ -128,7 +128,7 @@ func (d *Driver) watchdogExpired(domain string) {
 }
 
 // handleEvent forwards a libvirt event to the subscribers if the domain is Mica's, and counts reboots.
-func (d *Driver) event(domain, what string, reboot bool) {
+func (d *Driver) handleEvent(domain, what string, reboot bool) {
 	instance, ours := strings.CutPrefix(domain, d.opt.Prefix+"-")
 	if !ours {
 		return
@@ -147,7 +147,7 @@ func (d *Driver) expectReboot(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if c, ok := d.reboots[instance]; ok {
-		d.reboots[instance] = c.over()
+		d.reboots[instance] = c.endBurst()
 	}
 }
 
@@ -155,11 +155,11 @@ func (d *Driver) forgetReboots(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	delete(d.reboots, instance)
-	delete(d.words, instance)
+	delete(d.shutdowns, instance)
 }
 
 // lifecycleEventName returns the name of a virDomainEventType, for the log.
-func lifecycleWord(event int32) string {
+func lifecycleEventName(event int32) string {
 	words := []string{"defined", "undefined", "started", "suspended", "resumed", "stopped", "shutdown", "pmsuspended", "crashed"}
 	if event < 0 || int(event) >= len(words) {
 		return fmt.Sprintf("lifecycle %d", event)

@@ -7,7 +7,7 @@ import (
 
 // setFirmware selects BIOS or UEFI. The file with the UEFI variables already exists, so libvirt needs no template for
 // it.
-func loader(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func setFirmware(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.UEFI == nil {
 		d.OS.BIOS = &libvirtxml.DomainBIOS{UseSerial: "yes"} // send the BIOS's output to the serial console, as UEFI does
 		return
@@ -27,6 +27,6 @@ func loader(d *libvirtxml.Domain, spec hypervisor.Spec) {
 }
 
 // hasSMM reports whether a guest has System Management Mode.
-func smm(d *libvirtxml.Domain) bool {
+func hasSMM(d *libvirtxml.Domain) bool {
 	return d.Features != nil && d.Features.SMM != nil && d.Features.SMM.State == "on"
 }

@@ -38,7 +38,7 @@ func (r *rig) uefi(t *testing.T, secure bool) *hypervisor.UEFI {
 func TestAGuestStartsByUEFI(t *testing.T) {
 	d := testkit.NewLibvirtd(t)
 	opt := options(d, 30*time.Second)
-	opt.TPMs = filepath.Join(filepath.Dir(filepath.Dir(d.Socket())), "lib", "swtpm")
+	opt.TPMDir = filepath.Join(filepath.Dir(filepath.Dir(d.Socket())), "lib", "swtpm")
 	r := newRig(t, opt)
 	s := r.spec(1)
 	s.UEFI, s.MemoryMiB = r.uefi(t, false), 512 // GRUB needs more memory under UEFI than under BIOS

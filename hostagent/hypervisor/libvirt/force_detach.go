@@ -13,7 +13,7 @@ import (
 // forceDetach returns a call that closes the file of a disk that the guest refuses to release, so that another guest
 // can use the file. The guest still sees the disk, but every read and write fails. libvirt cannot do this, so the call
 // talks to QEMU directly. It replaces the disk's block node, which is QEMU's object for the storage behind a device.
-func cut(have libvirtxml.DomainDisk) (plugCall, error) {
+func forceDetach(have libvirtxml.DomainDisk) (plugCall, error) {
 	if have.Alias == nil {
 		return nil, errors.New("the disk has no name in QEMU")
 	}
@@ -76,7 +76,7 @@ func (q qmp) replaceNode(alias, node, blank string) error {
 
 	for _, s := range steps {
 		// An earlier attempt added the node.
-		if err := q.do(s.command, s.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") {
+		if err := q.execute(s.command, s.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") {
 			return err
 		}
 	}
@@ -90,7 +90,7 @@ type qmp struct {
 }
 
 // execute runs a QMP command, and decodes its result into out unless out is nil.
-func (q qmp) do(command string, args map[string]any, out any) error {
+func (q qmp) execute(command string, args map[string]any, out any) error {
 	text, err := json.Marshal(map[string]any{"execute": command, "arguments": args})
 	if err != nil {
 		return err
@@ -128,7 +128,7 @@ func (q qmp) nodeOf(alias string) (string, error) {
 			Node string `json:"node-name"`
 		} `json:"inserted"`
 	}
-	if err := q.do("query-block", map[string]any{}, &all); err != nil {
+	if err := q.execute("query-block", map[string]any{}, &all); err != nil {
 		return "", err
 	}
 

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-var _ hypervisor.Gauge = (*Driver)(nil)
+var _ hypervisor.LoadGauge = (*Driver)(nil)
 
 // tick is the unit of the times in /proc/stat and /proc/PID/stat: USER_HZ is 100 on x86-64 and arm64.
 const tick = 10 * time.Millisecond

@@ -15,11 +15,11 @@ import (
 
 // agentTimeout is how long qemu-guest-agent may take to answer. That daemon runs inside the guest and cannot be trusted
 // to answer, and by default libvirt waits forever.
-const agentLimit = 20 * time.Second
+const agentTimeout = 20 * time.Second
 
 // addGuestAgentChannel adds the virtio serial port on which qemu-guest-agent listens in the guest. The agent finds the
 // port by its name. libvirt sets the path and permissions of the socket on the host.
-func guestAgent(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addGuestAgentChannel(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.GuestAgent {
 		d.Devices.Channels = []libvirtxml.DomainChannel{{
 			Source: &libvirtxml.DomainChardevSource{UNIX: &libvirtxml.DomainChardevSourceUNIX{Mode: "bind"}},
@@ -29,9 +29,9 @@ func guestAgent(d *libvirtxml.Domain, spec hypervisor.Spec) {
 }
 
 // callGuestAgent runs a libvirt call that the guest's agent answers, with a timeout.
-func (d *Driver) askAgent(ctx context.Context, instance string, dom golibvirt.Domain, call func(*golibvirt.Libvirt) error) error {
-	return d.reach(ctx, instance, 2*agentLimit, false, func(l *golibvirt.Libvirt) error {
-		if _, err := l.DomainAgentSetResponseTimeout(dom, int32(agentLimit.Seconds()), 0); err != nil {
+func (d *Driver) callGuestAgent(ctx context.Context, instance string, dom golibvirt.Domain, call func(*golibvirt.Libvirt) error) error {
+	return d.callQEMU(ctx, instance, 2*agentTimeout, false, func(l *golibvirt.Libvirt) error {
+		if _, err := l.DomainAgentSetResponseTimeout(dom, int32(agentTimeout.Seconds()), 0); err != nil {
 			return err
 		}
 		return call(l)
@@ -40,7 +40,7 @@ func (d *Driver) askAgent(ctx context.Context, instance string, dom golibvirt.Do
 
 // hasAgent reports whether a guest is running, and a program in it has opened the agent's channel.
 func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Domain) bool {
-	if g, err := d.look(ctx, dom, instance); err != nil || g.State != hypervisor.Running {
+	if g, err := d.observeDomain(ctx, dom, instance); err != nil || g.State != hypervisor.Running {
 		return false
 	}
 	def, err := d.liveDomain(ctx, dom)
@@ -51,7 +51,7 @@ func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Do
 
 // frozenMarker returns the path of a directory that exists while a guest's file systems may be frozen. If this process
 // dies, its successor finds the marker and thaws them.
-func frozenMark(dom golibvirt.Domain) string { return migrateDir + "/frozen." + dom.Name }
+func frozenMarker(dom golibvirt.Domain) string { return socketDir + "/frozen." + dom.Name }
 
 // freeze has a guest's agent flush its file systems and block writes until thaw is called, so that a snapshot is
 // consistent. If that fails or the guest has no agent, the snapshot looks like a disk after a power failure.
@@ -63,9 +63,9 @@ func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Doma
 		return func() {}
 	}
 
-	err := os.MkdirAll(frozenMark(dom), 0o700)
+	err := os.MkdirAll(frozenMarker(dom), 0o700)
 	if err == nil {
-		err = d.askAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
+		err = d.callGuestAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
 			_, err := l.DomainFsfreeze(dom, nil, 0)
 			return err
 		})
@@ -81,7 +81,7 @@ func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Doma
 // thaw lets a guest write again. The caller has put the instance into d.freezing.
 func (d *Driver) thaw(ctx context.Context, instance string, dom golibvirt.Domain) {
 	defer d.freezing.Delete(instance)
-	err := d.askAgent(context.WithoutCancel(ctx), instance, dom, func(l *golibvirt.Libvirt) error {
+	err := d.callGuestAgent(context.WithoutCancel(ctx), instance, dom, func(l *golibvirt.Libvirt) error {
 		_, err := l.DomainFsthaw(dom, nil, 0)
 		return err
 	})
@@ -89,17 +89,17 @@ func (d *Driver) thaw(ctx context.Context, instance string, dom golibvirt.Domain
 		d.opt.Log.Warn("a guest's file systems may still be frozen; retrying the thaw", "instance_id", instance, "err", err)
 		return
 	}
-	_ = os.Remove(frozenMark(dom))
+	_ = os.Remove(frozenMarker(dom))
 }
 
 // thawIfLeftFrozen thaws a guest that was left frozen because Mica's process died, or because the guest's agent
 // answered too late.
-func (d *Driver) thawLeft(ctx context.Context, dom golibvirt.Domain, g hypervisor.Guest) {
-	if _, err := os.Lstat(frozenMark(dom)); err != nil {
+func (d *Driver) thawIfLeftFrozen(ctx context.Context, dom golibvirt.Domain, g hypervisor.Guest) {
+	if _, err := os.Lstat(frozenMarker(dom)); err != nil {
 		return
 	}
 	if g.State == hypervisor.Ended {
-		_ = os.Remove(frozenMark(dom))
+		_ = os.Remove(frozenMarker(dom))
 	} else if _, busy := d.freezing.LoadOrStore(g.Instance, true); !busy {
 		go d.thaw(ctx, g.Instance, dom)
 	}
@@ -107,9 +107,9 @@ func (d *Driver) thawLeft(ctx context.Context, dom golibvirt.Domain, g hyperviso
 
 // SetClock implements hypervisor.MemorySaver.
 func (d *Driver) SetClock(ctx context.Context, instance string, epoch int64) error {
-	dom, _, err := d.devicesNow(ctx, instance, epoch)
+	dom, _, err := d.activeDevices(ctx, instance, epoch)
 	if err == nil {
-		err = d.askAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
+		err = d.callGuestAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
 			now := time.Now()
 			return l.DomainSetTime(dom, now.Unix(), uint32(now.Nanosecond()), 0)
 		})

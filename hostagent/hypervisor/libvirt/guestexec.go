@@ -20,25 +20,25 @@ const (
 )
 
 // execLimiter allows one guest agent call at a time for each guest, and maxExecCalls in total.
-type execCalls struct {
-	mu     sync.Mutex
-	guests map[string]bool
-	left   chan struct{} // closed when a call ends
+type execLimiter struct {
+	mu       sync.Mutex
+	guests   map[string]bool
+	released chan struct{} // closed when a call ends
 }
 
 // acquire waits until the guest may make a call.
-func (e *execCalls) enter(ctx context.Context, instance string) error {
+func (e *execLimiter) acquire(ctx context.Context, instance string) error {
 	for {
 		e.mu.Lock()
 		if e.guests == nil {
-			e.guests, e.left = map[string]bool{}, make(chan struct{})
+			e.guests, e.released = map[string]bool{}, make(chan struct{})
 		}
 		if !e.guests[instance] && len(e.guests) < maxExecCalls {
 			e.guests[instance] = true
 			e.mu.Unlock()
 			return nil
 		}
-		left := e.left
+		left := e.released
 		e.mu.Unlock()
 		select {
 		case <-left:
@@ -48,17 +48,17 @@ func (e *execCalls) enter(ctx context.Context, instance string) error {
 	}
 }
 
-func (e *execCalls) leave(instance string) {
+func (e *execLimiter) release(instance string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	delete(e.guests, instance)
-	close(e.left)
-	e.left = make(chan struct{})
+	close(e.released)
+	e.released = make(chan struct{})
 }
 
 // GuestAgent implements hypervisor.GuestAgentProvider.
 func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (guestexec.Agent, error) {
-	dom, devices, err := d.devicesNow(ctx, instance, epoch)
+	dom, devices, err := d.activeDevices(ctx, instance, epoch)
 	switch {
 	case err != nil:
 		return nil, err
@@ -69,10 +69,10 @@ func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (
 	}
 
 	return func(ctx context.Context, request string) (string, error) {
-		if err := d.execCalls.enter(ctx, instance); err != nil {
+		if err := d.execCalls.acquire(ctx, instance); err != nil {
 			return "", err
 		}
-		defer d.execCalls.leave(instance)
+		defer d.execCalls.release(instance)
 
 		if _, frozen := d.freezing.Load(instance); frozen {
 			return "", errors.New("the guest's file systems are frozen for a snapshot")
@@ -80,7 +80,7 @@ func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (
 
 		var answer golibvirt.OptString
 		// The call ignores cancellation, because callQEMU would then treat the guest's QEMU as stuck.
-		err := d.reach(context.WithoutCancel(ctx), instance, 2*agentLimit, false, func(l *golibvirt.Libvirt) (err error) {
+		err := d.callQEMU(context.WithoutCancel(ctx), instance, 2*agentTimeout, false, func(l *golibvirt.Libvirt) (err error) {
 			answer, err = l.QEMUDomainAgentCommand(dom, request, int32(execLimit.Seconds()), 0)
 			return err
 		})

@@ -47,7 +47,7 @@ func TestCPUFeatures(t *testing.T) {
 		{"TCG has no topoext", spec{Accel: hypervisor.TCG, Threads: 2, Host: host{CPU: amd, Nested: true}}, ""},
 	} {
 		var d libvirtxml.Domain
-		cpu(&d, c.spec)
+		setCPU(&d, c.spec)
 		var got []string
 		for _, f := range d.CPU.Features {
 			got = append(got, f.Policy+" "+f.Name)
@@ -67,7 +67,7 @@ func TestAGuestKeepsItsHardwareOnAnotherHost(t *testing.T) {
 		name     string
 		from, to hypervisor.Spec
 	}{{"a guest of an earlier release", old, modern}, {"a new guest", modern, old}} {
-		got, err := rehome("mica", mustXML(t, c.from), c.to)
+		got, err := destinationXML("mica", mustXML(t, c.from), c.to)
 		require.NoError(t, err)
 		for _, part := range []string{"<topology", "<iothreads>", `name="svm"`} {
 			if before := strings.Contains(mustXML(t, c.from), part); strings.Contains(got, part) != before {
@@ -76,7 +76,7 @@ func TestAGuestKeepsItsHardwareOnAnotherHost(t *testing.T) {
 		}
 	}
 	modern.NICs[0].Queues = 2
-	if _, err := rehome("mica", mustXML(t, old), modern); err == nil || !strings.Contains(err.Error(), "queues") {
+	if _, err := destinationXML("mica", mustXML(t, old), modern); err == nil || !strings.Contains(err.Error(), "queues") {
 		t.Errorf("a guest with one queue on a multiqueue tap: %v", err)
 	}
 }
@@ -87,11 +87,11 @@ func TestMemoryOfAnotherProcessorIsRefused(t *testing.T) {
 	spec.Host.CPU = amd
 	definition := mustXML(t, spec)
 	for name, saved := range map[string]string{"the same processor": withCPU(definition, amd), "an earlier release": definition} {
-		if _, _, err := restored("mica", saved, spec); err != nil {
+		if _, _, err := restoreDefinition("mica", saved, spec); err != nil {
 			t.Errorf("saved by %s: %v", name, err)
 		}
 	}
-	if _, _, err := restored("mica", withCPU(definition, intel), spec); err == nil || !strings.Contains(err.Error(), intel) {
+	if _, _, err := restoreDefinition("mica", withCPU(definition, intel), spec); err == nil || !strings.Contains(err.Error(), intel) {
 		t.Errorf("saved on another processor: %v", err)
 	}
 }
@@ -121,7 +121,7 @@ func TestTheOperatorsEmulatorIsUsed(t *testing.T) {
 // One boot covers the new hardware: what the guest sees, hot plugging, a forced detach, hibernation, and a snapshot.
 func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	r := newRig(t, Options{})
-	r.ioThreadsSince = 0 // every QEMU can use them until a snapshot is taken
+	r.minIOThreadQEMU = 0 // every QEMU can use them until a snapshot is taken
 	ctx, ns := t.Context(), "mt-hv-"+r.instance[len(r.instance)-7:]
 	must := func(err error) {
 		t.Helper()
@@ -198,13 +198,13 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	must(r.Save(ctx, s.Instance, 1, &memory))
 	r.remove(t)
 	must(os.Truncate(s.ConsoleLog, 0))
-	r.ioThreadsSince = ioThreadsSince
+	r.minIOThreadQEMU = minIOThreadQEMU
 	s.Epoch, s.NICs = 2, []hypervisor.NIC{newNIC(1)}
 	must(r.Restore(ctx, s, &memory))
 	resume("198.51.100.1")
 	reaches("198.51.100.2", "198.51.100.1")
 
-	// See ioThreadsSince: QEMU must survive that the reader of a snapshot disconnects, from the root and from a plugged disk.
+	// See minIOThreadQEMU: QEMU must survive that the reader of a snapshot disconnects, from the root and from a plugged disk.
 	disk = newDisk(t)
 	must(r.Plug(ctx, s.Instance, 2, disk, hypervisor.Up))
 	says("[ -b /dev/vdb ] && echo last >/dev/vdb; head -c4 /dev/vdb", "last")

@@ -16,11 +16,11 @@ import (
 
 // addHostDevices passes the host's whole disks and USB devices through to the guest. libvirt chooses their addresses in
 // the guest. addVFIODevices handles PCI devices.
-func hostDevices(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addHostDevices(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	for _, dev := range spec.HostDevices {
 		switch {
 		case dev.Disk != "":
-			disk := wholeDisk(dev, freeName(d.Devices.Disks, ""))
+			disk := wholeDisk(dev, freeDiskName(d.Devices.Disks, ""))
 			if !spec.IdleIOThreads {
 				disk.Driver.IOThread = nextIOThread(d)
 			}
@@ -78,7 +78,7 @@ func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hy
 		return nil, nil
 	case has:
 		return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-			return l.DomainDetachDeviceAlias(dom, have[at].Alias.Name, live)
+			return l.DomainDetachDeviceAlias(dom, have[at].Alias.Name, modifyLive)
 		}, nil
 	case dev.USB == (hypervisor.USBAddress{}):
 		return nil, errors.New("only USB devices can be plugged into a running guest")
@@ -90,7 +90,7 @@ func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hy
 }
 
 // hostdevXML is the part of a hostdev element that readDevices needs.
-type usbPart struct {
+type hostdevXML struct {
 	Alias struct {
 		Name string `xml:"name,attr"`
 	} `xml:"alias"`
@@ -101,7 +101,7 @@ type usbPart struct {
 }
 
 // readUSB sets the address of each USB device that is plugged into the guest.
-func readUSB(parts []usbPart, held []hypervisor.HeldDevice) error {
+func readUSB(parts []hostdevXML, held []hypervisor.AssignedDevice) error {
 	for i := range held {
 		for _, p := range parts {
 			connection, found := strings.CutPrefix(p.Alias.Name, usbAlias(held[i].ID))
@@ -131,7 +131,7 @@ func deviceIDs(spec hypervisor.Spec) []string {
 // addVFIODevices passes PCI functions and mediated devices (slices of a device such as a GPU) through to the guest.
 // They get the last PCIe root ports, so the guest's other devices keep their addresses and names. With Managed, libvirt
 // binds each function to the vfio-pci driver at the start, and returns it to the host's driver when QEMU exits.
-func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
+func addVFIODevices(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	if !slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
 		return nil
 	}
@@ -144,7 +144,7 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	}
 
 	// Each slot of the host becomes slot 0 behind its own root port. A port's index is also the number of its bus.
-	last := max(have, onPorts(d.Devices))
+	last := max(have, usedRootPorts(d.Devices))
 	for _, dev := range spec.HostDevices {
 		slots, err := vfioSlots(dev)
 		if err != nil {
@@ -168,7 +168,7 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 	for n := have + 1; n <= last; n++ {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "pci", Index: new(uint(n)), Model: "pcie-root-port"})
 	}
-	addressSpace(d, spec)
+	sizeAddressSpace(d, spec)
 	return nil
 }
 
@@ -205,7 +205,7 @@ func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, e
 const ovmfWindowMiB = 32 << 10
 
 // namedModelAddressBits is the width of physical addresses in a guest with a named CPU model.
-const namedModelBits = 40
+const namedModelAddressBits = 40
 
 // sizeAddressSpace makes room for the memory regions of large GPUs, and keeps all regions at addresses that the IOMMU
 // can translate.
@@ -215,7 +215,7 @@ const namedModelBits = 40
 //
 // Firmware puts the window near the top of the processor's address range. Many Intel IOMMUs translate fewer address
 // bits than their processors have, and VFIO would then fail to map the regions.
-func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func sizeAddressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.ARM64() {
 		return
 	}
@@ -240,7 +240,7 @@ func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
 
 	// host-phys-bits gives the guest the host's address width, which a named CPU model does not have by default. The
 	// limit below has no effect without it.
-	if large || (len(widths) > 0 && slices.Min(widths) < namedModelBits) {
+	if large || (len(widths) > 0 && slices.Min(widths) < namedModelAddressBits) {
 		addQEMUArgs(d, "-global", "x86_64-cpu.host-phys-bits=on")
 	}
 	if len(widths) > 0 { // libvirt has an attribute for this only since 9.3

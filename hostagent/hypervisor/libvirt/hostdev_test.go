@@ -63,8 +63,8 @@ func TestHostFunctionsComeAfterTheOtherDevices(t *testing.T) {
 	spec.MaxNICs = 0
 	_, d := domainOf(t, spec)
 	for _, h := range d.Devices.Hostdevs {
-		if h.SubsysUSB == nil && int(*h.Address.PCI.Bus) <= onPorts(d.Devices) {
-			t.Errorf("a host device is on port %d of the %d that the other devices need", *h.Address.PCI.Bus, onPorts(d.Devices))
+		if h.SubsysUSB == nil && int(*h.Address.PCI.Bus) <= usedRootPorts(d.Devices) {
+			t.Errorf("a host device is on port %d of the %d that the other devices need", *h.Address.PCI.Bus, usedRootPorts(d.Devices))
 		}
 	}
 }
@@ -83,9 +83,9 @@ func TestHostDevicesAreReadBack(t *testing.T) {
 	if want := "/dev/disk/by-id/ata-A&B 0000:41:00.0 " + testStick + " 4b20d080-1b54-4048-85b3-a6a62d165c01"; err != nil || meta.Devices != want {
 		t.Errorf("the metadata lists %q (%v), want %q", meta.Devices, err, want)
 	}
-	g := hypervisor.Guest{HostDevices: []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick}, {ID: "1a86:7523"}}}
-	require.NoError(t, readParts(text, &g))
-	want := []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17, Connection: 40213}}, {ID: "1a86:7523"}}
+	g := hypervisor.Guest{HostDevices: []hypervisor.AssignedDevice{{ID: "0000:41:00.0"}, {ID: testStick}, {ID: "1a86:7523"}}}
+	require.NoError(t, readDevices(text, &g))
+	want := []hypervisor.AssignedDevice{{ID: "0000:41:00.0"}, {ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17, Connection: 40213}}, {ID: "1a86:7523"}}
 	if diff := cmp.Diff(want, g.HostDevices); diff != "" {
 		t.Errorf("the guest's devices (-want +got):\n%s", diff)
 	}

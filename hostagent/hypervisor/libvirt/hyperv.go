@@ -12,7 +12,7 @@ const spinlockRetries = 8191
 // addHyperV gives a Windows guest "enlightenments": interfaces of Microsoft's Hyper-V that KVM imitates, and that are
 // faster than emulated hardware. They are listed by name, because passing the host's list through blocks migration.
 // Without KVM, QEMU would refuse to start with them.
-func hyperV(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addHyperV(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.HyperV || spec.Accel != hypervisor.KVM {
 		return
 	}

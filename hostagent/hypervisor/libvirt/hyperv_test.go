@@ -16,7 +16,7 @@ func TestEnlightenmentsNeedKVMAndLastForTheBoot(t *testing.T) {
 		t.Errorf("an emulated guest has enlightenments, with which QEMU does not start:\n%s", text)
 	}
 	for _, c := range []struct{ from, to hypervisor.Spec }{{windows, linux}, {linux, windows}} {
-		got, err := rehome("mica", mustXML(t, c.from), c.to)
+		got, err := destinationXML("mica", mustXML(t, c.from), c.to)
 		require.NoError(t, err)
 		for _, part := range []string{"<hyperv>", "<stimer", "hypervclock"} {
 			if strings.Contains(got, part) != c.from.HyperV {

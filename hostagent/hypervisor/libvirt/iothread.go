@@ -15,18 +15,18 @@ import (
 // minIOThreadQEMU is the first major version of QEMU on which disks get I/O threads, which take disk requests off
 // QEMU's main loop. Debian 12's QEMU 7.2 aborts in nbd_blockdev_client_closed when a client disconnects from the NBD
 // export of such a disk, and every snapshot does that.
-const ioThreadsSince = 9
+const minIOThreadQEMU = 9
 
 // withHostSettings returns spec with the host's settings added, and with the I/O threads idle if QEMU is too old for
 // them.
-func (d *Driver) onThisHost(ctx context.Context, spec hypervisor.Spec) hypervisor.Spec {
+func (d *Driver) withHostSettings(ctx context.Context, spec hypervisor.Spec) hypervisor.Spec {
 	spec.Host = d.opt.Host
 	if spec.IOThreads > 0 {
 		major, err := d.qemuMajor(ctx)
 		if err != nil {
 			d.opt.Log.Warn("not using I/O threads for a guest's disks: cannot determine the QEMU version", "instance_id", spec.Instance, "err", err)
 		}
-		spec.IdleIOThreads = major < d.ioThreadsSince
+		spec.IdleIOThreads = major < d.minIOThreadQEMU
 	}
 	return spec
 }

@@ -222,7 +222,7 @@ func TestConformance(t *testing.T) {
 			ShutDown:   r.shutDown,
 			NIC:        r.nic(),
 			Disk:       r.newDisk(),
-			Patience:   5 * time.Minute,
+			Timeout:    5 * time.Minute,
 		}
 	})
 }
@@ -233,8 +233,8 @@ func TestAGuestWhoseProcessIsTerminatedDidNotPowerItselfOff(t *testing.T) {
 	r.run(t, 1)
 	require.NoError(t, syscall.Kill(r.pid(t), syscall.SIGTERM))
 	testkit.Wait(t, time.Minute, "the guest to end", func() bool { return r.guest(t).State == hypervisor.Ended })
-	if g := r.guest(t); g.End != hypervisor.EndOutside {
-		t.Fatalf("it ended as %q, want %q", g.End, hypervisor.EndOutside)
+	if g := r.guest(t); g.End != hypervisor.EndHostShutdown {
+		t.Fatalf("it ended as %q, want %q", g.End, hypervisor.EndHostShutdown)
 	}
 }
 

@@ -15,24 +15,24 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-var _ hypervisor.Loader = (*Driver)(nil)
+var _ hypervisor.DiskLoader = (*Driver)(nil)
 
 // diskSocket returns a socket path that AppArmor lets only this guest's QEMU use. See socketDir.
 func (d *Driver) diskSocket(instance, volume string) string {
-	return fmt.Sprintf("%s/%s.tunnelmigrate.dest.%s", migrateDir, volume, DomainName(d.opt.Prefix, instance))
+	return fmt.Sprintf("%s/%s.tunnelmigrate.dest.%s", socketDir, volume, DomainName(d.opt.Prefix, instance))
 }
 
 // DiskSocket implements hypervisor.DiskLoader. The agent calls it every second for each loading volume, so it must be
 // cheap.
 func (d *Driver) DiskSocket(ctx context.Context, instance, volume string) (string, error) {
-	if err := os.MkdirAll(migrateDir, 0o700); err != nil {
+	if err := os.MkdirAll(socketDir, 0o700); err != nil {
 		return "", err
 	}
-	uid, gid, err := d.rememberedUser(ctx)
+	uid, gid, err := d.cachedQEMUUser(ctx)
 	if err != nil {
 		return "", err
 	}
-	return d.diskSocket(instance, volume), os.Chown(migrateDir, uid, gid)
+	return d.diskSocket(instance, volume), os.Chown(socketDir, uid, gid)
 }
 
 // Load implements hypervisor.DiskLoader with a block pull, a QEMU job that copies the data of a disk's backing chain
@@ -42,7 +42,7 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 		return 0, false, fmt.Errorf("load %s of %s/%d: %w", serial, instance, epoch, err)
 	}
 
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	dom, have, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
 		return fail(err)
 	}
@@ -54,32 +54,32 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 
 	var found int32
 	var done, all uint64
-	err = d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
+	err = d.callQEMU(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
 		found, _, _, done, all, err = l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0)
 		return err
 	})
 	switch {
 	case err != nil:
-		return fail(noGuest(err))
+		return fail(mapNoDomain(err))
 	case found != 0 && all > 0:
 		return int(min(done*100/all, 99)), false, nil
 	case found != 0:
 		return 0, false, nil
-	case !served(disk):
+	case !isLoading(disk):
 		if err := d.flush(ctx, instance, dom, disk); err != nil {
 			return fail(err)
 		}
 		return 100, true, nil
 	}
 
-	if err := d.startPull(ctx, instance, dom, disk.Target.Dev); err != nil && !hasJob(err) {
-		return fail(noGuest(err))
+	if err := d.startPull(ctx, instance, dom, disk.Target.Dev); err != nil && !isDiskBusy(err) {
+		return fail(mapNoDomain(err))
 	}
 	return 0, false, nil
 }
 
 // isDiskBusy reports whether err is libvirt's error for a disk that has another job, such as a backup.
-func hasJob(err error) bool { return strings.Contains(err.Error(), "already in active block job") }
+func isDiskBusy(err error) bool { return strings.Contains(err.Error(), "already in active block job") }
 
 // flush has QEMU write a disk's cached qcow2 metadata to its file. Without that, a power failure would lose the loaded
 // data. libvirt has no call for it, so flush uses the qemu-io command of QEMU's human monitor.
@@ -100,7 +100,7 @@ func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domai
 	}
 
 	var said string
-	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
+	err = d.callQEMU(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
 		said, err = l.QEMUDomainMonitorCommand(dom, string(command), 0)
 		return err
 	})

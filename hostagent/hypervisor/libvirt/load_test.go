@@ -65,7 +65,7 @@ func serveLines(t *testing.T, path string, l lines) (end func()) {
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		_ = (&blocks.Server{Log: slog.New(slog.DiscardHandler), Opaque: true, Open: func(context.Context, string) (blocks.Disk, error) { return l, nil }}).Run(ctx, listener)
+		_ = (&blocks.Server{Log: slog.New(slog.DiscardHandler), HideZeros: true, Open: func(context.Context, string) (blocks.Disk, error) { return l, nil }}).Run(ctx, listener)
 	}()
 	return func() {
 		cancel()

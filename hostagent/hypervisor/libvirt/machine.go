@@ -13,7 +13,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-var _ hypervisor.Machiner = (*Driver)(nil)
+var _ hypervisor.MachineTypeLister = (*Driver)(nil)
 
 // Machines implements hypervisor.MachineTypeLister.
 func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, error) {

@@ -15,7 +15,7 @@ import (
 // setMemorySharing excludes a guest's memory from the kernel's merging of identical pages (KSM), unless the host allows
 // merging. A write to a merged page is slower, so a guest could find out what another guest has in memory. The guest
 // cannot see the setting, so it may change in a migration.
-func memorySharing(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func setMemorySharing(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Host.MemorySharing {
 		d.MemoryBacking = cmp.Or(d.MemoryBacking, &libvirtxml.DomainMemoryBacking{})
 		d.MemoryBacking.MemoryNosharepages = &libvirtxml.DomainMemoryNosharepages{}

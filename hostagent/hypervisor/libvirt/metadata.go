@@ -9,7 +9,7 @@ import (
 
 // metadataNamespace is the XML namespace of Mica's element in a domain's metadata. That element marks the domain as
 // Mica's, and stores its epoch (the boot number).
-const namespace = "https://github.com/micacloud/mica/xmlns/boot/1"
+const metadataNamespace = "https://github.com/micacloud/mica/xmlns/boot/1"
 
 // bootElement is Mica's metadata in a domain: <mica:boot xmlns:mica=... instance="i-..." epoch="1"/>.
 type bootElement struct {
@@ -50,7 +50,7 @@ func metadataXML(e bootElement) (string, error) {
 		more += fmt.Sprintf(` %s="%s"`, attr.name, &value)
 	}
 
-	return fmt.Sprintf(`<mica:boot xmlns:mica=%q instance=%q epoch="%d"%s/>`, namespace, instance, epoch, more), nil
+	return fmt.Sprintf(`<mica:boot xmlns:mica=%q instance=%q epoch="%d"%s/>`, metadataNamespace, instance, epoch, more), nil
 }
 
 var errNotOurs = errors.New("the domain has no Mica metadata")

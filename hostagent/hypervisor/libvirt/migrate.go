@@ -15,24 +15,24 @@ import (
 )
 
 var (
-	_ hypervisor.Migrator = (*Driver)(nil)
-	_ hypervisor.Socketed = (*Driver)(nil)
+	_ hypervisor.Migrator       = (*Driver)(nil)
+	_ hypervisor.SocketMigrator = (*Driver)(nil)
 )
 
 // socketDir holds the sockets of migrations, backups and loading disks. The AppArmor policy of Debian and Ubuntu lets a
 // guest's QEMU use few sockets. It allows those below /run/libvirt whose names end in ".tunnelmigrate.dest." and the
 // domain's name, as libvirt's migration tunnels do, so Mica's sockets have such names. QEMU's user owns this directory;
 // its parent belongs to root.
-const migrateDir = "/run/libvirt/qemu/mica"
+const socketDir = "/run/libvirt/qemu/mica"
 
 // MigrationSocket implements hypervisor.SocketMigrator.
 func (d *Driver) MigrationSocket(instance string, epoch int64, stream string) string {
-	return fmt.Sprintf("%s/%d.%s.tunnelmigrate.dest.%s", migrateDir, epoch, stream, DomainName(d.opt.Prefix, instance))
+	return fmt.Sprintf("%s/%d.%s.tunnelmigrate.dest.%s", socketDir, epoch, stream, DomainName(d.opt.Prefix, instance))
 }
 
 // longCallTimeout is the timeout of calls that have no useful limit, such as a migration's transfer. Callers give up
 // much earlier through their context.
-const sendLimit = 24 * time.Hour
+const longCallTimeout = 24 * time.Hour
 
 // migrateFlags returns the flags of a migration, which both hosts pass:
 //
@@ -67,7 +67,7 @@ func stringParam(name, value string) golibvirt.TypedParam {
 
 // openSession opens a separate connection to libvirtd, for calls that may take long. Each migration needs its own
 // connection, because libvirt aborts an unfinished migration when the connection closes.
-func (d *Driver) own(ctx context.Context) (*session, error) {
+func (d *Driver) openSession(ctx context.Context) (*session, error) {
 	s, err := connect(ctx, d.opt.Sockets, d.opt.URI, d.opt.CallLimit)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", hypervisor.ErrUnavailable, err)
@@ -76,7 +76,7 @@ func (d *Driver) own(ctx context.Context) (*session, error) {
 }
 
 // outgoingMigration is a migration on its source host.
-type sending struct {
+type outgoingMigration struct {
 	d      *Driver
 	s      *session
 	dom    golibvirt.Domain
@@ -89,7 +89,7 @@ type sending struct {
 // Send implements hypervisor.Migrator. It drives the five phases of libvirt's migration protocol: Begin on the source,
 // Prepare on the destination, Perform on the source, Finish on the destination, and Confirm on the source. Each host
 // calls only its local libvirtd, and Mica carries libvirt's data (cookies) between them.
-func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
+func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	fail := func(err error) error { return fmt.Errorf("send %s/%d: %w", instance, epoch, err) }
 	dom, g, err := d.find(ctx, instance)
 	switch {
@@ -111,12 +111,12 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	}
 	defer allow()
 
-	s, err := d.own(ctx)
+	s, err := d.openSession(ctx)
 	if err != nil {
 		return nil, fail(err)
 	}
-	m := &sending{d: d, s: s, dom: dom, flags: migrateFlags(route), instance: instance}
-	if err = d.lend(ctx, s, route); err == nil {
+	m := &outgoingMigration{d: d, s: s, dom: dom, flags: migrateFlags(route), instance: instance}
+	if err = d.chownSocketDir(ctx, s, route); err == nil {
 		err = m.send(ctx, route, to)
 	}
 	if err != nil {
@@ -127,9 +127,9 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 }
 
 // send runs the phases from Begin to Finish. After a failure, it lets the guest continue on this host.
-func (m *sending) send(ctx context.Context, route hypervisor.Route, to hypervisor.Receiver) error {
+func (m *outgoingMigration) send(ctx context.Context, route hypervisor.Route, to hypervisor.Receiver) error {
 	var offer hypervisor.Offer
-	err := m.s.within(ctx, m.d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+	err := m.s.callWithTimeout(ctx, m.d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		if offer.CPU, err = m.d.guestCPU(l, m.dom); err != nil { // the destination still checks what its QEMU provides
 			m.d.opt.Log.Warn("cannot describe a guest's processor to the destination host", "domain", m.dom.Name, "err", err)
 		}
@@ -168,60 +168,60 @@ func (m *sending) send(ctx context.Context, route hypervisor.Route, to hyperviso
 }
 
 // perform transfers the guest, and leaves it paused on this host.
-func (m *sending) perform(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) error {
+func (m *outgoingMigration) perform(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) error {
 	params := routeParams(route, stringParam(golibvirt.MigrateParamPersistXML, answer.Definition))
 	stop := context.AfterFunc(ctx, func() {
-		_ = m.s.within(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return l.DomainAbortJob(m.dom) })
+		_ = m.s.callWithTimeout(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return l.DomainAbortJob(m.dom) })
 	})
 	defer stop()
 
 	// The call ignores ctx. Cancelling ctx aborts the job above, and the guest's state is unknown until this call has
 	// returned.
-	return m.s.within(context.WithoutCancel(ctx), sendLimit, func(l *golibvirt.Libvirt) (err error) {
+	return m.s.callWithTimeout(context.WithoutCancel(ctx), longCallTimeout, func(l *golibvirt.Libvirt) (err error) {
 		m.cookie, err = l.DomainMigratePerform3Params(m.dom, nil, params, answer.Cookie, m.flags)
 		return err
 	})
 }
 
 // confirm ends the guest on this host, or resumes it if the migration was cancelled.
-func (m *sending) confirm(cancelled bool) error {
+func (m *outgoingMigration) confirm(cancelled bool) error {
 	var flag int32
 	if cancelled {
 		flag = 1
 	}
-	return m.s.within(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
+	return m.s.callWithTimeout(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		return l.DomainMigrateConfirm3Params(m.dom, nil, nil, uint32(m.flags), flag)
 	})
 }
 
 // Release implements hypervisor.SentGuest.
-func (m *sending) Release(context.Context) error {
+func (m *outgoingMigration) Release(context.Context) error {
 	defer m.s.conn.Close()
 	_ = removeSocket(m.d.mirrorSocket(m.instance)) // if this fails, the guest's next migration from this host removes the socket
 	return m.confirm(false)
 }
 
 // incomingMigration is a migration on its destination host.
-type arriving struct {
+type incomingMigration struct {
 	d      *Driver
 	s      *session
 	name   string
 	answer hypervisor.Answer
 	route  hypervisor.Route
 
-	hasBases bool // this host has older copies of disks, and the source sends only the changes: see migrate_changes.go
+	hasOlderCopies bool // this host has older copies of disks, and the source sends only the changes: see migrate_changes.go
 }
 
 // Receive implements hypervisor.Migrator.
-func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (m hypervisor.Arriving, err error) {
-	err = d.tuned(ctx, spec, func(spec hypervisor.Spec) (err error) {
+func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (m hypervisor.IncomingGuest, err error) {
+	err = d.startTuned(ctx, spec, func(spec hypervisor.Spec) (err error) {
 		m, err = d.receive(ctx, spec, route, offer)
 		return err
 	})
 	return m, err
 }
 
-func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
+func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.IncomingGuest, error) {
 	fail := func(err error) error { return fmt.Errorf("receive %s/%d: %w", spec.Instance, spec.Epoch, err) }
 
 	_, g, err := d.find(ctx, spec.Instance)
@@ -236,16 +236,16 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	if err := d.compareCPU(ctx, spec, offer.CPU); err != nil {
 		return nil, fail(err)
 	}
-	xml, err := rehome(d.opt.Prefix, offer.Definition, d.onThisHost(ctx, spec))
+	xml, err := destinationXML(d.opt.Prefix, offer.Definition, d.withHostSettings(ctx, spec))
 	if err != nil {
 		return nil, fail(err)
 	}
-	cookie, cpu, err := arrivingCPU(offer.Cookie, xml)
+	cookie, cpu, err := incomingCPU(offer.Cookie, xml)
 	if err != nil {
 		return nil, fail(fmt.Errorf("libvirt's migration data from the other host: %w", err))
 	}
 
-	s, err := d.own(ctx)
+	s, err := d.openSession(ctx)
 	if err != nil {
 		return nil, fail(err)
 	}
@@ -257,15 +257,15 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 		}
 	}
 
-	m := &arriving{d: d, s: s, name: DomainName(d.opt.Prefix, spec.Instance), route: route, answer: hypervisor.Answer{Definition: xml}}
-	m.hasBases = slices.ContainsFunc(spec.Disks, func(v hypervisor.Disk) bool { return v.Backing != nil && v.Backing.Socket != "" })
+	m := &incomingMigration{d: d, s: s, name: DomainName(d.opt.Prefix, spec.Instance), route: route, answer: hypervisor.Answer{Definition: xml}}
+	m.hasOlderCopies = slices.ContainsFunc(spec.Disks, func(v hypervisor.Disk) bool { return v.Backing != nil && v.Backing.Socket != "" })
 	d.forgetReboots(spec.Instance)
-	d.startAnew(spec.Instance)
+	d.resetShutdownEvents(spec.Instance)
 
 	// Prepare starts a QEMU that waits for the guest's memory.
-	if err = d.lend(ctx, s, route); err == nil {
+	if err = d.chownSocketDir(ctx, s, route); err == nil {
 		err = d.withSecrets(ctx, secretsOf(spec.Disks), func() error {
-			return s.within(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
+			return s.callWithTimeout(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
 				params := routeParams(route, stringParam(golibvirt.MigrateParamDestXML, xml))
 				m.answer.Cookie, _, err = l.DomainMigratePrepare3Params(params, cookie, uint32(migrateFlags(route)))
 				return err
@@ -284,19 +284,19 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 }
 
 // Answer implements hypervisor.IncomingGuest.
-func (m *arriving) Answer() hypervisor.Answer { return m.answer }
+func (m *incomingMigration) Answer() hypervisor.Answer { return m.answer }
 
 // Finish implements hypervisor.IncomingGuest.
-func (m *arriving) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
+func (m *incomingMigration) Finish(ctx context.Context, cookie []byte, cancelled bool) error {
 	var flag int32
 	if cancelled {
 		flag = 1
 	}
 
-	err := m.s.within(ctx, m.d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
+	err := m.s.callWithTimeout(ctx, m.d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
 		params := routeParams(m.route, stringParam(golibvirt.MigrateParamDestName, m.name))
 		dom, _, err := l.DomainMigrateFinish3Params(params, cookie, uint32(migrateFlags(m.route)), flag)
-		if err != nil || !m.hasBases {
+		if err != nil || !m.hasOlderCopies {
 			return err
 		}
 
@@ -310,11 +310,11 @@ func (m *arriving) Finish(ctx context.Context, cookie []byte, cancelled bool) er
 }
 
 // Close implements hypervisor.IncomingGuest. Closing the connection makes libvirt abort an unfinished migration.
-func (m *arriving) Close() { _ = m.s.conn.Close() }
+func (m *incomingMigration) Close() { _ = m.s.conn.Close() }
 
 // chownSocketDir gives the sockets' directory to QEMU's user, so that QEMU, and no other unprivileged user, can create
 // sockets there.
-func (d *Driver) lend(ctx context.Context, s *session, route hypervisor.Route) error {
+func (d *Driver) chownSocketDir(ctx context.Context, s *session, route hypervisor.Route) error {
 	uid, gid, err := d.qemuUser(ctx, s)
 	if err != nil {
 		return err
@@ -325,13 +325,13 @@ func (d *Driver) lend(ctx context.Context, s *session, route hypervisor.Route) e
 // destinationXML returns the definition of a migrating guest on this host. It builds the definition from spec, and
 // takes from the source's definition only what the guest can see: the machine type, the processor, and the devices' bus
 // addresses.
-func rehome(prefix, definition string, spec hypervisor.Spec) (string, error) {
+func destinationXML(prefix, definition string, spec hypervisor.Spec) (string, error) {
 	var theirs libvirtxml.Domain
 	if err := theirs.Unmarshal(definition); err != nil {
 		return "", fmt.Errorf("domain definition from the other host: %w", err)
 	}
 
-	d, err := inherit(prefix, &theirs, spec)
+	d, err := inheritHardware(prefix, &theirs, spec)
 	if err != nil {
 		return "", err
 	}

@@ -35,7 +35,7 @@ const mirrorPrefix = "mica-move-"
 
 // minActiveMirrorQEMU is the first QEMU version (7.2) whose mirror jobs can safely start in write-blocking mode while
 // the guest writes.
-const activeMirrorsSince = 7_002_000
+const minActiveMirrorQEMU = 7_002_000
 
 // mirrorSocket returns the socket to which QEMU's mirror jobs connect. Its file is also a marker: it exists as long as
 // QEMU may have jobs or nodes to clean up.
@@ -55,7 +55,7 @@ func (d *Driver) SendsChanges(ctx context.Context) bool {
 		version, err = l.ConnectGetVersion()
 		return err
 	})
-	return err == nil && version >= activeMirrorsSince
+	return err == nil && version >= minActiveMirrorQEMU
 }
 
 // mirroredDisk is a disk that the driver sends itself.
@@ -69,12 +69,12 @@ type mirroredDisk struct {
 
 // monitor runs commands of QEMU's control protocol (QMP) on the migration's connection. It takes no context, because
 // returning on cancellation would leave a command running with an unknown outcome.
-func (m *sending) monitor(call func(qmp) error) error {
-	return m.s.within(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return call(qmp{l, m.dom}) })
+func (m *outgoingMigration) monitor(call func(qmp) error) error {
+	return m.s.callWithTimeout(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return call(qmp{l, m.dom}) })
 }
 
 // performWithChanges replaces perform if the destination has older copies of some disks.
-func (m *sending) performWithChanges(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) (err error) {
+func (m *outgoingMigration) performWithChanges(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) (err error) {
 	disks, err := m.planMirrors(ctx, answer.Bitmaps)
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (m *sending) performWithChanges(ctx context.Context, route hypervisor.Route
 }
 
 // planMirrors decides for each writable disk what must be copied.
-func (m *sending) planMirrors(ctx context.Context, bitmaps map[string]string) (disks []mirroredDisk, _ error) {
+func (m *outgoingMigration) planMirrors(ctx context.Context, bitmaps map[string]string) (disks []mirroredDisk, _ error) {
 	def, err := m.d.liveDomain(ctx, m.dom)
 	if err != nil {
 		return nil, err
@@ -159,7 +159,7 @@ func (m *sending) planMirrors(ctx context.Context, bitmaps map[string]string) (d
 // startMirrors starts a mirror job for each disk. In write-blocking mode, a guest's write completes only when the
 // destination has it too. That is necessary because QEMU cannot write to any disk after it has sent the memory. Without
 // auto-dismiss, a job that has ended stays listed, so that its error can be read.
-func (m *sending) startMirrors(ctx context.Context, disks []mirroredDisk) error {
+func (m *outgoingMigration) startMirrors(ctx context.Context, disks []mirroredDisk) error {
 	server := map[string]any{"type": "unix", "path": m.d.mirrorSocket(m.instance)}
 	for _, disk := range disks {
 		if err := ctx.Err(); err != nil {
@@ -167,10 +167,10 @@ func (m *sending) startMirrors(ctx context.Context, disks []mirroredDisk) error 
 		}
 		err := m.monitor(func(q qmp) error {
 			target := map[string]any{"driver": "nbd", "node-name": disk.name, "server": server, "export": disk.export, "discard": "unmap"}
-			if err := q.do("blockdev-add", target, nil); err != nil {
+			if err := q.execute("blockdev-add", target, nil); err != nil {
 				return err
 			}
-			return q.do("blockdev-mirror", map[string]any{
+			return q.execute("blockdev-mirror", map[string]any{
 				"job-id": disk.name, "device": disk.node, "target": disk.name, "sync": disk.sync,
 				"copy-mode": "write-blocking", "auto-dismiss": false,
 			}, nil)
@@ -183,7 +183,7 @@ func (m *sending) startMirrors(ctx context.Context, disks []mirroredDisk) error 
 }
 
 // copyChanges copies what the guest had changed before the mirrors started.
-func (m *sending) copyChanges(link *mirrorLink, disks []mirroredDisk) error {
+func (m *outgoingMigration) copyChanges(link *mirrorLink, disks []mirroredDisk) error {
 	disks = slices.DeleteFunc(slices.Clone(disks), func(disk mirroredDisk) bool { return disk.bitmap == "" })
 	if err := m.awaitMirrors(link.ctx, disks, "ready"); err != nil {
 		return err
@@ -204,7 +204,7 @@ func (m *sending) copyChanges(link *mirrorLink, disks []mirroredDisk) error {
 
 // awaitMirrors waits until all jobs have reached the given status. It fails if a job has failed, is missing or has
 // ended early.
-func (m *sending) awaitMirrors(ctx context.Context, disks []mirroredDisk, status string) error {
+func (m *outgoingMigration) awaitMirrors(ctx context.Context, disks []mirroredDisk, status string) error {
 	for _, disk := range disks {
 		for pause := time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
 			var jobs map[string]qemuJob
@@ -229,12 +229,12 @@ func (m *sending) awaitMirrors(ctx context.Context, disks []mirroredDisk, status
 
 // finishMirrors ends the jobs of the paused guest. Cancelling a ready mirror flushes its target, and does not switch
 // the disk to it.
-func (m *sending) finishMirrors(ctx context.Context, disks []mirroredDisk) error {
+func (m *outgoingMigration) finishMirrors(ctx context.Context, disks []mirroredDisk) error {
 	if err := m.awaitMirrors(ctx, disks, "ready"); err != nil {
 		return err
 	}
 	for _, disk := range disks {
-		if err := m.monitor(func(q qmp) error { return q.do("block-job-cancel", map[string]any{"device": disk.name}, nil) }); err != nil {
+		if err := m.monitor(func(q qmp) error { return q.execute("block-job-cancel", map[string]any{"device": disk.name}, nil) }); err != nil {
 			return err
 		}
 	}
@@ -256,7 +256,7 @@ func (d *Driver) EndSending(ctx context.Context, instance string, epoch int64) e
 }
 
 func (d *Driver) removeMirrors(ctx context.Context, instance string, epoch int64) error {
-	dom, _, err := d.domainNow(ctx, instance, epoch)
+	dom, _, err := d.activeDomain(ctx, instance, epoch)
 	if err != nil {
 		return err
 	}
@@ -267,7 +267,7 @@ func (d *Driver) removeMirrors(ctx context.Context, instance string, epoch int64
 	defer allow()
 
 	deadline := time.Now().Add(d.opt.CallLimit)
-	return noGuest(d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+	return mapNoDomain(d.callQEMU(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
 		q := qmp{l, dom}
 		if err := q.dismissMirrors(deadline); err != nil {
 			return err
@@ -292,7 +292,7 @@ type qemuJob struct{ ID, Status, Error string }
 // mirrorJobs returns the migration's mirror jobs by name.
 func (q qmp) mirrorJobs() (map[string]qemuJob, error) {
 	var all []qemuJob
-	if err := q.do("query-jobs", map[string]any{}, &all); err != nil {
+	if err := q.execute("query-jobs", map[string]any{}, &all); err != nil {
 		return nil, err
 	}
 
@@ -320,7 +320,7 @@ func (q qmp) dismissMirrors(deadline time.Time) error {
 			if job.Status == "concluded" {
 				command = "job-dismiss"
 			}
-			err = errors.Join(err, q.do(command, map[string]any{"id": job.ID}, nil))
+			err = errors.Join(err, q.execute(command, map[string]any{"id": job.ID}, nil))
 		}
 		if time.Now().After(deadline) {
 			return errors.Join(errors.New("QEMU's mirror jobs do not end"), err)
@@ -340,7 +340,7 @@ type blockNode struct {
 }
 
 func (q qmp) blockNodes() (nodes []blockNode, err error) {
-	err = q.do("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
+	err = q.execute("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
 	return nodes, err
 }
 
@@ -362,20 +362,20 @@ func (q qmp) isRecording(node, bitmap string) (bool, error) {
 // gets a disabled copy of its bitmap.
 func (q qmp) serveChanges(socket string, disks []mirroredDisk) error {
 	address := map[string]any{"type": "unix", "data": map[string]any{"path": socket}}
-	if err := q.do("nbd-server-start", map[string]any{"addr": address}, nil); err != nil {
+	if err := q.execute("nbd-server-start", map[string]any{"addr": address}, nil); err != nil {
 		return err
 	}
 
 	for _, disk := range disks {
-		if err := q.do("block-dirty-bitmap-add", map[string]any{"node": disk.node, "name": disk.name, "disabled": true}, nil); err != nil {
+		if err := q.execute("block-dirty-bitmap-add", map[string]any{"node": disk.node, "name": disk.name, "disabled": true}, nil); err != nil {
 			return err
 		}
 		merge := map[string]any{"node": disk.node, "target": disk.name, "bitmaps": []string{disk.bitmap}}
-		if err := q.do("block-dirty-bitmap-merge", merge, nil); err != nil {
+		if err := q.execute("block-dirty-bitmap-merge", merge, nil); err != nil {
 			return err
 		}
 		export := map[string]any{"type": "nbd", "id": disk.name, "name": disk.name, "node-name": disk.node, "bitmaps": []string{disk.name}}
-		if err := q.do("block-export-add", export, nil); err != nil {
+		if err := q.execute("block-export-add", export, nil); err != nil {
 			return err
 		}
 	}
@@ -384,7 +384,7 @@ func (q qmp) serveChanges(socket string, disks []mirroredDisk) error {
 
 // stopNBDServer stops QEMU's NBD server if it runs. QEMU has only one, and backups need it too.
 func (q qmp) stopNBDServer() error {
-	err := q.do("nbd-server-stop", map[string]any{}, nil)
+	err := q.execute("nbd-server-stop", map[string]any{}, nil)
 	if err != nil && strings.Contains(err.Error(), "not running") {
 		return nil
 	}
@@ -406,7 +406,7 @@ func (q qmp) stopServingChanges(socket string) error {
 	for _, n := range nodes {
 		for _, b := range n.Bitmaps {
 			if strings.HasPrefix(b.Name, mirrorPrefix) {
-				err = errors.Join(err, q.do("block-dirty-bitmap-remove", map[string]any{"node": n.Name, "name": b.Name}, nil))
+				err = errors.Join(err, q.execute("block-dirty-bitmap-remove", map[string]any{"node": n.Name, "name": b.Name}, nil))
 			}
 		}
 	}
@@ -417,7 +417,7 @@ func (q qmp) removeMirrorTargets() error {
 	nodes, err := q.blockNodes()
 	for _, n := range nodes {
 		if strings.HasPrefix(n.Name, mirrorPrefix) {
-			err = errors.Join(err, q.do("blockdev-del", map[string]any{"node-name": n.Name}, nil))
+			err = errors.Join(err, q.execute("blockdev-del", map[string]any{"node-name": n.Name}, nil))
 		}
 	}
 	return err

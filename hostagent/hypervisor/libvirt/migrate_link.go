@@ -41,7 +41,7 @@ type mirrorLink struct {
 	cancel context.CancelCauseFunc
 
 	destination string     // the socket that leads to the destination's NBD server
-	turn        sync.Mutex // held while a part is copied or a mirrored write is forwarded
+	writeMu     sync.Mutex // held while a part is copied or a mirrored write is forwarded
 	running     sync.WaitGroup
 }
 
@@ -81,7 +81,7 @@ func (k *mirrorLink) close() {
 }
 
 // withStallTimeout runs a step, and ends the link if the step takes longer than stallLimit.
-func (k *mirrorLink) promptly(step func() error) error {
+func (k *mirrorLink) withStallTimeout(step func() error) error {
 	overdue := time.AfterFunc(stallLimit, func() { k.cancel(errStalled) })
 	defer overdue.Stop()
 	return step()
@@ -90,7 +90,7 @@ func (k *mirrorLink) promptly(step func() error) error {
 // watch reads from the destination every second, and returns the first error.
 func (k *mirrorLink) watch(export string) error {
 	var disk *blocks.Client
-	err := k.promptly(func() (err error) {
+	err := k.withStallTimeout(func() (err error) {
 		disk, err = blocks.Dial(k.ctx, k.destination, export, "")
 		return err
 	})
@@ -101,7 +101,7 @@ func (k *mirrorLink) watch(export string) error {
 
 	sector := make([]byte, 512)
 	for err == nil && backoff.Sleep(k.ctx, time.Second) {
-		err = k.promptly(func() error {
+		err = k.withStallTimeout(func() error {
 			_, err := disk.ReadAt(sector, 0)
 			return err
 		})
@@ -133,9 +133,9 @@ func (k *mirrorLink) forward(local net.Conn) {
 		if n, err = local.Read(buffer); err != nil {
 			return
 		}
-		k.turn.Lock()
+		k.writeMu.Lock()
 		_, err = remote.Write(buffer[:n])
-		k.turn.Unlock()
+		k.writeMu.Unlock()
 	}
 }
 
@@ -166,7 +166,7 @@ func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 		}
 		for off, end := e.Off, e.Off+e.Len; off < end; off += step {
 			part := repository.Extent{Off: off, Len: min(step, end-off)}
-			if err := k.promptly(func() error { return k.copyPart(from, to, part, buffer) }); err != nil {
+			if err := k.withStallTimeout(func() error { return k.copyPart(from, to, part, buffer) }); err != nil {
 				return err
 			}
 		}
@@ -177,8 +177,8 @@ func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
 
 // copyPart copies a part of a disk while the mirrors wait.
 func (k *mirrorLink) copyPart(from, to *blocks.Client, part repository.Extent, buffer []byte) error {
-	k.turn.Lock()
-	defer k.turn.Unlock()
+	k.writeMu.Lock()
+	defer k.writeMu.Unlock()
 
 	// A range that was zero when the changes were listed may have data by now.
 	extents, err := from.Changes(k.ctx, part.Off, part.Len)

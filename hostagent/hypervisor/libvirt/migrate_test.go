@@ -40,7 +40,7 @@ func TestRehome(t *testing.T) {
 	d.Devices.Disks[0].Source.File.File = "/evil/disk"
 	offered, err := d.Marshal()
 	require.NoError(t, err)
-	got, err := rehome("mica", offered, ours)
+	got, err := destinationXML("mica", offered, ours)
 	require.NoError(t, err)
 	for _, wanted := range []string{"/b/volumes/vol-1.qcow2", "/b/images/x.qcow2", "btap", "/b/console.sock", "/b/console.log", `epoch="2"`, "pc-q35-7.2", `slot="0x05"`} {
 		if !strings.Contains(got, wanted) {
@@ -55,14 +55,14 @@ func TestRehome(t *testing.T) {
 
 	other := ours
 	other.Instance = "i-0123456789abcdef1"
-	if _, err := rehome("mica", offered, other); err == nil {
+	if _, err := destinationXML("mica", offered, other); err == nil {
 		t.Error("another guest was taken")
 	}
 	d.Devices.Interfaces = nil
 	if offered, err = d.Marshal(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := rehome("mica", offered, ours); err == nil {
+	if _, err := destinationXML("mica", offered, ours); err == nil {
 		t.Error("a guest with other devices was taken")
 	}
 }

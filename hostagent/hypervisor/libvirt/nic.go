@@ -8,7 +8,7 @@ import (
 
 // addNICs adds the guest's network interfaces. Each is backed by a tap device, through which QEMU exchanges Ethernet
 // frames with the host's kernel.
-func nics(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addNICs(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	for _, n := range spec.NICs {
 		i := newNIC(n)
 		if spec.Compatible {
@@ -52,7 +52,7 @@ func queuesOf(i libvirtxml.DomainInterface) uint {
 // addRootPorts adds spare PCIe root ports for the devices that may be hot-plugged later. Each such device needs its own
 // port, because QEMU cannot hot-plug into the root bus, and cannot add a port to a running guest. libvirt by itself
 // adds ports for the devices that exist at the start, and not enough for later devices.
-func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addRootPorts(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	spare := max(spec.MaxNICs-len(spec.NICs), 0)
 	if !spec.SCSI {
 		spare += max(spec.MaxDisks-len(spec.Disks), 0)
@@ -61,7 +61,7 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		return
 	}
 
-	for n := range onPorts(d.Devices) + spare {
+	for n := range usedRootPorts(d.Devices) + spare {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{
 			Type: "pci", Index: new(uint(n + 1)), Model: "pcie-root-port", // 0 is the root bus
 		})
@@ -70,7 +70,7 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 
 // usedRootPorts counts the devices that occupy a PCIe root port: all virtio devices, e1000e NICs and the USB
 // controller. All channels share one controller. A test fails if a kind of device is missing here.
-func onPorts(d *libvirtxml.DomainDeviceList) int {
+func usedRootPorts(d *libvirtxml.DomainDeviceList) int {
 	n := len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
 	if len(d.Videos) > 0 && d.Videos[0].Model.Type == "virtio" {
 		n++

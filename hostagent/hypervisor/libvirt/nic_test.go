@@ -17,7 +17,7 @@ func TestMigratingInterfaceKeepsItsMTU(t *testing.T) {
 	}
 
 	theirs.Devices.Interfaces[0].MTU = &libvirtxml.DomainInterfaceMTU{Size: 1450}
-	moved, err := inherit("mica", theirs, spec)
+	moved, err := inheritHardware("mica", theirs, spec)
 	require.NoError(t, err)
 
 	if mtu := moved.Devices.Interfaces[0].MTU; mtu == nil || mtu.Size != 1450 {

@@ -14,7 +14,7 @@ import (
 // addPanicDevice adds pvpanic, a device through which the guest's kernel reports a panic. libvirt then resets the guest
 // within the same QEMU, so a panic costs no more than a reboot. arm64 has no ISA bus, and libvirt 9.0 has no other
 // panic device for it.
-func panics(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addPanicDevice(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.OnCrash = "restart" // applies only to guest panics; libvirt does not restart a QEMU that has died
 	if spec.ARM64() {
 		return
@@ -23,17 +23,17 @@ func panics(d *libvirtxml.Domain, spec hypervisor.Spec) {
 }
 
 // handlePanicEvent records a guest's panic, and ignores all other lifecycle events.
-func (d *Driver) notePanic(e golibvirt.DomainEventLifecycleMsg) {
+func (d *Driver) handlePanicEvent(e golibvirt.DomainEventLifecycleMsg) {
 	instance, ours := strings.CutPrefix(e.Dom.Name, d.opt.Prefix+"-")
 	if ours && e.Event == int32(golibvirt.DomainEventCrashed) && e.Detail == int32(golibvirt.DomainEventCrashedPanicked) {
-		d.panicked(instance)
+		d.recordPanic(instance)
 	}
 }
 
-func (d *Driver) panicked(instance string) {
+func (d *Driver) recordPanic(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	c := d.reboots[instance].over() // the reset that follows is a new reboot
+	c := d.reboots[instance].endBurst() // the reset that follows is a new reboot
 	c.panicked = time.Now()
 	d.reboots[instance] = c
 }
@@ -45,7 +45,7 @@ func haltedByPanic(state, reason int32) bool {
 }
 
 // libvirtResetDelay is how long the driver waits for libvirt to reset a panicked guest by itself.
-const ownResetTime = 3 * time.Second
+const libvirtResetDelay = 3 * time.Second
 
 // ensureResetAfterPanic handles two cases in which libvirt would not reset a panicked guest. It resets a guest that is
 // already halted. It also changes on_crash to "restart" for a guest that an older release started, whose panic would
@@ -53,12 +53,12 @@ const ownResetTime = 3 * time.Second
 //
 // It works in the background, because libvirt may be busy with the guest for minutes. After a failure, the next Observe
 // tries again.
-func (d *Driver) survivePanics(ctx context.Context, dom golibvirt.Domain, instance, definition string, halted bool) {
+func (d *Driver) ensureResetAfterPanic(ctx context.Context, dom golibvirt.Domain, instance, definition string, halted bool) {
 	outdated := strings.Contains(definition, "<on_crash>destroy</on_crash>")
 	if !outdated && !halted {
 		return
 	}
-	if _, busy := d.surviving.LoadOrStore(instance, true); busy {
+	if _, busy := d.panicRepairs.LoadOrStore(instance, true); busy {
 		return
 	}
 
@@ -72,7 +72,7 @@ func (d *Driver) survivePanics(ctx context.Context, dom golibvirt.Domain, instan
 			return err
 		}
 
-		d.panicked(instance)
+		d.recordPanic(instance)
 		if err := l.DomainReset(dom, 0); err != nil {
 			return err
 		}
@@ -81,11 +81,11 @@ func (d *Driver) survivePanics(ctx context.Context, dom golibvirt.Domain, instan
 
 	go func() {
 		if !outdated {
-			time.Sleep(ownResetTime)
+			time.Sleep(libvirtResetDelay)
 		}
 
-		err := d.reach(context.WithoutCancel(ctx), instance, d.opt.CallLimit, false, repair)
-		d.surviving.Delete(instance)
+		err := d.callQEMU(context.WithoutCancel(ctx), instance, d.opt.CallLimit, false, repair)
+		d.panicRepairs.Delete(instance)
 		if err != nil {
 			d.opt.Log.Warn("cannot have a guest reset after a kernel panic", "instance_id", instance, "err", err)
 			return

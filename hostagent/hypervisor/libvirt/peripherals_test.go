@@ -71,19 +71,19 @@ func TestPeripheralsAreInherited(t *testing.T) {
 	booted.BootCD = true
 	theirs, other := parsedDomain(t, booted), booted
 	other.Peripherals = hypervisor.Peripherals{}
-	got, err := inherit("mica", theirs, other)
+	got, err := inheritHardware("mica", theirs, other)
 	require.NoError(t, err)
 	if diskLayout(got) != diskLayout(theirs) || len(got.Devices.Inputs) != 1 || got.Devices.Interfaces[0].Model.Type != "e1000e" {
 		t.Errorf("it has the disks %s and the devices %+v", diskLayout(got), got.Devices)
 	}
 	other.Disks = other.Disks[:len(other.Disks)-1]
-	if _, err := inherit("mica", theirs, other); err == nil {
+	if _, err := inheritHardware("mica", theirs, other); err == nil {
 		t.Error("a guest was taken without its CD")
 	}
 
 	upgraded := plain
 	upgraded.VNC, upgraded.Peripherals = true, booted.Peripherals
-	if got, err = inherit("mica", parsedDomain(t, plain), upgraded); err != nil || len(got.Devices.Inputs) > 0 || diskLayout(got) != "vda/virtio#1" {
+	if got, err = inheritHardware("mica", parsedDomain(t, plain), upgraded); err != nil || len(got.Devices.Inputs) > 0 || diskLayout(got) != "vda/virtio#1" {
 		t.Errorf("a guest of the previous release got new devices: %v", err)
 	}
 }
@@ -134,7 +134,7 @@ func TestAnEncryptedCDInCeph(t *testing.T) {
 	guest := hypervisor.Guest{}
 	text, err := DomainXML("mica", spec)
 	if err == nil {
-		err = readParts(text, &guest)
+		err = readDevices(text, &guest)
 	}
 	if err != nil || guest.Disks[cd.Serial] != hypervisor.Up || guest.Disks[hypervisor.CDSerials[0]] != hypervisor.Gone {
 		t.Errorf("the guest has %v, %v", guest.Disks, err)

@@ -24,7 +24,7 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	if _, isDisk := dev.(hypervisor.Disk); isDisk {
 		defer d.lockDisks(instance)()
 	}
-	dom, def, err := d.domainNow(ctx, instance, epoch)
+	dom, def, err := d.activeDomain(ctx, instance, epoch)
 	if err != nil {
 		return fail(err)
 	}
@@ -49,7 +49,7 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	// A disk cannot be removed during its own block pull, and reading its size during any pull can crash QEMU: see
 	// pull.go.
 	at := slices.IndexFunc(have.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == dev.Key() })
-	if at >= 0 && (want == hypervisor.Up || served(have.Disks[at])) {
+	if at >= 0 && (want == hypervisor.Up || isLoading(have.Disks[at])) {
 		allow, err := d.stopPulls(ctx, instance, dom, d.opt.GuestLimit)
 		if err != nil {
 			return fail(err)
@@ -68,42 +68,46 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 		secrets = secretsOf([]hypervisor.Disk{disk})
 	}
 	err = d.withSecrets(ctx, secrets, func() error {
-		return d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom) })
+		return d.callQEMU(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom) })
 	})
 
 	switch {
-	case err == nil, want == hypervisor.Gone && isLettingGo(err):
+	case err == nil, want == hypervisor.Gone && isUnplugPending(err):
 		return nil
 	case hasCode(err, golibvirt.ErrOperationInvalid): // the guest has ended meanwhile
 		return fail(errors.Join(hypervisor.ErrState, err))
-	case noSlot(err):
+	case isOutOfSlots(err):
 		return fail(fmt.Errorf("the guest has no free slot for another device; stop and start the instance to add slots: %w", err))
 	}
-	return fail(noGuest(err))
+	return fail(mapNoDomain(err))
 }
 
 // isUnplugPending reports whether err is QEMU's error for a device that the guest was already asked to release.
-func isLettingGo(err error) bool { return strings.Contains(err.Error(), "in the process of unplug") }
+func isUnplugPending(err error) bool {
+	return strings.Contains(err.Error(), "in the process of unplug")
+}
 
 // isOutOfSlots reports whether err is libvirt's error for a guest without a free PCIe root port.
-func noSlot(err error) bool { return strings.Contains(err.Error(), "No more available PCI slots") }
+func isOutOfSlots(err error) bool {
+	return strings.Contains(err.Error(), "No more available PCI slots")
+}
 
 // plugCall is a libvirt call that attaches, changes or detaches a device. A nil plugCall means that nothing has to
 // change.
 type plugCall func(*golibvirt.Libvirt, golibvirt.Domain) error
 
 // modifyLive applies a change to the running guest, and not to its stored definition.
-const live = uint32(golibvirt.DomainDeviceModifyLive)
+const modifyLive = uint32(golibvirt.DomainDeviceModifyLive)
 
 func attach(device string) plugCall {
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-		return l.DomainAttachDeviceFlags(dom, device, live)
+		return l.DomainAttachDeviceFlags(dom, device, modifyLive)
 	}
 }
 
 func detach(device string) plugCall {
 	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-		return l.DomainDetachDeviceFlags(dom, device, live)
+		return l.DomainDetachDeviceFlags(dom, device, modifyLive)
 	}
 }
 
@@ -119,7 +123,7 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 		if isCompatible(devices) {
 			asE1000E(&i)
 		}
-		i.Link = link(want)
+		i.Link = linkElement(want)
 		text, err := i.Marshal()
 		return attach(text), err
 	}
@@ -129,7 +133,7 @@ func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hype
 		return nil, nil
 	}
 	if want != hypervisor.Gone {
-		i.Link = link(want)
+		i.Link = linkElement(want)
 	}
 
 	text, err := i.Marshal()
@@ -153,13 +157,13 @@ func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.Devi
 	case at < 0 && want != hypervisor.Up:
 		return nil, nil
 	case at >= 0 && want == hypervisor.Down:
-		return cut(have[at])
+		return forceDetach(have[at])
 	case at >= 0 && want == hypervisor.Up:
-		return shape(have[at], disk.Shape), nil
+		return resizeAndThrottle(have[at], disk.Shape), nil
 	case at < 0 && disk.Path == "":
 		return nil, errors.New("the disk is not attached to the guest")
 	case at < 0:
-		d := newDisk(disk, freeName(have, disk.Name))
+		d := newDisk(disk, freeDiskName(have, disk.Name))
 		if slices.ContainsFunc(have, onSCSI) {
 			asSCSI(&d, have)
 		} else if len(have) > 0 && ioThreadOf(have[0]) != nil { // use I/O threads only if the root disk got one at the start
@@ -174,7 +178,7 @@ func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.Devi
 }
 
 // linkElement returns the XML element for a NIC's link state.
-func link(s hypervisor.DeviceState) *libvirtxml.DomainInterfaceLink {
+func linkElement(s hypervisor.DeviceState) *libvirtxml.DomainInterfaceLink {
 	if s == hypervisor.Down {
 		return &libvirtxml.DomainInterfaceLink{State: "down"}
 	}
@@ -190,8 +194,8 @@ func linkState(word string) hypervisor.DeviceState {
 }
 
 // activeDevices returns the domain and the current devices of a guest that is running or paused.
-func (d *Driver) devicesNow(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.DomainDeviceList, error) {
-	dom, def, err := d.domainNow(ctx, instance, epoch)
+func (d *Driver) activeDevices(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.DomainDeviceList, error) {
+	dom, def, err := d.activeDomain(ctx, instance, epoch)
 	if err != nil {
 		return dom, nil, err
 	}
@@ -200,7 +204,7 @@ func (d *Driver) devicesNow(ctx context.Context, instance string, epoch int64) (
 
 // activeDomain returns the domain and the current definition of a guest. It fails with ErrEpoch for another epoch, and
 // with ErrState if the guest has ended.
-func (d *Driver) domainNow(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.Domain, error) {
+func (d *Driver) activeDomain(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.Domain, error) {
 	dom, g, err := d.find(ctx, instance)
 	switch {
 	case err != nil:
@@ -211,7 +215,7 @@ func (d *Driver) domainNow(ctx context.Context, instance string, epoch int64) (g
 		return dom, nil, hypervisor.ErrState
 	}
 	def, err := d.liveDomain(ctx, dom)
-	return dom, def, noGuest(err)
+	return dom, def, mapNoDomain(err)
 }
 
 // liveDomain reads and parses a domain's current definition. The result's Devices is never nil.
@@ -237,7 +241,7 @@ func (d *Driver) definition(ctx context.Context, dom golibvirt.Domain) (text str
 
 // readDevices fills in g's NICs, disks, USB addresses and machine type from a domain's XML. Every Observe needs them,
 // so it parses only those elements, which is much cheaper than parsing the whole definition.
-func readParts(definition string, g *hypervisor.Guest) error {
+func readDevices(definition string, g *hypervisor.Guest) error {
 	var def struct {
 		Type struct {
 			Machine string `xml:"machine,attr"`
@@ -258,7 +262,7 @@ func readParts(definition string, g *hypervisor.Guest) error {
 				Name string `xml:"name,attr"`
 			} `xml:"source"`
 		} `xml:"devices>disk"`
-		Hostdevs []usbPart `xml:"devices>hostdev"`
+		Hostdevs []hostdevXML `xml:"devices>hostdev"`
 	}
 
 	if err := xml.Unmarshal([]byte(definition), &def); err != nil {

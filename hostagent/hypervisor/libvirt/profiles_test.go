@@ -53,7 +53,7 @@ func TestUnusedAppArmorProfilesAreDeleted(t *testing.T) {
 	}
 	write(running+".files", "")
 	uuid, _ := hex.DecodeString(strings.ReplaceAll(hypervisor.UUID("i-2"), "-", ""))
-	err := profiles(dir).sweep(func() ([]golibvirt.Domain, error) { return []golibvirt.Domain{{UUID: golibvirt.UUID(uuid)}}, nil })
+	err := profileDir(dir).removeUnused(func() ([]golibvirt.Domain, error) { return []golibvirt.Domain{{UUID: golibvirt.UUID(uuid)}}, nil })
 	require.NoError(t, err)
 	for name, want := range map[string]bool{gone: false, defined: true, running: true, edited: true, foreign: true} {
 		if _, err := os.Stat(filepath.Join(dir, name)); (err == nil) != want {
@@ -72,8 +72,8 @@ func TestASlowAppArmorReloadIsNotBlamedOnStorage(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = c.Wait() })
-	testkit.Wait(t, time.Minute, "the reload to be named", func() bool { return strings.Contains(whySlow(instance), "AppArmor") })
-	if why := whySlow(ids.New(ids.Instance)); strings.Contains(why, "AppArmor") {
+	testkit.Wait(t, time.Minute, "the reload to be named", func() bool { return strings.Contains(explainSlowCall(instance), "AppArmor") })
+	if why := explainSlowCall(ids.New(ids.Instance)); strings.Contains(why, "AppArmor") {
 		t.Errorf("another guest's call is slow because %s", why)
 	}
 }

@@ -49,12 +49,12 @@ func (d *Driver) startPull(ctx context.Context, instance string, dom golibvirt.D
 	// stopPulls, until its call has returned.
 	defer lock.Unlock()
 
-	devs, err := d.servedDisks(ctx, dom)
+	devs, err := d.loadingDisks(ctx, dom)
 	if err != nil || !slices.Contains(devs, dev) { // the disk's pull has completed since the caller read the definition
 		return err
 	}
 
-	return d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
+	return d.callQEMU(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
 		for _, other := range devs {
 			if found, err := hasPull(l, dom, other); found || err != nil {
 				return err
@@ -69,10 +69,10 @@ func (d *Driver) startPull(ctx context.Context, instance string, dom golibvirt.D
 func (d *Driver) stopPulls(ctx context.Context, instance string, dom golibvirt.Domain, limit time.Duration) (allow func(), err error) {
 	lock := d.pullLock(instance)
 	lock.RLock()
-	devs, err := d.servedDisks(ctx, dom)
+	devs, err := d.loadingDisks(ctx, dom)
 	if err == nil && len(devs) > 0 {
 		deadline := time.Now().Add(limit)
-		err = d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
+		err = d.callQEMU(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
 			for _, dev := range devs {
 				if err := cancelPull(l, dom, dev, deadline); err != nil {
 					return err
@@ -87,7 +87,7 @@ func (d *Driver) stopPulls(ctx context.Context, instance string, dom golibvirt.D
 	}
 	if err != nil {
 		lock.RUnlock()
-		return nil, noGuest(err)
+		return nil, mapNoDomain(err)
 	}
 	return lock.RUnlock, nil
 }
@@ -116,13 +116,13 @@ func hasPull(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) (bool, erro
 }
 
 // loadingDisks returns the names, such as vdb, of the disks that still read from an NBD server.
-func (d *Driver) servedDisks(ctx context.Context, dom golibvirt.Domain) (devs []string, err error) {
+func (d *Driver) loadingDisks(ctx context.Context, dom golibvirt.Domain) (devs []string, err error) {
 	def, err := d.liveDomain(ctx, dom)
 	if err != nil {
 		return nil, err
 	}
 	for _, disk := range def.Devices.Disks {
-		if served(disk) {
+		if isLoading(disk) {
 			devs = append(devs, disk.Target.Dev)
 		}
 	}
@@ -130,7 +130,7 @@ func (d *Driver) servedDisks(ctx context.Context, dom golibvirt.Domain) (devs []
 }
 
 // isLoading reports whether a disk still reads its missing blocks from an NBD server.
-func served(disk libvirtxml.DomainDisk) bool {
+func isLoading(disk libvirtxml.DomainDisk) bool {
 	b := disk.BackingStore
 	return b != nil && b.Source != nil && b.Source.Network != nil
 }

@@ -67,7 +67,7 @@ func (b *pullBench) call(do func(*golibvirt.Libvirt, golibvirt.Domain) error) {
 func (b *pullBench) monitor(line string) {
 	b.t.Helper()
 	b.call(func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-		return qmp{l, dom}.do("human-monitor-command", map[string]any{"command-line": line}, nil)
+		return qmp{l, dom}.execute("human-monitor-command", map[string]any{"command-line": line}, nil)
 	})
 }
 

@@ -8,14 +8,14 @@ import (
 
 // qemuEvent is an event from a guest's QEMU, such as SHUTDOWN.
 type qemuEvent struct {
-	domain string
-	name   string
-	guest  bool // the guest, and not the host, caused the event
+	domain        string
+	name          string
+	causedByGuest bool // the guest, and not the host, caused the event
 }
 
 // eventParser extracts QEMU's events from the byte stream that libvirtd sends. It is needed because go-libvirt drops
 // events without details, such as POWERDOWN, which reports a press of the power button.
-type eavesdropper struct {
+type eventParser struct {
 	head    [headerSize]byte
 	have    int    // bytes of head received so far
 	skip    int    // remaining bytes of a message that is not an event
@@ -33,7 +33,7 @@ const (
 
 // read consumes the next received bytes, and calls onEvent for each complete event. A message may be split across
 // calls.
-func (e *eavesdropper) read(b []byte, hear func(qemuEvent)) {
+func (e *eventParser) read(b []byte, onEvent func(qemuEvent)) {
 	for len(b) > 0 {
 		switch {
 		case e.skip > 0:
@@ -46,21 +46,21 @@ func (e *eavesdropper) read(b []byte, hear func(qemuEvent)) {
 				continue
 			}
 			if event, err := decodeEvent(e.payload); err == nil {
-				hear(event)
+				onEvent(event)
 			}
 			e.payload = nil
 		default:
 			n := copy(e.head[e.have:], b)
 			e.have, b = e.have+n, b[n:]
 			if e.have == headerSize {
-				e.begin()
+				e.beginMessage()
 			}
 		}
 	}
 }
 
 // beginMessage parses a complete header, and prepares to collect or skip the message's body.
-func (e *eavesdropper) begin() {
+func (e *eventParser) beginMessage() {
 	word := func(n int) uint32 { return binary.BigEndian.Uint32(e.head[4*n:]) }
 	e.have = 0
 	size := int(word(0)) - headerSize
@@ -108,7 +108,7 @@ func decodeEvent(b []byte) (qemuEvent, error) {
 		if err := json.Unmarshal([]byte(text()), &details); err != nil {
 			return e, err
 		}
-		e.guest = details.Guest
+		e.causedByGuest = details.Guest
 	}
 
 	if short {

@@ -41,7 +41,7 @@ func TestQEMUsEventsAreFoundHoweverTheyAreCut(t *testing.T) {
 	)
 	want := []qemuEvent{{"mica-i-1", "POWERDOWN", false}, {"mica-i-12", "SHUTDOWN", true}, {"mica-i-1", "SHUTDOWN", false}}
 	for size := 1; size <= len(stream); size++ {
-		var e eavesdropper
+		var e eventParser
 		var got []qemuEvent
 		for part := range slices.Chunk(stream, size) {
 			e.read(part, func(e qemuEvent) { got = append(got, e) })

@@ -23,7 +23,7 @@ import (
 // unsuitable: they write the memory to an unencrypted file, and restore only the same domain. So the driver tells QEMU
 // directly to migrate to, or from, a Unix socket that Mica serves.
 
-var _ hypervisor.Saver = (*Driver)(nil)
+var _ hypervisor.MemorySaver = (*Driver)(nil)
 
 // Save implements hypervisor.MemorySaver.
 func (d *Driver) Save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
@@ -34,11 +34,11 @@ func (d *Driver) Save(ctx context.Context, instance string, epoch int64, to io.W
 }
 
 func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
-	dom, _, err := d.devicesNow(ctx, instance, epoch)
+	dom, _, err := d.activeDevices(ctx, instance, epoch)
 	if err != nil {
 		return err
 	}
-	if running, err := d.backup(ctx, dom); err != nil {
+	if running, err := d.activeBackup(ctx, dom); err != nil {
 		return err
 	} else if running != nil {
 		return errors.New("a backup of the guest's disks is in progress")
@@ -64,8 +64,8 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	defer allow()
 
 	var definition string
-	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
-		if err := quiesce(l, dom); err != nil {
+	err = d.callQEMU(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
+		if err := pauseForSave(l, dom); err != nil {
 			return err
 		}
 		if definition, err = d.savedDefinition(l, dom); err != nil {
@@ -74,10 +74,10 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 
 		// Lift QEMU's default bandwidth limit, which is meant for networks.
 		q := qmp{l, dom}
-		if err := errors.Join(q.oneWay(), q.do("migrate-set-parameters", map[string]any{"max-bandwidth": 1 << 40}, nil)); err != nil {
+		if err := errors.Join(q.disableMigrationHandshakes(), q.execute("migrate-set-parameters", map[string]any{"max-bandwidth": 1 << 40}, nil)); err != nil {
 			return err
 		}
-		return q.do("migrate", map[string]any{"uri": "unix:" + socket}, nil)
+		return q.execute("migrate", map[string]any{"uri": "unix:" + socket}, nil)
 	})
 	if err != nil {
 		return err
@@ -94,13 +94,13 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	_ = conn.Close()
 
 	// Wait even after an error, because the guest cannot resume before the migration has ended.
-	return errors.Join(err, d.migrated(ctx, instance, dom))
+	return errors.Join(err, d.waitForMigration(ctx, instance, dom))
 }
 
 // pauseForSave pauses a guest so that QEMU can save it.
-func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
+func pauseForSave(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 	var state struct{ Status string }
-	if err := (qmp{l, dom}).do("query-status", map[string]any{}, &state); err != nil {
+	if err := (qmp{l, dom}).execute("query-status", map[string]any{}, &state); err != nil {
 		return err
 	}
 	if state.Status == "postmigrate" { // an earlier save was interrupted; QEMU saves a guest again only after it has run
@@ -113,12 +113,12 @@ func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 
 // disableMigrationHandshakes turns off the capabilities that make QEMU wait for the destination or for libvirt, or send
 // dirty bitmaps. An earlier migration between hosts may have left them on.
-func (q qmp) oneWay() error {
+func (q qmp) disableMigrationHandshakes() error {
 	var off []any
 	for _, name := range []string{"return-path", "pause-before-switchover", "dirty-bitmaps"} {
 		off = append(off, map[string]any{"capability": name, "state": false})
 	}
-	return q.do("migrate-set-capabilities", map[string]any{"capabilities": off}, nil)
+	return q.execute("migrate-set-capabilities", map[string]any{"capabilities": off}, nil)
 }
 
 func (d *Driver) memorySocket(ctx context.Context, instance string) (string, error) {
@@ -130,7 +130,7 @@ func (d *Driver) memorySocket(ctx context.Context, instance string) (string, err
 }
 
 // waitForMigration waits until QEMU has finished sending or receiving a guest's memory.
-func (d *Driver) migrated(ctx context.Context, instance string, dom golibvirt.Domain) error {
+func (d *Driver) waitForMigration(ctx context.Context, instance string, dom golibvirt.Domain) error {
 	ctx, cancel := context.WithTimeout(ctx, d.opt.StartLimit)
 	defer cancel()
 	for {
@@ -138,8 +138,8 @@ func (d *Driver) migrated(ctx context.Context, instance string, dom golibvirt.Do
 			Status string
 			Error  string `json:"error-desc"`
 		}
-		err := d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
-			return qmp{l, dom}.do("query-migrate", map[string]any{}, &m)
+		err := d.callQEMU(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+			return qmp{l, dom}.execute("query-migrate", map[string]any{}, &m)
 		})
 		switch {
 		case err != nil || m.Status == "completed":
@@ -164,8 +164,8 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	}
 
 	var later []hypervisor.Device
-	err = d.tuned(ctx, d.onThisHost(ctx, spec), func(spec hypervisor.Spec) error {
-		def, lacking, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
+	err = d.startTuned(ctx, d.withHostSettings(ctx, spec), func(spec hypervisor.Spec) error {
+		def, lacking, err := restoreDefinition(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
 		if err != nil {
 			return fail(err)
 		}
@@ -185,7 +185,7 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 		return err
 	}
 
-	if err := d.load(ctx, spec.Instance, in); err != nil {
+	if err := d.loadMemory(ctx, spec.Instance, in); err != nil {
 		return fail(err)
 	}
 
@@ -216,7 +216,7 @@ func checkCPU(saved, cpu string) error {
 
 // restoreDefinition returns the definition of a guest that waits for saved memory. It also returns the devices of spec
 // that the saved guest lacked.
-func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
+func restoreDefinition(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
 	if err := checkCPU(saved, spec.Host.CPU); err != nil {
 		return nil, nil, err
 	}
@@ -249,7 +249,7 @@ func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domai
 		}
 	}
 
-	if def, err = inherit(prefix, &was, spec); err != nil {
+	if def, err = inheritHardware(prefix, &was, spec); err != nil {
 		return nil, nil, err
 	}
 
@@ -259,7 +259,7 @@ func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domai
 }
 
 // loadMemory sends saved memory to a QEMU that was started with "-incoming defer".
-func (d *Driver) load(ctx context.Context, instance string, from io.Reader) error {
+func (d *Driver) loadMemory(ctx context.Context, instance string, from io.Reader) error {
 	dom, _, err := d.find(ctx, instance)
 	if err != nil {
 		return err
@@ -271,8 +271,8 @@ func (d *Driver) load(ctx context.Context, instance string, from io.Reader) erro
 	}
 	defer os.Remove(socket)
 
-	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
-		return qmp{l, dom}.do("migrate-incoming", map[string]any{"uri": "unix:" + socket}, nil)
+	err = d.callQEMU(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+		return qmp{l, dom}.execute("migrate-incoming", map[string]any{"uri": "unix:" + socket}, nil)
 	})
 	if err != nil {
 		return err
@@ -288,5 +288,5 @@ func (d *Driver) load(ctx context.Context, instance string, from io.Reader) erro
 	if err != nil {
 		return fmt.Errorf("load the guest's memory: %w", err)
 	}
-	return d.migrated(ctx, instance, dom)
+	return d.waitForMigration(ctx, instance, dom)
 }

@@ -11,7 +11,7 @@ import (
 
 // moveDisksToSCSI moves the volumes to a virtio-scsi controller if the spec asks for that. They keep the order that
 // they would have as virtio disks.
-func scsi(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func moveDisksToSCSI(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.SCSI {
 		return
 	}
@@ -56,5 +56,5 @@ func scsiTarget(n int) *libvirtxml.DomainAddress {
 
 // onSCSI reports whether a device is a SCSI disk. A CD drive is not.
 func onSCSI(d libvirtxml.DomainDisk) bool {
-	return !isDrive(d) && d.Target != nil && d.Target.Bus == "scsi"
+	return !isCDDrive(d) && d.Target != nil && d.Target.Bus == "scsi"
 }

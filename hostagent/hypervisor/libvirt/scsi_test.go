@@ -42,7 +42,7 @@ func TestQEMUTakesKeptHardware(t *testing.T) {
 		require.NoError(t, r.Plug(t.Context(), s.Instance, 1, last, hypervisor.Down))
 		sh(t, "qemu-io", "-f", "qcow2", "-c", "write 0 64k", last.Path) // fails while QEMU has the file
 
-		dom, devices, err := r.devicesNow(t.Context(), s.Instance, 1)
+		dom, devices, err := r.activeDevices(t.Context(), s.Instance, 1)
 		require.NoError(t, err)
 		require.NoError(t, r.flush(t.Context(), s.Instance, dom, devices.Disks[0]))
 		if m := r.ReadMemory(); m.ResidentKiB == 0 || m.AvailableKiB == 0 {

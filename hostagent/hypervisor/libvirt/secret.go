@@ -49,7 +49,7 @@ func secretsOf(disks []hypervisor.Disk) (out []secret) {
 
 // luksEncryption returns the element that describes a file's LUKS encryption, or nil if the file is not encrypted. The
 // element has only the secret's UUID, and not the passphrase.
-func luks(path string, passphrase hypervisor.Passphrase) *libvirtxml.DomainDiskEncryption {
+func luksEncryption(path string, passphrase hypervisor.Passphrase) *libvirtxml.DomainDiskEncryption {
 	if passphrase == "" {
 		return nil
 	}

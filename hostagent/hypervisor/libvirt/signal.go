@@ -36,21 +36,21 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 		d.expectReboot(instance)
 	}
 	if s == hypervisor.Reboot || s == hypervisor.Shutdown {
-		d.press(instance, 1)
+		d.countOwnPress(instance, 1)
 	}
 
 	do := func() error {
 		if s == hypervisor.Forget { // QEMU has exited, so this call cannot hang on it
-			if err := d.keepTPM(ctx, dom, instance); err != nil {
+			if err := d.saveEndedTPM(ctx, dom, instance); err != nil {
 				return err
 			}
 			return d.conn.call(ctx, d.opt.CallLimit, call)
 		}
-		return d.reach(ctx, instance, d.opt.GuestLimit, s == hypervisor.Destroy, call)
+		return d.callQEMU(ctx, instance, d.opt.GuestLimit, s == hypervisor.Destroy, call)
 	}
 	err = do()
 	if err != nil && (s == hypervisor.Reboot || s == hypervisor.Shutdown) {
-		d.press(instance, -1)
+		d.countOwnPress(instance, -1)
 	}
 
 	// Resuming can make QEMU reopen the guest's files, which fails if they have the wrong owner.
@@ -64,9 +64,9 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 
 	switch {
 	case hasCode(err, golibvirt.ErrOperationInvalid): // the guest's state has changed meanwhile
-		return d.changed(ctx, instance, s, fail(errors.Join(hypervisor.ErrState, err)))
+		return d.ignoreIfDone(ctx, instance, s, fail(errors.Join(hypervisor.ErrState, err)))
 	case err != nil:
-		return fail(noGuest(err))
+		return fail(mapNoDomain(err))
 	}
 
 	if s == hypervisor.Forget {
@@ -89,12 +89,12 @@ func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool
 		return false, err
 	}
 
-	uid, gid, err := d.rememberedUser(ctx)
+	uid, gid, err := d.cachedQEMUUser(ctx)
 	if err != nil {
 		return false, err
 	}
 
-	for _, path := range written(def) {
+	for _, path := range writableFiles(def) {
 		f, err := os.Stat(path)
 		if err != nil {
 			return took, err
@@ -111,7 +111,7 @@ func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool
 }
 
 // writableFiles returns the files that a guest writes: its disks, and its UEFI variables.
-func written(def *libvirtxml.Domain) (out []string) {
+func writableFiles(def *libvirtxml.Domain) (out []string) {
 	for _, disk := range def.Devices.Disks {
 		if disk.Source != nil && disk.Source.File != nil && disk.ReadOnly == nil {
 			out = append(out, disk.Source.File.File)
@@ -125,7 +125,7 @@ func written(def *libvirtxml.Domain) (out []string) {
 
 // ignoreIfDone handles libvirt's error that the guest's state does not allow a signal. It returns nil if the guest has
 // reached the wanted state meanwhile, and err otherwise.
-func (d *Driver) changed(ctx context.Context, instance string, s hypervisor.Signal, err error) error {
+func (d *Driver) ignoreIfDone(ctx context.Context, instance string, s hypervisor.Signal, err error) error {
 	_, g, lookErr := d.find(ctx, instance)
 	if lookErr != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 // setSMBIOS fills in the SMBIOS tables, in which firmware describes the machine to the operating system. cloud-init
 // recognizes EC2 by a system UUID and serial number that start with "ec2". The board's asset tag is the instance's ID,
 // as on EC2.
-func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func setSMBIOS(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	type entry = libvirtxml.DomainSysInfoEntry
 	vendor := "Mica"
 	if spec.AmazonFirmware {

@@ -13,10 +13,10 @@ import (
 // inheritHardware returns the definition of a guest that continues on this host after a migration or a restore. It
 // builds the definition from spec, and copies everything that the guest can see from its previous definition. QEMU can
 // load a guest's state only into identical virtual hardware.
-func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
+func inheritHardware(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
 	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
 	if x := theirs.Devices; x != nil {
-		spec.Compatible, spec.CDDrives = isCompatible(x), slices.ContainsFunc(x.Disks, isDrive)
+		spec.Compatible, spec.CDDrives = isCompatible(x), slices.ContainsFunc(x.Disks, isCDDrive)
 		spec.SCSI = slices.ContainsFunc(x.Disks, onSCSI)
 	}
 
@@ -44,7 +44,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 		return nil, fmt.Errorf("the guest's architecture is %s, but this host runs %s guests", theirs.OS.Type.Arch, d.OS.Type.Arch)
 	case len(x.Disks) != len(y.Disks) || len(x.Interfaces) != len(y.Interfaces) || len(x.RNGs) != len(y.RNGs) || len(x.Panics) != len(y.Panics) || len(x.TPMs) != len(y.TPMs) || len(x.Graphics) > 1:
 		return nil, errors.New("the guest's devices differ from the assigned devices")
-	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || smm(theirs) != smm(&d):
+	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || hasSMM(theirs) != hasSMM(&d):
 		return nil, errors.New("the guest was booted with a different kind of firmware than this host would use")
 	}
 

@@ -31,7 +31,7 @@ func endOf(reason golibvirt.DomainShutoffReason) hypervisor.End {
 	case golibvirt.DomainShutoffShutdown: // only QEMU's events tell who caused it
 		return hypervisor.EndPoweroff
 	case golibvirt.DomainShutoffSaved: // `virsh managedsave`, which libvirt-guests.service can run when the host shuts down
-		return hypervisor.EndOutside
+		return hypervisor.EndHostShutdown
 	case golibvirt.DomainShutoffDestroyed:
 		return hypervisor.EndDestroyed
 	case golibvirt.DomainShutoffCrashed:

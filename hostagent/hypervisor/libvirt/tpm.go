@@ -23,7 +23,7 @@ import (
 // deleted.
 
 // addTPM adds an emulated TPM 2.0. QEMU offers the CRB interface only on x86, so arm64 uses the older TIS interface.
-func tpm(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addTPM(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.TPM() == "" {
 		return
 	}
@@ -141,14 +141,14 @@ func restoreTPM(folder, path string) error {
 }
 
 func (d *Driver) tpmFolder(instance string) string {
-	return filepath.Join(d.opt.TPMs, hypervisor.UUID(instance), "tpm2")
+	return filepath.Join(d.opt.TPMDir, hypervisor.UUID(instance), "tpm2")
 }
 
 // saveEndedTPM saves the TPM state of a guest that has ended, if the guest has a TPM.
-func (d *Driver) keepTPM(ctx context.Context, dom golibvirt.Domain, instance string) error {
+func (d *Driver) saveEndedTPM(ctx context.Context, dom golibvirt.Domain, instance string) error {
 	var meta string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
-		meta, err = l.DomainGetMetadata(dom, int32(golibvirt.DomainMetadataElement), golibvirt.OptString{namespace}, golibvirt.DomainAffectCurrent)
+		meta, err = l.DomainGetMetadata(dom, int32(golibvirt.DomainMetadataElement), golibvirt.OptString{metadataNamespace}, golibvirt.DomainAffectCurrent)
 		return err
 	})
 	if err != nil {

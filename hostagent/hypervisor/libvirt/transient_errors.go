@@ -12,13 +12,13 @@ import (
 
 // transientCodes are libvirt's error codes for a temporary problem of the host, such as a service that is busy or
 // restarting.
-var passingCodes = []golibvirt.ErrorNumber{
+var transientCodes = []golibvirt.ErrorNumber{
 	golibvirt.ErrNoConnect, golibvirt.ErrInvalidConn, golibvirt.ErrRPC, golibvirt.ErrOperationTimeout, golibvirt.ErrOperationAborted,
 	golibvirt.ErrResourceBusy, golibvirt.ErrDbusService, golibvirt.ErrAgentUnresponsive,
 }
 
 // transientMessages identify temporary problems for which libvirt uses a generic error code.
-var passingWords = []string{
+var transientMessages = []string{
 	"Failed to connect socket",         // virtlogd or virtlockd is restarting
 	"Connection refused",               // likewise
 	"Connection reset by peer",         // likewise
@@ -30,13 +30,13 @@ var passingWords = []string{
 }
 
 // markTransient wraps err in hypervisor.ErrTransient if it describes a temporary problem.
-func passing(err error) error {
+func markTransient(err error) error {
 	e, ok := errors.AsType[golibvirt.Error](err)
 	if !ok {
 		return err
 	}
-	if slices.Contains(passingCodes, golibvirt.ErrorNumber(e.Code)) || slices.ContainsFunc(passingWords, func(w string) bool { return strings.Contains(e.Message, w) }) {
-		return fmt.Errorf("%w: %w", hypervisor.ErrPassing, err)
+	if slices.Contains(transientCodes, golibvirt.ErrorNumber(e.Code)) || slices.ContainsFunc(transientMessages, func(w string) bool { return strings.Contains(e.Message, w) }) {
+		return fmt.Errorf("%w: %w", hypervisor.ErrTransient, err)
 	}
 	return err
 }

@@ -23,8 +23,8 @@ func TestPassingErrorsAreToldFromLastingOnes(t *testing.T) {
 		{golibvirt.ErrInternalError, "internal error: process exited while connecting to monitor: qemu-system-x86_64: unsupported machine type", false},
 		{golibvirt.ErrConfigUnsupported, "unsupported configuration: Emulator does not support virt type 'kvm'", false},
 	} {
-		err := passing(golibvirt.Error{Code: uint32(c.code), Message: c.message})
-		if errors.Is(err, hypervisor.ErrPassing) != c.passing || !hasCode(err, c.code) {
+		err := markTransient(golibvirt.Error{Code: uint32(c.code), Message: c.message})
+		if errors.Is(err, hypervisor.ErrTransient) != c.passing || !hasCode(err, c.code) {
 			t.Errorf("%s: passing must be %v: %v", c.message, c.passing, err)
 		}
 	}

@@ -11,9 +11,9 @@ import (
 
 // setTuning places a guest's threads and memory on the host, and sets its CPU weight. It must run after the I/O threads
 // and the balloon have been added.
-func tuning(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func setTuning(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.Pinning != nil {
-		dedicate(d, spec.Pinning, spec.Tuning)
+		dedicateCores(d, spec.Pinning, spec.Tuning)
 		return
 	}
 	d.VCPU.CPUSet = cmp.Or(spec.Tuning.SharedCPUs, d.VCPU.CPUSet) // also applies to QEMU's main thread and I/O threads
@@ -24,7 +24,7 @@ func tuning(d *libvirtxml.Domain, spec hypervisor.Spec) {
 
 // dedicateCores pins each vCPU to its own host CPU, and backs the guest's memory with huge pages. QEMU's other threads
 // run on the shared CPUs, so that they do not interrupt the vCPUs.
-func dedicate(d *libvirtxml.Domain, p *hypervisor.Pinning, t hypervisor.Tuning) {
+func dedicateCores(d *libvirtxml.Domain, p *hypervisor.Pinning, t hypervisor.Tuning) {
 	d.CPUTune = &libvirtxml.DomainCPUTune{EmulatorPin: &libvirtxml.DomainCPUTuneEmulatorPin{CPUSet: t.SharedCPUs}}
 	for vcpu, cpu := range p.VCPUs {
 		d.CPUTune.VCPUPin = append(d.CPUTune.VCPUPin, libvirtxml.DomainCPUTuneVCPUPin{VCPU: uint(vcpu), CPUSet: strconv.Itoa(cpu)})

@@ -14,36 +14,36 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-var _ hypervisor.Meter = (*Driver)(nil)
+var _ hypervisor.UsageMeter = (*Driver)(nil)
 
 // measure runs a call on a pooled connection. Unlike with callQEMU, a slow call does not block the guest's other calls.
 // Each guest has at most one measurement at a time, so that a hung QEMU cannot use up libvirtd's worker threads.
 func (d *Driver) measure(ctx context.Context, instance string, call func(*golibvirt.Libvirt, golibvirt.Domain) error) error {
-	if err := d.lanes.refuse(instance, false); err != nil {
+	if err := d.pool.checkCallAllowed(instance, false); err != nil {
 		return err
 	}
 
-	s, err := d.lane(ctx)
+	s, err := d.pooledSession(ctx)
 	if err != nil {
 		return err
 	}
-	if !d.measuring.begin(instance) {
-		d.lanes.back(s)
+	if !d.measurements.begin(instance) {
+		d.pool.put(s)
 		return fmt.Errorf("%w: earlier measurements have not finished", hypervisor.ErrUnavailable)
 	}
 
 	done := make(chan error, 1)
 	go func() {
-		err := s.within(context.Background(), sendLimit, func(l *golibvirt.Libvirt) error {
+		err := s.callWithTimeout(context.Background(), longCallTimeout, func(l *golibvirt.Libvirt) error {
 			dom, err := l.DomainLookupByName(DomainName(d.opt.Prefix, instance))
 			if err != nil {
 				return err
 			}
 			return call(l, dom)
 		})
-		d.lanes.back(s)
-		d.measuring.end(instance)
-		done <- noGuest(err)
+		d.pool.put(s)
+		d.measurements.end(instance)
+		done <- mapNoDomain(err)
 	}()
 
 	select {
@@ -55,7 +55,7 @@ func (d *Driver) measure(ctx context.Context, instance string, call func(*golibv
 }
 
 // measurementSet tracks the guests that have a measurement in progress.
-type measuring struct {
+type measurementSet struct {
 	mu        sync.Mutex
 	instances []string
 }
@@ -63,7 +63,7 @@ type measuring struct {
 // maxMeasuring is the maximum number of measurements in progress. Further measurements are refused.
 const maxMeasuring = 3
 
-func (m *measuring) begin(instance string) bool {
+func (m *measurementSet) begin(instance string) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if len(m.instances) == maxMeasuring || slices.Contains(m.instances, instance) {
@@ -73,7 +73,7 @@ func (m *measuring) begin(instance string) bool {
 	return true
 }
 
-func (m *measuring) end(instance string) {
+func (m *measurementSet) end(instance string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.instances = slices.DeleteFunc(m.instances, func(i string) bool { return i == instance })
@@ -118,10 +118,10 @@ func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage
 	if err := def.Unmarshal(text); err != nil {
 		return out, err
 	}
-	def.Devices.Disks = slices.DeleteFunc(def.Devices.Disks, isDrive)
+	def.Devices.Disks = slices.DeleteFunc(def.Devices.Disks, isCDDrive)
 
 	// Bulk block statistics can crash QEMU while a disk is loading: see pull.go.
-	loading := slices.ContainsFunc(def.Devices.Disks, served)
+	loading := slices.ContainsFunc(def.Devices.Disks, isLoading)
 	what := golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU
 	if !loading {
 		what |= golibvirt.DomainStatsBlock

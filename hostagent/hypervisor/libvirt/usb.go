@@ -26,7 +26,7 @@ func addUSBController(d *libvirtxml.Domain) {
 // addTablet adds a pointing device with absolute coordinates to a guest with a screen. A PS/2 mouse reports only
 // movements, so the guest's pointer would drift away from the viewer's. An arm64 guest also gets a USB keyboard,
 // because it has no PS/2 keyboard.
-func tablet(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addTablet(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Tablet || !spec.VNC {
 		return
 	}

@@ -12,39 +12,39 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-var _ hypervisor.Grouped = (*Driver)(nil)
+var _ hypervisor.GroupProvider = (*Driver)(nil)
 
 // qemuUserCache caches the user and group under which libvirt runs QEMU. The query is slow, and the answer can change
 // only when libvirtd restarts, so it is valid for one connection.
-type groups struct {
+type qemuUserCache struct {
 	mu       sync.Mutex
-	of       *golibvirt.Libvirt
+	client   *golibvirt.Libvirt
 	uid, gid int
 }
 
 // Group implements hypervisor.GroupProvider.
 func (d *Driver) Group(ctx context.Context) (gid int, err error) {
-	_, gid, err = d.rememberedUser(ctx)
+	_, gid, err = d.cachedQEMUUser(ctx)
 	return gid, err
 }
 
 // cachedQEMUUser returns the user and group of QEMU. It asks libvirtd once for each connection.
-func (d *Driver) rememberedUser(ctx context.Context) (uid, gid int, err error) {
+func (d *Driver) cachedQEMUUser(ctx context.Context) (uid, gid int, err error) {
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
-		d.groups.mu.Lock()
-		defer d.groups.mu.Unlock()
+		d.userCache.mu.Lock()
+		defer d.userCache.mu.Unlock()
 
-		if d.groups.of != l {
+		if d.userCache.client != l {
 			text, err := l.ConnectGetCapabilities()
 			if err != nil {
 				return err
 			}
-			if uid, gid, err = userOf(text); err != nil {
+			if uid, gid, err = parseQEMUUser(text); err != nil {
 				return err
 			}
-			d.groups.of, d.groups.uid, d.groups.gid = l, uid, gid
+			d.userCache.client, d.userCache.uid, d.userCache.gid = l, uid, gid
 		}
-		uid, gid = d.groups.uid, d.groups.gid
+		uid, gid = d.userCache.uid, d.userCache.gid
 		return nil
 	})
 	return uid, gid, err
@@ -53,19 +53,19 @@ func (d *Driver) rememberedUser(ctx context.Context) (uid, gid int, err error) {
 // qemuUser asks libvirt for the user and group under which it runs QEMU.
 func (d *Driver) qemuUser(ctx context.Context, s *session) (uid, gid int, err error) {
 	var text string
-	err = s.within(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+	err = s.callWithTimeout(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		text, err = l.ConnectGetCapabilities()
 		return err
 	})
 	if err != nil {
 		return 0, 0, err
 	}
-	return userOf(text)
+	return parseQEMUUser(text)
 }
 
 // parseQEMUUser reads QEMU's user and group from libvirt's capabilities. They are the label of the security model "dac"
 // (ordinary Unix permissions), in the form "+uid:+gid".
-func userOf(capabilities string) (uid, gid int, err error) {
+func parseQEMUUser(capabilities string) (uid, gid int, err error) {
 	var caps libvirtxml.Caps
 	if err := caps.Unmarshal(capabilities); err != nil {
 		return 0, 0, err

@@ -13,7 +13,7 @@ const watchdogSlot uint = sataSlot
 // addWatchdog adds a timer that resets the guest unless the guest keeps restarting it. The timer is idle until the
 // guest starts it, and again after each reset. It counts only while the guest runs, and its state is part of a
 // migration and of saved memory.
-func watchdog(d *libvirtxml.Domain, spec hypervisor.Spec) {
+func addWatchdog(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if !spec.Watchdog {
 		return
 	}

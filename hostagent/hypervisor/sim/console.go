@@ -20,7 +20,7 @@ func (h *Hypervisor) bootText(g *guest) string {
 
 // writeConsole appends text to the guest's console log. It ignores errors, because a failed log does not affect a real
 // guest either.
-func (h *Hypervisor) say(g *guest, text string) {
+func (h *Hypervisor) writeConsole(g *guest, text string) {
 	name := simdisk.Consoles + g.Guest.Instance
 	log, _ := h.opt.Disk.Read(name)
 	all := append(log.Content[:len(log.Content):len(log.Content)], text...)

@@ -16,7 +16,7 @@ func (h *Hypervisor) Inject(instance string, f Fault) {
 func (h *Hypervisor) Fail(err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.down = err
+	h.outageErr = err
 	if err == nil {
 		h.report("", "connected")
 	}
@@ -35,34 +35,34 @@ func (h *Hypervisor) Shape(instance, serial string) hypervisor.Shape {
 // Crash ends the instance's guest as if its process had been killed. It reports whether the guest was running or
 // paused.
 func (h *Hypervisor) Crash(instance string) bool {
-	return h.itself(instance, func(g *guest) { h.become(g, hypervisor.Ended, hypervisor.EndCrashed) })
+	return h.withActiveGuest(instance, func(g *guest) { h.setState(g, hypervisor.Ended, hypervisor.EndCrashed) })
 }
 
 // PowerOff ends the guest from inside, as `poweroff` does.
 func (h *Hypervisor) PowerOff(instance string) bool {
-	return h.running(instance, func(g *guest) { h.become(g, hypervisor.Ended, hypervisor.EndPoweroff) })
+	return h.withRunningGuest(instance, func(g *guest) { h.setState(g, hypervisor.Ended, hypervisor.EndPoweroff) })
 }
 
 // ShutDown shuts the guest down from the host without using Signal, as `virsh shutdown` does.
 func (h *Hypervisor) ShutDown(instance string) bool {
-	return h.running(instance, func(g *guest) { h.become(g, hypervisor.Ended, hypervisor.EndOutside) })
+	return h.withRunningGuest(instance, func(g *guest) { h.setState(g, hypervisor.Ended, hypervisor.EndHostShutdown) })
 }
 
 // RebootItself reboots the guest from inside, as `reboot` does.
 func (h *Hypervisor) RebootItself(instance string) bool {
-	return h.running(instance, h.rebooted)
+	return h.withRunningGuest(instance, h.recordReboot)
 }
 
 // Stall pauses the guest as when its disk is full.
 func (h *Hypervisor) Stall(instance string) bool {
-	return h.running(instance, func(g *guest) {
+	return h.withRunningGuest(instance, func(g *guest) {
 		g.Guest.Stalled = true
-		h.become(g, hypervisor.Paused, hypervisor.EndNone)
+		h.setState(g, hypervisor.Paused, hypervisor.EndNone)
 	})
 }
 
-// LoseCauses forgets why ended guests ended, as a restarted libvirtd does.
-func (h *Hypervisor) LoseCauses() {
+// ForgetEndReasons forgets why ended guests ended, as a restarted libvirtd does.
+func (h *Hypervisor) ForgetEndReasons() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, g := range h.guests {
@@ -74,12 +74,12 @@ func (h *Hypervisor) LoseCauses() {
 }
 
 // WriteConsole appends text to a running guest's console log.
-func (h *Hypervisor) Say(instance, text string) bool {
-	return h.running(instance, func(g *guest) { h.say(g, text) })
+func (h *Hypervisor) WriteConsole(instance, text string) bool {
+	return h.withRunningGuest(instance, func(g *guest) { h.writeConsole(g, text) })
 }
 
 // withActiveGuest calls do if the instance's guest is running or paused, and reports whether it did.
-func (h *Hypervisor) itself(instance string, do func(*guest)) bool {
+func (h *Hypervisor) withActiveGuest(instance string, do func(*guest)) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	g := h.guests[instance]
@@ -91,9 +91,9 @@ func (h *Hypervisor) itself(instance string, do func(*guest)) bool {
 }
 
 // withRunningGuest calls do if the instance's guest is running, and reports whether it did.
-func (h *Hypervisor) running(instance string, do func(*guest)) bool {
+func (h *Hypervisor) withRunningGuest(instance string, do func(*guest)) bool {
 	ran := false
-	h.itself(instance, func(g *guest) {
+	h.withActiveGuest(instance, func(g *guest) {
 		if ran = g.Guest.State == hypervisor.Running; ran {
 			do(g)
 		}

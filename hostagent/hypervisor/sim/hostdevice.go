@@ -10,18 +10,18 @@ import (
 
 // hostDevicesOf returns the host devices that a guest starts with. The simulation lets two guests have the same device,
 // so that a test sees it if the layers above allow that.
-func hostDevicesOf(spec hypervisor.Spec) []hypervisor.HeldDevice {
-	var out []hypervisor.HeldDevice
+func hostDevicesOf(spec hypervisor.Spec) []hypervisor.AssignedDevice {
+	var out []hypervisor.AssignedDevice
 	for _, d := range spec.HostDevices {
-		out = append(out, hypervisor.HeldDevice{ID: d.ID, USB: d.USB})
+		out = append(out, hypervisor.AssignedDevice{ID: d.ID, USB: d.USB})
 	}
-	slices.SortFunc(out, func(a, b hypervisor.HeldDevice) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(out, func(a, b hypervisor.AssignedDevice) int { return cmp.Compare(a.ID, b.ID) })
 	return out
 }
 
 // plugUSB connects or disconnects a USB device that the guest started with; the caller holds mu.
 func (h *Hypervisor) plugUSB(g *guest, d hypervisor.HostDevice, want hypervisor.DeviceState) error {
-	at := slices.IndexFunc(g.Guest.HostDevices, func(has hypervisor.HeldDevice) bool { return has.ID == d.ID })
+	at := slices.IndexFunc(g.Guest.HostDevices, func(has hypervisor.AssignedDevice) bool { return has.ID == d.ID })
 	if at < 0 {
 		return errors.New("the guest did not start with the device")
 	}

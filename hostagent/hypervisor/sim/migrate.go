@@ -13,9 +13,9 @@ import (
 var _ hypervisor.Migrator = (*Hypervisor)(nil)
 
 // Send implements hypervisor.Migrator. A simulated guest has no memory, so only its spec is transferred.
-func (h *Hypervisor) Send(ctx context.Context, instance string, epoch int64, _ hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
+func (h *Hypervisor) Send(ctx context.Context, instance string, epoch int64, _ hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	fail := func(err error) error { return fmt.Errorf("send %s/%d: %w", instance, epoch, err) }
-	spec, err := h.leaving(ctx, instance, epoch)
+	spec, err := h.specToSend(ctx, instance, epoch)
 	if err != nil {
 		return nil, fail(err)
 	}
@@ -28,22 +28,22 @@ func (h *Hypervisor) Send(ctx context.Context, instance string, epoch int64, _ h
 		return nil, fail(err)
 	}
 
-	if err := h.turn(instance, epoch, hypervisor.Running, hypervisor.Paused); err != nil {
+	if err := h.transition(instance, epoch, hypervisor.Running, hypervisor.Paused); err != nil {
 		_ = to.Finish(context.WithoutCancel(ctx), nil, true)
 		return nil, fail(err)
 	}
 	if err := to.Finish(ctx, nil, false); err != nil {
-		return nil, fail(errors.Join(err, h.turn(instance, epoch, hypervisor.Paused, hypervisor.Running)))
+		return nil, fail(errors.Join(err, h.transition(instance, epoch, hypervisor.Paused, hypervisor.Running)))
 	}
 
-	return sent{h, instance, epoch}, nil
+	return sentGuest{h, instance, epoch}, nil
 }
 
 // specToSend returns the spec of a guest, after checking that the guest can be migrated.
-func (h *Hypervisor) leaving(ctx context.Context, instance string, epoch int64) (hypervisor.Spec, error) {
+func (h *Hypervisor) specToSend(ctx context.Context, instance string, epoch int64) (hypervisor.Spec, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return hypervisor.Spec{}, err
 	}
 
@@ -60,34 +60,34 @@ func (h *Hypervisor) leaving(ctx context.Context, instance string, epoch int64) 
 }
 
 // transition changes a guest's state. It fails with ErrState unless the guest is in the state from.
-func (h *Hypervisor) turn(instance string, epoch int64, from, to hypervisor.State) error {
+func (h *Hypervisor) transition(instance string, epoch int64, from, to hypervisor.State) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	g := h.guests[instance]
 	if g == nil || g.Guest.Epoch != epoch || g.Guest.State != from {
 		return hypervisor.ErrState
 	}
-	h.become(g, to, hypervisor.EndNone)
+	h.setState(g, to, hypervisor.EndNone)
 	return nil
 }
 
-type sent struct {
+type sentGuest struct {
 	h        *Hypervisor
 	instance string
 	epoch    int64
 }
 
 // Release implements hypervisor.SentGuest.
-func (s sent) Release(ctx context.Context) error {
+func (s sentGuest) Release(ctx context.Context) error {
 	return s.h.Signal(ctx, s.instance, s.epoch, hypervisor.Destroy)
 }
 
 // Receive implements hypervisor.Migrator.
-func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
+func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hypervisor.Route, offer hypervisor.Offer) (hypervisor.IncomingGuest, error) {
 	fail := func(err error) error { return fmt.Errorf("receive %s/%d: %w", spec.Instance, spec.Epoch, err) }
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return nil, fail(err)
 	}
 
@@ -98,28 +98,28 @@ func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hyperv
 	if g := h.guests[spec.Instance]; g != nil {
 		return nil, fail(fmt.Errorf("%w (%d)", hypervisor.ErrEpoch, g.Guest.Epoch))
 	}
-	if err := h.coresFree(spec); err != nil {
+	if err := h.checkCoresFree(spec); err != nil {
 		return nil, fail(err)
 	}
 
 	g := &guest{Spec: spec, Guest: hypervisor.Guest{Instance: spec.Instance, Epoch: spec.Epoch}}
 	g.Guest.NICs, g.Guest.Disks = devicesOf(spec)
 	h.guests[spec.Instance] = g
-	h.become(g, hypervisor.Paused, hypervisor.EndNone)
-	return &arriving{h: h, spec: spec}, nil
+	h.setState(g, hypervisor.Paused, hypervisor.EndNone)
+	return &incomingGuest{h: h, spec: spec}, nil
 }
 
-type arriving struct {
+type incomingGuest struct {
 	h        *Hypervisor
 	spec     hypervisor.Spec
 	finished bool
 }
 
 // Answer implements hypervisor.IncomingGuest.
-func (a *arriving) Answer() hypervisor.Answer { return hypervisor.Answer{} }
+func (a *incomingGuest) Answer() hypervisor.Answer { return hypervisor.Answer{} }
 
 // Finish implements hypervisor.IncomingGuest.
-func (a *arriving) Finish(ctx context.Context, _ []byte, cancelled bool) error {
+func (a *incomingGuest) Finish(ctx context.Context, _ []byte, cancelled bool) error {
 	if cancelled {
 		a.Close()
 		return nil
@@ -127,7 +127,7 @@ func (a *arriving) Finish(ctx context.Context, _ []byte, cancelled bool) error {
 
 	a.h.mu.Lock()
 	defer a.h.mu.Unlock()
-	if err := a.h.usable(ctx); err != nil {
+	if err := a.h.checkAvailable(ctx); err != nil {
 		return err
 	}
 
@@ -140,7 +140,7 @@ func (a *arriving) Finish(ctx context.Context, _ []byte, cancelled bool) error {
 }
 
 // Close implements hypervisor.IncomingGuest.
-func (a *arriving) Close() {
+func (a *incomingGuest) Close() {
 	a.h.mu.Lock()
 	defer a.h.mu.Unlock()
 	if g := a.h.guests[a.spec.Instance]; !a.finished && g != nil && g.Guest.Epoch == a.spec.Epoch {

@@ -39,19 +39,19 @@ type Fault struct {
 	Start      error // the error that Start returns
 	StartTimes int   // how many starts fail; 0 means all
 	// Unresponsive guests ignore the power button and requests to release a device, like a guest whose kernel hangs.
-	Deaf bool
+	Unresponsive bool
 }
 
 // Hypervisor is a simulated hypervisor. Create it with New.
 type Hypervisor struct {
 	opt Options
 
-	mu     sync.Mutex
-	guests map[string]*guest // by instance
-	faults map[string]*Fault
-	subs   map[chan hypervisor.Event]struct{}
-	down   error          // if set, every call returns it
-	starts map[string]int // attempts to start, by instance; for Fault.StartTimes
+	mu          sync.Mutex
+	guests      map[string]*guest // by instance
+	faults      map[string]*Fault
+	subscribers map[chan hypervisor.Event]struct{}
+	outageErr   error          // if set, every call returns it
+	starts      map[string]int // attempts to start, by instance; for Fault.StartTimes
 }
 
 type guest struct {
@@ -72,11 +72,11 @@ func New(opt Options) (*Hypervisor, error) {
 		opt.Now = time.Now
 	}
 	h := &Hypervisor{
-		opt:    opt,
-		guests: map[string]*guest{},
-		faults: map[string]*Fault{},
-		subs:   map[chan hypervisor.Event]struct{}{},
-		starts: map[string]int{},
+		opt:         opt,
+		guests:      map[string]*guest{},
+		faults:      map[string]*Fault{},
+		subscribers: map[chan hypervisor.Event]struct{}{},
+		starts:      map[string]int{},
 	}
 	if opt.Disk == nil {
 		h.opt.Disk, _ = simdisk.Open("")
@@ -98,7 +98,7 @@ func New(opt Options) (*Hypervisor, error) {
 func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return err
 	}
 	if len(spec.Disks) == 0 {
@@ -114,44 +114,44 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 			return nil
 		}
 	}
-	if err := h.coresFree(spec); err != nil {
+	if err := h.checkCoresFree(spec); err != nil {
 		return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err)
 	}
 
 	g = &guest{Spec: spec, Guest: hypervisor.Guest{Instance: spec.Instance, Epoch: spec.Epoch}}
 	h.guests[spec.Instance] = g
 	h.starts[spec.Instance]++
-	if err := h.disksThere(spec); err != nil {
-		h.become(g, hypervisor.Ended, hypervisor.EndFailed)
+	if err := h.checkDisksExist(spec); err != nil {
+		h.setState(g, hypervisor.Ended, hypervisor.EndFailed)
 		return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err)
 	}
 
 	if f := h.faults[""]; f != nil && f.Start != nil {
-		h.become(g, hypervisor.Ended, hypervisor.EndFailed)
+		h.setState(g, hypervisor.Ended, hypervisor.EndFailed)
 		return f.Start
 	}
 	if f := h.faults[spec.Instance]; f != nil && f.Start != nil && (f.StartTimes == 0 || h.starts[spec.Instance] <= f.StartTimes) {
-		h.become(g, hypervisor.Ended, hypervisor.EndFailed)
+		h.setState(g, hypervisor.Ended, hypervisor.EndFailed)
 		return f.Start
 	}
 
 	g.Guest.NICs, g.Guest.Disks = devicesOf(spec)
 	g.Guest.HostDevices = hostDevicesOf(spec)
-	h.become(g, hypervisor.Paused, hypervisor.EndNone)
+	h.setState(g, hypervisor.Paused, hypervisor.EndNone)
 	return nil
 }
 
 // checkDisksExist fails if a disk's file is missing, as QEMU would.
-func (h *Hypervisor) disksThere(spec hypervisor.Spec) error {
+func (h *Hypervisor) checkDisksExist(spec hypervisor.Spec) error {
 	for _, d := range spec.Disks {
-		if err := diskThere(d); err != nil {
+		if err := checkDiskExists(d); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func diskThere(d hypervisor.Disk) error {
+func checkDiskExists(d hypervisor.Disk) error {
 	if d.Path == "" {
 		return nil
 	}
@@ -163,20 +163,20 @@ func diskThere(d hypervisor.Disk) error {
 func (h *Hypervisor) Observe(ctx context.Context, instance string) ([]hypervisor.Guest, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return nil, err
 	}
 
 	if instance != "" {
 		if g := h.guests[instance]; g != nil {
-			return []hypervisor.Guest{g.seen()}, nil
+			return []hypervisor.Guest{g.snapshot()}, nil
 		}
 		return nil, nil
 	}
 
 	all := make([]hypervisor.Guest, 0, len(h.guests))
 	for _, id := range slices.Sorted(maps.Keys(h.guests)) {
-		all = append(all, h.guests[id].seen())
+		all = append(all, h.guests[id].snapshot())
 	}
 	return all, nil
 }
@@ -194,7 +194,7 @@ func devicesOf(spec hypervisor.Spec) (nics, disks map[string]hypervisor.DeviceSt
 }
 
 // snapshot returns a deep copy of the guest's state, which callers may keep.
-func (g *guest) seen() hypervisor.Guest {
+func (g *guest) snapshot() hypervisor.Guest {
 	out := g.Guest
 	out.NICs, out.Disks = maps.Clone(out.NICs), maps.Clone(out.Disks)
 	out.HostDevices = slices.Clone(out.HostDevices)
@@ -205,7 +205,7 @@ func (g *guest) seen() hypervisor.Guest {
 func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d hypervisor.Device, want hypervisor.DeviceState) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return err
 	}
 
@@ -228,7 +228,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 			_, g.Guest.Disks = devicesOf(g.Spec)
 		}
 		all, slots = g.Guest.Disks, max(g.Spec.MaxDisks, len(g.Spec.Disks))
-		if err := diskThere(disk); want == hypervisor.Up && err != nil {
+		if err := checkDiskExists(disk); want == hypervisor.Up && err != nil {
 			return fail(err)
 		}
 	}
@@ -241,7 +241,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 		g.Shapes[d.Key()] = disk.Shape
 	}
 
-	deaf := h.faults[instance] != nil && h.faults[instance].Deaf
+	deaf := h.faults[instance] != nil && h.faults[instance].Unresponsive
 	switch {
 	case want == have, want == hypervisor.Gone && (deaf || g.Guest.State != hypervisor.Running):
 		return nil // only a running, responsive guest can release a device
@@ -274,7 +274,7 @@ func (h *Hypervisor) guest(instance string, epoch int64) (*guest, error) {
 func (h *Hypervisor) Signal(ctx context.Context, instance string, epoch int64, s hypervisor.Signal) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return err
 	}
 
@@ -294,7 +294,7 @@ func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 	switch s {
 	case hypervisor.Destroy:
 		if active {
-			h.become(g, hypervisor.Ended, hypervisor.EndDestroyed)
+			h.setState(g, hypervisor.Ended, hypervisor.EndDestroyed)
 		}
 		return nil
 	case hypervisor.Forget:
@@ -311,8 +311,8 @@ func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 		}
 		if g.Guest.State == hypervisor.Paused {
 			g.Guest.Stalled = false
-			h.become(g, hypervisor.Running, hypervisor.EndNone)
-			h.say(g, h.bootText(g))
+			h.setState(g, hypervisor.Running, hypervisor.EndNone)
+			h.writeConsole(g, h.bootText(g))
 		}
 		return nil
 	}
@@ -320,19 +320,19 @@ func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 	if g.Guest.State != hypervisor.Running {
 		return hypervisor.ErrState
 	}
-	deaf := h.faults[g.Guest.Instance] != nil && h.faults[g.Guest.Instance].Deaf
+	deaf := h.faults[g.Guest.Instance] != nil && h.faults[g.Guest.Instance].Unresponsive
 	switch s {
 	case hypervisor.Shutdown:
 		if !deaf {
-			h.say(g, "reboot: Power down\n")
-			h.become(g, hypervisor.Ended, hypervisor.EndPoweroff)
+			h.writeConsole(g, "reboot: Power down\n")
+			h.setState(g, hypervisor.Ended, hypervisor.EndPoweroff)
 		}
 	case hypervisor.Reboot:
 		if !deaf {
-			h.rebooted(g)
+			h.recordReboot(g)
 		}
 	case hypervisor.Reset:
-		h.rebooted(g)
+		h.recordReboot(g)
 	default:
 		return fmt.Errorf("unknown signal %q", s)
 	}
@@ -343,12 +343,12 @@ func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 func (h *Hypervisor) Events(ctx context.Context) <-chan hypervisor.Event {
 	ch := make(chan hypervisor.Event, 64)
 	h.mu.Lock()
-	h.subs[ch] = struct{}{}
+	h.subscribers[ch] = struct{}{}
 	h.mu.Unlock()
 	context.AfterFunc(ctx, func() {
 		h.mu.Lock()
 		defer h.mu.Unlock()
-		delete(h.subs, ch)
+		delete(h.subscribers, ch)
 		close(ch)
 	})
 	return ch
@@ -358,7 +358,7 @@ func (h *Hypervisor) Events(ctx context.Context) <-chan hypervisor.Event {
 func (h *Hypervisor) Describe(ctx context.Context, instance string) (hypervisor.Description, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err := h.usable(ctx); err != nil {
+	if err := h.checkAvailable(ctx); err != nil {
 		return hypervisor.Description{}, err
 	}
 
@@ -374,15 +374,15 @@ func (h *Hypervisor) Describe(ctx context.Context, instance string) (hypervisor.
 }
 
 // checkAvailable returns an error if ctx has ended or Fail is in effect. The caller holds mu.
-func (h *Hypervisor) usable(ctx context.Context) error {
+func (h *Hypervisor) checkAvailable(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	return h.down
+	return h.outageErr
 }
 
 // setState changes a guest's state, stores the guest and sends an event. The caller holds mu.
-func (h *Hypervisor) become(g *guest, s hypervisor.State, end hypervisor.End) {
+func (h *Hypervisor) setState(g *guest, s hypervisor.State, end hypervisor.End) {
 	g.Guest.State, g.Guest.End = s, end
 	if s == hypervisor.Ended {
 		g.Guest.NICs, g.Guest.Disks = nil, nil
@@ -392,17 +392,17 @@ func (h *Hypervisor) become(g *guest, s hypervisor.State, end hypervisor.End) {
 	h.report(g.Guest.Instance, strings.TrimSpace(s.String()+" "+string(end)))
 }
 
-func (h *Hypervisor) rebooted(g *guest) {
+func (h *Hypervisor) recordReboot(g *guest) {
 	g.Guest.Reboots++
 	g.Guest.LastReboot = h.opt.Now()
-	h.say(g, "reboot: Restarting system\n"+h.bootText(g))
+	h.writeConsole(g, "reboot: Restarting system\n"+h.bootText(g))
 	h.report(g.Guest.Instance, "rebooted")
 }
 
 // report sends an event to every subscriber. A subscriber whose channel is full loses the event, as with the real
 // hypervisor.
 func (h *Hypervisor) report(instance, what string) {
-	for ch := range h.subs {
+	for ch := range h.subscribers {
 		select {
 		case ch <- hypervisor.Event{Instance: instance, What: what}:
 		default:

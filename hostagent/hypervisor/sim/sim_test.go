@@ -46,7 +46,7 @@ func newDisk(dir string) func(*testing.T) hypervisor.Disk {
 
 func TestConformance(t *testing.T) {
 	hypervisortest.Run(t, bench)
-	hypervisortest.RunMoves(t, func(t *testing.T) *hypervisortest.Pair {
+	hypervisortest.RunMigrations(t, func(t *testing.T) *hypervisortest.Pair {
 		return &hypervisortest.Pair{From: bench(t), To: bench(t), Route: func(*testing.T) (from, to hypervisor.Route) { return from, to }}
 	})
 }
@@ -73,7 +73,7 @@ func bench(t *testing.T) *hypervisortest.Bench {
 		Reboot:     must(h.RebootItself),
 		NIC:        newNIC(),
 		Disk:       newDisk(dir),
-		Patience:   time.Second,
+		Timeout:    time.Second,
 	}
 }
 
@@ -112,7 +112,7 @@ func TestFaults(t *testing.T) {
 	s := spec(t.TempDir(), 1)
 	s.Disks[0].Path = ""
 	boom := errors.New("boom")
-	h.Inject(s.Instance, Fault{Start: boom, StartTimes: 1, Deaf: true})
+	h.Inject(s.Instance, Fault{Start: boom, StartTimes: 1, Unresponsive: true})
 	if err := h.Start(t.Context(), s); !errors.Is(err, boom) {
 		t.Fatalf("first start: %v", err)
 	}

@@ -34,7 +34,7 @@ func (s *Server) Put(ctx context.Context, vpcID string, from netip.Addr, path st
 	client, relay := net.Pipe()
 	go func() {
 		defer relay.Close()
-		if err := s.lead(ctx, s.siteOf(vpcID), relay, netip.AddrPortFrom(from, 0)); err != nil && ctx.Err() == nil {
+		if err := s.relay(ctx, s.siteOf(vpcID), relay, netip.AddrPortFrom(from, 0)); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Debug("a guest's API connection failed", "at", vpcID, "from", from, "err", err)
 		}
 	}()

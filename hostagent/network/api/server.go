@@ -24,11 +24,11 @@ var Address = netip.MustParseAddrPort("169.254.169.254:443")
 const (
 	// maxConnsPerAddress limits the open connections of one guest address, so that one guest cannot use up a server's
 	// connections.
-	maxEach = 32
+	maxConnsPerAddress = 32
 	// unackedTimeout is how long sent bytes may stay unacknowledged before the kernel closes the connection.
-	giveUpAfter = time.Minute
+	unackedTimeout = time.Minute
 	// openTimeout is how long a control plane server may take to accept a guest's connection.
-	opening = 10 * time.Second
+	openTimeout = 10 * time.Second
 )
 
 // Config is what a Server needs from its agent.
@@ -63,10 +63,10 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 }
 
 // siteOf returns the listenSite of a VPC, which accepts only the addresses of this host's guests.
-func (s *Server) siteOf(vpcID string) site {
-	return site{
-		name: vpcID, address: Address, enter: func(fn func() error) error { return s.cfg.InNamespace(vpcID, fn) },
-		visitor: func(from netip.Addr) *agentpb.Visitor {
+func (s *Server) siteOf(vpcID string) listenSite {
+	return listenSite{
+		name: vpcID, address: Address, inNamespace: func(fn func() error) error { return s.cfg.InNamespace(vpcID, fn) },
+		identify: func(from netip.Addr) *agentpb.Visitor {
 			if boot := s.cfg.Boot(vpcID, from); boot != nil {
 				return &agentpb.Visitor{InstanceId: boot.GetInstanceId()}
 			}
@@ -78,25 +78,25 @@ func (s *Server) siteOf(vpcID string) site {
 // ServeEndpoint is like Serve, but listens in the network namespace of a VPC endpoint's node. enter runs a function in
 // that namespace. Every client is accepted, because its packets have passed the endpoint's security groups.
 func (s *Server) ServeEndpoint(ctx context.Context, nodeID string, enter func(fn func() error) error) error {
-	return s.serve(ctx, site{
-		name: nodeID, address: netip.AddrPortFrom(netip.IPv4Unspecified(), Address.Port()), enter: enter,
-		visitor: func(netip.Addr) *agentpb.Visitor { return &agentpb.Visitor{EndpointNode: nodeID} },
+	return s.serve(ctx, listenSite{
+		name: nodeID, address: netip.AddrPortFrom(netip.IPv4Unspecified(), Address.Port()), inNamespace: enter,
+		identify: func(netip.Addr) *agentpb.Visitor { return &agentpb.Visitor{EndpointNode: nodeID} },
 	})
 }
 
 // listenSite is a network namespace and address where the Server listens: a VPC or a VPC endpoint.
-type site struct {
-	name    string
-	address netip.AddrPort
-	enter   func(fn func() error) error            // runs fn in the network namespace
-	visitor func(from netip.Addr) *agentpb.Visitor // identifies a client to the server; a nil result refuses it
+type listenSite struct {
+	name        string
+	address     netip.AddrPort
+	inNamespace func(fn func() error) error            // runs fn in the network namespace
+	identify    func(from netip.Addr) *agentpb.Visitor // identifies a client to the server; a nil result refuses it
 }
 
 // serve accepts and relays connections until ctx ends or the listener fails.
-func (s *Server) serve(ctx context.Context, at site) error {
+func (s *Server) serve(ctx context.Context, at listenSite) error {
 	var l net.Listener
-	err := at.enter(func() (err error) {
-		lc := net.ListenConfig{Control: options}
+	err := at.inNamespace(func() (err error) {
+		lc := net.ListenConfig{Control: socketOptions}
 		lc.SetMultipathTCP(false)
 		l, err = lc.Listen(ctx, "tcp4", at.address.String())
 		return err
@@ -111,7 +111,7 @@ func (s *Server) serve(ctx context.Context, at site) error {
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = l.Close() })()
 
-	var open places
+	var open connLimiter
 	for {
 		c, err := l.Accept()
 		switch {
@@ -125,14 +125,14 @@ func (s *Server) serve(ctx context.Context, at site) error {
 		}
 
 		from := c.RemoteAddr().(*net.TCPAddr).AddrPort()
-		if !open.enter(from.Addr()) {
+		if !open.acquire(from.Addr()) {
 			_ = c.Close()
 			continue
 		}
 		wg.Go(func() {
-			defer open.leave(from.Addr())
+			defer open.release(from.Addr())
 			defer c.Close()
-			if err := s.lead(ctx, at, c, from); err != nil && ctx.Err() == nil {
+			if err := s.relay(ctx, at, c, from); err != nil && ctx.Err() == nil {
 				s.cfg.Log.Debug("a guest's API connection failed", "at", at.name, "from", from, "err", err)
 			}
 		})
@@ -141,8 +141,8 @@ func (s *Server) serve(ctx context.Context, at site) error {
 
 // relay copies data in both directions between a guest's connection and a control plane server, until either side
 // closes.
-func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrPort) error {
-	who := at.visitor(from.Addr())
+func (s *Server) relay(ctx context.Context, at listenSite, c net.Conn, from netip.AddrPort) error {
+	who := at.identify(from.Addr())
 	if who == nil {
 		return errors.New("no guest has this address")
 	}
@@ -150,7 +150,7 @@ func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrP
 
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	late := time.AfterFunc(opening, cancel)
+	late := time.AfterFunc(openTimeout, cancel)
 	stream, err := s.cfg.Visit(ctx, who)
 	late.Stop()
 	if err != nil {
@@ -192,12 +192,12 @@ func (s *Server) lead(ctx context.Context, at site, c net.Conn, from netip.AddrP
 
 // socketOptions lets a restarted agent bind the port immediately (SO_REUSEADDR), even before the address is assigned to
 // a network device (IP_FREEBIND). It also applies unackedTimeout, which accepted connections inherit.
-func options(_, _ string, rc syscall.RawConn) error {
+func socketOptions(_, _ string, rc syscall.RawConn) error {
 	var err error
 	outer := rc.Control(func(fd uintptr) {
 		for _, o := range [][3]int{
 			{unix.SOL_SOCKET, unix.SO_REUSEADDR, 1}, {unix.IPPROTO_IP, unix.IP_FREEBIND, 1},
-			{unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(giveUpAfter.Milliseconds())},
+			{unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(unackedTimeout.Milliseconds())},
 		} {
 			if err == nil {
 				err = unix.SetsockoptInt(int(fd), o[0], o[1], o[2])
@@ -208,27 +208,27 @@ func options(_, _ string, rc syscall.RawConn) error {
 }
 
 // connLimiter counts the open connections of each address.
-type places struct {
+type connLimiter struct {
 	mu   sync.Mutex
 	open map[netip.Addr]int
 }
 
 // acquire counts a new connection. It returns false if the address is at its limit.
-func (p *places) enter(a netip.Addr) bool {
+func (p *connLimiter) acquire(a netip.Addr) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.open == nil {
 		p.open = map[netip.Addr]int{}
 	}
 
-	if p.open[a] >= maxEach {
+	if p.open[a] >= maxConnsPerAddress {
 		return false
 	}
 	p.open[a]++
 	return true
 }
 
-func (p *places) leave(a netip.Addr) {
+func (p *connLimiter) release(a netip.Addr) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.open[a]--

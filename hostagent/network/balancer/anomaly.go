@@ -20,7 +20,7 @@ const (
 // mitigationCommands returns the HAProxy commands that reduce the weights of anomalous targets, given HAProxy's
 // statistics at the start and the end of a period. The weight of a target that is no longer anomalous doubles in each
 // period until it is full.
-func mitigation(c configuration, before, now map[string]stat) (commands []string) {
+func mitigationCommands(c configuration, before, now map[string]statRow) (commands []string) {
 	type outcome struct{ requests, failures float64 }
 	for _, group := range c.mitigated {
 		// Count each target's requests (stot) and failures: 5xx responses, connection errors and response errors.

@@ -21,20 +21,20 @@ import (
 // configuration is the desired state of HAProxy and the kernel, derived from a load balancer and the health of its
 // targets.
 type configuration struct {
-	files     map[string][]byte // by file name
-	version   string            // a digest of everything except the servers; a change needs a reload
-	backends  []string
-	mitigated []string          // the backends with anomaly mitigation
-	servers   map[string]server // by "backend/name"
-	spread    plan.Spread       // the traffic that the kernel forwards or translates
+	files       map[string][]byte // by file name
+	version     string            // a digest of everything except the servers; a change needs a reload
+	backends    []string
+	mitigated   []string           // the backends with anomaly mitigation
+	servers     map[string]server  // by "backend/name"
+	kernelRules plan.BalancerRules // the traffic that the kernel forwards or translates
 }
 
 // server is a target in HAProxy's configuration.
 type server struct {
-	line   string // address and options
-	serves bool   // it receives new requests
-	cookie bool   // sticky sessions select it by a cookie
-	cut    bool   // its connections end when it stops serving
+	line              string // address and options
+	serves            bool   // it receives new requests
+	usesCookie        bool   // sticky sessions select it by a cookie
+	closesConnections bool   // its connections end when it stops serving
 }
 
 // maxConnections is the limit of one node. Each connection takes two file descriptors.
@@ -55,17 +55,17 @@ func (w *writer) line(format string, args ...any) {
 }
 
 // addFile adds a file and returns its name. The name is a hash of the content, so new content also changes the version.
-func (w *writer) file(content []byte, ext string) string {
+func (w *writer) addFile(content []byte, ext string) string {
 	name := fmt.Sprintf("%.8x%s", sha256.Sum256(content), ext)
 	w.files[name] = content
 	return name
 }
 
 // enabled reports whether a boolean attribute of the load balancer is true.
-func (w *writer) on(attribute string) bool { return w.Attributes[attribute] == "true" }
+func (w *writer) enabled(attribute string) bool { return w.Attributes[attribute] == "true" }
 
 // intAttribute returns an integer attribute, or fallback if it is missing or invalid.
-func number(attributes map[string]string, name string, fallback int) int {
+func intAttribute(attributes map[string]string, name string, fallback int) int {
 	if n, err := strconv.Atoi(attributes[name]); err == nil {
 		return n
 	}
@@ -74,7 +74,7 @@ func number(attributes map[string]string, name string, fallback int) int {
 
 // quote escapes any text as a single word of the configuration, which HAProxy parses as root. All text from users must
 // pass through quote or go into a separate file.
-func word(s string) string {
+func quote(s string) string {
 	var b strings.Builder
 	for _, c := range []byte(s) {
 		if c < ' ' || c > '~' || strings.IndexByte(`"\$`, c) >= 0 {
@@ -89,14 +89,14 @@ func word(s string) string {
 func isHTTP(protocol string) bool { return strings.HasPrefix(protocol, "HTTP") }
 
 // backendName is HAProxy's name for a target group. It uses the hexadecimal ID at the end of the group's ARN.
-func backend(arn string) string { return "g" + path.Base(arn) }
+func backendName(arn string) string { return "g" + path.Base(arn) }
 
 // configure builds the configuration of a load balancer, given the health of its targets.
-func configure(b *agentpb.Balancer, health findings) configuration {
+func configure(b *agentpb.Balancer, health healthByTarget) configuration {
 	w := &writer{Balancer: b, digest: sha256.New(), configuration: configuration{files: map[string][]byte{}, servers: map[string]server{}}}
-	w.spread.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
+	w.kernelRules.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
 
-	idle := number(b.Attributes, "idle_timeout.timeout_seconds", 60)
+	idle := intAttribute(b.Attributes, "idle_timeout.timeout_seconds", 60)
 	if strings.Contains(b.Arn, ":loadbalancer/net/") {
 		idle = defaultIdleTimeout
 	}
@@ -119,12 +119,12 @@ defaults
   timeout connect 2s
   timeout client %[4]ds
   timeout server %[4]ds
-  timeout tunnel %[4]ds`, jail, maxConnections, min(runtime.NumCPU(), 4), idle)
+  timeout tunnel %[4]ds`, chrootDir, maxConnections, min(runtime.NumCPU(), 4), idle)
 
 	for _, l := range b.Listeners {
 		if strings.HasSuffix(l.Protocol, "UDP") {
-			w.datagrams(l, health)
-			w.keepUDP(l)
+			w.addUDPListener(l, health)
+			w.recordClientIPUDP(l)
 		}
 		if l.Protocol != "UDP" {
 			w.frontend(l)
@@ -145,7 +145,7 @@ defaults
 // servingTargets returns the targets that get new requests: the healthy targets in the node's zone, or otherwise those
 // in other zones. If fewer targets are healthy than the group requires, it returns all targets, as ELB does. A broken
 // health check must not take down a working service.
-func serving(g *agentpb.Balancer_TargetGroup, health findings) []*agentpb.Balancer_Target {
+func servingTargets(g *agentpb.Balancer_TargetGroup, health healthByTarget) []*agentpb.Balancer_Target {
 	var near, far, all []*agentpb.Balancer_Target
 	for _, t := range g.Targets {
 		if t.Draining {
@@ -162,8 +162,8 @@ func serving(g *agentpb.Balancer_TargetGroup, health findings) []*agentpb.Balanc
 	}
 
 	const least = "target_group_health.unhealthy_state_routing.minimum_healthy_targets."
-	switch well := len(near) + len(far); {
-	case well < number(g.Attributes, least+"count", 1), 100*well < number(g.Attributes, least+"percentage", 0)*len(all):
+	switch healthyCount := len(near) + len(far); {
+	case healthyCount < intAttribute(g.Attributes, least+"count", 1), 100*healthyCount < intAttribute(g.Attributes, least+"percentage", 0)*len(all):
 		return all
 	case near != nil:
 		return near
@@ -180,14 +180,14 @@ func defaultGroup(l *agentpb.Balancer_Listener) string {
 }
 
 // addUDPListener passes a UDP listener's targets to the kernel's rules, because HAProxy does not forward UDP.
-func (w *writer) datagrams(l *agentpb.Balancer_Listener, health findings) {
+func (w *writer) addUDPListener(l *agentpb.Balancer_Listener, health healthByTarget) {
 	for _, g := range w.Groups {
 		if g.Arn != defaultGroup(l) {
 			continue
 		}
-		for _, t := range serving(g, health) {
+		for _, t := range servingTargets(g, health) {
 			if to, err := netip.ParseAddrPort(t.Address); err == nil {
-				w.spread.UDP[uint16(l.Port)] = append(w.spread.UDP[uint16(l.Port)], to)
+				w.kernelRules.UDP[uint16(l.Port)] = append(w.kernelRules.UDP[uint16(l.Port)], to)
 			}
 		}
 	}
@@ -195,13 +195,13 @@ func (w *writer) datagrams(l *agentpb.Balancer_Listener, health findings) {
 
 // frontend writes the HAProxy frontend of a listener.
 func (w *writer) frontend(l *agentpb.Balancer_Listener) {
-	w.line("frontend port%d\n  bind :%[1]d%s", l.Port, w.tls(l))
+	w.line("frontend port%d\n  bind :%[1]d%s", l.Port, w.tlsOptions(l))
 	if w.DualStack { // with its own socket for IPv6, IPv4 clients do not get mapped addresses
-		w.line("  bind :::%d v6only%s", l.Port, w.tls(l))
+		w.line("  bind :::%d v6only%s", l.Port, w.tlsOptions(l))
 	}
 
 	if isHTTP(l.Protocol) {
-		w.requests(l)
+		w.httpRules(l)
 		return
 	}
 
@@ -209,7 +209,7 @@ func (w *writer) frontend(l *agentpb.Balancer_Listener) {
 	if seconds := idleTimeout(l); seconds > 0 {
 		w.line("  timeout client %ds", seconds)
 	}
-	w.line("  default_backend %s", backend(defaultGroup(l)))
+	w.line("  default_backend %s", backendName(defaultGroup(l)))
 }
 
 // maxIdleTimeout is the longest idle timeout of a TCP listener, in seconds.
@@ -220,20 +220,20 @@ func idleTimeout(l *agentpb.Balancer_Listener) int {
 	if !strings.HasPrefix(l.Protocol, "TCP") {
 		return 0
 	}
-	return number(l.Attributes, "tcp.idle_timeout.seconds", 0)
+	return intAttribute(l.Attributes, "tcp.idle_timeout.seconds", 0)
 }
 
 // tlsOptions returns the TLS options of a listener's "bind" line, or "" if the listener does not use TLS.
-func (w *writer) tls(l *agentpb.Balancer_Listener) string {
+func (w *writer) tlsOptions(l *agentpb.Balancer_Listener) string {
 	if l.Protocol != "HTTPS" && l.Protocol != "TLS" {
 		return ""
 	}
 
 	var list []byte // certificates go into a list file, because a line has room for only a few
 	for _, c := range l.Certificates {
-		list = fmt.Appendln(list, w.file(c, ".pem"))
+		list = fmt.Appendln(list, w.addFile(c, ".pem"))
 	}
-	out := " ssl crt-list " + w.file(list, ".list.pem")
+	out := " ssl crt-list " + w.addFile(list, ".list.pem")
 
 	if slices.Contains(l.TlsVersions, "TLSv1.2") { // older versions are never offered, whatever the policy says
 		ciphers := slices.DeleteFunc(slices.Clone(l.Ciphers), func(c string) bool { return strings.HasPrefix(c, "TLS_") })
@@ -245,9 +245,9 @@ func (w *writer) tls(l *agentpb.Balancer_Listener) string {
 	// Mutual TLS. In passthrough mode, the target verifies the client's certificate.
 	switch {
 	case l.Mutual == "passthrough" && len(l.Certificates) > 0: // HAProxy requires a CA file, but its content does not matter
-		out += " verify optional ca-ignore-err all crt-ignore-err all no-ca-names ca-file " + w.file(l.Certificates[0], ".pem")
+		out += " verify optional ca-ignore-err all crt-ignore-err all no-ca-names ca-file " + w.addFile(l.Certificates[0], ".pem")
 	case l.Mutual != "":
-		out += " verify required no-ca-names ca-file " + w.file(l.ClientAuthorities, ".ca.pem")
+		out += " verify required no-ca-names ca-file " + w.addFile(l.ClientAuthorities, ".ca.pem")
 		if l.AnyAge {
 			out += " crt-ignore-err 10" // OpenSSL's error number for an expired certificate
 		}
@@ -268,8 +268,8 @@ func (w *writer) tls(l *agentpb.Balancer_Listener) string {
 }
 
 // backend writes the HAProxy backend of a target group, with one server for each target.
-func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
-	name, options := backend(g.Arn), serverOptions(g)
+func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health healthByTarget) {
+	name, options := backendName(g.Arn), serverOptions(g)
 	w.backends = append(w.backends, name)
 	w.line("backend %s # servers have%s", name, options)
 
@@ -291,23 +291,23 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 		algorithm = "source"
 		w.line("  hash-type consistent")
 	case g.Attributes["stickiness.type"] == "app_cookie" && cookie != "":
-		w.line("  dynamic-cookie-key %s\n  cookie %s prefix nocache dynamic", name, word(cookie))
+		w.line("  dynamic-cookie-key %s\n  cookie %s prefix nocache dynamic", name, quote(cookie))
 	default:
-		w.line("  dynamic-cookie-key %s\n  cookie AWSALB insert indirect nocache dynamic maxidle %ds attr Max-Age=604800", name, number(g.Attributes, "stickiness.lb_cookie.duration_seconds", 86400))
+		w.line("  dynamic-cookie-key %s\n  cookie AWSALB insert indirect nocache dynamic maxidle %ds attr Max-Age=604800", name, intAttribute(g.Attributes, "stickiness.lb_cookie.duration_seconds", 86400))
 	}
 
-	w.relayRules(g)
+	w.writeRelayRules(g)
 	w.line("  balance %s", cmp.Or(algorithm, "roundrobin"))
 
 	// The server lines bypass the digest, because runtime commands change servers without a reload.
-	serves := serving(g, health)
+	serves := servingTargets(g, health)
 	for _, t := range g.Targets {
 		to, err := netip.ParseAddrPort(t.Address)
 		if err != nil {
 			continue
 		}
-		s := server{line: w.serverAddress(g, t, to) + options, serves: slices.Contains(serves, t), cut: endsConnections(g) && health[t.Id].GetState() == unhealthy}
-		s.cookie = isHTTP(g.Protocol) && g.Attributes["stickiness.enabled"] == "true"
+		s := server{line: w.serverAddress(g, t, to) + options, serves: slices.Contains(serves, t), closesConnections: endsConnections(g) && health[t.Id].GetState() == unhealthy}
+		s.usesCookie = isHTTP(g.Protocol) && g.Attributes["stickiness.enabled"] == "true"
 		w.servers[name+"/"+serverName(to)] = s
 		fmt.Fprintf(&w.text, "  server %s %s %s\n", serverName(to), s.line, map[bool]string{true: "enabled", false: "disabled"}[s.serves])
 	}
@@ -333,7 +333,7 @@ func serverOptions(g *agentpb.Balancer_TargetGroup) string {
 	if g.Attributes["proxy_protocol_v2.enabled"] == "true" {
 		out += " send-proxy-v2"
 	}
-	if n := number(g.Attributes, "slow_start.duration_seconds", 0); n > 0 {
+	if n := intAttribute(g.Attributes, "slow_start.duration_seconds", 0); n > 0 {
 		out += fmt.Sprintf(" slowstart %ds", n)
 	}
 	return out

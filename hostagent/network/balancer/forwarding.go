@@ -19,7 +19,7 @@ const defaultIdleTimeout = 350
 func (w *writer) forwardInKernel() {
 	timeout := func(l *agentpb.Balancer_Listener) int { return cmp.Or(idleTimeout(l), defaultIdleTimeout) }
 	for _, l := range w.Listeners {
-		w.spread.IdleSeconds = max(w.spread.IdleSeconds, timeout(l))
+		w.kernelRules.IdleSeconds = max(w.kernelRules.IdleSeconds, timeout(l))
 	}
 
 	for _, g := range w.Groups {
@@ -28,24 +28,24 @@ func (w *writer) forwardInKernel() {
 		}
 		group := w.tcpGroup(g)
 		for _, l := range w.Listeners {
-			plain := strings.HasPrefix(l.Protocol, "TCP") && timeout(l) == w.spread.IdleSeconds // the kernel has one timeout for a node
+			plain := strings.HasPrefix(l.Protocol, "TCP") && timeout(l) == w.kernelRules.IdleSeconds // the kernel has one timeout for a node
 			if plain && defaultGroup(l) == g.Arn && len(group.Serving) > 0 && !w.needsProxy(g) {
 				group.Ports = append(group.Ports, uint16(l.Port))
 			}
 		}
-		w.spread.TCP = append(w.spread.TCP, group)
+		w.kernelRules.TCP = append(w.kernelRules.TCP, group)
 	}
 }
 
 // needsProxy reports whether a group uses a feature that only HAProxy provides.
 func (w *writer) needsProxy(g *agentpb.Balancer_TargetGroup) bool {
 	return g.Protocol == "TLS" || g.Attributes["proxy_protocol_v2.enabled"] == "true" || g.Attributes["stickiness.enabled"] == "true" ||
-		w.on("access_logs.s3.enabled")
+		w.enabled("access_logs.s3.enabled")
 }
 
 // tcpGroup returns a group's IPv4 targets for the kernel's rules. Each has the same state as its HAProxy server.
 func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
-	group := plan.TCPGroup{Name: backend(g.Arn), KeepsClient: w.keepsClient(g)}
+	group := plan.TCPGroup{Name: backendName(g.Arn), KeepsClient: w.preservesClientIP(g)}
 	for _, t := range g.Targets {
 		to, _ := netip.ParseAddrPort(t.Address)
 		if !to.Addr().Is4() {
@@ -56,7 +56,7 @@ func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
 		if s.serves {
 			group.Serving = append(group.Serving, to)
 		}
-		if s.serves || !s.cut {
+		if s.serves || !s.closesConnections {
 			group.Connected = append(group.Connected, to)
 		}
 	}

@@ -35,7 +35,7 @@ func TestWhatTheKernelForwards(t *testing.T) {
 			}}},
 		}
 		c.edit(b)
-		g := configure(b, findings{"well": {State: healthy}, "ill": {State: unhealthy}}).spread.TCP[0]
+		g := configure(b, healthByTarget{"well": {State: healthy}, "ill": {State: unhealthy}}).kernelRules.TCP[0]
 		if fmt.Sprint(g.Ports) != c.ports || fmt.Sprint(g.Connected) != c.connected {
 			t.Errorf("%s: ports %v and connected targets %v, want %s and %s", name, g.Ports, g.Connected, c.ports, c.connected)
 		}

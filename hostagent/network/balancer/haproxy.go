@@ -22,7 +22,7 @@ import (
 const (
 	configFile   = "haproxy.cfg"
 	masterSocket = "master.sock"
-	jail         = child.Jail // the workers' chroot
+	chrootDir    = child.Jail // the workers' chroot
 	logSocket    = "log.sock"
 	maxLogLine   = 8192
 )
@@ -91,12 +91,12 @@ func (h haproxy) reload(ctx context.Context, want configuration) error {
 		return err
 	}
 
-	_, _ = h.ask("reload") // the master may close the connection without an answer
-	return h.await(ctx, want.version)
+	_, _ = h.query("reload") // the master may close the connection without an answer
+	return h.waitForVersion(ctx, want.version)
 }
 
 // waitForVersion waits until the current worker runs the given version of the configuration.
-func (h haproxy) await(ctx context.Context, version string) error {
+func (h haproxy) waitForVersion(ctx context.Context, version string) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
 	defer cancel()
 	for h.version() != version {
@@ -109,7 +109,7 @@ func (h haproxy) await(ctx context.Context, version string) error {
 
 // version returns the version of the current worker's configuration, or "" if HAProxy does not answer.
 func (h haproxy) version() string {
-	info, _ := h.ask("@1 show info")
+	info, _ := h.query("@1 show info")
 	_, rest, _ := strings.Cut(info, "\ndescription: ")
 	version, _, _ := strings.Cut(rest, "\n")
 	return version
@@ -117,7 +117,7 @@ func (h haproxy) version() string {
 
 // query sends a command to the master and returns the response. The master passes commands with the prefix "@1" to the
 // current worker.
-func (h haproxy) ask(command string) (string, error) {
+func (h haproxy) query(command string) (string, error) {
 	c, err := h.Dial(masterSocket)
 	if err != nil {
 		return "", err
@@ -134,9 +134,9 @@ func (h haproxy) ask(command string) (string, error) {
 
 // execute runs commands in the current worker, and returns the last refusal. It ignores a refused "del": a server that
 // still has connections cannot be deleted, and the next update tries again.
-func (h haproxy) do(commands []string) (refused error) {
+func (h haproxy) execute(commands []string) (refused error) {
 	for _, c := range commands {
-		answer, err := h.ask("@1 " + c)
+		answer, err := h.query("@1 " + c)
 		if err != nil {
 			return err
 		}
@@ -148,18 +148,18 @@ func (h haproxy) do(commands []string) (refused error) {
 }
 
 // statRow is one row of HAProxy's statistics, by column name.
-type stat map[string]string
+type statRow map[string]string
 
-func (s stat) isServer() bool { return s["type"] == "2" }
+func (s statRow) isServer() bool { return s["type"] == "2" }
 
-func (s stat) number(column string) float64 {
+func (s statRow) number(column string) float64 {
 	n, _ := strconv.ParseFloat(s[column], 64) // an empty column counts as zero
 	return n
 }
 
 // stats returns all rows, keyed by "proxy/server". A proxy's totals are in the pseudo-servers FRONTEND and BACKEND.
-func (h haproxy) stats() (map[string]stat, error) {
-	text, err := h.ask("@1 show stat")
+func (h haproxy) stats() (map[string]statRow, error) {
+	text, err := h.query("@1 show stat")
 	if err != nil {
 		return nil, err
 	}
@@ -169,9 +169,9 @@ func (h haproxy) stats() (map[string]stat, error) {
 		return nil, fmt.Errorf("cannot parse haproxy's statistics: %.100q", text)
 	}
 
-	out := map[string]stat{}
+	out := map[string]statRow{}
 	for _, row := range rows[1:] {
-		s := stat{}
+		s := statRow{}
 		for i, value := range row {
 			if value != "" {
 				s[rows[0][i]] = value

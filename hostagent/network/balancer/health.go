@@ -31,42 +31,42 @@ const initial, healthy, unhealthy = "initial", "healthy", "unhealthy"
 const unhealthyDraining = "unhealthy.draining"
 
 // terminatesUnhealthy reports whether a group closes a target's connections as soon as the target is unhealthy.
-func terminates(g *agentpb.Balancer_TargetGroup) bool {
+func terminatesUnhealthy(g *agentpb.Balancer_TargetGroup) bool {
 	return g.Attributes["target_health_state.unhealthy.connection_termination.enabled"] != "false"
 }
 
 // drainingInterval is how long an unhealthy target keeps its connections. It applies only if connection termination is
 // off.
 func drainingInterval(g *agentpb.Balancer_TargetGroup) time.Duration {
-	if terminates(g) {
+	if terminatesUnhealthy(g) {
 		return 0
 	}
-	return time.Duration(number(g.Attributes, "target_health_state.unhealthy.draining_interval_seconds", 0)) * time.Second
+	return time.Duration(intAttribute(g.Attributes, "target_health_state.unhealthy.draining_interval_seconds", 0)) * time.Second
 }
 
 // endsConnections reports whether a group's targets lose their connections when they reach the state unhealthy.
 func endsConnections(g *agentpb.Balancer_TargetGroup) bool {
-	return !isHTTP(g.Protocol) && (terminates(g) || drainingInterval(g) > 0)
+	return !isHTTP(g.Protocol) && (terminatesUnhealthy(g) || drainingInterval(g) > 0)
 }
 
 // targetHealth is a target's health state and the reason for it.
-type finding = agentpb.NodeStatus_Health
+type targetHealth = agentpb.NodeStatus_Health
 
 // healthByTarget maps target IDs to their health.
-type findings = map[string]*finding
+type healthByTarget = map[string]*targetHealth
 
 // checker runs the periodic health checks of one target.
 type checker struct {
-	group *agentpb.Balancer_TargetGroup
-	stop  context.CancelFunc
-	found atomic.Pointer[finding]
+	group  *agentpb.Balancer_TargetGroup
+	stop   context.CancelFunc
+	result atomic.Pointer[targetHealth]
 }
 
 // syncCheckers starts and stops checkers so that each target has one, and returns the targets' current health. Draining
 // targets are not checked.
-func (n *node) check(ctx context.Context, b *agentpb.Balancer) findings {
-	out, before := findings{}, n.checks
-	n.checks = map[string]*checker{}
+func (n *node) syncCheckers(ctx context.Context, b *agentpb.Balancer) healthByTarget {
+	out, before := healthByTarget{}, n.checkers
+	n.checkers = map[string]*checker{}
 	n.logsChecks.Store(b.Attributes["health_check_logs.s3.enabled"] == "true")
 
 	for _, g := range b.Groups {
@@ -80,7 +80,7 @@ func (n *node) check(ctx context.Context, b *agentpb.Balancer) findings {
 			} else {
 				c = n.startChecker(ctx, g, t)
 			}
-			n.checks[t.Id], out[t.Id] = c, c.found.Load()
+			n.checkers[t.Id], out[t.Id] = c, c.result.Load()
 		}
 	}
 
@@ -100,14 +100,14 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 	if t.Healthy || g.Check == nil {
 		state = healthy
 	}
-	c.found.Store(&finding{State: state})
+	c.result.Store(&targetHealth{State: state})
 	if g.Check == nil {
 		return c
 	}
 
 	n.running.Go(func() {
 		var drainsUntil time.Time
-		for against := int32(0); ; { // consecutive results that contradict the current state
+		for contrary := int32(0); ; { // consecutive results that contradict the current state
 			began := time.Now()
 			next := began.Add(time.Duration(g.Check.IntervalMs) * time.Millisecond)
 			f, needed := n.probe(ctx, g, t.Address), g.Check.Unhealthy
@@ -123,15 +123,15 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 				}
 			}
 
-			against++
-			if f.State == state || against >= needed {
+			contrary++
+			if f.State == state || contrary >= needed {
 				if state == healthy && f.State == unhealthy {
 					drainsUntil = time.Now().Add(drainingInterval(g))
 				}
-				if state, against = f.State, 0; state == unhealthy && time.Now().Before(drainsUntil) {
+				if state, contrary = f.State, 0; state == unhealthy && time.Now().Before(drainsUntil) {
 					f.State = unhealthyDraining
 				}
-				if !proto.Equal(c.found.Swap(f), f) {
+				if !proto.Equal(c.result.Swap(f), f) {
 					n.changed.Store(true)
 				}
 			}
@@ -145,7 +145,7 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 }
 
 // probe checks a target once, from the node's address.
-func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, address string) *finding {
+func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, address string) *targetHealth {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(g.Check.TimeoutMs)*time.Millisecond)
 	defer cancel()
 	to, _ := netip.ParseAddrPort(address) // an invalid address fails in dial
@@ -162,18 +162,18 @@ func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, addre
 
 	code := 0
 	if err == nil && isHTTP(g.Check.Protocol) {
-		if code, err = request(ctx, conn, g); err == nil && !matches(g.Check.Matcher, code) {
-			return &finding{State: unhealthy, Reason: "Target.ResponseCodeMismatch", Text: fmt.Sprintf("Health checks failed with these codes: [%d]", code)}
+		if code, err = requestStatus(ctx, conn, g); err == nil && !matches(g.Check.Matcher, code) {
+			return &targetHealth{State: unhealthy, Reason: "Target.ResponseCodeMismatch", Text: fmt.Sprintf("Health checks failed with these codes: [%d]", code)}
 		}
 	}
 
 	switch {
 	case err == nil:
-		return &finding{State: healthy}
+		return &targetHealth{State: healthy}
 	case ctx.Err() != nil:
-		return &finding{State: unhealthy, Reason: "Target.Timeout", Text: "Request timed out"}
+		return &targetHealth{State: unhealthy, Reason: "Target.Timeout", Text: "Request timed out"}
 	}
-	return &finding{State: unhealthy, Reason: "Target.FailedHealthChecks", Text: "Health checks failed"}
+	return &targetHealth{State: unhealthy, Reason: "Target.FailedHealthChecks", Text: "Health checks failed"}
 }
 
 // dial connects from the node's network namespace. It enters the namespace only to create the socket, because waiting
@@ -201,7 +201,7 @@ func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 }
 
 // requestStatus sends the health check request over conn, and returns the target's HTTP or gRPC status code.
-func request(ctx context.Context, conn net.Conn, g *agentpb.Balancer_TargetGroup) (int, error) {
+func requestStatus(ctx context.Context, conn net.Conn, g *agentpb.Balancer_TargetGroup) (int, error) {
 	t := &http.Transport{
 		DialContext:     func(context.Context, string, string) (net.Conn, error) { return conn, nil },
 		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // like ELB, do not verify the target's certificate

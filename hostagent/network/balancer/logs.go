@@ -31,7 +31,7 @@ type logEntry struct{ folder, line string }
 
 // logs writes the log settings of a frontend.
 func (w *writer) logs(l *agentpb.Balancer_Listener) {
-	access, connections := w.on("access_logs.s3.enabled"), w.on("connection_logs.s3.enabled")
+	access, connections := w.enabled("access_logs.s3.enabled"), w.enabled("connection_logs.s3.enabled")
 	if !access && !connections {
 		return
 	}
@@ -50,10 +50,10 @@ func (w *writer) logs(l *agentpb.Balancer_Listener) {
 	if connections {
 		w.line("  http-request set-var(txn.first) int(1) if !{ var(sess.logged) -m found }\n  http-request set-var(sess.logged) int(1)")
 		format = logTime + ` %ci:%cp %fp %sslv %sslc %{+Q}[ssl_c_s_dn(,0,rfc2253),json] %{+Q}[fc_err_str]` + "\t" + format
-		w.line("  error-log-format %s", word(firstRequest+format))
+		w.line("  error-log-format %s", quote(firstRequest+format))
 		format = "connection=%[var(txn.first)] " + format
 	}
-	w.line("  log-format %s", word(format))
+	w.line("  log-format %s", quote(format))
 }
 
 // logEntries splits a line from HAProxy into the entries of the connection log and the access log.
@@ -73,7 +73,7 @@ func logEntries(line string) (out []logEntry) {
 
 // logHealthCheck records one check, if the load balancer has health check logs. It drops the entry if the queue is
 // full.
-func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f *finding, began time.Time) {
+func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f *targetHealth, began time.Time) {
 	if !n.logsChecks.Load() {
 		return
 	}
@@ -85,7 +85,7 @@ func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f
 	line := fmt.Sprintln(strings.ToLower(g.Check.Protocol), began.UTC().Format(time.RFC3339), time.Since(began).Milliseconds(),
 		address, g.Arn, result, cmp.Or(f.Reason, "-"))
 	select {
-	case n.entries <- logEntry{healthCheckLogs, strings.TrimSpace(line)}:
+	case n.logQueue <- logEntry{healthCheckLogs, strings.TrimSpace(line)}:
 	default:
 	}
 }
@@ -94,7 +94,7 @@ func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f
 // its log socket: it drops the lines that are not read in time.
 func (n *node) startLogs(ctx context.Context) error {
 	var conn net.PacketConn
-	err := n.proxy.At(filepath.Join(jail, logSocket), func(path string) (err error) {
+	err := n.proxy.At(filepath.Join(chrootDir, logSocket), func(path string) (err error) {
 		_ = os.Remove(path) // left by the previous agent
 		if conn, err = net.ListenPacket("unixgram", path); err == nil {
 			context.AfterFunc(ctx, func() { conn.Close() })
@@ -106,7 +106,7 @@ func (n *node) startLogs(ctx context.Context) error {
 		return err
 	}
 
-	n.entries = make(chan logEntry, 10_000)
+	n.logQueue = make(chan logEntry, 10_000)
 	closed := make(chan struct{})
 	n.running.Go(func() {
 		defer close(closed)
@@ -116,7 +116,7 @@ func (n *node) startLogs(ctx context.Context) error {
 				return
 			}
 			for _, e := range logEntries(strings.TrimSpace(string(buf[:size]))) {
-				n.entries <- e
+				n.logQueue <- e
 			}
 		}
 	})
@@ -127,7 +127,7 @@ func (n *node) startLogs(ctx context.Context) error {
 			select {
 			case <-closed:
 				return
-			case <-time.After(tick):
+			case <-time.After(pollInterval):
 				n.flushLogs()
 			}
 		}
@@ -138,8 +138,8 @@ func (n *node) startLogs(ctx context.Context) error {
 // flushLogs writes the queued entries to their logs.
 func (n *node) flushLogs() {
 	batches := map[string][]string{}
-	for range len(n.entries) {
-		e := <-n.entries
+	for range len(n.logQueue) {
+		e := <-n.logQueue
 		batches[e.folder] = append(batches[e.folder], e.line)
 	}
 	for folder, lines := range batches {

@@ -31,65 +31,65 @@ type Config struct {
 	// changes.
 	Wanted func() *agentpb.Balancer
 	// InNamespace calls a function in the node's network namespace.
-	InNamespace func(func() error) error
-	Spread      func(plan.Spread) error        // sets the kernel's forwarding rules for the targets
-	Forwarded   func() (plan.Forwarded, error) // reads the counters of those rules
-	Report      func(*agentpb.NodeStatus)      // sends the node's status to the control plane
-	Measured    func(*agentpb.Measurement)     // sends metrics to the control plane
-	WriteLog    func(folder string, lines []string) error
-	Log         *slog.Logger
+	InNamespace    func(func() error) error
+	SetKernelRules func(plan.BalancerRules) error        // sets the kernel's forwarding rules for the targets
+	KernelCounters func() (plan.BalancerCounters, error) // reads the counters of those rules
+	Report         func(*agentpb.NodeStatus)             // sends the node's status to the control plane
+	Measured       func(*agentpb.Measurement)            // sends metrics to the control plane
+	WriteLog       func(folder string, lines []string) error
+	Log            *slog.Logger
 }
 
 const (
 	// pollInterval is how often a node checks whether its specification has changed and whether HAProxy is running.
-	tick = 200 * time.Millisecond
+	pollInterval = 200 * time.Millisecond
 	// resyncPeriod is how often a node compares HAProxy with the specification even if nothing changed, and reads the
 	// counters.
-	period = 10 * time.Second
+	resyncPeriod = 10 * time.Second
 )
 
 // node is the agent's state for one running load balancer node.
 type node struct {
 	Config
-	proxy   haproxy
-	checks  map[string]*checker // by target ID
-	peers   map[string]*peer    // by host ID
-	changed atomic.Bool         // a checker or a peer has a new result
-	running sync.WaitGroup
-	traffic traffic
+	proxy    haproxy
+	checkers map[string]*checker // by target ID
+	peers    map[string]*peer    // by host ID
+	changed  atomic.Bool         // a checker or a peer has a new result
+	running  sync.WaitGroup
+	traffic  traffic
 
-	entries    chan logEntry // log entries that wait for flushLogs
+	logQueue   chan logEntry // log entries that wait for flushLogs
 	logsChecks atomic.Bool   // health check logs are on
 
 	// baseline has HAProxy's statistics at baselineAt, when anomaly mitigation last ran.
-	baseline   map[string]stat
+	baseline   map[string]statRow
 	baselineAt time.Time
 }
 
 // Run keeps a node in line with its specification until ctx ends. HAProxy keeps running after that, until Sweep stops
 // it.
 func Run(ctx context.Context, cfg Config) error {
-	if err := os.MkdirAll(filepath.Join(cfg.Dir, jail), 0o711); err != nil {
+	if err := os.MkdirAll(filepath.Join(cfg.Dir, chrootDir), 0o711); err != nil {
 		return err
 	}
 	if err := os.Chmod(cfg.Dir, 0o700); err != nil {
 		return err
 	}
 
-	n := &node{Config: cfg, proxy: haproxyIn(cfg.Dir), checks: map[string]*checker{}, peers: map[string]*peer{}}
-	n.traffic.grown = map[[2]string]float64{}
+	n := &node{Config: cfg, proxy: haproxyIn(cfg.Dir), checkers: map[string]*checker{}, peers: map[string]*peer{}}
+	n.traffic.increase = map[[2]string]float64{}
 	defer n.running.Wait()
 	if err := n.startLogs(ctx); err != nil {
 		return err
 	}
 
 	var applied *agentpb.Balancer
-	var looked time.Time
+	var lastPeriod time.Time
 	var failure error
 	for {
-		now := time.Now().Truncate(period)
-		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(looked) || (failure == nil && n.proxy.PID() == 0)) {
-			status := &agentpb.NodeStatus{Id: cfg.ID, Targets: n.check(ctx, b), Silent: n.watchPeers(ctx, b.Peers)}
+		now := time.Now().Truncate(resyncPeriod)
+		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(lastPeriod) || (failure == nil && n.proxy.PID() == 0)) {
+			status := &agentpb.NodeStatus{Id: cfg.ID, Targets: n.syncCheckers(ctx, b), Silent: n.watchPeers(ctx, b.Peers)}
 			failure = n.apply(ctx, b, status.Targets)
 			if ctx.Err() != nil {
 				return nil
@@ -99,13 +99,13 @@ func Run(ctx context.Context, cfg Config) error {
 			}
 
 			cfg.Report(status)
-			if !now.Equal(looked) && !looked.IsZero() {
-				n.measure(b, status.Targets, looked)
+			if !now.Equal(lastPeriod) && !lastPeriod.IsZero() {
+				n.measure(b, status.Targets, lastPeriod)
 			}
-			applied, looked = b, now
+			applied, lastPeriod = b, now
 		}
 
-		if !backoff.Sleep(ctx, tick) {
+		if !backoff.Sleep(ctx, pollInterval) {
 			return nil
 		}
 	}
@@ -113,7 +113,7 @@ func Run(ctx context.Context, cfg Config) error {
 
 // apply makes HAProxy and the kernel match a specification. It reads the current state from HAProxy, so a restarted
 // agent needs no saved state.
-func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) error {
+func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health healthByTarget) error {
 	if pid := n.proxy.PID(); pid != 0 && !n.inOwnNamespace(pid) {
 		// The namespace was deleted and recreated, and HAProxy is still in the old namespace.
 		if err := n.proxy.Stop(0); err != nil {
@@ -122,15 +122,15 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 	}
 
 	want := configure(b, health)
-	if !want.spread.Empty() {
-		if counted, err := n.Forwarded(); err == nil {
-			n.traffic.readKernel(counted, want.spread.TCP)
+	if !want.kernelRules.Empty() {
+		if counted, err := n.KernelCounters(); err == nil {
+			n.traffic.readKernel(counted, want.kernelRules.TCP)
 		} else if ctx.Err() == nil { // the next reading will include this traffic
 			n.Log.Warn("cannot read the traffic counters of a load balancer node", "node", n.ID, "err", err)
 		}
 	}
 
-	spreadErr := n.Spread(want.spread) // the rules must exist before HAProxy connects to a new target
+	spreadErr := n.SetKernelRules(want.kernelRules) // the rules must exist before HAProxy connects to a new target
 	var err error
 	if n.proxy.PID() == 0 {
 		n.traffic.restart()
@@ -138,7 +138,7 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 			err = n.InNamespace(func() error { return n.proxy.start(ctx, systemd.Host{}) })
 		}
 		if err == nil {
-			err = n.proxy.await(ctx, want.version)
+			err = n.proxy.waitForVersion(ctx, want.version)
 		}
 	} else {
 		err = n.update(ctx, want)
@@ -164,12 +164,12 @@ func (n *node) update(ctx context.Context, want configuration) error {
 		}
 	}
 
-	todo := commands(want, stats)
-	if now := time.Now().Truncate(period); !now.Equal(n.baselineAt) {
-		todo = append(todo, mitigation(want, n.baseline, stats)...)
+	todo := serverCommands(want, stats)
+	if now := time.Now().Truncate(resyncPeriod); !now.Equal(n.baselineAt) {
+		todo = append(todo, mitigationCommands(want, n.baseline, stats)...)
 		n.baseline, n.baselineAt = stats, now
 	}
-	return errors.Join(refused, n.proxy.do(todo))
+	return errors.Join(refused, n.proxy.execute(todo))
 }
 
 // inOwnNamespace reports whether a process runs in the node's network namespace. It returns true if that is unknown.
@@ -186,35 +186,35 @@ func (n *node) inOwnNamespace(pid int) bool {
 
 // serverCommands returns the runtime commands that turn HAProxy's servers into the wanted servers. New servers are
 // enabled before old servers are disabled.
-func commands(c configuration, stats map[string]stat) []string {
+func serverCommands(c configuration, stats map[string]statRow) []string {
 	want := c.servers
-	var come, leave []string
+	var enable, disable []string
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		s, have := want[name], stats[name]
 		if have == nil {
-			come = append(come, "add server "+name+" "+s.line) // a new server starts in maintenance mode
-			if s.cookie {                                      // only this command gives the new server a cookie
-				come = append(come, "enable dynamic-cookie backend "+path.Dir(name))
+			enable = append(enable, "add server "+name+" "+s.line) // a new server starts in maintenance mode
+			if s.usesCookie {                                      // only this command gives the new server a cookie
+				enable = append(enable, "enable dynamic-cookie backend "+path.Dir(name))
 			}
 		}
 		switch serves := have != nil && have["status"] != "MAINT"; {
 		case s.serves && !serves:
-			come = append(come, "set server "+name+" state ready")
+			enable = append(enable, "set server "+name+" state ready")
 		case !s.serves && serves:
-			leave = append(leave, "set server "+name+" state maint") // "drain" would keep sticky clients
-			if s.cut {
-				leave = append(leave, "shutdown sessions server "+name)
+			disable = append(disable, "set server "+name+" state maint") // "drain" would keep sticky clients
+			if s.closesConnections {
+				disable = append(disable, "shutdown sessions server "+name)
 			}
-		case !s.serves && s.cut && have.number("scur") > 0: // its draining interval has ended
-			leave = append(leave, "shutdown sessions server "+name)
+		case !s.serves && s.closesConnections && have.number("scur") > 0: // its draining interval has ended
+			disable = append(disable, "shutdown sessions server "+name)
 		}
 	}
 
 	// Delete the servers that are no longer targets.
 	for _, name := range slices.Sorted(maps.Keys(stats)) {
 		if _, wanted := want[name]; !wanted && stats[name].isServer() && slices.Contains(c.backends, path.Dir(name)) {
-			leave = append(leave, "set server "+name+" state maint", "shutdown sessions server "+name, "del server "+name)
+			disable = append(disable, "set server "+name+" state maint", "shutdown sessions server "+name, "del server "+name)
 		}
 	}
-	return append(come, leave...)
+	return append(enable, disable...)
 }

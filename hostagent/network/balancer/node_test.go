@@ -88,10 +88,10 @@ func (s *site) start() {
 	done.Go(func() {
 		err := Run(ctx, Config{
 			Dir: s.dir, InNamespace: s.ns.Do, Log: slog.New(slog.NewTextHandler(s.Output(), nil)),
-			Wanted:    func() *agentpb.Balancer { last = s.wanted.Load(); return last },
-			Report:    func(x *agentpb.NodeStatus) { s.status.Store(x); s.taken.Store(last) },
-			Forwarded: func() (plan.Forwarded, error) { return plan.Forwarded{}, nil },
-			Spread:    func(plan.Spread) error { return nil },
+			Wanted:         func() *agentpb.Balancer { last = s.wanted.Load(); return last },
+			Report:         func(x *agentpb.NodeStatus) { s.status.Store(x); s.taken.Store(last) },
+			KernelCounters: func() (plan.BalancerCounters, error) { return plan.BalancerCounters{}, nil },
+			SetKernelRules: func(plan.BalancerRules) error { return nil },
 			WriteLog: func(folder string, lines []string) error {
 				for _, line := range lines {
 					s.logged.Store(folder+" "+line, true)
@@ -389,7 +389,7 @@ func TestResponseHeaders(t *testing.T) {
 
 // TestTooFewHealthyTargets: below a group's threshold the unhealthy ones get requests too, except those that drain.
 func TestTooFewHealthyTargets(t *testing.T) {
-	health := findings{"a": {State: healthy}, "b": {State: healthy}, "c": {State: unhealthy}, "d": {State: unhealthy}}
+	health := healthByTarget{"a": {State: healthy}, "b": {State: healthy}, "c": {State: unhealthy}, "d": {State: unhealthy}}
 	for threshold, want := range map[string]string{"count=2": "ab", "count=3": "abcd", "percentage=50": "ab", "percentage=51": "abcd", "percentage=off": "ab"} {
 		key, value, _ := strings.Cut(threshold, "=")
 		g := &agentpb.Balancer_TargetGroup{
@@ -397,7 +397,7 @@ func TestTooFewHealthyTargets(t *testing.T) {
 			Targets:    []*agentpb.Balancer_Target{{Id: "a"}, {Id: "b"}, {Id: "c"}, {Id: "d"}, {Id: "e", Draining: true}},
 		}
 		got := ""
-		for _, target := range serving(g, health) {
+		for _, target := range servingTargets(g, health) {
 			got += target.Id
 		}
 		if got != want {

@@ -14,12 +14,12 @@ import (
 )
 
 // A peer is unresponsive if it has answered before and then misses maxMissedProbes probes in a row.
-const knockEvery, knocksMissed = 300 * time.Millisecond, 4
+const peerProbeInterval, maxMissedProbes = 300 * time.Millisecond, 4
 
 // peer is a host that runs another node of the same load balancer.
 type peer struct {
-	stop   context.CancelFunc
-	silent atomic.Bool
+	stop         context.CancelFunc
+	unresponsive atomic.Bool
 }
 
 // watchPeers keeps one probe running for each host of the other nodes, and returns the IDs of the unresponsive hosts.
@@ -36,8 +36,8 @@ func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent 
 			ctx, stop := context.WithCancel(ctx)
 			p := &peer{stop: stop}
 			n.peers[id] = p
-			n.running.Go(func() { n.knock(ctx, p, hosts[id]) })
-		} else if p.silent.Load() {
+			n.running.Go(func() { n.probePeer(ctx, p, hosts[id]) })
+		} else if p.unresponsive.Load() {
 			silent = append(silent, id)
 		}
 	}
@@ -47,9 +47,9 @@ func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent 
 // probePeer repeatedly opens a TCP connection to a host's tunnel port. The tunnels use UDP, so the host's kernel
 // refuses the connection. That refusal proves that the host is alive, even while its agent restarts. If a firewall
 // drops the probes, no peer ever answers, and a dead host's nodes move only when its lease expires.
-func (n *node) knock(ctx context.Context, p *peer, address string) {
+func (n *node) probePeer(ctx context.Context, p *peer, address string) {
 	for answered, missed := false, 0; ; {
-		next := time.Now().Add(knockEvery)
+		next := time.Now().Add(peerProbeInterval)
 		conn, err := (&net.Dialer{Deadline: next}).DialContext(ctx, "tcp", address)
 		if err == nil {
 			conn.Close()
@@ -59,7 +59,7 @@ func (n *node) knock(ctx context.Context, p *peer, address string) {
 		if err == nil || errors.Is(err, syscall.ECONNREFUSED) {
 			answered, missed = true, 0
 		}
-		if silent := answered && missed >= knocksMissed; p.silent.Swap(silent) != silent {
+		if silent := answered && missed >= maxMissedProbes; p.unresponsive.Swap(silent) != silent {
 			n.changed.Store(true)
 		}
 

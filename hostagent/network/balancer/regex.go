@@ -30,7 +30,7 @@ func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
 		}
 		acl := fmt.Sprintf("rule%d.%d", n, k)
 		for _, v := range c.Values {
-			w.line("  acl %s %s", acl, match(c, v))
+			w.line("  acl %s %s", acl, matchClause(c, v))
 		}
 		when += " " + acl
 	}
@@ -59,11 +59,11 @@ func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when 
 	case "host-header":
 		samples = []string{"req.hdr(host),host_only"}
 	case "http-header":
-		tooMany := fmt.Sprintf("%s { %s gt %d }", when, word(`req.fhdr_cnt("`+c.Header+`")`), maxHeaderCopies)
+		tooMany := fmt.Sprintf("%s { %s gt %d }", when, quote(`req.fhdr_cnt("`+c.Header+`")`), maxHeaderCopies)
 		w.fail(http.StatusBadRequest, tooMany)
 		samples = nil
 		for i := range maxHeaderCopies {
-			samples = append(samples, word(fmt.Sprintf(`req.fhdr("%s",%d)`, c.Header, i+1)))
+			samples = append(samples, quote(fmt.Sprintf(`req.fhdr("%s",%d)`, c.Header, i+1)))
 		}
 	}
 
@@ -75,7 +75,7 @@ func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when 
 			continue
 		}
 		for _, sample := range samples {
-			w.line("  acl %s %s -m reg %s", acl, sample, word(p.Match))
+			w.line("  acl %s %s -m reg %s", acl, sample, quote(p.Match))
 			w.failAtLimit(sample, p, when)
 		}
 	}
@@ -89,7 +89,7 @@ func (w *writer) fail(status int, when string) {
 // failAtLimit answers with status 500 if matching a sample exceeds the step limit. HAProxy reports that as a mismatch,
 // so the pattern p.Finishes detects it.
 func (w *writer) failAtLimit(sample string, p ruleregex.Pattern, when string) {
-	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s { %s -m found } !{ %[2]s -m reg %s }", when, sample, word(p.Finishes)))
+	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s { %s -m found } !{ %[2]s -m reg %s }", when, sample, quote(p.Finishes)))
 }
 
 // rewriteTarget is the part of a request that a transform changes.
@@ -120,15 +120,15 @@ func (w *writer) rewrite(target rewriteTarget, transform *agentpb.Balancer_Rewri
 	const scratch = "req.fhdr(" + scratchHeader + ")"
 	w.line("  http-request del-header %s %s", scratchHeader, when)
 	w.failAtLimit(target.sample, r.Applies, when)
-	w.line("  http-request set-header %s %%[%s] %s { %[2]s -m reg %[4]s }", scratchHeader, target.sample, when, word(r.Applies.Match))
+	w.line("  http-request set-header %s %%[%s] %s { %[2]s -m reg %[4]s }", scratchHeader, target.sample, when, quote(r.Applies.Match))
 
 	// Rewrite the copy.
 	when += " { req.fhdr_cnt(" + scratchHeader + ") gt 0 }"
 	w.failAtLimit(scratch, r.Groups, when)
-	w.line("  http-request replace-header %s %s %s %s", scratchHeader, word(r.Groups.Match), word(r.Replacement), when)
+	w.line("  http-request replace-header %s %s %s %s", scratchHeader, quote(r.Groups.Match), quote(r.Replacement), when)
 
 	// Validate the result before it replaces the original.
-	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s !{ %s -m reg %s }", when, scratch, word(target.valid)))
+	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s !{ %s -m reg %s }", when, scratch, quote(target.valid)))
 	w.line("  http-request %s %%[%s] %s", target.action, scratch, when)
 	w.line("  http-request del-header %s %s", scratchHeader, when)
 }

@@ -14,7 +14,7 @@ import (
 
 // httpRules writes the rules of an HTTP listener. Routes come first, so that they see the headers as the client sent
 // them.
-func (w *writer) requests(l *agentpb.Balancer_Listener) {
+func (w *writer) httpRules(l *agentpb.Balancer_Listener) {
 	w.line("  mode http\n  timeout http-request 60s")
 	w.line("  option idle-close-on-response") // otherwise a reload can close an idle connection just as a request arrives
 	w.logs(l)
@@ -28,7 +28,7 @@ func (w *writer) requests(l *agentpb.Balancer_Listener) {
 		w.route(l, r, when)
 	}
 
-	w.headers(l)
+	w.forwardingHeaders(l)
 	w.responseHeaders(l)
 	if slices.ContainsFunc(l.Routes, func(r *agentpb.Balancer_Route) bool { return r.StickySeconds > 0 }) {
 		w.line(`  http-response add-header set-cookie "AWSALBTG=%%[var(txn.group)]; Path=/; Max-Age=%%[var(txn.sticky)]" if { var(txn.sticky) -m found }`)
@@ -37,38 +37,38 @@ func (w *writer) requests(l *agentpb.Balancer_Listener) {
 }
 
 // matchClause returns the HAProxy ACL expression for one value of a condition.
-func match(c *agentpb.Balancer_Condition, value string) string {
+func matchClause(c *agentpb.Balancer_Condition, value string) string {
 	switch c.Field {
 	case "host-header":
-		return "req.hdr(host),host_only -i " + pattern(value)
+		return "req.hdr(host),host_only -i " + wildcardMatch(value)
 	case "path-pattern":
-		return "path " + pattern(value)
+		return "path " + wildcardMatch(value)
 	case "http-request-method":
-		return "method -m str -- " + word(value)
+		return "method -m str -- " + quote(value)
 	case "http-header":
-		return word(`req.fhdr("`+c.Header+`")`) + " -i " + pattern(value)
+		return quote(`req.fhdr("`+c.Header+`")`) + " -i " + wildcardMatch(value)
 	case "source-ip":
-		return "src " + word(value)
+		return "src " + quote(value)
 	case "query-string": // HAProxy's url_param compares keys case-sensitively, but ELB does not
-		return "query -i -m reg " + word("(^|&)"+expression(value, "[^&]")+"(&|$)")
+		return "query -i -m reg " + quote("(^|&)"+wildcardRegexp(value, "[^&]")+"(&|$)")
 	}
 	return "always_false"
 }
 
 // wildcardMatch converts a value with ELB's wildcards (* and ?) to HAProxy's fastest suitable match: exact, prefix or
 // regular expression.
-func pattern(value string) string {
+func wildcardMatch(value string) string {
 	switch at := strings.IndexAny(value, "*?"); {
 	case at < 0:
-		return "-m str -- " + word(value)
+		return "-m str -- " + quote(value)
 	case at > 0 && value[at:] == "*":
-		return "-m beg -- " + word(value[:at])
+		return "-m beg -- " + quote(value[:at])
 	}
-	return "-m reg " + word("^"+expression(value, ".")+"$")
+	return "-m reg " + quote("^"+wildcardRegexp(value, ".")+"$")
 }
 
 // wildcardRegexp converts a value with wildcards to a regular expression, in which anyChar matches one character.
-func expression(value, anyChar string) string {
+func wildcardRegexp(value, anyChar string) string {
 	return strings.NewReplacer(`\*`, anyChar+"*", `\?`, anyChar).Replace(regexp.QuoteMeta(value))
 }
 
@@ -83,25 +83,25 @@ func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, 
 	case r.Location != "":
 		fill := strings.NewReplacer("%", "%%", "#{protocol}", strings.ToLower(l.Protocol), "#{host}", "%[req.hdr(host),host_only]", "#{port}", fmt.Sprint(l.Port), "#{path}", "%[path,bytes(1)]", "#{query}", "%[query]")
 		if bare, ok := strings.CutSuffix(r.Location, "?#{query}"); ok {
-			w.line("  http-request redirect code %d location %s %s !{ query -m found }", r.Status, word(fill.Replace(bare)), when)
+			w.line("  http-request redirect code %d location %s %s !{ query -m found }", r.Status, quote(fill.Replace(bare)), when)
 		}
-		w.line("  http-request redirect code %d location %s %s", r.Status, word(fill.Replace(r.Location)), when)
+		w.line("  http-request redirect code %d location %s %s", r.Status, quote(fill.Replace(r.Location)), when)
 	case len(r.Body) > 0 && r.Status != http.StatusNoContent:
-		w.line("  http-request return status %d content-type %s file %s %s", r.Status, word(cmp.Or(r.ContentType, "text/plain")), w.file(r.Body, ".body"), when)
+		w.line("  http-request return status %d content-type %s file %s %s", r.Status, quote(cmp.Or(r.ContentType, "text/plain")), w.addFile(r.Body, ".body"), when)
 	case total == 0:
 		w.line("  http-request return status %d %s", cmp.Or(r.Status, http.StatusServiceUnavailable), when)
 	case len(r.Forward) == 1:
-		w.line("  http-request set-var(txn.group) str(%s) %s", backend(r.Forward[0].Group), when)
+		w.line("  http-request set-var(txn.group) str(%s) %s", backendName(r.Forward[0].Group), when)
 	default:
 		if r.StickySeconds > 0 {
 			w.line("  http-request set-var(txn.sticky) int(%d) %s", r.StickySeconds, when)
 			for _, s := range r.Forward {
-				w.line("  http-request set-var(txn.group) str(%s) %s { req.cook(AWSALBTG) -m str %[1]s }", backend(s.Group), when)
+				w.line("  http-request set-var(txn.group) str(%s) %s { req.cook(AWSALBTG) -m str %[1]s }", backendName(s.Group), when)
 			}
 		}
 		for _, s := range r.Forward { // each group gets its weighted share of the requests that earlier groups did not take
 			if s.Weight > 0 {
-				w.line("  http-request set-var(txn.group) str(%s) %s { rand(%d) lt %d }", backend(s.Group), when, total, s.Weight)
+				w.line("  http-request set-var(txn.group) str(%s) %s { rand(%d) lt %d }", backendName(s.Group), when, total, s.Weight)
 			}
 			total -= s.Weight
 		}
@@ -110,9 +110,9 @@ func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, 
 
 // forwardingHeaders writes the rules for the request headers that describe the client to targets, such as
 // X-Forwarded-For.
-func (w *writer) headers(l *agentpb.Balancer_Listener) {
+func (w *writer) forwardingHeaders(l *agentpb.Balancer_Listener) {
 	client := "%[src]"
-	if w.on("routing.http.xff_client_port.enabled") {
+	if w.enabled("routing.http.xff_client_port.enabled") {
 		client += ":%[src_port]"
 		if w.DualStack { // an IPv6 address gets brackets before its port
 			w.line(`  http-request set-var-fmt(txn.client) %s`, client)
@@ -137,11 +137,11 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 	w.line(`  http-request set-header x-amzn-trace-id "Root=%s" if !%s`, id, traced)
 
 	w.dropRenamedHeaders()
-	if w.on("routing.http.x_amzn_tls_version_and_cipher_suite.enabled") && l.Protocol == "HTTPS" {
+	if w.enabled("routing.http.x_amzn_tls_version_and_cipher_suite.enabled") && l.Protocol == "HTTPS" {
 		w.line("  http-request set-header %s %%[ssl_fc_protocol]", requestHeader(l, "x-amzn-tls-version"))
 		w.line("  http-request set-header %s %%[ssl_fc_cipher]", requestHeader(l, "x-amzn-tls-cipher-suite"))
 	}
-	if w.on("routing.http.drop_invalid_header_fields.enabled") {
+	if w.enabled("routing.http.drop_invalid_header_fields.enabled") {
 		w.line("  option http-restrict-req-hdr-names delete")
 	}
 	w.clientCertificate(l)
@@ -153,7 +153,7 @@ var responseHeader = regexp.MustCompile(`^routing\.http\.response\.([a-z_]+)\.he
 func (w *writer) responseHeaders(l *agentpb.Balancer_Listener) {
 	for _, key := range slices.Sorted(maps.Keys(l.Attributes)) {
 		if m := responseHeader.FindStringSubmatch(key); m != nil {
-			w.line("  http-after-response set-header %s %s", strings.ReplaceAll(m[1], "_", "-"), word(strings.ReplaceAll(l.Attributes[key], "%", "%%")))
+			w.line("  http-after-response set-header %s %s", strings.ReplaceAll(m[1], "_", "-"), quote(strings.ReplaceAll(l.Attributes[key], "%", "%%")))
 		}
 	}
 }
@@ -172,7 +172,7 @@ func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
 			{"leaf", pem}, {"subject", "%[ssl_c_s_dn(,0,rfc2253)]"}, {"issuer", "%[ssl_c_i_dn(,0,rfc2253)]"}, {"serial-number", "%[ssl_c_serial,hex]"},
 			{"validity", "NotBefore=%[ssl_c_notbefore" + iso8601 + ";NotAfter=%[ssl_c_notafter" + iso8601},
 		} {
-			w.line("  http-request set-header %s %s", requestHeader(l, name+"-"+h[0]), word(h[1]))
+			w.line("  http-request set-header %s %s", requestHeader(l, name+"-"+h[0]), quote(h[1]))
 		}
 	}
 }
@@ -181,7 +181,7 @@ func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
 // listener's attributes can rename the header.
 func requestHeader(l *agentpb.Balancer_Listener, name string) string {
 	if renamed := l.Attributes["routing.http.request."+strings.ReplaceAll(name, "-", "_")+".header_name"]; renamed != "" {
-		return word(renamed)
+		return quote(renamed)
 	}
 	return name
 }
@@ -192,7 +192,7 @@ func (w *writer) dropRenamedHeaders() {
 	for _, l := range w.Listeners {
 		for _, key := range slices.Sorted(maps.Keys(l.Attributes)) {
 			if strings.HasPrefix(key, "routing.http.request.") {
-				w.line("  http-request del-header %s", word(l.Attributes[key]))
+				w.line("  http-request del-header %s", quote(l.Attributes[key]))
 			}
 		}
 	}

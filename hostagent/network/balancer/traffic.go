@@ -16,19 +16,19 @@ var counters = []string{"stot", "bin", "bout", "hrsp_2xx", "hrsp_3xx", "hrsp_4xx
 // traffic accumulates the increase of the counters since the last report.
 type traffic struct {
 	// The previous reading; nil at first if HAProxy was already running, because its counts have an unknown age.
-	last map[string]stat
+	last map[string]statRow
 	// increase is keyed by column and source. The source is "FRONTEND" for all listeners, a backend's name for the sum
 	// of its servers, or that name plus "/BACKEND" for the backend's own row.
-	grown map[[2]string]float64
+	increase map[[2]string]float64
 
-	forwarded *plan.Forwarded // the last reading of the kernel's counters, or nil
+	forwarded *plan.BalancerCounters // the last reading of the kernel's counters, or nil
 }
 
 // restart notes that a new worker counts from zero.
-func (t *traffic) restart() { t.last = map[string]stat{} }
+func (t *traffic) restart() { t.last = map[string]statRow{} }
 
 // read adds the increase of HAProxy's counters since the previous reading.
-func (t *traffic) read(stats map[string]stat) {
+func (t *traffic) read(stats map[string]statRow) {
 	if t.last == nil {
 		t.last = stats
 	}
@@ -41,14 +41,14 @@ func (t *traffic) read(stats map[string]stat) {
 			of = "FRONTEND"
 		}
 		for _, c := range counters {
-			t.grown[[2]string{c, of}] += max(0, s.number(c)-t.last[name].number(c))
+			t.increase[[2]string{c, of}] += max(0, s.number(c)-t.last[name].number(c))
 		}
 	}
 	t.last = stats
 }
 
 // readKernel adds the traffic that the kernel has forwarded, under the names of HAProxy's counters.
-func (t *traffic) readKernel(now plan.Forwarded, groups []plan.TCPGroup) {
+func (t *traffic) readKernel(now plan.BalancerCounters, groups []plan.TCPGroup) {
 	last := cmp.Or(t.forwarded, &now)
 	growth := func(now, last uint64) float64 {
 		if now < last { // the rule was replaced, which resets its counter
@@ -57,23 +57,23 @@ func (t *traffic) readKernel(now plan.Forwarded, groups []plan.TCPGroup) {
 		return float64(now - last)
 	}
 
-	t.grown[[2]string{"bin", "FRONTEND"}] += growth(now.Bytes, last.Bytes)
+	t.increase[[2]string{"bin", "FRONTEND"}] += growth(now.Bytes, last.Bytes)
 	for _, g := range groups {
-		t.grown[[2]string{"stot", g.Name + "/BACKEND"}] += growth(now.Connections[g.Chain()], last.Connections[g.Chain()])
+		t.increase[[2]string{"stot", g.Name + "/BACKEND"}] += growth(now.Connections[g.Chain()], last.Connections[g.Chain()])
 	}
 	t.forwarded = &now
 }
 
 // measure reports the traffic of one period, under CloudWatch's metric names: first for each target group, then for the
 // whole node.
-func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
-	defer clear(n.traffic.grown)
-	grown := func(column, of string) float64 { return n.traffic.grown[[2]string{column, of}] }
+func (n *node) measure(b *agentpb.Balancer, health healthByTarget, began time.Time) {
+	defer clear(n.traffic.increase)
+	grown := func(column, of string) float64 { return n.traffic.increase[[2]string{column, of}] }
 	all := map[string]float64{"ProcessedBytes": grown("bin", "FRONTEND") + grown("bout", "FRONTEND")}
 	waited := 0.0
 
 	for _, g := range b.Groups {
-		name, states := backend(g.Arn), map[string]float64{}
+		name, states := backendName(g.Arn), map[string]float64{}
 		for _, t := range g.Targets {
 			states[health[t.Id].GetState()]++
 		}

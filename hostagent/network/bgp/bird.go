@@ -26,7 +26,7 @@ const (
 )
 
 // commandTimeout is how long BIRD may take to start or to answer a command.
-const answerLimit = 10 * time.Second
+const commandTimeout = 10 * time.Second
 
 var (
 	// ErrNotRunning means that Mica's BIRD does not run on this host.
@@ -94,10 +94,10 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 		return fmt.Errorf("cannot start BIRD: %w", err)
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, answerLimit)
+	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	defer cancel()
 	for {
-		if _, err := b.ask("show status"); err == nil {
+		if _, err := b.query("show status"); err == nil {
 			return nil
 		}
 		select {
@@ -111,7 +111,7 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 }
 
 // query sends a command to BIRD, and returns the lines of the reply without their status codes.
-func (b bird) ask(command string) ([]string, error) {
+func (b bird) query(command string) ([]string, error) {
 	c, err := b.Dial(socketFile)
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ECONNREFUSED) {
 		return nil, ErrNotRunning
@@ -120,7 +120,7 @@ func (b bird) ask(command string) ([]string, error) {
 	}
 	defer c.Close()
 
-	if err := c.SetDeadline(time.Now().Add(answerLimit)); err != nil {
+	if err := c.SetDeadline(time.Now().Add(commandTimeout)); err != nil {
 		return nil, err
 	}
 	r := bufio.NewReader(c)
@@ -181,7 +181,7 @@ const Established = "Established"
 
 // Sessions asks Mica's BIRD for its sessions. It returns ErrNotRunning if there is no such BIRD.
 func Sessions(runDir string) (out []Session, err error) {
-	lines, err := birdOf(runDir).ask("show protocols all")
+	lines, err := birdOf(runDir).query("show protocols all")
 	for _, line := range lines {
 		key, value, _ := strings.Cut(strings.TrimSpace(line), ":")
 		value = strings.TrimSpace(value)

@@ -109,7 +109,7 @@ var (
 
 // recoverConfiguration reads the router ID, password and routes from the file that an earlier agent wrote, and combines
 // them with the current settings. The text may be empty.
-func resume(text string, s Settings) *configuration {
+func recoverConfiguration(text string, s Settings) *configuration {
 	c := &configuration{Settings: s, routes: map[netip.Prefix]uint32{}}
 	if m := routerIDLine.FindStringSubmatch(text); m != nil {
 		c.routerID, _ = netip.ParseAddr(m[1]) // an invalid ID is replaced later

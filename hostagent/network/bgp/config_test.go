@@ -47,11 +47,11 @@ func TestRestartKeepsTheAgeOfRoutes(t *testing.T) {
 	s := Settings{AS: 64512, Port: DefaultPort, Peers: []Peer{{netip.MustParseAddr("198.51.100.1"), 64513}}}
 	old, old6, added := netip.MustParsePrefix("203.0.113.5/32"), netip.MustParsePrefix("2001:db8::/80"), netip.MustParsePrefix("203.0.113.6/32")
 	began := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	first := resume("", s)
+	first := recoverConfiguration("", s)
 	first.routerID, first.secret = netip.MustParseAddr("198.51.100.2"), "secret"
 	first.setRoutes([]netip.Prefix{old, old6}, began)
 
-	second := resume(first.text(), s)
+	second := recoverConfiguration(first.text(), s)
 	second.setRoutes([]netip.Prefix{old6, old}, began.Add(time.Hour))
 	if second.text() != first.text() {
 		t.Errorf("after a restart:\n%s\nbefore:\n%s", second.text(), first.text())

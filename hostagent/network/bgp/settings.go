@@ -87,7 +87,7 @@ func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 
 // passwordPattern matches the passwords that both Linux and BIRD's configuration accept: up to 80 printable characters
 // other than the quotation mark and the backslash.
-var passwordForm = lazy.Regexp(`^[ !#-\[\]-~]{1,80}$`)
+var passwordPattern = lazy.Regexp(`^[ !#-\[\]-~]{1,80}$`)
 
 // password reads the password file. It returns "" if no file is configured.
 func (s Settings) password() (string, error) {
@@ -99,7 +99,7 @@ func (s Settings) password() (string, error) {
 		return "", fmt.Errorf("bgp-password-file: %w", err)
 	}
 	password := strings.TrimSpace(string(content))
-	if !passwordForm.MatchString(password) {
+	if !passwordPattern.MatchString(password) {
 		return "", errors.New("bgp-password-file: the password must be 1 to 80 printable ASCII characters, without quotation marks or backslashes")
 	}
 	return password, nil

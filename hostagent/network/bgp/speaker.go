@@ -40,9 +40,9 @@ type Status struct {
 
 const (
 	// pollInterval is how often the sessions are read. This also detects that BIRD has exited.
-	tick = time.Second
+	pollInterval = time.Second
 	// resyncInterval is how often the routes are read even if Hint was not called.
-	resync = 10 * time.Second
+	resyncInterval = 10 * time.Second
 )
 
 // Speaker keeps BIRD running with the host's current routes.
@@ -91,14 +91,14 @@ func (s *Speaker) Run(ctx context.Context) {
 	}
 
 	text, _ := os.ReadFile(filepath.Join(s.bird.Dir, configFile)) // the file does not exist at the first start
-	s.want = resume(string(text), s.cfg.Settings)
+	s.want = recoverConfiguration(string(text), s.cfg.Settings)
 
-	ticker := time.NewTicker(tick)
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	var applied time.Time
 	var failure error
 	for due := true; ; {
-		if due || failure != nil || time.Since(applied) > resync {
+		if due || failure != nil || time.Since(applied) > resyncInterval {
 			failure, applied = s.apply(ctx), time.Now()
 		}
 
@@ -153,7 +153,7 @@ func (s *Speaker) load(ctx context.Context, text string) error {
 		return err
 	}
 
-	_, err := s.bird.ask("configure")
+	_, err := s.bird.query("configure")
 	if errors.Is(err, ErrNotRunning) {
 		err = s.cfg.InNamespace(func() error { return s.bird.start(ctx, systemd.Host{}) })
 	}

@@ -108,7 +108,7 @@ func (m *machine) awaitRoute(route string, there bool) {
 
 func (b bird) show(t *testing.T, what string) string {
 	t.Helper()
-	lines, err := b.ask("show " + what)
+	lines, err := b.query("show " + what)
 	require.NoError(t, err)
 	return strings.Join(lines, "\n")
 }

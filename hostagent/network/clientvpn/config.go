@@ -71,7 +71,7 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 		fmt.Sprint("max-clients ", maxClients), "duplicate-cn", "keepalive 5 20",
 		"cert server.crt", "key server.key", "ca clients.crt", "dh none", "tls-version-min 1.2",
 		"data-ciphers AES-256-GCM:AES-128-GCM:CHACHA20-POLY1305",
-		"user " + as.user, "group " + as.group, "chroot " + jail, "tmp-dir /", "script-security 0",
+		"user " + as.user, "group " + as.group, "chroot " + chrootDir, "tmp-dir /", "script-security 0",
 		"daemon", "cd .", // without cd, the daemon would change to / before it enters its chroot
 		"writepid " + pidFile, "log-append " + logFile, "verb 1", "management " + managementSocket + " unix",
 	}
@@ -85,7 +85,7 @@ func configure(v *agentpb.ClientVPN, as account) (files, error) {
 		lines = append(lines, fmt.Sprint("session-timeout ", v.SessionSeconds+timeoutGrace))
 	}
 	if len(v.Revocations) > 0 {
-		out[jail+"/revoked.crl"] = v.Revocations
+		out[chrootDir+"/revoked.crl"] = v.Revocations
 		lines = append(lines, "crl-verify revoked.crl")
 	}
 

@@ -14,8 +14,8 @@ import (
 
 const (
 	// endedRetention is how long a connection is still listed after it ends, as on EC2.
-	endedShown = time.Hour
-	maxEnded   = 1000 // the most ended connections that are listed
+	endedRetention = time.Hour
+	maxEnded       = 1000 // the most ended connections that are listed
 )
 
 // history has a server's open and recently ended connections, oldest first. Its changes produce the connection log.
@@ -26,7 +26,7 @@ type history struct {
 
 // idOf returns a connection's ID. It is deterministic, so a restarted agent derives the same ID.
 func (h *history) idOf(c client) string {
-	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.node, c.number, " ", c.since)))[:len("cvpn-connection-")+17]
+	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.node, c.clientID, " ", c.connectedUnix)))[:len("cvpn-connection-")+17]
 }
 
 // update records the clients that are connected now, and those that arrived since the last call. It returns the
@@ -41,10 +41,10 @@ func (h *history) update(arrived, connected []client, now time.Time) (began, end
 		id := h.idOf(c)
 		x := known[id]
 		if x == nil {
-			x = &agentpb.VPNConnection{Id: id, CommonName: c.commonName, ClientIp: c.address, EstablishedUnix: c.since}
+			x = &agentpb.VPNConnection{Id: id, CommonName: c.commonName, ClientIp: c.address, EstablishedUnix: c.connectedUnix}
 			known[id], h.all, began = x, append(h.all, x), append(began, x)
 		}
-		x.Device, x.UpdatedUnix, x.IngressBytes, x.EgressBytes = c.device, now.Unix(), c.in, c.out
+		x.Device, x.UpdatedUnix, x.IngressBytes, x.EgressBytes = c.realAddress, now.Unix(), c.bytesIn, c.bytesOut
 		open[id] = n >= len(arrived)
 	}
 
@@ -62,7 +62,7 @@ func (h *history) update(arrived, connected []client, now time.Time) (began, end
 			return false
 		}
 		excess--
-		return excess >= 0 || now.Sub(time.Unix(c.EndedUnix, 0)) > endedShown
+		return excess >= 0 || now.Sub(time.Unix(c.EndedUnix, 0)) > endedRetention
 	})
 	return began, ended
 }
@@ -79,7 +79,7 @@ func newEntry(v *agentpb.ClientVPN, kind, device string, now time.Time) logEntry
 }
 
 // withConnection adds a connection's fields to the entry, and returns the entry.
-func (e logEntry) of(c *agentpb.VPNConnection) logEntry {
+func (e logEntry) withConnection(c *agentpb.VPNConnection) logEntry {
 	e["connection-id"], e["common-name"], e["client-ip"] = c.Id, c.CommonName, c.ClientIp
 	e["connection-start-time"] = logTime(c.EstablishedUnix)
 	return e
@@ -95,19 +95,19 @@ func logTime(unix int64) string { return time.Unix(unix, 0).UTC().Format(time.Da
 // logLines returns the events of the connection log for one poll.
 func logLines(v *agentpb.ClientVPN, refused []refusal, began, ended []*agentpb.VPNConnection, now time.Time) (lines []string) {
 	for _, r := range refused {
-		e := newEntry(v, "connection-attempt", r.device, now)
+		e := newEntry(v, "connection-attempt", r.realAddress, now)
 		e["connection-attempt-status"], e["connection-attempt-failure-reason"] = "failed", r.reason
 		lines = append(lines, e.String())
 	}
 
 	for _, c := range began {
-		e := newEntry(v, "connection-attempt", c.Device, now).of(c)
+		e := newEntry(v, "connection-attempt", c.Device, now).withConnection(c)
 		e["connection-attempt-status"] = "successful"
 		lines = append(lines, e.String())
 	}
 
 	for _, c := range ended {
-		e := newEntry(v, "connection-reset", c.Device, now).of(c)
+		e := newEntry(v, "connection-reset", c.Device, now).withConnection(c)
 		e["connection-end-time"], e["connection-duration-seconds"] = logTime(c.EndedUnix), strconv.FormatInt(c.EndedUnix-c.EstablishedUnix, 10)
 		e["ingress-bytes"], e["egress-bytes"] = strconv.FormatInt(c.IngressBytes, 10), strconv.FormatInt(c.EgressBytes, 10)
 		lines = append(lines, e.String())

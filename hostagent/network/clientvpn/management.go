@@ -18,16 +18,16 @@ const maxRefusals = 10
 
 // client is a connected client as OpenVPN describes it.
 type client struct {
-	number     int64 // OpenVPN's ID, which is unique in one process
-	commonName string
-	address    string // its IP address inside the tunnel
-	device     string // its real address and port, outside the tunnel
-	since      int64  // when it connected, in Unix seconds
-	in, out    int64  // bytes received from it and sent to it
+	clientID          int64 // OpenVPN's ID, which is unique in one process
+	commonName        string
+	address           string // its IP address inside the tunnel
+	realAddress       string // its real address and port, outside the tunnel
+	connectedUnix     int64  // when it connected, in Unix seconds
+	bytesIn, bytesOut int64  // bytes received from it and sent to it
 }
 
 // refusal is an attempt to connect with a certificate that was not accepted.
-type refusal struct{ device, reason string }
+type refusal struct{ realAddress, reason string }
 
 // management is a connection to OpenVPN's management interface, which serves one connection at a time.
 type management struct {
@@ -55,7 +55,7 @@ func dialManagement(dir string) (*management, error) {
 	}
 
 	m := &management{conn: conn, lines: bufio.NewScanner(conn)}
-	if _, err := m.ask("log on"); err != nil {
+	if _, err := m.query("log on"); err != nil {
 		conn.Close()
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func dialManagement(dir string) (*management, error) {
 }
 
 // query sends a command and returns the lines of its response. The response to a failed command is its error line.
-func (m *management) ask(command string) (answer []string, err error) {
+func (m *management) query(command string) (answer []string, err error) {
 	if err := m.conn.SetDeadline(time.Now().Add(5 * time.Second)); err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (m *management) ask(command string) (answer []string, err error) {
 	for len(answer) < 4*maxClients && m.lines.Scan() {
 		switch line := strings.ToValidUTF8(m.lines.Text(), "?"); {
 		case strings.HasPrefix(line, ">"):
-			m.notice(line)
+			m.handleNotification(line)
 		case line == "END", strings.HasPrefix(line, "SUCCESS:"), strings.HasPrefix(line, "ERROR:"):
 			return append(answer, line), nil
 		default:
@@ -88,13 +88,13 @@ var verifyError = regexp.MustCompile(`^>LOG:\d+,\w*,([\d.]+:\d+) VERIFY ERROR: d
 
 // handleNotification records one line of a notification. A client that disconnects before the next poll is known only
 // from its notification.
-func (m *management) notice(line string) {
+func (m *management) handleNotification(line string) {
 	if match := verifyError.FindStringSubmatch(line); match != nil && len(m.refused) < maxRefusals {
-		m.refused = append(m.refused, refusal{device: match[1], reason: match[2]})
+		m.refused = append(m.refused, refusal{realAddress: match[1], reason: match[2]})
 	}
 
 	if id, ok := strings.CutPrefix(line, ">CLIENT:ESTABLISHED,"); ok {
-		m.arriving = &client{number: number(id)}
+		m.arriving = &client{clientID: intOrZero(id)}
 	}
 
 	variable, ok := strings.CutPrefix(line, ">CLIENT:ENV,")
@@ -107,11 +107,11 @@ func (m *management) notice(line string) {
 	case "ifconfig_pool_remote_ip":
 		m.arriving.address = value
 	case "trusted_ip":
-		m.arriving.device = value + m.arriving.device
+		m.arriving.realAddress = value + m.arriving.realAddress
 	case "trusted_port":
-		m.arriving.device += ":" + value
+		m.arriving.realAddress += ":" + value
 	case "time_unix":
-		m.arriving.since = number(value)
+		m.arriving.connectedUnix = intOrZero(value)
 	case "END":
 		m.arrived, m.arriving = append(m.arrived, *m.arriving), nil
 	}
@@ -119,12 +119,12 @@ func (m *management) notice(line string) {
 
 // clients returns the clients that have an address in the tunnel.
 func (m *management) clients() (out []client, err error) {
-	lines, err := m.ask("status 3")
+	lines, err := m.query("status 3")
 	for _, line := range lines {
 		// Splitting at tabs is safe, because OpenVPN replaces tabs and newlines in certificate names.
 		if f := strings.Split(line, "\t"); f[0] == "CLIENT_LIST" && len(f) > 10 && f[3] != "" {
 			out = append(out, client{
-				commonName: f[1], device: f[2], address: f[3], in: number(f[5]), out: number(f[6]), since: number(f[8]), number: number(f[10]),
+				commonName: f[1], realAddress: f[2], address: f[3], bytesIn: intOrZero(f[5]), bytesOut: intOrZero(f[6]), connectedUnix: intOrZero(f[8]), clientID: intOrZero(f[10]),
 			})
 		}
 	}
@@ -138,12 +138,12 @@ func (m *management) disconnect(number int64, reconnect bool) error {
 	if reconnect {
 		message = "RESTART"
 	}
-	_, err := m.ask(fmt.Sprintf("client-kill %d %s", number, message))
+	_, err := m.query(fmt.Sprintf("client-kill %d %s", number, message))
 	return err
 }
 
 // intOrZero parses a decimal number, and returns zero for other text.
-func number(text string) int64 {
+func intOrZero(text string) int64 {
 	n, _ := strconv.ParseInt(text, 10, 64)
 	return n
 }

@@ -24,7 +24,7 @@ const (
 	versionFile      = "version" // holds the digest of the files that the running process has read
 	connectionsFile  = "connections"
 	managementSocket = "management.sock"
-	jail             = child.Jail // OpenVPN's chroot
+	chrootDir        = child.Jail // OpenVPN's chroot
 )
 
 const (
@@ -70,17 +70,17 @@ func openvpnIn(dir string) openvpn {
 
 // write replaces the directory's files with those for a new process.
 func (o openvpn) write(f files) error {
-	for _, name := range []string{versionFile, pidFile, logFile, jail} {
+	for _, name := range []string{versionFile, pidFile, logFile, chrootDir} {
 		if err := os.RemoveAll(o.Path(name)); err != nil {
 			return err
 		}
 	}
 
 	// The modes are set with Chmod, because the umask can remove bits at creation.
-	err := errors.Join(os.MkdirAll(o.Path(jail), 0o755), os.Chmod(o.Path(jail), 0o755), os.Chmod(o.Dir, 0o700))
+	err := errors.Join(os.MkdirAll(o.Path(chrootDir), 0o755), os.Chmod(o.Path(chrootDir), 0o755), os.Chmod(o.Dir, 0o700))
 	for name, content := range f {
 		err = errors.Join(err, os.WriteFile(o.Path(name), content, 0o600))
-		if filepath.Dir(name) == jail { // OpenVPN rereads this file as the user nobody
+		if filepath.Dir(name) == chrootDir { // OpenVPN rereads this file as the user nobody
 			err = errors.Join(err, os.Chmod(o.Path(name), 0o644))
 		}
 	}
@@ -99,26 +99,26 @@ func (o openvpn) start(ctx context.Context, host systemd.Host) (err error) {
 		return err
 	}
 	if err := o.Run(c); err != nil {
-		return fmt.Errorf("openvpn: %w: %s", err, o.lastWords())
+		return fmt.Errorf("openvpn: %w: %s", err, o.logTail())
 	}
 	return nil
 }
 
 // waitUntilReady waits until a new process accepts clients.
-func (o openvpn) await(ctx context.Context) error {
+func (o openvpn) waitUntilReady(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
 	defer cancel()
 	for !strings.Contains(o.Read(logFile), "Initialization Sequence Completed") {
 		exited := o.Read(pidFile) != "" && o.PID() == 0
 		if exited || !backoff.Sleep(ctx, 20*time.Millisecond) {
-			return fmt.Errorf("openvpn did not start: %s", o.lastWords())
+			return fmt.Errorf("openvpn did not start: %s", o.logTail())
 		}
 	}
 	return nil
 }
 
 // logTail returns the last three lines of the log.
-func (o openvpn) lastWords() string {
+func (o openvpn) logTail() string {
 	lines := strings.Split(o.Read(logFile), "\n")
 	return strings.Join(lines[max(0, len(lines)-3):], "; ")
 }

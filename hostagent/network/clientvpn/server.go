@@ -35,9 +35,9 @@ type Config struct {
 
 const (
 	// pollInterval is how often a server compares OpenVPN with its specification and reads the connections.
-	tick = 500 * time.Millisecond
+	pollInterval = 500 * time.Millisecond
 	// retryDelay is the pause after OpenVPN failed to start.
-	retry = 10 * time.Second
+	retryDelay = 10 * time.Second
 	// restartGrace covers the two seconds for which OpenVPN notifies its clients before it exits.
 	restartGrace = 3 * time.Second
 )
@@ -48,7 +48,7 @@ type Server struct {
 	process openvpn
 
 	mu      sync.Mutex
-	manager *management // nil while not connected to OpenVPN
+	mgmt    *management // nil while not connected to OpenVPN
 	history history
 }
 
@@ -68,17 +68,17 @@ func (s *Server) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer s.hangUp()
+	defer s.closeManagement()
 
 	var applied *agentpb.ClientVPN
 	var failed time.Time
-	for ; ctx.Err() == nil; backoff.Sleep(ctx, tick) {
+	for ; ctx.Err() == nil; backoff.Sleep(ctx, pollInterval) {
 		v := s.cfg.Wanted()
 		if v == nil {
 			continue
 		}
 
-		if v != applied || (!s.runs() && time.Since(failed) > retry) {
+		if v != applied || (!s.isRunning() && time.Since(failed) > retryDelay) {
 			status := &agentpb.NodeStatus{Id: s.cfg.ID}
 			err := s.apply(ctx, v, as)
 			if ctx.Err() != nil {
@@ -101,7 +101,7 @@ func (s *Server) Run(ctx context.Context) error {
 
 // isRunning reports whether OpenVPN is running in the server's current network namespace. The namespace that OpenVPN
 // started in may have been deleted and recreated.
-func (s *Server) runs() bool {
+func (s *Server) isRunning() bool {
 	pid, same := s.process.PID(), true
 	if pid == 0 {
 		return false
@@ -120,12 +120,12 @@ func (s *Server) runs() bool {
 // specification is invalid, because it might accept a certificate that has been revoked.
 func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) error {
 	want, err := configure(v, as)
-	if err == nil && s.runs() && s.process.Read(versionFile) == want.version() {
+	if err == nil && s.isRunning() && s.process.Read(versionFile) == want.version() {
 		return nil
 	}
 
 	err = errors.Join(err, s.process.Stop(restartGrace))
-	s.hangUp()
+	s.closeManagement()
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) er
 	if err := s.cfg.InNamespace(func() error { return s.process.start(ctx, systemd.Host{}) }); err != nil {
 		return err
 	}
-	if err := s.process.await(ctx); err != nil {
+	if err := s.process.waitUntilReady(ctx); err != nil {
 		return errors.Join(err, s.process.Stop(0))
 	}
 
@@ -144,17 +144,17 @@ func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) er
 }
 
 // closeManagement closes the connection to OpenVPN's management interface.
-func (s *Server) hangUp() {
+func (s *Server) closeManagement() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.closeManager()
+	s.closeManagementLocked()
 }
 
 // closeManagementLocked is closeManagement for callers that hold mu.
-func (s *Server) closeManager() {
-	if s.manager != nil {
-		s.manager.conn.Close()
-		s.manager = nil
+func (s *Server) closeManagementLocked() {
+	if s.mgmt != nil {
+		s.mgmt.conn.Close()
+		s.mgmt = nil
 	}
 }
 
@@ -167,7 +167,7 @@ func (s *Server) Connections(terminate []string) (*agentpb.VPNConnectionList, er
 		return nil, errors.New("the VPN server is no longer on this host")
 	}
 	if err := s.poll(v, terminate, time.Now()); err != nil {
-		s.closeManager()
+		s.closeManagementLocked()
 		return nil, err
 	}
 	return proto.CloneOf(&agentpb.VPNConnectionList{Connections: s.history.all}), nil
@@ -179,13 +179,13 @@ func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (
 		return s.record(v, nil, nil, nil, now)
 	}
 
-	if s.manager == nil {
-		if s.manager, err = dialManagement(s.cfg.Dir); err != nil {
+	if s.mgmt == nil {
+		if s.mgmt, err = dialManagement(s.cfg.Dir); err != nil {
 			return err
 		}
 	}
 
-	m := s.manager
+	m := s.mgmt
 	clients, err := m.clients()
 	if err != nil {
 		return err
@@ -196,7 +196,7 @@ func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (
 
 	numbers := map[string]int64{}
 	for _, c := range clients {
-		numbers[s.history.idOf(c)] = c.number
+		numbers[s.history.idOf(c)] = c.clientID
 	}
 	for _, c := range s.history.all {
 		asked := slices.Contains(terminate, c.Id)

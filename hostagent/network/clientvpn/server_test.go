@@ -64,11 +64,11 @@ func TestAuthorizationRulesRestartNothing(t *testing.T) {
 
 func TestHistory(t *testing.T) {
 	h, now := history{node: "a"}, time.Unix(1000, 0)
-	brief, staying := client{number: 1, since: 1000}, client{number: 2, since: 1000}
+	brief, staying := client{clientID: 1, connectedUnix: 1000}, client{clientID: 2, connectedUnix: 1000}
 	if began, ended := h.update([]client{brief, staying}, []client{staying}, now); len(began) != 2 || len(ended) != 1 || ended[0].Id != h.idOf(brief) {
 		t.Errorf("began %v, ended %v", began, ended)
 	}
-	if began, ended := h.update(nil, []client{staying}, now.Add(2*endedShown)); len(began)+len(ended) != 0 || len(h.all) != 1 {
+	if began, ended := h.update(nil, []client{staying}, now.Add(2*endedRetention)); len(began)+len(ended) != 0 || len(h.all) != 1 {
 		t.Errorf("after two hours: began %v, ended %v, known %v", began, ended, h.all)
 	}
 }

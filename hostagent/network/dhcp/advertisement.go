@@ -53,15 +53,15 @@ func advertisement(g guest6, routerMAC net.HardwareAddr) []byte {
 // advertisementDelays are the pauses between the unsolicited advertisements to one interface, starting at its last
 // change. The last pause repeats. The first pauses are short, because a guest may miss an advertisement while it boots
 // or migrates.
-var advertiseAfter = []time.Duration{4 * time.Second, 16 * time.Second, 10 * time.Minute}
+var advertisementDelays = []time.Duration{4 * time.Second, 16 * time.Second, 10 * time.Minute}
 
 // schedule decides when each interface gets an unsolicited advertisement. Its keys are MAC addresses.
-type schedule map[string]scheduled
+type schedule map[string]scheduleEntry
 
-type scheduled struct {
-	state string // the interface's fingerprint at its last change
-	sent  int    // advertisements since that change
-	next  time.Time
+type scheduleEntry struct {
+	fingerprint string // the interface's fingerprint at its last change
+	sent        int    // advertisements since that change
+	next        time.Time
 }
 
 // due returns the interfaces that need an advertisement now. It forgets the interfaces that are missing from all.
@@ -69,11 +69,11 @@ func (s *schedule) due(all []guest6, now time.Time) (out []guest6) {
 	next := make(schedule, len(all))
 	for _, g := range all {
 		e := (*s)[string(g.mac)]
-		if state := g.state(); e.state != state {
-			e = scheduled{state: state, next: now}
+		if state := g.fingerprint(); e.fingerprint != state {
+			e = scheduleEntry{fingerprint: state, next: now}
 		}
 		if !now.Before(e.next) {
-			e.next = now.Add(advertiseAfter[min(e.sent, len(advertiseAfter)-1)])
+			e.next = now.Add(advertisementDelays[min(e.sent, len(advertisementDelays)-1)])
 			e.sent++
 			out = append(out, g)
 		}

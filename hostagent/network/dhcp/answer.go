@@ -23,7 +23,7 @@ func parseRequest(f frame) (*dhcpv4.DHCPv4, bool) {
 
 // answer returns the reply to a request (RFC 2131, table 4), or nil if the request gets no reply.
 func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
-	mine := req.ServerIdentifier() == nil || req.ServerIdentifier().Equal(ip4(g.router()))
+	forThisServer := req.ServerIdentifier() == nil || req.ServerIdentifier().Equal(ip4(g.router()))
 	switch req.MessageType() {
 	case dhcpv4.MessageTypeDiscover:
 		return reply(req, g, dhcpv4.MessageTypeOffer)
@@ -33,7 +33,7 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 			want = req.ClientIPAddr // renewing or rebinding
 		}
 		switch {
-		case !mine:
+		case !forThisServer:
 			return nil // the client accepted another server's offer
 		case want.Equal(ip4(g.ip)):
 			return reply(req, g, dhcpv4.MessageTypeAck)
@@ -41,7 +41,7 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 			return nak(req, g)
 		}
 	case dhcpv4.MessageTypeInform:
-		if !mine || !req.ClientIPAddr.Equal(ip4(g.ip)) {
+		if !forThisServer || !req.ClientIPAddr.Equal(ip4(g.ip)) {
 			return nil
 		}
 		return reply(req, g, dhcpv4.MessageTypeAck)
@@ -54,7 +54,7 @@ func answer(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
 // reply builds an OFFER or ACK with all of the guest's settings. The reply to an INFORM has no address and no lease
 // time.
 func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 {
-	rep := skeleton(req, g, kind)
+	rep := baseReply(req, g, kind)
 	inform := req.MessageType() == dhcpv4.MessageTypeInform
 	rep.ClientIPAddr = req.ClientIPAddr
 	if kind == dhcpv4.MessageTypeOffer {
@@ -103,13 +103,13 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 
 // nak builds the refusal for an address that does not belong to the interface.
 func nak(req *dhcpv4.DHCPv4, g guest) *dhcpv4.DHCPv4 {
-	rep := skeleton(req, g, dhcpv4.MessageTypeNak)
+	rep := baseReply(req, g, dhcpv4.MessageTypeNak)
 	rep.UpdateOption(dhcpv4.OptMessage("the address does not belong to this interface"))
 	return rep
 }
 
 // baseReply returns a reply with the fields that all message types share.
-func skeleton(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 {
+func baseReply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 {
 	zero := func() net.IP { return net.IPv4zero.To4() }
 	rep := &dhcpv4.DHCPv4{
 		OpCode: dhcpv4.OpcodeBootReply, HWType: req.HWType, ClientHWAddr: req.ClientHWAddr,
@@ -167,7 +167,7 @@ func resolvers(vpc *agentpb.VPC) []netip.Addr {
 }
 
 // ipv4Addresses parses a list and returns only its IPv4 addresses.
-func addresses(list []string) (out []net.IP) {
+func ipv4Addresses(list []string) (out []net.IP) {
 	for _, s := range list {
 		if a, err := netip.ParseAddr(s); err == nil && a.Is4() {
 			out = append(out, ip4(a))

@@ -19,7 +19,7 @@ const (
 	maxDUID = 130
 	// maxSolicitInterval is the longest time, in seconds, that a client without an address waits before it asks again.
 	// The default of an hour is too long, because the interface may get an address at any time.
-	solicitAgain = 60
+	maxSolicitInterval = 60
 )
 
 // parseRequest6 parses a client's DHCPv6 message. It rejects relayed messages, and the messages that a server must
@@ -121,7 +121,7 @@ func addSettings(rep *dhcpv6.Message, g guest6) {
 	for _, server := range g.ntp { // an option holds one server (RFC 5908)
 		rep.AddOption(&dhcpv6.OptNTPServer{Suboptions: dhcpv6.Options{new(dhcpv6.NTPSuboptionSrvAddr(server))}})
 	}
-	rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionSolMaxRT, OptionData: binary.BigEndian.AppendUint32(nil, solicitAgain)})
+	rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionSolMaxRT, OptionData: binary.BigEndian.AppendUint32(nil, maxSolicitInterval)})
 }
 
 // addAssociations answers each identity association in the request. The first association that asks for addresses gets

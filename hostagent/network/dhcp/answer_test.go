@@ -298,11 +298,11 @@ func TestFrameChecksums(t *testing.T) {
 		b := f.bytes()
 		// The sum over a header with its own checksum, and over the pseudo header with
 		// the datagram, is all ones.
-		if s := sum(0, b[14:34]); s != 0xffff {
+		if s := checksum(0, b[14:34]); s != 0xffff {
 			t.Errorf("%d bytes: IP header sums up to %#x", len(payload), s)
 		}
 		pseudo := append(append([]byte{}, b[26:34]...), 0, 17, b[38], b[39])
-		if s := sum(sum(0, pseudo), b[34:]); s != 0xffff {
+		if s := checksum(checksum(0, pseudo), b[34:]); s != 0xffff {
 			t.Errorf("%d bytes: UDP sums up to %#x", len(payload), s)
 		}
 	}

@@ -61,7 +61,7 @@ func (f frame) bytes() []byte {
 	src, dst := f.src.As4(), f.dst.As4()
 	copy(ip[12:16], src[:])
 	copy(ip[16:20], dst[:])
-	binary.BigEndian.PutUint16(ip[10:], ^sum(0, ip[:ipLen]))
+	binary.BigEndian.PutUint16(ip[10:], ^checksum(0, ip[:ipLen]))
 
 	udp := ip[ipLen:]
 	binary.BigEndian.PutUint16(udp[0:], serverPort)
@@ -70,8 +70,8 @@ func (f frame) bytes() []byte {
 	copy(udp[udpLen:], f.payload)
 
 	// The UDP checksum also covers a pseudo-header with the addresses, the protocol and the length.
-	pseudo := sum(sum(0, ip[12:20]), []byte{0, 17, udp[4], udp[5]})
-	check := ^sum(pseudo, udp)
+	pseudo := checksum(checksum(0, ip[12:20]), []byte{0, 17, udp[4], udp[5]})
+	check := ^checksum(pseudo, udp)
 	if check == 0 {
 		check = 0xffff // zero would mean "no checksum"
 	}
@@ -80,7 +80,7 @@ func (f frame) bytes() []byte {
 }
 
 // checksum adds b to the partial sum from, with the one's complement addition of the Internet checksum (RFC 1071).
-func sum(from uint16, b []byte) uint16 {
+func checksum(from uint16, b []byte) uint16 {
 	s := uint32(from)
 	for ; len(b) >= 2; b = b[2:] {
 		s += uint32(binary.BigEndian.Uint16(b))

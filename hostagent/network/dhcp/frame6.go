@@ -80,7 +80,7 @@ func (f frame6) dhcpPayload() ([]byte, bool) {
 }
 
 // replyDatagram6 returns a UDP datagram from the DHCPv6 server's port to the client's port, without its checksum.
-func toClient6(payload []byte) []byte {
+func replyDatagram6(payload []byte) []byte {
 	udp := make([]byte, udpLen, udpLen+len(payload))
 	binary.BigEndian.PutUint16(udp[0:], serverPort6)
 	binary.BigEndian.PutUint16(udp[2:], clientPort6)
@@ -104,8 +104,8 @@ func (f frame6) bytes() []byte {
 	copy(body, f.body)
 
 	// The checksum also covers a pseudo-header with the addresses, the protocol and the length.
-	pseudo := sum(sum(0, ip[8:40]), []byte{0, f.protocol, ip[4], ip[5]})
-	check, at := ^sum(pseudo, body), 2
+	pseudo := checksum(checksum(0, ip[8:40]), []byte{0, f.protocol, ip[4], ip[5]})
+	check, at := ^checksum(pseudo, body), 2
 	if f.protocol == unix.IPPROTO_UDP {
 		at = 6
 		if check == 0 {

@@ -29,7 +29,7 @@ type guest6 struct {
 
 // fingerprint returns a string that changes whenever the guest needs a new router advertisement immediately, such as
 // after a start, a migration or an address change.
-func (g guest6) state() string {
+func (g guest6) fingerprint() string {
 	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.routed, g.mtu)
 }
 
@@ -72,7 +72,7 @@ var domainName = lazy.Regexp(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
 // sent only by DHCPv4, which every interface has. Otherwise dhclient would replace the IPv4 resolver with the IPv6
 // resolver, which containers without IPv6 cannot reach. The exception is a guest in an IPv6-only subnet, which might
 // not run a DHCPv4 client.
-func (g *guest6) takeOptions(vpc *agentpb.VPC) {
+func (g *guest6) loadOptions(vpc *agentpb.VPC) {
 	options := vpc.GetDhcp()
 	for _, server := range options.GetDomainNameServers() {
 		if server == providedDNS && g.ipv6Only && g.primary {

@@ -26,7 +26,7 @@ func TestIPv6OnlyLeases(t *testing.T) {
 		if !ok || !ok6 {
 			t.Fatal("the interface is unknown")
 		}
-		g6.takeOptions(f.vpc)
+		g6.loadOptions(f.vpc)
 		r := answer(request(t, dhcpv4.MessageTypeDiscover), g)
 		got := fmt.Sprintf("%v mask %v routers %v dns %v %v ntp %v", r.YourIPAddr, r.SubnetMask(), r.Router(), r.DNS(), g6.dns, r.NTPServers())
 		if got != want {

@@ -46,10 +46,10 @@ func (f *fakeGuests) all(string) []*agentpb.Boot {
 	return []*agentpb.Boot{f.boots[macA], f.boots[macB]}
 }
 
-func newLink6(addresses ...string) link6 {
+func newLink6(addresses ...string) router6 {
 	g := newGuests()
 	g.assign6(addresses...)
-	return link6{New(Config{Guests: g, Boots: g.all, MTU: 1450}), segment6, routerMAC}
+	return router6{New(Config{Guests: g, Boots: g.all, MTU: 1450}), segment6, routerMAC}
 }
 
 func association(id byte, addresses ...string) dhcpv6.Option {
@@ -65,7 +65,7 @@ func message6(kind dhcpv6.MessageType, options ...dhcpv6.Option) []byte {
 }
 
 func requestFrame6(t testing.TB, mac string, payload []byte) []byte {
-	udp := toClient6(payload)
+	udp := replyDatagram6(payload)
 	binary.BigEndian.PutUint32(udp, clientPort6<<16|serverPort6)
 	return frame6{srcMAC: mustMAC(t, mac), src: addr("fe80::5"), dst: addr("ff02::1:2"), protocol: unix.IPPROTO_UDP, hops: 1, body: udp}.bytes()
 }
@@ -132,7 +132,7 @@ var exchanges6 = []struct {
 }
 
 func TestDHCPv6Answers(t *testing.T) {
-	check := func(name string, l link6, mac string, request []byte, want string) {
+	check := func(name string, l router6, mac string, request []byte, want string) {
 		t.Helper()
 		f, kind := l.respond(requestFrame6(t, mac, request))
 		if got := summary6(t, f, kind); got != want {
@@ -170,7 +170,7 @@ func TestDHCPv6Options(t *testing.T) {
 		{nil, "[]"},
 	} {
 		var g guest6
-		g.takeOptions(&agentpb.VPC{DnsSupport: true, Dhcp: &agentpb.DHCPOptions{
+		g.loadOptions(&agentpb.VPC{DnsSupport: true, Dhcp: &agentpb.DHCPOptions{
 			DomainNameServers: c.servers, DomainName: "a.example. $(x) b..c d", NtpServers: []string{"172.31.0.9", "fd00:ec2::123"},
 		}})
 		if got, want := fmt.Sprint(g.dns, g.search, g.ntp), c.want+" [a.example d] [fd00:ec2::123]"; got != want {

@@ -361,7 +361,7 @@ func TestBridgeMadeAnewEndsServe(t *testing.T) {
 		if err == nil {
 			t.Error("Serve ended without a reason")
 		}
-	case <-time.After(4 * lookEvery):
+	case <-time.After(4 * bridgeCheckInterval):
 		t.Error("Serve goes on with a bridge that is no more")
 	}
 }

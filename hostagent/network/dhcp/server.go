@@ -39,7 +39,7 @@ const (
 	renewTime  = 30 * time.Minute
 	rebindTime = 52*time.Minute + 30*time.Second
 	// bridgeCheckInterval is how long the socket may be idle before the server checks that its bridge still exists.
-	lookEvery = 5 * time.Second
+	bridgeCheckInterval = 5 * time.Second
 	// maxRate (per second) and maxBurst limit how many requests of one interface are answered.
 	maxRate  = 10
 	maxBurst = 30
@@ -128,7 +128,7 @@ func (s *Server) Serve(ctx context.Context, seg Segment) error {
 		if ifc, err = net.InterfaceByName(seg.Device); err != nil {
 			return err
 		}
-		if port, err = quietPort(seg.Device); err != nil {
+		if port, err = reserveServerPort(seg.Device); err != nil {
 			return fmt.Errorf("reserve UDP port %d: %w", serverPort, err)
 		}
 		conn, err = listen(ifc)
@@ -153,13 +153,13 @@ func (s *Server) Serve(ctx context.Context, seg Segment) error {
 func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface, seg Segment) error {
 	buf := make([]byte, 2048)
 	for ctx.Err() == nil {
-		_ = conn.SetReadDeadline(time.Now().Add(lookEvery))
+		_ = conn.SetReadDeadline(time.Now().Add(bridgeCheckInterval))
 		n, _, err := conn.ReadFrom(buf)
 		switch {
 		case err == nil:
 			s.receive(conn, ifc.HardwareAddr, seg, buf[:n])
 		case errors.Is(err, syscall.ENETDOWN), errors.Is(err, os.ErrDeadlineExceeded):
-			if err := s.sameBridge(seg, ifc); err != nil {
+			if err := s.checkBridge(seg, ifc); err != nil {
 				return err
 			}
 		default:
@@ -171,7 +171,7 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 
 // checkBridge returns an error if a segment's bridge was deleted or recreated. A socket receives frames again when its
 // bridge comes back up, but never from a new bridge with the same name.
-func (s *Server) sameBridge(seg Segment, ifc *net.Interface) error {
+func (s *Server) checkBridge(seg Segment, ifc *net.Interface) error {
 	return s.cfg.InNamespace(seg.VPCID, func() error {
 		now, err := net.InterfaceByName(seg.Device)
 		if err == nil && now.Index != ifc.Index {
@@ -239,7 +239,7 @@ func (s *Server) lookup(seg Segment, mac net.HardwareAddr) (guest, bool) {
 		return guest{}, false
 	}
 	g := guest{boot: boot, mtu: s.mtu(), mac: mac}
-	return g, g.fill(vpc, seg.SubnetID)
+	return g, g.load(vpc, seg.SubnetID)
 }
 
 // Lease describes the lease that an interface would get, for people to read.
@@ -263,7 +263,7 @@ func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 		name  string
 		value string
 	}{
-		{"dns", joined(rep.DNS())}, {"domain", rep.DomainName()}, {"host", rep.HostName()}, {"ntp", joined(rep.NTPServers())}, {"netbios", joined(rep.NetBIOSNameServers())},
+		{"dns", joinIPs(rep.DNS())}, {"domain", rep.DomainName()}, {"host", rep.HostName()}, {"ntp", joinIPs(rep.NTPServers())}, {"netbios", joinIPs(rep.NetBIOSNameServers())},
 	} {
 		if o.value != "" {
 			out += " " + o.name + " " + o.value
@@ -272,7 +272,7 @@ func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 	return out
 }
 
-func joined(ips []net.IP) string {
+func joinIPs(ips []net.IP) string {
 	var out []string
 	for _, ip := range ips {
 		out = append(out, ip.String())
@@ -306,7 +306,7 @@ func listen(ifc *net.Interface) (*packet.Conn, error) {
 // reserveServerPort binds UDP port 67 on a device, and discards everything that arrives there. Requests are read from
 // the packet socket. But if the port were closed, the kernel would also answer a guest's renewal with ICMP "port
 // unreachable".
-func quietPort(device string) (*os.File, error) {
+func reserveServerPort(device string) (*os.File, error) {
 	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return nil, err
@@ -347,7 +347,7 @@ func (g *guest) router() netip.Addr { return g.subnet.Masked().Addr().Next() }
 
 // load fills in the interface's settings from its boot and VPC. It returns false if the interface does not belong to
 // the subnet.
-func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
+func (g *guest) load(vpc *agentpb.VPC, subnetID string) bool {
 	for _, n := range g.boot.GetInterfaces() {
 		if m, err := net.ParseMAC(n.GetMac()); err != nil || m.String() != g.mac.String() {
 			continue
@@ -371,7 +371,7 @@ func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 	g.domain = vpc.GetDomain()
 	if options := vpc.GetDhcp(); options != nil {
 		g.domain = options.GetDomainName()
-		g.ntp, g.netbios = addresses(options.GetNtpServers()), addresses(options.GetNetbiosNameServers())
+		g.ntp, g.netbios = ipv4Addresses(options.GetNtpServers()), ipv4Addresses(options.GetNetbiosNameServers())
 		if t := options.GetNetbiosNodeType(); t == 1 || t == 2 || t == 4 || t == 8 { // RFC 2132, 8.7
 			g.netbiosNode = byte(t)
 		}

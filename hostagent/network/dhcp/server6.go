@@ -19,7 +19,7 @@ import (
 )
 
 // changeCheckInterval is how often a segment's interfaces are checked for changes that need a router advertisement.
-const noticeEvery = 2 * time.Second
+const changeCheckInterval = 2 * time.Second
 
 // Segment6 is the bridge of a subnet with an IPv6 block.
 type Segment6 struct {
@@ -29,7 +29,7 @@ type Segment6 struct {
 }
 
 // router6 acts as the IPv6 router and DHCPv6 server of one segment.
-type link6 struct {
+type router6 struct {
 	*Server
 	seg Segment6
 	mac net.HardwareAddr // the router's MAC address
@@ -58,7 +58,7 @@ func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 
-	err = link6{s, seg, bridge.HardwareAddr}.loop(conn, bridge)
+	err = router6{s, seg, bridge.HardwareAddr}.loop(conn, bridge)
 	if ctx.Err() == nil {
 		return fmt.Errorf("answer DHCPv6 on %s in %s: %w", seg.Device, seg.VPCID, err)
 	}
@@ -66,7 +66,7 @@ func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
 }
 
 // loop answers requests and sends unsolicited advertisements, until the socket fails or its bridge is gone.
-func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
+func (l router6) loop(conn *packet.Conn, bridge *net.Interface) error {
 	send := func(f frame6, kind string) {
 		if _, err := conn.WriteTo(f.bytes(), &packet.Addr{HardwareAddr: f.dstMAC}); err != nil {
 			l.cfg.Log.Debug("cannot send to a guest", "type", kind, "vpc_id", l.seg.VPCID, "err", err) // its bridge may be down
@@ -76,20 +76,20 @@ func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
 	}
 
 	var unsolicited schedule
-	var notice, look time.Time
+	var nextChangeCheck, nextBridgeCheck time.Time
 	for buf := make([]byte, 2048); ; {
-		if now := time.Now(); !now.Before(notice) {
-			if now.After(look) {
-				if err := l.sameBridge(l.seg.Segment, bridge); err != nil {
+		if now := time.Now(); !now.Before(nextChangeCheck) {
+			if now.After(nextBridgeCheck) {
+				if err := l.checkBridge(l.seg.Segment, bridge); err != nil {
 					return err
 				}
-				look = now.Add(lookEvery)
+				nextBridgeCheck = now.Add(bridgeCheckInterval)
 			}
 			for _, g := range unsolicited.due(l.guests(), now) {
 				send(l.advertise(g), kindAdvertisement)
 			}
-			notice = now.Add(noticeEvery)
-			_ = conn.SetReadDeadline(notice) // this fails only on a closed socket, which the read reports
+			nextChangeCheck = now.Add(changeCheckInterval)
+			_ = conn.SetReadDeadline(nextChangeCheck) // this fails only on a closed socket, which the read reports
 		}
 
 		switch n, _, err := conn.ReadFrom(buf); {
@@ -104,7 +104,7 @@ func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
 }
 
 // guests returns the segment's interfaces on this host.
-func (l link6) guests() (out []guest6) {
+func (l router6) guests() (out []guest6) {
 	for _, b := range l.cfg.Boots(l.seg.VPCID) {
 		out = append(out, l.guestsOf(b, l.seg)...)
 	}
@@ -115,7 +115,7 @@ func (l link6) guests() (out []guest6) {
 const kindAdvertisement = "ROUTER-ADVERTISEMENT"
 
 // advertise returns the frame with an interface's router advertisement. It is a multicast packet in a unicast frame (RFC 6085).
-func (l link6) advertise(g guest6) frame6 {
+func (l router6) advertise(g guest6) frame6 {
 	return frame6{
 		srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: netip.IPv6LinkLocalAllNodes(),
 		protocol: unix.IPPROTO_ICMPV6, hops: onLinkHops, body: advertisement(g, l.mac),
@@ -125,7 +125,7 @@ func (l link6) advertise(g guest6) frame6 {
 // respond returns the reply to a guest's frame and the reply's type, which is empty if there is no reply. Invalid
 // frames are not logged, because a guest can send anything. The client is identified by its MAC address, not by its
 // DHCPv6 identifier (DUID).
-func (l link6) respond(b []byte) (out frame6, kind string) {
+func (l router6) respond(b []byte) (out frame6, kind string) {
 	f, ok := parseFrame6(b)
 	if !ok {
 		return out, ""
@@ -150,12 +150,12 @@ func (l link6) respond(b []byte) (out frame6, kind string) {
 		return out, ""
 	}
 
-	g.takeOptions(l.cfg.Guests.VPC(l.seg.VPCID))
+	g.loadOptions(l.cfg.Guests.VPC(l.seg.VPCID))
 	rep := answer6(req, g, server)
 	if rep == nil {
 		return out, ""
 	}
-	out = frame6{srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: f.src, protocol: unix.IPPROTO_UDP, hops: 1, body: toClient6(rep.ToBytes())}
+	out = frame6{srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: f.src, protocol: unix.IPPROTO_UDP, hops: 1, body: replyDatagram6(rep.ToBytes())}
 	return out, rep.MessageType.String()
 }
 
@@ -165,7 +165,7 @@ func (s *Server) Lease6(seg Segment6, mac net.HardwareAddr) string {
 	if !ok || len(g.addresses) == 0 {
 		return "no IPv6 address"
 	}
-	g.takeOptions(s.cfg.Guests.VPC(seg.VPCID))
+	g.loadOptions(s.cfg.Guests.VPC(seg.VPCID))
 
 	var list []string
 	for _, a := range g.addresses {
@@ -173,7 +173,7 @@ func (s *Server) Lease6(seg Segment6, mac net.HardwareAddr) string {
 	}
 	out := fmt.Sprintf("%s in %s router %s lease %v", strings.Join(list, ","), seg.CIDR, seg.Router, leaseTime)
 	if len(g.dns) > 0 {
-		out += " dns " + joined(g.dns)
+		out += " dns " + joinIPs(g.dns)
 	}
 	return out
 }

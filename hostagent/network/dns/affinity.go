@@ -16,7 +16,7 @@ func (s *zoneSet) trackAffinity(n *agentpb.Name, by int) {
 	if n.GetAffinityPercent() == 0 {
 		return
 	}
-	name := full(n.PublicName, "")
+	name := qualify(n.PublicName, "")
 	nodes := slices.DeleteFunc(s.affinity[name], func(o *agentpb.Name) bool { return o.Ip == n.Ip })
 	if by > 0 {
 		nodes = append(nodes, n)
@@ -36,7 +36,7 @@ func (z *zones) preferZone(m *dns.Msg, client netip.Addr) {
 
 	z.mu.RLock()
 	defer z.mu.RUnlock()
-	for _, node := range z.now.affinity[dns.CanonicalName(m.Answer[0].Header().Name)] {
+	for _, node := range z.current.affinity[dns.CanonicalName(m.Answer[0].Header().Name)] {
 		near := slices.ContainsFunc(node.AffinitySubnets, func(cidr string) bool {
 			p, err := netip.ParsePrefix(cidr)
 			return err == nil && p.Contains(client)

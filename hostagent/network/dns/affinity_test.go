@@ -32,6 +32,6 @@ func TestZoneAffinity(t *testing.T) {
 	check("172.31.2.5", "172.31.0.9 ")
 	check("172.31.1.5", "172.31.1.9 ")
 	check("172.31.3.5", "172.31.0.9 172.31.1.9 172.31.4.9 ")
-	h.zones.now.addName(v.Names[1], -1) // DNS failover
+	h.zones.current.addName(v.Names[1], -1) // DNS failover
 	check("172.31.1.5", "172.31.0.9 172.31.4.9 ")
 }

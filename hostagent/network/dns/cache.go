@@ -8,44 +8,44 @@ import (
 )
 
 const (
-	cacheSize = 2000 // answers per VPC
-	maxKeep   = time.Hour
-	maxNeg    = 5 * time.Minute // for "no such name" and empty answers
+	cacheSize            = 2000 // answers per VPC
+	maxCacheTime         = time.Hour
+	maxNegativeCacheTime = 5 * time.Minute // for "no such name" and empty answers
 )
 
 type cacheKey struct {
-	name    string
-	kind    uint16
-	dnssec  bool // the query asked for DNSSEC records
-	noCheck bool // the query turned off DNSSEC validation
+	name             string
+	queryType        uint16
+	dnssec           bool // the query asked for DNSSEC records
+	checkingDisabled bool // the query turned off DNSSEC validation
 }
 
-type cached struct {
-	msg      *dns.Msg
-	at, till time.Time
+type cacheEntry struct {
+	msg             *dns.Msg
+	stored, expires time.Time
 }
 
 // cache stores the answers of the host's resolvers for one VPC.
 type cache struct {
 	now func() time.Time
 
-	mu  sync.Mutex
-	has map[cacheKey]cached
+	mu      sync.Mutex
+	entries map[cacheKey]cacheEntry
 }
 
-func newCache() *cache { return &cache{now: time.Now, has: map[cacheKey]cached{}} }
+func newCache() *cache { return &cache{now: time.Now, entries: map[cacheKey]cacheEntry{}} }
 
 // get returns a cached answer with its TTLs reduced by its age, or nil.
 func (c *cache) get(k cacheKey) *dns.Msg {
 	c.mu.Lock()
-	e, ok := c.has[k]
+	e, ok := c.entries[k]
 	c.mu.Unlock()
 	now := c.now()
-	if !ok || !now.Before(e.till) {
+	if !ok || !now.Before(e.expires) {
 		return nil
 	}
 
-	age := uint32(now.Sub(e.at) / time.Second)
+	age := uint32(now.Sub(e.stored) / time.Second)
 	m := e.msg.Copy()
 	for _, part := range [][]dns.RR{m.Answer, m.Ns, m.Extra} {
 		for _, rr := range part {
@@ -67,24 +67,24 @@ func (c *cache) put(k cacheKey, m *dns.Msg) {
 	now := c.now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.has) >= cacheSize {
+	if len(c.entries) >= cacheSize {
 		c.evict(now)
 	}
-	c.has[k] = cached{m.Copy(), now, now.Add(keep)}
+	c.entries[k] = cacheEntry{m.Copy(), now, now.Add(keep)}
 }
 
 // evict removes all expired entries. If the cache is still full, it removes an arbitrary entry.
 func (c *cache) evict(now time.Time) {
-	for k, e := range c.has {
-		if !now.Before(e.till) {
-			delete(c.has, k)
+	for k, e := range c.entries {
+		if !now.Before(e.expires) {
+			delete(c.entries, k)
 		}
 	}
-	for k := range c.has {
-		if len(c.has) < cacheSize {
+	for k := range c.entries {
+		if len(c.entries) < cacheSize {
 			return
 		}
-		delete(c.has, k)
+		delete(c.entries, k)
 	}
 }
 
@@ -96,13 +96,13 @@ func lifetime(m *dns.Msg) time.Duration {
 	if len(m.Answer) == 0 || m.Rcode == dns.RcodeNameError {
 		for _, rr := range m.Ns {
 			if s, ok := rr.(*dns.SOA); ok {
-				return min(time.Duration(min(s.Minttl, s.Hdr.Ttl))*time.Second, maxNeg)
+				return min(time.Duration(min(s.Minttl, s.Hdr.Ttl))*time.Second, maxNegativeCacheTime)
 			}
 		}
 		return 0
 	}
 
-	keep := maxKeep
+	keep := maxCacheTime
 	for _, part := range [][]dns.RR{m.Answer, m.Ns} {
 		for _, rr := range part {
 			keep = min(keep, time.Duration(rr.Header().Ttl)*time.Second)

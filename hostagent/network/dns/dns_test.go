@@ -152,7 +152,7 @@ func newHandler(t *testing.T, v *agentpb.VPC, resolvers ...string) *handler {
 		upstream: newUpstream(resolvers, filepath.Join(t.TempDir(), "none")), ctx: t.Context(),
 		interfaceAt: func(a netip.Addr) string { return (&fakeVPCs{}).InterfaceAt(testVPC, a) },
 	}
-	h.zones.set(v, noNews)
+	h.zones.update(v, noNews)
 	return h
 }
 
@@ -276,12 +276,12 @@ func TestDeadResolverIsPassedOver(t *testing.T) {
 func TestForwardsAreBounded(t *testing.T) {
 	up := newResolver(t)
 	h := newHandler(t, newVPC(testVPC), up.addr)
-	for range maxForwardsEach {
-		if !h.limits.enter("eni-2") {
+	for range maxForwardsPerClient {
+		if !h.limits.acquire("eni-2") {
 			t.Fatal("refused within a guest's limit")
 		}
 	}
-	if h.limits.enter("eni-2") {
+	if h.limits.acquire("eni-2") {
 		t.Error("a guest may ask more than its limit")
 	}
 	if m := h.answer(question("www.example.org.", dns.TypeA), guestENI); m.Rcode != dns.RcodeSuccess {
@@ -289,13 +289,13 @@ func TestForwardsAreBounded(t *testing.T) {
 	}
 	h.cache = newCache()
 	up.asked.Store(0)
-	for i := range maxForwards - maxForwardsEach {
-		h.limits.enter(fmt.Sprint("eni-other-", i))
+	for i := range maxForwards - maxForwardsPerClient {
+		h.limits.acquire(fmt.Sprint("eni-other-", i))
 	}
 	if m := h.answer(question("www.example.org.", dns.TypeA), guestENI); m.Rcode != dns.RcodeServerFailure || up.asked.Load() != 0 {
 		t.Errorf("past the limit: %v, %d asked", dns.RcodeToString[m.Rcode], up.asked.Load())
 	}
-	h.limits.leave("eni-2")
+	h.limits.release("eni-2")
 	if m := h.answer(question("www.example.org.", dns.TypeA), guestENI); m.Rcode != dns.RcodeSuccess {
 		t.Errorf("within it: %v", m)
 	}
@@ -307,8 +307,8 @@ func TestCacheIsBounded(t *testing.T) {
 	for i := range cacheSize + 500 {
 		c.put(cacheKey{name: fmt.Sprint(i)}, &dns.Msg{Answer: []dns.RR{a}})
 	}
-	if len(c.has) > cacheSize {
-		t.Errorf("%d answers are kept, the bound is %d", len(c.has), cacheSize)
+	if len(c.entries) > cacheSize {
+		t.Errorf("%d answers are kept, the bound is %d", len(c.entries), cacheSize)
 	}
 }
 
@@ -365,7 +365,7 @@ func FuzzAnswer(f *testing.F) {
 	f.Add(wire)
 	v := newVPC(testVPC, "a."+domain, "172.31.0.5")
 	h := &handler{zones: &zones{}, cache: newCache(), upstream: newUpstream(nil, "/nonexistent"), ctx: context.Background()}
-	h.zones.set(v, noNews)
+	h.zones.update(v, noNews)
 	f.Fuzz(func(t *testing.T, b []byte) {
 		q := new(dns.Msg)
 		if q.Unpack(b) != nil {

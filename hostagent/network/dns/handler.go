@@ -21,12 +21,12 @@ const udpSize = 1232
 type handler struct {
 	zones    *zones
 	vpc      func() *agentpb.VPC // returns the VPC's current state
-	names    news
+	names    nameChanges
 	records  Records // nil if the host has no hosted zones
 	cache    *cache
 	upstream *upstream
-	limits   limits
-	rates    rates
+	limits   forwardLimiter
+	rates    rateLimiters
 	answered func(rcode string, private bool)
 	boot     func(netip.Addr) *agentpb.Boot // returns the guest with an address; may be nil
 	// interfaceAt returns the ID of the interface that has an address, or "" if it is unknown.
@@ -36,17 +36,17 @@ type handler struct {
 
 // ServeDNS answers one query.
 func (h *handler) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
-	from := h.asker(sender(w.RemoteAddr()))
+	from := h.clientID(sourceAddr(w.RemoteAddr()))
 	if !h.rates.allow(from, h.cache.now()) {
 		return // like EC2, drop queries above the rate limit
 	}
 
-	h.zones.set(h.vpc(), h.names)
-	m := h.answerStackGuest(r, sender(w.RemoteAddr()))
+	h.zones.update(h.vpc(), h.names)
+	m := h.answerStackGuest(r, sourceAddr(w.RemoteAddr()))
 	if m == nil {
 		m = h.answer(r, from)
 	}
-	h.preferZone(m, sender(w.RemoteAddr()))
+	h.preferZone(m, sourceAddr(w.RemoteAddr()))
 
 	// A UDP answer must fit the buffer size that the client advertised with EDNS, or 512 bytes without EDNS.
 	size := dns.MaxMsgSize
@@ -100,24 +100,24 @@ func (h *handler) forward(r, m *dns.Msg, asker string) {
 		return
 	}
 
-	from := h.cache.get(key)
-	if from == nil {
-		if !h.limits.enter(asker) {
+	response := h.cache.get(key)
+	if response == nil {
+		if !h.limits.acquire(asker) {
 			m.Rcode = dns.RcodeServerFailure
 			return
 		}
-		defer h.limits.leave(asker)
+		defer h.limits.release(asker)
 		var err error
-		if from, err = h.upstream.ask(h.ctx, q, dnssec, r.CheckingDisabled); err != nil {
+		if response, err = h.upstream.query(h.ctx, q, dnssec, r.CheckingDisabled); err != nil {
 			m.Rcode = dns.RcodeServerFailure
 			return
 		}
-		h.cache.put(key, from)
+		h.cache.put(key, response)
 	}
 
-	m.Rcode, m.Answer, m.Ns = from.Rcode, from.Answer, from.Ns
-	m.AuthenticatedData, m.CheckingDisabled = from.AuthenticatedData, r.CheckingDisabled
-	for _, rr := range from.Extra {
+	m.Rcode, m.Answer, m.Ns = response.Rcode, response.Answer, response.Ns
+	m.AuthenticatedData, m.CheckingDisabled = response.AuthenticatedData, r.CheckingDisabled
+	for _, rr := range response.Extra {
 		if rr.Header().Rrtype != dns.TypeOPT { // the EDNS record applies to one hop and is not forwarded
 			m.Extra = append(m.Extra, rr)
 		}
@@ -126,7 +126,7 @@ func (h *handler) forward(r, m *dns.Msg, asker string) {
 
 // clientID returns the key under which a query is counted for limits. That is the interface's ID, so all addresses of
 // an interface share one limit. An unknown address is its own key.
-func (h *handler) asker(a netip.Addr) string {
+func (h *handler) clientID(a netip.Addr) string {
 	if id := h.interfaceAt(a); id != "" {
 		return id
 	}
@@ -134,60 +134,60 @@ func (h *handler) asker(a netip.Addr) string {
 }
 
 // sourceAddr returns the IP address that a query came from.
-func sender(a net.Addr) netip.Addr {
+func sourceAddr(a net.Addr) netip.Addr {
 	ap, _ := netip.ParseAddrPort(a.String())
 	return ap.Addr().Unmap()
 }
 
 // rateLimiters limits the query rate of each interface.
-type rates struct {
-	mu   sync.Mutex
-	each map[string]*rate.Limiter
+type rateLimiters struct {
+	mu       sync.Mutex
+	byClient map[string]*rate.Limiter
 }
 
 // allow reports whether a client is within its rate limit, and counts the query.
-func (r *rates) allow(asker string, now time.Time) bool {
+func (r *rateLimiters) allow(asker string, now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	b := r.each[asker]
+	b := r.byClient[asker]
 	if b == nil {
-		if r.each == nil || len(r.each) >= maxBuckets { // start over, because nothing removes the entries of deleted interfaces
-			r.each = map[string]*rate.Limiter{}
+		if r.byClient == nil || len(r.byClient) >= maxBuckets { // start over, because nothing removes the entries of deleted interfaces
+			r.byClient = map[string]*rate.Limiter{}
 		}
 		b = rate.NewLimiter(maxRate, maxRate)
-		r.each[asker] = b
+		r.byClient[asker] = b
 	}
 	return b.AllowN(now, 1)
 }
 
 // forwardLimiter limits the queries that are waiting for the host's resolvers.
-type limits struct {
-	mu   sync.Mutex
-	all  int
-	each map[string]int
+type forwardLimiter struct {
+	mu       sync.Mutex
+	total    int
+	byClient map[string]int
 }
 
 // acquire counts a new forwarded query. It returns false if the VPC or the client is at its limit.
-func (l *limits) enter(asker string) bool {
+func (l *forwardLimiter) acquire(asker string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.all >= maxForwards || l.each[asker] >= maxForwardsEach {
+	if l.total >= maxForwards || l.byClient[asker] >= maxForwardsPerClient {
 		return false
 	}
-	if l.each == nil {
-		l.each = map[string]int{}
+	if l.byClient == nil {
+		l.byClient = map[string]int{}
 	}
-	l.all++
-	l.each[asker]++
+	l.total++
+	l.byClient[asker]++
 	return true
 }
 
-func (l *limits) leave(asker string) {
+func (l *forwardLimiter) release(asker string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.all--
-	l.each[asker]--
-	if l.each[asker] <= 0 {
-		delete(l.each, asker)
+	l.total--
+	l.byClient[asker]--
+	if l.byClient[asker] <= 0 {
+		delete(l.byClient, asker)
 	}
 }

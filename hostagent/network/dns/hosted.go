@@ -124,8 +124,8 @@ func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
 func (z *zones) currentVPC() *agentpb.VPC {
 	z.mu.RLock()
 	defer z.mu.RUnlock()
-	if z.now == nil {
+	if z.current == nil {
 		return nil
 	}
-	return z.now.vpc
+	return z.current.vpc
 }

@@ -47,7 +47,7 @@ func hostedHandler(t testing.TB, resolvers ...string) *handler {
 		zones: &zones{}, vpc: func() *agentpb.VPC { return v }, records: index.Node, cache: newCache(), ctx: t.Context(),
 		upstream: newUpstream(resolvers, filepath.Join(t.TempDir(), "none")),
 	}
-	h.zones.set(v, noNews)
+	h.zones.update(v, noNews)
 	return h
 }
 

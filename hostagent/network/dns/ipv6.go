@@ -26,10 +26,10 @@ func (s *zoneSet) addIPv6Name(n *agentpb.Name, by int) {
 			continue
 		}
 		s.add(name, s.domain, ip, by)
-		if s.own != "" {
-			s.add(name, s.own, ip, by)
+		if s.dhcpDomain != "" {
+			s.add(name, s.dhcpDomain, ip, by)
 		}
-		s.pointTo(full(name, s.domain), ip, by)
+		s.addPTR(qualify(name, s.domain), ip, by)
 	}
 }
 

@@ -28,7 +28,7 @@ func TestIPv6Names(t *testing.T) {
 		{Ipv6Resource: "i-only", Ipv6: []string{"2001:db8::17"}},
 		node("172.31.0.9", "2001:db8::9", "2001:db8::/64"), node("172.31.1.9", "2001:db8:0:1::9", "2001:db8:0:1::/64"),
 	}
-	if !slices.Contains(addresses(v), Address6) || slices.Contains(addresses(newVPC(testVPC)), Address6) {
+	if !slices.Contains(resolverAddresses(v), Address6) || slices.Contains(resolverAddresses(newVPC(testVPC)), Address6) {
 		t.Error("the resolver must listen on IPv6 exactly if the VPC has a block")
 	}
 	h := newHandler(t, v, newResolver(t).addr)
@@ -58,7 +58,7 @@ func TestIPv6Names(t *testing.T) {
 	check(client, balancer, dns.TypeAAAA, "NOERROR 2001:db8::9 2001:db8:0:1::9")
 	check("2001:db8:0:1::5", balancer, dns.TypeAAAA, "NOERROR 2001:db8:0:1::9")
 	check("2001:db8:0:1::5", balancer, dns.TypeA, "NOERROR 172.31.1.9")
-	h.zones.now.addName(v.Names[1], -1)
+	h.zones.current.addName(v.Names[1], -1)
 	check(client, "i-6"+zone, dns.TypeAAAA, "NXDOMAIN")
 	check(client, reverse("2001:db8::6"), dns.TypePTR, "NXDOMAIN")
 }

@@ -119,8 +119,8 @@ func TestQuestionsAreBounded(t *testing.T) {
 	for i := range maxBuckets + 10 {
 		h.rates.allow(fmt.Sprint("eni-", i), now)
 	}
-	if len(h.rates.each) > maxBuckets {
-		t.Errorf("%d buckets", len(h.rates.each))
+	if len(h.rates.byClient) > maxBuckets {
+		t.Errorf("%d buckets", len(h.rates.byClient))
 	}
 }
 
@@ -132,7 +132,7 @@ func TestNamesComeAndGo(t *testing.T) {
 		v.Dhcp = &agentpb.DHCPOptions{DomainName: "corp.example.org"}
 		told := &zones{}
 		number := uint64(1)
-		told.set(v, func(uint64) (gone, come []*agentpb.Name, now uint64, all bool) { return nil, nil, number, true })
+		told.update(v, func(uint64) (gone, come []*agentpb.Name, now uint64, all bool) { return nil, nil, number, true })
 		var left []*agentpb.Name
 		for range rapid.IntRange(1, 12).Draw(t, "changes") {
 			number++
@@ -144,7 +144,7 @@ func TestNamesComeAndGo(t *testing.T) {
 				come = []*agentpb.Name{{Ip: draw("172.31.0.5", "172.31.0.6"), Host: draw("", "a", "b.c", "a."+domain), Resource: draw("", "a", "i-1"), PublicName: draw("", "ec2-1.example.org")}}
 				left = append(left, come...)
 			}
-			told.set(v, func(since uint64) ([]*agentpb.Name, []*agentpb.Name, uint64, bool) {
+			told.update(v, func(since uint64) ([]*agentpb.Name, []*agentpb.Name, uint64, bool) {
 				if since != number-1 {
 					t.Fatalf("asked since %d, want %d", since, number-1)
 				}
@@ -154,7 +154,7 @@ func TestNamesComeAndGo(t *testing.T) {
 		whole := &zones{}
 		has := newVPC(testVPC)
 		has.Dhcp, has.Names = v.Dhcp, left
-		whole.set(has, noNews)
+		whole.update(has, noNews)
 		for _, name := range []string{"a." + domain, "b.c." + domain, "c." + domain, "i-1." + domain, "b.c", "a.corp.example.org", "ec2-1.example.org", domain, "5.0.31.172.in-addr.arpa", "6.0.31.172.in-addr.arpa"} {
 			for _, kind := range []uint16{dns.TypeA, dns.TypePTR} {
 				got, want := new(dns.Msg), new(dns.Msg)

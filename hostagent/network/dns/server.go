@@ -28,8 +28,8 @@ const (
 	refreshEvery = 2 * time.Second
 	// maxForwards limits the queries of one VPC that wait for the host's resolvers. maxForwardsPerClient limits those
 	// of one interface, so that one guest cannot block the others.
-	maxForwards     = 128
-	maxForwardsEach = 32
+	maxForwards          = 128
+	maxForwardsPerClient = 32
 	// maxRate is EC2's limit for the resolver, in packets per second for each network interface. A query counts as one
 	// packet.
 	maxRate    = 1024
@@ -113,13 +113,13 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	for {
 		vpc := s.cfg.VPCs.VPC(vpcID)
 		if !vpc.GetDnsSupport() {
-			if !tick(ctx, ticker) {
+			if !waitForTick(ctx, ticker) {
 				return nil
 			}
 			continue
 		}
 
-		if err := s.session(ctx, vpc, h, ticker); err != nil && ctx.Err() == nil {
+		if err := s.serveUntilChanged(ctx, vpc, h, ticker); err != nil && ctx.Err() == nil {
 			return fmt.Errorf("serve DNS in %s: %w", vpcID, err)
 		}
 		if ctx.Err() != nil {
@@ -129,7 +129,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 }
 
 // waitForTick waits for the next tick. It returns false if ctx ends first.
-func tick(ctx context.Context, t *time.Ticker) bool {
+func waitForTick(ctx context.Context, t *time.Ticker) bool {
 	select {
 	case <-ctx.Done():
 		return false
@@ -139,11 +139,11 @@ func tick(ctx context.Context, t *time.Ticker) bool {
 }
 
 // serveUntilChanged answers queries until the VPC's DNS support is turned off or the resolver's addresses change.
-func (s *Server) session(ctx context.Context, vpc *agentpb.VPC, h *handler, ticker *time.Ticker) error {
+func (s *Server) serveUntilChanged(ctx context.Context, vpc *agentpb.VPC, h *handler, ticker *time.Ticker) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 
-	addrs := addresses(vpc)
+	addrs := resolverAddresses(vpc)
 	servers, err := s.listen(vpc.GetId(), addrs, h)
 	if err != nil {
 		return err
@@ -160,9 +160,9 @@ func (s *Server) session(ctx context.Context, vpc *agentpb.VPC, h *handler, tick
 	defer wg.Wait()
 	defer closeAll(servers)
 
-	for tick(ctx, ticker) {
+	for waitForTick(ctx, ticker) {
 		vpc = s.cfg.VPCs.VPC(vpc.GetId())
-		if !vpc.GetDnsSupport() || !slices.Equal(addresses(vpc), addrs) {
+		if !vpc.GetDnsSupport() || !slices.Equal(resolverAddresses(vpc), addrs) {
 			return nil
 		}
 	}
@@ -171,7 +171,7 @@ func (s *Server) session(ctx context.Context, vpc *agentpb.VPC, h *handler, tick
 
 // resolverAddresses returns the resolver's addresses in a VPC: the link-local address, the VPC's base address plus two,
 // and Address6 if the VPC has IPv6.
-func addresses(vpc *agentpb.VPC) []netip.Addr {
+func resolverAddresses(vpc *agentpb.VPC) []netip.Addr {
 	out := []netip.Addr{LinkLocal}
 	if len(vpc.GetCidrs()) > 0 {
 		if p, err := netip.ParsePrefix(vpc.GetCidrs()[0]); err == nil {
@@ -262,7 +262,7 @@ func (l *boundedListener) Accept() (net.Conn, error) {
 			return nil, err
 		}
 		if l.open.Add(1) <= maxTCP {
-			return &boundedConn{Conn: c, leave: sync.OnceFunc(func() { l.open.Add(-1) })}, nil
+			return &boundedConn{Conn: c, release: sync.OnceFunc(func() { l.open.Add(-1) })}, nil
 		}
 		l.open.Add(-1)
 		_ = c.Close()
@@ -272,10 +272,10 @@ func (l *boundedListener) Accept() (net.Conn, error) {
 // boundedConn is a connection that frees its slot in a boundedListener when it is closed.
 type boundedConn struct {
 	net.Conn
-	leave func()
+	release func()
 }
 
 func (c *boundedConn) Close() error {
-	c.leave()
+	c.release()
 	return c.Conn.Close()
 }

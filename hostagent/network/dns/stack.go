@@ -21,13 +21,13 @@ func (h *handler) answerStackGuest(r *dns.Msg, from netip.Addr) *dns.Msg {
 	if guest.GetTags()[stacksignal.StackTag] == "" || dns.CanonicalName(q.Name) != stacksignal.Host(guest.GetRegion())+"." {
 		return nil
 	}
-	if _, known := h.lookup(vpc, q.Name, q.Qtype, h.asker(from)); known {
+	if _, known := h.lookup(vpc, q.Name, q.Qtype, h.clientID(from)); known {
 		return nil
 	}
 
 	alias := r.Copy()
 	alias.Question[0].Name = API + "."
-	m := h.answer(alias, h.asker(from))
+	m := h.answer(alias, h.clientID(from))
 	m.Question, m.Ns = r.Question, nil
 	for _, rr := range m.Answer {
 		rr.Header().Name = q.Name

@@ -15,8 +15,8 @@ import (
 const (
 	// queryTimeout is the timeout for one resolver, and queryAttempts is how often each resolver is tried. Their
 	// product is below the 5 seconds that a guest's own resolver waits.
-	askTimeout = 2 * time.Second
-	askTries   = 2
+	queryTimeout  = 2 * time.Second
+	queryAttempts = 2
 )
 
 const systemResolvConf = "/etc/resolv.conf"
@@ -26,15 +26,17 @@ var errNoResolver = errors.New("the host has no upstream DNS resolver")
 // upstream queries the host's resolvers. The calling goroutine creates the sockets, so they are in the process's own
 // network namespace and not in a VPC's.
 type upstream struct {
-	fixed []string // resolvers from the settings; if empty, confPath is read
-	conf  string
+	fixed    []string // resolvers from the settings; if empty, confPath is read
+	confPath string
 
-	mu      sync.Mutex
-	read    time.Time // the modification time of confPath when it was last read
-	servers []string
+	mu          sync.Mutex
+	confModTime time.Time // the modification time of confPath when it was last read
+	servers     []string
 }
 
-func newUpstream(fixed []string, conf string) *upstream { return &upstream{fixed: fixed, conf: conf} }
+func newUpstream(fixed []string, conf string) *upstream {
+	return &upstream{fixed: fixed, confPath: conf}
+}
 
 // list returns the current resolvers. It rereads resolv.conf if the file has changed.
 func (u *upstream) list() []string {
@@ -44,25 +46,25 @@ func (u *upstream) list() []string {
 
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	st, err := os.Stat(u.conf)
+	st, err := os.Stat(u.confPath)
 	if err != nil {
 		return u.servers
 	}
 
-	if !st.ModTime().Equal(u.read) {
-		if c, err := dns.ClientConfigFromFile(u.conf); err == nil {
+	if !st.ModTime().Equal(u.confModTime) {
+		if c, err := dns.ClientConfigFromFile(u.confPath); err == nil {
 			u.servers = nil
 			for _, s := range c.Servers {
 				u.servers = append(u.servers, net.JoinHostPort(s, c.Port))
 			}
-			u.read = st.ModTime()
+			u.confModTime = st.ModTime()
 		}
 	}
 	return u.servers
 }
 
 // query tries the resolvers in turn, and returns the first usable answer.
-func (u *upstream) ask(ctx context.Context, q dns.Question, dnssec, noCheck bool) (*dns.Msg, error) {
+func (u *upstream) query(ctx context.Context, q dns.Question, dnssec, noCheck bool) (*dns.Msg, error) {
 	m := new(dns.Msg)
 	m.Id = dns.Id()
 	m.RecursionDesired = true
@@ -71,7 +73,7 @@ func (u *upstream) ask(ctx context.Context, q dns.Question, dnssec, noCheck bool
 	m.SetEdns0(udpSize, dnssec)
 
 	err := errNoResolver
-	for range askTries {
+	for range queryAttempts {
 		for _, server := range u.list() {
 			var a *dns.Msg
 			if a, err = exchange(ctx, m, server); err == nil && usable(m, a) {
@@ -90,7 +92,7 @@ func (u *upstream) ask(ctx context.Context, q dns.Question, dnssec, noCheck bool
 
 // exchange sends a query to one resolver over UDP, and repeats it over TCP if the answer was truncated.
 func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) {
-	udp := &dns.Client{Timeout: askTimeout, UDPSize: udpSize}
+	udp := &dns.Client{Timeout: queryTimeout, UDPSize: udpSize}
 	a, _, err := udp.ExchangeContext(ctx, m, server)
 	if err == nil && a.Rcode == dns.RcodeFormatError { // the resolver does not support EDNS
 		plain := m.Copy()
@@ -104,7 +106,7 @@ func exchange(ctx context.Context, m *dns.Msg, server string) (*dns.Msg, error) 
 	if err != nil && !errors.Is(err, dns.ErrBuf) {
 		return nil, err
 	}
-	a, _, err = (&dns.Client{Net: "tcp", Timeout: askTimeout}).ExchangeContext(ctx, m, server)
+	a, _, err = (&dns.Client{Net: "tcp", Timeout: queryTimeout}).ExchangeContext(ctx, m, server)
 	return a, err
 }
 

@@ -22,27 +22,27 @@ const API = "api.mica.internal"
 func isAPI(name string) bool { return name == API+"." || strings.HasSuffix(name, "."+API+".") }
 
 // metadataAddress is the address of both the metadata service and the API.
-var metadata = netip.MustParseAddr("169.254.169.254")
+var metadataAddress = netip.MustParseAddr("169.254.169.254")
 
 // zones holds one VPC's own names: the zone of its domain, the reverse zones of its CIDR blocks, and individual names
 // outside both. An example of the latter is an instance's public name, which resolves to its private address inside the
 // VPC.
 type zones struct {
-	mu  sync.RWMutex
-	now *zoneSet // nil before the first update
+	mu      sync.RWMutex
+	current *zoneSet // nil before the first update
 }
 
 // zoneSet holds the records for one version of a VPC. Names are lower case and fully qualified.
 type zoneSet struct {
-	vpc     *agentpb.VPC
-	seen    uint64              // the revision of the interface names that was last applied
-	domain  string              // the domain of private names; empty if there is none
-	public  string              // the domain of public names; empty if there is none
-	own     string              // the domain from the VPC's DHCP options, if it differs from domain
-	forward map[string][]record // host name -> addresses
-	reverse map[string][]string // in-addr.arpa or ip6.arpa name -> host names
-	above   map[string]int      // for each parent name within the domain, the number of names below it that have records
-	ranges  []netip.Prefix      // the VPC's IPv4 blocks
+	vpc          *agentpb.VPC
+	revision     uint64              // the revision of the interface names that was last applied
+	domain       string              // the domain of private names; empty if there is none
+	publicDomain string              // the domain of public names; empty if there is none
+	dhcpDomain   string              // the domain from the VPC's DHCP options, if it differs from domain
+	forward      map[string][]record // host name -> addresses
+	reverse      map[string][]string // in-addr.arpa or ip6.arpa name -> host names
+	descendants  map[string]int      // for each parent name within the domain, the number of names below it that have records
+	ranges       []netip.Prefix      // the VPC's IPv4 blocks
 
 	affinity map[string][]*agentpb.Name // load balancer nodes with zone affinity, by name
 }
@@ -55,51 +55,51 @@ type record struct {
 }
 
 // nameChanges returns the changes to the names of a VPC's interfaces after a revision. See VPCs.Names.
-type news func(since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
+type nameChanges func(since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
 
 // update brings the records up to date. It rebuilds them if the VPC has changed, and otherwise applies only the names
 // that were added or removed. The cost of one new name is therefore independent of the VPC's size.
-func (z *zones) set(vpc *agentpb.VPC, names news) {
+func (z *zones) update(vpc *agentpb.VPC, names nameChanges) {
 	z.mu.RLock()
-	s, seen := z.now, uint64(0)
+	s, seen := z.current, uint64(0)
 	if s != nil && s.vpc == vpc {
-		seen = s.seen
+		seen = s.revision
 	}
 	z.mu.RUnlock()
 
-	gone, come, now, all := names(seen)
+	removed, added, now, all := names(seen)
 	if seen > 0 && now == seen {
 		return
 	}
 
 	z.mu.Lock()
 	defer z.mu.Unlock()
-	switch s := z.now; {
+	switch s := z.current; {
 	case seen == 0 || all:
-		z.now = newZones(vpc, now)
-	case s.vpc != vpc || s.seen != seen: // a concurrent query has already updated the records
+		z.current = newZoneSet(vpc, now)
+	case s.vpc != vpc || s.revision != seen: // a concurrent query has already updated the records
 		return
 	}
 
-	z.now.seen = now
-	for _, n := range gone {
-		z.now.addName(n, -1)
+	z.current.revision = now
+	for _, n := range removed {
+		z.current.addName(n, -1)
 	}
-	for _, n := range come {
-		z.now.addName(n, 1)
+	for _, n := range added {
+		z.current.addName(n, 1)
 	}
 }
 
 // newZoneSet builds the records of a VPC, at the revision now of its interface names.
-func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
-	s := &zoneSet{vpc: vpc, seen: now, forward: map[string][]record{}, reverse: map[string][]string{}, above: map[string]int{}}
+func newZoneSet(vpc *agentpb.VPC, now uint64) *zoneSet {
+	s := &zoneSet{vpc: vpc, revision: now, forward: map[string][]record{}, reverse: map[string][]string{}, descendants: map[string]int{}}
 	s.affinity = map[string][]*agentpb.Name{}
 
 	if d := vpc.GetDomain(); d != "" {
 		s.domain = dns.CanonicalName(d)
 	}
 	if d := vpc.GetPublicDomain(); d != "" {
-		s.public = dns.CanonicalName(d)
+		s.publicDomain = dns.CanonicalName(d)
 	}
 	for _, c := range vpc.GetCidrs() {
 		if p, err := netip.ParsePrefix(c); err == nil && p.Addr().Is4() {
@@ -109,15 +109,15 @@ func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 
 	own, _, _ := strings.Cut(vpc.GetDhcp().GetDomainName(), " ")
 	if own != "" && dns.CanonicalName(own) != s.domain {
-		s.own = dns.CanonicalName(own)
+		s.dhcpDomain = dns.CanonicalName(own)
 	}
 
 	for _, n := range vpc.GetNames() {
 		s.addName(n, 1)
 	}
-	s.add(API, "", metadata, 1)
+	s.add(API, "", metadataAddress, 1)
 	if s.domain != "" { // EC2's name of the metadata service
-		s.add("instance-data."+s.domain, "", metadata, 1)
+		s.add("instance-data."+s.domain, "", metadataAddress, 1)
 	}
 	return s
 }
@@ -134,15 +134,15 @@ func (s *zoneSet) addName(n *agentpb.Name, by int) {
 	s.add(n.GetPublicName(), "", ip, by)
 	s.trackAffinity(n, by)
 
-	if s.own != "" {
-		s.add(n.GetHost(), s.own, ip, by)
-		s.add(n.GetResource(), s.own, ip, by)
+	if s.dhcpDomain != "" {
+		s.add(n.GetHost(), s.dhcpDomain, ip, by)
+		s.add(n.GetResource(), s.dhcpDomain, ip, by)
 	}
-	s.pointTo(full(n.GetHost(), s.domain), ip, by)
+	s.addPTR(qualify(n.GetHost(), s.domain), ip, by)
 }
 
 // addPTR adds the PTR record of an address, or removes it if by is -1. An empty host name adds nothing.
-func (s *zoneSet) pointTo(host string, ip netip.Addr, by int) {
+func (s *zoneSet) addPTR(host string, ip netip.Addr, by int) {
 	arpa, err := dns.ReverseAddr(ip.String())
 	if host == "" || err != nil {
 		return
@@ -158,7 +158,7 @@ func (s *zoneSet) pointTo(host string, ip netip.Addr, by int) {
 }
 
 // qualify returns the canonical form of a name. It appends the domain if the name is a single label.
-func full(name, domain string) string {
+func qualify(name, domain string) string {
 	if name == "" {
 		return ""
 	}
@@ -171,7 +171,7 @@ func full(name, domain string) string {
 
 // add adds a reference to the address record of a name, or removes a reference if by is -1. It ignores an empty name.
 func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
-	if name = full(name, domain); name == "" {
+	if name = qualify(name, domain); name == "" {
 		return
 	}
 
@@ -188,7 +188,7 @@ func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
 	}
 
 	if now := len(s.forward[name]); (now == 0) != (len(had) == 0) {
-		s.under(name, by)
+		s.countInParents(name, by)
 	}
 	if len(s.forward[name]) == 0 {
 		delete(s.forward, name)
@@ -196,13 +196,13 @@ func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
 }
 
 // countInParents adds by to the descendant count of every name between name and the domain.
-func (s *zoneSet) under(name string, by int) {
+func (s *zoneSet) countInParents(name string, by int) {
 	if s.domain == "" || !dns.IsSubDomain(s.domain, name) {
 		return
 	}
 	for _, name, _ = strings.Cut(name, "."); len(name) > len(s.domain); _, name, _ = strings.Cut(name, ".") {
-		if s.above[name] += by; s.above[name] == 0 {
-			delete(s.above, name)
+		if s.descendants[name] += by; s.descendants[name] == 0 {
+			delete(s.descendants, name)
 		}
 	}
 }
@@ -210,10 +210,10 @@ func (s *zoneSet) under(name string, by int) {
 // publicAddress extracts the address from one of the region's public names, such as ec2-203-0-113-5. A public name from
 // outside the VPC resolves to this address, as it does on the internet.
 func (s *zoneSet) publicAddress(name string) (netip.Addr, bool) {
-	if s.public == "" {
+	if s.publicDomain == "" {
 		return netip.Addr{}, false
 	}
-	label, ok := strings.CutSuffix(name, "."+s.public)
+	label, ok := strings.CutSuffix(name, "."+s.publicDomain)
 	rest, is := strings.CutPrefix(label, "ec2-")
 	ip, err := netip.ParseAddr(strings.ReplaceAll(rest, "-", "."))
 	return ip, ok && is && err == nil && ip.Is4() && !strings.Contains(rest, ".")
@@ -223,7 +223,7 @@ func (s *zoneSet) publicAddress(name string) (netip.Addr, bool) {
 func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	z.mu.RLock()
 	defer z.mu.RUnlock()
-	s := z.now
+	s := z.current
 	if s == nil {
 		return false
 	}
@@ -238,7 +238,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 		if q.Qtype == dns.TypeA || q.Qtype == dns.TypeANY {
 			m.Answer = append(m.Answer, &dns.A{Hdr: header(q.Name, dns.TypeA), A: net.IP(public.AsSlice())})
 		} else {
-			m.Ns = []dns.RR{soa(s.public)}
+			m.Ns = []dns.RR{soa(s.publicDomain)}
 		}
 		m.Authoritative = true
 		return true
@@ -266,7 +266,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 
 func (s *zoneSet) answerForward(name string, q dns.Question, m *dns.Msg) {
 	records, ok := s.forward[name]
-	if !ok && name != s.domain && s.above[name] == 0 { // a name without records still exists if it has descendants
+	if !ok && name != s.domain && s.descendants[name] == 0 { // a name without records still exists if it has descendants
 
 		m.Rcode = dns.RcodeNameError
 		return

@@ -10,15 +10,15 @@ import (
 
 // Each interface's log is rotated at maxFileSize bytes, and maxRotatedFiles older files are kept.
 const (
-	maxFile = 16 << 20
-	oldOnes = 4
+	maxFileSize     = 16 << 20
+	maxRotatedFiles = 4
 )
 
 // Write appends the lines to the file <folder>/<interface>.log below dir. A file that has grown too large is rotated:
 // it gets the suffix .1, older files get the next number, and the oldest file is deleted.
-func (f File) Write(dir string) error { return f.write(dir, maxFile) }
+func (f File) Write(dir string) error { return f.write(dir, maxFileSize) }
 
-func (f File) write(dir string, most int64) error {
+func (f File) write(dir string, maxSize int64) error {
 	if !filepath.IsLocal(f.Folder) || !filepath.IsLocal(f.Interface) {
 		return fmt.Errorf("flow log: %q is not inside the host's flow log directory", f.Folder)
 	}
@@ -29,8 +29,8 @@ func (f File) write(dir string, most int64) error {
 	}
 
 	st, err := os.Stat(path)
-	if err == nil && st.Size() >= most {
-		for n := oldOnes; n > 0; n-- {
+	if err == nil && st.Size() >= maxSize {
+		for n := maxRotatedFiles; n > 0; n-- {
 			from := fmt.Sprintf("%s.%d", path, n-1)
 			if n == 1 {
 				from = path

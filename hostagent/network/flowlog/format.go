@@ -19,7 +19,7 @@ type Interface struct {
 	Primary   netip.Addr     // the primary private IPv4 address
 	Addresses []netip.Addr   // all private IPv4 addresses and IPv6 addresses
 	Prefixes  []netip.Prefix // delegated IPv6 prefixes, each a /80
-	VPCs      []netip.Prefix // the CIDR blocks of the interface's VPC
+	VPCBlocks []netip.Prefix // the CIDR blocks of the interface's VPC
 }
 
 // The values of the fields "action" and "log-status", as on EC2.
@@ -32,7 +32,7 @@ const (
 )
 
 // recordKey identifies the packets that are aggregated into one record.
-type key struct {
+type recordKey struct {
 	Src, Dst netip.AddrPort
 	Protocol uint8
 	Action   string
@@ -40,14 +40,14 @@ type key struct {
 }
 
 // recordTotals is the aggregated traffic of one record.
-type sum struct {
+type recordTotals struct {
 	Packets, Bytes uint64
 	Start, End     time.Time
 	Flags          uint8 // the TCP flags of all packets, ORed together
 }
 
 // fieldVersions is the format version that introduced each field. Fields that are not listed are from version 2.
-var since = map[string]int{
+var fieldVersions = map[string]int{
 	"vpc-id": 3, "subnet-id": 3, "instance-id": 3, "tcp-flags": 3, "type": 3, "pkt-srcaddr": 3, "pkt-dstaddr": 3,
 	"region": 4, "az-id": 4, "sublocation-type": 4, "sublocation-id": 4,
 	"pkt-src-aws-service": 5, "pkt-dst-aws-service": 5, "flow-direction": 5, "traffic-path": 5,
@@ -64,23 +64,23 @@ func fields(format string) []string {
 
 // formatRecord renders one record with the named fields. An unknown value is "-", which EC2 writes for fields that do
 // not apply.
-func line(names []string, i *Interface, k key, s sum, status string) string {
+func formatRecord(names []string, i *Interface, k recordKey, s recordTotals, status string) string {
 	version := 2
 	for _, n := range names {
-		version = max(version, since[n])
+		version = max(version, fieldVersions[n])
 	}
 	out := make([]string, len(names))
 	for n, name := range names {
-		out[n] = cmp.Or(ofInterface(name, version, i), ofWindow(name, s, status), "-")
+		out[n] = cmp.Or(interfaceField(name, version, i), windowField(name, s, status), "-")
 		if out[n] == "-" && status == statusOK {
-			out[n] = cmp.Or(ofFlow(name, i, k, s), "-")
+			out[n] = cmp.Or(flowField(name, i, k, s), "-")
 		}
 	}
 	return strings.Join(out, " ")
 }
 
 // interfaceField returns a field that describes the interface, or "" for other fields.
-func ofInterface(name string, version int, i *Interface) string {
+func interfaceField(name string, version int, i *Interface) string {
 	switch name {
 	case "version":
 		return strconv.Itoa(version)
@@ -103,7 +103,7 @@ func ofInterface(name string, version int, i *Interface) string {
 }
 
 // windowField returns a record's time or status field, or "" for other fields.
-func ofWindow(name string, s sum, status string) string {
+func windowField(name string, s recordTotals, status string) string {
 	switch name {
 	case "start":
 		return strconv.FormatInt(s.Start.Unix(), 10)
@@ -116,12 +116,12 @@ func ofWindow(name string, s sum, status string) string {
 }
 
 // flowField returns a field that describes the traffic, or "" for other fields.
-func ofFlow(name string, i *Interface, k key, s sum) string {
+func flowField(name string, i *Interface, k recordKey, s recordTotals) string {
 	switch name {
 	case "srcaddr":
-		return i.shown(k.Src.Addr()).String()
+		return i.recordedAddress(k.Src.Addr()).String()
 	case "dstaddr":
-		return i.shown(k.Dst.Addr()).String()
+		return i.recordedAddress(k.Dst.Addr()).String()
 	case "pkt-srcaddr":
 		return k.Src.Addr().String()
 	case "pkt-dstaddr":
@@ -149,7 +149,7 @@ func ofFlow(name string, i *Interface, k key, s sum) string {
 		}
 		return "ingress"
 	case "traffic-path":
-		return i.path(k)
+		return i.trafficPath(k)
 	case "tcp-flags":
 		if k.Action == Reject { // the kernel's connection tracking does not keep the flags of accepted packets
 			return strconv.Itoa(int(s.Flags & 0b10111)) // FIN, SYN, RST, and ACK for SYN-ACK
@@ -160,14 +160,14 @@ func ofFlow(name string, i *Interface, k key, s sum) string {
 
 // recordedAddress returns an address as the fields srcaddr and dstaddr show it. All of the interface's own IPv4
 // addresses appear as its primary address.
-func (i *Interface) shown(a netip.Addr) netip.Addr {
-	if a.Is4() && i.has(a) {
+func (i *Interface) recordedAddress(a netip.Addr) netip.Addr {
+	if a.Is4() && i.hasAddress(a) {
 		return i.Primary
 	}
 	return a
 }
 
-func (i *Interface) has(a netip.Addr) bool {
+func (i *Interface) hasAddress(a netip.Addr) bool {
 	for _, own := range i.Addresses {
 		if own == a {
 			return true
@@ -178,11 +178,11 @@ func (i *Interface) has(a netip.Addr) bool {
 
 // trafficPath returns the field "traffic-path" of outgoing traffic: 1 for a destination in the VPC, and 8 for the
 // internet gateway.
-func (i *Interface) path(k key) string {
+func (i *Interface) trafficPath(k recordKey) string {
 	if !k.Egress {
 		return ""
 	}
-	for _, p := range i.VPCs {
+	for _, p := range i.VPCBlocks {
 		if p.Contains(k.Dst.Addr()) {
 			return "1"
 		}
@@ -191,6 +191,6 @@ func (i *Interface) path(k key) string {
 }
 
 // String formats the key for people to read.
-func (k key) String() string {
+func (k recordKey) String() string {
 	return fmt.Sprintf("%s %d %s -> %s", k.Action, k.Protocol, k.Src, k.Dst)
 }

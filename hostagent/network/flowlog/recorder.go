@@ -42,15 +42,15 @@ type File struct {
 // Recorder aggregates the flows of one VPC. It is not safe for concurrent use.
 type Recorder struct {
 	logs     []Log
-	byAddr   map[netip.Addr][]at
-	byPrefix map[netip.Prefix][]at
+	byAddr   map[netip.Addr][]loggedInterface
+	byPrefix map[netip.Prefix][]loggedInterface
 	windows  map[windowKey]*window
 	last     map[flowKey]counts // each connection's counters at the last poll
 	first    bool               // the next poll is the first; its counts are from earlier traffic and are not logged
 }
 
 // loggedInterface is an interface in one of the logs.
-type at struct {
+type loggedInterface struct {
 	log int // index into Recorder.logs
 	nic *Interface
 }
@@ -61,7 +61,7 @@ type windowKey struct{ log, nic string }
 // window holds the records of one interface and log during the current interval.
 type window struct {
 	began   time.Time
-	records map[key]*sum
+	records map[recordKey]*recordTotals
 	skipped bool // some traffic is missing from the records
 }
 
@@ -84,7 +84,7 @@ func NewRecorder() *Recorder {
 // interfaces that were removed.
 func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 	before := r.logs
-	r.logs, r.byAddr, r.byPrefix = logs, map[netip.Addr][]at{}, map[netip.Prefix][]at{}
+	r.logs, r.byAddr, r.byPrefix = logs, map[netip.Addr][]loggedInterface{}, map[netip.Prefix][]loggedInterface{}
 	keep := map[windowKey]bool{}
 
 	for l := range logs {
@@ -93,13 +93,13 @@ func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 			k := windowKey{logs[l].ID, nic.ID}
 			keep[k] = true
 			if r.windows[k] == nil {
-				r.windows[k] = &window{began: now, records: map[key]*sum{}}
+				r.windows[k] = &window{began: now, records: map[recordKey]*recordTotals{}}
 			}
 			for _, a := range nic.Addresses {
-				r.byAddr[a] = append(r.byAddr[a], at{l, nic})
+				r.byAddr[a] = append(r.byAddr[a], loggedInterface{l, nic})
 			}
 			for _, p := range nic.Prefixes {
-				r.byPrefix[p] = append(r.byPrefix[p], at{l, nic})
+				r.byPrefix[p] = append(r.byPrefix[p], loggedInterface{l, nic})
 			}
 		}
 	}
@@ -119,13 +119,13 @@ func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
 }
 
 // Observe records the traffic since the last call, given all connections that the kernel tracks now.
-func (r *Recorder) Look(flows []conntrack.Flow, now time.Time) {
+func (r *Recorder) Observe(flows []conntrack.Flow, now time.Time) {
 	seen := map[flowKey]counts{}
 	for _, f := range flows {
 		k := flowKey{f.ID, f.Protocol, f.A, f.B}
 		seen[k] = counts{f.AB, f.BA}
 		if !r.first {
-			r.grew(f, r.last[k], now)
+			r.addGrowth(f, r.last[k], now)
 		}
 	}
 	r.last, r.first = seen, false
@@ -135,19 +135,19 @@ func (r *Recorder) Look(flows []conntrack.Flow, now time.Time) {
 func (r *Recorder) Ended(f conntrack.Flow, now time.Time) {
 	k := flowKey{f.ID, f.Protocol, f.A, f.B}
 	if !r.first {
-		r.grew(f, r.last[k], now)
+		r.addGrowth(f, r.last[k], now)
 	}
 	delete(r.last, k)
 }
 
 // addGrowth records a connection's traffic in both directions since the counters had the values in before.
-func (r *Recorder) grew(f conntrack.Flow, before counts, now time.Time) {
-	r.add(key{Src: f.A, Dst: f.B, Protocol: f.Protocol, Action: Accept}, less(f.AB, before.ab), 0, now)
-	r.add(key{Src: f.B, Dst: f.A, Protocol: f.Protocol, Action: Accept}, less(f.BA, before.ba), 0, now)
+func (r *Recorder) addGrowth(f conntrack.Flow, before counts, now time.Time) {
+	r.add(recordKey{Src: f.A, Dst: f.B, Protocol: f.Protocol, Action: Accept}, counterDelta(f.AB, before.ab), 0, now)
+	r.add(recordKey{Src: f.B, Dst: f.A, Protocol: f.Protocol, Action: Accept}, counterDelta(f.BA, before.ba), 0, now)
 }
 
 // counterDelta returns the increase of a counter. A counter that is smaller than before has restarted from zero.
-func less(now, before conntrack.Count) conntrack.Count {
+func counterDelta(now, before conntrack.Count) conntrack.Count {
 	if now.Packets < before.Packets || now.Bytes < before.Bytes {
 		return now
 	}
@@ -156,7 +156,7 @@ func less(now, before conntrack.Count) conntrack.Count {
 
 // Rejected records a packet that the firewall dropped.
 func (r *Recorder) Rejected(p conntrack.Reject, now time.Time) {
-	r.add(key{Src: p.Src, Dst: p.Dst, Protocol: p.Protocol, Action: Reject}, conntrack.Count{Packets: 1, Bytes: uint64(p.Bytes)}, p.TCPFlags, now)
+	r.add(recordKey{Src: p.Src, Dst: p.Dst, Protocol: p.Protocol, Action: Reject}, conntrack.Count{Packets: 1, Bytes: uint64(p.Bytes)}, p.TCPFlags, now)
 }
 
 // Lost records that events from the kernel were lost, which makes all current windows incomplete.
@@ -167,7 +167,7 @@ func (r *Recorder) Lost() {
 }
 
 // add records traffic as egress of the source's interface and as ingress of the destination's interface.
-func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
+func (r *Recorder) add(k recordKey, c conntrack.Count, flags uint8, now time.Time) {
 	if c.Packets == 0 || k.isForServices() {
 		return
 	}
@@ -191,14 +191,14 @@ func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 	}
 }
 
-func (w *window) add(k key, c conntrack.Count, flags uint8, now time.Time) {
+func (w *window) add(k recordKey, c conntrack.Count, flags uint8, now time.Time) {
 	s := w.records[k]
 	if s == nil {
 		if len(w.records) >= maxRecords {
 			w.skipped = true
 			return
 		}
-		s = &sum{Start: now}
+		s = &recordTotals{Start: now}
 		w.records[k] = s
 	}
 	s.Packets, s.Bytes, s.End, s.Flags = s.Packets+c.Packets, s.Bytes+c.Bytes, now, s.Flags|flags
@@ -206,7 +206,7 @@ func (w *window) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 
 // Flush closes the windows whose interval has ended, and returns their lines. With all set, it closes every window, for
 // a shutdown.
-func (r *Recorder) Roll(now time.Time, all bool) []File {
+func (r *Recorder) Flush(now time.Time, all bool) []File {
 	var out []File
 	for l := range r.logs {
 		log := &r.logs[l]
@@ -217,7 +217,7 @@ func (r *Recorder) Roll(now time.Time, all bool) []File {
 				continue
 			}
 			out = append(out, w.file(log, nic, now))
-			*w = window{began: now, records: map[key]*sum{}}
+			*w = window{began: now, records: map[recordKey]*recordTotals{}}
 		}
 	}
 	return out
@@ -237,16 +237,16 @@ func (w *window) file(log *Log, nic *Interface, now time.Time) File {
 func (w *window) lines(names []string, nic *Interface, now time.Time) []string {
 	var out []string
 	for k, s := range w.records {
-		out = append(out, line(names, nic, k, *s, statusOK))
+		out = append(out, formatRecord(names, nic, k, *s, statusOK))
 	}
 	slices.Sort(out)
 
-	whole := sum{Start: w.began, End: now}
+	whole := recordTotals{Start: w.began, End: now}
 	switch {
 	case w.skipped:
-		out = append(out, line(names, nic, key{}, whole, skipData))
+		out = append(out, formatRecord(names, nic, recordKey{}, whole, skipData))
 	case len(out) == 0:
-		out = append(out, line(names, nic, key{}, whole, noData))
+		out = append(out, formatRecord(names, nic, recordKey{}, whole, noData))
 	}
 	return out
 }

@@ -20,7 +20,7 @@ var t0 = time.Unix(1_700_000_000, 0)
 func in(s int) time.Time { return t0.Add(time.Duration(s) * time.Second) }
 
 func nic(id string, addrs ...string) Interface {
-	i := Interface{ID: id, Account: "123456789012", VPC: "vpc-1", Subnet: "subnet-1", Instance: "i-" + id, Region: "eu-central-1", ZoneID: "euc1-az1", VPCs: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/16")}}
+	i := Interface{ID: id, Account: "123456789012", VPC: "vpc-1", Subnet: "subnet-1", Instance: "i-" + id, Region: "eu-central-1", ZoneID: "euc1-az1", VPCBlocks: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/16")}}
 	for _, a := range addrs {
 		i.Addresses = append(i.Addresses, netip.MustParseAddr(a))
 	}
@@ -59,27 +59,27 @@ func want(t *testing.T, files []File, lines ...string) {
 func TestAcceptedIsWhatGrew(t *testing.T) {
 	r := NewRecorder()
 	r.Set([]Log{{ID: "fl-1", Folder: "a", Traffic: "ALL", Interval: time.Minute, Interfaces: []Interface{nic("eni-1", "10.0.0.5"), nic("eni-2", "10.0.0.6")}}}, in(0))
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5000, 9000)}, in(0))
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5300, 9000), flow(2, "10.0.0.5:1001", "192.88.99.1:443", 100, 200)}, in(10))
+	r.Observe([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5000, 9000)}, in(0))
+	r.Observe([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5300, 9000), flow(2, "10.0.0.5:1001", "192.88.99.1:443", 100, 200)}, in(10))
 	r.Ended(flow(2, "10.0.0.5:1001", "192.88.99.1:443", 400, 200), in(12))
-	if files := r.Roll(in(59), false); len(files) > 0 {
+	if files := r.Flush(in(59), false); len(files) > 0 {
 		t.Errorf("before the interval's end: %v", files)
 	}
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(60))
-	want(t, r.Roll(in(60), false),
+	r.Observe([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(60))
+	want(t, r.Flush(in(60), false),
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 10.0.0.6 1000 80 6 5 500 1700000010 1700000060 ACCEPT OK",
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 192.88.99.1 1001 443 6 4 400 1700000010 1700000012 ACCEPT OK",
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.6 10.0.0.5 80 1000 6 1 100 1700000060 1700000060 ACCEPT OK",
 		"a/eni-1: 2 123456789012 eni-1 192.88.99.1 10.0.0.5 443 1001 6 2 200 1700000010 1700000010 ACCEPT OK",
 		"a/eni-2: 2 123456789012 eni-2 10.0.0.5 10.0.0.6 1000 80 6 5 500 1700000010 1700000060 ACCEPT OK",
 		"a/eni-2: 2 123456789012 eni-2 10.0.0.6 10.0.0.5 80 1000 6 1 100 1700000060 1700000060 ACCEPT OK")
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(120))
-	want(t, r.Roll(in(120), false),
+	r.Observe([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(120))
+	want(t, r.Flush(in(120), false),
 		"a/eni-1: 2 123456789012 eni-1 - - - - - - - 1700000060 1700000120 - NODATA",
 		"a/eni-2: 2 123456789012 eni-2 - - - - - - - 1700000060 1700000120 - NODATA")
 	// Another connection with the same ends is not the continuation of the first.
-	r.Look([]conntrack.Flow{flow(9, "10.0.0.5:1000", "10.0.0.6:80", 700, 0)}, in(130))
-	if got := written(r.Roll(in(180), false)); !strings.Contains(got, "80 6 7 700 ") {
+	r.Observe([]conntrack.Flow{flow(9, "10.0.0.5:1000", "10.0.0.6:80", 700, 0)}, in(130))
+	if got := written(r.Flush(in(180), false)); !strings.Contains(got, "80 6 7 700 ") {
 		t.Errorf("a new connection: %s", got)
 	}
 }
@@ -94,22 +94,22 @@ func TestLogsDiffer(t *testing.T) {
 	}
 	r := NewRecorder()
 	r.Set(logs, in(0))
-	r.Look(nil, in(0))
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.50:1000", "192.88.99.1:443", 100, 0), flow(2, "10.0.0.5:1001", "10.0.9.9:80", 100, 0)}, in(5))
+	r.Observe(nil, in(0))
+	r.Observe([]conntrack.Flow{flow(1, "10.0.0.50:1000", "192.88.99.1:443", 100, 0), flow(2, "10.0.0.5:1001", "10.0.9.9:80", 100, 0)}, in(5))
 	for range 3 {
 		r.Rejected(reject("203.0.113.7:40000", "10.0.0.50:22"), in(30))
 	}
 	r.Rejected(reject("203.0.113.7:40000", "10.0.0.99:22"), in(30)) // of no interface that is logged
-	want(t, r.Roll(in(60), false), "rejects/eni-1: 2 123456789012 eni-1 203.0.113.7 10.0.0.5 40000 22 6 3 180 1700000030 1700000030 REJECT OK")
+	want(t, r.Flush(in(60), false), "rejects/eni-1: 2 123456789012 eni-1 203.0.113.7 10.0.0.5 40000 22 6 3 180 1700000030 1700000030 REJECT OK")
 	r.Set(logs, in(61)) // the same logs again: their intervals go on
-	files := r.Roll(in(600), false)
+	files := r.Flush(in(600), false)
 	want(t, files[1:],
 		"accepts/eni-1: 5 vpc-1 subnet-1 i-eni-1 10.0.0.5 10.0.0.5 10.0.9.9 10.0.9.9 egress 1 - euc1-az1 - ACCEPT",
 		"accepts/eni-1: 5 vpc-1 subnet-1 i-eni-1 10.0.0.5 10.0.0.50 192.88.99.1 192.88.99.1 egress 8 - euc1-az1 - ACCEPT")
 	if !strings.HasPrefix(files[1].Header, "version vpc-id ") {
 		t.Errorf("header %q", files[1].Header)
 	}
-	if files := r.Roll(in(601), true); len(files) != 2 {
+	if files := r.Flush(in(601), true); len(files) != 2 {
 		t.Errorf("at the end: %v", files)
 	}
 	r.Set(logs[:1], in(602))
@@ -125,13 +125,13 @@ func TestSkippedIsSaid(t *testing.T) {
 	for n := range maxRecords + 500 {
 		r.Rejected(reject("10.0.0.5:1000", fmt.Sprintf("10.1.%d.%d:22", n>>8, n&255)), in(1))
 	}
-	files := r.Roll(in(60), false)
+	files := r.Flush(in(60), false)
 	if got := files[0].Lines; len(got) != maxRecords+1 || !strings.HasSuffix(got[len(got)-1], "- - - - - - - 1700000000 1700000060 - SKIPDATA") {
 		t.Errorf("%d lines, the last %q", len(got), got[len(got)-1])
 	}
 	r.Lost()
-	want(t, r.Roll(in(120), false), "a/eni-1: 2 123456789012 eni-1 - - - - - - - 1700000060 1700000120 - SKIPDATA")
-	want(t, r.Roll(in(180), false), "a/eni-1: 2 123456789012 eni-1 - - - - - - - 1700000120 1700000180 - NODATA")
+	want(t, r.Flush(in(120), false), "a/eni-1: 2 123456789012 eni-1 - - - - - - - 1700000060 1700000120 - SKIPDATA")
+	want(t, r.Flush(in(180), false), "a/eni-1: 2 123456789012 eni-1 - - - - - - - 1700000120 1700000180 - NODATA")
 }
 
 // Files are added to, begin with their header, and are bounded in size and number.
@@ -151,7 +151,7 @@ func TestFilesAreBounded(t *testing.T) {
 		require.NoError(t, f.write(dir, 300))
 	}
 	all, err := filepath.Glob(path + "*")
-	if err != nil || len(all) != 1+oldOnes {
+	if err != nil || len(all) != 1+maxRotatedFiles {
 		t.Fatalf("files: %v %v", all, err)
 	}
 	for _, p := range all {

@@ -12,7 +12,7 @@ import (
 const dhcpServer, dhcpClient = 67, 68
 
 // isForServices reports whether a flow is DHCP traffic, or goes to or from the metadata, DNS or time service.
-func (k key) isForServices() bool {
+func (k recordKey) isForServices() bool {
 	isService := func(a netip.Addr) bool {
 		return a == plan.MetadataAddress || a == plan.DNSAddress || a == plan.TimeAddress || plan.Services6.Contains(a)
 	}
@@ -25,7 +25,7 @@ func (k key) isForServices() bool {
 
 // isForResolver reports whether a flow goes to or from the DNS resolver's address within the CIDR block of an
 // interface's VPC.
-func (k key) isForResolver(nic *Interface) bool {
-	resolver := plan.DNSOf(plan.VPC{CIDRs: nic.VPCs})
+func (k recordKey) isForResolver(nic *Interface) bool {
+	resolver := plan.DNSOf(plan.VPC{CIDRs: nic.VPCBlocks})
 	return k.Src.Addr() == resolver || k.Dst.Addr() == resolver
 }

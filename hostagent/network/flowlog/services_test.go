@@ -14,11 +14,11 @@ func TestTrafficToServicesIsLeftOut(t *testing.T) {
 		ID: "fl-1", Folder: "a", Traffic: "ALL", Format: "${dstaddr} ${dstport}", Interval: time.Minute,
 		Interfaces: []Interface{nic("eni-1", "10.0.0.5", "2001:db8::5")},
 	}}, in(0))
-	r.Look(nil, in(0))
+	r.Observe(nil, in(0))
 
 	dhcp := flow(1, "10.0.0.5:68", "10.0.0.1:67", 300, 300)
 	dhcp.Protocol = plan.ProtocolUDP
-	r.Look([]conntrack.Flow{
+	r.Observe([]conntrack.Flow{
 		dhcp,
 		flow(2, "10.0.0.5:1000", "169.254.169.254:80", 100, 100),
 		flow(3, "10.0.0.5:1000", "169.254.169.253:53", 100, 100),
@@ -28,5 +28,5 @@ func TestTrafficToServicesIsLeftOut(t *testing.T) {
 		flow(7, "10.0.0.5:1000", "10.0.0.53:53", 100, 0), // a guest's own resolver
 	}, in(10))
 
-	want(t, r.Roll(in(60), false), "a/eni-1: 10.0.0.53 53")
+	want(t, r.Flush(in(60), false), "a/eni-1: 10.0.0.53 53")
 }

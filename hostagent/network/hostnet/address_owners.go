@@ -12,7 +12,7 @@ import (
 // addressOwners identifies the guest that is calling a service from its source address. That is safe because the
 // kernel's anti-spoofing rules bind each address to one guest. When an address is reassigned, the previous guest can
 // still use it until those rules are updated. During that time, the address has no owner.
-type holders struct {
+type addressOwners struct {
 	guests
 
 	mu   sync.Mutex
@@ -21,7 +21,7 @@ type holders struct {
 
 // markApplied records that the kernel now enforces the assignments in x, in each planned VPC for which applied returns
 // true. The other planned VPCs keep their previous index.
-func (h *holders) inForce(planned []plan.VPC, x *assigned.Index, applied func(vpcID string) bool) {
+func (h *addressOwners) markApplied(planned []plan.VPC, x *assigned.Index, applied func(vpcID string) bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	next := map[string]*assigned.Index{}
@@ -36,7 +36,7 @@ func (h *holders) inForce(planned []plan.VPC, x *assigned.Index, applied func(vp
 
 // Boot returns the guest that has an address both in the current assignments and in the kernel, or nil. It implements
 // imds.Guests.
-func (h *holders) Boot(vpcID string, ip netip.Addr) *agentpb.Boot {
+func (h *addressOwners) Boot(vpcID string, ip netip.Addr) *agentpb.Boot {
 	h.mu.Lock()
 	x := h.vpcs[vpcID]
 	h.mu.Unlock()

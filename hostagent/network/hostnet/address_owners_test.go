@@ -12,7 +12,7 @@ import (
 // send from it, and could read the new guest's data.
 func TestAMovedAddressIsNobodysForAWhile(t *testing.T) {
 	a := newSet(t)
-	h := holders{guests: guests{a}}
+	h := addressOwners{guests: guests{a}}
 	assign := func(seq uint64, owner string) {
 		t.Helper()
 		u := &agentpb.Update{Complete: true, Seq: seq}
@@ -41,7 +41,7 @@ func TestAMovedAddressIsNobodysForAWhile(t *testing.T) {
 			}
 		}
 	}
-	applied := func(ok bool) { h.inForce([]plan.VPC{{ID: "vpc-1"}}, a.Index(), func(string) bool { return ok }) }
+	applied := func(ok bool) { h.markApplied([]plan.VPC{{ID: "vpc-1"}}, a.Index(), func(string) bool { return ok }) }
 	assign(1, "i-1")
 	want("the kernel has no network yet", "", "")
 	applied(true)

@@ -19,15 +19,15 @@ import (
 )
 
 // arpTimeout is how long a guest may take to answer an ARP request.
-const arpLimit = time.Second
+const arpTimeout = time.Second
 
 // Answers reports whether a guest answers an ARP request for an interface's primary address.
 // Security groups and the guest's IP firewall do not affect the result.
 func (n *Network) Answers(ctx context.Context, i *agentpb.Interface) (answers bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, arpLimit)
+	ctx, cancel := context.WithTimeout(ctx, arpTimeout)
 	defer cancel()
 	err = n.kernel.InNamespace(i.VpcId, func() (err error) {
-		answers, err = askARP(ctx, plan.BridgeName(i.SubnetId), plan.TapName(n.cfg.Prefix, i.Id), i)
+		answers, err = sendARP(ctx, plan.BridgeName(i.SubnetId), plan.TapName(n.cfg.Prefix, i.Id), i)
 		return err
 	})
 	return answers, err
@@ -35,10 +35,10 @@ func (n *Network) Answers(ctx context.Context, i *agentpb.Interface) (answers bo
 
 // sendARP sends one ARP request through a guest's tap device, with the subnet router's addresses as the sender. It
 // waits for the reply until ctx ends.
-func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool, error) {
+func sendARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool, error) {
 	guestMAC, errMAC := net.ParseMAC(i.Mac)
 	guestIP, errIP := netip.ParseAddr(i.PrivateIp)
-	routerMAC, routerIP, errRouter := router(bridge)
+	routerMAC, routerIP, errRouter := routerAddresses(bridge)
 	if err := errors.Join(errMAC, errIP, errRouter); err != nil {
 		return false, err
 	}
@@ -73,7 +73,7 @@ func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool
 }
 
 // routerAddresses returns the MAC and IPv4 address of a subnet's router, which are those of the subnet's bridge.
-func router(bridge string) (net.HardwareAddr, net.IP, error) {
+func routerAddresses(bridge string) (net.HardwareAddr, net.IP, error) {
 	link, err := net.InterfaceByName(bridge)
 	if err != nil {
 		return nil, nil, fmt.Errorf("bridge %s: %w", bridge, err)

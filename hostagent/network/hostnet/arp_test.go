@@ -24,9 +24,9 @@ func TestOnlyAConfiguredGuestAnswersARP(t *testing.T) {
 		"link add tap0 type veth peer name eth0 netns "+guest.Name, "link set tap0 master br0 up")
 	guest.MustIP(t, "link set eth0 address "+nic.Mac+" up", "addr add 10.9.0.6/24 dev eth0")
 	answers := func() (ok bool) {
-		ctx, cancel := context.WithTimeout(t.Context(), arpLimit)
+		ctx, cancel := context.WithTimeout(t.Context(), arpTimeout)
 		defer cancel()
-		require.NoError(t, vpc.Do(func() (err error) { ok, err = askARP(ctx, "br0", "tap0", nic); return err }))
+		require.NoError(t, vpc.Do(func() (err error) { ok, err = sendARP(ctx, "br0", "tap0", nic); return err }))
 		return ok
 	}
 	if answers() {

@@ -13,7 +13,7 @@ import (
 )
 
 // serveBalancer runs a load balancer node until ctx ends.
-func (n *Network) balance(ctx context.Context, vpc, eni string) error {
+func (n *Network) serveBalancer(ctx context.Context, vpc, eni string) error {
 	node := n.cfg.Set.Item("nat/" + eni).GetNat()
 	id := node.GetId()
 	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
@@ -23,12 +23,12 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 	defer n.cfg.ReportNode(eni, nil)
 	return balancer.Run(ctx, balancer.Config{
 		ID: id, Dir: balancer.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log,
-		Wanted:      func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
-		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
-		Spread:      func(s plan.Spread) error { return n.kernel.Spread(ctx, eni, s) },
-		Forwarded:   func() (plan.Forwarded, error) { return n.kernel.Forwarded(ctx, eni) },
-		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
-		Measured:    n.cfg.Measured,
+		Wanted:         func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
+		InNamespace:    func(fn func() error) error { return n.kernel.InServiceNamespace(eni, fn) },
+		SetKernelRules: func(s plan.BalancerRules) error { return n.kernel.SetBalancerRules(ctx, eni, s) },
+		KernelCounters: func() (plan.BalancerCounters, error) { return n.kernel.Forwarded(ctx, eni) },
+		Report:         func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
+		Measured:       n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {
 			// Keep the old value for the last lines, which arrive after the node is unassigned.
 			if now := n.cfg.Set.Item("nat/" + eni).GetNat(); now.GetBalancer() != nil {
@@ -44,7 +44,7 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 
 // addAllowAllGroup puts an interface into a new security group that allows all traffic. It is for network load
 // balancers, which need not have security groups.
-func openToAll(v *plan.VPC, i *plan.Interface) {
+func addAllowAllGroup(v *plan.VPC, i *plan.Interface) {
 	all := []plan.Rule{{ID: "open", Protocol: plan.ProtocolAll, CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}}
 	if len(i.IPv6) > 0 {
 		all = append(all, all[0])

@@ -13,7 +13,7 @@ import (
 )
 
 // clientVPN converts a VPN server to its form in the network plan. It returns nil if v is nil.
-func (r *reader) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
+func (r *parser) clientVPN(v *agentpb.ClientVPN) *plan.ClientVPN {
 	if v == nil {
 		return nil
 	}
@@ -40,11 +40,11 @@ func (n *Network) serveVPN(ctx context.Context, vpc, eni string) error {
 	server := clientvpn.New(clientvpn.Config{
 		ID: node.Id, Dir: clientvpn.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log, Measured: n.cfg.Measured,
 		Wanted:      func() *agentpb.ClientVPN { return n.cfg.Set.Item("nat/" + eni).GetNat().GetClientVpn() },
-		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
+		InNamespace: func(fn func() error) error { return n.kernel.InServiceNamespace(eni, fn) },
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 	})
 
-	if pool := n.cfg.announced(); pool.IsValid() { // the address may have moved here from another host
+	if pool := n.cfg.lanPool(); pool.IsValid() { // the address may have moved here from another host
 		go announce(&agentpb.Boot{Interfaces: []*agentpb.Interface{{PublicIp: node.ClientVpn.Address}}}, pool)
 	}
 

@@ -56,7 +56,7 @@ type Config struct {
 
 	// BootEnded reports whether a boot (one run of an instance) has ended on this host, even if the control plane does
 	// not know yet.
-	Over func(*agentpb.Boot) bool
+	BootEnded func(*agentpb.Boot) bool
 	// Step records that a guest has reached a milestone of its boot, such as its first DHCP lease.
 	Step func(instance string, epoch int64, name string, at time.Time)
 	// Servers answers the guests' requests that the host cannot answer itself.
@@ -89,7 +89,7 @@ type Servers interface {
 
 // lanPool returns the public pool if it is on the host's LAN, where neighbors find its addresses by ARP. Otherwise it
 // returns the zero prefix.
-func (c *Config) announced() netip.Prefix {
+func (c *Config) lanPool() netip.Prefix {
 	if c.PoolOnLAN {
 		return c.PublicPool
 	}

@@ -56,7 +56,7 @@ func (n *Simulated) Edge() *agentpb.EdgeStatus {
 		out.BgpProblem = "a simulated host has no BGP sessions"
 	}
 	var o outside6
-	o.way, o.problem = n.cfg.Outside6.Way(simulatedUplink6)
+	o.config, o.problem = n.cfg.Outside6.Resolve(simulatedUplink6)
 	o.report(out, n.cfg.Outside6)
 	return out
 }

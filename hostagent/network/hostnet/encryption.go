@@ -18,7 +18,7 @@ import (
 )
 
 // maxSilentPeers limits how many unresponsive hosts an EncryptionStatus lists.
-const mostSilent = 32
+const maxSilentPeers = 32
 
 func assignedEncryption(set *assigned.Set) *agentpb.Encryption {
 	return set.Item("encryption/all").GetEncryption()
@@ -44,7 +44,7 @@ func (c *Config) encryptionInput(e *agentpb.Encryption) plan.Encryption {
 }
 
 // encryptionState is the outcome of the last attempt to set up the WireGuard tunnels between hosts.
-type encryption struct {
+type encryptionState struct {
 	recheck bool // a full check is due; guarded by Network.applying
 
 	mu    sync.Mutex
@@ -116,7 +116,7 @@ func (n *Network) Encryption() *agentpb.EncryptionStatus {
 	// The keys are read from the devices, so a restarted agent reports them before it has applied anything.
 	state, readErr := n.kernel.EncryptionState(n.cfg.encryptionInput(want))
 	out := &agentpb.EncryptionStatus{
-		Step: step, Silent: state.Silent[:min(len(state.Silent), mostSilent)], Waiting: int32(len(state.Silent)), Userspace: state.Userspace,
+		Step: step, Silent: state.Silent[:min(len(state.Silent), maxSilentPeers)], Waiting: int32(len(state.Silent)), Userspace: state.Userspace,
 	}
 	for _, generation := range slices.Sorted(maps.Keys(state.Keys)) {
 		k := state.Keys[generation]

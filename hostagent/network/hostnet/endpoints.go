@@ -8,5 +8,5 @@ func (n *Network) serveEndpoint(ctx context.Context, vpc, eni string) error {
 	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
 		return nil // the endpoint's namespace is not ready; the service is restarted shortly
 	}
-	return n.api.ServeEndpoint(ctx, id, func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) })
+	return n.api.ServeEndpoint(ctx, id, func(fn func() error) error { return n.kernel.InServiceNamespace(eni, fn) })
 }

@@ -12,35 +12,35 @@ import (
 )
 
 // environment holds the facts about the host that the network plan needs and that do not come from the control plane.
-type surroundings struct {
-	looked   time.Time
-	uplinks  []string     // the network devices that lead out of the host
-	address  netip.Addr   // the host's own address on an uplink
-	poolLink string       // the device on the LAN that contains the public pool
-	storage  []netip.Addr // the file servers that hold the host's images, volumes and data
-	unlocked bool         // the kernel cannot lock a bridge port to a MAC address, so firewall rules check it
-	mixed    bool         // firewall rules cannot match a VXLAN packet's network ID (VNI)
-	outside6 plan.Outside6
+type environment struct {
+	readAt        time.Time
+	uplinks       []string     // the network devices that lead out of the host
+	address       netip.Addr   // the host's own address on an uplink
+	poolLink      string       // the device on the LAN that contains the public pool
+	storage       []netip.Addr // the file servers that hold the host's images, volumes and data
+	noLockedPorts bool         // the kernel cannot lock a bridge port to a MAC address, so firewall rules check it
+	noVNIMatch    bool         // firewall rules cannot match a VXLAN packet's network ID (VNI)
+	outside6      plan.Outside6
 
 	carriedMTU int            // the largest guest packet that reaches other hosts without fragmentation
 	throttled  []netip.Prefix // addresses that may open no new outside connections
 }
 
 // addTo adds the environment and the operator's settings to the plan's input.
-func (s surroundings) describe(input *plan.Host, c *Config) {
+func (s environment) addTo(input *plan.Host, c *Config) {
 	input.Underlay, input.MTU, input.GuestReach, input.TunnelPort = c.Underlay, max(c.MTU, c.LinkMTU), c.GuestReach, c.TunnelPort
 	input.Uplinks, input.Address, input.PoolLink = s.uplinks, s.address, s.poolLink
 	input.PoolRouted, input.Outside6 = c.PoolRouted, s.outside6
-	input.Members = append(input.Members, s.storage...)
-	input.Unlocked, input.MixedTunnels = s.unlocked, s.mixed
+	input.ClusterAddresses = append(input.ClusterAddresses, s.storage...)
+	input.NoLockedPorts, input.NoVNIMatch = s.noLockedPorts, s.noVNIMatch
 	input.CarriedMTU, input.Throttled = s.carriedMTU, s.throttled
 }
 
 // refreshEnvironment rereads the host's environment, unless it was read recently. It is called for each plan, but the
 // host has a route for every public address, so reading them at each launch would be slow. A change, such as a VPN that
 // connects, is noticed by the next full check.
-func (n *Network) lookAround() error {
-	if time.Since(n.around.looked) <= resyncNetwork/2 {
+func (n *Network) refreshEnvironment() error {
+	if time.Since(n.env.readAt) <= fullCheckInterval/2 {
 		return nil
 	}
 
@@ -48,22 +48,22 @@ func (n *Network) lookAround() error {
 	if err != nil {
 		return err
 	}
-	s := surroundings{looked: time.Now(), uplinks: uplinks, address: address, poolLink: n.around.poolLink, storage: n.cfg.storage()}
+	s := environment{readAt: time.Now(), uplinks: uplinks, address: address, poolLink: n.env.poolLink, storage: n.cfg.storage()}
 
 	if n.cfg.PoolOnLAN {
 		link, err := kernel.LinkOf(n.cfg.PublicPool)
 		if err == nil {
 			s.poolLink = link
-		} else if s.poolLink == "" && n.around.looked.IsZero() { // warn only at startup; a device that disappears later is expected to return
+		} else if s.poolLink == "" && n.env.readAt.IsZero() { // warn only at startup; a device that disappears later is expected to return
 			n.cfg.Log.Warn("public addresses are not reachable from the LAN", "err", err)
 		}
 	}
 
-	s.outside6 = n.lookOutside6(uplinks)
+	s.outside6 = n.refreshOutside6(uplinks)
 	locks, _ := kernel.LocksPorts() // if support is unknown, firewall rules do the check
-	s.unlocked, s.mixed = !locks, !kernel.ReadsVNI()
+	s.noLockedPorts, s.noVNIMatch = !locks, !kernel.ReadsVNI()
 	s.carriedMTU = n.carriedMTU()
-	n.around = s
+	n.env = s
 	return nil
 }
 
@@ -78,7 +78,7 @@ func (n *Network) carriedMTU() int {
 
 	mtu, err := kernel.UnderlayMTU(n.cfg.Underlay)
 	if err != nil { // the device may be down for a moment
-		return n.around.carriedMTU
+		return n.env.carriedMTU
 	}
 	return mtu - plan.TunnelOverhead
 }

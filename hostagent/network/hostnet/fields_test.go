@@ -14,7 +14,7 @@ import (
 // TestEveryFieldReachesThePlan fails for a field that the servers send but that does not affect the plan's input. The
 // listed fields are used elsewhere.
 func TestEveryFieldReachesThePlan(t *testing.T) {
-	var r reader
+	var r parser
 	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan", "ipv6_lan_ids")
 	eachField(t, &agentpb.Remote{}, r.remote, "vpc_id")
 	eachField(t, &agentpb.Subnet{}, r.subnet)

@@ -17,7 +17,7 @@ import (
 
 // flowPollInterval is how often the kernel's connection counters are read. It is also the precision of the times in
 // flow log records.
-const lookAtFlows = 5 * time.Second
+const flowPollInterval = 5 * time.Second
 
 // flowLogs returns the flow logs of each VPC, with the interfaces on this host that they cover.
 func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
@@ -74,7 +74,7 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 
 	for _, c := range slices.Concat(set.VPC(n.VpcId).GetCidrs(), set.VPC(n.VpcId).GetIpv6Cidrs()) {
 		if p, err := netip.ParsePrefix(c); err == nil {
-			i.VPCs = append(i.VPCs, p)
+			i.VPCBlocks = append(i.VPCBlocks, p)
 		}
 	}
 	return i
@@ -87,15 +87,15 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 	r := flowlog.NewRecorder()
 
 	// poll reads the counters and writes the finished records, or all records.
-	look := func(all bool) error {
+	poll := func(all bool) error {
 		flows, err := n.kernel.FlowTable(vpcID)
 		mu.Lock()
 		now := time.Now()
 		files := r.Set(flowLogs(n.cfg.Set)[vpcID], now)
 		if err == nil {
-			r.Look(flows, now)
+			r.Observe(flows, now)
 		}
-		files = append(files, r.Roll(now, all)...)
+		files = append(files, r.Flush(now, all)...)
 		mu.Unlock()
 
 		for _, f := range files {
@@ -114,7 +114,7 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 		return err
 	}
 
-	if err := look(false); err != nil {
+	if err := poll(false); err != nil {
 		return err
 	}
 
@@ -133,19 +133,19 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 		})
 	}()
 
-	tick := time.NewTicker(lookAtFlows)
+	tick := time.NewTicker(flowPollInterval)
 	defer tick.Stop()
 	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 		case <-tick.C:
-			if err := look(false); err != nil {
+			if err := poll(false); err != nil {
 				n.cfg.Log.Warn("cannot read flows", "vpc_id", vpcID, "err", err)
 			}
 		}
 	}
 
 	err := <-watched
-	_ = look(true) // the namespace may be gone, but the collected records are still written
+	_ = poll(true) // the namespace may be gone, but the collected records are still written
 	return err
 }

@@ -37,12 +37,12 @@ func (g guests) InterfaceAt(vpcID string, a netip.Addr) string {
 }
 
 // dnsSource adapts guests for the DNS resolver, which reads interface names incrementally instead of with the VPC.
-type names struct{ guests }
+type dnsSource struct{ guests }
 
 // VPC implements dns.VPCs.
-func (n names) VPC(vpcID string) *agentpb.VPC { return n.set.VPC(vpcID) }
+func (n dnsSource) VPC(vpcID string) *agentpb.VPC { return n.set.VPC(vpcID) }
 
 // Names implements dns.VPCs.
-func (n names) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
+func (n dnsSource) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
 	return n.set.Names(vpcID, since)
 }

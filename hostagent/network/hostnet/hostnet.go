@@ -37,36 +37,36 @@ import (
 
 // fullCheckInterval is how often the whole kernel state is compared with the plan, even if nothing has changed. This
 // restores anything that was deleted by hand.
-const resyncNetwork = 10 * time.Second
+const fullCheckInterval = 10 * time.Second
 
 // interfacesPerInterval scales the time between full checks: it is one fullCheckInterval for each this many interfaces.
-const interfacesALook = 2000
+const interfacesPerInterval = 2000
 
 // Network is the network of a real host. It computes a plan from the assignments and applies it to the kernel. It also
 // runs the metadata, DHCP, DNS and time services in each VPC's network namespace.
 type Network struct {
-	cfg      Config
-	kernel   *kernel.Kernel
-	imds     *imds.Server
-	holders  holders
-	dhcp     *dhcp.Server
-	dns      *dns.Server
-	ntp      *ntp.Server
-	api      *api.Server
-	speaker  *bgp.Speaker
-	wake     chan struct{}
-	applying sync.Mutex   // serializes apply; a waiting call then sees the newest assignments
-	around   surroundings // guarded by applying, as are plans and lans
-	plans    planner
-	lans     appliedLANs
-	next     time.Time          // used only by Run
-	missed   prometheus.Counter // counts the changes that incremental updates missed
-	vpns     sync.Map           // the running *clientvpn.Server of each interface
+	cfg           Config
+	kernel        *kernel.Kernel
+	imds          *imds.Server
+	owners        addressOwners
+	dhcp          *dhcp.Server
+	dns           *dns.Server
+	ntp           *ntp.Server
+	api           *api.Server
+	speaker       *bgp.Speaker
+	wake          chan struct{}
+	applying      sync.Mutex  // serializes apply; a waiting call then sees the newest assignments
+	env           environment // guarded by applying, as are plans and lans
+	plans         planner
+	lans          appliedLANs
+	nextFullCheck time.Time          // used only by Run
+	missed        prometheus.Counter // counts the changes that incremental updates missed
+	vpns          sync.Map           // the running *clientvpn.Server of each interface
 
 	outside6  atomic.Pointer[outside6]       // the host's IPv6 uplink; nil until it is first read
 	throttled atomic.Pointer[[]netip.Prefix] // addresses that may open no new outside connections
 
-	encryption encryption
+	encryption encryptionState
 
 	mu       sync.Mutex
 	applied  uint64 // the revision of the assignments that the kernel has
@@ -76,19 +76,19 @@ type Network struct {
 
 // New prepares the network of a real host. Nothing is changed before Run or Apply.
 func New(cfg Config) (*Network, error) {
-	n := &Network{cfg: cfg, kernel: cfg.Kernel, wake: make(chan struct{}, 1), services: map[string]*service{}, holders: holders{guests: guests{cfg.Set}}}
-	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6, returnsReplies: kernel.ReturnsReplies}
+	n := &Network{cfg: cfg, kernel: cfg.Kernel, wake: make(chan struct{}, 1), services: map[string]*service{}, owners: addressOwners{guests: guests{cfg.Set}}}
+	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6, supportsForwarders: kernel.ReturnsReplies}
 	n.speaker = newSpeaker(&n.cfg)
 
-	n.missed = metrics.Missed(cfg.Metrics)
+	n.missed = metrics.MissedNetworkChanges(cfg.Metrics)
 	counted := metrics.NewServices(cfg.Metrics)
 	n.api = api.New(api.Config{
-		Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Trust: cfg.Servers.Trust, Log: cfg.Log,
+		Boot: n.owners.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Trust: cfg.Servers.Trust, Log: cfg.Log,
 	})
 
 	var err error
 	n.imds, err = imds.New(imds.Config{
-		Guests: &n.holders, InNamespace: n.kernel.InNamespace, Dir: filepath.Join(cfg.DataDir, "agent"), Step: cfg.Step, Answered: counted.IMDS, Log: cfg.Log,
+		Guests: &n.owners, InNamespace: n.kernel.InNamespace, Dir: filepath.Join(cfg.DataDir, "agent"), Step: cfg.Step, Answered: counted.IMDS, Log: cfg.Log,
 		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, Trust: cfg.Servers.Trust, Put: n.api.Put, CloudNow: cfg.CloudNow,
 	})
 	if err != nil {
@@ -101,7 +101,7 @@ func New(cfg Config) (*Network, error) {
 	})
 	n.ntp = ntp.New(ntp.Config{InNamespace: n.kernel.InNamespace, Answered: counted.NTP, Log: cfg.Log})
 	n.dns = dns.New(dns.Config{
-		VPCs: names{guests{cfg.Set}}, Boot: n.holders.Boot, Records: cfg.Set.Records, Resolvers: cfg.Resolvers,
+		VPCs: dnsSource{guests{cfg.Set}}, Boot: n.owners.Boot, Records: cfg.Set.Records, Resolvers: cfg.Resolvers,
 		InNamespace: n.kernel.InNamespace, Answered: counted.DNS, Log: cfg.Log,
 	})
 	return n, nil
@@ -120,22 +120,22 @@ func (n *Network) Run(ctx context.Context) {
 	n.mu.Lock()
 	n.ctx = ctx
 	n.mu.Unlock()
-	n.serveAtOnce()
+	n.resumeServices()
 
 	var background sync.WaitGroup
 	defer n.stopServices(nil)
 	defer background.Wait()
 	background.Go(func() { n.speaker.Run(ctx) })
-	background.Go(func() { n.shareConnections(ctx) })
+	background.Go(func() { n.limitConnections(ctx) })
 
 	for all := true; ; {
 		if err := n.apply(ctx, all); err != nil && ctx.Err() == nil {
 			n.cfg.Log.Error("cannot apply the network plan", "host_id", n.cfg.HostID, "err", err)
 		}
 		if all {
-			n.next = time.Now().Add(n.pause())
+			n.nextFullCheck = time.Now().Add(n.fullCheckDelay())
 		}
-		all = n.due(ctx)
+		all = n.waitForWork(ctx)
 		if ctx.Err() != nil {
 			return
 		}
@@ -144,31 +144,31 @@ func (n *Network) Run(ctx context.Context) {
 
 // fullCheckDelay returns the time until the next full check. It is longer with thousands of interfaces, because the
 // cost of a check grows with their number.
-func (n *Network) pause() time.Duration {
-	return resyncNetwork * time.Duration(max(1, n.cfg.Set.Interfaces()/interfacesALook))
+func (n *Network) fullCheckDelay() time.Duration {
+	return fullCheckInterval * time.Duration(max(1, n.cfg.Set.InterfaceCount()/interfacesPerInterval))
 }
 
 // resumeServices starts the services in the namespaces that the previous agent left behind. It does not wait for the
 // first full check, which is slow on a host with many guests. If a namespace does not match the plan, its services fail
 // and are restarted.
-func (n *Network) serveAtOnce() {
+func (n *Network) resumeServices() {
 	found := n.cfg.Set.Index()
-	input, _ := networkInput(n.cfg.Set, n.cfg.Prefix, n.cfg.PublicPool, n.cfg.Over) // apply logs the errors later
+	input, _ := networkInput(n.cfg.Set, n.cfg.Prefix, n.cfg.PublicPool, n.cfg.BootEnded) // apply logs the errors later
 	input.VPCs = slices.DeleteFunc(input.VPCs, func(v plan.VPC) bool {
 		return n.kernel.InNamespace(v.ID, func() error { return nil }) != nil
 	})
-	n.holders.inForce(input.VPCs, found, func(string) bool { return true })
-	n.serve(n.wanted(input))
+	n.owners.markApplied(input.VPCs, found, func(string) bool { return true })
+	n.startServices(n.wantedServices(input))
 }
 
 // debounceDelay is how long changes are collected before they are applied. Many launches arrive in a burst, and
 // applying a single launch immediately would delay the creation of its own tap device.
-const gather = 20 * time.Millisecond
+const debounceDelay = 20 * time.Millisecond
 
 // waitForWork waits until the plan must be applied again. It returns true if a full check is due, and false if the
 // assignments have changed or ctx has ended.
-func (n *Network) due(ctx context.Context) (all bool) {
-	tick := time.NewTimer(time.Until(n.next))
+func (n *Network) waitForWork(ctx context.Context) (all bool) {
+	tick := time.NewTimer(time.Until(n.nextFullCheck))
 	defer tick.Stop()
 	for {
 		select {
@@ -179,17 +179,17 @@ func (n *Network) due(ctx context.Context) (all bool) {
 		case <-n.wake:
 		}
 
-		if !backoff.Sleep(ctx, gather) {
+		if !backoff.Sleep(ctx, debounceDelay) {
 			return false
 		}
-		if !n.current() { // a starting guest may have applied the change in the meantime
+		if !n.upToDate() { // a starting guest may have applied the change in the meantime
 			return false
 		}
 	}
 }
 
 // upToDate reports whether the kernel has the current revision of the assignments.
-func (n *Network) current() bool {
+func (n *Network) upToDate() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.applied > 0 && n.applied == n.cfg.Set.Revision()
@@ -201,51 +201,51 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	n.applying.Lock()
 	defer n.applying.Unlock()
 
-	if err := n.lookAround(); err != nil {
+	if err := n.refreshEnvironment(); err != nil {
 		return err
 	}
-	n.around.throttled = n.throttledAddresses()
+	n.env.throttled = n.throttledAddresses()
 	n.lans.valid = n.lans.valid && !all
 	n.encryption.recheck = n.encryption.recheck || all
 
 	// First try an incremental update, which plans only the changed part of the assignments. The kernel package refuses
 	// a change that needs a full plan.
 	amended := false
-	v := n.cfg.Set.Look(all)
-	s, err := n.plans.next(v, n.around)
-	if err == nil && s.is != nil {
-		err = n.enforce(ctx, v, s.is, func() error { return n.amend(ctx, s) })
-		if amended = !errors.Is(err, kernel.ErrWhole); amended && !all {
+	v := n.cfg.Set.NextView(all)
+	s, err := n.plans.next(v, n.env)
+	if err == nil && s.after != nil {
+		err = n.enforce(ctx, v, s.after, func() error { return n.applyDelta(ctx, s) })
+		if amended = !errors.Is(err, kernel.ErrNeedsFullPlan); amended && !all {
 			return err
 		}
-		if s.all == nil {
-			v = n.cfg.Set.Look(true)
-			s, err = n.plans.next(v, n.around)
+		if s.full == nil {
+			v = n.cfg.Set.NextView(true)
+			s, err = n.plans.next(v, n.env)
 		}
 	}
 
 	// Planning failed, so the next attempt must start from a full plan.
-	if s.all == nil {
-		n.cfg.Set.Unshare()
+	if s.full == nil {
+		n.cfg.Set.ResetDelta()
 		return err
 	}
 
 	if amended {
-		n.judge(s.all.desired)
+		n.reportMissedChanges(s.full.desired)
 	}
-	return n.enforce(ctx, v, s.all, func() error {
+	return n.enforce(ctx, v, s.full, func() error {
 		if all {
-			return n.kernel.Apply(ctx, s.all.desired)
+			return n.kernel.Apply(ctx, s.full.desired)
 		}
-		return errors.Join(n.kernel.Update(ctx, s.all.desired), n.kernel.EndRevoked())
+		return errors.Join(n.kernel.Update(ctx, s.full.desired), n.kernel.EndRevoked())
 	})
 }
 
 // applyDelta applies the difference between two partial plans, and then ends the connections that are no longer
 // allowed.
-func (n *Network) amend(ctx context.Context, s step) error {
-	err := n.kernel.Amend(ctx, s.was.desired, s.is.desired)
-	if errors.Is(err, kernel.ErrWhole) {
+func (n *Network) applyDelta(ctx context.Context, s planUpdate) error {
+	err := n.kernel.Amend(ctx, s.before.desired, s.after.desired)
+	if errors.Is(err, kernel.ErrNeedsFullPlan) {
 		return err
 	}
 	return errors.Join(err, n.kernel.EndRevoked())
@@ -253,8 +253,8 @@ func (n *Network) amend(ctx context.Context, s step) error {
 
 // reportMissedChanges compares the incrementally updated plan with a new full plan. Any difference is a bug, so it is
 // counted and logged. Applying the full plan then repairs it.
-func (n *Network) judge(d plan.Desired) {
-	for _, what := range n.kernel.Missed(d) {
+func (n *Network) reportMissedChanges(d plan.Desired) {
+	for _, what := range n.kernel.DiffFromAmended(d) {
 		n.missed.Inc()
 		n.cfg.Log.Error("applying a network change that was missed", "host_id", n.cfg.HostID, "what", what)
 	}
@@ -262,12 +262,12 @@ func (n *Network) judge(d plan.Desired) {
 
 // enforce applies a plan by calling do. It stops the obsolete services before that, and starts the new services
 // afterwards.
-func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do func() error) error {
+func (n *Network) enforce(ctx context.Context, v assigned.View, p *planResult, do func() error) error {
 	for _, err := range p.errs {
 		n.cfg.Log.Error("cannot parse an assignment", "host_id", n.cfg.HostID, "err", err)
 	}
 
-	wanted := n.wanted(p.input)
+	wanted := n.wantedServices(p.input)
 	n.stopServices(wanted) // before the devices that they listen on are removed
 	if err := balancer.Sweep(n.cfg.RunDir, func(eni string) bool {
 		return n.cfg.Set.Item("nat/"+eni).GetNat().GetBalancer() != nil || wanted["balancer/"+eni] != nil
@@ -281,12 +281,12 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	err := errors.Join(n.applyLANs(ctx, p.lans), do())
 	failpoint.Hit("network.after")
 	n.speaker.Hint()
-	if errors.Is(err, kernel.ErrWhole) {
+	if errors.Is(err, kernel.ErrNeedsFullPlan) {
 		return err
 	}
 
-	n.holders.inForce(p.input.VPCs, v.Found, n.kernel.AppliedVPC)
-	n.serve(wanted) // even if one VPC failed, because the others were applied
+	n.owners.markApplied(p.input.VPCs, v.Index, n.kernel.AppliedVPC)
+	n.startServices(wanted) // even if one VPC failed, because the others were applied
 	n.cfg.ReportNATs(NATStatuses(v.Current().NATs(), n.kernel.NATState))
 	if err != nil {
 		return err
@@ -307,7 +307,7 @@ func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 			return boot.ErrNotYet
 		}
 	}
-	if n.current() {
+	if n.upToDate() {
 		return nil
 	}
 
@@ -316,7 +316,7 @@ func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 		if !n.kernel.AppliedVPC(i.VpcId) {
 			return err
 		}
-		if _, applied := n.kernel.LANPort(i.Id); i.Lan != nil && boot.Served(i) && !applied {
+		if _, applied := n.kernel.LANPort(i.Id); i.Lan != nil && boot.CarriesTraffic(i) && !applied {
 			return err
 		}
 	}
@@ -376,7 +376,7 @@ func (n *Network) Probe(ctx context.Context, p probe.Packet) (probe.Result, erro
 }
 
 // Watch starts to watch an interface for a test packet that is sent from elsewhere.
-func (n *Network) Watch(ctx context.Context, w probe.Watch) (Watching, error) {
+func (n *Network) Watch(ctx context.Context, w probe.Watch) (ProbeWatch, error) {
 	return n.kernel.Watch(ctx, w)
 }
 
@@ -407,12 +407,12 @@ func (n *Network) Leases(b *agentpb.Boot) []string {
 }
 
 // dialTimeout is how long a guest may take to accept a connection from an Instance Connect endpoint.
-const connecting = 8 * time.Second
+const dialTimeout = 8 * time.Second
 
 // DialFrom connects to a guest from the network namespace of an Instance Connect endpoint on this host.
 func (n *Network) DialFrom(ctx context.Context, eni string, to netip.AddrPort) (c net.Conn, err error) {
-	err = n.kernel.AtEndpoint(eni, func() error {
-		d := net.Dialer{Timeout: connecting}
+	err = n.kernel.InServiceNamespace(eni, func() error {
+		d := net.Dialer{Timeout: dialTimeout}
 		d.SetMultipathTCP(false)
 		// With a literal address, the dialer starts no goroutine, which would run outside the namespace.
 		c, err = d.DialContext(ctx, "tcp4", to.String())
@@ -422,7 +422,7 @@ func (n *Network) DialFrom(ctx context.Context, eni string, to netip.AddrPort) (
 }
 
 // ProbeWatch is a running watch for a test packet. See Network.Watch.
-type Watching interface {
+type ProbeWatch interface {
 	End(ctx context.Context, sourcePort int) (probe.WatchResult, error)
 	Close()
 }

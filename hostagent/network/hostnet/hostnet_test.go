@@ -32,9 +32,9 @@ func inKernel(t testing.TB, members int) (*assigned.Set, *planner, *kernel.Kerne
 		}
 	})
 	full(t, a, members)
-	s, err := p.next(a.Look(true), surroundings{})
+	s, err := p.next(a.NextView(true), environment{})
 	require.NoError(t, err)
-	require.NoError(t, k.Apply(t.Context(), s.all.desired))
+	require.NoError(t, k.Apply(t.Context(), s.full.desired))
 	return a, p, k
 }
 
@@ -61,24 +61,24 @@ func TestDifferencesInTheKernel(t *testing.T) {
 			u.Put = fabric(&agentpb.Route{Destination: "192.88.99.0/24", Target: eniOf(n)})[:1]
 		}
 		update(t, a, u)
-		s, err := p.next(a.Look(true), surroundings{})
+		s, err := p.next(a.NextView(true), environment{})
 		require.NoError(t, err)
-		if s.is != nil {
-			err = k.Amend(t.Context(), s.was.desired, s.is.desired)
+		if s.after != nil {
+			err = k.Amend(t.Context(), s.before.desired, s.after.desired)
 		}
 		steps := k.LastSteps()
 		switch {
-		case s.is == nil || errors.Is(err, kernel.ErrWhole):
+		case s.after == nil || errors.Is(err, kernel.ErrNeedsFullPlan):
 		case err != nil:
 			t.Fatal(err)
 		default:
 			alone++
-			if missed := k.Missed(s.all.desired); len(missed) > 0 {
+			if missed := k.DiffFromAmended(s.full.desired); len(missed) > 0 {
 				t.Errorf("%v: missed %q", u, missed)
 			}
 		}
-		require.NoError(t, k.Apply(t.Context(), s.all.desired))
-		if left := k.LastSteps(); len(left) > 0 && !errors.Is(err, kernel.ErrWhole) {
+		require.NoError(t, k.Apply(t.Context(), s.full.desired))
+		if left := k.LastSteps(); len(left) > 0 && !errors.Is(err, kernel.ErrNeedsFullPlan) {
 			t.Fatalf("%v:\n%s\nleft\n%s", u, strings.Join(steps, "\n"), strings.Join(left, "\n"))
 		}
 	}
@@ -97,11 +97,11 @@ func BenchmarkOneMoreMember(b *testing.B) {
 			for b.Loop() {
 				n++
 				update(b, a, &agentpb.Update{Put: []*agentpb.Item{member(n, n+1, 0), elsewhere(n, n+1, n%10)}})
-				s, err := p.next(a.Look(false), surroundings{})
-				if err != nil || s.all != nil {
+				s, err := p.next(a.NextView(false), environment{})
+				if err != nil || s.full != nil {
 					b.Fatalf("the whole VPC was planned, %v", err)
 				}
-				require.NoError(b, errors.Join(k.Amend(b.Context(), s.was.desired, s.is.desired), k.EndRevoked()))
+				require.NoError(b, errors.Join(k.Amend(b.Context(), s.before.desired, s.after.desired), k.EndRevoked()))
 			}
 			b.ReportMetric(float64(appended(a)-size)/float64(b.N), "saved-B/op")
 		})

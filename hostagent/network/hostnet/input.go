@@ -24,11 +24,11 @@ func Input(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (pl
 // networkInput builds the network plan's input from the assignments. Values that cannot be parsed are left out and
 // returned as errors, because one bad value must not take down the network of other guests. A boot that has ended loses
 // its public addresses here, because another host may have them by now.
-func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func(*agentpb.Boot) bool) (plan.Host, []error) {
-	in := reader{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
+func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, bootEnded func(*agentpb.Boot) bool) (plan.Host, []error) {
+	in := parser{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
 	host := plan.Host{Prefix: prefix, PublicPool: pool}
 	set.Each("members/", func(item *agentpb.Item) {
-		host.Members = in.members(item.GetMembers())
+		host.ClusterAddresses = in.members(item.GetMembers())
 		host.ACLsAtSource = item.GetMembers().GetAclsAtSource()
 	})
 
@@ -47,7 +47,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 	// Security groups, and the prefix lists that their rules refer to.
 	groups, members := map[string]*agentpb.Group{}, set.Members()
 	set.Each("group/", func(item *agentpb.Item) {
-		g := with(item.GetGroup(), members[item.GetGroup().GetId()])
+		g := withMembers(item.GetGroup(), members[item.GetGroup().GetId()])
 		groups[g.GetId()] = g
 		if v := in.vpcs[g.GetVpcId()]; v != nil {
 			v.Groups = append(v.Groups, in.group(g))
@@ -55,21 +55,21 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 	})
 	set.Each("list/", func(item *agentpb.Item) { in.lists[item.GetPrefixList().GetId()] = in.list(item.GetPrefixList()) })
 	for _, v := range in.vpcs {
-		in.named(v, groups)
+		in.addReferenced(v, groups)
 	}
 
 	// The interfaces of guests.
 	set.Each("boot/", func(item *agentpb.Item) {
-		if item.Kept && over(item.GetBoot()) {
+		if item.Kept && bootEnded(item.GetBoot()) {
 			return
 		}
 		for _, n := range item.GetBoot().GetInterfaces() {
-			if n.Lan != nil || !boot.Served(n) || onAnotherHost(set, item.GetBoot(), n.Id, over) {
+			if n.Lan != nil || !boot.CarriesTraffic(n) || onAnotherHost(set, item.GetBoot(), n.Id, bootEnded) {
 				continue
 			}
 			if v := in.vpcs[n.VpcId]; v != nil {
 				i := in.iface(n)
-				if over(item.GetBoot()) {
+				if bootEnded(item.GetBoot()) {
 					i.PublicIP = netip.Addr{}
 					for s := range i.Secondary {
 						i.Secondary[s].Public = netip.Addr{}
@@ -95,9 +95,9 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			i.ClientVPN = in.clientVPN(item.GetNat().GetClientVpn())
 			i.VPCEndpoint = item.GetNat().GetVpcEndpoint() != ""
 			i.MountTarget = item.GetNat().GetFileSystem() != ""
-			in.serviceLink(v, item.GetNat())
+			in.addServiceLink(v, item.GetNat())
 			if i.Balancer = item.GetNat().GetBalancer() != nil; i.Balancer && len(i.Groups) == 0 {
-				openToAll(v, &i)
+				addAllowAllGroup(v, &i)
 			}
 			i.DenyInternet6 = len(i.IPv6) > 0 && item.GetNat().GetBalancer().GetAttributes()["ipv6.deny_all_igw_traffic"] == "true"
 			v.Interfaces = append(v.Interfaces, i)
@@ -111,13 +111,13 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 }
 
 // parser converts assignments to the plan's types, and collects the errors instead of stopping at the first.
-type reader struct {
+type parser struct {
 	vpcs  map[string]*plan.VPC
 	lists map[string]plan.PrefixList
 	errs  []error
 }
 
-func (r *reader) prefix(what, s string) netip.Prefix {
+func (r *parser) prefix(what, s string) netip.Prefix {
 	p, err := netip.ParsePrefix(s)
 	if err != nil {
 		r.errs = append(r.errs, fmt.Errorf("%s: %w", what, err))
@@ -125,7 +125,7 @@ func (r *reader) prefix(what, s string) netip.Prefix {
 	return p
 }
 
-func (r *reader) addr(what, s string) netip.Addr {
+func (r *parser) addr(what, s string) netip.Addr {
 	if s == "" {
 		return netip.Addr{}
 	}
@@ -136,7 +136,7 @@ func (r *reader) addr(what, s string) netip.Addr {
 	return a
 }
 
-func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
+func (r *parser) vpc(v *agentpb.VPC) *plan.VPC {
 	out := &plan.VPC{ID: v.Id, Account: v.Account, InternetGateway: v.InternetGateway, DNS: v.DnsSupport, CIDRs6: r.prefixes(v.Id, v.Ipv6Cidrs)}
 	out.Forwarders = r.forwarders(v)
 	for _, c := range v.Cidrs {
@@ -159,7 +159,7 @@ func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 	return out
 }
 
-func (r *reader) subnet(s *agentpb.Subnet) plan.Subnet {
+func (r *parser) subnet(s *agentpb.Subnet) plan.Subnet {
 	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl, Zone: s.Zone}
 
 	if s.PublicRoute && len(s.Routes) == 0 { // an older control plane sends only this flag and no routes
@@ -182,7 +182,7 @@ func (r *reader) subnet(s *agentpb.Subnet) plan.Subnet {
 	return out
 }
 
-func (r *reader) acl(l *agentpb.ACL) plan.ACL {
+func (r *parser) acl(l *agentpb.ACL) plan.ACL {
 	out := plan.ACL{ID: l.Id}
 	for _, e := range slices.Concat(l.Entries, l.Ipv6Entries) {
 		x := plan.ACLEntry{Allow: e.Allow, Protocol: int(e.Protocol), CIDR: r.prefix(l.Id, e.Cidr), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}
@@ -201,7 +201,7 @@ func (r *reader) acl(l *agentpb.ACL) plan.ACL {
 	return out
 }
 
-func (r *reader) list(l *agentpb.PrefixList) plan.PrefixList {
+func (r *parser) list(l *agentpb.PrefixList) plan.PrefixList {
 	out := plan.PrefixList{ID: l.GetId()}
 	for _, c := range slices.Concat(l.GetCidrs(), l.GetIpv6Cidrs()) {
 		out.CIDRs = append(out.CIDRs, r.prefix(l.Id, c))
@@ -210,7 +210,7 @@ func (r *reader) list(l *agentpb.PrefixList) plan.PrefixList {
 }
 
 // addReferenced adds the prefix lists and the security groups of peered VPCs that the rules of a VPC's groups refer to.
-func (r *reader) named(v *plan.VPC, groups map[string]*agentpb.Group) {
+func (r *parser) addReferenced(v *plan.VPC, groups map[string]*agentpb.Group) {
 	lists, others := map[string]bool{}, map[string]bool{}
 	for _, g := range v.Groups {
 		for _, rule := range slices.Concat(g.Ingress, g.Egress) {
@@ -232,7 +232,7 @@ func (r *reader) named(v *plan.VPC, groups map[string]*agentpb.Group) {
 	}
 }
 
-func (r *reader) iface(n *agentpb.Interface) plan.Interface {
+func (r *parser) iface(n *agentpb.Interface) plan.Interface {
 	mac, err := net.ParseMAC(n.Mac)
 	if err != nil {
 		r.errs = append(r.errs, fmt.Errorf("%s: %w", n.Id, err))
@@ -249,7 +249,7 @@ func (r *reader) iface(n *agentpb.Interface) plan.Interface {
 }
 
 // remote converts an interface that is on another host.
-func (r *reader) remote(n *agentpb.Remote) plan.Remote {
+func (r *parser) remote(n *agentpb.Remote) plan.Remote {
 	mac, err := net.ParseMAC(n.Mac)
 	if err != nil {
 		r.errs = append(r.errs, fmt.Errorf("%s: %w", n.Id, err))
@@ -263,7 +263,7 @@ func (r *reader) remote(n *agentpb.Remote) plan.Remote {
 	return out
 }
 
-func (r *reader) group(g *agentpb.Group) plan.Group {
+func (r *parser) group(g *agentpb.Group) plan.Group {
 	out := plan.Group{ID: g.Id}
 	for _, m := range slices.Concat(g.Members, g.Ipv6Members) {
 		r.addMember(&out, m)
@@ -291,7 +291,7 @@ func (r *reader) group(g *agentpb.Group) plan.Group {
 
 // withMembers returns a group with additional members. If there are any, it returns a copy that has both the IPv4 and
 // the IPv6 members in Members.
-func with(g *agentpb.Group, members []string) *agentpb.Group {
+func withMembers(g *agentpb.Group, members []string) *agentpb.Group {
 	if len(members) == 0 {
 		return g
 	}
@@ -304,15 +304,15 @@ func with(g *agentpb.Group, members []string) *agentpb.Group {
 
 // onAnotherHost reports whether a guest's interface is on another host, because the guest has not yet migrated here or
 // has already left.
-func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, over func(*agentpb.Boot) bool) bool {
+func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, bootEnded func(*agentpb.Boot) bool) bool {
 	if b.From != nil {
 		return true
 	}
-	return over(b) && a.Item("remote/"+eni) != nil
+	return bootEnded(b) && a.Item("remote/"+eni) != nil
 }
 
 // members returns the addresses of the cluster's hosts and servers.
-func (r *reader) members(m *agentpb.Members) (out []netip.Addr) {
+func (r *parser) members(m *agentpb.Members) (out []netip.Addr) {
 	for _, a := range m.GetAddresses() {
 		out = append(out, r.addr("members", a))
 	}

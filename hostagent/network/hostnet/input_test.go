@@ -46,7 +46,7 @@ func TestNetworkInput(t *testing.T) {
 	if len(errs) != 1 || len(host.VPCs) != 1 {
 		t.Fatalf("errors %v, VPCs %v", errs, host.VPCs)
 	}
-	bound(&host, a)
+	addRateLimits(&host, a)
 	v := host.VPCs[0]
 	if want := (plan.Rate{BaselineMbps: 64, BurstMbps: 5000}); v.Interfaces[0].Rate != want {
 		t.Errorf("rate: %v, want %v", v.Interfaces[0].Rate, want)

@@ -44,7 +44,7 @@ func prefixesOf(b *agentpb.Boot, vpc string) (out []netip.Prefix) {
 }
 
 // addrs parses a list of addresses.
-func (r *reader) addrs(what string, list []string) (out []netip.Addr) {
+func (r *parser) addrs(what string, list []string) (out []netip.Addr) {
 	for _, s := range list {
 		out = append(out, r.addr(what, s))
 	}
@@ -52,7 +52,7 @@ func (r *reader) addrs(what string, list []string) (out []netip.Addr) {
 }
 
 // prefixes parses a list of CIDR blocks.
-func (r *reader) prefixes(what string, list []string) (out []netip.Prefix) {
+func (r *parser) prefixes(what string, list []string) (out []netip.Prefix) {
 	for _, s := range list {
 		out = append(out, r.prefix(what, s))
 	}
@@ -60,7 +60,7 @@ func (r *reader) prefixes(what string, list []string) (out []netip.Prefix) {
 }
 
 // addMember adds an address or a delegated prefix to a security group.
-func (r *reader) addMember(g *plan.Group, s string) {
+func (r *parser) addMember(g *plan.Group, s string) {
 	if strings.Contains(s, "/") {
 		g.Prefixes6 = append(g.Prefixes6, r.prefix(g.ID, s))
 	} else {

@@ -62,21 +62,21 @@ func TestDualStackMemberIsPlannedAlone(t *testing.T) {
 		items = append(items, member(i, i+1, i%2), elsewhere(i, i+1, i%10))
 	}
 	update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(items, own)})
-	if s, err := p.next(a.Look(true), surroundings{}); err != nil || len(s.all.errs)+len(s.all.desired.Warnings) > 0 {
-		t.Fatalf("the first plan: %v, %+v", err, s.all)
+	if s, err := p.next(a.NextView(true), environment{}); err != nil || len(s.full.errs)+len(s.full.desired.Warnings) > 0 {
+		t.Fatalf("the first plan: %v, %+v", err, s.full)
 	}
 	before, _ := a.Cost()
 	update(t, a, &agentpb.Update{Put: withIPv6([]*agentpb.Item{member(1250, 1250, 0), elsewhere(1250, 1250, 3)}, own)})
-	s, err := p.next(a.Look(false), surroundings{})
-	if err != nil || s.all != nil || !plan.SameShape(s.was.desired, s.is.desired) {
+	s, err := p.next(a.NextView(false), environment{})
+	if err != nil || s.full != nil || !plan.SameShape(s.before.desired, s.after.desired) {
 		t.Fatalf("the whole VPC was planned again, %v", err)
 	}
 	if after, _ := a.Cost(); after-before > 20 {
 		t.Errorf("%d interfaces were read", after-before)
 	}
 	for _, want := range []string{"2001:db8::504", "2001:db8:0:0:504::/80"} {
-		if strings.Contains(s.was.desired.String(), want) || !strings.Contains(s.is.desired.String(), want) {
-			t.Errorf("the change does not add %s:\n%s", want, s.is.desired)
+		if strings.Contains(s.before.desired.String(), want) || !strings.Contains(s.after.desired.String(), want) {
+			t.Errorf("the change does not add %s:\n%s", want, s.after.desired)
 		}
 	}
 }
@@ -90,9 +90,9 @@ func TestHostWithoutIPv6(t *testing.T) {
 		a, p := sharePlanner(t)
 		p.checkIPv6 = func() error { return c.check }
 		update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(append(fabric(), member(0, 1, 0)), func() int { return 0 })})
-		s, err := p.next(a.Look(true), surroundings{})
+		s, err := p.next(a.NextView(true), environment{})
 		require.NoError(t, err)
-		text := s.all.desired.String()
+		text := s.full.desired.String()
 		if got := strings.Contains(text, plan.DNSAddress6.String()); got != c.want || !strings.Contains(text, plan.DNSAddress.String()) {
 			t.Errorf("after the check said %v, IPv6 is planned: %v\n%s", c.check, got, text)
 		}

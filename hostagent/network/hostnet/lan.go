@@ -17,15 +17,15 @@ import (
 // lanInput returns the interfaces that connect this host's guests directly to a physical LAN. It leaves out guests that
 // have not yet migrated here or have already left, so a MAC address is never on two hosts. The returned tap devices
 // include those guests' taps.
-func lanInput(set *assigned.Set, prefix string, over func(*agentpb.Boot) bool) (interfaces []plan.LANInterface, taps []string, errs []error) {
+func lanInput(set *assigned.Set, prefix string, bootEnded func(*agentpb.Boot) bool) (interfaces []plan.LANInterface, taps []string, errs []error) {
 	set.Each("boot/", func(item *agentpb.Item) {
 		b := item.GetBoot()
 		for _, n := range b.GetInterfaces() {
-			if n.Lan == nil || !boot.Served(n) {
+			if n.Lan == nil || !boot.CarriesTraffic(n) {
 				continue
 			}
 			taps = append(taps, plan.TapName(prefix, n.Id))
-			if b.From != nil || over(b) {
+			if b.From != nil || bootEnded(b) {
 				continue
 			}
 
@@ -61,7 +61,7 @@ func (n *Network) applyLANs(ctx context.Context, interfaces []plan.LANInterface)
 // announceOnLAN tells the LAN's switches that an interface is now on this host. It repeats the announcement, because a
 // new bridge port can lose its first frames.
 func (n *Network) announceOnLAN(eni string) {
-	for _, pause := range announcements {
+	for _, pause := range announceDelays {
 		time.Sleep(pause)
 		_ = n.kernel.AnnounceOnLAN(eni) // the guest's own frames have the same effect
 	}

@@ -15,7 +15,7 @@ import (
 
 // Flows returns the means to move a migrating guest's tracked connections to another host. Security groups are
 // stateful, so the new host needs the kernel's connection tracking entries to keep those connections open.
-func (n *Network) Flows() migrate.Flows { return flows{n.kernel, n.cfg.announced()} }
+func (n *Network) Flows() migrate.Flows { return flows{n.kernel, n.cfg.lanPool()} }
 
 // flows dumps and restores the tracked connections of a guest's interfaces.
 type flows struct {
@@ -25,10 +25,10 @@ type flows struct {
 
 // Dump implements migrate.Flows.
 func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
-	out := map[string][]conntrack.Carried{}
+	out := map[string][]conntrack.MigratedFlow{}
 	for vpc, of := range addressesOf(b) {
 		var err error
-		if out[vpc], err = f.kernel.Flows(ctx, vpc, of, prefixesOf(b, vpc)...); err != nil {
+		if out[vpc], err = f.kernel.ExportFlows(ctx, vpc, of, prefixesOf(b, vpc)...); err != nil {
 			return nil, err
 		}
 	}
@@ -37,7 +37,7 @@ func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
 
 // Restore implements migrate.Flows.
 func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error {
-	var in map[string][]conntrack.Carried
+	var in map[string][]conntrack.MigratedFlow
 	var errs []error
 	if len(text) > 0 {
 		errs = append(errs, json.Unmarshal(text, &in))
@@ -47,7 +47,7 @@ func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error 
 		go announce(b, f.pool)
 	}
 	for vpc, of := range addressesOf(b) {
-		errs = append(errs, f.kernel.Carry(ctx, vpc, of, in[vpc], prefixesOf(b, vpc)...))
+		errs = append(errs, f.kernel.ImportFlows(ctx, vpc, of, in[vpc], prefixesOf(b, vpc)...))
 	}
 	return errors.Join(errs...)
 }
@@ -71,7 +71,7 @@ func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 
 // announceDelays are the pauses before each announcement of an address that has moved here. A router may ignore the
 // first announcement if it has just heard from the previous host.
-var announcements = []time.Duration{0, 1200 * time.Millisecond, 2 * time.Second}
+var announceDelays = []time.Duration{0, 1200 * time.Millisecond, 2 * time.Second}
 
 // announce sends gratuitous ARP on the LAN that contains the pool, so that neighbors send a guest's public traffic to
 // this host.
@@ -83,7 +83,7 @@ func announce(b *agentpb.Boot, pool netip.Prefix) {
 		}
 	}
 
-	for _, pause := range announcements {
+	for _, pause := range announceDelays {
 		time.Sleep(pause)
 		link, err := kernel.LinkOf(pool)
 		if err != nil || len(public) == 0 || kernel.Announce(link, public) != nil {

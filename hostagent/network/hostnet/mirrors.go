@@ -13,7 +13,7 @@ import (
 
 // addMirrors adds the traffic mirror sessions to the interfaces whose packets they copy.
 func addMirrors(host *plan.Host, set *assigned.Set) []error {
-	var r reader
+	var r parser
 	set.Each("mirror/", func(item *agentpb.Item) {
 		m := item.GetMirror()
 		for v := range host.VPCs {
@@ -29,7 +29,7 @@ func addMirrors(host *plan.Host, set *assigned.Set) []error {
 	return r.errs
 }
 
-func (r *reader) mirrorSession(s *agentpb.Mirror_Session) plan.MirrorSession {
+func (r *parser) mirrorSession(s *agentpb.Mirror_Session) plan.MirrorSession {
 	out := plan.MirrorSession{ID: s.Id, VNI: int(s.Vni), Target: r.addr(s.Id, s.Target), DNS: s.Dns}
 	out.TargetMAC, _ = net.ParseMAC(s.TargetMac) // without a MAC address, packets go through the router
 	for _, rule := range s.Rules {

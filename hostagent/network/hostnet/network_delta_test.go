@@ -81,7 +81,7 @@ func appended(a *assigned.Set) int64 {
 
 func sharePlanner(t testing.TB) (*assigned.Set, *planner) {
 	a := newSet(t)
-	return a, &planner{cfg: &Config{Prefix: "t", Over: func(*agentpb.Boot) bool { return false }, Settings: Settings{PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Underlay: netip.MustParseAddr("192.168.7.1")}}}
+	return a, &planner{cfg: &Config{Prefix: "t", BootEnded: func(*agentpb.Boot) bool { return false }, Settings: Settings{PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Underlay: netip.MustParseAddr("192.168.7.1")}}}
 }
 
 func update(t testing.TB, a *assigned.Set, u *agentpb.Update) {
@@ -108,7 +108,7 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 	for _, n := range []int{100, 5000} {
 		a, p := sharePlanner(t)
 		full(t, a, n)
-		if s, err := p.next(a.Look(true), surroundings{}); err != nil || s.all == nil || s.is != nil {
+		if s, err := p.next(a.NextView(true), environment{}); err != nil || s.full == nil || s.after != nil {
 			t.Fatalf("the first plan is %+v, %v", s, err)
 		}
 		for _, c := range []struct {
@@ -123,8 +123,8 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 		} {
 			before, _ := a.Cost()
 			update(t, a, c.u)
-			s, err := p.next(a.Look(false), surroundings{})
-			if err != nil || s.all != nil || !plan.SameShape(s.was.desired, s.is.desired) {
+			s, err := p.next(a.NextView(false), environment{})
+			if err != nil || s.full != nil || !plan.SameShape(s.before.desired, s.after.desired) {
 				t.Fatalf("%s: the whole VPC of %d was planned again, %v", c.what, n, err)
 			}
 			after, _ := a.Cost()
@@ -152,9 +152,9 @@ func TestDifferencesAddUp(t *testing.T) {
 		if dualStack {
 			update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(slices.Collect(maps.Values(a.All())), func() int { return 0 })})
 		}
-		s, err := p.next(a.Look(true), surroundings{})
+		s, err := p.next(a.NextView(true), environment{})
 		require.NoError(rt, err)
-		have := s.all.desired
+		have := s.full.desired
 		for range rapid.IntRange(1, 8).Draw(rt, "updates") {
 			u := new(agentpb.Update)
 			for range rapid.IntRange(1, 3).Draw(rt, "items") {
@@ -196,17 +196,17 @@ func TestDifferencesAddUp(t *testing.T) {
 				return slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool { return i.Key == key })
 			})
 			update(t, a, u)
-			s, err := p.next(a.Look(true), surroundings{})
+			s, err := p.next(a.NextView(true), environment{})
 			require.NoError(rt, err)
 			steps++
-			if s.is == nil || !plan.SameShape(s.was.desired, s.is.desired) {
-				have = s.all.desired
+			if s.after == nil || !plan.SameShape(s.before.desired, s.after.desired) {
+				have = s.full.desired
 				continue
 			}
 			small++
-			have = have.Amended(s.was.desired, s.is.desired)
-			if missed := plan.Differences(have, s.all.desired); len(missed) > 0 {
-				rt.Fatalf("after\n%v\nthe differences\n%s\nto\n%s\nleft %q", u, s.was.desired, s.is.desired, missed)
+			have = have.WithDelta(s.before.desired, s.after.desired)
+			if missed := plan.Differences(have, s.full.desired); len(missed) > 0 {
+				rt.Fatalf("after\n%v\nthe differences\n%s\nto\n%s\nleft %q", u, s.before.desired, s.after.desired, missed)
 			}
 		}
 	})

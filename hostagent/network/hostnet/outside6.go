@@ -22,13 +22,13 @@ type Outside6Settings struct {
 
 // outside6 is the host's current IPv6 connectivity to networks outside the cloud.
 type outside6 struct {
-	way       plan.Outside6 // without the parts that addGuests6 fills in
+	config    plan.Outside6 // without the parts that addGuests6 fills in
 	problem   error         // why no IPv6 packet can leave the host
 	addresses []netip.Addr  // the host's own IPv6 addresses
 }
 
 // Resolve combines the settings with the host's IPv6 uplink. The error says why no packet can leave the host.
-func (s Outside6Settings) Way(up kernel.Uplink6) (plan.Outside6, error) {
+func (s Outside6Settings) Resolve(up kernel.Uplink6) (plan.Outside6, error) {
 	way := plan.Outside6{Mode: s.Mode, Pool: s.Pool, Uplinks: up.Devices}
 	switch {
 	case s.Mode != plan.Mode6LAN:
@@ -44,36 +44,36 @@ func (s Outside6Settings) Way(up kernel.Uplink6) (plan.Outside6, error) {
 
 // refreshOutside6 reads the host's IPv6 addresses and routes. uplinks are the IPv4 uplink devices. A failure does not
 // affect IPv4, and keeps the previous result.
-func (n *Network) lookOutside6(uplinks []string) plan.Outside6 {
+func (n *Network) refreshOutside6(uplinks []string) plan.Outside6 {
 	was := n.outside6.Load()
 	var now outside6
 	up, err := kernel.Uplinks6(uplinks)
 	switch {
 	case err == nil:
-		now.way, now.problem = n.cfg.Outside6.Way(up)
+		now.config, now.problem = n.cfg.Outside6.Resolve(up)
 		now.addresses = up.Addresses
 	case was != nil && !errors.Is(err, kernel.ErrNoIPv6):
 		n.cfg.Log.Warn("cannot read the host's IPv6 configuration", "err", err)
-		return was.way
+		return was.config
 	default:
 		now.problem = err
 	}
 
 	n.outside6.Store(&now)
-	if was != nil && was.way.LANPrefix != now.way.LANPrefix {
-		n.cfg.Log.Info("the LAN's IPv6 prefix has changed", "from", was.way.LANPrefix, "to", now.way.LANPrefix)
+	if was != nil && was.config.LANPrefix != now.config.LANPrefix {
+		n.cfg.Log.Info("the LAN's IPv6 prefix has changed", "from", was.config.LANPrefix, "to", now.config.LANPrefix)
 	}
 	if !reflect.DeepEqual(was, &now) {
 		n.cfg.edgeChanged()
 	}
-	return now.way
+	return now.config
 }
 
 // report adds the IPv6 connectivity to a host's status.
 func (o *outside6) report(s *agentpb.EdgeStatus, settings Outside6Settings) {
 	s.Ipv6Mode = string(settings.Mode)
-	if o.way.LANPrefix.IsValid() {
-		s.Ipv6LanPrefix = o.way.LANPrefix.String()
+	if o.config.LANPrefix.IsValid() {
+		s.Ipv6LanPrefix = o.config.LANPrefix.String()
 	}
 	if o.problem != nil && settings.Mode != plan.Mode6Off {
 		s.Ipv6Problem = o.problem.Error()
@@ -88,7 +88,7 @@ var simulatedUplink6 = kernel.Uplink6{Devices: []string{"sim0"}, Prefix: netip.M
 
 // addGuests6 adds the details of this host's interfaces to o: the IDs from which their addresses on the LAN are formed,
 // and the interfaces whose guests have stopped.
-func addGuests6(o *plan.Outside6, set *assigned.Set, over func(*agentpb.Boot) bool) {
+func addGuests6(o *plan.Outside6, set *assigned.Set, bootEnded func(*agentpb.Boot) bool) {
 	o.LANIDs, o.Withdrawn = map[netip.Addr]uint64{}, map[string]bool{}
 	add := func(n *agentpb.Interface) {
 		for i, text := range n.GetIpv6Addresses() {
@@ -105,7 +105,7 @@ func addGuests6(o *plan.Outside6, set *assigned.Set, over func(*agentpb.Boot) bo
 		for _, n := range item.GetBoot().GetInterfaces() {
 			if len(n.Ipv6Addresses)+len(n.Ipv6Prefixes) > 0 {
 				add(n)
-				running[n.Id] = running[n.Id] || !over(item.GetBoot())
+				running[n.Id] = running[n.Id] || !bootEnded(item.GetBoot())
 			}
 		}
 	})

@@ -12,22 +12,22 @@ import (
 // planner computes network plans from snapshots of the host's assignments.
 type planner struct {
 	cfg  *Config
-	last situation // the state that the previous plan was based on
+	last localState // the state that the previous plan was based on
 	// checkIPv6 is Settings.CheckIPv6 on a real host, and otherwise nil.
 	checkIPv6 func() error
 	// supportsForwarders reports whether the kernel can return replies to a load balancer node that preserves client
 	// addresses. It is nil on a simulated host.
-	returnsReplies func() bool
+	supportsForwarders func() bool
 }
 
 // localState holds the inputs of a plan other than the assignments.
-type situation struct {
-	around surroundings
-	ended  map[string]bool // whether each boot (one run of an instance) had ended, by instance ID and epoch
+type localState struct {
+	env   environment
+	ended map[string]bool // whether each boot (one run of an instance) had ended, by instance ID and epoch
 }
 
 // planResult is a network plan together with its input.
-type planned struct {
+type planResult struct {
 	input   plan.Host
 	desired plan.Desired
 	lans    []plan.LANInterface
@@ -36,23 +36,23 @@ type planned struct {
 
 // planUpdate holds the plans for one update. before and after cover only the changed part of the assignments, and full
 // covers all of them. Either the pair or full can be nil.
-type step struct{ was, is, all *planned }
+type planUpdate struct{ before, after, full *planResult }
 
 // next computes the plans for a snapshot. A caller that does not apply them must request a full snapshot next, because
 // each partial snapshot builds on the previous snapshot.
-func (p *planner) next(v assigned.View, around surroundings) (out step, err error) {
-	now := situation{around, map[string]bool{}}
-	if v.Is != nil {
-		if out.was, err = p.plan(v.Was, p.last); err != nil {
+func (p *planner) next(v assigned.View, env environment) (out planUpdate, err error) {
+	now := localState{env, map[string]bool{}}
+	if v.After != nil {
+		if out.before, err = p.plan(v.Before, p.last); err != nil {
 			return out, err
 		}
-		if out.is, err = p.plan(v.Is, now); err != nil {
+		if out.after, err = p.plan(v.After, now); err != nil {
 			return out, err
 		}
 	}
 
 	if v.All != nil {
-		if out.all, err = p.plan(v.All, now); err != nil {
+		if out.full, err = p.plan(v.All, now); err != nil {
 			return out, err
 		}
 	}
@@ -62,19 +62,19 @@ func (p *planner) next(v assigned.View, around surroundings) (out step, err erro
 }
 
 // plan builds the plan for all or part of the assignments.
-func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
-	out := new(planned)
+func (p *planner) plan(set *assigned.Set, s localState) (*planResult, error) {
+	out := new(planResult)
 	// Save in s whether each boot has ended, so that the next update can reproduce this plan as its "before" plan.
-	over := func(b *agentpb.Boot) bool {
+	bootEnded := func(b *agentpb.Boot) bool {
 		key := fmt.Sprint(b.GetInstanceId(), " ", b.GetEpoch())
 		if _, known := s.ended[key]; !known {
-			s.ended[key] = p.cfg.Over(b)
+			s.ended[key] = p.cfg.BootEnded(b)
 		}
 		return s.ended[key]
 	}
 
-	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, over)
-	lans, lanTaps, lanErrs := lanInput(set, p.cfg.Prefix, over)
+	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, bootEnded)
+	lans, lanTaps, lanErrs := lanInput(set, p.cfg.Prefix, bootEnded)
 	out.lans, out.errs = lans, append(out.errs, lanErrs...)
 	out.errs = append(out.errs, addMirrors(&out.input, set)...)
 	logs := flowLogs(set)
@@ -85,11 +85,11 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	out.input.NoIPv6 = p.lacksIPv6(out.input.VPCs)
 	p.omitForwarders(out.input.VPCs)
 	if p.cfg.NetworkRates {
-		bound(&out.input, set)
+		addRateLimits(&out.input, set)
 	}
 	out.input.Admission = plan.Encryption{Accept: assignedEncryption(set).GetAccept()}.Admission()
-	s.around.describe(&out.input, p.cfg)
-	addGuests6(&out.input.Outside6, set, over)
+	s.env.addTo(&out.input, p.cfg)
+	addGuests6(&out.input.Outside6, set, bootEnded)
 
 	var err error
 	if out.desired, err = plan.Build(out.input); err != nil {

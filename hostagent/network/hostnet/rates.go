@@ -7,7 +7,7 @@ import (
 )
 
 // addRateLimits gives each guest interface the bandwidth limit of its instance type.
-func bound(host *plan.Host, set *assigned.Set) {
+func addRateLimits(host *plan.Host, set *assigned.Set) {
 	rates, of := map[string]plan.Rate{}, map[string]string{}
 	set.Each("boot/", func(item *agentpb.Item) {
 		b := item.GetBoot()

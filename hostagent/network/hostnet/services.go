@@ -17,7 +17,7 @@ type service struct {
 
 // wantedServices returns the run function of each service that the planned VPCs need, by a unique name. It also tells
 // the metadata service that the VPCs' guests may have changed.
-func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error {
+func (n *Network) wantedServices(input plan.Host) map[string]func(context.Context) error {
 	out := map[string]func(context.Context) error{}
 	for _, v := range input.VPCs {
 		out["imds/"+v.ID] = func(ctx context.Context) error { return n.imds.Serve(ctx, v.ID) }
@@ -51,7 +51,7 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 				out["endpoint/"+i.ID] = func(ctx context.Context) error { return n.serveEndpoint(ctx, v.ID, i.ID) }
 			}
 			if i.Balancer {
-				out["balancer/"+i.ID] = func(ctx context.Context) error { return n.balance(ctx, v.ID, i.ID) }
+				out["balancer/"+i.ID] = func(ctx context.Context) error { return n.serveBalancer(ctx, v.ID, i.ID) }
 			}
 		}
 
@@ -61,20 +61,20 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 }
 
 // startServices starts the wanted services that are not running yet.
-func (n *Network) serve(wanted map[string]func(context.Context) error) {
+func (n *Network) startServices(wanted map[string]func(context.Context) error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.ctx == nil || n.ctx.Err() != nil {
 		return
 	}
 	for key, serve := range wanted {
-		n.start(key, serve)
+		n.startService(key, serve)
 	}
 }
 
 // startService starts a service unless it is already running. Whenever the service returns, it is restarted after a
 // pause, until it is stopped. The caller holds mu.
-func (n *Network) start(key string, serve func(context.Context) error) {
+func (n *Network) startService(key string, serve func(context.Context) error) {
 	if n.services[key] != nil {
 		return
 	}

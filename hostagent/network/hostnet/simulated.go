@@ -29,7 +29,7 @@ func NewSimulated(cfg Config) *Simulated {
 	return &Simulated{cfg: cfg, wake: make(chan struct{}, 1)}
 }
 
-func (n *Simulated) set(tap string, s boot.TapState) error {
+func (n *Simulated) setTapState(tap string, s boot.TapState) error {
 	return n.cfg.Disk.Write(simdisk.Taps+tap, []byte(strconv.Itoa(int(s))))
 }
 
@@ -45,12 +45,12 @@ func (n *Simulated) Tap(_ context.Context, nic boot.NIC) (boot.TapState, error) 
 
 // CreateTap implements boot.Network.
 func (n *Simulated) CreateTap(_ context.Context, nic boot.NIC) error {
-	return n.set(nic.Tap, boot.TapInHost)
+	return n.setTapState(nic.Tap, boot.TapInHost)
 }
 
 // AttachTap implements boot.Network.
 func (n *Simulated) AttachTap(_ context.Context, nic boot.NIC) error {
-	return n.set(nic.Tap, boot.TapAttached)
+	return n.setTapState(nic.Tap, boot.TapAttached)
 }
 
 // RemoveTap implements boot.Network.
@@ -101,7 +101,7 @@ func (n *Simulated) DialFrom(context.Context, string, netip.AddrPort) (net.Conn,
 }
 
 // Watch fails, because simulated guests have no network.
-func (n *Simulated) Watch(context.Context, probe.Watch) (Watching, error) {
+func (n *Simulated) Watch(context.Context, probe.Watch) (ProbeWatch, error) {
 	return nil, errors.New("cannot watch for a probe: this host's guests are simulated and have no network")
 }
 

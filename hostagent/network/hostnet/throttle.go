@@ -18,7 +18,7 @@ type tableWatch struct {
 }
 
 // tableRereadInterval is how often the entries of a crowded table are read if it does not grow.
-const rereadTable = 10 * time.Second
+const tableRereadInterval = 10 * time.Second
 
 // crowded reports whether the table is so full that an account can exceed its limit. An account may hold as many
 // entries as are still free, so this requires a table that is at least half full.
@@ -26,7 +26,7 @@ func crowded(count, capacity int) bool { return capacity > 0 && count >= capacit
 
 // due reports whether the entries of a crowded table must be read again.
 func (w tableWatch) due(count, capacity int, now time.Time) bool {
-	return count-w.count >= capacity/16 || now.Sub(w.read) >= rereadTable
+	return count-w.count >= capacity/16 || now.Sub(w.read) >= tableRereadInterval
 }
 
 // tablePause returns the time until the table's size is checked again. It is short, because guests can open 100,000
@@ -39,7 +39,7 @@ func tablePause(count, capacity int) time.Duration {
 }
 
 // limitConnections keeps any one account from filling the connection tracking table, until ctx ends. See plan.Throttle.
-func (n *Network) shareConnections(ctx context.Context) {
+func (n *Network) limitConnections(ctx context.Context) {
 	var watch tableWatch
 
 	for {

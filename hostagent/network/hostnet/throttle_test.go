@@ -22,7 +22,7 @@ func TestCrowdedTableIsReadWhenItGrowsOrAges(t *testing.T) {
 	if watch.due(850, capacity, now.Add(time.Second)) {
 		t.Error("a table that has hardly changed is read again")
 	}
-	if !watch.due(900, capacity, now) || !watch.due(800, capacity, now.Add(rereadTable)) || !(tableWatch{}).due(800, capacity, now) {
+	if !watch.due(900, capacity, now) || !watch.due(800, capacity, now.Add(tableRereadInterval)) || !(tableWatch{}).due(800, capacity, now) {
 		t.Error("a table that has grown, or was read long ago or never, is not read")
 	}
 }
@@ -31,16 +31,16 @@ func TestCrowdedTableIsReadWhenItGrowsOrAges(t *testing.T) {
 func TestThrottlingChangesThePlan(t *testing.T) {
 	a, p := sharePlanner(t)
 	update(t, a, &agentpb.Update{Complete: true, Put: append(fabric(), member(0, 1, 0), guestHere(0, 1, "100.127.0.5"))})
-	_, err := p.next(a.Look(true), surroundings{})
+	_, err := p.next(a.NextView(true), environment{})
 	require.NoError(t, err)
 
-	s, err := p.next(a.Look(true), surroundings{throttled: []netip.Prefix{netip.MustParsePrefix("100.127.0.5/32")}})
+	s, err := p.next(a.NextView(true), environment{throttled: []netip.Prefix{netip.MustParsePrefix("100.127.0.5/32")}})
 	require.NoError(t, err)
 
-	if plan.SameShape(s.was.desired, s.is.desired) {
+	if plan.SameShape(s.before.desired, s.after.desired) {
 		t.Error("the change would be applied without the host's rules")
 	}
-	if text := s.all.desired.String(); !strings.Contains(text, "-s 100.127.0.5/32 -m conntrack --ctstate NEW -j DROP") {
+	if text := s.full.desired.String(); !strings.Contains(text, "-s 100.127.0.5/32 -m conntrack --ctstate NEW -j DROP") {
 		t.Errorf("the address is not throttled:\n%s", text)
 	}
 }

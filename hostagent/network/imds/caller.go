@@ -18,14 +18,14 @@ const (
 )
 
 // vpcServer is the metadata service in one VPC. It implements http.Handler.
-type vpc struct {
+type vpcServer struct {
 	*Server
 	id          string
 	hint, hint6 chan struct{} // make the IPv4 and IPv6 listeners reread the hop limits
 
-	mu      sync.Mutex
-	callers map[netip.Addr]*caller
-	strays  int // open connections from addresses that belong to no guest
+	mu           sync.Mutex
+	callers      map[netip.Addr]*caller
+	unknownConns int // open connections from addresses that belong to no guest
 }
 
 // caller holds the limits and cached data of one guest interface.
@@ -39,15 +39,15 @@ type caller struct {
 	epoch    int64           // identifies the boot (one run of the instance)
 	reported map[string]bool // the boot steps that were already reported in this epoch
 
-	role    role
-	connect connect
+	role    roleCache
+	connect connectCache
 }
 
 // caller returns the state of the interface that has an address, and the metadata that it may read. It returns nil if
 // no guest has the address.
-func (v *vpc) caller(ip netip.Addr) (*caller, *tree) {
+func (v *vpcServer) caller(ip netip.Addr) (*caller, *tree) {
 	boot := v.cfg.Guests.Boot(v.id, ip)
-	ip = countedAs(boot, v.id, ip)
+	ip = limitKey(boot, v.id, ip)
 
 	v.mu.Lock()
 	c := v.callers[ip]
@@ -92,7 +92,7 @@ func (c *caller) allow(rate int, now time.Time) bool {
 }
 
 // reportStep reports that a guest has reached a boot step. Each step is reported only once per boot.
-func (v *vpc) step(c *caller, name string) {
+func (v *vpcServer) reportStep(c *caller, name string) {
 	c.mu.Lock()
 	done := c.reported[name]
 	c.reported[name] = true
@@ -104,7 +104,7 @@ func (v *vpc) step(c *caller, name string) {
 }
 
 // prune forgets the interfaces that no longer exist and have no open connections.
-func (v *vpc) prune() {
+func (v *vpcServer) prune() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	for ip, c := range v.callers {
@@ -120,7 +120,7 @@ func (v *vpc) prune() {
 // limitListener immediately closes new connections from an interface that already has maxConns open.
 type limitListener struct {
 	net.Listener
-	vpc *vpc
+	vpc *vpcServer
 }
 
 func (l *limitListener) Accept() (net.Conn, error) {
@@ -131,8 +131,8 @@ func (l *limitListener) Accept() (net.Conn, error) {
 		}
 		tc := nc.(*net.TCPConn)
 		ip := tc.RemoteAddr().(*net.TCPAddr).AddrPort().Addr().Unmap()
-		if leave, ok := l.vpc.enter(ip); ok {
-			return &conn{TCPConn: tc, ip: ip, leave: sync.OnceFunc(leave)}, nil
+		if leave, ok := l.vpc.acquire(ip); ok {
+			return &conn{TCPConn: tc, ip: ip, release: sync.OnceFunc(leave)}, nil
 		}
 		_ = tc.Close()
 	}
@@ -140,8 +140,8 @@ func (l *limitListener) Accept() (net.Conn, error) {
 
 // acquire counts a new connection from an address, and returns the function that releases it. It returns false if the
 // connection must be refused.
-func (v *vpc) enter(ip netip.Addr) (leave func(), ok bool) {
-	if !admits(v.cfg.Guests.Boot(v.id, ip), ip) {
+func (v *vpcServer) acquire(ip netip.Addr) (leave func(), ok bool) {
+	if !allowsAddress(v.cfg.Guests.Boot(v.id, ip), ip) {
 		return nil, false
 	}
 
@@ -149,11 +149,11 @@ func (v *vpc) enter(ip netip.Addr) (leave func(), ok bool) {
 	if c == nil {
 		v.mu.Lock()
 		defer v.mu.Unlock()
-		if v.strays >= maxConns {
+		if v.unknownConns >= maxConns {
 			return nil, false
 		}
-		v.strays++
-		return func() { v.mu.Lock(); v.strays--; v.mu.Unlock() }, true
+		v.unknownConns++
+		return func() { v.mu.Lock(); v.unknownConns--; v.mu.Unlock() }, true
 	}
 
 	c.mu.Lock()

@@ -12,13 +12,13 @@ import (
 // conn is an accepted connection.
 type conn struct {
 	*net.TCPConn
-	ip    netip.Addr // the guest's address
-	leave func()     // frees the connection's slot in its interface's limit
+	ip      netip.Addr // the guest's address
+	release func()     // frees the connection's slot in its interface's limit
 }
 
 // Close closes the connection and frees its slot in the interface's limit.
 func (c *conn) Close() error {
-	c.leave()
+	c.release()
 	return c.TCPConn.Close()
 }
 

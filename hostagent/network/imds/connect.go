@@ -14,13 +14,13 @@ import (
 
 // connectCacheTime is how long the signer's certificate and its OCSP response are served from the cache. A guest reads
 // both immediately after the keys that they verify.
-const connectFresh = 10 * time.Second
+const connectCacheTime = 10 * time.Second
 
 // connectCache is the control plane's last reply about the SSH keys that Instance Connect sent to a guest.
-type connect struct {
-	mu    sync.Mutex
-	have  *agentpb.ConnectKeysReply
-	asked time.Time
+type connectCache struct {
+	mu        sync.Mutex
+	reply     *agentpb.ConnectKeysReply
+	fetchedAt time.Time
 }
 
 // connectPath returns the part of a path below managed-ssh-keys. That directory is not listed. A guest's sshd knows the
@@ -35,7 +35,7 @@ func connectPath(path string) (name string, ok bool) {
 
 // getConnectKeys serves SSH keys and their signer's certificate, in the format that the guest package
 // ec2-instance-connect expects.
-func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, instance, name string) {
+func (v *vpcServer) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, instance, name string) {
 	kind, name, _ := strings.Cut(name, "/")
 	got, err := v.connectKeys(r.Context(), c, instance, kind == "active-keys")
 	if err != nil {
@@ -49,13 +49,13 @@ func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, 
 	case kind == "active-keys" && name != "":
 		body = got.GetKeys()[name]
 	case kind == "active-keys":
-		body = names(got.GetKeys())
+		body = keyListing(got.GetKeys())
 	case kind == "signer-cert" && name == "":
 		body = got.GetChain()
 	case kind == "signer-ocsp" && name != "":
 		body = got.GetStaples()[name]
 	case kind == "signer-ocsp":
-		body = names(got.GetStaples())
+		body = keyListing(got.GetStaples())
 	case kind == "" && got.GetChain() != "":
 		body = "active-keys/\nsigner-cert\nsigner-ocsp/"
 	}
@@ -67,23 +67,23 @@ func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, 
 	send(w, r, plainText, []byte(body))
 }
 
-func names(m map[string]string) string { return strings.Join(slices.Sorted(maps.Keys(m)), "\n") }
+func keyListing(m map[string]string) string { return strings.Join(slices.Sorted(maps.Keys(m)), "\n") }
 
 // connectKeys fetches a guest's keys from the control plane, one request at a time. Unless fresh is set, it may return
 // a cached reply.
-func (v *vpc) connectKeys(ctx context.Context, c *caller, instance string, fresh bool) (*agentpb.ConnectKeysReply, error) {
+func (v *vpcServer) connectKeys(ctx context.Context, c *caller, instance string, fresh bool) (*agentpb.ConnectKeysReply, error) {
 	c.connect.mu.Lock()
 	defer c.connect.mu.Unlock()
 	now := v.cfg.Now()
-	if !fresh && c.connect.have != nil && now.Sub(c.connect.asked) < connectFresh {
-		return c.connect.have, nil
+	if !fresh && c.connect.reply != nil && now.Sub(c.connect.fetchedAt) < connectCacheTime {
+		return c.connect.reply, nil
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, askingRole)
+	ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
 	defer cancel()
 	got, err := v.cfg.ConnectKeys(ctx, instance)
 	if err == nil {
-		c.connect.have, c.connect.asked = got, now
+		c.connect.reply, c.connect.fetchedAt = got, now
 	}
 	return got, err
 }

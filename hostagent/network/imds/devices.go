@@ -14,8 +14,8 @@ import (
 // These paths are Mica's extension, from which a guest learns the device names of its disks. On EC2, the disks report
 // their own names.
 const (
-	devicesAt   = "mica/devices"
-	installerAt = "mica/device-names.sh"
+	devicesPath   = "mica/devices"
+	installerPath = "mica/device-names.sh"
 )
 
 // installer is the script that sets up symbolic links with those device names in a guest. deploy/guests/debian-guest
@@ -35,7 +35,7 @@ func isCD(d *agentpb.Disk) bool { return strings.HasPrefix(d.GetDevice(), "/dev/
 // addBlockDevices adds block-device-mapping/. Only the control plane knows which volumes the instance had when it
 // started, so it sends those entries in Metadata.Notices. An older control plane does not, and the volumes that were
 // not hot-plugged are then the best approximation.
-func (t *tree) blockDevices(m *agentpb.Metadata) {
+func (t *tree) addBlockDevices(m *agentpb.Metadata) {
 	const at = "block-device-mapping/"
 	t.set(at+"ami", rootDevice(t.boot))
 	t.set(at+"root", rootDevice(t.boot))

@@ -43,14 +43,14 @@ func TestOnlyTheInstallerNeedsNoToken(t *testing.T) {
 	s, g := newServer(t)
 	g.set(testVPC, bootA(required))
 
-	if code, _ := ask(s, addrA, "GET", "/"+devicesAt); code != 401 {
+	if code, _ := ask(s, addrA, "GET", "/"+devicesPath); code != 401 {
 		t.Errorf("the devices without a token: %d", code)
 	}
 	_, token := ask(s, addrA, "PUT", tokenPath, headerTTL, "60")
-	if _, body := ask(s, addrA, "GET", "/"+devicesAt, headerToken, token); body != "vol0123456789abcdef0 sdf xvdf\n" {
+	if _, body := ask(s, addrA, "GET", "/"+devicesPath, headerToken, token); body != "vol0123456789abcdef0 sdf xvdf\n" {
 		t.Errorf("the devices are %q", body)
 	}
-	if code, body := ask(s, addrA, "GET", "/"+installerAt); body != string(installer) {
+	if code, body := ask(s, addrA, "GET", "/"+installerPath); body != string(installer) {
 		t.Errorf("the installer without a token: %d", code)
 	}
 }

@@ -28,30 +28,30 @@ var (
 )
 
 // ServeHTTP answers one request of a guest.
-func (v *vpc) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (v *vpcServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header()["Server"] = serverName
-	aw := &answer{ResponseWriter: w, status: http.StatusOK}
+	aw := &statusRecorder{ResponseWriter: w, status: http.StatusOK}
 	v.serve(aw, r)
 	v.cfg.Answered(aw.status)
 }
 
 // statusRecorder records the status code of a response, for metrics.
-type answer struct {
+type statusRecorder struct {
 	http.ResponseWriter
 	status int
 }
 
 // WriteHeader sends the status.
-func (a *answer) WriteHeader(status int) {
+func (a *statusRecorder) WriteHeader(status int) {
 	a.status = status
 	a.ResponseWriter.WriteHeader(status)
 }
 
 // Unwrap lets http.ResponseController reach the connection.
-func (a *answer) Unwrap() http.ResponseWriter { return a.ResponseWriter }
+func (a *statusRecorder) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 
 // serve identifies the calling guest, applies its limits and dispatches the request.
-func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
+func (v *vpcServer) serve(w http.ResponseWriter, r *http.Request) {
 	c, t := v.caller(callerIP(r))
 	switch {
 	case c == nil, !c.allow(v.cfg.Rate, v.cfg.Now()):
@@ -63,7 +63,7 @@ func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodPut && strings.HasPrefix(r.URL.Path, stacksignal.Path) && v.cfg.Put != nil:
 		v.relaySignal(w, r, t.boot.GetInstanceId())
 	// IPv6 access can be disabled while a connection is open.
-	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !admits(t.boot, callerIP(r)):
+	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !allowsAddress(t.boot, callerIP(r)):
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:
 		v.put(w, r, c, t.boot)
@@ -76,7 +76,7 @@ func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 
 // put issues an IMDSv2 session token. It first limits the response's IP TTL, so that the token is not routed beyond the
 // instance's hop limit, such as into a container. If that fails, it issues no token.
-func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agentpb.Boot) {
+func (v *vpcServer) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agentpb.Boot) {
 	if hl, ok := r.Context().Value(connKey{}).(hopLimiter); ok {
 		if err := hl.limitHops(hopLimit(boot)); err != nil {
 			v.cfg.Log.Error("cannot set the hop limit of a metadata token response", "instance_id", boot.GetInstanceId(), "err", err)
@@ -108,19 +108,19 @@ func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agent
 	}
 	w.Header()[headerTTL] = []string{strconv.Itoa(ttl)}
 	send(w, r, plainText, []byte(v.tokens.issue(boot, ttl)))
-	v.step(c, StepFirstToken)
+	v.reportStep(c, StepFirstToken)
 }
 
 // get answers GET and HEAD requests. A request with the token header counts as IMDSv2, so an invalid token is refused
 // even if tokens are optional.
-func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
+func (v *vpcServer) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 	path := cleanPath(r.URL.Path)
 	if path == "latest/api/token" {
 		notAllowed(w, "OPTIONS, PUT")
 		return
 	}
 
-	if path == installerAt { // it needs no token, because it is the same for every guest
+	if path == installerPath { // it needs no token, because it is the same for every guest
 		send(w, r, plainText, installer)
 		return
 	}
@@ -137,8 +137,8 @@ func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 		return
 	}
 
-	if path == trustAt && v.cfg.Trust != nil {
-		v.getTrust(w, r, t.boot.GetInstanceId())
+	if path == caCertPath && v.cfg.Trust != nil {
+		v.getCACert(w, r, t.boot.GetInstanceId())
 		return
 	}
 	if name, ok := rolePath(path); ok && t.boot.GetMetadata().GetProfile() != nil {
@@ -162,7 +162,7 @@ func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 		w.Header()["Last-Modified"] = t.modified
 		send(w, r, kind, body)
 		if strings.HasSuffix(path, "/user-data") {
-			v.step(c, StepUserData)
+			v.reportStep(c, StepUserData)
 		}
 	}
 }

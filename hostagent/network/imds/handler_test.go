@@ -71,7 +71,7 @@ func (c imdsCase) tokensFor(t testing.TB, s *Server, id, other string) []string 
 	case tokTwice:
 		return []string{own, own}
 	case tokOtherKey:
-		o := &tokens{bytes.Repeat([]byte{7}, 32), s.cfg.Now}
+		o := &tokenIssuer{bytes.Repeat([]byte{7}, 32), s.cfg.Now}
 		return []string{o.issue(boot, 60)}
 	}
 	t.Fatalf("no such token: %s", c.token)
@@ -146,7 +146,7 @@ func TestCases(t *testing.T) {
 			r, err := http.ReadRequest(bufio.NewReader(strings.NewReader(c.rawRequest(c.tokensFor(t, s, testID, "i-0fedcba9876543210")))))
 			require.NoError(t, err)
 			r.RemoteAddr = addrA + ":4711"
-			hops := &fakeHops{ttl: openTTL}
+			hops := &fakeHops{ttl: defaultIPTTL}
 			w := httptest.NewRecorder()
 			s.Handler(testVPC).ServeHTTP(w, r.WithContext(context.WithValue(t.Context(), connKey{}, hops)))
 			body := w.Body.String()

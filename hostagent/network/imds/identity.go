@@ -39,7 +39,7 @@ func document(b *agentpb.Boot) identitydoc.Document {
 }
 
 // addIdentity adds the identity document and its signatures, below dynamic/instance-identity/.
-func (t *tree) dynamic(own *hostKeys) {
+func (t *tree) addIdentity(own *hostKeys) {
 	const at = "dynamic/instance-identity/"
 	sent := t.boot.GetMetadata().GetIdentity()
 
@@ -70,7 +70,7 @@ func (t *tree) dynamic(own *hostKeys) {
 
 // readSigned is like tree.read, but waits up to signingWait for missing signatures. The control plane sends them
 // shortly after it assigns a new guest to the host.
-func (v *vpc) readSigned(ctx context.Context, from netip.Addr, t *tree, path string) (body []byte, kind []string, err error) {
+func (v *vpcServer) readSigned(ctx context.Context, from netip.Addr, t *tree, path string) (body []byte, kind []string, err error) {
 	body, kind, err = t.read(path)
 	if !errors.Is(err, errUnsigned) {
 		return body, kind, err

@@ -98,7 +98,7 @@ func TestATokenBelongsToItsInstance(t *testing.T) {
 	want(destination, token, 401, "with another key")
 
 	guests.set(testVPC, keyed(""))
-	unkeyed := new(tokens{now: time.Now}).issue(bootA(), 60)
+	unkeyed := new(tokenIssuer{now: time.Now}).issue(bootA(), 60)
 	want(destination, unkeyed, 401, "a token that was made without any key")
 }
 

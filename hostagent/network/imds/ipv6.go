@@ -25,13 +25,13 @@ func (s *Server) Serve6(ctx context.Context, vpcID string) error {
 // allowsAddress reports whether a guest, which may be nil, can use the service from an address. IPv6 must be enabled in
 // its metadata options. Other IPv6 callers get no response at all, because cloud-init tries both addresses at once and
 // would take a 403 from either to mean that the service is disabled.
-func admits(b *agentpb.Boot, from netip.Addr) bool {
+func allowsAddress(b *agentpb.Boot, from netip.Addr) bool {
 	return !from.Is6() || b.GetMetadata().GetHttpProtocolIpv6() == "enabled"
 }
 
 // limitKey returns the address under which a caller's limits are counted. For an IPv6 address, that is its interface's
 // primary IPv4 address. Otherwise each of an interface's many addresses could hold maxConns file descriptors.
-func countedAs(b *agentpb.Boot, vpcID string, from netip.Addr) netip.Addr {
+func limitKey(b *agentpb.Boot, vpcID string, from netip.Addr) netip.Addr {
 	if !from.Is6() {
 		return from
 	}
@@ -53,14 +53,14 @@ func hopOption(a netip.Addr) (level, name int) {
 
 // maxProgramAddresses6 is how many IPv6 addresses fit in a BPF program of 4,096 instructions. Each takes nine
 // instructions.
-const maxChosen6 = 450
+const maxProgramAddresses6 = 450
 
 // program6 returns the BPF program that selects a listening socket by a connection's IPv6 source address. It compares
 // each address as four 32-bit words.
-func (g *group) program6(limits map[netip.Addr]int) (prog []unix.SockFilter) {
+func (g *listenerGroup) program6(limits map[netip.Addr]int) (prog []unix.SockFilter) {
 	const sourceOffset = 8
 	addrs := slices.SortedFunc(maps.Keys(limits), netip.Addr.Compare)
-	for _, ip := range addrs[:min(len(addrs), maxChosen6)] {
+	for _, ip := range addrs[:min(len(addrs), maxProgramAddresses6)] {
 		b := ip.As16()
 		for word := 3; word >= 0; word-- { // a mismatch skips the remaining words and the return
 			prog = append(prog,
@@ -69,11 +69,11 @@ func (g *group) program6(limits map[netip.Addr]int) (prog []unix.SockFilter) {
 		}
 		prog = append(prog, unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[limits[ip]])})
 	}
-	return append(prog, unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[openTTL])})
+	return append(prog, unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[defaultIPTTL])})
 }
 
 // addIPv6 adds an interface's IPv6 entries. cloud-init starts a DHCPv6 client only if "ipv6s" exists.
-func (t *tree) ipv6(at string, n *agentpb.InterfaceMeta) {
+func (t *tree) addIPv6(at string, n *agentpb.InterfaceMeta) {
 	t.set(at+"ipv6s", strings.Join(n.GetIpv6Addresses(), "\n"))
 	t.set(at+"ipv6-prefix", strings.Join(n.GetIpv6Prefixes(), "\n"))
 	t.set(at+"subnet-ipv6-cidr-blocks", n.GetSubnetIpv6Cidr())

@@ -249,7 +249,7 @@ func TestHopLimit(t *testing.T) {
 		}
 	}
 	t.Run("optional, one hop", func(t *testing.T) {
-		mode(t, hops(1), openTTL)
+		mode(t, hops(1), defaultIPTTL)
 		token := answered(t, w.a, putToken)
 		silent(t, w.container, putToken)
 		silent(t, w.container, putToken+getID) // and no later answer carries the token further
@@ -261,7 +261,7 @@ func TestHopLimit(t *testing.T) {
 		}
 	})
 	t.Run("optional, two hops", func(t *testing.T) {
-		mode(t, hops(2), openTTL)
+		mode(t, hops(2), defaultIPTTL)
 		answered(t, w.container, getWith(answered(t, w.container, putToken)))
 	})
 	t.Run("required, one hop", func(t *testing.T) {
@@ -279,7 +279,7 @@ func TestHopLimit(t *testing.T) {
 		answered(t, w.container, getWith(answered(t, w.container, putToken)))
 	})
 	t.Run("optional again", func(t *testing.T) {
-		mode(t, hops(1), openTTL)
+		mode(t, hops(1), defaultIPTTL)
 		answered(t, w.container, getID)
 	})
 }

@@ -18,10 +18,10 @@ import (
 )
 
 // defaultIPTTL is the IP TTL of responses to which no hop limit applies.
-const openTTL = 64
+const defaultIPTTL = 64
 
 // unackedTimeout is how long sent bytes may stay unacknowledged. Connections inherit it from the listening socket.
-const giveUpAfter = 20 * time.Second
+const unackedTimeout = 20 * time.Second
 
 // synackLimits returns the hop limit of each address whose instance requires tokens. The limit already applies to the
 // SYN-ACK, so a more distant client, such as a container, cannot connect at all. Other instances must be able to
@@ -35,7 +35,7 @@ func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr
 		for _, n := range b.GetInterfaces() {
 			for _, text := range append([]string{n.GetPrivateIp()}, n.GetIpv6Addresses()...) {
 				ip, err := netip.ParseAddr(text)
-				if err == nil && ip.Is6() == ipv6 && n.GetVpcId() == vpcID && admits(b, ip) {
+				if err == nil && ip.Is6() == ipv6 && n.GetVpcId() == vpcID && allowsAddress(b, ip) {
 					out[ip] = hopLimit(b)
 				}
 			}
@@ -47,35 +47,35 @@ func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr
 // listenerGroup holds a VPC's listening sockets. A SYN-ACK takes its TTL from the listening socket, so the group has
 // one socket for each TTL in use. They share one address (SO_REUSEPORT), and a BPF program in the kernel selects the
 // socket by the caller's address.
-type group struct {
-	at        netip.AddrPort
+type listenerGroup struct {
+	address   netip.AddrPort
 	serve     func(net.Listener)
 	listeners []*net.TCPListener // in the kernel's order; closing one socket would renumber the others
 	index     map[int]int        // TTL -> index in listeners
 	limits    map[netip.Addr]int // the TTLs that the current program applies
 }
 
-func newGroup(at netip.AddrPort, serve func(net.Listener)) *group {
-	return &group{at: at, serve: serve, index: map[int]int{}}
+func newListenerGroup(at netip.AddrPort, serve func(net.Listener)) *listenerGroup {
+	return &listenerGroup{address: at, serve: serve, index: map[int]int{}}
 }
 
 // apply makes SYN-ACKs to the given addresses use the given TTLs, and all others defaultIPTTL. It must run inside the
 // VPC's network namespace.
-func (g *group) apply(limits map[netip.Addr]int) error {
+func (g *listenerGroup) apply(limits map[netip.Addr]int) error {
 	if g.limits != nil && maps.Equal(g.limits, limits) {
 		return nil
 	}
 
-	if err := g.need(openTTL); err != nil {
+	if err := g.ensureListener(defaultIPTTL); err != nil {
 		return err
 	}
 	for _, ttl := range slices.Sorted(maps.Values(limits)) {
-		if err := g.need(ttl); err != nil {
+		if err := g.ensureListener(ttl); err != nil {
 			return err
 		}
 	}
 
-	if err := g.choose(limits); err != nil {
+	if err := g.attachProgram(limits); err != nil {
 		return fmt.Errorf("attach the BPF program that selects a listener: %w", err)
 	}
 	g.limits = maps.Clone(limits)
@@ -83,12 +83,12 @@ func (g *group) apply(limits map[netip.Addr]int) error {
 }
 
 // ensureListener opens the listening socket for a TTL, unless it exists.
-func (g *group) need(ttl int) error {
+func (g *listenerGroup) ensureListener(ttl int) error {
 	if _, ok := g.index[ttl]; ok {
 		return nil
 	}
 
-	level, name := hopOption(g.at.Addr())
+	level, name := hopOption(g.address.Addr())
 	lc := net.ListenConfig{Control: func(_, _ string, rc syscall.RawConn) error {
 		return control(rc, func(fd int) error {
 			return cmp.Or(
@@ -97,13 +97,13 @@ func (g *group) need(ttl int) error {
 				// The address may not be assigned to its network device yet, or may be removed and added again.
 				unix.SetsockoptInt(fd, unix.IPPROTO_IP, unix.IP_FREEBIND, 1),
 				// Stop retransmitting a response that is dropped at its hop limit.
-				unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(giveUpAfter.Milliseconds())),
+				unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(unackedTimeout.Milliseconds())),
 				unix.SetsockoptInt(fd, level, name, ttl))
 		})
 	}}
 	lc.SetMultipathTCP(false)
 
-	l, err := lc.Listen(context.Background(), "tcp", g.at.String())
+	l, err := lc.Listen(context.Background(), "tcp", g.address.String())
 	if err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func (g *group) need(ttl int) error {
 
 // attachProgram loads the BPF program that selects the listener for each new connection. Attaching it to one socket
 // applies it to the whole group.
-func (g *group) choose(limits map[netip.Addr]int) error {
+func (g *listenerGroup) attachProgram(limits map[netip.Addr]int) error {
 	rc, err := g.listeners[0].SyscallConn()
 	if err != nil {
 		return err
@@ -129,30 +129,30 @@ func (g *group) choose(limits map[netip.Addr]int) error {
 
 // maxProgramAddresses is how many IPv4 addresses fit in a BPF program, at two of its 4,096 instructions each. SYN-ACKs
 // to further addresses are not limited, but their token responses still are.
-const maxChosen = 2000
+const maxProgramAddresses = 2000
 
 // netOffset is the kernel's SKF_NET_OFF. A BPF program adds it to an offset to read from the IP header.
 const netOffset = 0xfff00000
 
 // program returns a classic BPF program. It loads the packet's source address, compares it with each limited address,
 // and returns the index of the listener to use.
-func (g *group) program(limits map[netip.Addr]int) []unix.SockFilter {
-	if g.at.Addr().Is6() {
+func (g *listenerGroup) program(limits map[netip.Addr]int) []unix.SockFilter {
+	if g.address.Addr().Is6() {
 		return g.program6(limits)
 	}
 	prog := []unix.SockFilter{{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: netOffset + 12}}
 	addrs := slices.SortedFunc(maps.Keys(limits), netip.Addr.Compare)
-	for _, ip := range addrs[:min(len(addrs), maxChosen)] {
+	for _, ip := range addrs[:min(len(addrs), maxProgramAddresses)] {
 		b := ip.As4()
 		prog = append(prog,
 			unix.SockFilter{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: binary.BigEndian.Uint32(b[:]), Jf: 1},
 			unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[limits[ip]])})
 	}
-	return append(prog, unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[openTTL])})
+	return append(prog, unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: uint32(g.index[defaultIPTTL])})
 }
 
 // close closes all listeners.
-func (g *group) close() {
+func (g *listenerGroup) close() {
 	for _, l := range g.listeners {
 		_ = l.Close()
 	}

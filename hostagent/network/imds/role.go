@@ -16,19 +16,19 @@ const (
 	// roleCacheTime is how long a guest's credentials are served from the cache, so a new role in its instance profile
 	// takes effect within this time. The credentials are valid for hours, so guests keep working while the control
 	// plane is down.
-	roleFresh = 5 * time.Minute
+	roleCacheTime = 5 * time.Minute
 	// controlPlaneTimeout is how long the control plane may take to answer.
-	askingRole = 10 * time.Second
+	controlPlaneTimeout = 10 * time.Second
 
-	rolesAt = "meta-data/iam/security-credentials"
+	credentialsPath = "meta-data/iam/security-credentials"
 )
 
 // roleCache holds the credentials of the IAM role in a guest's instance profile.
-type role struct {
-	mu    sync.Mutex
-	of    *agentpb.InstanceProfile
-	have  *agentpb.RoleCredentials
-	asked time.Time
+type roleCache struct {
+	mu          sync.Mutex
+	profile     *agentpb.InstanceProfile
+	credentials *agentpb.RoleCredentials
+	fetchedAt   time.Time
 }
 
 var errNoRoles = errors.New("no source of role credentials is configured")
@@ -36,32 +36,32 @@ var errNoRoles = errors.New("no source of role credentials is configured")
 // credentials returns the caller's role credentials. One request fetches them from the control plane, and concurrent
 // requests wait for it. The fetch continues if the client disconnects. Some clients time out after one second, and
 // their next attempt then finds the result.
-func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentials, error) {
+func (v *vpcServer) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentials, error) {
 	c.role.mu.Lock()
 	defer c.role.mu.Unlock()
 
 	now, profile := v.cfg.Now(), boot.GetMetadata().GetProfile()
-	if c.role.of.GetId() != profile.GetId() || c.role.of.GetSinceUnix() != profile.GetSinceUnix() {
-		c.role.of, c.role.have = profile, nil
+	if c.role.profile.GetId() != profile.GetId() || c.role.profile.GetSinceUnix() != profile.GetSinceUnix() {
+		c.role.profile, c.role.credentials = profile, nil
 	}
-	if c.role.have != nil && now.Sub(c.role.asked) < roleFresh {
-		return c.role.have, nil
+	if c.role.credentials != nil && now.Sub(c.role.fetchedAt) < roleCacheTime {
+		return c.role.credentials, nil
 	}
 
 	if v.cfg.Credentials == nil {
 		return nil, errNoRoles
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), askingRole)
+	ctx, cancel := context.WithTimeout(context.Background(), controlPlaneTimeout)
 	defer cancel()
 	got, err := v.cfg.Credentials(ctx, boot.GetInstanceId())
 	if err == nil {
-		c.role.have, c.role.asked = got, now
+		c.role.credentials, c.role.fetchedAt = got, now
 		return got, nil
 	}
 
-	if c.role.have.GetEndsUnix() > v.cfg.CloudNow().Unix() {
+	if c.role.credentials.GetEndsUnix() > v.cfg.CloudNow().Unix() {
 		v.cfg.Log.Warn("cannot refresh a guest's role credentials; serving the cached credentials", "instance_id", boot.GetInstanceId(), "err", err)
-		return c.role.have, nil
+		return c.role.credentials, nil
 	}
 	return nil, err
 }
@@ -69,14 +69,14 @@ func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentia
 // rolePath returns the role name in a path below iam/security-credentials. The name is empty for the directory itself.
 func rolePath(path string) (name string, ok bool) {
 	_, rest, _ := strings.Cut(path, "/")
-	if rest == rolesAt {
+	if rest == credentialsPath {
 		return "", true
 	}
-	return strings.CutPrefix(rest, rolesAt+"/")
+	return strings.CutPrefix(rest, credentialsPath+"/")
 }
 
 // getRole answers requests for a role's name and for its credentials.
-func (v *vpc) getRole(w http.ResponseWriter, r *http.Request, c *caller, t *tree, name string) {
+func (v *vpcServer) getRole(w http.ResponseWriter, r *http.Request, c *caller, t *tree, name string) {
 	got, err := v.credentials(c, t.boot)
 	switch {
 	case err != nil:

@@ -63,7 +63,7 @@ func TestRole(t *testing.T) {
 	if first, again := key(), key(); first != again || asked != 1 {
 		t.Errorf("%s and %s after %d questions", first, again, asked)
 	}
-	clock.add(roleFresh)
+	clock.add(roleCacheTime)
 	if got := key(); got != "ASIA2" {
 		t.Errorf("later: %s", got)
 	}

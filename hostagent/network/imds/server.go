@@ -69,12 +69,12 @@ type Config struct {
 // Server serves metadata in any number of VPCs.
 type Server struct {
 	cfg      Config
-	tokens   *tokens
+	tokens   *tokenIssuer
 	hostKeys *hostKeys
 	streams  guestexec.Streams
 
 	mu   sync.Mutex
-	vpcs map[string]*vpc // every VPC that is or was served, by ID
+	vpcs map[string]*vpcServer // every VPC that is or was served, by ID
 }
 
 // New returns a Server. It creates the token key in cfg.Dir if the key does not exist.
@@ -102,7 +102,7 @@ func New(cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Server{cfg: cfg, tokens: t, hostKeys: &hostKeys{dir: cfg.Dir, now: cfg.Now}, vpcs: map[string]*vpc{}}, nil
+	return &Server{cfg: cfg, tokens: t, hostKeys: &hostKeys{dir: cfg.Dir, now: cfg.Now}, vpcs: map[string]*vpcServer{}}, nil
 }
 
 // Serve listens in the VPC's namespace until listening fails or ctx ends. In the latter case it returns nil. Only one
@@ -113,7 +113,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 }
 
 // listen serves at one address. It rereads the hop limits at each signal on hint, and periodically.
-func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{}) error {
+func (v *vpcServer) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{}) error {
 	s, vpcID := v.Server, v.id
 	caller := ctx
 	ctx, cancel := context.WithCancelCause(caller)
@@ -130,7 +130,7 @@ func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{
 	}
 
 	var wg sync.WaitGroup
-	group := newGroup(at, func(l net.Listener) {
+	group := newListenerGroup(at, func(l net.Listener) {
 		wg.Go(func() {
 			err := srv.Serve(&limitListener{l, v})
 			if ctx.Err() == nil {
@@ -187,12 +187,12 @@ func (s *Server) Changed(vpcID string) {
 func (s *Server) Handler(vpcID string) http.Handler { return s.vpc(vpcID) }
 
 // vpc returns the service of a VPC, and creates it on first use.
-func (s *Server) vpc(id string) *vpc {
+func (s *Server) vpc(id string) *vpcServer {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	v := s.vpcs[id]
 	if v == nil {
-		v = &vpc{Server: s, id: id, callers: map[netip.Addr]*caller{}, hint: make(chan struct{}, 1), hint6: make(chan struct{}, 1)}
+		v = &vpcServer{Server: s, id: id, callers: map[netip.Addr]*caller{}, hint: make(chan struct{}, 1), hint6: make(chan struct{}, 1)}
 		s.vpcs[id] = v
 	}
 	return v

@@ -16,7 +16,7 @@ func (s *Server) OpenStream(ctx context.Context, agent guestexec.Agent, instance
 
 // acceptStream accepts the connection from a script that OpenStream started. It reveals no metadata, so it also works
 // for an instance whose metadata endpoint is disabled.
-func (v *vpc) acceptStream(w http.ResponseWriter, r *http.Request, instance string) {
+func (v *vpcServer) acceptStream(w http.ResponseWriter, r *http.Request, instance string) {
 	if !v.streams.Accept(w, r, instance) {
 		fail(w, http.StatusForbidden)
 	}

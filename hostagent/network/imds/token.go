@@ -31,13 +31,13 @@ const (
 )
 
 // tokenIssuer issues and verifies IMDSv2 session tokens.
-type tokens struct {
+type tokenIssuer struct {
 	key []byte // the host's own key, used if the control plane sends no key for an instance
 	now func() time.Time
 }
 
 // openTokens reads the host's token key from dir, and creates the key if it does not exist.
-func openTokens(dir string, now func() time.Time) (*tokens, error) {
+func openTokens(dir string, now func() time.Time) (*tokenIssuer, error) {
 	path := filepath.Join(dir, "imds.key")
 	key, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -53,11 +53,11 @@ func openTokens(dir string, now func() time.Time) (*tokens, error) {
 		return nil, fmt.Errorf("metadata token key %s has %d bytes, expected %d: delete the file, and guests will request new tokens",
 			path, len(key), sha256.Size)
 	}
-	return &tokens{key, now}, nil
+	return &tokenIssuer{key, now}, nil
 }
 
 // issue returns a token for an instance that is valid for ttl seconds.
-func (t *tokens) issue(boot *agentpb.Boot, ttl int) string {
+func (t *tokenIssuer) issue(boot *agentpb.Boot, ttl int) string {
 	key := boot.GetMetadata().GetIdentity().GetTokenKey()
 	if len(key) == 0 {
 		key = t.key
@@ -71,7 +71,7 @@ func (t *tokens) issue(boot *agentpb.Boot, ttl int) string {
 }
 
 // check verifies a token for an instance, and returns its remaining lifetime in seconds.
-func (t *tokens) check(boot *agentpb.Boot, token string) (left int, ok bool) {
+func (t *tokenIssuer) check(boot *agentpb.Boot, token string) (left int, ok bool) {
 	var buf [tokenLen + 2]byte // base64 may write up to two bytes more
 	if len(token) != base64.URLEncoding.EncodedLen(tokenLen) {
 		return 0, false

@@ -42,15 +42,15 @@ func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 		modified: []string{at.UTC().Format(http.TimeFormat)},
 	}
 
-	t.instance(m)
-	t.blockDevices(m)
-	t.network(m)
-	t.fixed(m)
-	t.profile(m)
-	t.tags(m)
-	t.dynamic(own)
-	t.list()
-	t.aliases(m)
+	t.addInstance(m)
+	t.addBlockDevices(m)
+	t.addInterfaces(m)
+	t.addDefaults(m)
+	t.addProfile(m)
+	t.addTags(m)
+	t.addIdentity(own)
+	t.addListings()
+	t.addAliases(m)
 	return t
 }
 
@@ -59,7 +59,7 @@ func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	if path == "" {
 		return versionList, plainText, nil
 	}
-	if path == devicesAt {
+	if path == devicesPath {
 		return deviceTable(t.boot), plainText, nil
 	}
 
@@ -92,7 +92,7 @@ func (t *tree) set(path, value string) {
 }
 
 // addInstance adds the entries that describe the instance as a whole.
-func (t *tree) instance(m *agentpb.Metadata) {
+func (t *tree) addInstance(m *agentpb.Metadata) {
 	t.set("ami-id", m.GetAmiId())
 	t.set("ami-launch-index", strconv.Itoa(int(m.GetLaunchIndex())))
 	t.set("ami-manifest-path", "(unknown)")
@@ -114,7 +114,7 @@ func (t *tree) instance(m *agentpb.Metadata) {
 }
 
 // addInterfaces adds the network interfaces. The first is the primary interface.
-func (t *tree) network(m *agentpb.Metadata) {
+func (t *tree) addInterfaces(m *agentpb.Metadata) {
 	for i, n := range m.GetInterfaces() {
 		mac := strings.ToLower(n.GetMac()) // cloud-init compares it with the lower-case address of the guest's device
 		hostname, public := n.GetHostname(), n.GetPublicHostname()
@@ -156,15 +156,15 @@ func (t *tree) network(m *agentpb.Metadata) {
 		}
 		if !n.IPv6Only() {
 			t.set(at+"subnet-ipv4-cidr-block", n.GetSubnetCidr())
-			t.addresses(at, n)
+			t.addAddresses(at, n)
 		}
-		t.ipv6(at, n)
+		t.addIPv6(at, n)
 	}
 }
 
 // addAddresses adds an interface's IPv4 addresses, starting with the primary address. DHCP provides only that address,
 // and cloud-init configures the others from this list.
-func (t *tree) addresses(at string, n *agentpb.InterfaceMeta) {
+func (t *tree) addAddresses(at string, n *agentpb.InterfaceMeta) {
 	all := append([]*agentpb.AddressMeta{{PrivateIp: n.GetPrivateIp(), PublicIp: n.GetPublicIp()}}, n.GetSecondary()...)
 	var privates, publics []string
 	of := map[string][]string{}
@@ -185,7 +185,7 @@ func (t *tree) addresses(at string, n *agentpb.InterfaceMeta) {
 
 // addDefaults adds the entries that are the same for every instance. It then adds the control plane's extra entries
 // (notices), which can override them.
-func (t *tree) fixed(m *agentpb.Metadata) {
+func (t *tree) addDefaults(m *agentpb.Metadata) {
 	t.set("events/maintenance/history", "[]")
 	t.set("events/maintenance/scheduled", "[]")
 	t.set("instance-action", "none")
@@ -199,7 +199,7 @@ func (t *tree) fixed(m *agentpb.Metadata) {
 }
 
 // addProfile adds iam/info. The role's credentials are not in the tree: getRole serves them.
-func (t *tree) profile(m *agentpb.Metadata) {
+func (t *tree) addProfile(m *agentpb.Metadata) {
 	if p := m.GetProfile(); p != nil {
 		t.bodies["meta-data/iam/info"] = profileDocument(p)
 	}
@@ -210,7 +210,7 @@ const tagChars = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789
 
 // addTags adds the instance's tags, if its metadata options allow that. It omits the keys that EC2 rejects when tags in
 // metadata are enabled.
-func (t *tree) tags(m *agentpb.Metadata) {
+func (t *tree) addTags(m *agentpb.Metadata) {
 	if m.GetInstanceTags() != "enabled" {
 		return
 	}
@@ -224,7 +224,7 @@ func (t *tree) tags(m *agentpb.Metadata) {
 // addAliases adds unlisted paths that cloud-init derives from listed names, and which must therefore exist. cloud-init
 // treats any name of the form "N=name" as SSH key number N, even among the tags. It also treats a key pair whose name
 // ends in a slash as a directory.
-func (t *tree) aliases(m *agentpb.Metadata) {
+func (t *tree) addAliases(m *agentpb.Metadata) {
 	for k, v := range m.GetTags() {
 		head, _, ok := strings.Cut(k, "=")
 		n, err := strconv.Atoi(strings.ReplaceAll(head, "_", "")) // Python reads 1_0 as 10
@@ -253,7 +253,7 @@ func keyLine(m *agentpb.Metadata) string {
 
 // addListings adds a listing for each directory, with one name per line. As on EC2, subdirectories end in a slash,
 // except directly below a version.
-func (t *tree) list() {
+func (t *tree) addListings() {
 	names := map[string]map[string]bool{}
 	add := func(dir, name string) {
 		if names[dir] == nil {
@@ -284,7 +284,7 @@ func (t *tree) list() {
 
 	m := t.boot.GetMetadata()
 	if m.GetProfile() != nil {
-		leaf(rolesAt + "/")
+		leaf(credentialsPath + "/")
 	}
 	if len(m.GetUserData()) > 0 {
 		add("", "user-data")

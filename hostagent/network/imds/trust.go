@@ -6,11 +6,11 @@ import (
 )
 
 // caCertPath is Mica's extension. EC2 needs no such path, because its API has a publicly trusted certificate.
-const trustAt = "mica/ca.pem"
+const caCertPath = "mica/ca.pem"
 
 // getCACert serves the CA certificates with which a guest verifies the API's certificate.
-func (v *vpc) getTrust(w http.ResponseWriter, r *http.Request, instance string) {
-	ctx, cancel := context.WithTimeout(r.Context(), askingRole)
+func (v *vpcServer) getCACert(w http.ResponseWriter, r *http.Request, instance string) {
+	ctx, cancel := context.WithTimeout(r.Context(), controlPlaneTimeout)
 	defer cancel()
 	pem, err := v.cfg.Trust(ctx)
 	if err != nil {

@@ -12,10 +12,10 @@ import (
 
 const (
 	// batchAge is how long a batch collects lines.
-	batchAge    = time.Minute
-	lookEvery   = 5 * time.Second
-	retryAfter  = 30 * time.Second
-	sendTimeout = time.Minute
+	batchAge     = time.Minute
+	pollInterval = 5 * time.Second
+	retryAfter   = 30 * time.Second
+	sendTimeout  = time.Minute
 )
 
 // Send delivers a batch. The spool deletes the batch if Send returns nil, and otherwise sends it again later.
@@ -24,7 +24,7 @@ type Send func(ctx context.Context, to Destination, began int64, lines []byte) e
 // Run sends batches until ctx ends. Destinations take turns, so one that fails or is far behind does not stop the others.
 func (s *Spool) Run(ctx context.Context, send Send) {
 	for ctx.Err() == nil {
-		backoff.Sleep(ctx, lookEvery)
+		backoff.Sleep(ctx, pollInterval)
 		for due := s.due(); len(due) > 0 && ctx.Err() == nil; due = s.due() {
 			for to, b := range due {
 				s.finish(to, b, s.send(ctx, send, to, b))

@@ -24,9 +24,9 @@ import (
 const (
 	// maxSpoolBytes limits the total size of all batches. Above it, the destination with the most bytes loses its
 	// oldest batch.
-	maxSpool = 1 << 30
+	maxSpoolBytes = 1 << 30
 	// batchOverhead is added to each batch's size, so that maxSpoolBytes also limits the number of files.
-	batchCost = 16 << 10
+	batchOverhead = 16 << 10
 )
 
 // Destination has the fields of agentpb.LogBatch that identify a log.
@@ -60,7 +60,7 @@ type Spool struct {
 // Open returns the spool in dir, with the batches that earlier agents left. Failures are only logged, because log
 // delivery must not stop an agent.
 func Open(dir string, log *slog.Logger) *Spool {
-	s := &Spool{dir: dir, log: log, limit: maxSpool, queues: map[Destination]*queue{}}
+	s := &Spool{dir: dir, log: log, limit: maxSpoolBytes, queues: map[Destination]*queue{}}
 	files, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		log.Error("cannot read the logs that wait for their buckets", "err", err)
@@ -69,7 +69,7 @@ func Open(dir string, log *slog.Logger) *Spool {
 	for _, f := range files {
 		if began, err := strconv.ParseInt(f.Name(), 10, 64); err == nil {
 			b := &batch{began: began}
-			if err := s.adopt(b); err != nil {
+			if err := s.loadBatch(b); err != nil {
 				log.Warn("dropped a damaged batch of log lines", "err", errors.Join(err, os.Remove(s.path(b))))
 			}
 		}
@@ -80,7 +80,7 @@ func Open(dir string, log *slog.Logger) *Spool {
 func (s *Spool) path(b *batch) string { return filepath.Join(s.dir, fmt.Sprintf("%019d", b.began)) }
 
 // loadBatch queues a batch file that an earlier agent wrote.
-func (s *Spool) adopt(b *batch) error {
+func (s *Spool) loadBatch(b *batch) error {
 	f, err := os.Open(s.path(b))
 	if err != nil {
 		return err
@@ -100,11 +100,11 @@ func (s *Spool) adopt(b *batch) error {
 func (s *Spool) enqueue(to Destination, b *batch) {
 	q := cmp.Or(s.queues[to], &queue{})
 	s.queues[to], q.batches, s.newest = q, append(q.batches, b), b.began
-	s.count(q, b.size+batchCost)
+	s.addSize(q, b.size+batchOverhead)
 }
 
 // addSize adds to the sizes of a queue and of the whole spool.
-func (s *Spool) count(q *queue, size int) {
+func (s *Spool) addSize(q *queue, size int) {
 	q.size += size
 	s.size += size
 }
@@ -152,7 +152,7 @@ func (s *Spool) write(to Destination, text []byte) error {
 	}
 	n, err := f.Write(text)
 	b.size, b.open = b.size+n, err == nil // nothing may follow a partial line
-	s.count(s.queues[to], n)
+	s.addSize(s.queues[to], n)
 	return errors.Join(err, f.Close())
 }
 
@@ -162,7 +162,7 @@ func (s *Spool) removeOldest(to Destination) {
 	if err := os.Remove(s.path(b)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		s.log.Warn("cannot delete a batch of log lines", "err", err)
 	}
-	s.count(q, -b.size-batchCost)
+	s.addSize(q, -b.size-batchOverhead)
 	if q.batches = q.batches[1:]; len(q.batches) == 0 {
 		delete(s.queues, to)
 	}

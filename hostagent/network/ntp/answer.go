@@ -106,10 +106,10 @@ func (p packet) bytes(sent time.Time) []byte {
 }
 
 // unixEpochOffset is the number of seconds from NTP's epoch (1900) to the Unix epoch (1970).
-const sinceEpoch = 2208988800
+const unixEpochOffset = 2208988800
 
 // timestamp converts a time to NTP's format, which wraps around in 2036.
 func timestamp(t time.Time) uint64 {
-	seconds := uint64(t.Unix() + sinceEpoch)
+	seconds := uint64(t.Unix() + unixEpochOffset)
 	return seconds<<32 | uint64(t.Nanosecond())<<32/uint64(time.Second)
 }

@@ -91,13 +91,13 @@ func (s *Server) serve(ctx context.Context, vpcID string, at netip.AddrPort) err
 // anything.
 func (s *Server) loop(conn *net.UDPConn) error {
 	buf, oob := make([]byte, 1024), make([]byte, 128)
-	var rates buckets
+	var rates rateLimiters
 	for {
 		n, noob, _, from, err := conn.ReadMsgUDPAddrPort(buf, oob)
 		if err != nil {
 			return err
 		}
-		received := arrival(oob[:noob])
+		received := arrivalTime(oob[:noob])
 		if !rates.allow(from.Addr(), received) {
 			continue
 		}
@@ -138,7 +138,7 @@ func socketOptions(_, _ string, rc syscall.RawConn) error {
 
 // arrivalTime returns the kernel's timestamp from a packet's control messages. On a busy host, a packet arrives long
 // before it is read.
-func arrival(oob []byte) time.Time {
+func arrivalTime(oob []byte) time.Time {
 	messages, err := unix.ParseSocketControlMessage(oob)
 	if err != nil {
 		return time.Now()
@@ -152,13 +152,13 @@ func arrival(oob []byte) time.Time {
 }
 
 // rateLimiters limits the request rate of each address. It is not safe for concurrent use.
-type buckets map[netip.Addr]*rate.Limiter
+type rateLimiters map[netip.Addr]*rate.Limiter
 
-func (b *buckets) allow(from netip.Addr, now time.Time) bool {
+func (b *rateLimiters) allow(from netip.Addr, now time.Time) bool {
 	l := (*b)[from]
 	if l == nil {
 		if *b == nil || len(*b) >= maxBuckets { // start over, because nothing removes the entries of unused addresses
-			*b = buckets{}
+			*b = rateLimiters{}
 		}
 		l = rate.NewLimiter(maxRate, maxRate)
 		(*b)[from] = l

@@ -177,7 +177,7 @@ func (s *Server) open(ctx context.Context, want Disk) (*repository.Disk, error) 
 		}
 		s.repositories[want.Location+" "+want.Repository] = r
 	}
-	line, err := r.Line(want.Key)
+	line, err := r.Lineage(want.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -201,7 +201,7 @@ func (s *Server) listen(ctx context.Context, d *disk, path string, open bool) er
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	d.sockets[path] = cancel
-	server := &blocks.Server{Log: s.Log, Opaque: open, Open: func(context.Context, string) (blocks.Disk, error) { return reader{ctx, d}, nil }}
+	server := &blocks.Server{Log: s.Log, HideZeros: open, Open: func(context.Context, string) (blocks.Disk, error) { return reader{ctx, d}, nil }}
 	s.serving.Go(func() {
 		if err := server.Run(ctx, counted{l, &s.clients}); err != nil {
 			s.Log.Error("stopped serving a snapshot", "socket", path, "err", err)

@@ -52,9 +52,9 @@ func newBench(t *testing.T, idle time.Duration) *bench {
 	r, err := repository.Open(t.Context(), repository.Folder(b.folder), "")
 	require.NoError(t, err)
 	key := bytes.Repeat([]byte{7}, 32)
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	require.NoError(t, err)
-	if _, err := line.Write(t.Context(), repository.New{Snapshot: "snap-1", Size: 16 * repository.BlockSize}, content{0: "first", 9: "ninth", 15: "last"}); err != nil {
+	if _, err := line.Write(t.Context(), repository.WriteOptions{Snapshot: "snap-1", Size: 16 * repository.BlockSize}, content{0: "first", 9: "ninth", 15: "last"}); err != nil {
 		t.Fatal(err)
 	}
 	b.disk = Disk{Name: "vol-1", Location: b.folder, Repository: r.ID, Snapshot: "snap-1", Key: key}

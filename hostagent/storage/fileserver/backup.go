@@ -19,9 +19,9 @@ const (
 )
 
 // BeginBackup implements hypervisor.Backuper, with a volume in place of the instance. It replaces a backup that is under way.
-func (s Servers) BeginBackup(ctx context.Context, volume string, _ int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
+func (s Servers) BeginBackup(ctx context.Context, volume string, _ int64, b hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	disk := b.Disks[0]
-	v := hypervisor.View{Socket: s.daemon(volume).Path(nbdSocket), Export: view}
+	v := hypervisor.BackupExport{Socket: s.daemon(volume).Path(nbdSocket), Export: view}
 
 	err := s.withMonitor(ctx, volume, func(m *monitor) {
 		m.endBackup()
@@ -50,7 +50,7 @@ func (s Servers) BeginBackup(ctx context.Context, volume string, _ int64, b hype
 	if err != nil || !disk.Raw {
 		_ = os.Remove(disk.Scratch)
 	}
-	return b.Name, []hypervisor.View{v}, err
+	return b.Name, []hypervisor.BackupExport{v}, err
 }
 
 // EndBackup implements hypervisor.Backuper. Bitmaps are only in memory, so the first backup after a restart compares all data.

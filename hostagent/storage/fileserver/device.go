@@ -60,7 +60,7 @@ func (d *device) startQEMU(ctx context.Context, disk Disk) error {
 		"--export", "nbd,id=disk,writable=on,node-name="+volumeNode,
 		"--chardev", "socket,id=monitor,server=on,wait=off,path="+monitorSocket, "--monitor", "chardev=monitor")
 
-	done, err := imagestore.Pipe(c, disk.Passphrase)
+	done, err := imagestore.PipePassphrase(c, disk.Passphrase)
 	if err != nil {
 		return err
 	}

@@ -104,7 +104,7 @@ func openAt(ctx context.Context, place, id string, create bool) (_ *repository.R
 	if id != "" || create {
 		return repository.Open(ctx, blobs, id)
 	}
-	r, err := repository.Existing(ctx, blobs)
+	r, err := repository.OpenExisting(ctx, blobs)
 	if _, damaged := errors.AsType[*repository.DamagedError](err); !damaged && !errors.Is(err, repository.ErrNotFound) {
 		return r, err
 	}
@@ -131,11 +131,11 @@ func check(ctx context.Context, r *repository.Repository, owner string, in *agen
 	if len(key) == 0 {
 		key = make([]byte, 32)
 	}
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return err
 	}
-	checked, err := line.Check(ctx, repository.Check{Snapshot: in.Folder, Base: in.Base, Quick: in.Quick})
+	checked, err := line.Check(ctx, repository.CheckOptions{Snapshot: in.Folder, Base: in.Base, Quick: in.Quick})
 	out.Read, out.Skipped = checked.Read, checked.Skipped > 0
 	damaged, ok := errors.AsType[*repository.DamagedError](err)
 	switch {
@@ -165,12 +165,12 @@ func mirror(ctx context.Context, from *repository.Repository, owner string, in *
 
 // storeImage stores an image's file byte for byte, as if it were a disk, so that it comes back with the same digest.
 func (c Caller) storeImage(ctx context.Context, r *repository.Repository, in *agentpb.RepositoryCall_StoreImage, out *agentpb.RepositoryResult) error {
-	line, err := r.Line(in.Key)
+	line, err := r.Lineage(in.Key)
 	if err != nil {
 		return err
 	}
 	if in.Reuse {
-		_, err := line.Check(ctx, repository.Check{Snapshot: in.Folder, Quick: true})
+		_, err := line.Check(ctx, repository.CheckOptions{Snapshot: in.Folder, Quick: true})
 		if _, damaged := errors.AsType[*repository.DamagedError](err); !damaged {
 			out.Skipped = true
 			return err
@@ -190,7 +190,7 @@ func (c Caller) storeImage(ctx context.Context, r *repository.Repository, in *ag
 		err = r.Remove(ctx, in.Folder)
 	}
 	if err == nil {
-		_, err = line.Write(ctx, repository.New{Snapshot: in.Folder, Size: stat.Size()}, wholeFile{f})
+		_, err = line.Write(ctx, repository.WriteOptions{Snapshot: in.Folder, Size: stat.Size()}, wholeFile{f})
 	}
 	if err == nil {
 		err = hasDigest(ctx, line, in.Folder, in.Digest)
@@ -202,7 +202,7 @@ func (c Caller) storeImage(ctx context.Context, r *repository.Repository, in *ag
 }
 
 // hasDigest reads a stored image back. It also catches a file that had rotted on the host.
-func hasDigest(ctx context.Context, line *repository.Line, folder, digest string) error {
+func hasDigest(ctx context.Context, line *repository.Lineage, folder, digest string) error {
 	stored, err := readImage(ctx, line, folder)
 	if err != nil {
 		return err
@@ -223,14 +223,14 @@ func OpenImage(ctx context.Context, place, id, folder string, key []byte) (io.Re
 	if err != nil {
 		return nil, err
 	}
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return nil, err
 	}
 	return readImage(ctx, line, folder)
 }
 
-func readImage(ctx context.Context, line *repository.Line, folder string) (io.Reader, error) {
+func readImage(ctx context.Context, line *repository.Lineage, folder string) (io.Reader, error) {
 	disk, err := line.Disk(ctx, folder, repository.NewCache(copyCache))
 	if err != nil {
 		return nil, err

@@ -20,7 +20,7 @@ func (m *Maker) Collect(ctx context.Context, l *agentpb.Line, key []byte) (gone 
 
 // CollectIn is Collect for another repository than the host's own.
 func CollectIn(ctx context.Context, r *repository.Repository, l *agentpb.Line, key []byte) (gone []string, err error) {
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return nil, err
 	}

@@ -11,12 +11,12 @@ import (
 
 // Copy creates a snapshot with the same content as its parent. The two share their blocks and their encryption key.
 func (m *Maker) Copy(ctx context.Context, s *agentpb.Snapshot, key []byte) (stored int64, err error) {
-	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
+	return m.copied(ctx, s.Id, key, func(line *repository.Lineage) (*repository.Manifest, error) {
 		of, err := line.Manifest(ctx, s.Parent)
 		if err != nil {
 			return nil, err
 		}
-		return line.Write(ctx, repository.New{Snapshot: s.Id, Parent: s.Parent, Size: of.Size}, unchanged{})
+		return line.Write(ctx, repository.WriteOptions{Snapshot: s.Id, Parent: s.Parent, Size: of.Size}, unchanged{})
 	})
 }
 
@@ -24,23 +24,23 @@ func (m *Maker) Copy(ctx context.Context, s *agentpb.Snapshot, key []byte) (stor
 const copyCache = 16 << 20
 
 // Reencrypt copies all blocks of a snapshot from another line, which may be on another host.
-func (m *Maker) Reencrypt(ctx context.Context, s *agentpb.Snapshot, key []byte, from *repository.Line, progress func(percent int)) (stored int64, err error) {
-	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
+func (m *Maker) Reencrypt(ctx context.Context, s *agentpb.Snapshot, key []byte, from *repository.Lineage, progress func(percent int)) (stored int64, err error) {
+	return m.copied(ctx, s.Id, key, func(line *repository.Lineage) (*repository.Manifest, error) {
 		disk, err := from.Disk(ctx, s.Source, repository.NewCache(copyCache))
 		if err != nil {
 			return nil, err
 		}
-		return line.Write(ctx, repository.New{Snapshot: s.Id, Size: disk.Size(), Progress: func(at int64) { progress(int(at * 100 / disk.Size())) }}, whole{disk})
+		return line.Write(ctx, repository.WriteOptions{Snapshot: s.Id, Size: disk.Size(), Progress: func(at int64) { progress(int(at * 100 / disk.Size())) }}, whole{disk})
 	})
 }
 
 // copied creates a snapshot without a source volume, unless it already exists.
-func (m *Maker) copied(ctx context.Context, id string, key []byte, write func(*repository.Line) (*repository.Manifest, error)) (stored int64, err error) {
+func (m *Maker) copied(ctx context.Context, id string, key []byte, write func(*repository.Lineage) (*repository.Manifest, error)) (stored int64, err error) {
 	r, err := m.reach(ctx)
 	if err != nil {
 		return 0, err
 	}
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return 0, err
 	}

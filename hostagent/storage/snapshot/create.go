@@ -100,7 +100,7 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 		if refusals != nil {
 			err = refusals[i]
 		} else if from.has(i) {
-			made[i], stored, err = m.one(ctx, j, func(ctx context.Context) (hypervisor.View, func(), error) { return from.open(ctx, i) })
+			made[i], stored, err = m.one(ctx, j, func(ctx context.Context) (hypervisor.BackupExport, func(), error) { return from.open(ctx, i) })
 		}
 		m.settleMarks(ctx, j, made[i] != nil, err != nil)
 		if i < len(jobs)-1 {
@@ -134,7 +134,7 @@ func (m *Maker) unfinished(jobs []*Job) (out []*Job) {
 
 // one creates a snapshot. It returns no manifest if the snapshot already existed, because it may be from another point
 // in time, and the changes since then are unknown.
-func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hypervisor.View, func(), error)) (made *repository.Manifest, stored int64, err error) {
+func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hypervisor.BackupExport, func(), error)) (made *repository.Manifest, stored int64, err error) {
 	if !j.Wanted() {
 		return nil, 0, ErrUnwanted
 	}
@@ -152,7 +152,7 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 			return nil, 0, err
 		}
 	}
-	line, err := r.Line(j.LineKey)
+	line, err := r.Lineage(j.LineKey)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -205,7 +205,7 @@ func whileWanted(ctx context.Context, j *Job, end context.CancelCauseFunc) {
 	end(ErrUnwanted)
 }
 
-func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repository.Line, j *Job, v hypervisor.View) (*repository.Manifest, error) {
+func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repository.Lineage, j *Job, v hypervisor.BackupExport) (*repository.Manifest, error) {
 	out, err := m.writeDisk(ctx, line, j, j.Parent, v)
 	var damaged *repository.DamagedError
 	if j.Parent != "" && (errors.As(err, &damaged) || errors.Is(err, repository.ErrNotFound)) {
@@ -219,14 +219,14 @@ func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repos
 	return out, err
 }
 
-func (m *Maker) writeDisk(ctx context.Context, line *repository.Line, j *Job, parent string, v hypervisor.View) (*repository.Manifest, error) {
+func (m *Maker) writeDisk(ctx context.Context, line *repository.Lineage, j *Job, parent string, v hypervisor.BackupExport) (*repository.Manifest, error) {
 	disk, err := m.Disks.Open(ctx, v)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = disk.Close() }()
 	size := disk.Size()
-	return line.Write(ctx, repository.New{
+	return line.Write(ctx, repository.WriteOptions{
 		// A bitmap also marks blocks that were rewritten with the same data.
 		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "",
 		Progress: j.progressOf(size),

@@ -20,12 +20,12 @@ import (
 
 // serve exports a volume that no guest uses with qemu-nbd, which gets the extra arguments. No guest can open the volume
 // meanwhile.
-func serve(ctx context.Context, at imagestore.Location, export string, passphrase hypervisor.Passphrase, args ...string) (v hypervisor.View, stop func(), err error) {
+func serve(ctx context.Context, at imagestore.Location, export string, passphrase hypervisor.Passphrase, args ...string) (v hypervisor.BackupExport, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-volume-")
 	if err != nil {
 		return v, nil, err
 	}
-	v = hypervisor.View{Socket: filepath.Join(dir, "nbd"), Export: export}
+	v = hypervisor.BackupExport{Socket: filepath.Join(dir, "nbd"), Export: export}
 	ctx, cancel := context.WithCancel(ctx)
 	args = append(args, "--read-only", "--persistent", "-x", export, "-k", v.Socket)
 	if passphrase == "" {
@@ -39,7 +39,7 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 		c.Cancel, c.WaitDelay = func() error { return c.Process.Signal(syscall.SIGTERM) }, 5*time.Second
 	}
 	if passphrase != "" {
-		done, err := imagestore.Pipe(c, string(passphrase))
+		done, err := imagestore.PipePassphrase(c, string(passphrase))
 		if err != nil {
 			cancel()
 			return v, nil, errors.Join(err, os.RemoveAll(dir))

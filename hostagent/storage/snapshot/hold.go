@@ -10,7 +10,7 @@ import (
 
 // Hold performs a HoldSnapshots command on a repository. The other host's repository may be nil.
 func Hold(ctx context.Context, own, other *repository.Repository, in *agentpb.HoldSnapshots) (*agentpb.HeldSnapshots, error) {
-	line, err := own.Line(in.Key)
+	line, err := own.Lineage(in.Key)
 	if err == nil && len(in.Copy) > 0 && other != nil {
 		err = other.CopySome(ctx, own, in.Copy)
 	}
@@ -20,7 +20,7 @@ func Hold(ctx context.Context, own, other *repository.Repository, in *agentpb.Ho
 
 	out := &agentpb.HeldSnapshots{Damage: map[string]string{}}
 	for _, c := range in.Check {
-		check := repository.Check{Snapshot: c.Folder, Spare: other}
+		check := repository.CheckOptions{Snapshot: c.Folder, Spare: other}
 		if out.Damage[c.Base] == "" {
 			check.Base = c.Base
 		}

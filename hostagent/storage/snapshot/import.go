@@ -16,7 +16,7 @@ func (m *Maker) Made(ctx context.Context, id string, key []byte) (*repository.Ma
 	if err != nil {
 		return nil, err
 	}
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	if err != nil {
 		return nil, err
 	}
@@ -29,7 +29,7 @@ func (m *Maker) Made(ctx context.Context, id string, key []byte) (*repository.Ma
 
 // Import creates a snapshot from a standalone qcow2 file.
 func (m *Maker) Import(ctx context.Context, s *agentpb.Snapshot, key []byte, path string, progress func(percent int)) (stored int64, err error) {
-	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
+	return m.copied(ctx, s.Id, key, func(line *repository.Lineage) (*repository.Manifest, error) {
 		v, stop, err := serve(ctx, imagestore.Location{Path: path}, "imported", "")
 		if err != nil {
 			return nil, err
@@ -41,7 +41,7 @@ func (m *Maker) Import(ctx context.Context, s *agentpb.Snapshot, key []byte, pat
 		}
 		defer func() { _ = disk.Close() }()
 		size := (disk.Size() + 1<<30 - 1) >> 30 << 30 // volumes, and therefore their snapshots, are whole GiB
-		return line.Write(ctx, repository.New{Snapshot: s.Id, Size: size, Progress: func(at int64) { progress(int(at * 100 / size)) }}, &padded{disk, disk.Size()})
+		return line.Write(ctx, repository.WriteOptions{Snapshot: s.Id, Size: size, Progress: func(at int64) { progress(int(at * 100 / size)) }}, &padded{disk, disk.Size()})
 	})
 }
 

@@ -31,7 +31,7 @@ type countedDisks struct {
 	read atomic.Int64
 }
 
-func (c *countedDisks) Open(ctx context.Context, v hypervisor.View) (_ Disk, err error) {
+func (c *countedDisks) Open(ctx context.Context, v hypervisor.BackupExport) (_ Disk, err error) {
 	c.Disk, err = c.NBD.Open(ctx, v)
 	return c, err
 }
@@ -74,15 +74,15 @@ func (q *qemu) do(command, arguments string, values ...any) {
 	q.t.Fatalf("%s: %s", command, q.out.Text())
 }
 
-func (q *qemu) BeginBackup(_ context.Context, _ string, _ int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
+func (q *qemu) BeginBackup(_ context.Context, _ string, _ int64, b hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	q.beforeBegin()
-	v := hypervisor.View{Socket: filepath.Join(q.dir, "nbd"), Export: "scratch"}
+	v := hypervisor.BackupExport{Socket: filepath.Join(q.dir, "nbd"), Export: "scratch"}
 	require.NoError(q.t, exec.Command("qemu-img", "create", "-f", "qcow2", b.Disks[0].Scratch, "2G").Run())
 	q.do("blockdev-add", `"driver": "qcow2", "node-name": "scratch", "backing": "volume", "file": {"driver": "file", "filename": %q}`, b.Disks[0].Scratch)
 	q.do("blockdev-backup", `"job-id": "backup", "device": "volume", "target": "scratch", "sync": "none"`)
 	q.do("nbd-server-start", `"addr": {"type": "unix", "data": {"path": %q}}`, v.Socket)
 	q.do("block-export-add", `"type": "nbd", "id": "export", "node-name": "scratch"`)
-	return b.Name, []hypervisor.View{v}, nil
+	return b.Name, []hypervisor.BackupExport{v}, nil
 }
 
 func (q *qemu) EndBackup(context.Context, string, int64, string, bool, []string) (string, error) {
@@ -184,7 +184,7 @@ func TestSnapshotsOfRBDReadOnlyChanges(t *testing.T) {
 
 		r, err := place.Repository(ctx)
 		require.NoError(t, err)
-		line, err := r.Line(key)
+		line, err := r.Lineage(key)
 		require.NoError(t, err)
 		t.Logf("%s: read %d KiB", step.name, disks.read.Load()>>10)
 		require.NoError(t, disks.Serve(ctx, line, job.Id, func(url string) error {

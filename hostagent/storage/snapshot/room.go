@@ -42,7 +42,7 @@ func (m *Maker) checkRoom(ctx context.Context, jobs []*Job, from *source) []erro
 
 // measure returns how many bytes a job is going to write at most.
 func (m *Maker) measure(ctx context.Context, j *Job, from *source, i int) (int64, error) {
-	line, err := j.Repository.Line(j.LineKey)
+	line, err := j.Repository.Lineage(j.LineKey)
 	if err != nil {
 		return 0, err
 	}
@@ -57,7 +57,7 @@ func (m *Maker) measure(ctx context.Context, j *Job, from *source, i int) (int64
 	}
 	defer func() { _ = disk.Close() }()
 
-	data, missing, err := line.Measure(ctx, repository.New{Size: disk.Size(), Reuses: j.Reuses}, disk)
+	data, missing, err := line.Measure(ctx, repository.WriteOptions{Size: disk.Size(), Reuses: j.Reuses}, disk)
 	if err != nil {
 		return 0, err
 	}

@@ -30,7 +30,7 @@ type guest struct {
 	ended  int
 }
 
-func (g *guest) BeginBackup(ctx context.Context, _ string, _ int64, b hypervisor.Backup) (name string, views []hypervisor.View, err error) {
+func (g *guest) BeginBackup(ctx context.Context, _ string, _ int64, b hypervisor.Backup) (name string, views []hypervisor.BackupExport, err error) {
 	g.began = append(g.began, b)
 	g.forget(b.Name)
 	var ends []func()
@@ -44,8 +44,8 @@ func (g *guest) BeginBackup(ctx context.Context, _ string, _ int64, b hypervisor
 		g.kept[b.Name] = append(g.kept[b.Name], d.Path)
 		var args []string
 		if g.kept[d.Since] != nil {
-			if d.Moment != "description of "+d.Since {
-				g.t.Errorf("the moment %s comes back as %q", d.Since, d.Moment)
+			if d.SinceDefinition != "description of "+d.Since {
+				g.t.Errorf("the moment %s comes back as %q", d.Since, d.SinceDefinition)
 			}
 			args = []string{"-B", d.Since}
 		}
@@ -160,7 +160,7 @@ func (b *bench) has(id string, at int64, want byte) {
 	b.t.Helper()
 	r, err := b.Place.Repository(b.t.Context())
 	require.NoError(b.t, err)
-	line, err := r.Line(key)
+	line, err := r.Lineage(key)
 	require.NoError(b.t, err)
 	d, err := line.Disk(b.t.Context(), id, repository.NewCache(1<<20))
 	require.NoError(b.t, err)

@@ -14,7 +14,7 @@ import (
 // source provides point-in-time views of the jobs' volumes, by job index.
 type source struct {
 	has  func(i int) bool
-	open func(ctx context.Context, i int) (v hypervisor.View, stop func(), err error)
+	open func(ctx context.Context, i int) (v hypervisor.BackupExport, stop func(), err error)
 	// end records the point in time for the volumes whose snapshots were created.
 	end func(ctx context.Context, made []*repository.Manifest) error
 }
@@ -22,7 +22,7 @@ type source struct {
 func (m *Maker) fromFiles(jobs []*Job) *source {
 	return &source{
 		has: func(int) bool { return true },
-		open: func(ctx context.Context, i int) (hypervisor.View, func(), error) {
+		open: func(ctx context.Context, i int) (hypervisor.BackupExport, func(), error) {
 			return m.Disks.Export(ctx, jobs[i].Location, jobs[i].Id, jobs[i].Passphrase)
 		},
 		end: func(_ context.Context, made []*repository.Manifest) error {
@@ -43,7 +43,7 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 
 // fromGuest fixes the point in time for a running guest's volumes.
 func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, error) {
-	b := hypervisor.Backup{Name: jobs[0].Id, Unfrozen: jobs[0].Replica}
+	b := hypervisor.Backup{Name: jobs[0].Id, SkipFreeze: jobs[0].Replica}
 	b.InFirmware = slices.ContainsFunc(jobs, func(j *Job) bool { return j.Rebooted })
 	old, err := m.of(b.Name) // an earlier, unfinished attempt at this snapshot may have used the name
 	if err != nil {
@@ -60,7 +60,7 @@ func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, e
 		}
 		d := hypervisor.BackupDisk{Export: j.Id, Path: j.Path, Raw: j.Raw, Scratch: j.Scratch, Passphrase: j.Passphrase}
 		if j.last.Snapshot != "" {
-			d.Since, d.Moment = j.last.Checkpoint, j.last.Definition
+			d.Since, d.SinceDefinition = j.last.Checkpoint, j.last.Definition
 		}
 		b.Disks = append(b.Disks, d)
 	}
@@ -69,8 +69,10 @@ func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, e
 		return nil, err
 	}
 	return &source{
-		has:  func(i int) bool { return views[i].Socket != "" },
-		open: func(_ context.Context, i int) (hypervisor.View, func(), error) { return views[i], func() {}, nil },
+		has: func(i int) bool { return views[i].Socket != "" },
+		open: func(_ context.Context, i int) (hypervisor.BackupExport, func(), error) {
+			return views[i], func() {}, nil
+		},
 		end: func(ctx context.Context, made []*repository.Manifest) error {
 			return m.endBackup(ctx, g, name, jobs, made)
 		},
@@ -105,7 +107,7 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 	}
 	earlier = slices.DeleteFunc(earlier, func(checkpoint string) bool { return checkpoint == "" || checkpoint == name })
 	definition, err := m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
-	for (errors.Is(err, hypervisor.ErrUnavailable) || errors.Is(err, hypervisor.ErrPassing)) && ctx.Err() == nil { // a disk in a backup cannot be detached
+	for (errors.Is(err, hypervisor.ErrUnavailable) || errors.Is(err, hypervisor.ErrTransient)) && ctx.Err() == nil { // a disk in a backup cannot be detached
 		time.Sleep(200 * time.Millisecond)
 		definition, err = m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
 	}

@@ -14,7 +14,7 @@ func (p *Place) Finish(ctx context.Context, s *agentpb.Snapshot, progress func(p
 	if err != nil {
 		return 0, err
 	}
-	line, err := r.Line(s.Key)
+	line, err := r.Lineage(s.Key)
 	if err != nil {
 		return 0, err
 	}
@@ -40,7 +40,7 @@ func (p *Place) PutBlock(ctx context.Context, b *agentpb.PutBlock) error {
 	if err != nil {
 		return err
 	}
-	line, err := r.Line(b.Key)
+	line, err := r.Lineage(b.Key)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (p *Place) GetBlock(ctx context.Context, b *agentpb.GetBlock) ([]byte, erro
 	if err != nil {
 		return nil, err
 	}
-	line, err := r.Line(b.Key)
+	line, err := r.Lineage(b.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -83,11 +83,11 @@ func (p *Place) ListBlocks(ctx context.Context, l *agentpb.ListBlocks) (*agentpb
 		if of.name == "" {
 			continue
 		}
-		line, err := r.Line(of.key)
+		line, err := r.Lineage(of.key)
 		if err != nil {
 			return nil, err
 		}
-		sides[i] = repository.Side{Line: line, Snapshot: of.name}
+		sides[i] = repository.Side{Lineage: line, Snapshot: of.name}
 	}
 	found, next, err := repository.Compare(ctx, sides[0], sides[1], l.From, int(l.Limit))
 	if err != nil {

@@ -85,7 +85,7 @@ func measureBackups(ctx context.Context) (map[string][]round, error) {
 				if side == byRestic || side == byResticToBucket {
 					return r.restic(ctx, v, side, dir)
 				}
-				return withLine(ctx, side, dir, func(line *repository.Line) error { return r.mica(ctx, v, line, dir) })
+				return withLine(ctx, side, dir, func(line *repository.Lineage) error { return r.mica(ctx, v, line, dir) })
 			})
 			fmt.Fprintln(os.Stderr)
 		}
@@ -115,7 +115,7 @@ func (r round) step(name string, do func() error) (err error) {
 }
 
 // withLine calls fn with a line in a new repository.
-func withLine(ctx context.Context, side, dir string, fn func(*repository.Line) error) error {
+func withLine(ctx context.Context, side, dir string, fn func(*repository.Lineage) error) error {
 	location := filepath.Join(dir, "repository")
 	if err := os.Mkdir(location, 0o700); err != nil {
 		return err
@@ -135,7 +135,7 @@ func withLine(ctx context.Context, side, dir string, fn func(*repository.Line) e
 	return fn(line)
 }
 
-func (r round) mica(ctx context.Context, v realVolume, line *repository.Line, dir string) error {
+func (r round) mica(ctx context.Context, v realVolume, line *repository.Lineage, dir string) error {
 	backUp := func(step, state, parent, bitmap string) error {
 		if err := warm(v.qcow2(state)); err != nil {
 			return err
@@ -146,7 +146,7 @@ func (r round) mica(ctx context.Context, v realVolume, line *repository.Line, di
 				return err
 			}
 			defer stop()
-			return writeAndCheck(ctx, line, repository.New{Snapshot: state, Parent: parent, Size: v.size}, from)
+			return writeAndCheck(ctx, line, repository.WriteOptions{Snapshot: state, Parent: parent, Size: v.size}, from)
 		})
 	}
 	if err := errors.Join(backUp(stepFirst, stateBefore, "", ""), backUp(stepIncremental, stateAfter, stateBefore, "changed")); err != nil {
@@ -164,7 +164,7 @@ func (r round) mica(ctx context.Context, v realVolume, line *repository.Line, di
 	}
 	const volume = "vol-00000000000000001"
 	err = errors.Join(r.step(stepCheck, func() error {
-		_, err := line.Check(ctx, repository.Check{Snapshot: stateAfter})
+		_, err := line.Check(ctx, repository.CheckOptions{Snapshot: stateAfter})
 		return err
 	}), r.step(stepFetch, func() error {
 		return blocks.Restore(ctx, slog.Default(), line, stateAfter, func(url string) error {
@@ -179,12 +179,12 @@ func (r round) mica(ctx context.Context, v realVolume, line *repository.Line, di
 }
 
 // writeAndCheck is a backup: a snapshot, and the read-back of its new blocks.
-func writeAndCheck(ctx context.Context, line *repository.Line, n repository.New, from repository.Source) error {
+func writeAndCheck(ctx context.Context, line *repository.Lineage, n repository.WriteOptions, from repository.Source) error {
 	n.Compare = n.Parent != "" // as the agent has it
 	if _, err := line.Write(ctx, n, from); err != nil {
 		return err
 	}
-	_, err := line.Check(ctx, repository.Check{Snapshot: n.Snapshot, Base: n.Parent})
+	_, err := line.Check(ctx, repository.CheckOptions{Snapshot: n.Snapshot, Base: n.Parent})
 	return err
 }
 

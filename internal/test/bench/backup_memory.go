@@ -41,8 +41,8 @@ func backUpAndRestore(ctx context.Context, side, file string, size int64) error 
 
 	from := repeated{raw, info.Size()}
 	return scratch(func(dir string) error {
-		return withLine(ctx, side, dir, func(line *repository.Line) error {
-			if err := writeAndCheck(ctx, line, repository.New{Snapshot: "snap", Size: size}, from); err != nil {
+		return withLine(ctx, side, dir, func(line *repository.Lineage) error {
+			if err := writeAndCheck(ctx, line, repository.WriteOptions{Snapshot: "snap", Size: size}, from); err != nil {
 				return err
 			}
 			return blocks.Restore(ctx, slog.Default(), line, "snap", func(url string) error {

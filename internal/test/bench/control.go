@@ -128,7 +128,7 @@ func requestRate(_ context.Context, quick bool) (float64, float64, error) {
 
 func metadataRate(ctx context.Context, quick bool) (float64, float64, error) {
 	r, err := imdsbench.Run(ctx, pick(quick, time.Second, 8*time.Second))
-	return r.Ours, r.Hello, err
+	return r.Ours, r.Baseline, err
 }
 
 // rootVolume makes overlays of a 100 GB image (ours) and of a 1 GB one by turns.

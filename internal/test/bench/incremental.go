@@ -38,7 +38,7 @@ func snapshotTime(ctx context.Context, _ bool) (float64, float64, error) {
 	return median(s.took), median(s.read), nil
 }
 
-func newLine(ctx context.Context, location string) (*repository.Line, error) {
+func newLine(ctx context.Context, location string) (*repository.Lineage, error) {
 	blobs, err := repository.At(location)
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func newLine(ctx context.Context, location string) (*repository.Line, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.Line(make([]byte, 32))
+	return r.Lineage(make([]byte, 32))
 }
 
 func snapshotSeries(ctx context.Context) (s series, err error) {
@@ -57,7 +57,7 @@ func snapshotSeries(ctx context.Context) (s series, err error) {
 		if err := errors.Join(err, command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", disk, "2G"), command(ctx, "qemu-img", "bitmap", "--add", disk, "changed")); err != nil {
 			return err
 		}
-		next := repository.New{Size: 2 << 30}
+		next := repository.WriteOptions{Size: 2 << 30}
 		for n := range 20 {
 			next.Parent, next.Snapshot, next.Compare = next.Snapshot, fmt.Sprintf("snap-%017x", n), n > 0
 			changed := rand.Perm(2048)[:20]
@@ -94,7 +94,7 @@ func (s *series) change(ctx context.Context, disk string, at []int) error {
 }
 
 // snapshot reads what changed from QEMU, and then makes a snapshot from the same server. Neither finds it in the page cache.
-func (s *series) snapshot(ctx context.Context, disk string, changed []int, line *repository.Line, n repository.New) error {
+func (s *series) snapshot(ctx context.Context, disk string, changed []int, line *repository.Lineage, n repository.WriteOptions) error {
 	from, stop, err := serveDisk(ctx, disk, "changed", "--nocache")
 	if err != nil {
 		return err
@@ -159,7 +159,7 @@ func snapshotMemory(ctx context.Context, _ bool) (ours, baseline float64, err er
 func twoSnapshots(ctx context.Context, size int64) error {
 	return scratch(func(dir string) error {
 		line, err := newLine(ctx, dir)
-		for _, n := range []repository.New{{Snapshot: "snap-1"}, {Snapshot: "snap-2", Parent: "snap-1", Compare: true}} {
+		for _, n := range []repository.WriteOptions{{Snapshot: "snap-1"}, {Snapshot: "snap-2", Parent: "snap-1", Compare: true}} {
 			n.Size = size
 			if err == nil {
 				_, err = line.Write(ctx, n, scattered{})

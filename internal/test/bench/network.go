@@ -184,7 +184,7 @@ func (n *network) connect(ctx context.Context) error {
 	v := n.host.VPCs[0]
 	from, to := netip.AddrPortFrom(v.Interfaces[7].PrivateIP, 40000), netip.AddrPortFrom(v.Interfaces[8].PrivateIP, 80)
 	const established, assured = 3, 6
-	return n.k.Carry(ctx, v.ID, []netip.Addr{from.Addr()}, []conntrack.Carried{{
+	return n.k.ImportFlows(ctx, v.ID, []netip.Addr{from.Addr()}, []conntrack.MigratedFlow{{
 		Protocol: unix.IPPROTO_TCP, From: from, To: to, ReplyFrom: to, ReplyTo: from, State: established, Status: assured, Seconds: 600,
 	}})
 }

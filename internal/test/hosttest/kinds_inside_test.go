@@ -47,7 +47,7 @@ func startKind(ctx context.Context, index int, spec hypervisor.Spec) (err error)
 	}
 	driver := libvirt.Open(libvirt.Options{
 		Host: spec.Host, Topology: cpus,
-		CallLimit: patience, GuestLimit: patience, StartLimit: patience, Wait: patience,
+		CallLimit: patience, GuestLimit: patience, StartLimit: patience, ConnectWait: patience,
 	})
 	defer driver.Close()
 

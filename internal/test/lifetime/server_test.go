@@ -97,7 +97,7 @@ func (s *server) start() {
 	})
 	c.must(err)
 
-	hosts := &dispatch.Server{Name: Server, Lease: 30 * time.Second, Keys: keys, Operator: account}
+	hosts := &dispatch.Server{Name: Server, Lease: 30 * time.Second, Keys: keys, OperatorAccount: account}
 	parts, err := assembly.New(assembly.Config{
 		Node: p.node, Log: log, Hosts: hosts, Ensure: ensure, Targets: new(eventbus.Targets),
 		Front: front.Config{Regions: []string{region, otherRegion}, Log: log}, Callers: root{},
@@ -245,7 +245,7 @@ func ensure(tx *store.Tx) error {
 			return err
 		}
 	}
-	return errors.Join(control.RootAccount(tx, account, "key", "secret"), ec2.EnsureAccountNetwork(tx, account, region, []string{zone}))
+	return errors.Join(control.EnsureRootAccount(tx, account, "key", "secret"), ec2.EnsureAccountNetwork(tx, account, region, []string{zone}))
 }
 
 // crash ends the process at once. What it had not written is lost.

@@ -134,7 +134,7 @@ func (c *cluster) form() {
 
 // ensure creates the rows that must exist before the first call.
 func (c *cluster) ensure(tx *store.Tx) error {
-	if err := control.RootAccount(tx, account, "key", "secret"); err != nil {
+	if err := control.EnsureRootAccount(tx, account, "key", "secret"); err != nil {
 		return err
 	}
 	return ec2.EnsureAccountNetwork(tx, account, region, []string{zone})

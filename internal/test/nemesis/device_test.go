@@ -19,7 +19,7 @@ const gpuType = "gpu.nano"
 // offerGPUs adds the GPUs of all hosts to the inventory.
 func (c *cluster) offerGPUs(perHost int) {
 	for _, h := range c.hosts {
-		c.until(time.Minute, h.name+" to report its devices", func() bool { return lifecycle.FoundOn(c.leader().node().Stale(), h.id) != nil })
+		c.until(time.Minute, h.name+" to report its devices", func() bool { return lifecycle.ReportedDevices(c.leader().node().Stale(), h.id) != nil })
 		c.must(c.leader().node().Update(context.Background(), store.Meta{Action: "test"}, func(tx *store.Tx) error {
 			for n := range perHost {
 				offer := lifecycle.DeviceOffer{Name: fmt.Sprintf("0000:%02x:00", n+1), Class: "gpu"}

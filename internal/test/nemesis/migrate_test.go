@@ -15,7 +15,7 @@ import (
 func (h *host) migration() string { return h.name + ":guests" }
 
 // Send implements hypervisor.Migrator.
-func (m *machine) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
+func (m *machine) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	if m.away.Load() {
 		return nil, hypervisor.ErrUnavailable
 	}
@@ -60,7 +60,7 @@ func pause(ctx context.Context, d time.Duration) error {
 }
 
 // Receive implements hypervisor.Migrator, and tells the witness.
-func (m *machine) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
+func (m *machine) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.IncomingGuest, error) {
 	if m.away.Load() {
 		return nil, hypervisor.ErrUnavailable
 	}

@@ -80,7 +80,7 @@ var commands = map[string]command{
 		s.host(a.word(0)).on().Inject("", f)
 		return a.err
 	},
-	"deaf": onGuests(func(m *machine, instance string) bool { m.Inject(instance, sim.Fault{Deaf: true}); return true }),
+	"deaf": onGuests(func(m *machine, instance string) bool { m.Inject(instance, sim.Fault{Unresponsive: true}); return true }),
 	"kill": onGuests((*machine).Crash), "poweroff": onGuests((*machine).PowerOff),
 }
 

@@ -76,7 +76,7 @@ func (c *cluster) unsettled() string {
 		case model.StateStopped, model.StateTerminated:
 			_, killed := c.killed.Load(i.ID)
 			lost := killed && model.StateReasonOf(i).Code == "Server.MigrationFailed" // after the handover: see ADR 125
-			if state == model.StateStopped && i.Desired == model.WantRunning && i.Outcome.Reason != lifecycle.ShutByItself && !lost {
+			if state == model.StateStopped && i.Desired == model.WantRunning && i.Outcome.Reason != lifecycle.GuestShutdownReason && !lost {
 				c.fail("%s was stopped, and nobody wanted that: %+v", i.ID, i.Outcome)
 			}
 			if h != nil {

@@ -10,12 +10,12 @@ import (
 // backup is a guest's disks at one moment.
 type backup struct {
 	name  string
-	views map[string]hypervisor.View // by export
+	views map[string]hypervisor.BackupExport // by export
 	stops []func()
 }
 
 // BeginBackup implements hypervisor.Backuper.
-func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64, want hypervisor.Backup) (string, []hypervisor.View, error) {
+func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64, want hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	m.mu.Lock()
 	g := m.guests[instance]
 	if g == nil || g.spec.Epoch != epoch {
@@ -39,7 +39,7 @@ func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64,
 
 	resumed := b != nil
 	if !resumed {
-		b = &backup{name: want.Name, views: map[string]hypervisor.View{}}
+		b = &backup{name: want.Name, views: map[string]hypervisor.BackupExport{}}
 		for _, d := range want.Disks {
 			if open[d.Path] == nil {
 				return "", nil, fmt.Errorf("the guest of %s has no disk %s", instance, d.Path)
@@ -48,14 +48,14 @@ func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64,
 			if err != nil {
 				return "", nil, err
 			}
-			b.views[d.Export], b.stops = hypervisor.View{Socket: socket, Export: d.Export}, append(b.stops, stop)
+			b.views[d.Export], b.stops = hypervisor.BackupExport{Socket: socket, Export: d.Export}, append(b.stops, stop)
 		}
 	}
 
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	g.backup = b
-	views := make([]hypervisor.View, len(want.Disks))
+	views := make([]hypervisor.BackupExport, len(want.Disks))
 	for n, d := range want.Disks {
 		views[n] = b.views[d.Export]
 		views[n].Resumed = resumed

@@ -160,7 +160,7 @@ func (v *view) Changes(ctx context.Context, off, length int64) (out []repository
 }
 
 // readSnapshot reads all of a snapshot.
-func readSnapshot(ctx context.Context, line *repository.Line, snapshot string) (Sectors, error) {
+func readSnapshot(ctx context.Context, line *repository.Lineage, snapshot string) (Sectors, error) {
 	disk, err := line.Disk(ctx, snapshot, repository.NewCache(4*repository.BlockSize))
 	if err != nil {
 		return nil, err

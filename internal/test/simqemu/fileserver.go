@@ -118,7 +118,7 @@ func (f FileServers) Use(fileSystem string, use func(content Sectors, size int64
 }
 
 // BeginBackup implements hypervisor.Backuper.
-func (f FileServers) BeginBackup(ctx context.Context, volume string, _ int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
+func (f FileServers) BeginBackup(ctx context.Context, volume string, _ int64, b hypervisor.Backup) (string, []hypervisor.BackupExport, error) {
 	var open *os.File
 	if err := f.with(volume, func(s *fileServer) error { open = s.file; return nil }); err != nil || open == nil {
 		return "", nil, errNoServer
@@ -127,7 +127,7 @@ func (f FileServers) BeginBackup(ctx context.Context, volume string, _ int64, b 
 	if err != nil {
 		return "", nil, err
 	}
-	return b.Name, []hypervisor.View{{Socket: socket}}, f.with(volume, func(s *fileServer) error { s.endBackup = stop; return nil })
+	return b.Name, []hypervisor.BackupExport{{Socket: socket}}, f.with(volume, func(s *fileServer) error { s.endBackup = stop; return nil })
 }
 
 // EndBackup implements hypervisor.Backuper.

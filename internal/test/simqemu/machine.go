@@ -187,21 +187,21 @@ func (m *Machine) Disks() snapshot.Disks { return disks{m} }
 type disks struct{ m *Machine }
 
 // Export implements snapshot.Disks.
-func (d disks) Export(ctx context.Context, at imagestore.Location, name string, passphrase hypervisor.Passphrase) (hypervisor.View, func(), error) {
+func (d disks) Export(ctx context.Context, at imagestore.Location, name string, passphrase hypervisor.Passphrase) (hypervisor.BackupExport, func(), error) {
 	f, release, err := d.m.hold(at.Path)
 	if err != nil {
-		return hypervisor.View{}, nil, err
+		return hypervisor.BackupExport{}, nil, err
 	}
 	socket, stop, err := d.m.show(ctx, f, passphrase)
 	if err != nil {
 		release()
-		return hypervisor.View{}, nil, err
+		return hypervisor.BackupExport{}, nil, err
 	}
-	return hypervisor.View{Socket: socket, Export: name}, func() { stop(); release() }, nil
+	return hypervisor.BackupExport{Socket: socket, Export: name}, func() { stop(); release() }, nil
 }
 
 // Open implements snapshot.Disks.
-func (d disks) Open(_ context.Context, v hypervisor.View) (snapshot.Disk, error) {
+func (d disks) Open(_ context.Context, v hypervisor.BackupExport) (snapshot.Disk, error) {
 	d.m.mu.Lock()
 	defer d.m.mu.Unlock()
 	if found := d.m.views[v.Socket]; found != nil {
@@ -211,7 +211,7 @@ func (d disks) Open(_ context.Context, v hypervisor.View) (snapshot.Disk, error)
 }
 
 // Serve implements snapshot.Disks.
-func (d disks) Serve(_ context.Context, line *repository.Line, id string, read func(url string) error) error {
+func (d disks) Serve(_ context.Context, line *repository.Lineage, id string, read func(url string) error) error {
 	url := nbdScheme + rand.Text()
 	d.m.setSource(url, func(ctx context.Context) (Sectors, error) { return readSnapshot(ctx, line, id) })
 	defer d.m.setSource(url, nil)
@@ -234,7 +234,7 @@ func (b BlockServer) Serve(ctx context.Context, d blockserver.Disk) (problem str
 	if err != nil {
 		return "", err
 	}
-	line, err := r.Line(d.Key)
+	line, err := r.Lineage(d.Key)
 	if err == nil {
 		_, err = line.Manifest(ctx, d.Snapshot)
 	}

@@ -46,7 +46,7 @@ type cargo struct {
 }
 
 // Send implements hypervisor.Migrator.
-func (m *Machine) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
+func (m *Machine) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.SentGuest, error) {
 	if _, err := m.Hypervisor.Send(ctx, instance, epoch, route, &sender{Receiver: to, m: m, instance: instance}); err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (s sent) Release(ctx context.Context) error {
 }
 
 // Receive implements hypervisor.Migrator.
-func (m *Machine) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
+func (m *Machine) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.IncomingGuest, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.guests[spec.Instance] != nil {
@@ -135,7 +135,7 @@ func (m *Machine) Receive(ctx context.Context, spec hypervisor.Spec, route hyper
 }
 
 type arriving struct {
-	hypervisor.Arriving
+	hypervisor.IncomingGuest
 	m        *Machine
 	instance string
 }
@@ -146,20 +146,20 @@ func (a arriving) Finish(ctx context.Context, packed []byte, cancelled bool) err
 	defer a.m.mu.Unlock()
 	defer a.m.reap(a.instance)
 	if cancelled {
-		return a.Arriving.Finish(ctx, nil, true)
+		return a.IncomingGuest.Finish(ctx, nil, true)
 	}
 	if err := unpack(a.m.guests[a.instance], packed); err != nil {
-		a.Arriving.Close()
+		a.IncomingGuest.Close()
 		return err
 	}
-	return a.Arriving.Finish(ctx, nil, false)
+	return a.IncomingGuest.Finish(ctx, nil, false)
 }
 
 // Close implements hypervisor.Arriving.
 func (a arriving) Close() {
 	a.m.mu.Lock()
 	defer a.m.mu.Unlock()
-	a.Arriving.Close()
+	a.IncomingGuest.Close()
 	a.m.reap(a.instance)
 }
 

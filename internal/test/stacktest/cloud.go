@@ -146,7 +146,7 @@ func (c *Cloud) lead() {
 	c.env.Store(env)
 	core := &control.Control{
 		DB: db, Log: env.Log, Placement: c.config.EC2.Placement, Fenced: func(string) bool { return false },
-		Ensure: func(tx *store.Tx) error { return envelope.Maintain(tx, env.Keys) },
+		EnsureAccounts: func(tx *store.Tx) error { return envelope.Maintain(tx, env.Keys) },
 	}
 
 	loops := append(slices.Concat(core.Loops(), env.Loops()), services.Remover(c.config).Loop())

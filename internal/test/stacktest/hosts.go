@@ -98,7 +98,7 @@ func reportDisks(tx *store.Tx, host string) (err error) {
 
 	for s := range store.SnapshotsByBusy.All(tx, host) {
 		r := lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted}
-		if s.State == model.SnapshotDeleted && !lifecycle.Followed(tx, s) {
+		if s.State == model.SnapshotDeleted && !lifecycle.HasDependents(tx, s) {
 			r.State = model.SnapshotDeleted
 		}
 		err = errors.Join(err, lifecycle.ReportSnapshot(tx, host, r))
@@ -115,7 +115,7 @@ func reportNodes(tx *store.Tx, host string) (err error) {
 
 	for _, byHost := range lifecycle.NodesByHost {
 		for n := range byHost.All(tx, host) {
-			err = errors.Join(err, lifecycle.ReportNAT(tx, host, n.ID, n.State == model.NATDeleting),
+			err = errors.Join(err, lifecycle.ReportNetworkNode(tx, host, n.ID, n.State == model.NATDeleting),
 				balancing.ReportNode(tx, host, balancing.NodeReport{ID: n.ID, Targets: targets}))
 		}
 	}

@@ -245,14 +245,14 @@ func (s *site) migrate(g *guest, host int) {
 
 	eni := s.interfaceOf(g)
 	addresses := append(append(eni.PrivateIPs(), eni.PublicIPs()...), eni.IPv6Addrs()...)
-	flows, err := s.machines[g.host].kernel.Flows(s.t.Context(), g.subnet.vpc, addresses)
+	flows, err := s.machines[g.host].kernel.ExportFlows(s.t.Context(), g.subnet.vpc, addresses)
 	require.NoError(s.t, err)
 
 	s.ip(s.namespaceOf(g), "link delete eth0")
 	s.place(g, host)
 	s.apply()
 
-	require.NoError(s.t, s.machines[host].kernel.Carry(s.t.Context(), g.subnet.vpc, addresses, flows))
+	require.NoError(s.t, s.machines[host].kernel.ImportFlows(s.t.Context(), g.subnet.vpc, addresses, flows))
 	s.plug(g)
 }
 

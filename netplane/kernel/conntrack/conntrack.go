@@ -54,11 +54,11 @@ type Entry struct {
 
 	key, id        []byte // raw netlink attributes that identify the entry in later requests
 	status         uint32
-	seconds        uint32 // the time until the entry expires
+	timeoutSeconds uint32 // the time until the entry expires
 	tcpState       uint8
 	mark           uint32
 	counted        bool // accounting was enabled when the connection began, so the counters are valid
-	sent, answered Count
+	sent, replied  Count
 }
 
 // List returns all IPv4 and IPv6 entries.
@@ -189,19 +189,19 @@ func parse(m []byte) (e Entry, ok bool) {
 		case nl.CTA_ID:
 			e.id = value
 		case nl.CTA_STATUS:
-			e.status = uint32(number(value))
+			e.status = uint32(bigEndian(value))
 		case nl.CTA_MARK:
-			e.mark = uint32(number(value))
+			e.mark = uint32(bigEndian(value))
 		case nl.CTA_LABELS:
 			copy(e.State[:], value)
 		case nl.CTA_TIMEOUT:
-			e.seconds = uint32(number(value))
+			e.timeoutSeconds = uint32(bigEndian(value))
 		case nl.CTA_PROTOINFO:
-			e.tcpState = uint8(number(nlmsg.Find(value, nl.CTA_PROTOINFO_TCP, ctaTCPState)))
+			e.tcpState = uint8(bigEndian(nlmsg.Find(value, nl.CTA_PROTOINFO_TCP, ctaTCPState)))
 		case nl.CTA_COUNTERS_ORIG:
 			e.counted, e.sent = true, parseCount(value)
 		case nl.CTA_COUNTERS_REPLY:
-			e.answered = parseCount(value)
+			e.replied = parseCount(value)
 		}
 	}
 	return e, e.Orig.Src.IsValid() && e.Reply.Src.IsValid()
@@ -209,7 +209,7 @@ func parse(m []byte) (e Entry, ok bool) {
 
 func parseTuple(b []byte) Tuple {
 	ip, proto := nlmsg.Find(b, nl.CTA_TUPLE_IP), nlmsg.Find(b, nl.CTA_TUPLE_PROTO)
-	field := func(attr int) uint64 { return number(nlmsg.Find(proto, attr)) }
+	field := func(attr int) uint64 { return bigEndian(nlmsg.Find(proto, attr)) }
 	end := func(address, port int) netip.AddrPort {
 		a, _ := netip.AddrFromSlice(nlmsg.Find(ip, address))
 		return netip.AddrPortFrom(a, uint16(field(port)))
@@ -227,11 +227,11 @@ func parseTuple(b []byte) Tuple {
 }
 
 func parseCount(b []byte) Count {
-	return Count{number(nlmsg.Find(b, ctaCounterPackets)), number(nlmsg.Find(b, ctaCounterBytes))}
+	return Count{bigEndian(nlmsg.Find(b, ctaCounterPackets)), bigEndian(nlmsg.Find(b, ctaCounterBytes))}
 }
 
 // bigEndian decodes a big-endian attribute of any width. A missing attribute is 0.
-func number(b []byte) (n uint64) {
+func bigEndian(b []byte) (n uint64) {
 	for _, digit := range b {
 		n = n<<8 | uint64(digit)
 	}

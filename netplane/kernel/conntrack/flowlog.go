@@ -55,7 +55,7 @@ func Flows() (out []Flow, err error) {
 
 // flow converts an entry to a Flow. B is the source of the replies, which is the real destination after any NAT.
 func (e Entry) flow() Flow {
-	return Flow{ID: uint32(number(e.id)), Protocol: e.Orig.Protocol, A: e.Orig.Src, B: e.Reply.Src, AB: e.sent, BA: e.answered}
+	return Flow{ID: uint32(bigEndian(e.id)), Protocol: e.Orig.Protocol, A: e.Orig.Src, B: e.Reply.Src, AB: e.sent, BA: e.replied}
 }
 
 // WatchFlows reports the ended connections and dropped packets of a namespace. It returns nil when ctx ends, or an
@@ -190,7 +190,7 @@ func parseReject(m []byte) (r Reject, ok bool) {
 		transport = p[head:]
 	}
 
-	return r.between(netip.AddrFrom4([4]byte(p[12:16])), netip.AddrFrom4([4]byte(p[16:20])), transport), true
+	return r.withEndpoints(netip.AddrFrom4([4]byte(p[12:16])), netip.AddrFrom4([4]byte(p[16:20])), transport), true
 }
 
 // parseReject6 parses the headers of an IPv6 packet. If the extension headers continue beyond the logged bytes, the
@@ -214,11 +214,11 @@ func parseReject6(p []byte) Reject {
 		}
 		r.Protocol, rest = rest[0], rest[min(size, len(rest)):]
 	}
-	return r.between(netip.AddrFrom16([16]byte(p[8:24])), netip.AddrFrom16([16]byte(p[24:40])), rest)
+	return r.withEndpoints(netip.AddrFrom16([16]byte(p[8:24])), netip.AddrFrom16([16]byte(p[24:40])), rest)
 }
 
 // withEndpoints returns r with its addresses, and with the ports and TCP flags from the transport header.
-func (r Reject) between(src, dst netip.Addr, transport []byte) Reject {
+func (r Reject) withEndpoints(src, dst netip.Addr, transport []byte) Reject {
 	var from, to uint16
 	if (r.Protocol == plan.ProtocolTCP || r.Protocol == plan.ProtocolUDP) && len(transport) >= 4 {
 		from, to = binary.BigEndian.Uint16(transport), binary.BigEndian.Uint16(transport[2:])

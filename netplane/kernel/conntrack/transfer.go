@@ -14,7 +14,7 @@ import (
 
 // MigratedFlow is a tracked connection of a migrating guest. It has what the destination host needs to recreate the
 // conntrack entry, so that its firewall lets the connection continue.
-type Carried struct {
+type MigratedFlow struct {
 	Protocol uint8          `json:"protocol"` // TCP or UDP
 	From     netip.AddrPort `json:"from"`     // From and To are the addresses of the first packet
 	To       netip.AddrPort `json:"to"`
@@ -44,10 +44,10 @@ const (
 type Filter func(plan.Flow) (plan.State, bool)
 
 // Export returns the TCP and UDP connections that filter selects, for Import on another host.
-func Export(filter Filter) (out []Carried, err error) {
+func Export(filter Filter) (out []MigratedFlow, err error) {
 	list, err := List()
 	for _, e := range list {
-		if c, ok := e.Carried(); ok && c.apply(filter) {
+		if c, ok := e.MigratedFlow(); ok && c.applyFilter(filter) {
 			out = append(out, c)
 		}
 	}
@@ -55,10 +55,10 @@ func Export(filter Filter) (out []Carried, err error) {
 }
 
 // Import adds the connections from another host that filter selects.
-func Import(flows []Carried, filter Filter) error {
+func Import(flows []MigratedFlow, filter Filter) error {
 	var errs []error
 	for _, c := range flows {
-		if !c.valid() || !c.apply(filter) {
+		if !c.valid() || !c.applyFilter(filter) {
 			continue
 		}
 		if err := c.Restore(); err != nil {
@@ -69,21 +69,21 @@ func Import(flows []Carried, filter Filter) error {
 }
 
 // MigratedFlow returns what is needed to recreate the entry. ok is false unless the protocol is TCP or UDP.
-func (e Entry) Carried() (c Carried, ok bool) {
-	c = Carried{
+func (e Entry) MigratedFlow() (c MigratedFlow, ok bool) {
+	c = MigratedFlow{
 		Protocol: e.Orig.Protocol, From: e.Orig.Src, To: e.Orig.Dst, ReplyFrom: e.Reply.Src, ReplyTo: e.Reply.Dst,
-		State: e.tcpState, Status: e.status, Seconds: e.seconds, Mark: e.mark, Labels: e.State,
+		State: e.tcpState, Status: e.status, Seconds: e.timeoutSeconds, Mark: e.mark, Labels: e.State,
 	}
 	return c, c.valid()
 }
 
 // Restore adds the connection to the table. If the table has an entry for it, the two are merged.
-func (c *Carried) Restore() error {
+func (c *MigratedFlow) Restore() error {
 	merged := *c
 
 	// A packet can create an entry between any two of these requests.
 	for range 5 {
-		_, err := merged.request().Execute(unix.NETLINK_NETFILTER, 0)
+		_, err := merged.createRequest().Execute(unix.NETLINK_NETFILTER, 0)
 		if !errors.Is(err, unix.EEXIST) {
 			return err
 		}
@@ -100,7 +100,7 @@ func (c *Carried) Restore() error {
 //
 // Any other entry is incomplete: it comes from a router that sees only one direction, or from a packet that arrived
 // before the guest. Such an entry is deleted, and c gains its labels.
-func (c *Carried) merge() (done bool, err error) {
+func (c *MigratedFlow) merge() (done bool, err error) {
 	// With translated addresses, only one of the two directions may match.
 	existing, found, err := find(c.Protocol, c.From, c.To)
 	sameDirection := existing.Orig.Src == c.From
@@ -132,7 +132,7 @@ func (c *Carried) merge() (done bool, err error) {
 
 // applyFilter reports whether filter selects the connection, and sets the connection's labels. It never selects
 // connections to a host's own services, such as instance metadata, because they cannot continue on another host.
-func (c *Carried) apply(filter Filter) (selected bool) {
+func (c *MigratedFlow) applyFilter(filter Filter) (selected bool) {
 	if c.To.Addr().IsLinkLocalUnicast() || plan.Services6.Contains(c.To.Addr()) {
 		return false
 	}
@@ -141,7 +141,7 @@ func (c *Carried) apply(filter Filter) (selected bool) {
 	return selected
 }
 
-func (c *Carried) valid() bool {
+func (c *MigratedFlow) valid() bool {
 	otherFamily := func(a netip.AddrPort) bool { return a.Addr().BitLen() != c.From.Addr().BitLen() }
 	return (c.Protocol == unix.IPPROTO_TCP || c.Protocol == unix.IPPROTO_UDP) &&
 		c.From.IsValid() && !slices.ContainsFunc([]netip.AddrPort{c.To, c.ReplyFrom, c.ReplyTo}, otherFamily)
@@ -149,7 +149,7 @@ func (c *Carried) valid() bool {
 
 // createRequest returns the netlink request that creates the connection's entry. The kernel expects both directions
 // without NAT, and the translated addresses in separate attributes.
-func (c *Carried) request() *nl.NetlinkRequest {
+func (c *MigratedFlow) createRequest() *nl.NetlinkRequest {
 	req := request(nl.IPCTNL_MSG_CT_NEW, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK, familyOf(c.From))
 	req.AddData(tupleAttr(nl.CTA_TUPLE_ORIG, c.Protocol, c.From, c.To))
 	req.AddData(tupleAttr(nl.CTA_TUPLE_REPLY, c.Protocol, c.To, c.From))

@@ -47,13 +47,13 @@ type Firewall struct {
 	// firewall.
 	Chains []string
 
-	copies []input // the commands that recreate the firewall, in order
+	restoreCommands []invocation // the commands that recreate the firewall, in order
 }
 
 // invocation is a command line with its standard input.
-type input struct {
+type invocation struct {
 	command []string
-	text    string
+	stdin   string
 }
 
 // List returns the firewalls of the calling thread's network namespace that could refuse an incoming IPv4 or IPv6
@@ -88,7 +88,7 @@ func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
 	}
 
 	for _, table := range order {
-		text, err := run(ctx, input{command: []string{"nft", "list table " + table}})
+		text, err := run(ctx, invocation{command: []string{"nft", "list table " + table}})
 		if err != nil {
 			return nil, err
 		}
@@ -96,7 +96,7 @@ func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
 		if strings.HasSuffix(table, " firewalld") {
 			f.Manager = Firewalld
 		}
-		f.copies = []input{{[]string{"nft", "-f", "-"}, ownerFlag.ReplaceAllString(text, "")}}
+		f.restoreCommands = []invocation{{[]string{"nft", "-f", "-"}, ownerFlag.ReplaceAllString(text, "")}}
 		all = append(all, f)
 	}
 	return all, nil
@@ -123,7 +123,7 @@ func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Fir
 
 	for _, manager := range managers {
 		program := manager.Program(ipv6)
-		saved, err := run(ctx, input{command: []string{program + "-save", "-t", "filter"}})
+		saved, err := run(ctx, invocation{command: []string{program + "-save", "-t", "filter"}})
 		if err != nil {
 			return nil, err
 		}
@@ -137,16 +137,16 @@ func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Fir
 		text := strings.Join(rules, "")
 
 		if filtersInput.MatchString(text) {
-			f := Firewall{Manager: manager, copies: []input{{[]string{program + "-restore"}, text}}}
+			f := Firewall{Manager: manager, restoreCommands: []invocation{{[]string{program + "-restore"}, text}}}
 			if strings.Contains(text, "-j ufw-user-input") || strings.Contains(text, "-j ufw6-user-input") {
 				f.Manager = UFW
 			}
 			if strings.Contains(text, "--match-set") {
-				sets, err := run(ctx, input{command: []string{"ipset", "save"}})
+				sets, err := run(ctx, invocation{command: []string{"ipset", "save"}})
 				if err != nil {
 					return nil, err
 				}
-				f.copies = slices.Insert(f.copies, 0, input{[]string{"ipset", "restore"}, sets})
+				f.restoreCommands = slices.Insert(f.restoreCommands, 0, invocation{[]string{"ipset", "restore"}, sets})
 			}
 			all = append(all, f)
 		}
@@ -159,10 +159,10 @@ func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Fir
 }
 
 // run starts a program in the calling thread's namespace, and returns its standard output.
-func run(ctx context.Context, in input) (string, error) {
+func run(ctx context.Context, in invocation) (string, error) {
 	cmd := exec.CommandContext(ctx, in.command[0], in.command[1:]...)
 	var stderr bytes.Buffer
-	cmd.Stdin, cmd.Stderr = strings.NewReader(in.text), &stderr
+	cmd.Stdin, cmd.Stderr = strings.NewReader(in.stdin), &stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("%s: %w: %s", strings.Join(in.command, " "), err, bytes.TrimSpace(stderr.Bytes()))

@@ -61,14 +61,14 @@ func InterfaceWith(address netip.Addr) (Interface, bool) {
 // Network returns the network to which the interface is attached. If that network has at most two addresses, it returns
 // the whole address space instead.
 func (i Interface) Network() netip.Prefix {
-	if isTiny(i.Address) {
+	if isPointToPoint(i.Address) {
 		return everywhere(i.Address.Addr())
 	}
 	return i.Address.Masked()
 }
 
 // isPointToPoint reports whether a network has at most two addresses.
-func isTiny(p netip.Prefix) bool { return p.Bits() > p.Addr().BitLen()-2 }
+func isPointToPoint(p netip.Prefix) bool { return p.Bits() > p.Addr().BitLen()-2 }
 
 // everywhere returns 0.0.0.0/0 or ::/0, depending on the IP version of a.
 func everywhere(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, 0).Masked() }
@@ -94,8 +94,8 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 		return all
 	}
 
-	for _, c := range slices.Backward(f.copies) { // search the rules before the members of ipsets
-		for _, text := range namedAddress.FindAllString(c.text, 1000) {
+	for _, c := range slices.Backward(f.restoreCommands) { // search the rules before the members of ipsets
+		for _, text := range namedAddress.FindAllString(c.stdin, 1000) {
 			p, err := netip.ParsePrefix(text)
 			if err != nil {
 				p, err = netip.ParsePrefix(fmt.Sprint(text, "/", at.Address.Addr().BitLen()))
@@ -106,7 +106,7 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 			if !p.Addr().IsGlobalUnicast() || slices.Contains(all, p) || len(all) > maxNamed {
 				continue
 			}
-			routes, err := netlink.RouteGet(memberOf(p, at).AsSlice())
+			routes, err := netlink.RouteGet(sampleAddress(p, at).AsSlice())
 			if err == nil && len(routes) > 0 && routes[0].LinkIndex == link.Attrs().Index && routes[0].Type == unix.RTN_UNICAST {
 				all = append(all, p)
 			}
@@ -117,14 +117,14 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 
 // sampleAddress returns the address of another machine in a network. It avoids the first address, which is often the
 // router's and can have its own rules.
-func memberOf(p netip.Prefix, at Interface) netip.Addr {
+func sampleAddress(p netip.Prefix, at Interface) netip.Addr {
 	first := p.Masked().Addr()
 	switch {
 	case p.Bits() == 0 && first.Is6():
 		return remote6
 	case p.Bits() == 0:
 		return remote
-	case isTiny(p):
+	case isPointToPoint(p):
 		return first
 	}
 	if second := first.Next().Next(); second != at.Address.Addr() {
@@ -138,7 +138,7 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 	networks := f.senders(at)
 	var sources []netip.Addr
 	for _, p := range networks {
-		sources = append(sources, memberOf(p, at))
+		sources = append(sources, sampleAddress(p, at))
 	}
 
 	// The namespaces have no names, so the kernel deletes them when their last socket is closed.
@@ -175,7 +175,7 @@ func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port,
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		return fmt.Errorf("create a network namespace: %w", err)
 	}
-	for _, c := range f.copies {
+	for _, c := range f.restoreCommands {
 		if _, err := run(ctx, c); err != nil {
 			return err
 		}
@@ -319,8 +319,8 @@ func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error 
 // a new link or a busy kernel. The total time is long enough for a lost ARP request or neighbour solicitation to be
 // repeated.
 const (
-	rounds    = 30
-	roundTime = 50 * time.Millisecond
+	pollRounds   = 30
+	pollInterval = 50 * time.Millisecond
 )
 
 // receive returns the sources whose packets arrived at each port. It stops early once the source enough has reached all
@@ -331,7 +331,7 @@ func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 		arrived[p] = map[netip.Addr]bool{}
 	}
 
-	for range rounds {
+	for range pollRounds {
 		done := true
 		for p, fd := range s.listeners {
 			for source, ok := s.next(p, fd); ok; source, ok = s.next(p, fd) {
@@ -342,7 +342,7 @@ func (s *sockets) receive(enough netip.Addr) map[Port]map[netip.Addr]bool {
 		if done {
 			break
 		}
-		time.Sleep(roundTime)
+		time.Sleep(pollInterval)
 	}
 	return arrived
 }

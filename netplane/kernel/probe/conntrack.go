@@ -41,37 +41,37 @@ func tupleOf(t conntrack.Tuple) tuple {
 }
 
 // watchedNamespace is a network namespace whose connections are watched. vpc is empty for a NAT gateway's namespace.
-type place struct{ vpc, namespace string }
+type watchedNamespace struct{ vpc, namespace string }
 
-func placesOf(list []plan.Namespace) (out []place) {
+func watchedNamespaces(list []plan.Namespace) (out []watchedNamespace) {
 	for _, n := range list {
-		out = append(out, place{n.VPCID, n.Name})
+		out = append(out, watchedNamespace{n.VPCID, n.Name})
 	}
 	return out
 }
 
 // conntrackEvent is a connection tracking event about the probe. The kernel reports a new connection only after its
 // first packet has passed all firewall rules, so an event proves that the probe passed.
-type sight struct {
-	place    place
-	tuple    tuple
-	answered bool
-	to, back netip.AddrPort // the destinations of the probe and of its replies, after NAT
-	entry    conntrack.Entry
+type conntrackEvent struct {
+	place       watchedNamespace
+	tuple       tuple
+	answered    bool
+	to, replyTo netip.AddrPort // the destinations of the probe and of its replies, after NAT
+	entry       conntrack.Entry
 }
 
 // conntrackWatch subscribes to connection tracking events. Reading the table afterwards would miss a refused
 // connection, because a TCP reset deletes the entry at once.
-type trackedWatch struct {
+type conntrackWatch struct {
 	match   func(tuple) bool
-	see     func(sight) // called from one goroutine for each namespace
+	onEvent func(conntrackEvent) // called from one goroutine for each namespace
 	sockets []*os.File
 	readers sync.WaitGroup
 }
 
 // watchConntrack calls see for each event in the namespaces whose connection satisfies match.
-func watchTracked(places []place, match func(tuple) bool, see func(sight)) (*trackedWatch, error) {
-	w := &trackedWatch{match: match, see: see}
+func watchConntrack(places []watchedNamespace, match func(tuple) bool, see func(conntrackEvent)) (*conntrackWatch, error) {
+	w := &conntrackWatch{match: match, onEvent: see}
 	const groups = 1<<(unix.NFNLGRP_CONNTRACK_NEW-1) | 1<<(unix.NFNLGRP_CONNTRACK_UPDATE-1) | 1<<(unix.NFNLGRP_CONNTRACK_DESTROY-1)
 	for _, at := range places {
 		var f *os.File
@@ -89,7 +89,7 @@ func watchTracked(places []place, match func(tuple) bool, see func(sight)) (*tra
 	return w, nil
 }
 
-func (w *trackedWatch) close() {
+func (w *conntrackWatch) close() {
 	for _, f := range w.sockets {
 		nlmsg.Interrupt(f)
 	}
@@ -99,7 +99,7 @@ func (w *trackedWatch) close() {
 	}
 }
 
-func (w *trackedWatch) read(f *os.File, at place) {
+func (w *conntrackWatch) read(f *os.File, at watchedNamespace) {
 	buf := make([]byte, 1<<17)
 	for {
 		got, err := f.Read(buf)
@@ -110,9 +110,9 @@ func (w *trackedWatch) read(f *os.File, at place) {
 			return
 		}
 		nlmsg.EachMessage(buf[:got], func(kind uint16, body []byte) {
-			if s, ok := sightOf(kind, body, w.match); ok {
+			if s, ok := parseEvent(kind, body, w.match); ok {
 				s.place = at
-				w.see(s)
+				w.onEvent(s)
 			}
 		})
 	}
@@ -120,19 +120,19 @@ func (w *trackedWatch) read(f *os.File, at place) {
 
 // parseEvent parses a netlink message, and reports whether it is an event about the probe. A deleted entry counts as
 // answered, because only a refusal deletes an entry so soon.
-func sightOf(kind uint16, body []byte, match func(tuple) bool) (s sight, ok bool) {
+func parseEvent(kind uint16, body []byte, match func(tuple) bool) (s conntrackEvent, ok bool) {
 	e, ended, ok := conntrack.Event(kind, body)
 	if !ok || !match(tupleOf(e.Orig)) {
 		return s, false
 	}
-	return sight{tuple: tupleOf(e.Orig), answered: ended || e.Answered(), to: e.Reply.Src, back: e.Reply.Dst, entry: e}, true
+	return conntrackEvent{tuple: tupleOf(e.Orig), answered: ended || e.Answered(), to: e.Reply.Src, replyTo: e.Reply.Dst, entry: e}, true
 }
 
 // awaitOutcome waits for the probe to pass the firewalls, and then for a reply, and records both in out. own is the
 // sender's VPC, and places is the number of watched namespaces. If no reply comes, it deletes the probe's conntrack
 // entries.
-func await(ctx context.Context, sights <-chan sight, own string, places int, out *Result) error {
-	seen := map[string]sight{}
+func awaitOutcome(ctx context.Context, sights <-chan conntrackEvent, own string, places int, out *Result) error {
+	seen := map[string]conntrackEvent{}
 	timer := time.NewTimer(waitVerdict)
 	defer timer.Stop()
 	for len(seen) < places || !out.Answered {
@@ -143,7 +143,7 @@ func await(ctx context.Context, sights <-chan sight, own string, places int, out
 			if out.Answered {
 				return nil
 			}
-			return forget(slices.Collect(maps.Values(seen)))
+			return deleteEntries(slices.Collect(maps.Values(seen)))
 		case s := <-sights:
 			id := s.place.vpc
 			if _, known := seen[id]; !known {
@@ -160,7 +160,7 @@ func await(ctx context.Context, sights <-chan sight, own string, places int, out
 }
 
 // deleteEntries deletes the conntrack entries that the events refer to.
-func forget(list []sight) error {
+func deleteEntries(list []conntrackEvent) error {
 	var errs []error
 	for _, s := range list {
 		errs = append(errs, netns.In(s.place.namespace, s.entry.Delete))

@@ -63,11 +63,11 @@ func chainAt(list []savedChain, table, name string) int {
 
 // builtinChains lists tables and their built-in chains, in the order in which an incoming or forwarded packet passes
 // them.
-var hooks = [][2]string{{"raw", "PREROUTING"}, {"nat", "PREROUTING"}, {"filter", "INPUT"}, {"filter", "FORWARD"}, {"nat", "POSTROUTING"}}
+var builtinChains = [][2]string{{"raw", "PREROUTING"}, {"nat", "PREROUTING"}, {"filter", "INPUT"}, {"filter", "FORWARD"}, {"nat", "POSTROUTING"}}
 
 // increasedCounters returns the rules and policies whose counters increased between two readings, in the order in which
 // a packet passes them.
-func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
+func increasedCounters(vpc string, before, after []savedChain) (out []Counter) {
 	met := map[string]bool{}
 	var walk func(c savedChain)
 	walk = func(c savedChain) {
@@ -96,7 +96,7 @@ func movedCounters(vpc string, before, after []savedChain) (out []Counter) {
 		}
 	}
 
-	for _, h := range hooks {
+	for _, h := range builtinChains {
 		if i := chainAt(after, h[0], h[1]); i >= 0 {
 			walk(after[i])
 		}
@@ -116,7 +116,7 @@ func targetOf(rule string) string {
 }
 
 // readCounters reads the firewall rules and their counters in each namespace, with iptables-save or ip6tables-save.
-func countersOf(ctx context.Context, f plan.Family, list []plan.Namespace) (out [][]savedChain, err error) {
+func readCounters(ctx context.Context, f plan.Family, list []plan.Namespace) (out [][]savedChain, err error) {
 	for _, n := range list {
 		var text []byte
 		err := netns.In(n.Name, func() (err error) {

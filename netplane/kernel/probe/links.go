@@ -27,12 +27,12 @@ type linkFilter struct {
 
 // frameLayout has the offsets of header fields in an Ethernet frame. It assumes no IPv4 options or IPv6 extension
 // headers, which a probe never has.
-type layout struct {
+type frameLayout struct {
 	protocol, source, destination, transport uint32
 	addressSize                              uint32
 }
 
-var layouts = [...]layout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38, 54, 16}}
+var layouts = [...]frameLayout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38, 54, 16}}
 
 // Offsets of the Ethernet type and of IPv4 fields in a frame, and of the flags in a TCP header.
 const atType, atVersion, atFragment, atTCPFlags = 12, 14, 20, 13

@@ -50,8 +50,8 @@ type Counter struct{ VPC, Table, Rule string }
 // The names of the veth pair through which a probe is injected. bridgeEnd is a port of the subnet's bridge, and
 // guestEnd stands in for the guest. Deleting bridgeEnd also deletes guestEnd.
 const (
-	nearLink = "probe"
-	farLink  = "probe-guest"
+	bridgeEnd = "probe"
+	guestEnd  = "probe-guest"
 )
 
 // How long to wait for the veth pair to come up, for the firewall to pass the probe, and for a reply.
@@ -62,7 +62,7 @@ const (
 )
 
 // maxPortAttempts is how many source ports are tried to find an unused port.
-const sourcePorts = 256
+const maxPortAttempts = 256
 
 // portFlags are the bridge port settings of the probe's veth. Unlike a tap, the port is not locked, so it can send from
 // the guest's MAC. It does not learn that MAC, so frames for the guest still go to the guest's tap.
@@ -108,7 +108,7 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 	}
 
 	watched := append([]plan.Namespace{n}, others...)
-	before, err := countersOf(ctx, family, watched)
+	before, err := readCounters(ctx, family, watched)
 	if err != nil {
 		return out, err
 	}
@@ -116,9 +116,9 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 		return out, fmt.Errorf("probe from %s: %w", p.ENI, err)
 	}
 
-	after, err := countersOf(ctx, family, watched)
+	after, err := readCounters(ctx, family, watched)
 	for i, w := range watched {
-		out.Moved = append(out.Moved, movedCounters(w.VPCID, before[i], after[i])...)
+		out.Moved = append(out.Moved, increasedCounters(w.VPCID, before[i], after[i])...)
 	}
 	return out, err
 }
@@ -166,13 +166,13 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 		return err
 	}
 	defer func() { err = errors.Join(err, removeLinks()) }()
-	far, err := makeLinks(ctx, plan.BridgeName(from.SubnetID), n.Name, do)
+	far, err := createLinks(ctx, plan.BridgeName(from.SubnetID), n.Name, do)
 	if err != nil {
 		return err
 	}
 
-	sights, done := make(chan sight), make(chan struct{})
-	w, err := watchTracked(placesOf(watched), func(t tuple) bool { return t == p.tuple() }, func(s sight) {
+	sights, done := make(chan conntrackEvent), make(chan struct{})
+	w, err := watchConntrack(watchedNamespaces(watched), func(t tuple) bool { return t == p.tuple() }, func(s conntrackEvent) {
 		select {
 		case sights <- s:
 		case <-done:
@@ -190,7 +190,7 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	if err != nil {
 		return err
 	}
-	return await(ctx, sights, n.VPCID, len(watched), out)
+	return awaitOutcome(ctx, sights, n.VPCID, len(watched), out)
 }
 
 // freePort returns a source port that no tracked connection to the same destination uses.
@@ -205,7 +205,7 @@ func freePort(p Packet) (int, error) {
 	}
 
 	first := max(p.SourcePort, 1024)
-	for n := range sourcePorts {
+	for n := range maxPortAttempts {
 		p.SourcePort = first + n
 		if p.SourcePort > 65535 {
 			p.SourcePort -= 65536 - 1024
@@ -214,12 +214,12 @@ func freePort(p Packet) (int, error) {
 			return p.SourcePort, nil
 		}
 	}
-	return 0, fmt.Errorf("connections from %s to %s use all %d ports starting at %d", p.Source, p.Destination, sourcePorts, first)
+	return 0, fmt.Errorf("connections from %s to %s use all %d ports starting at %d", p.Source, p.Destination, maxPortAttempts, first)
 }
 
 // removeLinks deletes the probe's veth pair, if it exists.
 func removeLinks() error {
-	link, err := netlink.LinkByName(nearLink)
+	link, err := netlink.LinkByName(bridgeEnd)
 	if errors.As(err, &netlink.LinkNotFoundError{}) {
 		return nil
 	}
@@ -231,31 +231,31 @@ func removeLinks() error {
 
 // createLinks creates the probe's veth pair, attaches one end to the bridge, and waits until both ends are up. It
 // returns the index of the other end.
-func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far int, err error) {
+func createLinks(ctx context.Context, bridgeName, namespace string, do Do) (far int, err error) {
 	bridge, err := netlink.LinkByName(bridgeName)
 	if err != nil {
 		return 0, fmt.Errorf("find the bridge %s: %w", bridgeName, err)
 	}
 
-	err = do("create link "+nearLink+" in "+namespace, func() error {
+	err = do("create link "+bridgeEnd+" in "+namespace, func() error {
 		return netlink.LinkAdd(&netlink.Veth{
-			LinkAttrs: netlink.LinkAttrs{Name: nearLink, MTU: bridge.Attrs().MTU, TxQLen: 1000}, PeerName: farLink,
+			LinkAttrs: netlink.LinkAttrs{Name: bridgeEnd, MTU: bridge.Attrs().MTU, TxQLen: 1000}, PeerName: guestEnd,
 		})
 	})
 	if err != nil {
 		return 0, err
 	}
 
-	near, err := netlink.LinkByName(nearLink)
+	near, err := netlink.LinkByName(bridgeEnd)
 	if err != nil {
 		return 0, fmt.Errorf("find the bridge end of the probe link: %w", err)
 	}
-	other, err := netlink.LinkByName(farLink)
+	other, err := netlink.LinkByName(guestEnd)
 	if err != nil {
 		return 0, fmt.Errorf("find the guest end of the probe link: %w", err)
 	}
 
-	err = do("put "+nearLink+" into "+bridgeName+" in "+namespace, func() error {
+	err = do("put "+bridgeEnd+" into "+bridgeName+" in "+namespace, func() error {
 		if err := netlink.LinkSetMaster(near, bridge); err != nil {
 			return err
 		}
@@ -272,7 +272,7 @@ func makeLinks(ctx context.Context, bridgeName, namespace string, do Do) (far in
 		return 0, err
 	}
 
-	return other.Attrs().Index, awaitUp(ctx, nearLink, farLink)
+	return other.Attrs().Index, awaitUp(ctx, bridgeEnd, guestEnd)
 }
 
 // awaitUp waits until the links are operational, because the kernel drops frames that are sent earlier.

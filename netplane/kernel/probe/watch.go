@@ -48,25 +48,25 @@ type Sighting struct {
 const watchGrace = 500 * time.Millisecond
 
 // maxObservations limits the recorded events and frames, because unrelated traffic can look like the probe.
-const mostSights = 512
+const maxObservations = 512
 
 // Watching is an active watch for a probe. Call End or Close to stop it.
 type Watching struct {
-	tap     string // the name of the receiving interface's tap
-	of      Watch
-	vpc     plan.Namespace
-	box     place            // the NAT gateway's namespace; zero if the interface is not a NAT gateway
-	own     []netip.Addr     // the NAT gateway's addresses
-	counted []plan.Namespace // the namespaces whose rule counters are read: the VPC's and the NAT gateway's
-	before  [][]savedChain   // their counters at the start
-	tracked *trackedWatch
-	links   *linkWatch
-	closed  sync.Once
+	tap          string // the name of the receiving interface's tap
+	target       Watch
+	vpc          plan.Namespace
+	natNamespace watchedNamespace // the NAT gateway's namespace; zero if the interface is not a NAT gateway
+	natAddresses []netip.Addr     // the NAT gateway's addresses
+	counted      []plan.Namespace // the namespaces whose rule counters are read: the VPC's and the NAT gateway's
+	before       [][]savedChain   // their counters at the start
+	tracked      *conntrackWatch
+	links        *linkWatch
+	closed       sync.Once
 
-	mu     sync.Mutex
-	sights []sight
-	frames []Sighting
-	more   chan struct{} // signals that events or frames has grown
+	mu      sync.Mutex
+	events  []conntrackEvent
+	frames  []Sighting
+	updated chan struct{} // signals that events or frames has grown
 }
 
 // Start starts watching for a probe in the VPC whose applied plan is n. A probe that is sent after Start returns cannot
@@ -81,63 +81,63 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 	}
 
 	of.Protocol = protocolTo(of.Destinations[0], of.Protocol)
-	w := &Watching{tap: plan.TapName(prefix, of.ENI), of: of, vpc: n, counted: []plan.Namespace{n}, more: make(chan struct{}, 1)}
-	places, from := placesOf([]plan.Namespace{n}), of.Sources
+	w := &Watching{tap: plan.TapName(prefix, of.ENI), target: of, vpc: n, counted: []plan.Namespace{n}, updated: make(chan struct{}, 1)}
+	places, from := watchedNamespaces([]plan.Namespace{n}), of.Sources
 
 	// A NAT gateway sends the probe on from its own address, so also watch its namespace and its addresses.
 	if i.NAT {
-		w.box = place{namespace: plan.NATName(prefix, i.ID)}
-		w.own = []netip.Addr{i.PrivateIP}
+		w.natNamespace = watchedNamespace{namespace: plan.ServiceNamespaceName(prefix, i.ID)}
+		w.natAddresses = []netip.Addr{i.PrivateIP}
 		if i.PublicIP.IsValid() {
-			w.own = append(w.own, i.PublicIP)
+			w.natAddresses = append(w.natAddresses, i.PublicIP)
 		}
-		places = append(places, w.box)
-		w.counted = append(w.counted, plan.Namespace{Name: w.box.namespace, VPCID: i.ID})
+		places = append(places, w.natNamespace)
+		w.counted = append(w.counted, plan.Namespace{Name: w.natNamespace.namespace, VPCID: i.ID})
 		if from != nil {
-			from = append(slices.Clone(from), w.own...)
+			from = append(slices.Clone(from), w.natAddresses...)
 		}
 	}
 
 	var err error
-	if w.before, err = countersOf(ctx, w.family(), w.counted); err != nil {
+	if w.before, err = readCounters(ctx, w.family(), w.counted); err != nil {
 		return nil, err
 	}
-	if w.tracked, err = watchTracked(places, w.matches, w.track); err != nil {
+	if w.tracked, err = watchConntrack(places, w.matches, w.recordEvent); err != nil {
 		return nil, err
 	}
-	if w.links, err = watchLinks(n.Name, linkFilter{w.family(), of.Protocol, of.Port, from, of.Destinations}, w.sighted); err != nil {
+	if w.links, err = watchLinks(n.Name, linkFilter{w.family(), of.Protocol, of.Port, from, of.Destinations}, w.recordFrame); err != nil {
 		w.tracked.close()
 		return nil, fmt.Errorf("watch for a probe in %s: %w", n.Name, err)
 	}
 	return w, nil
 }
 
-func (w *Watching) family() plan.Family { return plan.FamilyOf(w.of.Destinations[0]) }
+func (w *Watching) family() plan.Family { return plan.FamilyOf(w.target.Destinations[0]) }
 
 // matches reports whether a connection could be the probe. It ignores the source port, which is not known until the
 // probe is sent.
 func (w *Watching) matches(t tuple) bool {
-	port := w.of.Port
-	if isEcho(w.of.Protocol) {
+	port := w.target.Port
+	if isEcho(w.target.Protocol) {
 		port = 0
 	}
-	return int(t.protocol) == w.of.Protocol && int(t.dst.Port()) == port && slices.Contains(w.of.Destinations, t.dst.Addr()) &&
-		(w.of.Sources == nil || slices.Contains(w.of.Sources, t.src.Addr()) || slices.Contains(w.own, t.src.Addr()))
+	return int(t.protocol) == w.target.Protocol && int(t.dst.Port()) == port && slices.Contains(w.target.Destinations, t.dst.Addr()) &&
+		(w.target.Sources == nil || slices.Contains(w.target.Sources, t.src.Addr()) || slices.Contains(w.natAddresses, t.src.Addr()))
 }
 
-func (w *Watching) track(s sight) {
+func (w *Watching) recordEvent(s conntrackEvent) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.sights) < mostSights {
-		w.sights = append(w.sights, s)
+	if len(w.events) < maxObservations {
+		w.events = append(w.events, s)
 	}
 	w.notify()
 }
 
-func (w *Watching) sighted(s Sighting) {
+func (w *Watching) recordFrame(s Sighting) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.frames) < mostSights && s.Link != farLink { // on guestEnd, the probe is only being injected
+	if len(w.frames) < maxObservations && s.Link != guestEnd { // on guestEnd, the probe is only being injected
 		w.frames = append(w.frames, s)
 	}
 	w.notify()
@@ -145,7 +145,7 @@ func (w *Watching) sighted(s Sighting) {
 
 func (w *Watching) notify() {
 	select {
-	case w.more <- struct{}{}:
+	case w.updated <- struct{}{}:
 	default:
 	}
 }
@@ -172,37 +172,37 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 			return out, ctx.Err()
 		case <-timer.C:
 			waiting = false
-		case <-w.more:
+		case <-w.updated:
 		}
 	}
 
-	after, err := countersOf(ctx, w.family(), w.counted)
+	after, err := readCounters(ctx, w.family(), w.counted)
 	if err != nil {
-		return out, errors.Join(err, forget(of))
+		return out, errors.Join(err, deleteEntries(of))
 	}
 	for n, c := range w.counted {
-		out.Moved = append(out.Moved, movedCounters(c.VPCID, w.before[n], after[n])...)
+		out.Moved = append(out.Moved, increasedCounters(c.VPCID, w.before[n], after[n])...)
 	}
 
-	if slices.ContainsFunc(of, func(s sight) bool { return s.answered }) {
+	if slices.ContainsFunc(of, func(s conntrackEvent) bool { return s.answered }) {
 		return out, nil
 	}
-	return out, forget(of)
+	return out, deleteEntries(of)
 }
 
 // result returns what has been observed so far of the probe with the given source port, and its conntrack events. over
 // is true if the probe has completed its path, so waiting longer would add nothing.
-func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
+func (w *Watching) result(port int) (out WatchResult, of []conntrackEvent, over bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
-	for _, s := range w.sights {
-		switch again := slices.Contains(w.own, s.tuple.src.Addr()); { // true for the packet that the NAT gateway sent on
+	for _, s := range w.events {
+		switch again := slices.Contains(w.natAddresses, s.tuple.src.Addr()); { // true for the packet that the NAT gateway sent on
 		case again && s.tuple.src == out.Translated:
 		case again || int(s.tuple.src.Port()) != port:
 			continue
-		case s.place == w.box:
-			out.Translated = s.back
+		case s.place == w.natNamespace:
+			out.Translated = s.replyTo
 		default:
 			out.Passed = true
 		}
@@ -210,7 +210,7 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 	}
 
 	for _, f := range w.frames {
-		again := slices.Contains(w.own, f.Source.Addr())
+		again := slices.Contains(w.natAddresses, f.Source.Addr())
 		if !again && int(f.Source.Port()) != port {
 			continue
 		}
@@ -225,5 +225,5 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 		}
 	}
 
-	return out, of, (out.Delivered && w.box.namespace == "") || out.Left != ""
+	return out, of, (out.Delivered && w.natNamespace.namespace == "") || out.Left != ""
 }

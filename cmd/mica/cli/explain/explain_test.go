@@ -55,7 +55,7 @@ func TestPrintPath(t *testing.T) {
 		"network acl acl-1 egress of " + subnet + ": entry 100 allows protocol -1, 0.0.0.0/0",
 		"# ip netns exec " + ns + " iptables -S acl-1-out",
 		"route table rtb-1 of " + subnet + ": 0.0.0.0/0 to nat-1",
-		"# ip netns exec " + plan.NATName("", "eni-00000000000000009") + " iptables -t nat -S POSTROUTING",
+		"# ip netns exec " + plan.ServiceNamespaceName("", "eni-00000000000000009") + " iptables -t nat -S POSTROUTING",
 		"Blocked: ENI_SG_RULES_MISMATCH",
 		"no matching rule in sg-2",
 		"# ip netns exec " + ns + " iptables -S sg-2-in",

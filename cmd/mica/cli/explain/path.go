@@ -204,9 +204,9 @@ func hopCommands(p *adminapi.Path, h model.Hop, prefix string) []string {
 	case model.HopInternet, model.HopEgressOnly:
 		return []string{"ip netns exec " + ns + cli.Either(ipv6, " ip6tables-save", " iptables -t nat -S")}
 	case model.HopNAT:
-		return []string{"ip netns exec " + plan.NATName(prefix, p.NAT[h.ID]) + " iptables -t nat -S POSTROUTING"}
+		return []string{"ip netns exec " + plan.ServiceNamespaceName(prefix, p.NAT[h.ID]) + " iptables -t nat -S POSTROUTING"}
 	case model.HopClientVPNRoute, model.HopClientVPNRule:
-		return []string{"ip netns exec " + plan.NATName(prefix, p.NAT[h.ID]) + " iptables -S authorized"}
+		return []string{"ip netns exec " + plan.ServiceNamespaceName(prefix, p.NAT[h.ID]) + " iptables -S authorized"}
 	case model.HopPeering:
 		return []string{"ip -n " + ns + " -d link show dev " + plan.PeeringName(h.ID)}
 	}

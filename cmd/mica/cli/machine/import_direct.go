@@ -20,7 +20,7 @@ import (
 // directTarget writes blocks into a snapshot repository on this machine, exactly as a host would. That takes about half
 // the CPU time of an upload through the API.
 type directTarget struct {
-	*repository.Line
+	*repository.Lineage
 	server   *cli.Server
 	snapshot string
 	lock     *filelock.Lock
@@ -42,7 +42,7 @@ func openDirect(cmd *cobra.Command, snapshot string) (*directTarget, error) {
 	if err != nil { // the folder is on another host
 		return nil, nil
 	}
-	if d.Line, err = r.Line(at.Key); err != nil {
+	if d.Lineage, err = r.Lineage(at.Key); err != nil {
 		return nil, err
 	}
 
@@ -70,7 +70,7 @@ func (d *directTarget) finish(ctx context.Context, disk machine.Disk, blocks int
 	if d == nil || !d.own {
 		return nil
 	}
-	_, err := d.Finish(ctx, repository.Upload{Snapshot: d.snapshot, Size: volumeGiB(disk) << 30, Blocks: blocks, Temporary: true, Own: true}, nil)
+	_, err := d.Finish(ctx, repository.Upload{Snapshot: d.snapshot, Size: volumeGiB(disk) << 30, Blocks: blocks, Temporary: true, SameProcess: true}, nil)
 	return cli.Either(errors.Is(err, repository.ErrIncomplete), nil, err) // the host finds that too, and fails the job
 }
 

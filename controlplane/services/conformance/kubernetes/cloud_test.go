@@ -192,7 +192,7 @@ func (c *cloud) reportBalancers() {
 	for n := range store.BalancerNodes.List(c.db.Stale()) {
 		c.update(func(tx *store.Tx) error {
 			if n.State == model.NATDeleting {
-				return lifecycle.ReportNAT(tx, n.Host, n.ID, true)
+				return lifecycle.ReportNetworkNode(tx, n.Host, n.ID, true)
 			}
 			return balancing.ReportNode(tx, n.Host, balancing.NodeReport{ID: n.ID, Targets: seen})
 		})

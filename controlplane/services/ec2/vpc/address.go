@@ -87,7 +87,7 @@ func (a *API) allocateAddress(c *action.Call, in *gen.AllocateAddressRequest) (*
 	var ip netip.Addr
 	var err error
 	if in.Address != nil {
-		if ip, _ = netip.ParseAddr(*in.Address); !lifecycle.CanHavePublic(c.Tx, a.deps.PublicPool, ip) {
+		if ip, _ = netip.ParseAddr(*in.Address); !lifecycle.IsPublicAddressAssignable(c.Tx, a.deps.PublicPool, ip) {
 			return nil, apierr.New("InvalidAddress.NotFound", "Address '%s' is not available.", ip)
 		}
 	} else if ip, err = lifecycle.PickPublicAddress(c.Tx, a.deps.PublicPool); err != nil {

@@ -113,7 +113,7 @@ func (a *API) disassociateTargetNetwork(c *action.Call, in *gen.DisassociateClie
 		return out, nil
 	}
 	e.Routes = slices.DeleteFunc(slices.Clone(e.Routes), func(r model.ClientVPNRoute) bool { return r.Subnet == n.Subnet })
-	return out, errors.Join(store.ClientVPNEndpoints.Put(c.Tx, e), lifecycle.EndNAT(c.Tx, n.ID), lifecycle.ReconcileVPN(c.Tx, e.ID))
+	return out, errors.Join(store.ClientVPNEndpoints.Put(c.Tx, e), lifecycle.DeleteNetworkNode(c.Tx, n.ID), lifecycle.ReconcileVPN(c.Tx, e.ID))
 }
 
 func (a *API) applyClientVPNGroups(c *action.Call, in *gen.ApplySecurityGroupsToClientVpnTargetNetworkRequest) (

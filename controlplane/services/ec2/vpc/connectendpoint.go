@@ -67,14 +67,14 @@ func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnec
 		return nil, err
 	}
 	c.Made = e.ID
-	return &gen.CreateInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{Row: e, Reader: c}), ClientToken: in.ClientToken}, lifecycle.ReconcileNAT(c.Tx, e.ID)
+	return &gen.CreateInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{Row: e, Reader: c}), ClientToken: in.ClientToken}, lifecycle.ReconcileNetworkNode(c.Tx, e.ID)
 }
 
 func (a *API) deleteConnectEndpoint(c *action.Call, in *gen.DeleteInstanceConnectEndpointRequest) (*gen.DeleteInstanceConnectEndpointResult, error) {
 	if _, err := connectEndpointListing.One(c, *in.InstanceConnectEndpointId); err != nil {
 		return nil, err
 	}
-	if err := lifecycle.EndNAT(c.Tx, *in.InstanceConnectEndpointId); err != nil {
+	if err := lifecycle.DeleteNetworkNode(c.Tx, *in.InstanceConnectEndpointId); err != nil {
 		return nil, err
 	}
 	e := store.ConnectEndpoints.Get(c, *in.InstanceConnectEndpointId)

@@ -315,7 +315,7 @@ func setEndpointNodes(c *action.Call, e *model.VPCEndpoint, parts endpointParts)
 	for _, n := range lifecycle.EndpointNodes(c, e.ID) {
 		at := addresses[n.Subnet]
 		if !slices.Contains(parts.subnets, n.Subnet) || (at.IsValid() && at != n.PrivateIP) {
-			err = lifecycle.EndNAT(c.Tx, n.ID)
+			err = lifecycle.DeleteNetworkNode(c.Tx, n.ID)
 		} else {
 			eni := *store.Interfaces.Get(c, n.Interface)
 			kept[n.Subnet], eni.Groups = true, e.Groups
@@ -352,7 +352,7 @@ func addEndpointNode(c *action.Call, e *model.VPCEndpoint, s *model.Subnet, at n
 	if err := linkNode(c, e, s.Zone, n); err != nil {
 		return err
 	}
-	return errors.Join(store.Interfaces.Put(c.Tx, &eni), store.EndpointNodes.Put(c.Tx, n), lifecycle.ReconcileNAT(c.Tx, n.ID))
+	return errors.Join(store.Interfaces.Put(c.Tx, &eni), store.EndpointNodes.Put(c.Tx, n), lifecycle.ReconcileNetworkNode(c.Tx, n.ID))
 }
 
 func (a *API) deleteVpcEndpoints(c *action.Call, in *gen.DeleteVpcEndpointsRequest) (*gen.DeleteVpcEndpointsResult, error) {

@@ -299,7 +299,7 @@ func (a *API) unassignPrivateIPAddresses(c *action.Call, in *gen.UnassignPrivate
 			return nil, apierr.New("InvalidParameterValue", "Some of [%s] are not assigned to interface %s", joinAddrs(gone), i.ID)
 		}
 	}
-	if err := lifecycle.LooseElasticIPs(c.Tx, i.ID, gone); err != nil {
+	if err := lifecycle.ClearElasticIPAssociations(c.Tx, i.ID, gone); err != nil {
 		return nil, err
 	}
 	next := *i

@@ -270,7 +270,7 @@ func (a *API) deleteNetworkInterface(c *action.Call, in *gen.DeleteNetworkInterf
 
 // deleteInterface deletes an interface and frees its addresses at once. Its Elastic IPs stay allocated to their owner.
 func deleteInterface(tx *store.Tx, id string) error {
-	if err := errors.Join(lifecycle.LooseElasticIPs(tx, id, nil), lifecycle.EndMirrorSessions(tx, id)); err != nil {
+	if err := errors.Join(lifecycle.ClearElasticIPAssociations(tx, id, nil), lifecycle.EndMirrorSessions(tx, id)); err != nil {
 		return err
 	}
 	return store.Interfaces.Delete(tx, id)

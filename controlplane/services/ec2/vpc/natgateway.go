@@ -85,7 +85,7 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 	out := toNatGateway(natRow{Row: n, Reader: c})
 	// EC2 validates asynchronously, so a failure appears only in later descriptions.
 	out.State, out.FailureCode, out.FailureMessage, out.DeleteTime = new(model.NATPending), nil, nil, nil
-	return &gen.CreateNatGatewayResult{NatGateway: out, ClientToken: in.ClientToken}, lifecycle.ReconcileNAT(c.Tx, n.ID)
+	return &gen.CreateNatGatewayResult{NatGateway: out, ClientToken: in.ClientToken}, lifecycle.ReconcileNetworkNode(c.Tx, n.ID)
 }
 
 // equipNAT stores a new NAT gateway with its interface and address. A problem that EC2 detects asynchronously puts the
@@ -138,7 +138,7 @@ func (a *API) deleteNatGateway(c *action.Call, in *gen.DeleteNatGatewayRequest) 
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DeleteNatGatewayResult{NatGatewayId: &n.ID}, lifecycle.EndNAT(c.Tx, n.ID)
+	return &gen.DeleteNatGatewayResult{NatGatewayId: &n.ID}, lifecycle.DeleteNetworkNode(c.Tx, n.ID)
 }
 
 type natRow = resource.RowWithReader[*model.NetworkNode]

@@ -95,7 +95,7 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	p := &model.Peering{
 		ID: ids.New(ids.Peering), Owned: c.Owner(), Requester: model.PeeringSide{Owned: c.Owner(), VPC: from.ID}, Accepter: to,
 		State: model.PeeringPending, Message: "Pending Acceptance by " + to.Account,
-		Created: c.Now(), Changed: c.Now(), Expires: c.Now().Add(lifecycle.PeeringWaits), Tags: tags,
+		Created: c.Now(), Changed: c.Now(), Expires: c.Now().Add(lifecycle.PeeringRequestTimeout), Tags: tags,
 	}
 	if peer == nil || vpcsOverlap(from, peer) {
 		p.State, p.Message = model.PeeringFailed, peeringFailed

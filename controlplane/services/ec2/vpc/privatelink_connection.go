@@ -134,7 +134,7 @@ func decideConnection(c *action.Call, s *model.VPCEndpointService, id, acceptanc
 		return err
 	}
 	for _, n := range lifecycle.EndpointNodes(c, id) {
-		if err := lifecycle.ReconcileNAT(c.Tx, n.ID); err != nil {
+		if err := lifecycle.ReconcileNetworkNode(c.Tx, n.ID); err != nil {
 			return err
 		}
 	}

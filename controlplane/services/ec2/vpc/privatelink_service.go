@@ -114,7 +114,7 @@ func checkServiceBalancer(c *action.Call, s *model.VPCEndpointService, id string
 	case other != nil && other.ID != s.ID:
 		return apierr.New("InvalidParameter", "The load balancer %s already belongs to the endpoint service %s.", b.Name, other.ID)
 	}
-	for _, n := range lifecycle.Nodes(c, id) {
+	for _, n := range lifecycle.BalancerNodes(c, id) {
 		if h := store.Hosts.Get(c, n.Host); h != nil && !slices.Contains(h.Features, model.FeaturePrivateLink) {
 			return apierr.New("Unsupported",
 				"The load balancer %s runs on a host whose Mica release does not support PrivateLink. Ask your operator to upgrade all hosts.", b.Name)

@@ -48,9 +48,9 @@ func Run(ctx context.Context, guests, rounds int) (share float64, err error) {
 	network := statuscheck.Network{Prefix: prefix, VPC: func(string) *agentpb.VPC { return vpc }, Log: slog.Default()}
 	var changes atomic.Int64
 	monitor := statuscheck.NewMonitor(statuscheck.Config{
-		NewProbe: network.NewProbe,
-		Pace:     func(*agentpb.Boot) float64 { return 1 },
-		Changed:  func(string) { changes.Add(1) },
+		NewProbe:      network.NewProbe,
+		RunnableShare: func(*agentpb.Boot) float64 { return 1 },
+		Changed:       func(string) { changes.Add(1) },
 	})
 	for _, b := range boots {
 		monitor.Track(statuscheck.Guest{Boot: b})

@@ -24,8 +24,8 @@ import (
 )
 
 const (
-	vpcID   = "vpc-0123456789abcdef0"
-	helloAt = "169.254.169.254:8080"
+	vpcID           = "vpc-0123456789abcdef0"
+	baselineAddress = "169.254.169.254:8080"
 	// guests is the number of source addresses. The rate limit stays on and applies to each address, so the benchmark
 	// needs many.
 	guests  = 64
@@ -34,7 +34,7 @@ const (
 )
 
 // Result has the requests per second of the metadata service (Ours) and of the plain handler (Baseline).
-type Result struct{ Ours, Hello float64 }
+type Result struct{ Ours, Baseline float64 }
 
 // Run measures the two servers alternately, for the total duration d. It needs root and the ip program, and removes
 // everything that it creates.
@@ -50,7 +50,7 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 	}
 	defer func() { err = errors.Join(err, guest.Close()) }()
 
-	boots, err := network(vpc, guest)
+	boots, err := setUpNetwork(vpc, guest)
 	if err != nil {
 		return res, err
 	}
@@ -68,7 +68,7 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 		return res, err
 	}
 
-	token, err := token(ctx, guest)
+	token, err := fetchToken(ctx, guest)
 	if err != nil {
 		return res, err
 	}
@@ -79,8 +79,8 @@ func Run(ctx context.Context, d time.Duration) (res Result, err error) {
 			sum  *float64
 			addr string
 			path string
-		}{{&res.Hello, helloAt, "/"}, {&res.Ours, imds.Address.String(), "/latest/meta-data/instance-id"}} {
-			rate, err := load(ctx, guest, side.addr, side.path, token, part)
+		}{{&res.Baseline, baselineAddress, "/"}, {&res.Ours, imds.Address.String(), "/latest/meta-data/instance-id"}} {
+			rate, err := measure(ctx, guest, side.addr, side.path, token, part)
 			if err != nil {
 				return res, err
 			}
@@ -103,7 +103,7 @@ func (b boots) Boots(string) []*agentpb.Boot { return nil }
 func address(i int) netip.Addr { return netip.AddrFrom4([4]byte{172, 31, 0, byte(16 + i)}) }
 
 // setUpNetwork creates a bridge in the VPC's namespace, and connects the guest's namespace to it with many addresses.
-func network(vpc, guest *nstest.NS) (boots, error) {
+func setUpNetwork(vpc, guest *nstest.NS) (boots, error) {
 	err := errors.Join(
 		vpc.IP("link add br0 type bridge", "addr add 172.31.0.1/20 dev br0", "link set br0 up", "addr add 169.254.169.254/32 dev lo"),
 		nstest.Join(vpc, "tap0", guest, "02:00:00:00:00:05"),
@@ -136,7 +136,7 @@ func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b boots, dir
 	err = vpc.Do(func() (err error) {
 		var lc net.ListenConfig
 		lc.SetMultipathTCP(false)
-		l, err = lc.Listen(ctx, "tcp4", helloAt)
+		l, err = lc.Listen(ctx, "tcp4", baselineAddress)
 		return err
 	})
 	if err != nil {
@@ -153,7 +153,7 @@ func serve(ctx context.Context, wg *sync.WaitGroup, vpc *nstest.NS, b boots, dir
 }
 
 // fetchToken requests a session token. It retries until the service is listening.
-func token(ctx context.Context, guest *nstest.NS) (string, error) {
+func fetchToken(ctx context.Context, guest *nstest.NS) (string, error) {
 	t := &http.Transport{DialContext: guest.Dial(nil)}
 	defer t.CloseIdleConnections()
 	var last error
@@ -180,7 +180,7 @@ func token(ctx context.Context, guest *nstest.NS) (string, error) {
 
 // measure sends requests from all clients for the duration d, and returns the responses per second. Each client cycles
 // through its share of the guest's addresses, with one persistent connection per address.
-func load(ctx context.Context, guest *nstest.NS, addr, path, token string, d time.Duration) (float64, error) {
+func measure(ctx context.Context, guest *nstest.NS, addr, path, token string, d time.Duration) (float64, error) {
 	request := []byte("GET " + path + " HTTP/1.1\r\nHost: 169.254.169.254\r\nX-aws-ec2-metadata-token: " + token + "\r\n\r\n")
 	var count atomic.Int64
 	var wg sync.WaitGroup
@@ -189,7 +189,7 @@ func load(ctx context.Context, guest *nstest.NS, addr, path, token string, d tim
 
 	for c := range clients {
 		wg.Go(func() {
-			if err := client(ctx, guest, c, addr, request, start.Add(d), &count); err != nil {
+			if err := runClient(ctx, guest, c, addr, request, start.Add(d), &count); err != nil {
 				errs <- err
 			}
 		})
@@ -199,7 +199,7 @@ func load(ctx context.Context, guest *nstest.NS, addr, path, token string, d tim
 	return float64(count.Load()) / time.Since(start).Seconds(), <-errs
 }
 
-func client(ctx context.Context, guest *nstest.NS, c int, addr string, request []byte, end time.Time, count *atomic.Int64) error {
+func runClient(ctx context.Context, guest *nstest.NS, c int, addr string, request []byte, end time.Time, count *atomic.Int64) error {
 	type kept struct {
 		net.Conn
 		r *bufio.Reader

@@ -14,8 +14,8 @@ func TestRun(t *testing.T) {
 	testkit.NeedProgram(t, "ip")
 	r, err := Run(t.Context(), 2*time.Second)
 	require.NoError(t, err)
-	t.Logf("ours %.0f/s, hello %.0f/s, ratio %.2f", r.Ours, r.Hello, r.Ours/r.Hello)
-	if r.Hello == 0 || r.Ours == 0 {
-		t.Errorf("ours %.0f/s, hello %.0f/s", r.Ours, r.Hello)
+	t.Logf("ours %.0f/s, hello %.0f/s, ratio %.2f", r.Ours, r.Baseline, r.Ours/r.Baseline)
+	if r.Baseline == 0 || r.Ours == 0 {
+		t.Errorf("ours %.0f/s, hello %.0f/s", r.Ours, r.Baseline)
 	}
 }
