@@ -73,16 +73,27 @@ func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 // first announcement if it has just heard from the previous host.
 var announceDelays = []time.Duration{0, 1200 * time.Millisecond, 2 * time.Second}
 
-// announce sends gratuitous ARP on the LAN that contains the pool, so that neighbors send a guest's public traffic to
-// this host.
-func announce(b *agentpb.Boot, pool netip.Prefix) {
-	var public []netip.Addr
-	for _, n := range b.Interfaces {
-		if a, err := netip.ParseAddr(n.PublicIp); err == nil {
+// publicAddressesOf returns all public addresses of a guest, including those of its secondary private addresses.
+func publicAddressesOf(b *agentpb.Boot) (public []netip.Addr) {
+	add := func(text string) {
+		if a, err := netip.ParseAddr(text); err == nil {
 			public = append(public, a)
 		}
 	}
 
+	for _, n := range b.Interfaces {
+		add(n.PublicIp)
+		for _, secondary := range n.Secondary {
+			add(secondary.PublicIp)
+		}
+	}
+	return public
+}
+
+// announce sends gratuitous ARP on the LAN that contains the pool, so that neighbors send a guest's public traffic to
+// this host.
+func announce(b *agentpb.Boot, pool netip.Prefix) {
+	public := publicAddressesOf(b)
 	for _, pause := range announceDelays {
 		time.Sleep(pause)
 		link, err := kernel.LinkOf(pool)
