@@ -18,6 +18,7 @@ const peerProbeInterval, maxMissedProbes = 300 * time.Millisecond, 4
 
 // peer is a host that runs another node of the same load balancer.
 type peer struct {
+	address      string
 	stop         context.CancelFunc
 	unresponsive atomic.Bool
 }
@@ -25,7 +26,7 @@ type peer struct {
 // watchPeers keeps one probe running for each host of the other nodes, and returns the IDs of the unresponsive hosts.
 func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent []string) {
 	for id, p := range n.peers {
-		if hosts[id] == "" {
+		if hosts[id] != p.address { // the host is gone, or has moved to another address
 			p.stop()
 			delete(n.peers, id)
 		}
@@ -34,7 +35,7 @@ func (n *node) watchPeers(ctx context.Context, hosts map[string]string) (silent 
 	for _, id := range slices.Sorted(maps.Keys(hosts)) {
 		if p := n.peers[id]; p == nil {
 			ctx, stop := context.WithCancel(ctx)
-			p := &peer{stop: stop}
+			p := &peer{address: hosts[id], stop: stop}
 			n.peers[id] = p
 			n.running.Go(func() { n.probePeer(ctx, p, hosts[id]) })
 		} else if p.unresponsive.Load() {
