@@ -404,9 +404,6 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 			ses.deliverReply(k.Reply)
 		case *agentpb.FromAgent_Heartbeat:
 			s.observeHostClock(ctx, ses.hostName, k.Heartbeat.ClockUnixNano)
-			ses.stopping.Store(k.Heartbeat.Stopping)
-			ses.checkGuards()
-			s.observeHostClock(ctx, ses.hostName, k.Heartbeat.ClockUnixNano)
 			ses.recordClockOffset(k.Heartbeat.ClockUnixNano, s.DB.Stale().Now())
 			ses.stopping.Store(k.Heartbeat.Stopping)
 			ses.checkGuards()

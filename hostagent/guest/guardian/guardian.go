@@ -224,5 +224,6 @@ func waitForExit(fd int) error {
 // EndedGuest returns the guardian's record of killing an instance's guest, or an error if there is no such record.
 func (f Folder) EndedGuest(instance string) (Ended, error) {
 	var e Ended
-	return e, f.read(filepath.Join("ended", instance), &e)
+	err := f.read(filepath.Join("ended", instance), &e)
+	return e, err
 }
