@@ -16,7 +16,7 @@ var iamMutants = []mutant{
 	{"conditions always hold", "controlplane/services/iam/policy/decide.go",
 		"if !s.conditions[i].holds(e.Context) {", "if i < 0 {"},
 	{"a key policy need not allow", "controlplane/services/iam/policy/decide.go",
-		" || p.Required && resource.allow == nil", ""},
+		" || (p.Required && resource.allow == nil)", ""},
 	{"only the first resource of a call counts", "controlplane/services/iam/access.go",
 		"d.Effect > worst.Effect || ", ""},
 	{"a deactivated access key still works", "controlplane/services/iam/access.go",

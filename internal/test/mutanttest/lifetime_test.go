@@ -8,7 +8,7 @@ import (
 
 var lifetimeMutants = []mutant{
 	{"only the host knows that a launch's root volume was written", "controlplane/compute/dispatch/assign.go",
-		"Exists: copies.Written(a.r, v)", `Exists: v.Attachment != "" && v.Made`},
+		"Exists: copies.Written(a.r, v)", `Exists: (copies.Written(a.r, v) && false) || (v.Attachment != "" && v.Made)`},
 	{"backups are found by volume ID", "controlplane/compute/copies/moments.go",
 		"(s.Volume == v.ID || s.ID == v.SnapshotID || s.Account == v.Account)", "s.Volume == v.ID"},
 	{"a restored volume gets no TPM state", "imagestore/restore.go",
