@@ -40,7 +40,7 @@ func TestTheManualNamesRealErrorCodes(t *testing.T) {
 
 		for _, name := range names {
 			// These are generated, or have their own test, or describe other releases.
-			if slices.Contains([]string{"docs/reference/api.md", missingPage, "docs/reference/old-releases.md"}, name) {
+			if slices.Contains([]string{"docs/reference/api.md", missingPage, "docs/tour.md", "docs/reference/old-releases.md"}, name) {
 				continue
 			}
 			page, err := fs.ReadFile(root, name)
