@@ -76,10 +76,10 @@ a loop device, such as one from \`truncate -s 10G h1.img; losetup --find --show 
 
 ## Mix Debian releases
 
-A host can run libvirt, QEMU and Ceph of another Debian release, so that you can rehearse an upgrade. \`deploy/cached-root.sh\` builds a
+A host can run libvirt, QEMU and Ceph of another Debian release, so that you can rehearse an upgrade. \`deploy/guests/cached-root.sh\` builds a
 root file system of \`debian-12\`, \`debian-13\` or \`debian-testing\` from your machine's Debian mirror, and prints its path:
 
-    mica lab up --hosts 2 --servers 1 --host-root h2="$(deploy/cached-root.sh debian-13)"
+    mica lab up --hosts 2 --servers 1 --host-root h2="$(deploy/guests/cached-root.sh debian-13)"
     mica lab shell h2 -- virsh version
 
 The host still uses your machine's kernel. It cannot see your machine's \`/usr\`, so run a \`mica\` that is elsewhere, such as \`bin/mica\`.
