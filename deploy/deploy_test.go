@@ -167,8 +167,12 @@ func TestVersionsGrow(t *testing.T) {
 	testkit.NeedProgram(t, "dpkg")
 	dir := t.TempDir()
 	source := filepath.Join(dir, "source")
+
+	// The script finds the repository from its own place, so the copy must be equally deep.
+	const script = "packaging/version.sh"
 	require.NoError(t, os.MkdirAll(filepath.Join(source, "deploy"), 0o755))
-	run(t, "cp", "packaging/version.sh", filepath.Join(source, "deploy"))
+	run(t, "cp", "--parents", script, filepath.Join(source, "deploy"))
+
 	git := func(date string, args ...string) {
 		t.Setenv("GIT_COMMITTER_DATE", date+" +0000")
 		run(t, "git", append([]string{"-C", source, "-c", "user.name=t", "-c", "user.email=t@localhost"}, args...)...)
@@ -180,7 +184,7 @@ func TestVersionsGrow(t *testing.T) {
 		}
 	}
 	version := func(of string) string {
-		cmd := exec.Command(filepath.Join(of, "deploy", "version.sh"))
+		cmd := exec.Command(filepath.Join(of, "deploy", script))
 		out, err := cmd.Output()
 		require.NoError(t, err)
 		return strings.ReplaceAll(strings.TrimPrefix(strings.TrimSpace(string(out)), "v"), "-", "+") // as build-deb.sh does

@@ -6,7 +6,7 @@
 # A shallow clone lacks tags and history. TIME still grows there, but a version without its tag is below all tagged ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")"
-if ! [ -e ../.git ] || ! git rev-parse -q --verify HEAD > /dev/null; then echo 0.0; exit 0; fi # a source archive has none
+if ! [ -e ../../.git ] || ! git rev-parse -q --verify HEAD > /dev/null; then echo 0.0; exit 0; fi # a source archive has none
 if git describe --tags --dirty --match '*[0-9].[0-9]*' 2> /dev/null; then exit 0; fi
 if [ "$(git rev-parse --is-shallow-repository)" = true ]; then
     echo "version: this clone is shallow, so tags are not seen; for packages: git fetch --unshallow --tags" >&2
