@@ -145,10 +145,6 @@ var taggable = kit.Taggable[model.CostWatch]{
 	Find: watchKind{unknown: "ResourceNotFoundException"}.find, Tags: func(w *model.CostWatch) *model.Tags { return &w.Tags },
 }
 
-func tagList(tags model.Tags) []*ce.ResourceTag {
-	return kit.TagList(tags, func(key, value *string) *ce.ResourceTag { return &ce.ResourceTag{Key: key, Value: value} })
-}
-
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
 		for w := range store.CostWatches.Prefix(c, store.Key(c.Account, "")) {
