@@ -15,7 +15,8 @@ import (
 // leaderWait is how long an agent waits for a leader to be elected before it is told that there is no leader.
 const leaderWait = 2 * time.Second
 
-// authenticateHost checks that a caller is the host that it claims to be.
+// authenticateHost checks that a caller is the host that it claims to be. A caller without a certificate runs on this
+// machine, and is trusted.
 func (s *Server) authenticateHost(ctx context.Context, host string) error {
 	if s.HostOf == nil {
 		return nil
@@ -27,7 +28,7 @@ func (s *Server) authenticateHost(ctx context.Context, host string) error {
 }
 
 // registerOrRedirect registers a host, or returns a redirect to another server. A successful registration proves that
-// this server is the leader, even if it had nothing to write.
+// this server is the leader, because the database confirms the leadership even for a transaction that writes nothing.
 func (s *Server) registerOrRedirect(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
 	for {
 		if elsewhere := s.redirect(ctx); elsewhere != nil {
@@ -57,8 +58,8 @@ func (s *Server) registerOrRedirect(ctx context.Context, hello *agentpb.Hello) (
 }
 
 // redirect returns a redirect to the leader, or nil if this server is the leader. Only the leader serves agents,
-// because only the leader tracks their leases and can write their reports. If no leader is elected within leaderWait,
-// the redirect has no address.
+// because only the leader tracks their heartbeats and can write their reports. If no leader is elected within
+// leaderWait, the redirect has no address.
 func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	if s.Leader == nil {
 		return nil
@@ -85,7 +86,7 @@ func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	}
 }
 
-// leadershipLost returns a channel that is closed when this server stops serving agents.
+// leadershipLost returns a channel that is closed when this server stops being the leader. It watches until ctx ends.
 func (s *Server) leadershipLost(ctx context.Context) <-chan struct{} {
 	over := make(chan struct{})
 	if s.Leader == nil {

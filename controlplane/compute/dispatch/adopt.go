@@ -12,10 +12,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Adoption rebuilds the rows of a stray, which is a guest that a host has but the state does not know. It uses the last
-// assignment that the host received for the guest. A guest that has ended is adopted as a stopped instance.
+// Adoption rebuilds the database rows of a stray, which is a guest that a host has but the cluster's database does not
+// know. It uses the host's saved assignment, the last description of the guest that a server sent to the host. A guest
+// that has ended becomes a stopped instance.
 func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) { return adoption(stray) }
 
+// adoption does the work of Server.Adoption. It fails if the saved assignment lacks the guest's interfaces, account or
+// root volume.
 func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	g := savedAssignment(stray)
 	b, m := g.Boot, g.Boot.GetMetadata()
@@ -24,7 +27,7 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	}
 
 	began := time.Unix(0, b.AcceptedUnixNano).UTC()
-	// Must match the identity document that the guest has read.
+	// The guest may have read its launch time from the metadata service, so the instance keeps that time.
 	launched := time.Unix(0, cmp.Or(m.PendingUnixNano, b.AcceptedUnixNano)).UTC()
 	out := &lifecycle.Adoption{
 		Instance: model.Instance{
@@ -69,8 +72,8 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 		out.Instance.ImageHardware = model.HardwareCompatible
 	}
 
-	// The topology may or may not be the instance type's default. The next start checks that, and clears Custom if it
-	// is.
+	// The guest's cores and threads may be the instance type's default or the user's choice. They are marked as Custom
+	// for now, and the next start clears Custom if they are the default.
 	out.Instance.CPU = model.CPUOptions{
 		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,
 	}
@@ -87,8 +90,9 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	return out, nil
 }
 
-// attachedVolumeRow returns the row of a volume that is attached to a stray guest. If the volume's label does not name
-// the guest's instance, the attachment is taken from the guest's disk d.
+// attachedVolumeRow returns the row of a volume that is attached to a stray guest. The row comes from the volume's
+// label, a copy of the row's fields that the host has saved. If the label does not name the guest's instance, the
+// attachment is taken from the guest's disk d.
 func attachedVolumeRow(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.Volume {
 	v := volumeFromLabel(stray.Host, in)
 	if v.Instance != stray.Instance {

@@ -13,23 +13,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// assigner builds assignment items, the messages that tell a host what to run, from the rows of the state.
+// assigner builds items, the messages that tell a host what to run, from the rows of the cluster's database. All items
+// of one host are called its assignments.
 type assigner struct {
-	r    store.Reader
-	host string // the host that receives the items; empty for items that many hosts share
+	r    store.Reader // the database
+	host string       // the host that receives the items; empty for items that many hosts share
 	// items contains the items that only this host receives, by key. needs contains the names of the shared items that
 	// the host also requires, such as "vpc vpc-123".
 	items map[string]*agentpb.Item
 	needs map[string]bool
 }
 
+// put adds an item for this host under a key, such as "volume/vol-123".
 func (a *assigner) put(key string, item *agentpb.Item) {
 	item.Key = key
 	a.items[key] = item
 }
 
-// addSource adds the items that the host receives because of a row, and reports whether the row exists and concerns
-// this host.
+// addSource adds the items that the host receives because of the database row that of identifies. It reports whether
+// the row exists and concerns this host.
 func (a *assigner) addSource(of source) bool {
 	switch of.kind {
 	case sourceBoots:
@@ -56,7 +58,7 @@ func (a *assigner) addSource(of source) bool {
 		return a.addSnapshotLine(of.id)
 	case sourceHost:
 		h := store.Hosts.Get(a.r, a.host)
-		// Underlay is the host's address for the tunnels between hosts.
+		// A host with an Underlay address has tunnels to other hosts, so it needs their addresses and public keys.
 		if h != nil && h.Underlay.IsValid() {
 			a.needs[machineAddressesName] = true
 			if slices.Contains(h.Features, model.FeatureEncryptedTunnels) {
@@ -76,9 +78,9 @@ func (a *assigner) addSource(of source) bool {
 	return true
 }
 
-// addBoots adds the newest boot of an instance on this host, unless that boot is released, which means that the host
-// has finished with it. The host finishes older boots before it starts a newer boot, so they are left out too. addBoots
-// reports whether the instance has any boot on this host.
+// addBoots adds the newest boot of an instance on this host. A boot is one run of an instance on a host, and its Epoch
+// numbers the instance's boots. A boot is released once the host has cleaned up after it. Released boots, and all boots
+// before them, are left out. addBoots reports whether the instance has any boot on this host.
 func (a *assigner) addBoots(instance string) (exists bool) {
 	var released int64
 	for b := range store.BootsByInstance.All(a.r, instance) {
@@ -94,7 +96,7 @@ func (a *assigner) addBoots(instance string) (exists bool) {
 
 		exists = true
 		i := store.Instances.Get(a.r, instance)
-		// A boot that waits in a queue is not sent until its turn comes.
+		// A boot that is queued for an automatic restart or for free capacity is not sent until it leaves the queue.
 		if b.Epoch <= released || i == nil || (b.Waits() && b.Epoch == i.Epoch && i.Effective() == model.WantRunning) {
 			continue
 		}
@@ -112,8 +114,9 @@ func (a *assigner) addBoots(instance string) (exists bool) {
 	return exists
 }
 
-// buildShared builds an item that many hosts receive. It also returns the names of the other shared items that those
-// hosts need, and the VPCs whose interfaces must be merged into the item.
+// buildShared builds an item that many hosts receive, given a name such as "vpc vpc-123". It also returns the names of
+// the other shared items that those hosts need, and the VPCs whose network interfaces contribute DNS names or security
+// group members to the item.
 func (a *assigner) buildShared(name string) (item *agentpb.Item, needs, vpcIDs []string) {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
@@ -161,23 +164,25 @@ func (a *assigner) addVolume(v *model.Volume, incoming bool) {
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
-// setOrigin describes in out the snapshot from which a volume is created, if there is one.
+// setSourceSnapshot describes in out the snapshot from which a volume is created, if there is one.
 func (a *assigner) setOrigin(v *model.Volume, out *agentpb.Volume) {
 	if v.ImageDigest != "" || v.Source() == "" {
 		return
 
 	}
-	// Name the snapshot even if its row and key are gone. The host would otherwise create an empty volume.
+	// Name the snapshot even if its row and encryption key are deleted. Without a snapshot ID, the host would create an
+	// empty volume.
 	out.Snapshot, out.Loading = v.Source(), v.Loading
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
 
 	if s := store.Snapshots.Get(a.r, v.Source()); s != nil {
 		out.SnapshotKey = plainKey(s)
 
-		// A snapshot can contain UEFI variables, such as the boot order. They apply only to a root volume that was
-		// attached later (a root from a launch has no Attachment), and only if the snapshot is from the same account or
-		// from an ancestor of the volume (a deleted snapshot has no account). They do not apply if the snapshot is only
-		// the base of a migration, because the guest's variables have migrated with the guest.
+		// A snapshot can contain UEFI variables, which are firmware settings such as the boot order. The guest gets
+		// them only if the volume was attached as its root after the launch (the original root has no Attachment). The
+		// snapshot must also come from the same account or, because a deleted snapshot has no account, from a volume
+		// that this volume has replaced. Source may instead be a snapshot that a live migration used to copy less data.
+		// Its variables are ignored, because the guest brought its own.
 		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume)
 		own = own && s.ID == v.SnapshotID
 		out.SnapshotVariables = v.Attachment != "" && own && a.isUEFIRoot(v)
@@ -186,10 +191,11 @@ func (a *assigner) setOrigin(v *model.Volume, out *agentpb.Volume) {
 	}
 }
 
-// snapshotPeerForVolume returns the host from which this host reads a volume's snapshot. It returns nil if this host
-// reads its own snapshot repository, or no longer needs the snapshot.
+// snapshotPeerForVolume returns the other host from which this host reads the snapshot s to fill volume v. It returns
+// nil if this host can read the snapshot directly, or no longer needs the snapshot.
 func (a *assigner) snapshotPeerForVolume(v *model.Volume, s *model.Snapshot) *agentpb.PeerRepository {
-	if !v.Loading && v.Made { // a root volume needs the snapshot's UEFI variables until its first guest runs
+	// The volume is filled, and a guest has used it, so the snapshot's UEFI variables are not needed either.
+	if !v.Loading && v.Made {
 		return nil
 	}
 	return a.snapshotPeer(s)
@@ -208,25 +214,25 @@ func (a *assigner) snapshotPeer(s *model.Snapshot) *agentpb.PeerRepository {
 }
 
 // addForeignVolume adds a volume that belongs to another host, but still has a file on this host. This host must either
-// copy the file to that host, or delete the file.
+// copy the file to the volume's new host, or delete the file.
 func (a *assigner) addForeignVolume(v *model.Volume) {
 	out := &agentpb.Volume{Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Exists: true, Encrypted: v.KMSKey != ""}
 	if v.From == a.host {
 		out.To, out.Label = v.Host, toLabel(v)
-		if v.Loading { // the file must finish loading before it is copied
+		if v.Loading { // the file must be completely filled from its snapshot before it is copied
 			a.setOrigin(v, out)
 		}
 	} else {
 		out.Deleted = true
 		if v.Restore == model.RestoreClearing || v.State == model.VolumeDeleting { // the content is being discarded on all hosts
-			out.Label = toLabel(v) // a host deletes an image in shared Ceph storage only if it gets the label
+			out.Label = toLabel(v) // a host deletes a volume from Ceph storage, which other hosts share, only if Label is set
 		}
 	}
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
-// desiredBootState returns the state to which the host must bring a boot's guest. A boot that a newer boot has replaced
-// is destroyed, and a boot that has ended never runs again.
+// desiredBootState returns whether the host must run, end or destroy the guest of a boot (one run of an instance). The
+// guest is destroyed if the instance has a newer boot, and a guest that has ended never runs again.
 func desiredBootState(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 	if b.Incoming() {
 		return agentpb.Boot_WANT_RUNNING
@@ -248,7 +254,7 @@ func desiredBootState(r store.Reader, b *model.Boot, i *model.Instance) agentpb.
 func (a *assigner) addBoot(b *model.Boot, i *model.Instance) {
 	key := "boot/" + i.ID
 	if other := a.items[key]; other != nil && other.GetBoot().Epoch > b.Epoch {
-		return // the agent ends the guests of older epochs before it starts the newer boot
+		return // only the newer boot is sent, because the host ends an instance's older guests before it starts a new guest
 	}
 
 	out := &agentpb.Boot{

@@ -8,9 +8,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// assignmentCache keeps the assignments of this server's hosts up to date with the state. Like a spreadsheet, it
-// consists of cells. A cell is, for example, the items that a host receives because of one instance, or a security
-// group that many hosts receive.
+// assignmentCache keeps each connected host's assignments, the items that tell it what to run, up to date with the
+// state (the cluster's database). Like a spreadsheet, it consists of cells, which are values computed from rows. A cell
+// is, for example, the items that a host receives because of one instance, or a security group that many hosts receive.
 //
 // Each cell records which rows it read, and the store reports which rows a commit wrote. A commit therefore recomputes
 // only the cells that it affects, and its cost does not depend on the size of the state.
@@ -21,9 +21,9 @@ type assignmentCache struct {
 	readers map[store.Mark]cellSet      // the cells that have read each row or index key
 	dirty   []cell                      // the cells that must be recomputed
 	hosts   map[string]*hostAssignments // by host ID
-	shared  map[string]*sharedItem      // by name; see sharedItemKey
-	vpcs    map[string]*vpcInterfaces   // by VPC ID
-	zones   map[string]*zoneRecords     // by the ID of the Route 53 hosted zone
+	shared  map[string]*sharedItem      // the items that many hosts receive, by a name such as "vpc vpc-123"
+	vpcs    map[string]*vpcInterfaces   // each VPC's network interfaces, by VPC ID
+	zones   map[string]*zoneRecords     // each Route 53 hosted zone's DNS records, by zone ID
 	// needsChanged contains the hosts whose list of required shared items may have changed.
 	needsChanged map[*hostAssignments]struct{}
 	invalid      bool // changes were missed, so all hosts need a new complete update
@@ -36,12 +36,13 @@ func newAssignmentCache(v store.View) *assignmentCache {
 	}
 }
 
-// Assignments returns all items that are assigned to a host, by key. The result depends only on the state.
+// Assignments returns all items that are assigned to a host, by key. A VPC's network interfaces appear only inside the
+// items of the VPC and its security groups. The result depends only on v.
 func Assignments(v store.View, host string) map[string]*agentpb.Item {
 	return computeAssignments(v, host, formMerged)
 }
 
-// FlatAssignments is like Assignments, for a host that receives the interfaces of its VPCs as individual items.
+// FlatAssignments is like Assignments, but returns each network interface of the host's VPCs as a separate item.
 func FlatAssignments(v store.View, host string) map[string]*agentpb.Item {
 	return computeAssignments(v, host, formFlat)
 }
@@ -63,22 +64,24 @@ type cell interface {
 
 // readSet records the rows and index keys that a cell has read.
 type readSet struct {
-	marks []store.Mark // sorted
+	marks []store.Mark // identifiers of the rows and index keys, sorted
 	dirty bool         // the cell must be recomputed
 }
 
+// dependencies implements cell for the types that embed a readSet.
 func (n *readSet) dependencies() *readSet { return n }
 
 // cellSet contains the cells that have read one row or index key. There are usually few, so it starts as a slice. It
 // becomes a map for a row with many readers, such as a VPC's row, which all its interfaces read.
 type cellSet struct {
-	few  []cell
-	many map[cell]struct{}
+	few  []cell            // used up to maxCellsInSlice cells
+	many map[cell]struct{} // used instead of few above that size
 }
 
 // maxCellsInSlice is the size above which a cellSet becomes a map.
 const maxCellsInSlice = 16
 
+// with returns the set with c added. Like append, it may modify the original.
 func (r cellSet) with(c cell) cellSet {
 	switch {
 	case r.many != nil:
@@ -95,6 +98,7 @@ func (r cellSet) with(c cell) cellSet {
 	return r
 }
 
+// without returns the set with c removed. It may modify the original.
 func (r cellSet) without(c cell) cellSet {
 	delete(r.many, c)
 	if i := slices.Index(r.few, c); i >= 0 {
@@ -103,16 +107,16 @@ func (r cellSet) without(c cell) cellSet {
 	return r
 }
 
-// trackReads runs fn on the cache's view of the state, and records the rows that fn reads as the dependencies of c.
-// host is empty for a cell that belongs to no host.
+// trackReads runs fn with an assigner, which builds a host's items from the cache's view of the state. It records the
+// rows that fn reads as the dependencies of c. host is empty for a cell that belongs to no host.
 func (s *assignmentCache) trackReads(c cell, host string, fn func(a *assigner)) {
 	var read store.Notes
 	fn(&assigner{r: s.view.Noting(&read), host: host, items: map[string]*agentpb.Item{}, needs: map[string]bool{}})
 	s.setDependencies(c, read.Marks())
 }
 
-// setDependencies replaces the record of what a cell has read, and marks the cell as up to date. now must be sorted.
-// With nil, no write affects the cell any more.
+// setDependencies records that a cell has read the rows and index keys in now, which must be sorted, and marks the cell
+// as up to date. If now is nil, no write affects the cell any more.
 func (s *assignmentCache) setDependencies(c cell, now []store.Mark) {
 	n := c.dependencies()
 	before := n.marks
@@ -179,7 +183,8 @@ func (s *assignmentCache) advance() {
 	}
 }
 
-// invalidate marks as dirty all cells that a write may change. It creates the cells of new rows.
+// invalidate marks as dirty all cells that a write may change. If the write adds a row that needs its own cell,
+// invalidate also creates that cell.
 func (s *assignmentCache) invalidate(x store.Write) {
 	for host, of := range sourcesOf(x) {
 		if h := s.hosts[host]; h != nil {
@@ -204,15 +209,15 @@ func (s *assignmentCache) invalidate(x store.Write) {
 	}
 }
 
-// recomputeDirty recomputes dirty cells until none is left. It also updates the hosts' shared items, whenever those
-// cells need other shared items than before.
+// recomputeDirty recomputes dirty cells until none is left. If a host's cells then need different shared items, such as
+// another VPC, it also updates which shared items that host receives.
 func (s *assignmentCache) recomputeDirty() {
 	for len(s.dirty)+len(s.needsChanged) > 0 {
 		if last := len(s.dirty) - 1; last >= 0 {
 			c := s.dirty[last]
 			s.dirty[last] = nil
 			s.dirty = s.dirty[:last]
-			if c.dependencies().dirty { // otherwise the cell was dropped or is already recomputed
+			if c.dependencies().dirty { // a queued cell may have been dropped or recomputed meanwhile
 				c.recompute(s)
 			}
 			continue
@@ -229,8 +234,8 @@ func (s *assignmentCache) recomputeDirty() {
 // connected.
 type runningCache struct {
 	*assignmentCache
-	users int // the sessions that use the cache
-	stop  chan struct{}
+	users int           // the number of host sessions that use the cache
+	stop  chan struct{} // closed to end the goroutines
 }
 
 // acquireCache returns the cache of this server's assignments, and starts a new cache if there is no valid one. The
@@ -265,6 +270,7 @@ func (s *Server) acquireCache() (all *assignmentCache, done func()) {
 	}
 }
 
+// isInvalid reports whether the cache has missed changes and must be replaced.
 func (s *assignmentCache) isInvalid() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -16,8 +16,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// balancer returns the configuration of a load balancer node, which is the proxy that a host runs for a load balancer
-// in one zone. It returns nil if the row is not an active load balancer node.
+// balancerConfig returns the configuration of a load balancer node, which is the proxy that a host runs for a load
+// balancer in one availability zone. It returns nil if node is another kind of network service, or should not be
+// running.
 func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balancer {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
 	if b == nil || !nodeShouldRun(node) {
@@ -54,6 +55,8 @@ func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balan
 // vxlanPort is the standard UDP port of VXLAN, the protocol of the tunnels between hosts.
 const vxlanPort = 4789
 
+// listenerConfig returns the configuration of one port of a load balancer: its protocol, TLS settings and routing
+// rules.
 func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
 	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN, Mutual: l.Mutual.Mode, AnyAge: l.Mutual.AnyAge}
 	out.Attributes = l.AllAttributes()
@@ -74,7 +77,7 @@ func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
 	for _, rule := range slices.SortedFunc(store.ListenerRulesByListener.All(a.r, l.ID), func(x, y *model.ListenerRule) int { return x.Priority - y.Priority }) {
 		out.Routes = append(out.Routes, toRoute(rule))
 	}
-	// The listener's default actions come last.
+	// The listener's default actions apply if no rule matches, so they come last.
 	out.Routes = append(out.Routes, toRoute(&model.ListenerRule{Actions: l.Actions}))
 	return out
 }
@@ -111,12 +114,13 @@ func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 	return out
 }
 
-// targetGroup describes a target group to the node of load balancer b in a zone.
+// targetGroupConfig returns a target group's health check and targets (the backends that receive requests), for the
+// node of load balancer b in an availability zone.
 func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone string) *agentpb.Balancer_TargetGroup {
 	out := &agentpb.Balancer_TargetGroup{Arn: g.ID, Protocol: g.Protocol, Version: g.Version, Attributes: g.AllAttributes()}
 	out.KeepsClient = g.ClientAddress == model.ClientAddressKept
 	if c := g.Check; !c.Off {
-		port, _ := strconv.Atoi(c.Port) // the value "traffic-port" becomes 0
+		port, _ := strconv.Atoi(c.Port) // "traffic-port" means each target's own port, and becomes 0
 		out.Check = &agentpb.Balancer_Check{
 			Protocol: c.Protocol, Port: int32(port), Path: c.Path, Matcher: c.Matcher,
 			IntervalMs: int64(c.Interval) * 1000, TimeoutMs: int64(c.Timeout) * 1000, Healthy: int32(c.Healthy), Unhealthy: int32(c.Unhealthy),
@@ -136,6 +140,7 @@ func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone
 	return out
 }
 
+// fromNodeStatus converts a host's report about a load balancer node and the health of its targets.
 func nodeReport(n *agentpb.NodeStatus) balancing.NodeReport {
 	out := balancing.NodeReport{ID: n.Id, Failure: n.Failure, Silent: n.Silent, Targets: map[string]model.TargetSeen{}}
 	for id, h := range n.Targets {

@@ -11,8 +11,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// forwarders returns the load balancer nodes of a VPC that forward packets with the client's source address. Every host
-// of the VPC receives this list, so a target can migrate to any host.
+// forwarders returns a VPC's load balancer nodes (the proxies, one in each zone) that keep the client's source address
+// on the packets that they forward. A backend's host must send the replies back through such a node. Every host of the
+// VPC receives the list, so that a backend can migrate to any host.
 func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
 	for b := range store.LoadBalancersByVPC.All(a.r, vpc) {
 		if !balancing.Forwards(a.r, b) {
@@ -26,8 +27,9 @@ func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
 	return out
 }
 
-// serviceLink describes the connection from a PrivateLink endpoint's node to the service's load balancer. It is empty
-// unless the service's owner has accepted the endpoint.
+// serviceLink tells n, the proxy of a PrivateLink endpoint, how to reach the load balancer behind the endpoint.
+// PrivateLink lets clients in one VPC use a service in another VPC. The result is empty unless the account that offers
+// the service has accepted the endpoint.
 func (a *assigner) serviceLink(n *model.NetworkNode) *agentpb.ServiceLink {
 	e, node := store.VPCEndpoints.Get(a.r, n.Endpoint), lifecycle.ServiceNode(a.r, n)
 	b := store.LoadBalancers.Get(a.r, n.ServiceBalancer)

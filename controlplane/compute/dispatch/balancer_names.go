@@ -9,12 +9,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// affinityPercent is the percentage of DNS queries that are answered with a node in the client's availability zone, for
-// each value of the attribute dns_record.client_routing_policy.
+// affinityPercent maps each value of a load balancer's attribute dns_record.client_routing_policy to the percentage of
+// DNS queries that are answered with the load balancer's address in the client's own availability zone.
 var affinityPercent = map[string]int32{"availability_zone_affinity": 100, "partial_availability_zone_affinity": 85}
 
-// balancerNames returns the DNS entry that maps a load balancer's name to the interface of one of its nodes. It returns
-// nil if DNS failover has removed the node.
+// balancerNames returns the DNS entry that maps a load balancer's name to n, the interface of one of its nodes (its
+// proxy in one availability zone). It returns nil if the node is currently left out of DNS, for example because it has
+// no healthy targets.
 func (a *assigner) balancerNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
 	if b == nil || !slices.ContainsFunc(balancing.NodesInDNS(a.r, b), func(o *model.NetworkNode) bool { return o.ID == node.ID }) {

@@ -16,20 +16,24 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Buckets reads and writes S3 objects on behalf of flow logs, load balancers, imports and exports. Each such resource
-// has a grant, which records its permission to use a bucket. Buckets checks the grant, and the Server checks the
-// calling host.
+// Buckets reads and writes S3 objects on behalf of flow logs, load balancers, and tasks that import or export disk
+// images. Each such resource has a grant, which records its permission to use a bucket. An implementation must check
+// the grant. The Server has already checked the calling host.
 type Buckets interface {
+	// PutFlowLog stores a batch of a flow log's lines in its bucket.
 	PutFlowLog(ctx context.Context, f *model.FlowLog, batch *agentpb.LogBatch) error
+	// PutBalancerLog stores a batch of lines of the load balancer's log with the given name.
 	PutBalancerLog(ctx context.Context, b *model.LoadBalancer, name string, batch *agentpb.LogBatch) error
+	// ReadImport opens the disk image from which a snapshot is imported.
 	ReadImport(ctx context.Context, s *model.Snapshot) (file io.ReadCloser, size int64, err error)
+	// WriteExport stores the disk image of an export task.
 	WriteExport(ctx context.Context, t *model.ImageTask, file io.Reader, size int64) error
 }
 
 var errTaskNotAssigned = status.Error(codes.PermissionDenied, "the task is not assigned to this host")
 
 // authorizeBucketAccess checks that a host may use the buckets. It also confirms that this server is still the leader,
-// because an outdated state could lack a new log, or a new denial in a bucket policy.
+// because a former leader's database could lack a new log, or a new denial in a bucket policy.
 func (s *Server) authorizeBucketAccess(ctx context.Context, host string) error {
 	if err := s.authenticateHost(ctx, host); err != nil {
 		return err
@@ -61,8 +65,8 @@ func bucketStatus(err error) error {
 }
 
 // PutLog implements agentpb.ControlServer. It stores lines of a flow log or a load balancer's log in a bucket. The last
-// lines can arrive after the guest or the load balancer has left the host, so the host proves its permission with the
-// token from its assignment.
+// lines can arrive after the guest or the load balancer has left the host, so the host proves its permission with a
+// secret token that it received with the log's settings.
 func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Stored, error) {
 	if err := s.authorizeBucketAccess(ctx, in.HostId); err != nil {
 		return nil, err

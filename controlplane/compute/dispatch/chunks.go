@@ -6,11 +6,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxPartBytes is the size above which an update is sent in parts. The server and the agent refuse a message above
-// maxMessageBytes, and the assignments of a host with many guests can exceed that limit.
+// maxPartBytes is the size above which an update of a host's assignments is split into several messages, called parts.
+// The server and the agent refuse a message above maxMessageBytes, and the update for a host with many guests can
+// exceed that limit.
 const maxPartBytes = 2 << 20
 
-// sendUpdate sends an update. It splits a large update into parts if the host accepts parts.
+// sendUpdate sends a host the items to add (Put) and to remove (Del). If parts is true, the host can reassemble an
+// update from several messages, so a large update is split.
 func sendUpdate(stream agentpb.Control_SessionServer, u *agentpb.Update, parts bool) error {
 	if !parts {
 		return stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Update{Update: u}})

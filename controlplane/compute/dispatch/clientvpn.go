@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// clientVPN returns the configuration of the VPN server that a host runs for a Client VPN target network (an associated
-// subnet). It also marks the flow logs of the server's interface as needed. It returns nil for other kinds of nodes,
-// for a target network that is being removed, and for a suspended account.
+// clientVPNConfig returns the configuration of the VPN server that a host runs in one subnet of a Client VPN endpoint.
+// node is that server's row, and n is its interface. It also makes the host receive the flow logs of that interface. It
+// returns nil if node is another kind of network service or is being removed, or if the account is suspended.
 func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agentpb.ClientVPN {
 	if node.ClientVPN == "" || !nodeShouldRun(node) {
 		return nil
@@ -39,7 +39,8 @@ func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agent
 	return out
 }
 
-// vpnNodeOf returns the Client VPN target network to which a measurement's log lines belong, or nil.
+// vpnNodeOf returns the row of the Client VPN server that produced the log lines in m, or nil if they come from
+// something else. m.Of is an interface's ID for a flow log, and the row's ID for a connection log.
 func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NetworkNode {
 	if m.FlowLog != "" {
 		return store.ClientVPNNodesByInterface.First(r, m.Of)
@@ -47,9 +48,9 @@ func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NetworkNode {
 	return store.ClientVPNNodes.Get(r, m.Of)
 }
 
-// writeVPNLogLines writes the log lines of a Client VPN server, if the state confirms that the server runs on the
-// sending host. group and stream are the destination of flow log lines. Connection log lines go to the endpoint's log
-// group.
+// writeVPNLogLines writes the log lines of a Client VPN server to CloudWatch Logs, if v shows that the server runs on
+// the sending host. group and stream are the destination of flow log lines. Lines about clients' connections go to the
+// log group that is configured for the VPN endpoint.
 func (s *Server) writeVPNLogLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement, group, stream string) error {
 	node := vpnNodeOf(v, m)
 	e := store.ClientVPNEndpoints.Get(v, node.ClientVPN)

@@ -7,8 +7,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/clock"
 )
 
-// observeHostClock passes a host's wall clock time to the cluster's clock, which compares the machines' times. It
-// ignores an old agent, which reports no time, and an agent without a certificate, which runs on this machine.
+// observeHostClock passes a host's wall clock time to the cluster's clock, which compares the machines' times to detect
+// a wrong clock. It ignores an old agent, which reports no time, and an agent without a certificate, which runs on this
+// machine and shares its clock.
 func (s *Server) observeHostClock(ctx context.Context, name string, unixNano int64) {
 	remote := true
 	if s.HostOf != nil {
@@ -20,8 +21,8 @@ func (s *Server) observeHostClock(ctx context.Context, name string, unixNano int
 	}
 }
 
-// recordClockOffset records how far the host's wall clock is ahead of now, the cluster's time. A small offset counts as
-// zero.
+// recordClockOffset records how far unixNano, the time on the host's wall clock, is ahead of now, the cluster's time.
+// An offset within clock.Tolerance counts as zero.
 func (s *session) recordClockOffset(unixNano int64, now time.Time) {
 	ahead := time.Unix(0, unixNano).Sub(now)
 	if unixNano == 0 || ahead.Abs() <= clock.Tolerance {

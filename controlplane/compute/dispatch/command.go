@@ -35,8 +35,8 @@ func (s *Server) Connected(host string) bool {
 	return s.sessions[host] != nil
 }
 
-// Command sends a one-time request to a host, and waits for the reply. Unlike an assignment, a command is not stored in
-// the state, so it fails with ErrNoHost if the host is not connected.
+// Command sends a one-time request to a host, and waits for the reply. A command is not stored for later delivery, so
+// it fails with ErrNoHost if the host is not connected.
 func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error) {
 	s.mu.Lock()
 	ses := s.sessions[host]
@@ -98,7 +98,7 @@ func (s *Server) Console(ctx context.Context, host, instance string, latest bool
 	return r.Data, time.Unix(0, r.AtUnixNano).UTC(), nil
 }
 
-// UEFIVariables returns the UEFI variables of an instance's guest, in EC2's format.
+// Variables returns a guest's UEFI variables, which are firmware settings such as the boot order, in EC2's format.
 func (s *Server) Variables(ctx context.Context, host, instance string) ([]byte, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_ReadVariables{ReadVariables: &agentpb.ReadVariables{InstanceId: instance}}})
 	if err != nil {
@@ -123,7 +123,8 @@ func (s *Server) Explain(ctx context.Context, host, instance string) ([]byte, er
 	return r.Data, nil
 }
 
-// Probe has a host send one packet on behalf of an interface, and returns what the host's kernel did with the packet.
+// Probe has a host send one test packet as if it came from a guest's network interface, and returns what the host's
+// kernel did with the packet.
 func (s *Server) Probe(ctx context.Context, host string, p *agentpb.Probe) (*agentpb.ProbeResult, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Probe{Probe: p}})
 	if err != nil {
@@ -160,9 +161,9 @@ func (s *Server) EndWatch(ctx context.Context, host string, w *agentpb.EndWatch)
 // and Write sends data to the guest.
 type Tunnel struct {
 	stream agentpb.Control_TunnelServer
-	unread []byte // received data that Read has not returned yet
-	done   chan struct{}
-	once   sync.Once
+	unread []byte        // received data that Read has not returned yet
+	done   chan struct{} // closed by Close
+	once   sync.Once     // closes done only once
 }
 
 // OpenConsole returns a connection to a guest's serial port.
@@ -179,15 +180,16 @@ func (s *Server) OpenScreen(ctx context.Context, host, instance string) (io.Read
 	})
 }
 
-// OpenTunnel returns a connection to an address in a VPC. The host connects from eni, the interface of an EC2 Instance
-// Connect Endpoint.
+// OpenTunnel returns a connection to an address in a VPC. The host connects from eni, the ID of the network interface
+// of an EC2 Instance Connect Endpoint, which is a proxy for reaching instances that have no public address.
 func (s *Server) OpenTunnel(ctx context.Context, host, eni string, to netip.AddrPort) (io.ReadWriteCloser, error) {
 	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenTunnel{OpenTunnel: &agentpb.OpenTunnel{Tunnel: tunnel, InterfaceId: eni, Address: to.Addr().String(), Port: int32(to.Port())}}}
 	})
 }
 
-// OpenGuestStream starts a script in a guest, and returns a connection to the script's file descriptor 3.
+// OpenGuestStream starts a script in a guest, and returns a connection that the script reads and writes as its file
+// descriptor 3.
 func (s *Server) OpenGuestStream(ctx context.Context, host string, script *agentpb.GuestExec) (io.ReadWriteCloser, error) {
 	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_OpenGuestStream{OpenGuestStream: &agentpb.OpenGuestStream{Exec: script, Tunnel: tunnel}}}

@@ -9,10 +9,11 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// The consistency check compares the cached assignments with a full computation. It checks one host at a time, and
-// rarely enough to add no noticeable load.
+// The consistency check finds bugs in the incremental updates of the cache. It compares a host's cached assignments
+// (the items that tell the host what to run) with the same items computed from scratch. It checks one host at a time,
+// and rarely enough to add no noticeable load.
 const (
-	checkInterval    = time.Hour // how often each host is checked, if the checks are fast
+	checkInterval    = time.Hour // how often each host is checked, unless checkTimeDivisor slows the checks down
 	checkTimeDivisor = 200       // the checks use at most 1/checkTimeDivisor of the time
 )
 
@@ -45,7 +46,8 @@ func (s *assignmentCache) checkConsistency(log *slog.Logger, found func(), stop 
 	}
 }
 
-// nextHostToCheck returns the host that follows the ID last in a round-robin order, and the number of hosts.
+// nextHostToCheck returns the host with the next ID after last, wrapping around at the end. It also returns the number
+// of hosts.
 func (s *assignmentCache) nextHostToCheck(last string) (*hostAssignments, int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -84,7 +86,7 @@ func (s *assignmentCache) differingKeys(h *hostAssignments) (differs []string) {
 	return differs
 }
 
-// invalidateAll marks the cache as invalid, so that all hosts reconnect and receive a complete update.
+// invalidateAll marks the cache as invalid, so that all hosts reconnect and receive all their items again.
 func (s *assignmentCache) invalidateAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -10,12 +10,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// minHugePageKiB is the smallest size of huge pages that is used for guests. It excludes the 64 KiB pages of arm64,
-// which improve performance only slightly.
+// minHugePageKiB is the smallest size of huge pages (memory pages larger than normal, which speed up address
+// translation) that guests may use. It excludes the 64 KiB huge pages of arm64, which improve performance only
+// slightly.
 const minHugePageKiB = 2048
 
-// topologyOf returns the NUMA nodes that a host reports. A NUMA node is a group of CPU cores with its local memory. If
-// the report is invalid, topologyOf returns only a problem, so the host gets no guests with dedicated cores.
+// topologyOf returns the NUMA nodes that a host reports. A NUMA node is a group of CPU cores with its local memory.
+// problem says why the host cannot dedicate cores to guests. It is the host's own text or, if the nodes are invalid, a
+// description of the error; no nodes are returned then.
 func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
 	var seen cpuset.Set
 	for at, n := range h.Nodes {
@@ -44,7 +46,8 @@ func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
 	return nodes, strings.ToValidUTF8(h.CoresProblem[:min(len(h.CoresProblem), 1024)], "")
 }
 
-// toPinning converts the mapping of a guest's vCPUs to host CPUs. It returns nil for a guest without dedicated cores.
+// toPinning converts a guest's pinning, which binds each virtual CPU to one host CPU, to the protocol's message. It
+// returns nil for a guest without dedicated cores.
 func toPinning(p model.Pinning) *agentpb.Pinning {
 	if !p.IsSet() {
 		return nil
@@ -52,12 +55,14 @@ func toPinning(p model.Pinning) *agentpb.Pinning {
 	return &agentpb.Pinning{Node: int32(p.Node), Vcpus: convertCPUs[int32](p.VCPUs), Idle: convertCPUs[int32](p.Idle), PageKib: int64(p.PageKiB)}
 }
 
+// fromPinning reverses toPinning.
 func fromPinning(p *agentpb.Pinning) model.Pinning {
 	return model.Pinning{
 		Node: int(p.GetNode()), VCPUs: convertCPUs[int](p.GetVcpus()), Idle: convertCPUs[int](p.GetIdle()), PageKiB: int(p.GetPageKib()),
 	}
 }
 
+// convertCPUs converts a list of CPU numbers to another integer type.
 func convertCPUs[To, From int | int32](cpus []From) (out []To) {
 	for _, cpu := range cpus {
 		out = append(out, To(cpu))
@@ -65,7 +70,8 @@ func convertCPUs[To, From int | int32](cpus []From) (out []To) {
 	return out
 }
 
-// cpuClassOf derives from a guest's assignment whether its CPUs are dedicated, burstable or shared.
+// cpuClassOf returns how the guest that b describes uses its host's CPUs: it has dedicated cores, is limited by CPU
+// credits (burstable), or simply shares the cores.
 func cpuClassOf(b *agentpb.Boot) model.CPUClass {
 	switch {
 	case b.Pinning != nil:

@@ -6,8 +6,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// cpuCredits returns the rates and the mode in which a guest earns and spends CPU credits, or nil if its instance type
-// is not burstable.
+// cpuCredits returns a guest's settings for CPU credits, or nil if its instance type is not burstable. A burstable
+// instance earns credits at a fixed rate, and spends them when it uses the CPU.
 func (a *assigner) cpuCredits(b *model.Boot, i *model.Instance) *agentpb.CPUCredits {
 	if i.CreditSpec == "" {
 		return nil

@@ -17,11 +17,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Assignments never contain the keys of encrypted volumes and snapshots, because hosts save assignments to disk. A host
-// requests a key when it needs the key.
+// The keys of volumes and snapshots that are encrypted with KMS (the key management service) are never part of a host's
+// assignments, the messages that tell it what to run, because hosts save those messages to disk. A host requests such a
+// key when it needs the key.
 
-// plainKey returns the snapshot key to include in an assignment. It is nil for a KMS-encrypted snapshot, whose key the
-// host must request.
+// keyUnlessKMS returns a snapshot's key if the key may be sent in an assignment. It returns nil for a KMS-encrypted
+// snapshot, whose key the host must request.
 func plainKey(s *model.Snapshot) []byte {
 	if s.KMSKey != "" {
 		return nil
@@ -30,7 +31,8 @@ func plainKey(s *model.Snapshot) []byte {
 }
 
 // Key implements agentpb.ControlServer. It returns the key that decrypts a volume or a snapshot. A host gets a key only
-// if the state shows that the host uses that volume or snapshot, and only while the KMS key is usable.
+// if the database shows that the host uses that volume or snapshot, and only while the KMS key that protects it is
+// usable.
 func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.DataKey, error) {
 	if err := s.authenticateHost(ctx, in.HostId); err != nil {
 		return nil, err
@@ -97,8 +99,9 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 	return envelope.DataKey(r, keys, s.Key)
 }
 
-// heldDiskVolume returns a temporary row with the keys of a held disk, or nil if the host has no held disk with that
-// ID. A held disk is a volume's old file, which the host keeps until it has converted the file into a snapshot.
+// heldDiskVolume returns an unsaved volume row with the encryption keys of a held disk, or nil if the host has no held
+// disk with that ID. A held disk is the old file of a volume that has moved to another host. The old host keeps the
+// file until it has converted the file into a snapshot.
 func heldDiskVolume(r store.View, host, id string) *model.Volume {
 	for s := range store.SnapshotsByBusy.All(r, host) {
 		if s.IsHeld() && s.Held.File == id {
@@ -108,8 +111,8 @@ func heldDiskVolume(r store.View, host, id string) *model.Volume {
 	return nil
 }
 
-// hasBootOnHost reports whether a volume's instance has a boot on a host that the host has not finished with. That is
-// true, for example, while the instance migrates to that host.
+// hasBootOnHost reports whether a volume's instance has a boot (one run of the instance) on host, and host has not
+// cleaned up after that boot yet. That is true, for example, while the instance migrates to host.
 func hasBootOnHost(r store.View, v *model.Volume, host string) bool {
 	for b := range store.BootsByInstance.All(r, v.Instance) {
 		if b.Host == host && b.Phase < model.PhaseReleased {
@@ -137,7 +140,8 @@ func needsSnapshotKey(r store.View, s *model.Snapshot, host string) bool {
 		}
 	}
 
-	// A migrating volume can be rebuilt from this snapshot on the destination host.
+	// The destination of a live migration can build the volume from this snapshot (its Base), and receive only the
+	// later changes.
 	v := store.Volumes.Get(r, s.Volume)
 	return v != nil && v.Base == s.ID && hasBootOnHost(r, v, host)
 }

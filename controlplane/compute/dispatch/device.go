@@ -10,9 +10,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// reportDevices records the devices, such as GPUs, that a host can pass through to guests. status may be nil. During an
-// upgrade, the session keeps the status until all servers support the table of devices. Only the goroutine that
-// receives from the host may call reportDevices.
+// reportDevices records the devices, such as GPUs, that a host can pass through to guests. During an upgrade, the
+// session keeps status until all servers support the table of devices. A call with a nil status only tries to write
+// that kept status. Only the goroutine that receives from the host may call reportDevices.
 func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentpb.HostStatus) error {
 	if status != nil {
 		ses.pendingDevices = status
@@ -43,6 +43,7 @@ func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentp
 	})
 }
 
+// toBootDevices converts the host devices that are passed through to a guest to the protocol's messages.
 func toBootDevices(refs []model.DeviceRef) (out []*agentpb.BootDevice) {
 	for _, d := range refs {
 		out = append(out, &agentpb.BootDevice{Kind: d.Kind, Id: d.Name, Identity: d.Identity})
@@ -50,6 +51,7 @@ func toBootDevices(refs []model.DeviceRef) (out []*agentpb.BootDevice) {
 	return out
 }
 
+// fromBootDevices reverses toBootDevices.
 func fromBootDevices(devices []*agentpb.BootDevice) (out []model.DeviceRef) {
 	for _, d := range devices {
 		out = append(out, model.DeviceRef{Kind: d.Kind, Name: d.Id, Identity: d.Identity})

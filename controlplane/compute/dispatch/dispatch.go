@@ -37,27 +37,30 @@ import (
 // Server is the gRPC service for agents.
 type Server struct {
 	agentpb.UnimplementedControlServer
-	DB    store.DB
+	DB    store.DB // the state
 	Log   *slog.Logger
 	Name  string        // this server's name
 	Lease time.Duration // a host that sends nothing for this long is marked as down
 	// ConfirmLeadership returns nil if this server was the leader at some time after the call began. It must not rely
-	// on replies to leadership checks that were sent before the call. If it is nil, hosts get no leases.
+	// on replies to leadership checks that were sent before the call. If it is nil, hosts get no leases. A lease
+	// permits a host, for the duration Lease, to run guests that another host would take over if it failed.
 	ConfirmLeadership func(context.Context) error
-	// Leader reports whether this server serves agents and, if it does not, the leader's address if that is known.
-	// changed is closed when the result may have changed. If Leader is nil, this server always serves agents.
+	// Leader reports whether this server is the leader, which serves all agents. If it is not, leader is the leader's
+	// address if that is known. changed is closed when the result may have changed. If Leader is nil, this server
+	// always serves agents.
 	Leader func() (here bool, leader string, changed <-chan struct{})
 	// HostOf returns the authenticated host that made a call. If HostOf is nil or returns false, the caller is on this
 	// machine, and the host ID that it claims is trusted.
 	HostOf func(ctx context.Context) (host string, proven bool)
 
-	// IssueRoleCredentials issues the credentials for an instance's instance profile. If it is nil, the server provides
-	// no roles.
+	// IssueRoleCredentials issues temporary credentials for an instance's IAM role. If it is nil, guests get no such
+	// credentials.
 	IssueRoleCredentials func(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error)
 	// InstanceConnectKeys returns the SSH keys that were sent to an instance with Instance Connect. If it is nil, the
 	// server provides no such keys.
 	InstanceConnectKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
-	// SnapshotQuota limits imports. If it is nil, there is no limit.
+	// SnapshotQuota limits the snapshots that an account creates by importing disk images. If it is nil, there is no
+	// limit.
 	SnapshotQuota lifecycle.SnapshotQuota
 	// Keys encrypts and decrypts the data keys of encrypted volumes. If it is nil, the server provides no data keys.
 	Keys *seal.Keyring
@@ -74,27 +77,27 @@ type Server struct {
 	// if the server stores no objects.
 	Buckets Buckets
 
-	// GuestListener accepts guests' connections to the API, and Authorities returns the CA certificates (PEM) that the
-	// guests' clients must trust. If GuestListener is nil, guests cannot reach the API.
+	// GuestListener accepts guests' connections to the API. If it is nil, guests cannot reach the API.
 	GuestListener *GuestListener
-	Authorities   func() []byte
+	// Authorities returns the CA certificates (PEM) with which guests verify the API's certificate.
+	Authorities func() []byte
 
-	serverList  serverListCache
-	clusterID   atomic.Pointer[string] // cached by the method history; nil until an account exists
-	differences atomic.Int64           // see Differences
+	serverList  serverListCache        // the list of the cluster's servers that is sent to hosts
+	clusterID   atomic.Pointer[string] // identifies this cluster to hosts; nil until the method history has computed it
+	differences atomic.Int64           // how often a host's cached assignments were found to be wrong
 
 	mu             sync.Mutex
-	cache          *runningCache           // nil while no host is connected
-	sessions       map[string]*session     // by host
-	lastSeen       map[string]time.Time    // when each host last sent a message
-	tunnels        map[string]chan *Tunnel // requested tunnels that hosts have not opened yet, by name
-	trackingSince  time.Time               // when LeaseLoop started; zero while it is not running
-	leaseRequests  map[*session]uint64     // the number of the heartbeat that each session's next lease answers
-	grantingLeases bool                    // whether grantLeases is running
+	cache          *runningCache           // the connected hosts' assignments; nil while no host is connected
+	sessions       map[string]*session     // by host ID
+	lastSeen       map[string]time.Time    // when each host last sent a message, by host ID
+	tunnels        map[string]chan *Tunnel // byte streams, such as consoles, that hosts were asked to open, by random name
+	trackingSince  time.Time               // when LeaseLoop began to watch for silent hosts; zero while it is not running
+	leaseRequests  map[*session]uint64     // the sessions that await a lease, with the number of the heartbeat that asked for it
+	grantingLeases bool                    // whether the goroutine that answers leaseRequests is running
 }
 
-// Differences returns how often the consistency check found that a host's assignments differed from the state. A value
-// other than zero indicates a bug.
+// Inconsistencies returns how often a periodic check found that a host's cached assignments differed from those
+// computed from scratch. A value other than zero indicates a bug.
 func (s *Server) Differences() int64 { return s.differences.Load() }
 
 // session is the server's side of one agent's connection.
@@ -102,33 +105,37 @@ type session struct {
 	host         string // the host's ID
 	hostName     string // the host's name
 	agentVersion string
-	outbox       chan *agentpb.ToAgent // commands and leases; Server.send writes updates to the stream directly
-	done         <-chan struct{}       // closed when the session ends
+	// Commands and leases for Server.send to write; updates of the assignments bypass this queue.
+	outbox chan *agentpb.ToAgent
+	done   <-chan struct{} // closed when the session ends
 	// acceptsParts is true if the host can reassemble a large update from several messages.
 	acceptsParts bool
-	// form is the form in which the host receives the interfaces of VPCs.
+	// form says whether the host receives its VPCs' network interfaces as separate items, inside the items of VPCs and
+	// security groups, or not at all.
 	form interfaceForm
 	// replaced is closed when the host has a newer session.
 	replaced chan struct{}
-	// flush makes Server.send send its pending changes before the next command.
+	// flush makes Server.send send any changed assignments and the list of servers before the next command.
 	flush chan struct{}
-	// guardCheck wakes maintainGuards. stopping means that the agent is about to exit.
+	// guardCheck wakes maintainGuards, which updates the set of guests that the host must end if it loses its lease.
 	guardCheck chan struct{}
-	stopping   atomic.Bool
+	// stopping is set when the agent has announced that it is about to exit.
+	stopping atomic.Bool
 	// clockOffset is the time.Duration by which the host's wall clock is ahead of the cluster's clock.
 	clockOffset atomic.Int64
 
 	mu             sync.Mutex
 	lastCommandID  uint64
 	pendingReplies map[uint64]chan *agentpb.Reply // the commands that await a reply, by ID
-	// committedAt records when this server first saw each boot committed, by boot ID, for the boot's timeline. An entry
-	// is kept until the host reports that the boot runs or has ended.
+	// committedAt records when this server first saw each new boot in the state, by boot ID. That time becomes the step
+	// "committed" in the boot's list of startup steps. An entry is kept until the host reports that the boot runs or
+	// has ended.
 	committedAt map[string]time.Time
 	// strays is the host's latest list of the guests that it has but the state does not know. straysWritten is set once
 	// that list has been written to the state.
 	strays         *agentpb.KeptGuests
 	straysWritten  bool
-	pendingDevices *agentpb.HostStatus // a status whose devices are not written yet; see reportDevices
+	pendingDevices *agentpb.HostStatus // the host's report of its devices, such as GPUs, until the state can store it
 }
 
 func newSession(host string, gone <-chan struct{}) *session {
@@ -162,7 +169,8 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 		return err
 	}
 
-	s.observeHostClock(stream.Context(), hello.Name, hello.ClockUnixNano) // a newly elected leader may be waiting to compare clocks
+	// A newly elected leader may need other machines' times to check its own clock.
+	s.observeHostClock(stream.Context(), hello.Name, hello.ClockUnixNano)
 	if elsewhere, err := s.registerOrRedirect(stream.Context(), hello); errors.Is(err, errRemoved) {
 		return errRemoved.Denial()
 	} else if err != nil {
@@ -255,7 +263,8 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 			row.Nodes, row.CoresProblem = topologyOf(h)
 		}
 
-		// Values that were fixed in the host's membership limit what the host may claim about itself.
+		// If the host's zone, storage or size was fixed when it joined the cluster, that limits what the host may claim
+		// about itself.
 		var fixed model.Claims
 		if m := store.Memberships.Get(tx, h.HostId); m != nil {
 			fixed = m.Fixed
@@ -313,7 +322,8 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 	initialSchema := s.DB.Stale().Schema()
 	cache, done := s.acquireCache()
 	defer done()
-	// Until all servers are upgraded, the host may be rolled back to a release that cannot read individual interfaces.
+	// Separate items for interfaces are used only once all servers are upgraded. Until then, the host may be rolled
+	// back to a release that cannot read such items.
 	if !s.DB.Stale().Knows(schema.HostJournal) {
 		ses.form = formMerged
 	}
@@ -321,10 +331,11 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 	host := cache.addHost(ses.host, ses.form)
 	defer cache.removeHost(host)
 
-	var batchTimer <-chan time.Time // fires when the changes caused by other hosts have waited long enough
+	var batchTimer <-chan time.Time // fires after batchDelay, to send the changes caused by other hosts
 	var last time.Time              // when the last update was sent
 	for {
-		if s.DB.Stale().Schema() > initialSchema { // the new schema can store more of the host's reports
+		// The new schema can store parts of the host's reports that were dropped until now.
+		if s.DB.Stale().Schema() > initialSchema {
 			return status.Error(codes.Unavailable, "all servers have been upgraded; reconnect and send a full report")
 		}
 		if isHostRemoved(s.DB.Stale(), ses.host) {
@@ -419,8 +430,9 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 	}
 }
 
-// recordCommitTimes records now as the commit time of each running boot in an update, unless the boot already has a
-// commit time. It ignores a complete update, whose boots may be old.
+// recordCommitTimes records now as the time when each boot that an update asks to run was committed to the state,
+// unless the boot already has such a time. It ignores a complete update, the first of a session, whose boots may be
+// old.
 func (s *session) recordCommitTimes(u *agentpb.Update, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -433,7 +445,8 @@ func (s *session) recordCommitTimes(u *agentpb.Update, now time.Time) {
 	}
 }
 
-// commitTime returns when a boot was first seen as committed. It forgets the time once the boot runs or has ended.
+// commitTime returns the time that recordCommitTimes recorded for a reported boot, and whether there is one. It forgets
+// the time once the boot runs or has ended.
 func (s *session) commitTime(r lifecycle.BootReport) (time.Time, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -446,13 +459,14 @@ func (s *session) commitTime(r lifecycle.BootReport) (time.Time, bool) {
 }
 
 // LeaseLoop returns the leader's loop that marks a host as down when the host has been silent for the duration Lease,
-// and as up when it sends messages again. When this server becomes the leader, every host that is up gets a full lease.
+// and as up when it sends messages again. A new leader counts the silence only from when the loop starts, because it
+// does not know when the hosts last contacted the previous leader.
 func (s *Server) LeaseLoop() reconcile.Loop {
 	var begun time.Time
 	pause := max(s.Lease/10, 10*time.Millisecond)
 
 	l := reconcile.Every("host leases", pause, pause, func(ctx context.Context) (err error) {
-		if time.Since(begun) < pause { // delay the first check as well
+		if time.Since(begun) < pause { // wait for one pause before the first check too
 			return nil
 		}
 		for h := range store.Hosts.List(s.DB.Stale()) {

@@ -28,12 +28,13 @@ func (a *assigner) dnsNames(n *model.Interface) []*agentpb.Name {
 	}
 	a.addAAAA(out[0], n)
 	if v := store.VPCs.Get(a.r, n.VPC); v != nil {
-		for i, public := range publicNames(v, n) { // names in amazonaws.com; resolvers also accept the VPC's cloud_domains
+		// Names in amazonaws.com; the resolver also answers for them under the cloud's own domains.
+		for i, public := range publicNames(v, n) {
 			out[i].PublicName = public
 		}
 	}
 
-	// The interface of a VPC endpoint, mount target or load balancer also has the service's names.
+	// The interface of a VPC endpoint, an EFS file system or a load balancer also gets the DNS names of that service.
 	if n.Kind != "" {
 		node := lifecycle.NodeOf(a.r, n.ID)
 		if node != nil && node.Endpoint != "" && node.State == model.NATAvailable {
@@ -49,8 +50,8 @@ func (a *assigner) dnsNames(n *model.Interface) []*agentpb.Name {
 	return out
 }
 
-// resolvableVPCs returns the VPCs whose names a VPC's DNS resolver knows. The first is the VPC itself. The others are
-// the peered VPCs that allow it to resolve their public names to private addresses.
+// resolvableVPCs returns the VPCs whose names the DNS resolver of vpc knows. The first is vpc itself. The others are
+// peered with vpc, and allow it to resolve their instances' public names to private addresses.
 func (a *assigner) resolvableVPCs(vpc string) []string {
 	out := []string{vpc}
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
@@ -61,8 +62,8 @@ func (a *assigner) resolvableVPCs(vpc string) []string {
 	return out
 }
 
-// hasResourceNameRecord reports whether the instance of a primary interface has an A record under its instance ID,
-// which EC2 calls the resource name.
+// hasResourceNameRecord reports whether the instance whose first interface is n has a DNS A record under its instance
+// ID, which EC2 calls the resource name.
 func (a *assigner) hasResourceNameRecord(n *model.Interface) bool {
 	i := store.Instances.Get(a.r, n.Instance)
 	switch {
@@ -96,8 +97,8 @@ func publicNames(v *model.VPC, n *model.Interface) []string {
 // amazonProvidedDNS is EC2's name for the VPC's own resolver.
 const amazonProvidedDNS = "AmazonProvidedDNS"
 
-// dhcpOptions returns the options that the VPC's DHCP server sends besides addresses. If the option set's row does not
-// exist, the VPC gets the defaults of a new VPC.
+// dhcpOptions returns the options that the VPC's DHCP server sends besides addresses, such as the domain name and DNS
+// servers. If the VPC refers to a set of options that does not exist, it gets the defaults of a new VPC.
 func (a *assigner) dhcpOptions(v *model.VPC) *agentpb.DHCPOptions {
 	if v.DHCPOptions == "default" { // EC2's word for no options at all
 		return &agentpb.DHCPOptions{}

@@ -9,12 +9,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxEdgeItems limits the length of each list in a host's EdgeStatus.
+// maxEdgeItems limits the number of BGP sessions, and of IPv6 addresses, that are accepted from a host's report.
 const maxEdgeItems = 64
 
-// fromEdge converts a host's report about its connection to the outside network: its BGP sessions and its IPv6
-// addresses. It shortens the texts and replaces unprintable characters, because a BGP peer supplies some texts and the
-// operator's terminal shows them.
+// fromEdge converts a host's report about its connection to the outside network: its BGP sessions with routers, and its
+// IPv6 addresses. It shortens the texts and replaces unprintable characters, because error texts can come from those
+// routers and are shown in the operator's terminal.
 func fromEdge(e *agentpb.EdgeStatus) model.HostEdge {
 	text := func(s string) string {
 		return strings.Map(func(r rune) rune {

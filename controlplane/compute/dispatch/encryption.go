@@ -9,8 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// tunnelKeysName is the name of the shared item with the encryption settings of the tunnels between hosts, and all
-// hosts' public keys.
+// tunnelKeysName identifies the item (a message that the server sends to hosts) with the encryption settings of the
+// tunnels between hosts, and all hosts' public keys.
 const tunnelKeysName = "encryption all"
 
 // encryptionItem builds the item with the tunnels' encryption settings and the hosts' public keys. It returns nil if
@@ -21,13 +21,15 @@ func (a *assigner) encryptionItem() *agentpb.Item {
 		return nil
 	}
 
+	// Keys are replaced in numbered generations, and generation 0 means no encryption. Hosts send with the generation
+	// Send, and accept those in Accept. Before they switch to Next, they test it with a handshake (Probe).
 	out := &agentpb.Encryption{Step: s.Step, Send: s.Send, Accept: s.Accept}
 	item := &agentpb.Item{Key: sharedItemKey(tunnelKeysName), Value: &agentpb.Item_Encryption{Encryption: out}}
 	if s.Next != s.Send {
 		out.Probe = s.Next
 	}
 
-	// Encryption is off and is not being turned on, so no keys are needed.
+	// Hosts send unencrypted traffic and accept no second generation, so encryption is off and no keys are needed.
 	if s.Send == 0 && len(s.Accept) < 2 {
 		return item
 	}

@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// endpointNames returns the DNS names of a VPC endpoint that resolve to one of its interfaces.
+// endpointNames returns the DNS names of a VPC endpoint that resolve to its interface n. A VPC endpoint gives a service
+// private addresses inside a VPC.
 func (a *assigner) endpointNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	e := store.VPCEndpoints.Get(a.r, node.Endpoint)
 	if e == nil {
@@ -20,15 +21,15 @@ func (a *assigner) endpointNames(node *model.NetworkNode, n *model.Interface) []
 	}
 	ip := n.PrivateIP.String()
 	out := []*agentpb.Name{{Ip: ip, PublicName: e.DNSName("")}, {Ip: ip, PublicName: e.DNSName(n.Zone)}}
-	if e.PrivateDNS { // use Resource, because peered VPCs could also resolve a PublicName
+	if e.PrivateDNS { // a name in Resource resolves only in this VPC, whereas peered VPCs could resolve a PublicName too
 		out = append(out, &agentpb.Name{Ip: ip, Resource: model.EndpointServiceNamed(e.Service).PrivateDNSName(e.Region)})
 	}
 	return out
 }
 
-// endpointClient returns the address of a client that connected to the API through a VPC endpoint. The client can be on
-// any host, so the server can check only that the endpoint's node (its proxy in one zone) runs on the host that reports
-// the connection.
+// endpointClient returns the address of a client that connected to the API through a VPC endpoint, in the form
+// IP%VPC+ENDPOINT:PORT. The client can be on any host, so the server can check only that the endpoint's node (its proxy
+// in one zone) runs on the host that reports the connection.
 func endpointClient(r store.Reader, in *agentpb.Visitor, from netip.AddrPort) (guestAddress, error) {
 	n := store.EndpointNodes.Get(r, in.GetEndpointNode())
 	if n == nil || n.Host != in.GetHostId() || !nodeShouldRun(n) || n.ServiceBalancer != "" || !from.Addr().Is4() {

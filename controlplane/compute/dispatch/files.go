@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// ReadFiles has a host read a directory listing or a file from the file system inside snapshots, and returns the data
-// as a stream.
+// ReadFiles has a host read a file or a directory listing from a guest's file system, as it is stored in the given
+// volume snapshots. It returns the data as a stream.
 func (s *Server) ReadFiles(ctx context.Context, host string, in *agentpb.ReadFiles) (io.ReadCloser, error) {
 	return s.requestTunnel(ctx, host, func(tunnel string) *agentpb.Command {
 		return &agentpb.Command{Kind: &agentpb.Command_ReadFiles{ReadFiles: &agentpb.ReadFiles{

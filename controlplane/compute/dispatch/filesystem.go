@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// fileServer describes the NFS server that this host runs for the volume of an EFS file system. It returns nil for
-// other volumes.
+// fileServer describes the NFS server that this host must run if volume v stores an EFS (Elastic File System) file
+// system. It returns nil for other volumes.
 func (a *assigner) fileServer(v *model.Volume) *agentpb.FileServer {
 	f := lifecycle.FileSystemOf(a.r, v)
 	if f == nil {
@@ -28,14 +28,16 @@ func (a *assigner) fileServer(v *model.Volume) *agentpb.FileServer {
 	return out
 }
 
-// mountTargetNames returns the DNS names that resolve to a mount target's interface.
+// mountTargetNames returns the DNS names that resolve to n, the interface of a mount target. A mount target is a file
+// system's NFS address in one subnet.
 func mountTargetNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	ip, name := n.PrivateIP.String(), model.FileSystemDNSName(node.FileSystem, node.Region)
 	return []*agentpb.Name{{Ip: ip, Resource: name}, {Ip: ip, Resource: n.Zone + "." + name}}
 }
 
-// reportFileServer records the status of a file system's server. The host's claim that a lost lease would stop the
-// server (Guarded) counts only if it answers the latest instruction about that.
+// reportFileServer records the status of a file system's NFS server. Guarded is the host's promise to stop that server
+// if the host loses contact with the cluster. The leader turns that protection on and off in numbered requests, so the
+// promise counts only if GuardRound is the number of the latest request.
 func reportFileServer(tx *store.Tx, host string, s *agentpb.FileServerStatus) error {
 	counts, err := lifecycle.ReportFileGuard(tx, host, s.Volume, s.GuardRound)
 	if err != nil {

@@ -16,15 +16,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A host's guardian is a process that ends the host's guarded guests when the host loses contact with the leader, so
-// that they can safely restart on another host. Releasing a guest exempts it from that, for example during a planned
-// restart of the agent. A host marks the guests that its guardian must end. See ADR 241.
+// A host's guardian is a process that ends certain guests, called guarded guests, when the host loses contact with the
+// leader, so that they can safely restart on another host. The host marks each guest that its guardian must end.
+// Releasing a guest removes that mark, for example during a planned restart of the agent. See ADR 241.
 
-// serverStopTimeout is how long a server may take to exit. It is systemd's TimeoutStopSec.
+// serverStopTimeout is how long this server may take to exit after ReleaseAll. It equals TimeoutStopSec in the server's
+// systemd unit.
 const serverStopTimeout = time.Minute
 
-// guard returns the message that tells this host whether a guest or a file server is released from the guardian. It
-// returns nil if the host does not support releases.
+// guardSetting returns the message that tells this host whether a guest or an NFS file server is released from the
+// guardian. It returns nil if the host's agent is too old to release guests.
 func (a *assigner) guard(g model.Guard) *agentpb.Guard {
 	if !lifecycle.SupportsGuardRelease(a.r, store.Hosts.Get(a.r, a.host)) {
 		return nil
@@ -32,7 +33,7 @@ func (a *assigner) guard(g model.Guard) *agentpb.Guard {
 	return &agentpb.Guard{Round: g.Round, Released: g.Released}
 }
 
-// checkGuards wakes maintainGuards.
+// checkGuards makes maintainGuards check again which of the host's guests must be released. It does not block.
 func (s *session) checkGuards() {
 	select {
 	case s.guardCheck <- struct{}{}:
@@ -40,8 +41,9 @@ func (s *session) checkGuards() {
 	}
 }
 
-// maintainGuards records in the state which of a host's guests are released from its guardian, until the session ends.
-// It runs after each update and each heartbeat, so a failure is retried with the next heartbeat.
+// maintainGuards records in the database which of a host's guests are released from its guardian, until the session
+// ends. It checks after each change to what the host must run and after each heartbeat, so a failure is retried with
+// the next heartbeat.
 func (s *Server) maintainGuards(ctx context.Context, ses *session) {
 	for {
 		select {
@@ -65,8 +67,9 @@ func (s *Server) maintainGuards(ctx context.Context, ses *session) {
 }
 
 // ReleaseAll releases the guests and file servers of all connected hosts from their guardians. Call it before stopping
-// a server without which the cluster has no quorum, because the guardians would then end them. It returns when the
-// hosts have confirmed the release. The error names the hosts whose guardians may still end guests.
+// a server without which the cluster has no quorum, because the hosts would lose their leader and the guardians would
+// end those guests. It returns when the hosts have confirmed the release. The error names the hosts whose guardians may
+// still end guests.
 func (s *Server) ReleaseAll(ctx context.Context) error {
 	s.mu.Lock()
 	hosts := slices.Sorted(maps.Keys(s.sessions))
@@ -112,11 +115,13 @@ func hostsWithMarkedGuests(v store.View, hosts []string) (out []*model.Host) {
 	return out
 }
 
-// restoreCount returns how many times the state was restored from a backup or recovered after a loss of quorum.
+// restoreCount returns how many times the database was restored from a backup or recovered after a loss of quorum. Each
+// such event adds store.Generation to the counter Epoch, far more than normal operation ever adds.
 func restoreCount(v store.View) int64 { return v.Version().Epoch / store.Generation }
 
-// noteRestores updates the restore count in the row of a registering host. A restored state does not know which guests
-// were released after the backup, so it stops relying on the host's guardian until the host reports again.
+// updateRestoreCount stores the current restoreCount in the row of a registering host. A restored database does not
+// know which guests were released after the backup. If the count has changed, the host's guests therefore count as
+// unguarded until the host reports on them again.
 func noteRestores(tx *store.Tx, h *model.Host) error {
 	if !tx.Knows(schema.GuardRelease) || h.Restores == restoreCount(tx.View) {
 		return nil
@@ -129,7 +134,7 @@ func noteRestores(tx *store.Tx, h *model.Host) error {
 	return lifecycle.RequireGuardConfirmation(tx, h)
 }
 
-// mayHaveForgottenRelease reports whether the state was restored after a host last connected. The host's guests may
+// mayHaveForgottenRelease reports whether the database was restored after a host last connected. The host's guests may
 // then have been released from the guardian after the backup, and may still run although the host is silent.
 func mayHaveForgottenRelease(v store.View, host string) bool {
 	h := store.Hosts.Get(v, host)

@@ -19,9 +19,9 @@ import (
 // GuestListener is a net.Listener for guests' connections to the API. Each guest's host forwards the connection over
 // gRPC.
 type GuestListener struct {
-	conns  chan net.Conn
-	closed context.Context
-	close  context.CancelFunc
+	conns  chan net.Conn      // passes new connections from Visit to Accept
+	closed context.Context    // done once the listener is closed
+	close  context.CancelFunc // cancels closed
 }
 
 // NewGuestListener returns a listener without connections.
@@ -63,6 +63,7 @@ type guestConn struct {
 // RemoteAddr implements net.Conn.
 func (v guestConn) RemoteAddr() net.Addr { return v.from }
 
+// errNoGuest refuses a host's request on behalf of a guest that the host does not run.
 var errNoGuest = status.Error(codes.PermissionDenied, "no guest with that address is running on this host")
 
 // Visit implements agentpb.ControlServer. It relays one connection from a guest to the API server.
@@ -91,8 +92,8 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 		return ctx.Err()
 	}
 
-	// Copy the guest's data to the API server. EOF leaves the pipe open, because the guest still waits for the
-	// response.
+	// Copy the guest's data to the API server. When the guest has finished sending (EOF), the pipe stays open, because
+	// the guest still waits for the response.
 	go func() {
 		for {
 			c, err := stream.Recv()
@@ -124,7 +125,7 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	}
 }
 
-// verifyGuest returns the address of a guest that connects to the API, after checking in the state that the calling
+// verifyGuest returns the address of a guest that connects to the API, after checking in the database that the calling
 // host runs a guest with that address.
 func (s *Server) verifyGuest(ctx context.Context, in *agentpb.Visitor) (guestAddress, error) {
 	if err := s.authenticateHost(ctx, in.GetHostId()); err != nil {

@@ -5,12 +5,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// nestedVirtualization maps the setting that lets a guest run its own virtual machines to its value in the protocol.
+// nestedVirtualization maps the stored setting for whether a guest may run its own virtual machines to the value that
+// is sent to hosts.
 var nestedVirtualization = map[string]agentpb.Hardware_Nested{
 	model.NestedEnabled:  agentpb.Hardware_ENABLED,
 	model.NestedDisabled: agentpb.Hardware_DISABLED,
 }
 
+// toHardware converts a guest's virtual hardware to the message that is sent to its host. It returns nil if nothing is
+// set.
 func toHardware(h model.Hardware) *agentpb.Hardware {
 	if h == (model.Hardware{}) {
 		return nil
@@ -22,6 +25,7 @@ func toHardware(h model.Hardware) *agentpb.Hardware {
 	}
 }
 
+// fromHardware reverses toHardware.
 func fromHardware(h *agentpb.Hardware) model.Hardware {
 	out := model.Hardware{
 		Cores: int(h.GetCores()), Threads: int(h.GetThreads()), NetQueues: int(h.GetNetQueues()), IOThreads: int(h.GetIoThreads()),

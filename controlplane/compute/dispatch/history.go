@@ -10,12 +10,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// history returns the cluster ID and the version of the state, with which a host detects a server that belongs to
-// another cluster or has lost data.
+// history returns the cluster's ID and the version of its database. A host compares them with those that it saw before,
+// to detect a server that belongs to another cluster or has lost data.
 //
 // The cluster ID is derived from the ID and creation time of the first account, because every cluster starts with an
-// account, backups contain it, and it never changes. A state without accounts has no cluster ID, so a host that already
-// belongs to a cluster rejects that state.
+// account, backups contain it, and it never changes. A database without accounts has no cluster ID, so a host that
+// already belongs to a cluster rejects such a server.
 func (s *Server) history(v store.View) *agentpb.History {
 	out := &agentpb.History{Epoch: v.Version().Epoch, Rev: v.Version().Rev}
 	if known := s.clusterID.Load(); known != nil {

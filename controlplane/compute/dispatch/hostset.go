@@ -12,22 +12,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// hostAssignments contains one host's assignments, and tracks which items its session has sent.
+// hostAssignments contains one host's assignments, which are the items (keyed messages) that tell it what to run, and
+// tracks which items its session has sent. The items have three origins:
+//   - A cell computes items for this host only, from one database row.
+//   - A shared item, such as a VPC, is computed once for many hosts.
+//   - A stream is a large set of items, such as a VPC's interfaces, with a log of changes that hosts subscribe to.
 type hostAssignments struct {
-	id            string
+	id            string                   // the host's ID
 	wake          chan struct{}            // signaled when there may be something to send
 	cells         map[source]*sourceCell   // one cell for each row that concerns the host
 	ownItems      map[string]*agentpb.Item // the items of those cells, by key
 	needs         map[string]int           // how many of those cells need each shared item, by name
-	sharedItems   map[string]*sharedItem   // the host's shared items and their dependencies, by key
+	sharedItems   map[string]*sharedItem   // the shared items that the host receives, by key
 	subscriptions map[*itemStream]struct{} // the streams to which the host subscribes
 	form          interfaceForm            // the form in which the host receives interfaces
 	wakeLater     chan struct{}            // like wake, for changes caused by other hosts, which can be batched
 	removed       bool                     // the host was removed from the cache
-	missedChanges bool                     // the host has missed changes, and needs a new complete update
+	missedChanges bool                     // the host fell too far behind a stream, and must receive all its items again
 
 	changed     map[string]struct{}      // keys whose items may have to be sent again
-	droppedKeys map[string]struct{}      // keys of the items from cancelled subscriptions, which the host must drop
+	droppedKeys map[string]struct{}      // keys of items from streams that the host no longer subscribes to; it must delete them
 	sent        map[string]*agentpb.Item // the last item sent under each key, except the items of streams
 	seq         uint64                   // the number of the last update; 0 before the first update
 }
@@ -41,6 +45,7 @@ const (
 	formNone                        // not at all, because the host's guests are simulated and have no network
 )
 
+// interfaceFormOf returns the form that an agent asks for in its first message.
 func formOf(h *agentpb.Hello) interfaceForm {
 	switch {
 	case h.Flat && h.Alone:
@@ -51,8 +56,8 @@ func formOf(h *agentpb.Hello) interfaceForm {
 	return formMerged
 }
 
-// addHost computes a host's assignments, and keeps them up to date from now on. It replaces any earlier entry of that
-// host.
+// addHost computes a host's assignments, and keeps them up to date from now on. If the cache already has the host from
+// an earlier session, that entry is replaced.
 func (s *assignmentCache) addHost(host string, as interfaceForm) *hostAssignments {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,7 +136,7 @@ func (h *hostAssignments) notify() {
 	}
 }
 
-// notifyLater wakes the host's session once batchDelay has passed since its last update.
+// notifyLater wakes the host's session after a delay of at most batchDelay, so that several changes share one update.
 func (h *hostAssignments) notifyLater() {
 	select {
 	case h.wakeLater <- struct{}{}:
@@ -145,11 +150,12 @@ func (h *hostAssignments) markChanged(key string) {
 	h.notify()
 }
 
-// sourceCell is a cache cell with the items that a host receives because of one row, such as an instance or a volume.
+// sourceCell caches the items that a host receives because of one database row, such as an instance or a volume. It is
+// recomputed when any row that it has read changes.
 type sourceCell struct {
 	readSet
 	host   *hostAssignments
-	source source
+	source source // identifies the row
 	items  []*agentpb.Item
 	needs  []string // the names of the shared items that these items require
 }
@@ -164,7 +170,8 @@ func (h *hostAssignments) cellFor(of source) *sourceCell {
 	return p
 }
 
-// recompute implements cell.
+// recompute implements cell. It rebuilds the cell's items, and marks those that differ as changed. It deletes the cell
+// if its row no longer concerns the host.
 func (p *sourceCell) recompute(s *assignmentCache) {
 	h, there := p.host, false
 	var a *assigner
@@ -186,7 +193,7 @@ func (p *sourceCell) recompute(s *assignmentCache) {
 	}
 
 	for _, had := range before {
-		if a.items[had.Key] == nil && h.ownItems[had.Key] == had { // otherwise another cell has taken over the key
+		if a.items[had.Key] == nil && h.ownItems[had.Key] == had { // keep the key if another cell now provides its item
 			delete(h.ownItems, had.Key)
 			h.markChanged(had.Key)
 		}
@@ -218,11 +225,11 @@ func (h *hostAssignments) addNeeds(s *assignmentCache, names []string, delta int
 	}
 }
 
-// updateSharedItems gives the host the shared items that its cells need, and the dependencies of those items. It
-// removes the host's other shared items.
+// updateSharedItems gives the host the shared items that its cells need, and the further shared items that those
+// require, such as a VPC's peered VPCs. It removes the host's other shared items.
 func (h *hostAssignments) updateSharedItems(s *assignmentCache) {
-	// A security group has two names with one key. A direct need ("rules ID") takes precedence over a dependency
-	// ("members ID").
+	// A security group has one key but two names: "rules ID" for its rules and members, and "members ID" for only its
+	// members. If both are needed, the first must win, so the cells' own needs are entered first.
 	want := map[string]string{} // names by key
 	for name := range h.needs {
 		want[sharedItemKey(name)] = name
@@ -260,7 +267,7 @@ func (h *hostAssignments) updateSharedItems(s *assignmentCache) {
 }
 
 // updateSubscriptions subscribes the host to the item streams of its VPCs, and cancels its other subscriptions. The
-// streams carry DNS records, interfaces and, if the host has tunnels to other hosts, the location of each interface.
+// streams carry DNS records, interfaces and, if the host has tunnels to other hosts, which host each interface is on.
 func (h *hostAssignments) updateSubscriptions(s *assignmentCache) {
 	want := map[*itemStream]bool{}
 	for _, x := range h.sharedItems {
@@ -301,8 +308,8 @@ func (h *hostAssignments) item(s *assignmentCache, key string) *agentpb.Item {
 	return nil
 }
 
-// allItems returns all items that are assigned to a host, by key, and the state from which they were computed. It
-// returns false if the host was removed from the cache.
+// allItems returns all items that are assigned to a host, by key, and the version of the database from which they were
+// computed. It returns false if the host was removed from the cache.
 func (s *assignmentCache) allItems(h *hostAssignments) (map[string]*agentpb.Item, store.View, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -324,11 +331,11 @@ func (s *assignmentCache) allItems(h *hostAssignments) (map[string]*agentpb.Item
 	return out, s.view, !h.removed
 }
 
-// errMissedChanges means that a host must reconnect to receive a complete update.
+// errMissedChanges means that a host must reconnect to receive all its items again.
 var errMissedChanges = errors.New("this session has missed changes; reconnect to resynchronize")
 
 // nextUpdate returns the differences between the items last sent to a host and its current assignments, or nil if
-// nothing has changed. It also returns the state from which the update was computed.
+// nothing has changed. It also returns the version of the database from which the update was computed.
 func (s *assignmentCache) nextUpdate(h *hostAssignments) (*agentpb.Update, store.View, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -10,7 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A write invalidates the cache's cells that have read the written row. A cell that does not exist yet has read
+// The items (messages) that tell each host what to run are cached in cells. A cell is a value computed from database
+// rows, and a write invalidates the cells that have read the written row. A cell that does not exist yet has read
 // nothing, so this file lists the writes that create cells. It also filters out writes that cannot affect any host.
 
 // source identifies a row that causes a host to receive items.
@@ -24,16 +25,16 @@ type sourceKind byte
 
 const (
 	sourceHost         sourceKind = iota // the host's own row
-	sourceBoots                          // an instance's boots on the host
+	sourceBoots                          // an instance's boots (its runs) on the host
 	sourceVolume                         // a volume with a file on the host
 	sourceNetworkNode                    // a NAT gateway, load balancer node or other network service that the host runs
-	sourceStray                          // a guest that the host has but the state does not know
+	sourceStray                          // a guest that the host has but the database does not know
 	sourceSnapshot                       // a snapshot that the host must create
 	sourceExport                         // an image that the host must export to a bucket
 	sourceSnapshotLine                   // a chain of snapshots that share blocks, some of which the host must delete
 )
 
-// sourcesOf yields the hosts that a written row concerns, before or after the write. Each host comes with the source
+// sourcesOf yields the ID of each host that a written row concerns, before or after the write, together with the source
 // that identifies the row.
 func sourcesOf(x store.Write) iter.Seq2[string, source] {
 	return func(yield func(string, source) bool) {
@@ -54,7 +55,8 @@ func sourcesOf(x store.Write) iter.Seq2[string, source] {
 	}
 }
 
-// interfacesOf yields the VPC and the ID of each interface in a written row, before or after the write.
+// interfacesOf yields the VPC ID and the interface ID of each network interface in a written row, before or after the
+// write.
 func interfacesOf(x store.Write) iter.Seq2[string, string] {
 	return func(yield func(vpc, id string) bool) {
 		_ = eachVersion(store.Interfaces, x, func(n *model.Interface) bool { return yield(n.VPC, n.ID) }) &&
@@ -69,15 +71,15 @@ func interfacesOf(x store.Write) iter.Seq2[string, string] {
 	}
 }
 
-// eachVersion calls fn with the old and the new version of a write's row, if the write was to table t. It stops when fn
-// returns false.
+// eachVersion calls fn with the old and the new version of a write's row, if the write was to table t. If fn returns
+// false, eachVersion stops and returns false.
 func eachVersion[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
 	was, is, ok := t.In(x)
 	return !ok || ((was == nil || fn(was)) && (is == nil || fn(is)))
 }
 
-// membershipCell is a cache cell without a value. It wakes all sessions when the cluster's servers, removed members or
-// CA certificates change, because every session sends those to its host besides the assignments.
+// membershipCell is a cell that stores no value, and only detects changes to the cluster's servers, removed machines
+// and CA certificates. It then wakes all hosts' sessions, because each session sends that information to its host.
 type membershipCell struct{ readSet }
 
 // recompute implements cell.
@@ -88,8 +90,9 @@ func (e *membershipCell) recompute(s *assignmentCache) {
 	}
 }
 
-// affectsAssignments reports whether a write can change any host's assignments. Many cells read the rows of hosts and
-// networks. Those rows often change only in fields that no assignment uses, such as free space or tags.
+// affectsAssignments reports whether a write can change the items that any host receives. Many cells read the rows of
+// hosts and networks. Those rows often change only in fields that no item uses, such as free space or tags, and
+// ignoring such writes saves recomputing all those cells.
 func affectsAssignments(x store.Write) bool {
 	if was, is, ok := store.Hosts.In(x); ok {
 		return !equalIgnoring(was, is, func(h *model.Host) {
@@ -107,7 +110,8 @@ func affectsAssignments(x store.Write) bool {
 	if was, is, ok := store.VPCs.In(x); ok {
 		return !equalIgnoring(was, is, func(v *model.VPC) { v.Tags = nil })
 	}
-	if was, is, ok := store.HostedZones.In(x); ok { // the zone's serial number changes with every record
+	// Ignore the DNS zone's serial number, which changes whenever one of its records does.
+	if was, is, ok := store.HostedZones.In(x); ok {
 		return !equalIgnoring(was, is, func(z *model.HostedZone) { z.Serial, z.Comment, z.Tags, z.Authorized = 0, "", nil, nil })
 	}
 	if was, is, ok := store.Subnets.In(x); ok {

@@ -16,12 +16,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// rejoinWindow is how long after its registration a host that was removed and has rejoined is asked for the volumes
-// that it still has.
+// rejoinWindow applies to a host that was removed from the cluster and has joined again. For this long after it
+// registers, the host is asked for its inventory, the list of the guests and volumes that it still has.
 const rejoinWindow = 10 * time.Minute
 
-// needsInventory reports whether a host may have guests or volumes that the state does not know. That happens after the
-// state is restored from a backup, and when a removed host rejoins.
+// needsInventory reports whether a host may have guests or volumes that the cluster's database does not know. That
+// happens after the database is restored from a backup, and when a removed host rejoins.
 func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 	v := s.DB.Stale()
 	was, h := hello.History, store.Hosts.Get(v, hello.HostId)
@@ -33,8 +33,9 @@ func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 	return was.Epoch/store.Generation < restores || (hello.Rejoined && (restores > 0 || v.Now().Sub(h.Registered) < rejoinWindow))
 }
 
-// takeInventory asks a host for its guests and volumes, and records them before the host gets any assignments. It
-// returns the volumes whose files on that host are obsolete, because the volumes were restored on another host.
+// takeInventory asks a host for its guests and volumes, and records them before the host is told what to run. It
+// returns the volumes whose files on this host are obsolete, because the volumes have since been restored on another
+// host.
 func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agentpb.Hello) (obsolete []string, err error) {
 	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_SendInventory{SendInventory: true}}); err != nil {
 		return nil, err
@@ -48,7 +49,8 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 		return nil, errors.New("the host did not send its inventory")
 	}
 
-	// listed is true for each volume that the host has, unless the volume is being deleted or is still arriving.
+	// listed is true for each volume that the host has, unless the volume is being deleted or is still being copied
+	// from another host.
 	ctx, host, listed := stream.Context(), hello.HostId, map[string]bool{}
 	for _, v := range in.Volumes {
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
@@ -58,7 +60,8 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	renamed := matchKeptDisks(s.DB.Stale(), host, in, listed)
 
 	for _, v := range in.Volumes {
-		dated := v.Label != nil || hello.Rejoined // old releases sent no label, so the file's age is unknown
+		// Label dates the file's content; old releases saved none, so their files are judged only on a rejoined host.
+		dated := v.Label != nil || hello.Rejoined
 		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && dated && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
 			obsolete = append(obsolete, v.Id)
 		}
@@ -90,12 +93,14 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	return obsolete, nil
 }
 
+// updateInventory runs fn in a database transaction that is attributed to a host's inventory.
 func (s *Server) updateInventory(ctx context.Context, host string, fn func(*store.Tx) error) error {
 	return s.DB.Update(ctx, store.Meta{Action: "TakeInventory", Actor: host}, fn)
 }
 
-// recordFound records one instance with its volumes, or one detached volume. If the guest cannot be adopted, for
-// example because its subnet is unknown, recordFound records the rest without the guest.
+// recordFound writes to the database one instance with its volumes, or one detached volume, that a host has reported.
+// If the guest's rows cannot be recreated, for example because its subnet is unknown, recordFound writes the rest
+// without the guest.
 func (s *Server) recordFound(ctx context.Context, host string, found lifecycle.InventoryEntry) error {
 	take := func(tx *store.Tx) error { return lifecycle.ApplyInventoryEntry(tx, host, found) }
 	err := s.updateInventory(ctx, host, take)
@@ -109,7 +114,7 @@ func (s *Server) recordFound(ctx context.Context, host string, found lifecycle.I
 }
 
 // groupInventory splits an inventory into one entry for each instance with its volumes, and one entry for each detached
-// volume.
+// volume. It leaves out the volumes that are not true in listed.
 func (s *Server) groupInventory(host string, in *agentpb.Inventory, listed map[string]bool) (out []lifecycle.InventoryEntry) {
 	groups, volumes := map[string]lifecycle.InventoryEntry{}, map[string]*agentpb.Volume{}
 	for _, v := range in.Volumes {
@@ -146,8 +151,8 @@ func (s *Server) groupInventory(host string, in *agentpb.Inventory, listed map[s
 	return out
 }
 
-// adoptionOf rebuilds a guest's rows from the assignment that its host has saved. It returns nil if the assignment is
-// incomplete.
+// adoptionOf rebuilds a guest's database rows from b, the description of the guest that its host last received from a
+// server. volumes contains the host's volumes by ID. It returns nil if the description is incomplete.
 func adoptionOf(host string, b *agentpb.Boot, volumes map[string]*agentpb.Volume) *lifecycle.Adoption {
 	g := &agentpb.KeptGuest{Boot: b, Volume: volumes[b.RootVolume], Phase: int32(model.PhaseRunning)}
 	for _, d := range b.Disks {

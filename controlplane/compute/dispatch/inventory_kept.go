@@ -8,14 +8,20 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// When a volume fails over to another host, its old file stays behind. The state records that file as a new volume,
-// called a kept volume, and has the old host rename the file. Until then, the kept volume's Renames is the original ID.
-
-// matchKeptDisks compares a host's inventory with the kept volumes whose files the state still wants renamed. If the
-// host has such a file under the original ID, matchKeptDisks replaces that ID in listed with the kept volume's ID.
+// When a volume fails over to another host, its old file stays behind. The cluster's database records that file as a
+// new volume, called a kept volume, and has the old host rename the file to the new ID. Until then, the kept volume's
+// field Renames contains the original volume's ID.
 //
-// It returns the kept volumes whose files are already renamed, which a state from a backup may not know. The original
-// volume may have returned to the host since then, and a second renaming would destroy its new file.
+// In this file, an inventory is a host's list of its volumes, and listed says by ID which volumes the host counts as
+// having.
+
+// matchKeptVolumes compares a host's inventory with the kept volumes whose files the database still wants renamed. If
+// the host has such a file under the original ID, matchKeptVolumes replaces that ID in listed with the kept volume's
+// ID.
+//
+// It returns the kept volumes whose files are already renamed, which a database restored from a backup may not know.
+// They must not be renamed again, because the original volume may have returned to the host, and its new file would be
+// taken for the old one.
 func matchKeptDisks(r store.Reader, host string, in *agentpb.Inventory, listed map[string]bool) (renamed []string) {
 	find := func(id string) *agentpb.Volume {
 		if n := slices.IndexFunc(in.Volumes, func(v *agentpb.Volume) bool { return v.Id == id }); n >= 0 {
@@ -41,8 +47,8 @@ func matchKeptDisks(r store.Reader, host string, in *agentpb.Inventory, listed m
 	return renamed
 }
 
-// matchLostDisks returns the kept volumes that were lost when their host was removed, and whose files a rejoining host
-// still has under the original IDs. It replaces each such ID in listed with the kept volume's ID.
+// matchLostVolumes returns the kept volumes that were lost when their host was removed, and whose files a rejoining
+// host still has under the original IDs. It replaces each such ID in listed with the kept volume's ID.
 func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]bool) (regained []string) {
 	lost := map[string][]*model.Volume{} // by the original volume's ID
 	for v := range store.Volumes.List(r) {
@@ -52,12 +58,13 @@ func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]boo
 	}
 
 	for _, file := range in.Volumes {
-		if !listed[file.Id] || file.Loading { // an incomplete file is useless, because its snapshot may be deleted by now
+		// A file that was still being filled from a snapshot is useless, because that snapshot may be deleted by now.
+		if !listed[file.Id] || file.Loading {
 			continue
 		}
 
-		// A volume can fail over several times. This file belongs to the first failover after the file received its
-		// content.
+		// A volume can fail over several times, and each failover creates a kept volume. This file belongs to the first
+		// kept volume that was created after the file received its content.
 		later := slices.DeleteFunc(lost[file.Id], func(v *model.Volume) bool { return !v.Created.After(fromNanos(file.Label.GetFilled())) })
 		if len(later) == 0 {
 			continue
@@ -69,7 +76,7 @@ func matchLostDisks(r store.Reader, in *agentpb.Inventory, listed map[string]boo
 	return regained
 }
 
-// regainKeptDisks marks lost kept volumes as available on a host, which then renames their files.
+// regainKeptVolumes marks the lost kept volumes in ids as available on a host, which then renames their files.
 func regainKeptDisks(tx *store.Tx, host string, ids []string) error {
 	for _, id := range ids {
 		kept := store.Volumes.Get(tx, id)
@@ -85,7 +92,7 @@ func regainKeptDisks(tx *store.Tx, host string, ids []string) error {
 	return nil
 }
 
-// markRenamed records that the files of some kept volumes have been renamed.
+// markRenamed records that the files of the kept volumes in ids have been renamed.
 func markRenamed(tx *store.Tx, ids []string) error {
 	for _, id := range ids {
 		kept := store.Volumes.Get(tx, id)

@@ -13,9 +13,11 @@ import (
 // icmpv6 is the IP protocol number of ICMPv6.
 const icmpv6 = 58
 
-// egressOnlyTarget is the target of routes to an egress-only internet gateway.
+// egressOnlyTarget is how hosts name the target of a route to an egress-only internet gateway, which allows only
+// outgoing IPv6 connections.
 const egressOnlyTarget = "eigw"
 
+// toStrings returns the String of each element.
 func toStrings[T fmt.Stringer](all []T) (out []string) {
 	for _, x := range all {
 		out = append(out, x.String())
@@ -23,7 +25,7 @@ func toStrings[T fmt.Stringer](all []T) (out []string) {
 	return out
 }
 
-// ipv6Block returns a subnet's IPv6 block, or "" if it has none.
+// ipv6Block returns a subnet's IPv6 range in CIDR notation, or "" if it has none.
 func ipv6Block(s *model.Subnet) string {
 	if !s.DualStack() {
 		return ""
@@ -31,8 +33,9 @@ func ipv6Block(s *model.Subnet) string {
 	return s.IPv6.CIDR.String()
 }
 
-// guestBlock returns the IPv4 range that contains the private addresses of a subnet's interfaces. In an IPv6-only
-// subnet, those addresses are link-local.
+// guestIPv4Range returns the range that contains the private IPv4 addresses of a subnet's interfaces. Even in an
+// IPv6-only subnet, each interface has a link-local IPv4 address, with which it reaches the metadata, DNS and time
+// services.
 func guestBlock(s *model.Subnet) netip.Prefix {
 	if s.IPv6Only() {
 		return model.LinkLocalGuests
@@ -40,7 +43,7 @@ func guestBlock(s *model.Subnet) netip.Prefix {
 	return s.CIDR
 }
 
-// ipv6OnlyNames returns the DNS names of an interface in an IPv6-only subnet. Its link-local IPv4 address has no name.
+// ipv6OnlyNames returns the DNS names of an interface in an IPv6-only subnet. They resolve only to IPv6 addresses.
 func (a *assigner) ipv6OnlyNames(n *model.Interface) []*agentpb.Name {
 	name := new(agentpb.Name)
 	a.addAAAA(name, n)
@@ -50,6 +53,8 @@ func (a *assigner) ipv6OnlyNames(n *model.Interface) []*agentpb.Name {
 	return []*agentpb.Name{name}
 }
 
+// ipv6Routes returns a subnet's IPv6 routes, or nil if it has no IPv6 range. gateways contains the IDs of the VPC's
+// internet gateways.
 func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agentpb.Route {
 	if !s.DualStack() {
 		return nil
@@ -57,10 +62,12 @@ func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agen
 	return a.routes(s, gateways, true)
 }
 
-// ipv6RouteTarget returns the target of a subnet's IPv6 route as hosts identify it. "blackhole" drops the packets.
+// ipv6RouteTarget returns the name by which hosts know the target with an ID in a subnet's IPv6 route. "blackhole"
+// drops the packets. gateways contains the IDs of the VPC's internet gateways.
 //
-// For IPv4, VPC Block Public Access removes the public addresses. IPv6 has no separate public addresses, so its routes
-// to gateways become blackholes instead. NAT gateways and gateway endpoints do not support IPv6.
+// The setting VPC Block Public Access cuts a subnet off from the internet. For IPv4, that is done by removing the
+// public addresses. IPv6 has no separate public addresses, so its routes to gateways become blackholes instead. Routes
+// to NAT gateways and gateway endpoints are always blackholes, because those do not support IPv6.
 func (a *assigner) ipv6RouteTarget(s *model.Subnet, id string, gateways map[string]bool) string {
 	mode := func() model.BlockMode { return store.BlockModeOf(a.r, s.Owned, s.VPC, s.ID) }
 	switch {
@@ -74,8 +81,9 @@ func (a *assigner) ipv6RouteTarget(s *model.Subnet, id string, gateways map[stri
 	return "blackhole"
 }
 
-// addAAAA makes an instance's resource name (the DNS name with its ID) resolve to the first IPv6 address of its primary
-// interface, if the instance has EnableResourceNameDnsAAAARecord.
+// addAAAA adds an IPv6 address (an AAAA record) to name, so that the DNS name with an instance's ID resolves to the
+// first IPv6 address of n. It does so only if n is the instance's first interface, and the instance has the option
+// EnableResourceNameDnsAAAARecord.
 func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
 	if n.DeviceIndex != 0 || len(n.IPv6) == 0 {
 		return
@@ -89,8 +97,8 @@ func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
 	}
 }
 
-// peeredName returns the part of a DNS entry that a peered VPC can resolve, which is the public name. Only a load
-// balancer's public name has IPv6 addresses.
+// peeredName returns the part of a DNS entry that a peered VPC can resolve, which is the public name. The IPv6
+// addresses are included only if they belong to that public name, as they do for a load balancer.
 func peeredName(name *agentpb.Name) *agentpb.Name {
 	out := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
 	if name.Ipv6Resource == name.PublicName {
@@ -99,11 +107,13 @@ func peeredName(name *agentpb.Name) *agentpb.Name {
 	return out
 }
 
-// fromIPv6 returns the IPv6 addresses and prefixes of an interface in an assignment. It reverses that part of
-// toInterface.
+// fromIPv6 returns the IPv6 addresses and prefixes in the message that describes an interface to its host, in the form
+// that the database stores.
 func fromIPv6(n *agentpb.Interface) (addresses []model.IPv6Address, prefixes []netip.Prefix) {
 	for k, s := range n.Ipv6Addresses {
 		a := model.IPv6Address{IP: parseAddr(s)}
+		// The message does not say whether the user chose the address. That shows in its LAN ID, which is a hash for a
+		// chosen address and the address's own low 64 bits for a random one.
 		a.Chosen = k >= len(n.Ipv6LanIds) || n.Ipv6LanIds[k] != a.LANID()
 		addresses = append(addresses, a)
 	}

@@ -7,8 +7,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// toLabel returns a volume's label: the fields that a host saves so that a server can rebuild the volume's row after
-// losing it. The label leaves out fields that change often, so that it causes few updates.
+// toLabel returns a volume's label: a copy of fields of its database row, which the volume's host saves so that a
+// server can rebuild the row after losing it. The label leaves out fields that change often, because each change must
+// be sent to the host.
 func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 	return &agentpb.VolumeLabel{
 		Account: v.Account, Region: v.Region, Zone: v.Zone, Type: v.Type, Iops: int32(v.IOPS), ThroughputMib: int32(v.ThroughputMiB),
@@ -21,7 +22,8 @@ func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 	}
 }
 
-// volumeFromLabel rebuilds a volume's row from the assignment and the label that a host has saved.
+// volumeFromLabel rebuilds a volume's row from in, the description of the volume that a host has saved. in must have a
+// label.
 func volumeFromLabel(host string, in *agentpb.Volume) model.Volume {
 	l := in.Label
 	v := model.Volume{
@@ -51,6 +53,7 @@ func volumeFromLabel(host string, in *agentpb.Volume) model.Volume {
 	return v
 }
 
+// toNanos converts a time to Unix nanoseconds. The zero time becomes 0.
 func toNanos(t time.Time) int64 {
 	if t.IsZero() {
 		return 0
@@ -58,6 +61,7 @@ func toNanos(t time.Time) int64 {
 	return t.UnixNano()
 }
 
+// fromNanos reverses toNanos.
 func fromNanos(n int64) time.Time {
 	if n == 0 {
 		return time.Time{}

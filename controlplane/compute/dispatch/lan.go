@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addLANs adds the physical networks (LANs) for which a host has a network device, so that the host checks and reports
-// whether guests can join them.
+// addLANs tells host h about the physical networks (LANs) for which it has a network device, so that the host checks
+// and reports whether guests can join them.
 func (a *assigner) addLANs(h *model.Host) {
 	for l := range store.LANs.List(a.r) {
 		if device := l.DeviceOn(h); device != "" {
@@ -31,6 +31,7 @@ func (a *assigner) lanOf(n *model.Interface) *agentpb.LAN {
 	return toLAN(l, l.DeviceOn(h))
 }
 
+// toLAN returns the message that describes a LAN to a host. device is the host's network device on that LAN.
 func toLAN(l *model.LAN, device string) *agentpb.LAN {
 	return &agentpb.LAN{Id: l.ID, Name: l.Name, Device: device, Vlan: int32(l.VLAN)}
 }

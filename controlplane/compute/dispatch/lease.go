@@ -7,27 +7,28 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Leases provide fencing: they ensure that a guest has stopped on an unreachable host before it restarts on another
-// host. A host runs such recoverable guests only while it has a lease, which the leader renews in reply to each
-// heartbeat.
+// A lease is a host's permission, for a limited time, to run the guests that would be restarted on another host if it
+// failed. The leader renews the lease in reply to each heartbeat, and the host ends those guests when its lease
+// expires. This is called fencing: it ensures that a guest has stopped on an unreachable host before it restarts
+// elsewhere.
 //
 // The host counts the lease from when it sent the heartbeat. The leader counts from when it received the heartbeat,
 // which is later, and waits an additional Margin. The leader grants a lease only after it has confirmed that it was
-// still the leader after the heartbeat arrived. Any later leader therefore starts counting after that point, and gives
-// every host a full lease.
+// still the leader after the heartbeat arrived. Any later leader was therefore elected after the lease began. It waits
+// for a full lease from its own start, and so outlasts every lease that an earlier leader granted.
 
 // Margin returns how long this server waits after a host's lease has expired before it considers the host's guests
 // ended. The margin allows for a slower clock on the host, and gives the host time to end the guests.
 func (s *Server) Margin() time.Duration { return max(s.Lease/2, time.Second) }
 
-// confirmTimeout is the timeout of a leadership check. The host asks for a lease again with its next heartbeat.
+// confirmTimeout limits how long this server waits for the other servers to confirm that it is still the leader.
 const confirmTimeout = 5 * time.Second
 
 // confirmRetryDelay is the delay before a failed leadership check is repeated.
 const confirmRetryDelay = 20 * time.Millisecond
 
-// requestLease answers a heartbeat with a lease as soon as leadership is confirmed. All waiting sessions share one
-// leadership check.
+// requestLease answers the heartbeat with the given number with a lease, as soon as leadership is confirmed. It does
+// not block. All waiting sessions share one leadership check.
 func (s *Server) requestLease(ses *session, number uint64) {
 	if s.ConfirmLeadership == nil {
 		return
@@ -108,6 +109,7 @@ func (s *Server) startLeaseTracking() time.Time {
 	return s.trackingSince
 }
 
+// stopLeaseTracking records that this server is no longer the leader, so that Fenced returns false for all hosts.
 func (s *Server) stopLeaseTracking() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -115,8 +117,9 @@ func (s *Server) stopLeaseTracking() {
 }
 
 // Fenced reports whether a host has certainly ended the guests that need a lease. That is true if the host has sent
-// nothing for its lease plus the margin, and LeaseLoop has been running on this server for that whole time.
+// nothing for its lease plus the margin, and this server has been tracking leases as the leader for that whole time.
 func (s *Server) Fenced(host string) bool {
+	// A database that was restored from a backup may not know that the host's guests were exempted from the lease.
 	if mayHaveForgottenRelease(s.DB.Stale(), host) {
 		return false
 	}

@@ -21,8 +21,8 @@ func parseAddrs(all []string) []netip.Addr {
 	return out
 }
 
-// machineAddressesItem builds the item with the addresses of all hosts and servers, which hosts block guests from
-// reaching. It returns nil if the state has fewer than two hosts and servers in total.
+// machineAddressesItem builds the message that lists the addresses of all hosts and servers. Hosts block their guests
+// from reaching those addresses. It returns nil if the cluster has fewer than two hosts and servers in total.
 func (a *assigner) machineAddressesItem() *agentpb.Item {
 	known := map[netip.Addr]bool{}
 	n := 0
@@ -40,7 +40,7 @@ func (a *assigner) machineAddressesItem() *agentpb.Item {
 		n++
 		for _, address := range []string{s.Address, s.NextAddress} {
 			host, _, _ := net.SplitHostPort(address)
-			ip, _ := netip.ParseAddr(host) // host names are not resolved
+			ip, _ := netip.ParseAddr(host) // a DNS name gives the zero Addr, which is removed below
 			known[ip] = true
 		}
 		for _, ip := range s.IPv6 {
@@ -48,7 +48,7 @@ func (a *assigner) machineAddressesItem() *agentpb.Item {
 		}
 	}
 
-	// This floating address also reaches the server that holds it.
+	// The API's address moves between the servers, and always leads to one of them, so it is blocked too.
 	if api := store.APIAddresses.Get(a.r, model.APIAddressID); api != nil {
 		known[api.IP] = true
 	}

@@ -12,11 +12,12 @@ import (
 // is built from has changed.
 type serverListCache struct {
 	sync.Mutex
-	view store.View // the state for which list is valid
+	view store.View // the version of the database for which list is valid
 	list *agentpb.Servers
 }
 
-// servers returns the servers that agents can connect to, and the removed members that agents must not trust.
+// servers returns the servers that agents can connect to, and the removed hosts and servers, which agents must not
+// trust. It rebuilds the list only if v has changed it.
 func (s *Server) servers(v store.View) *agentpb.Servers {
 	s.serverList.Lock()
 	defer s.serverList.Unlock()
@@ -27,7 +28,8 @@ func (s *Server) servers(v store.View) *agentpb.Servers {
 	return s.serverList.list
 }
 
-// buildServerList returns the cluster's servers, its removed members and the IDs of its CAs.
+// buildServerList returns the cluster's servers, the IDs of removed hosts and servers, and the IDs of its certificate
+// authorities.
 func buildServerList(v store.Reader) *agentpb.Servers {
 	out := &agentpb.Servers{}
 	for s := range store.Servers.List(v) {
@@ -38,7 +40,8 @@ func buildServerList(v store.Reader) *agentpb.Servers {
 		out.Servers = append(out.Servers, known)
 	}
 
-	// A server whose address is changing gets a second entry, because agents of all releases try each entry.
+	// A server whose address is changing gets a second entry with the new address. Unlike a new field, that also works
+	// for old agents, which try each entry.
 	for _, known := range out.Servers {
 		if next := store.Servers.Get(v, known.Id).NextAddress; next != "" {
 			out.Servers = append(out.Servers, &agentpb.Server{Id: known.Id, Address: next, Keys: known.Keys})
@@ -51,7 +54,8 @@ func buildServerList(v store.Reader) *agentpb.Servers {
 		}
 	}
 	for h := range store.RemovedHosts.List(v) {
-		if store.Memberships.Get(v, h.ID) == nil { // a host that ran inside an older server has no membership row
+		// Older releases created no membership row for a host whose agent ran inside a server's process.
+		if store.Memberships.Get(v, h.ID) == nil {
 			out.Removed = append(out.Removed, h.ID)
 		}
 	}

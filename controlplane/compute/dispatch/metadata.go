@@ -12,8 +12,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// metadata returns what a guest reads from the instance metadata service. A live migration creates a new boot and must
-// not change these values, so only the scheduled events may depend on b.
+// metadata returns what a guest reads from the instance metadata service. b is the instance's current boot, its run on
+// one host. A live migration creates a new boot, but must not change what the guest reads, so only the scheduled
+// maintenance events may depend on b.
 func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata {
 	m := &agentpb.Metadata{
 		Account: i.Account, Region: i.Region, Zone: i.Zone, ZoneId: model.ZoneID(i.Zone), Partition: "aws", Domain: "amazonaws.com",
@@ -58,6 +59,7 @@ func (a *assigner) blockDevices(i *model.Instance) map[string]string {
 	return out
 }
 
+// interfaceMeta returns what a guest reads from the metadata service about one of its network interfaces.
 func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 	meta := &agentpb.InterfaceMeta{
 		Id: e.ID, Mac: e.MAC, DeviceIndex: int32(e.DeviceIndex), SubnetId: e.Subnet, VpcId: e.VPC,

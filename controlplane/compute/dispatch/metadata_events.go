@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// notices returns a guest's metadata entries about its lifecycle and upcoming events, by path.
+// notices returns the entries of the instance metadata service that announce a scheduled stop, a Spot interruption or a
+// change of Auto Scaling state, by path. It returns nil if none applies.
 func (a *assigner) notices(b *model.Boot, i *model.Instance) map[string]string {
 	var member *model.ScalingInstance
 	if i.Tags["aws:autoscaling:groupName"] != "" {
@@ -26,7 +27,9 @@ func (a *assigner) notices(b *model.Boot, i *model.Instance) map[string]string {
 
 	if member != nil {
 		g := new(model.ScalingGroup)
-		if member.State.Warmed() { // read the group only if needed, so that its changes invalidate fewer assignments
+		// Only a warm pool's instances need the group; reading it makes every change to the group recompute this
+		// metadata.
+		if member.State.Warmed() {
 			g = store.ScalingGroups.Get(a.r, member.Group)
 		}
 		out["autoscaling/target-lifecycle-state"] = member.Heading(g)

@@ -35,7 +35,8 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 		}
 
 		if len(m.Lines) > 0 {
-			if err := s.writeLogLines(ctx, v, in.HostId, m); err != nil { // a retry would duplicate the lines already written
+			// Only log the error, because the host's retry would duplicate the lines already written.
+			if err := s.writeLogLines(ctx, v, in.HostId, m); err != nil {
 				s.Log.Warn("dropped log events for a log group", "host_id", in.HostId, "of", m.Of, "err", err)
 			}
 			continue
@@ -59,8 +60,8 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
 }
 
-// writeLogLines writes the console or flow log lines that a host sent for a guest to their log group. It drops the
-// lines unless the state shows that guest on that host.
+// writeLogLines writes a guest's console output or flow log lines to their CloudWatch Logs group. It drops the lines
+// unless v shows that the guest is on the sending host.
 func (s *Server) writeLogLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
 	i, group, stream := store.Instances.Get(v, m.Of), model.ConsoleGroup, m.Of
 	if m.FlowLog != "" {
@@ -84,6 +85,7 @@ func (s *Server) writeLogLines(ctx context.Context, v store.View, host string, m
 	return s.AppendLogEvents(ctx, s.DB, i.Owned, group, stream, logEvents(m))
 }
 
+// logEvents converts the log lines in m to events, which all get m's time.
 func logEvents(m *agentpb.Measurement) []model.LogEvent {
 	lines := make([]model.LogEvent, len(m.Lines))
 	for n, text := range m.Lines {
@@ -92,8 +94,9 @@ func logEvents(m *agentpb.Measurement) []model.LogEvent {
 	return lines
 }
 
-// metricsFor returns the owner of a measurement, and the CloudWatch namespaces and dimensions under which it is stored.
-// It returns no metrics unless the state shows the measured resource on that host.
+// metricsFor returns the account and region of the resource that m measures, and the CloudWatch namespaces and
+// dimensions under which m's values are stored. It returns no metrics unless v shows that the resource is on the
+// sending host.
 func metricsFor(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
 	if i := store.Instances.Get(v, m.Of); i != nil {
 		if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
@@ -102,7 +105,8 @@ func metricsFor(v store.View, host string, m *agentpb.Measurement) (owner model.
 
 		metrics = append(metrics, metric.Named("AWS/EC2", "", "InstanceId", i.ID))
 		if in := store.ScalingInstances.Get(v, i.ID); in != nil && in.State == model.MemberInService {
-			// A booting guest is busy, so it counts for its Auto Scaling group only after the warmup.
+			// A booting guest's high load would distort its Auto Scaling group's metrics, so it counts only after the
+			// group's warmup period.
 			if g := store.ScalingGroups.Get(v, in.Group); m.AtUnixMilli >= in.Since.UnixMilli()+1000*g.Warmup {
 				metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", g.Name))
 			}
@@ -119,6 +123,7 @@ func metricsFor(v store.View, host string, m *agentpb.Measurement) (owner model.
 	return owner, nil
 }
 
+// unitOf returns the CloudWatch unit of the metric with a name.
 func unitOf(name string) string {
 	switch {
 	case name == "TargetResponseTime":

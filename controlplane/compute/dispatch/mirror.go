@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addMirrors adds the Traffic Mirroring sessions of an instance's interfaces. A session copies an interface's packets
-// to another interface.
+// addMirrors tells the host about the Traffic Mirroring sessions of an instance's interfaces. A session copies an
+// interface's packets to another interface.
 func (a *assigner) addMirrors(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
 		sessions := slices.SortedFunc(store.MirrorSessionsByInterface.All(a.r, n.ID), func(a, b *model.MirrorSession) int { return cmp.Compare(a.Number, b.Number) })
@@ -30,6 +30,8 @@ func (a *assigner) addMirrors(i *model.Instance) {
 	}
 }
 
+// mirrorSession describes one session to the host: where it sends the copies of source's packets, and the rules that
+// select those packets.
 func (a *assigner) mirrorSession(source *model.Interface, s *model.MirrorSession) *agentpb.Mirror_Session {
 	out := &agentpb.Mirror_Session{Id: s.ID, Vni: int32(s.VNI)}
 	if to := lifecycle.MirrorReceiver(a.r, source, s.Target); to != nil {

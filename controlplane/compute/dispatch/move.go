@@ -9,19 +9,22 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addMigration adds the other end of a live migration to a boot's assignment. On the destination host, it sets From and
-// adds the guest's volumes. On the source host, it sets To once the destination is ready or the migration is cancelled.
+// addMigration tells a host about the other end of a live migration. b is a boot (one run of instance i on a host), and
+// out is the message that describes b to its host. On the destination host, addMigration sets out.From and adds the
+// guest's volumes. On the source host, it sets out.To once the destination is ready or the migration is cancelled.
 func (a *assigner) addMigration(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
-	// Set From even if the migration has failed, because this may be the host's first assignment of the boot. Without
-	// From, the host would tell a server restored from a backup that this is the instance's latest boot, and that
-	// server would end the guest on the source host.
+	// Set From even if the migration has failed, because this may be the first message about the boot that the
+	// destination receives. Without From, the boot would look like an ordinary, newer run of the instance. A server
+	// restored from a backup would learn of that run from the destination, and end the guest that still runs on the
+	// source host.
 	if b.Migrating() {
 		out.From = &agentpb.From{Host: b.Move.From, Epoch: b.Move.Epoch, Shared: a.sameStorage(b.Move.From, b.Host)}
 	}
 
 	if b.Incoming() {
 		for v := range store.VolumesByInstance.All(a.r, i.ID) {
-			// Skip volumes that are already assigned to this host, or that do not migrate with the guest.
+			// Skip a volume that this host already receives for another reason, and a volume that is still being
+			// attached, which does not migrate with the guest.
 			if !slices.Contains(v.Hosts(), a.host) && !v.Arriving {
 				a.addVolume(v, true)
 			}

@@ -12,11 +12,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// detachModes maps the ways to detach an interface or a volume to their values in the protocol.
+// detachModes maps the ways to detach an interface or a volume (with the guest's cooperation, or by force) to the
+// values that are sent to hosts.
 var detachModes = map[model.Leaving]agentpb.Interface_Detach{
 	model.LeaveAsked: agentpb.Interface_ASKED, model.LeaveForced: agentpb.Interface_FORCED,
 }
 
+// toInterface converts a network interface's database row to the message that describes it to a host.
 func toInterface(n *model.Interface) *agentpb.Interface {
 	out := &agentpb.Interface{
 		Id: n.ID, Mac: n.MAC, VpcId: n.VPC, SubnetId: n.Subnet, PrivateIp: addrString(n.PrivateIP), PublicIp: addrString(n.PublicIP),
@@ -42,9 +44,9 @@ func nodeShouldRun(g *model.NetworkNode) bool {
 	return g.Host != "" && (g.State == model.NATPending || g.State == model.NATAvailable)
 }
 
-// addNetworkNode adds a network node that this host must run or remove, and reports whether the node is on this host. A
-// network node is a service with an interface in a VPC, such as a NAT gateway, a load balancer or a VPC endpoint. All
-// kinds use the message NATGateway.
+// addNetworkNode tells this host about a network node that it must run or remove, and reports whether the node is on
+// this host. A network node is a service with an interface in a VPC, such as a NAT gateway, a load balancer or a VPC
+// endpoint. All kinds use the message NATGateway, and its field Endpoint is true for every kind except a NAT gateway.
 func (a *assigner) addNetworkNode(id string) (exists bool) {
 	g, endpoint := lifecycle.NodeTable(id).Get(a.r, id), lifecycle.NodeTable(id) != store.NATGateways
 	if g == nil || g.Host != a.host {
@@ -73,14 +75,15 @@ func (a *assigner) addNetworkNode(id string) (exists bool) {
 	}}})
 
 	node := a.items["nat/"+n.ID].GetNat()
-	if g.ServiceBalancer != "" { // a PrivateLink endpoint leads to a load balancer, not to the API
+	// A PrivateLink endpoint forwards to another VPC's load balancer; other VPC endpoints forward to the cloud's API.
+	if g.ServiceBalancer != "" {
 		node.VpcEndpoint, node.ServiceLink = "", a.serviceLink(g)
 	}
 	return true
 }
 
-// peerVPCNames returns the names of the shared items for a VPC's peers. A packet crosses into the peer VPC on the host
-// that sends it, so that host needs the peer VPC's item too.
+// peerVPCNames returns "vpc ID" for each VPC that is peered with vpc. Under that name, a host is sent the other VPC's
+// configuration. The host needs it because packets are routed into the other VPC on the host that sends them.
 func (a *assigner) peerVPCNames(vpc string) (out []string) {
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if p.State == model.PeeringActive {
@@ -90,7 +93,7 @@ func (a *assigner) peerVPCNames(vpc string) (out []string) {
 	return out
 }
 
-// peerings returns the active peerings of a VPC, sorted by ID.
+// peerings returns a VPC's active peering connections to other VPCs, sorted by ID.
 func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 	var out []*agentpb.Peering
 	for p := range store.PeeringsByVPC.All(a.r, vpc) {
@@ -122,8 +125,9 @@ func (a *assigner) routeTableOf(s *model.Subnet) *model.RouteTable {
 	return table
 }
 
-// routes returns a subnet's routes of one address family, except the local routes, with prefix lists expanded. Routes
-// to CIDR blocks come before routes from prefix lists.
+// routes returns a subnet's IPv4 or IPv6 routes, except the "local" routes to the VPC's own addresses. A route to a
+// prefix list (a named set of CIDR blocks) becomes one route for each block, and those routes come last. gateways
+// contains the IDs of the VPC's internet gateways.
 func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) []*agentpb.Route {
 	table := a.routeTableOf(s)
 	if table == nil {
@@ -154,7 +158,7 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 	return append(out, listed...)
 }
 
-// internetTarget is the target of routes to the VPC's internet gateway.
+// internetTarget is how hosts name the target of a route to the VPC's internet gateway.
 const internetTarget = "igw"
 
 // routeTarget returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a
@@ -174,7 +178,8 @@ func (a *assigner) routeTarget(id string, gateways map[string]bool) string {
 	return "blackhole"
 }
 
-// acls returns the VPC's network ACLs, and a function that returns the ID of a subnet's ACL.
+// acls returns the VPC's network ACLs, which are the subnets' stateless packet filters, and a function that returns the
+// ID of a subnet's ACL. IPv6 entries are included only if dualStack is true.
 func (a *assigner) acls(vpc string, dualStack bool) (out []*agentpb.ACL, aclOf func(subnet string) string) {
 	var fallback string
 	of := map[string]string{}
@@ -192,6 +197,7 @@ func (a *assigner) acls(vpc string, dualStack bool) (out []*agentpb.ACL, aclOf f
 	return out, func(subnet string) string { return cmp.Or(of[subnet], fallback) }
 }
 
+// toACL converts a network ACL to the message for hosts, with its entries in the order of their rule numbers.
 func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 	out := &agentpb.ACL{Id: l.ID}
 	for _, e := range slices.SortedStableFunc(slices.Values(l.Entries), func(x, y model.ACLEntry) int { return cmp.Compare(x.Number, y.Number) }) {
@@ -208,14 +214,16 @@ func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 		switch {
 		case !e.IPv6Only() && e.CIDR.Addr().Is4():
 			out.Entries = append(out.Entries, p)
-		case dualStack && e.IPv6CIDR.IsValid(): // ICMPv6 with an IPv4 range matches nothing
+		// An ICMPv6 entry with an IPv4 range can match no packet, so neither case takes it.
+		case dualStack && e.IPv6CIDR.IsValid():
 			out.Ipv6Entries = append(out.Ipv6Entries, p)
 		}
 	}
 	return out
 }
 
-// prefixListItem builds the item for a prefix list. The item is empty if the list is deleted or is owned by AWS.
+// prefixListItem builds the message that gives hosts a prefix list's CIDR blocks. It has no blocks if the list is
+// deleted, or is one of AWS's predefined lists.
 func (a *assigner) prefixListItem(id string) *agentpb.Item {
 	out := &agentpb.PrefixList{Id: id}
 	if l := store.PrefixLists.Get(a.r, id); l != nil {
@@ -230,8 +238,8 @@ func (a *assigner) prefixListItem(id string) *agentpb.Item {
 	return &agentpb.Item{Key: "list/" + id, Value: &agentpb.Item_PrefixList{PrefixList: out}}
 }
 
-// fromInterface rebuilds an interface's row from a host's saved assignment, for a guest that the state does not know.
-// It reverses toInterface.
+// fromInterface reverses toInterface. It rebuilds an interface's row from the message that a host has saved for s, a
+// guest that the database does not know.
 func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
 	out := model.Interface{
 		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: parseAddr(n.PrivateIp), PublicIP: parseAddr(n.PublicIp), Groups: n.Groups,

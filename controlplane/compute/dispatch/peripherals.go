@@ -10,6 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// toPeripherals converts the settings of a guest's virtual devices and firmware identity to the message for its host.
+// It returns nil if nothing is set.
 func toPeripherals(p model.Peripherals) *agentpb.Peripherals {
 	if p == (model.Peripherals{}) {
 		return nil
@@ -21,6 +23,7 @@ func toPeripherals(p model.Peripherals) *agentpb.Peripherals {
 	}
 }
 
+// fromPeripherals reverses toPeripherals.
 func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
 	return model.Peripherals{
 		Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd(),
@@ -29,8 +32,9 @@ func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
 	}
 }
 
-// setCD marks a volume that is in a guest's CD drive. If the guest is migrating to a host with other storage, setCD
-// also has the destination copy the CD's file from the source.
+// setCD records in out, a volume's description for a host, whether the volume is in a guest's CD drive. If the guest is
+// migrating between hosts that do not share storage, setCD also has the destination host copy the CD's file from the
+// source host.
 func (a *assigner) setCD(v *model.Volume, out *agentpb.Volume) {
 	if out.Cd = v.IsCD(); !out.Cd || v.Arriving {
 		return
@@ -43,8 +47,9 @@ func (a *assigner) setCD(v *model.Volume, out *agentpb.Volume) {
 	if !out.Incoming {
 		out.CdTo = to.Host
 	} else if from := store.Hosts.Get(a.r, to.Move.From); from != nil {
-		// Move distinguishes this copy from a file of an earlier migration. It is negative, because positive numbers
-		// count the volume's ordinary moves.
+		// The number in Move distinguishes this copy from a file that an earlier migration left behind. It is negative,
+		// so that it cannot equal the positive numbers that count the volume's moves between hosts outside live
+		// migrations.
 		out.CdFrom = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: -to.Created.UnixNano()}
 	}
 }
@@ -55,8 +60,9 @@ func (a *assigner) isUEFIRoot(v *model.Volume) bool {
 	return i != nil && i.RootVolume == v.ID && slices.Contains(i.Firmware, model.FirmwareUEFI)
 }
 
-// needsUEFIVariables reports whether the host must report the guest's UEFI variables with a snapshot. It must if the
-// snapshot is of the root volume and CreateImage is creating an image from it.
+// needsUEFIVariables reports whether the host must report the guest's UEFI variables (firmware settings such as the
+// boot order) with a snapshot. It must if the snapshot is of the root volume, and the EC2 action CreateImage is
+// creating an image from it.
 func (a *assigner) needsUEFIVariables(s *model.Snapshot) bool {
 	if s.Moment == "" {
 		return false
@@ -65,9 +71,9 @@ func (a *assigner) needsUEFIVariables(s *model.Snapshot) bool {
 	return v != nil && a.isUEFIRoot(v) && lifecycle.ImageAwaiting(a.r, s) != nil
 }
 
-// withHardwareTags adds to an adopted instance's tags the tags that select the guest's current virtual hardware, so
-// that the next start uses the same hardware. The original tags may be lost, because a host knows an instance's tags
-// only if the metadata service shows them.
+// withHardwareTags returns an instance's tags, plus the tags that select the virtual hardware p, so that the next start
+// uses the same hardware. It is used when an instance's lost row is rebuilt from its host's data. The original tags may
+// be missing there, because a host knows an instance's tags only if the metadata service shows them.
 func withHardwareTags(tags model.Tags, p model.Peripherals) model.Tags {
 	if !p.NeedKeptHardware() && !p.AmazonFirmware {
 		return tags

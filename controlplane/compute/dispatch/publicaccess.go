@@ -6,9 +6,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// assignedInterface returns an interface as its host must configure it. It has no public addresses while VPC Block
-// Public Access applies to it, so the host neither translates nor forwards its internet traffic. The instance's
-// metadata and DNS names keep the addresses, as in EC2.
+// assignedInterface returns a network interface as its host must configure it. If the setting VPC Block Public Access
+// cuts the interface off from the internet, the public addresses are left out, so the host neither translates nor
+// forwards its internet traffic. The instance's metadata and DNS names still show those addresses, as in EC2.
 func (a *assigner) assignedInterface(n *model.Interface) *agentpb.Interface {
 	out := toInterface(n)
 	if n.LAN != "" {

@@ -10,15 +10,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// contactTimeout limits ContactHosts. It is longer than a host's own timeout for connecting to an address.
+// contactTimeout limits how long ContactHosts waits. It is longer than a host's own timeout for connecting to an
+// address, so that the host can still report that failure.
 const contactTimeout = 10 * time.Second
 
 // HostContact is a host's response to ContactHosts.
 type HostContact struct {
-	Name string
+	Name string // the host's name
 	// Answered is true if the host has confirmed the current list of servers.
 	Answered bool
-	// Problem says why the host cannot connect to the address.
+	// Problem says why the host cannot connect to the address that was passed to ContactHosts. It is empty if the host
+	// reported no problem.
 	Problem string `json:",omitempty"`
 }
 
@@ -42,7 +44,8 @@ func (s *Server) ContactHosts(ctx context.Context, address string) []HostContact
 	return all
 }
 
-// contactHost does the work of ContactHosts for one host.
+// contactHost sends one host the list of servers, and has it try to connect to address. It returns whether the host
+// replied, and why the host could not connect.
 func (s *Server) contactHost(ctx context.Context, host, address string) (answered bool, problem string) {
 	s.mu.Lock()
 	ses := s.sessions[host]

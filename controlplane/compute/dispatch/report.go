@@ -14,13 +14,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxStatusesPerUpdate limits the size of a transaction, so that one host's report does not delay other updates for
-// long.
+// maxStatusesPerUpdate limits how many statuses (reports on one guest, volume or other resource) share a database
+// transaction, so that one host's report does not delay other transactions for long.
 const maxStatusesPerUpdate = 32
 
-// report writes a host's report. Several statuses share one store update, so that a host with many guests does not wait
-// for a disk write for each status. If one status is refused, each is retried in its own update, so that the refused
-// status does not block the others.
+// writeReport writes a host's report to the database. Several statuses share one transaction, so that a host with many
+// guests does not wait for a disk write for each status. If that transaction fails, each status is retried in its own,
+// so that a refused status does not block the others.
 func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) error {
 	meta := store.Meta{Action: "Report", Actor: ses.host}
 	for some := range slices.Chunk(s.reportWrites(ses, r), maxStatusesPerUpdate) {
@@ -38,7 +38,8 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 
 		for _, write := range some {
 			switch err := s.DB.Update(ctx, meta, write); {
-			// The host also reports it as an unknown guest, or its end is already recorded.
+			// A status of a guest's run (boot) that the database does not know can be ignored. Either the host also
+			// lists the guest in r.Kept, which is written below, or the end of that run is already recorded.
 			case errors.Is(err, lifecycle.ErrUnknownBoot):
 			case errors.Is(err, lifecycle.ErrVolumeMoves):
 				s.Log.Debug("ignored a report for a volume that moves between hosts", "host_id", ses.host, "err", err)
@@ -53,8 +54,8 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 	return errors.Join(s.reportStrays(ctx, ses, r.Kept), s.reportDevices(ctx, ses, r.Host))
 }
 
-// reportWrites returns a write for each status in a report. A status is a complete value and not a difference, so
-// repeating a write is harmless.
+// reportWrites returns a function for each status in a report, which writes that status to the database. A status is a
+// complete value and not a difference, so repeating a write is harmless.
 func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*store.Tx) error) {
 	host := ses.host
 	for _, b := range r.Boots {
@@ -104,7 +105,7 @@ func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*stor
 	if h := r.Host; h != nil {
 		out = append(out, func(tx *store.Tx) error {
 			if !s.isCurrentSession(ses) {
-				return nil // a status has no timestamp, so it could overwrite that of a newer session
+				return nil // the host has reconnected; this status has no timestamp, and could overwrite a newer status
 			}
 			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
 				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
@@ -118,10 +119,12 @@ func (s *Server) reportWrites(ses *session, r *agentpb.Report) (out []func(*stor
 	return out
 }
 
+// volumeStates maps the state that a host reports for a volume to its name in lifecycle.VolumeReport.
 var volumeStates = map[agentpb.VolumeStatus_State]string{
 	agentpb.VolumeStatus_CREATED: "created", agentpb.VolumeStatus_DELETED: "deleted", agentpb.VolumeStatus_FAILED: "failed",
 }
 
+// fromBootStatus converts a host's status of a boot, which is one run of an instance on that host.
 func fromBootStatus(b *agentpb.BootStatus) lifecycle.BootReport {
 	out := lifecycle.BootReport{
 		Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(b.Phase), Cause: model.EndCause(b.Cause), Guarded: b.Guarded, Impaired: b.Impaired,

@@ -13,7 +13,7 @@ import (
 )
 
 // Credentials implements agentpb.ControlServer. It returns temporary credentials for an instance's IAM role. A host
-// gets them only if the state shows that the instance runs on that host.
+// gets them only if the database shows that the instance runs on that host.
 func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest) (*agentpb.RoleCredentials, error) {
 	if err := s.authenticateHost(ctx, in.HostId); err != nil {
 		return nil, err
@@ -34,8 +34,8 @@ func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest
 	return out, err
 }
 
-// ConnectKeys implements agentpb.ControlServer. It returns the SSH keys that EC2 Instance Connect has sent to an
-// instance. A host gets them only if the state shows that the instance runs on that host.
+// ConnectKeys implements agentpb.ControlServer. It returns the temporary SSH public keys that users have sent to an
+// instance with EC2 Instance Connect. A host gets them only if the database shows that the instance runs on that host.
 func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest) (*agentpb.ConnectKeysReply, error) {
 	if err := s.authenticateHost(ctx, in.HostId); err != nil {
 		return nil, err
@@ -57,7 +57,8 @@ func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest
 
 var errCredentialsDenied = status.Error(codes.PermissionDenied, "the instance is not running on this host or has no instance profile")
 
-// runsOn reports whether a boot is on a host, and the host has not finished with it. b may be nil.
+// runsOn reports whether a boot (one run of an instance) is on a host, and the host has not yet cleaned up after it. b
+// may be nil.
 func runsOn(b *model.Boot, host string) bool {
 	return b != nil && b.Host == host && b.Phase != model.PhaseReleased
 }

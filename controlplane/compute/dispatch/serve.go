@@ -9,13 +9,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxMessageBytes is the maximum size of a gRPC message. The complete assignments of a host with many guests can be a
-// single message.
+// maxMessageBytes is the maximum size of a gRPC message. It is large, because old agents receive the descriptions of
+// all their guests in a single message.
 const maxMessageBytes = 64 << 20
 
-// NewServer creates the gRPC server for agents. It sends keepalive pings to silent agents, and allows agents to ping
-// frequently. By default, gRPC treats more than one ping in five minutes as abuse, and would end the sessions of idle
-// hosts.
+// NewGRPCServer creates the gRPC server for agents. It sends keepalive pings to silent agents, and allows agents to
+// ping frequently. By default, gRPC treats more than one ping in five minutes as abuse, and would end the sessions of
+// idle hosts.
 func (s *Server) NewServer(opts ...grpc.ServerOption) *grpc.Server {
 	g := grpc.NewServer(append([]grpc.ServerOption{
 		grpc.MaxRecvMsgSize(maxMessageBytes), grpc.MaxSendMsgSize(maxMessageBytes),

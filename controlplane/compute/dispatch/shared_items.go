@@ -9,20 +9,23 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// sharedItem is a cache cell for an item that many hosts receive, such as a VPC or a security group. It is computed
-// once for all those hosts.
+// sharedItem caches an item (a message that describes a resource to hosts) that many hosts receive, such as a VPC or a
+// security group. It is computed once for all those hosts, and again when a database row that it has read changes.
+//
+// Hosts also need the VPC's network interfaces. Newer hosts receive them as separate items, which is called the flat
+// form. Older hosts need them merged into this item, as a VPC's DNS names or a group's member addresses.
 type sharedItem struct {
 	readSet
 	name  string                        // the kind and the ID, such as "vpc vpc-123"
-	base  *agentpb.Item                 // the item without interfaces; nil if the resource does not exist
-	needs []string                      // the other shared items that this item's hosts need
+	base  *agentpb.Item                 // the item before interfaces are merged in; nil if the resource does not exist
+	needs []string                      // the names of the other shared items that this item's hosts need
 	hosts map[*hostAssignments]struct{} // the hosts that receive the item
 
-	// flat is the item for hosts that receive interfaces as individual items.
+	// flat is the item for hosts that receive interfaces as separate items.
 	flat *agentpb.Item
-	// merged is the item for hosts that need the interfaces merged in. It is nil if it must be rebuilt. vpcIDs lists
-	// the VPCs whose interfaces are merged in.
-	vpcIDs     []string
+	// vpcIDs lists the VPCs whose interfaces are merged in. The first is the item's own VPC.
+	vpcIDs []string
+	// merged is the item for hosts that need the interfaces merged in. It is nil if it must be rebuilt.
 	merged     *agentpb.Item
 	lastMerged *agentpb.Item // the previous value of merged, which is reused if nothing has changed
 }
@@ -66,7 +69,7 @@ func (x *sharedItem) removeHost(s *assignmentCache, h *hostAssignments) {
 	}
 }
 
-// recompute implements cell.
+// recompute rebuilds the item from the database, and notifies the item's hosts if anything has changed.
 func (x *sharedItem) recompute(s *assignmentCache) {
 	var core *agentpb.Item
 	var needs, in []string
@@ -93,7 +96,8 @@ func (x *sharedItem) recompute(s *assignmentCache) {
 	}
 }
 
-// setVPCs sets the VPCs whose interfaces are merged into the item. A VPC that no item uses is dropped from the cache.
+// setVPCs sets the VPCs whose interfaces are merged into the item. If no shared item uses a VPC's interfaces any more,
+// they are dropped from the cache.
 func (x *sharedItem) setVPCs(s *assignmentCache, in []string) {
 	before := x.vpcIDs
 	x.vpcIDs = in
@@ -132,7 +136,8 @@ func (x *sharedItem) markInterfacesChanged() {
 	}
 }
 
-// flatten returns the item for hosts that receive interfaces as individual items.
+// withFlatFlag returns a copy of a VPC's or security group's item with Flat set, which tells the host that the
+// interfaces arrive as separate items. It returns other items unchanged.
 func flatten(core *agentpb.Item) *agentpb.Item {
 	if core.GetVpc() == nil && core.GetGroup() == nil {
 		return core
@@ -161,8 +166,8 @@ func (x *sharedItem) item(s *assignmentCache, h *hostAssignments) *agentpb.Item 
 	return x.merged
 }
 
-// mergeInterfaces returns a copy of the item with its interfaces merged in. A VPC gets their DNS names, and a security
-// group gets its members' addresses.
+// mergeInterfaces returns a copy of the item with the network interfaces merged in. A VPC gets the interfaces' DNS
+// names, and a security group gets the addresses of the interfaces that belong to it.
 func (x *sharedItem) mergeInterfaces(s *assignmentCache) *agentpb.Item {
 	out := proto.CloneOf(x.base)
 	if g := out.GetGroup(); g != nil {
@@ -186,7 +191,7 @@ func (x *sharedItem) mergeInterfaces(s *assignmentCache) *agentpb.Item {
 		for n := range s.vpcs[id].sorted() {
 			for _, name := range n.names {
 				switch {
-				// The first VPC is the item's own. The others are its peers.
+				// The first VPC is the item's own. The others are peered with it.
 				case i == 0:
 					v.Names = append(v.Names, name)
 				case name.PublicName != "": // only the public names of a peered VPC are visible

@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addSnapshot adds a snapshot that this host must create, or must receive from another host as a replica. It reports
-// whether there is such work.
+// addSnapshot tells this host about a snapshot that it must create, or must receive from another host as a replica (a
+// copy of a volume, kept in case the volume's host fails). It reports whether there is such work.
 func (a *assigner) addSnapshot(id string) (exists bool) {
 	s := store.Snapshots.Get(a.r, id)
 	if s != nil && s.State == model.SnapshotPending && s.Peer == a.host {
@@ -59,8 +59,8 @@ func (a *assigner) addSnapshot(id string) (exists bool) {
 	return true
 }
 
-// addHeldDisk adds the old file of a volume that has moved to another host. This host must keep the file, and convert
-// it into a snapshot that serves as the volume's replica.
+// addHeldDisk tells this host about a held disk: the old file of a volume that has moved to another host. This host
+// must keep the file, and convert it into the snapshot s, which serves as the volume's replica.
 func (a *assigner) addHeldDisk(s *model.Snapshot) {
 	out := &agentpb.HeldDisk{
 		Snapshot:   &agentpb.Snapshot{Id: s.ID, VolumeId: s.Volume, Parent: s.Parent, Key: plainKey(s), Replica: true},
@@ -70,7 +70,8 @@ func (a *assigner) addHeldDisk(s *model.Snapshot) {
 	a.put("held/"+s.ID, &agentpb.Item{Value: &agentpb.Item_HeldDisk{HeldDisk: out}})
 }
 
-// addExport adds an image that the host must export to a bucket.
+// addExport tells this host about a task that exports a disk image to an S3 bucket. It reports whether this host has to
+// run that task.
 func (a *assigner) addExport(id string) (exists bool) {
 	t := store.ImageTasks.Get(a.r, id)
 	if t == nil || !t.Exports() || t.Host != a.host {
@@ -85,16 +86,20 @@ func (a *assigner) addExport(id string) (exists bool) {
 	return true
 }
 
-// addSnapshotLine adds the snapshots that this host must delete from a line, which is a chain of snapshots that share
-// blocks. The item also lists the heirs: the snapshots whose blocks must be kept. A deleted snapshot counts as an heir
-// while a pending snapshot or a volume still reads from it.
+// addSnapshotLine tells this host which snapshots it must delete from a line, which is a chain of snapshots that share
+// blocks. The message also lists the heirs: the snapshots whose blocks must be kept. A deleted snapshot counts as an
+// heir while a pending snapshot or a volume still reads from it. addSnapshotLine reports whether the line has any
+// deleted snapshot that this host must remove, now or later.
 func (a *assigner) addSnapshotLine(id string) (exists bool) {
 	out := &agentpb.Line{Id: id}
 	for s := range store.SnapshotsByLine.All(a.r, id) {
-		wasCompleted := s.State == model.SnapshotError && s.Replica != "" && !s.Completed.IsZero() // see lifecycle.InterruptReplica
+		// When the replication of an instance's volumes is interrupted, even its completed snapshots are marked as
+		// failed. Their data still exists, and other snapshots may depend on it.
+		wasCompleted := s.State == model.SnapshotError && s.Replica != "" && !s.Completed.IsZero()
 		switch {
 		case s.State == model.SnapshotCompleted, (s.State == model.SnapshotDeleted || wasCompleted) && lifecycle.HasDependents(a.r, s):
-			// A snapshot that was not copied has no list of blocks, and would block every cleanup.
+			// Skip a snapshot whose data was lost with its host. It has no list of blocks, so as an heir it would make
+			// every deletion in the line fail.
 			if s.Damage != model.DamageNotCopied {
 				out.Heirs = append(out.Heirs, s.ID)
 			}
@@ -111,6 +116,7 @@ func (a *assigner) addSnapshotLine(id string) (exists bool) {
 	return exists
 }
 
+// snapshotStates maps the state that a host reports for a snapshot to the state that is stored.
 var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
 	agentpb.SnapshotStatus_PENDING: model.SnapshotPending, agentpb.SnapshotStatus_COMPLETED: model.SnapshotCompleted,
 	agentpb.SnapshotStatus_FAILED: model.SnapshotError, agentpb.SnapshotStatus_GONE: model.SnapshotDeleted,
