@@ -15,8 +15,9 @@ func fromAppliance(a *agentpb.Appliance) model.Appliance {
 	}
 }
 
-// reportSnapshot records a snapshot's status. It checks the quota here, because only this status reveals the size of an
-// imported disk and the number of disks in an OVA.
+// reportSnapshot records a host's report about a snapshot. For an import, it first checks the account's snapshot quota.
+// That cannot be done earlier, because only this report reveals the size of the imported disk and the number of disks
+// in an OVA.
 func (s *Server) reportSnapshot(tx *store.Tx, host string, r lifecycle.SnapshotReport) error {
 	if s.SnapshotQuota != nil {
 		if err := lifecycle.CheckImportQuota(tx, host, r, s.SnapshotQuota); err != nil {

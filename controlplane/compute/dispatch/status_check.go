@@ -6,6 +6,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// toProbeSettings tells a host to make a simulated guest fail its health probes, if the instance's tag asks for that.
+// It returns nil for all other instances.
 func toProbeSettings(i *model.Instance) *agentpb.ProbeSettings {
 	if i.Tags[model.TagSimulate] != model.SimulateHang {
 		return nil
@@ -13,6 +15,7 @@ func toProbeSettings(i *model.Instance) *agentpb.ProbeSettings {
 	return &agentpb.ProbeSettings{SimulateHang: true}
 }
 
+// fromStatusCheck converts a host's report of whether a guest answers its health probes.
 func fromStatusCheck(check *agentpb.StatusCheck) lifecycle.ProbeResult {
 	if check == nil {
 		return lifecycle.NotProbed

@@ -16,9 +16,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// reportStrays records a host's strays: the guests that the host has but the state does not know, for example after a
-// restore from a backup. kept is the host's new list, or nil to retry the previous list. During an upgrade, the session
-// keeps the list until all servers support the table of strays.
+// reportStrays records a host's strays: the guests that the host has but the cluster's database does not assign to it,
+// for example after the database was restored from a backup. kept is the host's new list of such guests, or nil to
+// retry storing the previous list. During an upgrade, the list waits in the session until all servers support the table
+// of strays.
 func (s *Server) reportStrays(ctx context.Context, ses *session, kept *agentpb.KeptGuests) error {
 	ses.mu.Lock()
 	if kept != nil {
@@ -40,7 +41,7 @@ func (s *Server) reportStrays(ctx context.Context, ses *session, kept *agentpb.K
 			return err
 		}
 		if b := store.Boots.Get(s.DB.Stale(), model.BootID(row.Instance, row.Epoch)); b != nil && b.Host == ses.host && b.Phase < model.PhaseReleased {
-			continue // it is assigned, but the host has not received the assignment yet
+			continue // the database does assign this guest to the host; the host has just not received the assignment yet
 		}
 
 		// A stray must not run if its instance was terminated, started again or restored elsewhere.
@@ -72,21 +73,22 @@ func (s *Server) reportStrays(ctx context.Context, ses *session, kept *agentpb.K
 	return nil
 }
 
-// endSuperseded ends a stray whose instance was terminated or has a later boot. It keeps the volume, which the later
-// boot may use.
+// endSuperseded ends a stray whose instance has since been terminated or started again. It keeps the volume, which the
+// instance's newer guest may use.
 func (s *Server) endSuperseded(ctx context.Context, row *model.Stray) {
 	if err := s.EndStray(ctx, row.Host, row.Instance, false); err != nil && ctx.Err() == nil {
 		s.Log.Warn("cannot stop a guest whose instance is terminated or on another host", "host_id", row.Host, "instance_id", row.Instance, "err", err)
 	}
 }
 
-// EndStray has a host end a guest that the state does not know.
+// EndStray has a host end a stray, a guest that the cluster's database does not assign to that host. If deleteVolume is
+// set, the host also deletes the guest's root volume.
 func (s *Server) EndStray(ctx context.Context, host, instance string, deleteVolume bool) error {
 	_, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_EndKept{EndKept: &agentpb.EndKept{InstanceId: instance, DeleteVolume: deleteVolume}}})
 	return err
 }
 
-// toStray builds the row of a stray guest.
+// toStray converts a host's report of a stray guest to a database row.
 func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	b := g.Boot
 	if b.GetInstanceId() == "" {
@@ -128,8 +130,8 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	return out, nil
 }
 
-// savedAssignment returns the last assignment that a stray's host received for the stray. The result is empty if the
-// assignment cannot be decoded.
+// savedAssignment returns the description of a stray guest (size, interfaces and volumes) that its host last received
+// from the control plane. The result is empty if the description cannot be decoded.
 func savedAssignment(s *model.Stray) *agentpb.KeptGuest {
 	out := new(agentpb.KeptGuest)
 	if err := proto.Unmarshal(s.Assignment, out); err != nil {
@@ -138,9 +140,9 @@ func savedAssignment(s *model.Stray) *agentpb.KeptGuest {
 	return out
 }
 
-// needStrayNetworks makes the host receive a stray's VPCs and security groups, if they exist in the state. The guest's
-// firewall thus follows changes to its groups, and the guest can reach the rest of its VPC. needStrayNetworks reports
-// whether the stray is on this host.
+// needStrayNetworks makes the host receive a stray's VPCs and security groups, if they exist in the cluster's database.
+// The guest's firewall thus follows changes to its groups, and the guest can reach the rest of its VPC.
+// needStrayNetworks reports whether the stray is on this host.
 func (a *assigner) needStrayNetworks(id string) (exists bool) {
 	s := store.Strays.Get(a.r, id)
 	if s == nil || s.Host != a.host {

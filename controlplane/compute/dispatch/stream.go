@@ -9,27 +9,29 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// itemStream is a set of items to which many hosts subscribe, with a log of recent changes. A host can thus be sent one
-// changed item without examining the other items.
+// itemStream is a set of items to which many hosts subscribe, with a log of recent changes. An item is one piece of the
+// configuration that hosts receive, such as a DNS record. The log lets a host be sent only the changed items, without
+// examining the others.
 type itemStream struct {
-	items     map[string]locatedItem   // by key
-	log       []itemChange             // oldest first
-	logOffset int                      // the number of changes that were dropped from the start of the log
-	positions map[*hostAssignments]int // each host's position in the log, including the dropped changes
+	items     map[string]locatedItem // by key
+	log       []itemChange           // oldest first
+	logOffset int                    // the number of changes that were dropped from the start of the log
+	// For each subscribed host, the number of changes it has been sent; subtract logOffset to index log.
+	positions map[*hostAssignments]int
 }
 
 func newItemStream() itemStream {
 	return itemStream{items: map[string]locatedItem{}, positions: map[*hostAssignments]int{}}
 }
 
-// locatedItem is an item that describes a resource, with the host that has the resource. That host does not receive the
-// item.
+// locatedItem is an item together with the host on which the described resource is. That host knows its own resources,
+// and so does not receive the item.
 type locatedItem struct {
 	host string        // empty if all subscribers receive the item
 	item *agentpb.Item // nil if the item does not exist
 }
 
-// visible reports whether a host receives the item.
+// visibleTo reports whether a host receives the item.
 func (p locatedItem) visible(host string) bool { return p.item != nil && p.host != host }
 
 // itemChange is an entry in a stream's log.
@@ -41,7 +43,8 @@ type itemChange struct {
 // nothingSent is the log position of a host that has not received any item yet.
 const nothingSent = -1
 
-// maxBacklog is how many changes a host may fall behind before it can need a new complete update.
+// maxBacklog is how many past changes the log always keeps. A host that falls further behind may have to reconnect and
+// receive all items again.
 const maxBacklog = 1 << 16
 
 // set stores an item, and notifies the subscribers that can see the change. A nil item deletes the key.
@@ -119,7 +122,8 @@ func (x *itemStream) sentKeys(h *hostAssignments) iter.Seq[string] {
 	}
 }
 
-// addUnsent adds to an update the changes that a host has not received yet.
+// addUnsent adds to an update the changes that a host has not received yet: new and changed items go into put, and the
+// keys of removed items into del. It advances the host's position to the end of the log.
 func (x *itemStream) addUnsent(h *hostAssignments, put map[string]*agentpb.Item, del map[string]struct{}) {
 	at := x.positions[h]
 	x.positions[h] = x.logOffset + len(x.log)

@@ -11,8 +11,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addTemplates adds a template for each image with fast launch that this host could run. The host boots a template once
-// and saves its memory, so that later launches resume from that memory instead of booting.
+// addTemplates assigns the host a template for each image that it could run and that has fast launch enabled. A
+// template is a guest that the host boots once in order to save its memory. Later launches of the image resume from
+// that memory instead of booting.
 func (a *assigner) addTemplates(h *model.Host) {
 	for f := range store.FastLaunchesByRegion.All(a.r, h.Region) {
 		image := store.Images.Get(a.r, f.Image)

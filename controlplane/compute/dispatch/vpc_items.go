@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// vpcItem builds the item for a VPC with its subnets, routes and network ACLs, but without its interfaces. It returns
-// nil if the VPC does not exist.
+// vpcItem builds the description of a VPC that hosts receive. It has the subnets, routes and network ACLs, but not the
+// network interfaces. It returns nil if the VPC does not exist.
 func (a *assigner) vpcItem(id string) *agentpb.Item {
 	v := store.VPCs.Get(a.r, id)
 	if v == nil {
@@ -58,7 +58,8 @@ func (a *assigner) describeInterface(vpc, id string) (out interfaceDetails, exis
 		return a.describeStrayInterface(vpc, id)
 	}
 	if n.VPC != vpc {
-		_, exists = a.describeStrayInterface(vpc, id) // keep watching for an unknown guest that has this interface in this VPC
+		// A guest that is missing from the database may still use this interface ID in this VPC.
+		_, exists = a.describeStrayInterface(vpc, id)
 		return out, exists
 	}
 	if n.LAN != "" {
@@ -92,8 +93,8 @@ func (a *assigner) isNATGateway(n *model.Interface) bool {
 	return node != nil && lifecycle.NodeTable(node.ID) == store.NATGateways
 }
 
-// hostOfInterface returns the host that runs the interface's instance or network service, such as a NAT gateway. It
-// returns nil if there is none.
+// hostOfInterface returns the host that runs the instance or the network service (such as a NAT gateway) to which an
+// interface belongs. It returns nil if no host does.
 func (a *assigner) hostOfInterface(n *model.Interface) *model.Host {
 	if n.Instance == "" {
 		if g := lifecycle.NodeOf(a.r, n.ID); g != nil {
@@ -114,8 +115,9 @@ func (a *assigner) hostOfInterface(n *model.Interface) *model.Host {
 	return nil
 }
 
-// groupItem builds a security group without its members. If rules is set, the item includes the group's rules, and
-// needs names the groups and prefix lists that those rules refer to. vpcIDs contains the group's VPC.
+// groupItem builds the description of a security group that hosts receive, without the group's member interfaces. If
+// rules is set, the item includes the group's rules, and needs names the groups and prefix lists that those rules refer
+// to. vpcIDs has one element, the group's VPC.
 func (a *assigner) groupItem(id string, rules bool) (item *agentpb.Item, needs, vpcIDs []string) {
 	g := store.SecurityGroups.Get(a.r, id)
 	if g == nil {
@@ -128,7 +130,8 @@ func (a *assigner) groupItem(id string, rules bool) (item *agentpb.Item, needs, 
 			switch {
 			case !rule.IPv6Only():
 				out.Rules = append(out.Rules, toRule(rule))
-			case !rule.CIDR.IsValid() && store.VPCs.Get(a.r, g.VPC).DualStack(): // ICMPv6 with an IPv4 range matches nothing
+			// An ICMPv6 rule is sent only if it can match: the VPC has IPv6, and the rule has no IPv4 range.
+			case !rule.CIDR.IsValid() && store.VPCs.Get(a.r, g.VPC).DualStack():
 				out.Ipv6Rules = append(out.Ipv6Rules, toRule(rule))
 			default:
 				continue

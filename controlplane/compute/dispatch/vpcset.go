@@ -11,12 +11,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// vpcInterfaces caches a VPC's network interfaces for the hosts that have guests in the VPC.
+// vpcInterfaces caches a VPC's network interfaces for the hosts that have guests in the VPC. Hosts receive their
+// configuration in pieces called items, and an itemStream is a set of items to which hosts subscribe.
 type vpcInterfaces struct {
-	id        string
+	id        string                    // the VPC's ID
 	nics      map[string]*interfaceCell // by interface ID
-	users     map[*sharedItem]struct{}  // the VPC and security group items that include these interfaces
-	locations itemStream                // the host on which each interface is
+	users     map[*sharedItem]struct{}  // the cached VPC and security group items that list these interfaces
+	locations itemStream                // for each interface, the host that it is on
 	details   itemStream                // each interface's addresses, DNS names and security groups
 }
 
@@ -31,7 +32,8 @@ func (s *assignmentCache) vpc(id string) *vpcInterfaces {
 			v.cellFor(n.ID).recompute(s)
 		}
 
-		// A stray is a guest that a host has but the state does not know, so its interfaces may have no rows.
+		// Add the interfaces of strays, the guests that a host runs although the cluster's database does not assign
+		// them to it. The loop above misses those that are not in the database.
 		for x := range store.Strays.List(s.view) {
 			for _, n := range savedAssignment(x).GetBoot().GetInterfaces() {
 				if n.VpcId == id {
@@ -58,6 +60,7 @@ func (v *vpcInterfaces) remove(s *assignmentCache) {
 	}
 }
 
+// sortedCells yields the VPC's cached interfaces in the order of their IDs.
 func (v *vpcInterfaces) sorted() iter.Seq[*interfaceCell] {
 	return func(yield func(*interfaceCell) bool) {
 		for _, id := range slices.Sorted(maps.Keys(v.nics)) {
@@ -68,11 +71,12 @@ func (v *vpcInterfaces) sorted() iter.Seq[*interfaceCell] {
 	}
 }
 
-// interfaceCell is a cache cell with what the hosts of a VPC need to know about one of its network interfaces.
+// interfaceCell caches what the hosts of a VPC need to know about one of its network interfaces. It is recomputed when
+// a database row that it was computed from changes.
 type interfaceCell struct {
-	readSet
-	vpc *vpcInterfaces
-	id  string
+	readSet // the rows that it was computed from
+	vpc     *vpcInterfaces
+	id      string // the interface's ID
 	interfaceDetails
 }
 
@@ -81,10 +85,11 @@ type interfaceDetails struct {
 	remote             locatedItem     // where to send its packets; empty if other hosts cannot reach it
 	names              []*agentpb.Name // DNS names
 	groups, addresses  []string        // security group IDs, and private IPv4 addresses
-	ipv6, ipv6Prefixes []string
+	ipv6, ipv6Prefixes []string        // its IPv6 addresses, and the IPv6 prefixes that are delegated to it
 }
 
-// cellFor returns the cell of an interface. A new cell is empty until it is computed.
+// cellFor returns the cache entry of an interface, and creates the entry if needed. A new entry is empty until
+// recompute is called.
 func (v *vpcInterfaces) cellFor(id string) *interfaceCell {
 	n := v.nics[id]
 	if n == nil {
@@ -94,7 +99,7 @@ func (v *vpcInterfaces) cellFor(id string) *interfaceCell {
 	return n
 }
 
-// recompute implements cell.
+// recompute reads the interface from the database again, and publishes any changes to the hosts.
 func (n *interfaceCell) recompute(s *assignmentCache) {
 	var now interfaceDetails
 	there, was, v := false, n.interfaceDetails, n.vpc
@@ -115,7 +120,7 @@ func (n *interfaceCell) recompute(s *assignmentCache) {
 		return
 	}
 
-	// Some hosts receive the interface as a separate item.
+	// Hosts receive an interface in one of two forms. The first is an item for each interface.
 	var item *agentpb.Item
 	if len(now.addresses)+len(now.ipv6) > 0 {
 		item = &agentpb.Item{Key: "nic/" + n.id, Value: &agentpb.Item_Neighbour{Neighbour: &agentpb.Neighbour{
@@ -125,7 +130,8 @@ func (n *interfaceCell) recompute(s *assignmentCache) {
 	}
 	v.details.set("nic/"+n.id, locatedItem{item: item})
 
-	// The other hosts receive it as part of its VPC and its security groups.
+	// In the second form, the interface is listed inside the items of its VPC and its security groups, so the affected
+	// items must be rebuilt.
 	for x := range v.users {
 		if g := x.base.GetGroup(); (g == nil && named) || (g != nil && member && (slices.Contains(was.groups, g.Id) || slices.Contains(now.groups, g.Id))) {
 			x.markInterfacesChanged()

@@ -9,15 +9,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// These are names of shared items that have no content, and only control which DNS records a host receives. A VPC
-// depends on "zone ID" for each of its Route 53 hosted zones, which subscribes the VPC's hosts to the zone's records. A
-// host is subscribed only if it also depends on zonesSupportedName, which means that its agent supports hosted zones.
+// Hosts receive their configuration in pieces called items. A shared item is one that many hosts need, and is requested
+// by name. The names below have no content, and only control which DNS records a host receives. A VPC needs "zone ID"
+// for each of its Route 53 hosted zones, which subscribes the VPC's hosts to the zone's records.
 const (
-	zonePrefix         = "zone "
+	zonePrefix = "zone " // followed by a hosted zone's ID
+	// Needed by each host whose agent supports hosted zones; other hosts get no records.
 	zonesSupportedName = zonePrefix + "feature"
 )
 
-// addZones lists a VPC's hosted zones in its item, and returns the names of their shared items.
+// addZones lists a VPC's hosted zones in the VPC's item. It returns the name "zone ID" for each zone, so that the VPC's
+// hosts also receive the zone's records.
 func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 	out := item.GetVpc()
 	if !out.GetDnsSupport() {
@@ -34,11 +36,11 @@ func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 	return needs
 }
 
-// zoneRecords caches a hosted zone's record sets while a host subscribes to them. Each record set is a separate cell,
-// so a change costs the same in a zone of any size.
+// zoneRecords caches a hosted zone's record sets while a host subscribes to them. Each record set is cached and
+// recomputed separately, so a change costs the same in a zone of any size.
 type zoneRecords struct {
-	records map[string]*recordCell // by the rows' IDs
-	stream  itemStream
+	records map[string]*recordCell // by the record set's ID in the database
+	stream  itemStream             // delivers the record sets, and changes to them, to the subscribed hosts
 }
 
 // zoneStream returns the stream of record sets for the shared item "zone ID", and loads the zone if it is not cached.
@@ -72,20 +74,22 @@ func (s *assignmentCache) forgetZone(name string) {
 	}
 }
 
-// invalidateRecord marks the cell of a written record set as dirty, and creates the cell if the record set is new.
+// invalidateRecord handles a database write. If it wrote a record set of a cached zone, the record set's cache entry is
+// marked for recomputation, and is first created if it is new.
 func (s *assignmentCache) invalidateRecord(x store.Write) {
 	if _, row, _ := store.RecordSets.In(x); row != nil && s.zones[row.Zone] != nil {
 		s.markDirty(s.zones[row.Zone].cellFor(row))
 	}
 }
 
-// recordCell is a cache cell for one DNS record set.
+// recordCell caches one DNS record set. It is recomputed when a database row that it was computed from changes.
 type recordCell struct {
-	readSet
+	readSet // the rows that it was computed from
 	zone    *zoneRecords
-	id, key string // the row's ID, and the item's key
+	id, key string // the record set's ID in the database, and the key under which hosts receive it
 }
 
+// cellFor returns the cache entry of a record set, and creates an empty entry if there is none.
 func (z *zoneRecords) cellFor(row *model.RecordSet) *recordCell {
 	c := z.records[row.ID]
 	if c == nil {
@@ -97,7 +101,7 @@ func (z *zoneRecords) cellFor(row *model.RecordSet) *recordCell {
 	return c
 }
 
-// recompute implements cell.
+// recompute reads the record set from the database again, and publishes any change to the subscribed hosts.
 func (c *recordCell) recompute(s *assignmentCache) {
 	var item *agentpb.Item
 	s.trackReads(c, "", func(a *assigner) {

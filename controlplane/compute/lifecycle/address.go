@@ -10,11 +10,12 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ErrNoPublicAddress means that the pool has no free public address.
+// ErrNoPublicAddress means that no address is free in the pool, the IPv4 range from which public addresses are
+// assigned.
 var ErrNoPublicAddress = errors.New("no public address is available")
 
-// AssignPublicAddress gives an interface a public address from the pool, if the interface auto-assigns a public address
-// at each start and does not have one yet.
+// AssignPublicAddress gives the network interface with the ID eni a free address from pool, the range of public
+// addresses. It does so only if the interface is set to get a public address at each start, and does not have one yet.
 func AssignPublicAddress(tx *store.Tx, pool netip.Prefix, eni string) error {
 	i := store.Interfaces.Get(tx, eni)
 	if i == nil || !i.AutoPublicIP || i.PublicIP.IsValid() {
@@ -31,11 +32,10 @@ func AssignPublicAddress(tx *store.Tx, pool netip.Prefix, eni string) error {
 	return store.Interfaces.Put(tx, &next)
 }
 
-// The first two addresses of the pool and the last address are never assigned. They are the network address, the host's
-// address and the broadcast address.
+// The numbers of addresses at each end of the pool that are never assigned.
 const (
-	reservedAtPoolStart = 2
-	reservedAtPoolEnd   = 1
+	reservedAtPoolStart = 2 // the network address, and the next address, which the host itself uses
+	reservedAtPoolEnd   = 1 // the broadcast address
 )
 
 // PickPublicAddress returns an unused address from the pool. The search starts at a random position, so that a released
@@ -69,8 +69,8 @@ func IsPublicAddressAssignable(tx *store.Tx, pool netip.Prefix, a netip.Addr) bo
 	return !a.Less(addressAt(pool, reservedAtPoolStart)) && a.Less(last) && publicFree(tx, a)
 }
 
-// publicFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or stray guest
-// has it. A stray guest runs on a host although the cluster state does not assign it there.
+// isPublicAddressFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or
+// stray guest has it. A stray guest runs on a host although the cluster's database does not assign it there.
 func publicFree(tx *store.Tx, a netip.Addr) bool {
 	return !store.ClientVPNEndpointsByPublic.Has(tx, a.String()) &&
 		store.StraysByPublic.First(tx, a.String()) == nil && store.InterfacesByPublic.First(tx, a.String()) == nil && store.ElasticIPsByPublic.First(tx, a.String()) == nil

@@ -12,11 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A stray guest runs on a host although the cluster state does not assign it there, usually because the state was
-// restored from an older backup. Adoption creates the missing rows, so that the guest becomes an ordinary instance. A
-// boot is one run of an instance's guest, and its epoch is its sequence number.
+// A stray guest runs on a host although the cluster's database does not assign it there, usually because the database
+// was restored from an older backup. Adoption creates the missing rows, so that the guest becomes an ordinary instance.
+// A boot is one run of an instance's guest. Its epoch numbers it among the boots of that instance.
 
-// Adoption contains the rows for a stray guest, built from its host's information about the guest.
+// Adoption contains the database rows to create for a stray guest, built from what its host knows about the guest.
 type Adoption struct {
 	Instance   model.Instance
 	Boot       model.Boot
@@ -27,11 +27,11 @@ type Adoption struct {
 
 func (a *Adoption) volumes() []model.Volume { return append([]model.Volume{a.Volume}, a.Disks...) }
 
-// skippedEpochs is how many epochs an adopted instance skips if the cluster state had no row for it. Failed migrations
-// may have used those epochs, and a host never runs an epoch twice.
+// skippedEpochs is how many boot numbers (epochs) an adopted instance skips if the database had no row for it. Failed
+// migrations may have used the numbers just after the guest's own, and a host refuses to run a number twice.
 const skippedEpochs = 100
 
-// Adopt turns a stray guest into an instance, without stopping the guest. Rows that the state already has for the
+// Adopt turns a stray guest into an instance, without stopping the guest. Rows that the database already has for the
 // instance are kept and merged with the host's information. The notes describe anything that could not be preserved.
 func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error) {
 	if store.Accounts.Get(tx, a.Instance.Account) == nil {
@@ -64,7 +64,8 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 	}
 	i.DesiredAt = tx.Now()
 
-	if err := ForgetStray(tx, s.ID); err != nil { // the instance takes over its capacity and addresses
+	// Delete the stray's row; the instance takes over the capacity and addresses that it reserved.
+	if err := ForgetStray(tx, s.ID); err != nil {
 		return nil, err
 	}
 	for n := range a.Interfaces {
@@ -102,12 +103,15 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 	return notes, nil
 }
 
+// notAdopted returns the API error that says why a stray guest cannot be adopted.
 func notAdopted(s *model.Stray, format string, args ...any) error {
 	return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s cannot be adopted: "+format, append([]any{s.Instance}, args...)...)
 }
 
-// retireBoots ends the boots of an instance up to the adopted guest's epoch. After a restore, the servers may have
-// assigned that epoch to another host before the guest was reported. The hosts are asked to end any guests that remain.
+// retireBoots marks as ended an instance's boots (runs of its guest) whose sequence number is at most adopted, the
+// number of the adopted guest. After the database was restored, the control plane may have started the instance on
+// another host under such a number, before it learned of the stray guest. Hosts are then asked to end the guests of
+// those boots.
 func retireBoots(tx *store.Tx, instance string, adopted int64) error {
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, instance)) {
 		if b.Epoch > adopted || b.Phase >= model.PhaseEnded {
@@ -122,8 +126,9 @@ func retireBoots(tx *store.Tx, instance string, adopted int64) error {
 	return nil
 }
 
-// adoptInterface creates or updates the row of a stray guest's network interface. Its private addresses must be free.
-// The interface loses a public address that another resource now uses.
+// adoptInterface creates or updates the row of a stray guest's network interface. It fails if another interface has one
+// of its private addresses. If another resource now uses one of its public addresses, the interface loses that address,
+// and a note says so.
 func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []string, err error) {
 	subnet := store.Subnets.Get(tx, n.Subnet)
 	if subnet == nil {
@@ -138,7 +143,8 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		n.Description, n.Tags, n.Created, n.DeleteOnTermination = old.Description, old.Tags, old.Created, old.DeleteOnTermination
 	}
 
-	for sibling := range store.SubnetsByVPC.All(tx, subnet.VPC) { // IPv6-only subnets share their link-local addresses
+	// Check all subnets of the VPC, because its IPv6-only subnets all use the same range of link-local IPv4 addresses.
+	for sibling := range store.SubnetsByVPC.All(tx, subnet.VPC) {
 		for _, a := range n.GuestIPs() {
 			if other := store.InterfacesByAddress.First(tx, store.Key(sibling.ID, a.String())); other != nil && other.ID != n.ID {
 				return nil, notAdopted(s, "%s now uses its address %s", other.ID, a)
@@ -165,7 +171,8 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 	return append(notes, adoptPublic(tx, n)...), store.Interfaces.Put(tx, n)
 }
 
-// adoptPublic keeps only the public addresses of an interface that no other resource uses.
+// adoptPublicAddresses removes from an interface the public addresses that it can no longer have, and returns a note
+// about each.
 func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 	keep := func(private netip.Addr, public *netip.Addr) {
 		if !public.IsValid() {

@@ -12,7 +12,7 @@ import (
 // guest has the device or, if Gone is set, that a requested detachment is complete.
 type AttachmentReport struct {
 	ID   string // eni-attach-... or vol-attach-...
-	Gone bool
+	Gone bool   // the device has been removed from the guest
 }
 
 // hasLiveBoot reports whether an instance's current boot has not ended, so that a guest may be using its interfaces and
@@ -26,8 +26,9 @@ func hasLiveBoot(r store.Reader, instance string) bool {
 	return b != nil && b.Phase < model.PhaseEnded
 }
 
-// Detach requests that an interface be detached from its guest. If the instance has no guest, the interface is detached
-// immediately. A repeated request can only escalate to a forced detachment.
+// Detach requests that the network interface with the ID eni be detached from its guest. If the instance has no guest,
+// the interface is detached immediately. While a detachment is pending, another request has no effect, except that
+// force makes the detachment a forced one.
 func Detach(tx *store.Tx, eni string, force bool) error {
 	i := store.Interfaces.Get(tx, eni)
 	switch {
@@ -113,9 +114,9 @@ func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 	return nil
 }
 
-// finishPendingAttachments completes the pending attachments and detachments of an instance whose guest has ended. The
-// next guest has the attached devices from its start. If restarting is set, the next guest is about to start, so
-// attachments stay pending until its host reports them.
+// finishPendingAttachments completes the pending attachments and detachments of an instance whose guest has ended.
+// Nothing has to be plugged in any more, because the next guest starts with all attached devices. If restarting is set,
+// that guest is about to start, and attachments stay pending until its host confirms them.
 func finishPendingAttachments(tx *store.Tx, instance string, restarting bool) error {
 	for i := range store.InterfacesByInstance.All(tx, instance) {
 		var err error

@@ -8,8 +8,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// rescueCooldown is how long a load balancer's nodes are not rebalanced after RescueNodes has moved one of them. By
-// then a dead host is marked as down, so the node does not return to that host.
+// rescueCooldown is how long a load balancer's nodes (its per-subnet parts) are not spread over the hosts again after
+// RescueNodes has moved one off an unresponsive host. The wait gives that host time to be marked as down, so that the
+// node is not moved straight back.
 const rescueCooldown = 5 * time.Minute
 
 // BalancerNodes returns the nodes of a load balancer, except those that are being deleted. A node is the part of a load
@@ -18,9 +19,10 @@ func BalancerNodes(r store.Reader, balancer string) []*model.NetworkNode {
 	return slices.DeleteFunc(slices.Collect(store.BalancerNodesByBalancer.All(r, balancer)), func(n *model.NetworkNode) bool { return !isNodeActive(n) })
 }
 
-// balancerNodeHost returns the host for a load balancer's node, or "" if no host can run it. Any host of the region is
-// acceptable, because a small cloud has fewer hosts than zones. A move ends the node's connections, so a node leaves a
-// working host only if another node of the load balancer is on the same host.
+// balancerNodeHost returns the host for a load balancer's node, or "" if no host can run it. The hosts in unresponsive
+// are excluded. A host outside the subnet's zone is acceptable, because a small cloud has fewer hosts than zones. A
+// move ends the node's connections, so a node leaves a working host only if another node of the load balancer is on the
+// same host.
 func balancerNodeHost(r store.Reader, n *model.NetworkNode, unresponsive []string, now time.Time) string {
 	can := func(h *model.Host) bool {
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureBalancer) &&
@@ -44,8 +46,9 @@ func balancerNodeHost(r store.Reader, n *model.NetworkNode, unresponsive []strin
 		if !can(h) || subnet == nil {
 			continue
 		}
-		// The costs are compared in order. Avoid a cordoned host, a host with another node of this load balancer, a
-		// move, and another zone. Then prefer the host with the fewest nodes.
+		// The lowest cost wins, and earlier elements count more. In that order, avoid: a cordoned host (closed to new
+		// work), a host with another node of this load balancer, a move, a zone other than the subnet's, and a host
+		// with many nodes.
 		cost := []int{yes[h.Cordoned && h.ID != n.Host], siblings[h.ID], yes[h.ID != n.Host], yes[h.Zone != subnet.Zone], store.BalancerNodesByHost.Count(r, h.ID)}
 		if best == "" || slices.Compare(cost, least) < 0 {
 			best, least = h.ID, cost

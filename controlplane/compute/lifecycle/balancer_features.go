@@ -8,9 +8,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// LacksBalancerFeatures reports whether a host's release is too old to run a load balancer correctly. An old host would
-// ignore regular expressions and transforms in rules, and would let clients forge a renamed header. A host without IPv6
-// cannot run a dual-stack load balancer.
+// LacksBalancerFeatures reports whether a host lacks a feature that a load balancer uses, usually because it runs an
+// old release of Mica. Such a host would silently ignore settings: a rule's regular expressions and request rewrites,
+// or a custom name for a header that the load balancer adds, which clients could then forge. A host without IPv6 cannot
+// run a dual-stack load balancer.
 func LacksBalancerFeatures(r store.Reader, h *model.Host, balancer string) bool {
 	if b := store.LoadBalancers.Get(r, balancer); h != nil && b != nil && b.DualStack && !slices.Contains(h.Features, model.FeatureIPv6) {
 		return true
@@ -37,7 +38,8 @@ func LacksBalancerFeatures(r store.Reader, h *model.Host, balancer string) bool 
 	return false
 }
 
-// UsesRegexes reports whether a rule has a transform, or a condition with regular expressions.
+// UsesRegexes reports whether a listener rule uses regular expressions, either in a condition or in a transform, which
+// rewrites the request's URL or Host header.
 func UsesRegexes(r *model.ListenerRule) bool {
 	return len(r.Transforms) > 0 || slices.ContainsFunc(r.Conditions, func(c model.RuleCondition) bool { return len(c.Regexes) > 0 })
 }

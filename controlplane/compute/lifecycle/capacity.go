@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// maxHostsToScan is the largest number of hosts in a region for which the scheduler examines every host. Up to this
-// number, a scan is as fast as the index, and the scheduler can explain its decision for every host.
+// maxHostsToScan is the largest number of hosts in a region for which the scheduler examines every host. Larger regions
+// use the scheduler's index, which keeps the hosts sorted by load and by free memory. Up to this number, a scan is as
+// fast as the index, and the scheduler can explain its decision for every host.
 const maxHostsToScan = 64
 
 // View returns the scheduler's input: the hosts of a region and their remaining capacity.
@@ -20,18 +21,20 @@ func View(r store.Reader, region string, policy scheduler.Policy) scheduler.View
 	return scheduler.View{Hosts: &storeHosts{r: r, region: region, useIndex: many}, Policy: policy}
 }
 
-// storeHosts implements scheduler.Hosts on top of the store.
+// storeHosts gives the scheduler the hosts of one region, read from the cluster's database. It implements
+// scheduler.Hosts.
 type storeHosts struct {
 	r        store.Reader
 	region   string
 	useIndex bool // the region has more than maxHostsToScan hosts
 }
 
+// rows yields the database rows of the region's hosts.
 func (s *storeHosts) rows() iter.Seq[*model.Host] {
 	return store.HostsByZone.Prefix(s.r, store.Key(s.region, ""))
 }
 
-// Get implements scheduler.Hosts.
+// Get returns the host with the given ID, and whether it exists in the region.
 func (s *storeHosts) Get(id string) (scheduler.Host, bool) {
 	h := store.Hosts.Get(s.r, id)
 	if h == nil || h.Region != s.region {
@@ -41,7 +44,7 @@ func (s *storeHosts) Get(id string) (scheduler.Host, bool) {
 	return s.toHost(h, &u), true
 }
 
-// All implements scheduler.Hosts. Hosts are sorted by zone and then by ID.
+// All yields the region's hosts, sorted by zone and then by ID.
 func (s *storeHosts) All() iter.Seq[scheduler.Host] {
 	return func(yield func(scheduler.Host) bool) {
 		for h := range s.rows() {
@@ -52,8 +55,8 @@ func (s *storeHosts) All() iter.Seq[scheduler.Host] {
 	}
 }
 
-// Ordered implements scheduler.Hosts. It yields the hosts in the order of a store index, or returns false if the region
-// is small enough to scan.
+// Ordered yields the hosts that match x from a database index, with the best candidates for x's placement strategy
+// first. It returns false if the region is small enough for the scheduler to examine every host.
 func (s *storeHosts) Ordered(x scheduler.IndexQuery) (iter.Seq[scheduler.Host], bool) {
 	if !s.useIndex {
 		return nil, false
@@ -78,7 +81,7 @@ func (s *storeHosts) Ordered(x scheduler.IndexQuery) (iter.Seq[scheduler.Host], 
 	}, true
 }
 
-// toHost converts a host to the scheduler's representation.
+// toHost converts a host to the scheduler's representation, including its recent launch failures and its processor.
 func (s *storeHosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	out := toHost(h, u)
 	out.LaunchHealth = trustIn(s.r, h)
@@ -88,6 +91,7 @@ func (s *storeHosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	return out
 }
 
+// toHost converts a host and its usage to the scheduler's representation, without launch failures or processor.
 func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	return scheduler.Host{
 		ID: h.ID, Zone: h.Zone, Rack: h.Rack, Arch: h.Arch, Accel: h.Accel, Up: h.Up, Cordoned: h.Cordoned || h.Draining,
@@ -108,14 +112,14 @@ func usage(r store.Reader, host string) model.HostUsage {
 	return model.HostUsage{ID: host}
 }
 
-// Size is the host capacity that a boot reserves, and the boot's network limits. A boot is one run of an instance's
-// guest on a host.
+// Size is the host capacity that an instance's guest reserves, and the guest's network limits.
 type Size struct {
 	VCPUs, MemoryMiB int
 	Network          model.NetworkSize
 }
 
-// putUsage writes a host's usage, and updates the fields that position the host in the scheduler's index.
+// putUsage writes a host's usage. It first recomputes the host's free memory and load, by which the scheduler's index
+// sorts the hosts.
 func putUsage(tx *store.Tx, u model.HostUsage) error {
 	if u.Dedicated == 0 {
 		u.Owner = ""
@@ -165,8 +169,8 @@ func indexEntryOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) m
 	return out
 }
 
-// Allocate makes a host an account's Dedicated Host with the given ID. An empty ID makes the host available to all
-// accounts again.
+// Allocate reserves a whole host for one account, which EC2 calls a Dedicated Host. id is the Dedicated Host's ID. An
+// empty id makes the host available to all accounts again.
 func Allocate(tx *store.Tx, host, id, account string) error {
 	if store.Hosts.Get(tx, host) == nil {
 		return nil // the host was removed
@@ -174,12 +178,13 @@ func Allocate(tx *store.Tx, host, id, account string) error {
 	u := usage(tx, host)
 	u.Allocation, u.AllocatedTo = id, account
 	if id != "" {
-		u.Room.Open = false // close the host immediately; after a release, the control loop reopens it
+		// Stop placing other guests here at once; if the Dedicated Host is given up, UpdateIndex sets Open again.
+		u.Room.Open = false
 	}
 	return putUsage(tx, u)
 }
 
-// ReleasedHostVisibleFor is how long a released Dedicated Host stays visible.
+// ReleasedHostVisibleFor is how long the API still lists a Dedicated Host after its account has given it up.
 const ReleasedHostVisibleFor = time.Hour
 
 // ForgetReleased deletes the Dedicated Hosts that were released at least ReleasedHostVisibleFor ago.
@@ -194,8 +199,8 @@ func ForgetReleased(tx *store.Tx) error {
 	return nil
 }
 
-// reserveResources reserves the resources of a boot: capacity on its host or a slot of its capacity reservation, its
-// devices, and its position in the placement group.
+// reserveResources reserves what a boot (one run of an instance's guest) needs on its host: vCPUs and memory, which may
+// come from a capacity reservation, and passthrough devices. It also counts the boot in its placement group.
 func reserveResources(tx *store.Tx, b *model.Boot) error {
 	if b.Reservation != "" {
 		if err := takeSlot(tx, b.Reservation, b.Host); err != nil {
@@ -229,7 +234,7 @@ func releaseUsage(tx *store.Tx, b *model.Boot) error {
 	vcpus, memory := b.Shared()
 	u.VCPUs -= vcpus
 	u.MemoryMiB -= memory
-	if b.LocksMemory() { // device passthrough locks the guest's memory; freeDevices frees the devices later
+	if b.LocksMemory() { // a guest with a passthrough device has its memory locked in RAM; releaseDevices frees the devices later
 		u.LockedMiB -= memory
 	}
 	if b.Dedicated {
@@ -250,7 +255,8 @@ func releaseUsage(tx *store.Tx, b *model.Boot) error {
 	return returnSlot(tx, b.Reservation, b.Host)
 }
 
-// addGroupBoots adds n to the number of boots that a boot's placement group has on the boot's host.
+// addGroupBoots adds n to the count of guests that b's placement group has on b's host. A placement group is a set of
+// instances that the scheduler keeps together or apart.
 func addGroupBoots(tx *store.Tx, b *model.Boot, n int) error {
 	if b.Group == "" {
 		return nil
@@ -265,7 +271,8 @@ func addGroupBoots(tx *store.Tx, b *model.Boot, n int) error {
 	return store.GroupHosts.Put(tx, &row)
 }
 
-// GroupOf converts a placement group to the scheduler's representation, without selecting a partition.
+// GroupOf converts a placement group to the scheduler's representation. For a group that is divided into partitions,
+// which share no rack, the caller still has to select the partition.
 func GroupOf(r store.Reader, g *model.PlacementGroup) *scheduler.Group {
 	out := &scheduler.Group{Strategy: scheduler.Cluster, Partitions: g.Partitions, Members: members(r, g.ID)}
 	switch {
@@ -279,7 +286,7 @@ func GroupOf(r store.Reader, g *model.PlacementGroup) *scheduler.Group {
 	return out
 }
 
-// members returns the hosts that have boots of a placement group.
+// members returns the hosts that run guests of a placement group.
 func members(r store.Reader, group string) []scheduler.Member {
 	var out []scheduler.Member
 	for g := range store.GroupHostsByGroup.All(r, group) {

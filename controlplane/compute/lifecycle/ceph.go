@@ -7,21 +7,23 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// importsIntoCeph reports whether a host can copy a volume from other storage into its Ceph pool. The volumes of a
-// hibernated instance cannot be imported, because its saved memory refers to its disks as files.
+// importsIntoCeph reports whether a host can copy a volume from other storage into Ceph, the distributed storage that
+// hosts share. The volumes of a hibernated instance cannot be imported, because its saved memory refers to its disks as
+// files.
 func importsIntoCeph(r store.Reader, v *model.Volume, h *model.Host) bool {
 	i := store.Instances.Get(r, v.Instance)
 	return usesManagedCeph(h) && (i == nil || !i.Hibernated())
 }
 
 // usesManagedCeph reports whether a host keeps its volumes in the Ceph cluster that Mica manages. Before such a host
-// uses a volume, it has Ceph block the volume's previous client, so that two guests cannot write to it.
+// uses a volume, it has Ceph cut off the volume's previous user, so that two guests cannot write to the same volume.
 func usesManagedCeph(h *model.Host) bool {
 	return slices.Contains(h.Features, model.FeatureCeph) && slices.Contains(h.Features, model.FeatureManagedCeph)
 }
 
 // handOverCeph reassigns a lost host's volumes to another host of the same Ceph cluster, and stops the instances that
-// were not recovered. The lost host is then treated as a host with local disks and no volumes.
+// are still assigned to the lost host. Afterwards, the lost host counts as having local disks and no volumes, and can
+// be removed like any such host.
 func handOverCeph(tx *store.Tx, id string) error {
 	if h := store.Hosts.Get(tx, id); h != nil && !h.Up {
 		return leaveCeph(tx, h)
@@ -29,9 +31,9 @@ func handOverCeph(tx *store.Tx, id string) error {
 	return nil
 }
 
-// HandleStorageChange must be called before a host registers with the name of its storage. A Ceph member that was
-// reinstalled reports no storage at first. Its volumes are intact in Ceph, so they are reassigned instead of being
-// marked as missing.
+// HandleStorageChange must be called before a host's registration is stored. storage is the name of the shared storage
+// that the host now reports, or "". A member of the Ceph cluster that was reinstalled reports "" at first. Its volumes
+// are intact in Ceph, so they are reassigned to another host instead of being marked as missing.
 func HandleStorageChange(tx *store.Tx, id, storage string) error {
 	if h := store.Hosts.Get(tx, id); h != nil && h.CephMiB > 0 && h.Storage != "" && storage == "" {
 		return leaveCeph(tx, h)
@@ -39,8 +41,8 @@ func HandleStorageChange(tx *store.Tx, id, storage string) error {
 	return nil
 }
 
-// leaveCeph ends a host's guests, reassigns its volumes to another host of the same Ceph cluster, and clears its
-// storage name. It changes nothing if the host has volumes and no other host can take them.
+// leaveCeph marks a host's guests as ended, reassigns its volumes to another host of the same Ceph cluster, and records
+// that it no longer has shared storage. It changes nothing if the host has volumes and no other host can take them.
 func leaveCeph(tx *store.Tx, h *model.Host) error {
 	id, heir := h.ID, ""
 	for other := range store.HostsByZone.All(tx, store.Key(h.Region, h.Zone)) {
@@ -73,8 +75,8 @@ func leaveCeph(tx *store.Tx, h *model.Host) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// endOnLostHost ends an instance's current boot in place of its lost host, which can no longer report the end. The
-// instance is stopped.
+// endOnLostHost records that b, the current run of an instance's guest, has ended, and stops the instance. The guest's
+// host would normally report the end, but it is lost.
 func endOnLostHost(tx *store.Tx, b *model.Boot) error {
 	i := store.Instances.Get(tx, b.Instance)
 	if i == nil || i.Epoch != b.Epoch {
@@ -90,8 +92,8 @@ func endOnLostHost(tx *store.Tx, b *model.Boot) error {
 	return ReportBoot(tx, b.Host, BootReport{Instance: i.ID, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndCrashed, Reason: why})
 }
 
-// forgetCeph deletes the Ceph cluster's layout once no member host is left. Machines that have survived keep a copy of
-// the layout, which the operator can adopt.
+// forgetCeph deletes the stored configuration of the Ceph cluster once none of its hosts is left. Any Ceph machine that
+// still exists has a copy, from which the operator can take the Ceph cluster into use again.
 func forgetCeph(tx *store.Tx) error {
 	if store.Ceph.Get(tx, model.CephID) == nil || slices.ContainsFunc(slices.Collect(store.Hosts.List(tx)), func(h *model.Host) bool { return h.CephMiB > 0 }) {
 		return nil

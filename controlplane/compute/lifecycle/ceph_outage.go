@@ -13,7 +13,8 @@ import (
 func CephOutage(r store.Reader) (storage, reason string) {
 	var status struct{ Storage, Outage string }
 	if row := store.Ceph.Get(r, model.CephID); row != nil {
-		_ = json.Unmarshal(row.Status, &status) // the status is empty until the leader first checks Ceph
+		// An error is expected until Ceph has been checked for the first time, because Status is still empty.
+		_ = json.Unmarshal(row.Status, &status)
 	}
 	return status.Storage, status.Outage
 }

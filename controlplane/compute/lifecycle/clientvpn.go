@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// VPNNodes returns the target networks (subnet associations) of a Client VPN endpoint, except those that are being
-// removed. They are sorted by age, and the oldest runs the VPN server.
+// VPNNodes returns the target networks of a Client VPN endpoint, except those that are being removed. A target network
+// is a subnet through which the VPN's clients enter the VPC. The oldest comes first, and the VPN server runs in it.
 func VPNNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 	all := slices.Collect(store.ClientVPNNodesByEndpoint.All(r, endpoint))
 	all = slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !isNodeActive(n) })
@@ -27,9 +27,9 @@ func VPNServer(r store.Reader, endpoint string) *model.NetworkNode {
 	return nil
 }
 
-// vpnHost returns the host for a target network. It returns "" if another target network runs the VPN server, or if no
-// host can run it. Any host of the region is acceptable. A move disconnects the clients, so a server never leaves a
-// working host.
+// vpnHost returns the host that should run the VPN server for the target network n. It returns "" if the server runs in
+// another target network, or if no host can run it. Any host of the region is acceptable. A move disconnects the
+// clients, so a server never leaves a working host.
 func vpnHost(r store.Reader, n *model.NetworkNode) string {
 	subnet := store.Subnets.Get(r, n.Subnet)
 	if server := VPNServer(r, n.ClientVPN); server == nil || server.ID != n.ID || subnet == nil {

@@ -14,10 +14,12 @@ import (
 // memory consists of huge pages, which make address translation cheaper. Both come from one NUMA node, which is a group
 // of cores together with the memory and devices closest to them.
 //
-// Dedicated cores and huge pages have no stored counters. The free amounts are the host's NUMA nodes minus what its
-// guests hold. They therefore cannot drift, and stay correct when the host registers with a different setting.
+// The database has no counters of free dedicated cores and huge pages. The free amounts are always computed, as what
+// the host has set aside minus what its guests use. They therefore cannot drift, and stay correct when the operator
+// changes how much the host sets aside.
 
-// CoresOf returns the dedicated cores that an instance's next boot needs. It is zero for other instances.
+// CoresOf returns the dedicated cores that an instance needs when it next starts. It is zero for an instance that
+// shares its cores.
 func CoresOf(i *model.Instance) scheduler.Cores {
 	switch {
 	case i.CPUClass != model.CPUDedicated:
@@ -36,8 +38,8 @@ func coresOfGuest(b *model.Boot) scheduler.Cores {
 	return scheduler.Cores{Count: b.Hardware.Cores, Threads: b.Hardware.Threads}
 }
 
-// AllNodes returns the cores and huge pages that a host has set aside for dedicated guests, whether used or free. It
-// returns nil if the host has no dedicated cores.
+// AllNodes returns, for each NUMA node of a host, the cores and huge pages that are set aside for dedicated guests,
+// whether used or free. It returns nil if the host has no dedicated cores.
 func AllNodes(h *model.Host) (nodes []scheduler.Node) {
 	if !slices.Contains(h.Features, model.FeatureDedicatedCores) {
 		return nil
@@ -72,13 +74,13 @@ func FreeNodes(r store.Reader, h *model.Host) []scheduler.Node {
 
 // DedicatedGuest is a guest that holds cores and huge pages of a host.
 type DedicatedGuest struct {
-	Instance  string
-	MemoryMiB int
-	model.Pinning
+	Instance      string
+	MemoryMiB     int
+	model.Pinning // its NUMA node, and the hardware threads to which its vCPUs are pinned
 }
 
 // DedicatedGuests returns the dedicated guests of a host. It includes guests that are migrating to the host, and stray
-// guests, which run there although the cluster state does not assign them to it.
+// guests, which run there although the cluster's database does not assign them to it.
 func DedicatedGuests(r store.Reader, host string) (guests []DedicatedGuest) {
 	for b := range store.BootsByHost.All(r, host) {
 		if b.Phase < model.PhaseEnded && b.Pinning.IsSet() {
@@ -130,8 +132,9 @@ func deviceNodes(r store.Reader, host string) map[string]int {
 	return nodes
 }
 
-// nearDevices returns the free devices that a boot may take, in order of preference. As in the scheduler, a dedicated
-// guest takes the devices of its NUMA node first, and then devices whose node is unknown.
+// nearDevices returns the free devices that the guest b may take, in order of preference. A dedicated guest takes the
+// devices of its own NUMA node first, then devices whose NUMA node is unknown, and no others. Any other guest may take
+// every device.
 func nearDevices(r store.Reader, b *model.Boot, free []*model.Device) []*model.Device {
 	if !b.Pinning.IsSet() {
 		return free
@@ -147,6 +150,7 @@ func matchingFirst(all []*model.Device, match func(*model.Device) bool) []*model
 	return append(matching, slices.DeleteFunc(slices.Clone(all), match)...)
 }
 
+// pinningOf returns the cores that the scheduler has chosen for a dedicated guest. It is zero for other guests.
 func pinningOf(a scheduler.Assignment) model.Pinning {
 	if a.Pinning == nil {
 		return model.Pinning{}
@@ -155,8 +159,8 @@ func pinningOf(a scheduler.Assignment) model.Pinning {
 }
 
 // pinningForRestart returns the cores for the restart of a guest that has just ended. They are chosen again, because
-// the host may have come back with another setting or CPU topology. If no cores are free, it returns the old cores. The
-// host refuses them if they are no longer dedicated, and the next attempt chooses again.
+// the host may have rebooted with other dedicated cores or another CPU topology. If too few cores are free, it returns
+// the old cores. Should those no longer be dedicated, the host refuses the start, and the next attempt chooses again.
 func pinningForRestart(r store.Reader, i *model.Instance, old *model.Boot) model.Pinning {
 	h := store.Hosts.Get(r, old.Host)
 	if h == nil || !old.Pinning.IsSet() {

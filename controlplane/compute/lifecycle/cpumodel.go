@@ -9,7 +9,8 @@ import (
 
 // CPUModelOn returns the CPU model for a guest that starts on a host now. A CPU model is a named set of processor
 // features that QEMU shows the guest, so that the guest can migrate between different processors. The zero value gives
-// the guest the host's own processor. nested is the setting for nested virtualization, as in model.CPUOptions.
+// the guest the host's own processor. nested says whether the guest may run virtual machines itself, and "" means the
+// host's default.
 func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 	m := h.CPUModel
 	if m.Name == "" || !h.HasCPUModels() {
@@ -19,7 +20,7 @@ func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 	if nested == model.NestedEnabled || (nested == "" && h.Processor.NestedByDefault) {
 		m.Features = model.WordsOf(slices.Concat(m.Features.List(), h.CPUModelNested.List()))
 	}
-	if h.Processor.Lacks(m) != "" { // the processor has changed, and the zone's model is out of date
+	if h.Processor.Lacks(m) != "" { // the host's processor has changed since the model was chosen for the hosts of its zone
 		return model.CPUModel{}
 	}
 	return m
@@ -29,9 +30,9 @@ func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 // address bits, or 1 TiB, and memory-mapped devices need part of that range.
 const maxMiBWithCPUModel = 896 << 10
 
-// needsHostCPU reports whether a guest needs the host's own processor with all its address bits, instead of a named CPU
-// model. That is true of a very large guest, and of a guest with a host device, such as a GPU, which cannot migrate
-// anyway.
+// needsHostCPU reports whether a guest must see the host's own processor, which can address more memory than a named
+// CPU model. A very large guest needs that. So does a guest with a passthrough device, such as a GPU, whose memory is
+// mapped into the guest. Such a guest cannot migrate anyway, so a named model would not help it.
 func needsHostCPU(i *model.Instance, memoryMiB int) bool {
 	return len(i.Devices) > 0 || memoryMiB > maxMiBWithCPUModel
 }
@@ -65,7 +66,7 @@ func whyCPUIncompatible(i *model.Instance, b *model.Boot, source, h *model.Host)
 	if !source.HasCPUModels() || !h.HasCPUModels() {
 		return ""
 	}
-	// The microcode, the kernel and QEMU also decide which features a guest sees.
+	// Equal processors are not enough: the microcode, the kernel and QEMU also decide which features a guest sees.
 	if lacks := source.Processor.Features.Without(h.Processor.Features); len(lacks) > 0 {
 		return fmt.Sprintf("its processor lacks %s, which the guest has on %s%s", model.NameSome(lacks), source.ID, advice)
 	}

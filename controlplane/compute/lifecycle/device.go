@@ -17,8 +17,8 @@ func DevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
 	return store.Devices.Prefix(r, model.DeviceID(host, ""))
 }
 
-// StrayWith returns the stray guest that uses a device, or nil. A stray guest runs on a host although the cluster state
-// does not assign it there.
+// StrayWith returns the stray guest that uses a device, or nil. A stray guest runs on a host although the cluster's
+// database does not assign it there.
 func StrayWith(r store.Reader, d *model.Device) *model.Stray {
 	for s := range store.StraysByHost.All(r, d.Host) {
 		if s.Holds() && slices.Contains(s.Devices, d.Name) {
@@ -39,7 +39,8 @@ func freeDevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
 	}
 }
 
-// countDevices computes the correct value of HostUsage.Devices for a host.
+// countDevices counts a host's free devices for the scheduler. There is one count for each pool: the devices of one
+// class that the same accounts may use.
 func countDevices(r store.Reader, host string) (counts []model.FreeDevices) {
 	for d := range freeDevicesOf(r, host) {
 		n := poolIndex(counts, d)
@@ -51,7 +52,7 @@ func countDevices(r store.Reader, host string) (counts []model.FreeDevices) {
 	return counts
 }
 
-// poolIndex returns the index of the count that includes a device, or -1.
+// poolIndex returns the index in counts of the pool (group of interchangeable devices) to which d belongs, or -1.
 func poolIndex(counts []model.FreeDevices, d *model.Device) int {
 	return slices.IndexFunc(counts, func(f model.FreeDevices) bool { return f.DevicePool == d.Pool() })
 }
@@ -66,8 +67,9 @@ func recountDevices(tx *store.Tx, host string) error {
 	return putUsage(tx, u)
 }
 
-// pickDevices chooses the devices of a new boot. It prefers devices that the account used last, because they need no
-// wiping.
+// pickDevices chooses the devices for b, a new run of an instance's guest, and appends them to b.Devices. It prefers
+// devices that the same account used last. Those may still contain the account's data, so no other account can get them
+// until they are wiped.
 func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if len(i.Devices) == 0 {
 		return nil
@@ -75,10 +77,11 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 
 	used := func(d *model.Device) bool { return d.Pool().Account != "" }
 	free, preferred := freeDevicesOf(tx, b.Host), func(*model.Device) bool { return true }
-	if b.Pinning.IsSet() { // for a guest with dedicated cores, the NUMA node matters more
+	// A guest with dedicated cores needs devices on the NUMA node of those cores, which outranks the last user.
+	if b.Pinning.IsSet() {
 		free = slices.Values(nearDevices(tx, b, matchingFirst(slices.Collect(free), used)))
 	} else if slices.ContainsFunc(usage(tx, b.Host).Devices, func(f model.FreeDevices) bool { return f.Account == i.Account }) {
-		preferred = used // set only if such a device is free, so that the search can stop early
+		preferred = used // only if such a device is free; otherwise the loop below would scan all devices in vain
 	}
 
 	for _, need := range i.Devices {
@@ -102,7 +105,8 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return nil
 }
 
-// holdDevices makes a boot the holder of its devices, and updates the host's usage, which the caller writes.
+// holdDevices marks the devices of the guest b as taken by it. It also updates u, the host's usage, which the caller
+// must store.
 func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 	if len(b.Devices) == 0 {
 		return nil
@@ -115,7 +119,7 @@ func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 	u.Devices = slices.Clone(u.Devices)
 	for _, ref := range b.Devices {
 		d := store.Devices.Get(tx, model.DeviceID(b.Host, ref.Name))
-		if d == nil { // a guest that was found running may use an unlisted device
+		if d == nil { // a guest that was adopted while already running may use a device that is not in the inventory
 			continue
 		}
 		if n := poolIndex(u.Devices, d); d.Idle() && n >= 0 {
@@ -141,12 +145,14 @@ func heldBy(d *model.Device, b *model.Boot) *model.Device {
 	return &next
 }
 
+// holderOf returns the value that identifies a boot as a device's holder: its instance, and its sequence number
+// (epoch).
 func holderOf(b *model.Boot) model.DeviceHolder {
 	return model.DeviceHolder{Instance: b.Instance, Epoch: b.Epoch}
 }
 
-// holdsDevices reports whether a boot is still the holder of any device. Such a boot's row is not deleted, so that its
-// host is told to end the guest, and can confirm the end.
+// holdsDevices reports whether b, one run of an instance's guest, still has any device assigned to it. While it does,
+// its row is kept, so that its host is still told to end the guest. Only the host's confirmation frees the devices.
 func holdsDevices(r store.Reader, b *model.Boot) bool {
 	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
 		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
@@ -154,7 +160,7 @@ func holdsDevices(r store.Reader, b *model.Boot) bool {
 	})
 }
 
-// instanceHoldsDevices reports whether any boot of an instance still holds devices.
+// instanceHoldsDevices reports whether devices are still assigned to any current or earlier guest of an instance.
 func instanceHoldsDevices(r store.Reader, instance string) bool {
 	for b := range store.BootsByInstance.All(r, instance) {
 		if holdsDevices(r, b) {
@@ -164,8 +170,8 @@ func instanceHoldsDevices(r store.Reader, instance string) bool {
 	return false
 }
 
-// devicesTakenByOther reports whether another guest has one of a boot's devices. That happens only after the cluster
-// state was restored from a backup. The boot is then not restarted.
+// devicesTakenByOther reports whether another guest has one of the devices of the guest b, in which case b must not be
+// restarted. That happens only after the cluster's database was restored from a backup.
 func devicesTakenByOther(r store.Reader, b *model.Boot) bool {
 	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
 		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
@@ -173,7 +179,7 @@ func devicesTakenByOther(r store.Reader, b *model.Boot) bool {
 	})
 }
 
-// inheritDevices passes the devices of a boot that has ended to the boot that restarts it.
+// inheritDevices passes the devices of old, a guest that has ended, to b, the guest that restarts the same instance.
 func inheritDevices(tx *store.Tx, old, b *model.Boot) error {
 	b.Devices = old.Devices
 	for _, ref := range b.Devices {
@@ -186,9 +192,9 @@ func inheritDevices(tx *store.Tx, old, b *model.Boot) error {
 	return nil
 }
 
-// confirmsEnd reports whether a host's report proves that the guest which holds a device is gone. A report that a later
-// guest of the same instance runs or was released is also proof. A host ends the older guest first, and then no longer
-// reports on it.
+// confirmsEnd reports whether a host's report st proves that h, the guest that has a device, is gone. The proof is a
+// report that h has ended, or that a later guest (higher Epoch) of the same instance runs or has been cleaned up. The
+// latter counts because a host ends the older guest first, and then no longer reports on it.
 func confirmsEnd(st BootReport, h model.DeviceHolder) bool {
 	switch {
 	case h.Instance != st.Instance || h.Epoch > st.Epoch:
@@ -241,8 +247,8 @@ func updateStrayDevices(tx *store.Tx, s *model.Stray) error {
 }
 
 // DeviceOwner returns the instance that a device belongs to, or "". It is meant for a device that the operator has
-// granted to one account. An instance keeps such a device while it is stopped, until it is terminated or its tag no
-// longer names the device.
+// granted to one account. An instance requests such a device by naming it in a tag. It keeps the device even while
+// stopped, until it is terminated or the tag no longer names the device.
 func DeviceOwner(r store.Reader, d *model.Device) string {
 	if d.Holder.Instance != "" {
 		return d.Holder.Instance
@@ -260,9 +266,10 @@ func DeviceOwner(r store.Reader, d *model.Device) string {
 	return ""
 }
 
-// deviceNeedsOf derives an instance's device requirements from the devices of a guest that was found running. A device
-// that is not in the inventory gets a class that cannot exist, so that the instance is not restarted elsewhere without
-// the device. The next start by the user derives the requirements from the instance type and the tag again.
+// deviceNeedsOf derives an instance's device requirements from the devices of a guest that is being adopted while it
+// runs. A device that is not in the inventory is required under a class that no device has, so that the instance is not
+// restarted elsewhere without the device. When the user next starts the instance, the requirements come from its
+// instance type and tags again.
 func deviceNeedsOf(r store.Reader, b *model.Boot) (needs []model.DeviceNeed) {
 	for _, ref := range b.Devices {
 		need := model.DeviceNeed{Class: "(unknown)"}

@@ -41,8 +41,8 @@ func ReportDevices(tx *store.Tx, host string, found []model.FoundDevice) error {
 	return updateDeviceFaults(tx, host)
 }
 
-// updateDeviceFaults sets or clears the Fault of each device in a host's inventory, according to the host's last
-// report.
+// updateDeviceFaults checks each device in a host's inventory against the host's last report. It sets Fault to the
+// reason why the host cannot provide the device, or clears it.
 func updateDeviceFaults(tx *store.Tx, host string) error {
 	found := ReportedDevices(tx, host)
 	for d := range DevicesOf(tx, host) {
@@ -88,11 +88,11 @@ func parentInInventory(r store.Reader, host string, f *model.FoundDevice) string
 
 // DeviceOffer is the operator's request to add a device to the inventory.
 type DeviceOffer struct {
-	Kind   string // empty matches any
+	Kind   string // the kind of hardware, such as PCI, USB or disk; empty matches any kind
 	Name   string // the device's name or one of its aliases
-	Class  string
+	Class  string // the operator's name for a group of interchangeable devices, by which instances request one
 	Grant  string // the ID of the only account that may use the device, if any
-	NoWipe bool   // another account may get the device without a wipe
+	NoWipe bool   // the device may pass to another account without the operator first confirming that its data was erased
 }
 
 // AddDevice adds a device that a host has found to the inventory. Repeating a request changes nothing.
@@ -126,7 +126,7 @@ func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error
 		return nil, apierr.New("InvalidParameterValue", "cannot add %s of host %s: %s", f.Name, h.Name, why)
 	}
 
-	for _, b := range liveBoots(tx, h.ID) { // a guest that was found running may already use the device
+	for _, b := range liveBoots(tx, h.ID) { // a guest that was adopted while already running may be using the device
 		if slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool { return ref.Name == d.Name }) {
 			d = heldBy(d, b)
 		}
@@ -156,7 +156,8 @@ func whyCannotAddDevice(r store.Reader, d *model.Device, f *model.FoundDevice) s
 		}
 	}
 
-	switch other := store.DevicesByClass.First(r, d.Class); { // a class is uniform, so one device represents it
+	// All devices of a class are alike in these respects, so checking one is enough.
+	switch other := store.DevicesByClass.First(r, d.Class); {
 	case other == nil, other.Grant != "" && d.Grant != "":
 	case other.Grant != "" || d.Grant != "":
 		return fmt.Sprintf("the class %s cannot have both granted devices and devices for instance types; choose another class", d.Class)
@@ -195,8 +196,8 @@ func findReportedDevice(r store.Reader, h *model.Host, kind, name string) (*mode
 		name, len(names), h.Name, strings.Join(names, ", "))
 }
 
-// FindDevice returns a device of a host's inventory. name is the device's name, one of its aliases, or its class if the
-// host has only one device of that class.
+// FindDevice returns a device of a host's inventory. name is the device's name or one of its aliases. It may also be
+// the name of a class (a group of interchangeable devices) of which the host has exactly one device.
 func FindDevice(r store.Reader, h *model.Host, name string) (*model.Device, error) {
 	if d := store.Devices.Get(r, model.DeviceID(h.ID, name)); d != nil {
 		return d, nil

@@ -6,29 +6,29 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A Departure says what happens to an instance when its host is drained.
+// A Departure says what happens to an instance when its host is drained, that is, emptied of guests.
 type Departure struct {
 	Instance string `json:"instance"`
-	Name     string `json:"name,omitempty"`
+	Name     string `json:"name,omitempty"` // the instance's Name tag
 	Account  string `json:"account"`
 
-	// To is the name of the host to which the instance migrates. If To is empty, the instance stops, and Why is the
-	// reason.
-	To  string `json:"to,omitempty"`
+	// To is the name of the host to which the instance migrates. It is empty if the instance is stopped instead.
+	To string `json:"to,omitempty"`
+	// Why is the reason that the instance cannot migrate, if To is empty.
 	Why string `json:"why,omitempty"`
-	// Erases means that stopping the instance erases its instance store.
+	// Erases means that the instance is stopped and thereby loses its instance store, the temporary disks on its host.
 	Erases bool `json:"erases,omitempty"`
-	// Unprotected means that the instance has a usable replica now, but has none after the migration until a new
-	// replica is complete.
+	// Unprotected means that the instance now has a replica, a copy of its disks for recovery on another host, but has
+	// none after the migration until a new replica is complete.
 	Unprotected bool `json:"unprotected,omitempty"`
 }
 
-// Stops reports whether the instance cannot migrate.
+// Stops reports whether the drain stops the instance, because it cannot migrate.
 func (d Departure) Stops() bool { return d.To == "" }
 
-// RehearseDrain is a dry run of Evacuate for all instances of a host. It assumes that each migration succeeds at once.
-// The caller must discard the transaction. Before that, it may rehearse the drain of further hosts, which then include
-// the guests that migrated to them.
+// RehearseDrain returns what draining the host id would do to each of its running instances. It really starts the
+// migrations in tx and marks them as successful, so the caller must discard the transaction. The caller may first
+// rehearse further hosts in the same transaction, and their plans then include the guests that migrated to them.
 func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departure, error) {
 	plan := []Departure{}
 	for _, b := range liveBoots(tx, id) {

@@ -10,9 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// AssociateAddress associates an Elastic IP with a private address of an interface, and returns the association ID. It
-// replaces any previous association of either address. An auto-assigned public address that the private address had
-// returns to the pool.
+// AssociateAddress maps an Elastic IP, a public address that an account has reserved, to a private address of a network
+// interface. elastic and eni are their IDs, and the result is the association's ID. Any previous association of either
+// address ends. If the private address had an automatically assigned public address, that one is released.
 func AssociateAddress(tx *store.Tx, elastic, eni string, private netip.Addr) (string, error) {
 	if err := DisassociateAddress(tx, elastic); err != nil {
 		return "", err
@@ -53,8 +53,9 @@ func withoutAssociation(e *model.ElasticIP) *model.ElasticIP {
 	return &next
 }
 
-// ClearElasticIPAssociations clears the associations in the rows of an interface's Elastic IPs. If only is not nil, it
-// clears just the associations with those private addresses. The caller must update or delete the interface's row.
+// ClearElasticIPAssociations marks the Elastic IPs of the network interface eni as unassociated. If only is not nil, it
+// does so just for those that are mapped to the private addresses in only. The interface's own row still lists the
+// public addresses, so the caller must update or delete it.
 func ClearElasticIPAssociations(tx *store.Tx, eni string, only []netip.Addr) error {
 	for e := range store.ElasticIPsByInterface.All(tx, eni) {
 		if only != nil && !slices.Contains(only, e.PrivateIP) {

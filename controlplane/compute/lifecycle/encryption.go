@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// CannotEncrypt is the reason that a host without the current tunnel key accepts no guests. They could not reach the
-// guests of other hosts.
+// UnreadyNoTunnelKey is the message that explains why a host accepts no guests while it lacks the current key for the
+// encrypted tunnels between hosts. Without the key, its guests could not reach those on other hosts.
 const CannotEncrypt = "tunnels between hosts are encrypted, and this host has no key; see `mica encryption status`"
 
 // HasTunnelKey reports whether a host has reported a tunnel key of the given generation. Each key rotation starts a new

@@ -7,8 +7,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// EndpointNodes returns the nodes of an interface VPC endpoint, except those that are being deleted. A node serves the
-// endpoint in one subnet, and runs on one host.
+// EndpointNodes returns the nodes of an interface VPC endpoint, except those that are being deleted. Such an endpoint
+// makes a service reachable at private addresses in a VPC. A node serves the endpoint in one subnet, and runs on one
+// host.
 func EndpointNodes(r store.Reader, endpoint string) []*model.NetworkNode {
 	all := slices.Collect(store.EndpointNodesByEndpoint.All(r, endpoint))
 	return slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !isNodeActive(n) })

@@ -11,11 +11,10 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Limits for draining a host: how many guests migrate away at the same time, and how many migrations of a guest may
-// fail before the guest is stopped.
+// Limits for draining a host, which means moving all guests off it.
 const (
-	maxDrainMigrations = 2
-	maxDrainAttempts   = 2
+	maxDrainMigrations = 2 // how many guests migrate away at the same time
+	maxDrainAttempts   = 2 // how many migrations of a guest may fail before the guest is stopped instead
 )
 
 // drainRequester is the requester recorded for migrations that a drain starts.
@@ -23,14 +22,15 @@ const drainRequester = "drain"
 
 // Evacuated is the result of one call to Evacuate.
 type Evacuated struct {
-	Moving  []string          // instances whose migration was started
-	Waiting []string          // instances that wait for other migrations, a pending operation or a host
+	Moving []string // instances whose migration was started
+	// Instances that must wait for other migrations, for a start or disk change to finish, or for a host to return.
+	Waiting []string
 	Stopped map[string]string // instances that were stopped because they cannot migrate, with the reasons
-	Stuck   map[string]string // instances that cannot migrate, but keep running until the maintenance job stops them
+	Stuck   map[string]string // like Stopped, for a host under `mica host maintain`: they keep running until that job stops them
 }
 
-// Evacuate cordons a host and migrates its instances to other hosts, a few at a time. An instance that cannot migrate
-// is stopped, as by Drain. Call Evacuate repeatedly for as long as NeedsEvacuation is true.
+// Evacuate closes a host to new guests (cordons it), and migrates its instances to other hosts, a few at a time. An
+// instance that cannot migrate is stopped. Call Evacuate repeatedly for as long as NeedsEvacuation is true.
 func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, err error) {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -94,9 +94,9 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 	return out, nil
 }
 
-// mayMigrateSoon reports whether a guest that cannot migrate from a host now may be able to migrate soon. Hosts
-// disconnect briefly whenever the leader changes, and migrating guests hold capacity on both hosts. Neither is a reason
-// to stop a guest.
+// mayMigrateSoon reports whether a guest that cannot migrate from a host now may be able to soon, and so should not be
+// stopped yet. That is the case if a host of the zone is down, because hosts disconnect briefly whenever the control
+// plane elects a new leader. It is also the case during a migration, which temporarily takes capacity on two hosts.
 func mayMigrateSoon(r store.Reader, from *model.Host) bool {
 	for h := range store.HostsByZone.All(r, store.Key(from.Region, from.Zone)) {
 		if !h.Up && (h.ID == from.ID || !h.Cordoned) {
@@ -115,7 +115,8 @@ func mayMigrateSoon(r store.Reader, from *model.Host) bool {
 // returns the reason and whether that reason is permanent. A lack of capacity and a host that is down are not
 // permanent.
 func startDrainMigration(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
-	failed, last, since := 0, "", hostOf(tx, i).Maintenance // failures before this maintenance do not count
+	// Since is when the host's maintenance began, if any; earlier failures do not count.
+	failed, last, since := 0, "", hostOf(tx, i).Maintenance
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		hasFailed := b.Move.By == drainRequester && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded
 		if hasFailed && !b.Created.Before(since) && !hadOutage(tx, b) {
@@ -147,7 +148,7 @@ func hadOutage(r store.Reader, migration *model.Boot) bool {
 	return false
 }
 
-// hostOf returns the host of an instance's current boot.
+// hostOf returns the host of an instance's current or last guest, or the zero Host if there is none.
 func hostOf(r store.Reader, i *model.Instance) model.Host {
 	if b := Boot(r, i); b != nil {
 		if h := store.Hosts.Get(r, b.Host); h != nil {
@@ -165,8 +166,8 @@ func NeedsEvacuation(r store.Reader, h *model.Host) bool {
 	})
 }
 
-// drainStopReason returns the state reason for an instance that is stopped because its host is draining and it cannot
-// migrate.
+// drainStopReason returns the explanation that the user sees for an instance that is stopped because its host is
+// draining. why says why the instance cannot migrate.
 func drainStopReason(why string) model.Reason {
 	out := DrainReason
 	out.Message += ", and the instance cannot be migrated: " + strings.TrimPrefix(why, out.Code+": ")

@@ -10,38 +10,41 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A failover restarts the instances and file systems of a failed host on other hosts. With local disks, it restores
-// them from their newest copies, which are replicas, backups or other snapshots. Writes made after the copy stay on the
-// failed host.
+// A failover restarts the instances and file systems of a failed host on other hosts. If they were on its local disks,
+// they are restored from their newest copies. A copy is a replica (a snapshot that is sent to another host at regular
+// intervals), a backup or any other snapshot. Writes made after the copy stay on the failed host.
 
-// FailoverRequest selects the instances and file systems to fail over from a host that is down. The default is all that
-// are replicated, except for hibernated instances.
+// FailoverRequest selects the instances and file systems to fail over from a host that is down. By default, it selects
+// those that have replication turned on, except for hibernated instances.
 type FailoverRequest struct {
 	// Only limits the failover to the instances and file systems with these IDs, which need not be replicated.
 	Only []string
-	// All selects every instance and file system that has a copy.
+	// All selects every instance and file system that has a copy on another machine, even if it is hibernated or not
+	// replicated.
 	All bool
-	// HasStopped reports whether a guest or a file server has certainly stopped. guarded means that the host's
-	// guardian, a watchdog process, kills it when the host loses contact with the cluster.
+	// HasStopped reports whether a guest or a file server on the failed host has certainly stopped. The argument says
+	// whether that guest or server is covered by the host's guardian, a watchdog process that kills it when the host
+	// loses contact with the cluster.
 	HasStopped func(guarded bool) bool
-	Policy     scheduler.Policy
+	// Policy is used to choose the hosts on which the instances restart.
+	Policy scheduler.Policy
 }
 
 // FailoverResult lists every instance and file system that a failover has considered.
 type FailoverResult struct {
 	// Returned lists the resources that were failed over. An instance comes before its volumes.
 	Returned []copies.Item
-	// Left lists the resources that stay on the host, each with the reason. An item's Saved is set if it has a copy, so
-	// that an explicit request could fail it over.
+	// Left lists the resources that stay on the failed host, each with the reason. If a resource has a copy, so that an
+	// explicit request could fail it over, its Saved field is the time of that copy.
 	Left []copies.Item
 }
 
-// failover is one run of FailOverHost.
+// failover holds the request and the growing result of one call to FailOverHost.
 type failover struct {
 	FailoverRequest
 	FailoverResult
 	tx   *store.Tx
-	host *model.Host
+	host *model.Host // the failed host
 }
 
 // The reasons why a failover skips an instance or a file system that has a copy.
@@ -51,8 +54,8 @@ const (
 )
 
 // FailOverHost restores the instances and file systems of a host that is down from their newest copies, and starts the
-// instances that were running. The failed host keeps its disks, so a failover destroys nothing. Previews and `mica
-// status` call this function in a transaction that they discard.
+// instances that were running. The failed host keeps its disks, so a failover destroys nothing. To preview a failover,
+// call it in a transaction that is then discarded.
 func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverResult, error) {
 	o := &failover{FailoverRequest: request, tx: tx, host: store.Hosts.Get(tx, host)}
 	if o.host.Up {
@@ -115,6 +118,7 @@ func ResidentsOf(r store.Reader, host string) (instances []*model.Instance, file
 	return instances, fileSystems
 }
 
+// includes reports whether the request's Only list, if there is one, permits the resource id.
 func (o *failover) includes(id string) bool { return len(o.Only) == 0 || slices.Contains(o.Only, id) }
 
 // explicitlyRequested reports whether the operator has asked for a resource by its ID or with All. That overrides the
@@ -154,8 +158,8 @@ func (o *failover) failOverInstance(i *model.Instance) error {
 	return err
 }
 
-// survivesHost returns a function that reports whether a snapshot is intact, and readable by a host that is up other
-// than the given host.
+// survivesHost returns a function that reports whether a snapshot can be restored without the given host: the snapshot
+// is intact, and some other host that is up can read it.
 func survivesHost(r store.Reader, host string) func(*model.Snapshot) bool {
 	readable := map[string]bool{}
 	for repository := range copies.Repositories(r, host) {

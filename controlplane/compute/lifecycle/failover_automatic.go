@@ -20,9 +20,9 @@ func failsOverAutomatically(r store.Reader, i *model.Instance, h *model.Host) bo
 	return h.Guardian && ReplicaInterval(r, i) > 0 && ReplicationSettings(r).Automatic
 }
 
-// isFreshEnough reports whether a copy of an instance or a file system is recent enough for an automatic failover. The
-// copy must be at least as new as the latest intact replica, because nobody expects an automatic rollback to last
-// week's backup. c may be nil.
+// isFreshEnough reports whether c, a copy of the disks of the instance or file system id, is recent enough for an
+// automatic failover. It must be at least as new as the latest intact replica (the copy that is regularly sent to
+// another host), because nobody expects an automatic rollback to last week's backup. A nil c is not fresh.
 func isFreshEnough(r store.Reader, id string, c *copies.Copy) bool {
 	if c == nil {
 		return false
@@ -35,8 +35,9 @@ func isFreshEnough(r store.Reader, id string, c *copies.Copy) bool {
 	return false
 }
 
-// failOverLost performs the automatic failover of an instance whose guest has certainly ended. The failover is undone
-// unless the instance can start on another host, because its own host may still return with newer data.
+// failOverAutomatically restores an instance from a recent copy of its disks and starts it elsewhere, once its host has
+// been down for FailoverDelay. The caller must know that the old guest has ended. If no other host can start the
+// instance, the change is undone, because the failed host may still return with newer data.
 func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy scheduler.Policy) error {
 	if tx.Now().Sub(was.UpChanged) < FailoverDelay || !Recoverable(tx, i, Boot(tx, i)) {
 		return nil
@@ -55,7 +56,8 @@ func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy sched
 }
 
 // RecoversAutomatically reports whether an instance is set up to restart on another host, without an operator's
-// command, if its host fails now. It does not check that another host has capacity. RehearseLoss does.
+// command, if its host fails now. b is the instance's current guest, or nil. It does not check that another host has
+// capacity.
 func RecoversAutomatically(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if b == nil || !b.Guarded || b.Phase >= model.PhaseEnded || !Recoverable(r, i, b) {
 		return false

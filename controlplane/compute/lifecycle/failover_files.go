@@ -22,7 +22,8 @@ func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
 	return f.Server.Host == x.Home.ID && f.Server.Guarded && isFreshEnough(r, f.ID, filesCopy(r, f))
 }
 
-// filesCopy returns the newest copy of a file system that another host can serve now, or nil.
+// newestFileSystemCopy returns the newest snapshot of a file system that another host could restore and serve now, or
+// nil.
 func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
 	v := store.Volumes.Get(r, f.Volume)
 	if v.From != "" || whyCannotKeepDisk(r, v) != "" {

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// losesMemory is the note for a hibernated instance that is restored from a copy of its disks.
+// noteMemoryLost is the warning in a failover's report for a hibernated instance, of which only the disks are restored.
 const losesMemory = "it loses the memory that it saved when it hibernated"
 
 // instanceCopy returns the newest copy of an instance's disks from which the instance could start on another host. If
@@ -50,8 +50,9 @@ func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copie
 
 // whyCannotKeepDisk says why a failover could not keep a volume's old disk as a separate volume, or returns "".
 func whyCannotKeepDisk(r store.Reader, v *model.Volume) string {
-	// Keeping the disk renames its file. A file that is still loading finds its snapshot by the volume's ID, and an
-	// older agent does not update that link in a rename.
+	// To keep the disk, the host renames its file. A file that is still being filled from a snapshot finds that
+	// snapshot by the volume's ID. An older host agent does not update that link in a rename, so the rest of the data
+	// would never arrive.
 	if v.Loading && (v.Restore != "" || !copies.Written(r, v) || !usesBases(store.Hosts.Get(r, v.Host))) {
 		return "its volume " + v.ID + " is still loading from a snapshot"
 	}
@@ -67,8 +68,9 @@ func awaitsRename(r store.Reader, v *model.Volume) bool {
 	return !v.Filled.IsZero() && VolumeAwaitingRename(r, v.Host, v.ID) != nil
 }
 
-// VolumeAwaitingRename returns the volume that will own a host's file of the given volume once the host has renamed
-// that file, or nil. See keptDisk.
+// VolumeAwaitingRename handles the time after a failover, in which a failed host still has a volume's old disk under
+// the file name of that volume. It returns the new volume that was created to keep the old disk, or nil if the host has
+// no such file left to rename.
 func VolumeAwaitingRename(r store.Reader, host, volume string) *model.Volume {
 	for kept := range store.VolumesByHost.All(r, host) {
 		if kept.Renames == volume {
@@ -78,8 +80,9 @@ func VolumeAwaitingRename(r store.Reader, host, volume string) *model.Volume {
 	return nil
 }
 
-// failOver ends an instance's current run, replaces its disks with the snapshots of a copy, and starts the instance if
-// it should be running. It returns one item for the instance, followed by one for each restored volume.
+// restoreInstanceFromCopy marks an instance's guest as ended, replaces its disks with the snapshots in c, and starts
+// the instance if it should be running. The result, for the failover's report, has one entry for the instance and then
+// one for each restored volume.
 func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.Policy) ([]copies.Item, error) {
 	host := RootVolumeHost(tx, i).ID
 	item := copies.InstanceItem(i)
@@ -131,8 +134,8 @@ func failOver(tx *store.Tx, i *model.Instance, c *copies.Copy, policy scheduler.
 	return items, err
 }
 
-// endWorkOn ends a failed host's work for an instance: a replica in progress, a root volume replacement, and the guest
-// itself.
+// endWorkOn records the end of everything that a failed host was doing for an instance: sending a replica of its disks,
+// replacing its root volume, and running the guest.
 func endWorkOn(tx *store.Tx, i *model.Instance, host string) error {
 	if err := cancelReplica(tx, i.ID); err != nil {
 		return err
@@ -145,9 +148,9 @@ func endWorkOn(tx *store.Tx, i *model.Instance, host string) error {
 	return endFenced(tx, i.ID, fmt.Sprintf("host %s failed", host))
 }
 
-// rootEndedByFailover ends a root volume replacement that a failover has interrupted. The instance keeps the root
-// volume that it has now. The old volume is not deleted even if the user asked for that, because no guest has run with
-// the new volume.
+// interruptRootTask ends a root volume replacement that a failover has interrupted. The instance keeps the root volume
+// that it has now. If that is already the new volume, the old one is kept even if the user asked to delete it, because
+// the new one has never been booted.
 func rootEndedByFailover(tx *store.Tx, i *model.Instance, task *model.RootTask) error {
 	if i.RootVolume != task.New {
 		return endRootTask(tx, task, model.RootTaskFailed)
@@ -157,8 +160,9 @@ func rootEndedByFailover(tx *store.Tx, i *model.Instance, task *model.RootTask) 
 	return endRootTask(tx, &keeping, model.RootTaskSucceeded)
 }
 
-// detachUncopiedVolume detaches a volume that has no snapshot in the copy, so that the instance can run without the
-// failed host. It returns a note for the owner. A volume that has no file on that host stays attached.
+// detachUncopiedVolume detaches a volume that is not part of the copy from which its instance is being restored, so
+// that the instance can run without the failed host. It returns a note that tells the user so. A volume that has no
+// file on the failed host stays attached.
 func detachUncopiedVolume(tx *store.Tx, v *model.Volume, host string) (notes []string, err error) {
 	switch {
 	case v.IsCD():
@@ -185,15 +189,15 @@ func replaceDisk(tx *store.Tx, v *model.Volume, s *model.Snapshot) (notes []stri
 		return nil, err
 	}
 	step := model.RestoreLoading
-	if len(v.Leftovers) > 0 { // other hosts must first delete their outdated files of the volume
+	if len(v.Leftovers) > 0 { // Leftovers lists hosts with an outdated file of the volume, which they must delete first
 		step = model.RestoreClearing
 	}
 	return notes, reviveVolume(tx, v, s, step, v.Leftovers)
 }
 
 // failPendingSnapshots marks as failed the snapshots of a volume that its failed host was creating, and returns their
-// IDs. That host may be down for days, and a pending snapshot would block the volume's replicas and backups on its next
-// host.
+// IDs. The failed host may be down for days, and no new replica or backup of the volume can begin while a snapshot is
+// pending.
 func failPendingSnapshots(tx *store.Tx, v *model.Volume) (failed []string, err error) {
 	for _, s := range slices.Collect(store.SnapshotsByVolume.All(tx, v.ID)) {
 		if s.State != model.SnapshotPending || s.Host != v.Host || s.Copied {
@@ -210,7 +214,8 @@ func failPendingSnapshots(tx *store.Tx, v *model.Volume) (failed []string, err e
 	return failed, nil
 }
 
-// KeptName returns the Name tag for an old disk of an attached volume.
+// KeptDiskName returns the Name tag for a volume that preserves the earlier content of the attached volume v. It
+// consists of the instance's name, the device name and when, a phrase such as "before the failover".
 func KeptName(r store.Reader, v *model.Volume, when string) string {
 	owner := v.Instance
 	if i := store.Instances.Get(r, v.Instance); i != nil {
@@ -219,8 +224,9 @@ func KeptName(r store.Reader, v *model.Volume, when string) string {
 	return fmt.Sprintf("%.200s %s %s", owner, v.Device, when) // a tag has at most 256 characters
 }
 
-// keptDisk returns the row of a new, detached volume for the disk that v leaves on a failed host. That disk has the
-// writes that the copy lacks. Renames tells the host to rename the file when it returns.
+// keptDisk returns the row of a new, detached volume for the disk that v leaves on a failed host. That disk is worth
+// keeping, because it has the writes made since the last snapshot. The field Renames tells the host, when it returns,
+// to give v's old file to the new volume.
 func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 	kept := &model.Volume{
 		ID: ids.New(ids.Volume), Owned: v.Owned, Zone: v.Zone, Host: v.Host, Pool: v.Pool, State: model.VolumeAvailable, Made: true,

@@ -10,9 +10,9 @@ import (
 )
 
 // recoverOnSharedStorage restarts the guests and file servers of a failed host on hosts that share its storage. They
-// need no copy, and lose no writes. The leader normally does this automatically. It cannot if the host's guardian (the
-// watchdog that kills guests when the host loses contact) was turned off for them, for example because Mica was stopped
-// on purpose.
+// need no copy, and lose no writes. The control plane normally does this without an operator, relying on a watchdog on
+// the host that kills them when the host loses contact. This function is for cases where that watchdog was turned off,
+// for example because Mica was stopped on purpose.
 func (o *failover) recoverOnSharedStorage() error {
 	instances, fileSystems := ResidentsOf(o.tx, o.host.ID)
 	for _, f := range fileSystems {
@@ -37,7 +37,7 @@ func (o *failover) recoverOnSharedStorage() error {
 
 func (o *failover) isFailedHost(host string) bool { return host == o.host.ID }
 
-// mayStillRun returns the error for a guest or file server that is not known to have stopped.
+// mayStillRun returns the error for a guest or file server, named by what, that is not known to have stopped.
 func (o *failover) mayStillRun(what string) error {
 	return apierr.New("IncorrectState", "%s may still run on %s, and would then run twice; "+
 		"turn that machine off, and repeat the command with --host-is-off", what, o.host.Name)

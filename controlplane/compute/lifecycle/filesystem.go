@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// CreateFileSystem stores an EFS file system and the new volume that holds its data. The caller must have set the
-// volume's size, and may have set its encryption key and zone.
+// CreateFileSystem stores a new file system, which clients mount over NFS as in Amazon EFS, and the new volume v that
+// holds its data. The caller must have set the volume's size, and may have set its encryption key and zone.
 func CreateFileSystem(tx *store.Tx, f *model.FileSystem, v model.Volume, policy scheduler.Policy) error {
 	f.ID, f.Volume, f.Created = ids.New(ids.FileSystem), ids.New(ids.Volume), tx.Now()
 	v.ID, v.FileSystem, v.Owned, v.Tags, v.Type = f.Volume, f.ID, f.Owned, f.Tags, model.VolumeTypeEFS
@@ -32,7 +32,8 @@ func canServeFileSystem(h *model.Host, v *model.Volume) bool {
 	return v.FileSystem == "" || slices.Contains(h.Features, model.FeatureFileSystems)
 }
 
-// firstFileHost returns the host with the most free space for a file system's empty volume.
+// chooseFileSystemHost chooses the host for a new file system's empty volume: the suitable host with the most free
+// space.
 func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (best *model.Host, err error) {
 	installed := false
 	for h := range store.Hosts.List(r) {
@@ -58,7 +59,8 @@ func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (be
 	return best, nil
 }
 
-// RetagFileSystem stores a file system with new tags, and grows its volume to sizeGiB. The volume never shrinks.
+// UpdateFileSystem stores a file system, copies its tags to its volume, and grows the volume to sizeGiB. The volume
+// never shrinks.
 func RetagFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy scheduler.Policy) error {
 	v := store.Volumes.Get(tx, f.Volume)
 	if v == nil {
@@ -103,8 +105,9 @@ func FileSystemOf(r store.Reader, v *model.Volume) *model.FileSystem {
 	return nil
 }
 
-// FileSystemState returns a file system's LifeCycleState, and the problem that keeps it from serving clients, if any.
-// As in EFS, a temporary failure does not change the state.
+// FileSystemState returns a file system's state as the EFS API shows it, such as "available", and the problem that
+// keeps it from serving clients, if any. A temporary failure, such as a host that is down, is returned as a problem but
+// does not change the state.
 func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string) {
 	v := store.Volumes.Get(r, f.Volume)
 	switch {
@@ -141,8 +144,9 @@ func ServesFiles(f *model.FileSystem, v *model.Volume) bool {
 	return v.State == model.VolumeAvailable && f.MoveTo == "" && v.From == "" && v.Restore == "" && v.Renames == "" && !v.PoolMove.Running
 }
 
-// ReportFileServer applies a host's report about the NFS server of a volume. If the host has stopped the server for a
-// move to another host, stopped is the number of that move (FileSystem.Move).
+// ReportFileServer applies s, a host's report about the NFS server of a volume. Before a volume moves to another host,
+// its server must stop. If the host has stopped it for that reason, stopped is the number that identifies the move, and
+// the move then begins.
 func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped int64) error {
 	v := store.Volumes.Get(tx, volume)
 	if v == nil || v.Host != s.Host || FileSystemOf(tx, v) == nil {
@@ -161,7 +165,8 @@ func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped i
 		if fileDestination(tx, v, func(h *model.Host) bool { return h.ID == f.MoveTo }) != "" {
 			err = bringVolume(tx, v, f.MoveTo)
 		}
-	case s.Serving && !v.Made && v.Restore == "": // clients are admitted from now on, and the volume is never formatted again
+	// Made records that the volume may now contain clients' data, so that it is never formatted again.
+	case s.Serving && !v.Made && v.Restore == "":
 		made := *v
 		made.Made = true
 		err = store.Volumes.Put(tx, &made)
@@ -171,8 +176,9 @@ func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped i
 	return firstError(err, store.FileSystems.Put(tx, &next))
 }
 
-// mountTargetHost returns the host for a mount target, which is the host with the file system's data. It does so even
-// if that host is marked as down, because the NFS server may still run without the host's agent.
+// mountTargetHost returns the host for a mount target, the network interface through which a subnet's clients reach a
+// file system. That is always the host with the file system's data, even if it is marked as down, because its NFS
+// server may still be running.
 func mountTargetHost(r store.Reader, n *model.NetworkNode) string {
 	if f := store.FileSystems.Get(r, n.FileSystem); f != nil {
 		if v := store.Volumes.Get(r, f.Volume); v != nil {

@@ -11,7 +11,8 @@ import (
 )
 
 // FileSystemStep returns a function that applies the next pending change to a file system, such as a move or a
-// failover, or nil. Call both in the same transaction. fenced reports whether a host has certainly stopped serving.
+// failover, or nil if none is due. The function must run in the transaction that r reads from. fenced reports whether a
+// host has certainly stopped serving.
 func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.Policy, fenced func(host string) bool) func(*store.Tx) error {
 	f := store.FileSystems.Get(r, id)
 	if f == nil {
@@ -31,7 +32,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 		}
 
 	case v.From != "":
-		if !h.Up { // the destination is down: abandon the copy, so that the source serves clients again
+		if !h.Up { // the volume is being copied to h, which is down: abandon the copy, so that the source serves clients again
 			back := *v
 			back.Host, back.From, back.Fault, back.Leftovers = v.From, "", "", append(slices.Clone(v.Leftovers), v.Host)
 			return func(tx *store.Tx) error { return store.Volumes.Put(tx, &back) }
@@ -58,9 +59,9 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 	return nil
 }
 
-// DrainsTo returns the host to which a file system's volume should move because its host is draining, or "". If no host
-// can take the volume, the server keeps running where it is. A host that lacks the NFS server, NFS-Ganesha, is treated
-// as draining.
+// DrainDestination returns the host to which a file system's volume should move because its own host is being emptied
+// (drained) or lacks the NFS server software. It returns "" if no move is needed, or if no other host can take the
+// volume, which then stays where it is.
 func DrainsTo(r store.Reader, v *model.Volume) string {
 	h := store.Hosts.Get(r, v.Host)
 	if h == nil || (!h.Draining && canServeFileSystem(h, v)) {
@@ -86,13 +87,13 @@ func canHoldFileSystem(r store.Reader, h *model.Host, v *model.Volume) bool {
 	return f == nil || (canServeFileSystem(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(poolFreeMiB(h, v))<<20 > f.Server.UsedBytes))
 }
 
-// moveFileSystem asks a file system's host to stop the NFS server, so that the volume can then move to the host to. If
-// to is empty, the move is cancelled.
+// moveFileSystem asks a file system's host to stop the NFS server, so that the volume can then move. to is the ID of
+// the destination host. An empty to cancels the move.
 func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 	next := *f
 	next.MoveTo = to
-	// The move's number is based on the time, so that it is not reused after the cluster state was restored from a
-	// backup.
+	// Each move gets a number, which the host repeats when it confirms that the server has stopped. The number is based
+	// on the time, so that it is not reused after the cluster's database was restored from a backup.
 	if f.MoveTo == "" {
 		next.Move = max(f.Move+1, tx.Now().UnixMilli())
 	}

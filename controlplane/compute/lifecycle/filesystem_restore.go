@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// putAsFileSystem stores a volume as the data of a new file system, which has no mount targets.
+// putAsFileSystem stores a volume as the data of a new file system with the given ID. Clients cannot mount that file
+// system until the user connects it to a subnet.
 func putAsFileSystem(tx *store.Tx, v *model.Volume, id string, tags model.Tags) error {
 	tags = tags.Clone()
 	tags[model.TagSize] = fmt.Sprint(v.SizeGiB, "GiB")
@@ -19,14 +20,15 @@ func putAsFileSystem(tx *store.Tx, v *model.Volume, id string, tags model.Tags) 
 	return firstError(store.Volumes.Put(tx, &next), store.FileSystems.Put(tx, f))
 }
 
-// keptFileSystemTags returns the tags of a file system that preserves the data which the file system original had
-// before a restore or a failover. when is appended to the name.
+// keptFileSystemTags returns the tags for a new file system that preserves another one's data from before a restore or
+// a failover. original is the other file system's ID. The new name is that ID followed by when, such as "before the
+// restore".
 func keptFileSystemTags(original, when string) model.Tags {
 	return model.Tags{"Name": original + " " + when, model.TagKeptFrom: original, model.TagReplicate: "off"}
 }
 
-// adoptFileSystem creates or updates the file system row for a volume that a host has reported. The cluster state may
-// lack that row after it was restored from a backup.
+// adoptFileSystem creates or updates the file system row for a volume that a host has reported. The cluster's database
+// may lack that row after it was restored from a backup.
 func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
 	if v.FileSystem == "" || FileSystemOf(tx, v) != nil {
 		return nil
@@ -36,8 +38,9 @@ func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
 		return putAsFileSystem(tx, v, v.FileSystem, v.Tags)
 	}
 
-	// The file system has two volumes, because it was restored in place. It keeps the newer volume, and the older
-	// volume becomes a separate file system.
+	// The file system's row names a different volume than v. That happens when the file system was reverted to a
+	// snapshot, which gives it a new volume. It keeps the newer of the two, and the older becomes a separate file
+	// system.
 	earlier, next := store.Volumes.Get(tx, f.Volume), *f
 	if earlier != nil && earlier.Created.After(v.Created) {
 		earlier = v

@@ -24,12 +24,12 @@ func ForgetInstance(tx *store.Tx, id string) error {
 	return err
 }
 
-// deletedAccount replaces the ID of a deleted account in Device.UsedBy, so that the device must still be wiped before
-// another account gets it.
+// deletedAccount replaces the ID of a deleted account as the last user of a passthrough device (Device.UsedBy). An
+// empty value would mark the device as clean, but it must still be wiped before another account gets it.
 const deletedAccount = "(deleted)"
 
-// ForgetDeviceAccount removes a deleted account from a device's row. A device that was granted to the account is
-// removed.
+// ForgetDeviceAccount removes the ID of a deleted account from a passthrough device's row. A device that the operator
+// had reserved for that account is taken out of the inventory.
 func ForgetDeviceAccount(tx *store.Tx, d *model.Device, account string) error {
 	if d.Grant == account {
 		return RemoveDevice(tx, d)

@@ -9,36 +9,39 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A host's guardian is a watchdog process. When the host loses contact with the cluster and its lease expires, the
-// guardian kills the guests and file servers that the host has marked. The cluster can then restart them on another
-// host without running them twice. A release tells the host to remove a mark, for example before a planned shutdown of
-// Mica.
+// Each host has a lease, a time-limited permission to run guests, which it renews while it is in contact with the
+// cluster. If the lease expires, a watchdog process on the host, the guardian, kills the guests and file servers that
+// the host has marked for that purpose. The cluster can then restart them on another host without running them twice. A
+// release tells the host to remove such a mark, for example before a planned shutdown of Mica.
 //
-// The cluster may rely on the guardian only while the mark exists. A release therefore clears Guarded before the host
-// learns of it, and Guarded is set only after the host has reported the mark. Each change has a round number, which the
-// host's reports repeat, so that outdated reports are ignored. See ADR 241.
+// The Guard of a guest or file server stores whether it should be marked. Its Guarded field says that the cluster
+// relies on the mark, which is safe only while the mark exists. A release therefore clears Guarded before the host
+// learns of it, and Guarded is set only after the host has reported the mark. Each change of a Guard has a round
+// number, which the host's reports repeat, so that outdated reports are ignored. See ADR 241.
 
-// SupportsGuardRelease reports whether a host can mark and unmark guests while they run, as their model.Guard requests.
+// SupportsGuardRelease reports whether a host can be told to add or remove the guardian's mark on a guest that is
+// already running.
 func SupportsGuardRelease(r store.Reader, h *model.Host) bool {
 	return h != nil && r.Knows(schema.GuardRelease) && slices.Contains(h.Features, model.FeatureGuardRelease)
 }
 
-// Exit describes the planned exit of a process, after which a host's lease will not be renewed. The zero value means
-// that no exit is planned.
+// Exit describes the planned exit of one of Mica's processes, after which a host's lease will not be renewed. The
+// guardian must not kill guests because of such an exit. The zero value means that no exit is planned.
 type Exit struct {
 	// Agent means that the host's agent is about to exit.
 	Agent bool
-	// Server is set if a server is about to exit and the cluster will then lose its quorum. It is the longest time
-	// until that exit.
+	// Server is nonzero if a control plane server is about to exit, leaving too few servers to renew leases. It is the
+	// longest time until that exit.
 	Server time.Duration
 }
 
 // guardTarget is a guest or a file server that a guardian may have to kill.
 type guardTarget struct {
-	guard       model.Guard
-	guarded     bool // the cluster relies on the guardian to kill it
-	recoverable bool // it would be restarted on another host if its host failed
-	// put stores a new Guard. It also clears Guarded if the round has changed.
+	guard       model.Guard // whether the host is told to mark it, and the round number of that request
+	guarded     bool        // the cluster relies on the guardian to kill it
+	recoverable bool        // it would be restarted on another host if its host failed
+	// put stores a new Guard in the target's row. If the round number has changed, it also clears Guarded, because the
+	// host has not confirmed the new round yet.
 	put func(*store.Tx, model.Guard) error
 }
 
@@ -78,8 +81,8 @@ func servedBy(r store.Reader, host string) (all []*model.FileSystem) {
 	return all
 }
 
-// nextGuard returns the Guard that the target should have now. The target is released if it is not recoverable, or
-// during a planned exit.
+// nextGuard returns the Guard that the target should have now. The target is released, so that the guardian does not
+// kill it, if no other host would restart it or if a planned exit is under way.
 func (s guardTarget) nextGuard(exit Exit, now time.Time) model.Guard {
 	g := s.guard
 	mayBeMarked := s.guarded || s.recoverable || g.Round != 0
@@ -97,8 +100,8 @@ func (s guardTarget) nextGuard(exit Exit, now time.Time) model.Guard {
 	return g
 }
 
-// nextRound returns the next round number. It is based on the time, so that no number is reused after the cluster state
-// was restored from a backup.
+// nextRound returns the round number for the next change of a Guard. It is based on the time, so that no number is
+// reused after the cluster's database was restored from a backup.
 func nextRound(g model.Guard, now time.Time) int64 { return max(g.Round+1, now.UnixMilli()) }
 
 // GuardsAreDue reports whether UpdateGuards would change anything.
@@ -112,9 +115,10 @@ func GuardsAreDue(r store.Reader, host string, exit Exit) bool {
 	return slices.ContainsFunc(guardTargetsOn(r, h), func(s guardTarget) bool { return s.nextGuard(exit, now) != s.guard })
 }
 
-// UpdateGuards releases the guests and file servers of a host that need no guardian now, and has the host mark the
-// others again. Call it only for a host that is connected. The guardian of a disconnected host may already have killed
-// its guests, and a release would prevent their recovery.
+// UpdateGuards decides for each guest and file server of a host whether the guardian should kill it if the host loses
+// contact, and stores the changes. Call it only for a host that is connected. The guardian of a disconnected host may
+// already have killed its guests, and the cluster would not restart a guest elsewhere once it no longer relies on the
+// guardian for that guest.
 func UpdateGuards(tx *store.Tx, host string, exit Exit) error {
 	h := store.Hosts.Get(tx, host)
 	if !SupportsGuardRelease(tx, h) {
@@ -131,8 +135,9 @@ func UpdateGuards(tx *store.Tx, host string, exit Exit) error {
 	return nil
 }
 
-// RequireGuardConfirmation stops relying on a host's guardian until the host reports its marks again. Call it after
-// restoring the cluster state from a backup, which does not contain later releases.
+// RequireGuardConfirmation stops relying on a host's guardian until the host reports again which guests the guardian
+// would kill. Call it after restoring the cluster's database from a backup, because the host may have exempted guests
+// since the backup was made.
 func RequireGuardConfirmation(tx *store.Tx, h *model.Host) error {
 	for _, s := range guardTargetsOn(tx, h) {
 		if !s.guarded && s.guard.Round == 0 {
@@ -147,16 +152,17 @@ func RequireGuardConfirmation(tx *store.Tx, h *model.Host) error {
 
 // GuardCounts counts the guests and file servers on a host by what their guardian will do.
 type GuardCounts struct {
-	// Marked counts those that the guardian may kill when the host's lease expires. It includes those whose release the
-	// host has not confirmed.
+	// Marked counts the guests and file servers that the guardian may kill if the host loses contact. It includes those
+	// that the host was told to exempt, until the host confirms that it has.
 	Marked int
-	// Recoverable counts those that would be restarted on another host, and so should normally be marked.
+	// Recoverable counts the guests and file servers that would be restarted on another host, and that the guardian
+	// should therefore normally kill.
 	Recoverable int
-	// Needless counts those that are marked although they are not recoverable.
+	// Needless counts the guests and file servers that the guardian may kill although no other host would restart them.
 	Needless int
 }
 
-// GuardedOn returns the GuardCounts of a host.
+// GuardCountsOf counts a host's guests and file servers by what its guardian will do with them.
 func GuardedOn(r store.Reader, h *model.Host) (n GuardCounts) {
 	for _, s := range guardTargetsOn(r, h) {
 		marked := s.guarded || (s.guard.Released && !s.guard.Confirmed && SupportsGuardRelease(r, h))
@@ -173,8 +179,9 @@ func GuardedOn(r store.Reader, h *model.Host) (n GuardCounts) {
 	return n
 }
 
-// confirmGuard applies the round number in a host's report to a Guard. counts is true if the report may set Guarded: it
-// is for the current round, and that round is not a release.
+// confirmGuard marks a Guard as confirmed if round, the number in a host's report, shows that the host has seen the
+// Guard's latest change. counts is true if the report may make the cluster rely on the guardian: the report is up to
+// date, and the host was not told to exempt the guest or file server.
 func confirmGuard(g model.Guard, round int64) (next model.Guard, counts bool) {
 	if round != g.Round {
 		return g, false
@@ -184,8 +191,8 @@ func confirmGuard(g model.Guard, round int64) (next model.Guard, counts bool) {
 	return g, !g.Released
 }
 
-// ReportFileGuard records the round number in a host's report about a file server. counts is true if that report may
-// set Guarded.
+// ReportFileGuard records which change of a file server's Guard its host has seen. round is the number of that change.
+// counts is true if the host's report may make the cluster rely on the guardian to kill the server.
 func ReportFileGuard(tx *store.Tx, host, volume string, round int64) (counts bool, err error) {
 	v := store.Volumes.Get(tx, volume)
 	if v == nil || v.Host != host || FileSystemOf(tx, v) == nil || !SupportsGuardRelease(tx, store.Hosts.Get(tx, host)) {
@@ -200,8 +207,9 @@ func ReportFileGuard(tx *store.Tx, host, volume string, round int64) (counts boo
 	return counts, store.FileSystems.Put(tx, &next)
 }
 
-// MayServeUnguarded reports whether a host may be running a file system's server without a mark. Such a server survives
-// the end of the host's lease, even on shared storage.
+// MayServeUnguarded reports whether a host may be running the server of the file system id although the guardian would
+// not kill it. Such a server keeps running when the host loses contact, so no other host may take over, even on shared
+// storage.
 func MayServeUnguarded(r store.Reader, id, host string) bool {
 	f := store.FileSystems.Get(r, id)
 	return f != nil && f.Guard.Round != 0 && f.Server.Host == host && !f.Server.Guarded

@@ -24,8 +24,8 @@ func hardwareOn(i *model.Instance, h *model.Host, memoryMiB int) model.Hardware 
 	return hardware
 }
 
-// savedGuest returns the virtual hardware and the host processor of a running guest, which it needs again to resume
-// from hibernation. It is zero if b is nil.
+// savedGuest returns the virtual hardware and the host processor of the running guest b. They are stored when the guest
+// hibernates, because it can resume only on the same hardware. The result is zero if b is nil.
 func savedGuest(r store.Reader, b *model.Boot) model.SavedGuest {
 	if b == nil {
 		return model.SavedGuest{}
@@ -44,7 +44,9 @@ func ProcessorToResume(r store.Reader, i *model.Instance) scheduler.Processor {
 		return scheduler.Processor{}
 	}
 	saved := i.Saved
-	if saved == (model.SavedGuest{}) { // an older release did not record it: assume that the host is unchanged
+	// An older release did not store the hardware: take it from the run that hibernated, and that host's present
+	// processor.
+	if saved == (model.SavedGuest{}) {
 		saved = savedGuest(r, store.Boots.Get(r, i.Memory))
 	}
 	if m := saved.Hardware.CPUModel; m.Name != "" {

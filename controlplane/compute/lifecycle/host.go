@@ -12,7 +12,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// DrainReason is the state reason for an instance that is stopped because its host is being drained.
+// DrainReason is the explanation that the user sees for an instance that is stopped because its host is being drained,
+// that is, emptied of guests.
 var DrainReason = model.ReasonFor("Server.ScheduledStop", "Stopped due to a scheduled retirement: its host is being drained")
 
 // Cordon cordons or uncordons a host. A cordoned host accepts no new guests, and its running guests are unaffected.
@@ -62,7 +63,8 @@ func Drain(tx *store.Tx, id string) (stopped []string, err error) {
 	return stopped, nil
 }
 
-// stopFor stops or terminates an instance on the operator's behalf, and records the reason.
+// stopFor stops or terminates an instance, according to d, without its user having asked. why is the explanation that
+// the user sees.
 func stopFor(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason) error {
 	next := *i
 	next.Desired, next.DesiredAt, next.ForceStop, next.Reason = d, tx.Now(), false, why
@@ -106,7 +108,7 @@ func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item
 	return items, removeHost(tx, id, true)
 }
 
-// reviveLost restores the volumes of a lost machine from their snapshots. It returns the resources that had no
+// restoreLostVolumes restores the volumes of a lost machine from their snapshots. It returns the resources that had no
 // up-to-date copy on another machine, and the outcome for each.
 func reviveLost(tx *store.Tx, m copies.Machine, policy scheduler.Policy) ([]copies.Item, error) {
 	items := copies.Without(tx, m)
@@ -184,14 +186,14 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	return firstError(store.Hosts.Delete(tx, id), markUnreachable(tx))
 }
 
-// lostReason returns the state reason for an instance that is terminated because its host was lost.
+// lostReason returns the explanation that the user sees for an instance that is terminated because its host was lost.
 func lostReason(host string) model.Reason {
 	return model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost, together with the instance's volume", host))
 }
 
-// AbandonHost abandons everything on a host that is down and will not come back. It terminates the host's instances,
-// deletes its volumes or marks them as lost, and releases its Dedicated Host. It refuses a host with shared storage,
-// because Recover can move that host's instances.
+// AbandonHost gives up everything on a host that is down and will not come back. It terminates the host's instances,
+// deletes its volumes or marks them as lost, and ends any reservation of the host for one account (Dedicated Host). It
+// refuses a host with shared storage, whose instances can instead be restarted on other hosts.
 func AbandonHost(tx *store.Tx, id string) error {
 	if err := checkAbandonable(tx, id); err != nil || store.Hosts.Get(tx, id) == nil {
 		return err
@@ -244,7 +246,8 @@ func checkAbandonable(r store.Reader, id string) error {
 	return nil
 }
 
-// abandonBoot ends a boot on a lost host as a failed start or migration.
+// abandonBoot records as failed the start of, or the migration to, the guest b on a lost host, which cannot report that
+// itself.
 func abandonBoot(tx *store.Tx, b *model.Boot) error {
 	why := model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost", b.Host))
 	return ReportBoot(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: why})
@@ -283,8 +286,9 @@ func terminateIfRootLost(tx *store.Tx, v *model.Volume, host string) error {
 	return nil
 }
 
-// loseVolume records that a host was lost together with its file of a volume. A volume whose data cannot be recreated
-// gets the state error. A volume that was being copied to the host stays on its source host.
+// loseVolume records that a host was lost, and with it the file that it had of a volume. The volume goes into the
+// "error" state, unless its data can be recreated. A volume that was still being copied to the lost host stays on its
+// source host.
 func loseVolume(tx *store.Tx, id, host string) error {
 	v := store.Volumes.Get(tx, id)
 	if v == nil {
@@ -312,7 +316,8 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	return store.Volumes.Put(tx, lost)
 }
 
-// dropSlotsOn releases a reservation's slots on one host. The control loop then looks for capacity on other hosts.
+// dropSlotsOn gives up the slots that a capacity reservation has on one host. A slot is the room that is set aside for
+// one instance. The control plane later looks for replacements on other hosts.
 func dropSlotsOn(tx *store.Tx, r *model.CapacityReservation, host string) error {
 	row := *r
 	row.Slots = row.CloneSlots()

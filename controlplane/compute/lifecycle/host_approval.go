@@ -9,11 +9,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A host reports its own zone, storage and size. The operator may have fixed these values in the host's join token. In
-// that case, a different value from the host takes effect only after the operator approves it.
+// A host reports its own zone, shared storage and size (vCPUs and memory), which are called its claims. The operator
+// may have prescribed ("fixed") these values in the token with which the host joined the cluster. In that case, a
+// different value from the host takes effect only after the operator approves it.
 
 // ApplyClaims writes the zone, storage and size that a host has reported to its row, within the limits that the
-// operator has fixed. A report that conflicts with those limits is kept in Claimed for approval.
+// operator has prescribed in fixed. A report that conflicts with those limits is kept in row.Claimed until the operator
+// approves it.
 func ApplyClaims(row *model.Host, fixed, reported model.Claims, now time.Time) {
 	had := model.Claims{Zone: row.Zone, Storage: row.Storage, VCPUs: row.VCPUs, MemoryMiB: row.MemoryMiB}
 	use := reported
@@ -73,13 +75,14 @@ func PendingApproval(h *model.Host) string {
 	return out
 }
 
-// hasUnapprovedLocation reports whether a host reports a different zone or storage than the operator has fixed. Guests
-// that are placed on such a host might not find their volumes or other resources.
+// hasUnapprovedLocation reports whether a host reports a different zone or storage than the operator has prescribed.
+// Guests that are placed on such a host might not find their volumes or other resources.
 func hasUnapprovedLocation(h *model.Host) bool {
 	return h.Claimed != (model.Claims{}) && (h.Claimed.Zone != h.Zone || h.Claimed.Storage != h.Storage)
 }
 
-// Approve accepts the zone, storage and size that a host reports. They replace the values that the operator had fixed.
+// Approve accepts the zone, storage and size that a host reports. They replace the values that the operator had
+// prescribed for the host.
 func Approve(tx *store.Tx, id string) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil || h.Claimed == (model.Claims{}) {

@@ -17,15 +17,16 @@ import (
 // A failure counts only if it is the host's own fault: the host reported that its disk is full, or the same launch
 // later succeeded on another host. Otherwise one unbootable image would exclude every host.
 const (
-	failureThreshold = 2
-	minHostBackoff   = time.Minute
-	maxHostBackoff   = 30 * time.Minute
+	failureThreshold = 2                // consecutive failed launches
+	minHostBackoff   = time.Minute      // how long the host is skipped at first
+	maxHostBackoff   = 30 * time.Minute // the longest that it is skipped
 )
 
 // codeDiskFull is the reason code that a host reports when its disk has no space for a new guest.
 const codeDiskFull = "Server.InsufficientVolumeCapacity"
 
-// codeNoImage is the reason code that a host reports when no server has the image's file.
+// codeNoImage is the reason code that a host reports when it cannot download an image, because no control plane server
+// has the file.
 const codeNoImage = "Client.InvalidSnapshot.NotFound"
 
 // recordLaunchFailure counts a failed launch against a host.
@@ -55,7 +56,8 @@ func clearLaunchFailures(tx *store.Tx, host string) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// recordLaunchOutcome updates the hosts' records of failed launches after a boot has started to run or has failed.
+// recordLaunchOutcome updates the hosts' counts of failed launches after the guest b has started to run or has failed.
+// If it runs, its earlier attempts count against the hosts on which they failed, and its own host's count is cleared.
 func recordLaunchOutcome(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseEnded {
 		if b.Cause == model.EndFailed && b.Reason.Code == codeDiskFull {
@@ -75,8 +77,8 @@ func recordLaunchOutcome(tx *store.Tx, b *model.Boot) error {
 	return clearLaunchFailures(tx, b.Host)
 }
 
-// recordTrialLaunch records a boot as the single trial launch that a failing host is allowed. It does nothing for other
-// hosts.
+// recordTrialLaunch notes that the start of the guest b is the one launch that a host with repeated failures may try at
+// a time. It does nothing if b's host is healthy.
 func recordTrialLaunch(tx *store.Tx, b *model.Boot) error {
 	h := store.Hosts.Get(tx, b.Host)
 	if h == nil || h.Failing.Launches < failureThreshold {
@@ -123,8 +125,8 @@ func WhySkipped(h *model.Host) string {
 	return fmt.Sprintf("%d consecutive launches failed; the host is %s. Last error: %s", h.Failing.Launches, until, h.Failing.Why.Message)
 }
 
-// trustIn returns whether the scheduler may place guests on a host freely, one at a time, or not at all, according to
-// its failed launches.
+// launchHealthOf returns whether the scheduler may place guests on a host freely, one at a time, or not at all,
+// according to its failed launches.
 func trustIn(r store.Reader, h *model.Host) scheduler.LaunchHealth {
 	switch {
 	case h.Failing.Launches < failureThreshold:

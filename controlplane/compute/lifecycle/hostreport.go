@@ -13,29 +13,33 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// HostReport is a host's report about itself: see agent.proto's HostStatus.
+// HostReport is a host's report about its own storage, hardware, network and health.
 type HostReport struct {
+	// The size and the free space of the host's default storage for volumes, and how much more its volumes can take as
+	// guests fill them.
 	DiskMiB, FreeMiB, GrowthMiB int
-	Guardian                    bool // the host runs the watchdog that kills its guests if it loses contact
-	Pools                       []model.StoragePool
-	Drives                      []model.Drive
-	Unready                     string   // why the host cannot start guests, or ""
-	MemoryPressure              string   // why the host is short of memory, or ""
-	Machines                    []string // the QEMU machine types that it supports
-	CPU                         string
-	Processor                   model.Processor // zero if currently unknown
-	Firmware                    []string
-	Repository, RepositoryPlace string // the ID and location of its snapshot repository
-	PeerCopies                  string
-	// The snapshot repositories in its storage pools; an ID is empty if unreadable.
+	Guardian                    bool                // the host runs the watchdog that kills its guests if it loses contact
+	Pools                       []model.StoragePool // the named storage areas that can hold volumes
+	Drives                      []model.Drive       // its physical disks
+	Unready                     string              // why the host cannot start guests, or ""
+	MemoryPressure              string              // why the host is short of memory, or ""
+	Machines                    []string            // the QEMU machine types that it supports
+	CPU                         string              // identifies its processor type; empty if unknown
+	Processor                   model.Processor     // the CPU features that it can give guests; zero if currently unknown
+	Firmware                    []string            // the firmware that guests can use besides a BIOS, such as "uefi"
+	Repository, RepositoryPlace string              // the ID and location of the repository (store) in which it keeps snapshots
+	PeerCopies                  string              // the ID of the repository in which it keeps copies of the control plane's data
+	// PoolRepositories are the repositories for other hosts' replicas, one in each storage pool. A repository's ID is
+	// empty if the host cannot open it.
 	PoolRepositories []model.PoolRepository
-	LANs             []LANReport
-	Encryption       model.HostEncryption
-	Edge             model.HostEdge
+	LANs             []LANReport          // the state of the physical networks that its guests can attach to
+	Encryption       model.HostEncryption // the keys that it has for the encrypted tunnels between hosts
+	Edge             model.HostEdge       // its connection to networks outside the cloud: BGP sessions and IPv6
 }
 
-// ReportHost records a host's report about itself. Repeating a report changes nothing. If launches failed because the
-// host's disk was full and the host now has more free space, its backoff ends immediately.
+// ReportHost records a host's report about itself. Repeating a report changes nothing. If the scheduler is avoiding the
+// host because launches failed on its full disk, and the host now has more free space, it becomes eligible again
+// immediately.
 func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -63,7 +67,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if tx.Knows(schema.Copies) {
 		next.LastRepository = cmp.Or(next.Repository, h.Repository, h.LastRepository)
 	}
-	if tx.Knows(schema.PeerCopies) { // keep the old value, because an unreadable directory may still have its snapshots
+	if tx.Knows(schema.PeerCopies) { // if the report has no ID, keep the old one: the directory may only be unreadable for now
 		next.PeerCopies = cmp.Or(clip(r.PeerCopies), h.PeerCopies)
 	}
 	if tx.Knows(schema.PlacedReplicas) {
@@ -103,6 +107,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	return firstError(promoteCopies(tx, h.LastRepository, ""), markUnreachable(tx))
 }
 
+// totalFreeMiB returns the free space in all storage pools of a host.
 func totalFree(h *model.Host) (mib int) {
 	for _, p := range h.AllPools() {
 		mib += p.FreeMiB
@@ -139,8 +144,8 @@ func ChooseMachineTypes(tx *store.Tx) error {
 	return nil
 }
 
-// machineTypes yields each host's machine type for new guests. It is "" if fewer than two hosts of the zone report
-// their machine types.
+// machineTypes yields each host with the machine type for its new guests. The type is "" if fewer than two hosts of the
+// zone report their machine types, or if they have none in common.
 func machineTypes(r store.Reader) iter.Seq2[*model.Host, string] {
 	type group struct{ region, zone, arch, hypervisor string }
 	type common struct {
@@ -161,7 +166,7 @@ func machineTypes(r store.Reader) iter.Seq2[*model.Host, string] {
 		case c == nil:
 			c = &common{all: h.Machines}
 			found[of(h)] = c
-		case !slices.Equal(c.last, h.Machines): // most hosts are alike
+		case !slices.Equal(c.last, h.Machines): // most hosts have the same list as the previous one, and need no intersection
 			c.all = slices.DeleteFunc(slices.Clone(c.all), func(m string) bool { return !slices.Contains(h.Machines, m) })
 		}
 		c.last, c.hosts = h.Machines, c.hosts+1
@@ -183,10 +188,11 @@ func machineTypes(r store.Reader) iter.Seq2[*model.Host, string] {
 // upstreamMachineType matches upstream QEMU's names of machine types. Distributions add types with their own names.
 var upstreamMachineType = regexp.MustCompile(`^(pc-q35|virt)-(\d+)\.(\d+)$`)
 
+// digits matches each number in a machine type's name, such as 35, 8 and 2 in pc-q35-8.2.
 var digits = regexp.MustCompile(`\d+`)
 
-// compareMachineTypes compares machine types. Upstream types rank above those of distributions, because hosts that join
-// later are more likely to support them.
+// compareMachineTypes orders machine types by preference: a higher version is greater. Upstream QEMU's types rank above
+// those that Linux distributions add, because hosts that join later are more likely to support the upstream ones.
 func compareMachineTypes(a, b string) int {
 	version := func(s string) (out []int) {
 		for _, d := range digits.FindAllString(s, -1) {

@@ -12,11 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// TaskVisibleFor is how long an import or export task stays visible after it has ended.
+// TaskVisibleFor is how long the API still lists a task that imports or exports a disk image after the task has ended.
 const TaskVisibleFor = 7 * 24 * time.Hour
 
 // ImportSnapshot creates a pending snapshot, and assigns a host to import it from a disk image file. The caller must
-// have set the owner, the file's location, the details that the user supplied, and the encryption.
+// have set the owning account, the file's location, the details that the user supplied, and the encryption.
 func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 	h, err := Importer(tx, s.Region, &s.Import)
 	if err != nil {
@@ -32,12 +32,13 @@ func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// Importer returns the host that would import a disk, or ErrNoRepository.
+// ChooseImportHost returns the host that should import a disk image into its repository, the store for its snapshots.
+// It returns ErrNoRepository if no host can.
 func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Host, error) {
 	readsOVA := func(h *model.Host) bool {
 		return h.Repository != "" && slices.Contains(h.Features, model.FeatureOVADisks) && supportsGrant(h, from.Grant)
 	}
-	if from.OVA.All { // the file may be an OVA; older hosts can import any other
+	if from.OVA.All { // the file may be an OVA archive with several disks, so prefer a host that can import them all
 		if h := transferHost(r, region, readsOVA); h != nil {
 			return h, nil
 		}
@@ -67,8 +68,8 @@ func canImport(h *model.Host, from *model.DiskImport) bool {
 	return supportsGrant(h, from.Grant) && (!from.Verified() || slices.Contains(h.Features, model.FeatureVerifiedImports))
 }
 
-// supportsGrant reports whether a host's release can access the S3 bucket that a task uses. It is true if the task uses
-// no bucket.
+// supportsGrant reports whether a host's release of Mica can use g, a task's permission to access an S3 bucket. It is
+// true if g is empty, because the task then uses no bucket.
 func supportsGrant(h *model.Host, g model.BucketGrant) bool {
 	return !g.Is() || slices.Contains(h.Features, model.FeatureBuckets)
 }
@@ -101,7 +102,8 @@ func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 	return store.ImageTasks.Put(tx, t)
 }
 
-// exporter returns a host other than besides that can access the image that a task exports, or "".
+// chooseExportHost returns the ID of a host that can read the image that a task exports, or "". It never returns the
+// host whose ID is besides.
 func exporter(r store.Reader, t *model.ImageTask, besides string) string {
 	s := store.Snapshots.Get(r, t.SnapshotID)
 	h := transferHost(r, t.Region, func(h *model.Host) bool {
@@ -139,6 +141,7 @@ func reportExport(tx *store.Tx, host string, r SnapshotReport) error {
 	return store.ImageTasks.Put(tx, &next)
 }
 
+// endTask stores a task with its final state and message, and the time at which it ended.
 func endTask(tx *store.Tx, t *model.ImageTask, state, message string) error {
 	t.State, t.Message, t.Ended = state, clip(message), tx.Now()
 	return store.ImageTasks.Put(tx, t)
@@ -168,7 +171,8 @@ func dropImported(tx *store.Tx, t *model.ImageTask) error {
 	return nil
 }
 
-// settleTasks advances the tasks that import a snapshot. If a task fails, the snapshots that it created are deleted.
+// settleTasks updates the tasks that import the snapshot s after s has changed. A task proceeds once all its snapshots
+// are complete. If s has failed or was deleted, the task ends, and the snapshots that it created are deleted.
 func settleTasks(tx *store.Tx, s *model.Snapshot) error {
 	for _, t := range slices.Collect(store.ImageTasksBySnapshot.All(tx, s.ID)) {
 		next := *t
@@ -207,10 +211,10 @@ func SettleTask(tx *store.Tx, snapshot string) error {
 	return settleTasks(tx, store.Snapshots.Get(tx, snapshot))
 }
 
-// ImportedRoot is EC2's root device name for imported images.
+// ImportedRootDevice is the device name of an imported image's root disk, as in EC2.
 const ImportedRoot = "/dev/sda1"
 
-// finishImport completes an import task and creates its image.
+// finishImport completes an import task, and creates its image unless the task imports only a snapshot.
 func finishImport(tx *store.Tx, t *model.ImageTask) error {
 	t.Progress, t.Stage = 100, ""
 	if t.Arch == "" { // the task imports only a snapshot
@@ -249,7 +253,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 }
 
 // applyImportOptions gives a new image the name and settings that its import task requested. If another image has taken
-// the name since the task began, the end of the new image's ID is appended to the name.
+// the name since the task began, the last eight characters of the new image's ID are appended to make it unique.
 func applyImportOptions(r store.Reader, i *model.Image, want model.ImportedImage) {
 	i.Name, i.Public, i.Requirements = cmp.Or(want.Name, i.Name), want.Public, want.Requirements
 	for other := range store.ImagesByName.All(r, store.Key(i.Account, i.Region, i.Name)) {

@@ -14,7 +14,7 @@ import (
 const maxOVADisks = 16
 
 // DataDevice returns the device name of an additional disk: /dev/sdb for position 1, /dev/sdc for position 2, and so
-// on. It skips the letter of the root device.
+// on. root is the root disk's device name, whose letter is skipped.
 func DataDevice(root string, position int) string {
 	letter := byte('a' + position)
 	if taken := strings.TrimRight(root, "0123456789"); taken != "" && taken[len(taken)-1] > 'a' && taken[len(taken)-1] <= letter {
@@ -44,9 +44,9 @@ func continueImport(tx *store.Tx, t *model.ImageTask) error {
 	return store.ImageTasks.Put(tx, t)
 }
 
-// dataSnapshot returns a pending snapshot that imports another disk from the root disk's OVA. It is assigned to the
-// same host, which has already unpacked that disk. If a host has to read the archive again, the checksum ensures that
-// the file has not changed.
+// dataSnapshot returns a pending snapshot that imports the disk at the given position of the OVA from which root was
+// imported. It is assigned to root's host, which has already unpacked that disk. It also carries the archive's
+// checksum, so that a host that has to download the archive again notices if the file has changed.
 func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snapshot {
 	from, id := root.Import, ids.New(ids.Snapshot)
 	s := &model.Snapshot{
@@ -64,8 +64,8 @@ func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snaps
 	return s
 }
 
-// applyOVASettings sets the platform of an imported image. It also applies the settings of an OVA's descriptor that the
-// task does not specify.
+// applyOVASettings gives an imported image the settings of the virtual machine in the OVA, unless the task specifies
+// its own: Secure Boot, a TPM, the kind of virtual devices, and whether it runs Windows.
 func applyOVASettings(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *model.Image) error {
 	a := root.Import.Appliance
 	if t.BootMode == "" && i.BootMode == "uefi" {
@@ -95,7 +95,8 @@ func applyOVASettings(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i 
 	return store.Snapshots.Put(tx, &next)
 }
 
-// platformOf returns the platform of the instance that boots from a volume, if any.
+// platformOf returns the operating system platform, such as Windows, of the instance whose root volume is v. It returns
+// "" if v is not a root volume.
 func platformOf(r store.Reader, v *model.Volume) string {
 	if i := store.Instances.Get(r, v.Instance); i != nil && i.RootVolume == v.ID {
 		return i.Platform
