@@ -11,9 +11,10 @@ import (
 // SnapshotQuota returns how many snapshots an account may have in a region, and their total size.
 type SnapshotQuota func(store.Reader, model.Owned) (count, gib int)
 
-// CheckImportQuota fails an import task if the disk size or the number of disks in a host's report would exceed the
-// account's snapshot quotas. Call it before ReportSnapshot in the same transaction, because ReportSnapshot may create
-// the snapshots of an OVA's other disks.
+// CheckImportQuota fails the task that imports a disk image if the disk size or the number of disks in a host's report
+// would exceed the account's snapshot quotas. An OVA, which is an archive of a whole virtual machine, can contain
+// several disks. Call CheckImportQuota before ReportSnapshot in the same transaction, because ReportSnapshot may create
+// a snapshot for each of those disks.
 func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota SnapshotQuota) error {
 	s := store.Snapshots.Get(tx, r.ID)
 	if s == nil || s.Host != host || s.State != model.SnapshotPending || !s.Import.Is() {

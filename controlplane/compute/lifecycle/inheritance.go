@@ -17,7 +17,8 @@ import (
 // formerDisksKept is the most detached disks that an instance remembers.
 const formerDisksKept = 32
 
-// editInheritance changes an instance's inheritance. The row exists only while it has content.
+// editInheritance applies edit to an instance's Inheritance row. It creates the row if necessary, and deletes the row
+// once it has neither disks nor TPM state.
 func editInheritance(tx *store.Tx, instance string, edit func(*model.Inheritance)) error {
 	next, old := model.Inheritance{ID: instance}, store.Inheritances.Get(tx, instance)
 	if old != nil {
@@ -58,7 +59,8 @@ func rememberFormerDisk(tx *store.Tx, v *model.Volume, i *model.Instance) error 
 }
 
 // inheritFormerDisk is called when v is being attached, and forgets the disk that was last detached from the same
-// device. If v is a new volume from a snapshot of that disk, v becomes its successor and gets it as an ancestor.
+// device. If v is a new volume from a snapshot of that disk, the disk is first recorded in v.Ancestors, the list of
+// volumes that v replaces.
 func inheritFormerDisk(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 	if store.Inheritances.Get(tx, i.ID) == nil {
 		return nil
@@ -116,7 +118,7 @@ func TPMAwaitsRestore(r store.Reader, i *model.Instance) bool {
 	return root != nil && root.Restore != "" && slices.Contains(i.Firmware, model.FirmwareTPM) && InheritedTPM(r, root) == nil
 }
 
-// KeepTPM stores the TPM state of an instance whose root volume is being detached.
+// SaveTPM stores the TPM state of an instance whose root volume is being detached.
 func KeepTPM(tx *store.Tx, instance string, state []byte) error {
 	return editInheritance(tx, instance, func(h *model.Inheritance) { h.TPM = state })
 }
@@ -129,7 +131,8 @@ func dropTPM(tx *store.Tx, instance string) error {
 	return KeepTPM(tx, instance, nil)
 }
 
-// InheritedTPM returns the TPM state that the next guest of a root volume must start with, or nil.
+// InheritedTPM returns the TPM state that was saved when an instance's previous root volume was detached. v is the
+// current root volume, with which the guest must use that state. It returns nil if there is no such state.
 func InheritedTPM(r store.Reader, v *model.Volume) []byte {
 	h := store.Inheritances.Get(r, v.Instance)
 	if h == nil || len(h.TPM) == 0 || store.Closed(h.TPM) || store.Instances.Get(r, v.Instance).RootVolume != v.ID {

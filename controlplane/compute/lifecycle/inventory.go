@@ -8,29 +8,31 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// InventoryEntry is a host's record of one instance or one detached volume. The cluster state may be older than this
-// record, because the state was restored from a backup, or newer, because the host was off. See DESIGN.md.
+// InventoryEntry is what a host knows about one instance or one detached volume. A host's inventory is the list of all
+// its entries. The cluster state, which is the servers' database, may be older than an entry because it was restored
+// from a backup, or newer because the host was off.
 type InventoryEntry struct {
-	Instance string
-	Volumes  []FoundVolume
+	Instance string        // the instance's ID; empty for a detached volume
+	Volumes  []FoundVolume // the volumes whose files the host has
 
 	// Epoch is the sequence number of the instance's latest boot (one run of its guest) on the host, or 0. LastEpoch
 	// also counts the epochs that failed migrations have used.
 	Epoch, LastEpoch int64
 	Cause            model.EndCause // why that boot ended, if it has
 	DiskDeleted      bool           // the host has deleted the root volume
-	// Assigned means that the host has not finished with that boot. Guest contains the rows that describe the guest,
-	// unless it has migrated away.
+	// Assigned means that the host still has the servers' instructions for that boot, and has not finished with it.
 	Assigned bool
-	Guest    *Adoption
+	// Guest contains the rows that describe the boot's guest. It is nil if Assigned is false or the guest has migrated
+	// away.
+	Guest *Adoption
 }
 
-// ApplyInventoryEntry updates the state from one entry of a host's inventory.
+// ApplyInventoryEntry updates the cluster state from one entry of a host's inventory.
 func ApplyInventoryEntry(tx *store.Tx, host string, f InventoryEntry) error {
 	i := store.Instances.Get(tx, f.Instance)
 	if i == nil && f.Assigned && f.Cause == model.EndNone {
-		// The cluster state does not know this instance, so its guest is listed as a stray guest. Skip its unknown
-		// volumes, because Adopt records them together with the instance.
+		// The host runs a guest whose instance the cluster state does not know. Skip its unknown volumes: Adopt creates
+		// their rows together with the instance's row, if the guest is taken into the cluster state.
 		f.Volumes = slices.DeleteFunc(slices.Clone(f.Volumes), func(v FoundVolume) bool { return store.Volumes.Get(tx, v.ID) == nil })
 	}
 
@@ -68,7 +70,8 @@ func ApplyInventoryEntry(tx *store.Tx, host string, f InventoryEntry) error {
 }
 
 // restoreInProgress reports whether the operator is restoring the cloud from a backup. Only during a restore may a host
-// claim resources that the cluster state places on another host, or have its guests adopted automatically.
+// claim resources that the cluster state places on another host, or have its running guests added to the cluster state
+// automatically.
 func restoreInProgress(r store.Reader) bool {
 	p := store.BackupPlans.Get(r, model.BackupPlanID)
 	return p != nil && p.Restore.Running()
@@ -80,8 +83,8 @@ func mayUpdateInstance(r store.Reader, host string, i *model.Instance) bool {
 	return restoreInProgress(r) || root == nil || root.Missing || slices.Contains(root.Hosts(), host)
 }
 
-// applyInventoryBoot makes the host's latest boot the instance's current boot, if it is later than the boot in the
-// state.
+// applyInventoryBoot makes the host's latest boot (one run of a guest) the instance's current boot, if it is later than
+// the boot in the cluster state.
 func applyInventoryBoot(tx *store.Tx, host string, f InventoryEntry) error {
 	i := store.Instances.Get(tx, f.Instance)
 	b := Boot(tx, i)
@@ -104,7 +107,7 @@ func applyInventoryBoot(tx *store.Tx, host string, f InventoryEntry) error {
 		// Do not restart the instance here. It may have failed over to a host that has not connected yet.
 		return stopAtEpoch(tx, i, host, f.Epoch)
 	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
-		return detachUnused(tx, f) // the host's boot reports update everything else
+		return detachUnused(tx, f) // the host's regular status reports update the rest of the boot
 	}
 
 	if err := stopAtEpoch(tx, i, host, f.Epoch); err != nil {
@@ -116,7 +119,7 @@ func applyInventoryBoot(tx *store.Tx, host string, f InventoryEntry) error {
 	}
 
 	if f.Guest == nil || !restoreInProgress(tx) || !hasItsVolumes(tx, host, f.Guest) {
-		return nil // a running guest is listed as a stray guest, for the operator to adopt or end
+		return nil // a running guest is shown to the operator as unknown, to be adopted or ended
 	}
 	if _, err := Adopt(tx, &model.Stray{Host: host, Instance: i.ID, Epoch: f.Epoch}, f.Guest); err != nil {
 		return err
@@ -124,8 +127,9 @@ func applyInventoryBoot(tx *store.Tx, host string, f InventoryEntry) error {
 	return detachUnused(tx, f)
 }
 
-// winsTie reports whether a host's boot replaces a stored boot that has the same epoch. After a restore, the servers do
-// not know the latest epochs, and may have reused one on another host. The host with the newer root volume wins.
+// winsTie reports whether a host's boot replaces a stored boot that has the same epoch (sequence number). After a
+// restore, the servers do not know the latest epochs, and may have reused an epoch on another host. The host with the
+// newer root volume wins.
 func winsTie(r store.Reader, i *model.Instance, host string, f InventoryEntry) bool {
 	b := Boot(r, i)
 	if b == nil || b.Epoch != f.Epoch || b.Host == host || b.Phase >= model.PhaseEnded {
@@ -141,8 +145,8 @@ func endedWithoutItsDisk(r store.Reader, i *model.Instance, f InventoryEntry) bo
 	return f.Cause != model.EndNone && root != nil && root.Missing
 }
 
-// restoredSince reports whether an instance's root volume was restored on another host after the latest change that
-// this host knows of.
+// restoredSince reports whether an instance's root volume was restored on another host after the last restore or
+// attachment in the entry f, so that the reporting host's file is outdated.
 func restoredSince(r store.Reader, i *model.Instance, host string, f InventoryEntry) bool {
 	var known time.Time
 	for _, v := range f.Volumes {
@@ -151,7 +155,8 @@ func restoredSince(r store.Reader, i *model.Instance, host string, f InventoryEn
 	return Obsolete(store.Volumes.Get(r, i.RootVolume), host, known)
 }
 
-// hasItsVolumes reports whether, in the state, all volumes of a guest are attached to it and accessible from its host.
+// hasItsVolumes reports whether the cluster state shows all of a guest's volumes as attached to its instance, and as
+// accessible from the given host.
 func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 	return !slices.ContainsFunc(guest.volumes(), func(found model.Volume) bool {
 		v := store.Volumes.Get(r, found.ID)
@@ -159,7 +164,8 @@ func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 	})
 }
 
-// stopAtEpoch releases all boots of an instance, and leaves the instance stopped at the given epoch.
+// stopAtEpoch frees the resources of all boots (runs) of an instance, and leaves the instance stopped, with epoch as
+// the number of its latest boot. If that boot is new to the cluster state, it is recorded as having run on host.
 func stopAtEpoch(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	last := model.Boot{Instance: i.ID, Account: i.Account}
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, i.ID)) {
@@ -186,8 +192,8 @@ func stopAtEpoch(tx *store.Tx, i *model.Instance, host string, epoch int64) erro
 	return firstError(store.Instances.Put(tx, &next), releaseAddresses(tx, &next), finishPendingAttachments(tx, i.ID, false))
 }
 
-// releaseBoot marks a boot as released and frees its resources, without a report from its host. The boot must have
-// ended, because a later boot exists.
+// releaseBoot marks a boot as released, its final phase, and frees its resources without a report from its host. The
+// caller must know that the guest has ended, for example because a later boot exists.
 func releaseBoot(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseReleased {
 		return nil

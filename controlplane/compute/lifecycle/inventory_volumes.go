@@ -9,15 +9,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// FoundVolume is a host's record of a volume whose file it has.
+// FoundVolume is a volume as described by a host that has its file.
 type FoundVolume struct {
 	model.Volume
-	// Copying means that another host was copying the file.
+	// Copying means that another host was copying the file from the reporting host.
 	Copying bool
-	// BaseRepository is the repository with the volume's Base snapshot, if that snapshot is part of a replica. BaseKey
-	// is the snapshot's key. It is empty for an encrypted volume, whose own key is used.
+	// Volume.Base is a snapshot from which the file still loads blocks after a live migration. If that snapshot is part
+	// of a replica (a copy kept for failover), BaseRepository is the ID of the store that holds its blocks.
 	BaseRepository string
-	BaseKey        []byte
+	// BaseKey is the encryption key of the Base snapshot. It is empty for an encrypted volume, whose own key is used.
+	BaseKey []byte
 }
 
 // Obsolete reports whether a host's file of a volume is outdated, because the volume has since been restored on another
@@ -26,14 +27,14 @@ func Obsolete(row *model.Volume, host string, filled time.Time) bool {
 	return row != nil && row.Filled.After(filled) && !slices.Contains(row.Hosts(), host)
 }
 
-// MarkUnlistedMissing marks a volume as missing if the state places it on a host and the host's inventory does not list
-// it. Another host may have the volume.
+// MarkUnlistedMissing marks each volume as missing that the cluster state places on a host, but whose ID is not in
+// listed, the set of volumes that the host has reported. Another host may have such a volume.
 func MarkUnlistedMissing(tx *store.Tx, host string, listed map[string]bool) error {
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, host)) {
 		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting {
 			continue
 		}
-		if awaitsRollback(v) && restoreInProgress(tx) { // the rollback job has ended, and its snapshot may be gone
+		if awaitsRollback(v) && restoreInProgress(tx) { // the restore has ended the rollback, and its snapshot may be gone
 			if err := store.Volumes.Delete(tx, v.ID); err != nil {
 				return err
 			}
@@ -52,8 +53,8 @@ func MarkUnlistedMissing(tx *store.Tx, host string, listed map[string]bool) erro
 	return nil
 }
 
-// awaitsRollback reports whether a volume was created for an instance's rollback, and is still being read from its
-// snapshot.
+// awaitsRollback reports whether a volume was created to roll an instance back to a snapshot, and is still being read
+// from that snapshot.
 func awaitsRollback(v *model.Volume) bool {
 	return v.Restore == model.RestoreFetching && v.Tags[model.TagOrigin] != "" && v.FileSystem == "" && lastAttachmentChange(v).IsZero()
 }
@@ -71,8 +72,8 @@ func forgetReplaced(tx *store.Tx, id string) error {
 	return nil
 }
 
-// applyInventoryVolume records on which host a volume is, and to which instance it is attached. i is nil if this host
-// may not change the instance.
+// applyInventoryVolume updates a volume's row from a host's description: on which host the volume is, and to which
+// instance it is attached. i is the instance of the entry f, or nil if the host may not change that instance.
 func applyInventoryVolume(tx *store.Tx, host string, f InventoryEntry, found FoundVolume, i *model.Instance) error {
 	row := store.Volumes.Get(tx, found.ID)
 	switch {
@@ -144,8 +145,8 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 		next.Made, next.Loading, next.Base, next.Restore = found.Made, found.Loading, found.Base, found.Restore
 	}
 
-	// A live migration may have rebuilt the file on top of a replica's snapshot after the cluster state was saved. The
-	// file then no longer depends on its image.
+	// After the cluster state was saved, a live migration may have rebuilt the file from a snapshot plus the changed
+	// blocks. The file then no longer reads from the machine image from which it was created.
 	if found.Made && found.ImageDigest == "" {
 		next.ImageDigest = ""
 	}
@@ -156,7 +157,8 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 	if !next.Loading || next.Restore.Blocks() {
 		next.Restore, next.Loaded = found.Restore, 0
 	}
-	if row.State == model.VolumeCreating && row.Instance != "" && found.Made { // its first guest may have ended since
+	// A guest has used the file, even if that guest has ended since.
+	if row.State == model.VolumeCreating && row.Instance != "" && found.Made {
 		next.State = model.VolumeInUse
 	}
 	if row.State == model.VolumeError || row.State == model.VolumeDeleting {
@@ -165,6 +167,7 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 	return &next
 }
 
+// lastAttachmentChange returns when a volume was last attached or detached.
 func lastAttachmentChange(v *model.Volume) time.Time {
 	if v.Detached.After(v.Attached) {
 		return v.Detached

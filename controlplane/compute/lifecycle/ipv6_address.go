@@ -22,7 +22,8 @@ var (
 )
 
 // RequireIPv6 restricts a scheduler request to the hosts that support IPv6, if the instance has an interface in a
-// dual-stack subnet. The interface need not have an IPv6 address yet, because a user can assign one at any time.
+// subnet with an IPv6 range. The interface need not have an IPv6 address yet, because a user can assign one at any
+// time.
 func RequireIPv6(r store.Reader, i *model.Instance, request *scheduler.Request) {
 	for _, id := range i.Interfaces {
 		if n := store.Interfaces.Get(r, id); n != nil && store.Subnets.Get(r, n.Subnet).DualStack() {
@@ -50,8 +51,9 @@ func AddIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, wante
 
 	for _, free := range unreservedIPv6(r, s) {
 		for range pickAttempts {
-			// A user can force a particular address by reserving the rest of the subnet. An address from a small range
-			// therefore counts as chosen by the user.
+			// On a physical LAN, an address that a user has chosen appears with a hash in its low bits, so that the
+			// user cannot take another machine's address. A user could force a particular "random" address by reserving
+			// the rest of the subnet, so an address from a small range also counts as chosen.
 			a := model.IPv6Address{IP: RandomIPv6(free), Chosen: free.Bits() > model.IPv6PrefixBits}
 			if checkIPv6Address(r, s, eni, a) == nil {
 				eni.IPv6 = append(slices.Clip(eni.IPv6), a)
@@ -62,7 +64,9 @@ func AddIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, wante
 	return fmt.Errorf("%w in subnet %s", ErrNoIPv6, s.ID)
 }
 
-// AddIPv6Prefix is AddIPv6Address for a /80. A random prefix comes from the subnet's prefix reservations if possible.
+// AddIPv6Prefix appends a /80 range of the subnet to an interface, which the caller then stores. If wanted is the zero
+// Prefix, the range is random, and comes from the parts of the subnet that the user has reserved for prefixes if
+// possible.
 func AddIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, wanted netip.Prefix) error {
 	if wanted.IsValid() {
 		if err := checkIPv6Prefix(r, s, eni, wanted); err != nil {
@@ -90,6 +94,7 @@ func AddIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, wanted
 	return fmt.Errorf("%w for a prefix in subnet %s", ErrNoIPv6, s.ID)
 }
 
+// checkIPv6Address returns the reason that an interface cannot get an address, or nil.
 func checkIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, a model.IPv6Address) error {
 	switch {
 	case !s.IPv6.CIDR.Contains(a.IP):
@@ -106,6 +111,7 @@ func checkIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, a m
 	return nil
 }
 
+// checkIPv6Prefix returns the reason that an interface cannot get a prefix, or nil.
 func checkIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, p netip.Prefix) error {
 	switch {
 	case !s.IPv6.CIDR.Contains(p.Addr()):
@@ -129,7 +135,8 @@ func reservedIPv6(s *model.Subnet) []netip.Addr {
 	return []netip.Addr{first, first.Next(), first.Next().Next(), first.Next().Next().Next(), netip.AddrFrom16(last)}
 }
 
-// unreservedIPv6 returns the parts of a subnet's IPv6 block that no CIDR reservation covers, the largest first.
+// unreservedIPv6 returns the parts of a subnet's IPv6 range that the user has not set aside with a CIDR reservation,
+// the largest first.
 func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 	if !s.DualStack() {
 		return nil
@@ -144,7 +151,7 @@ func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 	return free
 }
 
-// subtract returns the prefixes that cover an IPv6 range after the holes are removed from it.
+// subtractPrefixes returns the prefixes that cover an IPv6 range after the holes are removed from it.
 func subtract(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
 	var inside []netip.Prefix
 	for _, hole := range holes {
@@ -177,8 +184,9 @@ func RandomIPv6(p netip.Prefix) netip.Addr {
 	return netip.AddrFrom16(out)
 }
 
-// adoptIPv6 removes the IPv6 addresses and prefixes that are no longer free from the interface of a guest that is being
-// adopted (see Adopt). It returns a note about each.
+// dropUnavailableIPv6 removes the IPv6 addresses and prefixes that are no longer free from the interface n. It is used
+// when a running guest that the cluster state did not know is added to that state. It returns a note about each
+// removal.
 func adoptIPv6(r store.Reader, s *model.Subnet, n *model.Interface) (notes []string) {
 	old := store.Interfaces.Get(r, n.ID)
 	if old == nil {

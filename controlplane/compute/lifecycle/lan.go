@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// LANReport is the result of a host's check of the network device that connects it to a LAN. A LAN is a physical
-// network that guests can join directly. See agent.proto's LANStatus.
+// LANReport is the result of a host's check of the network device that connects it to the LAN with the given ID. A LAN
+// is a physical network that guests can join directly. A Problem makes the LAN unusable on that host, and a Warning
+// does not.
 type LANReport struct{ ID, Problem, Warning string }
 
 // hostLANs converts a host's LAN reports to their stored form. It leaves out LANs that do not exist.
@@ -68,7 +69,7 @@ func RequireLANs(r store.Reader, i *model.Instance, request *scheduler.Request) 
 	}
 }
 
-// NameLANs names LANs for a message, such as "the LAN home and the LAN iot".
+// DescribeLANs names LANs for a message, such as "the LAN home and the LAN iot".
 func NameLANs(r store.Reader, ids []string) string {
 	var names []string
 	for _, id := range ids {

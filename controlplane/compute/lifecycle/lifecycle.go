@@ -7,8 +7,8 @@
 //
 // The pure, table-driven function decide chooses the next transition, and Settle applies it. Settle looks only at the
 // current state, so it may be called for any instance at any time. DueAt returns the time at which Settle next has work
-// to do. ReportBoot and the functions that change the desired state settle the instance in the same transaction, so no
-// reader sees a guest that has ended but still holds its address.
+// to do. ReportBoot and the functions that change the desired state call Settle in the same transaction, so no reader
+// sees a guest that has ended but still holds its address.
 package lifecycle
 
 import (
@@ -37,18 +37,18 @@ const (
 	TerminatedVisibleFor = time.Hour
 )
 
-// Boot returns the boot of an instance's current epoch, or nil.
+// Boot returns an instance's current boot, which is the latest run of its guest, or nil.
 func Boot(r store.Reader, i *model.Instance) *model.Boot {
 	return store.Boots.Get(r, model.BootID(i.ID, i.Epoch))
 }
 
-// State returns an instance's EC2 state.
+// State returns an instance's state as the EC2 API shows it, such as pending, running or stopped.
 func State(r store.Reader, i *model.Instance) model.State { return model.StateOf(i, Boot(r, i)) }
 
 // Want is the action that a host must take for a boot.
 type Want int
 
-// The actions that can be requested of a host: see agent.proto's Boot.Want.
+// The actions that can be requested of a host.
 const (
 	Run     Want = iota // start the guest, or keep it running
 	End                 // ask the guest to shut down, then force it off
@@ -73,14 +73,16 @@ func WantOf(r store.Reader, i *model.Instance, b *model.Boot) Want {
 	return End
 }
 
-// Begin creates the boot of an instance's current epoch on a host, and reserves the host's capacity. The caller must
-// have placed the boot with View and stored the instance, both in this transaction. The previous boot is kept for its
-// timeline, and older boots are deleted.
+// Begin creates the boot of an instance's current epoch on a host, and reserves the host's capacity. why is the
+// scheduler's explanation of its choice. The caller must have run the scheduler and stored the instance in this
+// transaction, so that the capacity is still free. The previous boot is kept for its list of events, and older boots
+// are deleted.
 func Begin(tx *store.Tx, i *model.Instance, size Size, host, why string) error {
 	return BeginIn(tx, i, size, scheduler.Assignment{Host: host, Partition: i.Placement.Partition, Why: why})
 }
 
-// BeginIn is like Begin, for a boot to which the scheduler assigned a partition or a slot of a capacity reservation.
+// BeginIn is like Begin, but takes the scheduler's whole assignment. Besides the host, that can name a partition of a
+// placement group, or a capacity reservation to use.
 func BeginIn(tx *store.Tx, i *model.Instance, size Size, assignment scheduler.Assignment) error {
 	return createBoot(tx, i, newBoot(tx, i, i.Epoch, size, assignment))
 }
@@ -119,8 +121,8 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 	}
 }
 
-// forgetBoots deletes the boots that are older than the previous boot. The destination boot of a migration is kept
-// until its host has released it, because that host may have a guest that never ran.
+// deleteOldBoots deletes the boots that are older than the previous boot. The destination boot of a migration is kept
+// until its host has reported cleaning it up, because that host may have a guest that never ran.
 func forgetBoots(tx *store.Tx, i *model.Instance) error {
 	boots := slices.Collect(store.BootsByInstance.All(tx, i.ID))
 	last := int64(0)
@@ -141,8 +143,9 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 	return nil
 }
 
-// Stop sets an instance's desired state to stopped, with EC2's state reason. If that is already the desired state, only
-// force has an effect: it forces the stop, and discards the saved memory of a hibernated instance.
+// Stop sets an instance's desired state to stopped, and records that the user asked for it. With force, the guest gets
+// no time to shut down. If the desired state is already stopped, only force has an effect: it also discards the saved
+// memory of a hibernated instance.
 func Stop(tx *store.Tx, i *model.Instance, force bool) error {
 	if i.Effective() == model.WantStopped {
 		if !force || (i.ForceStop && i.Memory == "") {
@@ -178,7 +181,7 @@ func setDesiredState(tx *store.Tx, i *model.Instance, d model.Desired, force boo
 		return err
 	}
 
-	if !hasLiveBoot(tx, i.ID) { // the instance was waiting for its next boot
+	if !hasLiveBoot(tx, i.ID) { // no guest exists, so no host report will trigger this cleanup
 		if err := firstError(releaseAddresses(tx, i), finishPendingAttachments(tx, i.ID, false)); err != nil {
 			return err
 		}

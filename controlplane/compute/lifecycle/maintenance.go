@@ -9,26 +9,26 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// forMaintenance is the state reason of an instance that is stopped for its host's maintenance. The maintenance job
-// starts such instances again afterwards.
+// maintenanceReason is the explanation that users see for an instance that is stopped for its host's maintenance. The
+// maintenance job starts such instances again afterwards.
 var forMaintenance = model.ReasonFor(DrainReason.Code, "Stopped for the maintenance of its host")
 
-// BeginMaintenance marks a host as draining for maintenance. Instances that cannot migrate keep running until the
-// maintenance job stops them.
+// BeginMaintenance marks a host as draining for maintenance: it accepts no new guests, and its guests migrate away.
+// Instances that cannot migrate keep running until the maintenance job stops them.
 func BeginMaintenance(tx *store.Tx, h *model.Host) error {
 	next := *h
 	next.Cordoned, next.Draining, next.Maintenance = true, true, tx.Now()
 	return store.Hosts.Put(tx, &next)
 }
 
-// Maintained reports whether a maintenance job is working on a host now.
+// UnderMaintenance reports whether a maintenance job is working on a host now.
 func Maintained(r store.Reader, h *model.Host) bool {
 	j := store.JobsByLock.First(r, model.LockMachines)
 	return j != nil && !h.Maintenance.Before(j.Created)
 }
 
-// ScheduleStop records the time at which an instance's guest on a host will be stopped, which its owner sees as a
-// scheduled event. An existing time is kept.
+// ScheduleStop records the time at which an instance's guest on a host will be stopped. The instance's user sees that
+// time in advance, as a scheduled event. If a stop is already scheduled, its time is kept.
 func ScheduleStop(tx *store.Tx, host, instance string, at time.Time) error {
 	for b := range store.BootsByInstance.All(tx, instance) {
 		if b.Host == host && b.Phase < model.PhaseEnded && b.ScheduledStop.IsZero() {

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// codeHibernated is EC2's state reason code for a hibernated instance. A host reports this code once the guest's memory
-// is saved on disk.
+// codeHibernated is the code with which the EC2 API explains that a stopped instance is hibernated. A host reports this
+// code once the guest's memory is saved on disk.
 const codeHibernated = "Client.UserInitiatedHibernate"
 
 // Hibernate stops a running instance and has its host save the guest's memory for the next start.
@@ -32,7 +32,7 @@ func updateSavedMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.I
 	case i.Memory != b.ID && ran:
 		dropMemory(&next, "User initiated shutdown")
 	case i.Memory != b.ID && b.Phase >= model.PhaseEnded && b.IsFirst():
-		next.Memory = "" // resuming from a fast launch template failed, so the next attempt boots normally
+		next.Memory = "" // a new instance failed to resume from its image's saved memory, so the next attempt boots normally
 	case i.Memory == b.ID && b.Phase >= model.PhaseEnded && b.Reason.Code != codeHibernated:
 		dropMemory(&next, cmp.Or(b.Reason.Message, "The guest exited before its memory was saved"))
 	default:
@@ -42,7 +42,7 @@ func updateSavedMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.I
 }
 
 // dropMemory discards an instance's saved memory, so that its next guest boots normally. If the instance was shown as
-// hibernated, why becomes the message of its state reason.
+// hibernated, it is now shown as stopped, with why as the explanation.
 func dropMemory(i *model.Instance, why string) {
 	i.Memory, i.Saved = "", (model.SavedGuest{})
 	if i.Reason.Code == codeHibernated {
@@ -51,8 +51,8 @@ func dropMemory(i *model.Instance, why string) {
 }
 
 // ReportTemplate applies a host's report about a fast launch template, which is the saved memory of a booted guest from
-// which new instances resume. The first host to report decides the state. Hosts without the template boot their guests
-// normally.
+// which new instances resume. failure is empty if the host has created the template. The first report decides whether
+// fast launch is shown as enabled or failed. Hosts without the template boot their guests normally.
 func ReportTemplate(tx *store.Tx, id, failure string) error {
 	f := store.FastLaunches.Get(tx, id)
 	if f == nil || f.State != model.FastLaunchEnabling {
@@ -66,7 +66,8 @@ func ReportTemplate(tx *store.Tx, id, failure string) error {
 	return store.FastLaunches.Put(tx, &next)
 }
 
-// endFastLaunches disables fast launch of an image for all accounts. The hosts then delete their templates.
+// endFastLaunches disables fast launch (starting instances from saved memory) of an image for all accounts. The hosts
+// then delete that saved memory.
 func endFastLaunches(tx *store.Tx, i *model.Image) error {
 	for _, f := range slices.Collect(store.FastLaunchesByRegion.All(tx, i.Region)) {
 		if f.Image != i.ID {

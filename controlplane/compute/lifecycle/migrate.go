@@ -34,7 +34,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	return migrate(tx, old, to, by, policy)
 }
 
-// migrate is like Migrate, for a guest that the caller has already checked can leave its host.
+// migrate is like Migrate, but skips the check that the guest can leave its host. old is the guest's current boot.
 func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Policy) (*model.Boot, error) {
 	id := old.Instance
 	i, was := store.Instances.Get(tx, id), store.Hosts.Get(tx, old.Host)
@@ -78,7 +78,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	}
 
 	// QEMU can load the guest's state only into an identical virtual machine, so the destination boot copies the
-	// source's hardware and machine type.
+	// source's hardware and machine type (the version of QEMU's emulated motherboard).
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.GuestAgent, b.Hardware = old.GuestAgent, old.Hardware
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
@@ -93,7 +93,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 	return b, reserveResources(tx, b)
 }
 
-// movable returns the current boot of an instance that can migrate, or an error that says why it cannot.
+// migratableBoot returns the current boot of an instance that can migrate, or an error that says why it cannot.
 func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if i == nil {
 		return nil, apierr.New("InvalidInstanceID.NotFound", "the instance does not exist")
@@ -122,8 +122,8 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	return b, nil
 }
 
-// stopInstead ends the errors for a user who has requested an impossible migration. A drain removes this advice from
-// its messages.
+// stopInsteadAdvice is appended to the errors for a user who has requested an impossible migration. The code that
+// empties a host of its guests removes this advice from its messages.
 const stopInstead = "; stop and start the instance instead"
 
 // checkCanLeaveHost returns an error if a guest cannot migrate, even after its pending operations are complete. For
@@ -153,7 +153,8 @@ func checkCanLeaveHost(r store.Reader, i *model.Instance, b *model.Boot) error {
 	return nil
 }
 
-// IncomingMigration returns the destination boot of an instance's migration in progress, or nil.
+// IncomingMigration returns the boot that an instance's migration in progress has created on the destination host, or
+// nil.
 func IncomingMigration(r store.Reader, instance string) *model.Boot {
 	for b := range store.BootsByInstance.All(r, instance) {
 		if b.Incoming() {
@@ -270,7 +271,8 @@ func reportIncoming(tx *store.Tx, b *model.Boot, st BootReport) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// failMigration ends a migration as failed. The guest stays on the source host.
+// failMigration ends the destination boot b of a migration as failed, in the given phase. The guest stays on the source
+// host.
 func failMigration(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	next := *b
 	next.Phase, next.Cause, next.LastChange = phase, model.EndFailed, tx.Now()
@@ -284,7 +286,8 @@ func failMigration(tx *store.Tx, b *model.Boot, phase model.Phase, why string) e
 	return addTimelineEvent(tx, model.BootID(b.Instance, b.Move.Epoch), fmt.Sprintf("stays (boot %d)", b.Epoch), why)
 }
 
-// reportMigrationAborted applies a source host's report that its guest will not migrate to the boot of the given epoch.
+// reportMigrationAborted applies a source host's report that it has aborted a migration and keeps the guest. epoch is
+// the sequence number of the destination boot.
 func reportMigrationAborted(tx *store.Tx, source *model.Boot, epoch int64, why string) error {
 	b := store.Boots.Get(tx, model.BootID(source.Instance, epoch))
 	if b == nil || !b.Incoming() || b.Move.Epoch != source.Epoch {
@@ -293,8 +296,8 @@ func reportMigrationAborted(tx *store.Tx, source *model.Boot, epoch int64, why s
 	return failMigration(tx, b, model.PhaseEnded, why)
 }
 
-// completeMigration makes the destination boot of a completed migration the instance's current boot. If that boot no
-// longer exists, the guest is lost, and moved returns the reason.
+// completeMigration makes the destination boot of a completed migration the instance's current boot. old is the source
+// boot. If the destination boot has already ended, the guest is lost, and lost gives the reason.
 func completeMigration(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason, err error) {
 	b := IncomingMigration(tx, i.ID)
 	if b == nil || b.Move.Epoch != old.Epoch {
@@ -330,8 +333,8 @@ func completeMigration(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *
 	return nil, firstError(store.Instances.Put(tx, &inst), bringVolumes(tx, i.ID, b.Host))
 }
 
-// abortMigration fails the migration of a boot that has ended before the migration was complete, because its guest
-// exited or its host was lost.
+// abortMigration fails the migration, if any, whose source boot old has ended early because its guest exited or its
+// host was lost.
 func abortMigration(tx *store.Tx, old *model.Boot, why string) error {
 	b := IncomingMigration(tx, old.Instance)
 	if b == nil || b.Move.Epoch != old.Epoch {
@@ -340,7 +343,8 @@ func abortMigration(tx *store.Tx, old *model.Boot, why string) error {
 	return failMigration(tx, b, model.PhaseEnded, why)
 }
 
-// addTimelineEvent adds an event to a boot's timeline.
+// addTimelineEvent appends an event to the timeline of the boot with the given ID. The timeline is the boot's history,
+// which operators see.
 func addTimelineEvent(tx *store.Tx, id, name, detail string) error {
 	b := store.Boots.Get(tx, id)
 	if b == nil || len(b.Steps) >= maxSteps {

@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// If the destination of a live migration already has a replica of a volume, the source sends only the blocks that
-// changed since that replica. The replica's snapshot is called the volume's base.
+// A replica is a set of snapshots that another host keeps for a failover. If the destination of a live migration
+// already has a replica of a volume, the source sends only the blocks that changed since that replica. The replica's
+// snapshot is called the volume's base.
 
 // chooseBases sets the Base of each of an instance's volumes at the start of a migration. i is the instance's row from
 // before the migration.
@@ -58,6 +59,8 @@ func baseOf(r store.Reader, v *model.Volume, to *model.Host) string {
 	return ""
 }
 
+// setBase stores a volume's base. It leaves a volume that is still loading unchanged, because that volume may be
+// reading from its current base.
 func setBase(tx *store.Tx, v *model.Volume, base string) error {
 	if v.Base == base || v.Loading {
 		return nil
@@ -85,7 +88,8 @@ func isBase(r store.Reader, s *model.Snapshot) bool {
 
 // adoptBase recreates the row of the snapshot from which a migrated volume is still loading. The row is missing or
 // incomplete if the cluster state was restored from an earlier backup. The snapshot is recorded as deleted, because its
-// time is unknown and nothing may be restored from it. Its data stays until the volume is loaded.
+// time is unknown and nothing may be restored from it. The blocks of a deleted snapshot are kept as long as a volume
+// loads from them.
 func adoptBase(tx *store.Tx, found FoundVolume) error {
 	known := store.Snapshots.Get(tx, found.Base)
 	if found.Base == "" || found.BaseRepository == "" || (known != nil && !known.Completed.IsZero()) {
@@ -104,8 +108,9 @@ func adoptBase(tx *store.Tx, found FoundVolume) error {
 	return store.Snapshots.Put(tx, s)
 }
 
-// lineOfBase returns the line for a base that adoptBase recreates. A line is a series of snapshots that share blocks.
-// The base must join the line of the volume's earlier replicas, so that deleting them does not delete its blocks.
+// lineOfBase returns the ID of the line for a base that adoptBase recreates. A line is a series of snapshots that share
+// blocks. The base must join the line of the volume's earlier replicas, so that deleting those replicas does not delete
+// blocks that the base needs.
 func lineOfBase(r store.Reader, base *model.Snapshot) string {
 	var last *model.Snapshot
 	for s := range store.SnapshotsByVolume.All(r, base.Volume) {

@@ -7,9 +7,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// IsStranded reports whether a live migration has timed out while its source host is down. Only the source can confirm
-// a cancellation. Without EndStranded, the destination would keep the guest's capacity reserved, and could not be
-// drained, until the source returned.
+// IsStranded reports whether a live migration has timed out while its source host is down. b is the row for the guest
+// on the destination host. Normally the source must confirm a cancellation. Without EndStranded, the destination would
+// keep the guest's capacity reserved, and could not be taken out of service, until the source returned.
 func IsStranded(r store.Reader, b *model.Boot, now time.Time) bool {
 	source := store.Hosts.Get(r, b.Move.From)
 	return b.Incoming() && source != nil && !source.Up && now.Sub(b.Created) >= MigrationLimit

@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// EndMirrorSessions deletes the traffic mirror sessions of an interface that is being deleted.
+// EndMirrorSessions deletes the traffic mirror sessions of an interface that is being deleted. A session sends a copy
+// of the interface's packets to a target, which is another interface or a load balancer.
 func EndMirrorSessions(tx *store.Tx, eni string) error {
 	for _, s := range slices.Collect(store.MirrorSessionsByInterface.All(tx, eni)) {
 		if err := store.MirrorSessions.Delete(tx, s.ID); err != nil {
@@ -26,9 +27,9 @@ func RequireMirroring(r store.Reader, i *model.Instance, request *scheduler.Requ
 	}
 }
 
-// MirrorReceiver returns the interface of a mirror target that receives the packets mirrored from source, or nil. For a
-// load balancer, it prefers the node in the source's zone. Mirrored packets are sent to the receiver's private address,
-// so the receiver must be in the same VPC or a peered VPC.
+// MirrorReceiver returns the interface of a mirror target that receives the packets mirrored from source, or nil. A
+// load balancer has an interface in each of its zones, and the one in the source's zone is preferred. Mirrored packets
+// are sent to the receiver's private address, so the receiver must be in the same VPC or a peered VPC.
 func MirrorReceiver(r store.Reader, source *model.Interface, target string) (found *model.Interface) {
 	t := store.MirrorTargets.Get(r, target)
 	if t == nil {

@@ -35,7 +35,7 @@ func NodeTable(id string) *store.Table[*model.NetworkNode] {
 	return store.NATGateways
 }
 
-// The indexes of all tables of network nodes.
+// The indexes of all tables of network nodes, by host ID and by interface ID.
 var (
 	NodesByHost = []*store.Index[*model.NetworkNode]{
 		store.NATGatewaysByHost, store.ConnectEndpointsByHost, store.BalancerNodesByHost, store.EndpointNodesByHost,
@@ -62,9 +62,9 @@ func NodeOf(r store.Reader, eni string) *model.NetworkNode {
 // NodeVisibleFor is how long a deleted or failed network node stays visible.
 const NodeVisibleFor = time.Hour
 
-// networkNodeHost returns the host that should run a network node, or "" if no host can. Most kinds have their own
-// rule. A NAT gateway or an Instance Connect Endpoint keeps its host while that host is usable, and otherwise gets the
-// zone's host with the fewest NAT gateways. Nodes reserve no capacity.
+// networkNodeHost returns the host that should run a network node, or "" if no host can. A NAT gateway or an Instance
+// Connect Endpoint keeps its host while that host is usable, and otherwise gets the zone's host with the fewest NAT
+// gateways. Each other kind has a separate function. Unlike guests, nodes reserve no CPU or memory on their host.
 func networkNodeHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	if n.FileSystem != "" {
 		return mountTargetHost(r, n)
@@ -90,8 +90,8 @@ func networkNodeHost(r store.Reader, n *model.NetworkNode, now time.Time) string
 
 	type candidate struct {
 		id       string
-		cordoned bool
-		gateways int
+		cordoned bool // the operator has closed the host to new work
+		gateways int  // how many NAT gateways the host runs
 	}
 	var all []candidate
 	for h := range store.HostsByZone.All(r, store.Key(s.Region, s.Zone)) {
@@ -124,8 +124,8 @@ func isNodeActive(n *model.NetworkNode) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable
 }
 
-// NetworkNodeDue returns the time at which ReconcileNetworkNode next has work to do if the state does not change. The
-// time may be in the past. Zero means never.
+// NetworkNodeDue returns the time at which ReconcileNetworkNode next has work to do if no row changes. The time may be
+// in the past. Zero means never.
 func NetworkNodeDue(r store.Reader, id string, now time.Time) time.Time {
 	n := NodeTable(id).Get(r, id)
 	switch {
@@ -171,8 +171,8 @@ func ReconcileNetworkNode(tx *store.Tx, id string) error {
 	return NodeTable(next.ID).Put(tx, &next)
 }
 
-// ReportNetworkNode applies a host's report that it runs a node or, if gone is set, has removed the node. It returns
-// errors that wrap ErrStale, and store errors.
+// ReportNetworkNode applies a host's report that it runs a network node or, if gone is set, has removed the node. If
+// the node does not exist or belongs to another host, the error wraps ErrStale.
 func ReportNetworkNode(tx *store.Tx, host, id string, gone bool) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {
@@ -190,8 +190,8 @@ func ReportNetworkNode(tx *store.Tx, host, id string, gone bool) error {
 	return nil
 }
 
-// DeleteNetworkNode starts the deletion of a node. Routes to a NAT gateway become blackholes immediately. The node
-// keeps its addresses until its host has removed it.
+// DeleteNetworkNode starts the deletion of a network node. Routes to a NAT gateway drop their traffic from now on. The
+// node's IP addresses stay allocated until its host has removed it.
 func DeleteNetworkNode(tx *store.Tx, id string) error {
 	n := NodeTable(id).Get(tx, id)
 	switch {

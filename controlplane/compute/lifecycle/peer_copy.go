@@ -14,7 +14,7 @@ import (
 // A repository stores the blocks of snapshots. A snapshot's peer copy is a second copy of its blocks in another host's
 // repository. A line is a series of incremental snapshots that share blocks.
 
-// promoteCopiesOf calls promoteCopies for the repository of a host that is being removed.
+// promoteCopiesOf makes the snapshots in the repository of a host that is being removed use their peer copies instead.
 func promoteCopiesOf(tx *store.Tx, host string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
@@ -23,8 +23,8 @@ func promoteCopiesOf(tx *store.Tx, host string) error {
 	return promoteCopies(tx, cmp.Or(h.Repository, h.LastRepository), host)
 }
 
-// promoteCopies makes the snapshots of the repository lost use their peer copies instead. It does nothing if a host
-// other than besides still has that repository.
+// promoteCopies makes the snapshots in a lost repository use their peer copies instead. It does nothing if a host still
+// has that repository, not counting the host with the ID besides.
 //
 // All snapshots of a line move together, because garbage collection must know every snapshot that can refer to a block.
 // A snapshot that was not copied is therefore lost even if the repository returns.
@@ -67,7 +67,7 @@ func promoted(s model.Snapshot, to, keeper string) *model.Snapshot {
 		s.Damage = ""
 	}
 
-	if copied || s.State == model.SnapshotDeleted { // a lost snapshot still names the host on which it was lost
+	if copied || s.State == model.SnapshotDeleted { // an uncopied snapshot keeps the ID of the host on which it was lost
 		s.Host = keeper
 	}
 	s.Repository, s.PeerCopy = to, ""

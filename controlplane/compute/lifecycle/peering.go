@@ -15,8 +15,8 @@ const (
 	RejectedPeeringVisibleFor = 2 * 24 * time.Hour // rejected or expired
 )
 
-// PeeringDue returns the time at which ReconcilePeering next has work to do if the state does not change. The time may
-// be in the past. Zero means never.
+// PeeringDue returns the time at which ReconcilePeering next has work to do if the peering connection does not change.
+// The time may be in the past. Zero means never.
 func PeeringDue(r store.Reader, id string) time.Time {
 	p := store.Peerings.Get(r, id)
 	if p == nil {

@@ -7,17 +7,20 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// WithPeripherals returns a guest's hardware with the peripherals that its host can provide.
+// WithPeripherals adds to a guest's hardware the optional virtual devices that its instance requests, such as CD drives
+// or a watchdog, as far as the host h can provide them.
 func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) model.Hardware {
 	if !slices.Contains(h.Features, model.FeaturePeripherals) {
 		return hardware
 	}
 	if hardware.Peripherals = i.Peripherals(); hardware.Peripherals.Compatible {
-		hardware.NetQueues = 1 // compatible hardware emulates an Intel e1000e NIC, which has only one queue
+		// This mode, for guests without virtio drivers, emulates an Intel e1000e network card, which has only one
+		// queue.
+		hardware.NetQueues = 1
 	}
 
-	// The instance's tags may have requested more hardware since it was placed. An automatic restart stays on the same
-	// host, so leave out the hardware that this host's release cannot provide.
+	// Users request hardware with tags, which may have changed since the host was chosen. An automatic restart stays on
+	// the same host, so leave out the hardware that this host's release cannot provide.
 	p := &hardware.Peripherals
 	if !slices.Contains(h.Features, model.FeatureKeptHardware) {
 		p.SCSI, p.Watchdog, p.NoEC2Identity, p.UUID = false, false, false, ""
@@ -37,7 +40,8 @@ func BootedPeripherals(r store.Reader, i *model.Instance) (p model.Peripherals, 
 	return i.Saved.Hardware.Peripherals, i.HasSavedGuest()
 }
 
-// ImageAwaiting returns the pending image that CreateImage is creating with a snapshot as its root device, or nil.
+// ImageAwaiting returns the pending image that is being created from an instance and has s as its root snapshot, or
+// nil.
 func ImageAwaiting(r store.Reader, s *model.Snapshot) *model.Image {
 	for i := range store.ImagesByAccount.All(r, s.Account) {
 		if i.State == ImagePending && i.SnapshotID == s.ID && i.OfInstance != "" {
@@ -65,8 +69,9 @@ func storeUEFIVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 // convertISOsToCDs attaches the ISO files among the disks of an imported image as CDs. If the first file is an ISO, the
 // image is an installer: it gets an empty root volume, and emulated hardware for which installers have drivers.
 //
-// If the image has a root disk, an ISO stays a disk unless it was imported with the format ISO. The guest may have no
-// driver for a CD drive, and cloud-init can also read its configuration ISO from a disk.
+// If the first file is an ordinary disk, a later ISO is attached as a disk too, unless the user gave its format as ISO.
+// The guest may have no driver for a CD drive, and cloud-init, the guest's setup program, can also read its
+// configuration ISO from a disk.
 func convertISOsToCDs(r store.Reader, i *model.Image) {
 	free := slices.DeleteFunc(slices.Clone(model.CDDevices), func(device string) bool {
 		return slices.ContainsFunc(i.Devices, func(d model.ImageDevice) bool { return d.Device == device })

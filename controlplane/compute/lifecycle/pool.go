@@ -15,10 +15,10 @@ import (
 // PoolMoveReport is a host's report about a volume's move to another storage pool. A pool is one of the places, such as
 // a disk, in which a host keeps volumes.
 type PoolMoveReport struct {
-	Number  int64 // identifies the move; 0 if the host reports no move
-	Percent int
-	Arrived bool // the file is now in the new pool
-	Failure string
+	Number  int64  // identifies the move; 0 if the host reports no move
+	Percent int    // the move's progress
+	Arrived bool   // the file is now in the new pool
+	Failure string // why the move failed, if it did
 }
 
 // schedulerVolume describes a volume to the scheduler.
@@ -34,8 +34,8 @@ func volumesToPlace(r store.Reader, instance string) (all []scheduler.Volume) {
 	return all
 }
 
-// poolFreeMiB returns the free space of the pool that a volume would get on a host. It is -1 if all such pools are
-// offline.
+// poolFreeMiB returns the most free space in any of a host's pools that may hold a volume. It returns -1 if all those
+// pools are offline.
 func poolFreeMiB(h *model.Host, v *model.Volume) int {
 	pools, mib := h.AllPools(), -1
 	for _, n := range model.PoolsFor(pools, v.Type, v.PreferredPool()) {
@@ -70,10 +70,11 @@ func MoveToPool(tx *store.Tx, v *model.Volume, pool string, policy scheduler.Pol
 	return store.Volumes.Put(tx, &next)
 }
 
+// poolOf returns the name of the pool that has a volume's file.
 func poolOf(v *model.Volume) string { return cmp.Or(v.Pool, model.DefaultPool) }
 
-// beginPoolMove sets a volume's PoolMove, which tells its host to move the file. If preferred is empty, the volume's
-// type selects the pool.
+// beginPoolMove sets a volume's PoolMove, which tells its host to move the file to the pool named preferred. If
+// preferred is empty, the volume's type selects the pool.
 func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred string, policy scheduler.Policy) error {
 	if err := CheckVolumeUsable(v); err != nil {
 		return err
@@ -90,14 +91,15 @@ func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred strin
 		to = pools[n].Name
 	}
 
-	// The move's number is based on the time, so that it is not reused after the cluster state was restored from a
-	// backup. The host remembers the numbers and results of earlier moves.
+	// The host remembers the numbers and results of earlier moves, so a number must never be reused. Basing it on the
+	// time ensures that, even after the cluster state was restored from a backup.
 	v.PoolMove = model.PoolMove{Number: max(v.PoolMove.Number+1, tx.Now().UnixMilli()), To: to, Running: true}
 	return nil
 }
 
-// movePoolIfNeeded starts to move a modified volume if its new type or its pool tag requires another pool. Other
-// modifications do not undo a move that the operator has made.
+// movePoolIfNeeded starts to move a modified volume if its new type, or the tag that names its pool, requires another
+// pool. v and next are the volume's rows before and after the modification. Other modifications do not undo a move that
+// the operator has made.
 func movePoolIfNeeded(tx *store.Tx, v, next *model.Volume, policy scheduler.Policy) error {
 	next.PoolMove.OfChange = false
 	h := store.Hosts.Get(tx, v.Host)

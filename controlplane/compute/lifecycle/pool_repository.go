@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// poolRepositories returns the snapshot repositories in a host's storage pools, according to its report. A pool that is
-// offline keeps its previous repository, because the replicas are still on its disk.
+// poolRepositories returns the snapshot repositories in a host's storage pools, according to its report. A pool is a
+// place, such as a disk, in which the host keeps data. Its repository stores replicas, which are snapshots kept for a
+// failover. A pool that is offline keeps its previous repository, because the replicas are still on its disk.
 func poolRepositories(h *model.Host, reported []model.PoolRepository) (all []model.PoolRepository) {
 	for _, r := range reported {
 		r.Pool, r.ID = clip(r.Pool), clip(r.ID)
@@ -24,8 +25,8 @@ func poolRepositories(h *model.Host, reported []model.PoolRepository) (all []mod
 	return all
 }
 
-// changedPools returns the IDs of the pool repositories that were added or removed between two versions of a host's
-// row. A repository that only went offline does not count.
+// changedPoolRepositories returns the IDs of the pool repositories that were added or removed between two versions of a
+// host's row. A repository that only went offline does not count.
 func changedPools(before, after *model.Host) (ids []string) {
 	for _, r := range slices.Concat(before.PoolRepositories, after.PoolRepositories) {
 		if before.PoolWith(r.ID) == "" || after.PoolWith(r.ID) == "" {
@@ -58,8 +59,8 @@ func CheckPoolUnused(r store.Reader, h *model.Host, pool string) error {
 	return nil
 }
 
-// forgetLostReplicas removes the rows of deleted replicas whose repository and host no longer exist. No host would ever
-// report that their blocks are gone.
+// forgetLostReplicas removes the rows of deleted replicas whose repository and host no longer exist. Such a row
+// normally stays until a host reports that its blocks are gone, but here no host ever would.
 func forgetLostReplicas(tx *store.Tx) error {
 	exists := copies.Repositories(tx, "")
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {

@@ -10,6 +10,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
+// PrivateLink makes a service behind a load balancer reachable from another VPC, through an endpoint in that VPC. The
+// endpoint and the load balancer each consist of nodes, one per subnet, and each node runs on a host.
+
 // ServiceNode returns the load balancer node to which a node of a PrivateLink endpoint forwards its traffic, or nil. It
 // prefers the load balancer's node in the same zone.
 func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
@@ -28,8 +31,9 @@ func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
 	return best
 }
 
-// serviceHost returns the host for a node of a PrivateLink endpoint, which is the host of its ServiceNode. The two are
-// connected by a veth pair, a virtual cable that works only within one host. A rejected endpoint gets no host.
+// serviceNodeHost returns the host for a node of a PrivateLink endpoint, which is the host of its ServiceNode. The two
+// nodes are connected by a veth pair, a virtual cable that works only within one host. An endpoint that the service's
+// owner has rejected gets no host.
 func serviceHost(r store.Reader, n *model.NetworkNode) string {
 	if e := store.VPCEndpoints.Get(r, n.Endpoint); e == nil || e.Acceptance == model.AcceptanceRejected {
 		return ""
@@ -42,8 +46,9 @@ func serviceHost(r store.Reader, n *model.NetworkNode) string {
 	return ""
 }
 
-// A link address identifies an endpoint's node to the load balancer, and is in 169.254.0.0/16. These constants give the
-// range of its last 16 bits. The range excludes the addresses that Mica uses for its own services and as next hops.
+// A link address identifies an endpoint's node to the load balancer, and is in 169.254.0.0/16. firstLink is the lowest
+// value of its last 16 bits, and linkCount is the number of values. The range excludes the addresses that Mica uses for
+// its own services and as gateways in routes.
 const firstLink, linkCount = 256, 32512
 
 // LinkToService chooses the load balancer and the link address for an endpoint's node, which the caller then stores. It

@@ -10,12 +10,14 @@ import (
 )
 
 // Before an instance restarts on another host, its old guest must certainly have stopped, or two guests would write to
-// one disk. Each host therefore runs a guardian, a watchdog process that kills the marked guests when the host's lease
-// from the cluster expires. A host is fenced once that must have happened. A boot is one run of a guest, and its epoch
-// is its sequence number.
+// one disk. Each host therefore runs a guardian, a watchdog process. The host holds a lease, a time-limited permission
+// that it renews while it can reach the cluster. When the lease expires, the guardian kills the guarded guests, which
+// are those that may be restarted elsewhere. A host is fenced once that must have happened. A boot is one run of a
+// guest, and its epoch is its sequence number.
 
 // Recoverable reports whether an instance may be started on another host if the boot's host is lost. Automatic recovery
-// must not be disabled, and the instance must be on shared storage or have automatic failover to a replica.
+// must not be disabled, and the instance must be on shared storage or have automatic failover to a replica (a recent
+// copy of its disks on another host).
 func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if i.AutoRecovery == "disabled" || (b.Epoch != i.Epoch && !b.Incoming()) {
 		return false
@@ -24,8 +26,9 @@ func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	return h != nil && (h.Storage != "" || failsOverAutomatically(r, i, h))
 }
 
-// NeedsRecovery reports whether an instance is waiting for Recover. Either the host's guardian has ended the guest, or
-// the guardian must have ended it because fenced returns true for the host.
+// NeedsRecovery reports whether an instance that should be running has lost its guest to the guardian, and must be
+// restarted by Recover. Either the host has reported that the guardian killed the guest, or the guest is guarded and
+// fenced returns true for its host.
 func NeedsRecovery(r store.Reader, i *model.Instance, fenced func(host string) bool) bool {
 	b := Boot(r, i)
 	if b == nil || i.Effective() != model.WantRunning {
@@ -34,15 +37,16 @@ func NeedsRecovery(r store.Reader, i *model.Instance, fenced func(host string) b
 	if b.Phase >= model.PhaseEnded {
 		return b.Cause == model.EndFenced
 	}
-	// An automatic restart that is not running yet also counts as marked, unless its guard was changed. Either its host
-	// has not received it, or the host marks it before the guest runs.
+	// An automatic restart that is not running yet also counts as guarded: either its host has not received it, or the
+	// host guards it before the guest runs. This does not hold once the servers have exempted the boot from the
+	// guardian, which raises Guard.Round.
 	marked := b.Guarded || (b.Restart.Why != "" && b.Phase < model.PhaseRunning && b.Guard.Round == 0)
 	return marked && Recoverable(r, i, b) && fenced(b.Host)
 }
 
 // Recover restarts an instance whose host lost contact. With shared storage, it creates the next boot on another host
-// with the same storage. With local disks, it fails over to a replica. The instance keeps its addresses. When the old
-// host returns, it learns that its boot has an old epoch.
+// with the same storage. With local disks, it starts the instance from their copy on another host. The instance keeps
+// its IP addresses. When the old host returns, it learns that its boot has been superseded.
 //
 // If no host has capacity, Recover changes nothing and must be called again. It also does nothing unless NeedsRecovery
 // is true.

@@ -9,8 +9,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// retention returns the number of days for which an account's Recycle Bin rules retain a resource with the given tags.
-// Tag-level rules take precedence over region-level rules. Among the rules of one level, the longest period applies.
+// retentionDays returns the number of days for which a deleted resource with the given tags stays recoverable in its
+// account's Recycle Bin. Rules that select resources by tag take precedence over rules for the whole region. Among the
+// rules of one kind, the longest period applies.
 func retention(r store.Reader, of model.Owned, resourceType string, tags model.Tags) int {
 	named, general := 0, 0
 	for x := range store.RetentionRulesByOwner.All(r, store.Key(of.Account, of.Region)) {
@@ -63,8 +64,8 @@ func discardVolume(tx *store.Tx, v *model.Volume) error {
 	return store.Volumes.Put(tx, &next)
 }
 
-// DeregisterImage makes an image unavailable to its users. The row is kept, because instances refer to it and because
-// it records that the image's file may still be the backing file of a volume.
+// DeregisterImage makes an image unavailable to its users. The row is kept, because instances refer to it, and because
+// volumes that were created from the image may still read their unchanged blocks from its file.
 func DeregisterImage(tx *store.Tx, i *model.Image) error {
 	next := *i
 	next.State, next.Deregistered = ImageDeregistered, tx.Now()
@@ -74,7 +75,7 @@ func DeregisterImage(tx *store.Tx, i *model.Image) error {
 	return firstError(store.Images.Put(tx, &next), endFastLaunches(tx, i))
 }
 
-// Binned yields the IDs of the snapshots, volumes and images in the recycle bin.
+// RecycleBinIDs yields the IDs of the snapshots, volumes and images in the recycle bin.
 func Binned(r store.Reader) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for s := range store.SnapshotsByBinned.All(r, store.InBin) {
@@ -109,7 +110,7 @@ func BinExpiry(r store.Reader, id string) time.Time {
 	return time.Time{}
 }
 
-// EmptyBin permanently deletes a resource in the recycle bin if its retention period has ended.
+// DeleteExpiredFromBin permanently deletes a resource in the recycle bin if its retention period has ended.
 func EmptyBin(tx *store.Tx, id string, now time.Time) error {
 	if leaves := BinExpiry(tx, id); leaves.IsZero() || now.Before(leaves) {
 		return nil

@@ -17,17 +17,18 @@ type Loss struct {
 	// Waiting lists the instances and file systems on shared storage that no other host can take over, each with the
 	// reason.
 	Waiting []copies.Item
-	// Failover lists the resources that a default failover recovers. FailoverAll lists the additional resources that a
-	// failover with All recovers.
+	// Failover lists the resources that the operator's failover command restores on other hosts by default. FailoverAll
+	// lists the additional resources that the command restores if it is told to take everything that has a copy.
 	Failover, FailoverAll []copies.Item
-	// Removal lists the resources that are restored or lost when the machine is then removed permanently. An item's
-	// Left says why no failover recovered it.
+	// Removal lists the resources that are restored or lost when the machine is then removed permanently. Each item's
+	// field Left says why no failover recovered it.
 	Removal []copies.Item
 }
 
 // RehearseLoss simulates a machine's failure. It marks the host as down, and then runs the real code for automatic
-// recovery, failover and removal. The caller must discard the transaction. hasLeader says whether the cluster still has
-// a leader afterwards. Without a leader, nothing on local disks is recovered automatically.
+// recovery, failover and removal. The caller must discard the transaction. hasLeader says whether the remaining servers
+// can still elect a leader, the server that makes all changes. Without a leader, nothing on local disks is recovered
+// automatically.
 func RehearseLoss(tx *store.Tx, m copies.Machine, hasLeader bool, policy scheduler.Policy) (loss Loss, err error) {
 	h := store.Hosts.Get(tx, m.Host)
 	if h == nil {
@@ -118,8 +119,8 @@ func (l *Loss) rehearseRecovery(tx *store.Tx, dead *model.Host, policy scheduler
 	return nil
 }
 
-// recoveredItems describes an instance that Recover has restarted, and its restored volumes. before contains the
-// volumes' rows from before the recovery.
+// recoveredItems describes an instance that Recover has restarted, and its restored volumes. next is the new run of its
+// guest, and before contains the volumes' rows from before the recovery.
 func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before []*model.Volume) []copies.Item {
 	items := []copies.Item{copies.InstanceItem(i)}
 	items[0].StartsOn = store.Hosts.Get(r, next.Host).Name
@@ -136,8 +137,8 @@ func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before 
 	return items
 }
 
-// withCopy adds to an item the snapshot from which its volume was restored, if any. before and after are the volume's
-// rows around the recovery.
+// withRestoreSource adds to an item the snapshot from which its volume was restored, if any. before and after are the
+// volume's rows before and after the recovery.
 func withCopy(r store.Reader, item copies.Item, before, after *model.Volume) copies.Item {
 	if after == nil {
 		return item
@@ -164,8 +165,8 @@ func whyNotRecovered(tx *store.Tx, i *model.Instance, b *model.Boot, dead *model
 }
 
 // FencedWithoutLeader returns the instances and file systems that are stopped if the cluster loses its leader, except
-// those on the host besides. Without a leader, the hosts' leases expire, and their guardians (watchdog processes) kill
-// every guest that could be restarted elsewhere.
+// those on the host with the ID besides. A host that cannot reach a leader must assume that its guests are being
+// restarted elsewhere. Its guardian, a watchdog process, therefore kills every guest that could be.
 func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 	for h := range store.Hosts.List(r) {
 		if h.ID == besides || !h.Up || (h.Storage == "" && !h.Guardian) {
@@ -186,6 +187,6 @@ func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 	return items
 }
 
-// mayBeGuarded reports whether a guardian may kill a guest. A guest that was released from the guardian stays at risk
-// until its host has confirmed the release.
+// mayBeGuarded reports whether a host's guardian may kill a guest. A guest that the servers have exempted (g.Released)
+// stays at risk until its host has confirmed the exemption.
 func mayBeGuarded(guarded bool, g model.Guard) bool { return guarded || (g.Released && !g.Confirmed) }

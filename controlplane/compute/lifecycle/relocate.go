@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// MoveStopped begins to copy the volumes of a stopped instance to a host, and returns that host. If to is empty, it
-// chooses a host other than the root volume's, preferably one on which the instance could start now.
+// MoveStopped begins to copy the volumes of a stopped instance to the host with the ID to, and returns that ID. If to
+// is empty, it chooses a host that does not have the root volume, preferably one on which the instance could start now.
 func MoveStopped(tx *store.Tx, i *model.Instance, to string, policy scheduler.Policy) (string, error) {
 	if i.Placement.Tenancy == "host" && i.Placement.Affinity == "host" {
 		return "", apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)
@@ -63,8 +63,9 @@ func MoveVolume(tx *store.Tx, v *model.Volume, to string) (string, error) {
 	return hosts[0], bringVolume(tx, v, hosts[0])
 }
 
-// destinationsFor returns the hosts that can receive the given volumes of one zone and satisfy suits, with the most
-// free space first. If only is not empty, it is the only candidate. It returns at least one host or an error.
+// destinationsFor returns the IDs of the hosts that can receive the given volumes and for which suits returns true,
+// with the most free space first. The volumes must be in one zone. If the parameter only names a host, no other host is
+// considered. It returns at least one host or an error.
 func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits func(*model.Host) bool) ([]string, error) {
 	if len(volumes) == 0 {
 		return nil, apierr.New("IncorrectState", "it has no volumes")

@@ -12,10 +12,12 @@ import (
 	"github.com/micacloud/mica/internal/base/units"
 )
 
-// The limits of the time between replicas.
+// The shortest and the longest time that a user may set between two replicas (copies of an instance's disks on another
+// host).
 const minReplicaInterval, maxReplicaInterval = time.Minute, 24 * time.Hour
 
-// ParseReplicaInterval reads the value of model.TagReplicate. It returns 0 for "off".
+// ParseReplicaInterval parses the time between replicas, such as "5m", from the value of the tag model.TagReplicate. It
+// returns 0 for "off".
 func ParseReplicaInterval(text string) (time.Duration, error) {
 	text = strings.ToLower(strings.TrimSpace(text))
 	if slices.Contains([]string{"off", "no", "false", "none", "never", "0"}, text) {
@@ -66,12 +68,13 @@ func (r Replica) Has(state model.SnapshotState) bool {
 	return slices.ContainsFunc(r, func(s *model.Snapshot) bool { return s.State == state })
 }
 
-// Usable reports whether all its snapshots are completed, and none is known to be damaged.
+// Usable reports whether all of the replica's snapshots are completed, and none is known to be damaged.
 func (r Replica) Usable() bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Usable() })
 }
 
-// Protects reports whether a failover could use the replica. Unlike Usable, it also accepts held disks: see IsHeld.
+// Protects reports whether a failover could use the replica. Unlike Usable, it also accepts the files that moved
+// volumes left on their previous host, before those are converted into snapshots.
 func (r Replica) Protects() bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Protects() })
 }
@@ -80,8 +83,8 @@ func (r Replica) Protects() bool {
 // on its previous host, and which that host has not yet converted into a snapshot.
 func (r Replica) IsHeld() bool { return slices.ContainsFunc(r, (*model.Snapshot).IsHeld) }
 
-// IsIn reports whether each snapshot of the replica is in one of the given repositories. The snapshots of one replica
-// can be in different repositories.
+// IsIn reports whether each snapshot of the replica is in one of the given repositories (stores of snapshot blocks),
+// whose IDs are the map's keys. The snapshots of one replica can be in different repositories.
 func (r Replica) IsIn(repositories map[string]bool) bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !repositories[s.Repository] })
 }
@@ -112,8 +115,8 @@ func Replicas(r store.Reader, instance string) (all []Replica) {
 	return all
 }
 
-// rank orders replicas with the same creation time, newest first. A replica that failed immediately is older than the
-// pending or completed replica that followed it.
+// rank breaks ties between replicas with the same creation time. A lower rank means newer: a failed replica must have
+// come before the pending or completed replica that retried it.
 func (r Replica) rank() int {
 	switch {
 	case r.Has(model.SnapshotPending):
@@ -138,8 +141,8 @@ func RootVolumeHost(r store.Reader, i *model.Instance) *model.Host {
 	return nil
 }
 
-// HostWithRepository returns a host other than besides that has a snapshot repository, even if the repository is not
-// mounted now, or nil. It prefers a host that is up.
+// HostWithRepository returns a host that has the snapshot store with the ID repository, even if the store is not
+// mounted now, or nil. It prefers a host that is up, and skips the host with the ID besides.
 func HostWithRepository(r store.Reader, repository, besides string) (found *model.Host) {
 	for h := range store.Hosts.List(r) {
 		if h.ID != besides && slices.Contains(h.Repositories(), repository) && (found == nil || !found.Up) {

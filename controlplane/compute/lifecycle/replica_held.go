@@ -24,7 +24,8 @@ func canHoldDisks(r store.Reader, h *model.Host) bool {
 	return r.Knows(schema.HeldDisks) && slices.Contains(h.Features, model.FeatureHeldDisks)
 }
 
-// holdCopiedDisk calls holdDisks for a volume that has just been copied to another host.
+// holdCopiedDisk keeps the old file of a volume that has just been copied to another host as a held disk, if one is
+// needed.
 func holdCopiedDisk(tx *store.Tx, v *model.Volume) error {
 	if v.IsCD() {
 		return nil
@@ -32,9 +33,9 @@ func holdCopiedDisk(tx *store.Tx, v *model.Volume) error {
 	return holdDisks(tx, cmp.Or(v.Instance, v.FileSystem), v.From, v.Host, []*model.Volume{v})
 }
 
-// holdDisks records the files that volumes leave on the host from as a replica of the instance or file system id. It
-// does nothing if another replica would survive the loss of the new host, to. Call it before a guest has written to the
-// volumes on the new host.
+// holdDisks records the files that the volumes leave on their previous host, from, as a replica of the instance or file
+// system with the given ID. It does nothing if another replica would survive the loss of the new host, to. Call it
+// before a guest has written to the volumes on the new host.
 func holdDisks(tx *store.Tx, id, from, to string, volumes []*model.Volume) error {
 	x, source := ReplicatedOf(tx, id), store.Hosts.Get(tx, from)
 	if !canHoldDisks(tx, source) || !needsHeldDisks(tx, x, to) {
@@ -81,9 +82,10 @@ func needsHeldDisks(r store.Reader, x Replicated, host string) bool {
 	return x.replicaWithout(r, host) == nil
 }
 
-// heldTime returns the point in time that held disks represent. That is normally now, because the guest runs on its new
-// host only after the move is recorded. If a volume leaves no file behind, the time is just before that volume was
-// attached. Otherwise a failover would reject the replica as incomplete.
+// heldReplicaTimestamp returns the creation time for a replica of held disks. That is normally now, because the guest
+// runs on its new host only after the move is recorded. But a failover rejects a replica that lacks a volume which was
+// attached at its creation time. If a volume leaves no file behind, the replica is therefore dated just before that
+// volume was attached.
 func heldTime(tx *store.Tx, x Replicated) time.Time {
 	at := tx.Now()
 	for _, v := range x.Volumes {
@@ -94,8 +96,8 @@ func heldTime(tx *store.Tx, x Replicated) time.Time {
 	return at
 }
 
-// unfinishedMove returns a snapshot of the held replica that the given volumes should join, or nil. The volumes of a
-// stopped instance move one by one, but represent one point in time as long as no guest has run.
+// heldReplicaToJoin returns a snapshot of the replica of held disks to which the given volumes should be added, or nil.
+// The volumes of a stopped instance move one by one, but represent one point in time as long as no guest has run.
 func unfinishedMove(r store.Reader, x Replicated, from string, volumes []*model.Volume) *model.Snapshot {
 	for _, replica := range Replicas(r, x.ID) {
 		first := replica[0]
@@ -125,7 +127,8 @@ func hasRunSince(r store.Reader, instance string, since time.Time) bool {
 	return false
 }
 
-// repositoryForHeld returns the repository in which a host stores the snapshot that it creates from a held disk, or "".
+// repositoryForHeld returns the ID of the repository (a store of snapshot blocks) into which a host converts a volume's
+// held disk, or "".
 func repositoryForHeld(h *model.Host, x Replicated, v *model.Volume) string {
 	chosen := ""
 	if x.Plan.Peer == h.ID {
@@ -134,8 +137,8 @@ func repositoryForHeld(h *model.Host, x Replicated, v *model.Volume) string {
 	return cmp.Or(chosen, h.RepositoryIn(v.Pool), h.RepositoryIn(model.DefaultPool))
 }
 
-// returnToHeldDisk restores a volume from a disk that is still held. The host renames the held file to become the
-// volume again, so the restore needs neither a conversion nor additional space.
+// restoreFromHeldDisk restores the volume next from s, a held disk that has not been converted yet. The host renames
+// the held file to become the volume again, so the restore needs neither a conversion nor additional space.
 func returnToHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error {
 	next.Host, next.Renames, next.Made = s.Host, s.Held.File, true
 	next.SnapshotID, next.ImageDigest = "", s.Held.ImageDigest
@@ -148,7 +151,7 @@ func returnToHeldDisk(tx *store.Tx, next *model.Volume, s *model.Snapshot) error
 	return DeleteSnapshot(tx, s)
 }
 
-// returnedTo returns the snapshot row of the held disk from which a volume is being restored, or nil.
+// heldDiskBeingRestored returns the snapshot row of the held disk from which a volume is being restored, or nil.
 func returnedTo(r store.Reader, v *model.Volume) *model.Snapshot {
 	for s := range store.SnapshotsByVolume.All(r, v.ID) {
 		if v.Renames != "" && s.Held.File == v.Renames {
@@ -158,9 +161,9 @@ func returnedTo(r store.Reader, v *model.Volume) *model.Snapshot {
 	return nil
 }
 
-// placeMove chooses the destination for an instance that leaves its host. It prefers the peer, which already has most
-// of the data. If the current host cannot hold the disks, it avoids the peer instead, so that the replica stays on a
-// second machine.
+// placeMove chooses the destination for an instance that leaves its host. It prefers the host with the instance's
+// replica, which already has most of the data. If the current host cannot keep the old files as the next replica,
+// placeMove avoids the replica's host instead, so that the replica stays on a second machine.
 func placeMove(tx *store.Tx, i *model.Instance, request scheduler.Request, policy scheduler.Policy) (scheduler.Placement, scheduler.Explanation) {
 	view := View(tx, i.Region, policy)
 	x := ReplicatedOf(tx, i.ID)

@@ -13,8 +13,9 @@ import (
 
 // A ReplicaTarget is the destination of a replica, which is a set of snapshots that another host keeps for a failover.
 type ReplicaTarget struct {
-	Peer *model.Host
-	// Repositories maps each volume's ID to the peer's repository that receives its snapshot.
+	Peer *model.Host // the host that keeps the replica
+	// Repositories maps each volume's ID to the ID of the repository (a store of snapshot blocks) on Peer that receives
+	// its snapshot.
 	Repositories map[string]string
 }
 
@@ -58,7 +59,8 @@ func (r Replica) StalledAttempts() int {
 		return before.Stalls
 	case !r.Has(model.SnapshotError) || r.Percent() > before.Furthest:
 		return 0
-	case slices.ContainsFunc(r, func(s *model.Snapshot) bool { return s.Transfer.NoRoom }): // a full disk is handled separately
+	// Lack of space on the destination does not count as a stall.
+	case slices.ContainsFunc(r, func(s *model.Snapshot) bool { return s.Transfer.NoRoom }):
 		return 0
 	}
 	return before.Stalls + 1
@@ -80,13 +82,13 @@ func HasReusableBlocks(s *model.Snapshot) bool {
 	return s.State == model.SnapshotError && s.Transfer.Resumable && s.Stored > 0 && s.Damage == ""
 }
 
-// maxReuses is the most interrupted snapshots in which a new replica looks for each block. The snapshots with the most
-// blocks are preferred.
+// maxReuses limits the number of interrupted snapshots whose blocks a new snapshot may reuse. The snapshots with the
+// most blocks are preferred.
 const maxReuses = 100
 
-// reuseInterrupted lets a replica's new snapshot reuse the blocks that interrupted snapshots have stored. Blocks are
-// shared only within a line, which is a series of snapshots with one encryption key. A new snapshot without a parent
-// therefore joins the line of the interrupted snapshots.
+// reuseInterrupted lets next, a replica's new snapshot, reuse the blocks that interrupted snapshots have stored. Blocks
+// are shared only within a line, which is a series of snapshots with one encryption key. If next is not incremental,
+// and so has no line yet, it therefore joins the line of the interrupted snapshots.
 func reuseInterrupted(r store.Reader, v *model.Volume, next *model.Snapshot) {
 	var found []*model.Snapshot
 	for s := range store.SnapshotsByVolume.All(r, v.ID) {
@@ -107,11 +109,11 @@ func reuseInterrupted(r store.Reader, v *model.Volume, next *model.Snapshot) {
 	}
 }
 
-// InterruptReplica stops a replica that is not complete. Its blocks are kept for the next replica if its host can reuse
-// them.
+// InterruptReplica stops the transfer of an incomplete replica. The blocks already sent are kept for the next replica
+// if the sending host can resume transfers.
 //
-// Its completed snapshots are marked as failed too, so that no restore combines them with disks from another point in
-// time.
+// The replica's completed snapshots are marked as failed too, so that no restore combines them with disks from another
+// point in time.
 func InterruptReplica(tx *store.Tx, r Replica) error {
 	if !r[0].Transfer.Resumable {
 		return DeleteReplica(tx, r)
@@ -158,7 +160,7 @@ func reportTransfer(tx *store.Tx, next *model.Snapshot, r SnapshotReport) {
 	}
 }
 
-// ReplicaGiB returns the total size of an account's volumes in a region that have replicas.
+// AccountReplicatedGiB returns the total size of an account's replicated volumes in a region.
 func ReplicaGiB(r store.Reader, account, region string) (gib int) {
 	for i := range store.InstancesByAccount.All(r, account) {
 		if i.Region == region {

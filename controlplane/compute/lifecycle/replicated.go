@@ -13,16 +13,16 @@ import (
 // host. If the resource does not exist, only ID is set.
 type Replicated struct {
 	ID         string
-	Instance   *model.Instance
-	FileSystem *model.FileSystem
+	Instance   *model.Instance   // nil for a file system
+	FileSystem *model.FileSystem // nil for an instance
 
 	Account, Name string
 	Region        string
-	Plan          model.ReplicaPlan // where its replicas go
+	Plan          model.ReplicaPlan // where its replicas (the copies) go
 	Every         time.Duration     // the time between replicas; 0 if it is not replicated
 	Late          bool              // its latest replica is overdue
 	Home          *model.Host       // the host with its data; may be nil
-	Volumes       []*model.Volume
+	Volumes       []*model.Volume   // the volumes that a replica must contain
 }
 
 // ReplicatedOf describes the instance or the file system with the given ID.
@@ -61,7 +61,7 @@ func (x Replicated) RecoveryPoint(r store.Reader) Replica {
 	}
 
 	// A stopped instance moves one volume at a time. A volume whose data is still on the previous host would survive
-	// the loss of Home, so the replica need not contain it.
+	// the loss of x.Home, the new host, so the replica need not contain it.
 	x.Volumes = slices.DeleteFunc(slices.Clone(x.Volumes), func(v *model.Volume) bool { return v.From != "" && v.From != x.Home.ID })
 	return x.replicaWithout(r, x.Home.ID)
 }
@@ -85,7 +85,7 @@ func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
 	return nil
 }
 
-// Record stores the resource's replication plan, and whether its replica is overdue.
+// StorePlan stores the resource's replication plan, and whether its replica is overdue.
 func (x Replicated) Record(tx *store.Tx, late bool, plan model.ReplicaPlan) error {
 	if f := store.FileSystems.Get(tx, x.ID); f != nil && (f.ReplicaLate != late || f.ReplicaPlan != plan) {
 		next := *f

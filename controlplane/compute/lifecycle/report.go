@@ -14,8 +14,8 @@ import (
 var (
 	// ErrStale means that a report refers to outdated state, and changed nothing. The errors below wrap it.
 	ErrStale = errors.New("stale report")
-	// ErrUnknownBoot means that the reported boot does not exist. Anything that the host has for that boot is an
-	// orphan.
+	// ErrUnknownBoot means that the reported boot (one run of an instance's guest) does not exist in the cluster state.
+	// Anything that the host still has for that boot belongs to no instance.
 	ErrUnknownBoot = fmt.Errorf("%w: unknown boot", ErrStale)
 	// ErrOldEpoch means that the reported boot is not the instance's current boot.
 	ErrOldEpoch = fmt.Errorf("%w: old epoch", ErrStale)
@@ -30,49 +30,49 @@ var (
 // a delta, so repeating it changes nothing.
 type BootReport struct {
 	Instance     string
-	Epoch        int64 // the boot's sequence number within its instance
-	Phase        model.Phase
-	Cause        model.EndCause // why it ended, from PhaseEnded on
-	Reason       model.Reason   // what went wrong, if anything
-	Impaired     string         // why the running guest is impaired, if it is
-	Guarded      bool           // a watchdog on the host kills the guest if the host loses contact: see guard.go
-	GuardRound   int64          // the Guard.Round that the host has applied
-	Ready        bool           // the destination of a migration is ready to receive the guest
-	Machine      string         // the guest's QEMU machine type, if known
-	AbortedEpoch int64          // the epoch of the destination boot of a migration that the source has aborted
-	AbortReason  string         // why that migration was aborted
-	Steps        []model.BootEvent
+	Epoch        int64             // the boot's sequence number within its instance
+	Phase        model.Phase       // how far the boot has progressed
+	Cause        model.EndCause    // why it ended, from PhaseEnded on
+	Reason       model.Reason      // what went wrong, if anything
+	Impaired     string            // why the running guest is impaired, if it is
+	Guarded      bool              // a watchdog on the host kills the guest if the host loses contact with the cluster
+	GuardRound   int64             // the sequence number of the last request to change Guarded that the host has applied
+	Ready        bool              // the destination of a migration is ready to receive the guest
+	Machine      string            // the version of QEMU's emulated motherboard (machine type), if known
+	AbortedEpoch int64             // if the host has aborted a migration, the epoch of its destination boot
+	AbortReason  string            // why that migration was aborted
+	Steps        []model.BootEvent // the events of the boot so far
 	// DiskDeleted means that the boot ended on request, and that the host has also deleted its root volume.
 	DiskDeleted bool
 	// Ran is how long the guest of an ended boot ran, by the host's monotonic clock. Zero means unknown.
 	Ran time.Duration
 
-	Attachments  []AttachmentReport // the attachments of a running guest
+	Attachments  []AttachmentReport // the state of the volumes attached to a running guest
 	Probe        ProbeResult        // whether a running guest answers network probes
 	PasswordData string             // the encrypted password that a Windows guest printed
 }
 
 // Limits on the data that a host may write into a boot, because a faulty host may send anything.
 const (
-	maxSteps  = 64
-	maxDetail = 1024
+	maxSteps  = 64   // events per boot
+	maxDetail = 1024 // bytes per message
 	// maxClockError is the most by which a guest's reported run time may exceed the age of its boot.
 	maxClockError = 24 * time.Hour
 )
 
 // ReportBoot applies a host's report about a boot. A phase earlier than the stored phase is ignored, but the report's
-// steps are still recorded. When the guest has ended, the host's capacity is released and the instance is settled in
-// the same transaction. It returns ErrUnknownBoot, ErrOldEpoch, ErrWrongHost or a store error.
+// events are still recorded. When the guest has ended, the same transaction frees the host's capacity and moves the
+// instance to its next state. It returns ErrUnknownBoot, ErrOldEpoch, ErrWrongHost or a store error.
 func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 	if err := reportBoot(tx, host, st); err != nil {
 		return err
 	}
-	// Free devices last, because a restart keeps them.
+	// Free the guest's physical devices only now, so that a restart in reportBoot can take them over first.
 	return firstError(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st))
 }
 
-// releaseFailedMoves releases the destination boots of earlier migrations to a host that has released a later boot. The
-// host never reports on those boots again.
+// releaseFailedMoves marks the boots of earlier failed migrations to a host as released (cleaned up), once that host
+// reports that it has released a later boot of the instance. The host never reports on the earlier boots again.
 func releaseFailedMoves(tx *store.Tx, host string, st BootReport) error {
 	if st.Phase != model.PhaseReleased {
 		return nil
@@ -138,8 +138,8 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		next.Cause = inferEndCause(i, b)
 	}
 	if ended && next.Cause == model.EndFailed && b.Phase >= model.PhaseRunning {
-		// The host has lost its record of a guest that was running, and reports a failed start. Count this as a crash,
-		// because a failed launch would terminate the instance.
+		// The host has forgotten a guest that was running, and reports a failed start. Count this as a crash, because a
+		// failed launch would terminate the instance.
 		next.Cause = model.EndCrashed
 	}
 	// The guest ended on request, but the cluster state contains no such request. The state was restored from an older
@@ -174,7 +174,7 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	return err
 }
 
-// endCurrentBoot records the end of an instance's current boot. It releases the boot's resources, or passes them to the
+// endCurrentBoot records the end of an instance's current boot, b. It frees the boot's resources, or passes them to the
 // next boot. before is the boot as it was before the report.
 func endCurrentBoot(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	hasMoved, gone := b.Cause == model.EndMoved, false
@@ -228,8 +228,9 @@ func endCurrentBoot(tx *store.Tx, i *model.Instance, before, b *model.Boot) erro
 	return abortMigration(tx, b, "the guest exited: "+string(b.Cause))
 }
 
-// recordEndAfterBackup records that an instance was stopped or terminated by a request that the state does not contain,
-// because the state was restored from a backup that is older than the request.
+// recordEndAfterBackup records that an instance was stopped or, if diskDeleted is set, terminated by a request that the
+// cluster state does not contain, because that state was restored from a backup that is older than the request. It
+// returns the updated instance.
 func recordEndAfterBackup(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Instance, error) {
 	next := *i
 	next.Outcome = outcome(tx, i, model.WantStopped, model.ReasonFor("Client.UserInitiatedShutdown",
@@ -253,8 +254,8 @@ func inferEndCause(i *model.Instance, before *model.Boot) model.EndCause {
 	return model.EndCrashed
 }
 
-// endOldBoot records that a host has ended or released a boot that is not its instance's current boot. The instance is
-// unaffected.
+// endOldBoot records that a host has ended or cleaned up a boot that is not its instance's current boot. The instance
+// is unaffected.
 func endOldBoot(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase <= b.Phase || st.Phase > model.PhaseReleased {
 		return nil
@@ -316,7 +317,8 @@ func mergeBootReport(b model.Boot, st BootReport, now time.Time) (model.Boot, bo
 	return b, changed
 }
 
-// runTimeAfter returns a boot's run time after a report of a later phase.
+// runTimeAfter returns a boot's RunTime, updated from a report of a later phase: it records when the guest began to run
+// or, once it has ended, how long it ran.
 func runTimeAfter(b *model.Boot, st BootReport, now time.Time) model.RunTime {
 	t := b.RunTime
 	switch {
@@ -338,14 +340,13 @@ func clip(s string) string {
 	return s
 }
 
-// release frees the resources of a boot whose guest has ended: the host's capacity and the auto-assigned public
-// addresses.
+// releaseCapacityAndAddresses frees the resources of a boot whose guest has ended: the host's capacity and the
+// auto-assigned public addresses.
 func release(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return firstError(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
 }
 
-// clearLateReason removes the message that a restart is overdue, now that the guest runs. The transition setLateReason
-// recorded it.
+// clearLateReason removes the message that an instance's restart is overdue, now that its guest runs.
 func clearLateReason(tx *store.Tx, id string, b *model.Boot) error {
 	i := store.Instances.Get(tx, id)
 	if i.Transition != lateReason(b) {

@@ -14,8 +14,9 @@ import (
 // longer be read.
 const unreachablePrefix = "its repository is out of reach: "
 
-// RepositoryMoved records that a host now uses the repository to, and that the repositories in copied were copied into
-// it. left maps each repository that could not be copied to the reason. Repeating the call changes nothing.
+// RepositoryMoved records that a host has switched to a new snapshot repository, whose ID is to. copied lists the
+// repositories whose contents were copied into the new one. left maps each repository that could not be copied to the
+// reason. Repeating the call changes nothing.
 func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[string]string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
@@ -116,6 +117,7 @@ func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) err
 	return forgetLostReplicas(tx)
 }
 
+// noHostReason follows unreachablePrefix in the Damage message if no host has the repository.
 const noHostHasIt = "no host has it any more"
 
 // supportsPeerStorage reports whether a host can exchange volumes and snapshots with other hosts over the network.
@@ -123,7 +125,7 @@ func supportsPeerStorage(h *model.Host) bool {
 	return h != nil && h.Migration != "" && slices.Contains(h.Features, model.FeaturePeerStorage)
 }
 
-// PeerWith returns a host that serves a snapshot's repository to other hosts, or nil. The host may be down.
+// HostServing returns a host that serves a snapshot's repository to other hosts, or nil. The host may be down.
 func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
 	serves := func(h *model.Host) bool { return supportsPeerStorage(h) && h.Mounts(s.Repository) }
 	if h := store.Hosts.Get(r, s.Host); serves(h) {
@@ -150,8 +152,8 @@ func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
 	return peer != nil && peer.Up
 }
 
-// fetchesFromPeer reports whether a volume is loading from a snapshot that its host must fetch completely from another
-// host.
+// fetchesFromPeer reports whether a volume is loading from a snapshot that its host cannot read directly, and so must
+// fetch completely from another host.
 func fetchesFromPeer(r store.Reader, v *model.Volume) bool {
 	if !v.Loading {
 		return false

@@ -15,12 +15,12 @@ import (
 // instance then stays pending and keeps its ID and addresses, and Reschedule creates its next boot (one run of its
 // guest) on another host. This is safe because the host has reported that the guest never ran and never will.
 
-// maxLaunchHosts is the number of hosts on which a boot is attempted. If it fails on that many, the hosts are probably
-// not the cause.
+// maxLaunchHosts is the most hosts on which a boot is attempted. If it fails on that many, the hosts are probably not
+// the cause.
 const maxLaunchHosts = 3
 
 // reconnectGrace is how long a boot that finds no capacity waits for hosts that have just disconnected. All hosts
-// disconnect briefly when the leader changes.
+// disconnect briefly when another server becomes the cluster's leader.
 const reconnectGrace = time.Minute
 
 // shouldReschedule reports whether an ended boot should be retried on another host.
@@ -28,7 +28,7 @@ func shouldReschedule(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
 	if !tx.Knows(schema.BootRetries) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxLaunchHosts {
 		return false
 	}
-	if i.Placement.Tenancy == "host" { // the account has chosen this Dedicated Host
+	if i.Placement.Tenancy == "host" { // the account has chosen a host that is reserved for it (an EC2 Dedicated Host)
 		return false
 	}
 	if TestedHost(tx, i.Account) != "" { // a retry elsewhere would hide the fault that a host's self-test looks for
@@ -44,6 +44,7 @@ func shouldReschedule(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
 	return false
 }
 
+// wasTried reports whether one of the attempts was made on a host.
 func tried(all []model.Attempt, host string) bool {
 	return slices.ContainsFunc(all, func(a model.Attempt) bool { return a.Host == host })
 }
@@ -146,7 +147,7 @@ func rescheduleRequest(tx *store.Tx, i *model.Instance, old *model.Boot, attempt
 	return r
 }
 
-// moveVolumes records that an instance's volumes are now on the given host.
+// setVolumesHost records that an instance's volumes are now on the given host. It copies no data.
 func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
 	for v := range store.VolumesByInstance.All(tx, i.ID) {
 		next := *v
@@ -158,8 +159,8 @@ func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
 	return nil
 }
 
-// hostWentDownWithin reports whether an uncordoned host of the instance's zone went down less than d ago, and so may
-// return soon.
+// hostWentDownWithin reports whether a host of the instance's zone went down less than d ago, and so may return soon.
+// Hosts that are cordoned (closed to new guests) do not count.
 func hostWentDownWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if !h.Up && !h.Cordoned && tx.Now().Sub(h.UpChanged) < d {
@@ -169,9 +170,9 @@ func hostWentDownWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 	return false
 }
 
-// failUnplaceable fails a boot for which no other host is available. The scheduler's explanation reveals other
-// accounts' use of the hosts. It therefore goes into the boot's timeline, which operators see, and not into the state
-// reason, which the instance's account sees.
+// failUnplaceable fails a boot for which no other host is available. why, the scheduler's explanation, reveals other
+// accounts' use of the hosts. It therefore goes into the boot's list of events, which only operators see, and not into
+// the error that the instance's account sees.
 func failUnplaceable(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error {
 	if err := addTimelineEvent(tx, old.ID, "no host", why); err != nil {
 		return err

@@ -11,8 +11,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// AddSlots adds slots to a capacity reservation, one for each occurrence of a host in on. A slot is the reserved
-// capacity for one instance on one host. The caller must have placed the slots with View in this transaction.
+// AddSlots adds slots to a capacity reservation, one for each host ID in the list on, in which an ID may repeat. A slot
+// is the reserved capacity for one instance on one host. The caller must have run the scheduler for the slots in this
+// transaction, so that the capacity is still free.
 func AddSlots(tx *store.Tx, id string, on ...string) error {
 	if len(on) == 0 {
 		return nil
@@ -62,7 +63,7 @@ func availabilityRank(r store.Reader, host string) int {
 	return 1
 }
 
-// reserve adds n slots of a reservation to a host's usage.
+// addReservedUsage counts n more slots of a reservation in a host's used capacity. A negative n frees slots.
 func reserve(tx *store.Tx, r *model.CapacityReservation, host string, n int) error {
 	u := usage(tx, host)
 	u.Reserved += n
@@ -133,8 +134,8 @@ func EndReservation(tx *store.Tx, id, state string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// ReservationDue returns the time at which ReconcileReservation next has work to do if the state does not change. The
-// time may be in the past. Zero means never. A reservation that lacks slots is always due.
+// ReservationDue returns the time at which ReconcileReservation next has work to do if no row changes. The time may be
+// in the past. Zero means never. A reservation that lacks slots is always due.
 func ReservationDue(r store.Reader, id string, now time.Time) time.Time {
 	row := store.CapacityReservations.Get(r, id)
 	switch {

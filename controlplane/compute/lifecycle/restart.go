@@ -23,20 +23,21 @@ const (
 	stableRunTime = 10 * time.Minute
 	// maxConsecutiveCrashes is the maximum number of restarts after consecutive crashes.
 	maxConsecutiveCrashes = 10
-	// maxStartsWithoutFile is how many restarts are tried while a volume's file is missing from a local disk. The disk
-	// may only be mounted late.
+	// maxStartsWithoutFile is how many restarts are tried while a volume's file is missing from a local disk. Retrying
+	// helps if the host mounts that disk late.
 	maxStartsWithoutFile = 3
 	// firstPause is the delay between the first crash and the restart. It doubles with each crash, up to longestPause.
-	firstPause   = 5 * time.Second
+	firstPause = 5 * time.Second
+	// longestPause is the longest delay between a crash and the restart.
 	longestPause = 10 * time.Minute
 	// hostReportWindow is how long restarts wait after a host's reboot, so that the host can report all its guests.
-	// Routers do not wait, and so start first.
+	// Instances that may be routers for other instances do not wait, and so start first.
 	hostReportWindow = 2 * time.Second
-	// maxStartingTime is how long a boot counts as starting if it makes no progress, or if its guest sends no DHCP
-	// request.
+	// maxStartingTime is the longest that a boot counts toward its host's limit on concurrent starts without reaching a
+	// new phase. It keeps a stuck boot, or a guest that never uses DHCP, from blocking the queue.
 	maxStartingTime = time.Minute
-	// bootedStep is the timeline event after which a boot no longer counts as starting. A DHCP request shows that the
-	// guest's operating system is up.
+	// bootedStep is the name of the event after which a boot no longer counts as starting. A DHCP request shows that
+	// the guest's operating system is up.
 	bootedStep = "dhcp-answered"
 )
 
@@ -72,7 +73,8 @@ func planRestart(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next m
 	}
 
 	next.After = now.Add(backoff.Between(firstPause, longestPause).After(next.Count))
-	return next, next.Count <= maxConsecutiveCrashes && tx.Knows(schema.BootRetries) // earlier schemas cannot count the crashes
+	// Until all servers are upgraded, the count of crashes cannot be stored.
+	return next, next.Count <= maxConsecutiveCrashes && tx.Knows(schema.BootRetries)
 }
 
 // lacksFile reports whether a host cannot find the file of one of an instance's volumes.
@@ -80,8 +82,8 @@ func lacksFile(r store.Reader, instance string) bool {
 	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Missing })
 }
 
-// restart creates an instance's next boot on the host where the previous boot ended. The new boot takes over the
-// previous boot's resources, so it has capacity even if the host has changed in the meantime.
+// createRestartBoot creates an instance's next boot on the host where the previous boot ended. The new boot takes over
+// the previous boot's resources, so it needs no free capacity on the host.
 func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	next := *store.Instances.Get(tx, id)
 	next.Epoch = next.NextEpoch()
@@ -94,8 +96,8 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
 	b.Pinning = pinningForRestart(tx, &next, old)
 	if old.Cause == model.EndFailed || lacksFile(tx, id) {
-		// The instance is listed as running while it waits for the next attempt, so its status check must say why the
-		// guest is not running.
+		// The instance is listed as running while it waits for the next attempt, so mark it as impaired, which shows
+		// its user why the guest is not running.
 		b.Impaired, b.ImpairedSince = old.Reason.Message, tx.Now()
 	}
 	if r.Count > 1 {
@@ -178,6 +180,8 @@ func queuePositionOf(r store.Reader, i *model.Instance) queuePosition {
 	return queuePosition{mayBeRouter(r, i), i.LaunchTime, i.ID}
 }
 
+// before reports whether q starts earlier than o. Routers come first, and then the instances that were launched
+// earlier.
 func (q queuePosition) before(o queuePosition) bool {
 	if q.isRouter != o.isRouter {
 		return q.isRouter
@@ -185,8 +189,9 @@ func (q queuePosition) before(o queuePosition) bool {
 	return cmp.Or(q.launched.Compare(o.launched), cmp.Compare(q.id, o.id)) < 0
 }
 
-// mayBeRouter reports whether an instance may be a router or a NAT instance, that is, whether it has an interface whose
-// source/destination check is disabled.
+// mayBeRouter reports whether an instance may be a router or do NAT for other instances. Such an instance needs an
+// interface whose source/destination check is disabled, because that check drops packets that are not from or to the
+// interface's own addresses.
 func mayBeRouter(r store.Reader, i *model.Instance) bool {
 	return slices.ContainsFunc(i.Interfaces, func(id string) bool {
 		eni := store.Interfaces.Get(r, id)
@@ -202,7 +207,7 @@ func dequeueBoot(tx *store.Tx, b *model.Boot) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// lateReason returns the state transition reason for an instance whose restart is overdue.
+// lateReason returns the message that users see for an instance whose restart is overdue.
 func lateReason(b *model.Boot) string {
 	return fmt.Sprintf("Server.InternalError: host %s has not restarted the instance yet; it will do so as soon as possible", b.Host)
 }

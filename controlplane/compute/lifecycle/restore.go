@@ -13,10 +13,10 @@ import (
 )
 
 // A restore of the whole cloud from a backup edits the saved cluster state before any server uses it. It ends every
-// boot (one run of a guest), selects the snapshot from which each volume is restored, and removes every host. The
-// leader then places instances and volumes on new hosts as the hosts join. No step terminates an instance.
+// boot (one run of a guest), selects the snapshot from which each volume is restored, and removes every host. Once the
+// servers run, they place instances and volumes on new hosts as the hosts join. No step terminates an instance.
 
-// awaitsHost is the StateTransitionReason of an instance for which AwaitsHost is true.
+// awaitsHostReason is the message that users see while a restored instance waits for a host.
 const awaitsHost = "Server.Restoring: waiting for a host that reaches the backups"
 
 // CheckVolumeUsable returns an error if a volume's file is missing, or if a restore has not yet removed the volume's
@@ -76,7 +76,8 @@ func RestoreVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 	return reviveVolume(tx, v, s, model.RestoreUnchecked, nil)
 }
 
-// LoseContent detaches a volume that cannot be restored, and gives it the state error with the reason why.
+// LoseContent detaches a volume that cannot be restored, and marks it as failed, with why as the explanation. A volume
+// that its user had already deleted is removed instead.
 func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	if v.State == model.VolumeDeleting || v.Bin.Holds() {
 		return store.Volumes.Delete(tx, v.ID)
@@ -92,7 +93,7 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	return store.Volumes.Put(tx, &lost)
 }
 
-// Unreadable reports whether a volume's only data is in a snapshot that cannot be read.
+// Unreadable reports whether a volume's data exists only in a snapshot that cannot be read.
 func Unreadable(r store.Reader, v *model.Volume) bool {
 	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot keeps its row while volumes load from it
 	// A volume that is being restored from a damaged backup keeps waiting, because the operator may repair the backup.
@@ -100,11 +101,12 @@ func Unreadable(r store.Reader, v *model.Volume) bool {
 	return v.Loading && !readable && v.State != model.VolumeDeleting && !copies.Written(r, v) && !hasLiveBoot(r, v.Instance)
 }
 
-// LoseUnreadable marks the volumes for which Unreadable is true as lost. A volume that was already being restored is
-// restored from a backup instead, if it has one. It returns a message about each volume.
+// LoseUnreadable marks the volumes whose data exists only in an unreadable snapshot as lost. If that snapshot was being
+// used to restore the volume, a usable backup of the volume is restored instead, if there is one. It returns a message
+// about each volume.
 //
-// Call it only after the hosts that survived have reported their volumes, because they may have loaded such a volume
-// after the state was saved.
+// Call it only after the hosts that survived have reported their volumes, because a host may have finished loading such
+// a volume after the cluster state was saved.
 func LoseUnreadable(tx *store.Tx) (lines []string, err error) {
 	all := slices.DeleteFunc(slices.Collect(store.Volumes.List(tx)), func(v *model.Volume) bool { return !Unreadable(tx, v) })
 	backups := copies.Choose(tx, all, func(s *model.Snapshot) bool { return s.Usable() && s.Backup != "" })
@@ -122,8 +124,8 @@ func LoseUnreadable(tx *store.Tx) (lines []string, err error) {
 	return lines, nil
 }
 
-// ForgetHost removes a host of the cloud that was backed up, after its guests and volumes have been handled. The host
-// is not recorded as removed, so the same machine may join again.
+// ForgetHost deletes a host from the cluster state that is being restored, after its guests and volumes have been
+// handled. Unlike an ordinary removal, this lets the same machine join again.
 func ForgetHost(tx *store.Tx, id string) error {
 	h := *store.Hosts.Get(tx, id)
 	h.Up, h.Storage = false, ""
@@ -134,7 +136,8 @@ func ForgetHost(tx *store.Tx, id string) error {
 	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, id)) {
 		next := *s
 		next.Host = ""
-		if s.State == model.SnapshotPending { // AdoptDeleted later finds a host for the deleted snapshots
+		// An unfinished snapshot fails; a deleted one later gets a new host from AdoptDeleted.
+		if s.State == model.SnapshotPending {
 			next.State, next.Message = model.SnapshotError, "the snapshot was not complete when the backup was created"
 		}
 		if err := putSnapshot(tx, &next); err != nil {
@@ -169,8 +172,8 @@ func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
 	return hosts
 }
 
-// PlaceRestored places an instance for which AwaitsHost is true on a host, or returns the reason that no host is
-// suitable.
+// PlaceRestored starts an instance that has been waiting for a host since the restore, or returns the reason that no
+// host is suitable.
 func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (why string, err error) {
 	old := Boot(tx, i)
 	request := requestOf(tx, i, old)
@@ -246,9 +249,10 @@ func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 	return reviveVolume(tx, v, s, model.RestoreClearing, v.Hosts())
 }
 
-// Prefetch tells a host to read all of a new volume from its snapshot, including its UEFI variables and TPM state, and
-// returns that host. The new volume replaces the volume old, which may be nil: see InheritLineage. If preferred is
-// empty, Prefetch chooses a host.
+// Prefetch tells a host to read all of the new volume with the given ID from its snapshot, including the guest's
+// firmware settings (UEFI variables) and the keys in its virtual TPM chip, and returns that host. The new volume
+// replaces the volume old, which may be nil, and takes over its backups. preferred is the host to use. If it is empty,
+// Prefetch chooses a host.
 func Prefetch(tx *store.Tx, id string, old *model.Volume, preferred string) (host string, err error) {
 	v := *store.Volumes.Get(tx, id)
 	InheritLineage(tx, &v, old)

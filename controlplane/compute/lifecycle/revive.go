@@ -13,8 +13,8 @@ import (
 )
 
 // Revive restores volumes from their snapshots after a host has lost their files, and starts the instances that were
-// running. The items come from package copies, and list the affected instances and volumes. AbandonHost or
-// RestoreMissing handles the items without a snapshot. Revive writes each instance's outcome into its item.
+// running. items lists the affected instances and volumes, each volume with the snapshot to restore it from. Revive
+// skips the items without a snapshot, which the caller must handle. It writes each instance's outcome into its item.
 func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Policy) error {
 	lacks := map[string]string{} // instance ID -> a volume that cannot be restored
 	for _, item := range items {
@@ -63,8 +63,8 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 	return nil
 }
 
-// assignToLostHost assigns a volume to a lost host if the volume depends on a snapshot there, but has no file there.
-// The volume is then restored or lost like the host's own volumes.
+// assignToLostHost records a lost host as a volume's host if the volume's file is elsewhere, but still depends on a
+// snapshot on the lost host. The volume is then restored or lost like the lost host's own volumes.
 func assignToLostHost(tx *store.Tx, item copies.Item, host string) error {
 	v := store.Volumes.Get(tx, item.VolumeID())
 	if v == nil || v.Holder() == host {
@@ -112,13 +112,13 @@ func RestoreMissing(tx *store.Tx, host string, policy scheduler.Policy) ([]copie
 	return items, loseVolumes(tx, host, lost)
 }
 
-// reviveVolume resets a volume so that it has no file and is created again from a snapshot. leftovers lists the hosts
-// that must delete its earlier content.
+// reviveVolume resets a volume so that it has no file and is created again from a snapshot. step is the stage at which
+// the restore begins. leftovers lists the hosts that must delete the volume's earlier content.
 func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.VolumeRestore, leftovers []string) error {
 	next := *v
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
 	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
-	next.Renames = "" // cancel a pending rename, which on the next host could take the wrong file
+	next.Renames = "" // cancel the pending reuse of an old file, whose name could mean a different file on the next host
 	completeModification(&next, tx.Now())
 	endPoolMove(tx, &next, "the volume was restored before the move was complete")
 	next.SnapshotID, next.Base, next.ImageDigest, next.SizeGiB = s.ID, "", "", max(v.SizeGiB, s.SizeGiB)
@@ -159,7 +159,8 @@ func restartRestored(tx *store.Tx, item *copies.Item, host, lostVolume string, p
 	id := item.ID
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)
-	// A boot that has not ended is starting on another host.
+	// Besides instances that should not run, skip one whose current boot has not ended: it is already starting on
+	// another host.
 	if old == nil || i.Effective() != model.WantRunning || old.Phase < model.PhaseEnded {
 		return nil
 	}

@@ -40,6 +40,7 @@ func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.Root
 // maxRootTasksKept is how many replacements of one instance are remembered.
 const maxRootTasksKept = 20
 
+// deleteOldRootTasks deletes all but the newest maxRootTasksKept replacement tasks of an instance.
 func forgetRootTasks(tx *store.Tx, instance string) error {
 	all := slices.SortedFunc(store.RootTasksByInstance.All(tx, instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
 	for _, t := range all[min(len(all), maxRootTasksKept):] {
@@ -50,8 +51,8 @@ func forgetRootTasks(tx *store.Tx, instance string) error {
 	return nil
 }
 
-// InheritLineage records that a new volume replaces the volume old as the same disk, so that the disk's backups and TPM
-// state carry over to it. old may be nil.
+// InheritLineage records that the new volume v replaces the volume old as the same disk, so that the disk's backups and
+// the state of the guest's TPM (its chip for encryption keys) carry over to v. old may be nil.
 func InheritLineage(tx *store.Tx, v, old *model.Volume) {
 	if !tx.Knows(schema.Copies) {
 		return
@@ -70,8 +71,8 @@ func ReplacingRoot(r store.Reader, instance string) *model.RootTask {
 	return nil
 }
 
-// swapRoot exchanges the root volume of an instance whose guest has ended for the task's other volume. It returns false
-// if that volume is no longer available.
+// swapRoot exchanges the root volume of an instance whose guest has ended. It attaches the task's new volume or, if
+// that is already the root, the old volume again. It returns false if the volume to attach is no longer available.
 func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	i := store.Instances.Get(tx, t.Instance)
 	from, to := store.Volumes.Get(tx, t.Old), store.Volumes.Get(tx, t.New)
@@ -86,7 +87,7 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeInUse, i.ID, from.Device, from.DeleteOnTermination
 	next.Attachment, next.Attached, next.Fault = ids.New(ids.VolumeAttach), tx.Now(), ""
 	root.RootVolume = to.ID
-	if t.Image != "" { // after a failure, the instance returns to the system that it was launched with
+	if t.Image != "" { // the task changes the image, so use the hardware requirements of the image on the attached volume
 		image := map[string]string{t.New: t.Image, t.Old: i.ImageID}[to.ID]
 		root.ImageRequirements = ImageRequirements(store.Images.Get(tx, image)).String()
 	}
@@ -123,7 +124,8 @@ func finishRootTask(tx *store.Tx, instance string) error {
 	return endRootTask(tx, t, model.RootTaskFailed)
 }
 
-// endRootTask ends a task, and deletes the volume that is no longer needed.
+// endRootTask gives a root volume replacement its final state. If it failed, the new volume is deleted. If it
+// succeeded, the old volume is deleted if the user asked for that.
 func endRootTask(tx *store.Tx, t *model.RootTask, as model.RootTaskState) error {
 	next, leaves := *t, t.New
 	next.State, next.Ended = as, tx.Now()
