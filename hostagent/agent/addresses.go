@@ -6,11 +6,11 @@ import (
 	"slices"
 )
 
-// addresses returns all global unicast IPv4 addresses of this host. A service that recognizes hosts by address may see
-// this host under any of them.
+// hostAddresses returns this host's IPv4 addresses, except loopback and link-local ones. It lists them all because any
+// of them may be the source address that another machine sees in this host's requests.
 func (c *Config) addresses() []string {
 	if c.Kernel == nil {
-		return nil // simulated hosts share this machine's addresses
+		return nil // a simulated host has no addresses of its own
 	}
 
 	all, err := net.InterfaceAddrs()

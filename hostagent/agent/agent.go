@@ -52,61 +52,62 @@ import (
 // Agent manages the guests, volumes and network of one host.
 type Agent struct {
 	cfg         Config
-	removed     atomic.Bool // a server has reported that this host was removed from the cluster
-	assignments *assigned.Set
-	executor    *boot.Executor // performs the steps that start and stop guests
-	net         network
-	reports     *reports
+	removed     atomic.Bool         // a server has reported that this host was removed from the cluster
+	assignments *assigned.Set       // what the servers want on this host
+	executor    *boot.Executor      // performs the steps that start and stop guests
+	net         network             // the guests' network, real or simulated
+	reports     *reports            // the statuses to send to the servers
 	replies     chan *agentpb.Reply // replies to commands, waiting to be sent
 	commands    sync.WaitGroup      // the goroutines that execute commands
 	guestFiles  guestfiles.Reader   // reads files from snapshots
-	bootLoop    *loop.Loop[string]
-	volumeLoop  *loop.Loop[string]
-	consoleLoop *loop.Loop[string]
-	// restoreSlots is a semaphore that limits how many volumes fetchRestored fetches at the same time.
+	bootLoop    *loop.Loop[string]  // starts, stops and updates guests; its keys are instance IDs
+	volumeLoop  *loop.Loop[string]  // creates, changes and deletes volumes; its keys are volume IDs
+	consoleLoop *loop.Loop[string]  // scans the console output of booting guests; its keys are instance IDs
+	// restoreSlots is a semaphore that limits how many volumes are restored from snapshots in the background at once.
 	restoreSlots      chan struct{}
-	steps             *guestSteps
-	rejected          rejectedBoots
-	reserve           diskReserve
-	lease             hostLease
-	heartbeatRequests chan struct{} // requests an immediate heartbeat
-	clock             cloudClock
+	steps             *guestSteps    // milestones of booting guests, such as their DHCP lease
+	rejected          rejectedBoots  // boots that were refused because their assignments could not be saved
+	reserve           diskReserve    // disk space that is set aside so that guests can stop on a full disk
+	lease             hostLease      // the servers' promise, for a limited time, not to restart this host's guests elsewhere
+	heartbeatRequests chan struct{}  // requests an immediate heartbeat
+	clock             cloudClock     // an estimate of the servers' time
 	mover             *migrate.Mover // moves guests and volumes between hosts; nil if this host cannot
-	watches           watches
-	fetches           fetches
-	poolMoves         poolMoves
-	cephVolumes       cephVolumes
-	status            hostStatus
-	load              loadHistory
-	firmwareBuilds    firmware.Host // locates the host's guest firmware
+	watches           watches        // the test packets from other hosts that this host is waiting for
+	fetches           fetches        // long copies in the background, such as downloads of images
+	poolMoves         poolMoves      // the progress of volumes that move between this host's storage pools
+	cephVolumes       cephVolumes    // what is known about the volumes in Ceph (network storage)
+	status            hostStatus     // the inputs of the host's status report
+	load              loadHistory    // the host's recent CPU and memory load
+	firmwareBuilds    firmware.Host  // locates the host's guest firmware
 
-	offlineStarts offlineStarts
+	offlineStarts offlineStarts // tracks the starting of guests while no server is reachable
 
-	statusChecks       *statuscheck.Monitor
-	credits            credits.Ledger // the CPU credits of burstable instances
-	unbootable         unbootableGuests
-	passwords          passwordCache
-	cdPrompts          cdPrompts
-	replugChecks       replugChecker
-	snapshots          *snapshots
-	loader             *volumeLoader
-	transfers          *transfers
-	templates          *templates
-	fileSystems        *fileSystems
+	statusChecks       *statuscheck.Monitor            // probes whether guests answer on the network
+	credits            credits.Ledger                  // the CPU time that burstable instances have saved up for later use
+	unbootable         unbootableGuests                // the running guests whose firmware has found nothing to boot
+	passwords          passwordCache                   // the password last found on each Windows guest's console
+	cdPrompts          cdPrompts                       // remembers whose "press any key to boot from CD" prompt was answered
+	replugChecks       replugChecker                   // checks that a guest's network works again after its virtual NIC was replaced
+	snapshots          *snapshots                      // creates and deletes snapshots
+	loader             *volumeLoader                   // lets guests use volumes that are still loading from their snapshots
+	transfers          *transfers                      // imports and exports disks
+	templates          *templates                      // saves booted guests, from which new instances resume instead of booting
+	fileSystems        *fileSystems                    // runs the NFS servers of shared (EFS) file systems
 	controlConn        atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
-	created            time.Time
-	bulk               atomic.Pointer[bulkLink]
-	logs               *logspool.Spool // buffers logs on disk until a server accepts them; nil on a simulated host
-	dataKeys           dataKeys
-	queuedMeasurements measurementQueue // measurements from load balancer nodes
+	created            time.Time                       // when New was called
+	bulk               atomic.Pointer[bulkLink]        // a second connection to the server for large data, which would delay heartbeats
+	logs               *logspool.Spool                 // buffers logs on disk until a server accepts them; nil on a simulated host
+	dataKeys           dataKeys                        // the cached keys of encrypted volumes and snapshots
+	queuedMeasurements measurementQueue                // load balancers' metrics that wait to be sent
 
-	assignMu   sync.Mutex                         // held while an update is applied, or the host switches to or from Ceph
+	assignMu   sync.Mutex                         // held while assignments are updated, or the host switches to or from Ceph storage
 	endSession atomic.Pointer[context.CancelFunc] // cancels the current session
 
 	screenshotMu sync.Mutex // allows one screenshot at a time, because a large screen takes 40 MB
 }
 
-// network is the part of the host's network that the agent uses, in addition to the methods that boots use.
+// network is the agent's interface to the host's network. It extends boot.Network, which is what starting and stopping
+// a guest needs.
 type network interface {
 	boot.Network
 	// Changed is called when the assignments of VPCs, security groups or boots have changed.
@@ -117,24 +118,25 @@ type network interface {
 	Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
 	// Leases describes the DHCP lease of each of an instance's interfaces, for display.
 	Leases(b *agentpb.Boot) []string
-	// LANs checks the host's network devices that connect guests to physical LANs.
+	// LANs reports the status of the host's network devices that connect guests to physical LANs.
 	LANs() []*agentpb.LANStatus
 	// Encryption reports the encryption state of the tunnels between hosts, or nil.
 	Encryption() *agentpb.EncryptionStatus
-	// Edge describes the host's BGP sessions and its IPv6 uplink.
+	// Edge describes the host's connection to networks outside the cloud: its BGP routing sessions and its IPv6 uplink.
 	Edge() *agentpb.EdgeStatus
-	// Answers reports whether a guest answers at an interface's primary address.
+	// Answers reports whether a guest answers an ARP request for an interface's primary address.
 	Answers(ctx context.Context, i *agentpb.Interface) (bool, error)
 	// Probe sends one test packet as if an interface's guest had sent it.
 	Probe(ctx context.Context, p probe.Packet) (probe.Result, error)
 	// Watch starts waiting for a test packet that another host sends.
 	Watch(ctx context.Context, w probe.Watch) (hostnet.ProbeWatch, error)
-	// DialFrom connects to a guest from an Instance Connect endpoint on this host.
+	// DialFrom connects to a guest from the network interface with the ID eni. That interface belongs to an EC2
+	// Instance Connect endpoint, a proxy on this host through which users reach guests that have no public address.
 	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
 	// OpenStream starts a script in a guest, and returns the connection that the script opens to the host.
 	OpenStream(ctx context.Context, agent guestexec.Agent, instance, script string) (io.ReadWriteCloser, error)
-	// VPNConnections terminates the requested connections of a Client VPN server on this host, and lists all
-	// connections.
+	// VPNConnections lists the clients' connections to a VPN server on this host, after closing those that the request
+	// names.
 	VPNConnections(*agentpb.VPNConnections) (*agentpb.VPNConnectionList, error)
 }
 
@@ -259,6 +261,7 @@ func New(cfg Config) (*Agent, error) {
 	return a, nil
 }
 
+// networkConfig returns the configuration of the host's network, with its callbacks into the agent.
 func (a *Agent) networkConfig() hostnet.Config {
 	c := a.cfg
 	return hostnet.Config{
@@ -332,7 +335,8 @@ func (a *Agent) Run(ctx context.Context) {
 	a.commands.Wait()
 }
 
-// hintLoops wakes the loops that are affected by the changed assignments with the given keys.
+// hintLoops wakes the loops that are responsible for some changed assignments. keys identifies those assignments, in
+// the form "kind/ID".
 func (a *Agent) hintLoops(keys []string) {
 	network, guests := false, false
 	for _, key := range keys {
@@ -346,24 +350,25 @@ func (a *Agent) hintLoops(keys []string) {
 			if a.hasCeph() {
 				a.cfg.Images.ForgetImage(id)
 			}
-			// If the old file's status were kept, an identical status of the restored file would not be sent.
+			// The volume is being restored into a new file. Forget the status of the old file, or an identical status
+			// of the new file would count as already sent.
 			if v := a.assignments.Volume(id); v.GetRestored() && !v.Exists {
 				a.reports.forgetVolume(id)
 			}
 			a.volumeLoop.Hint(id)
 			a.fileSystems.assignmentChanged(id)
-			if v := a.assignments.Volume(id); v.GetInstanceId() != "" { // its guest may need to see a new size
+			if v := a.assignments.Volume(id); v.GetInstanceId() != "" { // the volume's guest may have to be told of a new size
 				a.bootLoop.Hint(v.InstanceId)
 			}
-		case "snapshot", "line":
+		case "snapshot", "line": // a line is a series of snapshots that share blocks
 			a.snapshots.loop.Hint(key)
-		case "held":
+		case "held": // the file of a volume that has moved away, kept to be converted into a snapshot
 			a.snapshots.held.loop.HintAll()
 		case "export":
 			a.transfers.loop.Hint(key)
 		case "template":
 			a.templates.loop.Hint(id)
-		case "record", "replica": // no loop is needed: DNS and the receiver of replicas read these assignments on demand
+		case "record", "replica": // no loop is needed: DNS records and incoming disk replicas are looked up on demand
 		case "lan":
 			a.status.hint()
 		case "encryption":

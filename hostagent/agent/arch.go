@@ -6,7 +6,8 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-// featuresForArch adjusts a host's features to the architecture of its guests.
+// featuresForArch adjusts the features that a host announces to the CPU architecture of its guests. For ARM64, it
+// removes nested virtualization and adds "arm64-guests".
 func featuresForArch(arch string, features []string) []string {
 	if cpuarch.Arch(arch) != cpuarch.ARM64 {
 		return features

@@ -15,7 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// This file handles the commands that `mica backup` sends to hosts.
+// This file handles the commands that `mica backup` sends to hosts. A repository is the folder or bucket in which
+// snapshots are stored.
 
 // pauseSnapshots blocks the creation and deletion of snapshots until release is called. It is used while the snapshot
 // repository moves.
@@ -24,7 +25,8 @@ func (s *snapshots) pauseSnapshots() (release func()) {
 	return s.relocateMu.Unlock
 }
 
-// useRepository switches this host to the backup repository, and copies its existing snapshots there.
+// useRepository makes the repository of the cloud's backups this host's repository, and copies the host's existing
+// snapshots there. It returns an encoded agentpb.RepositoryUsed.
 func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -38,8 +40,9 @@ func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository)
 	return proto.Marshal(used)
 }
 
-// callRepository performs one operation on the repository that the command names, or by default on this host's
-// repository with the command's ID.
+// callRepository performs one operation on a repository, and returns the encoded result. The command selects the
+// repository: the one for copies of the servers' data (PeerCopies), the one at Place, or else this host's repository
+// with the given Id.
 func (s *snapshots) callRepository(ctx context.Context, c *agentpb.RepositoryCall) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -47,7 +50,8 @@ func (s *snapshots) callRepository(ctx context.Context, c *agentpb.RepositoryCal
 
 	if c.PeerCopies {
 		c.Place = s.peerCopiesDir()
-		// Only blobs are refused: a backup of the servers' state is small, and replaces an older backup.
+		// When space is short, refuse only bulk data (blobs). A backup of the servers' database is still accepted,
+		// because it is small and replaces an older backup.
 		if err := checkRoomForOthers(c.Place); err != nil && c.GetPutBlob() != nil {
 			return nil, err
 		}
@@ -68,7 +72,8 @@ func (s *snapshots) callRepository(ctx context.Context, c *agentpb.RepositoryCal
 	return proto.Marshal(result)
 }
 
-// imageFile returns the path of an image, which is fetched from the servers if this host lacks it.
+// imageFile returns the path of the disk image with the given digest. It fetches the image from the servers if this
+// host lacks it.
 func (s *snapshots) imageFile(ctx context.Context, digest string) (string, error) {
 	image, err := s.a.cfg.Images.Get(digest)
 	if errors.Is(err, imagestore.ErrNotFound) && s.a.cfg.FetchImage != nil {
@@ -88,7 +93,7 @@ func (s *snapshots) moveRepository(ctx context.Context, place string) ([]byte, e
 	return []byte(id), err
 }
 
-// saveServerState stores an encrypted backup of the servers' state in the snapshot repository.
+// saveServerState stores an encrypted backup of the servers' database in the snapshot repository.
 func (s *snapshots) saveServerState(ctx context.Context, k *agentpb.KeepState) error {
 	if s.place == nil {
 		return errNoRepository
@@ -106,7 +111,7 @@ func (s *snapshots) saveServerState(ctx context.Context, k *agentpb.KeepState) e
 }
 
 // verify restores a snapshot to a scratch volume in the same way as to a real volume, and compares the result with the
-// repository. An encrypted snapshot is only read, not restored.
+// repository. An encrypted snapshot is only read, not restored. The result is the number of bytes checked, in decimal.
 func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -130,8 +135,8 @@ func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]by
 		return []byte(strconv.FormatInt(n, 10)), err
 	}
 
-	scratch := strings.Replace(v.Snapshot, ids.Snapshot, ids.Volume, 1) // unique, because IDs are random
-	if err := s.a.cfg.Images.DeleteVolume(scratch); err != nil {        // left by an interrupted verification
+	scratch := strings.Replace(v.Snapshot, ids.Snapshot, ids.Volume, 1) // no real volume has this ID, because IDs are random
+	if err := s.a.cfg.Images.DeleteVolume(scratch); err != nil {        // an interrupted verification may have left the volume behind
 		return nil, err
 	}
 	defer func() { _ = s.a.cfg.Images.DeleteVolume(scratch) }()

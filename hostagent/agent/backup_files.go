@@ -15,12 +15,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// filesCacheSize is the size of the block cache, in bytes, that the disks of one libguestfs appliance share. The
-// appliance is a small helper VM that mounts a snapshot's file systems.
+// filesCacheSize is the size in bytes of the cache for snapshot blocks while files are read from snapshots. The files
+// are read by libguestfs, which mounts the snapshots in a small helper VM. All disks of that VM share the cache.
 const filesCacheSize = 64 << 20
 
-// readFiles reads files from a snapshot for a server. It opens a tunnel to the server, and sends the response through
-// it in the background.
+// readFiles reads files from a snapshot at a server's request. It opens a gRPC stream (a tunnel) to the server, and
+// sends the response through it in the background.
 func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentpb.ReadFiles) error {
 	if a.snapshots.maker == nil {
 		return errNoRepository
@@ -37,7 +37,8 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 		return err
 	}
 
-	// The server sends nothing, and closes the tunnel when its client has left.
+	// Cancel the reading when the user who asked for the files disconnects. The server then closes the tunnel, and
+	// since it sends nothing else, Recv returns only then.
 	request, cancel := context.WithCancel(ctx)
 	a.commands.Go(func() {
 		defer cancel()
@@ -53,7 +54,7 @@ func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentp
 	return nil
 }
 
-// filesHost returns the configuration for reading files from the snapshots in this host's repository.
+// guestFilesConfig returns the configuration for reading files from the snapshots that this host can access.
 func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
 	cache := repository.NewCache(filesCacheSize)
 	return guestfiles.Host{

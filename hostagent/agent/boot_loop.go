@@ -40,8 +40,8 @@ func (a *Agent) instances() iter.Seq[string] {
 	}
 }
 
-// findProcesses looks for the QEMU processes of instances, and records that they still run. It is used while the
-// hypervisor (libvirt) does not answer.
+// recordLiveProcesses tells the executor which of the given instances still have a QEMU process, and so still run. It
+// is used while the hypervisor (libvirt) does not answer.
 func (a *Agent) findProcesses(instances []string) {
 	if a.cfg.Processes == nil {
 		return
@@ -60,8 +60,9 @@ func (a *Agent) bootEnded(b *agentpb.Boot) bool {
 	return a.reports.phase(b.GetInstanceId(), b.GetEpoch()) >= boot.PhaseEnded
 }
 
-// reconcile performs the next step of a boot. On an API-only simulated host it performs all remaining steps, and
-// batches their changes into one write to the simulated disk.
+// reconcile performs the next step that brings the guest of the instance id to the assigned state, want. It returns the
+// guest's status and the delay before the next call. A host that is simulated only for trying out the API (APIOnly)
+// performs all remaining steps, and saves their changes in one write.
 func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (status *agentpb.BootStatus, again time.Duration, err error) {
 	if !a.cfg.APIOnly {
 		return a.executor.Reconcile(ctx, want, id)
@@ -78,10 +79,13 @@ func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (s
 // between storage pools. It returns the delay before the next call, or zero.
 func (a *Agent) reconcileInstance(ctx context.Context, id string) (time.Duration, error) {
 	if ids.Valid(ids.Template, id) {
-		return 0, nil // the guest of a fast launch template is managed by the template loop, and must not be removed as an orphan
+		// This guest is no instance: the template loop boots it to save its memory, and it must not be removed here as
+		// unassigned.
+		return 0, nil
 	}
 
-	// An interrupted switch to a disk in another pool must be finished before any step can resume the guest.
+	// Moving a disk to another storage pool ends with a switch to the new file while the guest is paused. Finish an
+	// interrupted switch first, or a step could resume the guest before it is known which file is current.
 	if err := a.finishSwitch(ctx, id); err != nil && a.assignments.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
 		return 0, err
 	}
@@ -102,7 +106,7 @@ func (a *Agent) reconcileInstance(ctx context.Context, id string) (time.Duration
 }
 
 // runSteps reconciles one instance and reports its status, until no step can be taken immediately or until other
-// instances should get a turn.
+// instances should get a turn. It returns the delay before the next call, or zero.
 func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) {
 	for {
 		want := a.assignments.Boot(id)
@@ -129,7 +133,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 		}
 
 		if status != nil {
-			// Add the facts that the executor does not know.
+			// Add what the executor, which only starts and stops guests, does not know.
 			status.Steps = append(status.Steps, a.steps.list(id, status.Epoch)...)
 			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
@@ -145,8 +149,8 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 				a.prepareRecovery(want)
 				a.reportVolumes(want)
 			}
-			// Start watching the console of a guest that has just started. An API-only guest prints nothing more, so it
-			// is not watched.
+			// Start watching the console of a guest that has just started. The simulated guests of an APIOnly host
+			// print nothing after their start, so they are not watched.
 			if was != boot.PhaseRunning && status.Phase == boot.PhaseRunning && !a.cfg.APIOnly {
 				a.consoleLoop.Hint(id)
 			}
@@ -172,9 +176,9 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 	}
 }
 
-// shouldYield reports whether a boot's QEMU has been started but its guest is still paused. Such a boot gives its
-// worker to the boots that are waiting, because a booting guest uses much CPU and would slow down the start of their
-// QEMU processes.
+// shouldYield reports whether a guest's QEMU process has started but the guest is still paused. Its worker should then
+// start the QEMU processes of other waiting guests first: once resumed, this guest would use much CPU to boot, and slow
+// their start.
 func shouldYield(status *agentpb.BootStatus) bool {
 	started := func(s *agentpb.Step) bool { return s.Name == boot.StepStarted }
 	return status.GetPhase() == boot.PhasePreparing && slices.ContainsFunc(status.Steps, started)

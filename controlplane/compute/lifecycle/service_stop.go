@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// EndWithReason stops or terminates an instance without a user's request, and records the state reason.
+// EndWithReason stops or terminates an instance on Mica's own initiative; to says which. The instance's owner sees why
+// as its state reason.
 func EndWithReason(tx *store.Tx, i *model.Instance, to model.Desired, why model.Reason) error {
 	if err := setDesiredState(tx, i, to, false); err != nil {
 		return err
@@ -18,8 +19,9 @@ func EndWithReason(tx *store.Tx, i *model.Instance, to model.Desired, why model.
 	return store.Instances.Put(tx, &next)
 }
 
-// SuspendScalingGroup suspends the processes with which an Auto Scaling group would replace or terminate stopped
-// instances. It keeps the reasons of processes that are already suspended.
+// SuspendScalingGroup keeps an Auto Scaling group from replacing or terminating stopped instances. It suspends the
+// responsible activities, which AWS calls processes, with the given reason. A process that is already suspended keeps
+// its reason.
 func SuspendScalingGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
 	next := *g
 	next.Suspended = map[string]string{}

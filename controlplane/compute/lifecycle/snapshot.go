@@ -15,39 +15,42 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// A host writes a snapshot's blocks into a repository. Snapshots are incremental: a snapshot stores only the blocks
-// that changed since its parent. A line is a series of snapshots that share blocks and the key that encrypts them.
+// A host writes a snapshot's blocks into a repository, which is a folder or a bucket. Snapshots are incremental: a
+// snapshot stores only the blocks that changed since its parent. A line is a series of snapshots that share blocks and
+// the key that encrypts them. A replica is a snapshot that is sent to another host, so that the volume survives the
+// loss of its own host.
 
 // SnapshotReport is a host's report about a snapshot that it is creating or deleting.
 type SnapshotReport struct {
 	ID       string
 	State    model.SnapshotState // deleted means that the host has removed its data
-	Progress int
-	Message  string
-	Stored   int64     // the amount of data that it has added to the repository
-	Begun    bool      // its point in time is fixed: later writes are not included
-	Written  time.Time // when the last block was uploaded, if a user uploads the blocks
-	UefiData []byte    // the UEFI variables of its volume, if an image waits for them
+	Progress int                 // in percent
+	Message  string              // why the snapshot failed or is delayed
+	Stored   int64               // the bytes that the snapshot has added to the repository
+	Begun    bool                // the snapshot's point in time is fixed: later writes to the volume are not included
+	Written  time.Time           // when the last block was uploaded, if a user uploads the blocks
+	UefiData []byte              // the firmware's boot settings, if the snapshot is for a new image that needs them
 
-	// The following fields describe a replica, as in model.ReplicaTransfer.
-	DataMiB             int
-	NoRoom, Interrupted bool
+	// The following fields describe the transfer of a replica (a snapshot that is sent to another host).
+	DataMiB     int  // how much data the volume has, before compression
+	NoRoom      bool // the transfer failed because the receiving repository was too full
+	Interrupted bool // the transfer failed although nothing is wrong with the volume or the receiver
 
 	// The following fields describe a disk import or export.
-	SizeGiB   int
-	Bytes     int64 // the size of the disk's file
-	Appliance model.Appliance
-	Stage     string
-	BootMode  string
-	ISO       bool
-	Checksum  string // the checksum that the file was verified against
+	SizeGiB   int             // the size of the disk
+	Bytes     int64           // the size of the disk's file
+	Appliance model.Appliance // the virtual machine's description, if the file is an OVA archive
+	Stage     string          // the current step of the task, as EC2 names it
+	BootMode  string          // BIOS or UEFI, as detected on the disk
+	ISO       bool            // the file is the image of a CD or DVD
+	Checksum  string          // the checksum that the file was verified against
 }
 
 // ErrNoRepository means that no host has a snapshot repository that the operation can use.
 var ErrNoRepository = errors.New("no snapshot repository is available")
 
-// BeginSnapshot has a volume's host create a snapshot of the volume. The caller must have set the owner and the details
-// that the user supplied.
+// BeginSnapshot stores s as a pending snapshot of a volume, which the volume's host then creates. The caller must have
+// filled in s with its account and region, and the details that the user supplied.
 func BeginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
 	return beginSnapshot(tx, v, s, false)
 }
@@ -57,12 +60,14 @@ func BeginFullSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.
 	return beginSnapshot(tx, v, s, true)
 }
 
+// beginSnapshot stores s as a pending snapshot of a volume. The snapshot is incremental unless full is set or it has no
+// suitable parent.
 func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (*model.Snapshot, error) {
 	if err := CheckVolumeUsable(v); err != nil {
 		return nil, err
 	}
 	v, err := ensureVolumeHost(tx, v)
-	if err == nil && s.Replica == "" { // interrupt a replica in progress, which would delay this snapshot
+	if err == nil && s.Replica == "" { // a transfer to another host (a replica) would delay this snapshot, so cancel it
 		err = cancelReplica(tx, cmp.Or(v.Instance, v.FileSystem))
 	}
 	if err != nil {
@@ -109,8 +114,9 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 // UnknownVolume is the volume ID that EC2 shows for snapshots that were not created from a volume.
 const UnknownVolume = "vol-ffffffff"
 
-// ensureVolumeHost assigns a host to a volume that no guest has used yet, so that the host creates the volume's file.
-// It chooses the host of the volume's instance, or else a host that can read the volume's source snapshot.
+// ensureVolumeHost returns the volume with a host, if one is available. A volume that no guest has used has neither a
+// host nor a file yet. It is assigned to the host of its instance, or else to a host that can read its source snapshot,
+// and that host creates the file.
 func ensureVolumeHost(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	if v.Host != "" {
 		return v, nil
@@ -138,9 +144,9 @@ func ensureVolumeHost(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	return &next, store.Volumes.Put(tx, &next)
 }
 
-// parentOf returns the parent for an incremental snapshot of a volume: the volume's latest snapshot, or else the
-// snapshot that the volume was created from. It returns nil if the repository has neither, or if the parent's line is
-// damaged.
+// parentOf returns the snapshot on which next, an incremental snapshot of v, can build: the volume's latest snapshot,
+// or else the snapshot that the volume was created from. It returns nil if next's repository has neither, or if the
+// parent may share blocks with a damaged snapshot.
 func parentOf(r store.Reader, v *model.Volume, next *model.Snapshot) (last *model.Snapshot) {
 	fits := func(s *model.Snapshot) bool {
 		return s != nil && s.State == model.SnapshotCompleted && s.Repository == next.Repository && s.Replica == next.Replica && s.SizeGiB <= v.SizeGiB &&
@@ -160,7 +166,8 @@ func parentOf(r store.Reader, v *model.Volume, next *model.Snapshot) (last *mode
 	return last
 }
 
-// isDamagedLine reports whether any snapshot of a line is damaged. A new snapshot must not share that line's blocks.
+// isDamagedLine reports whether any snapshot of a line (a series of snapshots that share blocks) is damaged. A new
+// snapshot must not share those blocks.
 func isDamagedLine(r store.Reader, line string) bool {
 	for s := range store.SnapshotsByLine.All(r, line) {
 		if s.Damage != "" {
@@ -182,9 +189,15 @@ func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return settleTasks(tx, &next)
 }
 
-// repositoryHostFor returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own
-// host, and also falls back to that host if no host is suitable. For a replica, it falls back to the host that stores
-// the repository, even if that host is down.
+// repositoryHostFor returns the ID of a host that can work on a snapshot's data. It prefers, in this order:
+//
+// 1. The snapshot's own host, if it is up and can access the snapshot's repository.
+//
+// 2. For a replica, the host that stores the repository, even if it is down.
+//
+// 3. Any host that is up and can access the repository.
+//
+// 4. The snapshot's own host.
 func repositoryHostFor(r store.Reader, s *model.Snapshot) string {
 	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Mounts(s.Repository) {
 		return h.ID
@@ -201,7 +214,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	if s == nil {
 		return reportExport(tx, host, r)
 	}
-	if s.Host != host && s.Replica != "" { // the replica was canceled
+	if s.Host != host && s.Replica != "" { // this host was sending a replica, which has since been canceled
 		return nil
 	}
 	if s.Host != host {
@@ -251,7 +264,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	return putSnapshot(tx, &next)
 }
 
-// putSnapshot stores a snapshot. Unless the snapshot is still pending, it also updates the images and import tasks that
+// putSnapshot stores a snapshot. If the snapshot is no longer pending, it also updates the images and import tasks that
 // wait for it.
 func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	if err := store.Snapshots.Put(tx, s); err != nil || s.State == model.SnapshotPending {
@@ -260,8 +273,8 @@ func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return errors.Join(settleImages(tx, s), settleTasks(tx, s))
 }
 
-// reassignPendingSnapshots reassigns a volume's pending snapshots to another host, which shares the volume's storage
-// and now has its guest.
+// reassignPendingSnapshots hands a volume's pending snapshots over to host, to which the volume's guest has moved. It
+// does so only if the old and the new host share their storage, so that the new host can read the same file.
 func reassignPendingSnapshots(tx *store.Tx, v *model.Volume, host string) error {
 	if v.Host == host || !sameStorage(tx, v.Host, host) {
 		return nil
@@ -283,8 +296,8 @@ func reassignPendingSnapshots(tx *store.Tx, v *model.Volume, host string) error 
 	return nil
 }
 
-// loseSnapshots handles the snapshot work of a lost or removed host. The snapshots that it was creating fail, unless
-// another host can continue their upload or import. Another host takes over its deletions.
+// abandonHostSnapshots handles the snapshot work of a lost or removed host. The snapshots that it was creating fail,
+// unless another host can continue their upload or import. Another host takes over its deletions.
 func loseSnapshots(tx *store.Tx, host string) error {
 	if err := reassignTransfers(tx, host); err != nil {
 		return err
@@ -311,7 +324,8 @@ func loseSnapshots(tx *store.Tx, host string) error {
 	return nil
 }
 
-// hostMounting returns a host other than besides that is up and mounts the given repository, or "".
+// hostMounting returns the ID of a host that is up and can access the given repository, or "". It skips the host named
+// by besides.
 func hostMounting(r store.Reader, repository, besides string) string {
 	for h := range store.Hosts.List(r) {
 		if h.Up && h.ID != besides && h.Mounts(repository) {
@@ -329,7 +343,8 @@ const (
 	ImageDeregistered = "deregistered"
 )
 
-// settleImages updates the state of the pending images that wait for a snapshot.
+// settleImages updates the pending images that wait for the snapshot s. An image fails if one of its snapshots has
+// failed, and becomes available once all are completed.
 func settleImages(tx *store.Tx, s *model.Snapshot) error {
 	for i := range store.ImagesByAccount.All(tx, s.Account) {
 		if i.State != ImagePending || !slices.Contains(i.Snapshots(), s.ID) {

@@ -10,9 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// CopySnapshot has a host copy a snapshot. The copy shares blocks with the source, unless it is encrypted differently
-// or goes to another region's repository. The caller must have set the owner, the details that the user supplied, and
-// the encryption.
+// CopySnapshot stores s as a pending copy of the snapshot of, which a host then creates. The copy shares blocks with
+// the source, unless it is encrypted differently or goes to another region's repository (snapshot storage). The caller
+// must have filled in s with its account and region, its encryption, and the details that the user supplied.
 func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
 	h := copier(tx, of, s.Region)
 	if h == nil {
@@ -34,9 +34,9 @@ func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Sn
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// copier returns the host that copies a snapshot to a region, or nil. It is normally a host of that region. It is a
-// host with the source's repository if the region is the same, or if the region has no host whose release can read
-// another host's repository.
+// chooseCopyHost returns the host that is to copy a snapshot to a region, or nil. For a copy to another region, it
+// chooses the host with the most free space there. It chooses a host that can access the source's repository if the
+// copy stays in its region, or if all hosts of the destination run a release too old to read a remote repository.
 func copier(r store.Reader, of *model.Snapshot, region string) (best *model.Host) {
 	hasHosts := false
 	for h := range store.Hosts.List(r) {

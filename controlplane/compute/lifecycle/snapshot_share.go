@@ -8,13 +8,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// The states of an account's block public access setting for snapshots, as EC2 names them.
+// The values of the EC2 setting "block public access for snapshots", with which an account keeps its snapshots private.
 const (
-	SharingUnblocked  = "unblocked"
-	SharingBlockedAll = "block-all-sharing"
+	SharingUnblocked  = "unblocked"         // any account may use the account's public snapshots
+	SharingBlockedAll = "block-all-sharing" // even snapshots that are marked public are treated as private
 )
 
-// SharingBlocked returns the state of an account's block public access setting for snapshots in a region.
+// SnapshotSharingState returns the value of "block public access for snapshots" for an account in a region.
 func SharingBlocked(r store.Reader, of model.Owned) string {
 	if a := store.Accounts.Get(r, of.Account); a != nil {
 		return cmp.Or(a.SnapshotSharing[of.Region], SharingUnblocked)

@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// OpenSnapshot starts a snapshot whose blocks the user uploads. The caller must have set the owner, the size, the
-// details that the user supplied, the timeout (Upload.Patience) and, unless there is a parent, the encryption.
+// OpenSnapshot stores s as a pending snapshot whose blocks the user will upload. If parent is not nil, s builds on that
+// snapshot and inherits its encryption. The caller must have filled in s with its account and region, its size, the
+// details that the user supplied, the timeout (Upload.Patience) and, without a parent, the encryption.
 func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
 	s.ID, s.Volume, s.Created, s.State, s.Begun = ids.New(ids.Snapshot), UnknownVolume, tx.Now(), model.SnapshotPending, true
 	s.Upload.Written = tx.Now()
@@ -40,7 +41,8 @@ func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*mode
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// CloseSnapshot has a host complete a snapshot from the blocks that were uploaded.
+// CloseSnapshot ends the upload of a snapshot, and has a host complete it. blocks and checksum are the number and the
+// checksum of the uploaded blocks, according to the user.
 func CloseSnapshot(tx *store.Tx, s *model.Snapshot, blocks int64, checksum []byte) error {
 	next := *s
 	next.Host = SnapshotReaderHost(tx, s)
@@ -48,8 +50,8 @@ func CloseSnapshot(tx *store.Tx, s *model.Snapshot, blocks int64, checksum []byt
 	return store.Snapshots.Put(tx, &next)
 }
 
-// SnapshotReaderHost returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own
-// host, and also falls back to that host if no host is suitable.
+// SnapshotReaderHost returns the ID of a host that is up and can access the repository in which a snapshot is stored.
+// It prefers the snapshot's own host, and also falls back to it if no host is suitable.
 func SnapshotReaderHost(r store.Reader, s *model.Snapshot) string { return repositoryHostFor(r, s) }
 
 // UploadDue returns the time at which a snapshot's upload times out, or zero if the snapshot is not waiting for blocks.

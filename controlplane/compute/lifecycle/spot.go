@@ -10,17 +10,21 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Spot instances use spare capacity, and give it back after an interruption notice.
+// Spot instances run cheaply on spare capacity. When ordinary (On-Demand) instances need that capacity, Spot instances
+// get a notice, and are then interrupted: stopped or terminated. A guest is the virtual machine of an instance, and a
+// model.Boot is one run of a guest on a host.
 
-// SpotNotice is the time between a Spot instance's interruption notice and its interruption.
+// SpotNoticePeriod is the time between a Spot instance's interruption notice and its interruption.
 const SpotNotice = 2 * time.Minute
 
-// The reasons for a Spot interruption. Each is the suffix of the Spot request's status code.
+// The reasons for a Spot interruption: the capacity is needed, or the Spot price has exceeded the user's maximum. Each
+// is the suffix of the Spot request's status code.
 const SpotNoCapacity, SpotByPrice = "no-capacity", "by-price"
 
 // amount is a quantity of vCPUs and memory.
 type amount struct{ vcpus, mib int }
 
+// plus returns a with the vCPUs and memory of the guest b added the given number of times; -1 subtracts them.
 func (a amount) plus(b *model.Boot, times int) amount {
 	return amount{a.vcpus + times*b.VCPUs, a.mib + times*b.MemoryMiB}
 }
@@ -32,9 +36,9 @@ func (a amount) fractionOf(all amount) float64 {
 
 // SpotCapacity is the capacity and the usage of a set of hosts.
 type SpotCapacity struct {
-	total     amount
-	used      amount        // excludes Spot guests that are being interrupted or stopped
-	onDemand  amount        // the part of the usage that is not by Spot guests
+	total     amount        // the capacity of all the hosts
+	used      amount        // the usage, without Spot guests that are being interrupted or stopped
+	onDemand  amount        // the usage by all guests other than Spot guests
 	SpotBoots []*model.Boot // the Spot guests that are not being interrupted or stopped
 }
 
@@ -72,15 +76,17 @@ func SpotCapacityIn(r store.Reader, policy scheduler.Policy, region, zone string
 	return z
 }
 
-// Headroom returns how many more Spot instances of a size may start. They must leave twice the Spot reserve free, which
-// is the percentage of capacity that is kept for On-Demand launches. Without that margin, each On-Demand launch would
-// interrupt a Spot instance, and another Spot instance would start as soon as the first had ended.
+// Headroom returns how many more Spot instances of a size may start. policy.SpotReserve is the percentage of capacity
+// that is kept free for On-Demand launches, by interrupting Spot instances. New Spot instances must leave twice that
+// much free. Without this margin, each On-Demand launch would interrupt a Spot instance, only for another to start in
+// its place.
 func (z *SpotCapacity) Headroom(policy scheduler.Policy, size Size) int {
 	percent := 100 - 2*policy.SpotReserve
 	return max(0, min((z.total.vcpus*percent/100-z.used.vcpus)/max(size.VCPUs, 1), (z.total.mib*percent/100-z.used.mib)/max(size.MemoryMiB, 1)))
 }
 
-// Price returns the Spot price as a fraction of the On-Demand price. It indicates how likely an interruption is.
+// Price returns the Spot price as a fraction of the On-Demand price. It rises from 0.2 to 1 as On-Demand instances fill
+// the hosts, so it indicates how likely an interruption is.
 func (z *SpotCapacity) Price() float64 {
 	return 0.2 + 0.8*math.Pow(min(z.onDemand.fractionOf(z.total), 1), 3)
 }
@@ -117,7 +123,7 @@ func MarkAtRisk(tx *store.Tx, instance string) error {
 	return store.Instances.Put(tx, &i)
 }
 
-// GiveNotice sets the time at which a Spot instance will be interrupted, unless the instance already has a notice.
+// GiveNotice schedules the interruption of a Spot instance for the reason why, unless one is already scheduled.
 func GiveNotice(tx *store.Tx, instance, why string) error {
 	i := *store.Instances.Get(tx, instance)
 	if !i.Spot.Ends.IsZero() {
@@ -127,7 +133,7 @@ func GiveNotice(tx *store.Tx, instance, why string) error {
 	return firstError(store.Instances.Put(tx, &i), MarkAtRisk(tx, instance))
 }
 
-// Interrupt stops or terminates a Spot instance, according to its interruption behavior.
+// Interrupt stops or terminates a Spot instance, whichever its owner chose at launch.
 func Interrupt(tx *store.Tx, i *model.Instance) error {
 	to, why := model.WantTerminated, model.ReasonFor("Server.SpotInstanceTermination", "Spot instance termination")
 	if i.Spot.Action == "stop" {
@@ -136,16 +142,19 @@ func Interrupt(tx *store.Tx, i *model.Instance) error {
 	return EndWithReason(tx, i, to, why)
 }
 
-// PlaceOverSpot places On-Demand guests for which there was too little capacity, as if no Spot guest were running. It
-// uses free capacity first. The caller must then call Reclaim for each instance.
+// PlaceOverSpot chooses hosts for On-Demand guests that did not fit into the free capacity, by counting the capacity of
+// Spot guests as free too. It still uses capacity that is really free first. The caller must then call Reclaim for each
+// instance, to interrupt the Spot guests that are in its way.
 func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, request scheduler.Request) scheduler.Placement {
-	if !store.SpotRequestsByRegion.Has(r, region) || request.Cores.Count > 0 { // Spot guests hold no dedicated cores
+	// A request for dedicated cores gains nothing: Spot guests have none.
+	if !store.SpotRequestsByRegion.Has(r, region) || request.Cores.Count > 0 {
 		return scheduler.Placement{}
 	}
 	if TestedHost(r, request.Account) != "" {
 		return scheduler.Placement{}
 	}
 
+	// free has the hosts as they are, and lent has the same hosts without their Spot guests.
 	free := scheduler.List(slices.Collect(View(r, region, policy).Hosts.All()))
 	lent := slices.Clone(free)
 	for n := range lent {
@@ -156,7 +165,8 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 
 	request.Max = request.Min
 	all, _ := scheduler.Place(scheduler.View{Hosts: lent, Policy: policy}, request)
-	// A placement group or a reservation makes the placements depend on each other.
+	// Keep this placement if it is for a single guest, or if a placement group or a capacity reservation ties the
+	// guests to each other: mixing it with a second placement could break their rules.
 	if len(all.Assignments) < 2 || request.Group != nil || len(request.Slots) > 0 {
 		return all
 	}
@@ -197,8 +207,8 @@ func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 	return store.Boots.Put(tx, &b)
 }
 
-// awaitsSpotInterruption reports whether a new guest must still wait for Spot guests that were interrupted to free its
-// capacity.
+// awaitsSpotInterruption reports whether the new guest b must still wait for the end of the Spot guests that are being
+// interrupted to make room for it.
 func awaitsSpotInterruption(r store.Reader, b *model.Boot) bool {
 	for o := range store.BootsBySpot.All(r, b.Host) {
 		if i := store.Instances.Get(r, o.Instance); i != nil && isSpotEnding(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNotice)) {

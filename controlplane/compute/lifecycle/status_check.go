@@ -13,17 +13,17 @@ import (
 // IPv6 neighbour discovery request, which any running kernel with a configured network answers.
 type ProbeResult int
 
-// The results. See StatusCheck in guest_health.proto.
+// The values of ProbeResult. They correspond to StatusCheck in guest_health.proto.
 const (
-	NotProbed    ProbeResult = iota // the agent's release has no probes
-	ProbePending                    // there is no result yet
-	ProbeBooting                    // the guest has not answered, but may still be booting
-	ProbeAnswers
-	ProbeFellSilent    // the guest has answered before, but no longer does
-	ProbeNeverAnswered // the guest had enough time to boot, and has never answered
+	NotProbed          ProbeResult = iota // the host's agent is too old to send probes
+	ProbePending                          // there is no result yet
+	ProbeBooting                          // the guest has not answered, but may still be booting
+	ProbeAnswers                          // the guest answers
+	ProbeFellSilent                       // the guest has answered before, but no longer does
+	ProbeNeverAnswered                    // the guest had enough time to boot, and has never answered
 )
 
-// The reasons of a failed probe, which the instance's owner reads.
+// The explanations that an instance's owner sees when the guest does not answer probes.
 const (
 	reasonFellSilent = "the guest has stopped answering ARP and neighbour discovery: its kernel hangs or has halted, " +
 		"or its network is down; check its console output, or reboot the instance"
@@ -31,8 +31,8 @@ const (
 		"or has not configured its network; check its console output"
 )
 
-// StatusChecks returns EC2's two status checks for an instance's current boot, which may be nil. The system check is
-// about the host, and the instance check is about the guest.
+// StatusChecks returns EC2's two status checks for b, the current run of an instance, which may be nil. The system
+// check is about the host, and the instance check is about the guest.
 func StatusChecks(r store.Reader, b *model.Boot) (system, instance model.Check) {
 	if b == nil || b.Phase >= model.PhaseEnded {
 		return model.Check{Status: model.StatusNotApplicable}, model.Check{Status: model.StatusNotApplicable}
@@ -58,7 +58,8 @@ func ImpairedSince(r store.Reader, i *model.Instance) time.Time {
 	return instance.Since
 }
 
-// firstStatusCheck returns the status check of a new boot on a host, which may be nil.
+// firstStatusCheck returns the initial status check for a new run of an instance on the host h, which may be nil. epoch
+// is the number of that run, starting at 1.
 func firstStatusCheck(tx *store.Tx, i *model.Instance, epoch int64, h *model.Host) model.StatusCheck {
 	if h == nil || !slices.Contains(h.Features, model.FeatureStatusChecks) || !tx.Knows(schema.StatusChecks) {
 		return model.StatusCheck{}
@@ -69,8 +70,8 @@ func firstStatusCheck(tx *store.Tx, i *model.Instance, epoch int64, h *model.Hos
 		return check
 	}
 
-	// An instance that was launched by a release without probes may never answer them. It stays exempt from the check
-	// through restarts and hibernation.
+	// An instance that was launched by a release without probes may be healthy and yet never answer them. So inherit
+	// Required from the latest run: while it is false, a guest that has never answered is not reported as impaired.
 	var latest int64
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if b.Epoch > latest && !b.Migrating() {
@@ -92,7 +93,7 @@ func mergeProbe(was model.StatusCheck, result ProbeResult, now time.Time) model.
 
 	switch result {
 	case NotProbed:
-		return model.StatusCheck{} // clear the check, because this host would never update an earlier result
+		return model.StatusCheck{} // clear the check: this host sends no probes, so an earlier result would stay forever
 	case ProbeBooting:
 		return model.StatusCheck{Status: model.StatusInitializing, Required: was.Required}
 	case ProbeAnswers:
@@ -106,10 +107,10 @@ func mergeProbe(was model.StatusCheck, result ProbeResult, now time.Time) model.
 		return impaired(reasonNeverAnswered)
 	}
 
-	return was // a restarted agent, or the destination of a migration, has no result yet
+	return was // keep the status until a restarted agent, or the new host of a migrated guest, has a result
 }
 
-// reportProbe updates a boot from its host's probes, and reports whether that changed the boot.
+// reportProbe updates the status check in b from the probe result in a host's report, and returns whether it changed.
 func reportProbe(tx *store.Tx, b *model.Boot, st BootReport) bool {
 	if st.Phase != model.PhaseRunning || b.Phase != model.PhaseRunning || !tx.Knows(schema.StatusChecks) {
 		return false

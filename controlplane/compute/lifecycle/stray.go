@@ -7,9 +7,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// KeepStray stores a stray guest as its host reports it. A stray guest runs on a host although the cluster state does
-// not assign it there, for example after a restore from a backup. It reserves capacity even if that overcommits the
-// host, because it already uses that capacity.
+// RecordStray stores a stray guest as its host reports it. A stray guest runs on a host although the cluster's database
+// does not assign it there, for example after the database was restored from a backup. Its vCPUs and memory count as
+// used even if that overcommits the host, because the guest is already using them.
 func KeepStray(tx *store.Tx, s *model.Stray) error {
 	next, old := *s, store.Strays.Get(tx, s.ID)
 	next.Since = tx.Now()
@@ -65,8 +65,8 @@ func updateStrayUsage(tx *store.Tx, old, next *model.Stray) error {
 	return putUsage(tx, u)
 }
 
-// Superseded reports whether a stray guest must be ended, because the state shows that its instance was terminated or
-// has a later boot.
+// Superseded reports whether a stray guest must be ended, because the cluster's database shows that its instance was
+// terminated, or was started again after this guest.
 func Superseded(r store.Reader, s *model.Stray) bool {
 	i := store.Instances.Get(r, s.Instance)
 	return i != nil && (i.Desired == model.WantTerminated || i.Epoch > s.Epoch)

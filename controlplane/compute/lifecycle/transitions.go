@@ -16,40 +16,40 @@ var GuestShutdownReason = model.ReasonFor("Client.InstanceInitiatedShutdown", "I
 type nextAction int
 
 const (
-	noTransition          nextAction = iota
-	awaitRecovery                    // its host lost contact: Recover or PlaceRestored creates the next boot
-	awaitReschedule                  // its host could not start the guest: Reschedule creates the next boot
-	handleGuestShutdown              // the guest shut down: stop or terminate, according to the shutdown behavior
-	handleCrash                      // the guest crashed: stop, and record the reason
-	handleStartFailure               // the guest never ran: terminate if this was the first launch, otherwise stop
-	handleLaunchTimeout              // the launch took too long: handled like failed
-	forceOff                         // the guest did not shut down in time: destroy it
-	forceOffGuestShutdown            // the same, for a guest that shuts down by itself
-	setUnresponsiveReason            // tell the user that the host is not responding
-	releaseTerminated                // the guest has ended: release a terminated instance's interfaces and volumes
-	deleteRows                       // remove the rows
-	startQueued                      // a queued restart may start now
-	setLateReason                    // tell the user that the restart is overdue
+	noTransition          nextAction = iota // there is nothing to do now
+	awaitRecovery                           // the host lost contact: wait for Recover or PlaceRestored to restart the instance
+	awaitReschedule                         // the host could not start the guest: wait for Reschedule to try another host
+	handleGuestShutdown                     // the guest shut itself down: stop or terminate the instance, as its owner chose
+	handleCrash                             // the guest crashed: stop, and record the reason
+	handleStartFailure                      // the guest never ran: terminate if this was the first launch, otherwise stop
+	handleLaunchTimeout                     // the launch took too long: proceed as for handleStartFailure
+	forceOff                                // the guest did not shut down in time: destroy it
+	forceOffGuestShutdown                   // the guest began to shut itself down, but did not finish in time: destroy it
+	setUnresponsiveReason                   // tell the user that the host is not responding
+	releaseTerminated                       // the guest has ended: release a terminated instance's interfaces and volumes
+	deleteRows                              // the instance was terminated long enough ago: delete it from the database
+	startQueued                             // the instance was waiting for its turn to start, and may start now
+	setLateReason                           // tell the user that the restart is overdue
 )
 
 // situation is the input of decide. It contains an instance and its current boot, which is one run of its guest on a
 // host.
 type situation struct {
-	i              *model.Instance
-	b              *model.Boot // nil if the instance never had a boot, or the boot was deleted
-	hostGone       bool        // the boot's host was removed from the cluster
-	holdsDevices   bool        // the instance is terminated, and a host has not confirmed that its devices are free
-	copyingVolumes bool        // a volume of the instance is still being copied to the host
-	startAt        time.Time   // when a queued boot may start; zero if it must wait for other boots
+	i              *model.Instance // the instance
+	b              *model.Boot     // nil if the instance never had a boot, or the boot was deleted
+	hostGone       bool            // the boot's host was removed from the cluster
+	holdsDevices   bool            // the instance is terminated, but a host has not yet freed its devices, such as GPUs
+	copyingVolumes bool            // a volume of the instance is still being copied to the host
+	startAt        time.Time       // when a queued boot may start; zero if it must wait for other boots
 }
 
 // alive reports whether the instance has a boot that has not ended.
 func (s situation) alive() bool { return s.b != nil && s.b.Phase < model.PhaseEnded }
 
-// rules are the immediate transitions. The first rule that matches applies.
+// immediateRules are the transitions that apply at once, without a deadline. The first rule that matches applies.
 var rules = []struct {
-	when func(situation) bool
-	then nextAction
+	when func(situation) bool // the condition
+	then nextAction           // the action to take if the condition holds
 }{
 	{func(s situation) bool {
 		return s.i.Effective() == model.WantTerminated && !s.alive() && s.i.Terminated.IsZero()
@@ -66,19 +66,19 @@ var rules = []struct {
 	}, handleStartFailure},
 }
 
-// ended reports whether the guest has ended although the instance should be running.
+// endedUnexpectedly reports whether the guest has ended although the instance should be running.
 func (s situation) ended() bool {
 	return s.i.Effective() == model.WantRunning && s.b != nil && !s.alive()
 }
 
-// deadlines are the transitions that apply when a state lasts too long. Every state that is not final has a deadline.
-// The states are EC2's, as model.StateOf derives them.
+// deadlines are the transitions that apply when an instance stays in one of EC2's states, such as pending or stopping,
+// for too long. Every state that an instance should leave by itself has a deadline.
 var deadlines = []struct {
-	in    model.State
-	when  func(situation) bool // nil means always
-	since func(situation) time.Time
-	after time.Duration
-	then  nextAction
+	in    model.State               // the state in which the deadline applies
+	when  func(situation) bool      // a further condition; nil means always
+	since func(situation) time.Time // when the waiting began
+	after time.Duration             // how long it may last
+	then  nextAction                // the action to take at the deadline
 }{
 	{model.StatePending, func(s situation) bool { return !s.copyingVolumes }, func(s situation) time.Time { return s.i.LaunchTime }, LaunchLimit, handleLaunchTimeout},
 	{model.StateRunning, needsLateReason, func(s situation) time.Time { return s.b.Restart.Begun }, LaunchLimit, setLateReason},
@@ -100,11 +100,11 @@ func gracefulShutdown(s situation) bool {
 	return !guestInitiated(s) && !s.i.ForceStop && !savingMemory(s)
 }
 
-// savingMemory reports whether the guest's memory is being saved.
+// savingMemory reports whether the instance is hibernating, so that its guest's memory is being saved to disk.
 func savingMemory(s situation) bool { return s.i.Hibernated() && !s.i.ForceStop }
 
-// needsUnresponsiveReason reports whether the guest was told to end, and the user has not yet been told that its host
-// is not responding.
+// needsUnresponsiveReason reports whether the guest was told to end, and the instance does not yet show the message of
+// unresponsiveReason. That message is due if the host does not confirm the end in time.
 func needsUnresponsiveReason(s situation) bool {
 	return !guestInitiated(s) && !savingMemory(s) && s.i.Transition != unresponsiveReason(s.b)
 }
@@ -115,11 +115,13 @@ func needsLateReason(s situation) bool {
 	return s.b.Phase < model.PhaseRunning && !s.b.Waits() && s.i.Transition != lateReason(s.b)
 }
 
-// removable reports whether no host can still have any resource of a terminated instance.
+// removable reports whether a terminated instance may be deleted from the database, because no host still has its guest
+// or its devices.
 func removable(s situation) bool {
 	return !s.i.Terminated.IsZero() && !s.holdsDevices && (s.b == nil || s.b.Phase == model.PhaseReleased || s.hostGone)
 }
 
+// lastChange returns the time at which the status of the instance's guest last changed.
 func lastChange(s situation) time.Time { return s.b.LastChange }
 
 // endDecidedAt returns the time of the decision to end the guest.
@@ -130,15 +132,14 @@ func endDecidedAt(s situation) time.Time {
 	return s.i.DesiredAt
 }
 
-// unresponsiveReason returns the state transition reason for an instance whose host has not confirmed the end of its
-// guest.
+// unresponsiveReason returns the message that the user sees while the host has not confirmed that the guest has ended.
 func unresponsiveReason(b *model.Boot) string {
 	return fmt.Sprintf(
 		"Server.InternalError: host %s has not confirmed that the guest has stopped; the instance stays in this state until it does", b.Host)
 }
 
 // decide returns the action to take for an instance now. If there is no action, due is the time at which to check
-// again, or zero if only a change of the state can require an action.
+// again, or zero if no deadline is ahead.
 func decide(s situation, now time.Time) (v nextAction, due time.Time) {
 	for _, r := range rules {
 		if r.when(s) {
@@ -183,8 +184,8 @@ func observe(r store.Reader, i *model.Instance, now time.Time) situation {
 	return s
 }
 
-// DueAt returns the time at which Settle next has work to do for an instance if the state does not change. The time may
-// be in the past. Zero means never.
+// DueAt returns the time at which Settle next has work to do for an instance, unless something changes before then. The
+// time may be in the past. Zero means never.
 func DueAt(r store.Reader, id string, now time.Time) time.Time {
 	i := store.Instances.Get(r, id)
 	if i == nil {
@@ -198,8 +199,9 @@ func DueAt(r store.Reader, id string, now time.Time) time.Time {
 // anything. DueAt returns the time at which to call it again.
 func Settle(tx *store.Tx, id string) (changed bool, err error) { return SettleAt(tx, id, tx.Now()) }
 
-// SettleAt is like Settle, but compares deadlines with the caller's clock. The store's time never goes backward, so it
-// stays ahead of the real time for a while after a leader had a fast clock.
+// SettleAt is like Settle, but compares deadlines with now instead of the transaction's time. Transaction times never
+// go backward, so after a server with a fast clock has written, they stay ahead of the real time for a while, and
+// deadlines would pass too early.
 func SettleAt(tx *store.Tx, id string, now time.Time) (changed bool, err error) {
 	for {
 		if did, err := settleOnce(tx, id, now); err != nil || !did {
@@ -260,8 +262,8 @@ func firstError(errs ...error) error {
 	return nil
 }
 
-// outcome returns a desired state that Mica has decided, as opposed to a user. It applies only to the instance's
-// current boot.
+// outcome returns the decision that an instance is to be stopped or terminated (d), for the reason why. Mica makes such
+// a decision, not a user, so it lapses when the instance is started again.
 func outcome(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason) model.Outcome {
 	return model.Outcome{Epoch: i.Epoch, Desired: d, Reason: why, At: tx.Now()}
 }
@@ -283,8 +285,8 @@ func failedOutcome(s situation) model.Desired {
 	return model.WantStopped
 }
 
-// faultReason returns the state reason for an end that nobody requested. It uses the host's code and message if the
-// host gave any.
+// faultReason returns the reason that the user sees when a guest has failed. It uses the code and message that the host
+// reported, and falls back to an internal error and the text in otherwise.
 func faultReason(host model.Reason, otherwise string) model.Reason {
 	code, message := host.Code, host.Message
 	if code == "" {
@@ -296,6 +298,7 @@ func faultReason(host model.Reason, otherwise string) model.Reason {
 	return model.ReasonFor(code, message)
 }
 
+// timeoutText returns the message for a launch that took too long.
 func timeoutText(b *model.Boot) string {
 	if b == nil {
 		return "the instance had no host"
@@ -303,8 +306,8 @@ func timeoutText(b *model.Boot) string {
 	return fmt.Sprintf("host %s did not start the guest within %v (last phase: %s)", b.Host, LaunchLimit, b.Phase)
 }
 
-// deleteInstanceRows deletes the rows of a terminated instance. A reservation is deleted together with its last
-// instance.
+// deleteInstanceRows deletes a terminated instance and the rows that belong to it from the database. Its reservation
+// (EC2's group of the instances that one request launched) is deleted with the group's last instance.
 func deleteInstanceRows(tx *store.Tx, i *model.Instance) error {
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if err := store.Boots.Delete(tx, b.ID); err != nil {

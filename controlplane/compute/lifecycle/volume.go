@@ -19,24 +19,24 @@ const (
 	VolumeFailed  = "failed" // the file could not be created; the message says why
 )
 
-// VolumeReport is a host's report about a volume's file. Like a BootReport, it is a complete status and not a delta.
+// VolumeReport is a host's report about a volume's file. It is the complete status, not only what has changed.
 type VolumeReport struct {
 	ID       string
-	State    string
-	Message  string
-	SizeGiB  int    // the file's size as its guest sees it; 0 if not reported
-	Arrived  int64  // the number (Volume.Moves) of the last copy from another host that has completed
-	Impaired string // what is wrong with the volume now, empty if nothing
-	Loading  bool   // the file does not yet have all data of the volume's source snapshot
-	Loaded   int    // the percentage loaded, while Loading is set
-	Missing  bool   // the host cannot find the file
-	Pool     string // the host's storage pool that contains the file
-	PoolMove PoolMoveReport
+	State    string         // VolumeCreated, VolumeDeleted or VolumeFailed
+	Message  string         // the reason for VolumeFailed
+	SizeGiB  int            // the file's size as its guest sees it; 0 if not reported
+	Arrived  int64          // which of the volume's moves between hosts, as counted by Volume.Moves, has last completed
+	Impaired string         // what is wrong with the volume now, empty if nothing
+	Loading  bool           // the file does not yet have all data of the volume's source snapshot
+	Loaded   int            // the percentage loaded, while Loading is set
+	Missing  bool           // the host cannot find the file
+	Pool     string         // the host's storage pool that contains the file
+	PoolMove PoolMoveReport // the progress of a move of the file to another of the host's storage pools
 }
 
-// ReportVolume applies a host's report about a volume. A volume that could not be created fails the boot that needs it.
-// If the guest is already running, the volume records the fault and the host keeps trying. Reports about volumes
-// without a row are ignored, because the host learns from its assignments that they are orphans.
+// ReportVolume applies a host's report about a volume. If the volume could not be created, the start of its instance
+// fails. If the guest is already running, the volume records the fault and the host keeps trying. A report about a
+// volume that the database lacks is ignored: the host sees for itself that the volume is not assigned to it.
 func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	v := store.Volumes.Get(tx, r.ID)
 	switch {
@@ -68,7 +68,8 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	case arrives: // the copy is in progress
 	case v.State == model.VolumeCreating:
 		next.State = model.VolumeInUse
-	case v.Restore != "" && r.Impaired != "": // a failed restore has left no file, so Made must stay unset
+	// A failed restore has left no file, so do not mark the volume as having data (Made).
+	case v.Restore != "" && r.Impaired != "":
 	case v.Attachment != "" && !neverRan(tx, v.Instance):
 		next.Made = true
 	}
@@ -101,9 +102,9 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	return bringVolumes(tx, i.ID, Boot(tx, i).Host)
 }
 
-// takesPartInMove reports whether a host other than the volume's own has a file of the volume, or is the source or the
-// destination of a migration of its instance. With shared storage, the volume's row does not list such a host, so the
-// migrations are checked too.
+// takesPartInMove reports whether host, which is not the volume's own, is involved in moving the volume: it has a copy
+// of the file, or is the source or the destination of a migration of the instance. The migrations are checked because
+// hosts with shared storage make no copy, so the volume's row does not list them.
 func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
 	if slices.Contains(v.Hosts(), host) {
 		return true
@@ -117,13 +118,15 @@ func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
 	return false
 }
 
-// fileMissing records that the host that should have a volume's data cannot find the file. A copy from that host is
-// abandoned.
+// handleMissingFile records that the host that should have a volume's data cannot find the file. If the file was being
+// copied to another host, the copy is abandoned.
 func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // an outdated report: the volume was deleted or restored since
 		return nil
 	}
-	if v.From != "" && restoreInProgress(tx) { // the copy may have completed after the backup; the destination will report that
+	// After the cloud was restored from a backup, the database may show a copy as running that has long completed. The
+	// source is then right to have no file, and the destination will report its own.
+	if v.From != "" && restoreInProgress(tx) {
 		return nil
 	}
 
@@ -154,8 +157,8 @@ func neverRan(r store.Reader, instance string) bool {
 	return b.IsFirst() && b != nil && b.Phase < model.PhaseRunning
 }
 
-// fileDeleted records that a host no longer has a file of a volume. The row of a deleted volume is removed with its
-// last file.
+// handleDeletedFile records that a host has deleted its file of a volume. If the volume is being deleted and no other
+// host has a file of it, its row is removed.
 func fileDeleted(tx *store.Tx, v *model.Volume, host string) error {
 	next := *v
 	next.Leftovers = slices.DeleteFunc(slices.Clone(v.Leftovers), func(h string) bool { return h == host })
@@ -176,7 +179,7 @@ func putVolume(tx *store.Tx, old, next *model.Volume) error {
 	return store.Volumes.Put(tx, next)
 }
 
-// failBoot fails the start of a volume's instance with the volume's error, if the guest has not run yet. It reports
+// failStart fails the start of a volume's instance with the given message, if the guest has not run yet. It reports
 // whether it did so.
 func failBoot(tx *store.Tx, v *model.Volume, message string) (bool, error) {
 	i := store.Instances.Get(tx, v.Instance)

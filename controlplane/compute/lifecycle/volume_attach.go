@@ -17,13 +17,15 @@ func CreateVolume(tx *store.Tx, v model.Volume) (*model.Volume, error) {
 	return &v, store.Volumes.Put(tx, &v)
 }
 
-// loadsFromSnapshot reports whether a new volume depends on its snapshot until its host reports it as loaded. A volume
-// that is based on an image's file does not load from a repository.
+// loadsFromSnapshot reports whether a new volume must load its data from a stored snapshot, which it then needs until
+// its host reports that loading is complete. A volume that is based on an image file gets its data from that file
+// instead.
 func loadsFromSnapshot(tx *store.Tx, v *model.Volume) bool {
 	return tx.Knows(schema.LazyVolumes) && v.ImageDigest == "" && store.Snapshots.Get(tx, v.SnapshotID) != nil
 }
 
-// LaunchVolume stores a volume that is created during the first boot of its instance.
+// LaunchVolume stores a volume that is launched together with its instance. The host creates the file when it first
+// starts the instance. root says whether this is the root volume.
 func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
 	v.State, v.Created, v.Attached, v.Loading = model.VolumeCreating, tx.Now(), tx.Now(), loadsFromSnapshot(tx, &v)
 	if !root {
@@ -64,8 +66,9 @@ func DiscardUnused(tx *store.Tx, v *model.Volume) error {
 	return deleteVolume(tx, v)
 }
 
-// AttachVolume attaches an available volume to an instance. If the instance has a guest, the disk is hot-plugged.
-// Otherwise the next guest has the disk from its start. The caller must have checked CanBring.
+// AttachVolume attaches an available volume to an instance under a device name. If the instance is running, the disk is
+// hot-plugged. Otherwise the guest gets the disk when it next starts. The caller must have checked with CanBring that
+// the instance's host can use the volume.
 func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device string) (*model.Volume, error) {
 	next := *v
 	next.State, next.Instance, next.Device = model.VolumeInUse, i.ID, device
@@ -98,8 +101,8 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 	return &next, nil
 }
 
-// DetachVolume requests that a volume be detached from its guest. If the instance has no guest, the volume is detached
-// immediately. A repeated request can only escalate to a forced detachment.
+// DetachVolume asks the host to unplug a volume from its guest. If the instance is not running, the volume is detached
+// immediately. Repeating the request changes nothing, except that force turns an ordinary detachment into a forced one.
 func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 	switch {
 	case v.Instance == "" || v.Leaving == model.LeaveForced || (v.Leaving == model.LeaveAsked && !force):
@@ -136,18 +139,20 @@ func completeVolumeDetach(tx *store.Tx, v *model.Volume) error {
 	return store.Volumes.Put(tx, next)
 }
 
-// detachedCopy returns a copy of a volume without its attachment.
+// detachedCopy returns a copy of a volume's row, with the fields of its attachment cleared.
 func detachedCopy(tx *store.Tx, v *model.Volume) *model.Volume {
 	next := *v
 	next.Detached = tx.Now()
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
-	// A root volume from a launch may have data without Made being set.
+	// Made means that the volume has data. It is not set for a root volume from a launch (which has no attachment ID)
+	// while that is attached, so set it now.
 	next.Made = v.Made || (v.Attachment == "" && v.State != model.VolumeCreating)
 	next.Attachment, next.Arriving, next.Leaving, next.Hotplugged = "", false, model.LeaveNot, false
 	return &next
 }
 
-// reportVolumeAttachment applies a host's report about the attachment of a volume.
+// reportVolumeAttachment applies a host's report that a volume is plugged into its guest or, if gone is true,
+// unplugged.
 func reportVolumeAttachment(tx *store.Tx, v *model.Volume, gone bool) error {
 	switch {
 	case gone && v.Leaving != model.LeaveNot:
@@ -173,7 +178,8 @@ func CanReach(r store.Reader, v *model.Volume, host string) bool {
 	return s == nil || v.ImageDigest != "" || CanRead(r, s, store.Hosts.Get(r, host))
 }
 
-// mayHaveData reports whether a volume may contain data.
+// mayHaveData reports whether a guest may have written to a volume: it is marked as Made, or it is a root volume from a
+// launch, which has no attachment ID.
 func mayHaveData(v *model.Volume) bool { return v.Made || (v.Attachment == "" && v.Instance != "") }
 
 // CanBring reports whether a host can use a volume, if necessary after copying the volume's file from its current host.
@@ -193,8 +199,8 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 	return !hasFiles || (supportsPeerStorage(from) && supportsPeerStorage(to))
 }
 
-// copiesVolumes reports whether a host can copy volume files to and from other hosts. Hosts that use Ceph have no such
-// files.
+// canCopyVolumes reports whether a host can copy volume files to and from other hosts. A host that keeps its volumes in
+// Ceph, a network storage system, has no files to copy.
 func copiesVolumes(h *model.Host) bool {
 	return h.Disks > 0 && !slices.Contains(h.Features, model.FeatureCeph)
 }
@@ -205,8 +211,8 @@ func sameStorage(r store.Reader, one, other string) bool {
 	return a != nil && b != nil && a.Storage != "" && a.Storage == b.Storage
 }
 
-// bringVolumes moves an instance's volumes to the host of its guest. A volume that is already being copied must finish
-// that copy first, and then bringVolumes is called again.
+// bringVolumes moves an instance's volumes to host, where its guest runs. It skips a volume that is still being copied
+// for an earlier move; ReportVolume calls it again when that copy completes.
 func bringVolumes(tx *store.Tx, instance, host string) error {
 	for _, v := range volumesOf(tx, instance) {
 		if err := bringVolume(tx, v, host); err != nil {
@@ -223,10 +229,12 @@ func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 	switch {
 	case v.From != "" || v.State == model.VolumeDeleting:
 		return nil
-	case CanReach(tx, v, host) || v.Host == "": // no copy is needed; the host reports an unreadable snapshot itself
+	// There is nothing to copy; if the host cannot read the source snapshot, it will report that.
+	case CanReach(tx, v, host) || v.Host == "":
 		next.Host = host
 		if v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
-			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // that host may have just created the file
+			// The old host must delete any file that it has just created.
+			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host)
 		}
 		if err := reassignPendingSnapshots(tx, v, host); err != nil {
 			return err

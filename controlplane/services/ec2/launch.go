@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
+// registerLaunch registers the handlers of the API action RunInstances.
 func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "RunInstances", Resource: "+instance", Mutates: true}, a.runInstances)
 	wire.Check(r, "RunInstances", checkRunInstances)
@@ -29,13 +30,14 @@ func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
 	wire.DryRun(r, "RunInstances", a.dryRunInstances)
 }
 
-// zoneOfLaunch returns the Availability Zone that a request names, directly or through a subnet. A client token is
-// scoped to that zone (EC2 developer guide, "RunInstances idempotency").
+// zoneOfLaunch returns the Availability Zone that a request names, directly or through a subnet, or "". A client token,
+// which identifies the retries of a request, is valid only within that zone (EC2 developer guide, "RunInstances
+// idempotency").
 func (a *API) zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if in.Placement != nil && in.Placement.AvailabilityZone != nil {
 		return *in.Placement.AvailabilityZone
 	}
-	if zone, _ := a.placementZone(c, in.Placement); zone != "" { // the handler reports the error
+	if zone, _ := a.placementZone(c, in.Placement); zone != "" { // an invalid zone is ignored here; runInstances reports it
 		return zone
 	}
 
@@ -52,39 +54,40 @@ func (a *API) zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 // launch is a RunInstances request whose references have been looked up. It has everything that the new instances have
 // in common.
 type launch struct {
-	in           *gen.RunInstancesRequest
+	in           *gen.RunInstancesRequest // the request, merged with its launch template
 	image        *model.Image
 	instanceType *InstanceType
-	key          *model.KeyPair
-	userData     []byte
+	key          *model.KeyPair        // the SSH key pair, or nil
+	userData     []byte                // the script or configuration that the guests read at startup
 	volumes      []volumeSpec          // the root volume first
 	nics         []nic                 // the primary interface first
 	zones        []string              // the Availability Zones that the instances may be placed in
 	tags         map[string]model.Tags // by resource type
-	metadata     model.MetadataOptions
-	devices      []model.DeviceNeed
-	credits      string // the CPU credit option: standard or unlimited
+	metadata     model.MetadataOptions // the settings of the instance metadata service
+	devices      []model.DeviceNeed    // the host devices, such as GPUs, that each instance needs
+	credits      string                // standard or unlimited: whether a burstable instance may exceed its CPU credits
 	cpu          model.CPUOptions
-	place        model.Placement
+	place        model.Placement        // the user's constraints on the choice of hosts
 	profile      *model.InstanceProfile // nil if the instances have no IAM role
 	firmware     []string               // the firmware features that the guests need, such as UEFI; empty for a BIOS
-	spot         *model.SpotRequest     // nil for On-Demand; if it has no ID, each instance gets its own copy
-	ids          []string               // the instance IDs, by launch index
+	// The request for interruptible (Spot) capacity, or nil; if it has no ID, each instance gets a copy.
+	spot *model.SpotRequest
+	ids  []string // the IDs of the new instances, in the order of their launch
 }
 
 // nic describes one network interface of the new instances: either an existing interface, or one to create.
 type nic struct {
-	existing            *model.Interface
+	existing            *model.Interface   // the interface to attach; nil if one is to be created
 	subnet              *model.Subnet      // nil means the default subnet of the chosen zone
 	groups              []string           // security group IDs; without IDs or names, the VPC's default group is used
 	groupNames          []string           // security group names, until resolveSubnetsAndGroups converts them to IDs
 	index               int                // the device index; 0 is the primary interface
 	ipv4                vpc.AddressRequest // the requested private IPv4 addresses
-	ipv6                vpc.IPv6Request
-	public              *bool // whether to assign a public address; nil means the subnet's default
-	deleteOnTermination bool
+	ipv6                vpc.IPv6Request    // the requested IPv6 addresses and prefixes
+	public              *bool              // whether to assign a public address; nil means the subnet's default
+	deleteOnTermination bool               // delete the interface when its instance terminates
 	description         string
-	tracking            *gen.ConnectionTrackingSpecificationRequest
+	tracking            *gen.ConnectionTrackingSpecificationRequest // the timeouts of idle connections; nil means the defaults
 }
 
 // dryRunInstances answers a dry run by looking up everything that the request names. Like EC2, it does not check for
@@ -105,8 +108,8 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 		return nil, err
 	}
 
-	// Refuse a launch that cannot fit into one state update before placing it, because placement blocks all other
-	// writes.
+	// Refuse a launch that is too large for one database transaction. Do so before choosing hosts, because all other
+	// writes wait while hosts are chosen.
 	if least := int(ptr.Val(l.in.MinCount)); least*l.minStoredBytes() > store.MaxUpdate {
 		return nil, store.ErrTooLarge
 	}
@@ -118,7 +121,8 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 	return a.launchAt(c, l, place)
 }
 
-// launchAt creates the instances on the chosen hosts. The earlier phases of a launch write nothing.
+// launchAt creates the instances on the hosts that place has chosen. It is the first step of a launch that writes to
+// the database.
 func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*gen.Reservation, error) {
 	if err := a.resolveSubnetsAndGroups(l, c, place.Zone); err != nil {
 		return nil, err
@@ -140,8 +144,8 @@ func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*g
 	return a.reservation(c, res.ID), nil
 }
 
-// sortedInstanceIDs returns n new instance IDs in ascending order. Listings are sorted by ID, so they then show a
-// reservation's instances in the order of their launch indexes.
+// sortedInstanceIDs returns n new instance IDs in ascending order. Listings are sorted by ID, so they then show the
+// instances of one request in the order of their launch.
 func sortedInstanceIDs(n int) []string {
 	out := make([]string, n)
 	for i := range out {
@@ -151,8 +155,8 @@ func sortedInstanceIDs(n int) []string {
 	return out
 }
 
-// minStoredBytes returns a lower bound for the bytes that each instance adds to the state: its user data, and the tags
-// of the instance and its resources.
+// minStoredBytes returns a lower bound for the bytes that each instance adds to the database: its user data, and the
+// tags of the instance and its resources.
 func (l *launch) minStoredBytes() int {
 	n := len(l.userData)
 	for kind, tags := range l.tags {
@@ -167,8 +171,8 @@ func (l *launch) minStoredBytes() int {
 	return n
 }
 
-// replayRun answers a retried request, which repeats a client token, with the current state of its reservation. It
-// fails if all of the instances were terminated.
+// replayRun answers a retry of RunInstances. It launches nothing, and returns the current state of the reservation: the
+// instances that the first attempt launched. It fails if all of them were terminated.
 func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, error) {
 	for i := range store.InstancesByReservation.All(c, reservation) {
 		if i.Effective() != model.WantTerminated {
@@ -178,12 +182,13 @@ func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, e
 	return nil, apierr.New("IdempotentInstanceTerminated", "The client token you have provided is associated with a terminated instance. Please use a different client token.")
 }
 
-// reservation returns the API description of a reservation: the instances that one request launched.
+// describeReservation returns the API description of a reservation: the instances that one request launched.
 func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
 	res := &gen.Reservation{ReservationId: &reservation, OwnerId: &c.Account, Groups: []*gen.GroupIdentifier{}, Instances: []*gen.Instance{}}
 	for i := range store.InstancesByReservation.All(c, reservation) {
 		launched := a.toInstance(newInstanceRow(c, i))
-		launched.Tags = resource.TagsOrEmpty(i.Tags) // only descriptions omit an empty list
+		// Unlike DescribeInstances, RunInstances returns an empty list instead of omitting it.
+		launched.Tags = resource.TagsOrEmpty(i.Tags)
 		res.Instances = append(res.Instances, launched)
 	}
 	slices.SortFunc(res.Instances, byLaunchIndex)
@@ -305,7 +310,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if err := a.admitLaunch(c); err != nil {
 		return scheduler.Placement{}, err
 	}
-	if err := cmp.Or(l.resolveDevices(c), l.checkRequirements(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags
+	// Check again: an EC2 Fleet may have added tags since resolve.
+	if err := cmp.Or(l.resolveDevices(c), l.checkRequirements(c), checkRunLimitTags(c, l.tags["instance"])); err != nil {
 		return scheduler.Placement{}, err
 	}
 
@@ -315,7 +321,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		return scheduler.Placement{}, err
 	}
 
-	// Keep the zones that have enough free addresses, and for Spot Instances enough spare capacity.
+	// Keep the zones that have enough free addresses. For Spot Instances, which run only on spare capacity, a zone must
+	// also have enough of that.
 	var zones []string
 	for _, z := range l.zones {
 		if l.freeAddresses(c, z) >= least {
@@ -357,7 +364,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	}
 	request.Features = append(request.Features, l.peripheralFeatures()...)
 
-	// Try the hosts that have the volumes' snapshots locally first.
+	// First try the hosts that already store the snapshots from which the volumes are created.
 	near, able, err := hostsWithSnapshots(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -365,7 +372,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	among := request.Hosts
 	request.Hosts = both(among, near)
 	place, why := a.placeByFirmware(c, l, request)
-	if near != nil && len(place.Assignments) < most { // other hosts have to copy the snapshots before a guest starts
+	if near != nil && len(place.Assignments) < most { // too few fit, so include the hosts that must fetch the snapshots
 		request.Hosts = both(among, able)
 		place, why = a.placeByFirmware(c, l, request)
 	}
@@ -399,8 +406,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	return place, err
 }
 
-// noCapacity returns the error for a failed placement. As in EC2, a lack of capacity is a server error. The scheduler's
-// explanation reveals how much other accounts use the hosts, so it goes only to the log.
+// noCapacity returns the error for a launch that fits on no host. As in EC2, a lack of capacity has the HTTP status
+// 500. The scheduler's explanation reveals how much other accounts use the hosts, so it goes only to the log.
 func noCapacity(instanceType string, zones []string, why scheduler.Explanation) error {
 	if why.NoFirmware() {
 		return noFirmware(zones)
@@ -416,7 +423,7 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 	}
 
 	advice := noNodeAdvice(why)
-	if why.TooFewCPUs() { // this reveals nothing about other accounts' instances
+	if why.TooFewCPUs() { // this cause may be shown, because it reveals nothing about other accounts
 		advice = " The type has more vCPUs than any available host has CPUs. Choose a type with fewer vCPUs."
 	}
 	return apierr.WithStatus(500, "InsufficientInstanceCapacity",

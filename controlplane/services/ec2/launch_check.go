@@ -20,8 +20,8 @@ const maxUserData = 16 << 10
 // maxLaunch is how many instances one request may start.
 const maxLaunch = 1000
 
-// checkRunInstances validates the request's parameters. It does not read the state, and it runs before a dry run is
-// answered.
+// checkRunInstances validates the parameters of a RunInstances request that can be checked without the database. It
+// also runs for a dry run.
 func checkRunInstances(in *gen.RunInstancesRequest) error {
 	if err := checkCounts(ptr.Val(in.MinCount), ptr.Val(in.MaxCount)); err != nil {
 		return err
@@ -63,6 +63,7 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 	return checkMappings(in.BlockDeviceMappings)
 }
 
+// checkCounts validates the minimum and maximum number of instances in a request.
 func checkCounts(least, most int64) error {
 	switch {
 	case least < 1:
@@ -75,7 +76,8 @@ func checkCounts(least, most int64) error {
 	return nil
 }
 
-// userData decodes base64 user data, and checks its size.
+// decodeUserData decodes user data (the script or configuration that a guest reads at startup) from base64, and checks
+// its size.
 func userData(encoded *string) ([]byte, error) {
 	if ptr.Val(encoded) == "" {
 		return nil, nil
@@ -88,6 +90,7 @@ func userData(encoded *string) ([]byte, error) {
 	return raw, checkUserData(raw)
 }
 
+// checkUserData checks the size of decoded user data.
 func checkUserData(raw []byte) error {
 	if len(raw) > maxUserData {
 		return apierr.New("InvalidParameterValue", "User data is limited to %d bytes; the request has %d", maxUserData, len(raw))
@@ -95,6 +98,7 @@ func checkUserData(raw []byte) error {
 	return nil
 }
 
+// checkMetadata validates the options of the instance metadata service. A nil argument is an option that was not given.
 func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
 	if err := cmp.Or(
 		resource.CheckOneOf("httpTokens", tokens, "optional", "required"),
@@ -171,7 +175,8 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 	return nil
 }
 
-// checkInterfaceSpec validates one of count interfaces, in a launch of up to most instances.
+// checkInterfaceSpec validates the network interface n. count is the number of interfaces in the request, and most is
+// the maximum number of instances.
 func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int, most int64) error {
 	switch {
 	case n == nil || n.DeviceIndex == nil:

@@ -17,16 +17,19 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// This file resolves the host devices (physical hardware, such as GPUs) that an instance needs. Its instance type can
-// ask for any device of a class. Its tag can name specific devices that the operator has granted to the account.
+// This file resolves the host devices (physical hardware, such as GPUs) that an instance needs. The instance type can
+// ask for any device of a class, such as a model of GPU. In addition, the instance's tag model.TagDevices can name
+// specific devices that the operator has granted to the account.
 
-// quotaDevices limits the devices that instances get through their instance types. Granted devices do not count.
+// quotaDevices limits how many devices an account's instances get through their instance types. Devices that the
+// operator has granted to the account do not count.
 var quotaDevices = quota.Quota{
 	Name: "devices-per-region", Default: 0, Error: "InstanceLimitExceeded", Noun: "host devices", AWS: "ec2",
 	Title: "GPUs and other host devices of running instances per Region", Capacity: true,
 }
 
-// resolveDevices sets the devices of a launch. Fleets add tags to a resolved launch, so placement calls it again.
+// resolveDevices sets l.devices from the instance type and the tags. It is called again before hosts are chosen,
+// because an EC2 Fleet may have added tags in between.
 func (l *launch) resolveDevices(c *action.Call) (err error) {
 	if l.devices, err = deviceNeeds(c, l.instanceType, l.tags["instance"], ""); err != nil || len(l.devices) == 0 {
 		return err
@@ -38,7 +41,8 @@ func (l *launch) resolveDevices(c *action.Call) (err error) {
 	return checkDeviceUse(l.hibernation(), l.spot != nil)
 }
 
-// devicesToStart sets the devices of a stopped instance's next boot.
+// setDevicesForStart sets the devices that a stopped instance needs for its next start, and checks that it may have
+// them.
 func (a *API) devicesToStart(c *action.Call, next *model.Instance, t *InstanceType) (err error) {
 	if next.Devices, err = deviceNeeds(c, t, next.Tags, next.ID); err != nil || len(next.Devices) == 0 {
 		return err
@@ -46,13 +50,14 @@ func (a *API) devicesToStart(c *action.Call, next *model.Instance, t *InstanceTy
 	if err := checkDeviceUse(next.HasSavedGuest(), next.Spot.Request != ""); err != nil {
 		return err
 	}
-	next.Memory = "" // the template of a fast launch has no devices
+	next.Memory = "" // boot normally: the saved memory that speeds up a launch comes from a guest without devices
 	_, err = a.withinDeviceQuota(c, t, 1, 1)
 	return err
 }
 
-// checkDeviceUse refuses hibernation and Spot for an instance with devices. A Spot Instance could withhold a device
-// from the On-Demand Instances that need it, because Spot Instances are interrupted only to free memory and vCPUs.
+// checkDeviceUse refuses an instance with devices if it uses hibernation or is a Spot Instance. A Spot Instance must
+// give way to ordinary instances, but is interrupted only to free memory and vCPUs, so it could withhold a device from
+// them.
 func checkDeviceUse(hibernation, spot bool) error {
 	switch {
 	case hibernation:
@@ -94,8 +99,8 @@ func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance stri
 	return append(needs, t.deviceNeeds()...), nil
 }
 
-// checkGranted returns an error if an instance cannot have a granted device now. d is nil if the account has no such
-// grant.
+// checkGranted returns an error unless the operator has granted the device called name to the caller's account, and no
+// other instance has it. d is that device, or nil if there is no such grant.
 func checkGranted(c *action.Call, d *model.Device, name, instance string) error {
 	if d == nil || !inRegion(c, d) {
 		return apierr.New("InvalidParameterValue", "The device '%s' in the tag %s is not granted to your account in %s. "+
@@ -106,7 +111,7 @@ func checkGranted(c *action.Call, d *model.Device, name, instance string) error 
 	if keeper == "" || keeper == instance {
 		return nil
 	}
-	// Another account's guest had the device before it was granted.
+	// Do not reveal the instance of another account, which may have had the device since before the grant.
 	if i := store.Instances.Get(c, keeper); i == nil || i.Account != c.Account {
 		return apierr.New("IncorrectState", "The device '%s' is in use. Ask the operator of this cloud.", name)
 	}
@@ -114,6 +119,7 @@ func checkGranted(c *action.Call, d *model.Device, name, instance string) error 
 		"Terminate that instance, or stop it and remove the device from its tag %s.", name, keeper, model.TagDevices)
 }
 
+// deviceInRegion reports whether a device's host is in the request's region.
 func inRegion(c *action.Call, d *model.Device) bool {
 	h := store.Hosts.Get(c, d.Host)
 	return h != nil && h.Region == c.Region
@@ -154,7 +160,8 @@ func deviceAdvice(c *action.Call, needs []model.DeviceNeed, zones []string) stri
 	return "Each instance needs a host with capacity and " + strings.Join(wanted, " and ") + "."
 }
 
-// classInZones reports whether a host in one of the zones has a device that instance types can ask for.
+// classInZones reports whether a host in one of the zones has a device of the class that is not reserved for an account
+// by a grant.
 func classInZones(c *action.Call, class string, zones []string) bool {
 	for d := range store.DevicesByClass.All(c, class) {
 		if h := store.Hosts.Get(c, d.Host); d.Grant == "" && h != nil && h.Region == c.Region && slices.Contains(zones, h.Zone) {
@@ -171,7 +178,7 @@ func devicesInUse(r store.Reader, types *TypeTable, account, region string) (n i
 			n += instances * t.deviceCount()
 			continue
 		}
-		for _, need := range i.Devices { // the type is no longer offered
+		for _, need := range i.Devices { // the type is no longer offered, so count the devices that the instance recorded
 			if !need.Granted {
 				n += instances * need.Count
 			}
@@ -180,7 +187,8 @@ func devicesInUse(r store.Reader, types *TypeTable, account, region string) (n i
 	return n
 }
 
-// withinDeviceQuota returns how many of the requested instances the caller's device quota allows.
+// withinDeviceQuota returns how many instances of a type, up to most, the caller's device quota allows. It fails if
+// that is fewer than least.
 func (a *API) withinDeviceQuota(c *action.Call, t *InstanceType, least, most int) (int, error) {
 	if len(t.Devices) == 0 {
 		return most, nil

@@ -10,10 +10,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// ssmImagePrefix starts an ImageId that names a Parameter Store parameter, whose value is the image's ID.
+// ssmImagePrefix marks an ImageId that is not itself an ID, but the name of an entry in Parameter Store (AWS's store
+// for configuration values) that contains the ID.
 const ssmImagePrefix = "resolve:ssm:"
 
-// launchImage returns the image that a launch names, either by ID or through a parameter.
+// launchImage returns the image for a request's ImageId, which is an image's ID or starts with ssmImagePrefix.
 func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
 	name, ok := strings.CutPrefix(id, ssmImagePrefix)
 	if !ok {

@@ -28,7 +28,8 @@ func checkLaunchIPv6(s *gen.InstanceNetworkInterfaceSpecification, most int64) e
 	return nil
 }
 
-// resolveIPv6 fills in the IPv6 addresses that a launch asks for on the interface.
+// resolveIPv6 sets n.ipv6 to the IPv6 addresses that the specification s asks for, and checks them against the instance
+// type's limit.
 func (n *nic) resolveIPv6(l *launch, s *gen.InstanceNetworkInterfaceSpecification) (err error) {
 	if names := l.in.PrivateDnsNameOptions; n.index == 0 && names != nil {
 		if err := vpc.CheckIPv6OnlyNames(n.subnet, ptr.Val(names.HostnameType), ptr.Val(names.EnableResourceNameDnsARecord)); err != nil {
@@ -64,11 +65,12 @@ func (n *nic) subnetIn(c *action.Call, zone string) *model.Subnet {
 	if n.subnet != nil {
 		return n.subnet
 	}
-	s, _ := vpc.DefaultSubnet(c, zone) // resolveSubnetsAndGroups reports the error
+	s, _ := vpc.DefaultSubnet(c, zone) // a missing default subnet is reported later, by resolveSubnetsAndGroups
 	return s
 }
 
-// keepIPv6Zones removes the zones whose subnets lack an IPv6 block that the launch needs. It fails if no zone is left.
+// keepIPv6Zones removes from l.zones each zone in which the launch needs IPv6 but the subnet has no IPv6 address range.
+// It fails if no zone is left.
 func (l *launch) keepIPv6Zones(c *action.Call) error {
 	var refusal error
 	l.zones = slices.DeleteFunc(l.zones, func(zone string) bool {
@@ -93,14 +95,15 @@ func (l *launch) keepIPv6Zones(c *action.Call) error {
 	return nil
 }
 
-// dualStack reports whether the launch can put an interface into a subnet with an IPv6 block.
+// dualStack reports whether, in any of the zones, an interface of the launch would be in a subnet that has IPv6.
 func (l *launch) dualStack(c *action.Call, zones []string) bool {
 	return slices.ContainsFunc(zones, func(zone string) bool {
 		return slices.ContainsFunc(l.nics, func(n nic) bool { return n.subnetIn(c, zone).DualStack() })
 	})
 }
 
-// checkMetadataStorable refuses HttpProtocolIpv6 during an upgrade, while older servers would not pass it to the hosts.
+// checkMetadataStorable refuses to enable IPv6 for the instance metadata service until all servers are upgraded,
+// because an older server would not pass that option to the hosts.
 func checkMetadataStorable(c *action.Call, o model.MetadataOptions) error {
 	if o.HTTPIPv6 == "enabled" && !c.Knows(schema.IPv6) {
 		return store.ErrUpgrading
@@ -108,7 +111,7 @@ func checkMetadataStorable(c *action.Call, o model.MetadataOptions) error {
 	return nil
 }
 
-// noIPv6Hosts is the error for a launch or a start that failed because the suitable hosts do not carry IPv6.
+// noIPv6Hosts returns the error for a launch or a start that failed because no suitable host supports IPv6.
 func noIPv6Hosts(zones []string) error {
 	return apierr.New("Unsupported", "The requested configuration is currently not supported: the subnet has an IPv6 CIDR block, and "+
 		"no suitable host in the Availability Zone (%s) supports IPv6. The operator can see why with `mica doctor`.", strings.Join(zones, ", "))

@@ -16,8 +16,8 @@ import (
 // lan returns the ID of the physical LAN that the interface is bridged to, or "" for an ordinary VPC interface.
 func (n *nic) lan() string {
 	if n.subnet == nil {
-		return "" // a default subnet
-	} // a default subnet is never on a LAN
+		return "" // the interface will use a default subnet, which is never on a LAN
+	}
 	return n.subnet.LANAt(n.index)
 }
 
@@ -34,7 +34,7 @@ func (n *nic) checkLAN(c *action.Call) error {
 	return err
 }
 
-// requireLANs restricts a launch to the hosts that have the LANs of its interfaces.
+// requireLANs restricts a launch to the hosts that are connected to the physical LANs of its interfaces.
 func (l *launch) requireLANs(request *scheduler.Request) {
 	for _, n := range l.nics {
 		if id := n.lan(); id != "" {
@@ -46,8 +46,8 @@ func (l *launch) requireLANs(request *scheduler.Request) {
 	}
 }
 
-// requireLANsToStart restricts a start to the hosts that have the instance's LANs. It fails if the account's access to
-// one of them was revoked.
+// requireLANsToStart restricts the start of a stopped instance to the hosts that are connected to its physical LANs. It
+// fails if the account's access to one of those LANs was revoked.
 func requireLANsToStart(c *action.Call, i *model.Instance, request *scheduler.Request) error {
 	for _, n := range lifecycle.LocalInterfaces(c, i) {
 		if _, err := vpc.RequireGrant(c, n.LAN); err != nil {
@@ -64,7 +64,8 @@ func noLAN(r store.Reader, request scheduler.Request) error {
 		"has %s. The operator can see why with `mica lan ls`.", strings.Join(request.Zones, ", "), lifecycle.NameLANs(r, request.LANs))
 }
 
-// outpost returns the Outpost ARN of the instance's first interface that is on a LAN, or "" if it has none.
+// outpostARN returns the ARN (AWS resource name) of the Outpost of the instance's first interface on a physical LAN, or
+// "". An Outpost is AWS hardware on a customer's premises, and is how the EC2 API shows that an instance is on a LAN.
 func (i *instanceRow) outpost() string {
 	for eni := range i.interfaces() {
 		if eni.LAN != "" {

@@ -62,7 +62,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 	return l.keepIPv6Zones(c)
 }
 
-// addresses returns how many private IPv4 addresses the interface has or will have.
+// addressCount returns how many private IPv4 addresses the interface has or will have.
 func (n nic) addresses() int {
 	if n.existing != nil {
 		return len(n.existing.PrivateIPs())
@@ -102,12 +102,14 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 	return n, nil
 }
 
-// placementZone returns the name of the zone that a placement asks for, or "" if it leaves the zone open.
+// placementZone returns the name of the Availability Zone that a request's Placement parameter asks for, or "" if it
+// names none.
 func (a *API) placementZone(c *action.Call, p *gen.Placement) (string, error) {
 	if p == nil || (ptr.Val(p.AvailabilityZone) == "" && p.AvailabilityZoneId == nil) {
 		return "", nil
 	}
-	if p.AvailabilityZoneId != nil && !c.Knows(schema.ZoneIDs) { // older servers would ignore it in a stored Spot request or fleet
+	// During an upgrade, an older server would ignore the zone ID in a stored request.
+	if p.AvailabilityZoneId != nil && !c.Knows(schema.ZoneIDs) {
 		return "", store.ErrUpgrading
 	}
 	return a.cloud.ZoneName(c, ptr.Val(p.AvailabilityZone), ptr.Val(p.AvailabilityZoneId))
@@ -157,7 +159,8 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 	return nil
 }
 
-// freeAddresses returns how many of the launch's instances can get private addresses from the subnets in a zone.
+// maxInstancesByAddresses returns for how many of the launch's instances the subnets in a zone have enough free private
+// addresses.
 func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
 	for _, n := range l.nics {

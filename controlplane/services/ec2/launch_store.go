@@ -11,8 +11,9 @@ import (
 // maxStoreDisks is the maximum number of instance store disks (temporary local disks) of an instance type.
 const maxStoreDisks = 8
 
-// storeDevices returns the device names that a launch gives its instance store disks, indexed by the N in ephemeralN.
-// It includes disks that the instance type lacks, because the instance may get another type later.
+// storeDevices returns the device names, such as /dev/sdb, that a launch gives its instance store disks. The request
+// calls these disks ephemeral0, ephemeral1 and so on, and that number is the index in the result. Disks that the
+// instance type lacks are included, because the instance may get another type later.
 func storeDevices(mappings []*gen.BlockDeviceMapping) (out []string) {
 	for _, m := range mappings {
 		number, ok := strings.CutPrefix(ptr.Val(m.VirtualName), "ephemeral")

@@ -21,13 +21,13 @@ import (
 
 // volumeSpec describes a volume to create for each instance of a launch.
 type volumeSpec struct {
-	device              string
-	root                bool
+	device              string            // the device name, such as /dev/sda1
+	root                bool              // the instance boots from this volume
 	shape               model.VolumeShape // the type, size and performance
 	from                content           // the snapshot or image that the volume is created from; zero for an empty volume
 	deleteOnTermination bool              // delete the volume when its instance terminates
 
-	encryption encryption
+	encryption encryption // whether the request asks for encryption, and with which key
 }
 
 // rootVolume returns an image's default root volume, which a launch can override.
@@ -52,7 +52,7 @@ func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
 
 	for _, d := range image.Devices {
 		s := volumeSpec{device: d.Device, shape: d.Shape, deleteOnTermination: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
-		// The snapshot's owner does not matter, because the caller may use the image.
+		// Skip the check of the snapshot's permissions: a caller who may use the image may also use its snapshots.
 		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil {
 			s.from = content{made.ID, "", made.SizeGiB}
 		} else if d.SnapshotID != "" {
@@ -66,7 +66,8 @@ func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
 	return out, nil
 }
 
-// imageDevices converts the block device mappings of a new image to its list of non-root volumes.
+// imageDevices converts the block device mappings of a new image (EC2's list of which disk is at which device name) to
+// the image's volumes. It omits the root volume, whose device name is root.
 func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (out []model.ImageDevice, err error) {
 	if err := checkMappings(all); err != nil {
 		return nil, err
@@ -88,6 +89,7 @@ func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (o
 }
 
 // launchVolumes returns the volumes of a launch: the image's volumes, changed by the request's block device mappings.
+// Each mapping adds, changes or omits the volume at one device name.
 func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.Image) ([]volumeSpec, error) {
 	out, err := imageVolumes(c, image)
 	if err != nil {
@@ -103,7 +105,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 		omit := omits(m)
 		switch {
 		case at == 0 && m != root:
-			continue // the root device has two names; the request omits this name, and maps the other
+			continue // this mapping only omits an alias of the root device, which another mapping describes
 		case at > 0 && out[at].device != *m.DeviceName:
 			return nil, apierr.New("InvalidBlockDeviceMapping",
 				"The device '%s' is the same device as '%s' in the image. Use the image's device name.", *m.DeviceName, out[at].device)
@@ -113,7 +115,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 			out = slices.Delete(out, at, at+1)
 			continue
 		case omit, at < 0 && m.VirtualName != nil:
-			continue // a guest gets its type's instance store disks regardless of the mappings, as on EC2's Nitro types
+			continue // no volume is needed; temporary local disks (VirtualName) come with the instance type
 		case m.Ebs == nil:
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The block device mapping for '%s' does not specify a volume.",
 				apierr.Clip(*m.DeviceName))
@@ -183,7 +185,8 @@ func (s *volumeSpec) applyMapping(c *action.Call, e *gen.EbsBlockDevice) (err er
 	return err
 }
 
-// checkMappings validates block device mappings without reading the state.
+// checkMappings validates block device mappings (the disks that a request asks for), as far as that is possible without
+// the database.
 func checkMappings(all []*gen.BlockDeviceMapping) error {
 	seen := map[string]bool{}
 	for _, m := range all {
@@ -205,6 +208,8 @@ func checkMappings(all []*gen.BlockDeviceMapping) error {
 	return nil
 }
 
+// checkMappedVolume validates the device name and the volume settings of one mapping. e is nil if the mapping has no
+// volume.
 func checkMappedVolume(device string, e *gen.EbsBlockDevice) error {
 	if e == nil {
 		return nil
@@ -253,8 +258,8 @@ func (a *API) createVolumes(c *action.Call, l *launch, i *model.Instance, host s
 	return nil
 }
 
-// disks returns how many non-root disks the host must support. For encrypted volumes it is at least 1, because agents
-// that are too old to support extra disks do not support encryption either.
+// requiredDisks returns how many non-root disks the host must support. With an encrypted volume it returns at least 1,
+// to rule out old hosts: those that support no extra disks do not support encryption either.
 func (l *launch) disks(c *action.Call) int {
 	if slices.ContainsFunc(l.volumes, func(s volumeSpec) bool { return s.encrypts(c) }) {
 		return max(1, len(l.volumes)-1)
@@ -269,9 +274,9 @@ func (l *launch) volumesToPlace() []scheduler.Volume {
 	})
 }
 
-// hostsWithSnapshots returns the hosts that can create a launch's volumes from their snapshots. The hosts in near have
-// all the snapshots in their own repository. The hosts in able can read them, possibly from another host. A nil list
-// means all hosts.
+// hostsWithSnapshots returns the hosts that can create a launch's volumes from their snapshots. The hosts in near store
+// all the snapshots themselves. The hosts in able can read the snapshots, possibly from another host. A nil list means
+// all hosts.
 func hostsWithSnapshots(c *action.Call, volumes []volumeSpec) (near, able []string, err error) {
 	var of []*model.Snapshot
 	for _, v := range volumes {
@@ -306,8 +311,8 @@ func hostsWithSnapshots(c *action.Call, volumes []volumeSpec) (near, able []stri
 	return near, able, nil
 }
 
-// explainSnapshotAccess adds to a capacity error that only some hosts can read the snapshots. reach lists these hosts,
-// or is nil if all hosts can.
+// explainSnapshotAccess extends a capacity error with a note that only some hosts can read the launch's snapshots.
+// reach lists those hosts; if it is nil, all hosts can, and err is returned unchanged.
 func explainSnapshotAccess(err error, reach []string) error {
 	if reach == nil || !apierr.Is(err, "InsufficientInstanceCapacity") {
 		return err

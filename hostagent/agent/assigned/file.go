@@ -7,7 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// File returns the path of the file in which the agent with the given data directory saves its assignments.
+// File returns the path of the file in which the agent with the given data directory saves its assignments: the guests,
+// volumes and networks that the servers want on its host.
 func File(dataDir string) string { return filepath.Join(dataDir, "agent", "assignments") }
 
 // Saved reads the assignments that the agent with the given data directory last saved, by key.
@@ -16,8 +17,9 @@ func Saved(dataDir string) (map[string]*agentpb.Item, error) {
 	return a.All(), err
 }
 
-// Kept reads the saved assignments in a data directory, and returns the instances that the host keeps although no
-// server assigns them.
+// KeptInstances reads the saved assignments in a data directory, and returns the IDs of the instances that the servers
+// no longer assign to the host. The host keeps these because they were running, and the servers may only have lost
+// their data.
 func Kept(dataDir string) ([]string, error) {
 	all, err := Saved(dataDir)
 	if err != nil {

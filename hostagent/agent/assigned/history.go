@@ -7,14 +7,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A server that has lost its Raft log still has a valid certificate, but its cloud is empty. Hosts detect such a server
-// by its History: the cluster's ID and the version of its state.
+// A server that has lost its database (its Raft log) still has a valid certificate, but knows none of the guests. Hosts
+// detect such a server by its History, which is the cluster's ID and the version of the database.
 
-// errStaleServer means that a server's state is older than what this host has already received.
+// errStaleServer means that a server's database is older than what this host has already received, or is that of
+// another cluster.
 var errStaleServer = errors.New("the server's state is older than this host's, or the server belongs to another cluster")
 
-// CheckHistory returns nil if a server with the history h belongs to this host's cluster, and has a state at least as
-// new as this host last received. Older servers send no history, and are accepted.
+// CheckHistory returns nil if a server with the history h belongs to this host's cluster, and its database is at least
+// as new as the last update that this host received. Servers of older releases send no history, and are accepted.
 func (a *Set) CheckHistory(h *agentpb.History) error {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -30,14 +31,15 @@ func (a *Set) CheckHistory(h *agentpb.History) error {
 	return nil
 }
 
-// History returns the cluster ID and the state version of the latest update, or nil.
+// History returns the cluster ID and the database version that came with the latest update, or nil.
 func (a *Set) History() *agentpb.History {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.history
 }
 
-// ForgetHistory erases the saved history, so that CheckHistory accepts the next server whatever its state.
+// ForgetHistory erases the saved cluster ID and database version, so that CheckHistory accepts whichever server is
+// next.
 func (a *Set) ForgetHistory() error {
 	a.writeMu.Lock()
 	defer a.writeMu.Unlock()

@@ -25,12 +25,12 @@ func (a *Set) Index() *Index {
 	return a.index
 }
 
-// Index finds the guest that sent a packet. Addresses are unique only within a VPC, so the keys have the form "VPC
-// ID/address".
+// Index finds the guest that sent a packet. A guest is represented by its Boot, the description of its current run.
+// Addresses are unique only within a VPC, so the keys have the form "VPC ID/address".
 type Index struct {
-	ByAddress, ByMAC map[string]*agentpb.Boot   // by IP address, and by MAC address
-	ByVPC            map[string][]*agentpb.Boot // by VPC ID only
-	Interfaces       map[string]string          // interface IDs, by IP address or delegated IPv6 prefix
+	ByAddress, ByMAC map[string]*agentpb.Boot   // the guests, by IP address and by MAC address
+	ByVPC            map[string][]*agentpb.Boot // the guests in each VPC; the key is only the VPC's ID
+	Interfaces       map[string]string          // interface IDs, by IP address or by an IPv6 prefix that is routed to the interface
 }
 
 func newIndex(items map[string]*agentpb.Item) *Index {

@@ -15,15 +15,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// journal stores the updates since the whole set of assignments was last written, so that a small update needs only a
-// small write. Its file is next to the set's file. It begins with the checksum of the set's file, followed by each
-// update with its length and checksum. A journal that begins with a different checksum belongs to an older set, and is
-// ignored.
+// journal is a file of the updates since the whole set of assignments was last written, so that a small update needs
+// only a small write. It is stored next to the set's file. It begins with the checksum of the set's file, followed by
+// one record per update: the update's length, its checksum, and the update. A journal that begins with a different
+// checksum belongs to an older set, and is ignored.
 type journal struct {
-	path        string
+	path        string            // the path of the journal's file
 	setChecksum [sha256.Size]byte // the checksum of the set's file
 	file        *os.File          // nil if the file is not open
-	size        int64             // 0 if the journal is empty
+	size        int64             // the bytes of valid data in the file
 	maxSize     int64             // above this size, the whole set is written again
 }
 
@@ -32,9 +32,11 @@ const (
 	minJournalLimit  = 1 << 20         // the journal may always grow to this size, even if the set is smaller
 )
 
+// journalPath returns the path of the journal that belongs to the set's file at the given path.
 func journalPath(set string) string { return set + ".updates" }
 
-// reset deletes the journal after the whole set has been written with the given checksum and size.
+// reset deletes the journal after the whole set has been written. set, base and size are the path, the checksum and the
+// size of the set's new file.
 func (j *journal) reset(set string, base [sha256.Size]byte, size int) error {
 	j.close()
 	*j = journal{path: journalPath(set), setChecksum: base, maxSize: max(int64(size), minJournalLimit)}
@@ -51,8 +53,8 @@ func (j *journal) close() {
 	}
 }
 
-// load returns the updates since the set was written. It ignores an incomplete last record. A power cut can leave such
-// a record, and the agent never acted on it.
+// load returns the updates since the set was written. set, base and size are the path, the checksum and the size of the
+// set's file. An incomplete last record is ignored: a power cut can leave one, and the agent never acted on it.
 func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*agentpb.Update, err error) {
 	*j = journal{path: journalPath(set), setChecksum: base, maxSize: max(int64(size), minJournalLimit)}
 
@@ -92,7 +94,8 @@ func (j *journal) load(set string, base [sha256.Size]byte, size int) (out []*age
 	return out, nil
 }
 
-// add appends an update. It returns false and writes nothing if the caller must write the whole set instead.
+// add appends an update and, if sync is set, flushes it to disk. If the journal is full or not set up, it returns false
+// and writes nothing, and the caller must write the whole set instead.
 func (j *journal) add(u *agentpb.Update, sync bool) (bool, error) {
 	if j.path == "" || j.size > j.maxSize {
 		return false, nil

@@ -9,10 +9,11 @@ import (
 // nameLog lists the most recent changes to network interfaces, so that DNS can update its names without reading all
 // interfaces. The changes are numbered consecutively.
 type nameLog struct {
-	first uint64 // the number of the last change before the oldest entry in log
-	log   []struct{ was, is *agentpb.Neighbour }
+	first uint64                                 // the number of changes that precede log[0]
+	log   []struct{ was, is *agentpb.Neighbour } // each changed interface before and after its change, oldest change first
 }
 
+// maxNameLog is the most changes that a nameLog holds. When it is full, the older half is dropped.
 const maxNameLog = 4096
 
 // record logs the change of an interface from was to is. Either may be nil.
@@ -53,8 +54,9 @@ func (a *Set) Names(vpcID string, since uint64) (removed, added []*agentpb.Name,
 	return removed, added, now, false
 }
 
-// namesIn returns the DNS names of an interface that resolve inside the VPC v. In the interface's own VPC, all its
-// names resolve. In a peered VPC, only its public names resolve, and only if the peering allows that.
+// namesIn returns those DNS names of the interface n that resolve inside the VPC v. If v is the interface's own VPC,
+// all its names do. If v is connected to that VPC by a peering, only the public names do, and only if the peering
+// allows it.
 func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	switch {
 	case n == nil || !v.GetFlat() || !v.GetDnsSupport():
@@ -82,7 +84,8 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	return out
 }
 
-// WithNames returns a VPC with the DNS names of its interfaces on this host added, for DHCP.
+// VPCWithNames returns the VPC with the given ID, and adds the DNS names of its interfaces on this host, which the DHCP
+// server needs.
 func (a *Set) WithNames(id string) *agentpb.VPC {
 	v := a.VPC(id)
 	if !v.GetFlat() {

@@ -12,12 +12,13 @@ import (
 // which interfaces have changed since the network was last configured, and which other interfaces are related to them.
 // That subset, before and after the change, is enough to plan the change.
 
-// deltaTracker records the changes since the last call of NextView. It does not exist before the first call.
+// deltaTracker records which network interfaces have changed since the last call of NextView. The first call creates
+// it.
 type deltaTracker struct {
-	items       map[string]*agentpb.Item   // all items except interfaces, as they were in the last view
-	changedFrom map[string]*agentpb.Item   // the changed interfaces, with their items from the last view; nil for a new interface
-	byAddress   map[string][]string        // the keys of interfaces, by IP or MAC address; see addressesOf
-	byCategory  map[string]map[string]bool // the keys of interfaces, by category; see categoriesOf
+	items       map[string]*agentpb.Item   // all assignments except interfaces, by key, as NextView last returned them
+	changedFrom map[string]*agentpb.Item   // the previous item of each changed interface, by key; nil for a new interface
+	byAddress   map[string][]string        // the keys of interfaces, by "VPC ID/IP or MAC address"
+	byCategory  map[string]map[string]bool // the keys of the interfaces in each category, such as a VPC or a host
 }
 
 // addressesOf returns the IP and MAC addresses in an interface's item, each prefixed with the VPC's ID.
@@ -48,9 +49,9 @@ func localAddressesOf(n *agentpb.Interface) []string {
 	return out
 }
 
-// categoriesOf returns the categories to which an interface on another host belongs: its VPC, its host, and possibly
-// the routers of its subnet and the NAT gateways of its VPC. The host's network rules depend on whether each category
-// is empty.
+// categoriesOf returns the categories to which an interface on another host belongs: the interfaces of its VPC, those
+// of its host, and possibly the routers of its subnet and the NAT gateways of its VPC. Some network settings on this
+// host exist only while a category has at least one member.
 func categoriesOf(item *agentpb.Item) []string {
 	r := item.GetRemote()
 	if r == nil {
@@ -67,11 +68,13 @@ func categoriesOf(item *agentpb.Item) []string {
 	return out
 }
 
+// routersOf returns the name of the category of the interfaces that route packets for a subnet.
 func routersOf(subnet string) string { return "routers of " + subnet }
 
+// natGatewaysOf returns the name of the category of the interfaces of a VPC's NAT gateways.
 func natGatewaysOf(vpc string) string { return "NAT gateways of " + vpc }
 
-// add adds an interface to the indexes.
+// add adds an interface to byAddress and byCategory.
 func (s *deltaTracker) add(key string, item *agentpb.Item) {
 	for _, c := range addressesOf(item) {
 		s.byAddress[c] = append(s.byAddress[c], key)
@@ -84,7 +87,7 @@ func (s *deltaTracker) add(key string, item *agentpb.Item) {
 	}
 }
 
-// remove removes an interface from the indexes.
+// remove removes an interface from byAddress and byCategory.
 func (s *deltaTracker) remove(key string, item *agentpb.Item) {
 	for _, c := range addressesOf(item) {
 		var left []string
@@ -120,11 +123,13 @@ func (s *deltaTracker) record(key string, was, is *agentpb.Item) {
 
 // View is a snapshot of the assignments from which the host's network is configured.
 type View struct {
-	// Before and After contain only the interfaces that are affected by the changes since the last view, and all other
-	// kinds of network items. They are nil if an incremental update is not possible. All contains every interface, and
-	// is nil unless it was requested or After is nil.
+	// Before and After are the assignments as of the previous view and now, but with only the interfaces that the
+	// changes affect. Both are nil if an incremental update is not possible.
+	//
+	// All is the current assignments with every interface. It is set only if the caller asked for it, or if After is
+	// nil.
 	Before, After, All *Set
-	Rev                uint64 // the set's Revision
+	Rev                uint64 // increases with every change to the assignments
 	Index              *Index // the index of this host's guests
 }
 
@@ -136,9 +141,9 @@ func (v View) Current() *Set {
 	return v.After
 }
 
-// NextView returns a view with the changes since the previous view. A caller that has not applied a view must call
-// ResetDelta. The view includes all interfaces if whole is true, or if an incremental update is impossible or too
-// large.
+// NextView returns a view with the changes since the previous view. The view includes all interfaces if whole is true,
+// or if an incremental update is impossible or too large. The next view builds on this one, so a caller that fails to
+// apply it must call ResetDelta.
 func (a *Set) NextView(whole bool) View {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -197,10 +202,11 @@ func (a *Set) delta(s *deltaTracker) (was, is *Set) {
 
 // affected returns the keys of the interfaces that an incremental update must consider. Those are the changed
 // interfaces, this host's interfaces, the targets of routes, and any interface that shares an address with one of them.
-// It adds one unchanged interface of each category (see categoriesOf), so that a category does not wrongly appear to
-// become empty or non-empty.
+// It adds one unchanged interface of each category (such as a VPC or a host), because the category would otherwise seem
+// to gain its first member or lose its last.
 func (a *Set) affected(s *deltaTracker) map[string]bool {
-	// Covered is true for the categories that have an unchanged interface in keys.
+	// covered says, for each relevant category, whether keys has an unchanged interface of it. next has the keys whose
+	// related interfaces are still to be added.
 	keys, covered, next := map[string]bool{}, map[string]bool{}, []string(nil)
 	take := func(key string) {
 		if !keys[key] {

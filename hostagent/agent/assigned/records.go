@@ -7,16 +7,17 @@ import (
 	"github.com/micacloud/mica/proto/zone"
 )
 
-// records holds the DNS record sets of hosted zones. There may be many thousands, so the map is changed in place
-// instead of being copied.
+// records holds the DNS records of users' own DNS zones (Route 53 hosted zones). There may be many thousands, so the
+// map is changed in place instead of being copied.
 type records struct {
-	items map[string]*agentpb.Item
-	index zone.Index
+	items map[string]*agentpb.Item // by key, which starts with "record/"
+	index zone.Index               // the same records, by zone and name
 }
 
+// isRecord reports whether the key of an assignment is that of a DNS record set.
 func isRecord(key string) bool { return strings.HasPrefix(key, "record/") }
 
-// set replaces an item; nil removes it.
+// set stores the item with a key, or removes it if item is nil.
 func (r *records) set(key string, item *agentpb.Item) {
 	if r.items == nil {
 		r.items = map[string]*agentpb.Item{}
@@ -28,15 +29,17 @@ func (r *records) set(key string, item *agentpb.Item) {
 	}
 }
 
-// Records implements dns.Records.
+// Records returns the DNS record sets of a name in a zone. exists reports whether there is any record at or below the
+// name. It implements dns.Records.
 func (a *Set) Records(zoneID, name string) (sets []*agentpb.RecordSet, exists bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.records.index.Node(zoneID, name)
 }
 
-// needRecords adds to need the keys of the DNS record sets that must be retained. Those are the records in the hosted
-// zones of the given VPCs that the servers no longer assign.
+// needRecords adds to need the keys of the DNS records that the host must keep for its running guests. vpcs has the IDs
+// of those guests' VPCs. If the servers no longer send such a VPC, the records of its DNS zones are kept. next and had
+// are the new and the previous assignments, by key.
 func needRecords(need, vpcs map[string]bool, next, had map[string]*agentpb.Item) {
 	zones := map[string]bool{}
 	for id := range vpcs {

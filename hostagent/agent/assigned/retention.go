@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A server that stops assigning a guest may only have lost its state. A running guest is therefore kept, with
-// everything that it needs, as it was last assigned. Such items have the flag Kept. Only an explicit instruction ends a
-// guest or removes anything from it.
+// A server that stops assigning a guest to this host may only have lost its database. A running guest is therefore
+// kept, with everything that it needs, as it was last assigned. Such items have the flag Kept. Only an explicit
+// instruction ends a guest or takes a resource away from it.
 
 // keepRunning copies to next the running guests of previous that the servers no longer assign, and the items that they
 // need.
@@ -40,8 +40,8 @@ func keepDependencies(next, previous map[string]*agentpb.Item) {
 	}
 
 	for key, item := range previous {
-		// Keep a VPC's interfaces and NAT gateways only if the servers no longer send the VPC. Otherwise their list is
-		// authoritative.
+		// Keep a VPC's interfaces and NAT gateways only if the servers no longer send the VPC. If they still send it,
+		// an interface or gateway that they omit is really gone.
 		if vpc := item.GetRemote().GetVpcId() + item.GetNeighbour().GetVpcId() + item.GetNat().GetInterface().GetVpcId(); vpcs[vpc] && (next["vpc/"+vpc] == nil || next["vpc/"+vpc].Kept) {
 			need[key] = true
 		}
@@ -71,8 +71,9 @@ func markKept(item *agentpb.Item) *agentpb.Item {
 	return out
 }
 
-// addDependencies adds to need the keys of a guest's volumes, VPCs, security groups and prefix lists. It adds the IDs
-// of its VPCs and their peers to vpcs.
+// addDependencies adds to need the keys of a guest's volumes, VPCs and security groups, and of the address lists that
+// the groups' rules refer to. It adds to vpcs the IDs of the guest's VPCs and of the VPCs connected to them by peering.
+// item looks up an assignment by key.
 func addDependencies(b *agentpb.Boot, need, vpcs map[string]bool, item func(key string) *agentpb.Item) {
 	for _, v := range VolumesOf(b) {
 		need["volume/"+v] = true
@@ -142,9 +143,9 @@ func (a *Set) HasKept() bool {
 	return a.anyKept
 }
 
-// Members returns, by security group, the addresses and delegated prefixes of members that the group's own item does
-// not list. Those are the interfaces that the servers send individually, and the interfaces of kept guests, which the
-// servers do not know.
+// GroupMembers returns, by security group ID, the addresses and IPv6 prefixes of the members that the group's own item
+// does not list. Those are the interfaces that the servers send as separate items, and the interfaces of kept guests,
+// which the servers do not know.
 func (a *Set) Members() map[string][]string {
 	out := map[string][]string{}
 	a.Each("nic/", func(i *agentpb.Item) {

@@ -11,12 +11,14 @@ import (
 
 // Keys encrypts and decrypts the secrets in the agent's files. seal.Keyring implements it.
 type Keys interface {
+	// Seal encrypts a secret. place names where the secret is stored, and must be given again to decrypt it.
 	Seal(secret []byte, place string) ([]byte, error)
+	// Open decrypts what Seal returned for the same place.
 	Open(sealed []byte, place string) ([]byte, error)
 }
 
-// sealedPrefix begins each encrypted secret on disk. After a downgrade, an older agent mistakes encrypted user data for
-// the guest's real user data. That lasts only until it connects, and the servers resend the assignments.
+// sealedPrefix marks a secret on disk as encrypted. An agent that was downgraded to a release without this encryption
+// serves the encrypted bytes as a guest's user data, but only until it connects and the servers resend the assignments.
 var sealedPrefix = []byte("\x00mica sealed\x00")
 
 // sealSecrets returns the items as they are saved on disk: with their secrets encrypted, if a key is available. It does
@@ -49,7 +51,8 @@ func secretsIn(item *agentpb.Item) (out []*[]byte) {
 	}
 
 	if id := item.GetBoot().GetMetadata().GetIdentity(); id != nil {
-		// A signature of the instance identity document can be used as a credential.
+		// The document in which the cloud states an instance's identity is signed. Anyone with the signature could pose
+		// as the instance.
 		for _, secret := range []*[]byte{&id.TokenKey, &id.Signature, &id.Pkcs7} {
 			if len(*secret) > 0 {
 				out = append(out, secret)

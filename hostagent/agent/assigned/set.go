@@ -28,15 +28,15 @@ var ErrGap = errors.New("gap in the sequence of assignments")
 
 // Options configures where and how a set is stored.
 type Options struct {
-	Path string
-	Keys Keys // encrypts secrets on disk; if it is nil, they are saved unencrypted
-	// Runs reports whether a boot's guest is running on this host. Such a guest is kept if the servers stop assigning
-	// it. If Runs is nil, no guest counts as running.
+	Path string // the file in which the set is saved
+	Keys Keys   // encrypts secrets on disk; if it is nil, they are saved unencrypted
+	// IsRunning reports whether a guest is running on this host. Such a guest stays in the set, marked as kept, if the
+	// servers stop assigning it. If IsRunning is nil, no guest counts as running.
 	Runs func(*agentpb.Boot) bool
 	// Volatile skips fsync. It is for simulated hosts, whose set need not survive a power cut.
 	Volatile bool
-	// InPlace lets updates change the map of items instead of copying it. That is safe only on a host without a real
-	// network, because the network code keeps using earlier maps.
+	// InPlace lets updates change the map of items instead of copying it. That is safe only on a simulated host: the
+	// code that configures a real network keeps reading the map from before an update.
 	InPlace bool
 }
 
@@ -45,23 +45,24 @@ type Options struct {
 type Set struct {
 	opts Options
 
-	writeMu sync.Mutex // serializes changes
-	journal journal
-	mu      sync.RWMutex
-	seq     uint64                   // the sequence number of the session's last update
-	rev     uint64                   // see Revision
-	items   map[string]*agentpb.Item // copy-on-write, unless Options.InPlace is set
+	writeMu sync.Mutex   // serializes changes
+	journal journal      // the updates on disk since the whole set was last written
+	mu      sync.RWMutex // guards the contents of the set, in the fields below
+	seq     uint64       // the sequence number of the session's last update
+	rev     uint64       // increases with every change to the set
+	// All items except interfaces and DNS records, by key; copied on change unless Options.InPlace is set.
+	items map[string]*agentpb.Item
 	// nics holds the items of network interfaces. There may be thousands, so this map is changed in place.
 	nics         map[string]*agentpb.Item
-	separateNICs bool // the servers send each interface as its own item, instead of inside its VPC
-	anyKept      bool // some item is kept although the servers no longer assign it
-	nameLog      nameLog
-	records      records
-	// history is the cluster ID and state version of the latest update, or nil if no server has sent them.
+	separateNICs bool    // the servers send each interface as its own item, instead of inside its VPC
+	anyKept      bool    // some item is kept although the servers no longer assign it
+	nameLog      nameLog // the recent changes to interfaces, for DNS
+	records      records // the items of DNS records
+	// history is the cluster's ID and the version of the servers' database at the latest update, or nil if unknown.
 	history  *agentpb.History
-	index    *Index // built on demand; nil after a boot has changed
-	tracker  *deltaTracker
-	nicsRead atomic.Int64 // how many interface items have been read so far; see Cost
+	index    *Index        // finds guests by address; built on demand, and reset to nil when a guest's item changes
+	tracker  *deltaTracker // the changes to interfaces since the host's network was last configured, or nil
+	nicsRead atomic.Int64  // how many interface items have been read so far, for tests of efficiency
 }
 
 // isNIC reports whether a key belongs to a network interface: "nic/" for its addresses, names and groups, or "remote/"
@@ -77,7 +78,7 @@ func Open(opts Options) (*Set, error) {
 	return a, a.load()
 }
 
-// Of returns a read-only set of the given items, by key. It exists only in memory.
+// FromItems returns a read-only set of the given items, by key. It exists only in memory.
 func Of(items map[string]*agentpb.Item) *Set {
 	a := new(Set)
 	a.replaceAll(items)
@@ -155,7 +156,7 @@ func (a *Set) replaceAll(all map[string]*agentpb.Item) {
 	a.nameLog.invalidate()
 }
 
-// All returns a copy of the set.
+// All returns a new map with all items of the set, by key.
 func (a *Set) All() map[string]*agentpb.Item {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -212,9 +213,10 @@ func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
 	return a.install(next, u.Seq, u.History)
 }
 
-// applyIncremental applies an update by appending it to the journal, without reading the rest of the set. If ok is
-// false, nothing has changed and the caller must rebuild the whole set. That is the case for a complete update, when a
-// guest is or must be kept, when the servers send interfaces inside their VPCs, and when the journal is full.
+// applyIncremental applies an update by appending it to the journal, without reading the rest of the set. It returns
+// the keys of the changed items. If ok is false, nothing has changed and the caller must rebuild the whole set. That is
+// the case for an update that replaces the whole set, when a running guest is no longer assigned, when the servers send
+// interfaces inside their VPCs, and when the journal is full.
 func (a *Set) applyIncremental(u *agentpb.Update) (changed []string, ok bool, err error) {
 	if u.Complete || !a.separateNICs || a.anyKept {
 		return nil, false, nil
@@ -239,7 +241,7 @@ func (a *Set) applyIncremental(u *agentpb.Update) (changed []string, ok bool, er
 	set := func(key string, item *agentpb.Item) {
 		had := cmp.Or(next[key], a.nics[key], a.records.items[key])
 		if (had == nil && item == nil) || (item != nil && proto.Equal(had, item)) {
-			return // an unchanged item keeps its pointer
+			return // keep the old pointer of an unchanged item, because callers cache derived data by pointer
 		}
 		changed = append(changed, key)
 		if isRecord(key) {
@@ -280,7 +282,8 @@ func (a *Set) applyIncremental(u *agentpb.Update) (changed []string, ok bool, er
 	return changed, true, nil
 }
 
-// edit makes a local change to the set, one that did not come from the servers, and saves it.
+// edit makes a change to the set that did not come from the servers, and saves it. fn changes next, which starts as a
+// copy of the current items, had.
 func (a *Set) edit(fn func(next, had map[string]*agentpb.Item) error) error {
 	a.writeMu.Lock()
 	defer a.writeMu.Unlock()
@@ -293,10 +296,10 @@ func (a *Set) edit(fn func(next, had map[string]*agentpb.Item) error) error {
 	return err
 }
 
-// install saves next as the whole set, makes it current, and returns the keys that have changed. If h is empty, the
-// previous history is kept.
+// install saves next as the whole set, makes it current, and returns the keys that have changed. seq is the update's
+// sequence number, and h identifies the version of the servers' database. If h is empty, the previous version is kept.
 func (a *Set) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.History) ([]string, error) {
-	if h.GetCluster() == "" { // the server is an older release, or has no state yet
+	if h.GetCluster() == "" { // the server is an older release, or its database is still empty
 		h = a.history
 	}
 	if err := a.save(next, h); err != nil {
@@ -352,8 +355,8 @@ func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	return a.journal.reset(a.opts.Path, sum, len(b))
 }
 
-// Boot returns an instance's assignment on this host, or nil. For a kept guest, which the servers no longer assign, it
-// returns nil unless the guest was marked for destruction.
+// Boot returns an instance's assignment on this host, or nil. A guest that is only kept, because it was running when
+// the servers stopped assigning it, counts as unassigned until it is marked for destruction.
 func (a *Set) Boot(instance string) *agentpb.Boot {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
