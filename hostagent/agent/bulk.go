@@ -13,14 +13,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// bulkLink is a second gRPC connection to the session's server. It carries guests' API connections, logs and images, so
-// that heartbeats never wait behind that data.
+// bulkLink is a second gRPC connection to the server with which the agent has its control session. It carries guests'
+// API connections, logs and images, so that the session's heartbeats never wait behind that data.
 type bulkLink struct {
 	dial func() (*grpc.ClientConn, error)
 
 	mu     sync.Mutex
 	conn   *grpc.ClientConn // nil until it is needed
-	closed bool
+	closed bool             // the session has ended, so conn must not be opened again
 }
 
 func (b *bulkLink) close() {
@@ -51,12 +51,13 @@ func (a *Agent) bulkClient() (_ agentpb.ControlClient, err error) {
 		}
 	}
 	if b.conn.GetState() == connectivity.TransientFailure {
-		b.conn.ResetConnectBackoff() // the session shows that the server is up
+		b.conn.ResetConnectBackoff() // retry now: the control session is still open, so the server is up
 	}
 	return agentpb.NewControlClient(b.conn), nil
 }
 
-// putLog sends a batch of buffered log lines to the server.
+// putLog sends a batch of buffered log lines to the server. began is when the batch was started, in Unix nanoseconds,
+// and identifies the batch.
 func (a *Agent) putLog(ctx context.Context, to logspool.Destination, began int64, lines []byte) error {
 	client, err := a.bulkClient()
 	if err != nil {
@@ -66,7 +67,7 @@ func (a *Agent) putLog(ctx context.Context, to logspool.Destination, began int64
 	_, err = client.PutLog(ctx, &agentpb.LogBatch{
 		HostId: a.cfg.HostID, Source: to.Source, Token: to.Token, Address: to.Address, BeganUnixNano: began, Lines: lines,
 	})
-	if status.Code(err) == codes.NotFound { // the log was deleted
+	if status.Code(err) == codes.NotFound { // the log was deleted, so the lines are dropped
 		return nil
 	}
 	return err

@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// copyCD copies a CD's file from the source host of an incoming migration. This is needed because libvirt does not
-// migrate read-only disks.
+// copyCD copies the file of a virtual CD from the host that its guest is migrating from, because libvirt does not
+// migrate read-only disks. It returns boot.ErrNotYet if ctx ends first; the copy then continues in the background.
 func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	if have, err := a.cfg.Images.ReceivedMove(want.Id); err != nil || have == want.CdFrom.Move {
 		return err
@@ -38,8 +38,9 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	return copied.err
 }
 
-// readerOf returns the guest whose QEMU must read a volume for a snapshot: g, or no guest for a CD. A CD is read
-// directly from its file, because it cannot change, and QEMU cannot store a bitmap of changed blocks in it.
+// readingGuest returns the guest through whose QEMU process a snapshot must read a volume: g, or no guest for a CD. A
+// CD is read directly from its file, because it cannot change, and QEMU cannot track changed blocks in a read-only
+// file.
 func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
 	if s.a.assignments.Volume(volume).GetCd() {
 		return snapshot.Guest{}
@@ -51,7 +52,8 @@ func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
 // boot from CD". Windows waits about five seconds for the key.
 const cdPromptWindow = 3 * time.Minute
 
-// cdPrompts maps each instance to the epoch (boot number) in which its CD prompt was last answered.
+// cdPrompts remembers which guests' CD prompts were answered. Its map has, for each instance ID, the epoch (the number
+// of the instance's start) in which Enter was last pressed.
 type cdPrompts struct{ answered sync.Map }
 
 // answerCDPrompt presses Enter if a UEFI guest's CD asks for a key, and reports whether to check again soon. It answers

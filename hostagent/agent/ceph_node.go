@@ -16,7 +16,7 @@ import (
 // inManagedCeph reports whether this host stores its volumes in a Ceph cluster that Mica has set up.
 func (a *Agent) inManagedCeph() bool { return a.cfg.Ceph != nil && a.cfg.Ceph.Storage() != "" }
 
-// storage returns the name of this host's shared storage, or "".
+// storageName returns the name of the shared storage that has this host's volumes, or "" if they are on local disks.
 func (a *Agent) storage() string {
 	if a.inManagedCeph() {
 		return a.cfg.Ceph.Storage()
@@ -24,8 +24,8 @@ func (a *Agent) storage() string {
 	return a.cfg.Storage
 }
 
-// syncStorageBackend switches the image store to Ceph or back to local files, to match the setting that this host's
-// Ceph node has saved.
+// syncStorageBackend makes the image store keep volumes in Ceph if this host is set to use the Ceph cluster that Mica
+// manages, and otherwise in local files. It leaves shared storage that the operator has configured unchanged.
 func (a *Agent) syncStorageBackend() {
 	if a.inManagedCeph() {
 		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storage(), User: a.cfg.Ceph.VolumeUser(), Config: cephnode.Config}
@@ -48,7 +48,7 @@ func (a *Agent) cephRequest(ctx context.Context, c *agentpb.CephRequest) ([]byte
 	defer cancel()
 
 	out, err := a.cfg.Ceph.Do(ctx, r, a.switchStorage)
-	if a.inManagedCeph() { // any request can bring new keys
+	if a.inManagedCeph() { // the request may have rotated Ceph's keys, which changes the user to log in as
 		a.cfg.Images.SwitchCephUser(a.cfg.Ceph.VolumeUser())
 	}
 	if err == nil && out.Device.Path != "" {
@@ -60,8 +60,8 @@ func (a *Agent) cephRequest(ctx context.Context, c *agentpb.CephRequest) ([]byte
 	return json.Marshal(out)
 }
 
-// devicesWith returns the IDs of all host devices whose passthrough would give a guest access to a disk: the disk, its
-// aliases and its parent devices.
+// devicesWith returns the IDs of all host devices that would give a guest access to a disk if they were passed through
+// to the guest: the disk, its aliases and its parent devices, such as its controller.
 func (a *Agent) devicesWith(disk string) ([]string, error) {
 	all, err := a.cfg.Devices.List()
 	for _, d := range all {
@@ -72,8 +72,9 @@ func (a *Agent) devicesWith(disk string) ([]string, error) {
 	return nil, err
 }
 
-// switchStorage implements cephnode.Switch. If the host has no volumes, it calls commit and changes the storage
-// backend. It then ends the session, because a host tells the server about its storage only when it connects.
+// switchStorage moves this host between local storage and Ceph, and fails if the host still has volumes. commit saves
+// the new setting. The control session is then ended, because a host tells the server about its storage only when it
+// connects.
 func (a *Agent) switchStorage(commit func() error) (err error) {
 	a.assignMu.Lock()
 	defer a.assignMu.Unlock()

@@ -17,26 +17,28 @@ import (
 )
 
 const (
-	cephSpaceEvery = 30 * time.Second
-	// markLifetime is how long the mark of a volume's last snapshot is kept in Ceph. A mark is the base for the next
-	// incremental snapshot, and eight days allow for weekly snapshots. While a mark exists, Ceph retains the data that
-	// the guest has overwritten.
+	cephSpaceEvery = 30 * time.Second // how often the Ceph pool's free space is measured
+	// markLifetime is how long a mark is kept. A mark is a snapshot inside Ceph that preserves a volume as it was at
+	// its last Mica snapshot, so that the next Mica snapshot need copy only the changes. Eight days allow for weekly
+	// snapshots. Marks expire because Ceph retains overwritten data while they exist.
 	markLifetime = 8 * 24 * time.Hour
 )
 
 // cephVolumes is what the agent remembers about its volumes in Ceph.
 type cephVolumes struct {
-	clientsRecorded sync.Map // by volume: the value of usageKey when the volume's Ceph clients were last recorded
-	marksExpired    sync.Map // by volume: when its old marks were last removed
-	space           atomic.Pointer[cephSpace]
+	clientsRecorded sync.Map                  // volume ID -> the value of usageKey when the volume's Ceph clients were last recorded
+	marksExpired    sync.Map                  // volume ID -> when its marks older than markLifetime were last removed
+	space           atomic.Pointer[cephSpace] // the last measurement by watchCephSpace; nil before the first
 }
 
+// cephSpace is the size and free space of the Ceph pool that stores the volumes.
 type cephSpace struct{ sizeMiB, freeMiB int64 }
 
 func (a *Agent) hasCeph() bool { return a.cfg.Images != nil && a.cfg.Images.HasCeph() }
 
-// fence implements boot.Executor.Fence. It cuts off the Ceph clients of a volume's previous host, so that two guests
-// never write to the volume. leased checks that this host still has the right to do so.
+// fence makes Ceph block the clients through which a volume's previous host had it open, so that two guests never write
+// to the volume. leased must return an error if this host has lost its lease, the time-limited right to run its guests;
+// nothing is blocked then.
 func (a *Agent) fence(ctx context.Context, volume string, leased func() error) error {
 	if !a.hasCeph() {
 		return nil
@@ -49,8 +51,8 @@ func (a *Agent) fence(ctx context.Context, volume string, leased func() error) e
 	})
 }
 
-// usageKey returns a string that changes whenever a guest opens a volume anew. It returns "" if no running guest has
-// the volume open.
+// usageKey returns a string that identifies the current use of a volume by a guest, and changes when the guest restarts
+// or the volume is attached again. It returns "" if no running guest has the volume open.
 func (a *Agent) usageKey(volume string) string {
 	b := a.assignments.Boot(a.assignments.Volume(volume).GetInstanceId())
 	if b == nil || a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
@@ -91,8 +93,9 @@ func (a *Agent) prepareRecovery(b *agentpb.Boot) {
 	}
 }
 
-// maintainCephImage updates the record of the clients that have a volume's Ceph (RBD) image open, and removes expired
-// snapshot marks. Errors are not returned, because the volume loop calls it again.
+// maintainCephImage records which Ceph clients have a volume open, so that another host can block them after a failure.
+// Once a day it also removes marks older than markLifetime. It returns no errors, because it is called again
+// periodically.
 func (a *Agent) maintainCephImage(ctx context.Context, id string) {
 	if !a.hasCeph() {
 		return
@@ -140,7 +143,7 @@ func (a *Agent) recordClients(ctx context.Context, id string) error {
 }
 
 // watchCephSpace measures the size and free space of the Ceph pool until ctx ends. It has its own goroutine, because
-// calls to Ceph hang while Ceph has no quorum.
+// calls to Ceph hang while most of Ceph's monitor daemons are down.
 func (a *Agent) watchCephSpace(ctx context.Context) {
 	for a.cfg.Images != nil {
 		limited, cancel := context.WithTimeout(ctx, time.Minute)

@@ -2,7 +2,8 @@ package agent
 
 import "github.com/micacloud/mica/proto/agentpb"
 
-// updateAssembler reassembles an update of the assignments that arrives in several messages.
+// updateAssembler reassembles an update that a server has split into several messages. An update changes the
+// assignments, the list of what this host should run and store.
 type updateAssembler struct{ update *agentpb.Update }
 
 // add adds one part. It returns the whole update after the last part, and nil before. It is safe to drop an incomplete

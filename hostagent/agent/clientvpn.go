@@ -6,7 +6,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// vpnConnections ends the Client VPN connections that the command names, and replies with the list of connections.
+// vpnConnections disconnects the users of a Client VPN endpoint that the command names, if any, and returns the
+// endpoint's connections as an encoded protobuf message.
 func (a *Agent) vpnConnections(in *agentpb.VPNConnections) ([]byte, error) {
 	list, err := a.net.VPNConnections(in)
 	if err != nil {

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// cloudClock estimates the servers' time. Timestamps in assignments come from the servers' clock, and the host's wall
-// clock may differ from it.
+// cloudClock estimates the control-plane servers' time. The timestamps that the servers send come from their own
+// clocks, and this host's wall clock may differ.
 type cloudClock struct {
 	last atomic.Pointer[cloudTime]
 }
@@ -14,7 +14,8 @@ type cloudClock struct {
 // cloudTime is a time that a server sent, and the local (monotonic) time at which it arrived.
 type cloudTime struct{ serverTime, arrived time.Time }
 
-// set records the time from a server's welcome message. Older servers send zero, which is ignored.
+// set records the time that a server sent when this host connected. Servers of older releases send zero, which is
+// ignored.
 func (c *cloudClock) set(unixNano int64) {
 	if unixNano != 0 {
 		c.last.Store(&cloudTime{time.Unix(0, unixNano), time.Now()})

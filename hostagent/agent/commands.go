@@ -107,6 +107,7 @@ func (a *Agent) runCommand(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	}
 }
 
+// consoleReply returns the end of an instance's console output, and the time of the last output in Unix nanoseconds.
 func (a *Agent) consoleReply(instance string) ([]byte, int64, error) {
 	out, at, err := a.consoleOutput(instance)
 	return out, at.UnixNano(), err
@@ -121,7 +122,7 @@ func (a *Agent) openConsole(ctx context.Context, conn *grpc.ClientConn, c *agent
 	return bridgeTunnel(ctx, conn, c.Tunnel, guest)
 }
 
-// errNoScreen is shown to users, next to the guest's serial console.
+// errNoScreen is the error for a guest without a virtual display. Its text is shown to users.
 var errNoScreen = errors.New("this guest was started without a display: stop and start the instance to add one")
 
 // dialScreen connects to the VNC server of a guest's QEMU.
@@ -180,8 +181,8 @@ func (a *Agent) diagnose(ctx context.Context) ([]byte, error) {
 	return json.Marshal(a.cfg.Diagnose(ctx))
 }
 
-// openTunnel connects from an Instance Connect endpoint to an address in its VPC, and opens a tunnel between that
-// connection and the server.
+// openTunnel connects to an address in a VPC, and relays that connection to the server. It dials from the network
+// interface of an EC2 Instance Connect endpoint, through which users reach instances that have no public address.
 func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenTunnel) error {
 	to, err := netip.ParseAddr(c.Address)
 	if err != nil {
@@ -243,14 +244,14 @@ var _ io.Closer = (*console.Session)(nil)
 
 // InstanceDetails describes an instance's resources on its host, for `mica explain`.
 type InstanceDetails struct {
-	Host     string                 `json:"host"`
-	Dir      string                 `json:"dir"`
-	Guest    []hypervisor.Guest     `json:"guest"`
-	Domain   hypervisor.Description `json:"domain"`
-	Network  []kernel.Object        `json:"network"`
-	Leases   []string               `json:"leases,omitempty"` // the DHCP lease of each interface
-	Steps    []string               `json:"next_steps"`       // the steps that the host would take next
-	Problems []string               `json:"problems,omitempty"`
+	Host     string                 `json:"host"`               // the host's name
+	Dir      string                 `json:"dir"`                // the instance's folder on the host
+	Guest    []hypervisor.Guest     `json:"guest"`              // the instance's virtual machines, as the hypervisor reports them
+	Domain   hypervisor.Description `json:"domain"`             // libvirt's definition of the virtual machine
+	Network  []kernel.Object        `json:"network"`            // the kernel's network objects for the instance
+	Leases   []string               `json:"leases,omitempty"`   // the DHCP lease of each interface
+	Steps    []string               `json:"next_steps"`         // the steps that the host would take next
+	Problems []string               `json:"problems,omitempty"` // the errors that occurred while collecting these details
 }
 
 // explain returns an instance's InstanceDetails as JSON. Errors are listed in Problems, so that the rest is still

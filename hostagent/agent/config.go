@@ -30,11 +30,12 @@ import (
 
 // Config describes a host and the components that its agent uses.
 type Config struct {
-	HostID, Name, Zone, Region, Arch, Version string
+	HostID, Name, Zone, Region, Arch, Version string // Arch is the CPU architecture, and Version is Mica's release
 
-	VCPUs     int
-	MemoryMiB int64
-	// Topology describes the host's NUMA nodes. Its dedicated cores and huge pages are included in VCPUs and MemoryMiB.
+	VCPUs     int   // the virtual CPUs that the host offers to guests
+	MemoryMiB int64 // the memory that the host offers to guests
+	// Topology describes the host's NUMA nodes (groups of CPUs with their own memory). The cores and huge pages that it
+	// sets aside for single guests are included in VCPUs and MemoryMiB.
 	Topology topology.Host
 	// HostRun returns an ID that changes whenever the host machine reboots or loses power. If it is nil, boot.HostRun
 	// is used.
@@ -53,9 +54,9 @@ type Config struct {
 
 	HypervisorName string // libvirt or sim
 	Hypervisor     hypervisor.Hypervisor
-	Accel          hypervisor.Accel
-	// CPU names the host's processor if it is passed through to guests unchanged. Such guests can migrate only to hosts
-	// with the same processor.
+	Accel          hypervisor.Accel // whether guests run with hardware virtualization (KVM) or are emulated
+	// CPU is the model name of the host's processor if guests see that processor unchanged, and otherwise "". Such
+	// guests can migrate only to hosts with the same processor.
 	CPU string
 
 	// Devices lists the hardware that can be passed through to guests. If it is nil, the host reports no devices.
@@ -65,12 +66,13 @@ type Config struct {
 	// network interfaces on other hosts, and reports only the final state of a start or stop, not each step.
 	APIOnly bool
 
-	// Images and Kernel are nil on a simulated host, which has no real disks and no network. A simulated host stores
-	// its state on Disk. If Disk is also nil, the agent opens a simulated disk in DataDir.
+	// Images stores images and volumes, and Kernel configures the host's network. Both are nil on a simulated host,
+	// which keeps its state on SimDisk instead. If SimDisk is also nil, the agent opens a simulated disk in DataDir.
 	Images *imagestore.Store
 	Kernel *kernel.Kernel
 	Disk   *simdisk.Disk
-	// Taps stores the simulated tap devices (guests' virtual network ports) of a host that has Images but no Kernel.
+	// SimTaps stores the simulated tap devices (the host's ends of guests' network cards) of a host that has Images but
+	// no Kernel.
 	Taps *simdisk.Disk
 
 	// Repository is where snapshots are kept: a folder's path, or a bucket's URL.
@@ -79,27 +81,29 @@ type Config struct {
 	// Blocks serves a snapshot's blocks to a guest whose volume is still being filled from that snapshot. If it is nil,
 	// a snapshot is copied in full before a guest uses the volume.
 	Blocks BlockServer
-	// FileServers serves EFS file systems. It is nil on a simulated host.
+	// FileServers runs the NFS servers of EFS (Elastic File System) file systems. It is nil on a simulated host.
 	FileServers FileServers
-	// Disks reads volumes and serves snapshots. If it is nil, snapshot.NBD is used.
+	// SnapshotDisks reads volumes to make snapshots, and serves snapshots as disks. If it is nil, snapshot.NBD is used,
+	// which does both over the Network Block Device protocol.
 	Disks snapshot.Disks
 	// FirmwareRoot is the root of the file system that contains the UEFI firmware. Empty means the host's real root.
 	FirmwareRoot string
-	// VolumesAtOnce lets guests use a new volume while it is still loading from its snapshot.
+	// UseVolumesWhileLoading lets guests use a new volume while its data is still being copied from its snapshot.
 	VolumesAtOnce bool
 	// GuestMetrics enables measuring the guests' resource usage and sending it to the servers.
 	GuestMetrics bool
 
 	// Storage names the shared storage that Images is on. It is empty for local storage.
 	Storage string
-	// Ceph runs this host's share of a Ceph cluster that Mica manages. It may be nil. It can override Storage, so read
-	// the storage's name with Agent.storage.
+	// Ceph runs this host's daemons of a Ceph storage cluster that Mica manages. It may be nil. It can override
+	// Storage, so read the storage's name with Agent.storageName.
 	Ceph *cephnode.Node
-	// Guardian is the folder through which the agent communicates with the guardian, a separate process that kills
-	// guests when the host's lease from the servers expires. It is empty if the host has no guardian.
+	// Guardian is the folder through which the agent communicates with the guardian. That separate process kills guests
+	// when the host has been out of touch with the servers for so long that they may restart the guests elsewhere. It
+	// is empty if the host has no guardian.
 	Guardian guardian.Folder
-	// DomainName returns the libvirt domain name by which the guardian finds an instance's process. It must be set if
-	// Guardian is set.
+	// DomainName returns the name of an instance's virtual machine ("domain") in libvirt, by which the guardian finds
+	// its process. It must be set if Guardian is set.
 	DomainName func(instance string) string
 	// Processes finds running guests while the hypervisor does not answer. It may be nil, and needs DomainName.
 	Processes guardian.Processes
@@ -109,7 +113,8 @@ type Config struct {
 	Servers func() []string
 	// Dial opens a connection to the server at an address.
 	Dial func(server string) (*grpc.ClientConn, error)
-	// OnServers is called when a server sends the list of servers and of removed members. It may be nil.
+	// OnServers is called when a server sends the list of the cluster's servers and of the machines that were removed
+	// from it. It may be nil.
 	OnServers func(*agentpb.Servers)
 	// RemovalAdvice returns advice for the operator if a server's error means that this host was removed from the cluster,
 	// and "" for other errors. If it is nil, no error is treated as a removal.
@@ -118,10 +123,10 @@ type Config struct {
 	FetchImage func(ctx context.Context, digest string) (io.ReadCloser, error)
 	// OpenUpload reads a file that a server received from the web console.
 	OpenUpload func(ctx context.Context, id string) (io.ReadCloser, error)
-	// Scratch is a temporary store in which a simulated host validates uploads, and imports that have a checksum. If it
-	// is nil, the host accepts them without reading them.
+	// Scratch is a temporary store in which a simulated host validates disk images that are uploaded, or imported with
+	// a checksum. If it is nil, the host accepts such images without reading them.
 	Scratch *imagestore.Store
-	// Peers connects to other hosts' agents, and Migration is the address at which those agents reach this agent. If
+	// Peers connects to other hosts' agents, and PeerAddress is the address at which those agents reach this agent. If
 	// Peers is nil, no guest migrates to or from this host.
 	Peers     migrate.Peers
 	Migration string

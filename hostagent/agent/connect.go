@@ -26,17 +26,18 @@ const (
 	firstReplyTimeout = 6 * time.Second
 )
 
-// removedRetryDelay is the longest time that a removed host waits before it tries to connect again.
+// removedRetryDelay is the longest time that a host that was removed from the cluster waits before it tries to connect
+// again.
 const removedRetryDelay = 2 * time.Minute
 
 // link is the connection and the gRPC stream of a session that a server has accepted with a welcome message.
 type link struct {
 	storage           string // the name of the shared storage that this host sent in its Hello
-	server            string
+	server            string // the server's address
 	conn              *grpc.ClientConn
 	stream            agentpb.Control_SessionClient
-	heartbeatInterval time.Duration // the heartbeat interval
-	cancel            func()
+	heartbeatInterval time.Duration // how often the server expects a heartbeat
+	cancel            func()        // cancels stream
 }
 
 // close ends the session.
@@ -64,8 +65,8 @@ func (a *Agent) connect(ctx context.Context, except ...string) *link {
 	return nil
 }
 
-// connectFailed logs why no server has accepted this host, and returns how long to wait before the next attempt. The
-// host's removal from the cluster is permanent, so it is logged only once.
+// connectFailed logs why no server has accepted this host for the duration downtime, and returns how long to wait
+// before the next attempt. The host's removal from the cluster is permanent, so it is logged only once.
 func (a *Agent) connectFailed(err error, downtime time.Duration) time.Duration {
 	if a.cfg.RemovalAdvice != nil {
 		if advice := a.cfg.RemovalAdvice(err); advice != "" {
@@ -91,14 +92,15 @@ func retryDelay(downtime time.Duration) time.Duration {
 
 // helloResult is a server's first reply: an open session, the leader's address, or an error.
 type helloResult struct {
-	server, leader string
-	link           *link
+	server, leader string // the addresses of the server that was asked, and of the leader to which it redirects
+	link           *link  // nil unless the server has accepted this host
 	err            error
 }
 
-// findLeader makes one attempt to open a session with the leader of the servers. It contacts one server, adds another
-// whenever nextServerDelay passes without a reply, and follows redirects immediately. The first welcome wins. A server
-// sends a welcome only after it has confirmed that it is the leader.
+// findLeader makes one attempt to open a session with the leader of the servers, skipping those in except. It contacts
+// one server, adds another whenever nextServerDelay passes without a reply, and follows redirects immediately. It
+// returns the first session that is accepted, because a server accepts a host only after confirming that it is the
+// leader.
 func (a *Agent) findLeader(ctx context.Context, except []string) (*link, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -174,8 +176,8 @@ func (a *Agent) hello(ctx context.Context, server string) helloResult {
 		return t
 	}
 
-	// The session must outlive ctx, which ends with the search. Until the server replies, both ctx and the timeout can
-	// still cancel it.
+	// The session must outlive ctx, which ends when findLeader returns. Until the server replies, both ctx and the
+	// timeout can still cancel the session.
 	sessionCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	l := &link{server: server, conn: conn, cancel: cancel}
 	detach, timeout := context.AfterFunc(ctx, cancel), time.AfterFunc(firstReplyTimeout, cancel)
@@ -284,7 +286,8 @@ func (a *Agent) sendHello(ctx context.Context, l *link) (first *agentpb.ToAgent,
 		return first, err
 	}
 
-	// A server that was restored from an older state first asks what this host has.
+	// A server that was restored from a backup first asks for this host's volumes and guests, and only then answers the
+	// Hello.
 	inventory, err := a.inventory()
 	if err == nil {
 		err = l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Inventory{Inventory: inventory}})

@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// shareTimeout is how long the hypervisor may take to change one guest's CPU weight and limit.
+	// shareTimeout is how long the hypervisor may take to change one guest's CPU weight (its priority when CPUs are
+	// scarce) and CPU limit.
 	shareTimeout = 2 * time.Second
 	// liftTimeout is how long an exiting agent may take to remove the CPU limits of all guests.
 	liftTimeout = 10 * time.Second
@@ -21,11 +22,13 @@ const (
 
 // appliedShare is the CPU weight and limit that this process last set for a guest, and the error of that call.
 type appliedShare struct {
-	epoch int64
+	epoch int64 // the number of the instance's start, to tell a restarted guest from the previous one
 	share hypervisor.CPUShare
 	err   error
 }
 
+// creditsFile returns the path of the file with the guests' CPU credits. A burstable instance (such as t3) earns
+// credits while idle, and spends them to use more than its baseline share of a CPU.
 func (a *Agent) creditsFile() string {
 	return filepath.Join(a.cfg.DataDir, "agent", "cpu-credits.json")
 }
@@ -53,8 +56,8 @@ func (a *Agent) importCredits(instance string, epoch int64, data []byte) {
 }
 
 // shareCPUs counts the CPU credits of burstable instances, and updates the CPU weights and limits of all running
-// guests, until ctx ends. A burstable guest that has spent its credits is throttled. Guests that an older release
-// started are included.
+// guests, until ctx ends. A burstable guest that has spent its credits is throttled. This also covers guests that were
+// started by an older release of Mica.
 func (a *Agent) shareCPUs(ctx context.Context) {
 	sharer, ok := a.cfg.Hypervisor.(hypervisor.CPUSharer)
 	if !ok {
@@ -110,8 +113,8 @@ func (a *Agent) countCredits(boots []*agentpb.Boot) {
 	a.saveCredits()
 }
 
-// applyShares sets each guest's CPU weight and limit if they differ from those in previous, and returns the new values
-// for all of these guests.
+// applyShares sets the CPU weight and limit of each guest in boots, unless previous shows that they are already set. It
+// returns the value of previous for the next call. Both maps are keyed by instance ID.
 func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, boots []*agentpb.Boot, previous map[string]appliedShare) map[string]appliedShare {
 	now := map[string]appliedShare{}
 	for _, b := range boots {

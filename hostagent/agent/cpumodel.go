@@ -8,9 +8,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// watchProcessor periodically reads the CPU models that the hypervisor can offer to guests, until ctx ends. They change
-// with the hypervisor's packages, the kernel and the microcode. A reading takes many calls, so it has its own goroutine
-// and does not delay the host's status.
+// watchProcessor periodically reads the CPU models that the hypervisor can offer to guests, until ctx ends. Upgrades of
+// the hypervisor, the kernel or the CPU's microcode change the models. Reading them takes many calls to the hypervisor,
+// so it runs in its own goroutine, where it does not delay the host's status report.
 func (a *Agent) watchProcessor(ctx context.Context) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.CPUModeler)
 	if !ok {

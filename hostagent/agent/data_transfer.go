@@ -8,12 +8,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// The servers write each report to their replicated log. A report is therefore sent only after reportMetersAt bytes of
-// traffic, or after reportMetersEvery if there was less.
+// A meter is a counter of the bytes that a VPC has transferred. The servers write each report of the meters to their
+// replicated log, so reports are kept rare.
 const (
-	readMetersEvery   = 30 * time.Second
-	reportMetersEvery = 5 * time.Minute
-	reportMetersAt    = 8 << 20 // bytes
+	readMetersEvery   = 30 * time.Second // how often the meters are read
+	reportMetersEvery = 5 * time.Minute  // the longest time that any traffic stays unreported
+	reportMetersAt    = 8 << 20          // this much new traffic is reported at once
 )
 
 // reportDataTransfer sends the byte counters (meters) of this host's VPCs to the leader until ctx ends. The servers
@@ -22,15 +22,15 @@ func (a *Agent) reportDataTransfer(ctx context.Context) {
 	reported, last := uint64(0), time.Now()
 	for a.cfg.Kernel != nil && backoff.Sleep(ctx, readMetersEvery) {
 		all, retired, err := a.cfg.Kernel.Transfers()
-		// Send no partial report: the servers forget a meter that is missing for long, and would then charge its bytes
-		// again.
+		// Skip the whole report if any meter cannot be read. The servers forget a meter that is missing from reports
+		// for long, and would charge all its bytes again when it reappears.
 		if err != nil {
 			a.cfg.Log.Warn("cannot read the data transfer of VPCs; will retry", "err", err)
 			continue
 		}
 
-		// The first readings, up to the count in retired, are the final values of deleted VPC namespaces. They are
-		// reported at once, and left out of the total.
+		// all[:retired] are the final readings of VPCs whose network namespace on this host was deleted. They make the
+		// report due at once, and are left out of the total.
 		report, total := &agentpb.MeterReport{HostId: a.cfg.HostID}, uint64(0)
 		for n, t := range all {
 			report.Readings = append(report.Readings, &agentpb.MeterReport_Reading{VpcId: t.VPC, Generation: t.Generation, Bytes: t.Bytes})

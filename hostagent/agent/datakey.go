@@ -18,7 +18,7 @@ import (
 // memory, so the agent requests them again after a restart.
 type dataKeys struct {
 	mu   sync.Mutex
-	byID map[string][]byte
+	byID map[string][]byte // by the ID of the volume or snapshot
 }
 
 func (k *dataKeys) get(id string) []byte {
@@ -27,6 +27,7 @@ func (k *dataKeys) get(id string) []byte {
 	return k.byID[id]
 }
 
+// put caches a key. A nil key deletes the entry.
 func (k *dataKeys) put(id string, key []byte) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -39,12 +40,13 @@ func (k *dataKeys) put(id string, key []byte) {
 	}
 }
 
-// errKeyGone means that a volume or snapshot can never be read again, because its KMS key was deleted.
+// errKeyGone means that a volume or snapshot can never be read again, because the KMS (Key Management Service) key that
+// encrypts its data key was deleted.
 var errKeyGone = errors.New("its KMS key was deleted")
 
-// dataKey asks the servers for the encryption key of a volume or a snapshot. They refuse while its KMS key is unusable.
-// A cached key is used only if no server answers, or for a guest that still runs here although the servers do not know
-// it.
+// dataKey asks the servers for the encryption key of a volume or a snapshot. The servers refuse while the KMS key that
+// protects it is disabled or deleted. A cached key is used only if no server answers, or for a guest that still runs
+// here although the servers have no record of that guest.
 func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 	err := errNoServer
 	if conn := a.controlConn.Load(); conn != nil {
@@ -87,8 +89,8 @@ func (a *Agent) passphrase(ctx context.Context, want *agentpb.Volume) (hyperviso
 	return hypervisor.Passphrase(key), err
 }
 
-// snapshotKey returns the key that encrypts a snapshot's blocks. That is assignedKey, the key from the assignment,
-// unless it is empty. In that case the key is requested from the servers.
+// snapshotKey returns the key that encrypts a snapshot's blocks. assignedKey is the key that the servers sent along
+// with the task. If it is empty, the key is requested from the servers.
 func (a *Agent) snapshotKey(ctx context.Context, snapshot string, assignedKey []byte) ([]byte, error) {
 	if len(assignedKey) > 0 {
 		return assignedKey, nil

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-const drivesEvery = time.Hour
+const drivesEvery = time.Hour // how often the drives' health is read
 
 // watchDrives reads the SMART health of the host's drives until ctx ends. It has its own goroutine, because a broken
 // drive answers slowly.

@@ -22,11 +22,11 @@ const notFoundRetryLimit = 10 * time.Second
 // fetches runs long copies, such as the download of an image, in the background. All callers that wait for the same key
 // share one fetch. A fetch has no time limit, and continues when its callers stop waiting.
 type fetches struct {
-	ctx     context.Context // the agent's context
-	running sync.WaitGroup
+	ctx     context.Context // the agent's context, in which all fetches run
+	running sync.WaitGroup  // counts the background goroutines
 
 	mu  sync.Mutex
-	all map[string]*fetch // by key, such as an image's digest, or a volume's ID and move number
+	all map[string]*fetch // running and failed fetches by key, such as an image's digest
 }
 
 // fetch is the latest attempt to fetch an item.

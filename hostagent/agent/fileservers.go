@@ -20,36 +20,46 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// FileServers runs the NFS servers of file systems. See fileserver.Servers.
+// FileServers runs the NFS servers of EFS (Elastic File System) file systems. Each NFS server is identified by the ID
+// of the volume that stores its files.
 type FileServers interface {
 	hypervisor.Backuper
+	// Installed reports whether the NFS server software is installed on this host.
 	Installed() bool
+	// List returns the volumes whose NFS servers were started and not stopped, including any that have crashed.
 	List() (volumes []string)
+	// Runs reports whether a volume's NFS server is running.
 	Runs(volume string) bool
+	// Start starts an NFS server, which then waits for Serve. domain is the name by which its process can be found and
+	// killed.
 	Start(ctx context.Context, volume, domain string) error
+	// Serve gives a running NFS server its configuration, and returns its status without waiting for the change.
 	Serve(volume string, spec fileserver.Spec) (fileserver.Status, error)
+	// Stop stops a volume's NFS server, if it has one.
 	Stop(volume string) error
 }
 
-// fileSystems starts, updates and stops the NFS servers of the EFS file systems that are assigned to this host. Each
-// file system is stored in a volume, whose ID is the key of the loop.
+// fileSystems starts, updates and stops the NFS servers of the EFS file systems that are assigned to this host.
+//
+// The host's lease is the time for which the control plane promises not to move its file systems to another host. When
+// the lease expires, a separate process, the guardian, kills the NFS servers that are marked (registered) with it.
 type fileSystems struct {
 	a      *Agent
-	loop   *loop.Loop[string]
-	states sync.Map // *fileServerState by volume
+	loop   *loop.Loop[string] // calls reconcile with a volume's ID
+	states sync.Map           // volume ID -> *fileServerState
 }
 
 // fileServerState is what this process remembers about a volume's NFS server.
 type fileServerState struct {
-	ticket         int64         // a random number that the control plane must echo; see mayStart
+	ticket         int64         // a random number that the control plane must echo before the NFS server may start
 	expires        time.Duration // when the ticket expires, on the clock of guardian.Now
-	problem        string
-	guarded        bool  // the guardian process kills the NFS server if the host's lease expires
-	guardRound     int64 // the round number of the last Guard assignment that was applied
-	oldBackupEnded bool  // any backup job that an earlier agent process left running has been ended
+	problem        string        // why the NFS server does not work, or ""
+	guarded        bool          // the guardian kills the NFS server if the host's lease expires
+	guardRound     int64         // the sequence number of the control plane's last applied order to mark or unmark
+	oldBackupEnded bool          // any backup job that an earlier agent process left running has been ended
 
-	usedBytes  int64
-	measuredAt time.Time
+	usedBytes  int64     // the file system's used space, as last reported
+	measuredAt time.Time // when usedBytes was updated
 }
 
 func newFileSystems(a *Agent) *fileSystems {
@@ -61,6 +71,7 @@ func newFileSystems(a *Agent) *fileSystems {
 	return f
 }
 
+// keys returns the volumes that are assigned an NFS server, or still have one.
 func (f *fileSystems) keys() iter.Seq[string] {
 	all := slices.DeleteFunc(slices.Collect(f.a.volumeKeys()), func(id string) bool { return f.a.assignments.Volume(id).GetFileServer() == nil })
 	if f.a.cfg.FileServers != nil {
@@ -80,7 +91,7 @@ func (f *fileSystems) serverRuns(volume string) bool {
 	return f.a.cfg.FileServers != nil && f.a.cfg.FileServers.Runs(volume)
 }
 
-// holder names the guest or the file server that has a volume open, or returns "".
+// openedBy names the guest or the file server that has a volume open, or returns "".
 func (a *Agent) holder(volume string) (string, error) {
 	if a.fileSystems.serverRuns(volume) {
 		return "its file server", nil
@@ -88,7 +99,8 @@ func (a *Agent) holder(volume string) (string, error) {
 	return a.executor.Holder(volume)
 }
 
-// reconcile makes a volume's NFS server match its assignment, and reports its status.
+// reconcile makes a volume's NFS server match what the control plane has assigned, reports its status, and returns when
+// to run again.
 func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, error) {
 	stored, _ := f.states.LoadOrStore(id, new(fileServerState))
 	state, want := stored.(*fileServerState), f.a.assignments.Volume(id)
@@ -121,7 +133,8 @@ func (f *fileSystems) reconcile(ctx context.Context, id string) (time.Duration, 
 	return time.Second, err
 }
 
-// release stops a volume's NFS server, and confirms that to the control plane. assigned may be nil.
+// stopServer stops a volume's NFS server, and confirms that to the control plane. assigned is nil if the control plane
+// no longer lists the NFS server, and then no confirmation is sent.
 func (f *fileSystems) release(id string, assigned *agentpb.FileServer) (err error) {
 	if f.a.cfg.FileServers != nil {
 		err = f.a.cfg.FileServers.Stop(id)
@@ -159,8 +172,9 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 		return have, err
 	}
 
-	// Stop the server, so that the next call restarts it, in two cases. A size of zero means that it has lost its disk
-	// or never opened it. A size that is too small means that the volume must grow, which requires it to be closed.
+	// Stop the NFS server, so that the next call restarts it, in two cases. A size of zero means that the NFS server
+	// has lost its disk or never opened it. A size that is too small means that the volume must grow, which it can do
+	// only while closed.
 	if have.SizeGiB == 0 || (have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.hasPending(want.Id)) {
 		if have.Problem != "" {
 			err = errors.New(have.Problem)
@@ -176,6 +190,8 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 	return have, err
 }
 
+// specOf returns the configuration of a volume's NFS server, including the network namespaces in which it accepts
+// clients.
 func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 	s := want.FileServer
 	spec := fileserver.Spec{
@@ -190,12 +206,12 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 	return spec
 }
 
-// domain returns the name under which the guardian finds the process of a volume's NFS server.
+// guardianName returns the name under which the guardian finds the process of a volume's NFS server.
 func (f *fileSystems) domain(volume string) string { return f.a.cfg.Prefix + "-" + volume }
 
-// updateGuard marks or unmarks a volume's NFS server for the guardian, the process that kills marked servers when the
-// host's lease expires. A mark stays until the control plane releases it, because failover may rely on it. Older
-// control planes send no Guard.
+// updateGuard marks or unmarks a volume's NFS server for the guardian, the process that kills marked NFS servers when
+// the host's lease expires. A mark stays until the control plane sets Guard.Released, because a failover may rely on
+// the kill. Older control planes send no Guard, and the mark then follows the flag Guarded.
 func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) error {
 	folder, s := f.a.cfg.Guardian, want.FileServer
 	if folder == "" {
@@ -217,10 +233,10 @@ func (f *fileSystems) updateGuard(want *agentpb.Volume, state *fileServerState) 
 	return nil
 }
 
-// mayStart returns nil if no other host can be serving a file system. Neither a saved assignment nor a new lease proves
-// that, because the file system may have failed over while this host was disconnected. The host therefore reports a
-// random ticket, and waits until the control plane echoes it in the assignment. The echo must arrive before the lease
-// in which the ticket was created expires.
+// checkMayStart returns nil if no other host can be serving a file system. The assignment that this host has saved does
+// not prove that, even with a new lease, because the file system may have failed over while this host was disconnected.
+// The host therefore reports a random number, the ticket, and waits until the control plane echoes it, which proves
+// that the assignment is current. The echo must arrive before the lease during which the ticket was created expires.
 func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileServerState) error {
 	expires := guardian.Now() + time.Minute
 	switch {
@@ -242,7 +258,8 @@ func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileServerState) er
 	return nil
 }
 
-// start starts a volume's NFS server, cuts off the volume's previous host, and then gives the server its disk.
+// start starts a volume's NFS server, blocks the previous host's access to the volume, and then gives the NFS server
+// its disk.
 func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fileServerState) (err error) {
 	a, servers := f.a, f.a.cfg.FileServers
 	if !servers.Installed() {
@@ -258,8 +275,9 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 	}
 	defer a.snapshots.unlock(want.Id, 0)
 
-	// Start the process first, and then check the ticket again. If it is still valid, the guardian is sure to kill the
-	// process before another host takes over.
+	// The process is started first, and then the ticket is checked again. If the ticket is still valid, the process
+	// existed before the lease expired, so the guardian is sure to kill it before another host takes over. Any failure
+	// from here on stops the process.
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, servers.Stop(want.Id))

@@ -71,8 +71,9 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 }
 
 // createVariables creates a guest's initial UEFI variable store from the variables in its snapshot, the image's
-// variables, or the firmware's defaults. Microsoft's newer CAs are added only to the defaults. A TPM measures the
-// Secure Boot key lists (db and KEK), so changing a guest's existing variables would lock its encrypted disks.
+// variables, or the firmware's defaults. Microsoft's newer Secure Boot certificates are added only to the defaults. A
+// TPM releases a disk encryption key only while the trusted certificates are unchanged, so adding to existing variables
+// would lock the guest's encrypted disks.
 func (v localVolumes) createVariables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
 	if found, err := v.a.snapshots.restoreVariables(ctx, v.a.assignments.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
@@ -104,7 +105,8 @@ func (v localVolumes) createVariables(ctx context.Context, b *agentpb.Boot, buil
 	return path, size, err
 }
 
-// writeTempVariables writes a temporary copy of the variable store template, with its variables replaced by all.
+// writeTempVariables copies the variable store file at the path template to a temporary file, and replaces the copy's
+// variables with all.
 func writeTempVariables(template string, all []uefivars.Variable) (path string, err error) {
 	flash, err := os.ReadFile(template)
 	if err == nil {
@@ -135,7 +137,7 @@ func hasPlatformKey(path string) bool {
 // errNoVariables is returned for a guest that boots with a BIOS, or has never booted.
 var errNoVariables = errors.New("the guest has no UEFI variables")
 
-// readVariables returns an instance's current UEFI variables, in EC2's format.
+// readVariables returns an instance's current UEFI variables, in the format of EC2's UefiData attribute.
 func (a *Agent) readVariables(instance string) ([]byte, error) {
 	volume := a.executor.RootVolume(instance)
 	if volume == "" {
@@ -186,7 +188,8 @@ func firmwareFailure(why string) error {
 	return &boot.Failure{Code: "Server.InternalError", Message: "the guest cannot be started on this host: " + why}
 }
 
-// UEFI implements boot.Volumes. Like a real variable store, the file is deleted together with the volume.
+// UEFI implements boot.Volumes for a simulated host. It creates a file that stands in for the guest's variable store,
+// and is deleted together with the volume.
 func (v simVolumes) UEFI(_ context.Context, b *agentpb.Boot) (*hypervisor.UEFI, error) {
 	if len(b.GetFirmware()) == 0 {
 		return nil, nil

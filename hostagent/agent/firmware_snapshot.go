@@ -24,7 +24,8 @@ func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][
 	} else if errors.Is(err, imagestore.ErrNotFound) {
 		flash, err = s.inheritedVariables(ctx, want)
 	}
-	if err != nil || (flash == nil && len(want.GetTpm()) == 0) { // only the root volumes of UEFI guests have either
+	// Only the root volume of a UEFI guest has variables or TPM state.
+	if err != nil || (flash == nil && len(want.GetTpm()) == 0) {
 		return nil, err
 	}
 
@@ -39,8 +40,9 @@ func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][
 	return files, err
 }
 
-// variablesForImage returns the UEFI variables of a snapshot's volume in EC2's format, if the snapshot is for an image
-// that needs them. inherited is the variable store to use if the volume has none yet, and may be nil.
+// variablesForImage returns the UEFI variables of a snapshot's volume, in the format of EC2's UefiData attribute. It
+// returns nil unless the snapshot is for an image that needs them. inherited is the variable store to use if the volume
+// has none yet, and may be nil.
 func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]byte, error) {
 	if !want.ReportVariables {
 		return nil, nil
@@ -59,7 +61,8 @@ func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]b
 	return data, nil
 }
 
-// restoreVariables writes a volume's inheritedVariables to its variable store, and reports whether there were any.
+// restoreVariables writes the UEFI variables from a volume's source snapshot to the volume's variable store, and
+// reports whether there were any.
 func (s *snapshots) restoreVariables(ctx context.Context, want *agentpb.Volume) (found bool, err error) {
 	flash, err := s.inheritedVariables(ctx, want)
 	if flash == nil {
@@ -68,9 +71,9 @@ func (s *snapshots) restoreVariables(ctx context.Context, want *agentpb.Volume) 
 	return true, s.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
 }
 
-// ensureVariables stores a volume's inheritedVariables unless it already has a variable store. This covers a volume
-// whose file was created before it became a root volume. It cannot wait for the first boot, because the snapshot may be
-// deleted by then.
+// ensureVariables gives a volume the UEFI variables from its source snapshot, unless it already has a variable store.
+// This is needed if the volume's file was created before it became a root volume. The copy cannot wait for the first
+// boot, because the snapshot may be deleted by then.
 func (s *snapshots) ensureVariables(ctx context.Context, want *agentpb.Volume) error {
 	if _, _, err := s.a.cfg.Images.Variables(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
@@ -82,8 +85,9 @@ func (s *snapshots) ensureVariables(ctx context.Context, want *agentpb.Volume) e
 	return err
 }
 
-// inheritedVariables returns the UEFI variables from the snapshot of a replacement root volume. The operating system on
-// that volume may need the boot entry in them. It returns nil if there are no variables that fit the guest's firmware.
+// inheritedVariables returns the UEFI variables from the source snapshot of a volume that has replaced an instance's
+// root volume. The variables include the boot entry that the volume's operating system may need to start. It returns
+// nil if there are no variables that fit the guest's firmware.
 func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume) ([]byte, error) {
 	if !want.GetSnapshotVariables() || want.Incoming || s.place == nil {
 		return nil, nil
@@ -96,7 +100,7 @@ func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume
 		return nil, err
 	}
 
-	// Older servers set Secure Boot only in the boot's firmware list.
+	// Servers of older releases do not set want.SecureBoot, so check the instance's firmware features too.
 	secure := want.SecureBoot || slices.Contains(s.a.assignments.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot)
 	flash := files[imagestore.FileVariables]
 	all, err := uefivars.ReadFlash(flash)

@@ -21,8 +21,9 @@ func (a *Agent) guestAgent(ctx context.Context, c *agentpb.GuestExec) (guestexec
 	return h.GuestAgent(ctx, c.GetInstanceId(), c.GetEpoch())
 }
 
-// guestExec runs a script in a guest and returns its output. Without a script, it returns the guest agent's version.
-// The host keeps no record of the run, because the server's scripts are safe to repeat.
+// guestExec runs a script in a guest and returns its output. Without a script, it returns the version of
+// qemu-guest-agent. The host does not remember which scripts have run, because the server sends only scripts that are
+// safe to repeat.
 func (a *Agent) guestExec(ctx context.Context, c *agentpb.GuestExec) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, guestexec.Timeout)
 	defer cancel()

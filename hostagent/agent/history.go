@@ -11,12 +11,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// followFile is a marker file in the agent's folder. It makes the agent accept the next server, even if that server's
-// state is stale.
+// followFile is the name of a marker file in the agent's folder. It makes the agent accept the next server, even if
+// that server's database is older than what this host has already received.
 const followFile = "follow"
 
-// Follow makes the host with the given data directory accept the next server that it connects to, even if that server
-// has an older or different state. It may be called while the host's agent runs.
+// Follow makes the host with the given data directory accept (follow) the next server that it connects to, even if that
+// server has an outdated database or belongs to another cluster. It may be called while the host's agent runs.
 func Follow(dataDir string) error {
 	dir := filepath.Join(dataDir, "agent")
 	if err := os.MkdirAll(dir, 0o711); err != nil {
@@ -33,13 +33,13 @@ func (a *Agent) followRequested() bool {
 	return err == nil
 }
 
-// checkServerHistory returns an error if a server belongs to another cluster, or has an older state than this host has
-// already received. Follow overrides the check once.
+// checkServerHistory returns an error if h, a server's cluster ID and database version, shows that the server belongs
+// to another cluster, or has older data than this host has already received. Follow overrides the check once.
 func (a *Agent) checkServerHistory(h *agentpb.History) error {
 	err := a.assignments.CheckHistory(h)
 	path := a.followPath()
 	if err == nil {
-		// The marker applies to only one server, even if it was not needed.
+		// Remove the marker although it was not needed, so that it does not apply to a later server.
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

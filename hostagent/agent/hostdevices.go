@@ -9,7 +9,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// hostDevices returns the devices for the host's status. If they cannot be listed, the host offers none.
+// hostDevices returns the hardware devices that can be passed through to guests, for the host's status report. If they
+// cannot be listed, the host offers none.
 func (a *Agent) hostDevices() []*agentpb.HostDevice {
 	if a.cfg.Devices == nil {
 		return nil

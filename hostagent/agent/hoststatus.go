@@ -19,8 +19,8 @@ import (
 const (
 	statusInterval       = 10 * time.Second // how often the host's status is checked
 	capabilitiesInterval = 10 * time.Minute // how often the hypervisor's machine types and CPU models are read
-	// minFreeMiB is the free space that the data folder needs for a guest to start. The guest's assignment, record and
-	// console log are written there.
+	// minFreeMiB is the free space that the data folder needs for a guest to start. The guest's configuration, start
+	// progress and console log are written there.
 	minFreeMiB = 64
 	// hypervisorGrace is how long the hypervisor may be unavailable before the host reports itself as unready, so that
 	// new guests go to other hosts. It is long enough for a restart of libvirtd, which takes seconds.
@@ -29,19 +29,19 @@ const (
 
 // hostStatus holds the inputs for the host's status report.
 type hostStatus struct {
-	wake       chan struct{}
-	processor  atomic.Pointer[agentpb.Processor] // written by watchProcessor
-	failedLANs atomic.Pointer[[]string]          // sorted IDs, written by checkLANs
-	drives     atomic.Pointer[[]*agentpb.Drive]  // written by watchDrives
+	wake       chan struct{}                     // makes watchHost check the status now
+	processor  atomic.Pointer[agentpb.Processor] // the CPU models available to guests, written by watchProcessor
+	failedLANs atomic.Pointer[[]string]          // the sorted IDs of the physical LANs that this host has lost, written by checkLANs
+	drives     atomic.Pointer[[]*agentpb.Drive]  // the drives' health, written by watchDrives
 
 	mu               sync.Mutex
 	unavailableSince time.Time // when the hypervisor became unavailable; zero while it is available
-	hypervisorErr    error
+	hypervisorErr    error     // the result of the last call to the hypervisor
 
 	// Only the goroutine of watchHost uses these fields.
-	machineTypes       []string
+	machineTypes       []string // the cached result of Agent.machineTypes
 	machineTypesReadAt time.Time
-	pools              []*agentpb.Pool
+	pools              []*agentpb.Pool // the storage pools (directories for volumes) at the last check
 	pressure           memoryPressure
 }
 
@@ -131,7 +131,7 @@ func (a *Agent) collectHostStatus(ctx context.Context) *agentpb.HostStatus {
 		s.Unready = a.cfg.Ceph.Problem()
 	}
 
-	// With Ceph, report the pool's free space, because volumes are not stored in the local folder.
+	// With Ceph, report the free space in Ceph, because volumes are not stored in the local folder.
 	if !a.cfg.Images.HasCeph() {
 		a.addStorageStatus(s)
 	} else if pool := a.cephVolumes.space.Load(); pool != nil {
@@ -165,7 +165,7 @@ func diskSpace(dir string) (size, free int64, err error) {
 }
 
 // worthReporting reports whether the host's status has changed enough to be sent. Free space changes constantly, and
-// the servers write each report to their Raft log, so changes of up to 10% or 64 MiB are ignored.
+// the servers write each report to their Raft log, so changes in free space of up to 10% or 64 MiB are ignored.
 func worthReporting(old, now *agentpb.HostStatus) bool {
 	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Guardian != now.Guardian || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
 		return true

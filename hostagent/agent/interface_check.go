@@ -15,7 +15,8 @@ import (
 // deleted and replaced. The guest sees the replacement as a new device, and most images do not configure it until they
 // reboot.
 //
-// Nothing here is saved. The deletion is recorded in the boot's list of steps, so a restarted agent checks again.
+// The results are not saved. The deletion is listed in the steps of the guest's status, which are saved, so a restarted
+// agent checks again.
 type replugChecker struct {
 	recovered sync.Map // by instance: the time of the last tap deletion from which the guest has recovered
 }

@@ -11,15 +11,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// inventory lists this host's volumes and the last boot (run) of each instance. A server that was restored from an
-// older state asks for it, to learn what has happened since.
+// inventory lists this host's volumes and the last boot (one run, from start to stop) of each instance. A server that
+// was restored from a backup asks for the list, to learn what has happened since the backup.
 func (a *Agent) inventory() (*agentpb.Inventory, error) {
 	boots, err := a.executor.LastBoots()
 	if err != nil {
 		return nil, err
 	}
 
-	// Merge the assignments into the records on disk. An incoming migration (From is set) only raises the last epoch.
+	// Add the boots that the servers have assigned to those found on disk. An instance's boots are numbered by their
+	// epoch. A guest that is still migrating here (From is set) has not run here, so it only raises LastEpoch, the
+	// highest number seen.
 	a.assignments.Each("boot/", func(i *agentpb.Item) {
 		want := proto.CloneOf(i.GetBoot())
 		if want.Metadata != nil {
@@ -48,8 +50,8 @@ func (a *Agent) inventory() (*agentpb.Inventory, error) {
 	return out, nil
 }
 
-// withLoadingState returns a volume's assignment, corrected if the volume has finished loading from its snapshot and no
-// server has updated the assignment since. v may be nil.
+// withLoadingState returns v, the servers' description of a volume. If v says that data is still being copied from the
+// volume's snapshot but that has finished, it returns a corrected copy. v may be nil.
 func (a *Agent) withLoadingState(v *agentpb.Volume) *agentpb.Volume {
 	if !v.GetLoading() || !a.reports.volumeLoaded(v.Id) {
 		return v

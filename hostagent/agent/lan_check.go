@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// checkLANs checks the host's network devices that connect guests to physical LANs. When a LAN fails or recovers, it
-// wakes the loop for all guests on LANs, so that their status is reported again.
+// checkLANs returns the status of the host's network devices that connect guests to physical LANs. When a LAN fails or
+// recovers, it also has the status of every guest on a LAN reported again.
 func (a *Agent) checkLANs() []*agentpb.LANStatus {
 	statuses := a.net.LANs()
 	var failed []string
@@ -31,9 +31,9 @@ func (a *Agent) checkLANs() []*agentpb.LANStatus {
 	return statuses
 }
 
-// lostLAN returns a message that names a guest's interface whose LAN device has failed, or "". The instance's owner
-// reads the message, so it does not name the host's devices. An interface that the operator has disconnected is not a
-// failure.
+// lanFailureMessage returns a message that names a guest's interface whose LAN device has failed, or "". The message is
+// for the instance's user, so it does not name the host's devices. An interface whose access to the LAN was revoked has
+// no device, and does not count as failed.
 func (s *hostStatus) lostLAN(want *agentpb.Boot) string {
 	failed := s.failedLANs.Load()
 	for _, i := range want.GetInterfaces() {

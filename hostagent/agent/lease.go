@@ -10,23 +10,23 @@ import (
 )
 
 // guardianAdapter implements boot.Guardian with the folder that the guardian watches. The guardian is a separate
-// process. It kills the guests that are marked in that folder when the host's lease expires, so that the servers can
-// safely restart them on another host.
+// process. It kills the guests that are marked (listed) in that folder when the host's lease (hostLease) expires, so
+// that the servers can safely restart them on another host.
 type guardianAdapter struct {
 	guardian.Folder
-	domain         func(instance string) string
+	domain         func(instance string) string // returns libvirt's name for an instance's virtual machine
 	mayMarkRunning func() bool
 }
 
-// MayMarkRunning implements boot.Guardian.
+// MayMarkRunning reports whether enough of the lease is left to mark a running guest without getting it killed at once.
 func (g guardianAdapter) MayMarkRunning() bool { return g.mayMarkRunning() }
 
-// Mark implements boot.Guardian.
+// Mark registers a guest to be killed when the lease expires. epoch is the number of the instance's start.
 func (g guardianAdapter) Mark(instance string, epoch int64) error {
 	return g.Folder.Mark(guardian.Mark{Instance: instance, Epoch: epoch, Domain: g.domain(instance)})
 }
 
-// Ended implements boot.Guardian.
+// Ended reports whether the guardian has killed the guest of an instance's start number epoch.
 func (g guardianAdapter) Ended(instance string, epoch int64) bool {
 	e, err := g.EndedGuest(instance)
 	return err == nil && e.Epoch == epoch
@@ -36,17 +36,17 @@ func (g guardianAdapter) Ended(instance string, epoch int64) bool {
 // host's guests elsewhere before it expires. Each answer to a heartbeat extends it.
 type hostLease struct {
 	ttl      atomic.Int64 // the length of the last lease, as a time.Duration
-	stopping atomic.Bool  // the agent is about to exit, and has asked the servers to let its guests outlive the lease
+	stopping atomic.Bool  // the agent is about to exit, and has asked the servers to let its guests keep running without a lease
 
 	mu   sync.Mutex
 	last uint64                   // the number of the last heartbeat
 	sent map[uint64]time.Duration // the send time of each unanswered heartbeat by its number, on the clock of guardian.Now
-	// answered is called when a lease arrives. It is nil if nothing is waiting for a lease.
+	// onAnswer is called when a server next answers a heartbeat. It may be nil.
 	answered func()
 }
 
-// heartbeat builds the next heartbeat. A heartbeat with a number requests a lease. Only a host with a guardian requests
-// a lease, and with local disks only while the guardian is running.
+// nextHeartbeat builds the next heartbeat. A heartbeat with a number requests a lease. A host requests a lease only if
+// it has a guardian to enforce it. If the host's volumes are on local disks, the guardian must also be running.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	beat := &agentpb.Heartbeat{Stopping: a.lease.stopping.Load(), ClockUnixNano: time.Now().UnixNano()}
 	if a.cfg.Guardian == "" || (a.storage() == "" && !a.guardianRuns()) {
@@ -62,8 +62,8 @@ func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	return beat
 }
 
-// guardianRuns reports whether this host has local disks and a running guardian. The guardian may be absent for a
-// minute, which allows for its restart.
+// guardianRuns reports whether the guardian has been alive within the last minute, which allows for its restart. It is
+// always false on a host with shared storage.
 func (a *Agent) guardianRuns() bool {
 	return a.cfg.Guardian != "" && a.storage() == "" && a.cfg.Guardian.Alive(time.Minute)
 }

@@ -19,8 +19,8 @@ import (
 )
 
 const (
-	sampleEvery = 10 * time.Second
-	maxSamples  = 361 // one hour, the longest period that the servers ask for when they rebalance guests
+	sampleEvery = 10 * time.Second // how often the host's load is measured
+	maxSamples  = 361              // one hour, the longest period that the servers ask for when they rebalance guests
 	// guestAverageWindow is the time constant of the exponential moving average of each guest's load.
 	guestAverageWindow = 2 * time.Minute
 )
@@ -29,16 +29,17 @@ const (
 // servers' Raft log, and a newly elected leader can read all of it.
 type loadHistory struct {
 	mu      sync.Mutex
-	last    hypervisor.LoadCounters
-	at      time.Time    // when last was read; zero before the first reading
-	samples []loadSample // oldest first
-	guests  map[string]guestLoad
-	err     error // the error of the last reading
+	last    hypervisor.LoadCounters // the cumulative counters of the last reading
+	at      time.Time               // when last was read; zero before the first reading
+	samples []loadSample            // oldest first
+	guests  map[string]guestLoad    // the moving averages, by instance ID
+	err     error                   // the error of the last reading
 }
 
+// loadSample is the host's load between two readings.
 type loadSample struct {
-	length      time.Duration
-	cpu, memory float32 // percent
+	length      time.Duration // the time between the readings
+	cpu, memory float32       // utilization, in percent
 }
 
 // guestLoad is how many CPUs a guest keeps busy on average, and how many of its threads wait for a CPU.
@@ -56,7 +57,8 @@ func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
 		return
 	}
 
-	busy, idle := max(c.Busy-last.Busy, 0), max(c.Idle-last.Idle, 0) // iowait can decrease
+	// Idle includes the kernel's iowait counter, which can decrease.
+	busy, idle := max(c.Busy-last.Busy, 0), max(c.Idle-last.Idle, 0)
 	if first || length <= 0 || busy+idle == 0 {
 		return
 	}
@@ -136,6 +138,7 @@ func (a *Agent) sampleLoad(ctx context.Context) {
 	}
 }
 
+// readLoad answers a server's request for the host's recent load with an encoded agentpb.HostLoad.
 func (a *Agent) readLoad(c *agentpb.ReadLoad) ([]byte, error) {
 	load, err := a.load.report(time.Duration(c.PeriodMs) * time.Millisecond)
 	if err != nil {
@@ -151,11 +154,11 @@ const simulatedLoadPrefix = "#mica-sim-load"
 // simulatedGauge computes the load of a simulated host as the sum of its running guests' loads.
 type simulatedGauge struct {
 	a    *Agent
-	at   time.Time
-	last hypervisor.LoadCounters
+	at   time.Time               // when last was computed
+	last hypervisor.LoadCounters // the previous result, to which the next reading adds
 }
 
-// ReadLoad implements hypervisor.Gauge.
+// ReadLoad returns the simulated counters, advanced by the time since the last call.
 func (s *simulatedGauge) ReadLoad() (hypervisor.LoadCounters, error) {
 	var boots []*agentpb.Boot
 	s.a.assignments.Each("boot/", func(i *agentpb.Item) {

@@ -15,14 +15,16 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// memoryStore saves the RAM of guests, for hibernation and fast launch, as files in this host's image store. The files
-// are encrypted like the guests' root volumes.
+// memoryStore implements boot.Memories. It saves the RAM of guests as files in this host's image store, for hibernation
+// and for fast launch (starting new instances from the saved memory of a booted template guest). The files are
+// encrypted like the guests' root volumes.
 type memoryStore struct {
 	a     *Agent
 	saver hypervisor.MemorySaver
 }
 
-// Save implements boot.Memories. It waits for any snapshot of the guest that is in progress.
+// Save pauses a guest and writes its RAM to the file named b.Memory. It first waits for any snapshot of the guest that
+// is in progress.
 func (m memoryStore) Save(ctx context.Context, b *agentpb.Boot) error {
 	passphrase, err := m.a.passphrase(ctx, m.a.assignments.Volume(b.RootVolume))
 	if err != nil {
@@ -42,12 +44,12 @@ func (m memoryStore) Save(ctx context.Context, b *agentpb.Boot) error {
 	})
 }
 
-// Has implements boot.Memories.
+// Has reports whether the saved RAM named b.Memory is on this host.
 func (m memoryStore) Has(b *agentpb.Boot) (bool, error) {
 	return m.a.cfg.Images.HasMemory(b.RootVolume, b.Memory)
 }
 
-// Restore implements boot.Memories.
+// Restore starts a paused guest from the saved RAM named b.Memory.
 func (m memoryStore) Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.Spec) error {
 	return m.a.cfg.Images.ReadMemory(imagestore.Memory{Volume: b.RootVolume, Name: b.Memory, Passphrase: string(spec.Disks[0].Passphrase)}, func(r io.Reader) error {
 		defer failpoint.Hit("memory.read")
@@ -55,7 +57,7 @@ func (m memoryStore) Restore(ctx context.Context, b *agentpb.Boot, spec hypervis
 	})
 }
 
-// Forget implements boot.Memories.
+// Forget deletes all saved RAM that is stored with a guest's volumes.
 func (m memoryStore) Forget(b *agentpb.Boot) error {
 	for _, id := range assigned.VolumesOf(b) {
 		if err := m.a.cfg.Images.ForgetMemory(id); err != nil {
@@ -65,8 +67,8 @@ func (m memoryStore) Forget(b *agentpb.Boot) error {
 	return nil
 }
 
-// OnResume implements boot.Memories. It sets the clock of a resumed guest, which stood still while the guest was saved. A
-// guest that resumes from a fast launch template fetches the time itself.
+// OnResume sets the clock of a resumed guest, which stood still while the guest was saved. It skips a guest that
+// resumes from a fast launch template, because such a guest fetches the time itself.
 func (m memoryStore) OnResume(b *agentpb.Boot) {
 	if ids.Valid(ids.Template, b.Memory) {
 		return
@@ -75,7 +77,9 @@ func (m memoryStore) OnResume(b *agentpb.Boot) {
 	m.a.fetches.running.Go(func() {
 		ctx := m.a.fetches.ctx
 		var err error
-		for range 5 { // libvirt connects to the guest agent shortly after the guest resumes
+		// Retry, because libvirt needs a moment to reconnect to qemu-guest-agent, which sets the clock inside the
+		// guest.
+		for range 5 {
 			if err = m.saver.SetClock(ctx, b.InstanceId, b.Epoch); err == nil {
 				return
 			}

@@ -16,10 +16,10 @@ const (
 
 // memoryPressure decides whether the host is short of memory. The zero value is a host without pressure.
 type memoryPressure struct {
-	// Why the host is under pressure, or ""; not updated while the pressure lasts, because the servers store each
-	// change.
+	// reason says why the host is under pressure, and is "" if it is not. The text is not updated while the pressure
+	// lasts, because the servers store each change.
 	reason string
-	since  time.Time // when the readings began to contradict the current state; zero if they agree with it
+	since  time.Time // when the readings began to disagree with reason about whether memory is short; zero while they agree
 }
 
 // observe takes a reading, and returns why the host is under pressure, or "".
@@ -40,8 +40,9 @@ func (p *memoryPressure) observe(m hypervisor.Memory, now time.Time) string {
 	return p.reason
 }
 
-// shortage describes a lack of memory, or returns "". A margin of 2 requires twice the available memory and half the
-// stall time, so that the state does not flap.
+// describeShortage describes a lack of memory, or returns "". margin is 1 to detect a shortage, and 2 to check whether
+// it is over. Recovery thus takes twice the available memory or half the waiting for memory, so that the result does
+// not flap.
 func shortage(m hypervisor.Memory, margin int64) string {
 	total, available := m.TotalKiB>>10, m.AvailableKiB>>10
 	floor := min(max(total/50, 128), 2048)

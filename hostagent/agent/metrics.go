@@ -27,7 +27,8 @@ const (
 	// maxUnsent is how many measurements are buffered while no server is available: one hour's worth for 200 guests.
 	maxUnsent = 100_000
 	maxSent   = 5000 // the most measurements in one message
-	// These limits are like maxUnsent and maxSent, in bytes. They matter for console output and flow logs.
+	// These limits are like maxUnsent and maxBatch, in bytes. They matter for large measurements, which carry console
+	// output or network flow logs.
 	maxUnsentBytes, maxSentBytes = 64 << 20, 2 << 20
 )
 
@@ -36,10 +37,11 @@ type meter struct {
 	last   map[[2]string]reading // by resource and counter name
 	unsent []*agentpb.Measurement
 
-	began    time.Time
-	consoles map[string]*console.Follower // by instance
+	began    time.Time                    // when this agent process began measuring
+	consoles map[string]*console.Follower // the read position in each console log, by instance ID
 }
 
+// reading is the value that a counter had at one time.
 type reading struct {
 	value uint64
 	at    time.Time
@@ -62,8 +64,8 @@ func (m *meter) addDeltas(values map[string]float64, resource string, counters m
 	}
 }
 
-// setPercent sets values[name] to the growth of a time counter, as a percentage of the time available to a guest's
-// vCPUs.
+// setPercent sets values[name] to the growth of spent, a cumulative time counter, as a percentage of the time that was
+// available to the vCPUs of guest b.
 func (m *meter) setPercent(values map[string]float64, b *agentpb.Boot, name string, spent time.Duration) {
 	if by, in, known := m.delta(b.InstanceId, name, uint64(spent)); known {
 		values[name] = percent(by / float64(in) / float64(b.Vcpus))
@@ -74,6 +76,7 @@ func (m *meter) setPercent(values map[string]float64, b *agentpb.Boot, name stri
 // in storage.
 func percent(share float64) float64 { return math.Round(min(max(share, 0), 1)*10000) / 100 }
 
+// add buffers a resource's metric values for sending, unless there are none.
 func (m *meter) add(resource string, at time.Time, values map[string]float64) {
 	if len(values) > 0 {
 		m.unsent = append(m.unsent, &agentpb.Measurement{Of: resource, AtUnixMilli: at.UnixMilli(), Values: values})
@@ -134,9 +137,10 @@ func (a *Agent) measure(ctx context.Context) {
 			cancel()
 		}
 
-		if len(boots) > 0 { // skip a host without guests, so that an empty cloud need not start its metrics engine
+		// A cloud without guests then sends no measurements, so its servers need not start their metrics database.
+		if len(boots) > 0 {
 			values := m.hostValues(os.DirFS("/"))
-			if hostMeasured { // the first reading after a pause covers the whole pause
+			if hostMeasured { // skip the first reading after a time without guests, because it covers all of that time
 				m.add(a.cfg.HostID, began, values)
 			}
 		}
@@ -149,7 +153,7 @@ func (a *Agent) measure(ctx context.Context) {
 	}
 }
 
-// readConsoles collects the new console lines of guests whose account has a log group for them.
+// readConsoles buffers the new console lines of those guests whose console output is copied to CloudWatch Logs.
 func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 	was := m.consoles
 	m.consoles = map[string]*console.Follower{}
@@ -185,8 +189,8 @@ func countFitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n 
 	return n
 }
 
-// measureMinute reads a guest's network, memory and disk counters. If emit is false, it only records their values as a
-// baseline.
+// measureMinute reads a guest's network, memory and disk counters, and buffers the measurements for the given minute.
+// If emit is false, it only remembers the counters, as the baseline for the next call.
 func (a *Agent) measureMinute(ctx context.Context, h hypervisor.UsageMeter, m *meter, b *agentpb.Boot, minute time.Time, emit bool) {
 	values := map[string]float64{}
 	for _, i := range b.Interfaces {
@@ -217,7 +221,8 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.UsageMeter, m *m
 			}
 		}
 	}
-	for serial, d := range u.Disks { // the remaining disks are instance store disks
+	// The remaining disks are not volumes, but the instance's temporary local disks (instance store).
+	for serial, d := range u.Disks {
 		m.addDeltas(values, b.InstanceId+serial, counters("Disk", d))
 	}
 
@@ -228,7 +233,7 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.UsageMeter, m *m
 }
 
 // sendMeasurements sends the buffered measurements. It keeps those that it cannot send for the next attempt, and drops
-// the oldest if the buffer is full. Older servers accept no measurements.
+// the oldest if the buffer is full. Sending always fails with servers of older releases.
 func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
 	ctx, cancel := context.WithTimeout(ctx, measureEvery/2)
 	defer cancel()

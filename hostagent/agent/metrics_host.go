@@ -11,7 +11,8 @@ import (
 // values that cannot be read, and counters that are read for the first time.
 func (m *meter) hostValues(root fs.FS) map[string]float64 {
 	values := map[string]float64{}
-	// The first line of /proc/stat has the ticks of user, nice, system, idle, iowait, irq, softirq and steal.
+	// The first line of /proc/stat has the CPU time spent in each state, in this order: user, nice, system, idle,
+	// iowait, irq, softirq, steal.
 	if t := numbersAfter(root, "proc/stat", "cpu "); len(t) >= 8 {
 		busy, _, known := m.delta("host", "busy", t[0]+t[1]+t[2]+t[5]+t[6]+t[7])
 		idle, _, knownIdle := m.delta("host", "idle", t[3]+t[4])
@@ -26,7 +27,7 @@ func (m *meter) hostValues(root fs.FS) map[string]float64 {
 	}
 
 	for _, disk := range physicalDevices(root, "sys/block") {
-		const sector = 512 // the unit of this file, whatever the disk's sector size is
+		const sector = 512 // the stat file counts in 512-byte units, whatever the disk's sector size is
 		if stat := numbersAfter(root, disk+"/stat", ""); len(stat) >= 7 {
 			m.addDeltas(values, disk, map[string]uint64{"DiskReadBytes": stat[2] * sector, "DiskWriteBytes": stat[6] * sector})
 		}
@@ -42,8 +43,8 @@ func (m *meter) hostValues(root fs.FS) map[string]float64 {
 	return values
 }
 
-// physicalDevices returns the sysfs folders of a class's hardware devices. It omits virtual devices (bridges, taps,
-// RAID and LVM), which would count the same bytes again.
+// physicalDevices returns the folders of the hardware devices in class, a sysfs folder such as sys/block. It omits
+// virtual devices (bridges, taps, RAID and LVM), which would count the same bytes again.
 func physicalDevices(root fs.FS, class string) []string {
 	found, _ := fs.Glob(root, class+"/*/device") // the pattern is valid
 	for n := range found {

@@ -7,16 +7,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// migrationBases implements migrate.Bases. A base is a snapshot of a volume that the destination host already has as a
-// replica. A migration then needs to send only the blocks that changed since that snapshot.
+// migrationBases implements migrate.Bases. A base is a snapshot of a volume that was copied to the destination host
+// earlier, for failover. A migration then needs to send only the blocks that changed since that snapshot.
 type migrationBases struct{ a *Agent }
 
-// Base implements migrate.Bases.
+// Base returns the ID of the snapshot from which this host creates the file of an incoming volume.
 func (b migrationBases) Base(volume string) string {
 	return b.a.assignments.Volume(volume).GetSnapshot()
 }
 
-// Bitmap implements migrate.Bases.
+// Bitmap returns the name of the bitmap in which QEMU tracks the blocks of a volume that have changed since a snapshot,
+// or "" if there is none.
 func (b migrationBases) Bitmap(volume, snapshot string) string {
 	if b.a.snapshots.maker == nil {
 		return ""
@@ -31,8 +32,8 @@ func (a *Agent) supportsBases(ctx context.Context) bool {
 	return is && a.loader.supported() && a.cfg.VolumesAtOnce && h.SendsChanges(ctx)
 }
 
-// arrivesOnBase reports whether a migrating volume's new file is created as an overlay of a snapshot on this host, so
-// that only the changes since that snapshot are transferred.
+// arrivesAsOverlay reports whether a migrating volume's new file is an overlay: it stores only the changes since a
+// snapshot that this host already has, so only those changes are transferred.
 func arrivesOnBase(want *agentpb.Volume) bool { return want.Incoming && want.Loading }
 
 // beginsAsSnapshot reports whether a volume's file is created from its snapshot. That is false for a volume that is
@@ -41,9 +42,9 @@ func beginsAsSnapshot(want *agentpb.Volume) bool {
 	return want.Snapshot != "" && (!want.Incoming || arrivesOnBase(want))
 }
 
-// redirectBeforeRename prepares a file that is still loading from its snapshot for being renamed to want.Id. Such a
-// file stores the URL from which it reads missing blocks. The URL contains the old volume ID, which may soon serve
-// other data.
+// redirectBeforeRename prepares the file of the volume want.Renames for being renamed to want.Id. If the file is still
+// being filled from a snapshot, it stores the URL from which it reads missing blocks. That URL contains the old volume
+// ID and may soon serve other data, so it is replaced with the URL for want.Id.
 func (a *Agent) redirectBeforeRename(ctx context.Context, want *agentpb.Volume) error {
 	have, err := a.cfg.Images.Volume(want.Renames)
 	if err != nil || have.Source == "" || want.Deleted || !a.loader.supported() {

@@ -13,14 +13,14 @@ import (
 const (
 	// offlineStartDelay is how long a restarted host waits for a server before it starts its guests by itself.
 	offlineStartDelay = 30 * time.Second
-	// offlineBatchInterval is the time between two batches of guests that are started without a server. A batch has one
-	// guest per CPU.
+	// offlineBatchInterval is the time between two batches of guests that are started without a server. A batch has as
+	// many guests as the host has CPUs.
 	offlineBatchInterval = 15 * time.Second
 )
 
 // offlineStarts is the state of starting guests without a server.
 type offlineStarts struct {
-	since   time.Time   // when the agent started
+	since   time.Time
 	waiting atomic.Bool // a guest's start is waiting for a server
 }
 
@@ -44,8 +44,8 @@ func (a *Agent) offlinePolicy(b *agentpb.Boot) boot.Offline {
 	return boot.Offline{Allowed: true, Wait: delay - time.Since(a.offlineStarts.since)}
 }
 
-// serverAnswered wakes the loop for the guests that were waiting to start without a server, now that a server has
-// answered.
+// wakeOfflineStarts is called when a server has answered. It has the guests that were waiting to start without a server
+// reconciled again, because the server now decides about them.
 func (a *Agent) serverAnswered() {
 	if a.offlineStarts.waiting.Swap(false) {
 		a.assignments.Each("boot/", func(i *agentpb.Item) { a.bootLoop.Hint(i.GetBoot().GetInstanceId()) })
@@ -75,8 +75,8 @@ func startsBefore(a, b *agentpb.Boot) bool {
 	return a.InstanceId < b.InstanceId
 }
 
-// isRouter reports whether a guest forwards traffic for others, which requires an interface without the
-// source/destination check.
+// isRouter reports whether a guest may forward traffic for others. Such a guest has an interface on which EC2's
+// source/destination check, which drops packets that are not from or to the guest's own addresses, is turned off.
 func isRouter(b *agentpb.Boot) bool {
 	return slices.ContainsFunc(b.Interfaces, func(n *agentpb.Interface) bool { return !n.SourceDestCheck })
 }

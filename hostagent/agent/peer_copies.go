@@ -12,9 +12,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Peer copies are copies of another machine's data that this host stores for safety. Copies of other hosts' snapshots
-// are in this host's snapshot repository. Copies of a server's buckets, images and state are in a separate repository,
-// which stays in place when backups are turned on.
+// Peer copies are copies of another machine's data that this host stores in case that machine is lost. Copies of other
+// hosts' snapshots are in this host's snapshot repository. Copies of a server's S3 buckets, images and database are in
+// a separate repository in peerCopiesDir, which stays on this host even if the snapshot repository is moved to a backup
+// location.
 
 func (s *snapshots) peerCopiesDir() string { return filepath.Join(s.a.cfg.DataDir, "peer-copies") }
 
@@ -32,7 +33,8 @@ func (s *snapshots) peerCopiesID(ctx context.Context) string {
 	return r.ID
 }
 
-// syncPeerCopy copies, checks and deletes the snapshots of a peer copy, as the command asks.
+// syncPeerCopy copies the snapshots that the command lists from another machine to a local repository, and verifies or
+// deletes earlier copies. It returns the results as an encoded protobuf message.
 func (s *snapshots) syncPeerCopy(ctx context.Context, in *agentpb.HoldSnapshots) ([]byte, error) {
 	own, err := s.localRepository(ctx, in.Repository)
 	if err != nil {
@@ -56,7 +58,7 @@ func (s *snapshots) syncPeerCopy(ctx context.Context, in *agentpb.HoldSnapshots)
 }
 
 // reserveForGuestsMiB is the free space that other machines' data may not use. On a small disk the reserve is 5% of the
-// size instead.
+// disk's size instead.
 const reserveForGuestsMiB = 4096
 
 // checkRoomForOthers returns an error if storing more data of other machines would use the space that is reserved for
@@ -69,8 +71,8 @@ func checkRoomForOthers(place string) error {
 	return nil
 }
 
-// roomForOthers returns how many more bytes other machines may store at a repository's location. known is false for a
-// bucket.
+// roomForOthers returns how many more bytes other machines may store in the repository at place, a folder's path or an
+// S3 bucket's URL. known is false for a bucket, or if the free space cannot be read.
 func roomForOthers(place string) (bytes int64, known bool) {
 	size, free, err := diskSpace(place)
 	if !filepath.IsAbs(place) || err != nil {

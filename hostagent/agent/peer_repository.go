@@ -9,11 +9,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Hosts can read each other's snapshot repositories. A snapshot on another host is copied in full before a guest gets
-// the volume, so a running guest never depends on another host.
+// A repository is a store of snapshots, and hosts can read each other's repositories. When a volume is created from a
+// snapshot on another host (a peer), the snapshot is copied in full before a guest gets the volume, so a running guest
+// never depends on another host.
 
-// localRepository returns the repository with the given ID: this host's snapshot repository, or the repository of one
-// of its storage pools.
+// localRepository returns the repository with the given ID: this host's main snapshot repository, or the repository in
+// one of its storage pools (directories for volumes).
 func (s *snapshots) localRepository(ctx context.Context, id string) (*repository.Repository, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -25,7 +26,7 @@ func (s *snapshots) localRepository(ctx context.Context, id string) (*repository
 	return r, err
 }
 
-// sharedBlobs returns the view of a local repository that other hosts may read.
+// sharedBlobs returns a read-only view of the encrypted snapshot files in a local repository, for other hosts to read.
 func (s *snapshots) sharedBlobs(ctx context.Context, id string) (repository.Blobs, error) {
 	r, err := s.localRepository(ctx, id)
 	if err != nil {
@@ -42,8 +43,8 @@ func (s *snapshots) openPeer(ctx context.Context, at *agentpb.PeerRepository) (*
 	return s.a.mover.OpenRepository(ctx, at)
 }
 
-// readLine opens the line that contains a volume's source snapshot, on this host or on another, and passes it to read.
-// A line is a chain of incremental snapshots that share blocks and an encryption key.
+// readLineage opens the lineage that contains a volume's source snapshot, on this host or on another, and passes it to
+// read. A lineage is a chain of incremental snapshots that share blocks and an encryption key.
 func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read func(*repository.Lineage) error) error {
 	key, err := s.a.snapshotKey(ctx, want.Snapshot, want.SnapshotKey)
 	if err != nil {

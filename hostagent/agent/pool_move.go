@@ -13,11 +13,11 @@ import (
 )
 
 // A storage pool is a directory for volumes, usually on its own drive. A volume moves to another pool of its host when
-// its assignment has a PoolMove. This file copies volumes that no guest has open. For an open volume, QEMU makes the
-// copy (pool_move_live.go). An interrupted move starts again from the beginning.
+// the servers set its PoolMove field. This file copies volumes that no guest has open. For an open volume, QEMU makes
+// the copy (pool_move_live.go). An interrupted move starts again from the beginning.
 
-// maxMoveAttempts limits how often a move is restarted. A limit is needed because QEMU does not say whether a copy
-// ended because of a snapshot, which is harmless, or a write error.
+// maxMoveAttempts limits how often a move is restarted. QEMU does not say whether a copy was ended by a snapshot, which
+// is harmless, or by a write error, which would otherwise be retried forever.
 const maxMoveAttempts = 10
 
 var errMoveInterrupted = fmt.Errorf("the copy was interrupted %d times, by snapshots, starts of the guest or write errors", maxMoveAttempts)
@@ -28,15 +28,17 @@ type poolMoves struct {
 	all map[string]poolMove // by volume
 }
 
+// poolMove is the progress of one volume's move to another pool.
 type poolMove struct {
 	number   int64 // distinguishes this move from earlier moves of the volume
-	percent  int
-	attempts int
-	failure  error // the move has failed and is not retried
-	arrived  bool
+	percent  int   // how much the current attempt has copied
+	attempts int   // how often the copy was started
+	failure  error // if not nil, the move has failed and is not retried
+	arrived  bool  // the volume is in the target pool
 }
 
-// update changes the progress of a volume's assigned move, and returns it.
+// update applies change to the progress of the move that want asks for, and returns the result. The progress of an
+// earlier move of the volume is discarded.
 func (m *poolMoves) update(want *agentpb.Volume, change func(*poolMove)) poolMove {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -82,13 +84,14 @@ func (a *Agent) beginAttempt(want *agentpb.Volume) bool {
 	return a.targetPool(want) != ""
 }
 
+// failMove gives up a volume's move, and reports err to the servers.
 func (a *Agent) failMove(want *agentpb.Volume, err error) {
 	a.cfg.Log.Warn("a volume stays in its pool", "volume", want.Id, "to", want.GetPoolMove().GetTo(), "err", err)
 	a.updateMove(want, func(m *poolMove) { m.failure = err })
 }
 
-// cleanUpMove deletes the leftover copies of a volume whose move has finished, failed or been canceled, and reports to
-// the servers whether it has arrived.
+// cleanUpMove deletes the unused copies of a volume whose move has finished, failed or been canceled, and reports to
+// the servers whether the volume is in the target pool.
 func (a *Agent) cleanUpMove(want *agentpb.Volume) (err error) {
 	if a.cfg.Images.HasMoveLeftovers(want.Id) {
 		err = a.cfg.Images.DeleteMoveLeftovers(want.Id)
@@ -110,7 +113,8 @@ func (a *Agent) addPoolStatus(s *agentpb.VolumeStatus, want *agentpb.Volume) {
 	}
 }
 
-// moveUnused advances the move of a volume that no guest has open.
+// moveUnused advances the move of a volume that no guest has open, and returns when to call it again (0 if there is no
+// need).
 func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	if a.cfg.Images == nil || (want.PoolMove == nil && !a.cfg.Images.HasMoveLeftovers(want.Id)) {
 		return 0, nil

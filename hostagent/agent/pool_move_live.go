@@ -23,12 +23,13 @@ import (
 // power cut the store could name the old file, and the guest's latest writes would be lost. All of this runs in the
 // loop that reconciles the instance, so no other step can resume the guest in between.
 
-// switchLink is the name of a marker that exists in the instance's folder during a switch. It is a symbolic link,
-// because that can be created on a full disk. The link's target is text: the boot's epoch, the volume's ID, and whether
-// the guest was running.
+// switchMarker is the name of a file that exists in the instance's folder during a switch. It is a symbolic link,
+// because that can be created on a full disk. The link's target is text: the epoch (the number of the instance's
+// start), the volume's ID, and whether the guest was running.
 const switchLink = "switching"
 
-// moveDisks advances the moves of a running guest's disks, one disk at a time.
+// moveDisks advances the moves of a running guest's disks, one disk at a time. It returns when to call it again, or 0
+// if no disk is moving.
 func (a *Agent) moveDisks(ctx context.Context, b *agentpb.Boot) (again time.Duration, err error) {
 	copier, can := a.cfg.Hypervisor.(hypervisor.DiskCopier)
 	if !can || a.cfg.Images == nil || b == nil || a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
@@ -63,7 +64,7 @@ func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *a
 	leaving := isLeaving(b) || slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO })
 
 	switch {
-	case now.Path == target: // QEMU has switched to the copy, but the marker was lost before finishSwitch recorded that
+	case now.Path == target: // QEMU uses the copy, but the switchMarker was lost before the image store recorded the new file
 		return poll, a.cfg.Images.FinishMove(want.Id)
 	case now.Target != "" && (now.Target != target || targetPool != to):
 		return poll, copier.CancelCopy(ctx, b.InstanceId, b.Epoch, serial)
@@ -82,7 +83,8 @@ func (a *Agent) moveDisk(ctx context.Context, copier hypervisor.DiskCopier, b *a
 }
 
 // startCopy creates a file in the target pool, and tells QEMU to mirror the disk to it. It returns hypervisor.ErrBusy
-// while the disk has to grow, or any disk of the guest is loading or has a pending snapshot.
+// while the disk waits to be enlarged, or while any disk of the guest is still being filled from a snapshot or has a
+// pending snapshot.
 func (a *Agent) startCopy(ctx context.Context, copier hypervisor.DiskCopier, b *agentpb.Boot, want *agentpb.Volume, to string) error {
 	images := a.cfg.Images
 	have, err := images.Volume(want.Id)
@@ -155,9 +157,9 @@ func (a *Agent) switchDisk(ctx context.Context, copier hypervisor.DiskCopier, b 
 	return errors.Join(err, a.finishSwitch(ctx, b.InstanceId))
 }
 
-// finishSwitch completes a switch whose marker exists: it records which file QEMU now uses, and resumes the guest. The
-// switch may have failed, or may have been started by an earlier agent process. Nothing else may resume the guest until
-// finishSwitch has succeeded.
+// finishSwitch completes a switch if the instance has a switchMarker: it records which file QEMU now uses, and resumes
+// the guest. The switch may have failed, or may have been started by an earlier agent process. Nothing else may resume
+// the guest until finishSwitch has succeeded.
 func (a *Agent) finishSwitch(ctx context.Context, instance string) error {
 	copier, can := a.cfg.Hypervisor.(hypervisor.DiskCopier)
 	if !can || a.cfg.Images == nil {
@@ -177,7 +179,8 @@ func (a *Agent) finishSwitch(ctx context.Context, instance string) error {
 		return fmt.Errorf("read %s: %w", link, err)
 	}
 
-	// If the guest has ended, it has written nothing since the switch, so the old file is still valid.
+	// If the guest has ended, DiskCopy fails and the old file stays in use. That is safe, because the guest was paused
+	// and wrote nothing to the new file.
 	now, err := copier.DiskCopy(ctx, instance, epoch, boot.Serial(volume))
 	if target, _ := a.cfg.Images.MoveTarget(volume); err == nil && target != "" && now.Path == target {
 		err = a.cfg.Images.FinishMove(volume)

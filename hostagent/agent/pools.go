@@ -17,11 +17,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A storage pool is a directory for volumes, usually on its own drive. The host stores the list of its pools, and
-// reports it to the servers. A server with an older state therefore cannot make the host forget a pool.
+// A storage pool is a directory for volumes, usually on its own drive. The list of pools is stored on the host, which
+// reports it to the servers. A server that was restored from an old backup therefore cannot make the host forget a
+// pool.
 
-// poolsFor returns the pools in which a new volume may be created: the pool that it names, or else those for its volume
-// type. An empty result means the default pool. The scheduler follows the same rule, in model.PoolsFor.
+// poolsFor returns the pools in which a new volume may be created: the pool that the volume names, or else the pools
+// that accept its volume type (such as gp3). An empty result means the default pool. The servers' scheduler follows the
+// same rule, in model.PoolsFor.
 func poolsFor(all []imagestore.Pool, want *agentpb.Volume) (found []imagestore.Pool) {
 	if want.GetPool() == imagestore.DefaultPool {
 		return nil
@@ -61,8 +63,8 @@ func (a *Agent) choosePool(volume string) (string, error) {
 	return best.Name, best.Err
 }
 
-// growth returns how much more space this host's volumes can take, in MiB, by pool. A volume's file is sparse, and
-// grows as the guest writes.
+// remainingGrowth returns how much more disk space this host's volumes would use if they were written in full, in MiB,
+// by pool name. A volume's file is sparse, and grows as the guest writes.
 func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
 	var volumes []*agentpb.Volume
 	a.assignments.Each("volume/", func(i *agentpb.Item) { volumes = append(volumes, i.GetVolume()) })
@@ -117,7 +119,7 @@ func (a *Agent) addStorageStatus(s *agentpb.HostStatus) {
 }
 
 func isReadOnly(dir string) bool {
-	const writable = 2
+	const writable = 2 // W_OK of access(2)
 	return errors.Is(syscall.Access(dir, writable), syscall.EROFS)
 }
 

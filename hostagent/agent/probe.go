@@ -15,7 +15,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// probeTimeout limits how long a probe (a test packet) may take, because it blocks all other changes to the network.
+// probeTimeout limits how long a probe (a test packet) may take, because all changes to the host's network wait while
+// it runs.
 const probeTimeout = 10 * time.Second
 
 // probe sends one test packet as if an interface's guest had sent it, and replies with what the kernel did with the
@@ -35,8 +36,8 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	return proto.Marshal(probeResult(r))
 }
 
-// parseProbe parses and validates a probe command. It is validated although it comes from a server, because the packet
-// enters the network as a guest's packet.
+// parseProbe parses and validates a probe command. Even a server's command is checked, because the packet is injected
+// into the network as if a guest had sent it.
 func parseProbe(in *agentpb.Probe) (p probe.Packet, err error) {
 	p = probe.Packet{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), SourcePort: int(in.SourcePort), Port: int(in.Port), Others: in.Others}
 	if p.Source, err = parseProbeAddress(in.Source); err != nil {

@@ -10,15 +10,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// rejectedBoots holds the boots (instance starts) that this host rejected because it could not save their assignments.
-// The host has created nothing for them, and reports them as permanently failed.
+// rejectedBoots holds the boots (instance starts) that this host rejected because it could not save the server's
+// request to disk. The host has created nothing for them, and reports them as permanently failed.
 type rejectedBoots struct {
 	mu         sync.Mutex
-	byInstance map[string]*agentpb.BootStatus // by instance
+	byInstance map[string]*agentpb.BootStatus // the failure status of each instance's last rejected boot
 }
 
-// rejectBoots reports the new boots of an update as failed, so that a waiting user learns the reason now and not when
-// the launch times out.
+// rejectBoots is called with an update that could not be saved, and the error. It reports the update's new boots as
+// failed, so that a waiting user learns the reason now and not when the launch times out.
 func (a *Agent) rejectBoots(u *agentpb.Update, why error) {
 	for _, item := range u.Put {
 		b := item.GetBoot()
@@ -26,7 +26,7 @@ func (a *Agent) rejectBoots(u *agentpb.Update, why error) {
 			continue
 		}
 		if have := a.assignments.Boot(b.InstanceId); (have != nil && have.Epoch >= b.Epoch) || a.assignments.KeptBoot(b.InstanceId) != nil {
-			continue // accepted earlier: its assignment is on disk
+			continue // this boot is not new: an earlier update saved it
 		}
 
 		a.rejected.mu.Lock()

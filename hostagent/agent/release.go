@@ -9,14 +9,15 @@ import (
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// releaseTimeout is how long an exiting agent waits for the servers to release its guests. It is long enough for a
-// leader election.
+// releaseTimeout is how long ReleaseGuests waits for the servers to agree. It is long enough for a leader election.
 const releaseTimeout = 10 * time.Second
 
-// ReleaseGuests lets guests and file servers keep running after the agent exits. Normally the guardian, a separate
-// process, kills those that are marked when the host's lease expires, and the servers restart them elsewhere.
-// ReleaseGuests asks the servers to give that up, and waits until the marks are removed. It logs a warning if they
-// remain. Call it before a planned stop of Run.
+// ReleaseGuests lets guests and file servers keep running after the agent exits. Call it before a planned stop of Run.
+//
+// Without an agent, the host's lease (its time-limited permission to run guests) expires. The guardian, a separate
+// process, then kills every guest and file server that has a mark in its folder, and the servers restart them
+// elsewhere. ReleaseGuests asks the servers not to restart them, and waits until the marks are removed. It logs a
+// warning if marks remain.
 func (a *Agent) ReleaseGuests(ctx context.Context) {
 	marks := a.guardianMarks()
 	if len(marks) == 0 {
@@ -63,8 +64,8 @@ func (a *Agent) guardianMarks() []guardian.Mark {
 	return marks
 }
 
-// canBeReleased reports whether the servers can release a mark. They cannot if they run an older release, or no longer
-// assign the marked guest or file server.
+// canBeReleased reports whether the servers can agree to the removal of a mark. They cannot if they run an older
+// version of Mica, or no longer assign the marked guest or file server to this host.
 func (a *Agent) canBeReleased(m guardian.Mark) bool {
 	return a.assignments.Boot(m.Instance).GetGuard() != nil || a.assignments.Volume(m.Instance).GetFileServer().GetGuard() != nil
 }

@@ -20,16 +20,18 @@ import (
 // replicas holds the state of the replicas that this host sends and receives. A replica is a snapshot that is written
 // into another host's repository, so that the volume can fail over to that host.
 type replicas struct {
-	// assignedAtStart contains the replicas that were assigned before this process started. The previous process may
-	// have begun them without telling a server, so their point in time may be lost.
+	// assignedAtStart contains the IDs of the replicas that were assigned before this process started. The previous
+	// process may have begun them without telling a server, so the disk contents that they were meant to capture may
+	// have been overwritten.
 	assignedAtStart map[string]bool
-	sending         sync.Map // the instances whose disks are being read for a replica
-	// receiving is read-locked during each write by another host. Garbage collection locks it to wait for those writes.
+	sending         sync.Map // its keys are the IDs of the instances whose disks are being read for a replica
+	// receiving is read-locked during each write by another host. Before unused blocks are deleted, it is write-locked
+	// to wait for those writes.
 	receiving longlock.RWMutex
 
-	loop      *loop.Loop[string] // sends replicas; the snapshot loop forwards their keys to it
+	loop      *loop.Loop[string] // calls sendReplica for each replica that is assigned to this host
 	bandwidth *rate.Limiter      // shared by all replicas that this host sends
-	pools     poolRepositories
+	pools     poolRepositories   // where this host stores the replicas that it receives
 }
 
 func (s *snapshots) setUpReplicas() {
@@ -43,8 +45,8 @@ func (s *snapshots) setUpReplicas() {
 	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) { s.replicas.assignedAtStart[i.GetSnapshot().Id] = i.GetSnapshot().Replica })
 }
 
-// delaysBoot reports whether a guest's migration or hibernation must wait, because a replica of its disks is still
-// being sent. The servers have canceled that replica, so it ends soon.
+// mustWaitForReplica reports whether a guest's migration or hibernation must wait, because a replica of its disks is
+// still being sent. The wait is short, because the servers cancel the replica when they ask for either operation.
 func (s *snapshots) delaysBoot(b *agentpb.Boot) bool {
 	if b.GetTo() == nil && !b.GetHibernate() {
 		return false
@@ -53,8 +55,8 @@ func (s *snapshots) delaysBoot(b *agentpb.Boot) bool {
 	return sending
 }
 
-// inbox returns the store through which another host writes replicas into the local repository with the given ID. It
-// accepts only the replicas that the assignments expect from that host.
+// inbox returns the store through which the given host writes replicas into the local repository with the given ID. It
+// accepts only the replicas that the servers have announced from the given host.
 func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blobs, error) {
 	r, err := s.localRepository(ctx, id)
 	if err != nil {
@@ -79,8 +81,8 @@ func (s *snapshots) awaitReplicaWrites() {
 	defer s.replicas.receiving.Unlock()
 }
 
-// takeOverDisk renames the file that the volume want.Renames left on this host when it failed over, so that it becomes
-// the file of want. done is false while the file is still in use.
+// takeOverDisk gives the volume want an existing file. The file belonged to the volume want.Renames, and was left here
+// when that volume failed over to another host. done is false while the file is still in use.
 func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bool, err error) {
 	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.hasPending(want.Renames) {
 		return false, err
@@ -101,8 +103,8 @@ func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bo
 	return err == nil, errors.Join(err, a.snapshots.forgetVolume(want.Renames))
 }
 
-// awaitsTakeOver reports whether another volume is assigned to take over the file with this volume's name. Such a file
-// is from before a failover, and must not be used or deleted as this volume's file.
+// awaitsTakeOver reports whether the file with this volume's ID is about to be renamed by takeOverDisk. Such a file is
+// from before a failover, and must not be used or deleted as this volume's file.
 func (a *Agent) awaitsTakeOver(volume string) (awaits bool) {
 	a.assignments.Each("volume/", func(i *agentpb.Item) { awaits = awaits || i.GetVolume().Renames == volume })
 	return awaits

@@ -28,23 +28,26 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// heldPrefix begins the name of the empty marker file of a held disk. The marker allows the disk to be deleted once it
-// has no assignment. Other files without an assignment are never deleted.
+// heldMarkerPrefix begins the name of the empty marker file of a held disk (see heldDisks). The agent deletes a file
+// that the servers no longer list only if it has such a marker.
 const heldPrefix = "held-"
 
-// conversionRetryDelay is the time between two attempts to convert a held disk when the target pool is too full.
+// conversionRetryDelay is the time between two attempts to convert a held disk into a replica when the destination is
+// too full.
 const conversionRetryDelay = time.Minute
 
-// heldDisks manages held disks. When a replicated volume moves to the host that has its replica, this host keeps
-// (holds) the old file and converts it into the new replica, which saves sending all the data back. The file is renamed
+// heldDisks manages held disks: the files that volumes leave behind on this host. A replicated volume has a replica, a
+// snapshot on another host for failover. When the volume moves to that other host, this host keeps (holds) the old file
+// and converts it into the new replica, which saves sending all the data back. The file gets a new ID at the moment
 // when it would otherwise be deleted or overwritten, so no guest has it open.
 type heldDisks struct {
 	a    *Agent
-	loop *loop.Loop[string] // its keys are the IDs to which the files were renamed
+	loop *loop.Loop[string] // calls reconcile with the new ID of each held disk
 
-	// confirmed is true once a server has sent the assignments to this process. No file is deleted before that.
+	// assignmentsReceived is true once a server has told this process which disks to hold. No file is deleted before
+	// that.
 	confirmed atomic.Bool
-	// renaming keeps a file from being renamed to a held disk while its volume is returning to this host.
+	// renameMu keeps a file from being renamed to a held disk while its volume is returning to this host.
 	renaming longlock.Mutex
 	// converting maps each file that is being converted to the ID of its new snapshot.
 	converting sync.Map
@@ -59,15 +62,18 @@ func newHeldDisks(a *Agent) *heldDisks {
 	return h
 }
 
+// dir returns the folder of the marker files.
 func (h *heldDisks) dir() string { return filepath.Join(h.a.cfg.DataDir, "agent") }
 
 func (h *heldDisks) marker(file string) string { return filepath.Join(h.dir(), heldPrefix+file) }
 
+// assigned returns the disks that the servers want this host to hold.
 func (h *heldDisks) assigned() (all []*agentpb.HeldDisk) {
 	h.a.assignments.Each("held/", func(i *agentpb.Item) { all = append(all, i.GetHeldDisk()) })
 	return all
 }
 
+// keys returns the IDs of the held disks that are assigned or have a marker file.
 func (h *heldDisks) keys() iter.Seq[string] {
 	var files []string
 	if h.a.cfg.Images == nil {
@@ -77,7 +83,7 @@ func (h *heldDisks) keys() iter.Seq[string] {
 		files = append(files, want.File.Id)
 	}
 
-	entries, _ := os.ReadDir(h.dir()) // the next scan tries again
+	entries, _ := os.ReadDir(h.dir()) // on an error, the next periodic call finds the markers
 	for _, e := range entries {
 		if file, isMarker := strings.CutPrefix(e.Name(), heldPrefix); isMarker {
 			files = append(files, file)
@@ -87,7 +93,7 @@ func (h *heldDisks) keys() iter.Seq[string] {
 }
 
 // exists reports whether this host has a volume file with the given ID. It returns an error if that is unknown because
-// the file's pool is offline.
+// the drive that may have the file is offline.
 func (h *heldDisks) exists(file string) (bool, error) {
 	_, err := h.a.cfg.Images.Volume(file)
 	if errors.Is(err, imagestore.ErrNotFound) && !errors.Is(err, imagestore.ErrPoolOffline) {
@@ -96,8 +102,8 @@ func (h *heldDisks) exists(file string) (bool, error) {
 	return err == nil, err
 }
 
-// holdIfAssigned renames a volume's file to a held disk, together with its UEFI variables and TPM state. It does
-// nothing unless an assignment asks for that and the file has not been renamed yet.
+// holdIfAssigned turns a volume's file into a held disk by renaming it, together with its UEFI variables and TPM state.
+// It does nothing unless the servers ask for that and the file has not been renamed yet.
 func (h *heldDisks) holdIfAssigned(volume string) error {
 	h.renaming.Lock()
 	defer h.renaming.Unlock()
@@ -117,12 +123,13 @@ func (h *heldDisks) holdIfAssigned(volume string) error {
 	return nil
 }
 
+// rename writes the marker file of the held disk want, and gives the volume's file the held disk's ID.
 func (h *heldDisks) rename(volume string, want *agentpb.HeldDisk) error {
 	found, err := h.exists(volume)
 	if err != nil {
 		return err
 	}
-	if !found { // fail now, because a file that arrives later would have different content
+	if !found { // report the failure now, because a file that later appears under the volume's ID would have different content
 		h.fail(want)
 		return nil
 	}
@@ -150,14 +157,16 @@ func (h *heldDisks) writeMarker(file string) error {
 	return atomicfile.SyncDir(h.dir())
 }
 
+// reportMissing reports that a held disk cannot become a replica, because its file does not exist.
 func (h *heldDisks) fail(want *agentpb.HeldDisk) {
 	h.a.cfg.Log.Error("the disk that a volume has left on this host is missing", "volume", want.Snapshot.VolumeId)
 	h.a.reports.setSnapshot(&agentpb.SnapshotStatus{Id: want.Snapshot.Id, State: agentpb.SnapshotStatus_FAILED, Message: errNoVolume.Error()})
 }
 
-// prepareReturn prepares for a volume that returns to this host, and reports whether it can now take over the file
-// want.Renames. If that held disk exists, any file with the volume's own name is left from an unfinished move back, and
-// is deleted. If the held disk was never renamed, the file with the volume's name is the disk itself.
+// prepareReturn prepares for a volume that moves back to this host and reuses its held disk, whose ID is want.Renames.
+// It reports whether the volume can take that file now. If the held disk exists, any file with the volume's own ID is
+// left from an unfinished move back, and is deleted. If the old file was never renamed, it already has the volume's ID,
+// and is kept.
 func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) {
 	if h.a.cfg.Images == nil {
 		return true, nil
@@ -182,7 +191,7 @@ func (h *heldDisks) prepareReturn(want *agentpb.Volume) (ready bool, err error) 
 	switch {
 	case err != nil:
 		return false, err
-	// A crash interrupted the rename after the UEFI variables and before the disk.
+	// A crash interrupted the rename after the UEFI variables and before the disk. Finish the rename.
 	case !held && named && h.hasVariables(want.Renames):
 		err = h.a.cfg.Images.Rename(want.Id, want.Renames)
 	case held && named:
@@ -248,8 +257,8 @@ func (h *heldDisks) reconcile(ctx context.Context, file string) (time.Duration, 
 	return 0, err
 }
 
-// release deletes a held disk that has no assignment any more, unless its volume is returning and will take the file
-// over.
+// deleteUnassigned deletes a held disk that the servers no longer list, unless its volume is returning and will reuse
+// the file. It returns when to try again, or 0.
 func (h *heldDisks) release(file string) (time.Duration, error) {
 	if !h.confirmed.Load() || h.a.awaitsTakeOver(file) {
 		return 2 * time.Second, nil
@@ -268,8 +277,8 @@ func (h *heldDisks) release(file string) (time.Duration, error) {
 
 // convertedSize is the size of a snapshot that was created from a held disk.
 type convertedSize struct {
-	bytes   int64 // added to the repository
-	dataMiB int64 // before compression
+	bytes   int64 // the bytes added to the snapshot repository
+	dataMiB int64 // the size of the disk's data before compression
 }
 
 // convert writes a held disk into its repository as a snapshot. After an interruption, it starts from the beginning.
@@ -310,7 +319,8 @@ func (h *heldDisks) newJob(ctx context.Context, want *agentpb.HeldDisk) (*snapsh
 	}
 
 	j := &snapshot.Job{Snapshot: proto.CloneOf(want.Snapshot), Location: have.Location, Passphrase: hypervisor.Passphrase(spec.Passphrase)}
-	// Use the held disk's ID, because the volume itself may be back on this host with its own record of changed blocks.
+	// Make the snapshot under the held disk's ID. Changed blocks are tracked by volume ID, and the volume itself may be
+	// back on this host and need its own tracking.
 	j.VolumeId = spec.ID
 	if j.LineKey, err = h.a.snapshotKey(ctx, j.Id, j.Key); err != nil {
 		return nil, err

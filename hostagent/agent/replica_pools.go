@@ -13,17 +13,19 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// replicaFolder is the name of the repository in a pool's directory.
+// replicaFolder is the name of the repository (store of snapshots) in a storage pool. A pool is a directory for
+// volumes, usually on its own drive.
 const replicaFolder = "replicas"
 
-// poolRepositories caches the repositories in which this host receives replicas of other hosts' volumes. Each storage
-// pool has its own repository.
+// poolRepositories caches the repositories in which this host receives replicas, the snapshots that other hosts send
+// for failover. Each storage pool has its own repository.
 type poolRepositories struct {
 	mu      sync.Mutex
-	scanned bool
+	scanned bool // all has been filled at least once
 	all     []poolRepository
 }
 
+// poolRepository is a storage pool's name and its repository.
 type poolRepository struct {
 	pool string
 	repo *repository.Repository // nil if it cannot be opened now
@@ -32,7 +34,8 @@ type poolRepository struct {
 // openPoolRepositories opens the repository of each storage pool, creates those that do not exist, and caches the
 // result.
 func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
-	if s.maker == nil || s.a.storage() != "" { // on shared storage, other hosts may use the same directory
+	// A host with shared storage receives no replicas, because other hosts may use the same directory.
+	if s.maker == nil || s.a.storage() != "" {
 		return nil
 	}
 
@@ -57,8 +60,8 @@ func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
 	return all
 }
 
-// openPoolRepository returns a pool's repository, or nil if it cannot be opened. It reuses a repository from before if
-// that is still reachable.
+// openPoolRepository returns a pool's repository, or nil if it cannot be opened. before lists the repositories that are
+// already open; the pool's entry is reused if it is still reachable.
 func (s *snapshots) openPoolRepository(ctx context.Context, p imagestore.Pool, before []poolRepository) *repository.Repository {
 	if p.Err != nil {
 		return nil
@@ -90,8 +93,8 @@ func (s *snapshots) reportPoolRepositories(ctx context.Context) (out []*agentpb.
 	return out
 }
 
-// findInPools returns the pool repository with the given ID. If there is none, r is nil, and offline names an
-// unavailable pool that may contain it, or is empty.
+// findInPools returns the pool repository with the given ID. If there is none, r is nil, and offline is the name of an
+// unavailable pool that may contain the repository, or "".
 func (s *snapshots) findInPools(ctx context.Context, id string) (r *repository.Repository, offline string) {
 	if id == "" {
 		return nil, ""
@@ -116,9 +119,9 @@ func (s *snapshots) findInPools(ctx context.Context, id string) (r *repository.R
 	return nil, offline
 }
 
-// repositoryFor returns the pool repository with the given ID, or else the host's snapshot repository. The latter's ID
-// need not match: id may be empty, or may be the repository's ID from before a move that the servers have not recorded
-// yet.
+// repositoryFor returns the pool repository with the given ID, or else the host's main snapshot repository. The main
+// repository is returned even if its ID differs: id may be empty, or may be outdated because that repository has just
+// moved.
 func (s *snapshots) repositoryFor(ctx context.Context, id string) (*repository.Repository, error) {
 	r, offline := s.findInPools(ctx, id)
 	if r != nil {

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// replicaKeys returns the keys ("snapshot/" and the ID) of the replicas that the servers have asked this host to send.
 func (s *snapshots) replicaKeys() iter.Seq[string] {
 	var all []string
 	s.a.assignments.Each("snapshot/", func(i *agentpb.Item) {
@@ -29,8 +30,9 @@ func (s *snapshots) replicaKeys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// sendReplica creates one replica, which is a snapshot for failover to another host. Replicas have their own loop and
-// workers, because a copy can take days, and must not delay an ordinary snapshot that a guest's start is waiting for.
+// sendReplica creates one replica, which is a snapshot for failover to another host, and returns when to call it again.
+// Replicas have their own loop and workers, because a copy can take days, and must not delay an ordinary snapshot that
+// a guest's start is waiting for.
 func (s *snapshots) sendReplica(ctx context.Context, key string) (time.Duration, error) {
 	want := s.a.assignments.Item(key).GetSnapshot()
 	if want == nil || s.a.reports.snapshotState(want.Id) != agentpb.SnapshotStatus_PENDING {
@@ -44,8 +46,8 @@ func (s *snapshots) sendReplica(ctx context.Context, key string) (time.Duration,
 }
 
 // isStarting reports whether an instance is assigned to run on this host but does not run yet. That includes a guest
-// that has migrated here and is still paused. A replica must not begin then, because QEMU's backup job would delay the
-// start.
+// that has migrated here and is still paused. A replica must not begin then, because reading the disks for it would
+// delay the start.
 func (s *snapshots) isStarting(instance string) bool {
 	b := s.a.assignments.Boot(instance)
 	return b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
@@ -70,7 +72,8 @@ func (s *snapshots) prepareReplica(ctx context.Context, j *snapshot.Job) (done f
 	if errors.Is(err, repository.ErrFull) {
 		return nil, err
 	} else if err != nil {
-		// Not wrapped, so that the snapshot is retried: the other host may not have its assignment yet.
+		// Drop the error's type, so that it is not taken as permanent and the snapshot is retried: the other host may
+		// not have been told to expect the replica yet.
 		return nil, fmt.Errorf("%v", err)
 	}
 	j.Repository, j.Room = inbox.Repository, inbox.Room
@@ -93,12 +96,12 @@ func (s *snapshots) throttle(ctx context.Context, snapshot string, bytes int) er
 // repeat all earlier fields.
 type replicaReport struct {
 	mu      sync.Mutex
-	percent int
+	percent int // the exact progress; status.Progress is usually rounded down
 	status  *agentpb.SnapshotStatus
 }
 
-// addReplicaReports sets a job's callbacks, so that they report the size and progress that the servers need to place a
-// replica and to resume it.
+// addReplicaReports sets a job's callbacks, so that they report the replica's size and progress. The servers need those
+// to choose a destination with enough space, and to resume an interrupted copy.
 func (s *snapshots) addReplicaReports(ctx context.Context, j *snapshot.Job) {
 	r := &replicaReport{status: &agentpb.SnapshotStatus{Id: j.Id}}
 	report := func(change func(*agentpb.SnapshotStatus)) {
@@ -130,12 +133,13 @@ func (s *snapshots) addReplicaReports(ctx context.Context, j *snapshot.Job) {
 			report(func(x *agentpb.SnapshotStatus) { x.State, x.Stored = agentpb.SnapshotStatus_COMPLETED, stored })
 		case !begun || errors.Is(err, snapshot.ErrUnwanted) || ctx.Err() != nil:
 			otherwise(stored, err)
-		default: // do not retry, because the replica's disks would then be from different points in time
+		default: // do not retry: the guest has written since, so this disk's replica would be newer than those of its other disks
 			report(func(x *agentpb.SnapshotStatus) { s.failReplica(x, err) })
 		}
 	}
 }
 
+// hasBegun reports whether the moment that the replica captures has been fixed.
 func (r *replicaReport) hasBegun() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -155,9 +159,9 @@ func (s *snapshots) failReplica(status *agentpb.SnapshotStatus, err error) {
 	}
 }
 
-// finishLoading copies the remaining blocks into those volumes of a stopped instance that are still loading from their
-// snapshots. Otherwise a failover would leave a file behind that cannot be read. ctx ends when the guest is about to
-// start.
+// finishLoading completes those volumes of a stopped instance that are about to be replicated and are still being
+// filled from their source snapshots. If such a volume failed over to another host, the incomplete file that it left
+// here could not be read. ctx ends when the guest is about to start.
 func (s *snapshots) finishLoading(ctx context.Context, jobs []*snapshot.Job) error {
 	for _, j := range jobs {
 		want := s.a.assignments.Volume(j.VolumeId)

@@ -17,16 +17,16 @@ type reports struct {
 	wake chan struct{} // signaled when takeUnsent may have something to return
 
 	mu          sync.Mutex
-	boots       map[string]*agentpb.BootStatus
-	volumes     map[string]*agentpb.VolumeStatus
-	nats        map[string]*agentpb.NATStatus
-	nodes       map[string]*agentpb.NodeStatus
-	snapshots   map[string]*agentpb.SnapshotStatus
-	templates   map[string]*agentpb.TemplateStatus
-	fileServers map[string]*agentpb.FileServerStatus
-	kept        *agentpb.KeptGuests
-	host        *agentpb.HostStatus // nil until the host's first check
-	dirty       map[string]bool     // the keys of the statuses that the current session has not sent
+	boots       map[string]*agentpb.BootStatus       // by "boot/" + instance ID; a boot is one run of an instance
+	volumes     map[string]*agentpb.VolumeStatus     // by "volume/" + ID
+	nats        map[string]*agentpb.NATStatus        // NAT gateways, by "nat/" + ID
+	nodes       map[string]*agentpb.NodeStatus       // load balancers' proxies on this host, by "node/" + network interface ID
+	snapshots   map[string]*agentpb.SnapshotStatus   // by "snapshot/" + ID
+	templates   map[string]*agentpb.TemplateStatus   // pre-booted guests for fast launch, by "template/" + ID
+	fileServers map[string]*agentpb.FileServerStatus // NFS servers, by "files/" + volume ID
+	kept        *agentpb.KeptGuests                  // the guests that this host keeps although no server assigns them
+	host        *agentpb.HostStatus                  // nil until the host's first check
+	dirty       map[string]bool                      // the keys of the statuses that have not been sent over the current connection to a server
 }
 
 func newReports() *reports {
@@ -69,8 +69,8 @@ func (r *reports) volumeLoaded(id string) bool {
 	return s != nil && s.State == agentpb.VolumeStatus_CREATED && !s.Loading && !s.Missing && s.Impaired == ""
 }
 
-// forgetVolume drops the status of a volume that is no longer assigned, so that a volume that returns is not reported
-// as deleted.
+// forgetVolume drops the status of a volume that is no longer assigned to this host. If the volume later moves back
+// here, its old status "deleted" must not be sent again.
 func (r *reports) forgetVolume(id string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -93,7 +93,8 @@ func (r *reports) setNATs(all []*agentpb.NATStatus) {
 	}
 }
 
-// setNode records the status of a load balancer's node. A nil status deletes it.
+// setNode records the status of a load balancer's node, its proxy on this host. eni is the ID of the node's network
+// interface. A nil status deletes the entry.
 func (r *reports) setNode(eni string, s *agentpb.NodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -130,7 +131,8 @@ func (r *reports) forgetSnapshots(keep func(id string) bool) {
 	maps.DeleteFunc(r.snapshots, func(_ string, s *agentpb.SnapshotStatus) bool { return !keep(s.Id) })
 }
 
-// setTemplate records the status of a fast launch template. A nil status deletes it.
+// setTemplate records the status of a fast launch template, a pre-booted guest from whose saved memory new instances
+// start. A nil status deletes the entry.
 func (r *reports) setTemplate(id string, s *agentpb.TemplateStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -176,10 +178,10 @@ func (r *reports) setHost(s *agentpb.HostStatus) {
 	}
 }
 
-// keptKey is the key, in dirty, of the list of unassigned guests.
+// keptKey is the key in reports.dirty for reports.keptGuests.
 const keptKey = "kept"
 
-// hostKey is the key, in dirty, of the host's own status.
+// hostKey is the key in reports.dirty for reports.host.
 const hostKey = "host"
 
 // markAllUnsent marks all statuses as unsent, so that a new session sends them again.
@@ -268,7 +270,8 @@ func (r *reports) notify() {
 	}
 }
 
-// phase returns the last reported phase of a boot, or PhaseAssigned before any report.
+// phase returns how far an instance's start number epoch has progressed, as last reported: one of the boot.Phase
+// constants, or PhaseAssigned before any report.
 func (r *reports) phase(instance string, epoch int64) int32 {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -44,7 +44,8 @@ func (r *diskReserve) refill(freeMiB int64) {
 }
 
 // freeIfFull shrinks the reserve by one step if err means that the disk is full, and reports whether the caller should
-// try again. The last half of the reserve is only for work that will free space, which makesRoom indicates.
+// try again. makesRoom says that the caller's work will free disk space; only such work may use the last half of the
+// reserve.
 func (r *diskReserve) freeIfFull(err error, makesRoom bool) bool {
 	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {
 		return false
@@ -64,7 +65,7 @@ func isLeaving(b *agentpb.Boot) bool {
 	return b.GetWant() != agentpb.Boot_WANT_RUNNING || b.GetTo() != nil || b == nil
 }
 
-// makesRoom reports whether an update of the assignments stops, moves or deletes something, and so will free disk
+// freesDiskSpace reports whether an update from a server stops, moves or deletes something, and so will free disk
 // space.
 func makesRoom(u *agentpb.Update) bool {
 	return len(u.Del) > 0 || slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool {

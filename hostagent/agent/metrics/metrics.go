@@ -8,8 +8,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Services counts the responses that the host's metadata, DHCP, DNS and time services send to guests. Its methods are
-// used as the Answered callbacks in the configurations of those services.
+// Services counts the responses that the host's instance metadata (IMDS), DHCP, DNS and time (NTP) services send to
+// guests. Each service is given the matching method as a callback.
 type Services struct {
 	imds *prometheus.CounterVec
 	dhcp *prometheus.CounterVec
@@ -38,7 +38,8 @@ func (s *Services) IMDS(status int) { s.imds.WithLabelValues(strconv.Itoa(status
 // DHCP counts a DHCP message that was sent to a guest.
 func (s *Services) DHCP(kind string) { s.dhcp.WithLabelValues(kind).Inc() }
 
-// DNS counts a response of a VPC's DNS resolver.
+// DNS counts a response of a VPC's DNS resolver. rcode is the DNS response code, and private says whether the name was
+// internal to the cloud.
 func (s *Services) DNS(rcode string, private bool) {
 	s.dns.WithLabelValues(rcode, strconv.FormatBool(private)).Inc()
 }
